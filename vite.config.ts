@@ -3,10 +3,10 @@
 import { availableParallelism } from 'node:os';
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vitest/config';
-import { notices } from './tools/notices.ts';
-import { offline } from './tools/offline/build.ts';
-import { oldest, TARGETS } from './tools/oldest.ts';
-import { NODE_ONLY_IMPORTS, standAlone } from './tools/stand-alone/build.ts';
+import { licenseNoticePlugins } from './tools/notices.ts';
+import { offlinePlugin } from './tools/offline/build.ts';
+import { browserCheckPlugin, BROWSER_TARGETS } from './tools/oldest.ts';
+import { NODE_ONLY_IMPORTS, standalonePagePlugin } from './tools/stand-alone/build.ts';
 
 const PAGE = ['src/{ui,app}/**/*.test.{ts,tsx}', 'src/features/*/{state,submissions,ui}/**/*.test.{ts,tsx}'];
 const TESTS = {
@@ -17,14 +17,14 @@ const TESTS = {
   hookTimeout: 600_000,
 };
 
-const { main, workers } = notices();
+const { main, workers } = licenseNoticePlugins();
 
 export default defineConfig({
   base: './',
-  plugins: [react(), oldest(), standAlone(), main, offline()],
+  plugins: [react(), browserCheckPlugin(), standalonePagePlugin(), main, offlinePlugin()],
   worker: { format: 'es', plugins: () => [workers] },
   // The timing check would flag the nested builds of the workers and the stand-alone page, which are expected to dominate.
-  build: { target: TARGETS, sourcemap: false, rolldownOptions: { external: NODE_ONLY_IMPORTS, checks: { bundlerTimings: false } } },
+  build: { target: BROWSER_TARGETS, sourcemap: false, rolldownOptions: { external: NODE_ONLY_IMPORTS, checks: { bundlerTimings: false } } },
   // Browsers store runs per origin, so the port of npm start must never change.
   preview: { port: 5173 },
   // A separate origin keeps unfinished code away from stored runs and from the production build's service worker.

@@ -1,32 +1,32 @@
 // Runs axe on every view in both themes, and checks reduced motion, forced colors and presenter font sizes.
-import { READY_ASSIGNMENTS } from '../src/features/homework/model/assignments.ts';
-import { writeAnswers } from '../src/features/lessons/state/answers.ts';
-import { handInOf } from '../src/features/homework/job/hand-in-testing.ts';
-import { assignmentOf } from '../src/features/homework/job/assignment-of.ts';
-import { findViolations } from '../tools/axe.ts';
-import { settle } from '../tools/pictures/settle.ts';
+import { BUILT_IN_ASSIGNMENTS } from '../src/features/homework/model/assignments.ts';
+import { writeAnswersFile } from '../src/features/lessons/state/answers.ts';
+import { makeTestSubmission } from '../src/features/homework/job/hand-in-testing.ts';
+import { readGradingAssignment } from '../src/features/homework/job/assignment-of.ts';
+import { findAxeViolations } from '../tools/axe.ts';
+import { waitForStablePage } from '../tools/pictures/settle.ts';
 import { dropFiles } from './drop-files.ts';
-import { CALM, expect, test, type Lab } from './lab.ts';
+import { CALM_SCENARIO, expect, test, type LabPage } from './lab.ts';
 
 const DRAWERS = ['Lessons', 'Disks', 'My runs'];
 const SOAK_DRAWERS = ['Worlds', 'Cluster', 'Network', 'Clients', 'Checks', 'Numbers', 'This run', 'Help'];
-const OF_COLOURS = ['color-contrast', 'link-in-text-block'];
+const COLOR_RULES = ['color-contrast', 'link-in-text-block'];
 const TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
 
 /** Runs axe in both themes. `part` is a selector that limits the check when the rest of the page was already checked. */
-async function noViolations(lab: Lab, part = 'html'): Promise<void> {
+async function expectNoViolations(lab: LabPage, part = 'html'): Promise<void> {
   const found = await violations(lab, part, TAGS);
   // The dark theme changes only colors, so only color rules run again.
-  await turn(lab, 'dark');
-  found.push(...(await violations(lab, part, OF_COLOURS)));
-  await turn(lab, 'light');
+  await switchTheme(lab, 'dark');
+  found.push(...(await violations(lab, part, COLOR_RULES)));
+  await switchTheme(lab, 'light');
   expect(found).toEqual([]);
 }
 
-async function violations(lab: Lab, part: string, runOnly: readonly string[]): Promise<string[]> {
+async function violations(lab: LabPage, part: string, runOnly: readonly string[]): Promise<string[]> {
   const theme = await lab.page.locator('html').getAttribute('data-theme');
-  await settle(lab.page); // Elements that are fading in would fail the contrast check.
-  const violations = await findViolations(lab.page, part, runOnly);
+  await waitForStablePage(lab.page); // Elements that are fading in would fail the contrast check.
+  const violations = await findAxeViolations(lab.page, part, runOnly);
   return violations.map(
     (v) =>
       `${v.id}, ${theme}: ${v.nodes
@@ -36,7 +36,7 @@ async function violations(lab: Lab, part: string, runOnly: readonly string[]): P
   );
 }
 
-async function turn(lab: Lab, colorScheme: 'light' | 'dark'): Promise<void> {
+async function switchTheme(lab: LabPage, colorScheme: 'light' | 'dark'): Promise<void> {
   await lab.page.emulateMedia({ colorScheme });
   const page = lab.page.locator('html');
   await expect(page).toHaveAttribute('data-theme', colorScheme);
@@ -45,55 +45,55 @@ async function turn(lab: Lab, colorScheme: 'light' | 'dark'): Promise<void> {
 
 test('the start page, a crash, and each kind of selection', async ({ lab, page }) => {
   await lab.openPaused();
-  await noViolations(lab);
-  await lab.world(CALM);
+  await expectNoViolations(lab);
+  await lab.world(CALM_SCENARIO);
   await page.keyboard.press('x');
   await expect(lab.card(1)).toHaveAttribute('data-status', 'crashed');
   for (const key of ['2', '.']) {
     await page.keyboard.press(key);
     await expect(page.locator('[data-part="inspector"]')).toBeVisible();
-    await noViolations(lab, '[data-part="inspector"]');
+    await expectNoViolations(lab, '[data-part="inspector"]');
     await page.keyboard.press('Escape');
   }
   await page.keyboard.press('1');
   await page.keyboard.press('r');
   await page.getByRole('button', { name: 'Step through it' }).click();
   await expect(page.getByRole('group', { name: /^Recovery, step by step/ })).toBeFocused();
-  await noViolations(lab, '[data-part="inspector"]');
+  await expectNoViolations(lab, '[data-part="inspector"]');
   await page.keyboard.press('?');
   await expect(page.getByRole('dialog')).toBeVisible();
-  await noViolations(lab, '[role="dialog"]');
+  await expectNoViolations(lab, '[role="dialog"]');
   await page.keyboard.press('Escape');
   await page.keyboard.press('Shift+S');
   for (const format of ['Film', 'Metrics']) {
     await page.getByRole('radio', { name: format }).click();
-    await noViolations(lab, '[role="dialog"]');
+    await expectNoViolations(lab, '[role="dialog"]');
   }
 });
 
 test('a completed sweep', async ({ lab, page }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   await page.keyboard.press('Shift+Q');
   const dialog = page.getByRole('dialog', { name: 'Measure' });
   await dialog.getByLabel('Measured').fill('500');
   await dialog.getByRole('button', { name: /^Window/ }).click();
   await expect(dialog.getByRole('status')).toHaveText('All 6 values are measured.');
-  await noViolations(lab, '[role="dialog"]');
+  await expectNoViolations(lab, '[role="dialog"]');
 });
 
 test('the branch tree and branch comparison', async ({ lab, page }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   const { event } = await lab.digest();
   await lab.until('acknowledged 5');
   await page.evaluate((to) => window.synod.seek(to), event);
   await page.evaluate(() => window.synod.input({ kind: 'crash', node: 1 }));
-  await lab.settled();
+  await lab.waitForFrame();
   await page.keyboard.press('a');
   await expect(page.getByRole('treeitem')).toHaveCount(2);
-  await noViolations(lab, '[role="dialog"]');
+  await expectNoViolations(lab, '[role="dialog"]');
   await page.keyboard.press('c');
   await expect(page.getByRole('table')).toBeVisible();
-  await noViolations(lab, '[role="dialog"]');
+  await expectNoViolations(lab, '[role="dialog"]');
 });
 
 for (const { names, tag } of [
@@ -101,21 +101,21 @@ for (const { names, tag } of [
   { names: SOAK_DRAWERS, tag: ['@soak'] },
 ])
   test(`the drawers ${names.join(', ')}`, { tag }, async ({ lab, page }) => {
-    await lab.openWorld(CALM);
+    await lab.openWorld(CALM_SCENARIO);
     for (const name of names)
       await test.step(name, async () => {
         const drawer = await lab.openDrawer(name);
         await expect(drawer).toBeVisible();
-        await noViolations(lab, '.drawer');
+        await expectNoViolations(lab, '.drawer');
         await page.keyboard.press('Escape');
       });
   });
 
 test('the drawer Find a violation', { tag: '@soak' }, async ({ lab, page }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   await page.keyboard.press('v');
   await expect(lab.drawer('Find a violation').getByRole('combobox')).toBeVisible();
-  await noViolations(lab, '.drawer');
+  await expectNoViolations(lab, '.drawer');
 });
 
 test("the explorer's form and results", async ({ lab, page }) => {
@@ -127,51 +127,51 @@ test("the explorer's form and results", async ({ lab, page }) => {
   await drawer.getByRole('button', { name: 'Try every order' }).click();
   await expect(drawer.getByText('Complete: nothing else can come.', { exact: true })).toBeVisible();
   await drawer.locator('.explore-leaf summary').first().click();
-  await noViolations(lab, '.drawer');
+  await expectNoViolations(lab, '.drawer');
 });
 
 test('the bookmark dialog, card and list', async ({ lab, page }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   await page.keyboard.press('b');
   const dialog = page.getByRole('dialog', { name: 'Bookmark' });
   await dialog.getByLabel('Text').fill('What do they know?');
-  await noViolations(lab, '[role="dialog"]');
+  await expectNoViolations(lab, '[role="dialog"]');
   await dialog.getByRole('button', { name: 'Done' }).click();
   await expect(page.getByRole('region', { name: 'Bookmark', exact: true })).toContainText('What do they know?');
-  await noViolations(lab, '.bookmark-card');
+  await expectNoViolations(lab, '.bookmark-card');
   await expect((await lab.openDrawer('This run')).getByRole('list', { name: /^Bookmarks/ })).toBeVisible();
-  await noViolations(lab, '.drawer');
+  await expectNoViolations(lab, '.drawer');
 });
 
 test('the assignment drawer, editor, task sheet and grading table', async ({ lab, page }) => {
   await lab.openPaused();
   await lab.openDrawer('Lessons');
   await page.getByRole('radio', { name: 'Assignments' }).click();
-  await noViolations(lab, '.drawer');
+  await expectNoViolations(lab, '.drawer');
   await lab.drawer('Assignments').getByRole('button', { name: 'Make an assignment' }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('button', { name: 'Add', exact: true }).click();
-  await noViolations(lab, '.kit-dialog');
+  await expectNoViolations(lab, '.kit-dialog');
   await page.keyboard.press('Escape');
-  const { text } = READY_ASSIGNMENTS[0]!;
+  const { text } = BUILT_IN_ASSIGNMENTS[0]!;
   await dropFiles(page, [['assignment.txt', text]]);
   await expect(page.locator('.task-goal')).toHaveCount(1);
-  await noViolations(lab, '.task');
-  const judged = assignmentOf('ready', text, (file) => file);
+  await expectNoViolations(lab, '.task');
+  const assignment = readGradingAssignment('ready', text, (file) => file);
   const options = [
     { text: 'A promise', right: true },
     { text: 'A vote', right: false },
   ];
   await dropFiles(page, [
-    ['Ada.synod.json', handInOf(judged, 'crash n1\ntimeout n3\nrun until leader n3', { author: 'Ada' })],
-    ['Ben.synod.json', handInOf(judged, 'run 50ms', { author: 'Ben' })],
+    ['Ada.synod.json', makeTestSubmission(assignment, 'crash n1\ntimeout n3\nrun until leader n3', { author: 'Ada' })],
+    ['Ben.synod.json', makeTestSubmission(assignment, 'run 50ms', { author: 'Ben' })],
     ['Ben.pdf', '%PDF-1.7'],
-    ['Ada.json', writeAnswers({ author: 'Ada', lesson: 'Leading', answers: [{ question: 'What is counted?', options, chosen: 1 }] })],
+    ['Ada.json', writeAnswersFile({ author: 'Ada', lesson: 'Leading', answers: [{ question: 'What is counted?', options, chosen: 1 }] })],
   ]);
   await expect(dialog.getByText('3 hand-ins: 1 reached every goal, 1 did not, 1 cannot be graded.')).toBeVisible();
-  await noViolations(lab, '.kit-dialog');
+  await expectNoViolations(lab, '.kit-dialog');
   await dialog.getByRole('radio', { name: /Answers in lessons/ }).click();
-  await noViolations(lab, '.kit-dialog');
+  await expectNoViolations(lab, '.kit-dialog');
 });
 
 test('the lesson', async ({ lab, page }) => {
@@ -179,55 +179,55 @@ test('the lesson', async ({ lab, page }) => {
   const drawer = await lab.openDrawer('Lessons');
   await drawer.getByRole('button', { name: 'Begin' }).first().click();
   await expect(page.locator('[data-part="lesson"] .lesson-option').first()).toBeEnabled();
-  await noViolations(lab);
+  await expectNoViolations(lab);
 });
 
 test('on a phone', async ({ lab, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await lab.openPaused();
-  await noViolations(lab);
+  await expectNoViolations(lab);
   await page.getByRole('tab', { name: 'Events' }).click();
-  await noViolations(lab);
+  await expectNoViolations(lab);
 });
 
 test('with reduced motion, a message is drawn at no more than three positions', async ({ lab, page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   await lab.until('in flight 1 any');
   const { flights } = await lab.frame();
   const flight = flights.find((f) => f.arrivesAt - f.sentAt > 4_000)!;
-  const places = new Set<string>();
+  const positions = new Set<string>();
   for (let part = 0; part < 20; part++) {
     const at = flight.sentAt + Math.floor(((flight.arrivesAt - flight.sentAt) * part) / 20);
     await page.evaluate((t) => window.synod.seekTime(t), at);
-    await lab.settled();
+    await lab.waitForFrame();
     const body = page.locator(`[data-flight="${flight.id}"] .stage-flight-body`);
-    if ((await body.count()) > 0) places.add((await body.getAttribute('transform')) ?? '');
+    if ((await body.count()) > 0) positions.add((await body.getAttribute('transform')) ?? '');
   }
-  expect(places.size).toBeGreaterThan(0);
-  expect(places.size).toBeLessThanOrEqual(3);
+  expect(positions.size).toBeGreaterThan(0);
+  expect(positions.size).toBeLessThanOrEqual(3);
 });
 
 test('with forced colors, everything remains visible', async ({ lab, page }) => {
   await page.emulateMedia({ forcedColors: 'active' });
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   for (const node of [1, 2, 3]) await expect(lab.card(node)).toBeVisible();
   await expect(lab.cell(0, 1)).toBeVisible();
   await page.keyboard.press('x');
   await expect(lab.card(1)).toHaveAttribute('data-status', 'crashed');
-  expect(await blankTexts(lab)).toEqual([]);
+  expect(await findInvisibleText(lab)).toEqual([]);
   for (const key of ['n', 'l', 'v', 'Shift+O', 'Shift+S', 'Shift+Q', 'Shift+N', 'Shift+W'])
     await test.step(key, async () => {
       await page.keyboard.press(key);
       await expect(page.locator('.drawer, [role="dialog"]').first()).toBeVisible();
       await expect(page.locator('.drawer-waiting')).toHaveCount(0);
-      expect(await blankTexts(lab)).toEqual([]);
+      expect(await findInvisibleText(lab)).toEqual([]);
       for (let n = 0; n < 3 && (await page.locator('.drawer, [role="dialog"]').count()) > 0; n++) await page.keyboard.press('Escape');
     });
 });
 
 /** Finds text that is invisible in forced-colors mode because its color equals the `Canvas` backplate. */
-const blankTexts = ({ page }: Lab): Promise<string[]> =>
+const findInvisibleText = ({ page }: LabPage): Promise<string[]> =>
   page.evaluate(() => {
     const probe = document.body.appendChild(document.createElement('i'));
     probe.style.cssText = 'forced-color-adjust: none; color: Canvas';
@@ -250,8 +250,8 @@ test('in presenter mode at 1920 × 1080, no text is smaller than 18 px', async (
   await lab.openPaused();
   await page.keyboard.press('f');
   await expect(page.locator('html[data-presenter]')).toHaveCount(1);
-  await lab.settled();
-  const small = (): Promise<string[]> =>
+  await lab.waitForFrame();
+  const findSmallText = (): Promise<string[]> =>
     page.evaluate(() => {
       const found = new Set<string>();
       const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
@@ -273,5 +273,5 @@ test('in presenter mode at 1920 × 1080, no text is smaller than 18 px', async (
       }
       return [...found];
     });
-  await expect.poll(small).toEqual([]);
+  await expect.poll(findSmallText).toEqual([]);
 });

@@ -1,14 +1,14 @@
 // Acting in the past forks the run. The previous future remains as a branch that can be revisited, renamed, removed and restored.
 import type { Locator } from '@playwright/test';
-import { CALM, expect, test, type Lab } from './lab.ts';
+import { CALM_SCENARIO, expect, test, type LabPage } from './lab.ts';
 
 test('an action in the past forks the run, and branches can be revisited, renamed and removed', async ({ lab, page }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   const early = await lab.digest();
   await lab.until('acknowledged 8');
   const old = await lab.digest();
   await page.evaluate((event) => window.synod.seek(event), early.event);
-  await lab.settled();
+  await lab.waitForFrame();
   await page.keyboard.press('x');
   await expect(lab.notice('A new branch begins here')).toBeVisible();
   await expect(lab.card(1)).toHaveAttribute('data-status', 'crashed');
@@ -56,7 +56,7 @@ test('an action in the past forks the run, and branches can be revisited, rename
 });
 
 test('undo reverts the last action and the events after it', async ({ lab, page }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   const before = await lab.digest();
   await page.keyboard.press('2');
   await page.keyboard.press('k');
@@ -65,20 +65,20 @@ test('undo reverts the last action and the events after it', async ({ lab, page 
   await page.keyboard.press('Control+z');
   await expect(lab.notice('Undone')).toBeVisible();
   await expect(lab.card(2)).toHaveAttribute('data-status', 'up');
-  await lab.settled();
+  await lab.waitForFrame();
   expect(await lab.digest()).toMatchObject({ digest: before.digest, event: before.event });
   await page.keyboard.press('Control+z');
   await expect(lab.notice('Nothing to undo')).toBeVisible();
 });
 
 /** Creates two branches from one event: the leader crashes in one, and the other has no inputs. */
-async function twoFutures(lab: Lab): Promise<{ readonly fork: number; readonly first: number; readonly second: number }> {
-  await lab.openWorld(CALM);
+async function makeTwoBranches(lab: LabPage): Promise<{ readonly fork: number; readonly first: number; readonly second: number }> {
+  await lab.openWorld(CALM_SCENARIO);
   const fork = (await lab.digest()).event;
   await lab.until('acknowledged 8');
   const first = (await lab.digest()).event;
   await lab.page.evaluate((event) => window.synod.seek(event), fork);
-  await lab.settled();
+  await lab.waitForFrame();
   await lab.page.keyboard.press('x');
   await expect(lab.card(1)).toHaveAttribute('data-status', 'crashed');
   await lab.until('leader n2 or leader n3');
@@ -86,7 +86,7 @@ async function twoFutures(lab: Lab): Promise<{ readonly fork: number; readonly f
 }
 
 test('comparing two branches shows the fork point, its cause and the outcomes, and links to either side', async ({ lab, page }) => {
-  const { fork, first } = await twoFutures(lab);
+  const { fork, first } = await makeTwoBranches(lab);
   await page.keyboard.press('a');
   const dialog = page.getByRole('dialog', { name: 'Branches' });
   const compared = page.getByRole('dialog', { name: 'Two branches compared' });
@@ -114,10 +114,10 @@ test('comparing two branches shows the fork point, its cause and the outcomes, a
 });
 
 test('the branch tree supports selecting, renaming and removing a subtree by keyboard', async ({ lab, page }) => {
-  const { second } = await twoFutures(lab);
+  const { second } = await makeTwoBranches(lab);
   await page.evaluate((event) => window.synod.seek(event), second - 10);
   await page.evaluate(() => window.synod.input({ kind: 'isolate', node: 3 }));
-  await lab.settled();
+  await lab.waitForFrame();
   await page.keyboard.press('a');
   const dialog = page.getByRole('dialog', { name: 'Branches' });
   const row = (name: RegExp): Locator => dialog.getByRole('treeitem', { name });

@@ -1,9 +1,9 @@
 // Manual delivery: messages wait at their receivers until the user delivers them, in any order.
-import { WORLDS } from '../src/core/scenario/worlds.ts';
+import { BUILT_IN_SCENARIOS } from '../src/core/scenario/worlds.ts';
 import { expect, test } from './lab.ts';
 
 test('the candidate whose messages are delivered becomes leader', async ({ lab, page }) => {
-  await lab.openWorld(WORLDS.find((w) => w.id === 'by-hand')!.text);
+  await lab.openWorld(BUILT_IN_SCENARIOS.find((w) => w.id === 'by-hand')!.text);
   const inspector = page.locator('[data-part="inspector"]');
   const deliver = async (type: string, from: number, to: number): Promise<void> => {
     const { id } = (await lab.frame()).flights.find((f) => f.type === type && f.from === from && f.to === to)!;
@@ -24,7 +24,7 @@ test('the candidate whose messages are delivered becomes leader', async ({ lab, 
   await lab.until('sent Promise n2 -> n3');
   await lab.until('in flight 1 Promise');
   await deliver('Promise', 2, 3);
-  await expect(lab.head()).toContainText('n3 leads');
+  await expect(lab.leaderStatus()).toContainText('n3 leads');
 
   await test.step('waiting messages arrive once manual delivery is turned off', async () => {
     await page.evaluate(() => window.synod.input({ kind: 'set', field: 'byHand', value: false }));

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Browser } from '@playwright/test';
-import { expect, Lab, test, textOn, watchErrors } from './lab.ts';
+import { expect, LabPage, test, findPageText, watchErrors } from './lab.ts';
 
 const CHALLENGE = [
   'title Mend the gap, and bring n5 back',
@@ -17,12 +17,12 @@ const CHALLENGE = [
 ].join('\n');
 const NOTES = 'See who is elected. Fill the gap in slot 8, bring n5 back, and hand your run in.';
 const QUESTION = 'What will the next leader propose in slot 8, and why?';
-const CLASS = 20;
+const CLASS_SIZE = 20;
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 
 /** Adds the teacher's notes and bookmark, and returns a link to the run. */
-async function prepare(lab: Lab): Promise<string> {
+async function prepareTeacherRun(lab: LabPage): Promise<string> {
   const { page } = lab;
   await lab.openPaused();
   await page.getByRole('navigation', { name: 'Drawers' }).getByRole('button', { name: 'This run' }).focus();
@@ -47,20 +47,20 @@ async function prepare(lab: Lab): Promise<string> {
 }
 
 /** Opens the link in a new browser profile, runs `solve`, and returns the text of the saved file. */
-async function student(browser: Browser, link: string, author: string, act: (lab: Lab) => Promise<void>): Promise<string> {
+async function submitAsStudent(browser: Browser, link: string, author: string, solve: (lab: LabPage) => Promise<void>): Promise<string> {
   const profile = await browser.newContext({ acceptDownloads: true });
   try {
-    const lab = new Lab(await profile.newPage());
+    const lab = new LabPage(await profile.newPage());
     const errors = watchErrors(lab.page);
     await lab.open(link);
-    await lab.still();
-    await expect(textOn(lab.page, QUESTION).first()).toBeVisible();
+    await lab.waitUntilPaused();
+    await expect(findPageText(lab.page, QUESTION).first()).toBeVisible();
     const about = await lab.openDrawer('This run');
     await expect(about.getByLabel('Notes')).toHaveValue(NOTES);
     await about.getByLabel('Author').fill(author);
     await about.getByLabel('Author').blur();
     await expect.poll(async () => (await lab.run()).author).toBe(author);
-    await act(lab);
+    await solve(lab);
     await lab.page.locator('.transport-play').focus();
     const [download] = await Promise.all([lab.page.waitForEvent('download'), lab.page.keyboard.press('s')]);
     expect(errors).toEqual([]);
@@ -71,7 +71,7 @@ async function student(browser: Browser, link: string, author: string, act: (lab
 }
 
 /** Restarts n5 and runs until every node has applied slot 9. */
-async function solves(lab: Lab): Promise<void> {
+async function solveFully(lab: LabPage): Promise<void> {
   await lab.until('leader');
   await lab.page.keyboard.press('5');
   await lab.page.keyboard.press('r');
@@ -80,7 +80,7 @@ async function solves(lab: Lab): Promise<void> {
 }
 
 /** Runs until the gap is filled, without restarting n5. */
-const watches = (lab: Lab): Promise<void> => lab.until('no-op 8');
+const solvePartly = (lab: LabPage): Promise<void> => lab.until('no-op 8');
 
 interface Grades {
   readonly challenge: string;
@@ -99,28 +99,28 @@ async function grade(challenge: string, traces: readonly string[]): Promise<{ re
 }
 
 test('a run is prepared, shared, solved and submitted, and twenty submissions are graded', { tag: '@soak' }, async ({ lab, browser }) => {
-  const link = await prepare(lab);
-  const right = await student(browser, link, 'S. Right', solves);
-  const wrong = await student(browser, link, 'S. Wrong', watches);
+  const link = await prepareTeacherRun(lab);
+  const right = await submitAsStudent(browser, link, 'S. Right', solveFully);
+  const wrong = await submitAsStudent(browser, link, 'S. Wrong', solvePartly);
   const folder = await mkdtemp(join(tmpdir(), 'synod-class-'));
   try {
     const challenge = join(folder, 'challenge.txt');
     await writeFile(challenge, CHALLENGE);
-    const handedIn = Array.from({ length: CLASS }, (_, i) => {
+    const submissions = Array.from({ length: CLASS_SIZE }, (_, i) => {
       const solved = i % 3 !== 0;
       const text = solved ? right.replace('"S. Right"', `"Student ${i}"`) : wrong.replace('"S. Wrong"', `"Student ${i}"`);
       return { file: join(folder, `${i}.synod`), author: `Student ${i}`, text: i === 7 ? text.slice(0, -200) : text, solved };
     });
-    for (const { file, text } of handedIn) await writeFile(file, text);
-    const { code, said } = await grade(
+    for (const { file, text } of submissions) await writeFile(file, text);
+    const { code, said: output } = await grade(
       challenge,
-      handedIn.map((h) => h.file),
+      submissions.map((h) => h.file),
     );
     expect(code).toBe(1);
-    expect(said.challenge).toBe('Mend the gap, and bring n5 back');
-    expect(said.grades.map((g) => g.verdict)).toEqual(handedIn.map((h, i) => (i === 7 ? 'refused' : h.solved ? 'passed' : 'failed')));
-    expect(said.grades[1]).toMatchObject({ author: 'Student 1', acts: 1 });
-    expect(said.grades[0]!.why).toContain('applied 9 everywhere');
+    expect(output.challenge).toBe('Mend the gap, and bring n5 back');
+    expect(output.grades.map((g) => g.verdict)).toEqual(submissions.map((h, i) => (i === 7 ? 'refused' : h.solved ? 'passed' : 'failed')));
+    expect(output.grades[1]).toMatchObject({ author: 'Student 1', acts: 1 });
+    expect(output.grades[0]!.why).toContain('applied 9 everywhere');
   } finally {
     await rm(folder, { recursive: true });
   }

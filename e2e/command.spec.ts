@@ -1,7 +1,7 @@
-import { CALM, expect, test } from './lab.ts';
+import { CALM_SCENARIO, expect, test } from './lab.ts';
 
 test('a manually sent command is chosen, applied on every node, and answered', async ({ lab }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   const drawer = await lab.openDrawer('Clients');
   await drawer.getByRole('textbox', { name: 'Key' }).fill('key');
   await drawer.getByRole('textbox', { name: 'Value' }).fill('42');
@@ -20,10 +20,10 @@ test('a manually sent command is chosen, applied on every node, and answered', a
 });
 
 test('get, delete and compare-and-set also go through the log', async ({ lab, page }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   const drawer = await lab.openDrawer('Clients');
   const latest = drawer.getByRole('list', { name: 'Your latest commands' }).getByRole('listitem').first();
-  const send = async (operation: string, told: string): Promise<void> => {
+  const send = async (operation: string, expectedText: string): Promise<void> => {
     await drawer.getByRole('radio', { name: operation, exact: true }).click();
     if (operation === 'put') await drawer.getByRole('textbox', { name: 'Value' }).fill('5');
     const before = (await lab.frame()).clients.filter((c) => c.name.startsWith('you')).reduce((sum, c) => sum + c.acknowledged, 0);
@@ -32,7 +32,7 @@ test('get, delete and compare-and-set also go through the log', async ({ lab, pa
     await expect
       .poll(async () => (await lab.frame()).clients.filter((c) => c.name.startsWith('you')).reduce((sum, c) => sum + c.acknowledged, 0))
       .toBe(before + 1);
-    await expect(latest).toContainText(told);
+    await expect(latest).toContainText(expectedText);
   };
   await drawer.getByRole('textbox', { name: 'Key' }).fill('mine');
   await send('put', 'mine=5');
@@ -42,7 +42,7 @@ test('get, delete and compare-and-set also go through the log', async ({ lab, pa
 });
 
 test('an invalid command shows an error next to its field and is not sent', async ({ lab }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   const { event } = await lab.digest();
   const drawer = await lab.openDrawer('Clients');
   await drawer.getByRole('textbox', { name: 'Key' }).fill('two words');

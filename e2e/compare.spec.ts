@@ -1,19 +1,19 @@
 // Tests regions, leader placement and protocol comparisons, and links that repeat a measurement.
 import { readFile } from 'node:fs/promises';
 import type { Locator } from '@playwright/test';
-import { comparisonText } from '../tools/measure-protocols.ts';
-import { CALM, expect, test, textOn, type Lab } from './lab.ts';
+import { runComparisonReport } from '../tools/measure-protocols.ts';
+import { CALM_SCENARIO, expect, test, findPageText, type LabPage } from './lab.ts';
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 
-async function copied(lab: Lab, button: Locator): Promise<string> {
+async function copyLink(lab: LabPage, button: Locator): Promise<string> {
   await button.click();
-  await expect(textOn(lab.page, 'The link is copied', { exact: true })).toBeVisible();
+  await expect(findPageText(lab.page, 'The link is copied', { exact: true })).toBeVisible();
   return lab.page.evaluate(() => navigator.clipboard.readText());
 }
 
 /** Opens the link in a fresh page, so that no earlier result is reused. */
-async function follow(lab: Lab, link: string): Promise<void> {
+async function followLink(lab: LabPage, link: string): Promise<void> {
   await lab.page.goto('about:blank');
   await lab.page.goto(link);
 }
@@ -28,13 +28,13 @@ test('one click compares leader placements, and the link and the CLI reproduce t
   await dialog.getByRole('radio', { name: 'n3' }).click();
   await dialog.getByRole('button', { name: 'Move n3 to Japan East' }).click();
   await expect(answer).toContainText('A leader in the middle, West US,');
-  const said = await answer.innerText();
-  const link = await copied(lab, dialog.getByRole('button', { name: 'Copy a link' }));
-  await follow(lab, link);
-  await expect(answer).toHaveText(said);
+  const resultText = await answer.innerText();
+  const link = await copyLink(lab, dialog.getByRole('button', { name: 'Copy a link' }));
+  await followLink(lab, link);
+  await expect(answer).toHaveText(resultText);
   const saving = page.waitForEvent('download');
   await dialog.getByRole('button', { name: 'Save as Markdown' }).click();
-  expect(comparisonText(link)).toEqual({ ok: true, value: await readFile(await (await saving).path(), 'utf8') });
+  expect(runComparisonReport(link)).toEqual({ ok: true, value: await readFile(await (await saving).path(), 'utf8') });
 
   await dialog.getByRole('button', { name: 'Open the run “Leader in Japan East: Raft, seed 1”' }).click();
   await expect(page.locator('[data-tag-of="3"]')).toContainText('Japan East');
@@ -42,7 +42,7 @@ test('one click compares leader placements, and the link and the CLI reproduce t
 });
 
 test('the shortcut opens the protocol cost comparison, which has a tab for terms and rules', async ({ lab, page }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   await page.keyboard.press('Shift+R');
   const dialog = page.getByRole('dialog', { name: 'Compare' });
   await expect(dialog.getByRole('table', { name: /^When the leader crashes/ })).toContainText('Raft');
@@ -55,7 +55,7 @@ test('the shortcut opens the protocol cost comparison, which has a tab for terms
 });
 
 test('a running cluster can be placed in regions with a custom round-trip time', async ({ lab, page }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   const drawer = await lab.openDrawer('Network');
   await drawer.getByRole('combobox', { name: 'Where the cluster is' }).click();
   await page.getByRole('option', { name: 'US and Europe' }).click();
@@ -79,7 +79,7 @@ test('a link repeats a sweep', async ({ lab, page }) => {
   await page.goto(fragment);
   const dialog = page.getByRole('dialog', { name: 'Measure' });
   await expect(dialog.getByRole('status')).toHaveText('All 2 values are measured.');
-  expect(await copied(lab, dialog.getByRole('button', { name: 'Copy a link' }))).toContain(fragment);
+  expect(await copyLink(lab, dialog.getByRole('button', { name: 'Copy a link' }))).toContain(fragment);
 });
 
 test('a link repeats an exploration', async ({ lab, page }) => {
@@ -89,10 +89,10 @@ test('a link repeats an exploration', async ({ lab, page }) => {
   await drawer.getByRole('radiogroup', { name: 'Time-outs' }).getByRole('radio', { name: '0' }).click();
   await drawer.getByRole('textbox', { name: /^Can this still come/ }).fill('leader n3');
   await page.keyboard.press('Enter');
-  const link = await copied(lab, drawer.getByRole('button', { name: 'Copy a link to this exploration' }));
+  const link = await copyLink(lab, drawer.getByRole('button', { name: 'Copy a link to this exploration' }));
   const found = drawer.getByRole('region', { name: 'What can still happen' });
-  const said = await found.textContent();
-  await lab.world(CALM);
-  await follow(lab, link);
-  await expect(found).toHaveText(said!);
+  const resultText = await found.textContent();
+  await lab.world(CALM_SCENARIO);
+  await followLink(lab, link);
+  await expect(found).toHaveText(resultText!);
 });

@@ -1,8 +1,8 @@
 // A sample lecture with three cues, two of which have questions. Used by end-to-end tests and screenshots.
 import type { Page } from '@playwright/test';
-import { expect, type Lab } from './lab.ts';
+import { expect, type LabPage } from './lab.ts';
 
-export const WORLD = `
+export const LECTURE_SCENARIO = `
 title The leader dies in class
 cluster 5 seed=4 clients=2
 timeout n1
@@ -19,7 +19,7 @@ interface Cue {
   readonly why?: string;
 }
 
-export const CUES: readonly [Cue, Cue, Cue] = [
+export const SAMPLE_CUES: readonly [Cue, Cue, Cue] = [
   {
     title: 'n1 leads: every command goes through it',
     notes: 'Let them count the messages first.',
@@ -54,14 +54,14 @@ export async function makeCue(page: Page, { title, notes, ask, answers = [], why
 }
 
 /** Creates a run with three cues and leaves the playhead at the third. */
-export async function prepare(lab: Lab): Promise<void> {
+export async function prepareSampleLecture(lab: LabPage): Promise<void> {
   const { page } = lab;
-  await lab.openWorld(WORLD);
-  await makeCue(page, CUES[0]);
+  await lab.openWorld(LECTURE_SCENARIO);
+  await makeCue(page, SAMPLE_CUES[0]);
   await page.keyboard.press('x');
   await expect(lab.card(1)).toHaveAttribute('data-status', 'crashed');
-  await makeCue(page, CUES[1]);
+  await makeCue(page, SAMPLE_CUES[1]);
   await lab.until('leader');
-  await makeCue(page, CUES[2]);
+  await makeCue(page, SAMPLE_CUES[2]);
   await expect.poll(async () => (await lab.run()).bookmarks.map((b) => b.question?.answers.length)).toEqual([3, undefined, 0]);
 }

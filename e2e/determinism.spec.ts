@@ -1,21 +1,21 @@
 // Built-in scenarios must give identical digests in Node and in the browser, both when opened from text and when loaded from a trace that
 // Node saved thousands of events later.
-import { printDigest } from '../src/base/digest.ts';
-import { onlyTitle } from '../src/core/history/about.ts';
+import { formatDigest } from '../src/base/digest.ts';
+import { titleOnlyAnnotations } from '../src/core/history/about.ts';
 import { Moment } from '../src/core/history/moment.ts';
 import { openScenario, type OpenedScenario } from '../src/core/scenario/open-scenario.ts';
-import { WORLDS, type ReadyWorld } from '../src/core/scenario/worlds.ts';
+import { BUILT_IN_SCENARIOS, type BuiltInScenario } from '../src/core/scenario/worlds.ts';
 import { writeTrace } from '../src/core/trace/trace-file.ts';
-import { expect, test, type Lab } from './lab.ts';
+import { expect, test, type LabPage } from './lab.ts';
 
-const EVENTS_ON = 4_000;
-const SAMPLE = WORLDS.filter((_, i) => i % 12 === 0);
+const EXTRA_EVENTS = 4_000;
+const SAMPLE = BUILT_IN_SCENARIOS.filter((_, i) => i % 12 === 0);
 const WORLD_SETS = [
   { name: 'a sample of the ready worlds', worlds: SAMPLE, tag: [] },
-  { name: 'all other ready worlds', worlds: WORLDS.filter((world) => !SAMPLE.includes(world)), tag: ['@soak'] },
+  { name: 'all other ready worlds', worlds: BUILT_IN_SCENARIOS.filter((world) => !SAMPLE.includes(world)), tag: ['@soak'] },
 ];
 
-function opened(world: ReadyWorld): OpenedScenario {
+function openPreset(world: BuiltInScenario): OpenedScenario {
   const result = openScenario(world.text);
   if (!result.ok) throw new Error(result.error);
   return result.value;
@@ -28,9 +28,9 @@ function execute({ header, journal }: OpenedScenario, events: number): Moment {
   return moment;
 }
 
-async function isThere(lab: Lab, { event, world }: Moment): Promise<void> {
+async function expectSameDigest(lab: LabPage, { event, world }: Moment): Promise<void> {
   const shown = await lab.digest();
-  expect({ event: shown.event, digest: shown.digest }).toEqual({ event, digest: printDigest(world.digest()) });
+  expect({ event: shown.event, digest: shown.digest }).toEqual({ event, digest: formatDigest(world.digest()) });
 }
 
 for (const { name, worlds, tag } of WORLD_SETS) {
@@ -39,7 +39,7 @@ for (const { name, worlds, tag } of WORLD_SETS) {
     for (const world of worlds)
       await test.step(world.title, async () => {
         await lab.world(world.text);
-        await isThere(lab, execute(opened(world), (await lab.digest()).event));
+        await expectSameDigest(lab, execute(openPreset(world), (await lab.digest()).event));
       });
   });
 
@@ -47,11 +47,11 @@ for (const { name, worlds, tag } of WORLD_SETS) {
     await lab.openPaused();
     for (const world of worlds)
       await test.step(world.title, async () => {
-        const { header, journal, startEvent } = opened(world);
-        const far = execute(opened(world), startEvent + EVENTS_ON);
-        const branch = { id: 1, name: 'First run', parent: null, forkEvent: 0, tip: far.event };
-        const run = { ...onlyTitle(world.title), header, branches: [branch], journal: new Map([[1, journal]]), current: 1 };
-        const digests = new Map([[1, [{ event: far.event, digest: far.world.digest() }]]]);
+        const { header, journal, startEvent } = openPreset(world);
+        const finalState = execute(openPreset(world), startEvent + EXTRA_EVENTS);
+        const branch = { id: 1, name: 'First run', parent: null, forkEvent: 0, tip: finalState.event };
+        const run = { ...titleOnlyAnnotations(world.title), header, branches: [branch], journal: new Map([[1, journal]]), current: 1 };
+        const digests = new Map([[1, [{ event: finalState.event, digest: finalState.world.digest() }]]]);
         const before = (await lab.run()).id;
         const choosing = page.waitForEvent('filechooser');
         await lab.button('Open a saved run').click();
@@ -59,7 +59,7 @@ for (const { name, worlds, tag } of WORLD_SETS) {
           await choosing
         ).setFiles({ name: 'run.synod.json', mimeType: 'application/json', buffer: Buffer.from(writeTrace(run, digests)) });
         await expect.poll(async () => (await lab.run()).id).not.toBe(before);
-        await isThere(lab, far);
+        await expectSameDigest(lab, finalState);
         await expect(lab.notice(/was opened in part|was not opened/)).toHaveCount(0);
       });
   });

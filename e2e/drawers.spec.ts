@@ -1,9 +1,9 @@
 // Opens and uses every drawer, and checks that live controls affect the running world.
-import { WORLDS } from '../src/core/scenario/worlds.ts';
-import { CALM, expect, test, textOn, type Lab } from './lab.ts';
+import { BUILT_IN_SCENARIOS } from '../src/core/scenario/worlds.ts';
+import { CALM_SCENARIO, expect, test, findPageText, type LabPage } from './lab.ts';
 
 /** Mean virtual time from request to acknowledgement over c1's next `commands` commands, in microseconds. */
-async function commitLatency(lab: Lab, commands: number): Promise<number> {
+async function commitLatency(lab: LabPage, commands: number): Promise<number> {
   let sum = 0;
   const acknowledged = async (): Promise<number> => (await lab.frame()).clients.find((c) => c.name === 'c1')!.acknowledged;
   for (let n = 0; n < commands; n++) {
@@ -18,7 +18,7 @@ async function commitLatency(lab: Lab, commands: number): Promise<number> {
 }
 
 test('Disks: raising the sync latency slows commits in the running world', async ({ lab, page }) => {
-  await lab.openWorld(CALM.replace('clients=2', 'clients=1 jitter=0ms reads=0%'));
+  await lab.openWorld(CALM_SCENARIO.replace('clients=2', 'clients=1 jitter=0ms reads=0%'));
   const fast = await commitLatency(lab, 3);
   const drawer = await lab.openDrawer('Disks');
   const { event } = await lab.digest();
@@ -34,7 +34,7 @@ test('Disks: raising the sync latency slows commits in the running world', async
 });
 
 test("Disks: one node's latency can be changed by keyboard and reset", async ({ lab }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   const drawer = await lab.openDrawer('Disks');
   await drawer.getByRole('radio', { name: 'Each node its own' }).click();
   const slider = drawer.getByRole('slider', { name: 'n2', exact: true });
@@ -47,7 +47,7 @@ test("Disks: one node's latency can be changed by keyboard and reset", async ({ 
 });
 
 test('Network: the leader can be partitioned off and the partition healed', async ({ lab, page }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   const drawer = await lab.openDrawer('Network');
   await drawer.getByRole('button', { name: 'Leader alone' }).click();
   await drawer.getByRole('button', { name: 'Cut between the sides' }).click();
@@ -60,7 +60,7 @@ test('Network: the leader can be partitioned off and the partition healed', asyn
 });
 
 test('Network: loss and delay in the running world', async ({ lab }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   const drawer = await lab.openDrawer('Network');
   const slider = drawer.getByRole('slider', { name: 'Loss', exact: true });
   await slider.focus();
@@ -71,7 +71,7 @@ test('Network: loss and delay in the running world', async ({ lab }) => {
 });
 
 test('Cluster: changing to seven nodes offers a new world', async ({ lab, page }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   const drawer = await lab.openDrawer('Cluster');
   const nodes = drawer.getByRole('slider', { name: 'Nodes' });
   await nodes.focus();
@@ -84,32 +84,32 @@ test('Cluster: changing to seven nodes offers a new world', async ({ lab, page }
 });
 
 test('Cluster: disabling a rule needs confirmation and shows a warning', async ({ lab, page }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   const drawer = await lab.openDrawer('Cluster');
   await drawer.getByRole('switch', { name: 'Own value' }).click();
   await drawer.getByRole('button', { name: 'Begin the broken world' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Begin it' }).click();
-  await expect(textOn(page, 'Broken on purpose: this is not Paxos.')).toBeVisible();
+  await expect(findPageText(page, 'Broken on purpose: this is not Paxos.')).toBeVisible();
 });
 
 test('Checks: every check is listed, and a broken world stops at the failing one', async ({ lab, page }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   const drawer = await lab.openDrawer('Checks');
   for (const id of ['I1', 'I2', 'I3', 'I4', 'I5', 'I6', 'I7', 'I8', 'I9'])
     await expect(drawer.getByText(id, { exact: true })).toBeVisible();
-  await lab.world(WORLDS.find((w) => w.id === 'own-value')!.text);
+  await lab.world(BUILT_IN_SCENARIOS.find((w) => w.id === 'own-value')!.text);
   await lab.button('Play').click();
-  await expect(textOn(page, /^I5 does not hold at event/)).toBeVisible();
-  await expect(textOn(page, 'Broken on purpose: this is not Paxos.')).toBeVisible();
+  await expect(findPageText(page, /^I5 does not hold at event/)).toBeVisible();
+  await expect(findPageText(page, 'Broken on purpose: this is not Paxos.')).toBeVisible();
   await expect(lab.button('Play')).toBeVisible();
 });
 
 test('Worlds: all are listed, and one from each group opens paused and plays', { tag: '@soak' }, async ({ lab, page }) => {
   await lab.openPaused();
   const drawer = await lab.openDrawer('Worlds');
-  expect(WORLDS.length).toBeGreaterThanOrEqual(8);
-  await expect(drawer.locator('.world-open')).toHaveCount(WORLDS.length);
-  for (const world of WORLDS.filter((w, i) => WORLDS.findIndex((other) => other.group === w.group) === i))
+  expect(BUILT_IN_SCENARIOS.length).toBeGreaterThanOrEqual(8);
+  await expect(drawer.locator('.world-open')).toHaveCount(BUILT_IN_SCENARIOS.length);
+  for (const world of BUILT_IN_SCENARIOS.filter((w, i) => BUILT_IN_SCENARIOS.findIndex((other) => other.group === w.group) === i))
     await test.step(world.title, async () => {
       await drawer
         .locator('.world')
@@ -120,11 +120,11 @@ test('Worlds: all are listed, and one from each group opens paused and plays', {
       // The world opens paused. Ask the engine for the event, because the frame may still show the previous world.
       const { event } = await lab.digest();
       await drawer.getByRole('button', { name: 'Play it' }).click();
-      const moves = async (): Promise<boolean> => {
+      const hasAdvanced = async (): Promise<boolean> => {
         const shown = await lab.frame();
         return (shown.event > event || shown.violation !== null) && shown.event <= (await lab.digest()).event;
       };
-      await expect.poll(moves).toBe(true);
+      await expect.poll(hasAdvanced).toBe(true);
     });
 });
 
@@ -137,7 +137,7 @@ test('Help: shows the glossary and links to the keyboard shortcuts', async ({ la
 });
 
 test('Events: can be filtered by text, and link to their causes', async ({ lab, page }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   await page.keyboard.press('x');
   await lab.until('leader n2 or leader n3');
   await page.keyboard.press('/');

@@ -1,11 +1,11 @@
 // A run from a legacy engine opens unchanged, and migrates to the current engine only on request.
 import { readFileSync } from 'node:fs';
 import { lessonForEngine3, NEEDS_ENGINE_3 } from '../src/runtime/engines/testing.ts';
-import { expect, test, type Lab } from './lab.ts';
+import { expect, test, type LabPage } from './lab.ts';
 
-const OLD = readFileSync(new URL('../tools/released/engine-3/world-leader-dies.synod', import.meta.url), 'utf8');
+const LEGACY_TRACE = readFileSync(new URL('../tools/released/engine-3/world-leader-dies.synod', import.meta.url), 'utf8');
 
-const drop = (lab: Lab, name: string, text: string): Promise<void> =>
+const drop = (lab: LabPage, name: string, text: string): Promise<void> =>
   lab.page.evaluate(
     ({ name, text }) => {
       const dataTransfer = new DataTransfer();
@@ -40,9 +40,9 @@ test('a scenario and a lesson that need a legacy engine run on it, with a notice
 
 test('a run saved by an earlier release opens unchanged and migrates to a new run on the current engine', async ({ lab, page }) => {
   await lab.openPaused();
-  await drop(lab, 'old.synod', OLD);
+  await drop(lab, 'old.synod', LEGACY_TRACE);
   await expect.poll(async () => (await lab.run()).title).toBe('world leader-dies');
-  const last = [...OLD.matchAll(/"digest":"(\w+)"/g)].at(-1)![1];
+  const last = [...LEGACY_TRACE.matchAll(/"digest":"(\w+)"/g)].at(-1)![1];
   expect((await lab.digest()).digest).toBe(last);
   // The model checker supports only the current engine.
   await page.keyboard.press('Shift+V');
@@ -58,7 +58,7 @@ test('a link from an earlier release opens unchanged, works in every drawer, con
   await lab.open(readFileSync(new URL('engine-3-link.txt', import.meta.url), 'utf8').trim());
   // Values recorded with that release.
   expect(await lab.digest()).toMatchObject({ digest: '19fdfb351c8b2b', event: 4050 });
-  await lab.still();
+  await lab.waitUntilPaused();
   // Legacy frames lack all newer fields. Any page error fails the test.
   await lab.card(2).click();
   for (const name of ['Cluster', 'Network', 'Disks', 'Clients', 'Checks', 'Numbers', 'This run', 'My runs']) {

@@ -28,7 +28,7 @@ test('a student explores the possible outcomes and plays each of them', { tag: '
   await expect(found.getByText('Not complete: more may be possible.')).toBeVisible();
 
   for (const value of ['x=2', 'x=1']) {
-    await lab.played(() => found.getByRole('button', { name: `Play: Slot 1: ${value}` }).click());
+    await lab.waitForPlayAfter(() => found.getByRole('button', { name: `Play: Slot 1: ${value}` }).click());
     await expect.poll(async () => (await lab.run()).branches.find((b) => b.current)?.name).toBe(`Slot 1: ${value}`);
     await expect(page.getByRole('region', { name: 'Log' }).getByText(value).first()).toBeVisible();
     await lab.pause();

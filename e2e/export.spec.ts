@@ -2,9 +2,9 @@
 import { readFile } from 'node:fs/promises';
 import type { Download, Locator } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
-import { EXPORTS } from '../src/core/trace/exports/formats.ts';
-import { MAX_PAGE_BYTES } from '../src/core/trace/stand-alone.ts';
-import { expect, test, type Lab } from './lab.ts';
+import { EXPORT_FORMATS } from '../src/core/trace/exports/formats.ts';
+import { MAX_STANDALONE_BYTES } from '../src/core/trace/stand-alone.ts';
+import { expect, test, type LabPage } from './lab.ts';
 
 const WORLD = `
 title A run to export
@@ -14,7 +14,7 @@ run until leader n1
 run until acknowledged 4
 `;
 
-async function openDialog(lab: Lab): Promise<Locator> {
+async function openDialog(lab: LabPage): Promise<Locator> {
   await lab.openWorld(WORLD);
   await lab.page.keyboard.press('Shift+S');
   const dialog = lab.page.getByRole('dialog', { name: 'Export' });
@@ -23,22 +23,22 @@ async function openDialog(lab: Lab): Promise<Locator> {
 }
 
 /** Moves through the formats with the arrow keys. */
-async function choose(dialog: Locator, format: string): Promise<void> {
+async function chooseFormat(dialog: Locator, format: string): Promise<void> {
   const radios = dialog.getByRole('radiogroup', { name: 'What to export' });
-  const wanted = radios.getByRole('radio', { name: format, exact: true });
+  const target = radios.getByRole('radio', { name: format, exact: true });
   await radios.getByRole('radio', { checked: true }).focus();
-  while (!(await wanted.isChecked())) await dialog.page().keyboard.press('ArrowDown');
+  while (!(await target.isChecked())) await dialog.page().keyboard.press('ArrowDown');
 }
 
 /** Selects an option in a horizontal radio group with the arrow keys. */
-async function pick(dialog: Locator, label: string, option: string): Promise<void> {
+async function pickOption(dialog: Locator, label: string, option: string): Promise<void> {
   const radios = dialog.getByRole('radiogroup', { name: label });
   await radios.getByRole('radio', { checked: true }).focus();
-  const wanted = radios.getByRole('radio', { name: option, exact: true });
-  while (!(await wanted.isChecked())) await dialog.page().keyboard.press('ArrowRight');
+  const target = radios.getByRole('radio', { name: option, exact: true });
+  while (!(await target.isChecked())) await dialog.page().keyboard.press('ArrowRight');
 }
 
-async function exported(dialog: Locator): Promise<{ readonly name: string; readonly bytes: Buffer }> {
+async function downloadExport(dialog: Locator): Promise<{ readonly name: string; readonly bytes: Buffer }> {
   const page = dialog.page();
   const downloading = page.waitForEvent('download');
   await dialog.getByRole('button', { name: 'Export', exact: true }).focus();
@@ -60,12 +60,12 @@ test('exports the current space-time diagram as SVG and PNG', async ({ lab, page
   await page.getByRole('button', { name: 'Export the diagram' }).press('Enter');
   const dialog = page.getByRole('dialog', { name: 'Export' });
   await expect(dialog.getByRole('img', { name: /space–time diagram/ })).toBeVisible();
-  const svg = await exported(dialog);
+  const svg = await downloadExport(dialog);
   expect(svg.name).toBe('a-run-to-export-space-time.svg');
   const text = svg.bytes.toString('utf8');
-  for (const words of ['>n3<', '>clients<', 'believes so']) expect(text).toContain(words);
-  await pick(dialog, 'File', 'PNG');
-  const png = await exported(dialog);
+  for (const expected of ['>n3<', '>clients<', 'believes so']) expect(text).toContain(expected);
+  await pickOption(dialog, 'File', 'PNG');
+  const png = await downloadExport(dialog);
   expect(png.name).toBe('a-run-to-export-space-time.png');
   expect(png.bytes.subarray(1, 4).toString('latin1')).toBe('PNG');
 });
@@ -73,7 +73,7 @@ test('exports the current space-time diagram as SVG and PNG', async ({ lab, page
 test('exports an image of the current state as SVG and PNG', { tag: '@smoke' }, async ({ lab, page }) => {
   const dialog = await openDialog(lab);
   const frame = await lab.frame();
-  const svg = await exported(dialog);
+  const svg = await downloadExport(dialog);
   expect(svg.name).toBe(`a-run-to-export-event-${frame.event}.svg`);
   const text = svg.bytes.toString('utf8');
   expect(text).toContain(`${frame.event.toLocaleString('en')} events`);
@@ -86,9 +86,9 @@ test('exports an image of the current state as SVG and PNG', { tag: '@smoke' }, 
     return [image.naturalWidth, image.naturalHeight];
   }, text);
   expect(drawn).toEqual([1280, 720]);
-  await pick(dialog, 'File', 'PNG');
-  await pick(dialog, 'Size', '3×');
-  const png = await exported(dialog);
+  await pickOption(dialog, 'File', 'PNG');
+  await pickOption(dialog, 'Size', '3×');
+  const png = await downloadExport(dialog);
   expect(png.bytes.subarray(1, 4).toString('latin1')).toBe('PNG');
   expect([png.bytes.readUInt32BE(16), png.bytes.readUInt32BE(20)]).toEqual([3840, 2160]);
 });
@@ -96,18 +96,18 @@ test('exports an image of the current state as SVG and PNG', { tag: '@smoke' }, 
 test('exports a captioned image per message, and rejects a range with too many', async ({ lab }) => {
   const dialog = await openDialog(lab);
   const { event } = await lab.frame();
-  await choose(dialog, 'Picture for each message');
+  await chooseFormat(dialog, 'Picture for each message');
   await setField(dialog, 'From event', event - 40);
-  const zip = await exported(dialog);
+  const zip = await downloadExport(dialog);
   const files = unzipSync(zip.bytes);
   const names = Object.keys(files);
-  const pictures = names.filter((n) => n.endsWith('.svg'));
-  const sentences = await lab.sentences();
+  const images = names.filter((n) => n.endsWith('.svg'));
+  const sentences = await lab.eventDescriptions();
   const html = strFromU8(files['index.html']!);
   const markdown = strFromU8(files['index.md']!);
-  expect(pictures.length).toBeGreaterThan(3);
-  expect(names.length).toBe(pictures.length + 2);
-  for (const [i, name] of pictures.entries()) {
+  expect(images.length).toBeGreaterThan(3);
+  expect(names.length).toBe(images.length + 2);
+  for (const [i, name] of images.entries()) {
     const number = Number(/^(\d+)-event-(\d+)\.svg$/.exec(name)![1]);
     const at = Number(/event-(\d+)/.exec(name)![1]);
     expect(number).toBe(i + 1);
@@ -120,7 +120,7 @@ test('exports a captioned image per message, and rejects a range with too many',
   await lab.page.keyboard.press('Escape');
   await lab.page.evaluate(() => window.synod.runUntil('acknowledged 120'));
   await lab.page.keyboard.press('Shift+S');
-  await pick(dialog, 'File', 'PNG');
+  await pickOption(dialog, 'File', 'PNG');
   await dialog.getByRole('button', { name: 'Whole run' }).focus();
   await lab.page.keyboard.press('Enter');
   await dialog.getByRole('button', { name: 'Export', exact: true }).click();
@@ -132,15 +132,15 @@ test('exports a captioned image per message, and rejects a range with too many',
 test('WebM and GIF videos have the duration shown in the dialog', { tag: '@soak' }, async ({ lab, page }) => {
   const dialog = await openDialog(lab);
   const { event } = await lab.frame();
-  await choose(dialog, 'Film');
+  await chooseFormat(dialog, 'Film');
   await setField(dialog, 'From event', event - 30);
-  const said = dialog.getByText(/a film of [\d.]+ seconds, \d+ pictures/);
-  await expect(said).toBeVisible();
-  const seconds = async (): Promise<number> => Number(/film of ([\d.]+) seconds/.exec((await said.textContent())!)![1]);
-  await pick(dialog, 'File', 'WebM');
-  const webm = await exported(dialog);
+  const estimate = dialog.getByText(/a film of [\d.]+ seconds, \d+ pictures/);
+  await expect(estimate).toBeVisible();
+  const seconds = async (): Promise<number> => Number(/film of ([\d.]+) seconds/.exec((await estimate.textContent())!)![1]);
+  await pickOption(dialog, 'File', 'WebM');
+  const webm = await downloadExport(dialog);
   expect(webm.bytes.subarray(0, 4).toString('hex')).toBe('1a45dfa3');
-  const film = await page.evaluate(
+  const metadata = await page.evaluate(
     async (bytes) => {
       const video = document.createElement('video');
       video.src = URL.createObjectURL(new Blob([new Uint8Array(bytes)], { type: 'video/webm' }));
@@ -152,10 +152,10 @@ test('WebM and GIF videos have the duration shown in the dialog', { tag: '@soak'
     },
     [...webm.bytes],
   );
-  expect(film).toMatchObject({ width: 1280, height: 720 });
-  expect(Math.abs(film.seconds - (await seconds()))).toBeLessThan(0.11);
-  await pick(dialog, 'File', 'GIF');
-  const gif = readGif((await exported(dialog)).bytes);
+  expect(metadata).toMatchObject({ width: 1280, height: 720 });
+  expect(Math.abs(metadata.seconds - (await seconds()))).toBeLessThan(0.11);
+  await pickOption(dialog, 'File', 'GIF');
+  const gif = readGif((await downloadExport(dialog)).bytes);
   expect(gif).toMatchObject({ width: 800, height: 450 });
   expect(gif.pictures).toBeGreaterThan(5);
   expect(Math.abs(gif.seconds - (await seconds()))).toBeLessThan(0.11);
@@ -165,7 +165,7 @@ test('WebM and GIF videos have the duration shown in the dialog', { tag: '@soak'
 function readGif(b: Buffer): { readonly width: number; readonly height: number; readonly pictures: number; readonly seconds: number } {
   expect(b.subarray(0, 6).toString('latin1')).toBe('GIF89a');
   let at = 13 + ((b[10]! & 0x80) === 0 ? 0 : 3 * 2 ** ((b[10]! & 7) + 1));
-  let [pictures, hundredths] = [0, 0];
+  let [images, hundredths] = [0, 0];
   const skipBlocks = (): void => {
     while (b[at]! !== 0) at += b[at]! + 1;
     at++;
@@ -176,32 +176,32 @@ function readGif(b: Buffer): { readonly width: number; readonly height: number; 
       at += 2;
     } else {
       expect(b[at]).toBe(0x2c);
-      pictures++;
+      images++;
       at += 11 + ((b[at + 9]! & 0x80) === 0 ? 0 : 3 * 2 ** ((b[at + 9]! & 7) + 1));
     }
     skipBlocks();
   }
-  return { width: b.readUInt16LE(6), height: b.readUInt16LE(8), pictures, seconds: hundredths / 100 };
+  return { width: b.readUInt16LE(6), height: b.readUInt16LE(8), pictures: images, seconds: hundredths / 100 };
 }
 
 test('exports every text format and the standalone page', { tag: '@soak' }, async ({ lab }) => {
   const dialog = await openDialog(lab);
   const { event } = await lab.frame();
-  for (const { title, extension } of EXPORTS)
+  for (const { title, extension } of EXPORT_FORMATS)
     await test.step(title, async () => {
-      await choose(dialog, title);
-      const { name, bytes } = await exported(dialog);
+      await chooseFormat(dialog, title);
+      const { name, bytes } = await downloadExport(dialog);
       expect(name).toBe(`a-run-to-export${extension}`);
       expect(bytes.length).toBeGreaterThan(100);
     });
-  await choose(dialog, 'Event lines');
+  await chooseFormat(dialog, 'Event lines');
   await setField(dialog, 'Up to event', 20);
-  const lines = (await exported(dialog)).bytes.toString('utf8').trim().split('\n');
+  const lines = (await downloadExport(dialog)).bytes.toString('utf8').trim().split('\n');
   expect(lines.every((l) => typeof JSON.parse(l) === 'object')).toBe(true);
-  await choose(dialog, 'Stand-alone page');
-  const page = await exported(dialog);
+  await chooseFormat(dialog, 'Stand-alone page');
+  const page = await downloadExport(dialog);
   expect(page.name).toBe('a-run-to-export.html');
-  expect(page.bytes.length).toBeLessThan(MAX_PAGE_BYTES);
+  expect(page.bytes.length).toBeLessThan(MAX_STANDALONE_BYTES);
   expect(page.bytes.toString('utf8')).toContain(`data-event="${event}"`);
 });
 
@@ -210,7 +210,7 @@ test('a long export shows progress, continues while the dialog is closed, and ca
   await page.keyboard.press('Escape');
   await page.evaluate(() => window.synod.runUntil('acknowledged 400'));
   await page.keyboard.press('Shift+S');
-  await choose(dialog, 'Film');
+  await chooseFormat(dialog, 'Film');
   await dialog.getByRole('button', { name: 'Whole run' }).click();
   await dialog.getByRole('combobox', { name: 'Speed' }).focus();
   await page.keyboard.press('Enter');
@@ -227,6 +227,6 @@ test('a long export shows progress, continues while the dialog is closed, and ca
   await expect(dialog.getByRole('button', { name: 'Export', exact: true })).toBeVisible();
   await expect(dialog.getByRole('status')).toHaveText('');
   // A new export can start immediately.
-  await choose(dialog, 'Picture');
-  expect((await exported(dialog)).name).toMatch(/\.svg$/);
+  await chooseFormat(dialog, 'Picture');
+  expect((await downloadExport(dialog)).name).toMatch(/\.svg$/);
 });

@@ -22,14 +22,14 @@ test(
   { tag: '@smoke' },
   async ({ lab, page }) => {
     await lab.openWorld(OPEN_SLOTS);
-    await expect(lab.head()).toHaveText('n5 leads ballot 1.n5');
+    await expect(lab.leaderStatus()).toHaveText('n5 leads ballot 1.n5');
 
     await test.step('crash', async () => {
       await page.getByRole('group', { name: 'Something to try' }).getByRole('button', { name: 'Crash the leader' }).click();
       await expect(lab.card(5)).toHaveAttribute('data-status', 'crashed');
       await expect(lab.event(/^n5 crashes/).first()).toBeVisible();
       await expect(page.locator('.log-row[data-status="crashed"]')).toContainText('n5');
-      await expect(lab.head()).toHaveText('Nobody leads');
+      await expect(lab.leaderStatus()).toHaveText('Nobody leads');
     });
 
     await test.step('a gap: slot 9 is voted for above slot 8', async () => {
@@ -41,7 +41,7 @@ test(
       await lab.until('leader');
       const { leader } = await lab.frame();
       await expect(lab.card(leader!.node)).toHaveAttribute('data-role', 'leader');
-      await expect(lab.head()).toHaveText(`n${leader!.node} leads ballot ${leader!.ballot.text}`);
+      await expect(lab.leaderStatus()).toHaveText(`n${leader!.node} leads ballot ${leader!.ballot.text}`);
       await expect(lab.event(`n${leader!.node} leads ${leader!.ballot.text}`).first()).toBeVisible();
       await expect(page.locator('.track-leader').last()).toHaveAttribute('data-node', String(leader!.node));
       await expect(lab.event(/In slot 8 no promise reported a vote: it proposes a no-op under 2\.n\d/).first()).toBeVisible();
@@ -80,7 +80,7 @@ test('the README screenshot: a new leader fills the gap shortly after the crash'
   await page.keyboard.press('x');
   await lab.until('filling 8');
   await page.keyboard.press('m');
-  await lab.settled();
+  await lab.waitForFrame();
   const { leader, flights, log } = await lab.frame();
   expect(leader).not.toBeNull();
   expect(flights.length).toBeGreaterThan(0);

@@ -1,11 +1,11 @@
 // A saved run reopens byte for byte. An invalid file is rejected with a message and leaves the open run unchanged.
 import { readFile } from 'node:fs/promises';
-import { CALM, expect, test, type Lab } from './lab.ts';
+import { CALM_SCENARIO, expect, test, type LabPage } from './lab.ts';
 
-const OTHER = CALM.replace('title A calm cluster', 'title Another cluster').replace('seed=3', 'seed=4');
+const OTHER_SCENARIO = CALM_SCENARIO.replace('title A calm cluster', 'title Another cluster').replace('seed=3', 'seed=4');
 
 /** Clicks Save and returns the downloaded file's name and text. */
-async function save(lab: Lab): Promise<{ readonly name: string; readonly text: string }> {
+async function save(lab: LabPage): Promise<{ readonly name: string; readonly text: string }> {
   const downloading = lab.page.waitForEvent('download');
   await lab.button('Save the run as a file').click();
   const download = await downloading;
@@ -13,14 +13,14 @@ async function save(lab: Lab): Promise<{ readonly name: string; readonly text: s
 }
 
 /** Opens a file through the file picker. */
-async function choose(lab: Lab, name: string, text: string): Promise<void> {
+async function openViaPicker(lab: LabPage, name: string, text: string): Promise<void> {
   const choosing = lab.page.waitForEvent('filechooser');
   await lab.button('Open a saved run').click();
   await (await choosing).setFiles({ name, mimeType: 'application/json', buffer: Buffer.from(text) });
 }
 
 test('a run with a crash and a branch has the same digests after saving and reopening', { tag: '@smoke' }, async ({ lab, page }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   const early = await lab.digest();
   await page.keyboard.press('x');
   await lab.until('leader n2 or leader n3');
@@ -33,10 +33,10 @@ test('a run with a crash and a branch has the same digests after saving and reop
   expect(file.name).toBe('a-calm-cluster.synod.json');
   await expect(lab.notice(`Saved as ${file.name}`)).toBeVisible();
 
-  await lab.world(OTHER);
-  await choose(lab, file.name, file.text);
+  await lab.world(OTHER_SCENARIO);
+  await openViaPicker(lab, file.name, file.text);
   await expect.poll(async () => (await lab.run()).title).toBe('A calm cluster');
-  await lab.settled();
+  await lab.waitForFrame();
   expect(await lab.digest()).toEqual(second);
   await expect(lab.notice(/was opened in part/)).toHaveCount(0);
   await page
@@ -56,37 +56,37 @@ test('a run with a crash and a branch has the same digests after saving and reop
 
 interface BadFile {
   readonly name: string;
-  readonly spoil: (text: string) => string;
-  readonly says: RegExp;
+  readonly corrupt: (text: string) => string;
+  readonly expectedError: RegExp;
 }
 
-const BAD: readonly BadFile[] = [
-  { name: 'truncated', spoil: (t) => t.slice(0, Math.floor(t.length * 0.7)), says: /expected|missing/ },
-  { name: 'of another program', spoil: () => '{"format":"something-else","version":1}\n', says: /this is no trace of Synod/ },
+const BAD_FILES: readonly BadFile[] = [
+  { name: 'truncated', corrupt: (t) => t.slice(0, Math.floor(t.length * 0.7)), expectedError: /expected|missing/ },
+  { name: 'of another program', corrupt: () => '{"format":"something-else","version":1}\n', expectedError: /this is no trace of Synod/ },
   {
     name: 'with names that every object has',
-    spoil: (t) => t.replace('"title":', '"__proto__":{"polluted":true},"title":'),
-    says: /__proto__/,
+    corrupt: (t) => t.replace('"title":', '"__proto__":{"polluted":true},"title":'),
+    expectedError: /__proto__/,
   },
   {
     name: 'with a cluster of a million nodes',
-    spoil: (t) => t.replace(/"nodes":\d+/, '"nodes":1000000'),
-    says: /nodes.*expected|expected.*nodes|1000000|1,000,000/i,
+    corrupt: (t) => t.replace(/"nodes":\d+/, '"nodes":1000000'),
+    expectedError: /nodes.*expected|expected.*nodes|1000000|1,000,000/i,
   },
-  { name: 'of nothing', spoil: () => '', says: /empty|expected/ },
-  { name: 'of noise', spoil: () => '\u0000\u0001\u0002 not even JSON', says: /expected/ },
+  { name: 'of nothing', corrupt: () => '', expectedError: /empty|expected/ },
+  { name: 'of noise', corrupt: () => '\u0000\u0001\u0002 not even JSON', expectedError: /expected/ },
 ];
 
 test('an invalid file is rejected with a message, and the open run is unchanged', async ({ lab }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   const { text } = await save(lab);
   const before = await lab.digest();
-  for (const { name, spoil, says } of BAD)
+  for (const { name, corrupt, expectedError } of BAD_FILES)
     await test.step(name, async () => {
-      await choose(lab, `${name}.synod.json`, spoil(text));
+      await openViaPicker(lab, `${name}.synod.json`, corrupt(text));
       const notice = lab.notice(`${name}.synod.json was not opened`);
       await expect(notice).toBeVisible();
-      await expect(notice.locator('p')).toHaveText(says);
+      await expect(notice.locator('p')).toHaveText(expectedError);
       await expect(notice.locator('p')).toHaveText(/\.$/);
       expect(await lab.digest()).toEqual(before);
     });

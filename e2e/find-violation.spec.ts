@@ -1,12 +1,12 @@
 // Violation search: disable a rule, search for a violation, and play the run up to it.
 import { readFile } from 'node:fs/promises';
 import { openScenario } from '../src/core/scenario/open-scenario.ts';
-import { CALM, expect, test, type Lab } from './lab.ts';
+import { CALM_SCENARIO, expect, test, type LabPage } from './lab.ts';
 
-const found = (lab: Lab) => lab.drawer('Find a violation').getByRole('region', { name: /does not hold in seed/ });
+const resultRegion = (lab: LabPage) => lab.drawer('Find a violation').getByRole('region', { name: /does not hold in seed/ });
 
 test('by keyboard: a rule is disabled, and a violation is found, shrunk, played and flagged', async ({ lab, page }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   const { keyboard } = page;
   await keyboard.press('v');
   const drawer = lab.drawer('Find a violation');
@@ -30,16 +30,16 @@ test('by keyboard: a rule is disabled, and a violation is found, shrunk, played 
     for (const _ of ['from seed', 'to seed', 'begin']) await keyboard.press('Tab');
     await expect(begin).toBeFocused();
     await keyboard.press('Enter');
-    await expect(found(lab)).toBeVisible();
+    await expect(resultRegion(lab)).toBeVisible();
     await expect(drawer.getByRole('status')).toContainText('The search is over.');
-    await expect(found(lab).getByRole('row', { name: /^Events/ })).toBeVisible();
+    await expect(resultRegion(lab).getByRole('row', { name: /^Events/ })).toBeVisible();
     await expect(begin).toBeFocused();
   });
 
   await test.step('the run plays up to the violation', async () => {
     await keyboard.press('Tab');
-    await expect(found(lab).getByRole('button', { name: 'Play it' })).toBeFocused();
-    await lab.played(() => keyboard.press('Enter'));
+    await expect(resultRegion(lab).getByRole('button', { name: 'Play it' })).toBeFocused();
+    await lab.waitForPlayAfter(() => keyboard.press('Enter'));
     await expect
       .poll(async () => (await lab.run()).title)
       .toMatch(/^I\d+ is violated without a rule \(promise-before-sync\): seed \d+, made smaller$/);
@@ -55,28 +55,28 @@ test('by keyboard: a rule is disabled, and a violation is found, shrunk, played 
     await expect(drawer).toHaveCount(0);
     await expect(lab.card(1)).toBeVisible();
     await keyboard.press('v');
-    await expect(found(lab)).toBeVisible();
+    await expect(resultRegion(lab)).toBeVisible();
   });
 });
 
 test('the result can be saved as a scenario that reproduces the violation', async ({ lab, page }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   await page.keyboard.press('v');
   const drawer = lab.drawer('Find a violation');
   await drawer.getByRole('combobox', { name: 'Rule turned off' }).click();
   await page.getByRole('option', { name: /^Reply early/ }).click();
   await drawer.getByRole('button', { name: 'Find a violation', exact: true }).click();
-  await expect(found(lab)).toBeVisible();
-  const [download] = await Promise.all([page.waitForEvent('download'), found(lab).getByRole('button', { name: 'Save' }).click()]);
+  await expect(resultRegion(lab)).toBeVisible();
+  const [download] = await Promise.all([page.waitForEvent('download'), resultRegion(lab).getByRole('button', { name: 'Save' }).click()]);
   expect(download.suggestedFilename()).toMatch(/^seed-\d+-I9\.scenario\.txt$/);
   const opened = openScenario(await readFile(await download.path(), 'utf8'));
   expect(opened.ok && opened.value.violation?.invariant).toBe('I9');
-  await found(lab).getByText('Its scenario').click();
-  await expect(found(lab).locator('pre')).toContainText('break=reply-early');
+  await resultRegion(lab).getByText('Its scenario').click();
+  await expect(resultRegion(lab).locator('pre')).toContainText('break=reply-early');
 });
 
 test('with all rules on, the search reports no violation; it can be stopped, and rejects an invalid seed range', async ({ lab, page }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   const checks = await lab.openDrawer('Checks');
   await checks.getByRole('radio', { name: 'Search' }).click();
   const drawer = lab.drawer('Find a violation');

@@ -2,91 +2,93 @@
 import type { Page } from '@playwright/test';
 
 /** Waits for the layout to settle, then returns a description of each problem found. */
-export async function faults(page: Page): Promise<string[]> {
+export async function findLayoutProblems(page: Page): Promise<string[]> {
   await page.evaluate(async () => {
     for (let i = 0; i < 3; i++) await new Promise((done) => requestAnimationFrame(done));
   });
-  return page.evaluate(look);
+  return page.evaluate(inspectLayout);
 }
 
 /** Runs in the page. */
-function look(): string[] {
-  const LEAST_TARGET = 40;
-  const LEAST_TEXT = 12;
+function inspectLayout(): string[] {
+  const MIN_TARGET_PX = 40;
+  const MIN_FONT_PX = 12;
   // Safari zooms in when a field with a smaller font gets focus.
-  const LEAST_FIELD = 16;
+  const MIN_FIELD_FONT_PX = 16;
   // Six lines of text.
-  const LEAST_LESSON = 132;
+  const MIN_LESSON_HEIGHT_PX = 132;
   // Elements in data visualizations are exempt, because lists and buttons offer the same actions.
-  const DATA = '.stage-picture, .timeline, .log-grid, .events-rows, .space-time, .unseen, .shell-skips';
+  const EXEMPT_SELECTOR = '.stage-picture, .timeline, .log-grid, .events-rows, .space-time, .unseen, .shell-skips';
   // These elements scroll horizontally by design.
-  const SIDEWAYS = '.events-topics, .grades-table';
-  const found = new Set<string>();
+  const SCROLLS_HORIZONTALLY = '.events-topics, .grades-table';
+  const problems = new Set<string>();
   const nameOf = (e: Element): string => (e.getAttribute('aria-label') ?? e.textContent ?? '').trim().slice(0, 40);
-  const shown = (e: Element): boolean => e.checkVisibility({ opacityProperty: true, visibilityProperty: true });
-  const front = document.querySelector('.kit-dialog') ?? document.body;
-  if (document.documentElement.scrollWidth > innerWidth) found.add(`the page is ${document.documentElement.scrollWidth} px wide`);
+  const isVisible = (e: Element): boolean => e.checkVisibility({ opacityProperty: true, visibilityProperty: true });
+  const root = document.querySelector('.kit-dialog') ?? document.body;
+  if (document.documentElement.scrollWidth > innerWidth) problems.add(`the page is ${document.documentElement.scrollWidth} px wide`);
 
-  const body = front.querySelector('.stage-body')?.getBoundingClientRect();
-  const cards = [...front.querySelectorAll('.stage-node-ground, .stage-client > rect')].map((e) => ({
+  const body = root.querySelector('.stage-body')?.getBoundingClientRect();
+  const cards = [...root.querySelectorAll('.stage-node-ground, .stage-client > rect')].map((e) => ({
     name: nameOf(e.parentElement!),
     box: e.getBoundingClientRect(),
   }));
   for (const [i, a] of cards.entries()) {
     if (body !== undefined && (a.box.left < body.left - 1 || a.box.right > body.right + 1 || a.box.bottom > body.bottom + 1))
-      found.add(`${a.name} lies outside of the stage`);
+      problems.add(`${a.name} lies outside of the stage`);
     for (const b of cards.slice(i + 1)) {
-      const across = Math.min(a.box.right, b.box.right) - Math.max(a.box.left, b.box.left);
-      const down = Math.min(a.box.bottom, b.box.bottom) - Math.max(a.box.top, b.box.top);
-      if (across > 1 && down > 1) found.add(`${a.name} and ${b.name} overlap`);
+      const overlapX = Math.min(a.box.right, b.box.right) - Math.max(a.box.left, b.box.left);
+      const overlapY = Math.min(a.box.bottom, b.box.bottom) - Math.max(a.box.top, b.box.top);
+      if (overlapX > 1 && overlapY > 1) problems.add(`${a.name} and ${b.name} overlap`);
     }
   }
 
-  for (const e of front.querySelectorAll('button, input, select, textarea, [role=tab], [role=radio], [role=switch]')) {
-    if (e.closest(DATA) !== null || e.ariaHidden === 'true' || !shown(e)) continue;
+  for (const e of root.querySelectorAll('button, input, select, textarea, [role=tab], [role=radio], [role=switch]')) {
+    if (e.closest(EXEMPT_SELECTOR) !== null || e.ariaHidden === 'true' || !isVisible(e)) continue;
     if (
       e instanceof HTMLButtonElement &&
       e.innerText.trim() === '' &&
       e.labels.length === 0 &&
       !e.matches('[aria-label], [aria-labelledby]')
     )
-      found.add(`a button has no name (${nameOf(e) || e.className})`);
+      problems.add(`a button has no name (${nameOf(e) || e.className})`);
     // The touch target includes a checkbox's label and a switch's `::before` overlay.
     const box = ((e.matches('[type=checkbox], [type=radio]') ? e.closest('label') : null) ?? e).getBoundingClientRect();
     const area = getComputedStyle(e, '::before');
     const { left, right } = box;
     const width = Math.max(box.width, parseFloat(area.width) || 0);
     const height = Math.max(box.height, parseFloat(area.height) || 0);
-    if ((left < -1 || right > innerWidth + 1) && e.closest(SIDEWAYS) === null) found.add(`${nameOf(e)} is cut off`);
-    if (Math.min(width, height) < LEAST_TARGET - 0.5) found.add(`${nameOf(e)} is ${Math.round(width)} × ${Math.round(height)} px`);
+    if ((left < -1 || right > innerWidth + 1) && e.closest(SCROLLS_HORIZONTALLY) === null) problems.add(`${nameOf(e)} is cut off`);
+    if (Math.min(width, height) < MIN_TARGET_PX - 0.5) problems.add(`${nameOf(e)} is ${Math.round(width)} × ${Math.round(height)} px`);
   }
 
-  for (const e of front.querySelectorAll('textarea, select, input:not([type=checkbox], [type=radio], [type=range], [type=file])')) {
+  for (const e of root.querySelectorAll('textarea, select, input:not([type=checkbox], [type=radio], [type=range], [type=file])')) {
     const size = parseFloat(getComputedStyle(e).fontSize);
-    if (shown(e) && size < LEAST_FIELD) found.add(`the field “${nameOf(e)}” has letters of ${size} px`);
+    if (isVisible(e) && size < MIN_FIELD_FONT_PX) problems.add(`the field “${nameOf(e)}” has letters of ${size} px`);
   }
 
-  for (const e of front.querySelectorAll('.phone-tabs :is(.events-filter, .inspector > .kit-panel-head > h2)')) {
+  for (const e of root.querySelectorAll('.phone-tabs :is(.events-filter, .inspector > .kit-panel-head > h2)')) {
     const [tabs, box] = [e.closest('.phone-tabs')!.querySelector('.phone-tablist')!.getBoundingClientRect(), e.getBoundingClientRect()];
-    if (box.left < tabs.right - 1 && box.top < tabs.bottom) found.add(`the tabs cover ${e.className || nameOf(e)}`);
+    if (box.left < tabs.right - 1 && box.top < tabs.bottom) problems.add(`the tabs cover ${e.className || nameOf(e)}`);
   }
 
   const lesson = document.querySelector('.lesson-body');
-  if (lesson !== null && shown(lesson) && lesson.clientHeight < LEAST_LESSON) found.add(`the lesson’s text has ${lesson.clientHeight} px`);
-  for (const e of front.querySelectorAll('.rail-button'))
-    if (e.scrollWidth > e.clientWidth) found.add(`${nameOf(e)} is wider than its button`);
+  if (lesson !== null && isVisible(lesson) && lesson.clientHeight < MIN_LESSON_HEIGHT_PX)
+    problems.add(`the lesson’s text has ${lesson.clientHeight} px`);
+  for (const e of root.querySelectorAll('.rail-button'))
+    if (e.scrollWidth > e.clientWidth) problems.add(`${nameOf(e)} is wider than its button`);
 
-  const walker = document.createTreeWalker(front, NodeFilter.SHOW_TEXT);
+  const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
   while (walker.nextNode()) {
     const element = walker.currentNode.parentElement!;
-    const words = walker.currentNode.textContent!.trim();
-    if (words === '' || element.closest('.unseen, .shell-skips, .log-probe, script, style, noscript') !== null || !shown(element)) continue;
+    const text = walker.currentNode.textContent!.trim();
+    if (text === '' || element.closest('.unseen, .shell-skips, .log-probe, script, style, noscript') !== null || !isVisible(element))
+      continue;
     const size = parseFloat(getComputedStyle(element).fontSize);
-    if (size < LEAST_TEXT - 0.1) found.add(`“${words.slice(0, 30)}” is ${size.toFixed(1)} px high`);
+    if (size < MIN_FONT_PX - 0.1) problems.add(`“${text.slice(0, 30)}” is ${size.toFixed(1)} px high`);
   }
-  for (const e of front.querySelectorAll('.clock-time, .shell-world-title')) {
+  for (const e of root.querySelectorAll('.clock-time, .shell-world-title')) {
     const { left, right, width } = e.getBoundingClientRect();
-    if (shown(e) && (left < 0 || right > innerWidth || width < 30)) found.add(`${e.className} is cut off`);
+    if (isVisible(e) && (left < 0 || right > innerWidth || width < 30)) problems.add(`${e.className} is cut off`);
   }
-  return [...found];
+  return [...problems];
 }

@@ -1,7 +1,7 @@
-import { settle } from '../tools/pictures/settle.ts';
+import { waitForStablePage } from '../tools/pictures/settle.ts';
 import { expect, test } from './lab.ts';
 
-const BEFORE = `
+const BEFORE_GAP = `
 title Before the gap
 cluster 3 seed=11 clients=0 heartbeat=40ms
 timeout n1
@@ -11,13 +11,13 @@ run until applied 1 everywhere
 `;
 
 test("dropping one Accept leaves a gap in one node's log, which is later filled", async ({ lab, page }) => {
-  await lab.openWorld(BEFORE);
+  await lab.openWorld(BEFORE_GAP);
   await page.evaluate(() => window.synod.input({ kind: 'command', operation: { op: 'put', key: 'x', value: '2' } }));
   await lab.until('in flight 1 Accept 2 n1 -> n2');
   const accept = (await lab.frame()).flights.find((f) => f.type === 'Accept' && f.slot === 2 && f.to === 2)!;
 
   await test.step('select, inspect and drop the message', async () => {
-    await settle(page);
+    await waitForStablePage(page);
     await page.locator(`[data-flight="${accept.id}"] .stage-flight-hit`).click({ force: true });
     const inspector = page.locator('[data-part="inspector"]');
     await expect(inspector.getByRole('heading', { name: 'Message' })).toBeVisible();
@@ -45,7 +45,7 @@ test("dropping one Accept leaves a gap in one node's log, which is later filled"
 });
 
 test('selecting a slot in the grid shows which nodes voted', async ({ lab, page }) => {
-  await lab.openWorld(BEFORE);
+  await lab.openWorld(BEFORE_GAP);
   await lab.cell(0, 1).click();
   const inspector = page.locator('[data-part="inspector"]');
   await expect(inspector.getByRole('heading', { name: 'Slot 1' })).toBeVisible();

@@ -8,25 +8,25 @@ import { fileURLToPath } from 'node:url';
 import type { Browser, Download, Locator, Page } from '@playwright/test';
 import { strToU8, zipSync } from 'fflate';
 import { dropFiles } from './drop-files.ts';
-import { expect, Lab, test, watchErrors } from './lab.ts';
+import { expect, LabPage, test, watchErrors } from './lab.ts';
 
 const QUESTION = 'Fill the gap, and bring n5 back. What did the new leader propose in slot 8?';
 const ANSWER = 'A no-op, since nobody in its quorum had voted in slot 8.';
 const SECRET = 'The solution is a no-op.';
 
-const saved = async (page: Page, press: Locator): Promise<Download> =>
-  (await Promise.all([page.waitForEvent('download'), press.click()]))[0];
+const clickAndDownload = async (page: Page, button: Locator): Promise<Download> =>
+  (await Promise.all([page.waitForEvent('download'), button.click()]))[0];
 const textOf = async (file: Download): Promise<string> => readFile(await file.path(), 'utf8');
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 
-interface Assigned {
+interface SharedAssignment {
   readonly text: string;
   readonly link: string;
 }
 
 /** Creates an assignment from the current state, with a question, a preset goal and a custom goal. */
-async function assign(lab: Lab): Promise<Assigned> {
+async function createAssignment(lab: LabPage): Promise<SharedAssignment> {
   const { page } = lab;
   await lab.openDrawer('Lessons');
   await page.getByRole('radio', { name: 'Assignments' }).click();
@@ -46,7 +46,7 @@ async function assign(lab: Lab): Promise<Assigned> {
   await dialog.getByLabel('Condition').fill('up n5 and applied 9 everywhere');
   await page.keyboard.press('Enter');
   await expect(dialog.getByText('Slot 8 is filled with a no-op')).toBeVisible();
-  const text = await textOf(await saved(page, dialog.getByRole('button', { name: 'Save as a file' })));
+  const text = await textOf(await clickAndDownload(page, dialog.getByRole('button', { name: 'Save as a file' })));
   await dialog.getByRole('button', { name: 'Copy a link' }).click();
   // The dialog covers the notice, but the live region still announces it.
   await expect(page.getByRole('log')).toContainText('The link is copied');
@@ -58,26 +58,26 @@ async function assign(lab: Lab): Promise<Assigned> {
 interface Student {
   readonly name: string;
   readonly answer: string;
-  readonly begin: (lab: Lab) => Promise<void>;
-  readonly act: (lab: Lab) => Promise<void>;
+  readonly begin: (lab: LabPage) => Promise<void>;
+  readonly solve: (lab: LabPage) => Promise<void>;
 }
 
 /** Solves the assignment in a new browser profile and returns the text of the submission. */
-async function handedIn(browser: Browser, { name, answer, begin, act }: Student): Promise<string> {
+async function submitAsStudent(browser: Browser, { name, answer, begin, solve }: Student): Promise<string> {
   const profile = await browser.newContext({ acceptDownloads: true });
   try {
-    const lab = new Lab(await profile.newPage());
+    const lab = new LabPage(await profile.newPage());
     const errors = watchErrors(lab.page);
     await begin(lab);
     const sheet = lab.page.getByRole('region', { name: 'Mend the gap' });
     await expect(sheet.getByText(QUESTION)).toBeVisible();
     await expect(sheet.locator('.task-goal[data-reached]')).toHaveCount(0);
-    await act(lab);
+    await solve(lab);
     await sheet.getByLabel('Your answer').fill(answer);
     await sheet.getByRole('button', { name: 'Hand in' }).click();
     await expect(sheet.getByRole('alert')).toContainText('Write your name first');
     await sheet.getByLabel('Your name').fill(name);
-    const file = await saved(lab.page, sheet.getByRole('button', { name: 'Hand in' }));
+    const file = await clickAndDownload(lab.page, sheet.getByRole('button', { name: 'Hand in' }));
     expect(file.suggestedFilename()).toBe(`${name} - Mend the gap.synod.json`);
     expect(errors).toEqual([]);
     return await textOf(file);
@@ -86,19 +86,19 @@ async function handedIn(browser: Browser, { name, answer, begin, act }: Student)
   }
 }
 
-const lights = (lab: Lab): Locator => lab.page.locator('.task-goal[data-reached]');
+const reachedGoals = (lab: LabPage): Locator => lab.page.locator('.task-goal[data-reached]');
 
-async function solves(lab: Lab): Promise<void> {
+async function solveFully(lab: LabPage): Promise<void> {
   await lab.until('no-op 8');
-  await expect(lights(lab)).toHaveCount(1);
+  await expect(reachedGoals(lab)).toHaveCount(1);
   await lab.page.evaluate(() => window.synod.input({ kind: 'restart', node: 5 }));
   await lab.until('applied 9 everywhere');
-  await expect(lights(lab)).toHaveCount(2);
+  await expect(reachedGoals(lab)).toHaveCount(2);
 }
 
-async function forgetsN5(lab: Lab): Promise<void> {
+async function solvePartly(lab: LabPage): Promise<void> {
   await lab.until('no-op 8');
-  await expect(lights(lab)).toHaveCount(1);
+  await expect(reachedGoals(lab)).toHaveCount(1);
 }
 
 interface Grades {
@@ -110,7 +110,7 @@ interface Grades {
 }
 
 /** Grades the same files with `synod grade`. */
-async function graded(assignment: string, zip: Uint8Array): Promise<Grades> {
+async function gradeWithCli(assignment: string, zip: Uint8Array): Promise<Grades> {
   const folder = await mkdtemp(join(tmpdir(), 'synod-homework-'));
   try {
     await writeFile(join(folder, 'assignment.synod.json'), assignment);
@@ -139,22 +139,27 @@ test('an assignment is made, solved by three students, and graded from a ZIP', {
   const { event } = await lab.digest();
   await lab.until('no-op 8'); // Creates later events, which the assignment must not reveal.
   await page.evaluate((to) => window.synod.seek(to), event);
-  await lab.settled();
+  await lab.waitForFrame();
   const about = await lab.openDrawer('This run');
   await about.getByLabel('Notes').fill(SECRET);
   await about.getByLabel('Notes').blur();
   await expect.poll(async () => (await lab.run()).notes).toBe(SECRET);
-  const { text: assignment, link } = await assign(lab);
+  const { text: assignment, link } = await createAssignment(lab);
   expect(assignment).not.toContain(SECRET);
   expect(assignment).toContain(`"tip":${event}`);
 
-  const drop = async (theirs: Lab): Promise<void> => {
-    await theirs.openPaused();
-    await dropFiles(theirs.page, [['mend-the-gap.synod.json', assignment]]);
+  const drop = async (studentLab: LabPage): Promise<void> => {
+    await studentLab.openPaused();
+    await dropFiles(studentLab.page, [['mend-the-gap.synod.json', assignment]]);
   };
-  const follow = (theirs: Lab): Promise<void> => theirs.open(link);
-  const ada = await handedIn(browser, { name: 'Ada Lovelace', answer: ANSWER, begin: drop, act: solves });
-  const ben = await handedIn(browser, { name: 'Ben Müller', answer: 'The command of the old leader.', begin: follow, act: forgetsN5 });
+  const follow = (studentLab: LabPage): Promise<void> => studentLab.open(link);
+  const ada = await submitAsStudent(browser, { name: 'Ada Lovelace', answer: ANSWER, begin: drop, solve: solveFully });
+  const ben = await submitAsStudent(browser, {
+    name: 'Ben Müller',
+    answer: 'The command of the old leader.',
+    begin: follow,
+    solve: solvePartly,
+  });
   const zip = zipSync({
     'Ada Lovelace_101_assignsubmission_file_/Ada Lovelace - Mend the gap.synod.json': strToU8(ada),
     'Ben Müller_102_assignsubmission_file_/Ben Müller - Mend the gap.synod.json': strToU8(ben),
@@ -177,13 +182,13 @@ test('an assignment is made, solved by three students, and graded from a ZIP', {
   await expect(table).toHaveCount(0);
   const sheet = page.getByRole('region', { name: 'Mend the gap' });
   await expect(sheet.getByLabel('The answer')).toHaveValue(ANSWER);
-  const { grades } = await graded(assignment, zip);
+  const { grades } = await gradeWithCli(assignment, zip);
   await expect.poll(async () => (await lab.digest()).event).toBe(grades[0]!.goals[0]!.event! + 1);
   await sheet.getByRole('button', { name: 'Back to the table' }).click();
   await table.getByRole('radio', { name: /Written answers/ }).click();
   await expect(table.getByText('The command of the old leader.')).toBeVisible();
 
-  const csv = await textOf(await saved(page, table.getByRole('button', { name: 'Save as CSV' })));
+  const csv = await textOf(await clickAndDownload(page, table.getByRole('button', { name: 'Save as CSV' })));
   expect(csv.startsWith('\uFEFFstudent,')).toBe(true);
   expect(csv).toContain('Ben Müller');
   expect(grades.map((g) => [g.student, g.verdict])).toEqual([

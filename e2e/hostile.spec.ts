@@ -1,16 +1,17 @@
 // Opens a sample of the unit tests' malformed files in the app. Each must be rejected with a notice and leave the open run unchanged.
 import { readFile } from 'node:fs/promises';
 import { hostileFiles } from '../src/core/trace/hostile-testing.ts';
-import { CALM, expect, test, type Lab } from './lab.ts';
+import { CALM_SCENARIO, expect, test, type LabPage } from './lab.ts';
 
 /** Only every nth generated file is used. */
-const EVERY = 60;
+const SAMPLE_INTERVAL = 60;
 /** Larger files are slow to pass to the browser. The unit tests cover them. */
-const MOST_BYTES = 4_000_000;
+const MAX_BYTES = 4_000_000;
 /** Matches variants that do open: partially, with only wording changed, or in another encoding. */
-const OPENS = /swapped|comes last|is a number as text|is a tag|hundred branches|parent is null|byte order mark|UTF-16|end with CR/;
+const ACCEPTED_VARIANTS =
+  /swapped|comes last|is a number as text|is a tag|hundred branches|parent is null|byte order mark|UTF-16|end with CR/;
 
-async function bring(lab: Lab, name: string, buffer: Buffer): Promise<string> {
+async function openExpectingError(lab: LabPage, name: string, buffer: Buffer): Promise<string> {
   const choosing = lab.page.waitForEvent('filechooser');
   await lab.button('Open a saved run').click();
   await (await choosing).setFiles({ name, mimeType: 'application/json', buffer });
@@ -20,24 +21,25 @@ async function bring(lab: Lab, name: string, buffer: Buffer): Promise<string> {
 }
 
 test('hostile files are rejected, and the open run is unchanged', { tag: '@soak' }, async ({ lab, page }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   const downloading = page.waitForEvent('download');
   await lab.button('Save the run as a file').click();
   const good = await readFile(await (await downloading).path(), 'utf8');
   const before = [await lab.digest(), (await lab.frame()).event];
   const files = [...hostileFiles(good)].filter(
     ({ name }, i) =>
-      !OPENS.test(name) && (i % EVERY === 0 || /list of a million|a lie every|lies every 9,999|million lists deep/.test(name)),
+      !ACCEPTED_VARIANTS.test(name) &&
+      (i % SAMPLE_INTERVAL === 0 || /list of a million|a lie every|lies every 9,999|million lists deep/.test(name)),
   );
-  const brought = [
+  const buffers = [
     ...files.map(({ text }) => Buffer.from(text)),
     Buffer.from(good.replace('"author":""', '"author":"é"'), 'latin1'),
-  ].filter((buffer) => buffer.length < MOST_BYTES);
-  expect(brought.length).toBeGreaterThan(15);
-  for (const [i, buffer] of brought.entries()) {
-    const sentence = await bring(lab, `h${i}.synod`, buffer);
-    expect(sentence, files[i]?.name ?? '').toMatch(/expected|ends too soon/i);
-    expect(sentence.length).toBeLessThan(800);
+  ].filter((buffer) => buffer.length < MAX_BYTES);
+  expect(buffers.length).toBeGreaterThan(15);
+  for (const [i, buffer] of buffers.entries()) {
+    const message = await openExpectingError(lab, `h${i}.synod`, buffer);
+    expect(message, files[i]?.name ?? '').toMatch(/expected|ends too soon/i);
+    expect(message.length).toBeLessThan(800);
   }
   expect([await lab.digest(), (await lab.frame()).event]).toEqual(before);
   expect(await page.evaluate(() => ({}) as Record<string, unknown>)).toEqual({});

@@ -1,15 +1,15 @@
 // Persistence across reloads, power failures and worker crashes, plus second tabs and unavailable storage.
-import { CALM, expect, Lab, test, textOn, watchErrors } from './lab.ts';
+import { CALM_SCENARIO, expect, LabPage, test, findPageText, watchErrors } from './lab.ts';
 
 test('reloading resumes the run at the same event', async ({ lab, page }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   await page.keyboard.press('x');
   await lab.until('leader n2 or leader n3');
   const before = await lab.digest();
   const { session } = await lab.run();
   await page.reload();
   await lab.ready();
-  await lab.still();
+  await lab.waitUntilPaused();
   expect((await lab.run()).session).toBe(session);
   expect(await lab.digest()).toEqual(before);
   expect(before.disksMatchStore).toBe(true);
@@ -28,7 +28,7 @@ test('a playing run keeps playing after a reload', async ({ lab, page }) => {
 });
 
 test('after a power failure, every node recovers from its stored disk alone', async ({ lab, page }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   await lab.until('acknowledged 6');
   const applied = (await lab.frame()).log.commitIndex;
   const drawer = await lab.openDrawer('Disks');
@@ -48,11 +48,11 @@ test('after a power failure, every node recovers from its stored disk alone', as
 });
 
 test('a killed engine restarts from the stored run', async ({ lab, page }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   await lab.until('acknowledged 5');
   const before = await lab.digest();
   await page.evaluate(() => window.synod.killEngine());
-  await lab.still();
+  await lab.waitUntilPaused();
   expect(await lab.digest()).toEqual(before);
   await lab.button('Play').click();
   await expect.poll(async () => (await lab.frame()).event).toBeGreaterThan(before.event);
@@ -63,32 +63,32 @@ test('an unexpected engine crash is detected, recovered from and reported', { ta
   await page.addInitScript(() => {
     const post = Worker.prototype.postMessage;
     const workers: Worker[] = [];
-    Worker.prototype.postMessage = function (this: Worker, ...given: unknown[]) {
+    Worker.prototype.postMessage = function (this: Worker, ...args: unknown[]) {
       if (!workers.includes(this)) workers.push(this);
-      Reflect.apply(post, this, given);
+      Reflect.apply(post, this, args);
     };
     Object.assign(window, { endWorker: () => workers.at(-1)!.terminate() });
   });
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   await lab.until('acknowledged 5');
   const before = await lab.digest();
   await page.evaluate(() => (window as unknown as { endWorker: () => void }).endWorker());
   await expect(lab.notice('The engine stopped and was started again from the stored run')).toBeVisible();
-  await lab.settled();
+  await lab.waitForFrame();
   expect(await lab.digest()).toEqual(before);
 });
 
 test('a second tab shows the run read-only and says that it is open elsewhere', async ({ lab, context }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   await lab.until('acknowledged 5');
   const before = await lab.digest();
   const page = await context.newPage();
   const errors = watchErrors(page);
-  const second = new Lab(page);
+  const second = new LabPage(page);
   await page.goto('');
   await page.waitForFunction(() => window.synod?.ready());
-  await expect(textOn(page, 'Open in another tab.', { exact: true })).toBeVisible();
-  await expect(textOn(page, 'read-only: open in another tab')).toBeVisible();
+  await expect(findPageText(page, 'Open in another tab.', { exact: true })).toBeVisible();
+  await expect(findPageText(page, 'read-only: open in another tab')).toBeVisible();
   expect((await second.digest()).digest).toBe(before.digest);
   await page.keyboard.press('x');
   await expect(second.notice(/not done/)).toBeVisible();
@@ -113,9 +113,9 @@ test('without IndexedDB the run is held in memory, and a notice says so', async 
     });
   });
   await lab.open();
-  await expect(textOn(page, 'memory only', { exact: true })).toBeVisible();
+  await expect(findPageText(page, 'memory only', { exact: true })).toBeVisible();
   await expect(lab.notice('Stored in memory only')).toBeVisible();
-  await lab.world(CALM);
+  await lab.world(CALM_SCENARIO);
   await page.keyboard.press('x');
   await lab.until('leader n2 or leader n3');
   expect((await lab.run()).storage.kind).toBe('memory');
@@ -132,7 +132,7 @@ test('the first action requests persistent storage, and a file is offered if Saf
       return Promise.resolve(false);
     };
   });
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   await expect(page.locator('body')).not.toHaveAttribute('data-asked');
   for (const kind of ['crash', 'restart', 'crash', 'restart', 'crash'] as const)
     await page.evaluate((k) => window.synod.input({ kind: k, node: 2 }), kind);

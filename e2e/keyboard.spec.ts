@@ -1,10 +1,10 @@
 // Keyboard-only use, focus visibility and screen reader announcements.
-import { KEY_NAMES } from '../src/ui/state/keys.ts';
+import { SHORTCUT_NAMES } from '../src/ui/state/keys.ts';
 import type { Locator } from '@playwright/test';
-import { CALM, expect, test } from './lab.ts';
+import { CALM_SCENARIO, expect, test } from './lab.ts';
 
 test('by keyboard: send a command, drop a message, crash the leader, step back, fork and undo', async ({ lab, page }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   const { keyboard } = page;
 
   await test.step('N sends a command', async () => {
@@ -26,7 +26,7 @@ test('by keyboard: send a command, drop a message, crash the leader, step back, 
     await keyboard.press('.');
     await expect(page.locator('.stage-flight[data-selected]')).toHaveCount(1);
     await keyboard.press('d');
-    await expect.poll(async () => (await lab.sentences()).at(-1)).toMatch(/dropped by hand/);
+    await expect.poll(async () => (await lab.eventDescriptions()).at(-1)).toMatch(/dropped by hand/);
     await keyboard.press('Escape');
   });
 
@@ -34,7 +34,7 @@ test('by keyboard: send a command, drop a message, crash the leader, step back, 
     const { log } = await lab.frame();
     await keyboard.press('c');
     await expect.poll(async () => (await lab.digest()).event).toBeGreaterThan(0);
-    await lab.settled();
+    await lab.waitForFrame();
     expect((await lab.frame()).log.last).toBeGreaterThanOrEqual(log.last);
   });
 
@@ -43,7 +43,7 @@ test('by keyboard: send a command, drop a message, crash the leader, step back, 
     await expect(lab.card(1)).toHaveAttribute('data-status', 'crashed');
     await expect(async () => {
       await keyboard.press('h');
-      await lab.settled();
+      await lab.waitForFrame();
       expect((await lab.frame()).leader?.node ?? 0).toBeGreaterThan(1);
     }).toPass();
     await expect(page.getByRole('log', { name: 'What was said last' })).toContainText((await lab.frame()).sentence);
@@ -75,14 +75,14 @@ test('by keyboard: send a command, drop a message, crash the leader, step back, 
   await test.step('Space: play and pause', async () => {
     await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
     await keyboard.press(' ');
-    await expect(lab.play()).toHaveAccessibleName('Pause');
+    await expect(lab.playButton()).toHaveAccessibleName('Pause');
     await keyboard.press(' ');
-    await expect(lab.play()).toHaveAccessibleName('Play');
+    await expect(lab.playButton()).toHaveAccessibleName('Play');
   });
 });
 
 test('F6 cycles through regions, Tab through controls, and focus is visible', async ({ lab, page }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   for (const part of ['.log-grid', '.events-rows', '.track']) await expect(page.locator(part)).toBeVisible(); // Each region loads separately.
   const parts = new Set<string>();
   for (let n = 0; n < 8; n++) {
@@ -92,23 +92,23 @@ test('F6 cycles through regions, Tab through controls, and focus is visible', as
   expect([...parts]).toEqual(expect.arrayContaining(['header', 'rail', 'stage', 'log', 'events', 'time']));
   for (let n = 0; n < 30; n++) {
     await page.keyboard.press('Tab');
-    const seen = await page.evaluate(() => {
+    const isFocusVisible = await page.evaluate(() => {
       const focused = document.activeElement;
       if (focused === null || focused === document.body) return true;
       const { outlineStyle, outlineWidth, boxShadow } = getComputedStyle(focused);
       const within = focused.closest('.stage-node, .stage-client') !== null;
       return within || (outlineStyle !== 'none' && outlineWidth !== '0px') || boxShadow !== 'none';
     });
-    expect(seen, await page.evaluate(() => document.activeElement?.outerHTML.slice(0, 120))).toBe(true);
+    expect(isFocusVisible, await page.evaluate(() => document.activeElement?.outerHTML.slice(0, 120))).toBe(true);
   }
 });
 
 test('? lists every shortcut, and an open dialog blocks global shortcuts', async ({ lab, page }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   await page.keyboard.press('?');
   const dialog = page.getByRole('dialog', { name: 'Keys' });
   await expect(dialog).toContainText('Crash the leader');
-  await expect(dialog.locator('.key-row')).toHaveCount(KEY_NAMES.length);
+  await expect(dialog.locator('.key-row')).toHaveCount(SHORTCUT_NAMES.length);
   const { event } = await lab.digest();
   await page.keyboard.press('x');
   expect((await lab.digest()).event).toBe(event);
@@ -129,9 +129,9 @@ test('? lists every shortcut, and an open dialog blocks global shortcuts', async
 });
 
 test('dialogs and drawers take focus and restore it when they close', { tag: '@soak' }, async ({ lab, page }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   const dialog = page.getByRole('dialog');
-  const closes = async (from: Locator): Promise<void> => {
+  const expectEscapeRestoresFocus = async (from: Locator): Promise<void> => {
     await expect(dialog).toBeVisible();
     await expect(dialog.locator(':focus').or(dialog.and(page.locator(':focus')))).toHaveCount(1);
     await page.keyboard.press('Escape');
@@ -143,7 +143,7 @@ test('dialogs and drawers take focus and restore it when they close', { tag: '@s
     await test.step(key, async () => {
       await rail.getByRole('button', { name: 'Lessons' }).focus();
       await page.keyboard.press(key);
-      await closes(rail.getByRole('button', { name: 'Lessons' }));
+      await expectEscapeRestoresFocus(rail.getByRole('button', { name: 'Lessons' }));
     });
   await page.keyboard.press('Escape');
 
@@ -152,13 +152,13 @@ test('dialogs and drawers take focus and restore it when they close', { tag: '@s
   await expect(page.getByRole('group', { name: 'Help, contents' })).toBeFocused();
   const list = lab.drawer('Help').getByRole('button', { name: 'List of keys' });
   await list.press('Enter');
-  await closes(list);
+  await expectEscapeRestoresFocus(list);
   await page.keyboard.press('Escape');
   await expect(help).toBeFocused();
 });
 
 test('menus open by click, key or right-click, and return focus to their button', async ({ lab, page }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   const menu = page.getByRole('menu');
   const button = page.getByRole('button', { name: /^World: / });
   await button.click();
@@ -177,7 +177,7 @@ test('menus open by click, key or right-click, and return focus to their button'
 });
 
 test('in the log grid, arrows move focus and Enter selects', async ({ lab, page }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   await page.locator('.log-grid [tabindex="0"]').focus();
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('ArrowRight');
@@ -187,7 +187,7 @@ test('in the log grid, arrows move focus and Enter selects', async ({ lab, page 
 });
 
 test('Esc cancels a drawer or a dialog that is still being loaded, and the next key works', async ({ lab, page }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   // Block all further script loads.
   await page.route('**/*.js', () => undefined);
   for (const key of ['n', 'Shift+Q']) {

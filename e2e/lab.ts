@@ -1,18 +1,18 @@
 // Shared fixture and page object for the end-to-end tests. Tests act like a user, read state through `window.synod`, and wait for
 // conditions, never for a fixed time.
 import { expect, test as base, type Locator, type Page } from '@playwright/test';
-import { withEngine } from '../src/core/scenario/engine-line.ts';
+import { insertEngineLine } from '../src/core/scenario/engine-line.ts';
 import type { SynodConsole } from '../src/app/console.ts';
 import type { Frame, NodeFrame } from '../src/core/view/frame.ts';
-import type { RunFrame, ToWorker } from '../src/runtime/host/protocol.ts';
-import { addJitter, JITTER_MILLIS } from './jitter.ts';
+import type { RunFrame, EngineRequestMessage } from '../src/runtime/host/protocol.ts';
+import { addJitter, MAX_JITTER_MS } from './jitter.ts';
 
 /** Playwright's `test` with a `lab` fixture. Any uncaught error or console error fails the test. */
-export const test = base.extend<{ lab: Lab }>({
+export const test = base.extend<{ lab: LabPage }>({
   lab: async ({ page }, use) => {
     const errors = watchErrors(page);
-    if (JITTER_MILLIS > 0) await page.context().addInitScript(addJitter, JITTER_MILLIS);
-    await use(new Lab(page));
+    if (MAX_JITTER_MS > 0) await page.context().addInitScript(addJitter, MAX_JITTER_MS);
+    await use(new LabPage(page));
     expect(errors, 'errors of the page').toEqual([]);
   },
 });
@@ -29,15 +29,15 @@ export function watchErrors(page: Page): string[] {
 }
 
 /** Finds text anywhere except in the live region, which repeats it for screen readers. */
-export const textOn = (page: Page, ...text: Parameters<Page['getByText']>): Locator =>
+export const findPageText = (page: Page, ...text: Parameters<Page['getByText']>): Locator =>
   page.getByText(...text).and(page.locator(':not([data-testid=spoken], [data-testid=spoken] *)'));
 
 /** Overrides fields of the page's next worker request of the given type. Use it to remove a dependence on real time. */
-export const changeNextRequest = (page: Page, type: ToWorker['type'], change: Partial<ToWorker>): Promise<void> =>
+export const changeNextRequest = (page: Page, type: EngineRequestMessage['type'], change: Partial<EngineRequestMessage>): Promise<void> =>
   page.evaluate(
     ({ type, change }) => {
       const post = Reflect.get(Worker.prototype, 'postMessage') as (this: Worker, message: unknown) => void;
-      Worker.prototype.postMessage = function (message: ToWorker) {
+      Worker.prototype.postMessage = function (message: EngineRequestMessage) {
         if (message.type !== type) return post.call(this, message);
         Worker.prototype.postMessage = post;
         post.call(this, { ...message, ...change });
@@ -47,7 +47,7 @@ export const changeNextRequest = (page: Page, type: ToWorker['type'], change: Pa
   );
 
 /** A healthy three-node cluster led by n1, for tests that inject their own faults. */
-export const CALM = `
+export const CALM_SCENARIO = `
 title A calm cluster
 cluster 3 seed=3 clients=2
 timeout n1
@@ -55,7 +55,7 @@ run until leader n1
 run until acknowledged 2
 `;
 
-export class Lab {
+export class LabPage {
   readonly page: Page;
 
   constructor(page: Page) {
@@ -63,8 +63,8 @@ export class Lab {
   }
 
   /** Opens the page and waits for a cluster to be shown. */
-  async open(address = ''): Promise<void> {
-    await this.page.goto(address);
+  async open(url = ''): Promise<void> {
+    await this.page.goto(url);
     await this.ready();
   }
 
@@ -90,7 +90,7 @@ export class Lab {
 
   async ready(): Promise<void> {
     await this.page.waitForFunction(() => window.synod?.ready());
-    await expect(this.play()).toBeEnabled();
+    await expect(this.playButton()).toBeEnabled();
   }
 
   /** Loads a scenario into the open page, paused at the scenario's end. */
@@ -104,33 +104,33 @@ export class Lab {
         await window.synod.pause();
       },
       // Naming the engine rules out a fallback.
-      { title, scenario: withEngine(scenario.trim()) },
+      { title, scenario: insertEngineLine(scenario.trim()) },
     );
-    await this.still();
+    await this.waitUntilPaused();
     await expect.poll(async () => (await this.run()).title).toBe(title);
   }
 
   /** Waits until playback is paused and the page shows the current event. */
-  async still(): Promise<void> {
-    await expect(this.play()).toHaveAttribute('aria-label', 'Play');
-    await this.settled();
+  async waitUntilPaused(): Promise<void> {
+    await expect(this.playButton()).toHaveAttribute('aria-label', 'Play');
+    await this.waitForFrame();
   }
 
   /** Waits until the displayed frame matches the engine's current event. */
-  async settled(): Promise<void> {
+  async waitForFrame(): Promise<void> {
     await expect.poll(() => this.page.evaluate(async () => (await window.synod.digest()).event === window.synod.frame()?.event)).toBe(true);
   }
 
   async pause(): Promise<void> {
     await this.page.evaluate(() => window.synod.pause());
-    await this.still();
+    await this.waitUntilPaused();
   }
 
   /** Runs an action that opens and plays a run, then waits for the play request. Until then, the page may show other events. */
-  async played(act: () => Promise<void>): Promise<void> {
+  async waitForPlayAfter(action: () => Promise<void>): Promise<void> {
     const original = await this.page.evaluateHandle(() => Reflect.get(Worker.prototype, 'postMessage'));
     await changeNextRequest(this.page, 'play', {});
-    await act();
+    await action();
     await this.page.waitForFunction((post) => Reflect.get(Worker.prototype, 'postMessage') === post, original);
   }
 
@@ -138,7 +138,7 @@ export class Lab {
   async until(condition: string): Promise<void> {
     const reply = await this.page.evaluate((c) => window.synod.runUntil(c), condition);
     expect(reply.reached, condition).toBe(true);
-    await this.settled();
+    await this.waitForFrame();
   }
 
   async frame(): Promise<Frame> {
@@ -158,7 +158,7 @@ export class Lab {
   }
 
   /** Descriptions of all events so far, oldest first. */
-  async sentences(): Promise<string[]> {
+  async eventDescriptions(): Promise<string[]> {
     const { event } = await this.digest();
     const events = await this.page.evaluate((count) => window.synod.events(0, count), event);
     return events.map((e) => e.text);
@@ -170,12 +170,12 @@ export class Lab {
     return this.page.getByRole('button', { name, exact: true });
   }
 
-  play(): Locator {
+  playButton(): Locator {
     return this.page.locator('.transport-play');
   }
 
   /** The leader status in the stage header. */
-  head(): Locator {
+  leaderStatus(): Locator {
     return this.page.locator('.stage .kit-panel-note');
   }
 

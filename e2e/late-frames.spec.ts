@@ -2,12 +2,12 @@
 import type { Page } from '@playwright/test';
 import { expect, test } from './lab.ts';
 
-const started = (page: Page) => expect.poll(() => page.evaluate(() => window.synod?.ready())).toBe(true);
+const waitForApp = (page: Page) => expect.poll(() => page.evaluate(() => window.synod?.ready())).toBe(true);
 
 test('without animation frames, each action is reflected on completion, and a pause survives a reload', async ({ lab, page }) => {
   await page.addInitScript(() => (window.requestAnimationFrame = () => 0));
   await page.goto('');
-  await started(page);
+  await waitForApp(page);
   const seen = await page.evaluate(async () => {
     const { synod } = window;
     const playing = [synod.playing()];
@@ -18,11 +18,11 @@ test('without animation frames, each action is reflected on completion, and a pa
     return { playing, shown: synod.frame()!.event - from, tip: synod.run()!.tipEvent - from };
   });
   expect(seen).toEqual({ playing: [true, false], shown: 3, tip: 3 });
-  const left = await lab.digest();
+  const beforeReload = await lab.digest();
   await page.reload();
-  await started(page);
+  await waitForApp(page);
   expect(await page.evaluate(() => window.synod.playing())).toBe(false);
-  expect(await lab.digest()).toEqual(left);
+  expect(await lab.digest()).toEqual(beforeReload);
 });
 
 test('a run opened paused by its URL stays paused after a reload at its tip', async ({ lab, page }) => {

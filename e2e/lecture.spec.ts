@@ -2,12 +2,12 @@
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
-import { settle } from '../tools/pictures/settle.ts';
-import { CUES, prepare, WORLD } from './cues.ts';
+import { waitForStablePage } from '../tools/pictures/settle.ts';
+import { SAMPLE_CUES, prepareSampleLecture, LECTURE_SCENARIO } from './cues.ts';
 import { expect, test, watchErrors } from './lab.ts';
 
 /** Finds text that is smaller than 24 px or extends outside the window. */
-const unreadable = (page: Page): Promise<string[]> =>
+const findUnreadableText = (page: Page): Promise<string[]> =>
   page.evaluate(() => {
     const found = new Set<string>();
     const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
@@ -35,116 +35,117 @@ test(
   'a lecture with two windows: cues, questions, a remote, an action, and closing either window',
   { tag: '@soak' },
   async ({ lab, page, context }) => {
-    await prepare(lab);
+    await prepareSampleLecture(lab);
     const [first, second, third] = (await lab.run()).bookmarks.map((b) => b.event) as [number, number, number];
     const opening = page.waitForEvent('popup');
     await lab.button('Present').click();
     await page.getByRole('menuitem', { name: /^Two screens/ }).click();
-    const hall = await opening;
-    const errors = watchErrors(hall);
-    await hall.setViewportSize({ width: 1920, height: 1080 });
-    const desk: Locator = page.getByRole('region', { name: 'Lecture', exact: true });
-    const asked = hall.getByRole('region', { name: 'Question' });
+    const audience = await opening;
+    const errors = watchErrors(audience);
+    await audience.setViewportSize({ width: 1920, height: 1080 });
+    const presenter: Locator = page.getByRole('region', { name: 'Lecture', exact: true });
+    const question = audience.getByRole('region', { name: 'Question' });
 
     await test.step('the audience sees the cluster, caption and question, but no notes or later cues', async () => {
-      await expect(hall.locator('.hall-sentence')).toHaveText(CUES[0].title);
-      await expect(asked).toContainText(CUES[0].ask!);
-      await expect.poll(() => eventOf(hall)).toBe(first);
-      await expect(hall.locator('.stage-node')).toHaveCount(5);
-      const said = await hall.locator('body').innerText();
-      for (const hidden of [CUES[0].notes, CUES[0].why!, CUES[1].title, 'The leader dies']) expect(said).not.toContain(hidden);
-      expect(await hall.title()).not.toContain('dies');
-      await expect.poll(() => unreadable(hall)).toEqual([]);
-      await expect(desk).toContainText(CUES[0].notes);
-      await expect(desk.getByRole('region', { name: 'Next' })).toContainText(CUES[1].title);
+      await expect(audience.locator('.hall-sentence')).toHaveText(SAMPLE_CUES[0].title);
+      await expect(question).toContainText(SAMPLE_CUES[0].ask!);
+      await expect.poll(() => eventOf(audience)).toBe(first);
+      await expect(audience.locator('.stage-node')).toHaveCount(5);
+      const shown = await audience.locator('body').innerText();
+      for (const hidden of [SAMPLE_CUES[0].notes, SAMPLE_CUES[0].why!, SAMPLE_CUES[1].title, 'The leader dies'])
+        expect(shown).not.toContain(hidden);
+      expect(await audience.title()).not.toContain('dies');
+      await expect.poll(() => findUnreadableText(audience)).toEqual([]);
+      await expect(presenter).toContainText(SAMPLE_CUES[0].notes);
+      await expect(presenter.getByRole('region', { name: 'Next' })).toContainText(SAMPLE_CUES[1].title);
       await expect(page.getByRole('slider', { name: 'Playhead' })).toBeVisible();
     });
 
     await test.step('Page Down reveals the answer, then shows the next cue; the remote works in either window', async () => {
       await page.keyboard.press('PageDown');
-      await expect(asked.locator('[data-verdict="right"]')).toContainText(CUES[0].answers![0]!);
-      await expect(asked).toContainText(CUES[0].why!);
-      await expect.poll(() => unreadable(hall)).toEqual([]);
-      await hall.locator('.hall-sentence').click();
-      await hall.keyboard.press('PageDown');
-      await expect(hall.locator('.hall-sentence')).toHaveText(CUES[1].title);
-      await expect(asked).toHaveCount(0);
-      await expect(hall.locator('[data-card="1"]')).toHaveAttribute('data-status', 'crashed');
+      await expect(question.locator('[data-verdict="right"]')).toContainText(SAMPLE_CUES[0].answers![0]!);
+      await expect(question).toContainText(SAMPLE_CUES[0].why!);
+      await expect.poll(() => findUnreadableText(audience)).toEqual([]);
+      await audience.locator('.hall-sentence').click();
+      await audience.keyboard.press('PageDown');
+      await expect(audience.locator('.hall-sentence')).toHaveText(SAMPLE_CUES[1].title);
+      await expect(question).toHaveCount(0);
+      await expect(audience.locator('[data-card="1"]')).toHaveAttribute('data-status', 'crashed');
     });
 
     await test.step('Page Up reverses each step', async () => {
       await page.keyboard.press('PageUp');
-      await expect(asked.locator('[data-verdict="right"]')).toBeVisible();
+      await expect(question.locator('[data-verdict="right"]')).toBeVisible();
       await expect.poll(async () => (await lab.digest()).event).toBe(first);
       await page.keyboard.press('PageUp');
-      await expect(asked.locator('[data-verdict]')).toHaveCount(0);
-      await expect(asked).toContainText(CUES[0].ask!);
+      await expect(question.locator('[data-verdict]')).toHaveCount(0);
+      await expect(question).toContainText(SAMPLE_CUES[0].ask!);
     });
 
     await test.step('playback pauses at the next cue', async () => {
       await page.evaluate(() => window.synod.speed(1));
       await page.locator('body').press('Space');
-      await expect.poll(() => eventOf(hall)).toBe(second);
-      await expect(hall.locator('.hall-sentence')).toHaveText(CUES[1].title);
-      await lab.still();
+      await expect.poll(() => eventOf(audience)).toBe(second);
+      await expect(audience.locator('.hall-sentence')).toHaveText(SAMPLE_CUES[1].title);
+      await lab.waitUntilPaused();
     });
 
     await test.step('an action in the past does not change the planned cues', async () => {
       await page.keyboard.press('2');
       await page.keyboard.press('i');
       await expect.poll(async () => (await lab.run()).branches.length).toBe(2);
-      await expect(desk.getByRole('region', { name: 'Next' })).toContainText(CUES[2].title);
+      await expect(presenter.getByRole('region', { name: 'Next' })).toContainText(SAMPLE_CUES[2].title);
       await page.keyboard.press('PageDown');
-      await expect(hall.locator('.hall-sentence')).toHaveText(CUES[2].title);
-      await expect.poll(() => eventOf(hall)).toBe(third);
+      await expect(audience.locator('.hall-sentence')).toHaveText(SAMPLE_CUES[2].title);
+      await expect.poll(() => eventOf(audience)).toBe(third);
     });
 
     await test.step("the lecture continues in both windows after the presenter's page reloads", async () => {
       await expect(page).toHaveURL(new RegExp(`(event=${third}\\b|&now$)`)); // The URL updates shortly after the view.
       await page.reload();
       await page.waitForFunction(() => window.synod?.ready());
-      await expect(desk).toContainText('The projector’s window is open.');
-      await expect(desk).toContainText(CUES[2].notes);
+      await expect(presenter).toContainText('The projector’s window is open.');
+      await expect(presenter).toContainText(SAMPLE_CUES[2].notes);
       await page.keyboard.press('PageUp');
-      await expect(hall.locator('.hall-sentence')).toHaveText(CUES[1].title);
+      await expect(audience.locator('.hall-sentence')).toHaveText(SAMPLE_CUES[1].title);
       await page.keyboard.press('PageDown');
-      await expect(hall.locator('.hall-sentence')).toHaveText(CUES[2].title);
+      await expect(audience.locator('.hall-sentence')).toHaveText(SAMPLE_CUES[2].title);
     });
 
     await test.step('the presenter view reports that the audience window was closed', async () => {
-      await hall.close();
-      await expect(desk).toContainText('The projector’s window is closed.');
-      await expect(desk).toContainText(CUES[2].notes);
+      await audience.close();
+      await expect(presenter).toContainText('The projector’s window is closed.');
+      await expect(presenter).toContainText(SAMPLE_CUES[2].notes);
     });
 
     await test.step("the audience window takes over the run when the presenter's window closes", async () => {
-      const again = page.waitForEvent('popup');
-      await desk.getByRole('button', { name: 'Open it' }).click();
-      const alone = await again;
-      const later = watchErrors(alone);
-      await expect(alone.locator('.hall-sentence')).toHaveText(CUES[2].title);
+      const reopening = page.waitForEvent('popup');
+      await presenter.getByRole('button', { name: 'Open it' }).click();
+      const survivor = await reopening;
+      const survivorErrors = watchErrors(survivor);
+      await expect(survivor.locator('.hall-sentence')).toHaveText(SAMPLE_CUES[2].title);
       await context.newPage(); // The browser would exit without any window.
       await page.close();
-      await expect(alone.getByRole('group', { name: 'Lecture' })).toBeVisible();
-      await alone.waitForFunction(() => window.synod.ready());
-      await expect.poll(() => alone.evaluate(async () => (await window.synod.digest()).event)).toBe(third);
-      await expect(alone.locator('.hall-sentence')).toHaveText(CUES[2].title);
-      await alone.locator('body').press('PageDown');
-      await expect(alone.getByRole('region', { name: 'Question' })).toContainText(CUES[2].why!);
-      await alone.locator('body').press('Escape');
-      await expect(alone.locator('.transport-play')).toBeEnabled();
-      expect(later).toEqual([]);
+      await expect(survivor.getByRole('group', { name: 'Lecture' })).toBeVisible();
+      await survivor.waitForFunction(() => window.synod.ready());
+      await expect.poll(() => survivor.evaluate(async () => (await window.synod.digest()).event)).toBe(third);
+      await expect(survivor.locator('.hall-sentence')).toHaveText(SAMPLE_CUES[2].title);
+      await survivor.locator('body').press('PageDown');
+      await expect(survivor.getByRole('region', { name: 'Question' })).toContainText(SAMPLE_CUES[2].why!);
+      await survivor.locator('body').press('Escape');
+      await expect(survivor.locator('.transport-play')).toBeEnabled();
+      expect(survivorErrors).toEqual([]);
     });
     expect(errors).toEqual([]);
   },
 );
 
 test('single-screen mode, stable layout on hover, and reversing each kind of step', async ({ lab, page }) => {
-  await lab.openWorld(WORLD);
+  await lab.openWorld(LECTURE_SCENARIO);
 
   await test.step('hovering over a message dims the rest without moving anything, whichever panels are open', async () => {
     await lab.until('in flight 2 Accept');
-    const places = (): Promise<unknown[]> =>
+    const positions = (): Promise<unknown[]> =>
       page.evaluate(() =>
         [...document.querySelectorAll('.stage-node, .stage-flight-body, .stage-flight-label:not([opacity="0"]), .track')].map((e) => {
           const { x, y, width } = e.getBoundingClientRect();
@@ -155,17 +156,17 @@ test('single-screen mode, stable layout on hover, and reversing each kind of ste
     for (const panels of [[], ['Close Log'], ['Close Events']]) {
       for (const name of panels) await lab.button(name).click();
       await expect(dimmed).toHaveCount(0);
-      await settle(page); // The stage expands into a closed panel's space a few frames later.
+      await waitForStablePage(page); // The stage expands into a closed panel's space a few frames later.
       // The hovered message may gain a label, but existing elements must not move.
-      const same = expect.arrayContaining(await places());
+      const same = expect.arrayContaining(await positions());
       await page.locator('.stage-flight[data-kind="question"] .stage-flight-hit').last().hover();
       await expect(dimmed).toBeVisible();
-      expect(await places()).toEqual(same);
+      expect(await positions()).toEqual(same);
       await page.mouse.move(0, 0);
       await page.keyboard.press('.');
       await expect(page.getByRole('region', { name: 'Message', exact: true })).toBeVisible();
       await expect(dimmed).toBeVisible();
-      expect(await places()).toEqual(same);
+      expect(await positions()).toEqual(same);
       await page.keyboard.press('Escape');
     }
     // A message that passes under a stationary pointer does not count as hovered.
@@ -181,7 +182,7 @@ test('single-screen mode, stable layout on hover, and reversing each kind of ste
     for (const key of ['m', 'c', 'ArrowRight', 'p']) {
       await page.locator('body').press(key);
       await expect.poll(async () => (await lab.digest()).event).toBeGreaterThan(at.at(-1)!);
-      await lab.settled();
+      await lab.waitForFrame();
       at.push((await lab.digest()).event);
     }
     for (const event of at.slice(0, -1).reverse()) {
@@ -197,8 +198,8 @@ test('single-screen mode, stable layout on hover, and reversing each kind of ste
       window.open = () => null;
     });
     await page.locator('body').press('Shift+F');
-    const desk = page.getByRole('region', { name: 'Lecture', exact: true });
-    await expect(desk).toContainText('The browser has blocked the window');
+    const presenter = page.getByRole('region', { name: 'Lecture', exact: true });
+    await expect(presenter).toContainText('The browser has blocked the window');
     await page.getByRole('navigation', { name: 'Drawers' }).getByRole('button', { name: 'Worlds' }).click();
     await lab
       .drawer('Worlds')
@@ -206,31 +207,31 @@ test('single-screen mode, stable layout on hover, and reversing each kind of ste
       .first()
       .click();
     await expect.poll(async () => (await lab.run()).title).toMatch(/^Three nodes, calm/);
-    await lab.still();
-    await desk.getByRole('button', { name: 'Use this window' }).click();
+    await lab.waitUntilPaused();
+    await presenter.getByRole('button', { name: 'Use this window' }).click();
     await expect(page.getByRole('group', { name: 'Lecture' })).toBeVisible();
     await expect(page.getByRole('slider', { name: 'Playhead' })).toHaveCount(0);
     await expect(page).toHaveTitle('Synod, for the class');
     await page.keyboard.press('Escape');
-    await expect(lab.play()).toBeVisible();
+    await expect(lab.playButton()).toBeVisible();
   });
 });
 
 test('a lesson with several runs can be presented as a lecture', { tag: '@soak' }, async ({ lab, page }) => {
   await lab.open('#lesson=majority');
   await page.getByRole('region', { name: 'One of three is down' }).waitFor();
-  const desk = page.getByRole('region', { name: 'Lecture', exact: true });
-  const sentence = desk.getByRole('region', { name: 'Now' }).getByRole('heading');
+  const presenter = page.getByRole('region', { name: 'Lecture', exact: true });
+  const caption = presenter.getByRole('region', { name: 'Now' }).getByRole('heading');
   const present = async (): Promise<void> => {
     await page.evaluate(() => {
       window.open = () => null;
     });
     await page.locator('body').press('Shift+F');
-    await expect(sentence).toHaveText('One of three is down');
+    await expect(caption).toHaveText('One of three is down');
   };
   await present();
   // The later runs still follow after a reload.
-  await lab.settled();
+  await lab.waitForFrame();
   await page.reload();
   await lab.ready();
   await present();
@@ -241,16 +242,16 @@ test('a lesson with several runs can be presented as a lecture', { tag: '@soak' 
     'One alone decides nothing',
     'Two sides, two prices',
   ]) {
-    await expect(sentence).toHaveText(title);
-    await expect(desk.getByRole('button', { name: /^Reveal/ })).toBeVisible();
+    await expect(caption).toHaveText(title);
+    await expect(presenter.getByRole('button', { name: /^Reveal/ })).toBeVisible();
     await page.keyboard.press('PageDown');
-    await expect(desk.getByRole('button', { name: /^Next cue/ })).toBeEnabled();
+    await expect(presenter.getByRole('button', { name: /^Next cue/ })).toBeEnabled();
     await page.keyboard.press('PageDown');
   }
-  await expect(sentence).toHaveText('Only one side can decide');
+  await expect(caption).toHaveText('Only one side can decide');
 
   await test.step('Page Up returns to earlier runs, with their answers shown', async () => {
-    await desk.getByRole('button', { name: 'Use this window' }).click();
+    await presenter.getByRole('button', { name: 'Use this window' }).click();
     for (const title of ['Two sides, two prices', 'One alone decides nothing']) {
       await page.keyboard.press('PageUp');
       await expect(page.locator('.hall-sentence')).toHaveText(title);
@@ -274,8 +275,8 @@ test('a lesson with several runs can be presented as a lecture', { tag: '@soak' 
 });
 
 test('slides and video are exported from the cues, including their questions', { tag: '@soak' }, async ({ lab, page }) => {
-  await prepare(lab);
-  const exported = async (): Promise<{ readonly name: string; readonly bytes: Buffer }> => {
+  await prepareSampleLecture(lab);
+  const downloadExport = async (): Promise<{ readonly name: string; readonly bytes: Buffer }> => {
     const downloading = page.waitForEvent('download');
     await page.getByRole('dialog', { name: 'Export' }).getByRole('button', { name: 'Export', exact: true }).click();
     const download = await downloading;
@@ -285,10 +286,10 @@ test('slides and video are exported from the cues, including their questions', {
   const dialog = page.getByRole('dialog', { name: 'Export' });
   await dialog.getByRole('radio', { name: 'Slides from the cues' }).click();
   await expect(dialog).toContainText('5 slides from 3 cues');
-  const pdf = await exported();
+  const pdf = await downloadExport();
   expect([pdf.name, pdf.bytes.subarray(0, 5).toString('latin1')]).toEqual(['the-leader-dies-in-class-lecture.pdf', '%PDF-']);
   await dialog.getByRole('radio', { name: 'SVG' }).click();
-  const slides = Object.values(unzipSync((await exported()).bytes)).map((b) => strFromU8(b));
+  const slides = Object.values(unzipSync((await downloadExport()).bytes)).map((b) => strFromU8(b));
   expect(slides).toHaveLength(5);
   expect(slides[0]).toContain('Nobody: the cluster stops');
   expect(slides[0]).not.toContain('promises from a majority');
@@ -296,8 +297,8 @@ test('slides and video are exported from the cues, including their questions', {
   await dialog.getByRole('radio', { name: 'Film' }).click();
   await dialog.getByRole('combobox', { name: 'Speed' }).click();
   await page.getByRole('option', { name: /^1×/ }).click();
-  const film = await exported();
-  expect(film.name).toMatch(/^the-leader-dies-in-class-lecture\.(mp4|webm)$/);
+  const videoFile = await downloadExport();
+  expect(videoFile.name).toMatch(/^the-leader-dies-in-class-lecture\.(mp4|webm)$/);
   const seconds = await page.evaluate(
     async ([bytes, type]) => {
       const video = document.createElement('video');
@@ -305,8 +306,8 @@ test('slides and video are exported from the cues, including their questions', {
       await new Promise((done, failed) => Object.assign(video, { onloadedmetadata: done, onerror: failed }));
       return video.duration;
     },
-    [[...film.bytes], film.name.endsWith('mp4') ? 'video/mp4' : 'video/webm'] as const,
+    [[...videoFile.bytes], videoFile.name.endsWith('mp4') ? 'video/mp4' : 'video/webm'] as const,
   );
-  const said = Number(/about (\d+) seconds/.exec((await dialog.textContent())!)![1]);
-  expect(Math.abs(seconds - said)).toBeLessThan(1.5);
+  const shown = Number(/about (\d+) seconds/.exec((await dialog.textContent())!)![1]);
+  expect(Math.abs(seconds - shown)).toBeLessThan(1.5);
 });

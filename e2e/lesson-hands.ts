@@ -1,29 +1,29 @@
 // End-to-end helpers that work through a lesson as a student would.
-import { plainText, shownOrder, type Lesson } from '../src/features/lessons/model/index.ts';
-import { expect, type Lab } from './lab.ts';
+import { inlineToPlainText, optionDisplayOrder, type Lesson } from '../src/features/lessons/model/index.ts';
+import { expect, type LabPage } from './lab.ts';
 import type { Locator } from '@playwright/test';
 
-export async function begin(lab: Lab, lesson: Lesson): Promise<Locator> {
+export async function beginLesson(lab: LabPage, lesson: Lesson): Promise<Locator> {
   await lab.openPaused();
   const drawer = await lab.openDrawer('Lessons');
   await drawer.getByRole('button', { name: `Begin ${lesson.title}`, exact: true }).click();
-  return arrived(lab, lesson);
+  return waitForFirstStop(lab, lesson);
 }
 
 /** Waits for the lesson's first stop and returns the player. */
-export async function arrived(lab: Lab, lesson: Lesson): Promise<Locator> {
+export async function waitForFirstStop(lab: LabPage, lesson: Lesson): Promise<Locator> {
   const player = lab.page.locator('[data-part="lesson"]');
-  await expect(player.getByRole('heading', { name: plainText(lesson.stops[0]!.title) })).toBeVisible();
+  await expect(player.getByRole('heading', { name: inlineToPlainText(lesson.stops[0]!.title) })).toBeVisible();
   return player;
 }
 
 /** Display position of an option after shuffling. */
-export const placeOf = (lesson: Lesson, stop: number, option: number): number => shownOrder(lesson, stop).indexOf(option);
+export const optionPositionOf = (lesson: Lesson, stop: number, option: number): number => optionDisplayOrder(lesson, stop).indexOf(option);
 
 /** Answers the stop's question, checks the feedback, and advances to the next stop or the end. */
-export async function pass(player: Locator, lesson: Lesson, i: number, right: boolean): Promise<void> {
+export async function answerStop(player: Locator, lesson: Lesson, i: number, right: boolean): Promise<void> {
   const stop = lesson.stops[i]!;
-  await expect(player.getByRole('heading', { name: plainText(stop.title) })).toBeVisible();
+  await expect(player.getByRole('heading', { name: inlineToPlainText(stop.title) })).toBeVisible();
   await expect(player).toContainText(`stop ${i + 1} of ${lesson.stops.length}`);
   const { question } = stop;
   if (question === null) return;
@@ -31,26 +31,26 @@ export async function pass(player: Locator, lesson: Lesson, i: number, right: bo
   const option = question.options[chosen]!;
   // The options and the feedback must be visible without scrolling.
   for (const o of await player.locator('.lesson-option').all()) await expect(o).toBeInViewport({ ratio: 0.99 });
-  const place = placeOf(lesson, i, chosen);
-  await expect(player.locator('.lesson-option').nth(place)).toBeEnabled();
-  await player.page().keyboard.press(String(place + 1));
+  const position = optionPositionOf(lesson, i, chosen);
+  await expect(player.locator('.lesson-option').nth(position)).toBeEnabled();
+  await player.page().keyboard.press(String(position + 1));
   // For an `as-it-happens` question, playback comes before the feedback.
   const skip = player.getByRole('button', { name: 'Skip ahead' });
-  const reply = player.locator('.lesson-reply').filter({ hasText: plainText(option.reply).slice(0, 60) });
+  const reply = player.locator('.lesson-reply').filter({ hasText: inlineToPlainText(option.reply).slice(0, 60) });
   await expect(skip.or(reply).first()).toBeVisible();
   if (await skip.isVisible()) await skip.click({ timeout: 2_000 }).catch(() => undefined);
   await expect(reply).toBeVisible();
   await expect(reply).toHaveAttribute('data-right', String(right));
   // After a wrong answer, the feedback includes the correct one.
   const answer = question.options.find((o) => o.right)!;
-  if (!right) await expect(reply.locator('.lesson-right')).toContainText(plainText(answer.text));
+  if (!right) await expect(reply.locator('.lesson-right')).toContainText(inlineToPlainText(answer.text));
   await expect(reply).toBeInViewport({ ratio: 0.99 });
   if (question.answered === 'at-once') await player.getByRole('button', { name: /^(Go on|Finish)$/ }).click();
   const next = player.getByRole('button', { name: 'Skip ahead' });
-  const there =
+  const destination =
     i + 1 < lesson.stops.length
-      ? player.getByRole('heading', { name: plainText(lesson.stops[i + 1]!.title) })
+      ? player.getByRole('heading', { name: inlineToPlainText(lesson.stops[i + 1]!.title) })
       : player.getByText(`That was “${lesson.title}”.`);
-  await expect(next.or(there).first()).toBeVisible();
+  await expect(next.or(destination).first()).toBeVisible();
   if (await next.isVisible()) await next.click({ timeout: 2_000 }).catch(() => undefined);
 }

@@ -1,9 +1,9 @@
 // Works through the first three lessons, "The leader dies" with detours, and "The phantom write", whose first run deliberately violates an
 // invariant.
-import { courseLesson, LESSONS, plainText, type Lesson, type Question } from '../src/features/lessons/model/index.ts';
-import { runTo } from '../src/features/lessons/model/testing.ts';
-import { changeNextRequest, expect, test, textOn, type Lab } from './lab.ts';
-import { begin, pass, placeOf } from './lesson-hands.ts';
+import { courseLesson, LESSONS, inlineToPlainText, type Lesson, type LessonQuestion } from '../src/features/lessons/model/index.ts';
+import { runLessonToStop } from '../src/features/lessons/model/testing.ts';
+import { changeNextRequest, expect, test, findPageText, type LabPage } from './lab.ts';
+import { beginLesson, answerStop, optionPositionOf } from './lesson-hands.ts';
 import type { Locator } from '@playwright/test';
 
 const lesson = courseLesson('leader-dies');
@@ -24,11 +24,11 @@ test('a beginner takes the first three lessons and is asked missed questions aga
     await test.step(lesson.title, async () => {
       // Answer the second lesson incorrectly to check the feedback.
       const right = n !== 1;
-      for (const i of lesson.stops.keys()) await pass(player, lesson, i, right);
-      const asked = lesson.stops.filter((s) => s.question !== null).length;
-      await expect(player).toContainText(`${right ? asked : 0} of your ${asked} predictions came true.`);
-      if (n === 1) await recall(player, [missed, false], [FIRST_THREE[0]!.recall![1]!, true]);
-      if (n === 2) await recall(player, [missed, true], [FIRST_THREE[1]!.recall![0]!, true]);
+      for (const i of lesson.stops.keys()) await answerStop(player, lesson, i, right);
+      const questionCount = lesson.stops.filter((s) => s.question !== null).length;
+      await expect(player).toContainText(`${right ? questionCount : 0} of your ${questionCount} predictions came true.`);
+      if (n === 1) await answerReviewQuestions(player, [missed, false], [FIRST_THREE[0]!.recall![1]!, true]);
+      if (n === 2) await answerReviewQuestions(player, [missed, true], [FIRST_THREE[1]!.recall![0]!, true]);
       await expect(player.getByRole('button', { name: `Next: ${LESSONS[n + 1]!.title}` })).toBeInViewport();
       if (n < 2) await player.getByRole('button', { name: `Next: ${LESSONS[n + 1]!.title}` }).click();
     });
@@ -38,21 +38,21 @@ test('a beginner takes the first three lessons and is asked missed questions aga
 });
 
 /** Answers the expected review questions in order, the first one by keyboard. */
-async function recall(player: Locator, ...expected: readonly (readonly [Question, boolean])[]): Promise<void> {
+async function answerReviewQuestions(player: Locator, ...expected: readonly (readonly [LessonQuestion, boolean])[]): Promise<void> {
   const group = player.getByRole('group', { name: 'From earlier lessons' });
   for (const [n, [question, right]] of expected.entries()) {
-    await expect(group.getByRole('heading')).toHaveText(plainText(question.ask));
-    const option = group.locator('.lesson-option', { hasText: plainText(question.options.find((o) => o.right === right)!.text) });
+    await expect(group.getByRole('heading')).toHaveText(inlineToPlainText(question.ask));
+    const option = group.locator('.lesson-option', { hasText: inlineToPlainText(question.options.find((o) => o.right === right)!.text) });
     if (n === 0) await player.page().keyboard.press((await option.getAttribute('aria-keyshortcuts'))!);
     else await option.click();
     await expect(group.locator('.lesson-reply')).toHaveAttribute('data-right', String(right));
-    await expect(group.locator('[data-verdict="right"]')).toContainText(plainText(question.options.find((o) => o.right)!.text));
+    await expect(group.locator('[data-verdict="right"]')).toContainText(inlineToPlainText(question.options.find((o) => o.right)!.text));
     await group.getByRole('button', { name: n + 1 < expected.length ? 'Next question' : 'Done' }).click();
   }
 }
 
 /** Answers and slows playback so much that the next stop is not reached, however busy the machine is. */
-async function setOut(option: Locator): Promise<void> {
+async function answerAndPlaySlowly(option: Locator): Promise<void> {
   await changeNextRequest(option.page(), 'run-until', { speed: 0.0001 });
   await option.click();
   await expect.poll(() => option.page().evaluate(() => window.synod.playing())).toBe(true);
@@ -60,7 +60,7 @@ async function setOut(option: Locator): Promise<void> {
 
 test('on a phone, the question is visible, the log is one tap away, and the stage expands during playback', async ({ lab, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  const player = await begin(lab, lesson);
+  const player = await beginLesson(lab, lesson);
   await player.getByRole('button', { name: 'Predict' }).click();
   const options = player.locator('.lesson-option');
   await expect(options.first()).toBeInViewport({ ratio: 0.99 });
@@ -70,9 +70,9 @@ test('on a phone, the question is visible, the log is one tap away, and the stag
   await page.getByRole('tab', { name: 'Cluster' }).click();
   const stage = page.locator('.phone-above');
   const { height } = (await stage.boundingBox())!;
-  await setOut(
+  await answerAndPlaySlowly(
     options.nth(
-      placeOf(
+      optionPositionOf(
         lesson,
         0,
         lesson.stops[0]!.question!.options.findIndex((o) => o.right),
@@ -85,7 +85,7 @@ test('on a phone, the question is visible, the log is one tap away, and the stag
 });
 
 test("acting at a stop leaves the lesson's run, and the student can return to it", { tag: '@smoke' }, async ({ lab, page }) => {
-  const player = await begin(lab, lesson);
+  const player = await beginLesson(lab, lesson);
   await expect(player).toContainText('Predict first');
   const { event, digest } = await lab.digest();
   await page.keyboard.press('x');
@@ -98,14 +98,14 @@ test("acting at a stop leaves the lesson's run, and the student can return to it
 });
 
 /** Asserts that the lesson is at the stop and the run is at the event where that stop's scenario ends. */
-async function isAt(lab: Lab, player: Locator, of: Lesson, stop: number): Promise<void> {
-  await expect(player.getByRole('heading', { name: plainText(of.stops[stop]!.title) })).toBeVisible();
-  await expect.poll(async () => (await lab.digest()).event).toBe(runTo(of, stop).world.events);
+async function expectAtStop(lab: LabPage, player: Locator, activeLesson: Lesson, stop: number): Promise<void> {
+  await expect(player.getByRole('heading', { name: inlineToPlainText(activeLesson.stops[stop]!.title) })).toBeVisible();
+  await expect.poll(async () => (await lab.digest()).event).toBe(runLessonToStop(activeLesson, stop).world.events);
   await expect(player.getByRole('button', { name: 'Back to the stop' })).toHaveCount(0);
 }
 
 /** Waits for the URL to include the current event, then reloads. */
-async function reload(lab: Lab): Promise<void> {
+async function reload(lab: LabPage): Promise<void> {
   const { event } = await lab.digest();
   await expect(lab.page).toHaveURL(new RegExp(`event=${event}\\b`));
   await lab.page.reload();
@@ -113,75 +113,75 @@ async function reload(lab: Lab): Promise<void> {
 }
 
 test('a lesson resumes after a reload, whether at a stop or between stops', { tag: '@soak' }, async ({ lab, page }) => {
-  const player = await begin(lab, lesson);
+  const player = await beginLesson(lab, lesson);
   await player.locator('.lesson-option').first().click();
-  await isAt(lab, player, lesson, 1);
+  await expectAtStop(lab, player, lesson, 1);
   await reload(lab);
-  await isAt(lab, player, lesson, 1);
-  await setOut(player.locator('.lesson-option').first());
+  await expectAtStop(lab, player, lesson, 1);
+  await answerAndPlaySlowly(player.locator('.lesson-option').first());
   await page.reload();
   await lab.ready();
   await player.getByRole('button', { name: 'Go on' }).click();
-  await isAt(lab, player, lesson, 2);
+  await expectAtStop(lab, player, lesson, 2);
   await player.getByRole('button', { name: 'Leave the lesson' }).click();
   const drawer = await lab.openDrawer('Lessons');
   await expect(drawer).toContainText(`stop 3 of ${lesson.stops.length}`);
 });
 
 test('a stop is found even after its transient condition has passed', async ({ lab, page }) => {
-  const player = await begin(lab, stability);
-  const onTheWay = (): Promise<void> => setOut(player.locator('.lesson-option').first());
-  await onTheWay();
+  const player = await beginLesson(lab, stability);
+  const startSlowPlayback = (): Promise<void> => answerAndPlaySlowly(player.locator('.lesson-option').first());
+  await startSlowPlayback();
   // The engine has reached the condition, but the page does not know yet.
   await page.evaluate((until) => {
     void window.synod.runUntil(until);
     [...document.querySelectorAll<HTMLElement>('.lesson-foot button')].find((b) => b.innerText === 'Skip ahead')!.click();
   }, stability.stops[1]!.until!);
-  await isAt(lab, player, stability, 1);
+  await expectAtStop(lab, player, stability, 1);
 
-  await onTheWay();
+  await startSlowPlayback();
   await lab.until(stability.stops[2]!.until!);
   for (let n = 0; n < 3; n++) await page.evaluate(() => window.synod.step('message', 1));
   await expect(player).toContainText('Stopped on the way to the next stop.');
   await player.getByRole('button', { name: 'Go on' }).click();
-  await isAt(lab, player, stability, 2);
+  await expectAtStop(lab, player, stability, 2);
 });
 
 test('a lesson shows a violation, continues past it, and then replays with all rules on', { tag: '@soak' }, async ({ lab, page }) => {
-  const player = await begin(lab, phantom);
-  const bands = page.getByRole('region', { name: 'State of the run' });
-  await expect(bands).toContainText('Broken on purpose: this is not Paxos.');
-  await pass(player, phantom, 0, true);
-  const found = player.getByRole('region', { name: 'I9 does not hold' });
-  await expect(found).toContainText('The check I9 stopped the run here. you#1 is answered, and is not chosen.');
-  await expect(bands).toContainText('That is what the lesson is here to show.');
+  const player = await beginLesson(lab, phantom);
+  const banners = page.getByRole('region', { name: 'State of the run' });
+  await expect(banners).toContainText('Broken on purpose: this is not Paxos.');
+  await answerStop(player, phantom, 0, true);
+  const violationPanel = player.getByRole('region', { name: 'I9 does not hold' });
+  await expect(violationPanel).toContainText('The check I9 stopped the run here. you#1 is answered, and is not chosen.');
+  await expect(banners).toContainText('That is what the lesson is here to show.');
   await expect(lab.button('Go on anyway')).toHaveCount(0);
   await expect(page.getByRole('region', { name: 'Notices' }).locator('article')).toHaveCount(0);
   const stopped = await lab.digest();
 
   // The violation is shown again after returning to the stop, and after a reload.
   await page.keyboard.press('ArrowLeft');
-  await expect(found).toHaveCount(0);
+  await expect(violationPanel).toHaveCount(0);
   await player.getByRole('button', { name: 'Back to the stop' }).click();
-  await expect(found).toBeVisible();
+  await expect(violationPanel).toBeVisible();
   await reload(lab);
-  await expect(found).toBeVisible();
+  await expect(violationPanel).toBeVisible();
   expect(await lab.digest()).toMatchObject({ event: stopped.event, digest: stopped.digest });
 
   // Continue past the violation, undo the lesson's action, and return to the stop.
-  await pass(player, phantom, 1, true);
+  await answerStop(player, phantom, 1, true);
   await expect(player.getByRole('heading', { name: 'You have been told “done”' })).toBeVisible();
-  await expect(bands).toContainText('I9 did not hold');
-  const told = await lab.digest();
+  await expect(banners).toContainText('I9 did not hold');
+  const atReply = await lab.digest();
   await page.keyboard.press('Control+z');
   await expect(player).toContainText('This run is your own now.');
   await player.getByRole('button', { name: 'Back to the stop' }).click();
-  await expect.poll(() => lab.digest()).toMatchObject({ event: told.event, digest: told.digest });
+  await expect.poll(() => lab.digest()).toMatchObject({ event: atReply.event, digest: atReply.digest });
 
   for (const i of phantom.stops.keys()) {
-    if (i >= 2) await pass(player, phantom, i, true);
+    if (i >= 2) await answerStop(player, phantom, i, true);
     if (phantom.stops[i + 1]?.id === 'right') await expect(player).toContainText('In this run every rule is on.');
   }
-  await expect(bands).not.toContainText('Broken on purpose');
-  await expect(textOn(page, 'checks hold')).toBeVisible();
+  await expect(banners).not.toContainText('Broken on purpose');
+  await expect(findPageText(page, 'checks hold')).toBeVisible();
 });

@@ -1,14 +1,14 @@
 // A link contains the whole run and opens it at the same event. Also covers paste and drop.
 import { deflateRawSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
-import { CALM, expect, Lab, test, watchErrors } from './lab.ts';
+import { CALM_SCENARIO, expect, LabPage, test, watchErrors } from './lab.ts';
 
-const OTHER = CALM.replace('title A calm cluster', 'title Another cluster').replace('seed=3', 'seed=4');
+const OTHER_SCENARIO = CALM_SCENARIO.replace('title A calm cluster', 'title Another cluster').replace('seed=3', 'seed=4');
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 
 /** Clicks the copy button and returns the URL from the clipboard. */
-async function copyLink(lab: Lab): Promise<string> {
+async function copyLink(lab: LabPage): Promise<string> {
   await lab.button('Copy a link to this run').click();
   await expect(lab.notice('The link is copied')).toBeVisible();
   return lab.page.evaluate(() => navigator.clipboard.readText());
@@ -21,66 +21,66 @@ async function paste(page: Page, text: string): Promise<void> {
 }
 
 /** A URL fragment that decompresses to `bytes` zero bytes. */
-const bomb = (bytes: number): string => `#trace=${deflateRawSync(Buffer.alloc(bytes)).toString('base64url')}&event=1`;
+const decompressionBomb = (bytes: number): string => `#trace=${deflateRawSync(Buffer.alloc(bytes)).toString('base64url')}&event=1`;
 
 test('in another profile, a link opens the same run and branches at the same event', async ({ lab, page, browser }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   await page.keyboard.press('x');
   await lab.until('leader n2 or leader n3');
   const tip = await lab.digest();
   await page.evaluate((event) => window.synod.seek(event), tip.event - 40);
   await page.evaluate(() => window.synod.input({ kind: 'isolate', node: 3 }));
   await lab.until('acknowledged 4');
-  const there = await lab.digest();
-  await page.evaluate((event) => window.synod.seek(event), there.event - 7);
-  await lab.settled();
+  const forkTip = await lab.digest();
+  await page.evaluate((event) => window.synod.seek(event), forkTip.event - 7);
+  await lab.waitForFrame();
   const shown = await lab.digest();
-  const address = await copyLink(lab);
-  expect(address.length).toBeLessThan(2_000);
-  expect(address).toMatch(/#trace=[\w-]+&event=\d+$/);
+  const link = await copyLink(lab);
+  expect(link.length).toBeLessThan(2_000);
+  expect(link).toMatch(/#trace=[\w-]+&event=\d+$/);
 
   const profile = await browser.newContext();
-  const theirs = new Lab(await profile.newPage());
-  const errors = watchErrors(theirs.page);
-  await theirs.open(address);
-  await theirs.still();
-  await expect.poll(async () => (await theirs.run()).title).toBe('A calm cluster');
-  expect(await theirs.digest()).toMatchObject({ digest: shown.digest, event: shown.event });
-  await expect(theirs.notice(/not opened|in part/)).toHaveCount(0);
+  const recipient = new LabPage(await profile.newPage());
+  const errors = watchErrors(recipient.page);
+  await recipient.open(link);
+  await recipient.waitUntilPaused();
+  await expect.poll(async () => (await recipient.run()).title).toBe('A calm cluster');
+  expect(await recipient.digest()).toMatchObject({ digest: shown.digest, event: shown.event });
+  await expect(recipient.notice(/not opened|in part/)).toHaveCount(0);
 
   await test.step('the trace is removed from the URL, so that a reload resumes the run', async () => {
-    await expect.poll(() => new URL(theirs.page.url()).hash).toBe(`#world=a-calm-cluster&event=${shown.event}`);
-    await theirs.page.reload();
-    await theirs.ready();
-    expect(await theirs.digest()).toMatchObject({ digest: shown.digest, event: shown.event });
+    await expect.poll(() => new URL(recipient.page.url()).hash).toBe(`#world=a-calm-cluster&event=${shown.event}`);
+    await recipient.page.reload();
+    await recipient.ready();
+    expect(await recipient.digest()).toMatchObject({ digest: shown.digest, event: shown.event });
   });
 
   await test.step('the tip and the other branch match the original', async () => {
-    await theirs.page.keyboard.press('End');
-    await expect.poll(async () => (await theirs.digest()).digest).toBe(there.digest);
-    await theirs.page
+    await recipient.page.keyboard.press('End');
+    await expect.poll(async () => (await recipient.digest()).digest).toBe(forkTip.digest);
+    await recipient.page
       .getByRole('list', { name: 'Branches' })
       .getByRole('button', { name: /^Return to the branch/ })
       .click();
-    await expect.poll(async () => (await theirs.digest()).event).toBe(tip.event);
-    expect((await theirs.digest()).digest).toBe(tip.digest);
+    await expect.poll(async () => (await recipient.digest()).event).toBe(tip.event);
+    expect((await recipient.digest()).digest).toBe(tip.digest);
   });
   expect(errors).toEqual([]);
   await profile.close();
 });
 
 test('a link opened by URL or paste creates a new run and keeps the previous one', async ({ lab, page }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   const first = await lab.digest();
-  const address = await copyLink(lab);
-  await lab.world(OTHER);
+  const link = await copyLink(lab);
+  await lab.world(OTHER_SCENARIO);
   await page.keyboard.press('x');
   await expect(lab.card(1)).toHaveAttribute('data-status', 'crashed');
   const mine = await lab.digest();
   for (const how of ['by the address', 'by paste'])
     await test.step(how, async () => {
-      if (how === 'by paste') await paste(page, `Have a look: ${address}`);
-      else await page.evaluate((hash) => (location.hash = hash), new URL(address).hash);
+      if (how === 'by paste') await paste(page, `Have a look: ${link}`);
+      else await page.evaluate((hash) => (location.hash = hash), new URL(link).hash);
       await expect.poll(async () => (await lab.run()).title).toBe('A calm cluster');
       await expect.poll(async () => (await lab.digest()).digest).toBe(first.digest);
       const runs = await lab.openDrawer('My runs');
@@ -92,25 +92,25 @@ test('a link opened by URL or paste creates a new run and keeps the previous one
 });
 
 test('a decompression bomb, a truncated link and other bad pastes are rejected, and the run is unchanged', async ({ lab, page }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   const before = await lab.digest();
-  const address = await copyLink(lab);
-  const refused = lab.notice('The linked run was not opened');
-  const BAD: readonly (readonly [string, RegExp])[] = [
-    [`http://x/${bomb(100_000_000)}`, /more than 32,000,000 bytes/],
-    [address.replace(/.{200}&event/, '&event'), /a part of it is missing/],
-    [address.replace('trace=', 'trace=**'), /changed on the way/],
+  const link = await copyLink(lab);
+  const errorNotice = lab.notice('The linked run was not opened');
+  const BAD_LINKS: readonly (readonly [string, RegExp])[] = [
+    [`http://x/${decompressionBomb(100_000_000)}`, /more than 32,000,000 bytes/],
+    [link.replace(/.{200}&event/, '&event'), /a part of it is missing/],
+    [link.replace('trace=', 'trace=**'), /changed on the way/],
     [`http://x/#trace=${deflateRawSync(Buffer.from('{"format":"else"}\n')).toString('base64url')}`, /no trace of Synod/],
   ];
-  for (const [text, says] of BAD)
-    await test.step(String(says), async () => {
+  for (const [text, expectedError] of BAD_LINKS)
+    await test.step(String(expectedError), async () => {
       await paste(page, text);
-      await expect(refused.locator('p')).toHaveText(says);
+      await expect(errorNotice.locator('p')).toHaveText(expectedError);
       expect(await lab.digest()).toEqual(before);
-      await refused.getByRole('button', { name: /^Dismiss/ }).click();
+      await errorNotice.getByRole('button', { name: /^Dismiss/ }).click();
     });
-  await page.evaluate((hash) => (location.hash = hash), bomb(64_000_000));
-  await expect(refused.locator('p')).toHaveText(/more than 32,000,000 bytes/);
+  await page.evaluate((hash) => (location.hash = hash), decompressionBomb(64_000_000));
+  await expect(errorNotice.locator('p')).toHaveText(/more than 32,000,000 bytes/);
   await expect.poll(() => new URL(page.url()).hash).toMatch(/^#world=a-calm-cluster/);
 
   await paste(page, 'http://x/#world=a&event=12');
@@ -132,7 +132,7 @@ test('a decompression bomb, a truncated link and other bad pastes are rejected, 
 });
 
 test('a run too large for a link shows its size and offers a file instead', async ({ lab, page }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   await page.evaluate(async () => {
     for (let i = 0; i < 12; i++) {
       const value = Array.from(crypto.getRandomValues(new Uint8Array(450)), (b) => b.toString(16).padStart(2, '0')).join('');
@@ -158,7 +158,7 @@ test('without clipboard access, the link is shown selected in a field', async ({
   await page.addInitScript(() => {
     navigator.clipboard.write = () => Promise.reject(new DOMException('refused', 'NotAllowedError'));
   });
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   await lab.button('Copy a link to this run').click();
   const field = page.getByRole('dialog', { name: 'Link to this run' }).getByRole('textbox', { name: 'The link' });
   await expect(field).toHaveValue(/#trace=[\w-]+&event=\d+$/);
@@ -170,33 +170,33 @@ test('without clipboard access, the link is shown selected in a field', async ({
 });
 
 test('dropping a folder, several files or a binary file is rejected', async ({ lab, page }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   const drop = (files: readonly (readonly [string, readonly number[]])[]): Promise<void> =>
-    page.evaluate((given) => {
+    page.evaluate((entries) => {
       const data = new DataTransfer();
-      for (const [name, bytes] of given) data.items.add(new File([new Uint8Array(bytes)], name));
+      for (const [name, bytes] of entries) data.items.add(new File([new Uint8Array(bytes)], name));
       const event = { bubbles: true, cancelable: true, dataTransfer: data };
       document.body.dispatchEvent(new DragEvent('dragover', event));
       document.body.dispatchEvent(new DragEvent('drop', event));
     }, files);
-  const refused = lab.notice(/opened$/).locator('p');
+  const errorNotice = lab.notice(/opened$/).locator('p');
   await drop([
     ['a.synod.json', [123]],
     ['b.synod.json', [123]],
   ]);
-  await expect(refused).toHaveText(/^2 files were brought at once/);
+  await expect(errorNotice).toHaveText(/^2 files were brought at once/);
   await drop([['cat.png', [0x89, 0x50, 0x4e, 0x47, 0xff, 0xd8]]]);
-  await expect(refused.last()).toHaveText('cat.png is a picture; expected a text.');
+  await expect(errorNotice.last()).toHaveText('cat.png is a picture; expected a text.');
   await drop([]);
   await expect(page.getByTestId('drop-zone')).toHaveCount(0);
 });
 
 test('a second tab of the same browser opens the link in a run of its own', async ({ lab, context }) => {
-  await lab.openWorld(CALM);
-  const address = await copyLink(lab);
-  await lab.world(OTHER);
-  const second = new Lab(await context.newPage());
-  await second.page.goto(address);
+  await lab.openWorld(CALM_SCENARIO);
+  const link = await copyLink(lab);
+  await lab.world(OTHER_SCENARIO);
+  const second = new LabPage(await context.newPage());
+  await second.page.goto(link);
   await second.page.waitForFunction(() => window.synod?.run()?.title === 'A calm cluster');
   expect((await second.run()).readOnly).toBe(false);
   expect(await lab.run()).toMatchObject({ title: 'Another cluster', readOnly: false });

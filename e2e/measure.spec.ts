@@ -1,16 +1,16 @@
 // The Measure dialog, by keyboard: preset and custom sweeps, stopping, and opening a data point as a run.
 import type { Locator } from '@playwright/test';
-import { drain } from '../src/core/history/searching.ts';
+import { drainGenerator } from '../src/core/history/searching.ts';
 import { DEFAULT_CONFIG } from '../src/core/sim/config.ts';
-import { measureValue, type Sweep } from '../src/features/sweep/model/sweep.ts';
-import { BUSY } from '../src/features/sweep/model/varied.ts';
-import { csvOf } from '../src/features/sweep/ui/csv.ts';
-import { Hands } from './hands.ts';
-import { CALM, expect, test, type Lab } from './lab.ts';
+import { measureSweepPoint, type Sweep } from '../src/features/sweep/model/sweep.ts';
+import { SATURATING_WORKLOAD } from '../src/features/sweep/model/varied.ts';
+import { sweepToCsv } from '../src/features/sweep/ui/csv.ts';
+import { KeyboardUser } from './hands.ts';
+import { CALM_SCENARIO, expect, test, type LabPage } from './lab.ts';
 import { readFile } from 'node:fs/promises';
 
-async function openMeasure(lab: Lab): Promise<Locator> {
-  await lab.openWorld(CALM);
+async function openMeasure(lab: LabPage): Promise<Locator> {
+  await lab.openWorld(CALM_SCENARIO);
   await lab.page.keyboard.press('Shift+Q');
   const dialog = lab.page.getByRole('dialog', { name: 'Measure' });
   await expect(dialog.getByText('Nothing has been measured yet')).toBeVisible();
@@ -19,24 +19,26 @@ async function openMeasure(lab: Lab): Promise<Locator> {
 
 test('a custom sweep gives the same figures as Node, and a row opens its world', async ({ lab, page }) => {
   const dialog = await openMeasure(lab);
-  const hands = new Hands(lab);
+  const user = new KeyboardUser(lab);
   const base = (await lab.frame()).config;
-  await hands.select(dialog.getByRole('combobox', { name: 'Setting varied' }), /^Sync latency/);
+  await user.select(dialog.getByRole('combobox', { name: 'Setting varied' }), /^Sync latency/);
   const values = dialog.getByRole('textbox', { name: 'Values, ms' });
-  await hands.reach(values);
+  await user.tabTo(values);
   await values.fill('1, forty');
   await expect(dialog.getByRole('alert')).toContainText('Found “forty”; expected numbers from 0.001 to 5,000 ms');
   await expect(dialog.getByRole('button', { name: 'Measure', exact: true })).toBeDisabled();
   await values.fill('40, 1');
   const span = dialog.getByRole('textbox', { name: 'Measured' });
-  await hands.reach(span);
+  await user.tabTo(span);
   await span.fill('2000');
-  await hands.press(dialog.getByRole('button', { name: 'Measure', exact: true }));
+  await user.press(dialog.getByRole('button', { name: 'Measure', exact: true }));
   await expect(dialog.getByRole('status')).toHaveText('All 2 values are measured.');
   await expect(dialog.getByRole('img', { name: /^Answers per second: 1 ms .*; 40 ms / })).toBeVisible();
   const sweep: Sweep = { base, field: 'syncMicros', values: [1_000, 40_000], warmUpMicros: 2_000_000, spanMicros: 2_000_000 };
-  expect(await saved(dialog)).toBe(csvOf({ sweep, points: sweep.values.map((v) => drain(measureValue(sweep, v))) }));
-  await hands.press(dialog.getByRole('button', { name: 'Open the world with 40 ms' }));
+  expect(await downloadCsv(dialog)).toBe(
+    sweepToCsv({ sweep, points: sweep.values.map((v) => drainGenerator(measureSweepPoint(sweep, v))) }),
+  );
+  await user.press(dialog.getByRole('button', { name: 'Open the world with 40 ms' }));
   await expect(dialog).toHaveCount(0);
   await expect.poll(async () => (await lab.run()).title).toBe('Sync latency, all nodes 40 ms');
   const frame = await lab.frame();
@@ -44,7 +46,7 @@ test('a custom sweep gives the same figures as Node, and a row opens its world',
   expect(await page.evaluate(() => window.synod.time())).toBeGreaterThanOrEqual(2_000_000);
 });
 
-async function saved(dialog: Locator): Promise<string> {
+async function downloadCsv(dialog: Locator): Promise<string> {
   const downloading = dialog.page().waitForEvent('download');
   await dialog.getByRole('button', { name: 'Save as CSV' }).press('Enter');
   return readFile(await (await downloading).path(), 'utf8');
@@ -55,44 +57,44 @@ test(
   { tag: '@soak' },
   async ({ lab, page }) => {
     const dialog = await openMeasure(lab);
-    const hands = new Hands(lab);
-    await hands.reach(dialog.getByRole('textbox', { name: 'Measured' }));
+    const user = new KeyboardUser(lab);
+    await user.tabTo(dialog.getByRole('textbox', { name: 'Measured' }));
     await page.keyboard.press('Control+a');
     await page.keyboard.type('120000');
     // The unsafe policies commit so many commands that simulating two minutes is slow.
-    await hands.press(dialog.getByRole('button', { name: /^Group commit/ }));
+    await user.press(dialog.getByRole('button', { name: /^Group commit/ }));
     await expect(dialog.locator('tbody tr')).not.toHaveCount(0);
-    await hands.press(dialog.getByRole('button', { name: 'Stop' }));
+    await user.press(dialog.getByRole('button', { name: 'Stop' }));
     await expect(dialog.getByRole('status')).toContainText(/^Stopped: [1-3] of 4 values are measured\.$/);
-    await hands.reach(dialog.getByRole('textbox', { name: 'Measured' }));
+    await user.tabTo(dialog.getByRole('textbox', { name: 'Measured' }));
     await page.keyboard.press('Control+a');
     await page.keyboard.type('500');
-    await hands.press(dialog.getByRole('button', { name: /^Nodes/ }));
+    await user.press(dialog.getByRole('button', { name: /^Nodes/ }));
     await expect(dialog.getByRole('status')).toHaveText('All 5 values are measured.');
-    await hands.choose(dialog.getByRole('radiogroup', { name: 'Clients' }), 'as in the run');
-    await hands.press(dialog.getByRole('button', { name: 'Measure', exact: true }));
+    await user.choose(dialog.getByRole('radiogroup', { name: 'Clients' }), 'as in the run');
+    await user.press(dialog.getByRole('button', { name: 'Measure', exact: true }));
     await expect(dialog.getByRole('status')).toHaveText('All 5 values are measured.');
-    await expect(dialog.getByText(`Faint, the sweep before, with Clients ${BUSY.clients}`)).toBeVisible();
+    await expect(dialog.getByText(`Faint, the sweep before, with Clients ${SATURATING_WORKLOAD.clients}`)).toBeVisible();
     expect((await lab.run()).title).toBe('A calm cluster');
     expect(DEFAULT_CONFIG.clients).toBe((await lab.frame()).config.clients);
   },
 );
 
 test('arrow keys move through the time charts bin by bin, and the data is available as a table', async ({ lab }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   await lab.until('acknowledged 40');
-  const hands = new Hands(lab);
-  const numbers = await hands.drawer(8, 'Numbers');
+  const user = new KeyboardUser(lab);
+  const numbers = await user.drawer(8, 'Numbers');
   const charts = numbers.getByRole('slider', { name: /^Moment shown/ });
   const { at } = await lab.frame();
-  await hands.reach(charts);
+  await user.tabTo(charts);
   await expect(charts).toHaveAttribute('aria-valuetext', /Answers per second \d.*Latency .*Messages per command/);
   await lab.page.keyboard.press('ArrowLeft');
-  await lab.settled();
+  await lab.waitForFrame();
   await expect.poll(async () => (await lab.frame()).at).toBeLessThan(at);
   await lab.page.keyboard.press('Home');
   await expect.poll(async () => (await lab.frame()).at).toBe(0);
-  await hands.press(numbers.getByText('As a table'));
+  await user.press(numbers.getByText('As a table'));
   const table = numbers.getByRole('table', { name: /^The run over time/ });
   await expect(table.getByRole('row')).not.toHaveCount(0);
   await expect(table.getByRole('row').last()).toContainText('n1');

@@ -1,39 +1,39 @@
 // Membership changes by keyboard, under both policies: a learner joins and catches up, and the leader is removed.
-import { Hands } from './hands.ts';
-import { CALM, expect, test } from './lab.ts';
+import { KeyboardUser } from './hands.ts';
+import { CALM_SCENARIO, expect, test } from './lab.ts';
 
 test('a learner joins, becomes a member through the α-window, and the leader is removed by stopping the world', async ({ lab }) => {
-  const hands = new Hands(lab);
-  await lab.openWorld(CALM);
-  const drawer = await hands.drawer(3, 'Cluster');
+  const user = new KeyboardUser(lab);
+  await lab.openWorld(CALM_SCENARIO);
+  const drawer = await user.drawer(3, 'Cluster');
 
   await test.step('an added node is a learner whose votes do not count', async () => {
-    await hands.press(drawer.getByRole('button', { name: 'Add a node' }));
+    await user.press(drawer.getByRole('button', { name: 'Add a node' }));
     await expect(lab.card(4)).toHaveAccessibleName(/learner, not a member yet/);
     await expect(drawer.getByText(/learner: has applied 0 of \d+ slots/)).toBeVisible();
     await expect(lab.card(4)).toHaveAccessibleName(/Waits until the leader is asked to make it a member/);
   });
 
   await test.step('the node is selected, and the new configuration takes effect α slots later', async () => {
-    await hands.press(drawer.getByRole('checkbox', { name: /^n4/ }), 'Space');
+    await user.press(drawer.getByRole('checkbox', { name: /^n4/ }), 'Space');
     await expect(drawer.getByText('The leader is asked for n1 n2 n3 n4, in place of n1 n2 n3.')).toBeVisible();
-    await hands.press(drawer.getByRole('button', { name: 'Change members' }));
-    await hands.goOnUntil('configuration');
+    await user.press(drawer.getByRole('button', { name: 'Change members' }));
+    await user.runUntil('configuration');
     await expect(lab.event(/the members, 8 slots after the entry/).first()).toBeVisible();
     await expect(lab.page.getByRole('gridcell', { name: /configuration \{n1 n2 n3 n4\} is chosen/ })).toBeVisible();
-    await hands.goOnUntil('configuration {n1 n2 n3 n4} governs everywhere');
+    await user.runUntil('configuration {n1 n2 n3 n4} governs everywhere');
     await expect(lab.card(4)).toHaveAccessibleName(/n4, follower, has promised/);
     expect((await lab.frame()).members).toEqual([1, 2, 3, 4]);
   });
 
   await test.step('the leader is removed, hands over, and another node leads', async () => {
-    await hands.choose(drawer.getByRole('radiogroup', { name: 'How the change is made' }), 'Stop the world');
-    await hands.press(drawer.getByRole('checkbox', { name: /^n1/ }), 'Space');
-    await hands.press(drawer.getByRole('button', { name: 'Change members' }));
+    await user.choose(drawer.getByRole('radiogroup', { name: 'How the change is made' }), 'Stop the world');
+    await user.press(drawer.getByRole('checkbox', { name: /^n1/ }), 'Space');
+    await user.press(drawer.getByRole('button', { name: 'Change members' }));
     await lab.until('sent Accept n1 -> n2');
-    await hands.goOnUntil('handover n1');
-    await hands.goOnUntil('leader n2 or leader n3 or leader n4');
-    await hands.goOnUntil('removed n1');
+    await user.runUntil('handover n1');
+    await user.runUntil('leader n2 or leader n3 or leader n4');
+    await user.runUntil('removed n1');
     await expect(lab.card(1)).toHaveAccessibleName(/removed/);
     await expect(lab.event(/stops leading: it is no member any more/).first()).toBeVisible();
     expect((await lab.frame()).members).toEqual([2, 3, 4]);

@@ -1,9 +1,9 @@
 // A run's title, notes and bookmarks survive a reload and are saved with its file.
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { CALM, expect, Lab, test, watchErrors } from './lab.ts';
+import { CALM_SCENARIO, expect, LabPage, test, watchErrors } from './lab.ts';
 
-async function bookmark(page: Page, title: string, text: string): Promise<void> {
+async function addBookmark(page: Page, title: string, text: string): Promise<void> {
   await page.locator('body').press('b');
   const dialog = page.getByRole('dialog', { name: 'Bookmark' });
   await dialog.getByLabel('Title').fill(title);
@@ -13,27 +13,27 @@ async function bookmark(page: Page, title: string, text: string): Promise<void> 
 }
 
 const card = (page: Page) => page.getByRole('region', { name: 'Bookmark', exact: true });
-const titles = async (lab: Lab): Promise<string[]> => (await lab.run()).bookmarks.map((b) => b.title);
+const titles = async (lab: LabPage): Promise<string[]> => (await lab.run()).bookmarks.map((b) => b.title);
 
 /** Creates a run with notes and two bookmarks, and leaves the playhead at the second. */
-async function prepare(lab: Lab): Promise<void> {
+async function annotateRun(lab: LabPage): Promise<void> {
   const { page } = lab;
-  await lab.world(CALM);
+  await lab.world(CALM_SCENARIO);
   const drawer = await lab.openDrawer('This run');
   await expect(drawer.getByText('No bookmarks yet')).toBeVisible();
   await drawer.getByLabel('Author').fill('Ada');
   await drawer.getByLabel('Notes').fill('For the second hour.\nAsk first.');
   await expect.poll(async () => (await lab.run()).notes).toBe('For the second hour.\nAsk first.');
   await drawer.getByLabel('Notes').blur();
-  await bookmark(page, 'Two answers', 'What did they cost?');
+  await addBookmark(page, 'Two answers', 'What did they cost?');
   await lab.until('acknowledged 6');
-  await bookmark(page, 'Six <b>answers</b>', '');
+  await addBookmark(page, 'Six <b>answers</b>', '');
   await expect.poll(() => titles(lab)).toEqual(['Two answers', 'Six <b>answers</b>']);
 }
 
 test('bookmarks can be named, navigated, edited, removed and restored, and survive a reload', async ({ lab, page }) => {
   await lab.openPaused();
-  await prepare(lab);
+  await annotateRun(lab);
   await expect(card(page)).toContainText('Six <b>answers</b>');
   await page.locator('body').press('Shift+J');
   await expect(card(page)).toContainText('What did they cost?');
@@ -58,12 +58,12 @@ test('bookmarks can be named, navigated, edited, removed and restored, and survi
 
 test('the author and bookmarks are saved in the file and appear when it is opened', async ({ lab, page, browser }) => {
   await lab.openPaused();
-  await prepare(lab);
+  await annotateRun(lab);
   const downloading = page.waitForEvent('download');
   await lab.button('Save the run as a file').click();
   const text = await readFile(await (await downloading).path(), 'utf8');
 
-  const student = new Lab(await browser.newPage({ viewport: { width: 390, height: 844 } }));
+  const student = new LabPage(await browser.newPage({ viewport: { width: 390, height: 844 } }));
   const errors = watchErrors(student.page);
   await student.openPaused();
   const choosing = student.page.waitForEvent('filechooser');

@@ -1,12 +1,12 @@
 // Once loaded, the app must open again when its server is down, unresponsive, moved or updated. The first tests use the real app; the rest
 // use small pages with the same service worker.
 import { type Page } from '@playwright/test';
-import { CALM, expect, test as base, textOn } from './lab.ts';
-import { builtApp, Site, smallBuild, type Manner } from './site.ts';
+import { CALM_SCENARIO, expect, test as base, findPageText } from './lab.ts';
+import { readBuiltApp, TestServer, makeMinimalBuild, type RequestInterceptor } from './site.ts';
 
-const test = base.extend<{ site: Site }>({
+const test = base.extend<{ site: TestServer }>({
   site: async ({}, use) => {
-    const site = await new Site(smallBuild('1')).start();
+    const site = await new TestServer(makeMinimalBuild('1')).start();
     await use(site);
     await site.stop();
   },
@@ -15,17 +15,17 @@ const test = base.extend<{ site: Site }>({
 test.use({ serviceWorkers: 'allow' });
 
 test('after one load, the run, lessons and export work without the server', async ({ lab, page, site }) => {
-  site.files = await builtApp();
+  site.files = await readBuiltApp();
   await lab.open(site.address);
-  await lab.world(CALM);
+  await lab.world(CALM_SCENARIO);
   await page.getByRole('button', { name: 'Help' }).click();
-  await expect(textOn(page, 'this address opens without a network')).toBeVisible();
+  await expect(findPageText(page, 'this address opens without a network')).toBeVisible();
   await site.stop();
-  const left = await lab.digest();
+  const beforeReload = await lab.digest();
   await page.reload();
   await lab.ready();
-  await lab.settled();
-  expect(await lab.digest()).toEqual(left);
+  await lab.waitForFrame();
+  expect(await lab.digest()).toEqual(beforeReload);
 
   await page.keyboard.press('l');
   await expect(page.locator('.lesson-card').first()).toBeVisible();
@@ -37,31 +37,32 @@ test('after one load, the run, lessons and export work without the server', asyn
 });
 
 test("if the site is taken down, the page opens with its run and offers the server's response", async ({ lab, page, site }) => {
-  site.files = await builtApp();
+  site.files = await readBuiltApp();
   await lab.open(site.address);
-  await lab.world(CALM);
-  await kept(page);
-  const left = await lab.digest();
+  await lab.world(CALM_SCENARIO);
+  await cached(page);
+  const beforeReload = await lab.digest();
   site.files = new Map();
   await page.reload();
   await lab.ready();
-  await lab.settled();
-  expect(await lab.digest()).toEqual(left);
-  await expect(textOn(page, 'It answered 404.').first()).toBeVisible();
+  await lab.waitForFrame();
+  expect(await lab.digest()).toEqual(beforeReload);
+  await expect(findPageText(page, 'It answered 404.').first()).toBeVisible();
 
   // This is also how a user would reach a server's password prompt.
-  site.manner = (_request, response) => Boolean(response.writeHead(200, { 'content-type': 'text/html' }).end('<p>The course is over.</p>'));
+  site.intercept = (_request, response) =>
+    Boolean(response.writeHead(200, { 'content-type': 'text/html' }).end('<p>The course is over.</p>'));
   await page.getByRole('button', { name: 'See its answer' }).click();
-  await expect(textOn(page, 'The course is over.')).toBeVisible();
+  await expect(findPageText(page, 'The course is over.')).toBeVisible();
 });
 
 test('redirects to a moved site are followed, and the cached copy stays reachable', async ({ page, site }) => {
-  const elsewhere = await new Site(smallBuild('moved')).start();
+  const elsewhere = await new TestServer(makeMinimalBuild('moved')).start();
   try {
     await open(page, site);
-    await kept(page);
+    await cached(page);
     for (const status of [301, 302, 307, 308]) {
-      site.manner = (_request, response) => Boolean(response.writeHead(status, { location: elsewhere.address }).end());
+      site.intercept = (_request, response) => Boolean(response.writeHead(status, { location: elsewhere.address }).end());
       await page.goto('about:blank');
       await page.goto(`${site.address}#event=7`);
       await expect(page.getByText('build moved')).toBeVisible();
@@ -76,39 +77,39 @@ test('redirects to a moved site are followed, and the cached copy stays reachabl
 
 test('the cached page opens if the server hangs, stalls, disconnects or returns an error', { tag: '@soak' }, async ({ page, site }) => {
   await open(page, site);
-  await kept(page);
-  const manners: Readonly<Record<string, Manner>> = {
+  await cached(page);
+  const failureModes: Readonly<Record<string, RequestInterceptor>> = {
     'never answers': () => true,
     'stops halfway': (_request, response) => response.writeHead(200, { 'content-length': '1000' }).write('<!doctype html>') || true,
     'hangs up': (request) => Boolean(request.socket.destroy()),
     'is out of order': (_request, response) => Boolean(response.writeHead(503).end('Back soon.')),
   };
-  for (const [manner, act] of Object.entries(manners)) {
-    site.manner = act;
+  for (const [failureMode, handler] of Object.entries(failureModes)) {
+    site.intercept = handler;
     await open(page, site);
-    expect(await page.evaluate(() => document.documentElement.dataset['refusal']), manner).toBeUndefined();
+    expect(await page.evaluate(() => document.documentElement.dataset['refusal']), failureMode).toBeUndefined();
   }
 });
 
 test('with a slow server, the cached page opens and the new build is used next time', { tag: '@soak' }, async ({ page, site }) => {
   await open(page, site);
-  await kept(page);
-  site.files = smallBuild('2');
-  site.manner = (request) => request.headers['sec-fetch-mode'] === 'navigate';
+  await cached(page);
+  site.files = makeMinimalBuild('2');
+  site.intercept = (request) => request.headers['sec-fetch-mode'] === 'navigate';
   await open(page, site);
-  await kept(page, '2');
+  await cached(page, '2');
   await page.reload();
   await expect(page.getByText('build 2')).toBeVisible();
 });
 
 test('after a deploy, an open page keeps its files and the next load gets the new build, even offline', async ({ page, site, context }) => {
   await open(page, site);
-  await kept(page);
-  site.files = smallBuild('2');
+  await cached(page);
+  site.files = makeMinimalBuild('2');
   const other = await context.newPage();
   await other.goto(site.address);
   await expect(other.getByText('build 2')).toBeVisible();
-  await expect.poll(() => builds(other)).toBe(2);
+  await expect.poll(() => countCachedBuilds(other)).toBe(2);
   await expect.poll(() => other.evaluate(async () => (await navigator.serviceWorker.getRegistration())?.waiting ?? null)).toBeNull();
   expect(await page.evaluate('late()')).toBe('late 1');
 
@@ -123,21 +124,21 @@ test('after a deploy, an open page keeps its files and the next load gets the ne
   await expect(async () => {
     await page.goto('about:blank');
     await page.goto(site.address);
-    expect(await builds(page)).toBe(1);
+    expect(await countCachedBuilds(page)).toBe(1);
   }).toPass();
   expect(await page.evaluate('late()')).toBe('late 2');
 });
 
 test('a page in the HTTP cache from an old build is not mistaken for the new one', async ({ page, site }) => {
-  site.manner = (_request, response, name) => {
+  site.intercept = (_request, response, name) => {
     if (name === 'index.html') response.setHeader('cache-control', 'max-age=3600');
     return false;
   };
   await open(page, site);
-  await kept(page);
-  site.files = smallBuild('2');
+  await cached(page);
+  site.files = makeMinimalBuild('2');
   await page.evaluate(async () => (await navigator.serviceWorker.ready).update());
-  await kept(page, '2');
+  await cached(page, '2');
   await page.goto('about:blank');
   await page.goto(site.address);
   await expect(page.getByText('build 2')).toBeVisible();
@@ -145,13 +146,13 @@ test('a page in the HTTP cache from an old build is not mistaken for the new one
 
 test('a partly deployed build is not cached, even if the server answers missing files with a fallback page', async ({ page, site }) => {
   await open(page, site);
-  await kept(page);
-  const next = smallBuild('2');
-  site.files = new Map([...smallBuild('1'), ['offline.js', next.get('offline.js')!]]);
-  site.manner = (_request, response, name) =>
+  await cached(page);
+  const next = makeMinimalBuild('2');
+  site.files = new Map([...makeMinimalBuild('1'), ['offline.js', next.get('offline.js')!]]);
+  site.intercept = (_request, response, name) =>
     !site.files.has(name) && Boolean(response.writeHead(200, { 'content-type': 'text/html' }).end(site.files.get('index.html')));
   await open(page, site);
-  await expect.poll(() => site.asked.filter((name) => name === 'assets/late-2.js').length).toBeGreaterThan(0);
+  await expect.poll(() => site.requested.filter((name) => name === 'assets/late-2.js').length).toBeGreaterThan(0);
   await site.stop();
   await open(page, site);
   expect(await page.evaluate('late()')).toBe('late 1');
@@ -160,33 +161,33 @@ test('a partly deployed build is not cached, even if the server answers missing 
   await site.start();
   await page.reload();
   await expect(page.getByText('build 2')).toBeVisible();
-  await kept(page, '2');
+  await cached(page, '2');
 });
 
 test('after an interrupted first visit, a retry fetches only the missing files', async ({ page, site }) => {
-  site.manner = (request, _response, name) => name === 'assets/late-1.js' && Boolean(request.socket.destroy());
+  site.intercept = (request, _response, name) => name === 'assets/late-1.js' && Boolean(request.socket.destroy());
   await open(page, site);
-  await expect.poll(() => site.asked).toContain('assets/late-1.js');
+  await expect.poll(() => site.requested).toContain('assets/late-1.js');
   await expect.poll(() => page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length)).toBe(0);
-  site.manner = () => false;
-  site.asked.length = 0;
+  site.intercept = () => false;
+  site.requested.length = 0;
   await page.evaluate('keep()');
-  await kept(page);
-  expect(site.asked).toEqual(['offline.js', 'assets/late-1.js']);
+  await cached(page);
+  expect(site.requested).toEqual(['offline.js', 'assets/late-1.js']);
 });
 
 test('a cleared cache is refilled on the next visit', async ({ page, site }) => {
   await open(page, site);
-  await kept(page);
+  await cached(page);
   await page.evaluate(async () => Promise.all((await caches.keys()).map((name) => caches.delete(name))));
   await open(page, site);
-  await kept(page);
+  await cached(page);
   await site.stop();
   await open(page, site);
 });
 
 test('works with any form of the URL, and with Vary headers and redirected assets', async ({ page, site }) => {
-  site.manner = (request, response, name) => {
+  site.intercept = (request, response, name) => {
     response.setHeader('vary', '*');
     const { pathname, search } = new URL(request.url!, site.address);
     if (search !== '' || !name.startsWith('assets/')) return false;
@@ -194,7 +195,7 @@ test('works with any form of the URL, and with Vary headers and redirected asset
   };
   await page.goto(site.address.slice(0, -1));
   await expect(page.getByText('build 1')).toBeVisible();
-  await kept(page);
+  await cached(page);
   await site.stop();
   for (const form of ['', '?lang=en', '#world=calm', 'index.html', 'index.html?a=b#c']) {
     await page.goto('about:blank');
@@ -206,8 +207,8 @@ test('works with any form of the URL, and with Vary headers and redirected asset
 
 test('other files in the folder bypass the service worker', async ({ page, site }) => {
   await open(page, site);
-  await kept(page);
-  site.manner = (_request, response, name) => {
+  await cached(page);
+  site.intercept = (_request, response, name) => {
     if (name === 'film.bin') response.writeHead(206, { 'content-range': 'bytes 2-3/9' }).end('cd');
     return name === 'film.bin';
   };
@@ -221,22 +222,22 @@ test('other files in the folder bypass the service worker', async ({ page, site 
   expect(notes!.fromServiceWorker()).toBe(false);
 });
 
-async function open(page: Page, site: Site): Promise<void> {
+async function open(page: Page, site: TestServer): Promise<void> {
   await page.goto('about:blank');
   await page.goto(site.address);
   await expect(page.getByText('build 1')).toBeVisible();
 }
 
 /** Waits until the build is fully cached and its service worker is active. */
-async function kept(page: Page, build = ''): Promise<void> {
-  const isKept = async (title: string): Promise<boolean> => {
+async function cached(page: Page, build = ''): Promise<void> {
+  const isCached = async (title: string): Promise<boolean> => {
     const worker = await navigator.serviceWorker.getRegistration();
     if (!worker?.active || worker.installing || worker.waiting || navigator.serviceWorker.controller?.state !== 'activated') return false;
     const pages = await Promise.all((await caches.keys()).map(async (name) => (await caches.open(name)).match('./')));
     const texts = await Promise.all(pages.map((kept) => kept?.text()));
     return texts.some((text) => text?.includes(title));
   };
-  await expect.poll(() => page.evaluate(isKept, `<title>${build}`)).toBe(true);
+  await expect.poll(() => page.evaluate(isCached, `<title>${build}`)).toBe(true);
 }
 
-const builds = (page: Page): Promise<number> => page.evaluate(async () => (await caches.keys()).length);
+const countCachedBuilds = (page: Page): Promise<number> => page.evaluate(async () => (await caches.keys()).length);

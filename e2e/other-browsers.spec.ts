@@ -4,22 +4,22 @@ import type { AddressInfo } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { test as base, expect } from '@playwright/test';
 import { Key } from 'selenium-webdriver';
-import { printDigest } from '../src/base/digest.ts';
+import { formatDigest } from '../src/base/digest.ts';
 import { Moment } from '../src/core/history/moment.ts';
 import { openScenario } from '../src/core/scenario/open-scenario.ts';
-import { CONTRACT } from '../src/runtime/storage/testing/contract.ts';
+import { STORAGE_CONTRACT_CASES } from '../src/runtime/storage/testing/contract.ts';
 import { serveFolder } from '../src/cli/static-server.mjs';
 import { dropFiles } from './drop-files.ts';
-import { CALM } from './lab.ts';
-import { startOther, type OtherBrowser } from './other-browsers.ts';
-import { BASE, DEV_PORT } from './playwright-config.ts';
+import { CALM_SCENARIO } from './lab.ts';
+import { startSeleniumBrowser, type SeleniumBrowser } from './other-browsers.ts';
+import { APP_BASE_PATH, DEV_PORT } from './playwright-config.ts';
 import type {} from './storage-contract.ts';
-import { eventually, Visit } from './visit.ts';
+import { eventually, SeleniumPage } from './visit.ts';
 
-const test = base.extend<{ visit: Visit }, { other: OtherBrowser }>({
+const test = base.extend<{ visit: SeleniumPage }, { other: SeleniumBrowser }>({
   other: [
     async ({ browserName: _ }, use, { project }) => {
-      const other = await startOther(project.name);
+      const other = await startSeleniumBrowser(project.name);
       await use(other);
       await other.end();
     },
@@ -27,9 +27,9 @@ const test = base.extend<{ visit: Visit }, { other: OtherBrowser }>({
   ],
   // The tests share a browser, so each gets its own port to isolate its storage.
   visit: async ({ other }, use) => {
-    const server = serveFolder(fileURLToPath(new URL('../dist', import.meta.url)), BASE).listen(0, '127.0.0.1');
+    const server = serveFolder(fileURLToPath(new URL('../dist', import.meta.url)), APP_BASE_PATH).listen(0, '127.0.0.1');
     await once(server, 'listening');
-    await use(new Visit(other.driver, `http://127.0.0.1:${(server.address() as AddressInfo).port}${BASE}`));
+    await use(new SeleniumPage(other.driver, `http://127.0.0.1:${(server.address() as AddressInfo).port}${APP_BASE_PATH}`));
     // Leave the server open so that its port is not reused.
     server.unref();
   },
@@ -41,34 +41,34 @@ test('the cluster runs when the page opens, with the same digest as in Node', as
   const first = await time();
   await eventually(time).toBeGreaterThan(first);
   await eventually(() => visit.text('body')).toContain('saved on this device');
-  await visit.calm();
-  const opened = openScenario(CALM);
+  await visit.openCalmScenario();
+  const opened = openScenario(CALM_SCENARIO);
   if (!opened.ok) throw new Error(opened.error);
   const { event, digest } = await visit.digest();
   const moment = Moment.first(opened.value.header);
   while (moment.event < event) moment.step(opened.value.journal);
-  expect(digest).toBe(printDigest(moment.world.digest()));
+  expect(digest).toBe(formatDigest(moment.world.digest()));
 });
 
 test('stepping, stepping back, scrubbing and crashing the leader', async ({ visit }) => {
   await visit.open();
-  await visit.calm();
+  await visit.openCalmScenario();
   const tip = await visit.digest();
   await visit.click('[aria-label="Step one event"]');
   await eventually(async () => (await visit.digest()).event).toBe(tip.event + 1);
   const next = await visit.digest();
-  await visit.shows(next);
+  await visit.expectState(next);
   await visit.press(Key['ARROW_LEFT']!);
-  await visit.shows(tip);
+  await visit.expectState(tip);
   await visit.drag('.track', 0.8, 0.3);
-  const head = (): Promise<number> =>
+  const playheadPosition = (): Promise<number> =>
     visit.evaluate(() => {
       const [track, knob] = ['.track', '.track-head'].map((part) => document.querySelector(part)!.getBoundingClientRect());
       return (knob!.x - track!.x) / track!.width;
     });
-  await eventually(head).toBeCloseTo(0.3, 1);
+  await eventually(playheadPosition).toBeCloseTo(0.3, 1);
   await visit.press(Key['END']!);
-  await visit.shows(next);
+  await visit.expectState(next);
   await visit.crashLeader();
   await visit.evaluate(() => window.synod.runUntil('leader n2 or leader n3'));
   await eventually(() => visit.text('.stage .kit-panel-note')).toMatch(/^n[23] leads/);
@@ -82,21 +82,21 @@ test('a lesson highlights a node, asks a question and advances', async ({ visit 
     visit.evaluate(() => parseFloat(getComputedStyle(document.querySelector('[data-card="3"] .stage-node-halo')!).strokeWidth));
   await eventually(ring).toBe(5);
   // The lesson text must not scroll horizontally, and the caption must be vertically centered.
-  const misplaced = (): Promise<number> =>
+  const misalignmentPx = (): Promise<number> =>
     visit.evaluate(() => {
       const text = document.querySelector('.lesson-body')!;
       const [strip, words] = ['.now', '.now-sentence > span'].map((part) => document.querySelector(part)!.getBoundingClientRect());
       const slides = getComputedStyle(text).overflowX === 'hidden' ? 0 : text.scrollWidth - text.clientWidth;
       return Math.max(slides, Math.abs(strip!.top + strip!.bottom - words!.top - words!.bottom) / 2);
     });
-  await eventually(misplaced).toBeLessThan(2);
+  await eventually(misalignmentPx).toBeLessThan(2);
   await visit.click('.lesson-option');
   await eventually(() => visit.text('#lesson-title')).toBe('Two of three are enough');
 });
 
 test('a run is saved, exported and reopened from its file', async ({ visit }) => {
   await visit.open();
-  await visit.calm();
+  await visit.openCalmScenario();
   const saved = await visit.digest();
   // Capture downloads by intercepting `URL.createObjectURL`.
   await visit.evaluate(() => {
@@ -119,31 +119,31 @@ test('a run is saved, exported and reopened from its file', async ({ visit }) =>
   await eventually(() => visit.text('.kit-dialog-foot')).toBeNull();
   await visit.evaluate(() => window.synod.runUntil('acknowledged 9'));
   await dropFiles(visit, [['mine.synod.json', file]]);
-  await visit.shows(saved);
+  await visit.expectState(saved);
 });
 
 test('the run is unchanged after a reload', async ({ visit }) => {
   await visit.open();
-  await visit.calm();
+  await visit.openCalmScenario();
   await visit.crashLeader();
   await visit.evaluate(() => window.synod.runUntil('leader n2 or leader n3'));
-  const left = await visit.digest();
-  await visit.shows(left);
+  const lastState = await visit.digest();
+  await visit.expectState(lastState);
   await visit.reload();
-  await visit.shows(left);
+  await visit.expectState(lastState);
 });
 
 test('the run can continue after leaving and returning by the Back button or the URL', async ({ visit }) => {
   await visit.open();
-  await visit.calm();
+  await visit.openCalmScenario();
   for (const comeBack of [() => visit.back(), () => visit.open()]) {
-    const left = await visit.digest();
+    const lastState = await visit.digest();
     await visit.leave();
     await comeBack();
-    await visit.shows(left);
+    await visit.expectState(lastState);
     await visit.click('[aria-label="Step one event"]');
-    await eventually(async () => (await visit.digest()).event).toBe(left.event + 1);
-    await visit.shows(await visit.digest());
+    await eventually(async () => (await visit.digest()).event).toBe(lastState.event + 1);
+    await visit.expectState(await visit.digest());
   }
 });
 
@@ -152,6 +152,6 @@ test('the storage contract holds', async ({ visit }, info) => {
   await eventually(() => visit.evaluate(() => window.storageContract !== undefined)).toBe(true);
   const { cases } = await visit.evaluate(() => window.storageContract!);
   // WebKit's driver opens private windows, which have IndexedDB but no file system, so the backup journal cases do not apply.
-  const judged = info.project.name === 'webkit' ? cases.slice(0, CONTRACT.length) : cases;
-  expect(judged.filter((c) => c.error !== null)).toEqual([]);
+  const applicable = info.project.name === 'webkit' ? cases.slice(0, STORAGE_CONTRACT_CASES.length) : cases;
+  expect(applicable.filter((c) => c.error !== null)).toEqual([]);
 });

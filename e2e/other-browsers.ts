@@ -9,59 +9,63 @@ import { Name, type Command } from 'selenium-webdriver/lib/command.js';
 import { waitForServer } from 'selenium-webdriver/http/util.js';
 import { findFreePort } from 'selenium-webdriver/net/portprober.js';
 import { findOther } from '../tools/other-programs.mjs';
-import { STEP_MILLIS } from './playwright-config.ts';
+import { STEP_TIMEOUT_MS } from './playwright-config.ts';
 
-export interface OtherBrowser {
+export interface SeleniumBrowser {
   readonly driver: WebDriver;
   /** Stops the browser and every process started for it. */
   end(): Promise<void>;
 }
 
 /** Starts the browser with empty storage. */
-export const startOther = (name: string): Promise<OtherBrowser> => (name === 'firefox' ? startFirefox() : startWebKit());
+export const startSeleniumBrowser = (name: string): Promise<SeleniumBrowser> => (name === 'firefox' ? startFirefox() : startWebKit());
 
 /** Spawns the command in its own process group, so that `end` can kill all its children. */
-function start(command: string, args: readonly string[], env = {}): { readonly child: ChildProcess; end(): Promise<void> } {
+function spawnProcessGroup(command: string, args: readonly string[], env = {}): { readonly child: ChildProcess; end(): Promise<void> } {
   const child = spawn(command, args, { detached: true, stdio: ['ignore', 'ignore', 'pipe'], env: { ...process.env, ...env } });
   // Drain stderr, or the process blocks when the pipe fills.
   child.stderr.resume();
-  const gone = new Promise<void>((resolve) => child.once('exit', () => resolve()));
+  const exited = new Promise<void>((resolve) => child.once('exit', () => resolve()));
   return {
     child,
     end: async () => {
       if (child.exitCode === null && child.signalCode === null) process.kill(-child.pid!, 'SIGKILL');
-      await gone;
+      await exited;
     },
   };
 }
 
-async function startWebKit(): Promise<OtherBrowser> {
+async function startWebKit(): Promise<SeleniumBrowser> {
   const port = await findFreePort();
   // WebKit needs a display.
   const screen = ['-a', '-s', '-screen 0 1400x1000x24'];
   // Without a GPU, WebKit renders three times as fast with compositing disabled.
-  const { end } = start('xvfb-run', [...screen, findOther('webkit')!, `--port=${port}`], { WEBKIT_DISABLE_COMPOSITING_MODE: '1' });
-  const address = `http://127.0.0.1:${port}`;
-  await waitForServer(address, STEP_MILLIS);
-  const driver = await new Builder().usingServer(address).forBrowser('MiniBrowser').build();
+  const { end } = spawnProcessGroup('xvfb-run', [...screen, findOther('webkit')!, `--port=${port}`], {
+    WEBKIT_DISABLE_COMPOSITING_MODE: '1',
+  });
+  const url = `http://127.0.0.1:${port}`;
+  await waitForServer(url, STEP_TIMEOUT_MS);
+  const driver = await new Builder().usingServer(url).forBrowser('MiniBrowser').build();
   await driver.manage().window().setRect({ width: 1280, height: 840 });
   return { driver, end };
 }
 
-async function startFirefox(): Promise<OtherBrowser> {
+async function startFirefox(): Promise<SeleniumBrowser> {
   const profile = await mkdtemp(join(tmpdir(), 'synod-firefox-'));
   const options = ['--headless', '--no-remote', '--profile', profile, '--width=1280', '--height=800', '--remote-debugging-port=0'];
-  const { child, end } = start(findOther('firefox')!, options);
-  const bidi = new Bidi(`${await spoken(child, /WebDriver BiDi listening on (ws:\S+)/)}/session`);
-  const ask = async (method: string, params: object): Promise<Answer> => {
-    const { result, message } = (await bidi.send({ method, params })) as { result?: Answer; message?: string };
+  const { child, end } = spawnProcessGroup(findOther('firefox')!, options);
+  const bidi = new Bidi(`${await waitForStderr(child, /WebDriver BiDi listening on (ws:\S+)/)}/session`);
+  const sendBidi = async (method: string, params: object): Promise<BidiResult> => {
+    const { result, message } = (await bidi.send({ method, params })) as { result?: BidiResult; message?: string };
     if (result === undefined) throw new Error(`${method}: ${message}`);
     return result;
   };
-  const { sessionId, capabilities } = await ask('session.new', { capabilities: {} });
-  const { contexts } = await ask('browsingContext.getTree', {});
+  const { sessionId, capabilities } = await sendBidi('session.new', { capabilities: {} });
+  const { contexts } = await sendBidi('browsingContext.getTree', {});
   const { context } = contexts![0]!;
-  const driver = new WebDriver(new Session(sessionId!, capabilities!), { execute: (command) => carryOut(command, context, ask) });
+  const driver = new WebDriver(new Session(sessionId!, capabilities!), {
+    execute: (command) => executeOverBidi(command, context, sendBidi),
+  });
   return {
     driver,
     end: async () => {
@@ -72,7 +76,7 @@ async function startFirefox(): Promise<OtherBrowser> {
 }
 
 /** The fields of BiDi results that this file reads. */
-interface Answer {
+interface BidiResult {
   readonly sessionId?: string;
   readonly capabilities?: object;
   readonly contexts?: readonly { readonly context: string }[];
@@ -82,22 +86,26 @@ interface Answer {
 }
 
 /** Translates the Selenium commands that the tests use into BiDi. Navigation does not wait for the page to load; callers must. */
-async function carryOut(command: Command, context: string, ask: (method: string, params: object) => Promise<Answer>): Promise<unknown> {
-  const given = command.getParameters();
+async function executeOverBidi(
+  command: Command,
+  context: string,
+  sendBidi: (method: string, params: object) => Promise<BidiResult>,
+): Promise<unknown> {
+  const parameters = command.getParameters();
   switch (command.getName()) {
     case Name.GET:
-      return ask('browsingContext.navigate', { context, url: given['url'], wait: 'none' });
+      return sendBidi('browsingContext.navigate', { context, url: parameters['url'], wait: 'none' });
     case Name.REFRESH:
-      return ask('browsingContext.reload', { context, wait: 'none' });
+      return sendBidi('browsingContext.reload', { context, wait: 'none' });
     case Name.GO_BACK:
-      return ask('browsingContext.traverseHistory', { context, delta: -1 });
+      return sendBidi('browsingContext.traverseHistory', { context, delta: -1 });
     case Name.ACTIONS:
-      return ask('input.performActions', { context, actions: given['actions'] });
+      return sendBidi('input.performActions', { context, actions: parameters['actions'] });
     case Name.SCREENSHOT:
-      return (await ask('browsingContext.captureScreenshot', { context })).data;
+      return (await sendBidi('browsingContext.captureScreenshot', { context })).data;
     case Name.EXECUTE_SCRIPT: {
-      const functionDeclaration = `function () { ${given['script'] as string} }`;
-      const answer = await ask('script.callFunction', { functionDeclaration, awaitPromise: true, target: { context } });
+      const functionDeclaration = `function () { ${parameters['script'] as string} }`;
+      const answer = await sendBidi('script.callFunction', { functionDeclaration, awaitPromise: true, target: { context } });
       if (answer.exceptionDetails !== undefined) throw new Error(answer.exceptionDetails.text);
       return answer.result?.value;
     }
@@ -107,11 +115,11 @@ async function carryOut(command: Command, context: string, ask: (method: string,
 }
 
 /** Resolves with the first capture group once the process's stderr matches `pattern`. */
-function spoken(child: ChildProcess, pattern: RegExp): Promise<string> {
+function waitForStderr(child: ChildProcess, pattern: RegExp): Promise<string> {
   let text = '';
   return new Promise((resolve, reject) => {
-    child.stderr!.on('data', (words) => {
-      text += String(words);
+    child.stderr!.on('data', (chunk) => {
+      text += String(chunk);
       const found = pattern.exec(text);
       if (found !== null) resolve(found[1]!);
     });

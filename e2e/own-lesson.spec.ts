@@ -1,16 +1,16 @@
 // Custom lessons: writing one in the editor, sharing it as a link or file, taking it, and generating one from a run's bookmarks.
 import { readFile } from 'node:fs/promises';
 import { parseLesson } from '../src/features/lessons/model/parse-lesson.ts';
-import { expect, test, type Lab } from './lab.ts';
-import { arrived, pass } from './lesson-hands.ts';
+import { expect, test, type LabPage } from './lab.ts';
+import { waitForFirstStop, answerStop } from './lesson-hands.ts';
 import type { Locator } from '@playwright/test';
 
-async function downloaded(lab: Lab, press: () => Promise<void>): Promise<{ readonly name: string; readonly text: string }> {
-  const [download] = await Promise.all([lab.page.waitForEvent('download'), press()]);
+async function downloadFrom(lab: LabPage, trigger: () => Promise<void>): Promise<{ readonly name: string; readonly text: string }> {
+  const [download] = await Promise.all([lab.page.waitForEvent('download'), trigger()]);
   return { name: download.suggestedFilename(), text: await readFile(await download.path(), 'utf8') };
 }
 
-const drop = (lab: Lab, name: string, text: string): Promise<void> =>
+const dropFile = (lab: LabPage, name: string, text: string): Promise<void> =>
   lab.page.evaluate(
     ({ name, text }) => {
       const dataTransfer = new DataTransfer();
@@ -21,7 +21,7 @@ const drop = (lab: Lab, name: string, text: string): Promise<void> =>
   );
 
 /** Replaces text in the field and leaves the cursor after it, as typing would. */
-async function change(field: Locator, from: string, to: string): Promise<void> {
+async function replaceText(field: Locator, from: string, to: string): Promise<void> {
   const text = await field.inputValue();
   expect(text).toContain(from);
   await field.fill(text.replace(from, to));
@@ -46,27 +46,27 @@ test('a lesson is written in the editor, saved, opened by link and by drop, and 
   });
 
   await test.step('edits appear immediately, and each mistake shows its line', async () => {
-    await change(field, '## Three nodes, one leader', '## Three copies of one log');
+    await replaceText(field, '## Three nodes, one leader', '## Three copies of one log');
     await expect(player.getByRole('heading', { name: 'Three copies of one log' })).toBeVisible();
-    await change(field, 'run until leader n1', 'run untl leader n1');
+    await replaceText(field, 'run until leader n1', 'run untl leader n1');
     const mistakes = drawer.getByRole('region', { name: 'Mistakes' });
     await expect(mistakes).toContainText('Line 13. Found “untl”');
     await mistakes.getByRole('button').click();
     await expect(field).toBeFocused();
-    await change(field, 'run untl leader n1', 'run until leader n1');
+    await replaceText(field, 'run untl leader n1', 'run until leader n1');
     await expect(mistakes).toHaveCount(0);
   });
 
   await test.step("the cluster reruns when the stop's scenario changes", async () => {
-    await change(field, 'command x=1\nrun until acknowledged x=1', 'command y=7\nrun until acknowledged y=7');
+    await replaceText(field, 'command x=1\nrun until acknowledged x=1', 'command y=7\nrun until acknowledged y=7');
     await expect.poll(async () => (await lab.frame()).log.truth[0]?.text).toBe('y=7');
-    await change(field, 'run until acknowledged y=7', 'run until acknowledged z=9 within 1s');
+    await replaceText(field, 'run until acknowledged y=7', 'run until acknowledged z=9 within 1s');
     await expect(drawer.getByRole('region', { name: 'Mistakes' })).toContainText('Line 15. “acknowledged z=9” did not come within 1s');
-    await change(field, 'run until acknowledged z=9 within 1s', 'run until acknowledged y=7');
+    await replaceText(field, 'run until acknowledged z=9 within 1s', 'run until acknowledged y=7');
     await expect(drawer).toContainText('No mistakes.');
   });
 
-  const { name, text } = await downloaded(lab, () => drawer.getByRole('button', { name: 'Save as a file' }).click());
+  const { name, text } = await downloadFrom(lab, () => drawer.getByRole('button', { name: 'Save as a file' }).click());
   expect(name).toBe('my-lesson.md');
   const { lesson, mistakes } = parseLesson(text);
   expect([mistakes, lesson!.stops[0]!.title]).toEqual([[], 'Three copies of one log']);
@@ -79,16 +79,19 @@ test('a lesson is written in the editor, saved, opened by link and by drop, and 
     expect(link).toContain('#lesson-text=');
     await page.goto('about:blank');
     await lab.open(link);
-    await arrived(lab, lesson!);
+    await waitForFirstStop(lab, lesson!);
   });
 
   await test.step('a dropped lesson works like a built-in one', async () => {
     await player.getByRole('button', { name: 'Leave the lesson' }).click();
-    await drop(lab, name, text);
-    await arrived(lab, lesson!);
+    await dropFile(lab, name, text);
+    await waitForFirstStop(lab, lesson!);
     // Options are shuffled by the lesson ID that the app assigned.
-    const own = { ...lesson!, id: await page.evaluate(() => JSON.parse(localStorage.getItem('synod.choices')!).state.lesson as string) };
-    for (const i of own.stops.keys()) await pass(player, own, i, true);
+    const imported = {
+      ...lesson!,
+      id: await page.evaluate(() => JSON.parse(localStorage.getItem('synod.choices')!).state.lesson as string),
+    };
+    for (const i of imported.stops.keys()) await answerStop(player, imported, i, true);
     await expect(player).toContainText('2 of your 2 predictions came true.');
   });
 });
@@ -98,17 +101,17 @@ test(
   { tag: '@soak' },
   async ({ lab, page }) => {
     await lab.openPaused();
-    await drop(lab, 'broken.md', '# Broken\n\n## One\n\n```\ncluster 3\nrun until leder\n```\n');
+    await dropFile(lab, 'broken.md', '# Broken\n\n## One\n\n```\ncluster 3\nrun until leder\n```\n');
     await expect(lab.notice('broken.md has a mistake')).toContainText('Line 7:');
     await expect(lab.drawer('Write a lesson').getByRole('region', { name: 'Mistakes' })).toContainText('perhaps “leader”');
     await page.keyboard.press('Escape');
 
     await lab.world('title A story\ncluster 3 exact seed=1\ntimeout n1\nrun until leader n1');
-    const bookmark = async (title: string, words: string): Promise<void> => {
+    const bookmark = async (title: string, body: string): Promise<void> => {
       await page.keyboard.press('b');
       const dialog = page.getByRole('dialog');
       await dialog.getByLabel('Title').fill(title);
-      await dialog.getByLabel('Text').fill(words);
+      await dialog.getByLabel('Text').fill(body);
       await page.keyboard.press('Escape');
       await expect(dialog).toHaveCount(0);
     };
@@ -119,13 +122,13 @@ test(
     await bookmark('Another leader', 'The other two are enough.');
     await page.keyboard.press('Shift+S');
     await page.getByRole('dialog', { name: 'Export' }).getByText('Lesson', { exact: true }).click();
-    const { name, text } = await downloaded(lab, () =>
+    const { name, text } = await downloadFrom(lab, () =>
       page.getByRole('dialog', { name: 'Export' }).getByRole('button', { name: 'Export', exact: true }).click(),
     );
     expect(name).toBe('a-story.md');
     await page.keyboard.press('Escape');
 
-    await drop(lab, name, text);
+    await dropFile(lab, name, text);
     const player = page.locator('[data-part="lesson"]');
     await expect(player.getByRole('heading', { name: 'n1 leads' })).toBeVisible();
     await player.getByRole('button', { name: 'Go on' }).click();
@@ -144,7 +147,7 @@ test('a Markdown lesson is rendered without comments or remote images, and saved
     '| nodes | quorum |\n|---|---|\n| 3 | 2 |',
     '### Question: How many?\n\n- [ ] One\n- [x] Two <!-- private -->\n  > Right. Either:\n  > - n1 and n2\n  > - n1 and n3',
   ].join('\n\n');
-  await drop(lab, 'quorums.md', text);
+  await dropFile(lab, 'quorums.md', text);
   const player = page.locator('[data-part="lesson"]');
   await expect(player.locator('strong')).toHaveText('chosen');
   await expect(player.getByRole('link', { name: 'paper' })).toHaveAttribute('href', 'https://example.org/p');
@@ -157,6 +160,6 @@ test('a Markdown lesson is rendered without comments or remote images, and saved
   await lab.notice('quorums.md has 1 warning').getByRole('button', { name: 'Edit the lesson' }).click();
   const drawer = lab.drawer('Write a lesson');
   await expect(drawer.getByRole('region', { name: 'Warnings' })).toContainText('Line 12. Warning: The image');
-  const saved = await downloaded(lab, () => drawer.getByRole('button', { name: 'Save as a file' }).click());
+  const saved = await downloadFrom(lab, () => drawer.getByRole('button', { name: 'Save as a file' }).click());
   expect(saved.text).toMatch(/^- Engine: \d+$/m);
 });

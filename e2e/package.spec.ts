@@ -9,7 +9,7 @@ import { expect, test } from './lab.ts';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
 const MANUAL = readFileSync(`${ROOT}docs/reference/package.md`, 'utf8');
-const [, EXAMPLE, PRINTED] = /```js\n([\s\S]*?)```\n\nIt prints\n\n```\n([\s\S]*?)```/.exec(MANUAL)!;
+const [, EXAMPLE, EXPECTED_OUTPUT] = /```js\n([\s\S]*?)```\n\nIt prints\n\n```\n([\s\S]*?)```/.exec(MANUAL)!;
 
 /** A temporary project that depends on the package. */
 class Project {
@@ -29,7 +29,7 @@ class Project {
 
   /** Runs a command, asserts that it succeeds, and returns its stdout. */
   run(program: string, ...args: string[]): string {
-    const { status, stdout, stderr } = spawnSync(program, args, { cwd: this.folder, encoding: 'utf8', env: withoutNpm() });
+    const { status, stdout, stderr } = spawnSync(program, args, { cwd: this.folder, encoding: 'utf8', env: cleanEnv() });
     expect(status, `${program} ${args.join(' ')}\n${stdout}${stderr}`).toBe(0);
     return stdout;
   }
@@ -49,7 +49,7 @@ class Project {
 }
 
 /** The environment without npm's variables or forced colors, as in a user's terminal. */
-const withoutNpm = (): NodeJS.ProcessEnv =>
+const cleanEnv = (): NodeJS.ProcessEnv =>
   Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(npm_|INIT_CWD|NODE_ENV|FORCE_COLOR)/i.test(name)));
 
 const QUIET = ['--no-audit', '--no-fund'];
@@ -72,12 +72,12 @@ it('installed offline from a tarball, the package serves the lab and works as a 
   expect(project.installed()).toEqual(['synod']);
 
   project.write('example.js', EXAMPLE!);
-  expect(project.run(process.execPath, 'example.js')).toBe(PRINTED);
+  expect(project.run(process.execPath, 'example.js')).toBe(EXPECTED_OUTPUT);
   const types = ['--noEmit', '--strict', '--target', 'es2023', '--module', 'nodenext'];
   project.write('example.ts', EXAMPLE!);
   project.run(process.execPath, `${ROOT}node_modules/typescript/bin/tsc`, ...types, '--lib', 'es2023,dom', 'example.ts');
   project.run(process.execPath, `${ROOT}node_modules/rolldown/bin/cli.mjs`, 'example.js', '--platform', 'browser', '--file', 'bundle.js');
-  expect(project.run(process.execPath, 'bundle.js')).toBe(PRINTED);
+  expect(project.run(process.execPath, 'bundle.js')).toBe(EXPECTED_OUTPUT);
 
   project.synod('run', 'world:leader-dies', '--until', '1s', '--out', 'mine.synod');
   expect(project.synod('verify', 'mine.synod')).toContain('equal');
@@ -94,14 +94,14 @@ it('installed offline from a tarball, the package serves the lab and works as a 
   // A fake `xdg-open` records the URL that it receives.
   mkdirSync(project.at('desktop'));
   writeFileSync(project.at('desktop/xdg-open'), '#!/bin/sh\necho "$1" > asked\n', { mode: 0o755 });
-  const env = { ...withoutNpm(), DISPLAY: ':0', PATH: `${project.at('desktop')}:${process.env['PATH']}` };
+  const env = { ...cleanEnv(), DISPLAY: ':0', PATH: `${project.at('desktop')}:${process.env['PATH']}` };
   const server = spawn(project.at('node_modules/.bin/synod'), ['--port', '0'], { cwd: project.folder, env });
   const ended = new Promise((resolve) => server.once('exit', resolve));
-  const address = await new Promise<string>((resolve) => {
-    server.stdout.on('data', (words) => resolve(/http:\S+/.exec(String(words))![0]));
+  const url = await new Promise<string>((resolve) => {
+    server.stdout.on('data', (chunk) => resolve(/http:\S+/.exec(String(chunk))![0]));
   });
-  await lab.open(address);
-  await expect.poll(() => existsSync(project.at('asked')) && readFileSync(project.at('asked'), 'utf8')).toBe(`${address}\n`);
+  await lab.open(url);
+  await expect.poll(() => existsSync(project.at('asked')) && readFileSync(project.at('asked'), 'utf8')).toBe(`${url}\n`);
   server.kill('SIGINT');
   expect(await ended).toBe(0);
 });
@@ -121,6 +121,6 @@ it('installed from a git URL, the package builds itself and works the same way',
   expect(project.installed()).toEqual(['synod']);
   expect(project.files()).toEqual(expect.arrayContaining(['dist/index.html', 'dist/stand-alone.html', 'lib/synod.js', 'lib/index.d.ts']));
   project.write('example.js', EXAMPLE!);
-  expect(project.run(process.execPath, 'example.js')).toBe(PRINTED);
+  expect(project.run(process.execPath, 'example.js')).toBe(EXPECTED_OUTPUT);
   expect(project.synod('show', 'world:calm')).toContain('nodes, seed');
 });

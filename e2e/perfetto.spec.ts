@@ -3,9 +3,9 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, type Page } from '@playwright/test';
 import { runSeedOnBoth } from '../src/core/search/run-seed.ts';
-import { exportCourse } from '../src/core/trace/exports/exports.ts';
+import { exportLinearRun } from '../src/core/trace/exports/exports.ts';
 import { findOther } from '../tools/other-programs.mjs';
-import { APP } from './playwright-config.ts';
+import { APP_URL } from './playwright-config.ts';
 
 interface Rows {
   valid(): boolean;
@@ -19,7 +19,7 @@ interface PerfettoPage {
 
 /** Serves Perfetto's files from disk and blocks every other request. */
 async function openInPerfetto(page: Page, text: string): Promise<void> {
-  const { origin } = new URL(APP);
+  const { origin } = new URL(APP_URL);
   await page.context().route('**', (route) => {
     const url = new URL(route.request().url());
     const path = join(findOther('perfetto')!, url.pathname);
@@ -31,7 +31,7 @@ async function openInPerfetto(page: Page, text: string): Promise<void> {
 }
 
 /** Runs a query and returns the sorted values of its column named `it`. */
-const select = (page: Page, sql: string): Promise<string[]> =>
+const queryColumn = (page: Page, sql: string): Promise<string[]> =>
   page.evaluate(async (sql) => {
     const [engine] = (window as unknown as PerfettoPage).globals.engines.values();
     const found: string[] = [];
@@ -43,29 +43,33 @@ for (const [side, protocol] of ['Multi-Paxos', 'Raft'].entries())
   test(`Perfetto reads a run of ${protocol}: each arrow connects one message's send and receipt, and each session has one track`, async ({
     page,
   }) => {
-    const text = [...exportCourse(runSeedOnBoth(1)[side]!, 'chrome')].map((part) => part.text).join('');
+    const text = [...exportLinearRun(runSeedOnBoth(1)[side]!, 'chrome')].map((part) => part.text).join('');
     const { traceEvents } = JSON.parse(text) as { traceEvents: { ph: string; id: string; name: string }[] };
-    const of = (phase: string) => traceEvents.filter((e) => e.ph === phase);
-    expect(Math.min(of('f').length, of('e').length)).toBeGreaterThan(10);
+    const eventsInPhase = (phase: string) => traceEvents.filter((e) => e.ph === phase);
+    expect(Math.min(eventsInPhase('f').length, eventsInPhase('e').length)).toBeGreaterThan(10);
     await openInPerfetto(page, text);
 
-    expect(await select(page, `select name as it from stats where value > 0 and severity != 'info'`)).toEqual([]);
-    expect(await select(page, `select id as it from slice where category in ('disk', 'message')`)).toHaveLength(of('X').length);
-    expect(await select(page, `select id as it from slice where category = 'landmark'`)).toHaveLength(of('i').length);
+    expect(await queryColumn(page, `select name as it from stats where value > 0 and severity != 'info'`)).toEqual([]);
+    expect(await queryColumn(page, `select id as it from slice where category in ('disk', 'message')`)).toHaveLength(
+      eventsInPhase('X').length,
+    );
+    expect(await queryColumn(page, `select id as it from slice where category = 'landmark'`)).toHaveLength(eventsInPhase('i').length);
 
     const arrows = `select extract_arg(a.arg_set_id, 'args.id') || ' to ' || extract_arg(b.arg_set_id, 'args.id') as it
       from flow join slice a on a.id = slice_out join slice b on b.id = slice_in where a.name like 'send %' and b.name not like 'send %'`;
-    expect(await select(page, arrows)).toEqual(
-      of('f')
+    expect(await queryColumn(page, arrows)).toEqual(
+      eventsInPhase('f')
         .map((e) => `${e.id} to ${e.id}`)
         .sort(),
     );
 
     const answered = `select t.name || ': ' || s.name as it from slice s join track t on t.id = track_id where category = 'request' and dur > 0`;
-    expect(await select(page, answered)).toEqual(
-      of('e')
+    expect(await queryColumn(page, answered)).toEqual(
+      eventsInPhase('e')
         .map((e) => `requests of ${e.id}: ${e.name}`)
         .sort(),
     );
-    expect(await select(page, `select distinct track_id as it from slice where category = 'request'`)).toHaveLength(of('n').length);
+    expect(await queryColumn(page, `select distinct track_id as it from slice where category = 'request'`)).toHaveLength(
+      eventsInPhase('n').length,
+    );
   });

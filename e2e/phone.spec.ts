@@ -1,20 +1,20 @@
 // Touch interaction and layout on phones and tablets.
-import { faults } from './fits.ts';
-import { CALM, expect, test, textOn } from './lab.ts';
+import { findLayoutProblems } from './fits.ts';
+import { CALM_SCENARIO, expect, test, findPageText } from './lab.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, deviceScaleFactor: 2 });
 
 test('on a phone, by touch: play, crash, log, events, a node, a drawer', async ({ lab, page }) => {
   await lab.open();
   await expect(page.locator('.shell')).toHaveAttribute('data-mode', 'phone');
-  await lab.world(CALM);
+  await lab.world(CALM_SCENARIO);
   const widths = await page.evaluate(() => [document.documentElement.scrollWidth, window.innerWidth]);
   expect(widths[0]).toBeLessThanOrEqual(widths[1]!);
 
-  await lab.play().tap();
+  await lab.playButton().tap();
   await expect(lab.button('Pause')).toBeVisible();
-  await lab.play().tap();
-  await lab.still();
+  await lab.playButton().tap();
+  await lab.waitUntilPaused();
 
   await test.step('crash the leader with the suggested action', async () => {
     await page.getByRole('group', { name: 'Something to try' }).getByRole('button', { name: 'Crash the leader' }).tap();
@@ -38,7 +38,7 @@ test('on a phone, by touch: play, crash, log, events, a node, a drawer', async (
   await test.step('controls open as a sheet', async () => {
     await page.getByRole('navigation', { name: 'Drawers' }).getByRole('button', { name: 'Controls' }).tap();
     await page.getByRole('radio', { name: 'Disks' }).tap();
-    await expect(textOn(page, 'Sync latency').first()).toBeVisible();
+    await expect(findPageText(page, 'Sync latency').first()).toBeVisible();
     await page.getByRole('radio', { name: 'Clients' }).tap();
     await page.getByRole('button', { name: 'Send' }).tap();
     await expect.poll(async () => (await lab.frame()).clients.some((c) => c.name === 'you')).toBe(true);
@@ -56,7 +56,7 @@ test('on a phone, by touch: play, crash, log, events, a node, a drawer', async (
 });
 
 test('text typed right after a shortcut reaches a field that is still loading', async ({ lab, page }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   const { event } = await lab.digest();
   await page.keyboard.type('/promise');
   await expect(page.getByRole('textbox', { name: 'Filter the events by text' })).toHaveValue('promise');
@@ -74,45 +74,45 @@ function sizeOf(screen: string): { width: number; height: number } {
 
 test('on every phone and tablet size, nothing overlaps, overflows or is too small', { tag: '@soak' }, async ({ lab, page }) => {
   await lab.open();
-  const look = async (what: string, screens = SCREENS): Promise<void> => {
+  const expectGoodLayout = async (label: string, screens = SCREENS): Promise<void> => {
     for (const screen of screens) {
       await page.setViewportSize(sizeOf(screen));
       await expect(page.locator('.stage-picture')).toBeVisible();
       // A new layout loads and measures its parts asynchronously.
-      await expect.poll(() => faults(page), `${what}, ${screen}`).toEqual([]);
+      await expect.poll(() => findLayoutProblems(page), `${label}, ${screen}`).toEqual([]);
     }
   };
   for (const nodes of [3, 5, 6, 8, 9]) {
     await lab.world(`title ${nodes} nodes\ncluster ${nodes} seed=3 clients=3\ntimeout n1\nrun until leader n1\nrun until acknowledged 4`);
-    await look(`${nodes} nodes`);
+    await expectGoodLayout(`${nodes} nodes`);
   }
   await page.goto('#lesson=leader-dies');
   await expect(page.locator('.lesson-body h2')).toBeVisible();
-  await look('a lesson');
+  await expectGoodLayout('a lesson');
   await page.goto('#lesson=phantom');
   await expect(page.getByRole('heading', { name: 'A leader that answers too early' })).toBeVisible();
-  await look('a lesson under a band', SMALLEST);
+  await expectGoodLayout('a lesson under a band', SMALLEST);
   await page.locator('.lesson-option').first().tap();
   await expect(page.locator('.lesson-reply')).toBeVisible();
   await page.getByRole('tab', { name: 'Cluster' }).tap();
-  await look('its second stop, with more buttons', SMALLEST);
-  await lab.world(CALM);
+  await expectGoodLayout('its second stop, with more buttons', SMALLEST);
+  await lab.world(CALM_SCENARIO);
   await page.evaluate(() => window.synod.seek(window.synod.frame()!.event - 1));
-  await lab.settled();
-  await look('the past', ['390x844', '375x667']);
+  await lab.waitForFrame();
+  await expectGoodLayout('the past', ['390x844', '375x667']);
   await page.keyboard.press('x');
   await expect(lab.notice('A new branch begins here')).toBeVisible();
-  await look('a notice', SMALLEST);
+  await expectGoodLayout('a notice', SMALLEST);
   await page.getByRole('tab', { name: 'Events' }).tap();
   await page.getByRole('button', { name: /Topics/ }).tap();
-  await look('events and their topics', SMALLEST);
+  await expectGoodLayout('events and their topics', SMALLEST);
   await page.getByRole('navigation', { name: 'Drawers' }).getByRole('button', { name: 'Controls' }).tap();
   await expect(page.getByRole('switch').first()).toBeVisible();
-  await look('controls', SMALLEST);
+  await expectGoodLayout('controls', SMALLEST);
 });
 
 test('What if shows nine nodes and the timeline together, in portrait and landscape', async ({ lab, page }) => {
-  await lab.openWorld(CALM.replace('cluster 3', 'cluster 9'));
+  await lab.openWorld(CALM_SCENARIO.replace('cluster 3', 'cluster 9'));
   await page.keyboard.press('x');
   await expect(lab.card(1)).toHaveAttribute('data-status', 'crashed');
   await page.keyboard.press('Shift+W');
@@ -123,7 +123,7 @@ test('What if shows nine nodes and the timeline together, in portrait and landsc
   await expect(track).toBeVisible();
   for (const screen of ['844x390', ...SMALLEST]) {
     await page.setViewportSize(sizeOf(screen));
-    await expect.poll(() => faults(page), screen).toEqual([]);
+    await expect.poll(() => findLayoutProblems(page), screen).toEqual([]);
     await track.evaluate((e) => e.scrollIntoView({ block: 'nearest' }));
     for (const part of [dialog.locator('.stage-picture'), track]) await expect(part, screen).toBeInViewport({ ratio: 0.98 });
   }
@@ -134,7 +134,7 @@ test('at 400% zoom a lesson can be read and answered, even below a banner', asyn
   await lab.open('#lesson=phantom');
   const option = page.locator('.lesson-option').first();
   await expect(option).toBeEnabled();
-  await expect(textOn(page, 'Broken on purpose: this is not Paxos.')).toBeVisible();
+  await expect(findPageText(page, 'Broken on purpose: this is not Paxos.')).toBeVisible();
   await expect.poll(() => page.locator('.lesson-body').evaluate((e) => e.clientHeight)).toBeGreaterThan(128);
   await option.tap();
   await expect(page.locator('.lesson-reply')).toBeVisible();
@@ -143,9 +143,9 @@ test('at 400% zoom a lesson can be read and answered, even below a banner', asyn
 
 test('a notice is dismissed automatically', async ({ lab, page }) => {
   await page.clock.install();
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   await page.evaluate(() => window.synod.seek(window.synod.frame()!.event - 1));
-  await lab.settled();
+  await lab.waitForFrame();
   await page.keyboard.press('x');
   const notice = lab.notice('A new branch begins here');
   await expect(notice).toBeVisible();

@@ -4,23 +4,23 @@ import { defineConfig } from '@playwright/test';
 import { findBrowser } from '../tools/browser.mjs';
 import { findOther, OTHERS } from '../tools/other-programs.mjs';
 
-export const BASE = '/courses/paxos/';
+export const APP_BASE_PATH = '/courses/paxos/';
 /** Each server listens on a free port and prints it. Playwright copies the port into the environment before the first test. */
 export const APP_PORT = Number(process.env['SYNOD_APP_PORT']);
 export const DEV_PORT = Number(process.env['SYNOD_DEV_PORT']);
-export const APP = `http://127.0.0.1:${APP_PORT}${BASE}`;
+export const APP_URL = `http://127.0.0.1:${APP_PORT}${APP_BASE_PATH}`;
 
 const executablePath = await findBrowser();
 if (executablePath === null) throw new Error('No Chromium was found. `npm test` installs one; SYNOD_BROWSER names one.');
 
 /** Chromium needs `--no-sandbox` when run as root. The other flags disable its background network traffic. */
-export const BROWSER = {
+export const CHROMIUM_OPTIONS = {
   executablePath,
   args: ['--no-sandbox', '--disable-background-networking', '--disable-component-update', '--disable-sync', '--no-first-run'],
 };
 
 /** Only guards against hangs. Generous, because a busy machine can be many times slower. */
-export const STEP_MILLIS = 120_000;
+export const STEP_TIMEOUT_MS = 120_000;
 
 export default defineConfig({
   testDir: '.',
@@ -29,14 +29,14 @@ export default defineConfig({
   workers: Math.max(2, Math.floor(availableParallelism() / 2)),
   retries: 0,
   forbidOnly: true,
-  timeout: 8 * STEP_MILLIS,
-  expect: { timeout: STEP_MILLIS, toPass: { timeout: STEP_MILLIS } },
+  timeout: 8 * STEP_TIMEOUT_MS,
+  expect: { timeout: STEP_TIMEOUT_MS, toPass: { timeout: STEP_TIMEOUT_MS } },
   use: {
-    baseURL: APP,
+    baseURL: APP_URL,
     viewport: { width: 1280, height: 800 },
-    actionTimeout: STEP_MILLIS,
+    actionTimeout: STEP_TIMEOUT_MS,
     // SYNOD_PAUSE adds a delay after each action, to expose tests that depend on timing.
-    launchOptions: { ...BROWSER, slowMo: Number(process.env['SYNOD_PAUSE'] ?? 0) },
+    launchOptions: { ...CHROMIUM_OPTIONS, slowMo: Number(process.env['SYNOD_PAUSE'] ?? 0) },
     screenshot: 'only-on-failure',
     // Each test starts with an empty profile, so precaching would only waste time. offline.spec.ts enables service workers.
     serviceWorkers: 'block',
@@ -46,7 +46,7 @@ export default defineConfig({
     ...Object.entries(OTHERS).flatMap(([name, { journeys }]) => (findOther(name) === null ? [] : [{ name, testMatch: journeys }])),
   ],
   webServer: [
-    { command: `node ../tools/serve.mjs ${BASE}`, wait: { stdout: /on port (?<synod_app_port>\d+) / } },
+    { command: `node ../tools/serve.mjs ${APP_BASE_PATH}`, wait: { stdout: /on port (?<synod_app_port>\d+) / } },
     {
       command: 'node ../node_modules/vite/bin/vite.js --config vite-config.ts',
       wait: { stdout: /http:\/\/127\.0\.0\.1:(?<synod_dev_port>\d+)\// },

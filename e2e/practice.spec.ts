@@ -1,7 +1,7 @@
 // The "Be the node" exercise from link to score, and the export of lesson questions for Moodle.
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { expect, test, textOn } from './lab.ts';
+import { expect, test, findPageText } from './lab.ts';
 
 const MOVES = 8;
 
@@ -12,7 +12,7 @@ test('a student plays one node, sees the rule after a mistake, and gets topics t
 
   await test.step('a wrong move entered by keyboard shows the rule that it breaks', async () => {
     await expect(dialog.locator(':focus')).toHaveCount(1);
-    await wrongMove(page);
+    await makeWrongMove(page);
     await expect(dialog.getByText(/^This breaks rule [AD]\d\.$/)).toBeVisible();
     await dialog.getByRole('button', { name: 'Show the answer' }).click();
     await expect(dialog.getByRole('button', { name: 'Next' })).toBeVisible();
@@ -44,19 +44,22 @@ test('a student plays one node, sees the rule after a mistake, and gets topics t
   await test.step('a teacher saves a lesson’s questions for Moodle', async () => {
     const drawer = await lab.openDrawer('Lessons');
     await drawer.getByRole('button', { name: 'For your class' }).click();
-    const hand = page.getByRole('dialog', { name: 'For your class' });
-    await hand.getByRole('combobox').click();
+    const handoutDialog = page.getByRole('dialog', { name: 'For your class' });
+    await handoutDialog.getByRole('combobox').click();
     await page.getByRole('option', { name: 'A gap in the log' }).click();
-    await hand.getByRole('radio', { name: 'Questions for Moodle' }).click();
-    const [file] = await Promise.all([page.waitForEvent('download'), hand.getByRole('button', { name: 'Save as a file' }).click()]);
+    await handoutDialog.getByRole('radio', { name: 'Questions for Moodle' }).click();
+    const [file] = await Promise.all([
+      page.waitForEvent('download'),
+      handoutDialog.getByRole('button', { name: 'Save as a file' }).click(),
+    ]);
     expect(file.suggestedFilename()).toBe('synod-gaps-moodle.xml');
     expect(await readFile(await file.path(), 'utf8')).toMatch(/^<\?xml[^]*<question type="multichoice">[^]*<\/quiz>\n$/);
   });
 });
 
 /** Tries several combinations of answers until one breaks a rule. */
-async function wrongMove(page: Page): Promise<void> {
-  const wrong = textOn(page, /^This breaks rule/);
+async function makeWrongMove(page: Page): Promise<void> {
+  const wrong = findPageText(page, /^This breaks rule/);
   for (const keys of ['111', '212', '312']) {
     for (const key of keys) await page.keyboard.press(key);
     await page.keyboard.press('Enter');

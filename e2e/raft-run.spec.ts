@@ -1,12 +1,12 @@
 // Raft in the app: selection, terminology, persistence, and comparison with Multi-Paxos.
-import { CALM, expect, test } from './lab.ts';
+import { CALM_SCENARIO, expect, test } from './lab.ts';
 
 test('a Raft cluster starts, loses its leader, and is unchanged after a reload', { tag: '@smoke' }, async ({ lab, page }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   const cluster = await lab.openDrawer('Cluster');
   await cluster.getByRole('radio', { name: 'Raft' }).click();
   await expect(cluster.getByRole('radiogroup', { name: 'Election' })).toHaveCount(0);
-  await lab.played(() => page.getByRole('button', { name: 'Begin the new world' }).click());
+  await lab.waitForPlayAfter(() => page.getByRole('button', { name: 'Begin the new world' }).click());
   await expect.poll(async () => (await lab.frame()).config.protocol).toBe('raft');
   await lab.pause();
   await lab.until('committed 4');
@@ -25,12 +25,12 @@ test('a Raft cluster starts, loses its leader, and is unchanged after a reload',
   await page.getByRole('button', { name: /RE5/ }).last().click();
   await expect(page.getByRole('dialog')).toContainText('With the votes of a majority the candidate leads');
 
-  const left = await lab.digest();
-  expect(left.disksMatchStore).toBe(true);
-  await expect(page).toHaveURL(new RegExp(`=${left.event}\\b`));
+  const beforeReload = await lab.digest();
+  expect(beforeReload.disksMatchStore).toBe(true);
+  await expect(page).toHaveURL(new RegExp(`=${beforeReload.event}\\b`));
   await page.reload();
   await lab.ready();
-  await expect.poll(() => lab.digest()).toEqual(left);
+  await expect.poll(() => lab.digest()).toEqual(beforeReload);
 });
 
 test('the same actions replay on both protocols, each with its own terminology, on one timeline', async ({ lab, page }) => {

@@ -19,7 +19,7 @@ test('the explorer and the search each show two leaders in one term when servers
   const search = lab.drawer('Find a violation');
   await expect(search.getByRole('radio', { name: 'Raft' })).toBeChecked();
   await search.getByRole('button', { name: 'Find a violation', exact: true }).click();
-  await lab.played(() => search.getByRole('button', { name: 'Play it' }).click());
+  await lab.waitForPlayAfter(() => search.getByRole('button', { name: 'Play it' }).click());
   await expect.poll(async () => (await lab.run()).title).toMatch(/^R1 is violated without a rule \(vote-twice\)/);
   await playsToViolation();
 });

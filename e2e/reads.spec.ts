@@ -1,6 +1,6 @@
 // Tests every read mode against the linearizability checker, and how a non-linearizable history is displayed.
-import { Hands } from './hands.ts';
-import { expect, test, textOn } from './lab.ts';
+import { KeyboardUser } from './hands.ts';
+import { expect, test, findPageText } from './lab.ts';
 
 const LEASES = `
 title Leases for all
@@ -12,13 +12,13 @@ run until acknowledged 4
 `;
 
 test('reads in each mode are answered and labeled, and the history is linearizable', async ({ lab, page }) => {
-  const hands = new Hands(lab);
+  const user = new KeyboardUser(lab);
   await lab.openWorld(LEASES);
   await page.keyboard.press('n');
   const clients = lab.drawer('Clients');
-  await hands.choose(clients.getByRole('radiogroup', { name: 'Operation' }), 'get');
+  await user.choose(clients.getByRole('radiogroup', { name: 'Operation' }), 'get');
   const latest = clients.getByRole('list', { name: 'Your latest commands' }).getByRole('listitem').first();
-  for (const [mode, said] of [
+  for (const [mode, label] of [
     [/^Through the log/, null],
     [/^Leader, asking a quorum/, 'Leader, asking a quorum'],
     [/^Leader’s lease/, 'Leader’s lease'],
@@ -26,20 +26,20 @@ test('reads in each mode are answered and labeled, and the history is linearizab
     [/^At once, perhaps stale/, 'At once, perhaps stale'],
   ] as const)
     await test.step(String(mode), async () => {
-      await hands.select(clients.getByRole('combobox', { name: 'How it is read' }), mode);
-      if (said === 'Follower’s lease') await hands.select(clients.getByRole('combobox', { name: 'To which node' }), 'to n2');
-      await hands.press(clients.getByRole('button', { name: 'Send' }));
+      await user.select(clients.getByRole('combobox', { name: 'How it is read' }), mode);
+      if (label === 'Follower’s lease') await user.select(clients.getByRole('combobox', { name: 'To which node' }), 'to n2');
+      await user.press(clients.getByRole('button', { name: 'Send' }));
       await lab.until('answer you');
       await expect(latest).toHaveAttribute('data-state', 'answered');
-      if (said !== null) await expect(latest).toContainText(said);
+      if (label !== null) await expect(latest).toContainText(label);
     });
 
-  const numbers = await hands.drawer(8, 'Numbers');
+  const numbers = await user.drawer(8, 'Numbers');
   await lab.until('acknowledged 40');
   await expect(numbers.getByRole('table', { name: 'Reads by mode' })).toBeVisible();
 
-  const checks = await hands.drawer(7, 'Checks');
-  await hands.press(checks.getByRole('button', { name: 'Check the whole history' }));
+  const checks = await user.drawer(7, 'Checks');
+  await user.press(checks.getByRole('button', { name: 'Check the whole history' }));
   await expect(checks.getByText('Linearizable', { exact: true })).toBeVisible();
   await expect(checks.getByText(/\d+ operations on \d+ keys, up to event/)).toBeVisible();
   await expect(checks.getByText(/answered stale and not judged/)).toBeVisible();
@@ -49,12 +49,12 @@ test(
   'a read without a quorum violates I10, and the failing window shows the crash and the unknown outcome',
   { tag: '@soak' },
   async ({ lab, page }) => {
-    const hands = new Hands(lab);
+    const user = new KeyboardUser(lab);
     await lab.open();
-    await hands.world('A read that asks nobody');
-    await expect(textOn(page, 'Broken on purpose: this is not Paxos.')).toBeVisible();
-    await hands.goOnUntil('violation');
-    await expect(textOn(page, /^I10 does not hold at event/)).toBeVisible();
+    await user.world('A read that asks nobody');
+    await expect(findPageText(page, 'Broken on purpose: this is not Paxos.')).toBeVisible();
+    await user.runUntil('violation');
+    await expect(findPageText(page, /^I10 does not hold at event/)).toBeVisible();
 
     await test.step('the run stops, Shift+G continues it, and the check stays failed', async () => {
       const { event } = await lab.digest();
@@ -62,14 +62,14 @@ test(
       expect((await lab.digest()).event).toBe(event);
       await page.keyboard.press('Shift+G');
       await expect.poll(async () => (await lab.digest()).event).toBe(event + 1);
-      await hands.goOnUntil('answer you');
-      await expect(textOn(page, /^I10 did not hold at event/)).toBeVisible();
+      await user.runUntil('answer you');
+      await expect(findPageText(page, /^I10 did not hold at event/)).toBeVisible();
       await expect(lab.button(/^I10 does not hold\. Open the checks/)).toBeVisible();
     });
 
     await test.step('three operations, one with an unknown outcome, have no linearization', async () => {
-      const checks = await hands.drawer(7, 'Checks');
-      await hands.press(checks.getByRole('button', { name: 'Check the whole history' }));
+      const checks = await user.drawer(7, 'Checks');
+      await user.press(checks.getByRole('button', { name: 'Check the whole history' }));
       await expect(checks.getByText('Not linearizable', { exact: true })).toBeVisible();
       const lanes = checks.getByRole('img', { name: 'The operations on x, on one line of time' });
       await expect(lanes.locator('.window-lane')).toHaveCount(3);
@@ -79,27 +79,27 @@ test(
       await expect(checks.locator('.window-line[data-kind="crash"]')).toHaveCount(1);
       await expect(checks.getByText('This answer fits no order.')).toBeVisible();
       await expect(page.getByRole('img', { name: 'Not linearizable here' })).toBeVisible();
-      await hands.press(checks.getByRole('button', { name: 'Show it on the time track' }));
+      await user.press(checks.getByRole('button', { name: 'Show it on the time track' }));
       await expect(page.locator('.timeline[data-zoomed]')).toBeVisible();
     });
   },
 );
 
 test('the phantom write is acknowledged but cannot be read', { tag: '@soak' }, async ({ lab, page }) => {
-  const hands = new Hands(lab);
+  const user = new KeyboardUser(lab);
   await lab.open();
-  await hands.world('Phantom write (reply early)');
-  await hands.goOnUntil('violation');
-  await expect(textOn(page, /^I9 does not hold at event/)).toBeVisible();
+  await user.world('Phantom write (reply early)');
+  await user.runUntil('violation');
+  await expect(findPageText(page, /^I9 does not hold at event/)).toBeVisible();
   await page.keyboard.press('Shift+G');
-  await hands.goOnUntil('acknowledged x=7');
-  await hands.goOnUntil('election');
+  await user.runUntil('acknowledged x=7');
+  await user.runUntil('election');
   await page.keyboard.press('e');
   await expect.poll(async () => (await lab.frame()).cuts.length).toBe(0);
   await page.keyboard.press('n');
   const clients = lab.drawer('Clients');
-  await hands.choose(clients.getByRole('radiogroup', { name: 'Operation' }), 'get');
-  await hands.press(clients.getByRole('button', { name: 'Send' }));
+  await user.choose(clients.getByRole('radiogroup', { name: 'Operation' }), 'get');
+  await user.press(clients.getByRole('button', { name: 'Send' }));
   await lab.until('answer you');
   await expect(clients.getByRole('list', { name: 'Your latest commands' }).getByRole('listitem').first()).toContainText('absent');
 });

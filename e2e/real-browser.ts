@@ -18,11 +18,11 @@ const FLAGS = [
   '--window-size=1280,800',
 ];
 
-export const makeProfile = (): Promise<string> => mkdtemp(join(tmpdir(), 'synod-profile-'));
-export const removeProfile = (profile: string): Promise<void> => rm(profile, { recursive: true, force: true, maxRetries: 5 });
+export const makeBrowserProfile = (): Promise<string> => mkdtemp(join(tmpdir(), 'synod-profile-'));
+export const removeBrowserProfile = (profile: string): Promise<void> => rm(profile, { recursive: true, force: true, maxRetries: 5 });
 
 /** Deletes IndexedDB from the profile, as Chromium does when it detects corruption. Returns the number of folders removed. */
-export async function loseIndexedDb(profile: string): Promise<number> {
+export async function deleteProfileIndexedDb(profile: string): Promise<number> {
   const found = (await readdir(profile, { recursive: true }))
     .filter((path) => basename(path) === 'IndexedDB')
     .map((path) => join(profile, path));
@@ -30,7 +30,7 @@ export async function loseIndexedDb(profile: string): Promise<number> {
   return found.length;
 }
 
-export interface RealBrowser {
+export interface KillableBrowser {
   readonly page: Page;
   /** Sends SIGKILL to the process group and waits for the exit. Safe to call after the browser has exited. */
   kill(): Promise<void>;
@@ -38,23 +38,23 @@ export interface RealBrowser {
   quit(): Promise<void>;
 }
 
-export async function startBrowser(executablePath: string, profile: string): Promise<RealBrowser> {
+export async function startKillableBrowser(executablePath: string, profile: string): Promise<KillableBrowser> {
   const portFile = join(profile, 'DevToolsActivePort');
   await rm(portFile, { force: true });
   const child = spawn(executablePath, [...FLAGS, `--user-data-dir=${profile}`, 'about:blank'], { detached: true, stdio: 'ignore' });
   const browser = await connect(child, portFile);
   const context = browser.contexts()[0]!;
   const page = context.pages()[0] ?? (await context.newPage());
-  const gone = new Promise<void>((resolve) => child.once('exit', () => resolve()));
+  const exited = new Promise<void>((resolve) => child.once('exit', () => resolve()));
   return {
     page,
     kill: async () => {
       if (child.exitCode === null && child.signalCode === null) process.kill(-child.pid!, 'SIGKILL');
-      await gone;
+      await exited;
     },
     quit: async () => {
       await (await browser.newBrowserCDPSession()).send('Browser.close');
-      await gone;
+      await exited;
     },
   };
 }

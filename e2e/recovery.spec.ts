@@ -1,11 +1,11 @@
 // The step-by-step recovery view (D7), including a checkpoint and a torn tail.
-import { WORLDS } from '../src/core/scenario/worlds.ts';
+import { BUILT_IN_SCENARIOS } from '../src/core/scenario/worlds.ts';
 import { expect, test } from './lab.ts';
 
-const ready = (id: string): string => WORLDS.find((w) => w.id === id)!.text;
+const presetText = (id: string): string => BUILT_IN_SCENARIOS.find((w) => w.id === id)!.text;
 
 test('by keyboard: a node restarts from a checkpoint, and its recovery is stepped through', async ({ lab, page }) => {
-  await lab.openWorld(ready('recovery'));
+  await lab.openWorld(presetText('recovery'));
   const { keyboard } = page;
   await keyboard.press('2');
   await keyboard.press('r');
@@ -16,26 +16,26 @@ test('by keyboard: a node restarts from a checkpoint, and its recovery is steppe
   await expect(inspector.getByRole('heading', { name: 'Recovery of n2' })).toBeVisible();
   const list = inspector.getByRole('group', { name: /^Recovery, step by step/ });
   await expect(list).toBeFocused();
-  const now = list.locator('[aria-current="step"]');
-  await expect(now).toContainText('this is n2’s own disk');
+  const currentStep = list.locator('[aria-current="step"]');
+  await expect(currentStep).toContainText('this is n2’s own disk');
   const soFar = inspector.locator('.recovery-so-far');
   await expect(soFar).toContainText('promisednothing');
   await keyboard.press('ArrowDown');
-  await expect(now).toContainText('the newest checkpoint is loaded: the state after slot 15');
+  await expect(currentStep).toContainText('the newest checkpoint is loaded: the state after slot 15');
   await expect(soFar).toContainText('applied up toslot 15');
   await keyboard.press('End');
-  await expect(now).toContainText('n2 is back: it keeps its promise of');
+  await expect(currentStep).toContainText('n2 is back: it keeps its promise of');
   const { node } = await page.evaluate(() => ({ node: window.synod.frame()!.nodes.find((n) => n.id === 2)! }));
   await expect(soFar).toContainText(`promised${node.promised!.text}`);
   await expect(soFar).toContainText(`applied up toslot ${node.appliedIndex}`);
   await keyboard.press('ArrowUp');
-  await expect(now).toContainText('is run through the state machine again');
+  await expect(currentStep).toContainText('is run through the state machine again');
   await keyboard.press('Space');
   await expect(lab.button('Pause')).toBeVisible();
 });
 
 test('opened from the restart event, recovery first truncates a torn tail', async ({ lab, page }) => {
-  await lab.openWorld(ready('torn-tail'));
+  await lab.openWorld(presetText('torn-tail'));
   await page.keyboard.press('3');
   await page.keyboard.press('r');
   await expect(lab.card(3)).toHaveAttribute('data-status', 'up');

@@ -2,19 +2,19 @@
 import { readFile } from 'node:fs/promises';
 import { chromium, type Page } from '@playwright/test';
 import { courseLesson } from '../src/features/lessons/model/index.ts';
-import { CALM, expect, Lab, test, watchErrors } from './lab.ts';
-import { APP_PORT, BASE, BROWSER } from './playwright-config.ts';
+import { CALM_SCENARIO, expect, LabPage, test, watchErrors } from './lab.ts';
+import { APP_PORT, APP_BASE_PATH, CHROMIUM_OPTIONS } from './playwright-config.ts';
 
 const stability = courseLesson('stability');
 
-const OTHER = CALM.replace('A calm cluster', 'Homework').replace('seed=3', 'seed=4');
+const OTHER_SCENARIO = CALM_SCENARIO.replace('A calm cluster', 'Homework').replace('seed=3', 'seed=4');
 
 test('opening a world keeps the previous run, and each run can be opened, renamed, saved and deleted', async ({ lab, page }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   await page.keyboard.press('x');
   await expect(lab.card(1)).toHaveAttribute('data-status', 'crashed');
   const calm = await lab.digest();
-  await lab.world(OTHER);
+  await lab.world(OTHER_SCENARIO);
   await page.keyboard.press('Shift+O');
   const runs = lab.drawer('My runs');
   const run = (title: string) => runs.getByRole('listitem').filter({ hasText: title });
@@ -58,8 +58,8 @@ test('opening a world keeps the previous run, and each run can be opened, rename
 });
 
 test('returning to a lesson reopens its run', async ({ lab, page }) => {
-  await lab.openWorld(CALM);
-  const card = (of: Page) => of.getByRole('listitem').filter({ has: of.getByRole('heading', { name: stability.title }) });
+  await lab.openWorld(CALM_SCENARIO);
+  const card = (target: Page) => target.getByRole('listitem').filter({ has: target.getByRole('heading', { name: stability.title }) });
   await page.keyboard.press('l');
   await card(page)
     .getByRole('button', { name: /^Begin/ })
@@ -67,7 +67,7 @@ test('returning to a lesson reopens its run', async ({ lab, page }) => {
   await expect.poll(async () => (await lab.run()).title).toBe(stability.title);
   await expect(page.getByRole('heading', { name: stability.stops[0]!.title })).toBeVisible();
   const { id } = await lab.run();
-  const place = await lab.digest();
+  const atStop = await lab.digest();
   // Opening another run by URL closes the lesson.
   await page.evaluate(() => (location.hash = '#world=a-calm-cluster'));
   await expect.poll(async () => (await lab.run()).title).toBe('A calm cluster');
@@ -77,14 +77,14 @@ test('returning to a lesson reopens its run', async ({ lab, page }) => {
     .getByRole('button', { name: /^(Begin|Go on)/ })
     .click();
   await expect.poll(async () => (await lab.run()).id).toBe(id);
-  await expect.poll(() => lab.digest()).toEqual(place);
+  await expect.poll(() => lab.digest()).toEqual(atStop);
 });
 
 test('a URL that names a stored run opens it, and an unknown name shows a notice', async ({ lab, context }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   const { event } = await lab.digest();
-  await lab.world(OTHER);
-  const tab = new Lab(await context.newPage());
+  await lab.world(OTHER_SCENARIO);
+  const tab = new LabPage(await context.newPage());
   await tab.open(`#world=a-calm-cluster&event=${event - 3}`);
   await expect.poll(async () => (await tab.run()).title).toBe('A calm cluster');
   await expect.poll(async () => (await tab.digest()).event).toBe(event - 3);
@@ -94,41 +94,44 @@ test('a URL that names a stored run opens it, and an unknown name shows a notice
 });
 
 /** Hands a run from one tab to another and back. */
-async function twoTabs(first: Lab, second: Lab, address: string): Promise<void> {
-  await first.open(address);
-  await first.world(CALM);
+async function handOverBetweenTabs(first: LabPage, second: LabPage, url: string): Promise<void> {
+  await first.open(url);
+  await first.world(CALM_SCENARIO);
   await first.until('acknowledged 5');
   const before = await first.digest();
-  await second.page.goto(address);
+  await second.page.goto(url);
   await second.page.waitForFunction(() => window.synod?.ready());
-  const band = (of: Lab) => of.page.getByRole('region', { name: 'State of the run' });
-  await expect(band(second)).toContainText('Open in another tab.');
-  await band(second).getByRole('button', { name: 'Go on here' }).click();
+  const banner = (target: LabPage) => target.page.getByRole('region', { name: 'State of the run' });
+  await expect(banner(second)).toContainText('Open in another tab.');
+  await banner(second).getByRole('button', { name: 'Go on here' }).click();
   await expect.poll(async () => (await second.run()).readOnly).toBe(false);
   expect((await second.digest()).digest).toBe(before.digest);
-  await expect(band(first)).toContainText('You went on with this run in another tab.');
+  await expect(banner(first)).toContainText('You went on with this run in another tab.');
   await second.until('acknowledged 8');
   const later = await second.digest();
   expect(later.disksMatchStore).toBe(true);
   await second.page.close({ runBeforeUnload: true });
-  await expect(band(first)).toContainText('The other tab was closed.');
-  await band(first).getByRole('button', { name: 'Go on here' }).click();
+  await expect(banner(first)).toContainText('The other tab was closed.');
+  await banner(first).getByRole('button', { name: 'Go on here' }).click();
   await expect.poll(async () => (await first.run()).readOnly).toBe(false);
   expect((await first.digest()).digest).toBe(later.digest);
   await first.until('acknowledged 10');
 }
 
 test('a run open in another tab can be taken over, both while that tab is open and after it closes', async ({ lab, context }) => {
-  await twoTabs(lab, new Lab(await context.newPage()), '');
+  await handOverBetweenTabs(lab, new LabPage(await context.newPage()), '');
 });
 
 test('two tabs share a run safely over plain HTTP, where locks and the file system are unavailable', async () => {
-  const browser = await chromium.launch({ ...BROWSER, args: [...BROWSER.args, '--host-resolver-rules=MAP school.test 127.0.0.1'] });
+  const browser = await chromium.launch({
+    ...CHROMIUM_OPTIONS,
+    args: [...CHROMIUM_OPTIONS.args, '--host-resolver-rules=MAP school.test 127.0.0.1'],
+  });
   try {
     const context = await browser.newContext({ viewport: { width: 1280, height: 800 } });
-    const [first, second] = [new Lab(await context.newPage()), new Lab(await context.newPage())];
+    const [first, second] = [new LabPage(await context.newPage()), new LabPage(await context.newPage())];
     const errors = [watchErrors(first.page), watchErrors(second.page)];
-    await twoTabs(first, second, `http://school.test:${APP_PORT}${BASE}`);
+    await handOverBetweenTabs(first, second, `http://school.test:${APP_PORT}${APP_BASE_PATH}`);
     expect(await first.page.evaluate(() => [isSecureContext, 'locks' in navigator, 'storage' in navigator])).toEqual([false, false, false]);
     expect(errors).toEqual([[], []]);
   } finally {

@@ -1,4 +1,4 @@
-import { CALM, expect, test, type Lab } from './lab.ts';
+import { CALM_SCENARIO, expect, test, type LabPage } from './lab.ts';
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 
@@ -10,13 +10,13 @@ const JSON_FORM = {
   steps: [{ runUntil: 'leader' }, { comment: 'it goes on from here' }],
 };
 
-async function paste({ page }: Lab, text: string): Promise<void> {
+async function paste({ page }: LabPage, text: string): Promise<void> {
   await page.evaluate((t) => navigator.clipboard.writeText(t), text);
   await page.locator('body').press('ControlOrMeta+v');
 }
 
 test('scenarios open from pasted text, JSON or a file, and an invalid one is rejected with its step', async ({ lab, page }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   const title = (): Promise<string | undefined> => page.evaluate(() => window.synod.run()?.title);
   await paste(lab, JSON.stringify({ ...JSON_FORM, steps: [{ fly: 1 }] }));
   await expect(lab.notice(/not opened$/).locator('p')).toHaveText(/^Step 1: found “fly”/);

@@ -1,83 +1,83 @@
 // Screen reader support: roles, names, focus and announcements, by keyboard alone.
-import { LESSONS, plainText, type Lesson, type Question } from '../src/features/lessons/model/index.ts';
-import { Hands } from './hands.ts';
-import { CALM, expect, test, type Lab } from './lab.ts';
+import { LESSONS, inlineToPlainText, type Lesson, type LessonQuestion } from '../src/features/lessons/model/index.ts';
+import { KeyboardUser } from './hands.ts';
+import { CALM_SCENARIO, expect, test, type LabPage } from './lab.ts';
 import type { Locator, Page } from '@playwright/test';
 
-const spokenIn = (page: Page): Locator => page.getByRole('log', { name: 'What was said last' });
+const liveRegionOf = (page: Page): Locator => page.getByRole('log', { name: 'What was said last' });
 
 test('a blind student finishes the first three lessons', { tag: '@soak' }, async ({ lab, page }) => {
   await lab.openPaused();
-  const hands = new Hands(lab);
-  await hands.press(page.getByRole('button', { name: 'Start here' }));
+  const user = new KeyboardUser(lab);
+  await user.press(page.getByRole('button', { name: 'Start here' }));
   for (const [n, lesson] of LESSONS.slice(0, 3).entries())
     await test.step(lesson.title, async () => {
-      for (const i of lesson.stops.keys()) await takeStop(page, hands, lesson, i);
+      for (const i of lesson.stops.keys()) await takeStop(page, user, lesson, i);
       const end = page.getByRole('region', { name: 'End of the lesson' });
       await expect(end).toBeFocused();
-      await expect(spokenIn(page)).toContainText(`That was “${lesson.title}”.`);
+      await expect(liveRegionOf(page)).toContainText(`That was “${lesson.title}”.`);
       // Review questions about earlier lessons.
       const recall = end.getByRole('group', { name: 'From earlier lessons' });
-      for (let left = await recall.count(); left > 0; left = await recall.count()) {
-        await hands.press(recall.getByRole('button').first());
+      for (let remaining = await recall.count(); remaining > 0; remaining = await recall.count()) {
+        await user.press(recall.getByRole('button').first());
         await expect(recall.getByRole('button', { name: /^(Next question|Done)$/ })).toBeFocused();
         await page.keyboard.press('Enter');
       }
-      if (n < 2) await hands.press(end.getByRole('button', { name: /^Next: / }));
+      if (n < 2) await user.press(end.getByRole('button', { name: /^Next: / }));
     });
 });
 
-async function takeStop(page: Page, hands: Hands, lesson: Lesson, i: number): Promise<void> {
+async function takeStop(page: Page, user: KeyboardUser, lesson: Lesson, i: number): Promise<void> {
   const { title, question } = lesson.stops[i]!;
-  const name = plainText(title);
+  const name = inlineToPlainText(title);
   const heading = page.getByRole('heading', { name, exact: true });
   // The heading takes focus when it appears, so a screen reader announces it.
   await expect(heading).toBeFocused();
   const stop = page.getByRole('region', { name, exact: true });
-  if (question !== null) await hands.press(stop.getByRole('button', { name: rightOf(question), exact: true }));
-  const reply = plainText(question?.options.find((o) => o.right)?.reply ?? '');
+  if (question !== null) await user.press(stop.getByRole('button', { name: correctAnswerOf(question), exact: true }));
+  const reply = inlineToPlainText(question?.options.find((o) => o.right)?.reply ?? '');
   // Feedback comes either immediately or at the next stop, after playback.
-  if (question?.answered === 'at-once') await expect(spokenIn(page)).toContainText(reply);
+  if (question?.answered === 'at-once') await expect(liveRegionOf(page)).toContainText(reply);
   const next = lesson.stops[i + 1];
-  const there =
+  const destination =
     next === undefined
       ? page.getByRole('region', { name: 'End of the lesson' })
-      : page.getByRole('heading', { name: plainText(next.title), exact: true });
+      : page.getByRole('heading', { name: inlineToPlainText(next.title), exact: true });
   // Focus is on "Go on", and then on "Skip ahead" during playback.
   await expect(async () => {
     if (await isFocused(page.getByRole('button', { name: /^(Go on|Finish|Skip ahead)$/ }))) await page.keyboard.press('Enter');
-    await expect(there).toBeFocused({ timeout: 700 });
+    await expect(destination).toBeFocused({ timeout: 700 });
   }).toPass();
-  await expect(spokenIn(page)).toContainText(reply);
+  await expect(liveRegionOf(page)).toContainText(reply);
 }
 
-const rightOf = ({ options }: Question): string => plainText(options.find((o) => o.right)!.text);
-const isFocused = (what: Locator): Promise<boolean> => what.evaluateAll((all) => all.some((e) => e === document.activeElement));
+const correctAnswerOf = ({ options }: LessonQuestion): string => inlineToPlainText(options.find((o) => o.right)!.text);
+const isFocused = (locator: Locator): Promise<boolean> => locator.evaluateAll((all) => all.some((e) => e === document.activeElement));
 
 test('announces the selected message, the result of an action, and leader changes', async ({ lab, page }) => {
-  await lab.openWorld(CALM);
-  const spoken = spokenIn(page);
-  await expect(spoken).toBeAttached(); // The live region loads after the cluster.
+  await lab.openWorld(CALM_SCENARIO);
+  const liveRegion = liveRegionOf(page);
+  await expect(liveRegion).toBeAttached(); // The live region loads after the cluster.
   await page.keyboard.press('.');
   const { flights } = await lab.frame();
-  await expect(spoken).toContainText(/Selected: .* from n?c?\d to .*Message 1 of \d/);
+  await expect(liveRegion).toContainText(/Selected: .* from n?c?\d to .*Message 1 of \d/);
   await page.keyboard.press('d');
-  await expect(spoken).toContainText('is dropped by hand');
+  await expect(liveRegion).toContainText('is dropped by hand');
   await expect.poll(async () => (await lab.frame()).flights.length).toBe(flights.length - 1);
   // Play slowly, so that the crash is announced before any election.
   await page.evaluate(() => window.synod.speed(0.01));
   await page.keyboard.press('Space');
-  await expect(lab.play()).toHaveAccessibleName('Pause');
+  await expect(lab.playButton()).toHaveAccessibleName('Pause');
   await page.keyboard.press('x');
   // Both the crash and the new leader must be announced.
-  await expect(spoken).toContainText(/Nobody leads\..*n1 crashes\./);
+  await expect(liveRegion).toContainText(/Nobody leads\..*n1 crashes\./);
   await page.evaluate(() => window.synod.speed(1));
-  await expect(spoken).toContainText(/n[23] leads ballot/);
-  await namesStandStill(lab);
+  await expect(liveRegion).toContainText(/n[23] leads ballot/);
+  await expectStableNames(lab);
 });
 
 /** A screen reader announces every change to the focused element's name or value, so these must rarely change during playback. */
-async function namesStandStill({ page }: Lab): Promise<void> {
+async function expectStableNames({ page }: LabPage): Promise<void> {
   for (const role of ['slider', 'button'] as const) {
     const focused = role === 'slider' ? page.getByRole('slider', { name: 'Playhead' }) : page.getByRole('button', { name: /^n2, / });
     await focused.focus();
@@ -94,8 +94,8 @@ async function namesStandStill({ page }: Lab): Promise<void> {
 }
 
 test('focus is not lost after closing a menu, dropping a message or leaving the log', async ({ lab, page }) => {
-  await lab.openWorld(CALM);
-  const hands = new Hands(lab);
+  await lab.openWorld(CALM_SCENARIO);
+  const user = new KeyboardUser(lab);
   await test.step("a node's menu returns focus to the node", async () => {
     const node = page.getByRole('button', { name: /^n2, / });
     await node.focus();
@@ -107,13 +107,13 @@ test('focus is not lost after closing a menu, dropping a message or leaving the 
   await test.step('when the Drop button disappears, focus moves to its group', async () => {
     await page.keyboard.press('.');
     const message = page.getByRole('region', { name: 'Message', exact: true });
-    await hands.press(message.getByRole('button', { name: 'Drop' }));
+    await user.press(message.getByRole('button', { name: 'Drop' }));
     await expect(message.getByRole('group', { name: 'Acts on this message' })).toBeFocused();
   });
   await test.step('Tab leaves the log during playback, and focus does not jump back', async () => {
     await page.keyboard.press('Space');
     const grid = page.getByRole('grid', { name: 'Log: slots by nodes' });
-    await hands.reach(grid);
+    await user.tabTo(grid);
     for (let n = 0; n < 40; n++) await page.keyboard.press('ArrowRight');
     await page.keyboard.press('Tab');
     await expect(grid.locator(':focus')).toHaveCount(0);

@@ -1,52 +1,52 @@
 // Changes cluster settings by keyboard and checks their effects. Some settings need a new world; the rest apply to the running one.
-import { Hands } from './hands.ts';
-import { CALM, expect, test, textOn, type Lab } from './lab.ts';
+import { KeyboardUser } from './hands.ts';
+import { CALM_SCENARIO, expect, test, findPageText, type LabPage } from './lab.ts';
 
 /** Starts a new world from the draft settings. */
-async function begin(hands: Hands, lab: Lab): Promise<void> {
+async function startNewWorld(user: KeyboardUser, lab: LabPage): Promise<void> {
   const offer = lab.page.getByRole('region', { name: 'A new world', exact: true });
-  await hands.press(offer.getByRole('button', { name: /^Begin the/ }));
+  await user.press(offer.getByRole('button', { name: /^Begin the/ }));
 }
 
 /** Counts the Phase 1 messages sent until the next command is acknowledged. */
-async function phase1ForOne(lab: Lab): Promise<number> {
+async function countPhase1Messages(lab: LabPage): Promise<number> {
   const before = (await lab.frame()).counters;
   await lab.until(`acknowledged ${before.acknowledged + 1}`);
   return (await lab.frame()).counters.phase1 - before.phase1;
 }
 
 test('elections: Basic runs Phase 1 for every command, and Lazy waits for the first request', { tag: '@soak' }, async ({ lab }) => {
-  const hands = new Hands(lab);
-  await lab.openWorld(CALM.replace('clients=2', 'clients=1'));
-  expect(await phase1ForOne(lab)).toBe(0);
-  const cluster = await hands.drawer(3, 'Cluster');
-  await hands.choose(cluster.getByRole('radiogroup', { name: 'Election' }), 'Basic');
-  await lab.played(() => begin(hands, lab));
+  const user = new KeyboardUser(lab);
+  await lab.openWorld(CALM_SCENARIO.replace('clients=2', 'clients=1'));
+  expect(await countPhase1Messages(lab)).toBe(0);
+  const cluster = await user.drawer(3, 'Cluster');
+  await user.choose(cluster.getByRole('radiogroup', { name: 'Election' }), 'Basic');
+  await lab.waitForPlayAfter(() => startNewWorld(user, lab));
   await expect.poll(async () => (await lab.frame()).config.election).toBe('basic');
   await lab.pause();
   await lab.until('acknowledged 1');
-  expect(await phase1ForOne(lab)).toBeGreaterThanOrEqual(3);
+  expect(await countPhase1Messages(lab)).toBeGreaterThanOrEqual(3);
   await expect(lab.event(/starts an election/).first()).toBeVisible();
 
-  await hands.choose(cluster.getByRole('radiogroup', { name: 'Election' }), 'Lazy');
-  await hands.slide(cluster.getByRole('slider', { name: 'Nodes' }), 'ArrowRight', 2);
-  await lab.played(() => begin(hands, lab));
+  await user.choose(cluster.getByRole('radiogroup', { name: 'Election' }), 'Lazy');
+  await user.slide(cluster.getByRole('slider', { name: 'Nodes' }), 'ArrowRight', 2);
+  await lab.waitForPlayAfter(() => startNewWorld(user, lab));
   await expect.poll(async () => (await lab.frame()).config.election).toBe('lazy');
   await lab.pause();
   // The election may have started before the pause.
   await lab.page.evaluate(() => window.synod.seek(0));
   await lab.until('candidacy');
-  expect((await lab.sentences()).join(' ')).toMatch(/request/i);
+  expect((await lab.eventDescriptions()).join(' ')).toMatch(/request/i);
 });
 
 test('batching, checkpoints and the processor, in the running world', async ({ lab }) => {
-  const hands = new Hands(lab);
-  await lab.openWorld(CALM.replace('clients=2', 'clients=8 think=0 window=2'));
-  const cluster = await hands.drawer(3, 'Cluster');
+  const user = new KeyboardUser(lab);
+  await lab.openWorld(CALM_SCENARIO.replace('clients=2', 'clients=8 think=0 window=2'));
+  const cluster = await user.drawer(3, 'Cluster');
 
   await test.step('batches: several commands in one slot', async () => {
-    const batching = await hands.unfold(cluster, 'Batching');
-    await hands.slide(batching.getByRole('slider', { name: 'Batch, commands' }), 'End');
+    const batching = await user.expand(cluster, 'Batching');
+    await user.slide(batching.getByRole('slider', { name: 'Batch, commands' }), 'End');
     await expect.poll(async () => (await lab.frame()).config.batchSize).toBeGreaterThan(8);
     const { commands = 0, phase2Rounds = 0 } = (await lab.frame()).counters;
     await lab.until(`acknowledged ${(await lab.frame()).counters.acknowledged + 40}`);
@@ -56,11 +56,11 @@ test('batching, checkpoints and the processor, in the running world', async ({ l
   });
 
   await test.step('a slow, coordinated, blocking checkpoint', async () => {
-    const checkpoints = await hands.unfold(cluster, 'Checkpoints');
-    await hands.choose(checkpoints.getByRole('radiogroup', { name: 'Whose checkpoint' }), 'Coordinated');
-    await hands.choose(checkpoints.getByRole('radiogroup', { name: 'How it is taken' }), 'Blocking');
-    await hands.slide(checkpoints.getByRole('slider', { name: 'Serialising 1 KiB' }), 'PageUp', 4);
-    await hands.slide(checkpoints.getByRole('slider', { name: 'Checkpoint every' }), 'PageDown', 1);
+    const checkpoints = await user.expand(cluster, 'Checkpoints');
+    await user.choose(checkpoints.getByRole('radiogroup', { name: 'Whose checkpoint' }), 'Coordinated');
+    await user.choose(checkpoints.getByRole('radiogroup', { name: 'How it is taken' }), 'Blocking');
+    await user.slide(checkpoints.getByRole('slider', { name: 'Serialising 1 KiB' }), 'PageUp', 4);
+    await user.slide(checkpoints.getByRole('slider', { name: 'Checkpoint every' }), 'PageDown', 1);
     await expect
       .poll(async () => (await lab.frame()).config)
       .toMatchObject({ checkpointPolicy: 'coordinated', checkpointMode: 'blocking' });
@@ -73,23 +73,23 @@ test('batching, checkpoints and the processor, in the running world', async ({ l
   });
 
   await test.step('messages waiting for the processor are counted', async () => {
-    const processor = await hands.unfold(cluster, 'Processor');
-    await hands.slide(processor.getByRole('slider', { name: 'To handle a message' }), 'PageUp', 6);
+    const processor = await user.expand(cluster, 'Processor');
+    await user.slide(processor.getByRole('slider', { name: 'To handle a message' }), 'PageUp', 6);
     await expect.poll(async () => (await lab.frame()).config.receiveMicros).toBeGreaterThan(300);
-    const numbers = await hands.drawer(8, 'Numbers');
+    const numbers = await user.drawer(8, 'Numbers');
     await expect(numbers.getByText('Messages that wait for its processor')).toBeVisible();
   });
 });
 
 test('clock drift and leases apply in a new world, and disabling a rule needs confirmation', { tag: '@soak' }, async ({ lab, page }) => {
-  const hands = new Hands(lab);
-  await lab.openWorld(CALM);
-  const cluster = await hands.drawer(3, 'Cluster');
-  const clocks = await hands.unfold(cluster, 'Leases and clocks');
-  await hands.slide(clocks.getByRole('slider', { name: 'Leader lease' }), 'End');
-  await hands.slide(clocks.getByRole('slider', { name: 'Clock drift' }), 'PageUp', 6);
-  await hands.slide(clocks.getByRole('slider', { name: 'Clock offset' }), 'PageUp', 6);
-  await lab.played(() => begin(hands, lab));
+  const user = new KeyboardUser(lab);
+  await lab.openWorld(CALM_SCENARIO);
+  const cluster = await user.drawer(3, 'Cluster');
+  const clocks = await user.expand(cluster, 'Leases and clocks');
+  await user.slide(clocks.getByRole('slider', { name: 'Leader lease' }), 'End');
+  await user.slide(clocks.getByRole('slider', { name: 'Clock drift' }), 'PageUp', 6);
+  await user.slide(clocks.getByRole('slider', { name: 'Clock offset' }), 'PageUp', 6);
+  await lab.waitForPlayAfter(() => startNewWorld(user, lab));
   await expect.poll(async () => (await lab.frame()).config.leaseMicros).toBeGreaterThan(0);
   await lab.pause();
   await lab.until('lease');
@@ -101,36 +101,36 @@ test('clock drift and leases apply in a new world, and disabling a rule needs co
   await expect(details).toContainText(/Lease as leader.*it answers reads alone \(Q3\)/);
   await expect(page.getByRole('list', { name: 'The stage in sentences' })).toContainText('It may answer reads alone for another');
 
-  await hands.press(cluster.getByRole('switch', { name: 'No drift bound' }), 'Space');
-  await begin(hands, lab);
+  await user.press(cluster.getByRole('switch', { name: 'No drift bound' }), 'Space');
+  await startNewWorld(user, lab);
   const question = page.getByRole('dialog', { name: 'Begin a world that is not Paxos' });
   await expect(question).toContainText('Leases are held as if every clock ran at the true rate');
-  await hands.press(question.getByRole('button', { name: 'Begin it' }));
-  await expect(textOn(page, 'Broken on purpose: this is not Paxos.')).toBeVisible();
+  await user.press(question.getByRole('button', { name: 'Begin it' }));
+  await expect(findPageText(page, 'Broken on purpose: this is not Paxos.')).toBeVisible();
   await expect.poll(async () => (await lab.run()).title).toMatch(/^Broken: no-drift-bound/);
 });
 
 test('the network: a one-way cut, limited bandwidth, heavy-tailed delays, FIFO order, and a paused node', async ({ lab, page }) => {
-  const hands = new Hands(lab);
-  await lab.openWorld(CALM);
-  const network = await hands.drawer(4, 'Network');
+  const user = new KeyboardUser(lab);
+  await lab.openWorld(CALM_SCENARIO);
+  const network = await user.drawer(4, 'Network');
   const link = network.getByRole('region', { name: 'One link, one way' }).or(network);
-  await hands.press(link.getByRole('button', { name: 'Cut', exact: true }).first());
+  await user.press(link.getByRole('button', { name: 'Cut', exact: true }).first());
   await expect(network.getByText('n1 → n2 is cut')).toBeVisible();
   expect((await lab.frame()).cuts).toEqual([[1, 2]]);
   await expect(page.locator('.stage-links [data-cut]:not([data-cut="none"])')).toHaveCount(1);
-  await hands.goOnUntil('sent PreVote n2 -> any');
+  await user.runUntil('sent PreVote n2 -> any');
   await expect(lab.event(/n2 asks the others whether they would promise/).first()).toBeVisible();
-  await hands.press(network.getByRole('button', { name: 'Mend n1 to n2' }));
+  await user.press(network.getByRole('button', { name: 'Mend n1 to n2' }));
   await expect.poll(async () => (await lab.frame()).cuts.length).toBe(0);
 
-  const order = await hands.unfold(network, 'Bandwidth and order');
-  await hands.slide(order.getByRole('slider', { name: 'Bandwidth, KiB/s' }), 'PageUp', 2);
-  await hands.choose(order.getByRole('radiogroup', { name: 'Shape of delays' }), 'Heavy');
-  await hands.press(order.getByRole('switch', { name: 'In order' }), 'Space');
+  const order = await user.expand(network, 'Bandwidth and order');
+  await user.slide(order.getByRole('slider', { name: 'Bandwidth, KiB/s' }), 'PageUp', 2);
+  await user.choose(order.getByRole('radiogroup', { name: 'Shape of delays' }), 'Heavy');
+  await user.press(order.getByRole('switch', { name: 'In order' }), 'Space');
   await expect.poll(async () => (await lab.frame()).config).toMatchObject({ delayShape: 'heavy', fifo: true });
   expect((await lab.frame()).config.bandwidthKibPerSecond).toBeGreaterThan(0);
-  await hands.closeDrawer();
+  await user.closeDrawer();
 
   await page.keyboard.press('3');
   await page.keyboard.press('z');
@@ -142,24 +142,24 @@ test('the network: a one-way cut, limited bandwidth, heavy-tailed delays, FIFO o
 });
 
 test('clients: open load beyond disk capacity, reads, keys and timeouts, with measurements next to the model', async ({ lab }) => {
-  const hands = new Hands(lab);
-  await lab.openWorld(CALM.replace('clients=2', 'clients=2 sync=8ms sync-policy=each'));
+  const user = new KeyboardUser(lab);
+  await lab.openWorld(CALM_SCENARIO.replace('clients=2', 'clients=2 sync=8ms sync-policy=each'));
   await lab.page.keyboard.press('n');
   const clients = lab.drawer('Clients');
   await expect(clients.getByRole('slider', { name: 'Think time' })).toBeVisible();
-  await hands.choose(clients.getByRole('radiogroup', { name: 'Load' }), 'Open');
+  await user.choose(clients.getByRole('radiogroup', { name: 'Load' }), 'Open');
   await expect(clients.getByRole('slider', { name: 'Think time' })).toHaveCount(0);
-  await hands.slide(clients.getByRole('slider', { name: 'Open load, commands/s' }), 'PageUp', 8);
-  await hands.slide(clients.getByRole('slider', { name: 'Client time-out' }), 'PageDown', 3);
-  const asked = await hands.unfold(clients, 'Reads and keys');
-  await hands.slide(asked.getByRole('slider', { name: 'Reads' }), 'Home');
-  await hands.slide(asked.getByRole('slider', { name: 'Hot key' }), 'End');
+  await user.slide(clients.getByRole('slider', { name: 'Open load, commands/s' }), 'PageUp', 8);
+  await user.slide(clients.getByRole('slider', { name: 'Client time-out' }), 'PageDown', 3);
+  const workload = await user.expand(clients, 'Reads and keys');
+  await user.slide(workload.getByRole('slider', { name: 'Reads' }), 'Home');
+  await user.slide(workload.getByRole('slider', { name: 'Hot key' }), 'End');
   await expect.poll(async () => (await lab.frame()).config).toMatchObject({ load: 'open', readPercent: 0, hotPercent: 100 });
-  await hands.goOnUntil('unknown');
+  await user.runUntil('unknown');
   expect((await lab.frame()).clients.some((c) => c.state === 'unknown')).toBe(true);
   await lab.until(`acknowledged ${(await lab.frame()).counters.acknowledged + 20}`);
 
-  const numbers = await hands.drawer(8, 'Numbers');
+  const numbers = await user.drawer(8, 'Numbers');
   const speed = numbers.getByRole('table', { name: 'Throughput and latency' });
   await expect(speed.getByRole('row', { name: /^Answers per second/ })).toBeVisible();
   await expect(speed.getByRole('columnheader')).toHaveText(['Measured', 'Model']);

@@ -1,10 +1,10 @@
 // The space-time diagram: keyboard navigation, selection shared with the event list and stage, and accessibility.
-import { findViolations } from '../tools/axe.ts';
-import { settle } from '../tools/pictures/settle.ts';
-import { CALM, expect, test, textOn } from './lab.ts';
+import { findAxeViolations } from '../tools/axe.ts';
+import { waitForStablePage } from '../tools/pictures/settle.ts';
+import { CALM_SCENARIO, expect, test, findPageText } from './lab.ts';
 
 test('the diagram is opened, zoomed and navigated by keyboard, and all views share the selection', async ({ lab, page }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   await lab.until('arrival Accept');
   await page.keyboard.press('q');
   const diagram = page.getByRole('application', { name: 'Space–time diagram' });
@@ -13,11 +13,11 @@ test('the diagram is opened, zoomed and navigated by keyboard, and all views sha
   await diagram.focus();
   await page.keyboard.press('+');
   await page.keyboard.press('ArrowLeft');
-  const said = page.locator('.space-time-said');
-  await expect(said).toContainText('It follows from');
+  const description = page.locator('.space-time-said');
+  await expect(description).toContainText('It follows from');
   await page.keyboard.press('ArrowUp');
   await page.keyboard.press('Shift+ArrowLeft');
-  await expect(said).not.toBeEmpty();
+  await expect(description).not.toBeEmpty();
   await page.getByRole('radio', { name: 'All', exact: true }).click();
   await diagram.focus();
   await page.keyboard.press('Enter');
@@ -29,9 +29,9 @@ test('the diagram is opened, zoomed and navigated by keyboard, and all views sha
   await expect(async () => {
     await page.keyboard.press('.');
     await expect(page.locator('.stage-flight[data-selected]')).toHaveCount(1);
-    await expect(said).toContainText('sent at', { timeout: 1_000 });
+    await expect(description).toContainText('sent at', { timeout: 1_000 });
   }).toPass();
-  const violations = await findViolations(page, '[data-part="log"]');
+  const violations = await findAxeViolations(page, '[data-part="log"]');
   expect(violations.map((v) => v.id)).toEqual([]);
   await page.keyboard.press('q');
   await expect(lab.cell(0, 1)).toBeVisible();
@@ -39,11 +39,11 @@ test('the diagram is opened, zoomed and navigated by keyboard, and all views sha
 
 test('a selected message highlights its events, and a selected event hidden by the filter can be revealed', async ({ lab, page }) => {
   await page.setViewportSize({ width: 1920, height: 1080 });
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   await lab.until('in flight 1 Accept');
   await page.getByRole('radio', { name: 'All', exact: true }).click();
   const accept = (await lab.frame()).flights.find((f) => f.type === 'Accept')!;
-  await settle(page);
+  await waitForStablePage(page);
   await page.locator(`[data-flight="${accept.id}"] .stage-flight-hit`).click({ force: true });
   await expect(page.locator('.event-part').first()).toHaveText('sends the selected message');
   await lab.until('acknowledged 4');
@@ -53,7 +53,7 @@ test('a selected message highlights its events, and a selected event hidden by t
   await end.locator('.event-text').click();
   await page.getByRole('radio', { name: 'Notable', exact: true }).click();
   await page.getByRole('button', { name: 'Return to now' }).click();
-  await expect(textOn(page, 'is not among the notable events')).toBeVisible();
+  await expect(findPageText(page, 'is not among the notable events')).toBeVisible();
   await page.getByRole('button', { name: 'Show it', exact: true }).click();
   await expect(page.locator('.event[data-selected]')).toBeInViewport();
 });

@@ -5,18 +5,18 @@ import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { expect, test, type Page } from '@playwright/test';
 import { csvParseRows } from 'd3-dsv';
-import { measureValue, type Sweep } from '../src/features/sweep/model/sweep.ts';
-import { drain } from '../src/core/history/searching.ts';
+import { measureSweepPoint, type Sweep } from '../src/features/sweep/model/sweep.ts';
+import { drainGenerator } from '../src/core/history/searching.ts';
 import { DEFAULT_CONFIG } from '../src/core/sim/config.ts';
-import { csvText, type Cell } from '../src/ui/kit/csv.ts';
-import { csvOf } from '../src/features/sweep/ui/csv.ts';
+import { formatCsv, type CsvCell } from '../src/ui/kit/csv.ts';
+import { sweepToCsv } from '../src/features/sweep/ui/csv.ts';
 import { findOther } from '../tools/other-programs.mjs';
 
 /** Calc's import options: separator, quote, UTF-8, first line, column formats, language, quoted cells as text, date detection. */
-const OPTIONS = { '1,5': '59,34,76,1,,1031,false,true', '1.5': '44,34,76,1,,1033,false,true' };
+const CALC_IMPORT_OPTIONS = { '1,5': '59,34,76,1,,1031,false,true', '1.5': '44,34,76,1,,1033,false,true' };
 
 /** Returns the non-empty cells. A cell that is neither a number nor text is represented by its type. */
-async function openInCalc(page: Page, csv: string, options: string): Promise<Cell[][]> {
+async function openInCalc(page: Page, csv: string, options: string): Promise<CsvCell[][]> {
   const at = (name: string): string => test.info().outputPath(name);
   await writeFile(at('sheet.csv'), csv);
   await promisify(execFile)(findOther('libreoffice')!, [
@@ -32,7 +32,7 @@ async function openInCalc(page: Page, csv: string, options: string): Promise<Cel
           if (kind === null) return [];
           const text = [...cell.children].map((line) => line.textContent).join('\n');
           const value = kind === 'float' ? Number(cell.getAttribute('office:value')) : kind === 'string' ? text : `a ${kind}`;
-          return Array<Cell>(Number(cell.getAttribute('table:number-columns-repeated') ?? 1)).fill(value);
+          return Array<CsvCell>(Number(cell.getAttribute('table:number-columns-repeated') ?? 1)).fill(value);
         }),
       );
     },
@@ -44,11 +44,11 @@ const sweep: Sweep = { base: DEFAULT_CONFIG, field: 'syncMicros', values: [1_000
 
 for (const decimals of ['1,5', '1.5'] as const)
   test(`a spreadsheet that writes ${decimals} reads measurements as numbers and student answers as text`, async ({ page }) => {
-    const measured = { sweep, points: sweep.values.map((v) => drain(measureValue(sweep, v))) };
-    const figures = csvParseRows(csvOf(measured)).map((row) =>
+    const measured = { sweep, points: sweep.values.map((v) => drainGenerator(measureSweepPoint(sweep, v))) };
+    const figures = csvParseRows(sweepToCsv(measured)).map((row) =>
       row.filter((c) => c !== '').map((c) => (/^[\d.]+$/.test(c) ? Number(c) : c)),
     );
     const others = [1.5, 1.234, -0.25, 'Müller; Jörg', 'a "quorum", I think\nof two'];
-    const csv = csvOf(measured, decimals) + csvText([[...others, '=1+1']], decimals, false);
-    expect(await openInCalc(page, csv, OPTIONS[decimals])).toEqual([...figures, [...others, "'=1+1"]]);
+    const csv = sweepToCsv(measured, decimals) + formatCsv([[...others, '=1+1']], decimals, false);
+    expect(await openInCalc(page, csv, CALC_IMPORT_OPTIONS[decimals])).toEqual([...figures, [...others, "'=1+1"]]);
   });

@@ -1,7 +1,7 @@
 // The first-visit experience and the initial load size.
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
-import { expect, test, textOn } from './lab.ts';
+import { expect, test, findPageText } from './lab.ts';
 
 test('the cluster plays automatically on load', async ({ lab }) => {
   await lab.open();
@@ -16,8 +16,8 @@ test('the first screen shows a playing cluster, one thing to try, and nothing mo
   await expect(page.locator('.kit-scrim')).toHaveCount(0);
   await expect(page.getByRole('group', { name: 'Something to try' }).getByRole('button').first()).toBeVisible();
   await expect(page.locator('.now-sentence')).toHaveText(/\.$/);
-  await expect(textOn(page, 'checks hold')).toBeVisible();
-  await expect(textOn(page, 'saved on this device')).toBeVisible();
+  await expect(findPageText(page, 'checks hold')).toBeVisible();
+  await expect(findPageText(page, 'saved on this device')).toBeVisible();
   const { event } = await lab.frame();
   await expect.poll(async () => (await lab.frame()).event).toBeGreaterThan(event);
 });
@@ -26,7 +26,7 @@ test('the default world elects a new leader and fills the gap without any input'
   await lab.open();
   await expect(async () => {
     await page.keyboard.press('h');
-    await lab.settled();
+    await lab.waitForFrame();
     expect((await lab.frame()).leader).not.toBeNull();
   }).toPass();
   await lab.until('applied 9 everywhere or applied 9 on n1');
@@ -37,7 +37,7 @@ test('the title and URL reflect the current event, and the URL seeks back to it'
   await lab.open();
   await lab.pause();
   await page.keyboard.press('Shift+h');
-  await lab.settled();
+  await lab.waitForFrame();
   const { event, at } = await lab.frame();
   await expect(page).toHaveURL(new RegExp(`#world=the-leader-dies-with-three-slots-open&event=${event}$`));
   await expect(page).toHaveTitle(new RegExp(`${(at / 1000).toFixed(3)} ms`));
@@ -61,8 +61,8 @@ test('an unsupported browser shows an explanation', async ({ page }) => {
 test('the initial load is at most 200 kB gzipped', { tag: '@smoke' }, () => {
   const built = new URL('../dist/', import.meta.url);
   const page = readFileSync(new URL('index.html', built), 'utf8');
-  const named = [...page.matchAll(/(?:src|href)="\.\/(assets\/[^"]+\.(?:js|css))"/g)].map((m) => m[1]!);
-  expect(named.length, 'scripts and styles named').toBeGreaterThan(5);
-  const bytes = [Buffer.from(page), ...named.map((path) => readFileSync(new URL(path, built)))].map((b) => gzipSync(b).length);
+  const assets = [...page.matchAll(/(?:src|href)="\.\/(assets\/[^"]+\.(?:js|css))"/g)].map((m) => m[1]!);
+  expect(assets.length, 'scripts and styles named').toBeGreaterThan(5);
+  const bytes = [Buffer.from(page), ...assets.map((path) => readFileSync(new URL(path, built)))].map((b) => gzipSync(b).length);
   expect(bytes.reduce((sum, n) => sum + n, 0)).toBeLessThanOrEqual(200_000);
 });

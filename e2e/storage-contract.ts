@@ -1,17 +1,17 @@
 // Test page that runs the storage contract suite in a worker and displays the results.
-import type { SuiteResult } from './storage-suite.ts';
+import type { StorageSuiteResult } from './storage-suite.ts';
 
 declare global {
   interface Window {
     /** Set when all cases have run. */
-    storageContract?: SuiteResult;
+    storageContract?: StorageSuiteResult;
   }
 }
 
 const report = document.querySelector('#report')!;
 const worker = new Worker(new URL('./storage-suite.ts', import.meta.url), { type: 'module' });
 
-worker.onmessage = ({ data }: MessageEvent<SuiteResult>) => {
+worker.onmessage = ({ data }: MessageEvent<StorageSuiteResult>) => {
   window.storageContract = data;
   const failed = data.cases.filter((c) => c.error !== null);
   const lines = data.cases.map(

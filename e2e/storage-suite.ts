@@ -1,21 +1,21 @@
 // Worker that runs the storage contract and data-loss cases against real IndexedDB, synchronous file access handles and the Cache API. Each
 // case uses its own storage name and deletes it afterward.
 import { DEFAULT_CONFIG } from '../src/core/sim/config.ts';
-import { indexedDbSubject } from '../src/runtime/storage/testing/contract-parts.ts';
-import { CONTRACT } from '../src/runtime/storage/testing/contract.ts';
-import { durableRows, execute, Lab } from '../src/runtime/storage/testing/lab.ts';
-import { rowText } from '../src/runtime/storage/rows.ts';
-import { openStore } from '../src/runtime/storage/browser.ts';
+import { makeIndexedDbSubject } from '../src/runtime/storage/testing/contract-parts.ts';
+import { STORAGE_CONTRACT_CASES } from '../src/runtime/storage/testing/contract.ts';
+import { durableRowsByNode, replayWorld, StoreHarness } from '../src/runtime/storage/testing/lab.ts';
+import { serializeDiskRow } from '../src/runtime/storage/rows.ts';
+import { openBrowserStore } from '../src/runtime/storage/browser.ts';
 import {
   corruptRow,
   deleteDatabase,
-  deleteMarker,
-  deleteRowsOf,
-  deleteSecondCopy,
-  truncateSecondCopy,
+  deleteRunMarker,
+  deleteNodeRows,
+  deleteBackupJournal,
+  truncateBackupJournal,
 } from '../src/runtime/storage/testing/tampering.ts';
 
-export interface SuiteResult {
+export interface StorageSuiteResult {
   readonly cases: readonly { readonly name: string; readonly error: string | null }[];
   readonly figures: readonly string[];
 }
@@ -24,26 +24,26 @@ type Case = readonly [name: string, run: (name: string) => Promise<void>];
 
 const HEADER = { config: { ...DEFAULT_CONFIG, nodes: 3, clients: 3, seed: 7 } };
 
-const start = (name: string): Promise<Lab> => Lab.start(HEADER, (options) => openStore(name, options));
+const start = (name: string): Promise<StoreHarness> => StoreHarness.start(HEADER, (options) => openBrowserStore(name, options));
 
-async function worked(name: string): Promise<Lab> {
+async function populateStore(name: string): Promise<StoreHarness> {
   const lab = await start(name);
   await lab.run(500);
-  await lab.act({ kind: 'crash', node: 1 });
+  await lab.applyInput({ kind: 'crash', node: 1 });
   await lab.run(200);
-  await lab.act({ kind: 'restart', node: 1 });
+  await lab.applyInput({ kind: 'restart', node: 1 });
   await lab.run(200);
   await lab.store.close();
   return lab;
 }
 
-function expect(found: unknown, expected: unknown, what: string): void {
-  if (JSON.stringify(found) !== JSON.stringify(expected))
-    throw new Error(`${what}: found ${JSON.stringify(found)}, expected ${JSON.stringify(expected)}`);
+function expect(actual: unknown, expected: unknown, label: string): void {
+  if (JSON.stringify(actual) !== JSON.stringify(expected))
+    throw new Error(`${label}: found ${JSON.stringify(actual)}, expected ${JSON.stringify(expected)}`);
 }
 
 /** Reopens the run and asserts that it has the same journal and digest, stored rows that match its disks, and the given notices. */
-async function comesBack(name: string, before: Lab, notices: readonly string[]): Promise<void> {
+async function expectRecovered(name: string, before: StoreHarness, notices: readonly string[]): Promise<void> {
   const lab = await start(name);
   expect(
     lab.found.notices.map((n) => n.id),
@@ -52,12 +52,12 @@ async function comesBack(name: string, before: Lab, notices: readonly string[]):
   );
   expect(lab.journal, before.journal, 'the journal');
   const events = Math.max(lab.world.events, before.world.events);
-  expect(execute(HEADER, lab.journal, events).digest(), execute(HEADER, before.journal, events).digest(), 'the digest');
-  for (const [node, rows] of durableRows(lab.world).entries()) {
+  expect(replayWorld(HEADER, lab.journal, events).digest(), replayWorld(HEADER, before.journal, events).digest(), 'the digest');
+  for (const [node, rows] of durableRowsByNode(lab.world).entries()) {
     const stored = await lab.store.rows(node + 1, 0, 1e6);
     expect(
       stored.map((r) => r.text),
-      rows.map(rowText),
+      rows.map(serializeDiskRow),
       `the rows of n${node + 1}`,
     );
   }
@@ -68,27 +68,27 @@ async function comesBack(name: string, before: Lab, notices: readonly string[]):
 const afterLoss =
   (lose: (name: string) => Promise<unknown>, notices: readonly string[]): Case[1] =>
   async (name) => {
-    const before = await worked(name);
+    const before = await populateStore(name);
     await lose(name);
-    await comesBack(name, before, notices);
+    await expectRecovered(name, before, notices);
     const again = await start(name);
     expect(again.found.notices, [], 'notices of the start after it');
     await again.store.close();
   };
 
-const LOSSES: readonly Case[] = [
+const DATA_LOSS_CASES: readonly Case[] = [
   ['a run that was left is found as it was', afterLoss(() => Promise.resolve(), [])],
   ['IndexedDB deleted', afterLoss((name) => deleteDatabase({ name }), ['storage-rebuilt'])],
-  ['one node’s rows deleted', afterLoss((name) => deleteRowsOf({ name, node: 1 }), ['storage-rows-rebuilt'])],
+  ['one node’s rows deleted', afterLoss((name) => deleteNodeRows({ name, node: 1 }), ['storage-rows-rebuilt'])],
   ['one row corrupted', afterLoss((name) => corruptRow({ name, node: 2, nth: 3 }), ['storage-rows-rebuilt'])],
-  ['the second copy deleted', afterLoss((name) => deleteSecondCopy({ name }), ['storage-second-missing'])],
-  ['the second copy’s end cut off', afterLoss((name) => truncateSecondCopy({ name, bytes: 50 }), ['storage-second-damaged'])],
+  ['the second copy deleted', afterLoss((name) => deleteBackupJournal({ name }), ['storage-second-missing'])],
+  ['the second copy’s end cut off', afterLoss((name) => truncateBackupJournal({ name, bytes: 50 }), ['storage-second-damaged'])],
   [
     'both deleted, the marker left',
     async (name) => {
-      await worked(name);
+      await populateStore(name);
       await deleteDatabase({ name });
-      await deleteSecondCopy({ name });
+      await deleteBackupJournal({ name });
       const lab = await start(name);
       expect([lab.found.kind, lab.found.notices.map((n) => n.id)], ['nothing', ['storage-both-gone']], 'what is found');
       await lab.store.close();
@@ -97,10 +97,10 @@ const LOSSES: readonly Case[] = [
   [
     'all deleted: a first visit',
     async (name) => {
-      await worked(name);
+      await populateStore(name);
       await deleteDatabase({ name });
-      await deleteSecondCopy({ name });
-      await deleteMarker({ name });
+      await deleteBackupJournal({ name });
+      await deleteRunMarker({ name });
       const lab = await start(name);
       expect([lab.found.kind, lab.found.notices], ['nothing', []], 'what is found');
       await lab.store.close();
@@ -129,7 +129,7 @@ const LOSSES: readonly Case[] = [
     async (name) => {
       const first = await start(name);
       await first.run(300);
-      const second = await Lab.start(HEADER, (options) => openStore(name, { ...options, take: true }));
+      const second = await StoreHarness.start(HEADER, (options) => openBrowserStore(name, { ...options, take: true }));
       expect([first.store.readOnly, second.store.readOnly], [true, false], 'read only');
       await second.run(100);
       await second.store.close();
@@ -137,46 +137,49 @@ const LOSSES: readonly Case[] = [
   ],
 ];
 
-const CONTRACT_CASES: readonly Case[] = CONTRACT.map(({ name, run }) => [name, (own) => run(indexedDbSubject(own))]);
+const CONTRACT_CASES: readonly Case[] = STORAGE_CONTRACT_CASES.map(({ name, run }) => [
+  name,
+  (storeName) => run(makeIndexedDbSubject(storeName)),
+]);
 
-async function runCase([name, run]: Case, n: number): Promise<SuiteResult['cases'][number]> {
-  const own = `synod-contract-${n}`;
+async function runCase([name, run]: Case, n: number): Promise<StorageSuiteResult['cases'][number]> {
+  const storeName = `synod-contract-${n}`;
   try {
-    await cleared(own);
-    await run(own);
+    await clearStorage(storeName);
+    await run(storeName);
     return { name, error: null };
   } catch (thrown) {
     return { name, error: thrown instanceof Error ? thrown.message : String(thrown) };
   } finally {
-    await cleared(own);
+    await clearStorage(storeName);
   }
 }
 
-async function cleared(name: string): Promise<void> {
-  await Promise.allSettled([deleteDatabase({ name }), deleteSecondCopy({ name }), deleteMarker({ name })]);
+async function clearStorage(name: string): Promise<void> {
+  await Promise.allSettled([deleteDatabase({ name }), deleteBackupJournal({ name }), deleteRunMarker({ name })]);
 }
 
 /** Measures storage throughput. The figures are reported, never asserted. */
-async function figures(): Promise<string[]> {
+async function measureThroughput(): Promise<string[]> {
   const name = 'synod-contract-figures';
-  await cleared(name);
+  await clearStorage(name);
   const lab = await start(name);
   const commits = 400;
-  const began = performance.now();
+  const startedAt = performance.now();
   while (lab.store.counts().commits < commits) await lab.run(20);
-  const millis = performance.now() - began;
+  const elapsedMs = performance.now() - startedAt;
   const { rows } = lab.store.counts();
   const inputs = performance.now();
-  for (let n = 0; n < 100; n++) await lab.act({ kind: 'campaign', node: 2 });
+  for (let n = 0; n < 100; n++) await lab.applyInput({ kind: 'campaign', node: 2 });
   const each = (performance.now() - inputs) / 100;
   await lab.store.close();
-  await cleared(name);
+  await clearStorage(name);
   return [
-    `${Math.round((commits / millis) * 1000)} commits a second with the world, ${rows} rows`,
+    `${Math.round((commits / elapsedMs) * 1000)} commits a second with the world, ${rows} rows`,
     `${each.toFixed(2)} ms an input (flushed to the second copy, committed)`,
   ];
 }
 
 const cases = [];
-for (const [n, each] of [...CONTRACT_CASES, ...LOSSES].entries()) cases.push(await runCase(each, n));
-postMessage({ cases, figures: await figures() } satisfies SuiteResult);
+for (const [n, each] of [...CONTRACT_CASES, ...DATA_LOSS_CASES].entries()) cases.push(await runCase(each, n));
+postMessage({ cases, figures: await measureThroughput() } satisfies StorageSuiteResult);

@@ -4,13 +4,13 @@
  * Commands that one node has stored: those in votes and learned entries (as `session#sequence`), and each session's highest checkpointed
  * sequence number.
  */
-export interface StoredOn {
+export interface NodeStoredCommands {
   readonly commands: readonly string[];
   readonly checkpointed: readonly (readonly [session: number, sequence: number])[];
 }
 
 /** Returns each node's stored commands, or null if the database is missing or empty. */
-export async function storedCommands(name: string): Promise<readonly StoredOn[] | null> {
+export async function readStoredCommands(name: string): Promise<readonly NodeStoredCommands[] | null> {
   if (!(await indexedDB.databases()).some((d) => d.name === name)) return null;
   const open = (): Promise<IDBDatabase> =>
     new Promise((resolve, reject) => {
@@ -43,14 +43,14 @@ export async function storedCommands(name: string): Promise<readonly StoredOn[] 
 }
 
 /** The number of commands acknowledged to each client so far. */
-export interface Told {
+export interface AckSnapshot {
   readonly session: string;
   readonly event: number;
   readonly clients: readonly { readonly session: number; readonly acknowledged: number }[];
 }
 
 /** Reads the acknowledgement counts from the current frame. Returns null before the first frame. */
-export function toldSoFar(): Told | null {
+export function readAckSnapshot(): AckSnapshot | null {
   const frame = window.synod?.frame();
   const run = window.synod?.run();
   if (!frame || !run) return null;
@@ -62,11 +62,11 @@ export function toldSoFar(): Told | null {
 }
 
 /** Returns acknowledged commands that fewer than `quorum` nodes have stored. Relies on each session sending its commands in sequence. */
-export function missing(told: Told, stored: readonly StoredOn[], quorum: number): readonly string[] {
+export function findLostCommands(acks: AckSnapshot, stored: readonly NodeStoredCommands[], quorum: number): readonly string[] {
   const nodes = stored.map((n) => ({ commands: new Set(n.commands), checkpointed: new Map(n.checkpointed) }));
   const has = (node: (typeof nodes)[number], session: number, sequence: number): boolean =>
     node.commands.has(`${session}#${sequence}`) || sequence <= (node.checkpointed.get(session) ?? 0);
-  return told.clients.flatMap(({ session, acknowledged }) =>
+  return acks.clients.flatMap(({ session, acknowledged }) =>
     Array.from({ length: acknowledged }, (_, i) => i + 1)
       .filter((sequence) => nodes.filter((n) => has(n, session, sequence)).length < quorum)
       .map((sequence) => `${session}#${sequence}`),

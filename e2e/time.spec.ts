@@ -1,9 +1,9 @@
 // Stepping and scrubbing in both directions. Returning to an event must give the same digest.
-import { onlyTitle } from '../src/core/history/about.ts';
+import { titleOnlyAnnotations } from '../src/core/history/about.ts';
 import { openScenario } from '../src/core/scenario/open-scenario.ts';
 import { makeWorld } from '../src/core/sim/world.ts';
-import { writeTrace, type DigestAt } from '../src/core/trace/trace-file.ts';
-import { CALM, expect, test } from './lab.ts';
+import { writeTrace, type TraceDigest } from '../src/core/trace/trace-file.ts';
+import { CALM_SCENARIO, expect, test } from './lab.ts';
 
 const MANY_EVENTS = 120_000;
 
@@ -14,15 +14,15 @@ function longRun(): string {
   const { header } = opened.value;
   const branch = { id: 1, name: 'First run', parent: null, forkEvent: 0, tip: MANY_EVENTS };
   const world = makeWorld(header);
-  const digests: DigestAt[] = [];
+  const digests: TraceDigest[] = [];
   while (world.events < MANY_EVENTS && world.step() !== null)
     if (world.events % 8_000 === 0 || world.events === MANY_EVENTS) digests.push({ event: world.events, digest: world.digest() });
-  const run = { ...onlyTitle('A long run'), header, branches: [branch], journal: new Map([[1, []]]), current: 1 };
+  const run = { ...titleOnlyAnnotations('A long run'), header, branches: [branch], journal: new Map([[1, []]]), current: 1 };
   return writeTrace(run, new Map([[1, digests]]));
 }
 
 test('stepping back and coming forward again gives the same digest', { tag: '@smoke' }, async ({ lab, page }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   await lab.until('acknowledged 5');
   const tip = await lab.digest();
   for (let n = 0; n < 5; n++) {
@@ -41,15 +41,15 @@ test('stepping back and coming forward again gives the same digest', { tag: '@sm
 });
 
 test('steps by message, commit, phase and landmark, forward and back', async ({ lab, page }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   const sentence = async (): Promise<string> => (await lab.frame()).sentence;
   await lab.button('Step one message').click();
-  await lab.settled();
+  await lab.waitForFrame();
   const [first] = await page.evaluate(async () => window.synod.events((await window.synod.digest()).event - 1, 1));
   expect(first!.topics.length).toBeGreaterThan(0);
   const { log } = await lab.frame();
   await lab.button('Step one commit').click();
-  await lab.settled();
+  await lab.waitForFrame();
   expect(await sentence()).not.toBe('');
   await expect
     .poll(async () => (await lab.frame()).log.truth.filter((c) => c.state !== 'empty').length + (await lab.frame()).log.first)
@@ -64,7 +64,7 @@ test('steps by message, commit, phase and landmark, forward and back', async ({ 
   await lab.button('Hurry to the next interesting event').click();
   await expect.poll(async () => (await lab.frame()).nodes.some((n) => n.role === 'candidate' && n.status === 'up')).toBe(true);
   await page.keyboard.press('p');
-  await lab.settled();
+  await lab.waitForFrame();
   expect(await sentence()).not.toBe('');
 });
 
@@ -74,7 +74,7 @@ test('a run of more than 100,000 events is scrubbed from end to end', { tag: '@s
   await lab.button('Open a saved run').click();
   await (await choosing).setFiles({ name: 'long.synod.json', mimeType: 'application/json', buffer: Buffer.from(longRun()) });
   await expect.poll(async () => (await lab.run()).title).toBe('A long run');
-  await lab.settled();
+  await lab.waitForFrame();
   const tip = await lab.digest();
   expect(tip.event).toBe(MANY_EVENTS);
   const track = page.getByRole('slider', { name: 'Playhead' });
@@ -85,18 +85,18 @@ test('a run of more than 100,000 events is scrubbed from end to end', { tag: '@s
   for (const part of [0.6, 0.4, 0.2, 0.1, 0.3]) await page.mouse.move(box.x + box.width * part, middle);
   await page.mouse.up();
   // The latest seek wins, however long earlier ones take.
-  const head = async (): Promise<number> => ((await page.locator('.track-head').boundingBox())!.x - box.x) / box.width;
-  await expect.poll(head).toBeCloseTo(0.3, 1);
-  await lab.settled();
+  const playheadPosition = async (): Promise<number> => ((await page.locator('.track-head').boundingBox())!.x - box.x) / box.width;
+  await expect.poll(playheadPosition).toBeCloseTo(0.3, 1);
+  await lab.waitForFrame();
   const { event } = await lab.frame();
   expect(event).toBeGreaterThan(10_000);
   expect(event).toBeLessThan(50_000);
   await expect(track).toHaveAttribute('aria-valuenow', String(event));
-  const there = await lab.digest();
+  const afterScrub = await lab.digest();
   await track.press('Home');
   await expect.poll(async () => (await lab.digest()).event).toBe(0);
   await page.evaluate((e) => window.synod.seek(e), event);
-  expect(await lab.digest()).toEqual(there);
+  expect(await lab.digest()).toEqual(afterScrub);
   await lab.button('Return to now').click();
   await expect.poll(async () => (await lab.digest()).event).toBe(tip.event);
   expect((await lab.digest()).digest).toBe(tip.digest);

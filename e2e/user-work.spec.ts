@@ -3,28 +3,28 @@ import { readFile } from 'node:fs/promises';
 import type { Locator } from '@playwright/test';
 import { courseLesson } from '../src/features/lessons/model/index.ts';
 import { dropFiles } from './drop-files.ts';
-import { expect, Lab, test } from './lab.ts';
-import { begin, pass } from './lesson-hands.ts';
+import { expect, LabPage, test } from './lab.ts';
+import { beginLesson, answerStop } from './lesson-hands.ts';
 
 /** The lesson has a deliberate mistake, so that it opens in the editor. */
-const lessonText = (words: string): string => `# Quorums\n\n## One\n\n${words}\n\n\`\`\`\ncluster 3\nrun until leder\n\`\`\`\n`;
-const editorOf = ({ page }: Lab): Locator => page.getByRole('textbox', { name: 'The lesson’s text' });
+const lessonText = (body: string): string => `# Quorums\n\n## One\n\n${body}\n\n\`\`\`\ncluster 3\nrun until leder\n\`\`\`\n`;
+const editorOf = ({ page }: LabPage): Locator => page.getByRole('textbox', { name: 'The lesson’s text' });
 
 test(
   'a lesson and notes survive dropped files and a closed tab, and move to another browser',
   { tag: '@smoke' },
   async ({ lab, page, context, browser }) => {
     await lab.openPaused();
-    for (const words of ['First', 'Corrected']) {
-      await dropFiles(page, [['quorums.md', lessonText(words)]]);
-      await expect(editorOf(lab)).toHaveValue(lessonText(words));
+    for (const body of ['First', 'Corrected']) {
+      await dropFiles(page, [['quorums.md', lessonText(body)]]);
+      await expect(editorOf(lab)).toHaveValue(lessonText(body));
     }
     await editorOf(lab).fill(lessonText('Edited'));
     await dropFiles(page, [['quorums.md', lessonText('First')]]);
     await page.getByRole('dialog', { name: 'Replace your version' }).getByRole('button', { name: 'Cancel' }).click();
     await expect(editorOf(lab)).toHaveValue(lessonText('Edited'));
 
-    const second = new Lab(await context.newPage());
+    const second = new LabPage(await context.newPage());
     await second.page.goto('');
     await editorOf(second).fill(lessonText('Last words'));
     await second.page.close({ runBeforeUnload: true });
@@ -38,7 +38,7 @@ test(
     const downloading = page.waitForEvent('download');
     await (await lab.openDrawer('My runs')).getByRole('button', { name: 'Back up everything' }).click();
     const backup = await readFile(await (await downloading).path());
-    const elsewhere = new Lab(await browser.newPage());
+    const elsewhere = new LabPage(await browser.newPage());
     await elsewhere.openPaused();
     await dropFiles(elsewhere.page, [['backup.json', backup]]);
     await expect(elsewhere.notice('The backup was restored')).toContainText('Added 1 run and 1 lesson');
@@ -51,8 +51,8 @@ test(
 
 test('restarting a lesson keeps a run with notes, and clearing the answers can be undone', async ({ lab }) => {
   const lesson = courseLesson('one-log');
-  const player = await begin(lab, lesson);
-  await pass(player, lesson, 0, true);
+  const player = await beginLesson(lab, lesson);
+  await answerStop(player, lesson, 0, true);
   await expect(player).toContainText('stop 2 of');
   await (await lab.openDrawer('This run')).getByLabel('Notes').fill('Ask about this');
   await expect.poll(async () => (await lab.run()).notes).toBe('Ask about this');

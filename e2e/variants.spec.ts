@@ -1,9 +1,9 @@
 // Multi-Paxos variants in the app: witnesses, leadership transfer, and the warning for unsafe quorums.
-import { Hands } from './hands.ts';
+import { KeyboardUser } from './hands.ts';
 import { expect, test } from './lab.ts';
 
 test('leadership is transferred from the menu, and non-intersecting quorums are flagged as broken', async ({ lab }) => {
-  const hands = new Hands(lab);
+  const user = new KeyboardUser(lab);
   await lab.openWorld('title A witness\ncluster 3 seed=3 witnesses=1\ntimeout n1\nrun until acknowledged 4');
   await expect(lab.card(3)).toHaveAccessibleName(/n3, witness/);
 
@@ -13,7 +13,7 @@ test('leadership is transferred from the menu, and non-intersecting quorums are 
   await lab.until('leader n2');
   await expect(lab.card(2)).toHaveAccessibleName(/leads ballot 2\.n2/);
 
-  const drawer = await hands.drawer(3, 'Cluster');
+  const drawer = await user.drawer(3, 'Cluster');
   await drawer.getByRole('heading', { name: 'Quorums' }).click();
   await drawer.getByRole('slider', { name: 'Phase 2 quorum' }).press('ArrowRight');
   await expect(drawer.getByRole('region', { name: 'A new world', exact: true })).toContainText(/A broken world.*do not always intersect/);

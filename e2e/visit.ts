@@ -2,21 +2,21 @@
 import { randomUUID } from 'node:crypto';
 import { expect } from '@playwright/test';
 import { Key, type WebDriver } from 'selenium-webdriver';
-import { CALM } from './lab.ts';
+import { CALM_SCENARIO } from './lab.ts';
 
 /** Like `expect.poll`, but also retries after an error, such as during navigation or before an element exists. */
 export const eventually = (read: () => Promise<unknown>, message?: string) =>
   expect.poll(() => read().catch((error: unknown) => error), message);
 
 /** The horizontal line through an element's center. */
-interface Line {
+interface CenterLine {
   readonly x: number;
   readonly y: number;
   readonly width: number;
 }
 
 /** Page object for the Firefox and WebKit tests. */
-export class Visit {
+export class SeleniumPage {
   readonly #driver: WebDriver;
   readonly #app: string;
 
@@ -25,14 +25,14 @@ export class Visit {
     this.#app = app;
   }
 
-  async open(address = ''): Promise<void> {
-    await this.goTo(this.#app + address);
+  async open(url = ''): Promise<void> {
+    await this.goTo(this.#app + url);
     await this.#ready();
   }
 
   /** Loads another document. A change to only the URL fragment does not count as a load. */
-  goTo(address: string): Promise<void> {
-    return this.#navigate(() => this.#driver.get(address));
+  goTo(url: string): Promise<void> {
+    return this.#navigate(() => this.#driver.get(url));
   }
 
   /** Navigates away to a plain text file on the same server. */
@@ -64,8 +64,8 @@ export class Visit {
   }
 
   /** Runs a function in the page. Its argument and result must be JSON-serializable. */
-  async evaluate<R, A = null>(act: (argument: A) => R | Promise<R>, argument?: A): Promise<R> {
-    const script = `return Promise.resolve((${act.toString()})(${JSON.stringify(argument ?? null)})).then((r) => JSON.stringify(r ?? null))`;
+  async evaluate<R, A = null>(pageFunction: (argument: A) => R | Promise<R>, argument?: A): Promise<R> {
+    const script = `return Promise.resolve((${pageFunction.toString()})(${JSON.stringify(argument ?? null)})).then((r) => JSON.stringify(r ?? null))`;
     return JSON.parse((await this.#driver.executeScript(script)) as string) as R;
   }
 
@@ -84,13 +84,13 @@ export class Visit {
   /** Drags across an element. `from` and `to` are fractions of its width. */
   async drag(selector: string, from = 0.5, to = from): Promise<void> {
     const { x, y, width } = await this.#pressable(selector);
-    const at = (share: number) => ({ x: Math.round(x + width * share), y, duration: 0 });
+    const at = (fraction: number) => ({ x: Math.round(x + width * fraction), y, duration: 0 });
     await this.#driver.actions().move(at(from)).press().move(at(to)).release().perform();
   }
 
   /** Waits until the element is enabled, uncovered and stationary for two frames, then returns its position. */
-  async #pressable(selector: string): Promise<Line> {
-    const find = async (s: string): Promise<Line | null> => {
+  async #pressable(selector: string): Promise<CenterLine> {
+    const find = async (s: string): Promise<CenterLine | null> => {
       const element = document.querySelector(s)!;
       element.scrollIntoView({ block: 'nearest' });
       const before = JSON.stringify(element.getBoundingClientRect());
@@ -101,7 +101,7 @@ export class Visit {
       const enabled = !element.matches(':disabled, [aria-disabled="true"]');
       return onTop && enabled && JSON.stringify(box) === before ? { x: box.x, y, width: box.width } : null;
     };
-    let found: Line | null = null;
+    let found: CenterLine | null = null;
     await eventually(async () => (found = await this.evaluate(find, selector)) !== null, `${selector} can be pressed`).toBe(true);
     return found!;
   }
@@ -116,12 +116,12 @@ export class Visit {
   }
 
   /** Opens `CALM_SCENARIO`, paused. */
-  async calm(): Promise<void> {
+  async openCalmScenario(): Promise<void> {
     await this.evaluate(async (text) => {
       await window.synod.openScenario('A calm cluster', text);
       await window.synod.pause();
-    }, CALM.trim());
-    await this.shows(await this.digest());
+    }, CALM_SCENARIO.trim());
+    await this.expectState(await this.digest());
   }
 
   digest(): Promise<{ readonly digest: string; readonly event: number }> {
@@ -132,7 +132,7 @@ export class Visit {
   }
 
   /** Waits until the engine is paused at the given state and the page shows it. */
-  async shows(moment: { readonly digest: string; readonly event: number }): Promise<void> {
+  async expectState(moment: { readonly digest: string; readonly event: number }): Promise<void> {
     await eventually(() => this.digest()).toEqual(moment);
     // Shortcuts act on the displayed frame.
     const drawn = () => [window.synod.playing(), document.querySelector('.track')!.getAttribute('aria-valuenow')];

@@ -1,8 +1,8 @@
 // Replays a leader crash with a different setting and compares both runs on one timeline.
-import { CALM, expect, test } from './lab.ts';
+import { CALM_SCENARIO, expect, test } from './lab.ts';
 
 test('the same actions replay with a window of one, side by side, and the URL reopens the comparison', async ({ lab, page }) => {
-  await lab.openWorld(CALM);
+  await lab.openWorld(CALM_SCENARIO);
   await lab.until('in flight 1 Accept');
   await page.keyboard.press('x');
   await expect(lab.card(1)).toHaveAttribute('data-status', 'crashed');
@@ -24,10 +24,10 @@ test('the same actions replay with a window of one, side by side, and the URL re
     await compare.click();
   });
 
-  const verdict = dialog.locator('.what-if-lead');
+  const summary = dialog.locator('.what-if-lead');
   const time = dialog.getByTestId('time-of-both');
   await test.step('both clusters start at the first difference and move together', async () => {
-    await expect(verdict).toHaveText(/\.$/);
+    await expect(summary).toHaveText(/\.$/);
     await expect(dialog.locator('.two-clusters [data-card="1"]')).toHaveCount(2);
     const before = await time.textContent();
     await dialog.getByRole('button', { name: 'Both one event on' }).click();
@@ -42,10 +42,10 @@ test('the same actions replay with a window of one, side by side, and the URL re
   });
 
   await test.step('reloading the URL reopens the comparison', async () => {
-    const said = await verdict.textContent();
+    const summaryText = await summary.textContent();
     await expect(page).toHaveURL(/what-if=window/);
     await page.reload();
-    await expect(verdict).toHaveText(said!);
+    await expect(summary).toHaveText(summaryText!);
   });
 
   await test.step('the other run can be opened separately', async () => {

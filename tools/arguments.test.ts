@@ -1,16 +1,16 @@
 import { writeFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { countValue } from '../src/cli/arguments.ts';
-import { readCommandLine, type Options } from '../src/cli/command-line.ts';
-import { COMMAND_NAMES, COMMANDS } from '../src/cli/help.ts';
+import { parseCountOption } from '../src/cli/arguments.ts';
+import { parseCommandLine, type CliOptions } from '../src/cli/command-line.ts';
+import { CLI_COMMAND_NAMES, CLI_COMMANDS } from '../src/cli/help.ts';
 import { runNode, useTempFolder } from '../src/cli/testing.ts';
 
 const { folder, at } = useTempFolder();
 
 /** The options, or the text that the CLI prints instead. */
-function read(line: string): Options | string {
-  const result = readCommandLine(line.split(' '), 'synod');
+function read(line: string): CliOptions | string {
+  const result = parseCommandLine(line.split(' '), 'synod');
   return result.kind === 'do' ? result.options : result.kind === 'wrong' ? result.why : result.text;
 }
 
@@ -52,11 +52,11 @@ describe('the CLI', () => {
   });
 
   it('parses any arguments or rejects them with an error message', () => {
-    const option = fc.constantFrom(...COMMAND_NAMES.flatMap((name) => COMMANDS[name].options), '-o', '-', '--', '');
+    const option = fc.constantFrom(...CLI_COMMAND_NAMES.flatMap((name) => CLI_COMMANDS[name].options), '-o', '-', '--', '');
     const arg = fc.tuple(option, fc.oneof(fc.constantFrom('', '=', '=3'), fc.string({ maxLength: 4 }))).map((parts) => parts.join(''));
     fc.assert(
-      fc.property(fc.constantFrom(...COMMAND_NAMES), fc.array(arg, { maxLength: 4 }), (command, args) => {
-        const result = readCommandLine([command, ...args], 'synod');
+      fc.property(fc.constantFrom(...CLI_COMMAND_NAMES), fc.array(arg, { maxLength: 4 }), (command, args) => {
+        const result = parseCommandLine([command, ...args], 'synod');
         if (result.kind === 'wrong') expect(result.why).toMatch(/\.$/);
         if (result.kind === 'do') expect(args).toEqual(expect.arrayContaining([...result.options.files]));
       }),
@@ -66,7 +66,7 @@ describe('the CLI', () => {
 });
 
 describe('the developer tools', () => {
-  it('accept a count with an exponent', () => expect(countValue({ name: '--long', value: '1e8' }, 1000)).toBe(100_000_000));
+  it('accept a count with an exponent', () => expect(parseCountOption({ name: '--long', value: '1e8' }, 1000)).toBe(100_000_000));
 
   // The last argument is invalid, so that the tool exits without doing its work.
   it.each([

@@ -9,7 +9,7 @@ declare const window: { readonly axe?: typeof axe };
 const AXE_SCRIPT = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
 
 /** Checks the elements that match `selector`. `runOnly` lists rule IDs or tags; the default is every rule that axe enables. */
-export async function findViolations(page: Page, selector: string, runOnly?: readonly string[]): Promise<axe.Result[]> {
+export async function findAxeViolations(page: Page, selector: string, runOnly?: readonly string[]): Promise<axe.Result[]> {
   if (await page.evaluate(() => window.axe === undefined)) await page.evaluate(await readFile(AXE_SCRIPT, 'utf8'));
   const options: axe.RunOptions = { resultTypes: ['violations'], ...(runOnly === undefined ? {} : { runOnly: [...runOnly] }) };
   return page.evaluate(async ({ selector, options }) => (await window.axe!.run(selector, options)).violations, { selector, options });

@@ -8,18 +8,18 @@ import { fileURLToPath } from 'node:url';
 import { chromium, type Page } from '@playwright/test';
 import { build } from 'vite';
 import type {} from '../src/app/console.ts';
-import type { InBrowser } from './bench-browser.ts';
-import type { Figure } from './bench-sections.ts';
+import type { BrowserBenchResult } from './bench-browser.ts';
+import type { BenchMetric } from './bench-sections.ts';
 import { findBrowser } from './browser.mjs';
 import { serveFolder } from '../src/cli/static-server.mjs';
 
 /** The think time is chosen so that 100× is about 85,000 events per second. */
 const SCENARIO = 'cluster 9 clients=32 think=1800ms\nrun 5s';
 const SPEED = 100;
-const ROUND_MILLIS = 3_000;
+const ROUND_MS = 3_000;
 
 /** Benchmarks the page, or returns the reason that it cannot. */
-export async function inApp(rounds: number): Promise<InBrowser> {
+export async function benchmarkApp(rounds: number): Promise<BrowserBenchResult> {
   const executablePath = await findBrowser();
   if (executablePath === null) return { why: 'No Chromium or Chrome was found: the page was not measured.' };
   const folder = await mkdtemp(join(tmpdir(), 'synod-bench-'));
@@ -43,13 +43,13 @@ export async function inApp(rounds: number): Promise<InBrowser> {
   }
 }
 
-async function play(page: Page, rounds: number): Promise<Figure[]> {
+async function play(page: Page, rounds: number): Promise<BenchMetric[]> {
   await page.waitForFunction(() => window.synod?.ready());
   await page.evaluate((text) => window.synod.openScenario('A busy cluster', text), SCENARIO);
   await page.evaluate((speed) => window.synod.play(speed), SPEED);
-  await page.evaluate(watch, ROUND_MILLIS); // warm-up
-  const millis = rounds * ROUND_MILLIS;
-  const { speed, events, frames, changed } = await page.evaluate(watch, millis);
+  await page.evaluate(samplePlayback, ROUND_MS); // warm-up
+  const millis = rounds * ROUND_MS;
+  const { speed, events, frames, changed } = await page.evaluate(samplePlayback, millis);
   return [
     { name: 'virtual time : real time', value: speed, unit: '×', aim: `${SPEED}`, holds: Math.round(speed) >= SPEED },
     { name: 'events', value: events, unit: 'a second' },
@@ -59,17 +59,17 @@ async function play(page: Page, rounds: number): Promise<Figure[]> {
 }
 
 /** Runs in the page. All results are per second of wall-clock time. */
-async function watch(millis: number): Promise<Record<'speed' | 'events' | 'frames' | 'changed', number>> {
+async function samplePlayback(millis: number): Promise<Record<'speed' | 'events' | 'frames' | 'changed', number>> {
   const clock = document.querySelector('[data-testid="time"]')!;
-  const [first, began] = [window.synod.frame()!, performance.now()];
+  const [first, startedAt] = [window.synod.frame()!, performance.now()];
   let [frames, changed, shown] = [0, 0, clock.textContent];
-  while (performance.now() - began < millis) {
+  while (performance.now() - startedAt < millis) {
     await new Promise(requestAnimationFrame);
     frames++;
     if (clock.textContent !== shown) changed++;
     shown = clock.textContent;
   }
-  const [last, seconds] = [window.synod.frame()!, (performance.now() - began) / 1000];
+  const [last, seconds] = [window.synod.frame()!, (performance.now() - startedAt) / 1000];
   return {
     speed: (last.at - first.at) / 1e6 / seconds,
     events: (last.event - first.event) / seconds,

@@ -10,25 +10,25 @@ import { chromium } from '@playwright/test';
 import { least } from 'd3-array';
 import { build } from 'vite';
 import { findBrowser } from './browser.mjs';
-import type { BenchPage, EngineRun, Reopened } from './bench-page.ts';
-import { CONFIG, seekFigures, type Figure, type Measure } from './bench-sections.ts';
+import type { BenchPage, EngineBenchResult, ReopenBenchResult } from './bench-page.ts';
+import { BENCH_CONFIG, seekLatencyMetrics, type BenchMetric, type BenchParams } from './bench-sections.ts';
 
-export type InBrowser = { readonly name: string; readonly figures: readonly Figure[] } | { readonly why: string };
+export type BrowserBenchResult = { readonly name: string; readonly figures: readonly BenchMetric[] } | { readonly why: string };
 
 /** Global defined in the page by bench-page.ts. */
 declare const bench: BenchPage;
 
-const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
+const resolvePath = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 const ENTRIES = {
-  'bench-page': here('./bench-page.ts'),
-  'bench-worker': here('./bench-worker.ts'),
-  stored: here('../src/app/engine-worker.ts'),
-  unstored: here('./bench-without-storage.ts'),
+  'bench-page': resolvePath('./bench-page.ts'),
+  'bench-worker': resolvePath('./bench-worker.ts'),
+  stored: resolvePath('../src/app/engine-worker.ts'),
+  unstored: resolvePath('./bench-without-storage.ts'),
 };
 const SEEKS = 300;
 
 /** Runs the benchmark in a browser worker, or returns the reason that it cannot. */
-export async function inBrowser(measure: Measure & { readonly long: number }): Promise<InBrowser> {
+export async function benchmarkInBrowser(measure: BenchParams & { readonly long: number }): Promise<BrowserBenchResult> {
   const executablePath = await findBrowser();
   if (executablePath === null) return { why: 'No Chromium or Chrome was found: the worker and IndexedDB were not measured.' };
   const folder = await mkdtemp(join(tmpdir(), 'synod-bench-'));
@@ -48,7 +48,7 @@ export async function inBrowser(measure: Measure & { readonly long: number }): P
 const buildInto = (outDir: string): Promise<unknown> =>
   build({
     configFile: false,
-    root: here('..'),
+    root: resolvePath('..'),
     publicDir: false,
     logLevel: 'error',
     build: {
@@ -76,48 +76,54 @@ function serve(folder: string): Promise<Server> {
   return new Promise((resolve) => server.listen(0, '127.0.0.1', () => resolve(server)));
 }
 
-async function drive(executablePath: string, url: string, measure: Measure & { readonly long: number }): Promise<InBrowser> {
+async function drive(executablePath: string, url: string, measure: BenchParams & { readonly long: number }): Promise<BrowserBenchResult> {
   const browser = await chromium.launch({ executablePath, args: ['--no-sandbox'] });
   try {
     const page = await browser.newPage();
     page.setDefaultTimeout(0);
     await page.goto(url);
     await page.waitForFunction(() => 'bench' in globalThis);
-    const asked = { rounds: Math.min(measure.rounds + 1, 8), seeks: SEEKS, config: CONFIG };
-    const [alone, inMemory, inStore]: [Figure[][], EngineRun[], EngineRun[]] = [[], [], []];
+    const params = { rounds: Math.min(measure.rounds + 1, 8), seeks: SEEKS, config: BENCH_CONFIG };
+    const [standalone, inMemory, inStore]: [BenchMetric[][], EngineBenchResult[], EngineBenchResult[]] = [[], [], []];
     // Interleave the variants, so that a temporary slowdown does not skew a ratio.
     for (let turn = 0; turn < Math.ceil(measure.rounds / 2); turn++) {
-      alone.push(await page.evaluate((m) => bench.sections(m), { events: measure.events, rounds: measure.rounds }));
-      inMemory.push(await page.evaluate((a) => bench.engine('unstored.js', a.rounds, a.seeks, a.config), asked));
-      inStore.push(await page.evaluate((a) => bench.engine('stored.js', a.rounds, a.seeks, a.config), asked));
+      standalone.push(await page.evaluate((m) => bench.sections(m), { events: measure.events, rounds: measure.rounds }));
+      inMemory.push(await page.evaluate((a) => bench.engine('unstored.js', a.rounds, a.seeks, a.config), params));
+      inStore.push(await page.evaluate((a) => bench.engine('stored.js', a.rounds, a.seeks, a.config), params));
     }
-    const [figures, unstored, stored] = [least(alone, nanosAlone)!, least(inMemory, nanosOf)!, least(inStore, nanosOf)!];
+    const [figures, unstored, stored] = [least(standalone, standaloneNanos)!, least(inMemory, nanosOf)!, least(inStore, nanosOf)!];
     const bare = figures[0]!.value;
-    const long = await page.evaluate((a) => bench.reopen('stored.js', a.events, a.config), { events: measure.long, config: CONFIG });
+    const long = await page.evaluate((a) => bench.reopen('stored.js', a.events, a.config), { events: measure.long, config: BENCH_CONFIG });
     const name = `Chromium ${browser.version()}`;
     return {
       name,
-      figures: [...figures, ...ofEngine(unstored, bare), ...ofEngine(stored, bare), ...besides(stored, unstored, figures), ...ofLong(long)],
+      figures: [
+        ...figures,
+        ...engineMetrics(unstored, bare),
+        ...engineMetrics(stored, bare),
+        ...overheadMetrics(stored, unstored, figures),
+        ...reopenMetrics(long),
+      ],
     };
   } finally {
     await browser.close();
   }
 }
 
-const nanosAlone = (figures: readonly Figure[]): number => figures.find((f) => f.name === 'world, checks and history')!.value;
-const nanosOf = (run: EngineRun): number => Math.min(...run.rounds.map((r) => (r.millis * 1e6) / r.events));
+const standaloneNanos = (figures: readonly BenchMetric[]): number => figures.find((f) => f.name === 'world, checks and history')!.value;
+const nanosOf = (run: EngineBenchResult): number => Math.min(...run.rounds.map((r) => (r.millis * 1e6) / r.events));
 
 /** The overhead of hosting the engine in its worker, and of storage. */
-function besides(stored: EngineRun, unstored: EngineRun, figures: readonly Figure[]): Figure[] {
-  const whole = nanosAlone(figures);
-  const [hosted, kept] = [whole / nanosOf(unstored), nanosOf(unstored) / nanosOf(stored)];
+function overheadMetrics(stored: EngineBenchResult, unstored: EngineBenchResult, figures: readonly BenchMetric[]): BenchMetric[] {
+  const baseline = standaloneNanos(figures);
+  const [hostingRatio, storageRatio] = [baseline / nanosOf(unstored), nanosOf(unstored) / nanosOf(stored)];
   return [
-    { name: 'speed in memory : speed of the engine alone', value: hosted, unit: '', aim: 'at least 0.6', holds: hosted >= 0.6 },
-    { name: 'speed with IndexedDB : speed in memory', value: kept, unit: '', aim: 'at least 0.8', holds: kept >= 0.8 },
+    { name: 'speed in memory : speed of the engine alone', value: hostingRatio, unit: '', aim: 'at least 0.6', holds: hostingRatio >= 0.6 },
+    { name: 'speed with IndexedDB : speed in memory', value: storageRatio, unit: '', aim: 'at least 0.8', holds: storageRatio >= 0.8 },
   ];
 }
 
-function ofLong({ events, millis, seekMillis, same }: Reopened): Figure[] {
+function reopenMetrics({ events, millis, seekMillis, same }: ReopenBenchResult): BenchMetric[] {
   const name = `a run of ${(events / 1e6).toFixed(1)} million events`;
   return [
     {
@@ -131,13 +137,13 @@ function ofLong({ events, millis, seekMillis, same }: Reopened): Figure[] {
   ];
 }
 
-function ofEngine(run: EngineRun, bare: number): Figure[] {
+function engineMetrics(run: EngineBenchResult, bare: number): BenchMetric[] {
   const nanos = nanosOf(run);
   const name = run.kind === 'indexeddb' ? 'engine’s worker with IndexedDB' : 'engine’s worker, in memory';
   return [
     { name, value: nanos, unit: 'ns an event' },
     { name: `${name}, events a second`, value: 1e9 / nanos, unit: 'events/s' },
     { name: `${name} : bare loop`, value: nanos / bare, unit: '×' },
-    ...seekFigures(`${name}: seek in ${Math.round(run.tip / 1000)} thousand events, answered`, run.seeks),
+    ...seekLatencyMetrics(`${name}: seek in ${Math.round(run.tip / 1000)} thousand events, answered`, run.seeks),
   ];
 }

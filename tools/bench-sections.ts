@@ -1,27 +1,27 @@
 // Benchmark cases: a bare heap loop, the world, the world with checks, and with history, plus seeks and the explorer. Uses only the
 // platform clock, so it runs both in Node and in a browser worker.
 import { Heap } from '../src/base/heap.ts';
-import { below, makeStream } from '../src/base/prng.ts';
+import { randomBelow, makeRandomStream } from '../src/base/prng.ts';
 import { NO_FAULTS } from '../src/core/search/bounds.ts';
-import { explore } from '../src/features/explore/model/explore.ts';
+import { exploreStates } from '../src/features/explore/model/explore.ts';
 import { Moment } from '../src/core/history/moment.ts';
 import { Timeline } from '../src/core/history/timeline.ts';
 import { openScenario } from '../src/core/scenario/open-scenario.ts';
-import { Checks } from '../src/protocols/paxos/checks/checks.ts';
-import { DEFAULT_CONFIG, type Config } from '../src/core/sim/config.ts';
-import type { Agenda, Scheduled } from '../src/core/sim/agenda.ts';
+import { PaxosChecks } from '../src/protocols/paxos/checks/checks.ts';
+import { DEFAULT_CONFIG, type WorldConfig } from '../src/core/sim/config.ts';
+import type { EventQueue, ScheduledEvent } from '../src/core/sim/agenda.ts';
 import { makeWorld } from '../src/core/sim/world.ts';
 
 /** The benchmarked cluster: the default config under a load that keeps its window busy. */
-export const CONFIG: Config = { ...DEFAULT_CONFIG, clients: 6, thinkMicros: 2_000, lossPpm: 1_000 };
+export const BENCH_CONFIG: WorldConfig = { ...DEFAULT_CONFIG, clients: 6, thinkMicros: 2_000, lossPpm: 1_000 };
 
-export interface Measure {
+export interface BenchParams {
   readonly events: number;
   readonly rounds: number;
 }
 
 /** One benchmark measurement, with an optional design target. */
-export interface Figure {
+export interface BenchMetric {
   readonly name: string;
   readonly value: number;
   readonly unit: string;
@@ -33,40 +33,40 @@ export interface Figure {
 // Each section is measured in nanoseconds per event. Sections are interleaved, so that a temporary slowdown affects them equally.
 const SECTIONS: readonly (readonly [string, (events: number) => void])[] = [
   ['bare heap loop', bareHeap],
-  ['world', worldAlone],
+  ['world', worldOnly],
   ['world and checks', worldAndChecks],
   ['world, checks and history', withHistory],
 ];
 
-export function perEvent({ events, rounds }: Measure): Figure[] {
+export function benchmarkEventCost({ events, rounds }: BenchParams): BenchMetric[] {
   const nanos = SECTIONS.map(() => [] as number[]);
   for (const [, run] of SECTIONS) run(Math.min(events, 20_000)); // warm-up
   for (let round = 0; round < rounds; round++)
     SECTIONS.forEach(([, run], i) => {
-      planOf(events);
-      const began = performance.now();
+      recordQueue(events);
+      const startedAt = performance.now();
       run(events);
-      nanos[i]!.push(((performance.now() - began) * 1e6) / events);
+      nanos[i]!.push(((performance.now() - startedAt) * 1e6) / events);
     });
-  const [bare, world, checked, whole] = nanos.map((n) => Math.min(...n)) as [number, number, number, number];
-  const figures: Figure[] = [];
+  const [bare, world, checked, total] = nanos.map((n) => Math.min(...n)) as [number, number, number, number];
+  const figures: BenchMetric[] = [];
   SECTIONS.forEach(([name], i) => {
-    const ns = [bare, world, checked, whole][i]!;
+    const ns = [bare, world, checked, total][i]!;
     figures.push({ name, value: ns, unit: 'ns an event' }, { name: `${name}, events a second`, value: 1e9 / ns, unit: 'events/s' });
   });
   return [
     ...figures,
     { name: 'world : bare loop', value: world / bare, unit: '×' },
     { name: 'world and checks : bare loop', value: checked / bare, unit: '×' },
-    { name: 'world, checks and history : bare loop', value: whole / bare, unit: '×', aim: 'at most 8', holds: whole / bare <= 8 },
+    { name: 'world, checks and history : bare loop', value: total / bare, unit: '×', aim: 'at most 8', holds: total / bare <= 8 },
     {
       name: 'checks, share of that',
-      value: (checked - world) / whole,
+      value: (checked - world) / total,
       unit: '',
       aim: 'at most 0.5',
-      holds: (checked - world) / whole <= 0.5,
+      holds: (checked - world) / total <= 0.5,
     },
-    { name: 'history, share of that', value: (whole - checked) / whole, unit: '' },
+    { name: 'history, share of that', value: (total - checked) / total, unit: '' },
   ];
 }
 
@@ -78,7 +78,7 @@ command x=1 to n1
 command x=2 to n3`;
 
 /** Measures explorer states per second, including deduplication and trying every successor. */
-export function exploring({ events: states, rounds }: Measure): Figure[] {
+export function benchmarkExplorer({ events: states, rounds }: BenchParams): BenchMetric[] {
   const opened = openScenario(DUEL);
   if (!opened.ok) throw new Error(opened.error);
   const { header, journal, startEvent } = opened.value;
@@ -86,29 +86,29 @@ export function exploring({ events: states, rounds }: Measure): Figure[] {
   while (moment.event < startEvent) moment.step(journal);
   let best = 0;
   for (let round = 0; round < rounds; round++) {
-    const began = performance.now();
-    const work = explore(moment.world, moment.checks, { ...NO_FAULTS, slots: 1, states });
+    const startedAt = performance.now();
+    const work = exploreStates(moment.world, moment.checks, { ...NO_FAULTS, slots: 1, states });
     while (work.next().done !== true);
-    best = Math.max(best, (states * 1000) / (performance.now() - began));
+    best = Math.max(best, (states * 1000) / (performance.now() - startedAt));
   }
   return [{ name: 'explorer, states a second', value: best, unit: 'states/s' }];
 }
 
 /** The items that a real run queued, and when. The bare heap loop replays them. */
-interface Plan {
-  readonly scheduled: readonly Scheduled[];
+interface QueueRecording {
+  readonly scheduled: readonly ScheduledEvent[];
   /** `upTo[i]` is the number of items scheduled by the end of event i. */
   readonly upTo: readonly number[];
 }
-const plans = new Map<number, Plan>();
+const recordings = new Map<number, QueueRecording>();
 
 // Records the event queue of a real run. Cached by event count.
-function planOf(events: number): Plan {
-  const known = plans.get(events);
+function recordQueue(events: number): QueueRecording {
+  const known = recordings.get(events);
   if (known !== undefined) return known;
-  const world = makeWorld({ config: CONFIG });
-  const { queue } = (world as unknown as { agenda: Agenda }).agenda as unknown as { queue: Heap<Scheduled> };
-  const scheduled: Scheduled[] = [...queue.all()];
+  const world = makeWorld({ config: BENCH_CONFIG });
+  const { queue } = (world as unknown as { agenda: EventQueue }).agenda as unknown as { queue: Heap<ScheduledEvent> };
+  const scheduled: ScheduledEvent[] = [...queue.all()];
   const upTo = [scheduled.length];
   const push = queue.push.bind(queue);
   queue.push = (item) => {
@@ -119,24 +119,24 @@ function planOf(events: number): Plan {
     world.step();
     upTo.push(scheduled.length);
   }
-  plans.set(events, { scheduled, upTo });
-  return plans.get(events)!;
+  recordings.set(events, { scheduled, upTo });
+  return recordings.get(events)!;
 }
 
 // Baseline that any simulation must pay: allocates the same events, pushes them when the run did, and pops them in order.
 function bareHeap(events: number): void {
-  const { scheduled, upTo } = planOf(events);
-  const heap = new Heap<Scheduled>();
+  const { scheduled, upTo } = recordQueue(events);
+  const heap = new Heap<ScheduledEvent>();
   let next = 0;
   let popped = 0;
   for (let i = 0; i <= events; i++) {
-    for (; next < upTo[i]!; next++) heap.push(madeAnew(scheduled[next]!));
+    for (; next < upTo[i]!; next++) heap.push(cloneScheduled(scheduled[next]!));
     popped += heap.pop()!.sequence & 1;
   }
   if (popped < 0) throw new Error('unreachable, but the loop has a result');
 }
 
-function madeAnew(s: Scheduled): Scheduled {
+function cloneScheduled(s: ScheduledEvent): ScheduledEvent {
   const { at, rank, sequence, cause, what } = s;
   if (what.kind === 'timer') return { at, rank, sequence, cause, what: { kind: 'timer', node: what.node, timer: what.timer } };
   if (what.kind === 'client') return { at, rank, sequence, cause, what: { kind: 'client', session: what.session, what: what.what } };
@@ -152,52 +152,52 @@ function madeAnew(s: Scheduled): Scheduled {
   };
 }
 
-function worldAlone(events: number): void {
-  const world = makeWorld({ config: CONFIG });
+function worldOnly(events: number): void {
+  const world = makeWorld({ config: BENCH_CONFIG });
   for (let i = 0; i < events; i++) world.step();
 }
 
 function worldAndChecks(events: number): void {
-  const world = makeWorld({ config: CONFIG });
-  const checks = new Checks(world);
+  const world = makeWorld({ config: BENCH_CONFIG });
+  const checks = new PaxosChecks(world);
   for (let i = 0; i < events; i++) if (checks.observe(world.step()!, world) !== null) throw new Error('a check spoke in a sound world');
 }
 
 function withHistory(events: number): void {
-  const timeline = new Timeline({ config: CONFIG });
+  const timeline = new Timeline({ config: BENCH_CONFIG });
   for (let i = 0; i < events; i++) timeline.forward();
 }
 
 /** Frees the recorded queues, so that they do not count toward a run's memory. */
-export const forgetPlans = (): void => plans.clear();
+export const clearQueueRecordings = (): void => recordings.clear();
 
 /** Seeks to random events, as the scrubber does, each followed by one step. */
-export function seeking({ events }: Pick<Measure, 'events'>): Figure[] {
-  const timeline = new Timeline({ config: CONFIG });
+export function benchmarkSeeks({ events }: Pick<BenchParams, 'events'>): BenchMetric[] {
+  const timeline = new Timeline({ config: BENCH_CONFIG });
   const count = Math.max(events, 100_000);
   for (let i = 0; i < count; i++) timeline.forward();
-  return seeksIn(timeline, `${Math.round(count / 1000)} thousand events`, 1000);
+  return measureRandomSeeks(timeline, `${Math.round(count / 1000)} thousand events`, 1000);
 }
 
-export function seeksIn(timeline: Timeline, length: string, seeks: number): Figure[] {
-  const stream = makeStream(2, 'bench');
-  const took: number[] = [];
+export function measureRandomSeeks(timeline: Timeline, length: string, seeks: number): BenchMetric[] {
+  const stream = makeRandomStream(2, 'bench');
+  const durations: number[] = [];
   for (let i = 0; i < seeks; i++) {
-    const event = below(stream, timeline.tipEvent);
-    const began = performance.now();
+    const event = randomBelow(stream, timeline.tipEvent);
+    const startedAt = performance.now();
     timeline.seek(event);
     timeline.forward();
-    took.push(performance.now() - began);
+    durations.push(performance.now() - startedAt);
   }
   timeline.seek(timeline.tipEvent);
-  return seekFigures(`seek in ${length}`, took);
+  return seekLatencyMetrics(`seek in ${length}`, durations);
 }
 
 /** Computes the p50 and p95 of seek durations given in milliseconds. */
-export function seekFigures(name: string, millis: readonly number[]): Figure[] {
-  const took = [...millis].sort((a, b) => a - b);
-  const seeks = took.length;
-  const [p50, p95] = [took[seeks >> 1]!, took[Math.floor(seeks * 0.95)]!];
+export function seekLatencyMetrics(name: string, millis: readonly number[]): BenchMetric[] {
+  const durations = [...millis].sort((a, b) => a - b);
+  const seeks = durations.length;
+  const [p50, p95] = [durations[seeks >> 1]!, durations[Math.floor(seeks * 0.95)]!];
   return [
     { name: `${name}, p50`, value: p50, unit: 'ms' },
     { name: `${name}, p95`, value: p95, unit: 'ms', aim: 'at most 10', holds: p95 <= 10 },

@@ -5,10 +5,18 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { Timeline } from '../src/core/history/timeline.ts';
-import { countValue, parseArguments, readArgumentsOrExit, UsageError } from '../src/cli/arguments.ts';
-import { inApp } from './bench-app.ts';
-import { inBrowser } from './bench-browser.ts';
-import { CONFIG, exploring, forgetPlans, perEvent, seeking, seeksIn, type Figure } from './bench-sections.ts';
+import { parseCountOption, parseArguments, readArgumentsOrExit, UsageError } from '../src/cli/arguments.ts';
+import { benchmarkApp } from './bench-app.ts';
+import { benchmarkInBrowser } from './bench-browser.ts';
+import {
+  BENCH_CONFIG,
+  benchmarkExplorer,
+  clearQueueRecordings,
+  benchmarkEventCost,
+  benchmarkSeeks,
+  measureRandomSeeks,
+  type BenchMetric,
+} from './bench-sections.ts';
 
 const USAGE = `npm run bench -- [--events N] [--rounds N] [--long N] [--quick] [--node | --page] [--json]`;
 
@@ -24,18 +32,18 @@ interface Options {
 
 async function main(): Promise<void> {
   const options = readArgumentsOrExit(USAGE, readOptions);
-  const say = (text: string): void => void (options.json || process.stdout.write(`${text}\n`));
-  const engine = options.pageOnly ? {} : await ofEngine(options, say);
-  const page = options.nodeOnly ? undefined : await inApp(options.rounds);
-  if (page !== undefined) say('why' in page ? page.why : table(page.name, page.figures));
+  const print = (text: string): void => void (options.json || process.stdout.write(`${text}\n`));
+  const engine = options.pageOnly ? {} : await benchmarkEngine(options, print);
+  const page = options.nodeOnly ? undefined : await benchmarkApp(options.rounds);
+  if (page !== undefined) print('why' in page ? page.why : formatTable(page.name, page.figures));
   if (options.json) process.stdout.write(`${JSON.stringify({ node: process.version, ...options, ...engine, page }, null, 1)}\n`);
 }
 
-async function ofEngine(options: Options, say: (text: string) => void): Promise<object> {
-  const figures = [...perEvent(options), ...flatness(options), ...seeking(options), ...exploring(options)];
-  say(table(`Node ${process.version}, ${measured(options)}`, figures));
-  const browser = options.nodeOnly ? { why: 'The browser was left out, as asked.' } : await inBrowser(options);
-  say('why' in browser ? browser.why : table(`${browser.name}, in a worker, ${measured(options)}`, browser.figures));
+async function benchmarkEngine(options: Options, print: (text: string) => void): Promise<object> {
+  const figures = [...benchmarkEventCost(options), ...benchmarkScaling(options), ...benchmarkSeeks(options), ...benchmarkExplorer(options)];
+  print(formatTable(`Node ${process.version}, ${describeOptions(options)}`, figures));
+  const browser = options.nodeOnly ? { why: 'The browser was left out, as asked.' } : await benchmarkInBrowser(options);
+  print('why' in browser ? browser.why : formatTable(`${browser.name}, in a worker, ${describeOptions(options)}`, browser.figures));
   return { figures, browser };
 }
 
@@ -52,21 +60,21 @@ function readOptions(args: readonly string[]): Options {
     else if (name === '--node') options = { ...options, nodeOnly: true };
     else if (name === '--page') options = { ...options, pageOnly: true };
     else if (name === '--quick') options = { ...options, events: 30_000, rounds: 3, long: 500_000 };
-    else options = { ...options, [name.slice(2)]: countValue(option, name === '--rounds' ? 1 : 1000) };
+    else options = { ...options, [name.slice(2)]: parseCountOption(option, name === '--rounds' ? 1 : 1000) };
   }
   if (options.nodeOnly && options.pageOnly) throw new UsageError('--node and --page cannot be used together.');
   return options;
 }
 
 /** Checks that late events cost no more than early ones, by comparing late and early tenths of a run ten times as long. */
-function flatness({ events }: Options): Figure[] {
-  forgetPlans();
-  const timeline = new Timeline({ config: CONFIG });
+function benchmarkScaling({ events }: Options): BenchMetric[] {
+  clearQueueRecordings();
+  const timeline = new Timeline({ config: BENCH_CONFIG });
   const tenths: number[] = [];
   for (let tenth = 0; tenth < 10; tenth++) {
-    const began = performance.now();
+    const startedAt = performance.now();
     for (let i = 0; i < events; i++) timeline.forward();
-    tenths.push(performance.now() - began);
+    tenths.push(performance.now() - startedAt);
   }
   collectGarbage();
   const heap = process.memoryUsage().heapUsed;
@@ -74,7 +82,7 @@ function flatness({ events }: Options): Figure[] {
   const million = `${((10 * events) / 1e6).toFixed(1)} million events`;
   return [
     { name: `last three tenths : early three tenths of ${million}`, value: late, unit: '×', aim: 'at most 1.2', holds: late <= 1.2 },
-    ...seeksIn(timeline, million, 400),
+    ...measureRandomSeeks(timeline, million, 400),
     { name: `heap with ${million} behind`, value: heap / 1e6, unit: 'MB', aim: 'at most 200', holds: heap <= 200e6 },
   ];
 }
@@ -91,9 +99,9 @@ function median(values: readonly number[]): number {
   return sorted[sorted.length >> 1]!;
 }
 
-const measured = (o: Options): string => `${o.events} events a section, best of ${o.rounds} rounds`;
+const describeOptions = (o: Options): string => `${o.events} events a section, best of ${o.rounds} rounds`;
 
-function table(title: string, figures: readonly Figure[]): string {
+function formatTable(title: string, figures: readonly BenchMetric[]): string {
   const width = Math.max(...figures.map((f) => f.name.length));
   const lines = figures.map((f) => {
     const value = f.value >= 100 ? Math.round(f.value).toLocaleString('en') : f.value.toFixed(2);

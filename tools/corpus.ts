@@ -1,49 +1,53 @@
 // Generates the files of a corpus with the current engine. docs/reference/trace-format.md describes the layout.
-import type { Source } from '../src/runtime/engines/engine.ts';
-import { onlyTitle } from '../src/core/history/about.ts';
+import type { TraceSource } from '../src/runtime/engines/engine.ts';
+import { titleOnlyAnnotations } from '../src/core/history/about.ts';
 import { LESSONS } from '../src/features/lessons/model/index.ts';
-import { lastStops, scenarioAt } from '../src/features/lessons/model/script.ts';
+import { lastStopOfEachRun, scenarioForStop } from '../src/features/lessons/model/script.ts';
 import { LESSON_TEXTS } from '../src/features/lessons/model/texts.ts';
-import { READY_ASSIGNMENTS } from '../src/features/homework/model/assignments.ts';
-import { WORLDS } from '../src/core/scenario/worlds.ts';
+import { BUILT_IN_ASSIGNMENTS } from '../src/features/homework/model/assignments.ts';
+import { BUILT_IN_SCENARIOS } from '../src/core/scenario/worlds.ts';
 import { runSeed, SEARCH_DEFAULTS } from '../src/core/search/run-seed.ts';
-import { execute, type Course } from '../src/core/trace/exports/executed.ts';
-import { writeTrace, type DigestAt } from '../src/core/trace/trace-file.ts';
-import { handInOf } from '../src/features/homework/job/hand-in-testing.ts';
-import { TRIED } from '../src/features/homework/job/solutions-testing.ts';
-import { assignmentOf } from '../src/features/homework/job/assignment-of.ts';
-import { openSource } from '../src/runtime/traces/opened.ts';
+import { executeLinearRun, type LinearRun } from '../src/core/trace/exports/executed.ts';
+import { writeTrace, type TraceDigest } from '../src/core/trace/trace-file.ts';
+import { makeTestSubmission } from '../src/features/homework/job/hand-in-testing.ts';
+import { ASSIGNMENT_ATTEMPTS } from '../src/features/homework/job/solutions-testing.ts';
+import { readGradingAssignment } from '../src/features/homework/job/assignment-of.ts';
+import { openRunSource } from '../src/runtime/traces/opened.ts';
 
 const SEEDS_PER_PROTOCOL = 30;
 /** Most worlds end just before the behavior that they demonstrate, so their traces continue. */
 const EVENTS_AFTER_SCENARIO = 1_000;
 const DIGEST_INTERVAL = 250;
 
-export function* corpusFiles(): Generator<Source> {
-  for (const { id, text } of WORLDS) yield* scenarioFiles(`world-${id}`, text);
+export function* generateCorpusFiles(): Generator<TraceSource> {
+  for (const { id, text } of BUILT_IN_SCENARIOS) yield* scenarioFiles(`world-${id}`, text);
   for (const lesson of LESSONS)
-    for (const [i, stop] of lastStops(lesson).entries()) yield* scenarioFiles(`lesson-${lesson.id}-run-${i + 1}`, scenarioAt(lesson, stop));
+    for (const [i, stop] of lastStopOfEachRun(lesson).entries())
+      yield* scenarioFiles(`lesson-${lesson.id}-run-${i + 1}`, scenarioForStop(lesson, stop));
   for (const protocol of ['multi-paxos', 'raft'] as const)
     for (let seed = 1; seed <= SEEDS_PER_PROTOCOL; seed++)
       yield traceFile(`${protocol}-seed-${seed}`, runSeed(seed, { ...SEARCH_DEFAULTS, protocol }));
   for (const [id, text] of Object.entries(LESSON_TEXTS)) yield { name: `lessons/${id}.md`, text };
-  for (const { id, text } of READY_ASSIGNMENTS) {
-    const assignment = assignmentOf(id, text, () => '');
+  for (const { id, text } of BUILT_IN_ASSIGNMENTS) {
+    const assignment = readGradingAssignment(id, text, () => '');
     yield { name: `assignments/${id}.txt`, text: `${text}\n` };
-    yield { name: `assignments/${id}.synod`, text: handInOf(assignment, TRIED[id]!.solves, { author: 'Test student' }) };
+    yield {
+      name: `assignments/${id}.synod`,
+      text: makeTestSubmission(assignment, ASSIGNMENT_ATTEMPTS[id]!.solution, { author: 'Test student' }),
+    };
   }
 }
 
-function* scenarioFiles(name: string, text: string): Generator<Source> {
-  const { course } = openSource({ name, text });
+function* scenarioFiles(name: string, text: string): Generator<TraceSource> {
+  const { course } = openRunSource({ name, text });
   yield { name: `${name}.txt`, text };
   yield traceFile(name, { ...course, events: course.events + EVENTS_AFTER_SCENARIO });
 }
 
 /** The trace ends at the first violation, as a run in the page does. */
-function traceFile(name: string, course: Course): Source {
-  const digests: DigestAt[] = [];
-  for (const { world, violation } of execute(course)) {
+function traceFile(name: string, course: LinearRun): TraceSource {
+  const digests: TraceDigest[] = [];
+  for (const { world, violation } of executeLinearRun(course)) {
     const mayBeLast = violation !== null || world.events === course.events || world.nextAt() === null;
     if (mayBeLast || world.events % DIGEST_INTERVAL === 0) digests.push({ event: world.events, digest: world.digest() });
     if (violation !== null) break;
@@ -51,6 +55,6 @@ function traceFile(name: string, course: Course): Source {
   const tip = digests.at(-1)?.event ?? 0;
   const branches = [{ id: 0, name: 'main', parent: null, forkEvent: 0, tip }];
   const journal = new Map([[0, course.journal.filter((entry) => entry.event < tip)]]);
-  const run = { ...onlyTitle(name), header: course.header, branches, journal, current: 0 };
+  const run = { ...titleOnlyAnnotations(name), header: course.header, branches, journal, current: 0 };
   return { name: `${name}.synod`, text: writeTrace(run, new Map([[0, digests]])) };
 }

@@ -5,19 +5,19 @@ import { fork } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { ProtocolName } from '../src/core/sim/config.ts';
-import { runSeed, runSeedOnBoth, SEARCH_DEFAULTS, type Outcome } from '../src/core/search/run-seed.ts';
-import { shrink, type Found } from '../src/core/search/shrink.ts';
-import { countOutcome, emptyTally, marksByCount, mergeTallies, type Tally } from '../src/core/search/tally.ts';
+import { runSeed, runSeedOnBoth, SEARCH_DEFAULTS, type SeedOutcome } from '../src/core/search/run-seed.ts';
+import { shrinkFailingRun, type FailingRun } from '../src/core/search/shrink.ts';
+import { addSeedOutcome, emptySearchTotals, coverageByCount, mergeSearchTotals, type SearchTotals } from '../src/core/search/tally.ts';
 import { describeSwitch, switchesOf, type AnySwitch } from '../src/core/sim/switches.ts';
-import { foundTitle, toScenario } from '../src/core/scenario/write-scenario.ts';
+import { shrunkRunTitle, violatingRunToScenario } from '../src/core/scenario/write-scenario.ts';
 import {
-  choiceValue,
-  countValue,
-  invalidValue,
+  parseChoiceOption,
+  parseCountOption,
+  throwInvalidValue,
   parseArguments,
-  rangeValue,
+  parseRangeOption,
   readArgumentsOrExit,
-  textValue,
+  parseTextOption,
   UsageError,
 } from '../src/cli/arguments.ts';
 
@@ -52,8 +52,10 @@ interface Options {
   readonly json: boolean;
 }
 
-type FromJob = { readonly kind: 'tally'; readonly job: number; readonly tally: Tally; readonly done: boolean };
-type ToJob = { readonly kind: 'go'; readonly job: number; readonly options: Options } | { readonly kind: 'limit'; readonly seed: number };
+type MessageFromJob = { readonly kind: 'tally'; readonly job: number; readonly tally: SearchTotals; readonly done: boolean };
+type MessageToJob =
+  | { readonly kind: 'go'; readonly job: number; readonly options: Options }
+  | { readonly kind: 'limit'; readonly seed: number };
 
 const REPORT_EVERY = 25;
 
@@ -87,63 +89,63 @@ function readOptions(args: readonly string[]): Options {
   for (const option of options) {
     const { name } = option;
     if (name === '--switch') continue; // read below, when the protocol is known
-    if (name === '--seeds') o = { ...o, ...rangeValue(option) };
-    else if (name === '--protocol') o = { ...o, protocol: choiceValue(option, ['multi-paxos', 'raft', 'both']) };
-    else if (name === '--jobs') o = { ...o, jobs: countValue(option, 1, 64) };
-    else if (name === '--events') o = { ...o, maxEvents: countValue(option, 100, 1_000_000) };
-    else if (name === '--minutes') o = { ...o, minutes: countValue(option, 1, 10_000) };
-    else if (name === '--out') o = { ...o, out: textValue(option, 'file') };
+    if (name === '--seeds') o = { ...o, ...parseRangeOption(option) };
+    else if (name === '--protocol') o = { ...o, protocol: parseChoiceOption(option, ['multi-paxos', 'raft', 'both']) };
+    else if (name === '--jobs') o = { ...o, jobs: parseCountOption(option, 1, 64) };
+    else if (name === '--events') o = { ...o, maxEvents: parseCountOption(option, 100, 1_000_000) };
+    else if (name === '--minutes') o = { ...o, minutes: parseCountOption(option, 1, 10_000) };
+    else if (name === '--out') o = { ...o, out: parseTextOption(option, 'file') };
     else o = { ...o, [name.slice(2)]: true };
-    if (o.first > o.last) invalidValue(option, 'a range like 1..1000');
+    if (o.first > o.last) throwInvalidValue(option, 'a range like 1..1000');
   }
   const { protocol } = o;
   if (protocol !== 'multi-paxos' && o.progress) throw new UsageError('--progress is for multi-paxos only.');
   const switches = options.filter((option) => option.name === '--switch');
-  if (protocol !== 'both') return { ...o, switches: switches.map((option) => choiceValue(option, switchesOf(protocol))) };
+  if (protocol !== 'both') return { ...o, switches: switches.map((option) => parseChoiceOption(option, switchesOf(protocol))) };
   if (switches.length > 0) throw new UsageError('--switch needs one protocol; found both.');
   return o;
 }
 
 // Job i runs seeds first + i, first + i + jobs, and so on. Once a job finds a failure, the others run only lower seeds.
-function runJobs(options: Options): Promise<Tally> {
-  const tallies = Array.from({ length: options.jobs }, emptyTally);
-  const began = Date.now();
+function runJobs(options: Options): Promise<SearchTotals> {
+  const tallies = Array.from({ length: options.jobs }, emptySearchTotals);
+  const startedAt = Date.now();
   let running = options.jobs;
   return new Promise((resolve) => {
     const children = tallies.map((_, job) => {
       const child = fork(fileURLToPath(import.meta.url), ['--as-job'], { execArgv: process.execArgv });
-      child.on('message', (m: FromJob) => {
+      child.on('message', (m: MessageFromJob) => {
         tallies[job] = m.tally;
         const { worst } = m.tally;
-        if (worst !== null && !options.all) for (const c of children) c.send({ kind: 'limit', seed: worst.seed } satisfies ToJob);
-        showProgress(options, mergeTallies(tallies), began);
+        if (worst !== null && !options.all) for (const c of children) c.send({ kind: 'limit', seed: worst.seed } satisfies MessageToJob);
+        showProgress(options, mergeSearchTotals(tallies), startedAt);
         if (m.done && --running === 0) {
           for (const c of children) c.disconnect();
-          resolve(mergeTallies(tallies));
+          resolve(mergeSearchTotals(tallies));
         }
       });
       child.on('exit', (code) => {
         if (code !== 0) throw new Error(`job ${job} ended with ${code}`);
       });
-      child.send({ kind: 'go', job, options } satisfies ToJob);
+      child.send({ kind: 'go', job, options } satisfies MessageToJob);
       return child;
     });
   });
 }
 
-function asJob(): void {
+function runAsJob(): void {
   let limit = Infinity;
-  process.on('message', (m: ToJob) => {
+  process.on('message', (m: MessageToJob) => {
     if (m.kind === 'limit') limit = Math.min(limit, m.seed);
     else {
       if (m.options.minutes !== null) setTimeout(() => (limit = -1), m.options.minutes * 60_000).unref();
-      runSlice(m.options, m.job, m.options.first + m.job, emptyTally(), () => limit);
+      runBatch(m.options, m.job, m.options.first + m.job, emptySearchTotals(), () => limit);
     }
   });
 }
 
 // Runs seeds in small batches, so that limit messages can be received between them.
-function runSlice(options: Options, job: number, from: number, tally: Tally, limit: () => number): void {
+function runBatch(options: Options, job: number, from: number, tally: SearchTotals, limit: () => number): void {
   let seed = from;
   for (
     let i = 0;
@@ -152,34 +154,34 @@ function runSlice(options: Options, job: number, from: number, tally: Tally, lim
   )
     runOne(tally, seed, options);
   const done = seed > options.last || seed >= limit() || (!options.all && tally.worst !== null);
-  process.send!({ kind: 'tally', job, tally, done } satisfies FromJob);
-  if (!done) setImmediate(() => runSlice(options, job, seed, tally, limit));
+  process.send!({ kind: 'tally', job, tally, done } satisfies MessageFromJob);
+  if (!done) setImmediate(() => runBatch(options, job, seed, tally, limit));
 }
 
-function runOne(tally: Tally, seed: number, { protocol, switches, maxEvents, progress }: Options): void {
-  if (protocol !== 'both') return countOutcome(tally, runSeed(seed, { protocol, switches, maxEvents, progress }), switches.length > 0);
-  for (const outcome of runSeedOnBoth(seed, maxEvents)) countOutcome(tally, outcome, false);
+function runOne(tally: SearchTotals, seed: number, { protocol, switches, maxEvents, progress }: Options): void {
+  if (protocol !== 'both') return addSeedOutcome(tally, runSeed(seed, { protocol, switches, maxEvents, progress }), switches.length > 0);
+  for (const outcome of runSeedOnBoth(seed, maxEvents)) addSeedOutcome(tally, outcome, false);
   tally.seeds--; // the two runs count as one seed
 }
 
 const protocolsOf = ({ protocol }: Options): readonly ProtocolName[] => (protocol === 'both' ? ['multi-paxos', 'raft'] : [protocol]);
 
-function showProgress(options: Options, t: Tally, began: number): void {
+function showProgress(options: Options, t: SearchTotals, startedAt: number): void {
   const total = options.last - options.first + 1;
-  const seconds = (Date.now() - began) / 1000;
+  const seconds = (Date.now() - startedAt) / 1000;
   const line = `${t.seeds} of ${total} seeds · ${(t.events / 1e6).toFixed(1)} million events · ${t.chosen} slots chosen · ${seconds.toFixed(0)} s`;
   process.stderr.write(process.stderr.isTTY ? `\r${line}` : t.seeds % 500 === 0 || t.seeds === total ? `${line}\n` : '');
 }
 
-function finish(options: Options, t: Tally): void {
+function finish(options: Options, t: SearchTotals): void {
   if (process.stderr.isTTY) process.stderr.write('\n');
   const o = t.worst;
   process.exitCode = o === null ? 0 : 1;
-  const small = o?.violation ? shrink({ header: o.header, journal: o.journal, violation: o.violation }) : null;
-  const scenario = small === null ? null : asScenario(o!, small);
+  const minimized = o?.violation ? shrinkFailingRun({ header: o.header, journal: o.journal, violation: o.violation }) : null;
+  const scenario = minimized === null ? null : asScenario(o!, minimized);
   if (options.out !== null && o !== null) {
     const asJson = scenario === null || options.out.endsWith('.json');
-    const found = small ?? { protocol: o.header.config.protocol, header: o.header, journal: o.journal, why: o.why };
+    const found = minimized ?? { protocol: o.header.config.protocol, header: o.header, journal: o.journal, why: o.why };
     writeFileSync(options.out, asJson ? JSON.stringify(found, null, 1) : scenario);
   }
   const { worst: _, ...rest } = t;
@@ -192,23 +194,23 @@ function finish(options: Options, t: Tally): void {
       why: o.why,
       header: o.header,
       journal: o.journal,
-      small,
+      small: minimized,
       scenario,
     };
     process.stdout.write(`${JSON.stringify({ ...rest, switches: options.switches, first }, null, 1)}\n`);
     return;
   }
-  process.stdout.write(`${inWords(options, t, small?.journal.length ?? null, small?.violation.event ?? null)}\n`);
+  process.stdout.write(`${formatReport(options, t, minimized?.journal.length ?? null, minimized?.violation.event ?? null)}\n`);
   if (options.minimize && scenario !== null) process.stdout.write(`\n${scenario}`);
 }
 
 // Formats a finding as a scenario, or as a comment that explains why it cannot be one.
-function asScenario(o: Outcome, small: Found): string {
-  const written = toScenario(small, foundTitle(small, o.seed));
+function asScenario(o: SeedOutcome, minimized: FailingRun): string {
+  const written = violatingRunToScenario(minimized, shrunkRunTitle(minimized, o.seed));
   return written.ok ? written.value : `# No scenario: ${written.error}\n`;
 }
 
-function inWords(options: Options, t: Tally, smallInputs: number | null, smallEvent: number | null): string {
+function formatReport(options: Options, t: SearchTotals, minimizedInputs: number | null, minimizedEvent: number | null): string {
   const o = t.worst;
   const broken = options.switches.map((s) => `${s}: ${describeSwitch(protocolsOf(options)[0]!, s)}`);
   const ran = `${t.seeds} seeds${options.protocol === 'both' ? ' on both protocols' : ''}, ${t.events} events, ${t.inputs} faults and other inputs, ${t.chosen} slots chosen.`;
@@ -233,9 +235,9 @@ function inWords(options: Options, t: Tally, smallInputs: number | null, smallEv
       `  ${facts[1]}`,
     );
   } else lines.push(`${o.kind} at event ${o.events}: ${o.why}.`);
-  if (smallInputs !== null)
+  if (minimizedInputs !== null)
     lines.push(
-      `Made smaller: ${smallInputs} inputs instead of ${o.journal.length}, violated at event ${smallEvent} (--minimize prints it, --out FILE writes it).`,
+      `Made smaller: ${minimizedInputs} inputs instead of ${o.journal.length}, violated at event ${minimizedEvent} (--minimize prints it, --out FILE writes it).`,
     );
   if (options.all)
     lines.push(...Object.entries(t.found).map(([by, f]) => `${by}: ${f.count} seeds, the first ${f.seed}`), ...coverageLines(t, options));
@@ -243,9 +245,9 @@ function inWords(options: Options, t: Tally, smallInputs: number | null, smallEv
 }
 
 // Lists the coverage points with their hit counts, rarest first.
-function coverageLines(t: Tally, options: Options): string[] {
+function coverageLines(t: SearchTotals, options: Options): string[] {
   if (Object.keys(t.coverage).length === 0) return []; // this search mode records no coverage
-  const counted = protocolsOf(options).flatMap((protocol) => marksByCount(t, protocol));
+  const counted = protocolsOf(options).flatMap((protocol) => coverageByCount(t, protocol));
   const never = counted.filter(([, n]) => n === 0).length;
   return [
     `Coverage: ${counted.length - never} of ${counted.length} marks.`,
@@ -253,5 +255,5 @@ function coverageLines(t: Tally, options: Options): string[] {
   ];
 }
 
-if (process.argv.includes('--as-job')) asJob();
+if (process.argv.includes('--as-job')) runAsJob();
 else main();

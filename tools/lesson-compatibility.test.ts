@@ -2,11 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { format } from 'prettier';
 import { describe, expect, it } from 'vitest';
-import { digestText, printDigest } from '../src/base/digest.ts';
-import { htmlOf, paragraphs } from '../src/features/handouts/model/markup.ts';
-import type { Question } from '../src/features/lessons/model/lesson.ts';
+import { digestText, formatDigest } from '../src/base/digest.ts';
+import { renderInlineHtml, renderBlocksHtml } from '../src/features/handouts/model/markup.ts';
+import type { LessonQuestion } from '../src/features/lessons/model/lesson.ts';
 import { parseLesson } from '../src/features/lessons/model/parse-lesson.ts';
-import { textFrom } from '../src/ui/state/file-text.ts';
+import { cleanImportedText } from '../src/ui/state/file-text.ts';
 
 /** Digests of `meaningOf`, computed with the parser and HTML renderer of that release. */
 const RELEASED: Readonly<Record<string, string>> = {
@@ -35,8 +35,12 @@ const RELEASED: Readonly<Record<string, string>> = {
   'sync-bottleneck.md': '0b2a2183310f44',
 };
 
-const rendered = (q: Question | null): unknown =>
-  q && [htmlOf(q.ask), q.answered, q.options.map((o) => [htmlOf(o.text), o.right, paragraphs([o.reply].filter(Boolean))])];
+const rendered = (q: LessonQuestion | null): unknown =>
+  q && [
+    renderInlineHtml(q.ask),
+    q.answered,
+    q.options.map((o) => [renderInlineHtml(o.text), o.right, renderBlocksHtml([o.reply].filter(Boolean))]),
+  ];
 
 /** The lesson's structure and scenarios, with its text as HTML. */
 function meaningOf(text: string): unknown {
@@ -53,15 +57,15 @@ function meaningOf(text: string): unknown {
       s.scenario,
       s.script,
       s.pace,
-      paragraphs(s.prose),
-      s.look.map((l) => [l.panel, l.nodes, l.slots, l.clients, htmlOf(l.label)]),
+      renderBlocksHtml(s.prose),
+      s.look.map((l) => [l.panel, l.nodes, l.slots, l.clients, renderInlineHtml(l.label)]),
       rendered(s.question),
-      s.task && [htmlOf(s.task.ask), s.task.goal, htmlOf(s.task.done)],
+      s.task && [renderInlineHtml(s.task.ask), s.task.goal, renderInlineHtml(s.task.done)],
     ]),
   ];
 }
 
-const digestOf = (text: string): string => printDigest(digestText(JSON.stringify(meaningOf(text))));
+const digestOf = (text: string): string => formatDigest(digestText(JSON.stringify(meaningOf(text))));
 const read = (name: string): string =>
   readFileSync(new URL(`released/engine-4/lessons/${name}`, import.meta.url), 'utf8').replaceAll('\r\n', '\n');
 
@@ -161,5 +165,5 @@ it.each([{}, { proseWrap: 'always', printWidth: 40, tabWidth: 4 }, { proseWrap: 
 );
 
 it('reads a lesson saved with terminal colors', () => {
-  expect(textFrom(LESSON.replace(/^#.*/gm, '\u001b[1m$&\u001b[0m'), 'lesson.md')).toEqual({ ok: true, value: LESSON });
+  expect(cleanImportedText(LESSON.replace(/^#.*/gm, '\u001b[1m$&\u001b[0m'), 'lesson.md')).toEqual({ ok: true, value: LESSON });
 });

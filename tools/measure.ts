@@ -1,23 +1,23 @@
 // npm run measure: prints tables measured on the real engine in virtual time, so they are identical on every machine. Covers messages and
 // round trips per command, leader churn, throughput, latency and crash loss by disk and sync policy, membership change pauses, and recovery
 // with and without checkpoints.
-import { drain } from '../src/core/history/searching.ts';
+import { drainGenerator } from '../src/core/history/searching.ts';
 import { ms, type Micros, type NodeId } from '../src/base/units.ts';
-import { TOPICS } from '../src/features/compare/model/comparison.ts';
-import { DEFAULT_CONFIG, type Config } from '../src/core/sim/config.ts';
-import { DEVICES } from '../src/core/sim/devices.ts';
+import { COMPARISON_TOPICS } from '../src/features/compare/model/comparison.ts';
+import { DEFAULT_CONFIG, type WorldConfig } from '../src/core/sim/config.ts';
+import { DISK_PRESETS } from '../src/core/sim/devices.ts';
 import type { EventRecord } from '../src/core/sim/events.ts';
-import type { Input } from '../src/core/sim/inputs.ts';
-import { Meter } from '../src/core/metrics/meter.ts';
-import { foresee, predict } from '../src/core/metrics/model.ts';
-import { measureValue, type Sweep } from '../src/features/sweep/model/sweep.ts';
+import type { WorldInput } from '../src/core/sim/inputs.ts';
+import { RunMeter } from '../src/core/metrics/meter.ts';
+import { predictSteadyLoad, predictCapacity } from '../src/core/metrics/model.ts';
+import { measureSweepPoint, type Sweep } from '../src/features/sweep/model/sweep.ts';
 import { makeWorld, type World } from '../src/core/sim/world.ts';
 import { parseArguments, readArgumentsOrExit } from '../src/cli/arguments.ts';
-import { comparisonText } from './measure-protocols.ts';
+import { runComparisonReport } from './measure-protocols.ts';
 
 const WARM_UP = ms(2_000);
 const MEASURED = ms(10_000);
-const POLICIES: readonly (readonly [string, Partial<Config>])[] = [
+const POLICIES: readonly (readonly [string, Partial<WorldConfig>])[] = [
   ['each', { syncPolicy: 'each' }],
   ['group', { syncPolicy: 'group' }],
   ['group 16/5 ms', { syncPolicy: 'group', groupSize: 16, groupMicros: 5_000 }],
@@ -27,15 +27,15 @@ const POLICIES: readonly (readonly [string, Partial<Config>])[] = [
 
 interface Run {
   readonly world: World;
-  readonly meter: Meter;
+  readonly meter: RunMeter;
   readonly see: (record: EventRecord) => void;
 }
 
-function start(change: Partial<Config>): Run {
+function start(change: Partial<WorldConfig>): Run {
   const world = makeWorld({
     config: { ...DEFAULT_CONFIG, jitterMicros: 0, syncJitterPercent: 0, readPercent: 0, checkpointEvery: 0, ...change },
   });
-  const meter = new Meter();
+  const meter = new RunMeter();
   return { world, meter, see: (record) => meter.observe(record) };
 }
 
@@ -43,7 +43,7 @@ function runUntil(run: Run, at: Micros): void {
   while ((run.world.nextAt() ?? Infinity) <= at) run.see(run.world.step()!);
 }
 
-function steady(change: Partial<Config>): Run {
+function runSteadyState(change: Partial<WorldConfig>): Run {
   const run = start(change);
   runUntil(run, WARM_UP);
   run.meter.reset();
@@ -51,60 +51,72 @@ function steady(change: Partial<Config>): Run {
   return run;
 }
 
-const act = (run: Run, input: Input): EventRecord => {
+const applyInput = (run: Run, input: WorldInput): EventRecord => {
   const record = run.world.apply(input, run.world.now);
   run.see(record);
   return record;
 };
 
-function table(title: string, head: readonly string[], rows: readonly (readonly (string | number)[])[]): void {
+function printTable(title: string, header: readonly string[], rows: readonly (readonly (string | number)[])[]): void {
   console.log(`\n${title}\n`);
-  const texts = [head, ...rows].map((r) => r.map(String));
-  const widths = head.map((_, i) => Math.max(...texts.map((r) => r[i]!.length)));
+  const texts = [header, ...rows].map((r) => r.map(String));
+  const widths = header.map((_, i) => Math.max(...texts.map((r) => r[i]!.length)));
   for (const [n, r] of texts.entries()) {
     console.log(r.map((t, i) => (i === 0 ? t.padEnd(widths[i]!) : t.padStart(widths[i]!))).join('  '));
     if (n === 0) console.log(widths.map((w) => '-'.repeat(w)).join('  '));
   }
 }
 
-const millis = (micros: Micros | null): string => (micros === null ? '–' : (micros / 1000).toFixed(2));
-const number = (n: number): string => (n >= 100 ? n.toFixed(0) : n.toFixed(2));
+const formatMs = (micros: Micros | null): string => (micros === null ? '–' : (micros / 1000).toFixed(2));
+const formatNumber = (n: number): string => (n >= 100 ? n.toFixed(0) : n.toFixed(2));
 
 function messagesPerCommand(): void {
   const rows = [3, 5, 7, 9].map((nodes) => {
-    const { meter } = steady({ nodes, clients: 1, thinkMicros: 0 });
+    const { meter } = runSteadyState({ nodes, clients: 1, thinkMicros: 0 });
     return [
       nodes,
-      number(meter.perCommand('phase1')),
-      number(meter.perCommand('phase2')),
+      formatNumber(meter.perCommand('phase1')),
+      formatNumber(meter.perCommand('phase2')),
       2 * (nodes - 1),
-      number(meter.perCommand('client')),
-      number(meter.perCommand('heartbeat')),
+      formatNumber(meter.perCommand('client')),
+      formatNumber(meter.perCommand('heartbeat')),
     ];
   });
-  table('Messages for each command, under a stable leader', ['nodes', 'Phase 1', 'Phase 2', '2(n − 1)', 'client', 'heartbeat'], rows);
+  printTable('Messages for each command, under a stable leader', ['nodes', 'Phase 1', 'Phase 2', '2(n − 1)', 'client', 'heartbeat'], rows);
 }
 
 /** E4: Basic Paxos handles one command at a time, and client retries make it slower. */
 function basicUnderLoad(): void {
   const rows = [1, 2, 3, 4, 8, 16].map((clients) => {
-    const { meter, world } = steady({ election: 'basic', clients, thinkMicros: 0 });
-    const { perSecond, latencyMicros } = foresee(world.config);
-    const model = [perSecond === null ? '–' : number(perSecond), millis(latencyMicros)];
-    return [clients, number(meter.throughput()), model[0]!, millis(meter.latency(50)), model[1]!, number(meter.perCommand('phase1'))];
+    const { meter, world } = runSteadyState({ election: 'basic', clients, thinkMicros: 0 });
+    const { perSecond, latencyMicros } = predictSteadyLoad(world.config);
+    const model = [perSecond === null ? '–' : formatNumber(perSecond), formatMs(latencyMicros)];
+    return [
+      clients,
+      formatNumber(meter.throughput()),
+      model[0]!,
+      formatMs(meter.latency(50)),
+      model[1]!,
+      formatNumber(meter.perCommand('phase1')),
+    ];
   });
-  table('Basic Paxos under load, five nodes', ['clients', 'commands/s', 'model/s', 'p50 ms', 'model ms', 'Phase 1'], rows);
+  printTable('Basic Paxos under load, five nodes', ['clients', 'commands/s', 'model/s', 'p50 ms', 'model ms', 'Phase 1'], rows);
 }
 
 /** Shows the cost of additional nodes when the bottleneck is the leader's network card, and when it is each link. */
 function networkCards(): void {
   const rows = [3, 5, 7, 9].map((nodes) => {
     const full = { nodes, clients: 12, thinkMicros: 0, delayMicros: 2_000, window: 32, alpha: 32, resendMicros: 100_000 };
-    const card = steady({ ...full, cardKibPerSecond: 150 });
-    const links = steady({ ...full, bandwidthKibPerSecond: 150 });
-    return [nodes, number(card.meter.throughput()), number(foresee(card.world.config).perSecond ?? 0), number(links.meter.throughput())];
+    const card = runSteadyState({ ...full, cardKibPerSecond: 150 });
+    const links = runSteadyState({ ...full, bandwidthKibPerSecond: 150 });
+    return [
+      nodes,
+      formatNumber(card.meter.throughput()),
+      formatNumber(predictSteadyLoad(card.world.config).perSecond ?? 0),
+      formatNumber(links.meter.throughput()),
+    ];
   });
-  table(
+  printTable(
     'A network card of 150 KiB/s, or links of 150 KiB/s each: 12 clients',
     ['nodes', 'card: commands/s', 'model/s', 'links: commands/s'],
     rows,
@@ -113,24 +125,24 @@ function networkCards(): void {
 
 function basicAndMulti(): void {
   const rows = (['basic', 'eager'] as const).map((election) => {
-    const { meter, world } = steady({ election, clients: 1, thinkMicros: 0 });
+    const { meter, world } = runSteadyState({ election, clients: 1, thinkMicros: 0 });
     // Exclude the client's round trip to the node.
     const protocol = (meter.latency(50) ?? 0) - 2 * world.config.delayMicros;
     return [
       election === 'basic' ? 'Basic Paxos' : 'Multi-Paxos',
-      number(meter.perCommand('phase1')),
-      number(meter.perCommand('phase2')),
-      number(protocol / (2 * world.config.delayMicros)),
-      millis(meter.latency(50)),
+      formatNumber(meter.perCommand('phase1')),
+      formatNumber(meter.perCommand('phase2')),
+      formatNumber(protocol / (2 * world.config.delayMicros)),
+      formatMs(meter.latency(50)),
     ];
   });
-  table('Basic and Multi-Paxos, five nodes, one client', ['', 'Phase 1', 'Phase 2', 'round trips', 'p50 ms'], rows);
+  printTable('Basic and Multi-Paxos, five nodes, one client', ['', 'Phase 1', 'Phase 2', 'round trips', 'p50 ms'], rows);
 }
 
-function againstTheModel(): void {
+function throughputVersusModel(): void {
   const rows = [1_000, 5_000, 10_000].flatMap((delayMicros) =>
     [100, 1_000, 8_000, 40_000].map((syncMicros) => {
-      const { meter, world } = steady({
+      const { meter, world } = runSteadyState({
         delayMicros,
         syncMicros,
         window: 1,
@@ -139,33 +151,39 @@ function againstTheModel(): void {
         receiveMicros: 20,
         sendMicros: 10,
       });
-      const model = predict(world.config).onePerSecond;
+      const model = predictCapacity(world.config).onePerSecond;
       const off = (meter.throughput() / model - 1) * 100;
-      return [`${delayMicros / 1000} ms`, `${syncMicros / 1000} ms`, number(model), number(meter.throughput()), `${off.toFixed(1)} %`];
+      return [
+        `${delayMicros / 1000} ms`,
+        `${syncMicros / 1000} ms`,
+        formatNumber(model),
+        formatNumber(meter.throughput()),
+        `${off.toFixed(1)} %`,
+      ];
     }),
   );
-  table(
+  printTable(
     'One command outstanding: 1 / max(leader’s sync, round trip + follower’s sync + processor)',
     ['delay', 'sync', 'model/s', 'measured/s', 'off'],
     rows,
   );
 }
 
-function offTheLine(): void {
+function pipeliningAndBatching(): void {
   const rows = [1, 2, 4, 8, 16].flatMap((window) =>
     [1, 8].map((batchSize) => {
-      const { meter, world } = steady({ window, alpha: 16, batchSize, batchMicros: 0, clients: 32, thinkMicros: 0 });
+      const { meter, world } = runSteadyState({ window, alpha: 16, batchSize, batchMicros: 0, clients: 32, thinkMicros: 0 });
       return [
         window,
         batchSize,
-        number(predict(world.config).onePerSecond),
-        number(meter.throughput()),
-        millis(meter.latency(50)),
-        millis(meter.latency(99)),
+        formatNumber(predictCapacity(world.config).onePerSecond),
+        formatNumber(meter.throughput()),
+        formatMs(meter.latency(50)),
+        formatMs(meter.latency(99)),
       ];
     }),
   );
-  table(
+  printTable(
     'Pipelining and batching, 32 clients: where throughput leaves 1/latency',
     ['window', 'batch', 'one/s', 'measured/s', 'p50 ms', 'p99 ms'],
     rows,
@@ -173,24 +191,24 @@ function offTheLine(): void {
 }
 
 function disks(): void {
-  const rows = DEVICES.flatMap(({ label, settings }) =>
+  const rows = DISK_PRESETS.flatMap(({ label, settings }) =>
     POLICIES.map(([policy, sync]) => {
       const change = { ...settings, ...sync, clients: 16, thinkMicros: 0, delayMicros: 1_000 };
-      const { meter } = steady(change);
+      const { meter } = runSteadyState(change);
       const [one, all] = [crashCost(change, 1), crashCost(change, 5)];
       return [
         label,
         policy,
-        number(meter.throughput()),
-        millis(meter.latency(50)),
-        millis(meter.latency(99)),
+        formatNumber(meter.throughput()),
+        formatMs(meter.latency(50)),
+        formatMs(meter.latency(99)),
         one.records,
         all.records,
         all.answered,
       ];
     }),
   );
-  table(
+  printTable(
     'Disks and sync policies: five nodes, 16 clients, 1 ms one way',
     ['disk', 'policy', 'commands/s', 'p50 ms', 'p99 ms', 'lost: one node', 'all nodes', 'answered, gone'],
     rows,
@@ -198,7 +216,7 @@ function disks(): void {
 }
 
 /** Counts what is lost when `nodes` nodes crash: records, and acknowledged commands that no disk holds. */
-function crashCost(change: Partial<Config>, nodes: number): { readonly records: number; readonly answered: number } {
+function crashCost(change: Partial<WorldConfig>, nodes: number): { readonly records: number; readonly answered: number } {
   const run = start(change);
   const answered: string[] = [];
   const see = run.see;
@@ -212,26 +230,27 @@ function crashCost(change: Partial<Config>, nodes: number): { readonly records: 
   runUntil(watching, WARM_UP);
   let records = 0;
   // Crashing all nodes at once is a power failure, which loses every unsynced record.
-  const inputs: Input[] =
+  const inputs: WorldInput[] =
     nodes === run.world.nodes.length
       ? [{ kind: 'power-failure' }]
       : run.world.nodes.slice(0, nodes).map((n) => ({ kind: 'crash', node: n.id }));
-  for (const input of inputs) for (const note of act(watching, input).worldNotes) if (note.kind === 'crashed') records += note.lost.length;
-  const kept = new Set<string>();
+  for (const input of inputs)
+    for (const note of applyInput(watching, input).worldNotes) if (note.kind === 'crashed') records += note.lost.length;
+  const durable = new Set<string>();
   for (const n of run.world.nodes)
     for (let i = 0; i < n.disk.rows.length; i++) {
       const { record, flaw } = n.disk.rows.get(i)!;
       if (flaw !== undefined || record.type !== 'vote' || record.entry.type !== 'commands') continue;
-      for (const c of record.entry.commands) kept.add(`${c.session}#${c.sequence}`);
+      for (const c of record.entry.commands) durable.add(`${c.session}#${c.sequence}`);
     }
-  return { records, answered: answered.filter((a) => !kept.has(a)).length };
+  return { records, answered: answered.filter((a) => !durable.has(a)).length };
 }
 
 function pauses(): void {
   const rows = (['stop-the-world', 'alpha-window'] as const).map((policy) => {
     const run = start({ clients: 8, thinkMicros: 0 });
     runUntil(run, WARM_UP);
-    act(run, { kind: 'add-node' });
+    applyInput(run, { kind: 'add-node' });
     let last = run.world.now;
     let longest = 0;
     const see: Run['see'] = (r) => {
@@ -241,21 +260,21 @@ function pauses(): void {
       last = r.at;
     };
     const watching: Run = { ...run, see };
-    const before = gapBefore(run);
+    const before = longestProposalGap(run);
     last = run.world.now;
     see(run.world.apply({ kind: 'reconfigure', members: [1, 2, 3, 4, 5, 6], policy }, run.world.now));
     runUntil(watching, run.world.now + ms(3_000));
     const governs = run.world.nodes.every((n) => n.node.configurations.at(-1)!.members.length === 6);
-    return [policy, millis(before), millis(longest), governs ? 'yes' : 'no'];
+    return [policy, formatMs(before), formatMs(longest), governs ? 'yes' : 'no'];
   });
-  table(
+  printTable(
     'A change of members: the longest time without a new proposal, before and during',
     ['policy', 'before ms', 'during ms', 'governs'],
     rows,
   );
 }
 
-function gapBefore(run: Run): Micros {
+function longestProposalGap(run: Run): Micros {
   let last = run.world.now;
   let longest = 0;
   const until = run.world.now + ms(3_000);
@@ -283,27 +302,27 @@ function recovery(): void {
     const run = start({ checkpointEvery, clients: 8, thinkMicros: 0 });
     runUntil(run, ms(20_000));
     const node = run.world.nodes.find((n) => n.node.role !== 'leader')!;
-    act(run, { kind: 'crash', node: node.id });
+    applyInput(run, { kind: 'crash', node: node.id });
     const rowsOnDisk = node.disk.rows.length;
-    const record = act(run, { kind: 'restart', node: node.id });
+    const record = applyInput(run, { kind: 'restart', node: node.id });
     const reads = node.readyAt - run.world.now;
     const replayed = record.notes.filter((n) => n.kind === 'apply').length;
     const chosen = run.world.nodes[0]!.node.commitIndex;
     const back = untilApplied(run, node.id);
-    act(run, { kind: 'add-node' });
-    act(run, { kind: 'reconfigure', members: [1, 2, 3, 4, 5, 6], policy: 'alpha-window' });
+    applyInput(run, { kind: 'add-node' });
+    applyInput(run, { kind: 'reconfigure', members: [1, 2, 3, 4, 5, 6], policy: 'alpha-window' });
     const fresh = untilApplied(run, 6);
     return [
       checkpointEvery === 0 ? 'none' : `every ${checkpointEvery}`,
       chosen,
       rowsOnDisk,
       replayed,
-      millis(reads),
-      millis(back),
-      millis(fresh),
+      formatMs(reads),
+      formatMs(back),
+      formatMs(fresh),
     ];
   });
-  table(
+  printTable(
     'Recovery: what a follower reads and applies again, how long until it has all that was chosen, and how long a new node needs for the same',
     ['checkpoints', 'slots chosen', 'rows read', 'entries applied', 'reads its log ms', 'back after ms', 'new node ms'],
     rows,
@@ -321,20 +340,20 @@ function churn(): void {
     spanMicros: MEASURED,
   };
   const rows = timeouts.map((timeout) => {
-    const point = drain(measureValue(sweep, timeout));
+    const point = drainGenerator(measureSweepPoint(sweep, timeout));
     const share = point.phase1Share === null ? '–' : `${Math.round(point.phase1Share * 100)} %`;
     const messages = (point.phase1 ?? 0) + (point.phase2 ?? 0);
     return [
       timeout / 1000,
-      number(point.perSecond),
-      number(messages),
+      formatNumber(point.perSecond),
+      formatNumber(messages),
       share,
       point.elections,
-      millis(point.p50Micros),
-      millis(point.p99Micros),
+      formatMs(point.p50Micros),
+      formatMs(point.p99Micros),
     ];
   });
-  table(
+  printTable(
     'Churn: election time-outs against a network of 10 ms one way, five nodes, heartbeats every 50 ms',
     ['time-out ms', 'commands/s', 'messages a command', 'of Phase 1', 'elections', 'p50 ms', 'p99 ms'],
     rows,
@@ -342,22 +361,22 @@ function churn(): void {
 }
 
 // If topics or links are given, run only those comparisons.
-const USAGE = `npm run measure -- [TOPIC | LINK …]\n\n  TOPIC  ${TOPICS.join(', ')}\n  LINK   a link copied in Compare`;
-const asked = readArgumentsOrExit(USAGE, (args) => parseArguments(args, { command: 'measure', allowPositionals: true }).positionals);
-if (asked.length === 0) {
+const USAGE = `npm run measure -- [TOPIC | LINK …]\n\n  TOPIC  ${COMPARISON_TOPICS.join(', ')}\n  LINK   a link copied in Compare`;
+const requested = readArgumentsOrExit(USAGE, (args) => parseArguments(args, { command: 'measure', allowPositionals: true }).positionals);
+if (requested.length === 0) {
   messagesPerCommand();
   basicAndMulti();
   basicUnderLoad();
   churn();
-  againstTheModel();
-  offTheLine();
+  throughputVersusModel();
+  pipeliningAndBatching();
   networkCards();
   disks();
   pauses();
   recovery();
 }
-for (const one of asked.length === 0 ? TOPICS : asked) {
-  const text = comparisonText(one);
+for (const one of requested.length === 0 ? COMPARISON_TOPICS : requested) {
+  const text = runComparisonReport(one);
   if (text.ok) console.log(`\n${text.value}`);
   else {
     console.error(text.error);

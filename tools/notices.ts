@@ -6,25 +6,25 @@ import type { Plugin } from 'vite';
 const FILE = 'licences.txt';
 
 /** Add the `workers` plugin to the worker builds, so that their libraries are listed in the same file. */
-export function notices(): { readonly main: Plugin; readonly workers: Plugin } {
+export function licenseNoticePlugins(): { readonly main: Plugin; readonly workers: Plugin } {
   const folders = new Set<string>();
-  const take = (modules: Iterable<string>): void => {
+  const collect = (modules: Iterable<string>): void => {
     for (const id of modules) folders.add(packageOf(id) ?? '');
   };
   return {
     workers: {
       name: 'synod:notices-of-workers',
       generateBundle() {
-        take(this.getModuleIds());
+        collect(this.getModuleIds());
       },
     },
     main: {
       name: 'synod:notices',
       apply: 'build',
       generateBundle() {
-        take(this.getModuleIds());
+        collect(this.getModuleIds());
         folders.delete('');
-        this.emitFile({ type: 'asset', fileName: FILE, source: noticesOf([...folders].sort()) });
+        this.emitFile({ type: 'asset', fileName: FILE, source: formatNotices([...folders].sort()) });
       },
     },
   };
@@ -35,30 +35,30 @@ const packageOf = (module: string): string | undefined =>
   /^.*[\\/]node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+/.exec(module.replace(/^\0/, ''))?.[0];
 
 /** A license text shared by several packages appears once, under all their names. */
-function noticesOf(folders: readonly string[]): string {
+function formatNotices(folders: readonly string[]): string {
   const texts = new Map<string, string[]>();
   for (const folder of folders) {
-    const text = licenceIn(folder);
-    texts.set(text, [...(texts.get(text) ?? []), nameOf(folder)]);
+    const text = readLicenseText(folder);
+    texts.set(text, [...(texts.get(text) ?? []), describePackage(folder)]);
   }
   const parts = [...texts].map(([text, names]) => `${names.join('\n')}\n\n${text}`);
   return ['Synod is built with these libraries. Each has its own licence.', ...parts].join(`\n\n${'-'.repeat(80)}\n\n`);
 }
 
-interface About {
+interface PackageJson {
   readonly name: string;
   readonly version: string;
   readonly license: string;
   readonly repository?: string | { readonly url: string };
 }
 
-function nameOf(folder: string): string {
-  const { name, version, license, repository } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as About;
+function describePackage(folder: string): string {
+  const { name, version, license, repository } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as PackageJson;
   const source = typeof repository === 'object' ? repository.url : repository;
   return `${name} ${version}, ${license}${source === undefined ? '' : `, source: ${source.replace(/^git\+/, '')}`}`;
 }
 
-function licenceIn(folder: string): string {
+function readLicenseText(folder: string): string {
   const files = readdirSync(folder).filter((f) => /^(licen[cs]e|copying|notice)/i.test(f));
   return files.map((f) => readFileSync(join(folder, f), 'utf8').trim()).join('\n\n');
 }

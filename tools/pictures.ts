@@ -8,16 +8,16 @@ import { fileURLToPath } from 'node:url';
 import { chromium } from '@playwright/test';
 import { readArgumentsOrExit } from '../src/cli/arguments.ts';
 import { requireBrowser } from './browser.mjs';
-import { chosenOf, readOptions, USAGE, type Options } from './pictures/command-line.ts';
-import { STATES } from './pictures/states.ts';
-import { take, type Outcome, type Work } from './pictures/take.ts';
+import { selectScreenshotStates, parseScreenshotOptions, SCREENSHOT_USAGE, type ScreenshotOptions } from './pictures/command-line.ts';
+import { SCREENSHOT_STATES } from './pictures/states.ts';
+import { captureState, type CaptureResult, type CaptureOptions } from './pictures/take.ts';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
 const BASE = '/courses/paxos/';
 const ARGS = ['--no-sandbox', '--disable-background-networking', '--disable-component-update', '--disable-sync', '--no-first-run'];
 
-function refuse(sentence: string): never {
-  console.error(sentence);
+function exitWithError(message: string): never {
+  console.error(message);
   process.exit(2);
 }
 
@@ -25,20 +25,20 @@ function refuse(sentence: string): never {
 function serve(): Promise<{ readonly server: ChildProcess; readonly port: string }> {
   const server = spawn(process.execPath, [join(ROOT, 'tools/serve.mjs'), BASE], { stdio: ['ignore', 'pipe', 'inherit'] });
   return new Promise((resolve, reject) => {
-    server.stdout.once('data', (said: Buffer) => resolve({ server, port: /port (\d+)/.exec(said.toString())![1]! }));
+    server.stdout.once('data', (output: Buffer) => resolve({ server, port: /port (\d+)/.exec(output.toString())![1]! }));
     server.once('exit', () => reject(new Error('The built page could not be served.')));
   });
 }
 
-async function takeAll(options: Options, names: readonly string[]): Promise<boolean> {
+async function captureAll(options: ScreenshotOptions, names: readonly string[]): Promise<boolean> {
   const { server, port } = await serve();
   const browser = await chromium.launch({ executablePath: await requireBrowser(), args: ARGS });
-  const work: Work = { ...options, browser, address: `http://127.0.0.1:${port}${BASE}` };
+  const work: CaptureOptions = { ...options, browser, address: `http://127.0.0.1:${port}${BASE}` };
   const lines: string[] = [];
   const totals = { taken: 0, failures: 0, differs: 0 };
   try {
     for (const name of names) {
-      const outcome = await take(work, name, STATES[name]!);
+      const outcome = await captureState(work, name, SCREENSHOT_STATES[name]!);
       lines.push(...report(name, outcome));
       totals.taken += outcome.taken;
       totals.failures += outcome.failures.length;
@@ -54,7 +54,7 @@ async function takeAll(options: Options, names: readonly string[]): Promise<bool
   return totals.failures === 0;
 }
 
-function report(name: string, { failures, seen, differs }: Outcome): readonly string[] {
+function report(name: string, { failures, seen, differs }: CaptureResult): readonly string[] {
   const lines = [
     ...failures.map((f) => `NOT REACHED ${f}`),
     ...[...seen].map(([what, forms]) => `${name}: ${what} [${forms.join(' ')}]`),
@@ -64,9 +64,9 @@ function report(name: string, { failures, seen, differs }: Outcome): readonly st
   return lines;
 }
 
-const options = readArgumentsOrExit(USAGE, readOptions);
-const names = chosenOf(Object.keys(STATES), options.only);
-if (typeof names === 'string') refuse(names);
-if (!existsSync(join(ROOT, 'dist/index.html'))) refuse('There is no built page in dist; run npm run build first.');
+const options = readArgumentsOrExit(SCREENSHOT_USAGE, parseScreenshotOptions);
+const names = selectScreenshotStates(Object.keys(SCREENSHOT_STATES), options.only);
+if (typeof names === 'string') exitWithError(names);
+if (!existsSync(join(ROOT, 'dist/index.html'))) exitWithError('There is no built page in dist; run npm run build first.');
 await mkdir(options.out, { recursive: true });
-process.exitCode = (await takeAll(options, names)) ? 0 : 1;
+process.exitCode = (await captureAll(options, names)) ? 0 : 1;

@@ -3,33 +3,33 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { chooseEngine, violatesWithAllRulesOn } from '../src/runtime/engines/choose-engine.ts';
-import { engineOf } from '../src/runtime/engines/engine-of.ts';
-import type { Source, Traces } from '../src/runtime/engines/engine.ts';
-import { engineFor, FROZEN_VERSIONS, loadEngine } from '../src/runtime/engines/load.ts';
-import { READY_ASSIGNMENTS } from '../src/features/homework/model/assignments.ts';
-import { withEngine } from '../src/core/scenario/engine-line.ts';
-import { DEFAULT_CONFIG, isBroken } from '../src/core/sim/config.ts';
-import { EXPORTS } from '../src/core/trace/exports/exports.ts';
+import { detectTraceEngine } from '../src/runtime/engines/engine-of.ts';
+import type { TraceSource, TraceOperations } from '../src/runtime/engines/engine.ts';
+import { resolveEngineVersion, FROZEN_VERSIONS, loadEngine } from '../src/runtime/engines/load.ts';
+import { BUILT_IN_ASSIGNMENTS } from '../src/features/homework/model/assignments.ts';
+import { insertEngineLine } from '../src/core/scenario/engine-line.ts';
+import { DEFAULT_CONFIG, isUnsafeConfig } from '../src/core/sim/config.ts';
+import { EXPORT_FORMATS } from '../src/core/trace/exports/exports.ts';
 import { ENGINE_VERSION } from '../src/core/trace/version.ts';
-import { must } from '../src/runtime/host/handler-context.ts';
-import { inLaterSynod } from '../src/runtime/host/later-testing.ts';
-import { tracesOf } from '../src/runtime/traces/traces-of.ts';
-import { corpusFiles } from './corpus.ts';
+import { unwrapOrReject } from '../src/runtime/host/handler-context.ts';
+import { importWithFutureEngine } from '../src/runtime/host/later-testing.ts';
+import { loadTraceOperations } from '../src/runtime/traces/traces-of.ts';
+import { generateCorpusFiles } from './corpus.ts';
 import { runCliWithFallback } from '../src/cli/testing.ts';
 
 const FOLDER = new URL('released/', import.meta.url);
 
 const RELEASED = readdirSync(FOLDER).flatMap((name) => /^engine-(\d+)$/.exec(name)?.slice(1).map(Number) ?? []);
 
-function filesOf(engine: number, extension: string, subfolder = ''): (Source & { readonly path: string })[] {
+function filesOf(engine: number, extension: string, subfolder = ''): (TraceSource & { readonly path: string })[] {
   const folder = fileURLToPath(new URL(`engine-${engine}/${subfolder}`, FOLDER));
   const names = existsSync(folder) ? readdirSync(folder).filter((name) => name.endsWith(extension)) : [];
   return names.map((name) => ({ name, path: folder + name, text: readFileSync(folder + name, 'utf8') }));
 }
 
-const runsOf = (engine: number): Source[] => filesOf(engine, '.synod');
+const runsOf = (engine: number): TraceSource[] => filesOf(engine, '.synod');
 
-function verdict(traces: Traces, source: Source): string {
+function verifyTrace(traces: TraceOperations, source: TraceSource): string {
   const work = traces.verify(source);
   for (;;) {
     const next = work.next();
@@ -37,11 +37,11 @@ function verdict(traces: Traces, source: Source): string {
   }
 }
 
-async function unequal(runs: readonly Source[], of: typeof tracesOf): Promise<string[]> {
+async function findMismatches(runs: readonly TraceSource[], loadTraces: typeof loadTraceOperations): Promise<string[]> {
   const found: string[] = [];
   for (const run of runs) {
-    const said = verdict(await of(run), run);
-    if (said !== 'equal') found.push(`${run.name}: ${said}`);
+    const result = verifyTrace(await loadTraces(run), run);
+    if (result !== 'equal') found.push(`${run.name}: ${result}`);
   }
   return found;
 }
@@ -51,27 +51,27 @@ describe('released runs', () => {
     const runs = runsOf(engine);
     expect(runs.length).toBeGreaterThan(100);
     const help =
-      engineFor(engine) === ENGINE_VERSION
+      resolveEngineVersion(engine) === ENGINE_VERSION
         ? `This change makes runs of engine ${engine} go another way. If that is meant: at the commit before it, npm run freeze and commit the file; then raise ENGINE_VERSION (src/core/trace/version.ts) together with the change.`
         : `The frozen engine ${engine} does not run as engine ${engine} did: its file, or what it is given, has changed.`;
-    expect(await unequal(runs, tracesOf), help).toEqual([]);
+    expect(await findMismatches(runs, loadTraceOperations), help).toEqual([]);
   });
 
   it('of a legacy engine export in the current formats', async () => {
     const run = runsOf(3).find((r) => r.name === 'world-leader-dies.synod')!;
-    const { write } = await tracesOf(run);
+    const { write } = await loadTraceOperations(run);
     const textOf = (format: string): string => [...write(run, { format, to: 200 })].map((part) => part.text).join('');
     expect(textOf('shiviz')).toMatch(/^\(\?<event>.*\n\n\S/);
     expect(textOf('edn')).toMatch(/^\{:process 0, :type :invoke, :f :txn, :value \[\[:write "/);
     expect(textOf('chrome')).toContain('"name":"requests of ');
-    for (const { id } of EXPORTS) expect([id, textOf(id).length > 300]).toEqual([id, true]);
+    for (const { id } of EXPORT_FORMATS) expect([id, textOf(id).length > 300]).toEqual([id, true]);
   });
 
   it('of a legacy engine produce frames with every current setting', async () => {
     const run = runsOf(3).find((r) => r.name === 'world-calm.synod')!;
-    const { config, unknownSettings } = (await tracesOf(run)).walk(run).fork().frame();
+    const { config, unknownSettings } = (await loadTraceOperations(run)).walk(run).fork().frame();
     expect(Object.keys(config).sort()).toEqual(Object.keys(DEFAULT_CONFIG).sort());
-    expect([isBroken(config), config.preVote, unknownSettings?.includes('preVote')]).toEqual([false, false, true]);
+    expect([isUnsafeConfig(config), config.preVote, unknownSettings?.includes('preVote')]).toEqual([false, false, true]);
   });
 
   it('each have a matching engine, current or frozen', async () => {
@@ -84,13 +84,13 @@ describe('released runs', () => {
   });
 
   it('replay to the end after a deliberate engine change', { tags: ['slow'] }, async () => {
-    const later = await inLaterSynod(async () => ({
-      tracesOf: (await import('../src/runtime/traces/traces-of.ts')).tracesOf,
-      today: (await import('../src/runtime/traces/today.ts')).traces,
+    const later = await importWithFutureEngine(async () => ({
+      tracesOf: (await import('../src/runtime/traces/traces-of.ts')).loadTraceOperations,
+      today: (await import('../src/runtime/traces/today.ts')).currentEngineTraces,
     }));
     const runs = FROZEN_VERSIONS.flatMap(runsOf);
-    expect(verdict(later.today, runs[0]!)).toMatch(/differs at event|The run stops/);
-    expect(await unequal(runs, later.tracesOf)).toEqual([]);
+    expect(verifyTrace(later.today, runs[0]!)).toMatch(/differs at event|The run stops/);
+    expect(await findMismatches(runs, later.tracesOf)).toEqual([]);
   });
 });
 
@@ -99,9 +99,9 @@ describe.each(RELEASED)('released texts of engine %i', (engine) => {
     for (const { name, text } of filesOf(engine, '.txt')) {
       const choice = await chooseEngine([text]);
       expect(choice, name).toMatchObject({ ok: true });
-      const source = { name, text: must(choice).runs[0]!.text, engine: must(choice).engine };
+      const source = { name, text: unwrapOrReject(choice).runs[0]!.text, engine: unwrapOrReject(choice).engine };
       expect(source.engine, name).toBeGreaterThanOrEqual(engine);
-      const walker = (await tracesOf(source)).walk(source);
+      const walker = (await loadTraceOperations(source)).walk(source);
       walker.to(walker.end, () => undefined);
       expect(violatesWithAllRulesOn(walker.course, walker.moment.violation), name).toBe(false);
     }
@@ -109,8 +109,8 @@ describe.each(RELEASED)('released texts of engine %i', (engine) => {
 
   it('scenarios give their original run when they name the engine', { tags: ['slow'] }, async () => {
     for (const source of filesOf(engine, '.txt')) {
-      const { course } = (await tracesOf({ ...source, engine })).walk(source);
-      expect(must(await chooseEngine([withEngine(source.text, engine)])).runs[0]!.course, source.name).toEqual(course);
+      const { course } = (await loadTraceOperations({ ...source, engine })).walk(source);
+      expect(unwrapOrReject(await chooseEngine([insertEngineLine(source.text, engine)])).runs[0]!.course, source.name).toEqual(course);
     }
   });
 
@@ -135,16 +135,16 @@ describe('the corpus of the current engine', () => {
     const submissions = filesOf(ENGINE_VERSION, '.synod', 'assignments/');
     for (const protocol of ['multi-paxos', 'raft'])
       expect(traces.filter(({ text }) => text.includes(`"protocol":"${protocol}"`)).length, help).toBeGreaterThanOrEqual(30);
-    expect(new Set([...traces, ...submissions].map(({ text }) => engineOf(text))), help).toEqual(new Set([ENGINE_VERSION]));
+    expect(new Set([...traces, ...submissions].map(({ text }) => detectTraceEngine(text))), help).toEqual(new Set([ENGINE_VERSION]));
     expect(filesOf(ENGINE_VERSION, '.txt').length, help).toBeGreaterThan(100);
     expect(filesOf(ENGINE_VERSION, '.md', 'lessons/').length, help).toBeGreaterThan(20);
-    const missing = READY_ASSIGNMENTS.map(({ id }) => id).filter((id) => !submissions.some(({ name }) => name === `${id}.synod`));
+    const missing = BUILT_IN_ASSIGNMENTS.map(({ id }) => id).filter((id) => !submissions.some(({ name }) => name === `${id}.synod`));
     expect(missing, help).toEqual([]);
   });
 
   it('can be generated, and its traces verify', { tags: ['soak'] }, async () => {
-    const traces = [...corpusFiles()].filter(({ name }) => name.endsWith('.synod'));
+    const traces = [...generateCorpusFiles()].filter(({ name }) => name.endsWith('.synod'));
     expect(traces.length).toBeGreaterThan(100);
-    expect(await unequal(traces, tracesOf)).toEqual([]);
+    expect(await findMismatches(traces, loadTraceOperations)).toEqual([]);
   });
 });

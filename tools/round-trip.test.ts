@@ -2,16 +2,16 @@
 // 1,000 random runs.
 import { describe, expect, it } from 'vitest';
 import { seedRanges } from '../src/base/tier-testing.ts';
-import { READY, tripOfReady, tripOfSeed } from './round-trip.ts';
+import { ROUND_TRIP_SCENARIOS, roundTripScenario, roundTripSeed } from './round-trip.ts';
 
 describe('a run that is saved, opened and executed again', () => {
-  it.each(READY.map((r) => [r.name, r] as const))('has equal digests: %s', { tags: ['slow'] }, (_name, ready) => {
-    const { wrong, compared } = tripOfReady(ready);
+  it.each(ROUND_TRIP_SCENARIOS.map((r) => [r.name, r] as const))('has equal digests: %s', { tags: ['slow'] }, (_name, ready) => {
+    const { wrong, compared } = roundTripScenario(ready);
     expect([wrong, compared > 0]).toEqual([null, true]);
   });
 
   for (const { seeds, label, tags } of seedRanges({ quick: 5, slow: 15, soak: 40 }))
     it(`has equal digests: random runs, ${label}`, { tags }, () => {
-      for (const seed of seeds) expect([seed, tripOfSeed(seed).wrong]).toEqual([seed, null]);
+      for (const seed of seeds) expect([seed, roundTripSeed(seed).wrong]).toEqual([seed, null]);
     });
 });

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { ENGINE_VERSION } from '../src/core/trace/version.ts';
-import { corpusFiles } from './corpus.ts';
+import { generateCorpusFiles } from './corpus.ts';
 
 const defaultFolder = fileURLToPath(new URL(`released/engine-${ENGINE_VERSION}`, import.meta.url));
 const [folder = defaultFolder] = parseArgs({ allowPositionals: true }).positionals;
@@ -13,7 +13,7 @@ if (existsSync(folder)) {
   console.error(`${folder} already exists. Delete it first, but only if engine ${ENGINE_VERSION} has not been released.`);
   process.exit(1);
 }
-const files = [...corpusFiles()];
+const files = [...generateCorpusFiles()];
 for (const { name, text } of files) {
   const path = join(folder, name);
   mkdirSync(dirname(path), { recursive: true });

@@ -1,4 +1,4 @@
 // CLI entry point for `npm run synod`. Exit codes are stable, and are documented in the help and in docs/reference/cli.md.
-import { commandLine } from '../src/cli/main.ts';
+import { runCommandLine } from '../src/cli/main.ts';
 
-await commandLine('npm run synod --');
+await runCommandLine('npm run synod --');

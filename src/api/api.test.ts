@@ -1,7 +1,7 @@
 // Tests the package's public API. e2e/package.spec.ts runs the manual's example against the installed package.
 import { describe, expect, it } from 'vitest';
-import { WORLDS } from '../core/scenario/worlds.ts';
-import { courseOf, execute } from '../core/trace/exports/executed.ts';
+import { BUILT_IN_SCENARIOS } from '../core/scenario/worlds.ts';
+import { toLinearRun, executeLinearRun } from '../core/trace/exports/executed.ts';
 import { readTrace } from '../core/trace/trace-file.ts';
 import { makeWorld, type World } from './index.ts';
 
@@ -13,14 +13,14 @@ function stepUntil(world: World, condition: string): void {
 
 describe('World API', () => {
   it('produces the same events and state on every run', () => {
-    const told = [0, 1].map(() => {
+    const runs = [0, 1].map(() => {
       const world = makeWorld(CLUSTER);
       const texts: string[] = [];
       while (!world.is('leader')) texts.push(world.step()!.text);
       return { texts, state: world.read(), events: world.events };
     });
-    expect(told[0]).toEqual(told[1]);
-    expect(told[0]!.texts).toHaveLength(told[0]!.events);
+    expect(runs[0]).toEqual(runs[1]);
+    expect(runs[0]!.texts).toHaveLength(runs[0]!.events);
   });
 
   it('reports the state of nodes, logs and messages', () => {
@@ -81,14 +81,14 @@ describe('World API', () => {
     const read = readTrace(world.trace());
     if (!read.ok) throw new Error(read.error);
     const { run, digests } = read.value;
-    const again = [...execute(courseOf(run))].at(-1)!.world;
-    expect([run.title, digests.get(0)]).toEqual(['Three', [{ event: again.events, digest: again.digest() }]]);
-    expect(again.events).toBe(world.events);
+    const replayed = [...executeLinearRun(toLinearRun(run))].at(-1)!.world;
+    expect([run.title, digests.get(0)]).toEqual(['Three', [{ event: replayed.events, digest: replayed.digest() }]]);
+    expect(replayed.events).toBe(world.events);
     expect(readTrace(makeWorld().trace())).toMatchObject({ ok: true });
   });
 
   it('opens every built-in scenario', () => {
-    for (const { id } of WORLDS) expect([id, makeWorld(`world:${id}`).events > 0]).toEqual([id, true]);
+    for (const { id } of BUILT_IN_SCENARIOS) expect([id, makeWorld(`world:${id}`).events > 0]).toEqual([id, true]);
   });
 
   it('throws descriptive errors for invalid or impossible input', () => {

@@ -1,32 +1,32 @@
 // Converts a running world to the public `State` type, using the same projections as the page.
-import { nameOf, type Slot } from '../base/units.ts';
-import type { Runner } from '../core/scenario/runner.ts';
+import { formatAddress, type Slot } from '../base/units.ts';
+import type { ScenarioRunner } from '../core/scenario/runner.ts';
 import { printMessage } from '../core/sim/messages/table.ts';
 import type { CellFrame, LogFrame } from '../core/view/frame.ts';
-import { MAX_SLOTS, projectLog } from '../core/view/project-log.ts';
-import { leaderOf, projectNode } from '../core/view/project-node.ts';
-import { viewOf } from '../core/view/protocol-view.ts';
+import { MAX_VISIBLE_SLOTS, projectLog } from '../core/view/project-log.ts';
+import { projectLeader, projectNode } from '../core/view/project-node.ts';
+import { protocolViewOf } from '../core/view/protocol-view.ts';
 import type { LogSlot, NodeState, State } from './index.ts';
 
-export function readState(runner: Runner): State {
+export function readPublicState(runner: ScenarioRunner): State {
   const { world } = runner;
-  const logs = [...stretches(runner)];
-  const leader = leaderOf(world);
+  const logs = [...logChunks(runner)];
+  const leader = projectLeader(world);
   return {
     events: world.events,
     at: runner.clock,
-    leader: leader === null ? null : nameOf(leader.node),
+    leader: leader === null ? null : formatAddress(leader.node),
     nodes: world.nodes.map((n, i): NodeState => {
       const { status, role, promised, commitIndex, appliedIndex } = projectNode(world, n, []);
       const log = logs.flatMap(({ first, rows }) => slotsOf(first, rows[i]!.cells));
       const values = status === 'crashed' ? [] : n.node.machine.contents().map(([key, value]) => [key, value] as const);
-      const known = { status, role, promised: promised?.text ?? null, commitIndex, appliedIndex };
-      return { name: nameOf(n.id), ...known, log, values: Object.fromEntries(values) };
+      const fields = { status, role, promised: promised?.text ?? null, commitIndex, appliedIndex };
+      return { name: formatAddress(n.id), ...fields, log, values: Object.fromEntries(values) };
     }),
     chosen: logs.flatMap(({ first, truth }) => slotsOf(first, truth).map(({ slot, entry }) => ({ slot, entry }))),
     messages: world.flights().map(({ from, to, message, sentAt, arrivesAt }) => ({
-      from: nameOf(from),
-      to: nameOf(to),
+      from: formatAddress(from),
+      to: formatAddress(to),
       type: message.type,
       text: printMessage(message),
       sentAt,
@@ -36,11 +36,11 @@ export function readState(runner: Runner): State {
 }
 
 /** Yields the log in chunks of up to `MAX_VISIBLE_SLOTS`, starting at the first slot that some node still has. */
-function* stretches({ world, checks }: Runner): Generator<LogFrame> {
-  const { last } = viewOf(world).extent(world);
-  const cut = Math.min(...world.nodes.map((n) => n.node.log.floor));
-  for (let first = cut + 1; first <= last; first += MAX_SLOTS)
-    yield projectLog(world, { firstSlot: first, slots: Math.min(MAX_SLOTS, last - first + 1) }, checks).log;
+function* logChunks({ world, checks }: ScenarioRunner): Generator<LogFrame> {
+  const { last } = protocolViewOf(world).extent(world);
+  const minFloor = Math.min(...world.nodes.map((n) => n.node.log.floor));
+  for (let first = minFloor + 1; first <= last; first += MAX_VISIBLE_SLOTS)
+    yield projectLog(world, { firstSlot: first, slots: Math.min(MAX_VISIBLE_SLOTS, last - first + 1) }, checks).log;
 }
 
 function slotsOf(first: Slot, cells: readonly CellFrame[]): LogSlot[] {

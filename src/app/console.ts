@@ -3,38 +3,38 @@ import * as actions from '../ui/state/actions.ts';
 import { engine } from '../ui/state/engine.ts';
 import { latestFrame, virtualNow } from '../ui/state/frame-source.ts';
 import { useRunState } from '../ui/state/run-state.ts';
-import type { StandAloneOptions } from '../features/export/state/stand-alone.ts';
+import type { StandaloneOptions } from '../features/export/state/stand-alone.ts';
 import type { DescribedEvent } from '../core/narration/described.ts';
 import type { Frame } from '../core/view/frame.ts';
-import type { Replies, RunFrame } from '../runtime/host/protocol.ts';
+import type { EngineReplies, RunFrame } from '../runtime/host/protocol.ts';
 
 export interface SynodConsole {
   /** Whether startup is complete: a run is shown, the URL has been applied, and any autoplay has begun. */
   ready(): boolean;
   /** Returns the digest and event at the playhead, and whether every simulated disk matches its stored rows. */
-  digest(): Promise<Replies['digest']>;
+  digest(): Promise<EngineReplies['digest']>;
   frame(): Frame | null;
   run(): RunFrame | null;
   /** The playhead's virtual time, in microseconds. */
   time(): number;
   playing(): boolean;
   events(from: number, count: number): Promise<readonly DescribedEvent[]>;
-  storedRows(node: number, from: number, count: number): Promise<Replies['stored-rows']>;
-  save(): Promise<Replies['save']>;
+  storedRows(node: number, from: number, count: number): Promise<EngineReplies['stored-rows']>;
+  save(): Promise<EngineReplies['save']>;
   /** Returns the HTML of a standalone page that contains this run. */
-  standAlone(options?: StandAloneOptions): Promise<string>;
+  standAlone(options?: StandaloneOptions): Promise<string>;
   /** Advances immediately until the condition holds (see src/core/scenario, Conditions). */
-  runUntil(condition: string): Promise<Replies['run-until']>;
+  runUntil(condition: string): Promise<EngineReplies['run-until']>;
   readonly play: typeof actions.play;
   readonly pause: typeof actions.pause;
   readonly speed: typeof actions.setSpeed;
   readonly step: typeof actions.step;
   readonly seek: typeof actions.seek;
   readonly seekTime: typeof actions.seekTime;
-  readonly toTip: typeof actions.toTip;
-  readonly input: typeof actions.input;
+  readonly toTip: typeof actions.seekToTip;
+  readonly input: typeof actions.sendInput;
   readonly undo: typeof actions.undo;
-  readonly openScenario: typeof actions.openScenario;
+  readonly openScenario: typeof actions.openAndPlayScenario;
   /** Terminates the engine worker abruptly. A new worker resumes from the stored run. */
   killEngine(powerFailure?: boolean): Promise<void>;
 }
@@ -45,20 +45,20 @@ declare global {
   }
 }
 
-async function standAlone(options?: StandAloneOptions): Promise<string> {
-  const { makeStandAlone } = await import('../features/export/state/stand-alone.ts');
+async function exportStandaloneHtml(options?: StandaloneOptions): Promise<string> {
+  const { makeStandalonePage } = await import('../features/export/state/stand-alone.ts');
   const { text } = await engine.request('save');
-  return (await makeStandAlone(text, useRunState.getState().run?.title ?? '', options)).text();
+  return (await makeStandalonePage(text, useRunState.getState().run?.title ?? '', options)).text();
 }
 
 const startUp = { done: false };
 
-export function markStarted(): void {
+export function markStartupComplete(): void {
   startUp.done = true;
 }
 
-export function installConsole(): void {
-  const { play, pause, setSpeed: speed, step, seek, seekTime, toTip, input, undo, openScenario } = actions;
+export function installConsoleApi(): void {
+  const { play, pause, setSpeed: speed, step, seek, seekTime, seekToTip, sendInput, undo, openAndPlayScenario } = actions;
   window.synod = {
     ready: () => startUp.done && useRunState.getState().run !== null && useRunState.getState().frame !== null,
     digest: () => engine.request('digest'),
@@ -69,9 +69,9 @@ export function installConsole(): void {
     events: (from, count) => engine.request('events', { from, count }),
     storedRows: (node, from, count) => engine.request('stored-rows', { node, from, count }),
     save: () => engine.request('save'),
-    standAlone,
+    standAlone: exportStandaloneHtml,
     runUntil: (condition) => engine.request('run-until', { condition, speed: null }),
     killEngine: (powerFailure = false) => engine.restart({ powerFailure }),
-    ...{ play, pause, speed, step, seek, seekTime, toTip, input, undo, openScenario },
+    ...{ play, pause, speed, step, seek, seekTime, toTip: seekToTip, input: sendInput, undo, openScenario: openAndPlayScenario },
   };
 }

@@ -4,21 +4,21 @@ import '../ui/base.css';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { ErrorBoundary } from '../ui/kit/ErrorBoundary.tsx';
-import { keepFocus } from '../ui/kit/focus-back.ts';
+import { installFocusRecovery } from '../ui/kit/focus-back.ts';
 import { Shell } from './shell/Shell.tsx';
-import { installConsole } from './console.ts';
-import { Failure } from './Failure.tsx';
-import { listenToKeys } from './keyboard.ts';
-import { applyLook } from './look.ts';
+import { installConsoleApi } from './console.ts';
+import { FatalErrorScreen } from './Failure.tsx';
+import { installShortcuts } from './keyboard.ts';
+import { applyAppearance } from './look.ts';
 
-export function drawPage(): void {
-  applyLook();
-  listenToKeys();
-  keepFocus();
-  installConsole();
+export function renderApp(): void {
+  applyAppearance();
+  installShortcuts();
+  installFocusRecovery();
+  installConsoleApi();
   createRoot(document.getElementById('root')!).render(
     <StrictMode>
-      <ErrorBoundary fallback={(error, retry) => <Failure error={error} retry={retry} />}>
+      <ErrorBoundary fallback={(error, retry) => <FatalErrorScreen error={error} retry={retry} />}>
         <Shell />
       </ErrorBoundary>
     </StrictMode>,

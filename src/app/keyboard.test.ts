@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { KEY_NAMES, keySpec } from '../ui/state/keys.ts';
+import { SHORTCUT_NAMES, getShortcut } from '../ui/state/keys.ts';
 import type { FlightFrame } from '../core/view/frame.ts';
-import { flightAfter } from './key-acts.ts';
-import { keptBy, readKey, type KeyPress } from './keyboard.ts';
+import { findAdjacentFlight } from './key-acts.ts';
+import { isKeyHandledByElement, matchShortcut, type KeyPress } from './keyboard.ts';
 
 const press = (key: string, more: Partial<KeyPress> = {}): KeyPress => ({
   key,
@@ -17,52 +17,52 @@ const press = (key: string, more: Partial<KeyPress> = {}): KeyPress => ({
 
 describe('matchShortcut', () => {
   it('maps key presses to shortcuts', () => {
-    expect(readKey(press(' '))).toEqual({ act: 'play' });
-    expect(readKey(press('ArrowLeft'))).toEqual({ act: 'back' });
-    expect(readKey(press('M', { shiftKey: true }))).toEqual({ act: 'messageBack' });
-    expect(readKey(press('z', { ctrlKey: true }))).toEqual({ act: 'undo' });
-    expect(readKey(press('z', { metaKey: true }))).toEqual({ act: 'undo' });
-    expect(readKey(press('z'))).toEqual({ act: 'sleep' });
-    expect(readKey(press('F6'))).toEqual({ act: 'panels' });
-    expect(readKey(press('Escape'))).toEqual({ act: 'clear' });
-    expect(KEY_NAMES).toContain('panels');
+    expect(matchShortcut(press(' '))).toEqual({ act: 'play' });
+    expect(matchShortcut(press('ArrowLeft'))).toEqual({ act: 'back' });
+    expect(matchShortcut(press('M', { shiftKey: true }))).toEqual({ act: 'messageBack' });
+    expect(matchShortcut(press('z', { ctrlKey: true }))).toEqual({ act: 'undo' });
+    expect(matchShortcut(press('z', { metaKey: true }))).toEqual({ act: 'undo' });
+    expect(matchShortcut(press('z'))).toEqual({ act: 'sleep' });
+    expect(matchShortcut(press('F6'))).toEqual({ act: 'panels' });
+    expect(matchShortcut(press('Escape'))).toEqual({ act: 'clear' });
+    expect(SHORTCUT_NAMES).toContain('panels');
   });
 
   it('binds no key to two shortcuts', () => {
-    const pressed = KEY_NAMES.map((name) => keySpec(name)).map(
+    const pressed = SHORTCUT_NAMES.map((name) => getShortcut(name)).map(
       ({ key, shift, ctrl }) => `${ctrl ? 'Ctrl ' : ''}${shift ? '⇧ ' : ''}${key}`,
     );
     expect(pressed.filter((key, i) => pressed.indexOf(key) !== i)).toEqual([]);
   });
 
   it('maps digits to nodes, and Shift with digits to drawers', () => {
-    expect(readKey(press('3'))).toEqual({ act: 'node', node: 3 });
-    expect(readKey(press('0'))).toBeNull();
-    expect(readKey(press('!', { code: 'Digit1', shiftKey: true }))).toEqual({ act: 'drawer', drawer: 0 });
-    expect(readKey(press('(', { code: 'Digit8', shiftKey: true }))).toEqual({ act: 'drawer', drawer: 7 });
-    expect(readKey(press(')', { code: 'Digit9', shiftKey: true }))).toEqual({ act: 'drawer', drawer: 8 });
-    expect(readKey(press('=', { code: 'Digit0', shiftKey: true }))).toBeNull();
+    expect(matchShortcut(press('3'))).toEqual({ act: 'node', node: 3 });
+    expect(matchShortcut(press('0'))).toBeNull();
+    expect(matchShortcut(press('!', { code: 'Digit1', shiftKey: true }))).toEqual({ act: 'drawer', drawer: 0 });
+    expect(matchShortcut(press('(', { code: 'Digit8', shiftKey: true }))).toEqual({ act: 'drawer', drawer: 7 });
+    expect(matchShortcut(press(')', { code: 'Digit9', shiftKey: true }))).toEqual({ act: 'drawer', drawer: 8 });
+    expect(matchShortcut(press('=', { code: 'Digit0', shiftKey: true }))).toBeNull();
   });
 
   it('matches symbols regardless of the modifiers that the layout needs', () => {
-    expect(readKey(press('?', { code: 'Slash', shiftKey: true }))).toEqual({ act: 'keys' });
+    expect(matchShortcut(press('?', { code: 'Slash', shiftKey: true }))).toEqual({ act: 'keys' });
     // A German keyboard: / is Shift 7, [ is AltGr 8.
-    expect(readKey(press('/', { code: 'Digit7', shiftKey: true }))).toEqual({ act: 'filter' });
-    expect(readKey(press('[', { code: 'Digit8', ctrlKey: true, altKey: true }))).toEqual({ act: 'slower' });
+    expect(matchShortcut(press('/', { code: 'Digit7', shiftKey: true }))).toEqual({ act: 'filter' });
+    expect(matchShortcut(press('[', { code: 'Digit8', ctrlKey: true, altKey: true }))).toEqual({ act: 'slower' });
   });
 
   it('ignores browser shortcuts', () => {
-    expect(readKey(press('r', { ctrlKey: true }))).toBeNull();
-    expect(readKey(press('s', { metaKey: true }))).toBeNull();
-    expect(readKey(press('ArrowLeft', { altKey: true }))).toBeNull();
-    expect(readKey(press('z', { ctrlKey: true, shiftKey: true }))).toBeNull();
-    expect(readKey(press('e', { ctrlKey: true, altKey: true }))).toBeNull();
+    expect(matchShortcut(press('r', { ctrlKey: true }))).toBeNull();
+    expect(matchShortcut(press('s', { metaKey: true }))).toBeNull();
+    expect(matchShortcut(press('ArrowLeft', { altKey: true }))).toBeNull();
+    expect(matchShortcut(press('z', { ctrlKey: true, shiftKey: true }))).toBeNull();
+    expect(matchShortcut(press('e', { ctrlKey: true, altKey: true }))).toBeNull();
   });
 
   it('auto-repeats only step shortcuts', () => {
-    expect(readKey(press('ArrowRight', { repeat: true }))).toEqual({ act: 'event' });
-    expect(readKey(press('x', { repeat: true }))).toBeNull();
-    expect(readKey(press(' ', { repeat: true }))).toBeNull();
+    expect(matchShortcut(press('ArrowRight', { repeat: true }))).toEqual({ act: 'event' });
+    expect(matchShortcut(press('x', { repeat: true }))).toBeNull();
+    expect(matchShortcut(press(' ', { repeat: true }))).toBeNull();
   });
 });
 
@@ -73,21 +73,21 @@ const inside = (...names: string[]): Pick<Element, 'closest'> => ({
 
 describe('keys reserved by the focused element', () => {
   it('are all keys in menus and dialogs, and all but Escape and F6 in text fields', () => {
-    expect(keptBy(inside('[role=menu]'), 'x', false)).toBe(true);
-    expect(keptBy(inside('[role=dialog]'), 'Escape', false)).toBe(true);
-    expect(keptBy(inside('textarea'), 'x', false)).toBe(true);
-    expect(keptBy(inside('textarea'), 'Escape', false)).toBe(false);
+    expect(isKeyHandledByElement(inside('[role=menu]'), 'x', false)).toBe(true);
+    expect(isKeyHandledByElement(inside('[role=dialog]'), 'Escape', false)).toBe(true);
+    expect(isKeyHandledByElement(inside('textarea'), 'x', false)).toBe(true);
+    expect(isKeyHandledByElement(inside('textarea'), 'Escape', false)).toBe(false);
   });
   it('are the navigation keys on a slider, but not letters', () => {
-    expect(keptBy(inside('[role=slider]'), 'ArrowLeft', false)).toBe(true);
-    expect(keptBy(inside('[role=slider]'), 'Home', true)).toBe(true);
-    expect(keptBy(inside('[role=slider]'), 'x', false)).toBe(false);
+    expect(isKeyHandledByElement(inside('[role=slider]'), 'ArrowLeft', false)).toBe(true);
+    expect(isKeyHandledByElement(inside('[role=slider]'), 'Home', true)).toBe(true);
+    expect(isKeyHandledByElement(inside('[role=slider]'), 'x', false)).toBe(false);
   });
   it('include Space on a button focused by keyboard, but not on a clicked button', () => {
-    expect(keptBy(inside('button'), ' ', false)).toBe(true);
-    expect(keptBy(inside('button'), ' ', true)).toBe(false);
-    expect(keptBy(inside('button'), 'ArrowLeft', false)).toBe(false);
-    expect(keptBy(inside(), ' ', false)).toBe(false);
+    expect(isKeyHandledByElement(inside('button'), ' ', false)).toBe(true);
+    expect(isKeyHandledByElement(inside('button'), ' ', true)).toBe(false);
+    expect(isKeyHandledByElement(inside('button'), 'ArrowLeft', false)).toBe(false);
+    expect(isKeyHandledByElement(inside(), ' ', false)).toBe(false);
   });
 });
 
@@ -99,12 +99,12 @@ describe('findAdjacentFlight', () => {
   ] as FlightFrame[];
   const at = (flight: number) => ({ kind: 'flight', flight }) as const;
   it('cycles through in-flight messages in arrival order', () => {
-    expect(flightAfter(flights, null, 1)).toBe(8);
-    expect(flightAfter(flights, null, -1)).toBe(7);
-    expect(flightAfter(flights, at(8), 1)).toBe(9);
-    expect(flightAfter(flights, at(7), 1)).toBe(8);
-    expect(flightAfter(flights, at(8), -1)).toBe(7);
-    expect(flightAfter(flights, at(99), 1)).toBe(8);
-    expect(flightAfter([], null, 1)).toBeNull();
+    expect(findAdjacentFlight(flights, null, 1)).toBe(8);
+    expect(findAdjacentFlight(flights, null, -1)).toBe(7);
+    expect(findAdjacentFlight(flights, at(8), 1)).toBe(9);
+    expect(findAdjacentFlight(flights, at(7), 1)).toBe(8);
+    expect(findAdjacentFlight(flights, at(8), -1)).toBe(7);
+    expect(findAdjacentFlight(flights, at(99), 1)).toBe(8);
+    expect(findAdjacentFlight([], null, 1)).toBeNull();
   });
 });

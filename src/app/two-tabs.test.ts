@@ -1,28 +1,28 @@
 // Simulates tabs that share one browser profile. Each tab has its own module instances and engine, and uses the real stores.
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { WORLDS } from '../core/scenario/worlds.ts';
-import { openLibrary } from '../runtime/storage/browser.ts';
-import { answerRescue } from '../features/runs/job/rescue-requests.ts';
-import { makeRouter } from '../runtime/host/router.ts';
-import type { KeptRun, RunFrame, StartFrom } from '../runtime/host/protocol.ts';
-import type { ToRescue } from '../features/runs/job/rescue-protocol.ts';
+import { BUILT_IN_SCENARIOS } from '../core/scenario/worlds.ts';
+import { openBrowserLibrary } from '../runtime/storage/browser.ts';
+import { handleRescueRequest } from '../features/runs/job/rescue-requests.ts';
+import { makeEngineRouter } from '../runtime/host/router.ts';
+import type { StoredRunSummary, RunFrame, RunStartOptions } from '../runtime/host/protocol.ts';
+import type { RescueWorkerRequest } from '../features/runs/job/rescue-protocol.ts';
 import type { EngineListener, WorkerLike } from '../ui/state/engine.ts';
-import { resetProfile } from '../ui/state/storage-testing.ts';
+import { resetBrowserProfile } from '../ui/state/storage-testing.ts';
 
 const downloads: Blob[] = [];
-vi.doMock('./download.ts', () => ({ download: vi.fn(), downloadFile: (_: string, file: Blob) => downloads.push(file) }));
-const askRunStorage = vi.fn((request: ToRescue) => answerRescue({ ...request, home: '/' }));
-vi.doMock('./run-storage.ts', () => ({ askRunStorage }));
+vi.doMock('../ui/state/download.ts', () => ({ downloadText: vi.fn(), downloadFile: (_: string, file: Blob) => downloads.push(file) }));
+const requestRunStorage = vi.fn((request: RescueWorkerRequest) => handleRescueRequest({ ...request, home: '/' }));
+vi.doMock('../features/runs/state/run-storage.ts', () => ({ requestRunStorage }));
 
-const CALM = WORLDS.find((w) => w.id === 'calm')!;
+const CALM = BUILT_IN_SCENARIOS.find((w) => w.id === 'calm')!;
 const WORLD = { title: CALM.title, scenario: CALM.text };
 
 /** Creates a fake worker that, like a real one, drops undelivered messages when terminated. */
 function makeWorker(): WorkerLike {
   let alive = true;
-  const host = makeRouter({
-    openLibrary,
+  const host = makeEngineRouter({
+    openLibrary: openBrowserLibrary,
     post: (data) => worker.onmessage?.({ data } as MessageEvent),
     now: () => 0,
     sleep: () => new Promise((resolve) => setImmediate(resolve)),
@@ -37,7 +37,7 @@ function makeWorker(): WorkerLike {
   return worker;
 }
 
-async function openTab(start: StartFrom = { fresh: true }) {
+async function openTab(start: RunStartOptions = { fresh: true }) {
   vi.resetModules();
   const events = new EventTarget();
   const modules = {
@@ -51,24 +51,24 @@ async function openTab(start: StartFrom = { fresh: true }) {
     ...(await import('../ui/state/run-state.ts')),
     ...(await import('../features/runs/state/runs.ts')),
   };
-  const { engine, useRunState, useOwnLessons, content } = modules;
+  const { engine, useRunState, useUserLessons, contentStore } = modules;
   vi.stubGlobal('window', events);
-  await modules.startContent();
+  await modules.initContentStore();
   const listener: EngineListener = {
-    said: (message) => void (message.type === 'run' && useRunState.setState({ run: message.run })),
+    onMessage: (message) => void (message.type === 'run' && useRunState.setState({ run: message.run })),
     state: () => undefined,
   };
   await engine.begin(makeWorker, listener, () => ({ fallback: WORLD, powerFailure: false, home: '/', ...start }));
   await engine.request('digest');
   closers.push(async () => {
     engine.end();
-    await content.sync();
+    await contentStore.sync();
   });
   return {
     ...modules,
     events,
     run: (): RunFrame => useRunState.getState().run!,
-    lessons: () => useOwnLessons.getState().lessons,
+    lessons: () => useUserLessons.getState().lessons,
     notice: () => useRunState.getState().notices.at(-1)!,
   };
 }
@@ -76,7 +76,7 @@ type Tab = Awaited<ReturnType<typeof openTab>>;
 
 /** Closes the tab right after `lastAction`, before any of its asynchronous writes, and opens it again. */
 function reload(tab: Tab, lastAction: () => void = () => undefined): Promise<Tab> {
-  tab.content.sync = () => Promise.resolve(false);
+  tab.contentStore.sync = () => Promise.resolve(false);
   lastAction();
   tab.engine.end();
   return openTab({ wanted: tab.run().id, left: [tab.run().token] });
@@ -85,9 +85,9 @@ function reload(tab: Tab, lastAction: () => void = () => undefined): Promise<Tab
 const closers: (() => Promise<void>)[] = [];
 async function newProfile(): Promise<void> {
   for (const close of closers.splice(0)) await close();
-  resetProfile();
+  resetBrowserProfile();
 }
-beforeEach(resetProfile);
+beforeEach(resetBrowserProfile);
 afterEach(newProfile);
 
 async function backUp(tab: Tab): Promise<Blob> {
@@ -96,7 +96,7 @@ async function backUp(tab: Tab): Promise<Blob> {
 }
 
 /** Model of all content that the user has created and not deleted. */
-class Expected {
+class ExpectedContent {
   readonly lessons = new Set<string>();
   /** Texts that each stored run must contain, keyed by run ID and then by field. */
   readonly runs = new Map<string, Record<string, string>>();
@@ -109,13 +109,13 @@ class Expected {
   }
 
   async check(tab: Tab): Promise<void> {
-    await tab.content.sync();
+    await tab.contentStore.sync();
     expect(tab.lessons().map((lesson) => lesson.text)).toEqual(expect.arrayContaining([...this.lessons]));
-    const { lessons, practised } = tab.useChoices.getState();
+    const { lessons, practised } = tab.useUiState.getState();
     expect([lessons['gaps']?.answers ?? {}, practised['A1']?.right ?? 0]).toEqual([this.answers, this.attempts]);
     expect((await tab.engine.request('runs')).map((run) => run.id)).toEqual(expect.arrayContaining([...this.runs.keys()]));
     for (const [id, fields] of this.runs) {
-      const run = (await openLibrary('/').read(id))!;
+      const run = (await openBrowserLibrary('/').read(id))!;
       for (const text of Object.values(fields)) expect(JSON.stringify([run, [...run.journal]])).toContain(text);
     }
   }
@@ -123,29 +123,29 @@ class Expected {
 
 interface Step {
   readonly tab: Tab;
-  readonly expected: Expected;
+  readonly expected: ExpectedContent;
   /** A text that no other step uses. */
   readonly text: string;
-  readonly pick: <T>(among: readonly T[]) => T | undefined;
-  readonly closedRun: () => Promise<Parameters<Tab['removeRun']>[0] | undefined>;
+  readonly pick: <T>(items: readonly T[]) => T | undefined;
+  readonly closedRun: () => Promise<Parameters<Tab['deleteRunWithUndo']>[0] | undefined>;
   readonly reopen: (lastAction: () => void) => Promise<void>;
 }
 
 function addLesson({ tab, expected, text }: Step): void {
-  tab.addOwnLesson({ name: 'mine', text });
+  tab.addUserLesson({ name: 'mine', text });
   expected.lessons.add(text);
 }
 
 function editLesson({ tab, expected, text, pick }: Step): void {
   const lesson = pick(tab.lessons());
   if (lesson === undefined) return;
-  tab.editOwnLesson(lesson, lesson.name, text);
+  tab.editUserLesson(lesson, lesson.name, text);
   expected.lessons.add(text).delete(lesson.text);
 }
 
 function writeNotes({ tab, expected, text }: Step): Promise<unknown> {
   expected.inRun(tab.run().id, 'notes', text);
-  return tab.keepAbout(tab.run(), '', '', text);
+  return tab.saveRunMetadata(tab.run(), '', '', text);
 }
 
 const ACTIONS: Readonly<Record<string, (step: Step) => unknown>> = {
@@ -156,19 +156,19 @@ const ACTIONS: Readonly<Record<string, (step: Step) => unknown>> = {
   deleteLesson({ tab, expected, pick }) {
     const lesson = pick(tab.lessons());
     if (lesson === undefined) return;
-    tab.deleteOwnLesson(lesson.id, lesson.name);
+    tab.deleteUserLesson(lesson.id, lesson.name);
     if (pick([true, false])) tab.notice().action!.run();
     else expected.lessons.delete(lesson.text);
   },
   answer({ tab, expected, text }) {
     expected.answers[text] = 1;
     expected.attempts++;
-    tab.useChoices.setState((c) => {
+    tab.useUiState.setState((c) => {
       (c.lessons['gaps'] ??= { stop: 0, answers: {}, done: false }).answers[text] = 1;
       (c.practised['A1'] ??= { right: 0, wrong: 0 }).right++;
     });
   },
-  hearOtherTab: ({ tab }) => tab.content.sync(),
+  hearOtherTab: ({ tab }) => tab.contentStore.sync(),
   async act({ tab, expected }) {
     await tab.engine.request('input', { input: { kind: 'power-failure' } });
     expected.inRun(tab.run().id, 'input', 'power-failure');
@@ -187,16 +187,16 @@ const ACTIONS: Readonly<Record<string, (step: Step) => unknown>> = {
   },
   async openRun({ tab, closedRun }) {
     const run = await closedRun();
-    if (run !== undefined) expect(await tab.openRun(run)).toBe(true);
+    if (run !== undefined) expect(await tab.openListedRun(run)).toBe(true);
   },
   async deleteRun({ tab, expected, pick, closedRun }) {
     const run = await closedRun();
     if (run === undefined) return;
-    await tab.removeRun(run);
-    expect(await openLibrary('/').read(run.id)).toBeNull();
+    await tab.deleteRunWithUndo(run);
+    expect(await openBrowserLibrary('/').read(run.id)).toBeNull();
     if (pick([true, false])) return void expected.runs.delete(run.id);
     tab.notice().action!.run();
-    await new Promise((listed) => tab.useRuns.subscribe(listed));
+    await new Promise((listed) => tab.useStoredRuns.subscribe(listed));
   },
   async backUpOrRestore({ tab, expected }) {
     if (expected.backup === null) expected.backup = await backUp(tab);
@@ -210,27 +210,27 @@ it('preserves all undeleted user content, in storage and in a backup', async () 
     fc.asyncProperty(fc.noBias(fc.array(step, { minLength: 40, maxLength: 40 })), async (steps) => {
       await newProfile();
       const tabs = [await openTab(), await openTab()];
-      const expected = new Expected();
+      const expected = new ExpectedContent();
       for (const [i, [which, action, choice]] of steps.entries()) {
         const tab = tabs[which]!;
-        const pick: Step['pick'] = (among) => among[choice % among.length];
+        const pick: Step['pick'] = (items) => items[choice % items.length];
         await ACTIONS[action]!({
           tab,
           expected,
           pick,
           text: `text-${i}-end`,
-          closedRun: async () => pick((await openLibrary('/').all()).filter(({ id }) => tabs.every((t) => t.run().id !== id))),
+          closedRun: async () => pick((await openBrowserLibrary('/').all()).filter(({ id }) => tabs.every((t) => t.run().id !== id))),
           reopen: async (lastAction) => void (tabs[which] = await reload(tab, lastAction)),
         });
       }
       for (const tab of tabs) await expected.check(tab);
       const file = await backUp(tabs[0]!);
       await newProfile();
-      const elsewhere = await openTab();
-      await elsewhere.restoreBackup(file, 'backup.json');
-      await expected.check(elsewhere);
-      await elsewhere.restoreBackup(file, 'backup.json');
-      expect(elsewhere.notice().text).toBe('This browser already has everything in the backup.');
+      const freshTab = await openTab();
+      await freshTab.restoreBackup(file, 'backup.json');
+      await expected.check(freshTab);
+      await freshTab.restoreBackup(file, 'backup.json');
+      expect(freshTab.notice().text).toBe('This browser already has everything in the backup.');
     }),
     { numRuns: 5, endOnFailure: true },
   );
@@ -238,11 +238,11 @@ it('preserves all undeleted user content, in storage and in a backup', async () 
 
 it('keeps the preferences of both tabs, and shares the theme but not the drawer', async () => {
   const [a, b] = [await openTab(), await openTab()];
-  a.useChoices.setState({ theme: 'dark', drawer: 'help' });
-  b.useChoices.setState({ hints: false });
+  a.useUiState.setState({ theme: 'dark', drawer: 'help' });
+  b.useUiState.setState({ hints: false });
   b.events.dispatchEvent(Object.assign(new Event('storage'), { key: 'synod.choices' }));
-  expect(b.useChoices.getState()).toMatchObject({ theme: 'dark', hints: false, drawer: null });
-  expect((await reload(a)).useChoices.getState()).toMatchObject({ theme: 'dark', hints: false });
+  expect(b.useUiState.getState()).toMatchObject({ theme: 'dark', hints: false, drawer: null });
+  expect((await reload(a)).useUiState.getState()).toMatchObject({ theme: 'dark', hints: false });
 });
 
 it('restores a bookmark typed just before closing, but never over a newer text', async () => {
@@ -250,20 +250,20 @@ it('restores a bookmark typed just before closing, but never over a newer text',
   const bookmark = await first.engine.request('put-bookmark', { bookmark: { branch: 1, event: 0, title: 'Start', text: '' } });
   let drafts = {};
   const second = await reload(first, () => {
-    void first.keepBookmark(bookmark, { title: 'Start', text: 'typed', question: null });
+    void first.saveBookmark(bookmark, { title: 'Start', text: 'typed', question: null });
     drafts = { ...localStorage };
   });
   expect(second.run().bookmarks[0]!.text).toBe('typed');
-  await second.keepBookmark(bookmark, { title: 'Start', text: 'newer', question: null });
+  await second.saveBookmark(bookmark, { title: 'Start', text: 'newer', question: null });
   expect((await reload(second, () => Object.assign(localStorage, drafts))).run().bookmarks[0]!.text).toBe('newer');
 });
 
 it('asks again before deleting a run that cannot be copied for undo', async () => {
   const tab = await openTab();
   await tab.engine.request('open-scenario', WORLD);
-  const listRuns = (): Promise<readonly KeptRun[]> => tab.engine.request('runs');
-  askRunStorage.mockResolvedValueOnce({ error: 'The worker could not be loaded.' });
-  await tab.removeRun((await listRuns()).find(({ id }) => id !== tab.run().id)!);
+  const listRuns = (): Promise<readonly StoredRunSummary[]> => tab.engine.request('runs');
+  requestRunStorage.mockResolvedValueOnce({ error: 'The worker could not be loaded.' });
+  await tab.deleteRunWithUndo((await listRuns()).find(({ id }) => id !== tab.run().id)!);
   expect(await listRuns()).toHaveLength(2);
   tab.notice().action!.run();
   await expect.poll(listRuns).toHaveLength(1);
@@ -275,47 +275,47 @@ describe('user lessons', () => {
     for (const text of ['# A', '# A b', '# A b c']) {
       localStorage.setItem('synod.lessons', JSON.stringify({ state: { lessons: [{ id: 'own-1', name: 'a', text }] } }));
       tab.events.dispatchEvent(Object.assign(new Event('storage'), { key: 'synod.lessons' }));
-      await tab.content.sync();
+      await tab.contentStore.sync();
     }
     tab.events.dispatchEvent(new Event('focus'));
-    await tab.content.sync();
+    await tab.contentStore.sync();
     expect(tab.lessons().map(({ text }) => text)).toEqual(['# A b c']);
   });
 
   it('are not limited in number', async () => {
     const tab = await openTab();
-    for (let i = 0; i < 51; i++) tab.addOwnLesson({ name: `l${i}`, text: `# ${i}` });
+    for (let i = 0; i < 51; i++) tab.addUserLesson({ name: `l${i}`, text: `# ${i}` });
     expect((await reload(tab)).lessons()).toHaveLength(51);
   });
 
   it('are replaced by a file without confirmation only if they were never edited', async () => {
     const tab = await openTab();
     const plan = (name: string, text: string): string => tab.planLessonImport(name, text).action;
-    const id = tab.addOwnLesson({ name: 'a', text: '# A\none', imported: true });
-    tab.addOwnLesson({ name: tab.UNTITLED, text: 'x', imported: true });
-    expect([plan('a', '# A\r\none'), plan('a', '# A\ntwo'), plan('a', '# A?'), plan(tab.UNTITLED, 'y')]).toEqual([
+    const id = tab.addUserLesson({ name: 'a', text: '# A\none', imported: true });
+    tab.addUserLesson({ name: tab.UNTITLED_LESSON_NAME, text: 'x', imported: true });
+    expect([plan('a', '# A\r\none'), plan('a', '# A\ntwo'), plan('a', '# A?'), plan(tab.UNTITLED_LESSON_NAME, 'y')]).toEqual([
       'open',
       'replace',
       'ask',
       'add',
     ]);
-    tab.editOwnLesson(tab.ownLesson(id)!, 'a', '# A\nedited');
-    tab.replaceOwnLesson(tab.ownLesson(id)!, '# A\none', 'a.md');
+    tab.editUserLesson(tab.findUserLesson(id)!, 'a', '# A\nedited');
+    tab.replaceUserLesson(tab.findUserLesson(id)!, '# A\none', 'a.md');
     tab.notice().action!.run();
-    expect([tab.ownLesson(id)!.text, plan('a', '# A\none')]).toEqual(['# A\nedited', 'ask']);
+    expect([tab.findUserLesson(id)!.text, plan('a', '# A\none')]).toEqual(['# A\nedited', 'ask']);
   });
 
   it('keep their own answers when a backup has another lesson with the same ID', async () => {
     const profileWith = async (text: string, stop: number): Promise<Tab> => {
       await newProfile();
       const tab = await openTab();
-      tab.content.edit('lesson/own-1', null, { name: text, text });
-      tab.content.edit('progress/own-1', null, { stop, answers: {}, done: false });
+      tab.contentStore.edit('lesson/own-1', null, { name: text, text });
+      tab.contentStore.edit('progress/own-1', null, { stop, answers: {}, done: false });
       return tab;
     };
     const file = await backUp(await profileWith('home', 5));
     const tab = await profileWith('office', 2);
     await tab.restoreBackup(file, 'backup.json');
-    expect(tab.lessons().map(({ id, text }) => `${text} ${tab.useChoices.getState().lessons[id]?.stop}`)).toEqual(['office 2', 'home 5']);
+    expect(tab.lessons().map(({ id, text }) => `${text} ${tab.useUiState.getState().lessons[id]?.stop}`)).toEqual(['office 2', 'home 5']);
   });
 });

@@ -5,7 +5,7 @@ const SIZE = 1 << SHIFT;
 const MASK = SIZE - 1;
 
 /** A growable, zero-indexed array whose clones share unmodified chunks. Mutable; copy with `clone()`. */
-export class Chunked<T> {
+export class ChunkedArray<T> {
   /** Chunks starting at chunk number `first`. Earlier chunks are discarded and add nothing to the cost of cloning. */
   private chunks: (T | undefined)[][] = [];
   private first = 0;
@@ -28,7 +28,7 @@ export class Chunked<T> {
     const c = index >> SHIFT;
     if (c < this.first) return;
     while (this.first + this.chunks.length <= c) this.chunks.push([]);
-    this.mine(c)[index & MASK] = value;
+    this.writableChunk(c)[index & MASK] = value;
     if (index >= this.count) this.count = index + 1;
   }
 
@@ -39,28 +39,28 @@ export class Chunked<T> {
   /** Removes all items at index `length` and above. */
   truncate(length: number): void {
     if (length >= this.count) return;
-    const keep = (length + MASK) >> SHIFT;
+    const chunkCount = (length + MASK) >> SHIFT;
     this.count = length;
     if (length >> SHIFT < this.first) [this.first, this.chunks] = [length >> SHIFT, [[]]]; // The new end lies in a discarded chunk.
-    this.chunks.length = keep - this.first;
-    if ((length & MASK) !== 0) this.mine(keep - 1).length = length & MASK;
-    if (this.sharedBelow > keep) this.sharedBelow = keep;
-    for (const c of this.own) if (c >= keep) this.own.delete(c);
+    this.chunks.length = chunkCount - this.first;
+    if ((length & MASK) !== 0) this.writableChunk(chunkCount - 1).length = length & MASK;
+    if (this.sharedBelow > chunkCount) this.sharedBelow = chunkCount;
+    for (const c of this.own) if (c >= chunkCount) this.own.delete(c);
   }
 
   /** Discards all items below `index` without changing the length. Discarded items read as undefined. */
   forget(index: number): void {
     const end = Math.min(index, this.count);
-    const whole = end >> SHIFT;
-    for (; this.first < whole; this.first++) {
+    const endChunk = end >> SHIFT;
+    for (; this.first < endChunk; this.first++) {
       this.chunks.shift();
       this.own.delete(this.first);
     }
-    if (whole === this.first && (end & MASK) !== 0) this.mine(whole).fill(undefined, 0, end & MASK);
+    if (endChunk === this.first && (end & MASK) !== 0) this.writableChunk(endChunk).fill(undefined, 0, end & MASK);
   }
 
-  clone(): Chunked<T> {
-    const copy = new Chunked<T>();
+  clone(): ChunkedArray<T> {
+    const copy = new ChunkedArray<T>();
     copy.chunks = this.chunks.slice();
     copy.first = this.first;
     copy.count = this.count;
@@ -69,7 +69,7 @@ export class Chunked<T> {
     return copy;
   }
 
-  private mine(c: number): (T | undefined)[] {
+  private writableChunk(c: number): (T | undefined)[] {
     const i = c - this.first;
     if (c < this.sharedBelow && !this.own.has(c)) {
       this.own.add(c);

@@ -1,5 +1,5 @@
 // Equality and checksums of JSON values, independent of the order of object keys.
-import { digestText, printDigest } from './digest.ts';
+import { digestText, formatDigest } from './digest.ts';
 
 const sortKeys = (_key: string, value: unknown): unknown =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
@@ -11,4 +11,4 @@ const canonicalJson = (value: unknown): string => JSON.stringify(value ?? null, 
 export const equalJson = (a: unknown, b: unknown): boolean => a === b || canonicalJson(a) === canonicalJson(b);
 
 /** Returns a checksum of 14 hexadecimal digits. Backup files contain fingerprints, so the result must never change. */
-export const fingerprint = (value: unknown): string => printDigest(digestText(canonicalJson(value)));
+export const fingerprint = (value: unknown): string => formatDigest(digestText(canonicalJson(value)));

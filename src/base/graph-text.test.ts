@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { readGraph, shapesIn, writeGraph } from './graph-text.ts';
+import { deserializeGraph, listObjectShapes, serializeGraph } from './graph-text.ts';
 
 class Point {
   private x = 1;
@@ -11,7 +11,7 @@ class Point {
   }
 }
 const CLASSES = { Point };
-const again = (value: unknown): unknown => readGraph(writeGraph(value, CLASSES), CLASSES);
+const roundTrip = (value: unknown): unknown => deserializeGraph(serializeGraph(value, CLASSES), CLASSES);
 
 describe('object graph serialization', () => {
   it('round-trips arbitrary data', () => {
@@ -31,7 +31,7 @@ describe('object graph serialization', () => {
     })).any;
     fc.assert(
       fc.property(value, (v) => {
-        expect(again(v)).toStrictEqual(v);
+        expect(roundTrip(v)).toStrictEqual(v);
       }),
     );
   });
@@ -40,7 +40,7 @@ describe('object graph serialization', () => {
     const point = new Point().moved(2);
     point.next = new Point();
     point.next.next = point;
-    const found = again({ a: point, b: [point] }) as { a: Point; b: Point[] };
+    const found = roundTrip({ a: point, b: [point] }) as { a: Point; b: Point[] };
     expect(found.a).toBeInstanceOf(Point);
     expect(found.b[0]).toBe(found.a);
     expect(found.a.next!.next).toBe(found.a);
@@ -48,11 +48,18 @@ describe('object graph serialization', () => {
   });
 
   it('rejects functions and instances of unknown classes', () => {
-    expect(() => writeGraph({ f: () => 1 }, CLASSES)).toThrow(/a graph holds data/);
-    expect(() => writeGraph([new Point()], {})).toThrow(/known classes only/);
+    expect(() => serializeGraph({ f: () => 1 }, CLASSES)).toThrow(/a graph holds data/);
+    expect(() => serializeGraph([new Point()], {})).toThrow(/known classes only/);
   });
 
   it('lists the object shapes in a serialized graph', () => {
-    expect(shapesIn(writeGraph([{ a: 1, b: { a: 2 } }, new Point()], CLASSES))).toEqual([' a', ' a b', 'Map', 'Point x next', 'Set', '[]']);
+    expect(listObjectShapes(serializeGraph([{ a: 1, b: { a: 2 } }, new Point()], CLASSES))).toEqual([
+      ' a',
+      ' a b',
+      'Map',
+      'Point x next',
+      'Set',
+      '[]',
+    ]);
   });
 });

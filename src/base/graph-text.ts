@@ -4,10 +4,10 @@
 import { assert } from './assert.ts';
 
 /** The serializable classes, keyed by their name in the serialized text. */
-export type Classes = Readonly<Record<string, new (...args: never[]) => object>>;
+export type ClassRegistry = Readonly<Record<string, new (...args: never[]) => object>>;
 
 /** An object's class or container type, followed by its field names. */
-type Shape = readonly [kind: string, ...fields: string[]];
+type ObjectShape = readonly [kind: string, ...fields: string[]];
 
 const PLAIN = '';
 const ARRAY = '[]';
@@ -15,7 +15,7 @@ const MAP = 'Map';
 const SET = 'Set';
 
 /** Values that JSON cannot represent. */
-const ODD: readonly (readonly [string, unknown])[] = [
+const SPECIAL_VALUES: readonly (readonly [string, unknown])[] = [
   ['undefined', undefined],
   ['NaN', NaN],
   ['Infinity', Infinity],
@@ -27,11 +27,11 @@ const ODD: readonly (readonly [string, unknown])[] = [
 // object visited. Special values are written as ['NaN'] and so on.
 
 /** @throws AssertionFailure if the graph contains a function or an instance of an unknown class. */
-export function writeGraph(root: unknown, classes: Classes): string {
+export function serializeGraph(root: unknown, classes: ClassRegistry): string {
   const names = new Map<object, string>(Object.entries(classes).map(([name, c]) => [c.prototype as object, name]));
-  const met = new Map<object, number>();
+  const visited = new Map<object, number>();
   const shapes = new Map<string, number>();
-  const shapeOf = (shape: Shape): number => {
+  const shapeOf = (shape: ObjectShape): number => {
     const key = shape.join(' ');
     let n = shapes.get(key);
     if (n === undefined) shapes.set(key, (n = shapes.size));
@@ -39,17 +39,17 @@ export function writeGraph(root: unknown, classes: Classes): string {
   };
   const containers = { [ARRAY]: shapeOf([ARRAY]), [MAP]: shapeOf([MAP]), [SET]: shapeOf([SET]) };
   const write = (value: unknown): unknown => {
-    if (typeof value === 'number') return Number.isFinite(value) && !Object.is(value, -0) ? value : odd(value);
-    if (value === undefined) return odd(value);
+    if (typeof value === 'number') return Number.isFinite(value) && !Object.is(value, -0) ? value : encodeSpecialValue(value);
+    if (value === undefined) return encodeSpecialValue(value);
     if (typeof value !== 'object' || value === null) {
       assert(typeof value !== 'function' && typeof value !== 'symbol' && typeof value !== 'bigint', 'a graph holds data', {
         value: String(value),
       });
       return value;
     }
-    const known = met.get(value);
+    const known = visited.get(value);
     if (known !== undefined) return [-1 - known];
-    met.set(value, met.size);
+    visited.set(value, visited.size);
     if (Array.isArray(value)) {
       const out: unknown[] = [containers[ARRAY]];
       for (let i = 0; i < value.length; i++) out.push(write(value[i]));
@@ -77,49 +77,49 @@ export function writeGraph(root: unknown, classes: Classes): string {
   return JSON.stringify([[...shapes.keys()], body]);
 }
 
-function odd(value: unknown): readonly [string] {
-  return [ODD.find(([, v]) => Object.is(v, value))![0]];
+function encodeSpecialValue(value: unknown): readonly [string] {
+  return [SPECIAL_VALUES.find(([, v]) => Object.is(v, value))![0]];
 }
 
 /**
  * Inverse of `serializeGraph`.
  * @throws if the text is malformed or names an unknown class.
  */
-export function readGraph(text: string, classes: Classes): unknown {
+export function deserializeGraph(text: string, classes: ClassRegistry): unknown {
   const [keys, body] = JSON.parse(text) as [string[], unknown];
-  const shapes = keys.map((key) => key.split(' ') as unknown as Shape);
-  const met: object[] = [];
+  const shapes = keys.map((key) => key.split(' ') as unknown as ObjectShape);
+  const visited: object[] = [];
   const read = (value: unknown): unknown => {
     if (!Array.isArray(value)) return value;
     const n = value[0] as number | string;
-    if (typeof n === 'string') return ODD.find(([name]) => name === n)![1];
-    if (n < 0) return met[-1 - n];
+    if (typeof n === 'string') return SPECIAL_VALUES.find(([name]) => name === n)![1];
+    if (n < 0) return visited[-1 - n];
     const [kind, ...fields] = shapes[n]!;
     if (kind === ARRAY) {
       const items: unknown[] = [];
-      met.push(items);
+      visited.push(items);
       for (let i = 1; i < value.length; i++) items.push(read(value[i]));
       return items;
     }
     if (kind === MAP) {
       const map = new Map();
-      met.push(map);
+      visited.push(map);
       for (let i = 1; i < value.length; i += 2) map.set(read(value[i]), read(value[i + 1]));
       return map;
     }
     if (kind === SET) {
       const set = new Set();
-      met.push(set);
+      visited.push(set);
       for (let i = 1; i < value.length; i++) set.add(read(value[i]));
       return set;
     }
-    const made = (kind === PLAIN ? {} : Object.create(classes[kind]!.prototype as object)) as Record<string, unknown>;
-    met.push(made);
-    for (let i = 0; i < fields.length; i++) made[fields[i]!] = read(value[i + 1]);
-    return made;
+    const instance = (kind === PLAIN ? {} : Object.create(classes[kind]!.prototype as object)) as Record<string, unknown>;
+    visited.push(instance);
+    for (let i = 0; i < fields.length; i++) instance[fields[i]!] = read(value[i + 1]);
+    return instance;
   };
   return read(body);
 }
 
 /** Returns the sorted object shapes in a serialized graph. The shapes must not change while older texts have to stay readable. */
-export const shapesIn = (text: string): readonly string[] => [...(JSON.parse(text) as [string[], unknown])[0]].sort();
+export const listObjectShapes = (text: string): readonly string[] => [...(JSON.parse(text) as [string[], unknown])[0]].sort();

@@ -1,18 +1,18 @@
 // The event queue: a binary heap with a total order (T3), so that equal worlds pop events in the same order.
 
 /** Sort key of the event queue: time, then rank, then scheduling order. No two keys are equal. */
-export interface Ordered {
+export interface HeapKey {
   readonly at: number;
   readonly rank: number;
   readonly sequence: number;
 }
 
 /** Whether `a` sorts before `b`. The order is total because sequence numbers are unique. */
-export const comesBefore = (a: Ordered, b: Ordered): boolean =>
+export const comesBefore = (a: HeapKey, b: HeapKey): boolean =>
   a.at !== b.at ? a.at < b.at : a.rank !== b.rank ? a.rank < b.rank : a.sequence < b.sequence;
 
 /** A min-heap. Mutable; copy with `clone()`, which shares the items. */
-export class Heap<T extends Ordered> {
+export class Heap<T extends HeapKey> {
   private items: T[] = [];
 
   get size(): number {
@@ -30,7 +30,7 @@ export class Heap<T extends Ordered> {
 
   push(item: T): void {
     this.items.push(item);
-    this.up(this.items.length - 1);
+    this.siftUp(this.items.length - 1);
   }
 
   pop(): T | undefined {
@@ -38,21 +38,21 @@ export class Heap<T extends Ordered> {
     const last = this.items.pop();
     if (last !== undefined && this.items.length > 0) {
       this.items[0] = last;
-      this.down(0);
+      this.siftDown(0);
     }
     return top;
   }
 
   /** Removes the first item that matches `predicate`. Takes linear time, so it is intended for user actions. */
-  remove(wanted: (item: T) => boolean): T | undefined {
-    const i = this.items.findIndex(wanted);
+  remove(predicate: (item: T) => boolean): T | undefined {
+    const i = this.items.findIndex(predicate);
     if (i < 0) return undefined;
     const found = this.items[i]!;
     const last = this.items.pop()!;
     if (i < this.items.length) {
       this.items[i] = last;
-      this.up(i);
-      this.down(i);
+      this.siftUp(i);
+      this.siftDown(i);
     }
     return found;
   }
@@ -63,7 +63,7 @@ export class Heap<T extends Ordered> {
     return copy;
   }
 
-  private up(i: number): void {
+  private siftUp(i: number): void {
     const items = this.items;
     const item = items[i]!;
     while (i > 0) {
@@ -75,7 +75,7 @@ export class Heap<T extends Ordered> {
     items[i] = item;
   }
 
-  private down(i: number): void {
+  private siftDown(i: number): void {
     const items = this.items;
     const item = items[i]!;
     const half = items.length >> 1;

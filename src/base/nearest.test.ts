@@ -13,4 +13,4 @@ test.each([
   ['happy', null],
   ['x', null],
   ['', null],
-])('for “%s” suggests %s', (word, meant) => expect(nearestWord(word, WORDS)).toBe(meant));
+])('for “%s” suggests %s', (word, expected) => expect(nearestWord(word, WORDS)).toBe(expected));

@@ -3,7 +3,7 @@
 // in every engine.
 
 /** State of one pseudorandom stream. Mutable; copy with `cloneStream`. */
-export interface Stream {
+export interface RandomStream {
   a: number;
   b: number;
   c: number;
@@ -11,18 +11,18 @@ export interface Stream {
 }
 
 /** Derives a stream from the seed and a name. Different names give unrelated streams. */
-export function makeStream(seed: number, name: string): Stream {
+export function makeRandomStream(seed: number, name: string): RandomStream {
   let h = 0x811c9dc5 ^ seed;
   for (let i = 0; i < name.length; i++) h = Math.imul(h ^ name.charCodeAt(i), 0x01000193);
-  const stream: Stream = { a: seed | 0, b: h | 0, c: Math.imul(h, 0x9e3779b1) | 0, counter: 1 };
-  for (let i = 0; i < 12; i++) nextWord(stream); // Warm-up rounds mix in the seed, as the author of sfc32 advises.
+  const stream: RandomStream = { a: seed | 0, b: h | 0, c: Math.imul(h, 0x9e3779b1) | 0, counter: 1 };
+  for (let i = 0; i < 12; i++) nextUint32(stream); // Warm-up rounds mix in the seed, as the author of sfc32 advises.
   return stream;
 }
 
-export const cloneStream = (s: Stream): Stream => ({ a: s.a, b: s.b, c: s.c, counter: s.counter });
+export const cloneStream = (s: RandomStream): RandomStream => ({ a: s.a, b: s.b, c: s.c, counter: s.counter });
 
 /** Returns a random integer in [0, 2³²). */
-export function nextWord(s: Stream): number {
+export function nextUint32(s: RandomStream): number {
   const t = (((s.a + s.b) | 0) + s.counter) | 0;
   s.counter = (s.counter + 1) | 0;
   s.a = s.b ^ (s.b >>> 9);
@@ -33,13 +33,13 @@ export function nextWord(s: Stream): number {
 }
 
 /** Returns a random integer in [0, bound), for a bound from 1 to 2³². The bias is below bound / 2³². */
-export const below = (s: Stream, bound: number): number => Math.floor((nextWord(s) / 4294967296) * bound);
+export const randomBelow = (s: RandomStream, bound: number): number => Math.floor((nextUint32(s) / 4294967296) * bound);
 
 /** Returns a random integer in [low, high]. */
-export const between = (s: Stream, low: number, high: number): number => low + below(s, high - low + 1);
+export const randomBetween = (s: RandomStream, low: number, high: number): number => low + randomBelow(s, high - low + 1);
 
 /** Returns true with a probability of `ppm` per million. Always draws a number, so that a rate of 0 does not shift the stream. */
-export const chance = (s: Stream, ppm: number): boolean => below(s, 1_000_000) < ppm;
+export const randomChance = (s: RandomStream, ppm: number): boolean => randomBelow(s, 1_000_000) < ppm;
 
 /** Returns a random item. `items` must not be empty. */
-export const pick = <T>(s: Stream, items: readonly T[]): T => items[below(s, items.length)]!;
+export const pickRandom = <T>(s: RandomStream, items: readonly T[]): T => items[randomBelow(s, items.length)]!;

@@ -18,21 +18,22 @@ export type EventNumber = number & { readonly unit?: 'event' };
 export type Lsn = number & { readonly unit?: 'lsn' };
 
 /** Client ID for the commands that the user sends manually. */
-export const YOU: ClientId = 100;
+export const USER_CLIENT_ID: ClientId = 100;
 
-export const isClient = (address: Address): boolean => address >= YOU;
+export const isClient = (address: Address): boolean => address >= USER_CLIENT_ID;
 
 /** Returns `n3` for a node, and `you` or `c1` for a client. */
-export function nameOf(address: Address): string {
-  if (address < YOU) return `n${address}`;
-  return address === YOU ? 'you' : `c${address - YOU}`;
+export function formatAddress(address: Address): string {
+  if (address < USER_CLIENT_ID) return `n${address}`;
+  return address === USER_CLIENT_ID ? 'you' : `c${address - USER_CLIENT_ID}`;
 }
 
 /** Formats an integer with thousands separators: `12,345`. */
-export const grouped = (n: number): string => String(n).replace(/\B(?=(\d{3})+$)/g, ',');
+export const formatInteger = (n: number): string => String(n).replace(/\B(?=(\d{3})+$)/g, ',');
 
 /** Formats a time in milliseconds with three decimals, so that decimal points align: `1,204.000`. */
-export const formatTime = (at: Micros): string => `${grouped(Math.floor(at / 1000))}.${String(Math.floor(at % 1000)).padStart(3, '0')}`;
+export const formatTime = (at: Micros): string =>
+  `${formatInteger(Math.floor(at / 1000))}.${String(Math.floor(at % 1000)).padStart(3, '0')}`;
 
 /** Converts milliseconds to integer microseconds. */
 export const ms = (millis: number): Micros => Math.round(millis * 1000);

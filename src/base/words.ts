@@ -1,39 +1,40 @@
 // Number and list formatting shared by the page, event descriptions and the CLI.
-import { grouped, nameOf, type Micros, type NodeId } from './units.ts';
+import { formatInteger, formatAddress, type Micros, type NodeId } from './units.ts';
 
 /** Formats a count with its noun: `1 vote`, `2,400 votes`. */
-export const plural = (n: number, one: string, several = `${one}s`): string => `${grouped(n)} ${n === 1 ? one : several}`;
+export const plural = (n: number, singular: string, pluralForm = `${singular}s`): string =>
+  `${formatInteger(n)} ${n === 1 ? singular : pluralForm}`;
 
 /** Joins words as `a, b and c`, or as `a, b, c and 4 more` if there are more than `limit`. */
 export function joinWords(words: readonly string[], limit = Infinity): string {
-  if (words.length > limit) return `${words.slice(0, limit - 1).join(', ')} and ${grouped(words.length - limit + 1)} more`;
+  if (words.length > limit) return `${words.slice(0, limit - 1).join(', ')} and ${formatInteger(words.length - limit + 1)} more`;
   return words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} and ${words.at(-1)!}`;
 }
 
 /** Formats a duration in a suitable unit, to three significant digits: `40 µs`, `1.5 ms`, `2 s`. */
-export function formatSpan(micros: number): string {
+export function formatDuration(micros: number): string {
   if (micros < 1000) return `${Math.round(micros)} µs`;
   const [n, unit] = micros < 1_000_000 ? [micros / 1000, 'ms'] : [micros / 1_000_000, 's'];
-  return `${n >= 100 ? grouped(Math.round(n)) : Number(n.toPrecision(3))} ${unit}`;
+  return `${n >= 100 ? formatInteger(Math.round(n)) : Number(n.toPrecision(3))} ${unit}`;
 }
 
 /** Formats node IDs as `n1, n2 and n3`. */
-export function listNodes(nodes: readonly NodeId[]): string {
-  return joinWords(nodes.map(nameOf));
+export function formatNodeList(nodes: readonly NodeId[]): string {
+  return joinWords(nodes.map(formatAddress));
 }
 
 /** Formats a membership as it appears in a log entry: `{n1 n2 n4}`. */
-export const membersText = (members: readonly NodeId[]): string => `{${members.map((n) => `n${n}`).join(' ')}}`;
+export const formatMembers = (members: readonly NodeId[]): string => `{${members.map((n) => `n${n}`).join(' ')}}`;
 
 /** Formats a duration without rounding below ten seconds, for text in which times must add up: `850 µs`, `31.2 ms`, `12.5 s`. */
-export function exactSpan(micros: Micros): string {
+export function formatExactDuration(micros: Micros): string {
   if (micros < 1000) return `${micros} µs`;
-  return micros < 10_000_000 ? `${thousandths(micros)} ms` : `${thousandths(Math.round(micros / 1000))} s`;
+  return micros < 10_000_000 ? `${formatThousandths(micros)} ms` : `${formatThousandths(Math.round(micros / 1000))} s`;
 }
 
 // Formats 31200 as `31.2`.
-function thousandths(n: number): string {
+function formatThousandths(n: number): string {
   const rest = n % 1000;
-  const whole = grouped(Math.floor(n / 1000));
-  return rest === 0 ? whole : `${whole}.${String(rest).padStart(3, '0').replace(/0+$/, '')}`;
+  const integerPart = formatInteger(Math.floor(n / 1000));
+  return rest === 0 ? integerPart : `${integerPart}.${String(rest).padStart(3, '0').replace(/0+$/, '')}`;
 }

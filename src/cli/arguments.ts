@@ -9,7 +9,7 @@ export class UsageError extends Error {
   override readonly name = 'UsageError';
 }
 
-export interface Syntax<Name extends string> {
+export interface CommandSyntax<Name extends string> {
   /** The command's name, for errors. */
   readonly command: string;
   /** Options without a value, such as `--json`. */
@@ -19,15 +19,15 @@ export interface Syntax<Name extends string> {
   readonly allowPositionals?: boolean;
 }
 
-export interface Option<Name extends string = string> {
+export interface ParsedOption<Name extends string = string> {
   readonly name: Name;
   /** Undefined for a flag, and when the value is missing. */
   readonly value: string | undefined;
 }
 
-export interface Arguments<Name extends string> {
+export interface ParsedArguments<Name extends string> {
   /** In the order given, repetitions included. */
-  readonly options: readonly Option<Name>[];
+  readonly options: readonly ParsedOption<Name>[];
   readonly positionals: readonly string[];
 }
 
@@ -36,7 +36,7 @@ const escapeFile = (arg: string): string => (/^-[^-]/.test(arg) && arg !== '-o' 
 const unescapeFile = (arg: string): string => arg.replace('\0', '');
 
 /** @throws UsageError */
-export function parseArguments<const Name extends string>(args: readonly string[], syntax: Syntax<Name>): Arguments<Name> {
+export function parseArguments<const Name extends string>(args: readonly string[], syntax: CommandSyntax<Name>): ParsedArguments<Name> {
   const { command, flags = [], values = [], allowPositionals = false } = syntax;
   const known = [...flags, ...values];
   const { tokens } = parseArgs({
@@ -51,7 +51,7 @@ export function parseArguments<const Name extends string>(args: readonly string[
     const near = nearestWord(arg, known);
     throw new UsageError(`${arg} is no option of ${command}${near === null ? '' : `; perhaps you mean ${near}`}.`);
   };
-  const options: Option<Name>[] = [];
+  const options: ParsedOption<Name>[] = [];
   const positionals: string[] = [];
   for (const token of tokens) {
     const arg = args[token.index]!;
@@ -68,33 +68,33 @@ export function parseArguments<const Name extends string>(args: readonly string[
   return { options, positionals };
 }
 
-export function invalidValue({ name, value }: Option, expected: string): never {
+export function throwInvalidValue({ name, value }: ParsedOption, expected: string): never {
   throw new UsageError(`${name} is ${value ?? 'missing'}; expected ${expected}.`);
 }
 
 /** `noun` names the value in the error: “--out is missing its file.” */
-export function textValue({ name, value }: Option, noun: string): string {
+export function parseTextOption({ name, value }: ParsedOption, noun: string): string {
   if (value === undefined) throw new UsageError(`${name} is missing its ${noun}.`);
   return value;
 }
 
-export const choiceValue = <const T extends string>(option: Option, choices: readonly T[]): T =>
-  choices.find((choice) => choice === option.value) ?? invalidValue(option, `one of ${choices.join(', ')}`);
+export const parseChoiceOption = <const T extends string>(option: ParsedOption, choices: readonly T[]): T =>
+  choices.find((choice) => choice === option.value) ?? throwInvalidValue(option, `one of ${choices.join(', ')}`);
 
 /** A positive integer, in any JavaScript notation: `1000000` or `1e6`. */
-export function countValue(option: Option, min: number, max = Infinity): number {
+export function parseCountOption(option: ParsedOption, min: number, max = Infinity): number {
   const count = Number(option.value);
   if (Number.isSafeInteger(count) && count >= min && count <= max) return count;
-  return invalidValue(option, max === Infinity ? `a whole number from ${min}` : `${min} to ${max}`);
+  return throwInvalidValue(option, max === Infinity ? `a whole number from ${min}` : `${min} to ${max}`);
 }
 
-export function rangeValue(option: Option): { readonly first: number; readonly last: number } {
-  const range = /^(\d{1,10})\.\.(\d{1,10})$/.exec(option.value ?? '') ?? invalidValue(option, 'a range like 1..1000');
+export function parseRangeOption(option: ParsedOption): { readonly first: number; readonly last: number } {
+  const range = /^(\d{1,10})\.\.(\d{1,10})$/.exec(option.value ?? '') ?? throwInvalidValue(option, 'a range like 1..1000');
   return { first: Number(range[1]), last: Number(range[2]) };
 }
 
 /** Ignores a help flag after `--`, where it is a file name. A `--` in first position comes from npm and does not count. */
-export function asksForHelp(args: readonly string[]): boolean {
+export function hasHelpFlag(args: readonly string[]): boolean {
   const end = args.indexOf('--', 1);
   return args.slice(0, end < 0 ? undefined : end).some((arg) => arg === '--help' || arg === '-h');
 }
@@ -102,7 +102,7 @@ export function asksForHelp(args: readonly string[]): boolean {
 /** Reads a tool's arguments with `read`. Prints the usage and exits on `--help` (code 0) and on a usage error (code 2). */
 export function readArgumentsOrExit<T>(usage: string, read: (args: readonly string[]) => T): T {
   const args = process.argv.slice(2);
-  if (asksForHelp(args)) {
+  if (hasHelpFlag(args)) {
     console.log(usage);
     process.exit(0);
   }

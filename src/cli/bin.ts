@@ -1,4 +1,4 @@
 // Entry point of the installed `synod` command, equivalent to `npm run synod --`. Without a subcommand, it opens the laboratory.
-import { commandLine } from './main.ts';
+import { runCommandLine } from './main.ts';
 
-await commandLine('synod');
+await runCommandLine('synod');

@@ -2,19 +2,22 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { Refused } from '../runtime/host/refused.ts';
-import { TOP } from './top-folder.ts';
+import { RejectedError } from '../runtime/host/refused.ts';
+import { PACKAGE_ROOT } from './top-folder.ts';
 
 /** Returns the path of a file in dist/. Throws if the file is missing and the build does not produce it. */
-export function builtFile(name: string): string {
-  const path = join(TOP, 'dist', name);
+export function resolveDistFile(name: string): string {
+  const path = join(PACKAGE_ROOT, 'dist', name);
   if (!existsSync(path)) buildPage();
-  if (!existsSync(path)) throw new Refused('The app could not be built; npm run build says why.');
+  if (!existsSync(path)) throw new RejectedError('The app could not be built; npm run build says why.');
   return path;
 }
 
 // Build output goes to stderr, because stdout may carry the command's result.
 function buildPage(): void {
   process.stderr.write('The app is built first, once.\n');
-  spawnSync(process.execPath, ['node_modules/vite/bin/vite.js', 'build', '--logLevel', 'warn'], { cwd: TOP, stdio: ['ignore', 2, 2] });
+  spawnSync(process.execPath, ['node_modules/vite/bin/vite.js', 'build', '--logLevel', 'warn'], {
+    cwd: PACKAGE_ROOT,
+    stdio: ['ignore', 2, 2],
+  });
 }

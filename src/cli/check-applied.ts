@@ -1,29 +1,29 @@
 // Checks state machine application from event lines alone: slots are applied in order and once, results match the checker's reference
 // machine, digests agree per slot, each command takes effect once, and no reply precedes its command's application.
-import { compareResults, OwnMachine } from './own-machine.ts';
-import type { Applied, Header, Line, LineOf, Report } from './event-file.ts';
+import { compareResults, ReferenceMachine } from './own-machine.ts';
+import type { AppliedResult, EventLogHeader, EventLogLine, EventLogLineOf, ViolationReporter } from './event-file.ts';
 
 /** Mutable. Use one instance per run. */
-export class AppliedRules {
+export class ApplyChecker {
   private readonly next = new Map<string, number>();
   private readonly digests = new Map<number, string>();
   private readonly members = new Map<number, string>();
   /** For each session, the highest sequence number that any node has applied. */
   private readonly applied = new Map<number, number>();
-  private readonly machine = new OwnMachine();
-  private readonly expected = new Map<number, readonly Applied[]>();
+  private readonly machine = new ReferenceMachine();
+  private readonly expected = new Map<number, readonly AppliedResult[]>();
   private readonly witnesses: readonly string[];
-  private readonly begun: boolean;
-  private readonly report: Report;
+  private readonly startsFromDisks: boolean;
+  private readonly report: ViolationReporter;
 
-  constructor(header: Header, report: Report) {
+  constructor(header: EventLogHeader, report: ViolationReporter) {
     this.report = report;
     this.witnesses = header.witnesses ?? [];
-    this.begun = header.disks?.some((rows) => rows.length > 1) ?? false;
-    if (!this.begun) for (const node of header.nodes) this.next.set(node, 1);
+    this.startsFromDisks = header.disks?.some((rows) => rows.length > 1) ?? false;
+    if (!this.startsFromDisks) for (const node of header.nodes) this.next.set(node, 1);
   }
 
-  take(line: Line): void {
+  take(line: EventLogLine): void {
     if ((line.kind === 'install' || line.kind === 'checkpoint') && this.witnesses.includes(line.node)) return; // A witness holds no state.
     if (line.kind === 'apply') this.apply(line);
     else if (line.kind === 'restart') this.next.set(line.node, line.checkpoint + 1);
@@ -35,7 +35,7 @@ export class AppliedRules {
   }
 
   /** Whether the command may have taken effect. Always true for a system that logs no `apply` lines. */
-  mayHaveRun(session: number, sequence: number): boolean {
+  mayHaveExecuted(session: number, sequence: number): boolean {
     return this.applied.size === 0 || this.hasApplied(session, sequence);
   }
 
@@ -43,7 +43,7 @@ export class AppliedRules {
     return (this.applied.get(session) ?? 0) >= sequence;
   }
 
-  private apply(line: LineOf<'apply'>): void {
+  private apply(line: EventLogLineOf<'apply'>): void {
     const node = line.node;
     const next = this.next.get(node) ?? line.slot;
     if (line.slot !== next) this.report('order', line, `${node} applies slot ${line.slot}; expected ${next}.`);
@@ -53,32 +53,32 @@ export class AppliedRules {
     this.digest(line, line.slot, line.digest);
   }
 
-  private results(line: LineOf<'apply'>): void {
-    if (this.begun) return;
+  private results(line: EventLogLineOf<'apply'>): void {
+    if (this.startsFromDisks) return;
     if (line.slot === this.machine.slot + 1) this.expected.set(line.slot, this.machine.run(line.entry));
     const expected = this.expected.get(line.slot);
-    const wrong = expected === undefined ? null : compareResults(expected, line.results);
-    if (wrong !== null)
+    const violatedRule = expected === undefined ? null : compareResults(expected, line.results);
+    if (violatedRule !== null)
       this.report(
-        wrong,
+        violatedRule,
         line,
         `${line.node} applies slot ${line.slot} with ${JSON.stringify(line.results)}; expected ${JSON.stringify(expected)}.`,
       );
   }
 
-  private digest(line: Pick<Line, 'event' | 'node'>, slot: number, digest: string): void {
+  private digest(line: Pick<EventLogLine, 'event' | 'node'>, slot: number, digest: string): void {
     const before = this.digests.get(slot);
     if (before === undefined) this.digests.set(slot, digest);
     else if (before !== digest)
       this.report('digest', line, `${line.node}’s digest after slot ${slot} is ${digest}; another’s was ${before}.`);
   }
 
-  private checkpoint(line: LineOf<'checkpoint'>): void {
+  private checkpoint(line: EventLogLineOf<'checkpoint'>): void {
     const last = (this.next.get(line.node) ?? Infinity) - 1;
     if (line.index > last) this.report('checkpoint', line, `${line.node} has a checkpoint at ${line.index}; it has applied ${last} slots.`);
   }
 
-  private configuration(line: LineOf<'configuration'>): void {
+  private configuration(line: EventLogLineOf<'configuration'>): void {
     const text = JSON.stringify([line.from, line.members]);
     const before = this.members.get(line.slot);
     if (before !== undefined && before !== text) this.report('agreement', line, `Slot ${line.slot} gives two configurations.`);
@@ -86,8 +86,8 @@ export class AppliedRules {
   }
 
   // Reads that bypass the log are never applied, so they are exempt.
-  private reply({ message: m, ...line }: LineOf<'send'>): void {
-    if (m.type !== 'Reply' || m.mode !== 'log' || this.begun || this.hasApplied(m.session, m.sequence)) return;
+  private reply({ message: m, ...line }: EventLogLineOf<'send'>): void {
+    if (m.type !== 'Reply' || m.mode !== 'log' || this.startsFromDisks || this.hasApplied(m.session, m.sequence)) return;
     this.report('answered-early', line, `Request ${m.sequence} of session ${m.session} is answered; nobody has applied it.`);
   }
 }

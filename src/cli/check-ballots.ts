@@ -3,17 +3,17 @@
 // synced votes in one ballot makes an entry chosen, even if no node knows it.
 import {
   compareBallots,
-  higher,
-  textOf,
+  higherBallot,
+  serializeEntry,
   type Ballot,
   type Configuration,
   type DiskRecord,
   type Entry,
-  type Header,
-  type Line,
-  type LineOf,
+  type EventLogHeader,
+  type EventLogLine,
+  type EventLogLineOf,
   type Message,
-  type Report,
+  type ViolationReporter,
 } from './event-file.ts';
 
 type PromiseMessage = Extract<Message, { type: 'Promise' }>;
@@ -25,9 +25,9 @@ interface Votes {
 }
 
 /** Mutable. Use one instance per run. */
-export class BallotRules {
+export class BallotChecker {
   private readonly promised = new Map<string, Ballot>();
-  private readonly flying = new Map<number, { readonly from: string; readonly message: PromiseMessage }>();
+  private readonly promisesInFlight = new Map<number, { readonly from: string; readonly message: PromiseMessage }>();
   /** Promises delivered to each ballot's owner, keyed by ballot and then by sender. */
   private readonly promises = new Map<Ballot, Map<string, PromiseMessage>>();
   /** Entries that each ballot's leader must re-propose, keyed by ballot and then by slot. */
@@ -38,29 +38,29 @@ export class BallotRules {
   private readonly chosen = new Map<number, string>();
   private readonly configurations: Configuration[];
   /** True if the run starts from existing disks. Earlier promises, and entries chosen by truncated votes, are then unknown. */
-  private readonly begun: boolean;
-  private readonly report: Report;
-  private readonly header: Header;
+  private readonly startsFromDisks: boolean;
+  private readonly report: ViolationReporter;
+  private readonly header: EventLogHeader;
   /** The word used in reports: "majority" or "quorum". */
   private readonly quorum: string;
 
-  constructor(header: Header, report: Report) {
+  constructor(header: EventLogHeader, report: ViolationReporter) {
     this.report = report;
     this.header = header;
     this.quorum = header.quorums === undefined ? 'majority' : 'quorum';
     this.configurations = [{ from: 1, members: header.members }];
-    this.begun = header.disks?.some((rows) => rows.length > 1) ?? false;
+    this.startsFromDisks = header.disks?.some((rows) => rows.length > 1) ?? false;
   }
 
   /** Called when a record becomes durable. Records on the initial disks are evaluated later, by `begin`. */
-  onDurable(node: string, record: DiskRecord, line: Line | null): void {
+  onDurable(node: string, record: DiskRecord, line: EventLogLine | null): void {
     if (record.type === 'checkpoint' && line === null) this.configurations.push(...(record.checkpoint.configurations ?? []));
     if (record.type !== 'vote') return;
     const { slot, ballot, entry } = record;
-    const ofSlot = this.votes.get(slot) ?? new Map<Ballot, Votes>();
-    this.votes.set(slot, ofSlot);
-    const votes = ofSlot.get(ballot) ?? { entry, who: new Set() };
-    ofSlot.set(ballot, votes);
+    const slotVotes = this.votes.get(slot) ?? new Map<Ballot, Votes>();
+    this.votes.set(slot, slotVotes);
+    const votes = slotVotes.get(ballot) ?? { entry, who: new Set() };
+    slotVotes.set(ballot, votes);
     votes.who.add(node);
     if (line !== null) this.count(slot, votes, line);
   }
@@ -75,10 +75,10 @@ export class BallotRules {
       }
   }
 
-  take(line: Line): void {
+  take(line: EventLogLine): void {
     switch (line.kind) {
       case 'send':
-        if (line.message.type === 'Promise') this.flying.set(line.id, { from: line.from, message: line.message });
+        if (line.message.type === 'Promise') this.promisesInFlight.set(line.id, { from: line.from, message: line.message });
         return;
       case 'deliver':
         return this.deliver(line);
@@ -90,16 +90,16 @@ export class BallotRules {
       case 'lead':
         return this.lead(line);
       case 'propose':
-        this.adopt(line);
-        return this.oneEntry(line);
+        this.checkAdoption(line);
+        return this.checkSingleProposal(line);
       case 'vote':
         this.promise(line);
-        return this.oneEntry(line);
+        return this.checkSingleProposal(line);
       case 'chosen':
-        this.backed(line);
-        return this.agree(line);
+        this.checkVoteQuorum(line);
+        return this.checkAgreement(line);
       case 'apply':
-        return this.agree(line);
+        return this.checkAgreement(line);
       case 'configuration':
         this.configurations.push({ from: line.from, members: line.members });
         return;
@@ -108,47 +108,47 @@ export class BallotRules {
     }
   }
 
-  private deliver(line: LineOf<'deliver'>): void {
-    const sent = this.flying.get(line.id);
+  private deliver(line: EventLogLineOf<'deliver'>): void {
+    const sent = this.promisesInFlight.get(line.id);
     if (sent === undefined) return;
     const { ballot } = sent.message;
-    const of = this.promises.get(ballot) ?? new Map<string, PromiseMessage>();
-    this.promises.set(ballot, of.set(sent.from, sent.message));
+    const bySender = this.promises.get(ballot) ?? new Map<string, PromiseMessage>();
+    this.promises.set(ballot, bySender.set(sent.from, sent.message));
   }
 
-  private promise(line: LineOf<'promise' | 'vote'>): void {
+  private promise(line: EventLogLineOf<'promise' | 'vote'>): void {
     const node = line.node;
     const before = this.promised.get(node) ?? 'none';
-    const what = line.kind === 'vote' ? 'votes in' : 'promises';
+    const verb = line.kind === 'vote' ? 'votes in' : 'promises';
     if (compareBallots(line.ballot, before) < 0)
-      this.report('promise-order', line, `${node} ${what} ${line.ballot} after it promised ${before}.`);
-    this.promised.set(node, higher(before, line.ballot));
+      this.report('promise-order', line, `${node} ${verb} ${line.ballot} after it promised ${before}.`);
+    this.promised.set(node, higherBallot(before, line.ballot));
   }
 
-  private lead(line: LineOf<'lead'>): void {
+  private lead(line: EventLogLineOf<'lead'>): void {
     const promises = this.promises.get(line.ballot) ?? new Map<string, PromiseMessage>();
     const who = new Set(promises.keys());
-    if (!this.begun && !this.configurations.some((c) => this.isQuorum('phase1', who, c.members)))
+    if (!this.startsFromDisks && !this.configurations.some((c) => this.isQuorum('phase1', who, c.members)))
       this.report('quorum', line, `${line.node} leads in ${line.ballot} with promises of ${who.size} nodes, no ${this.quorum}.`);
     const best = new Map<number, { readonly ballot: Ballot; readonly entry: string }>();
     for (const { votes } of promises.values())
       for (const v of votes) {
         const known = best.get(v.slot);
         if (known === undefined || compareBallots(v.ballot, known.ballot) > 0)
-          best.set(v.slot, { ballot: v.ballot, entry: textOf(v.entry) });
+          best.set(v.slot, { ballot: v.ballot, entry: serializeEntry(v.entry) });
       }
     this.reported.set(line.ballot, best);
   }
 
-  private adopt(line: LineOf<'propose'>): void {
+  private checkAdoption(line: EventLogLineOf<'propose'>): void {
     const found = this.reported.get(line.ballot)?.get(line.slot);
-    if (found !== undefined && found.entry !== textOf(line.entry))
+    if (found !== undefined && found.entry !== serializeEntry(line.entry))
       this.report('adoption', line, `${line.node} proposes another entry for slot ${line.slot} than the one reported in ${found.ballot}.`);
   }
 
-  private oneEntry(line: LineOf<'propose' | 'vote'>): void {
+  private checkSingleProposal(line: EventLogLineOf<'propose' | 'vote'>): void {
     const key = `${line.slot}@${line.ballot}`;
-    const text = textOf(line.entry);
+    const text = serializeEntry(line.entry);
     const before = this.proposed.get(key);
     if (before !== undefined && before !== text)
       this.report('one-proposal', line, `Slot ${line.slot} has two entries in ballot ${line.ballot}.`);
@@ -156,8 +156,8 @@ export class BallotRules {
   }
 
   // When a slot is first reported as chosen, a quorum of votes in one ballot must be durable.
-  private backed(line: LineOf<'chosen'>): void {
-    if (this.begun || this.chosen.has(line.slot)) return;
+  private checkVoteQuorum(line: EventLogLineOf<'chosen'>): void {
+    if (this.startsFromDisks || this.chosen.has(line.slot)) return;
     const members = this.membersFor(line.slot);
     const votes = this.votes.get(line.slot)?.values() ?? [];
     if (![...votes].some(({ who }) => this.isQuorum('phase2', who, members)))
@@ -178,9 +178,9 @@ export class BallotRules {
   }
 
   // Records the entry as chosen and returns true if the votes form a quorum.
-  private count(slot: number, { entry, who }: Votes, line: Pick<Line, 'event'>): boolean {
+  private count(slot: number, { entry, who }: Votes, line: Pick<EventLogLine, 'event'>): boolean {
     if (!this.isQuorum('phase2', who, this.membersFor(slot))) return false;
-    const text = textOf(entry);
+    const text = serializeEntry(entry);
     const before = this.chosen.get(slot);
     if (before === undefined) this.chosen.set(slot, text);
     else if (before !== text)
@@ -188,8 +188,8 @@ export class BallotRules {
     return true;
   }
 
-  private agree(line: LineOf<'chosen' | 'apply'>): void {
-    const text = textOf(line.entry);
+  private checkAgreement(line: EventLogLineOf<'chosen' | 'apply'>): void {
+    const text = serializeEntry(line.entry);
     const before = this.chosen.get(line.slot);
     if (before !== undefined && before !== text)
       this.report('agreement', line, `${line.node} has another entry in slot ${line.slot} than was chosen before.`);

@@ -1,10 +1,10 @@
 // Checks linearizability from event lines alone. For each key, searches for an order of operations, each taking effect between its request
 // and reply, that explains every reply. The search is memoized (Wing and Gong; Lowe).
-import { runOn, type Item } from './own-machine.ts';
-import type { Line, LineOf, Operation, Report, Result } from './event-file.ts';
+import { applyToKey, type KeyState } from './own-machine.ts';
+import type { EventLogLine, EventLogLineOf, Operation, ViolationReporter, Result } from './event-file.ts';
 
 interface Call {
-  readonly line: Line;
+  readonly line: EventLogLine;
   readonly operation: Operation;
   readonly invoked: number;
   /** Event number of the reply. Infinity if unanswered, in which case the call may have taken effect at any time or never. */
@@ -12,25 +12,25 @@ interface Call {
   result: Result | null;
   stale: boolean;
   /** The first reply that any node sent. */
-  promised: { readonly result: Result; readonly stale: boolean; readonly event: number } | null;
+  firstSentReply: { readonly result: Result; readonly stale: boolean; readonly event: number } | null;
 }
 
 /** Search budget per key, on top of one state per operation. A key that exceeds it is reported as undecided. */
 const MAX_STATES = 400_000;
 
 /** Mutable. Use one instance per run. */
-export class ClientRules {
+export class LinearizabilityChecker {
   private readonly open = new Map<string, Call>();
   private readonly byKey = new Map<string, Call[]>();
-  private readonly report: Report;
+  private readonly report: ViolationReporter;
   /** Keys whose search exceeded `MAX_STATES`. */
   readonly undecided: string[] = [];
 
-  constructor(report: Report) {
+  constructor(report: ViolationReporter) {
     this.report = report;
   }
 
-  take(line: Line): void {
+  take(line: EventLogLine): void {
     if (line.kind === 'send') this.sent(line);
     if (line.kind !== 'invoke' && line.kind !== 'reply') return;
     const id = `${line.session}#${line.sequence}`;
@@ -46,12 +46,12 @@ export class ClientRules {
   }
 
   /** Checks every key. An unanswered request is included only if `mayHaveExecuted` says that it may have taken effect. */
-  finish(mayHaveRun: (session: number, sequence: number) => boolean): void {
+  finish(mayHaveExecuted: (session: number, sequence: number) => boolean): void {
     for (const [id, call] of this.open) {
-      if (call.result === null && call.promised !== null)
-        Object.assign(call, { result: call.promised.result, stale: call.promised.stale, answered: call.promised.event });
+      if (call.result === null && call.firstSentReply !== null)
+        Object.assign(call, { result: call.firstSentReply.result, stale: call.firstSentReply.stale, answered: call.firstSentReply.event });
       const [session, sequence] = id.split('#').map(Number);
-      if (call.stale || (call.result === null && !mayHaveRun(session!, sequence!))) continue;
+      if (call.stale || (call.result === null && !mayHaveExecuted(session!, sequence!))) continue;
       const { key } = call.operation;
       this.byKey.set(key, [...(this.byKey.get(key) ?? []), call]);
     }
@@ -64,22 +64,22 @@ export class ClientRules {
   }
 
   // A reply still in flight at the end of the log counts from when it was sent. A reply that the client received takes precedence.
-  private sent({ message: m, event }: LineOf<'send'>): void {
+  private sent({ message: m, event }: EventLogLineOf<'send'>): void {
     if (m.type !== 'Reply') return;
     const call = this.open.get(`${m.session}#${m.sequence}`);
-    if (call !== undefined) call.promised ??= { result: m.result, stale: m.mode === 'stale', event };
+    if (call !== undefined) call.firstSentReply ??= { result: m.result, stale: m.mode === 'stale', event };
   }
 
-  private begin(id: string, line: Line, operation: Operation): void {
-    this.open.set(id, { line, operation, invoked: line.event, answered: Infinity, result: null, stale: false, promised: null });
+  private begin(id: string, line: EventLogLine, operation: Operation): void {
+    this.open.set(id, { line, operation, invoked: line.event, answered: Infinity, result: null, stale: false, firstSentReply: null });
   }
 }
 
 /** A node in the search. All calls below index `base` are linearized, as are those listed in `ahead`. */
-interface Place {
+interface SearchState {
   readonly base: number;
   readonly ahead: readonly number[];
-  readonly item: Item;
+  readonly item: KeyState;
   /** Number of linearized calls that were answered. */
   readonly answered: number;
 }
@@ -88,15 +88,15 @@ interface Place {
 function isLinearizable(calls: readonly Call[]): boolean | null {
   const answered = calls.filter((c) => c.result !== null).length;
   const seen = new Set<string>();
-  const stack: Place[] = [{ base: 0, ahead: [], item: { value: undefined, version: 0 }, answered: 0 }];
-  for (let place = stack.pop(); place !== undefined; place = stack.pop()) {
-    const key = `${place.base}:${place.ahead.join()}:${place.item.version}:${place.item.value ?? ''}:${place.item.value === undefined}`;
+  const stack: SearchState[] = [{ base: 0, ahead: [], item: { value: undefined, version: 0 }, answered: 0 }];
+  for (let state = stack.pop(); state !== undefined; state = stack.pop()) {
+    const key = `${state.base}:${state.ahead.join()}:${state.item.version}:${state.item.value ?? ''}:${state.item.value === undefined}`;
     if (seen.has(key)) continue;
     if (seen.add(key).size > MAX_STATES + calls.length) return null;
-    if (place.answered === answered) return true; // Unanswered calls need not be linearized.
-    const next = nextCalls(calls, place);
+    if (state.answered === answered) return true; // Unanswered calls need not be linearized.
+    const next = nextCalls(calls, state);
     for (const i of next.reverse()) {
-      const after = order(calls, place, i);
+      const after = linearizeCall(calls, state, i);
       if (after !== null) stack.push(after);
     }
   }
@@ -104,32 +104,32 @@ function isLinearizable(calls: readonly Call[]): boolean | null {
 }
 
 // Returns the calls that can be linearized next: those invoked before any remaining call was answered. Sorted by reply time.
-function nextCalls(calls: readonly Call[], { base, ahead }: Place): number[] {
-  const left: number[] = [];
+function nextCalls(calls: readonly Call[], { base, ahead }: SearchState): number[] {
+  const remaining: number[] = [];
   let bound = Infinity;
   for (let i = base; i < calls.length && calls[i]!.invoked < bound; i++) {
     if (ahead.includes(i)) continue;
-    left.push(i);
+    remaining.push(i);
     bound = Math.min(bound, calls[i]!.answered);
   }
-  return left.filter((i) => calls[i]!.invoked < bound).sort((a, b) => calls[a]!.answered - calls[b]!.answered);
+  return remaining.filter((i) => calls[i]!.invoked < bound).sort((a, b) => calls[a]!.answered - calls[b]!.answered);
 }
 
-function order(calls: readonly Call[], place: Place, i: number): Place | null {
+function linearizeCall(calls: readonly Call[], state: SearchState, i: number): SearchState | null {
   const { operation, result } = calls[i]!;
-  const ran = runOn(place.item, operation);
-  if (result !== null && !fits(ran.result, result)) return null;
-  const ahead = [...place.ahead, i].sort((a, b) => a - b);
-  let { base } = place;
+  const computed = applyToKey(state.item, operation);
+  if (result !== null && !resultMatches(computed.result, result)) return null;
+  const ahead = [...state.ahead, i].sort((a, b) => a - b);
+  let { base } = state;
   while (ahead[0] === base) {
     ahead.shift();
     base++;
   }
-  return { base, ahead, item: ran.item, answered: place.answered + (result === null ? 0 : 1) };
+  return { base, ahead, item: computed.item, answered: state.answered + (result === null ? 0 : 1) };
 }
 
 /** Whether the observed result matches the computed one. An omitted `version` or `ok` matches anything. */
-const fits = (ran: Result, told: Result): boolean =>
-  (told.version === undefined || told.version === ran.version) &&
-  (told.ok === undefined || told.ok === ran.ok) &&
-  (told.value ?? undefined) === ran.value;
+const resultMatches = (computed: Result, observed: Result): boolean =>
+  (observed.version === undefined || observed.version === computed.version) &&
+  (observed.ok === undefined || observed.ok === computed.ok) &&
+  (observed.value ?? undefined) === computed.value;

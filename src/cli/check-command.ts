@@ -1,25 +1,25 @@
 // `synod check`: checks an event log for safety violations without using the engine.
-import { EventChecker, RULES, type CheckedEvents } from './check-events.ts';
-import { EXIT, type Exit, type Options } from './command-line.ts';
-import { readLinesOf } from './files.ts';
-import { print } from './output.ts';
-import { paced, type Pace } from './pace.ts';
+import { EventChecker, RULES, type EventCheckResult } from './check-events.ts';
+import { EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
+import { readInputLines } from './files.ts';
+import { printStdout } from './output.ts';
+import { withProgress, type ProgressReporter } from './pace.ts';
 
-export async function checkCommand({ files, progress }: Options): Promise<Exit> {
+export async function checkCommand({ files, progress }: CliOptions): Promise<ExitCode> {
   const name = files[0]!;
-  const work = async (pace: Pace): Promise<CheckedEvents> => {
+  const work = async (pace: ProgressReporter): Promise<EventCheckResult> => {
     const checker = new EventChecker();
-    let taken = 0;
-    for (const text of readLinesOf(name)) {
+    let lineCount = 0;
+    for (const text of readInputLines(name)) {
       if (!checker.take(text)) break;
-      pace.at(++taken, null);
-      if (pace.due()) await pace.rest();
+      pace.report(++lineCount, null);
+      if (pace.shouldYield()) await pace.yieldToEventLoop();
     }
     return checker.finish();
   };
-  const { lines, problems, undecided } = await paced('check', progress, work, name !== '-');
-  for (const p of problems) print(`event ${p.event} ${p.rule}: ${p.says} (${RULES[p.rule]})`);
-  for (const key of undecided) print(`The operations on ${key} have too many orders to try.`);
-  if (problems.length === 0) print(`${lines} lines; every rule holds.`);
-  return problems.length === 0 ? EXIT.done : EXIT.found;
+  const { lines, problems, undecided } = await withProgress('check', progress, work, name !== '-');
+  for (const p of problems) printStdout(`event ${p.event} ${p.rule}: ${p.says} (${RULES[p.rule]})`);
+  for (const key of undecided) printStdout(`The operations on ${key} have too many orders to try.`);
+  if (problems.length === 0) printStdout(`${lines} lines; every rule holds.`);
+  return problems.length === 0 ? EXIT_CODES.done : EXIT_CODES.found;
 }

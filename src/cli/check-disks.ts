@@ -1,6 +1,15 @@
 // Tracks disk contents from event lines alone and checks durability. A Promise or Prepare needs its ballot synced before it is sent, and an
 // Accepted needs its vote synced. Synced records are never lost, and a restarted node remembers every ballot that it sent.
-import { compareBallots, higher, type Ballot, type DiskRecord, type Header, type Line, type LineOf, type Report } from './event-file.ts';
+import {
+  compareBallots,
+  higherBallot,
+  type Ballot,
+  type DiskRecord,
+  type EventLogHeader,
+  type EventLogLine,
+  type EventLogLineOf,
+  type ViolationReporter,
+} from './event-file.ts';
 
 interface Disk {
   /** Records that are written but not yet synced, by LSN. */
@@ -10,88 +19,89 @@ interface Disk {
   votes: Set<string>;
   checkpoint: number;
   /** The highest ballot in any Prepare, Promise or Accepted that the node has sent. */
-  said: Ballot;
+  highestSent: Ballot;
 }
 
-const empty = (): Disk => ({ pending: new Map(), synced: 0, promised: 'none', votes: new Set(), checkpoint: 0, said: 'none' });
+const emptyDisk = (): Disk => ({ pending: new Map(), synced: 0, promised: 'none', votes: new Set(), checkpoint: 0, highestSent: 'none' });
 
 /** Called when a record becomes durable. `line` is the event that caused it, or null for a record on an initial disk. */
-export type OnDurable = (node: string, record: DiskRecord, line: Line | null) => void;
+export type DurableRecordListener = (node: string, record: DiskRecord, line: EventLogLine | null) => void;
 
 /** Mutable. Use one instance per run. */
-export class DiskRules {
+export class DurabilityChecker {
   private readonly disks = new Map<string, Disk>();
-  private readonly report: Report;
-  private readonly onDurable: OnDurable;
+  private readonly report: ViolationReporter;
+  private readonly onDurable: DurableRecordListener;
 
-  constructor(header: Header, report: Report, onDurable: OnDurable) {
+  constructor(header: EventLogHeader, report: ViolationReporter, onDurable: DurableRecordListener) {
     this.report = report;
     this.onDurable = onDurable;
     header.disks?.forEach((rows, i) => {
       const node = header.nodes[i]!;
-      for (const { lsn, record, flaw } of rows) if (flaw === undefined) this.settle(node, lsn, record, null);
+      for (const { lsn, record, flaw } of rows) if (flaw === undefined) this.markDurable(node, lsn, record, null);
     });
   }
 
-  take(line: Line): void {
+  take(line: EventLogLine): void {
     const node = line.node ?? '';
-    if (line.kind === 'write') this.of(node).pending.set(line.lsn, line.record);
+    if (line.kind === 'write') this.diskOf(node).pending.set(line.lsn, line.record);
     else if (line.kind === 'sync') this.sync(node, line);
     else if (line.kind === 'crash') this.crash(node, line);
     else if (line.kind === 'restart') this.restart(node, line);
     else if (line.kind === 'send') this.send(line);
     else if (line.kind === 'truncate') this.truncate(node, line);
-    else if (line.kind === 'fault' && line.what === 'disk-lost') this.disks.set(node, { ...empty(), said: this.of(node).said });
+    else if (line.kind === 'fault' && line.what === 'disk-lost')
+      this.disks.set(node, { ...emptyDisk(), highestSent: this.diskOf(node).highestSent });
   }
 
-  private of(node: string): Disk {
+  private diskOf(node: string): Disk {
     let disk = this.disks.get(node);
-    if (disk === undefined) this.disks.set(node, (disk = empty()));
+    if (disk === undefined) this.disks.set(node, (disk = emptyDisk()));
     return disk;
   }
 
-  private settle(node: string, lsn: number, record: DiskRecord, line: Line | null): void {
-    const disk = this.of(node);
+  private markDurable(node: string, lsn: number, record: DiskRecord, line: EventLogLine | null): void {
+    const disk = this.diskOf(node);
     disk.synced = Math.max(disk.synced, lsn);
     disk.pending.delete(lsn);
-    if ('ballot' in record) disk.promised = higher(disk.promised, record.ballot);
+    if ('ballot' in record) disk.promised = higherBallot(disk.promised, record.ballot);
     if (record.type === 'vote') disk.votes.add(`${record.slot}@${record.ballot}`);
     if (record.type === 'checkpoint') disk.checkpoint = Math.max(disk.checkpoint, record.checkpoint.index);
     this.onDurable(node, record, line);
   }
 
-  private sync(node: string, line: LineOf<'sync'>): void {
-    for (const [lsn, record] of [...this.of(node).pending]) if (lsn <= line.lsn) this.settle(node, lsn, record, line);
+  private sync(node: string, line: EventLogLineOf<'sync'>): void {
+    for (const [lsn, record] of [...this.diskOf(node).pending]) if (lsn <= line.lsn) this.markDurable(node, lsn, record, line);
   }
 
   // Unsynced records that survive a crash become durable.
-  private crash(node: string, line: LineOf<'crash'>): void {
-    const disk = this.of(node);
+  private crash(node: string, line: EventLogLineOf<'crash'>): void {
+    const disk = this.diskOf(node);
     for (const lsn of line.lost) {
       if (lsn <= disk.synced) this.report('durability', line, `${node}’s record ${lsn} was synced, and is gone.`);
       disk.pending.delete(lsn);
     }
-    for (const [lsn, record] of [...disk.pending]) this.settle(node, lsn, record, line);
+    for (const [lsn, record] of [...disk.pending]) this.markDurable(node, lsn, record, line);
   }
 
-  private restart(node: string, line: LineOf<'restart'>): void {
-    const { said } = this.of(node);
+  private restart(node: string, line: EventLogLineOf<'restart'>): void {
+    const { highestSent: said } = this.diskOf(node);
     if (line.damage === null && compareBallots(line.promised, said) < 0)
       this.report('durability', line, `${node} comes back with the promise ${line.promised}; it had answered or asked in ${said}.`);
   }
 
-  private send(line: LineOf<'send'>): void {
+  private send(line: EventLogLineOf<'send'>): void {
     const { from, message: m } = line;
     if (m.type !== 'Promise' && m.type !== 'Prepare' && m.type !== 'Accepted') return;
-    const disk = this.of(from);
-    disk.said = higher(disk.said, m.ballot);
+    const disk = this.diskOf(from);
+    disk.highestSent = higherBallot(disk.highestSent, m.ballot);
     const known = compareBallots(disk.promised, m.ballot) >= 0;
     const voted = m.type !== 'Accepted' || disk.votes.has(`${m.slot}@${m.ballot}`) || disk.checkpoint >= m.slot;
     if (!known || !voted) this.report('sent-before-sync', line, `${from} sends ${m.type} in ${m.ballot}; no record of it is synced.`);
   }
 
-  private truncate(node: string, line: LineOf<'truncate'>): void {
-    if (this.of(node).checkpoint < line.index)
+  private truncate(node: string, line: EventLogLineOf<'truncate'>): void {
+    if (this.diskOf(node).checkpoint < line.index)
       this.report('cut-before-sync', line, `${node} cuts its log up to ${line.index}; no checkpoint that covers it is synced.`);
   }
 }

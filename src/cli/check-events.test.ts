@@ -2,31 +2,32 @@
 import { describe, expect, it } from 'vitest';
 import { seedRanges } from '../base/tier-testing.ts';
 import type { DiskRecord } from '../protocols/paxos/algorithm/records.ts';
-import { SWITCH_NAMES, type SwitchName } from '../protocols/paxos/algorithm/switches.ts';
+import { PAXOS_SWITCH_NAMES, type PaxosSwitchName } from '../protocols/paxos/algorithm/switches.ts';
 import { openScenario } from '../core/scenario/open-scenario.ts';
-import { WORLDS } from '../core/scenario/worlds.ts';
+import { BUILT_IN_SCENARIOS } from '../core/scenario/worlds.ts';
 import { runSeed } from '../core/search/run-seed.ts';
-import { EventLines } from '../core/trace/exports/event-lines.ts';
-import { execute, type Course } from '../core/trace/exports/executed.ts';
-import { written } from '../core/trace/exports/writer.ts';
-import { checkEvents, RULES, type CheckedEvents } from './check-events.ts';
+import { EventLinesWriter } from '../core/trace/exports/event-lines.ts';
+import { executeLinearRun, type LinearRun } from '../core/trace/exports/executed.ts';
+import { writeExportLines } from '../core/trace/exports/writer.ts';
+import { checkEvents, RULES, type EventCheckResult } from './check-events.ts';
 
-const judge = (course: Course): CheckedEvents => checkEvents(written(new EventLines(course.header), execute(course)));
+const checkRun = (course: LinearRun): EventCheckResult =>
+  checkEvents(writeExportLines(new EventLinesWriter(course.header), executeLinearRun(course)));
 
 describe('clean runs', () => {
   for (const { seeds, label, tags } of seedRanges({ quick: 2, slow: 6, soak: 40 }))
     it(`of random worlds with random faults pass every rule: ${label}`, { tags }, () => {
-      for (const seed of seeds) expect([seed, judge(runSeed(seed)).problems]).toEqual([seed, []]);
+      for (const seed of seeds) expect([seed, checkRun(runSeed(seed)).problems]).toEqual([seed, []]);
     });
 
   it('of built-in scenarios pass, except those that deliberately disable a rule', { tags: ['soak'] }, () => {
     const broken: Record<string, readonly string[]> = {};
-    for (const w of WORLDS) {
+    for (const w of BUILT_IN_SCENARIOS) {
       const opened = openScenario(w.text);
       if (!opened.ok) throw new Error(opened.error);
       const { header, journal, startEvent } = opened.value;
       if (header.config.protocol !== 'multi-paxos') continue; // the format `events` describes Multi-Paxos only
-      const { problems, undecided } = judge({ header, journal, events: startEvent + 1500 });
+      const { problems, undecided } = checkRun({ header, journal, events: startEvent + 1500 });
       expect([w.id, undecided]).toEqual([w.id, []]);
       if (problems.length > 0) broken[w.id] = problems.map((p) => p.rule);
     }
@@ -43,7 +44,7 @@ describe('clean runs', () => {
 });
 
 /** The search starts at a seed that is known to break the rule. Later seeds are needed only after a change to the engine. */
-const REASONS: readonly (readonly [name: SwitchName, rule: string, firstSeed?: number])[] = [
+const EXPECTED_VIOLATIONS: readonly (readonly [name: PaxosSwitchName, rule: string, firstSeed?: number])[] = [
   ['promise-before-sync', 'sent-before-sync'],
   ['vote-before-sync', 'sent-before-sync'],
   ['own-value', 'adoption'],
@@ -66,19 +67,19 @@ const REASONS: readonly (readonly [name: SwitchName, rule: string, firstSeed?: n
 ];
 
 describe('worlds with a disabled rule', () => {
-  for (const [name, rule, firstSeed = 1] of REASONS)
+  for (const [name, rule, firstSeed = 1] of EXPECTED_VIOLATIONS)
     it(`${name} is caught: ${RULES[rule]}`, () => {
       const found = new Set<string>();
       for (let seed = firstSeed; seed < firstSeed + 40 && !found.has(rule); seed++) {
         const run = runSeed(seed, { switches: [name], maxEvents: 1500 });
-        if (run.kind !== 'failed') for (const p of judge(run).problems) found.add(p.rule);
+        if (run.kind !== 'failed') for (const p of checkRun(run).problems) found.add(p.rule);
       }
       expect([...found]).toContain(rule);
     });
 });
 
 // A leader with a slow clock is partitioned. Without the drift bound, its lease lasts until after a new leader is elected and writes.
-const leased = (broken: string): string => `
+const slowClockLease = (broken: string): string => `
 cluster n1 n2 n3 exact election=lazy lease=400ms drift=20% seed=3 ${broken}
 timeout n3
 run until leader n3
@@ -123,7 +124,7 @@ command x? leader-lease to n2
 
 describe('a lease with a disabled rule', () => {
   it.each([
-    ['no-drift-bound', leased],
+    ['no-drift-bound', slowClockLease],
     ['follow-old-leader', lateHeartbeat],
   ] as const)(`%s is caught: ${RULES['linearizability']}`, (name, scenario) => {
     for (const [broken, rules] of [
@@ -133,12 +134,14 @@ describe('a lease with a disabled rule', () => {
       const opened = openScenario(scenario(broken));
       if (!opened.ok) throw new Error(opened.error);
       const { header, journal, startEvent } = opened.value;
-      expect(judge({ header, journal, events: startEvent + 200 }).problems.map((p) => p.rule)).toEqual(rules);
+      expect(checkRun({ header, journal, events: startEvent + 200 }).problems.map((p) => p.rule)).toEqual(rules);
     }
   });
 
   it('this file covers every rule switch', () => {
-    expect([...REASONS.map(([name]) => name), 'no-drift-bound', 'follow-old-leader'].sort()).toEqual([...SWITCH_NAMES].sort());
+    expect([...EXPECTED_VIOLATIONS.map(([name]) => name), 'no-drift-bound', 'follow-old-leader'].sort()).toEqual(
+      [...PAXOS_SWITCH_NAMES].sort(),
+    );
   });
 });
 
@@ -162,7 +165,7 @@ describe('a run that starts from existing disks', () => {
         { lsn: 2, record: v },
       ]);
       const journal = [{ event: 0, at: 0, input: { kind: 'campaign', node: 3 } as const }];
-      return judge({ header: { config, disks }, journal, events: 40 }).problems.map((p) => p.rule);
+      return checkRun({ header: { config, disks }, journal, events: 40 }).problems.map((p) => p.rule);
     };
     expect(startWith(vote(1, 1, 'x'), vote(1, 1, 'x'), vote(2, 3, 'y'))).toEqual(['agreement']);
     expect(startWith(vote(1, 1, 'x'), vote(2, 3, 'y'), vote(2, 3, 'y'))).toEqual([]);
@@ -181,16 +184,16 @@ describe('event logs from another system', () => {
   ];
 
   it('need only requests and replies; an unanswered write may or may not have taken effect', () => {
-    const asked = [...first, { kind: 'invoke', ...put(2, 'new') }, { kind: 'invoke', ...get }];
-    expect(rulesOf(...asked, { kind: 'reply', ...get, result: { version: 2, value: 'new' } })).toEqual([]);
-    expect(rulesOf(...asked, { kind: 'reply', ...get, result: { version: 1, value: 'old' } })).toEqual([]);
-    expect(rulesOf(...asked, { kind: 'reply', ...get, result: { version: 2, value: 'old' } })).toEqual(['linearizability']);
+    const invocations = [...first, { kind: 'invoke', ...put(2, 'new') }, { kind: 'invoke', ...get }];
+    expect(rulesOf(...invocations, { kind: 'reply', ...get, result: { version: 2, value: 'new' } })).toEqual([]);
+    expect(rulesOf(...invocations, { kind: 'reply', ...get, result: { version: 1, value: 'old' } })).toEqual([]);
+    expect(rulesOf(...invocations, { kind: 'reply', ...get, result: { version: 2, value: 'old' } })).toEqual(['linearizability']);
   });
 });
 
 describe('event logs from a system without versions', () => {
   const header = '{"format":"synod-events","version":1,"nodes":["a","b"],"members":["a","b"]}';
-  const judged = (...lines: readonly string[]): readonly string[] =>
+  const problemsOf = (...lines: readonly string[]): readonly string[] =>
     checkEvents([header, ...lines.map((l, i) => `{"event":${i + 1},${l}}`)]).problems.map((p) => `${p.rule}: ${p.says}`);
   const put = '"session":1,"sequence":1,"operation":{"op":"put","key":"x","value":"1"}';
   const get = (n: number): string => `"session":2,"sequence":${n},"operation":{"op":"get","key":"x"}`;
@@ -198,8 +201,8 @@ describe('event logs from a system without versions', () => {
   it('are checked by value', () => {
     const before = [`"kind":"invoke",${get(1)}`, `"kind":"reply",${get(1)},"result":{"value":null}`];
     const written = [`"kind":"invoke",${put}`, `"kind":"reply",${put}`, `"kind":"invoke",${get(2)}`];
-    expect(judged(...before, ...written, `"kind":"reply",${get(2)},"result":{"value":"1"}`)).toEqual([]);
-    expect(judged(...before, ...written, `"kind":"reply",${get(2)},"result":{"value":null}`)).toEqual([
+    expect(problemsOf(...before, ...written, `"kind":"reply",${get(2)},"result":{"value":"1"}`)).toEqual([]);
+    expect(problemsOf(...before, ...written, `"kind":"reply",${get(2)},"result":{"value":null}`)).toEqual([
       expect.stringMatching(/^linearizability/),
     ]);
   });
@@ -211,7 +214,7 @@ describe('event logs from a system without versions', () => {
       ['"3.n9"', '"3.n10"'],
     ] as const) {
       const promises = (first: string, second: string): readonly string[] =>
-        judged(...[first, second].map((ballot) => `"kind":"promise","node":"a","ballot":${ballot}`));
+        problemsOf(...[first, second].map((ballot) => `"kind":"promise","node":"a","ballot":${ballot}`));
       expect(promises(low, high)).toEqual([]);
       expect(promises(high, low)).toEqual([expect.stringMatching(/^promise-order/)]);
     }
@@ -224,7 +227,7 @@ describe('event logs from a system without versions', () => {
     ['"kind":"Promise","node":"a"', 'kind is "Promise"; expected one of send, deliver, drop'],
     ['"kind":"drop",', 'it is not valid JSON'],
   ])('report the missing or invalid field: %s', (line, says) => {
-    expect(judged(line)).toEqual([expect.stringContaining(`format: Line 2: ${says}`)]);
+    expect(problemsOf(line)).toEqual([expect.stringContaining(`format: Line 2: ${says}`)]);
   });
 
   it('may contain blank lines and a code fence, which count toward line numbers', () => {
@@ -237,7 +240,7 @@ describe('event logs from a system without versions', () => {
 describe('malformed event logs', () => {
   it('are rejected', () => {
     const run = runSeed(1, { switches: [], maxEvents: 100 });
-    const [header, first, second] = written(new EventLines(run.header), execute(run));
+    const [header, first, second] = writeExportLines(new EventLinesWriter(run.header), executeLinearRun(run));
     const rules = (lines: readonly string[]): readonly string[] => checkEvents(lines).problems.map((p) => p.rule);
     expect(rules([header!, first!, second!])).toEqual([]);
     for (const lines of [[], ['x'], [first!], [header!, second!, first!], [header!, '{"event":1'], [header!, 'null']])

@@ -1,12 +1,12 @@
 // Safety checker for event logs (docs/reference/event-lines.md). It shares no code with the engine, so tests can use it as an independent
 // oracle. Also backs `synod check`.
-import { AppliedRules } from './check-applied.ts';
-import { BallotRules } from './check-ballots.ts';
-import { ClientRules } from './check-clients.ts';
-import { DiskRules } from './check-disks.ts';
-import { readHeader, readLine, type Header, type Problem, type Report } from './event-file.ts';
+import { ApplyChecker } from './check-applied.ts';
+import { BallotChecker } from './check-ballots.ts';
+import { LinearizabilityChecker } from './check-clients.ts';
+import { DurabilityChecker } from './check-disks.ts';
+import { parseEventLogHeader, parseEventLogLine, type EventLogHeader, type RuleViolation, type ViolationReporter } from './event-file.ts';
 
-export type { Problem } from './event-file.ts';
+export type { RuleViolation } from './event-file.ts';
 
 /** A one-sentence description of each rule, by rule name. */
 export const RULES: Readonly<Record<string, string>> = {
@@ -28,16 +28,16 @@ export const RULES: Readonly<Record<string, string>> = {
   linearizability: 'There is an order of the operations that gives what the clients saw.',
 };
 
-export interface CheckedEvents {
+export interface EventCheckResult {
   readonly lines: number;
   /** The first violation of each rule, in event order. */
-  readonly problems: readonly Problem[];
+  readonly problems: readonly RuleViolation[];
   /** Keys whose linearizability search exceeded its budget. */
   readonly undecided: readonly string[];
 }
 
 /** Checks an event log. The first line must be the header. */
-export function checkEvents(lines: Iterable<string>): CheckedEvents {
+export function checkEvents(lines: Iterable<string>): EventCheckResult {
   const checker = new EventChecker();
   for (const text of lines) if (!checker.take(text)) break;
   return checker.finish();
@@ -45,11 +45,11 @@ export function checkEvents(lines: Iterable<string>): CheckedEvents {
 
 /** Streaming form of `checkEvents`. Use one instance per run. */
 export class EventChecker {
-  private readonly problems = new Map<string, Problem>();
-  private readonly say: Report = (rule, line, says) => {
+  private readonly problems = new Map<string, RuleViolation>();
+  private readonly report: ViolationReporter = (rule, line, says) => {
     if (!this.problems.has(rule)) this.problems.set(rule, { rule, event: line.event, says });
   };
-  private rules: ReturnType<typeof rulesFor> | null = null;
+  private rules: ReturnType<typeof makeCheckers> | null = null;
   private last = 0;
   private count = 0;
   private lineNumber = 0;
@@ -60,15 +60,15 @@ export class EventChecker {
     // Skip blank lines and Markdown code fences left over from copying.
     if (/^(```\w*)?$/.test(text.trim())) return true;
     this.count++;
-    const found: unknown = parse(text);
-    if (found === undefined) return this.stop('it is not valid JSON; expected one whole JSON object on each line');
+    const json: unknown = parse(text);
+    if (json === undefined) return this.stop('it is not valid JSON; expected one whole JSON object on each line');
     if (this.rules === null) {
-      const header = isRun(found) ? A_RUN : readHeader(found);
+      const header = isTraceHeader(json) ? TRACE_FILE_ERROR : parseEventLogHeader(json);
       if (typeof header === 'string') return this.stop(header);
-      this.rules = rulesFor(header, this.say);
+      this.rules = makeCheckers(header, this.report);
       return true;
     }
-    const line = readLine(found);
+    const line = parseEventLogLine(json);
     if (typeof line === 'string') return this.stop(line);
     if (line.event <= this.last) return this.stop(`event is ${line.event}; expected a number above ${this.last}`);
     this.last = line.event;
@@ -76,28 +76,28 @@ export class EventChecker {
     return true;
   }
 
-  private stop(why: string): false {
-    this.say('format', { event: this.last }, `Line ${this.lineNumber}: ${why}.`);
+  private stop(reason: string): false {
+    this.report('format', { event: this.last }, `Line ${this.lineNumber}: ${reason}.`);
     return false;
   }
 
   /** Call after the last line. */
-  finish(): CheckedEvents {
-    if (this.count === 0) this.say('format', { event: 0 }, 'There are no lines.');
+  finish(): EventCheckResult {
+    if (this.count === 0) this.report('format', { event: 0 }, 'There are no lines.');
     const undecided = this.rules?.finish() ?? [];
     return { lines: this.count, problems: [...this.problems.values()].sort((a, b) => a.event - b.event), undecided };
   }
 }
 
-function rulesFor(header: Header, say: Report) {
-  const ballots = new BallotRules(header, say);
-  const disks = new DiskRules(header, say, (node, record, line) => ballots.onDurable(node, record, line));
+function makeCheckers(header: EventLogHeader, report: ViolationReporter) {
+  const ballots = new BallotChecker(header, report);
+  const disks = new DurabilityChecker(header, report, (node, record, line) => ballots.onDurable(node, record, line));
   ballots.begin();
-  const applied = new AppliedRules(header, say);
-  const clients = new ClientRules(say);
-  const begun = header.disks?.some((rows) => rows.length > 1) ?? false;
+  const applied = new ApplyChecker(header, report);
+  const clients = new LinearizabilityChecker(report);
+  const startsFromDisks = header.disks?.some((rows) => rows.length > 1) ?? false;
   const finish = (): readonly string[] => {
-    if (!begun) clients.finish((session, sequence) => applied.mayHaveRun(session, sequence));
+    if (!startsFromDisks) clients.finish((session, sequence) => applied.mayHaveExecuted(session, sequence));
     return clients.undecided;
   };
   return { rules: [disks, ballots, applied, clients], finish };
@@ -111,6 +111,6 @@ function parse(text: string): unknown {
   }
 }
 
-const isRun = (found: unknown): boolean =>
-  typeof found === 'object' && found !== null && 'format' in found && found.format === 'synod-trace';
-const A_RUN = 'found a run that Synod saved; expected its event lines, which `export --format events` writes';
+const isTraceHeader = (json: unknown): boolean =>
+  typeof json === 'object' && json !== null && 'format' in json && json.format === 'synod-trace';
+const TRACE_FILE_ERROR = 'found a run that Synod saved; expected its event lines, which `export --format events` writes';

@@ -1,20 +1,20 @@
 // Tests every command that takes a scenario with one that needs a legacy engine.
 import { describe, expect, it } from 'vitest';
-import { engineOf } from '../runtime/engines/engine-of.ts';
+import { detectTraceEngine } from '../runtime/engines/engine-of.ts';
 import { lessonForEngine3, NEEDS_ENGINE_3, STALE_READ } from '../runtime/engines/testing.ts';
-import { namedEngine, withEngine } from '../core/scenario/engine-line.ts';
-import { EXPORTS } from '../core/trace/exports/exports.ts';
+import { declaredEngineVersion, insertEngineLine } from '../core/scenario/engine-line.ts';
+import { EXPORT_FORMATS } from '../core/trace/exports/exports.ts';
 import { ENGINE_VERSION } from '../core/trace/version.ts';
 import { runCli, runCliWithFallback } from './testing.ts';
 
-const NAMED = withEngine(NEEDS_ENGINE_3, 3);
+const NAMED = insertEngineLine(NEEDS_ENGINE_3, 3);
 const NOTICE: unknown = expect.stringContaining('Running on engine 3');
 
 describe('run', () => {
   it.each([[[]], [['--seed', '9', '--until', '2s']]])('writes a trace of the fallback engine, with options %j', async (options) => {
     const { out } = await runCli(['run', '-', ...options], NAMED);
     expect(await runCliWithFallback(['run', '-', ...options], NEEDS_ENGINE_3)).toEqual({ code: 0, out, err: NOTICE });
-    expect(engineOf(out)).toBe(3);
+    expect(detectTraceEngine(out)).toBe(3);
     expect(await runCli(['verify', '-'], out)).toMatchObject({ code: 0, out: expect.stringContaining('equal') });
   });
 
@@ -22,11 +22,11 @@ describe('run', () => {
     const text = STALE_READ.onlyOnEngine3.replace(/run 20ms\n$/, '');
     const args = ['run', '-', '--until', '1s'];
     expect(await runCliWithFallback(args, text)).toEqual({ code: 3, out: '', err: expect.stringContaining('cannot be the fallback') });
-    expect(await runCli(args, withEngine(text, 3))).toMatchObject({ code: 1, err: expect.stringContaining('I10') });
+    expect(await runCli(args, insertEngineLine(text, 3))).toMatchObject({ code: 1, err: expect.stringContaining('I10') });
   });
 });
 
-it.each([...EXPORTS.map((e) => e.id), 'svg'])('export as %s gives the same output as for the trace', async (format) => {
+it.each([...EXPORT_FORMATS.map((e) => e.id), 'svg'])('export as %s gives the same output as for the trace', async (format) => {
   const args = ['export', '-', '--format', format];
   const { out } = await runCli(args, (await runCli(['run', '-'], NAMED)).out);
   expect(await runCliWithFallback(args, NEEDS_ENGINE_3)).toEqual({ code: 0, out, err: NOTICE });
@@ -48,14 +48,15 @@ it('explore explains how to get the run onto the current engine', async () =>
 
 describe('scenario', () => {
   it.each(['run until leader', 'expect chosen 999'])('writes the current engine into %j', async (text) => {
-    for (const form of [[], ['--json']]) expect(namedEngine((await runCli(['scenario', '-', ...form], text)).out)).toBe(ENGINE_VERSION);
+    for (const form of [[], ['--json']])
+      expect(declaredEngineVersion((await runCli(['scenario', '-', ...form], text)).out)).toBe(ENGINE_VERSION);
   });
 
   it.each([[[]], [['--json']]])('writes the fallback engine, and the output gives the same run, with options %j', async (form) => {
     const text = NEEDS_ENGINE_3.replace('cluster 3', 'cluster 3 exact');
     const converted = await runCliWithFallback(['scenario', '-', ...form], text);
-    expect([namedEngine(converted.out), converted.err]).toEqual([3, NOTICE]);
-    expect(await runCli(['run', '-'], converted.out)).toEqual(await runCli(['run', '-'], withEngine(text, 3)));
+    expect([declaredEngineVersion(converted.out), converted.err]).toEqual([3, NOTICE]);
+    expect(await runCli(['run', '-'], converted.out)).toEqual(await runCli(['run', '-'], insertEngineLine(text, 3)));
   });
 });
 

@@ -2,7 +2,7 @@
 // engine. Only fields that a rule reads are required, so other systems may omit the rest.
 import * as v from 'valibot';
 
-const whole = v.pipe(v.number(), v.safeInteger());
+const integer = v.pipe(v.number(), v.safeInteger());
 const names = v.array(v.string());
 /** A ballot such as `3.n2`, or just `3` in a system whose ballots have no owner. */
 const ballot = v.pipe(v.union([v.string(), v.number()]), v.transform(String), v.regex(/^(none|\d+(\.\S+)?)$/, 'a ballot, as 3.n2'));
@@ -11,40 +11,40 @@ const operation = v.object({
   op: v.picklist(['put', 'get', 'delete', 'cas']),
   key: v.string(),
   value: v.exactOptional(v.string()),
-  expect: v.exactOptional(whole),
+  expect: v.exactOptional(integer),
 });
-const command = v.object({ session: whole, sequence: whole, operation });
+const command = v.object({ session: integer, sequence: integer, operation });
 /** The result returned to a client. A system without versions omits `version`. */
 const result = v.object({
-  version: v.exactOptional(whole),
+  version: v.exactOptional(integer),
   value: v.exactOptional(v.nullable(v.string())),
   ok: v.exactOptional(v.boolean()),
 });
 
 /** Tagged union that selects a schema from `known` by the value of `field`. Unknown tags use `other`, if given. */
-function named<Known extends Forms, Other extends Form = never>(field: string, known: Known, other?: Other) {
-  const wanted = v.object({ [field]: v.picklist(Object.keys(known)) });
-  const formOf = (found: unknown): Form => {
-    const name = typeof found === 'object' && found !== null ? (found as Record<string, unknown>)[field] : undefined;
-    return typeof name === 'string' && Object.hasOwn(known, name) ? known[name]! : (other ?? wanted);
+function taggedUnion<Known extends SchemaMap, Other extends Schema = never>(field: string, known: Known, other?: Other) {
+  const requirement = v.object({ [field]: v.picklist(Object.keys(known)) });
+  const schemaFor = (input: unknown): Schema => {
+    const name = typeof input === 'object' && input !== null ? (input as Record<string, unknown>)[field] : undefined;
+    return typeof name === 'string' && Object.hasOwn(known, name) ? known[name]! : (other ?? requirement);
   };
-  return v.lazy(formOf) as v.GenericSchema<unknown, v.InferOutput<Known[keyof Known] | Other>>;
+  return v.lazy(schemaFor) as v.GenericSchema<unknown, v.InferOutput<Known[keyof Known] | Other>>;
 }
-type Form = v.GenericSchema<unknown>;
-type Forms = Readonly<Record<string, Form>>;
+type Schema = v.GenericSchema<unknown>;
+type SchemaMap = Readonly<Record<string, Schema>>;
 
-const entry = named('type', {
+const entry = taggedUnion('type', {
   noop: v.object({ type: v.literal('noop') }),
-  configuration: v.object({ type: v.literal('configuration'), members: names, after: whole }),
+  configuration: v.object({ type: v.literal('configuration'), members: names, after: integer }),
   commands: v.object({ type: v.literal('commands'), commands: v.array(command) }),
 });
-const configuration = v.object({ from: whole, members: names });
-const checkpoint = v.object({ index: whole, configurations: v.exactOptional(v.array(configuration)) });
-const record = named(
+const configuration = v.object({ from: integer, members: names });
+const checkpoint = v.object({ index: integer, configurations: v.exactOptional(v.array(configuration)) });
+const record = taggedUnion(
   'type',
   {
     promise: v.object({ type: v.literal('promise'), ballot }),
-    vote: v.object({ type: v.literal('vote'), ballot, slot: whole, entry }),
+    vote: v.object({ type: v.literal('vote'), ballot, slot: integer, entry }),
     checkpoint: v.object({ type: v.literal('checkpoint'), ballot, checkpoint }),
   },
   v.object({
@@ -54,13 +54,13 @@ const record = named(
     ),
   }),
 );
-const message = named(
+const message = taggedUnion(
   'type',
   {
     Prepare: v.object({ type: v.literal('Prepare'), ballot }),
-    Promise: v.object({ type: v.literal('Promise'), ballot, votes: v.array(v.object({ slot: whole, ballot, entry })) }),
-    Accepted: v.object({ type: v.literal('Accepted'), ballot, slot: whole }),
-    Reply: v.object({ type: v.literal('Reply'), session: whole, sequence: whole, mode: v.optional(v.string(), 'log'), result }),
+    Promise: v.object({ type: v.literal('Promise'), ballot, votes: v.array(v.object({ slot: integer, ballot, entry })) }),
+    Accepted: v.object({ type: v.literal('Accepted'), ballot, slot: integer }),
+    Reply: v.object({ type: v.literal('Reply'), session: integer, sequence: integer, mode: v.optional(v.string(), 'log'), result }),
   },
   v.object({
     type: v.pipe(
@@ -69,53 +69,53 @@ const message = named(
     ),
   }),
 );
-const applied = v.object({ session: whole, sequence: whole, result, repeated: v.optional(v.boolean(), false) });
+const applied = v.object({ session: integer, sequence: integer, result, repeated: v.optional(v.boolean(), false) });
 
 /** Schema for a line that requires a `node`. */
-const of = <K extends string, F extends v.ObjectEntries>(kind: K, fields: F) =>
-  v.object({ event: whole, kind: v.literal(kind), node: v.string(), ...fields });
+const nodeLine = <K extends string, F extends v.ObjectEntries>(kind: K, fields: F) =>
+  v.object({ event: integer, kind: v.literal(kind), node: v.string(), ...fields });
 /** Schema for a line whose `node` is optional. */
-const any = <K extends string, F extends v.ObjectEntries>(kind: K, fields: F) =>
-  v.object({ event: whole, kind: v.literal(kind), node: v.optional(v.nullable(v.string()), null), ...fields });
+const lineWithOptionalNode = <K extends string, F extends v.ObjectEntries>(kind: K, fields: F) =>
+  v.object({ event: integer, kind: v.literal(kind), node: v.optional(v.nullable(v.string()), null), ...fields });
 
-const asked = { session: whole, sequence: whole, operation, mode: v.optional(v.string(), 'log') };
-const covered = { index: whole, digest: v.string() };
-const LINES = {
-  send: any('send', { id: whole, from: v.string(), to: v.string(), message }),
-  deliver: any('deliver', { id: whole }),
-  drop: any('drop', {}),
-  duplicate: any('duplicate', {}),
-  write: of('write', { lsn: whole, record }),
-  sync: of('sync', { lsn: whole }),
-  crash: of('crash', { lost: v.array(whole) }),
-  restart: of('restart', { promised: ballot, checkpoint: v.optional(whole, 0), damage: v.optional(v.nullable(v.string()), null) }),
-  promise: of('promise', { ballot }),
-  lead: of('lead', { ballot }),
-  'step-down': any('step-down', {}),
-  propose: of('propose', { ballot, slot: whole, entry }),
-  vote: of('vote', { ballot, slot: whole, entry }),
-  chosen: of('chosen', { slot: whole, entry }),
-  apply: of('apply', { slot: whole, entry, digest: v.string(), results: v.array(applied) }),
-  checkpoint: of('checkpoint', covered),
-  install: of('install', covered),
-  truncate: of('truncate', covered),
-  configuration: of('configuration', { slot: whole, from: whole, members: names }),
-  invoke: any('invoke', asked),
-  timeout: any('timeout', {}),
-  reply: any('reply', { ...asked, result: v.optional(result, {}) }),
-  fault: any('fault', { what: v.string() }),
-  input: any('input', {}),
-  violation: any('violation', {}),
+const requestFields = { session: integer, sequence: integer, operation, mode: v.optional(v.string(), 'log') };
+const checkpointFields = { index: integer, digest: v.string() };
+const LINE_SCHEMAS = {
+  send: lineWithOptionalNode('send', { id: integer, from: v.string(), to: v.string(), message }),
+  deliver: lineWithOptionalNode('deliver', { id: integer }),
+  drop: lineWithOptionalNode('drop', {}),
+  duplicate: lineWithOptionalNode('duplicate', {}),
+  write: nodeLine('write', { lsn: integer, record }),
+  sync: nodeLine('sync', { lsn: integer }),
+  crash: nodeLine('crash', { lost: v.array(integer) }),
+  restart: nodeLine('restart', { promised: ballot, checkpoint: v.optional(integer, 0), damage: v.optional(v.nullable(v.string()), null) }),
+  promise: nodeLine('promise', { ballot }),
+  lead: nodeLine('lead', { ballot }),
+  'step-down': lineWithOptionalNode('step-down', {}),
+  propose: nodeLine('propose', { ballot, slot: integer, entry }),
+  vote: nodeLine('vote', { ballot, slot: integer, entry }),
+  chosen: nodeLine('chosen', { slot: integer, entry }),
+  apply: nodeLine('apply', { slot: integer, entry, digest: v.string(), results: v.array(applied) }),
+  checkpoint: nodeLine('checkpoint', checkpointFields),
+  install: nodeLine('install', checkpointFields),
+  truncate: nodeLine('truncate', checkpointFields),
+  configuration: nodeLine('configuration', { slot: integer, from: integer, members: names }),
+  invoke: lineWithOptionalNode('invoke', requestFields),
+  timeout: lineWithOptionalNode('timeout', {}),
+  reply: lineWithOptionalNode('reply', { ...requestFields, result: v.optional(result, {}) }),
+  fault: lineWithOptionalNode('fault', { what: v.string() }),
+  input: lineWithOptionalNode('input', {}),
+  violation: lineWithOptionalNode('violation', {}),
 };
-const line = named('kind', LINES);
+const line = taggedUnion('kind', LINE_SCHEMAS);
 
-const row = v.object({ lsn: whole, record, flaw: v.exactOptional(v.string()) });
+const row = v.object({ lsn: integer, record, flaw: v.exactOptional(v.string()) });
 const header = v.object({
   format: v.literal('synod-events'),
   version: v.literal(1),
   nodes: names,
   members: names,
-  quorums: v.exactOptional(v.object({ phase1: v.pipe(whole, v.minValue(1)), phase2: v.pipe(whole, v.minValue(1)) })),
+  quorums: v.exactOptional(v.object({ phase1: v.pipe(integer, v.minValue(1)), phase2: v.pipe(integer, v.minValue(1)) })),
   witnesses: v.exactOptional(names),
   disks: v.exactOptional(v.array(v.array(row))),
 });
@@ -128,30 +128,30 @@ export type Entry = v.InferOutput<typeof entry>;
 export type Configuration = v.InferOutput<typeof configuration>;
 export type DiskRecord = v.InferOutput<typeof record>;
 export type Message = v.InferOutput<typeof message>;
-export type Applied = v.InferOutput<typeof applied>;
-export type Header = v.InferOutput<typeof header>;
-export type Line = v.InferOutput<typeof line>;
-export type LineOf<K extends Line['kind']> = Extract<Line, { readonly kind: K }>;
+export type AppliedResult = v.InferOutput<typeof applied>;
+export type EventLogHeader = v.InferOutput<typeof header>;
+export type EventLogLine = v.InferOutput<typeof line>;
+export type EventLogLineOf<K extends EventLogLine['kind']> = Extract<EventLogLine, { readonly kind: K }>;
 
 /** Returns the parsed line, or an error message. */
-export const readLine = (found: unknown): Line | string => read(line, found);
-export const readHeader = (found: unknown): Header | string => read(header, found);
+export const parseEventLogLine = (input: unknown): EventLogLine | string => read(line, input);
+export const parseEventLogHeader = (input: unknown): EventLogHeader | string => read(header, input);
 
-function read<T>(form: v.GenericSchema<unknown, T>, found: unknown): T | string {
-  const parsed = v.safeParse(form, found, { abortEarly: true });
+function read<T>(schema: v.GenericSchema<unknown, T>, input: unknown): T | string {
+  const parsed = v.safeParse(schema, input, { abortEarly: true });
   if (parsed.success) return parsed.output;
   const [issue] = parsed.issues;
   const { expected, received } = issue;
   const where = v.getDotPath(issue) ?? 'it';
   if (received === 'undefined') return `${where} is missing`;
-  const wanted =
+  const requirement =
     issue.type === 'regex'
       ? issue.message
-      : (TYPES[expected ?? ''] ?? `one of ${(expected ?? '').replace(/[(")]/g, '').replaceAll(' | ', ', ')}`);
-  return `${where} is ${received.slice(0, 60)}; expected ${wanted}`;
+      : (TYPE_LABELS[expected ?? ''] ?? `one of ${(expected ?? '').replace(/[(")]/g, '').replaceAll(' | ', ', ')}`);
+  return `${where} is ${received.slice(0, 60)}; expected ${requirement}`;
 }
 
-const TYPES: Readonly<Record<string, string>> = {
+const TYPE_LABELS: Readonly<Record<string, string>> = {
   string: 'a text',
   number: 'a number',
   boolean: 'true or false',
@@ -160,27 +160,27 @@ const TYPES: Readonly<Record<string, string>> = {
 };
 
 /** A rule violation: the rule's name, the event number and a message. */
-export interface Problem {
+export interface RuleViolation {
   readonly rule: string;
   readonly event: number;
   readonly says: string;
 }
 
-export type Report = (rule: string, line: Pick<Line, 'event'>, says: string) => void;
+export type ViolationReporter = (rule: string, line: Pick<EventLogLine, 'event'>, says: string) => void;
 
 /** Orders ballots by number, then by owner, so that `n10` is above `n9`. `none` is the lowest. */
 export function compareBallots(a: Ballot, b: Ballot): number {
   if (a === b) return 0;
-  const [x, y] = [parts(a), parts(b)];
+  const [x, y] = [splitBallot(a), splitBallot(b)];
   return x.number - y.number || x.owner - y.owner || (x.name < y.name ? -1 : x.name > y.name ? 1 : 0);
 }
 
-function parts(text: Ballot): { readonly number: number; readonly name: string; readonly owner: number } {
+function splitBallot(text: Ballot): { readonly number: number; readonly name: string; readonly owner: number } {
   const [, number = '0', name = '', owner = '0'] = /^(\d+)(?:\.(\S*?(\d*)))?$/.exec(text) ?? [];
   return { number: Number(number), name, owner: Number(owner) };
 }
 
-export const higher = (a: Ballot, b: Ballot): Ballot => (compareBallots(a, b) >= 0 ? a : b);
+export const higherBallot = (a: Ballot, b: Ballot): Ballot => (compareBallots(a, b) >= 0 ? a : b);
 
 /** Serializes an entry for equality comparison. */
-export const textOf = (of: Entry): string => JSON.stringify(of);
+export const serializeEntry = (of: Entry): string => JSON.stringify(of);

@@ -1,35 +1,35 @@
 // `synod export`: replays a run and writes it in another tool's format, or as a standalone page, a lesson or an SVG image.
-import type { Source } from '../runtime/engines/engine.ts';
-import { looksLikeOtherLog, readOtherLog } from '../core/trace/other-log.ts';
-import { otherLogPicture } from '../features/import-log/model/other-log-picture.ts';
+import type { TraceSource } from '../runtime/engines/engine.ts';
+import { looksLikeExternalLog, parseExternalLog } from '../core/trace/other-log.ts';
+import { drawExternalLogImage } from '../features/import-log/model/other-log-picture.ts';
 import { toSvg } from '../core/view/picture/to-svg.ts';
-import { Refused } from '../runtime/host/refused.ts';
-import { lessonText } from '../features/export/job/lesson.ts';
-import { tracesOf } from '../runtime/traces/traces-of.ts';
-import { EXIT, HTML, LESSON, SVG, type Exit, type Options } from './command-line.ts';
-import { sourceOf } from './files.ts';
-import { writeTexts } from './output.ts';
-import { paced } from './pace.ts';
-import { pictureAt } from './picture-at.ts';
-import { sourceWithEngine } from './scenario-source.ts';
-import { standAlonePage } from './stand-alone-page.ts';
-import { written } from './working.ts';
+import { RejectedError } from '../runtime/host/refused.ts';
+import { traceToLessonText } from '../features/export/job/lesson.ts';
+import { loadTraceOperations } from '../runtime/traces/traces-of.ts';
+import { EXIT_CODES, HTML_FORMAT, LESSON_FORMAT, SVG_FORMAT, type ExitCode, type CliOptions } from './command-line.ts';
+import { readInputSource } from './files.ts';
+import { writeOutput } from './output.ts';
+import { withProgress } from './pace.ts';
+import { renderSvgAtEvent } from './picture-at.ts';
+import { readSourceWithEngine } from './scenario-source.ts';
+import { renderStandalonePage } from './stand-alone-page.ts';
+import { streamEngineTask } from './working.ts';
 
-export async function exportCommand({ files, format, out, every, event, branch, progress }: Options): Promise<Exit> {
-  await paced('export', progress, async (pace) => {
-    if (format === HTML) return writeTexts(out, [await standAlonePage(files[0]!, event, branch, pace)], pace);
-    if (format === LESSON) return writeTexts(out, [lessonText(sourceOf(files[0]!, branch))], pace);
-    const source = await sourceWithEngine(files[0]!, branch);
-    if (format === SVG && looksLikeOtherLog(source.text)) return writeTexts(out, [drawnLog(source)], pace);
-    const traces = await tracesOf(source);
-    if (format === SVG) return writeTexts(out, pictureAt(traces.walk(source), event, pace), pace);
-    await written(out, traces.write(source, { format: format!, every }), pace);
+export async function exportCommand({ files, format, out, every, event, branch, progress }: CliOptions): Promise<ExitCode> {
+  await withProgress('export', progress, async (pace) => {
+    if (format === HTML_FORMAT) return writeOutput(out, [await renderStandalonePage(files[0]!, event, branch, pace)], pace);
+    if (format === LESSON_FORMAT) return writeOutput(out, [traceToLessonText(readInputSource(files[0]!, branch))], pace);
+    const source = await readSourceWithEngine(files[0]!, branch);
+    if (format === SVG_FORMAT && looksLikeExternalLog(source.text)) return writeOutput(out, [renderExternalLog(source)], pace);
+    const traces = await loadTraceOperations(source);
+    if (format === SVG_FORMAT) return writeOutput(out, renderSvgAtEvent(traces.walk(source), event, pace), pace);
+    await streamEngineTask(out, traces.write(source, { format: format!, every }), pace);
   });
-  return EXIT.done;
+  return EXIT_CODES.done;
 }
 
-function drawnLog({ name, text }: Source): string {
-  const log = readOtherLog(text);
-  if (!log.ok) throw new Refused(`${name}: ${log.error}`);
-  return toSvg(otherLogPicture(log.value, name, 'light'));
+function renderExternalLog({ name, text }: TraceSource): string {
+  const log = parseExternalLog(text);
+  if (!log.ok) throw new RejectedError(`${name}: ${log.error}`);
+  return toSvg(drawExternalLogImage(log.value, name, 'light'));
 }

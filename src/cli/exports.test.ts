@@ -3,28 +3,28 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { openScenario } from '../core/scenario/open-scenario.ts';
-import { WORLDS } from '../core/scenario/worlds.ts';
-import { checkOperations } from '../core/checks/linearizability/check.ts';
+import { BUILT_IN_SCENARIOS } from '../core/scenario/worlds.ts';
+import { checkOperationsLinearizable } from '../core/checks/linearizability/check.ts';
 import type { ClientOperation } from '../core/checks/linearizability/operations.ts';
-import type { HistoryLine } from '../core/trace/exports/client-history.ts';
-import { execute, type Course } from '../core/trace/exports/executed.ts';
-import { exportCourse, type ExportId } from '../core/trace/exports/exports.ts';
+import type { JepsenOperation } from '../core/trace/exports/client-history.ts';
+import { executeLinearRun, type LinearRun } from '../core/trace/exports/executed.ts';
+import { exportLinearRun, type ExportId } from '../core/trace/exports/exports.ts';
 
-function courseOf(scenario: string, more = 0): Course {
+function courseOf(scenario: string, more = 0): LinearRun {
   const opened = openScenario(scenario);
   if (!opened.ok) throw new Error(opened.error);
   const { header, journal, startEvent } = opened.value;
   return { header, journal, events: startEvent + more };
 }
 
-const linesOf = (course: Course, id: ExportId): readonly string[] =>
-  [...exportCourse(course, id)]
+const linesOf = (course: LinearRun, id: ExportId): readonly string[] =>
+  [...exportLinearRun(course, id)]
     .map((part) => part.text)
     .join('')
     .trimEnd()
     .split('\n');
 
-const LED = `
+const WITH_LEADER = `
 cluster 3 exact election=lazy
 timeout n1
 run until leader n1
@@ -32,7 +32,7 @@ run until leader n1
 
 describe('a request redirected to the leader', () => {
   it('is one span', () => {
-    const lines = linesOf(courseOf(`${LED}run 15ms\ncommand x=1 to n2\nrun until acknowledged 1\n`), 'chrome');
+    const lines = linesOf(courseOf(`${WITH_LEADER}run 15ms\ncommand x=1 to n2\nrun until acknowledged 1\n`), 'chrome');
     const phases = lines.flatMap((l) => (l.includes('"cat":"request"') ? [/"ph":"(.)"/.exec(l)![1]] : []));
     expect(phases).toEqual(['n', 'b', 'e']);
   });
@@ -40,62 +40,70 @@ describe('a request redirected to the leader', () => {
 
 describe('a sequence diagram', () => {
   it('includes manually dropped messages', () => {
-    const lines = linesOf(courseOf(`${LED}command x=1 to n1\nrun until open 1\ndrop Accept 1 n1 -> n2\nrun 100ms\n`), 'mermaid');
+    const lines = linesOf(courseOf(`${WITH_LEADER}command x=1 to n1\nrun until open 1\ndrop Accept 1 n1 -> n2\nrun 100ms\n`), 'mermaid');
     expect(lines).toContain('  n1-xn2: Accept 1.n1 slot 1 x=1');
   });
 
   it('shows the votes that a promise reports', () => {
     const voted = 'command v=x to n1\nrun until open 1\ndrop Accept n1 -> n2\nrun until synced 1 on n3\ncrash n1\n';
-    const lines = linesOf(courseOf(`${LED}${voted}timeout n2\nrun until leader n2\n`), 'mermaid');
+    const lines = linesOf(courseOf(`${WITH_LEADER}${voted}timeout n2\nrun until leader n2\n`), 'mermaid');
     expect(lines).toContain('  n3->>n2: Promise 2.n2 from slot 1 reports slot 1 (1.n1, v=x)');
   });
 });
 
 describe('a leader that receives a follower-lease read', () => {
   it('is described as asking a quorum, not itself', () => {
-    const course = courseOf(`${LED}command k? follower-lease to n1\nrun until answer\n`);
-    const said = Array.from(execute(course), (event) => event.said().text).join('\n');
-    expect(said).toContain('for your read of k, and asks a quorum whether it still leads');
-    expect(said).not.toContain('asks the leader');
+    const course = courseOf(`${WITH_LEADER}command k? follower-lease to n1\nrun until answer\n`);
+    const descriptions = Array.from(executeLinearRun(course), (event) => event.getDescription().text).join('\n');
+    expect(descriptions).toContain('for your read of k, and asks a quorum whether it still leads');
+    expect(descriptions).not.toContain('asks the leader');
   });
 });
 
 /** Truncates the run at its first violation, as a stored run would be. */
-function stopped(course: Course): Course {
-  for (const { world, violation } of execute(course)) if (violation !== null) return { ...course, events: world.events };
+function truncateAtViolation(course: LinearRun): LinearRun {
+  for (const { world, violation } of executeLinearRun(course)) if (violation !== null) return { ...course, events: world.events };
   throw new Error('No check has spoken.');
 }
 
 /** Converts a history invocation and its completion to the input of Synod's linearizability checker. */
-const operationOf = (asked: HistoryLine, ended: HistoryLine): ClientOperation => ({
+const operationOf = (invocation: JepsenOperation, completion: JepsenOperation): ClientOperation => ({
   client: 0,
-  session: asked.process,
-  sequence: asked.index,
-  operation: { op: asked.f, key: asked.key, value: asked.value ?? '', expect: asked.expect ?? 0 } as ClientOperation['operation'],
-  invoked: asked.index,
-  invokedAt: asked.time,
-  answered: ended.type === 'info' ? null : ended.index,
-  answeredAt: ended.time,
+  session: invocation.process,
+  sequence: invocation.index,
+  operation: {
+    op: invocation.f,
+    key: invocation.key,
+    value: invocation.value ?? '',
+    expect: invocation.expect ?? 0,
+  } as ClientOperation['operation'],
+  invoked: invocation.index,
+  invokedAt: invocation.time,
+  answered: completion.type === 'info' ? null : completion.index,
+  answeredAt: completion.time,
   result:
-    ended.type === 'info' ? null : { version: ended.version!, ...(ended.value !== null && asked.f === 'get' && { value: ended.value }) },
+    completion.type === 'info'
+      ? null
+      : { version: completion.version!, ...(completion.value !== null && invocation.f === 'get' && { value: completion.value }) },
   mode: 'log',
 });
 
 describe('the history of a run stopped by a violation', () => {
   it('includes the wrong reply that was still in flight', () => {
-    const lines = linesOf(stopped(courseOf(WORLDS.find((w) => w.id === 'read-asks-nobody')!.text, 500)), 'history').map(
-      (l) => JSON.parse(l) as HistoryLine,
-    );
-    const judge = (history: readonly HistoryLine[]): string | undefined => {
-      const operations = history.flatMap((asked) => {
-        const ended = history.find((l) => l.process === asked.process && l.index > asked.index);
-        return asked.type === 'invoke' ? [operationOf(asked, ended!)] : [];
+    const lines = linesOf(
+      truncateAtViolation(courseOf(BUILT_IN_SCENARIOS.find((w) => w.id === 'read-asks-nobody')!.text, 500)),
+      'history',
+    ).map((l) => JSON.parse(l) as JepsenOperation);
+    const findViolatingKey = (history: readonly JepsenOperation[]): string | undefined => {
+      const operations = history.flatMap((invocation) => {
+        const completion = history.find((l) => l.process === invocation.process && l.index > invocation.index);
+        return invocation.type === 'invoke' ? [operationOf(invocation, completion!)] : [];
       });
-      return checkOperations(operations).window?.key;
+      return checkOperationsLinearizable(operations).window?.key;
     };
     expect(lines.at(-1)).toMatchObject({ type: 'ok', f: 'get', received: false });
-    expect(judge(lines)).toBe('x');
-    expect(judge(lines.map((l) => (l.received === false ? { ...l, type: 'info' } : l)))).toBeUndefined();
+    expect(findViolatingKey(lines)).toBe('x');
+    expect(findViolatingKey(lines.map((l) => (l.received === false ? { ...l, type: 'info' } : l)))).toBeUndefined();
   });
 });
 

@@ -1,98 +1,106 @@
 // CLI input: reads files whole (with a size limit) or line by line, and resolves built-in scenarios by name.
 import { closeSync, openSync, readSync } from 'node:fs';
-import { grouped } from '../base/units.ts';
-import type { Source } from '../runtime/engines/engine.ts';
-import { encodingOf, textOfFile, whyNoText } from '../ui/state/file-text.ts';
-import { worldText } from '../core/scenario/worlds.ts';
-import { Refused } from '../runtime/host/refused.ts';
-import { isOf } from './output.ts';
+import { formatInteger } from '../base/units.ts';
+import type { TraceSource } from '../runtime/engines/engine.ts';
+import { detectEncoding, decodeTextFile, describeBinaryFile } from '../ui/state/file-text.ts';
+import { builtInScenarioText } from '../core/scenario/worlds.ts';
+import { RejectedError } from '../runtime/host/refused.ts';
+import { hasErrorCode } from './output.ts';
 
 const MAX_BYTES = 64_000_000;
-const PIECE = 1 << 20;
+const CHUNK_BYTES = 1 << 20;
 
-export function readText(path: string): string {
+export function readInputText(path: string): string {
   try {
-    const read = textOfFile(readBounded(path), nameOf(path));
-    if (!read.ok) throw new Refused(read.error);
+    const read = decodeTextFile(readBounded(path), displayNameOf(path));
+    if (!read.ok) throw new RejectedError(read.error);
     return read.value;
   } catch (error) {
-    throw unreadable(path, error);
+    throw toReadError(path, error);
   }
 }
 
-const nameOf = (path: string): string => (path === '-' ? 'Standard input' : path);
+const displayNameOf = (path: string): string => (path === '-' ? 'Standard input' : path);
 
 /** Enforces `MAX_BYTES` while reading, because the size of a pipe is not known in advance. */
 function readBounded(path: string): Uint8Array {
-  const pieces: Buffer[] = [];
+  const chunks: Buffer[] = [];
   let bytes = 0;
-  for (const piece of piecesOf(path)) {
-    bytes += piece.length;
-    if (bytes > MAX_BYTES) throw new Refused(`${nameOf(path)} has more than ${grouped(MAX_BYTES)} bytes; expected at most that many.`);
-    pieces.push(Buffer.from(piece));
+  for (const chunk of readChunks(path)) {
+    bytes += chunk.length;
+    if (bytes > MAX_BYTES)
+      throw new RejectedError(`${displayNameOf(path)} has more than ${formatInteger(MAX_BYTES)} bytes; expected at most that many.`);
+    chunks.push(Buffer.from(chunk));
   }
-  return Buffer.concat(pieces);
+  return Buffer.concat(chunks);
 }
 
 /** Lazily yields the lines of a file of any size, without line endings. */
-export function* readLinesOf(path: string): Generator<string> {
+export function* readInputLines(path: string): Generator<string> {
   let decoder: TextDecoder | null = null;
   let rest = '';
   try {
-    for (const piece of piecesOf(path)) {
-      const why = decoder === null ? whyNoText(piece, nameOf(path)) : null;
-      if (why !== null) throw new Refused(why);
-      decoder ??= new TextDecoder(encodingOf(piece), { fatal: true });
+    for (const chunk of readChunks(path)) {
+      const reason = decoder === null ? describeBinaryFile(chunk, displayNameOf(path)) : null;
+      if (reason !== null) throw new RejectedError(reason);
+      decoder ??= new TextDecoder(detectEncoding(chunk), { fatal: true });
       // Hold back a CR at the end of a chunk, because the next chunk may begin with its LF.
-      const lines = (rest + decoder.decode(piece, { stream: true })).split(/\r?\n|\r(?!$)/);
+      const lines = (rest + decoder.decode(chunk, { stream: true })).split(/\r?\n|\r(?!$)/);
       rest = lines.pop()!;
       if (rest.length > MAX_BYTES)
-        throw new Refused(`${nameOf(path)} has a line of more than ${grouped(MAX_BYTES)} characters; expected at most that many.`);
+        throw new RejectedError(
+          `${displayNameOf(path)} has a line of more than ${formatInteger(MAX_BYTES)} characters; expected at most that many.`,
+        );
       yield* lines;
     }
     rest += decoder?.decode() ?? '';
   } catch (error) {
-    throw unreadable(path, error);
+    throw toReadError(path, error);
   }
   if (rest !== '') yield rest;
 }
 
 /** Yields a file in chunks. The buffer is reused, so each chunk is valid only until the next. */
-function* piecesOf(path: string): Generator<Buffer> {
-  const piece = Buffer.alloc(PIECE);
-  const from = path === '-' ? 0 : openSync(path, 'r');
+function* readChunks(path: string): Generator<Buffer> {
+  const chunk = Buffer.alloc(CHUNK_BYTES);
+  const fd = path === '-' ? 0 : openSync(path, 'r');
   try {
-    for (let n = readPiece(from, piece); n > 0; n = readPiece(from, piece)) yield piece.subarray(0, n);
+    for (let n = readChunk(fd, chunk); n > 0; n = readChunk(fd, chunk)) yield chunk.subarray(0, n);
   } finally {
-    if (from !== 0) closeSync(from);
+    if (fd !== 0) closeSync(fd);
   }
 }
 
 // Retries on EAGAIN, which a pipe returns when it has no data yet.
-function readPiece(from: number, into: Buffer): number {
+function readChunk(fd: number, into: Buffer): number {
   for (;;)
     try {
-      return readSync(from, into);
+      return readSync(fd, into);
     } catch (error) {
       if (error instanceof Error && 'code' in error && error.code === 'EOF') return 0;
       if (!(error instanceof Error && 'code' in error && error.code === 'EAGAIN')) throw error;
     }
 }
 
-function unreadable(path: string, error: unknown): Error {
-  if (error instanceof Refused) return error;
-  if (isOf(error, 'EISDIR')) return new Refused(`${path} is a folder; expected a file. ${path.replace(/\/$/, '')}/* names those in it.`);
-  const why = error instanceof TypeError ? 'it has bytes that are no text' : error instanceof Error ? error.message : String(error);
-  return new Refused(`${path} cannot be read: ${why}.`);
+function toReadError(path: string, error: unknown): Error {
+  if (error instanceof RejectedError) return error;
+  if (hasErrorCode(error, 'EISDIR'))
+    return new RejectedError(`${path} is a folder; expected a file. ${path.replace(/\/$/, '')}/* names those in it.`);
+  const reason = error instanceof TypeError ? 'it has bytes that are no text' : error instanceof Error ? error.message : String(error);
+  return new RejectedError(`${path} cannot be read: ${reason}.`);
 }
 
 /** Returns the text of a file, or of a built-in scenario given as `world:ID`. */
-export function scenarioText(name: string): string {
-  if (!name.startsWith('world:')) return readText(name);
-  const world = worldText(name.slice('world:'.length));
-  if (!world.ok) throw new Refused(world.error);
+export function readScenarioText(name: string): string {
+  if (!name.startsWith('world:')) return readInputText(name);
+  const world = builtInScenarioText(name.slice('world:'.length));
+  if (!world.ok) throw new RejectedError(world.error);
   return world.value;
 }
 
 /** Reads a file or built-in scenario as input for an engine. */
-export const sourceOf = (name: string, branch: string | null = null): Source => ({ name, text: scenarioText(name), branch });
+export const readInputSource = (name: string, branch: string | null = null): TraceSource => ({
+  name,
+  text: readScenarioText(name),
+  branch,
+});

@@ -3,13 +3,19 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { writeAnswers } from '../features/lessons/state/answers.ts';
-import { chooseAsAssignment, forgetHandIns, takeHandIns, useGrading, type GradingState } from '../features/homework/state/grading.ts';
+import { writeAnswersFile } from '../features/lessons/state/answers.ts';
+import {
+  chooseAsAssignment,
+  clearSubmissions,
+  importSubmissionFiles,
+  useGrading,
+  type GradingState,
+} from '../features/homework/state/grading.ts';
 import { buildRoster } from '../features/homework/submissions/hand-in-roster.ts';
-import { worksWith, type GradingWorker } from '../ui/state/side-workers.ts';
-import { rowsOf } from '../features/homework/ui/rows.ts';
+import { setWorkerFactories, type GradingWorker } from '../ui/state/side-workers.ts';
+import { buildGradeRows } from '../features/homework/ui/rows.ts';
 import { gradeClass } from '../features/homework/job/grading.ts';
-import type { Options } from './command-line.ts';
+import type { CliOptions } from './command-line.ts';
 import { gradeCommand } from './grade-command.ts';
 
 const grade = (): GradingWorker => ({
@@ -23,18 +29,18 @@ const grade = (): GradingWorker => ({
     );
   },
 });
-worksWith({ grade, search: vi.fn(), export: vi.fn(), measure: vi.fn(), rescue: null, explore: vi.fn(), whatIf: vi.fn() });
+setWorkerFactories({ grade, search: vi.fn(), export: vi.fn(), measure: vi.fn(), rescue: null, explore: vi.fn(), whatIf: vi.fn() });
 
 const pathOf = (name: string): string => join(import.meta.dirname, 'testdata/grading', name);
 const fixture = (name: string): File => new File([readFileSync(pathOf(name))], name);
 
-async function finished(): Promise<GradingState> {
+async function waitForGrading(): Promise<GradingState> {
   await vi.waitUntil(() => ['done', 'failed'].includes(useGrading.getState().stage), { interval: 2, timeout: 60_000 });
   return useGrading.getState();
 }
-const drop = (...files: File[]): Promise<GradingState> => takeHandIns(files).then(finished);
+const drop = (...files: File[]): Promise<GradingState> => importSubmissionFiles(files).then(waitForGrading);
 const verdicts = (state: GradingState): readonly string[] =>
-  rowsOf(state).map((row) => `${row.name} ${row.graded?.grade.verdict ?? 'refused'}`);
+  buildGradeRows(state).map((row) => `${row.name} ${row.graded?.grade.verdict ?? 'refused'}`);
 
 interface Output {
   readonly grades: readonly { readonly student: string; readonly studentId: string; readonly verdict: string; readonly why: string }[];
@@ -44,15 +50,15 @@ interface Output {
 async function cli(...names: string[]): Promise<Output> {
   const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
   try {
-    const options: Partial<Options> = { files: names.map(pathOf), json: true, progress: false };
-    await gradeCommand(options as Options);
+    const options: Partial<CliOptions> = { files: names.map(pathOf), json: true, progress: false };
+    await gradeCommand(options as CliOptions);
     return JSON.parse(String(write.mock.lastCall![0])) as Output;
   } finally {
     write.mockRestore();
   }
 }
 
-beforeEach(forgetHandIns);
+beforeEach(clearSubmissions);
 
 const MOODLE = ['Ana Test passed', 'Bo Müller failed', 'Cy Probe refused'];
 
@@ -74,7 +80,7 @@ describe('the page and the CLI agree', () => {
     expect(verdicts(state).toSorted()).toEqual(expected);
     expect(grades.map((g) => `${g.student} ${g.verdict}`).sort()).toEqual(expected);
     expect(
-      rowsOf(state)
+      buildGradeRows(state)
         .map((r) => [r.studentId, r.graded?.grade.why ?? r.refusal])
         .sort(),
     ).toEqual(grades.map((g) => [g.studentId, g.why]).sort());
@@ -102,7 +108,7 @@ describe('the page', () => {
   it('uses a challenge among loose submissions only if the teacher chooses it', async () => {
     expect(verdicts(await drop(...loose(ana, bo, easier)))).toEqual(['Ana Test passed', 'Bo Müller failed', 'file2 refused']);
     chooseAsAssignment(2);
-    expect(verdicts(await finished())).toEqual(['Ana Test failed', 'Bo Müller passed']);
+    expect(verdicts(await waitForGrading())).toEqual(['Ana Test failed', 'Bo Müller passed']);
   });
 
   it('uses a challenge that is dropped together with the archive', async () =>
@@ -123,14 +129,14 @@ describe('the page', () => {
   });
 
   it('keeps the lesson answers of students with the same name', async () => {
-    const answers = writeAnswers({ author: 'Ana', lesson: 'Quorums', answers: [] });
+    const answers = writeAnswersFile({ author: 'Ana', lesson: 'Quorums', answers: [] });
     await drop(new File([answers], 'ana_1_1_answers.json'));
     expect((await drop(new File([answers], 'ana_2_2_answers.json'))).answers).toHaveLength(2);
   });
 
   it('discards files that are still being read when the table is cleared', async () => {
-    const reading = takeHandIns([fixture('moodle.zip')]);
-    forgetHandIns();
+    const reading = importSubmissionFiles([fixture('moodle.zip')]);
+    clearSubmissions();
     await reading;
     expect(useGrading.getState()).toMatchObject({ stage: 'idle', handIns: [] });
   });

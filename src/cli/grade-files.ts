@@ -2,14 +2,14 @@
 import { readdirSync, realpathSync, statSync, type Stats } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { join } from 'node:path';
-import { unusable } from '../features/homework/submissions/hand-in-content.ts';
+import { unusableContent } from '../features/homework/submissions/hand-in-content.ts';
 import { NO_OWNER } from '../features/homework/submissions/hand-in-owners.ts';
-import { readHandIns, splitPath, type BroughtFile, type HandIn } from '../features/homework/submissions/hand-ins.ts';
+import { readSubmissions, splitPath, type SubmissionInputFile, type SubmissionFile } from '../features/homework/submissions/hand-ins.ts';
 import type { ByteSource } from '../features/homework/submissions/zip-reader.ts';
-import { isRefused } from '../runtime/host/refused.ts';
-import { scenarioText } from './files.ts';
+import { isRejectedError } from '../runtime/host/refused.ts';
+import { readScenarioText } from './files.ts';
 
-export interface ArgumentFile extends HandIn {
+export interface GradeArgumentFile extends SubmissionFile {
   /** The index of the argument that contained the file. */
   readonly argument: number;
   /** True if the argument is this file itself, and not a folder or archive that contains it. */
@@ -17,21 +17,21 @@ export interface ArgumentFile extends HandIn {
 }
 
 /** Returns the files in the order of the arguments. */
-export async function readArguments(names: readonly string[]): Promise<readonly ArgumentFile[]> {
-  const brought = names.flatMap((name, argument) => filesOf(name).map((file) => ({ ...file, argument })));
-  const byArgument = names.map((): HandIn[] => []);
-  for (const file of await readHandIns(brought)) byArgument[brought[file.inputIndex]!.argument]!.push(file);
+export async function readGradeArguments(names: readonly string[]): Promise<readonly GradeArgumentFile[]> {
+  const inputs = names.flatMap((name, argument) => filesOf(name).map((file) => ({ ...file, argument })));
+  const byArgument = names.map((): SubmissionFile[] => []);
+  for (const file of await readSubmissions(inputs)) byArgument[inputs[file.inputIndex]!.argument]!.push(file);
   return names.flatMap((name, argument) => {
     const files = byArgument[argument]!;
-    if (files.length === 0 && statOf(name)?.isDirectory() !== true) files.push(placeholder(name, ''));
+    if (files.length === 0 && statOf(name)?.isDirectory() !== true) files.push(placeholderSubmission(name, ''));
     return files.map((file) => ({ ...(file.path === name ? readNamed(file) : file), argument, isNamed: file.path === name }));
   });
 }
 
 /** A row for an argument that yielded no file. */
-export const placeholder = (path: string, refusal: string): HandIn => ({
+export const placeholderSubmission = (path: string, refusal: string): SubmissionFile => ({
   ...NO_OWNER,
-  ...unusable(refusal),
+  ...unusableContent(refusal),
   path,
   size: 0,
   inArchive: false,
@@ -39,17 +39,17 @@ export const placeholder = (path: string, refusal: string): HandIn => ({
 });
 
 /** A named argument may also be a ready world, a pipe, or a scenario without a `title` or `cluster` line. */
-function readNamed(file: HandIn): HandIn {
+function readNamed(file: SubmissionFile): SubmissionFile {
   if (file.text !== null) return file;
   try {
-    return { ...file, kind: 'scenario', text: scenarioText(file.path), refusal: '' };
+    return { ...file, kind: 'scenario', text: readScenarioText(file.path), refusal: '' };
   } catch (error) {
-    if (!isRefused(error)) throw error;
+    if (!isRejectedError(error)) throw error;
     return { ...file, refusal: file.refusal || error.message };
   }
 }
 
-function filesOf(name: string): readonly BroughtFile[] {
+function filesOf(name: string): readonly SubmissionInputFile[] {
   const stats = statOf(name);
   if (stats === null || !(stats.isFile() || stats.isDirectory())) return [];
   const parentFolders = splitPath(name).length - 1;
@@ -57,7 +57,7 @@ function filesOf(name: string): readonly BroughtFile[] {
 }
 
 /** Follows symbolic links. An entry that cannot be read becomes a file whose read fails, so that it gets a row. */
-function walk(path: string, ancestors: readonly string[]): readonly BroughtFile[] {
+function walk(path: string, ancestors: readonly string[]): readonly SubmissionInputFile[] {
   try {
     const stats = statSync(path);
     if (stats.isFile()) return [{ path, source: fileSource(path, stats.size) }];

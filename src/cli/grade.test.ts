@@ -1,12 +1,12 @@
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { WORLDS } from '../core/scenario/worlds.ts';
-import { Page } from '../runtime/host/testing.ts';
+import { BUILT_IN_SCENARIOS } from '../core/scenario/worlds.ts';
+import { TestPage } from '../runtime/host/testing.ts';
 import { runCli, useTempFolder } from './testing.ts';
 
 const { at } = useTempFolder();
 
-interface Judged {
+interface GradeOutput {
   readonly challenge: string;
   readonly grades: readonly {
     readonly trace: string;
@@ -17,7 +17,7 @@ interface Judged {
   }[];
 }
 
-const last = (out: string): Judged => JSON.parse(out.trimEnd().split('\n').at(-1)!) as Judged;
+const parseLastLine = (out: string): GradeOutput => JSON.parse(out.trimEnd().split('\n').at(-1)!) as GradeOutput;
 
 describe('grade', () => {
   it('grades twenty traces, with a row, a verdict and a reason for each, and prints JSON', async () => {
@@ -38,12 +38,12 @@ describe('grade', () => {
     });
     traces.push({ name: at('none'), verdict: 'refused' });
     const graded = await runCli(['grade', at('challenge'), ...traces.map((t) => t.name)]);
-    const { grades } = last(graded.out);
+    const { grades } = parseLastLine(graded.out);
     expect(graded).toMatchObject({ code: 1, err: '' });
     expect(grades.map((g) => ({ name: g.trace, verdict: g.verdict }))).toEqual(traces);
-    const [title, head, ...rows] = graded.out.trimEnd().split('\n').slice(0, -1);
+    const [title, header, ...rows] = graded.out.trimEnd().split('\n').slice(0, -1);
     expect([title, rows.length]).toEqual(['Close the gap', 20]);
-    expect(head).toMatch(/^trace +verdict +acts +ms +why$/);
+    expect(header).toMatch(/^trace +verdict +acts +ms +why$/);
     for (const g of grades) {
       expect(g.why).toMatch(/\.$/);
       expect(g.goals.every((goal) => goal.at !== null)).toBe(g.verdict === 'passed');
@@ -57,7 +57,7 @@ describe('grade', () => {
     writeFileSync(at('changed'), text.replace(/("event":500,"digest":")[0-9a-f]{14}/, '$100000000000000'));
     writeFileSync(at('far'), 'from world:leader-dies\ngoal applied 500\n');
     const graded = await runCli(['grade', at('far'), at('ada'), at('changed')]);
-    const { grades } = last(graded.out);
+    const { grades } = parseLastLine(graded.out);
     expect(grades.map((g) => [g.verdict, g.author, g.why])).toEqual([
       ['failed', 'Ada L.', 'Not reached: applied 500.'],
       ['refused', '', 'Its digest after event 500 differs: what it says is not what happens.'],
@@ -78,7 +78,7 @@ describe('grade', () => {
     writeFileSync(at('bare'), `${[...without, end].join('\n')}\n`);
     const changed = lines.map((l) => l.replace(/("event":500,"digest":")[0-9a-f]{14}/, '$100000000000000'));
     writeFileSync(at('later'), `${changed.join('\n')}\n`);
-    const { grades } = last((await runCli(['grade', at('soon'), at('full'), at('bare'), at('later')])).out);
+    const { grades } = parseLastLine((await runCli(['grade', at('soon'), at('full'), at('bare'), at('later')])).out);
     expect(grades).toMatchObject([
       { verdict: 'passed' },
       { verdict: 'refused', author: 'Ada L.', why: expect.stringMatching(/^It has no digest after event 0/) },
@@ -87,17 +87,17 @@ describe('grade', () => {
   });
 
   it('grades a run that a student opened, changed and saved in the app', async () => {
-    const world = WORLDS.find((w) => w.id === 'leader-dies')!;
-    const page = await Page.open();
-    await page.ask('open-scenario', { title: world.title, scenario: world.text });
-    await page.ask('run-until', { condition: 'no-op 8', speed: null });
-    await page.ask('input', { input: { kind: 'restart', node: 5 } });
-    await page.ask('run-until', { condition: 'applied 9 everywhere', speed: null });
-    const { text } = await page.ask('save');
+    const world = BUILT_IN_SCENARIOS.find((w) => w.id === 'leader-dies')!;
+    const page = await TestPage.open();
+    await page.request('open-scenario', { title: world.title, scenario: world.text });
+    await page.request('run-until', { condition: 'no-op 8', speed: null });
+    await page.request('input', { input: { kind: 'restart', node: 5 } });
+    await page.request('run-until', { condition: 'applied 9 everywhere', speed: null });
+    const { text } = await page.request('save');
     writeFileSync(at('student'), text);
     writeFileSync(at('restart'), 'from world:leader-dies\ngoal no-op 8\ngoal up n5 and applied 9 everywhere\n');
     const graded = await runCli(['grade', at('restart'), at('student'), at('full')]);
-    expect(last(graded.out).grades).toMatchObject([
+    expect(parseLastLine(graded.out).grades).toMatchObject([
       { verdict: 'passed', acts: 1 },
       { verdict: 'failed', acts: 0, why: 'Not reached: up n5 and applied 9 everywhere.' },
     ]);
@@ -115,7 +115,7 @@ describe('grade', () => {
   it('exits with 0 if all pass, and prints only JSON with --json', async () => {
     const graded = await runCli(['grade', at('challenge'), at('full'), '--json']);
     expect([graded.code, graded.out.trimEnd().split('\n').length]).toEqual([0, 1]);
-    expect(last(graded.out)).toMatchObject({ challenge: 'Close the gap', grades: [{ verdict: 'passed' }] });
+    expect(parseLastLine(graded.out)).toMatchObject({ challenge: 'Close the gap', grades: [{ verdict: 'passed' }] });
   });
 
   it('rejects an invalid challenge and reports the line', async () => {

@@ -3,14 +3,14 @@ import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { useCommandLine, type Ended } from './testing.ts';
+import { useCommandLine, type CliResult } from './testing.ts';
 
 const { synod, start, at, folder } = useCommandLine();
 
-type Output = Omit<Ended, 'code'>;
+type Output = Omit<CliResult, 'code'>;
 
 /** Sends the signal as soon as the command is working, and waits for it to exit. */
-async function interrupt(child: ChildProcess, signal: NodeJS.Signals, isWorking: (output: Output) => boolean): Promise<Ended> {
+async function interrupt(child: ChildProcess, signal: NodeJS.Signals, isWorking: (output: Output) => boolean): Promise<CliResult> {
   const output = { out: '', err: '' };
   child.stdout!.setEncoding('utf8').on('data', (text: string) => (output.out += text));
   child.stderr!.setEncoding('utf8').on('data', (text: string) => (output.err += text));

@@ -3,26 +3,26 @@ import { once } from 'node:events';
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { dirname } from 'node:path';
-import { Refused } from '../runtime/host/refused.ts';
+import { RejectedError } from '../runtime/host/refused.ts';
 import { serveFolder } from './static-server.mjs';
-import { builtFile } from './built-page.ts';
-import { EXIT, type Exit, type Options } from './command-line.ts';
+import { resolveDistFile } from './built-page.ts';
+import { EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
 import { LAB_PORT } from './help.ts';
 import { openBrowser } from './open-browser.ts';
-import { isOf, print, say } from './output.ts';
+import { hasErrorCode, printStdout, printStderr } from './output.ts';
 
 const HOST = '127.0.0.1';
 
-export async function labCommand({ port, browser }: Options): Promise<Exit> {
-  const server = serveFolder(dirname(builtFile('index.html')));
+export async function labCommand({ port, browser }: CliOptions): Promise<ExitCode> {
+  const server = serveFolder(dirname(resolveDistFile('index.html')));
   await listen(server, port);
-  const address = `http://${HOST}:${(server.address() as AddressInfo).port}/`;
-  print(`Synod is at ${address}\nCtrl-C ends it.`);
-  if (browser) openBrowser(address, () => say(`No browser could be opened from here. Open ${address} in one.`));
+  const url = `http://${HOST}:${(server.address() as AddressInfo).port}/`;
+  printStdout(`Synod is at ${url}\nCtrl-C ends it.`);
+  if (browser) openBrowser(url, () => printStderr(`No browser could be opened from here. Open ${url} in one.`));
   await Promise.race([once(process, 'SIGINT'), once(process, 'SIGTERM')]);
   server.close();
   server.closeAllConnections();
-  return EXIT.done;
+  return EXIT_CODES.done;
 }
 
 // Browser storage is per origin, including the port, so prefer the same port every time.
@@ -30,12 +30,12 @@ async function listen(server: Server, port: number | null): Promise<void> {
   try {
     await listenOn(server, port ?? LAB_PORT);
   } catch (error) {
-    if (port !== null || !isOf(error, 'EADDRINUSE'))
-      throw new Refused(
-        `Port ${port ?? LAB_PORT} cannot be used: ${isOf(error, 'EADDRINUSE') ? 'another program has it' : String(error)}.`,
+    if (port !== null || !hasErrorCode(error, 'EADDRINUSE'))
+      throw new RejectedError(
+        `Port ${port ?? LAB_PORT} cannot be used: ${hasErrorCode(error, 'EADDRINUSE') ? 'another program has it' : String(error)}.`,
       );
     await listenOn(server, 0);
-    say(
+    printStderr(
       `Port ${LAB_PORT} is taken, perhaps by another Synod. This one has an address of its own, and does not see the runs kept at the other.`,
     );
   }

@@ -1,14 +1,14 @@
 // Dispatches CLI commands. Each command is imported lazily to keep startup fast.
-import { legible } from '../core/trace/legible.ts';
-import { isRefused } from '../runtime/host/refused.ts';
-import { readCommandLine, EXIT, type Exit, type Options } from './command-line.ts';
-import type { CalledAs, CommandName } from './help.ts';
-import { print, say } from './output.ts';
-import { Interrupted } from './pace.ts';
+import { sanitizeForTerminal } from '../core/trace/legible.ts';
+import { isRejectedError } from '../runtime/host/refused.ts';
+import { parseCommandLine, EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
+import type { CliInvocation, CliCommandName } from './help.ts';
+import { printStdout, printStderr } from './output.ts';
+import { InterruptedError } from './pace.ts';
 
-type Run = (o: Options) => Promise<Exit>;
+type CommandHandler = (o: CliOptions) => Promise<ExitCode>;
 
-const COMMANDS: Readonly<Record<CommandName, () => Promise<Run>>> = {
+const COMMAND_LOADERS: Readonly<Record<CliCommandName, () => Promise<CommandHandler>>> = {
   lab: async () => (await import('./lab-command.ts')).labCommand,
   run: async () => (await import('./run-command.ts')).runCommand,
   verify: async () => (await import('./verdicts.ts')).verifyCommand,
@@ -24,31 +24,31 @@ const COMMANDS: Readonly<Record<CommandName, () => Promise<Run>>> = {
 };
 
 /** Runs the command given in `process.argv` and sets the exit code. */
-export async function commandLine(calledAs: CalledAs): Promise<void> {
-  process.stdout.on('error', () => process.exit(EXIT.done)); // The reader closed the pipe, as `| head` does.
-  process.exitCode = await main(process.argv.slice(2), calledAs);
+export async function runCommandLine(invocation: CliInvocation): Promise<void> {
+  process.stdout.on('error', () => process.exit(EXIT_CODES.done)); // The reader closed the pipe, as `| head` does.
+  process.exitCode = await main(process.argv.slice(2), invocation);
 }
 
 /** Runs one command and returns its exit code. */
-export async function main(args: readonly string[], calledAs: CalledAs): Promise<Exit> {
-  const understood = readCommandLine(args, calledAs);
-  if (understood.kind === 'say') {
-    print(understood.text);
-    return EXIT.done;
+export async function main(args: readonly string[], invocation: CliInvocation): Promise<ExitCode> {
+  const parsed = parseCommandLine(args, invocation);
+  if (parsed.kind === 'say') {
+    printStdout(parsed.text);
+    return EXIT_CODES.done;
   }
-  if (understood.kind === 'wrong') {
-    say(`${understood.why}\n${calledAs} ${understood.see} lists what there is.`);
-    return EXIT.usage;
+  if (parsed.kind === 'wrong') {
+    printStderr(`${parsed.why}\n${invocation} ${parsed.see} lists what there is.`);
+    return EXIT_CODES.usage;
   }
   try {
-    const run = await COMMANDS[understood.options.command]();
-    return await run(understood.options);
+    const run = await COMMAND_LOADERS[parsed.options.command]();
+    return await run(parsed.options);
   } catch (error) {
-    if (!(isRefused(error) || error instanceof Interrupted)) {
-      say(`Synod failed, which is a bug. ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
-      return EXIT.broken;
+    if (!(isRejectedError(error) || error instanceof InterruptedError)) {
+      printStderr(`Synod failed, which is a bug. ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
+      return EXIT_CODES.broken;
     }
-    say(legible(error.message));
-    return isRefused(error) ? EXIT.refused : error.signal === 'SIGTERM' ? EXIT.terminated : EXIT.interrupted;
+    printStderr(sanitizeForTerminal(error.message));
+    return isRejectedError(error) ? EXIT_CODES.refused : error.signal === 'SIGTERM' ? EXIT_CODES.terminated : EXIT_CODES.interrupted;
   }
 }

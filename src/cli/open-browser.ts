@@ -1,26 +1,26 @@
 import { spawn } from 'node:child_process';
 
 /** Only an error exit within this time counts as a failed launch, because some launchers run until the browser closes. */
-const AT_ONCE = 10_000;
+const LAUNCH_TIMEOUT_MS = 10_000;
 
-export function openBrowser(address: string, failed: () => void): void {
-  const command = opener(address);
-  if (command === null) return failed();
+export function openBrowser(url: string, onFailure: () => void): void {
+  const command = launcherCommand(url);
+  if (command === null) return onFailure();
   const [program, ...args] = command;
   const child = spawn(program, args, { stdio: 'ignore', detached: true });
-  const asked = performance.now();
-  child.once('error', failed).once('exit', (code) => {
-    if (code !== 0 && performance.now() - asked < AT_ONCE) failed();
+  const startedAt = performance.now();
+  child.once('error', onFailure).once('exit', (code) => {
+    if (code !== 0 && performance.now() - startedAt < LAUNCH_TIMEOUT_MS) onFailure();
   });
   child.unref();
 }
 
 /** Returns the platform's command for opening a URL, or null on a headless machine. */
-function opener(address: string): readonly [string, ...string[]] | null {
+function launcherCommand(url: string): readonly [string, ...string[]] | null {
   const { platform, env } = process;
-  if (platform === 'darwin') return ['open', address];
-  if (platform === 'win32') return ['rundll32', 'url.dll,FileProtocolHandler', address];
-  if (env['WSL_DISTRO_NAME'] !== undefined) return ['rundll32.exe', 'url.dll,FileProtocolHandler', address];
+  if (platform === 'darwin') return ['open', url];
+  if (platform === 'win32') return ['rundll32', 'url.dll,FileProtocolHandler', url];
+  if (env['WSL_DISTRO_NAME'] !== undefined) return ['rundll32.exe', 'url.dll,FileProtocolHandler', url];
   // Without a desktop, xdg-open would start a text-mode browser.
-  return env['DISPLAY'] || env['WAYLAND_DISPLAY'] ? ['xdg-open', address] : null;
+  return env['DISPLAY'] || env['WAYLAND_DISPLAY'] ? ['xdg-open', url] : null;
 }

@@ -1,40 +1,40 @@
 // The checker's independent key-value state machine, written from docs/reference/event-lines.md. Versions are never reused, and a table of
 // each session's last request answers duplicates.
-import type { Applied, Command, Entry, Operation, Result } from './event-file.ts';
+import type { AppliedResult, Command, Entry, Operation, Result } from './event-file.ts';
 
 /** State of one key. `value` is undefined if the key is absent; the version survives deletion. */
-export interface Item {
+export interface KeyState {
   readonly value: string | undefined;
   readonly version: number;
 }
 
 /** Returns the key's new state and the result of the operation. */
-export function runOn(item: Item, o: Operation): { readonly item: Item; readonly result: Result } {
+export function applyToKey(item: KeyState, o: Operation): { readonly item: KeyState; readonly result: Result } {
   const present = item.value !== undefined;
-  const shown = present ? item.version : 0;
+  const visibleVersion = present ? item.version : 0;
   const next = item.version + 1;
-  if (o.op === 'get') return { item, result: present ? { version: shown, value: item.value! } : { version: 0 } };
+  if (o.op === 'get') return { item, result: present ? { version: visibleVersion, value: item.value! } : { version: 0 } };
   if (o.op === 'put') return { item: { value: o.value, version: next }, result: { version: next } };
   if (o.op === 'delete') return { item: present ? { value: undefined, version: next } : item, result: { version: 0, ok: present } };
-  if (shown !== o.expect) return { item, result: { version: shown, ok: false } };
+  if (visibleVersion !== o.expect) return { item, result: { version: visibleVersion, ok: false } };
   return { item: { value: o.value, version: next }, result: { version: next, ok: true } };
 }
 
 /** Applies each chosen entry once, in slot order. Mutable; do not share. */
-export class OwnMachine {
+export class ReferenceMachine {
   slot = 0;
-  private readonly items = new Map<string, Item>();
+  private readonly items = new Map<string, KeyState>();
   private readonly sessions = new Map<number, { readonly sequence: number; readonly result: Result }>();
 
-  run(entry: Entry): readonly Applied[] {
+  run(entry: Entry): readonly AppliedResult[] {
     this.slot++;
     return entry.type === 'commands' ? entry.commands.map((c) => this.command(c)) : [];
   }
 
-  private command({ session, sequence, operation }: Command): Applied {
+  private command({ session, sequence, operation }: Command): AppliedResult {
     const last = this.sessions.get(session);
     if (last !== undefined && sequence <= last.sequence) return { session, sequence, result: last.result, repeated: true };
-    const { item, result } = runOn(this.items.get(operation.key) ?? { value: undefined, version: 0 }, operation);
+    const { item, result } = applyToKey(this.items.get(operation.key) ?? { value: undefined, version: 0 }, operation);
     this.items.set(operation.key, item);
     this.sessions.set(session, { sequence, result });
     return { session, sequence, result, repeated: false };
@@ -44,10 +44,10 @@ export class OwnMachine {
 export const sameResult = (a: Result, b: Result): boolean => a.version === b.version && a.value === b.value && a.ok === b.ok;
 
 /** Returns the rule that the results violate, or null. */
-export function compareResults(expected: readonly Applied[], found: readonly Applied[]): 'exactly-once' | 'results' | null {
-  if (expected.length !== found.length) return 'results';
+export function compareResults(expected: readonly AppliedResult[], actual: readonly AppliedResult[]): 'exactly-once' | 'results' | null {
+  if (expected.length !== actual.length) return 'results';
   for (const [i, e] of expected.entries()) {
-    const f = found[i]!;
+    const f = actual[i]!;
     if (e.repeated && !f.repeated) return 'exactly-once';
     if (e.repeated !== f.repeated || e.session !== f.session || e.sequence !== f.sequence || !sameResult(e.result, f.result))
       return 'results';

@@ -1,25 +1,25 @@
 // Reads a command's file and finds the engine for it. A fallback is reported on standard error.
-import { chooseEngine, type ChoiceOptions, type EngineChoice } from '../runtime/engines/choose-engine.ts';
-import { engineOf, isTrace } from '../runtime/engines/engine-of.ts';
-import type { Source } from '../runtime/engines/engine.ts';
-import { legible } from '../core/trace/legible.ts';
-import { looksLikeOtherLog } from '../core/trace/other-log.ts';
-import { Refused } from '../runtime/host/refused.ts';
-import { sourceOf } from './files.ts';
-import { say } from './output.ts';
+import { chooseEngine, type ChooseEngineOptions, type EngineChoice } from '../runtime/engines/choose-engine.ts';
+import { detectTraceEngine, isTrace } from '../runtime/engines/engine-of.ts';
+import type { TraceSource } from '../runtime/engines/engine.ts';
+import { sanitizeForTerminal } from '../core/trace/legible.ts';
+import { looksLikeExternalLog } from '../core/trace/other-log.ts';
+import { RejectedError } from '../runtime/host/refused.ts';
+import { readInputSource } from './files.ts';
+import { printStderr } from './output.ts';
 
 /** Throws if no engine can run the scenario. */
-export async function engineForScenario({ name, text }: Source, options?: ChoiceOptions): Promise<EngineChoice> {
+export async function engineForScenario({ name, text }: TraceSource, options?: ChooseEngineOptions): Promise<EngineChoice> {
   const choice = await chooseEngine([text], options);
-  if (!choice.ok) throw new Refused(`${name}: ${choice.error}`);
-  if (choice.value.notice !== null) say(legible(`${name}: ${choice.value.notice}`));
+  if (!choice.ok) throw new RejectedError(`${name}: ${choice.error}`);
+  if (choice.value.notice !== null) printStderr(sanitizeForTerminal(`${name}: ${choice.value.notice}`));
   return choice.value;
 }
 
-/** Reads a trace or a scenario. The result can be passed to `tracesOf` and to the functions that it returns. */
-export async function sourceWithEngine(name: string, branch: string | null = null): Promise<Source & { readonly engine: number }> {
-  const source = sourceOf(name, branch);
-  if (isTrace(source.text) || looksLikeOtherLog(source.text)) return { ...source, engine: engineOf(source.text) };
+/** Reads a trace or a scenario. The result can be passed to `loadTraceOperations` and to the functions that it returns. */
+export async function readSourceWithEngine(name: string, branch: string | null = null): Promise<TraceSource & { readonly engine: number }> {
+  const source = readInputSource(name, branch);
+  if (isTrace(source.text) || looksLikeExternalLog(source.text)) return { ...source, engine: detectTraceEngine(source.text) };
   const { engine, runs } = await engineForScenario(source);
   return { ...source, text: runs[0]!.text, engine };
 }

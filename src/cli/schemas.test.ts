@@ -3,11 +3,11 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { parseScenario } from '../core/scenario/parse-scenario.ts';
 import { writeScenarioJson } from '../core/scenario/scenario-json.ts';
-import { WORLDS } from '../core/scenario/worlds.ts';
+import { BUILT_IN_SCENARIOS } from '../core/scenario/worlds.ts';
 import { runSeed } from '../core/search/run-seed.ts';
-import { EventLines } from '../core/trace/exports/event-lines.ts';
-import { execute } from '../core/trace/exports/executed.ts';
-import { written } from '../core/trace/exports/writer.ts';
+import { EventLinesWriter } from '../core/trace/exports/event-lines.ts';
+import { executeLinearRun } from '../core/trace/exports/executed.ts';
+import { writeExportLines } from '../core/trace/exports/writer.ts';
 
 interface Schema {
   readonly $ref?: string;
@@ -25,45 +25,45 @@ interface Schema {
   readonly minimum?: number;
   readonly maximum?: number;
 }
-const WORDS =
+const SUPPORTED_KEYWORDS =
   '$schema title description $ref $defs oneOf const enum type properties required additionalProperties items pattern maxLength minimum maximum';
 
 function load(name: string): Schema {
   const schema = JSON.parse(readFileSync(`public/${name}`, 'utf8')) as Schema;
-  onlyKnownWords(schema);
+  expectSupportedKeywords(schema);
   return schema;
 }
 
-function onlyKnownWords(s: Schema): void {
-  for (const word of Object.keys(s)) expect(WORDS.split(' ')).toContain(word);
+function expectSupportedKeywords(s: Schema): void {
+  for (const keyword of Object.keys(s)) expect(SUPPORTED_KEYWORDS.split(' ')).toContain(keyword);
   const parts = [
     ...(s.oneOf ?? []),
     ...Object.values(s.$defs ?? {}),
     ...Object.values(s.properties ?? {}),
     ...(s.items === undefined ? [] : [s.items]),
   ];
-  parts.forEach(onlyKnownWords);
+  parts.forEach(expectSupportedKeywords);
 }
 
 const typeOf = (v: unknown): string => (v === null ? 'null' : Array.isArray(v) ? 'array' : Number.isInteger(v) ? 'integer' : typeof v);
 
-function fits(root: Schema, s: Schema, v: unknown): boolean {
-  if (s.$ref !== undefined) return fits(root, root.$defs![s.$ref.slice('#/$defs/'.length)]!, v);
-  if (s.oneOf !== undefined && s.oneOf.filter((o) => fits(root, o, v)).length !== 1) return false;
+function matchesSchema(root: Schema, s: Schema, v: unknown): boolean {
+  if (s.$ref !== undefined) return matchesSchema(root, root.$defs![s.$ref.slice('#/$defs/'.length)]!, v);
+  if (s.oneOf !== undefined && s.oneOf.filter((o) => matchesSchema(root, o, v)).length !== 1) return false;
   if (s.const !== undefined && s.const !== v) return false;
   if (s.enum !== undefined && !s.enum.includes(v)) return false;
   if (s.type !== undefined && ![s.type].flat().includes(typeOf(v))) return false;
   if (typeof v === 'string') return (s.pattern === undefined || new RegExp(s.pattern).test(v)) && v.length <= (s.maxLength ?? Infinity);
   if (typeof v === 'number') return v >= (s.minimum ?? -Infinity) && v <= (s.maximum ?? Infinity);
-  if (Array.isArray(v)) return s.items === undefined || v.every((item) => fits(root, s.items!, item));
-  return typeof v !== 'object' || v === null || fieldsFit(root, s, v);
+  if (Array.isArray(v)) return s.items === undefined || v.every((item) => matchesSchema(root, s.items!, item));
+  return typeof v !== 'object' || v === null || fieldsMatch(root, s, v);
 }
 
-function fieldsFit(root: Schema, s: Schema, v: object): boolean {
+function fieldsMatch(root: Schema, s: Schema, v: object): boolean {
   if (s.required?.some((k) => !Object.hasOwn(v, k)) === true) return false;
   return Object.entries(v).every(([k, field]) => {
-    const of = s.properties?.[k];
-    return of === undefined ? s.additionalProperties !== false : fits(root, of, field);
+    const fieldSchema = s.properties?.[k];
+    return fieldSchema === undefined ? s.additionalProperties !== false : matchesSchema(root, fieldSchema, field);
   });
 }
 
@@ -71,11 +71,11 @@ describe('public/synod-events.schema.json', () => {
   it('accepts every line of random runs, and rejects a wrong type or an extra field', () => {
     const schema = load('synod-events.schema.json');
     for (const run of [runSeed(1), runSeed(8), runSeed(21), runSeed(3, { switches: ['own-value'], maxEvents: 1500 })])
-      for (const text of written(new EventLines(run.header), execute(run))) {
+      for (const text of writeExportLines(new EventLinesWriter(run.header), executeLinearRun(run))) {
         const line = JSON.parse(text) as Record<string, unknown>;
-        if (!fits(schema, schema, line)) throw new Error(`No form fits ${text}`);
-        if (line['event'] === 50) expect(fits(schema, schema, { ...line, event: '50' })).toBe(false);
-        if (line['event'] === 51) expect(fits(schema, schema, { ...line, more: 1 })).toBe(false);
+        if (!matchesSchema(schema, schema, line)) throw new Error(`No form fits ${text}`);
+        if (line['event'] === 50) expect(matchesSchema(schema, schema, { ...line, event: '50' })).toBe(false);
+        if (line['event'] === 51) expect(matchesSchema(schema, schema, { ...line, more: 1 })).toBe(false);
       }
   });
 });
@@ -86,8 +86,8 @@ describe('public/synod-trace.schema.json', () => {
     const lines = readFileSync('src/core/trace/testdata/version-4.synod', 'utf8').trimEnd().split('\n');
     for (const text of lines) {
       const line = JSON.parse(text) as Record<string, unknown>;
-      expect([text, fits(schema, schema, line)]).toEqual([text, true]);
-      expect(fits(schema, schema, { ...line, more: 1 })).toBe(false);
+      expect([text, matchesSchema(schema, schema, line)]).toEqual([text, true]);
+      expect(matchesSchema(schema, schema, { ...line, more: 1 })).toBe(false);
     }
   });
 });
@@ -95,13 +95,13 @@ describe('public/synod-trace.schema.json', () => {
 describe('public/synod-scenario.schema.json', () => {
   it('accepts every built-in scenario as JSON, and rejects an extra field', () => {
     const schema = load('synod-scenario.schema.json');
-    for (const { id, text } of WORLDS) {
+    for (const { id, text } of BUILT_IN_SCENARIOS) {
       const parsed = parseScenario(text);
       if (!parsed.ok) throw new Error(parsed.error);
       const json = JSON.parse(writeScenarioJson(parsed.value)) as { steps: object[] };
-      expect([id, fits(schema, schema, json)]).toEqual([id, true]);
-      expect(fits(schema, schema, { ...json, more: 1 })).toBe(false);
-      expect(fits(schema, schema, { ...json, steps: [{ ...json.steps[0], more: 1 }] })).toBe(false);
+      expect([id, matchesSchema(schema, schema, json)]).toEqual([id, true]);
+      expect(matchesSchema(schema, schema, { ...json, more: 1 })).toBe(false);
+      expect(matchesSchema(schema, schema, { ...json, steps: [{ ...json.steps[0], more: 1 }] })).toBe(false);
     }
   });
 });

@@ -1,8 +1,8 @@
 // Each command's exit code, output and files. Commands run in the test's process, except in the last suite.
 import { lstatSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { EXPORTS } from '../core/trace/exports/exports.ts';
-import { COMMAND_NAMES, EXIT } from './help.ts';
+import { EXPORT_FORMATS } from '../core/trace/exports/exports.ts';
+import { CLI_COMMAND_NAMES, EXIT_CODES } from './help.ts';
 import { runCli, runNode, useCommandLine, useTempFolder } from './testing.ts';
 
 const { at, folder } = useTempFolder();
@@ -37,7 +37,7 @@ describe('npm run synod', () => {
     });
     const broken = await runCli(['export', at('broken.synod'), '--format', 'events']);
     expect(await runCli(['check', '-'], broken.out)).toMatchObject({ code: 1, out: expect.stringContaining('answered-early') });
-    for (const { id } of EXPORTS) {
+    for (const { id } of EXPORT_FORMATS) {
       const { code, out } = await runCli(['export', at('a.synod'), '--format', id, '--out', '-']);
       expect([id, code, out.length > 500]).toEqual([id, 0, true]);
     }
@@ -141,14 +141,14 @@ describe('npm run synod', () => {
 
   it('prints general help and help for each command', async () => {
     expect(await runCli(['--help'])).toMatchObject({ code: 0, out: expect.stringContaining('Exit codes') });
-    for (const command of COMMAND_NAMES) {
+    for (const command of CLI_COMMAND_NAMES) {
       const help = await runCli([command, '--help']);
       expect([help.code, help.err]).toEqual([0, '']);
       expect(help.out).toMatch(new RegExp(`^npm run synod -- ${command} [\\s\\S]*Exit codes[\\s\\S]*\\b70\\b`));
     }
     const documented = readFileSync('docs/reference/cli.md', 'utf8');
-    for (const code of Object.values(EXIT)) expect(documented).toContain(`| ${code} |`);
-    for (const { id } of EXPORTS) expect(documented).toContain(`\`${id}\``);
+    for (const code of Object.values(EXIT_CODES)) expect(documented).toContain(`| ${code} |`);
+    for (const { id } of EXPORT_FORMATS) expect(documented).toContain(`\`${id}\``);
   });
 
   it('exits with 2 on a usage error', async () => {

@@ -7,22 +7,24 @@ import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, vi } from 'vitest';
 import { main } from './main.ts';
 
-export interface Ended {
+export interface CliResult {
   readonly code: number | null;
   readonly out: string;
   readonly err: string;
 }
 
 /** Runs a command in the test's process, with `input` as standard input. Calls must not overlap, because the standard streams are global. */
-export const runCli = async (args: readonly string[], input = ''): Promise<Ended> => rejectFallback(await runCliWithFallback(args, input));
+export const runCli = async (args: readonly string[], input = ''): Promise<CliResult> =>
+  rejectFallback(await runCliWithFallback(args, input));
 
-function rejectFallback(ended: Ended): Ended {
-  if (ended.err.includes('Running on engine')) throw new Error(`The test relies on the fallback to an earlier engine. ${ended.err}`);
-  return ended;
+function rejectFallback(cliResult: CliResult): CliResult {
+  if (cliResult.err.includes('Running on engine'))
+    throw new Error(`The test relies on the fallback to an earlier engine. ${cliResult.err}`);
+  return cliResult;
 }
 
 /** Like `runCli`, but allows the fallback to a legacy engine. Only for tests of the fallback and of released files. */
-export async function runCliWithFallback(args: readonly string[], input = ''): Promise<Ended> {
+export async function runCliWithFallback(args: readonly string[], input = ''): Promise<CliResult> {
   const { readSync, writeSync } = fs;
   let unread = Buffer.from(input);
   const out: string[] = [];
@@ -53,7 +55,7 @@ export async function runCliWithFallback(args: readonly string[], input = ''): P
 }
 
 /** Runs Node in a child process and waits for it to exit. */
-export function runNode(args: readonly string[], input = ''): Ended {
+export function runNode(args: readonly string[], input = ''): CliResult {
   const { status, stdout, stderr } = spawnSync(process.execPath, args, { input, encoding: 'utf8', maxBuffer: 1 << 28 });
   return rejectFallback({ code: status, out: stdout, err: stderr });
 }
@@ -72,9 +74,9 @@ export function useTempFolder(): TempFolder {
   return { folder, at: (name) => join(folder, name) };
 }
 
-export interface CommandLine extends TempFolder {
+export interface CliFixture extends TempFolder {
   /** Runs a command in a child process and waits for it to exit. */
-  readonly synod: (args: readonly string[], input?: string) => Ended;
+  readonly synod: (args: readonly string[], input?: string) => CliResult;
   /** Starts a command without waiting. */
   readonly start: (args: readonly string[]) => ChildProcess;
 }
@@ -97,7 +99,7 @@ async function buildCli(): Promise<Bundle> {
 }
 
 /** The bundled CLI, which starts much faster than tsx, and a temporary folder. Call it outside of any test. */
-export function useCommandLine(): CommandLine {
+export function useCommandLine(): CliFixture {
   const installed = useTempFolder();
   const program = installed.at('synod.js');
   beforeAll(async () => {

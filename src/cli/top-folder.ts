@@ -3,9 +3,9 @@ import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-function above(folder: string): string {
-  const up = dirname(folder);
-  return up === folder || existsSync(join(folder, 'package.json')) ? folder : above(up);
+function findPackageRoot(folder: string): string {
+  const parent = dirname(folder);
+  return parent === folder || existsSync(join(folder, 'package.json')) ? folder : findPackageRoot(parent);
 }
 
-export const TOP = above(dirname(fileURLToPath(import.meta.url)));
+export const PACKAGE_ROOT = findPackageRoot(dirname(fileURLToPath(import.meta.url)));

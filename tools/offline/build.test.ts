@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { withFiles } from './build.ts';
+import { renderServiceWorker } from './build.ts';
 
 const SOURCE = "const FILES = '%FILES%';\nconst PAGE = '%PAGE%';\nconst VERSION = '%VERSION%';\n";
 const bytes = (text: string): Buffer => Buffer.from(text);
 
 describe('the offline service worker', () => {
   it('embeds the page, and lists every other file with its hash', () => {
-    const text = withFiles(
+    const text = renderServiceWorker(
       SOURCE,
       new Map([
         ['assets/a.js', bytes('a')],
@@ -21,9 +21,9 @@ describe('the offline service worker', () => {
 
   it('changes its version exactly when a file changes', () => {
     for (const name of ['icon.svg', 'index.html']) {
-      const of = (text: string): string => withFiles(SOURCE, new Map([[name, bytes(text)]])).split('\n')[2]!;
-      expect(of('<svg/>')).toBe(of('<svg/>'));
-      expect(of('<svg/>')).not.toBe(of('<svg />'));
+      const versionOf = (text: string): string => renderServiceWorker(SOURCE, new Map([[name, bytes(text)]])).split('\n')[2]!;
+      expect(versionOf('<svg/>')).toBe(versionOf('<svg/>'));
+      expect(versionOf('<svg/>')).not.toBe(versionOf('<svg />'));
     }
   });
 });

@@ -3,9 +3,9 @@ import { createHash } from 'node:crypto';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join, relative, resolve, sep } from 'node:path';
 import type { Plugin } from 'vite';
-import { OFFLINE_WORKER } from '../../src/ui/state/offline.ts';
+import { OFFLINE_WORKER_FILE } from '../../src/ui/state/offline.ts';
 
-export function offline(): Plugin {
+export function offlinePlugin(): Plugin {
   let folder = '';
   return {
     name: 'synod:offline',
@@ -14,23 +14,23 @@ export function offline(): Plugin {
       folder = resolve(config.root, config.build.outDir);
     },
     async closeBundle() {
-      const files = await filesIn(folder);
+      const files = await readBuildFiles(folder);
       const source = await readFile(new URL('offline.js', import.meta.url), 'utf8');
-      await writeFile(join(folder, OFFLINE_WORKER), withFiles(source, files));
+      await writeFile(join(folder, OFFLINE_WORKER_FILE), renderServiceWorker(source, files));
     },
   };
 }
 
 /** Reads every file of the build except the service worker itself. */
-async function filesIn(folder: string): Promise<ReadonlyMap<string, Buffer>> {
+async function readBuildFiles(folder: string): Promise<ReadonlyMap<string, Buffer>> {
   const entries = await readdir(folder, { recursive: true, withFileTypes: true });
   const paths = entries.filter((e) => e.isFile()).map((e) => join(e.parentPath, e.name));
-  const names = paths.map((path) => relative(folder, path).replaceAll(sep, '/')).filter((name) => name !== OFFLINE_WORKER);
+  const names = paths.map((path) => relative(folder, path).replaceAll(sep, '/')).filter((name) => name !== OFFLINE_WORKER_FILE);
   return new Map(await Promise.all(names.sort().map(async (name) => [name, await readFile(join(folder, name))] as const)));
 }
 
 /** Fills in the service worker template with the page's HTML and the hashes of the other files. Any changed byte gives a new version. */
-export function withFiles(source: string, files: ReadonlyMap<string, Buffer>): string {
+export function renderServiceWorker(source: string, files: ReadonlyMap<string, Buffer>): string {
   const hashes = [...files].map(([name, bytes]) => [name, `sha256-${hashOf(bytes)}`] as const);
   const others = Object.fromEntries(hashes.filter(([name]) => name !== PAGE));
   return source

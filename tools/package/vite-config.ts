@@ -4,20 +4,20 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import ts from 'typescript';
 import { defineConfig, type Plugin } from 'vite';
-import { notices } from '../notices.ts';
+import { licenseNoticePlugins } from '../notices.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
-const INTERFACE = `${ROOT}src/api/index.ts`;
+const API_ENTRY = `${ROOT}src/api/index.ts`;
 
 /** Emits the library's type declarations. The public API imports no types, so a single file is enough. */
-function types(): Plugin {
+function declarationsPlugin(): Plugin {
   return {
     name: 'synod:types',
     generateBundle() {
-      const { outputText, diagnostics = [] } = ts.transpileDeclaration(readFileSync(INTERFACE, 'utf8'), { fileName: INTERFACE });
+      const { outputText, diagnostics = [] } = ts.transpileDeclaration(readFileSync(API_ENTRY, 'utf8'), { fileName: API_ENTRY });
       const [problem] = diagnostics;
       if (problem !== undefined) this.error(ts.flattenDiagnosticMessageText(problem.messageText, '\n'));
-      if (/\bimport\b.*\bfrom\b/.test(outputText)) this.error(`${INTERFACE} shows types of other files.`);
+      if (/\bimport\b.*\bfrom\b/.test(outputText)) this.error(`${API_ENTRY} shows types of other files.`);
       this.emitFile({ type: 'asset', fileName: 'index.d.ts', source: outputText });
     },
   };
@@ -26,7 +26,7 @@ function types(): Plugin {
 export default defineConfig({
   root: ROOT,
   publicDir: false,
-  plugins: [types(), notices().main],
+  plugins: [declarationsPlugin(), licenseNoticePlugins().main],
   ssr: { noExternal: true, target: 'node' },
   build: {
     ssr: true,
@@ -35,7 +35,7 @@ export default defineConfig({
     target: 'node20',
     minify: true,
     rolldownOptions: {
-      input: { index: INTERFACE, synod: `${ROOT}src/cli/bin.ts` },
+      input: { index: API_ENTRY, synod: `${ROOT}src/cli/bin.ts` },
       output: {
         entryFileNames: '[name].js',
         chunkFileNames: 'parts/[name]-[hash].js',

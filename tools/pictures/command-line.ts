@@ -1,20 +1,20 @@
 // Parses the arguments of `npm run pictures`.
 import { parseArguments, UsageError } from '../../src/cli/arguments.ts';
-import { FORMS, type Form } from './forms.ts';
+import { SCREENSHOT_VARIANTS, type ScreenshotVariant } from './forms.ts';
 
-export interface Options {
+export interface ScreenshotOptions {
   readonly out: string;
   /** State names or prefixes such as `dialog-`. Empty selects all states. */
   readonly only: readonly string[];
-  readonly forms: readonly Form[];
+  readonly forms: readonly ScreenshotVariant[];
   /** Directory of baseline screenshots, or ''. */
   readonly against: string;
 }
 
-export const USAGE = 'npm run pictures -- --out DIR [--only NAME,…] [--forms desk-light,…] [--against DIR]';
+export const SCREENSHOT_USAGE = 'npm run pictures -- --out DIR [--only NAME,…] [--forms desk-light,…] [--against DIR]';
 
 /** @throws UsageError */
-export function readOptions(args: readonly string[]): Options {
+export function parseScreenshotOptions(args: readonly string[]): ScreenshotOptions {
   const { options } = parseArguments(args, { command: 'pictures', values: ['--out', '--only', '--forms', '--against'] });
   const given = new Map<string, string>();
   for (const { name, value } of options) {
@@ -23,21 +23,22 @@ export function readOptions(args: readonly string[]): Options {
   }
   const out = given.get('--out');
   if (out === undefined) throw new UsageError('There is no --out.');
-  const forms = formsNamed(list(given.get('--forms')));
-  return { out, only: list(given.get('--only')), forms, against: given.get('--against') ?? '' };
+  const forms = selectVariants(splitList(given.get('--forms')));
+  return { out, only: splitList(given.get('--only')), forms, against: given.get('--against') ?? '' };
 }
 
-const list = (text = ''): readonly string[] => text.split(',').filter((part) => part !== '');
+const splitList = (text = ''): readonly string[] => text.split(',').filter((part) => part !== '');
 
-function formsNamed(names: readonly string[]): readonly Form[] {
-  if (names.length === 0) return FORMS;
-  const unknown = names.find((name) => !FORMS.some((f) => f.name.startsWith(name)));
-  if (unknown !== undefined) throw new UsageError(`Found the form ${unknown}; expected some of ${FORMS.map((f) => f.name).join(', ')}.`);
-  return FORMS.filter((f) => names.some((name) => f.name.startsWith(name)));
+function selectVariants(names: readonly string[]): readonly ScreenshotVariant[] {
+  if (names.length === 0) return SCREENSHOT_VARIANTS;
+  const unknown = names.find((name) => !SCREENSHOT_VARIANTS.some((f) => f.name.startsWith(name)));
+  if (unknown !== undefined)
+    throw new UsageError(`Found the form ${unknown}; expected some of ${SCREENSHOT_VARIANTS.map((f) => f.name).join(', ')}.`);
+  return SCREENSHOT_VARIANTS.filter((f) => names.some((name) => f.name.startsWith(name)));
 }
 
 /** Returns the states that match `only`, or an error message if a name matches none. */
-export function chosenOf(all: readonly string[], only: readonly string[]): readonly string[] | string {
+export function selectScreenshotStates(all: readonly string[], only: readonly string[]): readonly string[] | string {
   const unknown = only.find((name) => !all.some((state) => state.startsWith(name)));
   if (unknown !== undefined) return `No state is called ${unknown}, or begins so; there are ${all.join(', ')}.`;
   return only.length === 0

@@ -1,7 +1,7 @@
 // Compares two screenshots pixel by pixel in the browser, reporting how much differs and where.
 import type { Page } from '@playwright/test';
 
-export interface Difference {
+export interface ScreenshotDiff {
   /** Fraction of pixels that differ, from 0 to 1. */
   readonly share: number;
   /** Bounding box of the differences as left, top, right, bottom. Null if the image sizes differ. */
@@ -12,16 +12,16 @@ export interface Difference {
 const TOLERANCE = 12;
 
 /** Returns null if the screenshots match. */
-export async function compare(page: Page, before: Buffer, after: Buffer): Promise<Difference | null> {
+export async function compareScreenshots(page: Page, before: Buffer, after: Buffer): Promise<ScreenshotDiff | null> {
   if (before.equals(after)) return null;
   return page.evaluate(
     async ({ files, tolerance }) => {
       const pixels = async (file: string): Promise<ImageData> => {
         const bytes = Uint8Array.from(atob(file), (c) => c.charCodeAt(0));
         const image = await createImageBitmap(new Blob([bytes], { type: 'image/png' }));
-        const pen = new OffscreenCanvas(image.width, image.height).getContext('2d')!;
-        pen.drawImage(image, 0, 0);
-        return pen.getImageData(0, 0, image.width, image.height);
+        const context = new OffscreenCanvas(image.width, image.height).getContext('2d')!;
+        context.drawImage(image, 0, 0);
+        return context.getImageData(0, 0, image.width, image.height);
       };
       const [a, b] = [await pixels(files[0]!), await pixels(files[1]!)];
       if (a.width !== b.width || a.height !== b.height) return { share: 1, where: null };

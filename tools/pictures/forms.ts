@@ -2,17 +2,17 @@
 // themes.
 import type { BrowserContextOptions } from '@playwright/test';
 
-export type Screen = 'desk' | 'wide' | 'hall' | 'phone' | 'short' | 'lying';
-export type Theme = 'light' | 'dark';
+export type ScreenPreset = 'desk' | 'wide' | 'hall' | 'phone' | 'short' | 'lying';
+export type ScreenshotTheme = 'light' | 'dark';
 
-export interface Form {
+export interface ScreenshotVariant {
   /** For example, `hall-dark`. */
   readonly name: string;
-  readonly screen: Screen;
-  readonly theme: Theme;
+  readonly screen: ScreenPreset;
+  readonly theme: ScreenshotTheme;
 }
 
-const SIZES: Readonly<Record<Screen, { readonly width: number; readonly height: number }>> = {
+const SIZES: Readonly<Record<ScreenPreset, { readonly width: number; readonly height: number }>> = {
   desk: { width: 1280, height: 800 },
   wide: { width: 1920, height: 1080 },
   hall: { width: 1920, height: 1080 },
@@ -20,22 +20,24 @@ const SIZES: Readonly<Record<Screen, { readonly width: number; readonly height: 
   short: { width: 360, height: 640 },
   lying: { width: 667, height: 375 },
 };
-const SCREENS = Object.keys(SIZES) as readonly Screen[];
-const THEMES: readonly Theme[] = ['light', 'dark'];
+const SCREENS = Object.keys(SIZES) as readonly ScreenPreset[];
+const THEMES: readonly ScreenshotTheme[] = ['light', 'dark'];
 
-export const FORMS: readonly Form[] = SCREENS.flatMap((screen) => THEMES.map((theme) => ({ name: `${screen}-${theme}`, screen, theme })));
+export const SCREENSHOT_VARIANTS: readonly ScreenshotVariant[] = SCREENS.flatMap((screen) =>
+  THEMES.map((theme) => ({ name: `${screen}-${theme}`, screen, theme })),
+);
 
-export const sizeOf = (screen: Screen): { readonly width: number; readonly height: number } => SIZES[screen];
+export const viewportOf = (screen: ScreenPreset): { readonly width: number; readonly height: number } => SIZES[screen];
 
-export const PHONES: readonly Screen[] = ['phone', 'short', 'lying'];
+export const PHONE_SCREENS: readonly ScreenPreset[] = ['phone', 'short', 'lying'];
 
 /**
  * Groups of screens that share one page load. A window can be resized, but presenter mode and phone emulation must be set from the start.
  */
-export const OPENINGS: readonly (readonly Screen[])[] = [['desk', 'wide'], ['hall'], PHONES];
+export const SCREEN_GROUPS: readonly (readonly ScreenPreset[])[] = [['desk', 'wide'], ['hall'], PHONE_SCREENS];
 
-export function contextOf(screen: Screen): BrowserContextOptions {
-  const phone = PHONES.includes(screen);
+export function browserContextOptions(screen: ScreenPreset): BrowserContextOptions {
+  const phone = PHONE_SCREENS.includes(screen);
   // Block service workers, so that cached files cannot replace the served build.
-  return { viewport: sizeOf(screen), colorScheme: 'light', isMobile: phone, hasTouch: phone, serviceWorkers: 'block' };
+  return { viewport: viewportOf(screen), colorScheme: 'light', isMobile: phone, hasTouch: phone, serviceWorkers: 'block' };
 }

@@ -1,29 +1,32 @@
 // Automatic layout checks: text that is clipped, overlapping, outside the window or too small for presenter mode, plus axe rules such as
 // contrast and keyboard scrolling. Everything else needs visual review.
 import type { Page } from '@playwright/test';
-import { faults } from '../../e2e/fits.ts';
-import { findViolations } from '../axe.ts';
-import { PHONES, type Form } from './forms.ts';
+import { findLayoutProblems } from '../../e2e/fits.ts';
+import { findAxeViolations } from '../axe.ts';
+import { PHONE_SCREENS, type ScreenshotVariant } from './forms.ts';
 
 /** Minimum font size in presenter mode at 1920 × 1080. */
-const SMALLEST_IN_HALL = 17.9;
-const RULES = ['color-contrast', 'scrollable-region-focusable', 'target-size', 'aria-hidden-focus', 'label', 'button-name'];
+const MIN_PRESENTER_FONT_PX = 17.9;
+const AXE_RULES = ['color-contrast', 'scrollable-region-focusable', 'target-size', 'aria-hidden-focus', 'label', 'button-name'];
 
 /** Axe is slow, and its results hardly vary within a theme, so it runs only on these variants. */
-const FOR_AXE: readonly string[] = ['desk-light', 'desk-dark', 'phone-light'];
+const AXE_VARIANTS: readonly string[] = ['desk-light', 'desk-dark', 'phone-light'];
 
 /** Returns a message for each problem, naming the affected element. */
-export async function judge(page: Page, form: Form): Promise<string[]> {
-  const seen = await page.evaluate(lookAtText, form.screen === 'hall' ? SMALLEST_IN_HALL : 0);
-  if (PHONES.includes(form.screen)) seen.push(...(await faults(page)));
-  if (!FOR_AXE.includes(form.name)) return seen;
-  const violations = await findViolations(page, 'html', RULES);
-  return [...seen, ...violations.flatMap((v) => v.nodes.map((n) => `${v.id}: ${n.target.join(' ')} ${n.any[0]?.message ?? ''}`.trim()))];
+export async function checkPageLayout(page: Page, form: ScreenshotVariant): Promise<string[]> {
+  const problems = await page.evaluate(findTextProblems, form.screen === 'hall' ? MIN_PRESENTER_FONT_PX : 0);
+  if (PHONE_SCREENS.includes(form.screen)) problems.push(...(await findLayoutProblems(page)));
+  if (!AXE_VARIANTS.includes(form.name)) return problems;
+  const violations = await findAxeViolations(page, 'html', AXE_RULES);
+  return [
+    ...problems,
+    ...violations.flatMap((v) => v.nodes.map((n) => `${v.id}: ${n.target.join(' ')} ${n.any[0]?.message ?? ''}`.trim())),
+  ];
 }
 
 /** Runs in the page. */
-function lookAtText(smallest: number): string[] {
-  interface Text {
+function findTextProblems(minFontPx: number): string[] {
+  interface TextBox {
     readonly element: Element;
     readonly words: string;
     readonly layer: Element | null;
@@ -35,7 +38,7 @@ function lookAtText(smallest: number): string[] {
   if (document.documentElement.scrollWidth > width) found.add(`wide: the page is ${document.documentElement.scrollWidth} wide`);
 
   /** The part of a box that is not scrolled or clipped away, or null if none is visible. */
-  const shownOf = (element: Element, box: DOMRect): DOMRect | null => {
+  const visibleRectOf = (element: Element, box: DOMRect): DOMRect | null => {
     let [l, t, r, b] = [box.left, box.top, box.right, box.bottom];
     for (let e: Element | null = element; e !== null; e = e.parentElement) {
       if (getComputedStyle(e).clipPath === 'inset(50%)') return null;
@@ -50,7 +53,7 @@ function lookAtText(smallest: number): string[] {
     return parseFloat(getComputedStyle(e).fontSize) * scale;
   };
 
-  const texts: Text[] = [];
+  const texts: TextBox[] = [];
   const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
   while (walker.nextNode()) {
     const words = walker.currentNode.textContent!.trim();
@@ -60,7 +63,7 @@ function lookAtText(smallest: number): string[] {
     const range = document.createRange();
     range.selectNodeContents(walker.currentNode);
     for (const rect of range.getClientRects()) {
-      const box = shownOf(element, rect);
+      const box = visibleRectOf(element, rect);
       if (box === null || box.width < 2 || box.height < 2) continue;
       const layer = element.closest(
         '[role=dialog], [role=menu], [role=listbox], .notice-area, [data-sheet], [role=tooltip], .log-grid, .drawer, .controls-new, .two-tracks, .recovery-head, .drop-zone',
@@ -70,7 +73,7 @@ function lookAtText(smallest: number): string[] {
         found.add(`outside: ${nameOf(element)} “${words.slice(0, 40)}”`);
     }
     // An export preview is an image, so its text may be small.
-    if (smallest > 0 && element.closest('.export-preview') === null && sizeOf(element) < smallest)
+    if (minFontPx > 0 && element.closest('.export-preview') === null && sizeOf(element) < minFontPx)
       found.add(`small: ${sizeOf(element).toFixed(1)} px ${nameOf(element)} “${words.slice(0, 30)}”`);
   }
 
@@ -86,12 +89,18 @@ function lookAtText(smallest: number): string[] {
     found.add(`${shortened ? 'shortened' : 'cut'}: ${nameOf(e)} ${by} “${(e.textContent ?? '').trim().slice(0, 50)}”`);
   }
 
-  const covers = (a: DOMRect, b: DOMRect): boolean =>
+  const overlaps = (a: DOMRect, b: DOMRect): boolean =>
     Math.min(a.right, b.right) - Math.max(a.left, b.left) > 3 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 4;
-  const lies = (e: Element): boolean => e.closest('.log-grid, .stage-flights') === null;
+  const mustNotOverlap = (e: Element): boolean => e.closest('.log-grid, .stage-flights') === null;
   for (const [i, a] of texts.entries())
     for (const b of texts.slice(i + 1))
-      if (a.element !== b.element && a.layer === b.layer && lies(a.element) && lies(b.element) && covers(a.box, b.box))
+      if (
+        a.element !== b.element &&
+        a.layer === b.layer &&
+        mustNotOverlap(a.element) &&
+        mustNotOverlap(b.element) &&
+        overlaps(a.box, b.box)
+      )
         found.add(`overlap: ${nameOf(a.element)} “${a.words}” and ${nameOf(b.element)} “${b.words}”`);
   return [...found];
 }

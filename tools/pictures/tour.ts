@@ -1,24 +1,24 @@
 // Drives the page into the state for a screenshot. Built on the end-to-end tests' `LabPage`: every step waits for its result, never for a
 // fixed time.
 import { expect, type BrowserContext, type Locator, type Page } from '@playwright/test';
-import { Lab } from '../../e2e/lab.ts';
-import { WORLDS } from '../../src/core/scenario/worlds.ts';
-import type { Input } from '../../src/core/sim/inputs.ts';
-import type { Screen } from './forms.ts';
+import { LabPage } from '../../e2e/lab.ts';
+import { BUILT_IN_SCENARIOS } from '../../src/core/scenario/worlds.ts';
+import type { WorldInput } from '../../src/core/sim/inputs.ts';
+import type { ScreenPreset } from './forms.ts';
 
 /** Maximum number of in-flight messages to cycle through when looking for a message type. */
-const MOST_FLIGHTS = 120;
+const MAX_MESSAGES_SCANNED = 120;
 
-export class Tour {
+export class PageDriver {
   readonly context: BrowserContext;
-  readonly screen: Screen;
+  readonly screen: ScreenPreset;
   /** Driver for the page being captured. */
-  lab: Lab;
+  lab: LabPage;
 
-  constructor(context: BrowserContext, page: Page, screen: Screen) {
+  constructor(context: BrowserContext, page: Page, screen: ScreenPreset) {
     this.context = context;
     this.screen = screen;
-    this.lab = new Lab(page);
+    this.lab = new LabPage(page);
   }
 
   get page(): Page {
@@ -30,18 +30,18 @@ export class Tour {
   }
 
   /** Opens the page paused, with the given stored preferences. Uses presenter mode for the projector screen. */
-  async open(address = '', kept: Readonly<Record<string, unknown>> = {}): Promise<void> {
-    const state = { playOnStart: false, presenter: this.screen === 'hall', ...kept };
+  async open(url = '', preferences: Readonly<Record<string, unknown>> = {}): Promise<void> {
+    const state = { playOnStart: false, presenter: this.screen === 'hall', ...preferences };
     await this.page.addInitScript((s) => {
       if (localStorage.getItem('synod.choices') === null) localStorage.setItem('synod.choices', JSON.stringify({ state: s, version: 0 }));
     }, state);
-    await this.lab.open(address);
+    await this.lab.open(url);
     await this.lab.pause();
   }
 
   /** Opens a built-in scenario with extra lines appended, and pauses. */
   async world(id: string, ...more: readonly string[]): Promise<void> {
-    const world = WORLDS.find((w) => w.id === id);
+    const world = BUILT_IN_SCENARIOS.find((w) => w.id === id);
     if (world === undefined) throw new Error(`No ready world is called ${id}.`);
     await this.scenario(world.text.trim(), ...more);
   }
@@ -55,19 +55,19 @@ export class Tour {
     return this.lab.until(condition);
   }
 
-  async act(...inputs: readonly Input[]): Promise<void> {
+  async act(...inputs: readonly WorldInput[]): Promise<void> {
     for (const input of inputs) await this.page.evaluate((i) => window.synod.input(i), input);
-    await this.lab.settled();
+    await this.lab.waitForFrame();
   }
 
   async step(times: number): Promise<void> {
     for (let i = 0; i < times; i++) await this.page.evaluate(() => window.synod.step('event', 1));
-    await this.lab.settled();
+    await this.lab.waitForFrame();
   }
 
   async seek(event: number): Promise<void> {
     await this.page.evaluate((e) => window.synod.seek(e), event);
-    await this.lab.settled();
+    await this.lab.waitForFrame();
   }
 
   async event(): Promise<number> {
@@ -83,8 +83,8 @@ export class Tour {
   }
 
   /** Opens a drawer by its 1-based position in the rail. */
-  async drawer(place: number): Promise<Locator> {
-    await this.key(`Shift+Digit${place}`);
+  async drawer(position: number): Promise<Locator> {
+    await this.key(`Shift+Digit${position}`);
     const drawer = this.page.locator('#drawer');
     await expect(drawer).toBeVisible();
     await expect(drawer.locator('.drawer-waiting')).toHaveCount(0);
@@ -92,8 +92,8 @@ export class Tour {
   }
 
   /** Scrolls an element to the top of its container. */
-  async toTop(what: Locator): Promise<void> {
-    await what.evaluate((e) => e.scrollIntoView({ block: 'start' }));
+  async scrollToTop(target: Locator): Promise<void> {
+    await target.evaluate((e) => e.scrollIntoView({ block: 'start' }));
   }
 
   async dialog(...keys: readonly string[]): Promise<Locator> {
@@ -110,7 +110,7 @@ export class Tour {
   /** Selects the first in-flight message of the given type. */
   async message(kind: string): Promise<void> {
     const state = this.inspector().locator('.inspector-state');
-    for (let i = 0; i < MOST_FLIGHTS; i++) {
+    for (let i = 0; i < MAX_MESSAGES_SCANNED; i++) {
       await this.key('.');
       await expect(state).toBeVisible();
       if ((await state.innerText()).trim().startsWith(kind)) return;
@@ -129,11 +129,11 @@ export class Tour {
   }
 
   /** Opens the context menu of an element on the stage. */
-  async menu(what: Locator): Promise<void> {
-    await what.click({ button: 'right' });
+  async menu(target: Locator): Promise<void> {
+    await target.click({ button: 'right' });
     await expect(this.page.getByRole('menu')).toBeVisible();
   }
 }
 
-export type State = (tour: Tour) => Promise<void>;
-export type States = Readonly<Record<string, State>>;
+export type ScreenshotSetup = (driver: PageDriver) => Promise<void>;
+export type ScreenshotSetups = Readonly<Record<string, ScreenshotSetup>>;

@@ -1,8 +1,8 @@
 // The command lines whose exit codes and JSON output are pinned. `record.ts` runs them on a release; `cli.test.ts` compares the current code with that record.
-const DATA = 'tools/pins/testdata';
+const TEST_DATA_DIR = 'tools/pins/testdata';
 
-export const RECORD_FILE = `${DATA}/cli.jsonl`;
-export const LIBRARY_FILE = `${DATA}/library.d.ts.txt`;
+export const CLI_PINS_FILE = `${TEST_DATA_DIR}/cli.jsonl`;
+export const LIBRARY_PINS_FILE = `${TEST_DATA_DIR}/library.d.ts.txt`;
 
 /**
  * How much of a command's output is pinned. `fields` pins the names and types of JSON fields. `values` also pins their values, so use it
@@ -10,7 +10,7 @@ export const LIBRARY_FILE = `${DATA}/library.d.ts.txt`;
  */
 export type PinLevel = 'exit code' | 'fields' | 'values';
 
-export interface Pin {
+export interface CommandPin {
   readonly command: string;
   readonly code: number | null;
   readonly fields?: readonly string[];
@@ -18,7 +18,7 @@ export interface Pin {
 }
 
 /** Each command starts with the name of its npm script. `@` stands for the test data folder. */
-export const CASES: Readonly<Record<string, PinLevel>> = {
+export const PINNED_COMMANDS: Readonly<Record<string, PinLevel>> = {
   'synod grade @/challenge.txt @/passed.synod --json': 'values',
   'synod grade @/challenge.txt @/passed.synod @/failed.synod @/tampered.synod @/raft.synod @/missing --json': 'values',
   'synod grade @/challenge.txt @/failed.synod': 'values',
@@ -77,4 +77,4 @@ export const CASES: Readonly<Record<string, PinLevel>> = {
   'synod scenario @/missing': 'exit code',
 };
 
-export const splitCommand = (command: string): string[] => command.replaceAll('@', DATA).split(' ');
+export const splitCommand = (command: string): string[] => command.replaceAll('@', TEST_DATA_DIR).split(' ');

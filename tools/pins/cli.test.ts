@@ -2,21 +2,21 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { runCli, runNode } from '../../src/cli/testing.ts';
-import { CASES, RECORD_FILE, splitCommand, type Pin } from './cases.ts';
-import { listFields, parseOutput } from './json-output.ts';
+import { PINNED_COMMANDS, CLI_PINS_FILE, splitCommand, type CommandPin } from './cases.ts';
+import { listJsonFields, parseJsonOutput } from './json-output.ts';
 
-const PINS = readFileSync(RECORD_FILE, 'utf8')
+const PINS = readFileSync(CLI_PINS_FILE, 'utf8')
   .trimEnd()
   .split('\n')
-  .map((line) => JSON.parse(line) as Pin);
+  .map((line) => JSON.parse(line) as CommandPin);
 
 function missingFields(pinned: readonly string[], output: string): string[] {
-  const current = new Set(listFields(parseOutput(output)));
+  const current = new Set(listJsonFields(parseJsonOutput(output)));
   return pinned.filter((field) => !current.has(field));
 }
 
 describe('released commands', () => {
-  it('are all recorded', () => expect(PINS.map((pin) => pin.command)).toEqual(Object.keys(CASES)));
+  it('are all recorded', () => expect(PINS.map((pin) => pin.command)).toEqual(Object.keys(PINNED_COMMANDS)));
 
   for (const pin of PINS) {
     const [script, ...args] = splitCommand(pin.command);
@@ -24,14 +24,14 @@ describe('released commands', () => {
       const { code, out, err } = script === 'synod' ? await runCli(args) : runNode(['--import', 'tsx', `tools/${script}.ts`, ...args]);
       expect(code, err).toBe(pin.code);
       if (pin.fields !== undefined) expect(missingFields(pin.fields, out)).toEqual([]);
-      if (pin.values !== undefined) expect(parseOutput(out)).toMatchObject(pin.values);
+      if (pin.values !== undefined) expect(parseJsonOutput(out)).toMatchObject(pin.values);
     });
   }
 });
 
 describe('the comparison of fields', () => {
   const output = '{"shown":[{"kind":"a","slot":1},{"kind":"b","slot":2}]}';
-  const pinned = listFields(parseOutput(output));
+  const pinned = listJsonFields(parseJsonOutput(output));
 
   it('allows a new field', () => expect(missingFields(pinned, output.replace('2', '2,"more":3'))).toEqual([]));
 

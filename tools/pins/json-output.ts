@@ -10,14 +10,14 @@ const COUNTER_FIELDS = ['coverage'];
 const maskProse = (key: string, value: unknown): unknown => (PROSE_FIELDS.includes(key) && typeof value === 'string' ? '(text)' : value);
 
 /** The JSON documents in the output: one document, one per line, or one on the last line after a table. */
-export function parseOutput(output: string): unknown[] {
+export function parseJsonOutput(output: string): unknown[] {
   const lines = output.trimEnd().split('\n');
   const documents = !/^[[{]/.test(output) ? lines.slice(-1) : lines[0]!.endsWith('}') ? lines : [output];
   return documents.map((text): unknown => JSON.parse(text, maskProse));
 }
 
 /** Every field with its type, such as `.shown[](kind=chosen).slot: number`. */
-export const listFields = (documents: readonly unknown[]): string[] => [...new Set(documents.flatMap((d) => fieldsOf(d, '')))].sort();
+export const listJsonFields = (documents: readonly unknown[]): string[] => [...new Set(documents.flatMap((d) => fieldsOf(d, '')))].sort();
 
 function fieldsOf(value: unknown, path: string): string[] {
   if (value === null || typeof value !== 'object') return [`${path}: ${value === null ? 'null' : typeof value}`];

@@ -3,9 +3,9 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArguments, readArgumentsOrExit, UsageError } from '../../src/cli/arguments.ts';
-import { CASES, LIBRARY_FILE, RECORD_FILE, splitCommand, type Pin } from './cases.ts';
+import { PINNED_COMMANDS, LIBRARY_PINS_FILE, CLI_PINS_FILE, splitCommand, type CommandPin } from './cases.ts';
 import { emitDeclarations } from './declarations.ts';
-import { listFields, parseOutput } from './json-output.ts';
+import { listJsonFields, parseJsonOutput } from './json-output.ts';
 
 const checkout = readArgumentsOrExit('npx tsx tools/pins/record.ts CHECKOUT', (args) => {
   const { positionals } = parseArguments(args, { command: 'record', allowPositionals: true });
@@ -13,14 +13,14 @@ const checkout = readArgumentsOrExit('npx tsx tools/pins/record.ts CHECKOUT', (a
   return positionals[0]!;
 });
 
-const pins = Object.entries(CASES).map(([command, level]): Pin => {
+const pins = Object.entries(PINNED_COMMANDS).map(([command, level]): CommandPin => {
   const [script, ...args] = splitCommand(command);
   const program = join(checkout, `tools/${script}.ts`);
   const { status: code, stdout } = spawnSync(process.execPath, ['--import', 'tsx', program, ...args], { encoding: 'utf8' });
   if (level === 'exit code') return { command, code };
-  const values = parseOutput(stdout);
-  return level === 'values' ? { command, code, values } : { command, code, fields: listFields(values) };
+  const values = parseJsonOutput(stdout);
+  return level === 'values' ? { command, code, values } : { command, code, fields: listJsonFields(values) };
 });
 
-writeFileSync(RECORD_FILE, pins.map((pin) => `${JSON.stringify(pin)}\n`).join(''));
-writeFileSync(LIBRARY_FILE, emitDeclarations(readFileSync(join(checkout, 'src/api/index.ts'), 'utf8')));
+writeFileSync(CLI_PINS_FILE, pins.map((pin) => `${JSON.stringify(pin)}\n`).join(''));
+writeFileSync(LIBRARY_PINS_FILE, emitDeclarations(readFileSync(join(checkout, 'src/api/index.ts'), 'utf8')));

@@ -6,45 +6,45 @@ import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import react from '@vitejs/plugin-react';
 import { build, transformWithOxc, type Plugin } from 'vite';
-import { TEMPLATE_NAME } from '../../src/core/trace/stand-alone.ts';
-import { GUARD, TARGETS } from '../oldest.ts';
+import { STANDALONE_TEMPLATE_NAME } from '../../src/core/trace/stand-alone.ts';
+import { BROWSER_CHECK_SCRIPT, BROWSER_TARGETS } from '../oldest.ts';
 
 /** unzipit imports this module only on Node, so the browser builds need no replacement for it. */
 export const NODE_ONLY_IMPORTS: string[] = ['node:worker_threads'];
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
-const beside = (name: string): string => readFileSync(new URL(name, import.meta.url), 'utf8');
+const readSiblingFile = (name: string): string => readFileSync(new URL(name, import.meta.url), 'utf8');
 
-export function standAlone(): Plugin {
+export function standalonePagePlugin(): Plugin {
   return {
     name: 'synod:stand-alone',
     apply: (_, { command, isPreview }) => command === 'build' || isPreview !== true,
     async generateBundle() {
-      this.emitFile({ type: 'asset', fileName: TEMPLATE_NAME, source: await buildTemplate() });
+      this.emitFile({ type: 'asset', fileName: STANDALONE_TEMPLATE_NAME, source: await buildStandaloneTemplate() });
     },
     configureServer(server) {
-      server.middlewares.use(`/${TEMPLATE_NAME}`, (_request, response, next) => {
-        buildTemplate().then((page) => response.setHeader('content-type', 'text/html; charset=utf-8').end(page), next);
+      server.middlewares.use(`/${STANDALONE_TEMPLATE_NAME}`, (_request, response, next) => {
+        buildStandaloneTemplate().then((page) => response.setHeader('content-type', 'text/html; charset=utf-8').end(page), next);
       });
     },
   };
 }
 
 /** Builds the standalone page with no run embedded. */
-export async function buildTemplate(): Promise<string> {
+export async function buildStandaloneTemplate(): Promise<string> {
   const { program, styles } = await buildParts();
-  const { code: start } = await transformWithOxc(beside('start.js'), 'start.js', { sourcemap: false });
+  const { code: start } = await transformWithOxc(readSiblingFile('start.js'), 'start.js', { sourcemap: false });
   const icon = readFileSync(`${ROOT}public/icon.svg`).toString('base64');
   const parts: Readonly<Record<string, string>> = {
-    POLICY: `<meta http-equiv="Content-Security-Policy" content="${policy([GUARD, start, program])}">`,
+    POLICY: `<meta http-equiv="Content-Security-Policy" content="${contentSecurityPolicy([BROWSER_CHECK_SCRIPT, start, program])}">`,
     ICON: `<link rel="icon" href="data:image/svg+xml;base64,${icon}">`,
-    PROGRAM: `<script>${GUARD}</script>\n${packed('synod-styles', styles)}\n${packed('synod-program', program)}\n<script>${start}</script>`,
+    PROGRAM: `<script>${BROWSER_CHECK_SCRIPT}</script>\n${toCompressedElement('synod-styles', styles)}\n${toCompressedElement('synod-program', program)}\n<script>${start}</script>`,
   };
-  return beside('template.html').replaceAll(/<!-- %([A-Z]+)% -->/g, (_, name: string) => parts[name]!);
+  return readSiblingFile('template.html').replaceAll(/<!-- %([A-Z]+)% -->/g, (_, name: string) => parts[name]!);
 }
 
 /** Content Security Policy that allows only the given scripts, inline content, and blob or data URLs. */
-function policy(scripts: readonly string[]): string {
+function contentSecurityPolicy(scripts: readonly string[]): string {
   const hashes = scripts.map((s) => `'sha256-${createHash('sha256').update(s).digest('base64')}'`);
   return [
     "default-src 'none'",
@@ -59,7 +59,7 @@ function policy(scripts: readonly string[]): string {
   ].join('; ');
 }
 
-const packed = (id: string, text: string): string =>
+const toCompressedElement = (id: string, text: string): string =>
   `<script type="text/plain" id="${id}">${gzipSync(text, { level: 9 }).toString('base64')}</script>`;
 
 async function buildParts(): Promise<{ readonly program: string; readonly styles: string }> {
@@ -67,7 +67,7 @@ async function buildParts(): Promise<{ readonly program: string; readonly styles
   const { NODE_ENV } = process.env;
   process.env['NODE_ENV'] = 'production';
   try {
-    return partsOf(await buildOnce());
+    return extractParts(await buildOnce());
   } finally {
     if (NODE_ENV === undefined) delete process.env['NODE_ENV'];
     else process.env['NODE_ENV'] = NODE_ENV;
@@ -83,7 +83,7 @@ const buildOnce = (): ReturnType<typeof build> =>
     plugins: [react()],
     worker: { format: 'iife' },
     build: {
-      target: TARGETS,
+      target: BROWSER_TARGETS,
       write: false,
       assetsInlineLimit: Number.MAX_SAFE_INTEGER,
       cssCodeSplit: false,
@@ -99,7 +99,7 @@ const buildOnce = (): ReturnType<typeof build> =>
     },
   });
 
-function partsOf(built: Awaited<ReturnType<typeof build>>): { readonly program: string; readonly styles: string } {
+function extractParts(built: Awaited<ReturnType<typeof build>>): { readonly program: string; readonly styles: string } {
   const outputs = [built].flat().flatMap((b) => ('output' in b ? b.output : []));
   const programs = outputs.flatMap((o) => (o.type === 'chunk' ? [o.code] : []));
   const styles = outputs.flatMap((o) => (o.type === 'asset' && o.fileName.endsWith('.css') ? [String(o.source)] : []));

@@ -1,15 +1,15 @@
 // Shows the open dialog. Each dialog is loaded on first use, and closes if it fails.
 import { lazy, type ComponentType, type ReactNode } from 'react';
-import { closeDialog, useChoices, type Choices } from '../../ui/state/choices.ts';
-import { useBrought } from '../../features/lessons/state/own-lessons.ts';
+import { closeDialog, useUiState, type UiState } from '../../ui/state/choices.ts';
+import { usePendingLesson } from '../../features/lessons/state/own-lessons.ts';
 import { NoticeBoundary } from '../../ui/kit/Boundaries.tsx';
 
 const CompareDialog = lazy(async () => ({ default: (await import('../../features/compare/ui/CompareDialog.tsx')).CompareDialog }));
-const BroughtLesson = lazy(async () => ({ default: (await import('../../features/lessons/ui/BroughtLesson.tsx')).BroughtLesson }));
+const LazyLessonImport = lazy(async () => ({ default: (await import('../../features/lessons/ui/BroughtLesson.tsx')).LessonImporter }));
 
-const DIALOGS: Readonly<Record<NonNullable<Choices['dialog']>, ComponentType>> = {
+const DIALOGS: Readonly<Record<NonNullable<UiState['dialog']>, ComponentType>> = {
   keys: lazy(async () => ({ default: (await import('./KeysDialog.tsx')).KeysDialog })),
-  until: lazy(async () => ({ default: (await import('../../ui/panels/transport/UntilDialog.tsx')).UntilDialog })),
+  until: lazy(async () => ({ default: (await import('../../ui/panels/transport/UntilDialog.tsx')).RunUntilDialog })),
   link: lazy(async () => ({ default: (await import('./LinkDialog.tsx')).LinkDialog })),
   export: lazy(async () => ({ default: (await import('../../features/export/ui/ExportDialog.tsx')).ExportDialog })),
   branches: lazy(async () => ({ default: (await import('../../features/branches/ui/BranchesDialog.tsx')).BranchesDialog })),
@@ -17,18 +17,18 @@ const DIALOGS: Readonly<Record<NonNullable<Choices['dialog']>, ComponentType>> =
   measure: lazy(async () => ({ default: (await import('../../features/sweep/ui/MeasureDialog.tsx')).MeasureDialog })),
   compare: CompareDialog,
   raft: () => <CompareDialog first="costs" />,
-  assign: lazy(async () => ({ default: (await import('../../features/homework/ui/AssignDialog.tsx')).AssignDialog })),
+  assign: lazy(async () => ({ default: (await import('../../features/homework/ui/AssignDialog.tsx')).CreateAssignmentDialog })),
   grades: lazy(async () => ({ default: (await import('../../features/homework/ui/GradesDialog.tsx')).GradesDialog })),
   rules: lazy(async () => ({ default: (await import('../../ui/panels/rules/RulesDialog.tsx')).RulesDialog })),
   'what-if': lazy(async () => ({ default: (await import('../../features/what-if/ui/WhatIfDialog.tsx')).WhatIfDialog })),
   practice: lazy(async () => ({ default: (await import('../../features/practice/ui/PracticeDialog.tsx')).PracticeDialog })),
   handouts: lazy(async () => ({ default: (await import('../../features/handouts/ui/HandoutsDialog.tsx')).HandoutsDialog })),
-  'other-log': lazy(async () => ({ default: (await import('../../features/import-log/ui/OtherLogDialog.tsx')).OtherLogDialog })),
+  'other-log': lazy(async () => ({ default: (await import('../../features/import-log/ui/OtherLogDialog.tsx')).ExternalLogDialog })),
 };
 
 export function Dialogs(): ReactNode {
-  const name = useChoices((c) => c.dialog);
-  const importsLesson = useBrought((b) => b.lesson !== null);
+  const name = useUiState((c) => c.dialog);
+  const importsLesson = usePendingLesson((b) => b.lesson !== null);
   const Dialog = name === null ? null : DIALOGS[name];
   return (
     <>
@@ -38,8 +38,8 @@ export function Dialogs(): ReactNode {
         </NoticeBoundary>
       )}
       {importsLesson && (
-        <NoticeBoundary onError={() => useBrought.setState({ lesson: null })}>
-          <BroughtLesson />
+        <NoticeBoundary onError={() => usePendingLesson.setState({ lesson: null })}>
+          <LazyLessonImport />
         </NoticeBoundary>
       )}
     </>

@@ -1,19 +1,19 @@
 // Side drawer that holds the panel selected in the rail. Each panel is loaded on first use.
 import { lazy, useEffect, useLayoutEffect, useRef, type ComponentType, type RefObject } from 'react';
 import { ChartSpline, PlugZap, X } from 'lucide-react';
-import { powerFailure } from '../../ui/state/actions.ts';
-import { closeDrawer, openDialog, useChoices, type Drawer as DrawerName } from '../../ui/state/choices.ts';
+import { triggerPowerFailure } from '../../ui/state/actions.ts';
+import { closeDrawer, openDialog, useUiState, type DrawerName } from '../../ui/state/choices.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
 import { PanelBoundary } from '../../ui/kit/Boundaries.tsx';
 import { Button, IconButton } from '../../ui/kit/Button.tsx';
-import { giveFocusBack, placeOfFocus } from '../../ui/kit/focus-back.ts';
+import { restoreFocus, captureFocusChain } from '../../ui/kit/focus-back.ts';
 import { Segmented } from '../../ui/kit/Segmented.tsx';
 import { CHECK_DRAWERS, CONTROL_DRAWERS, LESSON_DRAWERS, RUN_DRAWERS } from './Rail.tsx';
 import './drawer.css';
 
 const Lessons = lazy(async () => ({ default: (await import('../../features/lessons/ui/LessonsDrawer.tsx')).LessonsDrawer }));
 const Homework = lazy(async () => ({ default: (await import('../../features/homework/ui/HomeworkDrawer.tsx')).HomeworkDrawer }));
-const Writing = lazy(async () => ({ default: (await import('../../features/lessons/ui/WritingDrawer.tsx')).WritingDrawer }));
+const Writing = lazy(async () => ({ default: (await import('../../features/lessons/ui/WritingDrawer.tsx')).LessonEditorDrawer }));
 const Worlds = lazy(async () => ({ default: (await import('../../ui/panels/start/WorldsDrawer.tsx')).WorldsDrawer }));
 const Cluster = lazy(async () => ({ default: (await import('../../ui/panels/controls/ClusterControls.tsx')).ClusterControls }));
 const Network = lazy(async () => ({ default: (await import('../../ui/panels/controls/NetworkControls.tsx')).NetworkControls }));
@@ -46,25 +46,25 @@ const DRAWERS: Readonly<Record<DrawerName, { readonly title: string; readonly ta
 };
 
 export function Drawer({ sheet = false }: { readonly sheet?: boolean }) {
-  const name = useChoices((c) => c.drawer);
+  const name = useUiState((c) => c.drawer);
   // A drawer restored on page load must not take focus.
-  const came = useRef(true);
+  const isInitialRender = useRef(true);
   useEffect(() => {
-    came.current = false;
+    isInitialRender.current = false;
   }, []);
-  return name !== null && <Frame name={name} sheet={sheet} came={came} />;
+  return name !== null && <DrawerFrame name={name} sheet={sheet} isInitialRender={isInitialRender} />;
 }
 
-interface FrameProps {
+interface DrawerFrameProps {
   readonly name: DrawerName;
   readonly sheet: boolean;
-  readonly came: RefObject<boolean>;
+  readonly isInitialRender: RefObject<boolean>;
 }
 
-function Frame({ name, sheet, came }: FrameProps) {
-  const frame = useFocusTaken(name, came);
+function DrawerFrame({ name, sheet, isInitialRender }: DrawerFrameProps) {
+  const frame = useDrawerFocus(name, isInitialRender);
   const { title, Content } = DRAWERS[name];
-  const tabs = [LESSON_DRAWERS, CHECK_DRAWERS, ...(sheet ? [CONTROL_DRAWERS, RUN_DRAWERS] : [])].find((kin) => kin.includes(name));
+  const tabs = [LESSON_DRAWERS, CHECK_DRAWERS, ...(sheet ? [CONTROL_DRAWERS, RUN_DRAWERS] : [])].find((group) => group.includes(name));
   return (
     <aside
       ref={frame}
@@ -91,7 +91,7 @@ function Frame({ name, sheet, came }: FrameProps) {
             Measure
           </Button>
         )}
-        <IconButton icon={X} label={`Close ${title}`} look="quiet" size="sm" keys="clear" onClick={closeDrawer} />
+        <IconButton icon={X} label={`Close ${title}`} variant="quiet" size="sm" keys="clear" onClick={closeDrawer} />
       </header>
       {/* Keyed by name, so that a newly opened drawer starts scrolled to the top. Focusable, so that it can be scrolled by keyboard even without focusable content. */}
       <div key={name} className="drawer-body" tabIndex={0} role="group" aria-label={`${title}, contents`}>
@@ -105,20 +105,20 @@ function Frame({ name, sheet, came }: FrameProps) {
 }
 
 /** Moves focus into the drawer when it opens, and restores focus when it closes. */
-function useFocusTaken(name: DrawerName, came: RefObject<boolean>) {
+function useDrawerFocus(name: DrawerName, isInitialRender: RefObject<boolean>) {
   const ref = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
     const frame = ref.current!;
-    const from = placeOfFocus(frame);
+    const from = captureFocusChain(frame);
     return () => {
-      if (frame.contains(document.activeElement)) giveFocusBack(from);
+      if (frame.contains(document.activeElement)) restoreFocus(from);
     };
   }, []);
   useLayoutEffect(() => {
     // Switching drawers with the drawer's own tabs leaves focus on the tabs.
-    if (came.current || ref.current!.contains(document.activeElement)) return;
+    if (isInitialRender.current || ref.current!.contains(document.activeElement)) return;
     ref.current!.querySelector<HTMLElement>('.drawer-body')!.focus();
-  }, [name, came]);
+  }, [name, isInitialRender]);
   return ref;
 }
 
@@ -130,7 +130,7 @@ function Tabs({ name, among }: { readonly name: DrawerName; readonly among: read
       value={name}
       options={among.map((value) => ({ value, label: DRAWERS[value].tab ?? DRAWERS[value].title }))}
       onChange={(value) =>
-        useChoices.setState((c) => {
+        useUiState.setState((c) => {
           c.drawer = value;
         })
       }
@@ -143,12 +143,12 @@ function PowerFailure() {
   return (
     <Button
       size="sm"
-      look="danger"
+      variant="danger"
       icon={PlugZap}
       disabled={readOnly}
       tooltip="Kills the engine where it stands. Every node loses its memory and what it had not synced, and comes back from its stored disk alone. It can be undone."
       tooltipSide="bottom"
-      onClick={() => void powerFailure()}
+      onClick={() => void triggerPowerFailure()}
     >
       Power failure
     </Button>

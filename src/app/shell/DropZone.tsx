@@ -1,7 +1,7 @@
 // Captures files dropped anywhere on the page, and text or links pasted outside a text field. app/incoming.ts classifies and opens them.
 import { useEffect, useState } from 'react';
 import { FolderOpen } from 'lucide-react';
-import type { Brought } from '../incoming.ts';
+import type { TransferredContent } from '../incoming.ts';
 
 export function DropZone() {
   const [over, setOver] = useState(false);
@@ -16,11 +16,11 @@ export function DropZone() {
   );
 }
 
-const bringsFile = (event: DragEvent): boolean => event.dataTransfer?.types.includes('Files') ?? false;
+const hasFiles = (event: DragEvent): boolean => event.dataTransfer?.types.includes('Files') ?? false;
 
 function listen(setOver: (over: boolean) => void): () => void {
   const over = (event: DragEvent): void => {
-    if (!bringsFile(event)) return;
+    if (!hasFiles(event)) return;
     event.preventDefault();
     setOver(true);
   };
@@ -29,16 +29,16 @@ function listen(setOver: (over: boolean) => void): () => void {
     if (event.relatedTarget === null) setOver(false);
   };
   const drop = (event: DragEvent): void => {
-    if (!bringsFile(event)) return;
+    if (!hasFiles(event)) return;
     event.preventDefault();
     setOver(false);
-    const brought = whatIn(event.dataTransfer);
-    void import('../incoming.ts').then(({ takeDropped }) => takeDropped(brought));
+    const payload = readDataTransfer(event.dataTransfer);
+    void import('../incoming.ts').then(({ importDroppedFiles }) => importDroppedFiles(payload));
   };
   const paste = (event: ClipboardEvent): void => {
     if (event.target instanceof Element && event.target.closest('input, textarea, [contenteditable]') !== null) return;
-    const brought = whatIn(event.clipboardData);
-    void import('../incoming.ts').then(({ takePasted }) => takePasted(brought));
+    const payload = readDataTransfer(event.clipboardData);
+    void import('../incoming.ts').then(({ importPastedContent }) => importPastedContent(payload));
   };
   window.addEventListener('dragover', over);
   window.addEventListener('dragleave', leave);
@@ -53,7 +53,7 @@ function listen(setOver: (over: boolean) => void): () => void {
 }
 
 /** Copies the data synchronously, because the browser exposes it only during the event. */
-function whatIn(data: DataTransfer | null): Brought {
+function readDataTransfer(data: DataTransfer | null): TransferredContent {
   const entries = [...(data?.items ?? [])].map((item) => (item.kind === 'file' ? item.webkitGetAsEntry() : null));
   const folders = entries.filter((entry) => entry !== null).filter((entry): entry is FileSystemDirectoryEntry => entry.isDirectory);
   // Folders also appear in `files`, but cannot be read as files.

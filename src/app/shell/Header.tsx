@@ -17,15 +17,15 @@ import {
   Sun,
   SunMoon,
 } from 'lucide-react';
-import { copyLink, save } from '../../ui/state/actions.ts';
-import { nextTheme, openDialog, toggleDrawer, useChoices } from '../../ui/state/choices.ts';
+import { copyRunLink, saveRunAsFile } from '../../ui/state/actions.ts';
+import { cycleTheme, openDialog, toggleDrawer, useUiState } from '../../ui/state/choices.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
 import { NoticeBoundary } from '../../ui/kit/Boundaries.tsx';
 import { Button, IconButton } from '../../ui/kit/Button.tsx';
-import { HeaderAct } from './HeaderAct.tsx';
+import { HeaderButton } from './HeaderAct.tsx';
 import { Menu } from '../../ui/kit/Menu.tsx';
 import { formatCount } from '../../ui/kit/format.ts';
-import { chooseFile } from '../../ui/kit/OpenFile.tsx';
+import { openFilePicker } from '../../ui/kit/OpenFile.tsx';
 import { ChecksChip, StorageChip } from './StatusChips.tsx';
 import { Logo } from './Logo.tsx';
 import { PanelsMenu } from './PanelsMenu.tsx';
@@ -36,10 +36,10 @@ import './header.css';
 const PresentMenu = lazy(async () => ({ default: (await import('../../features/lecture/ui/PresentMenu.tsx')).PresentMenu }));
 
 const THEME_ICON = { system: SunMoon, light: Sun, dark: Moon } as const;
-const THEME_SAYS = { system: 'as the system', light: 'light', dark: 'dark' } as const;
+const THEME_LABELS = { system: 'as the system', light: 'light', dark: 'dark' } as const;
 
-export function Header({ mode }: { readonly mode: LayoutMode }) {
-  const theme = useChoices((c) => c.theme);
+export function AppHeader({ mode }: { readonly mode: LayoutMode }) {
+  const theme = useUiState((c) => c.theme);
   const seed = useRunState((s) => s.frame?.config.seed);
   const phone = mode === 'phone';
   const small = phone || mode === 'tablet';
@@ -60,30 +60,36 @@ export function Header({ mode }: { readonly mode: LayoutMode }) {
       ) : (
         <>
           <span className="shell-group">
-            <HeaderAct
+            <HeaderButton
               icon={Scale}
-              word="Compare"
+              caption="Compare"
               label="Compare regions and protocols"
               tooltip="Where should the leader be? Paxos or Raft? Measured on the spot"
               onClick={() => openDialog('compare')}
             />
-            <HeaderAct icon={Download} word="Save" label="Save the run as a file" keys="save" onClick={() => void save()} />
-            <HeaderAct
+            <HeaderButton icon={Download} caption="Save" label="Save the run as a file" keys="save" onClick={() => void saveRunAsFile()} />
+            <HeaderButton
               icon={FileOutput}
-              word="Export"
+              caption="Export"
               label="Export"
               tooltip="Export pictures, a film, or texts for other tools"
               keys="export"
               onClick={() => openDialog('export')}
             />
-            <HeaderAct icon={Link} word="Link" label="Copy a link to this run" keys="link" onClick={() => void copyLink()} />
-            <HeaderAct icon={FolderOpen} word="Open" label="Open a saved run" keys="open" onClick={chooseFile} />
+            <HeaderButton icon={Link} caption="Link" label="Copy a link to this run" keys="link" onClick={() => void copyRunLink()} />
+            <HeaderButton icon={FolderOpen} caption="Open" label="Open a saved run" keys="open" onClick={openFilePicker} />
             <PanelsMenu />
           </span>
           <NoticeBoundary loading={<Button icon={Presentation}>Present</Button>}>
             <PresentMenu />
           </NoticeBoundary>
-          <HeaderAct icon={THEME_ICON[theme]} word="Theme" label={`Theme: ${THEME_SAYS[theme]}`} keys="theme" onClick={nextTheme} />
+          <HeaderButton
+            icon={THEME_ICON[theme]}
+            caption="Theme"
+            label={`Theme: ${THEME_LABELS[theme]}`}
+            keys="theme"
+            onClick={cycleTheme}
+          />
         </>
       )}
     </header>
@@ -92,15 +98,15 @@ export function Header({ mode }: { readonly mode: LayoutMode }) {
 
 /** Overflow menu for header actions that do not fit on a phone or tablet. */
 function MoreMenu() {
-  const theme = useChoices((c) => c.theme);
+  const theme = useUiState((c) => c.theme);
   return (
     <Menu
       align="end"
       items={[
-        { label: 'Save the run as a file', icon: Download, run: () => void save() },
+        { label: 'Save the run as a file', icon: Download, run: () => void saveRunAsFile() },
         { label: 'Export…', icon: FileOutput, run: () => openDialog('export') },
-        { label: 'Copy a link to this run', icon: Link, run: () => void copyLink() },
-        { label: 'Open a saved run', icon: FolderOpen, run: chooseFile },
+        { label: 'Copy a link to this run', icon: Link, run: () => void copyRunLink() },
+        { label: 'Open a saved run', icon: FolderOpen, run: openFilePicker },
         'line',
         { label: 'Compare regions and protocols', icon: Scale, run: () => openDialog('compare') },
         { label: 'What if…', icon: GitCompareArrows, run: () => openDialog('what-if') },
@@ -109,13 +115,13 @@ function MoreMenu() {
         {
           label: 'Present to a class',
           icon: Presentation,
-          run: () => void import('../../features/lecture/state/projector-window.ts').then((w) => w.present('one')),
+          run: () => void import('../../features/lecture/state/projector-window.ts').then((w) => w.startPresenting('one')),
         },
-        { label: `Theme: ${THEME_SAYS[theme]}`, icon: Monitor, run: nextTheme },
+        { label: `Theme: ${THEME_LABELS[theme]}`, icon: Monitor, run: cycleTheme },
         { label: 'Help', icon: CircleQuestionMark, run: () => toggleDrawer('help') },
       ]}
     >
-      <IconButton icon={MenuIcon} label="More" look="quiet" />
+      <IconButton icon={MenuIcon} label="More" variant="quiet" />
     </Menu>
   );
 }

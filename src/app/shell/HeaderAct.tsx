@@ -1,15 +1,15 @@
 // Header button with a caption below its icon, like the rail buttons. The caption is hidden when space is short.
 import { IconButton, type IconButtonProps } from '../../ui/kit/Button.tsx';
 
-interface HeaderActProps extends IconButtonProps {
+interface HeaderButtonProps extends IconButtonProps {
   /** Visible caption. Must be part of the accessible label. */
-  readonly word: string;
+  readonly caption: string;
 }
 
-export function HeaderAct({ word, ...rest }: HeaderActProps) {
+export function HeaderButton({ caption, ...rest }: HeaderButtonProps) {
   return (
-    <IconButton {...rest} look="quiet" tooltipSide="bottom" className="shell-act">
-      <span className="shell-act-word">{word}</span>
+    <IconButton {...rest} variant="quiet" tooltipSide="bottom" className="shell-act">
+      <span className="shell-act-word">{caption}</span>
     </IconButton>
   );
 }

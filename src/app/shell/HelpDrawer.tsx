@@ -2,27 +2,27 @@
 import type { ReactNode } from 'react';
 import { Columns2, Keyboard } from 'lucide-react';
 import { openDialog } from '../../ui/state/choices.ts';
-import { useOffline } from '../../ui/state/offline.ts';
+import { useOfflineReady } from '../../ui/state/offline.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
-import { useTerms } from '../../ui/kit/InTerms.tsx';
+import { useProtocolTerms } from '../../ui/kit/InTerms.tsx';
 import { Button } from '../../ui/kit/Button.tsx';
 import { Section } from '../../ui/kit/Panel.tsx';
-import { MarkShape, MARK_WORDS } from '../../ui/panels/timeline/mark-shapes.tsx';
-import { HELP_WORDS } from './help-words.ts';
-import { FirstKeys } from './KeyList.tsx';
+import { MarkerIcon, MARKER_DESCRIPTIONS } from '../../ui/panels/timeline/mark-shapes.tsx';
+import { PROTOCOL_HELP_TEXT } from './help-words.ts';
+import { EssentialShortcuts } from './KeyList.tsx';
 import { useLayoutMode } from '../../ui/kit/layout-mode.ts';
 import './help.css';
 
 export function HelpDrawer() {
-  const offline = useOffline();
-  const help = useRunState((s) => HELP_WORDS[s.frame?.config.protocol ?? 'multi-paxos']);
-  const t = useTerms();
+  const offline = useOfflineReady();
+  const help = useRunState((s) => PROTOCOL_HELP_TEXT[s.frame?.config.protocol ?? 'multi-paxos']);
+  const t = useProtocolTerms();
   const phone = useLayoutMode() === 'phone';
   return (
     <>
       {!phone && (
         <Section title="Keys to begin with">
-          <FirstKeys />
+          <EssentialShortcuts />
           <Button icon={Keyboard} keys="keys" onClick={() => openDialog('keys')}>
             List of keys
           </Button>
@@ -30,13 +30,13 @@ export function HelpDrawer() {
       )}
       <Section title="Messages">
         <ul className="help-signs">
-          <Sign picture={<Shape d="M9 2 L16 9 L9 16 L2 9 Z" />}>{help.election}</Sign>
-          <Sign picture={<Shape d="M9 2.500 a6.500 6.500 0 1 0 .01 0 Z" />}>{help.replication}</Sign>
-          <Sign picture={<Shape d="M5 5 h8 a4 4 0 0 1 0 8 h-8 a4 4 0 0 1 0 -8 Z" />}>A client’s request or answer</Sign>
-          <Sign picture={<Shape d="M3.500 3.500 h11 v11 h-11 Z" />}>Catching up</Sign>
-          <Sign picture={<Shape d="M9 6.500 a2.500 2.500 0 1 0 .01 0 Z" />}>Heartbeat</Sign>
+          <LegendItem symbol={<Shape d="M9 2 L16 9 L9 16 L2 9 Z" />}>{help.election}</LegendItem>
+          <LegendItem symbol={<Shape d="M9 2.500 a6.500 6.500 0 1 0 .01 0 Z" />}>{help.replication}</LegendItem>
+          <LegendItem symbol={<Shape d="M5 5 h8 a4 4 0 0 1 0 8 h-8 a4 4 0 0 1 0 -8 Z" />}>A client’s request or answer</LegendItem>
+          <LegendItem symbol={<Shape d="M3.500 3.500 h11 v11 h-11 Z" />}>Catching up</LegendItem>
+          <LegendItem symbol={<Shape d="M9 6.500 a2.500 2.500 0 1 0 .01 0 Z" />}>Heartbeat</LegendItem>
         </ul>
-        <p className="help-note">A hollow shape with a dashed line asks; a filled one with a solid line answers. {help.colours}</p>
+        <p className="help-note">A hollow shape with a dashed line asks; a filled one with a solid line answers. {help.colors}</p>
       </Section>
       <Section title="On a node’s card">
         <p className="help-note">
@@ -46,10 +46,10 @@ export function HelpDrawer() {
       </Section>
       <Section title="Log cells">
         <ul className="help-signs">
-          {help.cells.map(([kind, says]) => (
-            <Sign key={kind} picture={<span className="help-cell" data-cell={kind} />}>
-              <b>{t(kind)}</b> {says}
-            </Sign>
+          {help.cells.map(([kind, description]) => (
+            <LegendItem key={kind} symbol={<span className="help-cell" data-cell={kind} />}>
+              <b>{t(kind)}</b> {description}
+            </LegendItem>
           ))}
         </ul>
         <p className="help-note">
@@ -58,19 +58,19 @@ export function HelpDrawer() {
       </Section>
       <Section title="Marks on the time track">
         <ul className="help-signs">
-          {MARK_WORDS.filter(([kind]) => help.marks[kind] !== null).map(([kind, says]) => (
-            <Sign key={kind} picture={<MarkShape kind={kind} node={3} />}>
-              {help.marks[kind] ?? t(says)}
-            </Sign>
+          {MARKER_DESCRIPTIONS.filter(([kind]) => help.marks[kind] !== null).map(([kind, description]) => (
+            <LegendItem key={kind} symbol={<MarkerIcon kind={kind} node={3} />}>
+              {help.marks[kind] ?? t(description)}
+            </LegendItem>
           ))}
         </ul>
       </Section>
       <Section title="Words">
         <dl className="help-words">
-          {help.words.map(([word, says]) => (
+          {help.glossary.map(([word, description]) => (
             <div key={word}>
               <dt>{word}</dt>
-              <dd>{says}</dd>
+              <dd>{description}</dd>
             </div>
           ))}
         </dl>
@@ -92,10 +92,10 @@ export function HelpDrawer() {
   );
 }
 
-function Sign({ picture, children }: { readonly picture: ReactNode; readonly children: ReactNode }) {
+function LegendItem({ symbol, children }: { readonly symbol: ReactNode; readonly children: ReactNode }) {
   return (
     <li>
-      <span className="help-picture">{picture}</span>
+      <span className="help-picture">{symbol}</span>
       <span>{children}</span>
     </li>
   );

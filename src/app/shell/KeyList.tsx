@@ -1,35 +1,35 @@
 // Lists keyboard shortcuts: the essential ones prominently, then the rest by group.
-import { KEY_NAMES, keySpec, type KeyName, type KeySpec } from '../../ui/state/keys.ts';
-import { KeyCap, useKeyWorks } from '../../ui/kit/KeyHint.tsx';
+import { SHORTCUT_NAMES, getShortcut, type ShortcutName, type ShortcutSpec } from '../../ui/state/keys.ts';
+import { KeyCap, useShortcutEnabled } from '../../ui/kit/KeyHint.tsx';
 import './help.css';
 
-const GROUPS: readonly KeySpec['group'][] = ['Time', 'Looking', 'Acts', 'Page'];
+const GROUPS: readonly ShortcutSpec['group'][] = ['Time', 'Looking', 'Acts', 'Page'];
 
 /** The shortcuts needed to watch a run, step through it, crash the leader and see the outcome. */
-const FIRST: readonly KeyName[] = ['play', 'event', 'back', 'crashLeader', 'hurry'];
+const ESSENTIAL_KEYS: readonly ShortcutName[] = ['play', 'event', 'back', 'crashLeader', 'hurry'];
 
-export function FirstKeys() {
+export function EssentialShortcuts() {
   return (
     <dl className="key-first" aria-label="The keys to begin with">
-      {FIRST.map((name) => (
+      {ESSENTIAL_KEYS.map((name) => (
         <KeyRow key={name} name={name} />
       ))}
     </dl>
   );
 }
 
-export function KeyList() {
-  const others = KEY_NAMES.filter((name) => !FIRST.includes(name));
+export function ShortcutList() {
+  const others = SHORTCUT_NAMES.filter((name) => !ESSENTIAL_KEYS.includes(name));
   return (
     <>
-      <FirstKeys />
+      <EssentialShortcuts />
       <div className="key-groups">
         {GROUPS.map((group) => (
           <section key={group}>
             <h3>{group}</h3>
             <dl>
               {others
-                .filter((name) => keySpec(name).group === group)
+                .filter((name) => getShortcut(name).group === group)
                 .map((name) => (
                   <KeyRow key={name} name={name} />
                 ))}
@@ -41,16 +41,16 @@ export function KeyList() {
   );
 }
 
-function KeyRow({ name }: { readonly name: KeyName }) {
-  const works = useKeyWorks(name);
+function KeyRow({ name }: { readonly name: ShortcutName }) {
+  const enabled = useShortcutEnabled(name);
   return (
-    <div className="key-row" data-off={!works || undefined}>
+    <div className="key-row" data-off={!enabled || undefined}>
       <dt>
-        <KeyCap of={name} />
+        <KeyCap shortcut={name} />
       </dt>
       <dd>
-        {keySpec(name).does}
-        {!works && <span className="unseen"> (switched off)</span>}
+        {getShortcut(name).description}
+        {!enabled && <span className="unseen"> (switched off)</span>}
       </dd>
     </div>
   );

@@ -1,11 +1,11 @@
 // Lists the keyboard shortcuts, generated from the table that handles them, with a switch to disable letter shortcuts.
-import { closeDialog, useChoices } from '../../ui/state/choices.ts';
+import { closeDialog, useUiState } from '../../ui/state/choices.ts';
 import { Switch } from '../../ui/kit/Choose.tsx';
 import { Dialog } from '../../ui/kit/Dialog.tsx';
-import { KeyList } from './KeyList.tsx';
+import { ShortcutList } from './KeyList.tsx';
 
 export function KeysDialog() {
-  const letterKeys = useChoices((c) => c.letterKeys);
+  const letterKeys = useUiState((c) => c.letterKeys);
   return (
     <Dialog
       open
@@ -19,12 +19,12 @@ export function KeysDialog() {
         sentence="Letters, digits and signs are keys anywhere but in text fields. Switch them off where you speak your input, or press keys by accident. Everything has a button as well; this list is then under Help."
         checked={letterKeys}
         onChange={(on) =>
-          useChoices.setState((c) => {
+          useUiState.setState((c) => {
             c.letterKeys = on;
           })
         }
       />
-      <KeyList />
+      <ShortcutList />
     </Dialog>
   );
 }

@@ -1,16 +1,16 @@
 // Fallback when the clipboard is unavailable: shows the link preselected for manual copying.
-import { asksMeasurement } from '../../features/compare/state/asks-measurement.ts';
-import { useChoices } from '../../ui/state/choices.ts';
-import { whoRefuses } from '../../ui/state/link-length.ts';
+import { isMeasurementUrl } from '../../features/compare/state/asks-measurement.ts';
+import { useUiState } from '../../ui/state/choices.ts';
+import { describeChatLinkLimits } from '../../ui/state/link-length.ts';
 import { Dialog } from '../../ui/kit/Dialog.tsx';
 import { formatCount } from '../../ui/kit/format.ts';
 import './link-dialog.css';
 
 export function LinkDialog() {
-  const link = useChoices((c) => c.link);
-  const what = asksMeasurement(link) ? 'measurement' : 'run';
+  const link = useUiState((c) => c.link);
+  const subject = isMeasurementUrl(link) ? 'measurement' : 'run';
   const close = (): void => {
-    useChoices.setState((c) => {
+    useUiState.setState((c) => {
       c.dialog = null;
       c.link = '';
     });
@@ -19,8 +19,8 @@ export function LinkDialog() {
     <Dialog
       open
       onClose={close}
-      title={`Link to this ${what}`}
-      text={`The browser does not let the page copy. The link is selected: copy it with Ctrl C or ⌘ C. It has ${formatCount(link.length)} characters, which hold the whole ${what}. ${whoRefuses(link.length)}`.trimEnd()}
+      title={`Link to this ${subject}`}
+      text={`The browser does not let the page copy. The link is selected: copy it with Ctrl C or ⌘ C. It has ${formatCount(link.length)} characters, which hold the whole ${subject}. ${describeChatLinkLimits(link.length)}`.trimEnd()}
     >
       <textarea
         className="link-field"

@@ -1,16 +1,16 @@
 // The page's only ARIA live region. Screen readers announce what ui/state/speech.ts adds, and recent announcements can be reread here.
 import { useEffect } from 'react';
-import { useChoices } from '../../ui/state/choices.ts';
+import { useUiState } from '../../ui/state/choices.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
-import { say, silenced, useSpeech } from '../../ui/state/speech.ts';
-import { hearRun, hearSelection } from './news.ts';
+import { queueAnnouncement, markSpeechInterrupted, useAnnouncements } from '../../ui/state/speech.ts';
+import { announceRunChange, announceSelection } from './news.ts';
 
 export function LiveRegion() {
-  const said = useSpeech((s) => s.said);
+  const announcements = useAnnouncements((s) => s.said);
   useEffect(listen, []);
   return (
     <div className="unseen" role="log" aria-live="polite" aria-label="What was said last" data-testid="spoken">
-      {said.map(({ id, text }) => (
+      {announcements.map(({ id, text }) => (
         <p key={id}>{text}</p>
       ))}
     </div>
@@ -18,24 +18,28 @@ export function LiveRegion() {
 }
 
 /** Screen readers already announce the selection of these elements when they have focus. */
-const OWN_WORDS = '[data-card], [data-flight], [data-client], [role=grid], .event';
+const SELF_ANNOUNCING_SELECTOR = '[data-card], [data-flight], [data-client], [role=grid], .event';
 
 function listen(): () => void {
-  const stops = [
+  const unsubscribers = [
     useRunState.subscribe((now, before) => {
-      hearRun(now, before);
+      announceRunChange(now, before);
       for (const { id, title, text } of now.notices)
         if (!before.notices.some((n) => n.id === id && n.title === title && n.text === text))
-          say('notice', `${title}. ${text}`, { key: `notice ${id}` });
+          queueAnnouncement('notice', `${title}. ${text}`, { key: `notice ${id}` });
     }),
-    useChoices.subscribe((now, before) => {
-      if (now.selection !== null && now.selection !== before.selection && (document.activeElement?.closest(OWN_WORDS) ?? null) === null)
-        hearSelection(now.selection);
+    useUiState.subscribe((now, before) => {
+      if (
+        now.selection !== null &&
+        now.selection !== before.selection &&
+        (document.activeElement?.closest(SELF_ANNOUNCING_SELECTOR) ?? null) === null
+      )
+        announceSelection(now.selection);
     }),
   ];
-  window.addEventListener('keydown', silenced, true);
+  window.addEventListener('keydown', markSpeechInterrupted, true);
   return () => {
-    for (const stop of stops) stop();
-    window.removeEventListener('keydown', silenced, true);
+    for (const unsubscribe of unsubscribers) unsubscribe();
+    window.removeEventListener('keydown', markSpeechInterrupted, true);
   };
 }

@@ -1,7 +1,7 @@
 // Five nodes in a ring, with one sending to the others.
 const RING = [1, 2, 3, 4, 5].map((n) => {
-  const turn = ((n - 1) / 5) * 2 * Math.PI - Math.PI / 2;
-  return { n, x: 12 + 8.4 * Math.cos(turn), y: 12.6 + 8.4 * Math.sin(turn) };
+  const angle = ((n - 1) / 5) * 2 * Math.PI - Math.PI / 2;
+  return { n, x: 12 + 8.4 * Math.cos(angle), y: 12.6 + 8.4 * Math.sin(angle) };
 });
 
 export function Logo() {

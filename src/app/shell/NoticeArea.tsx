@@ -1,7 +1,7 @@
 // Shows notices at the right above the timeline until they are dismissed. On phones they get their own row so that they cover nothing, and
 // all but errors dismiss automatically.
 import { dismissNotice, useRunState } from '../../ui/state/run-state.ts';
-import { Notices } from '../../ui/kit/Notices.tsx';
+import { NoticeList } from '../../ui/kit/Notices.tsx';
 import { useLayoutMode } from '../../ui/kit/layout-mode.ts';
 
 export function NoticeArea() {
@@ -11,7 +11,7 @@ export function NoticeArea() {
   const shown = notices.filter((n) => n.id !== 'storage-read-only');
   return (
     <div className="notice-area">
-      <Notices notices={shown} passing={phone} onDismiss={dismissNotice} />
+      <NoticeList notices={shown} transient={phone} onDismiss={dismissNotice} />
     </div>
   );
 }

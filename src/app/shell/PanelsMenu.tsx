@@ -1,15 +1,15 @@
 // Menu that shows and hides the panels next to the stage.
 import { LayoutPanelLeft } from 'lucide-react';
-import { PANELS, setPanelOpen, useChoices, type PanelName } from '../../ui/state/choices.ts';
+import { PANELS, setPanelOpen, useUiState, type PanelName } from '../../ui/state/choices.ts';
 import { Menu } from '../../ui/kit/Menu.tsx';
 import type { MenuItem } from '../../ui/kit/menu.ts';
-import { HeaderAct } from './HeaderAct.tsx';
+import { HeaderButton } from './HeaderAct.tsx';
 
 export const PANEL_TITLES: Readonly<Record<PanelName, string>> = { log: 'Log', events: 'Events', inspector: 'Selected' };
 
 export function PanelsMenu() {
-  const closed = useChoices((c) => c.closed);
-  const hints = useChoices((c) => c.hints);
+  const closed = useUiState((c) => c.closed);
+  const hints = useUiState((c) => c.hints);
   const items: MenuItem[] = PANELS.map((name) => ({
     label: `${closed.includes(name) ? 'Show' : 'Hide'} ${PANEL_TITLES[name]}`,
     ...(name === 'inspector' ? { sentence: 'It appears when something is selected.' } : {}),
@@ -18,21 +18,21 @@ export function PanelsMenu() {
   items.push('line', {
     label: hints ? 'Hide what to try' : 'Show what to try',
     run: () =>
-      useChoices.setState((c) => {
+      useUiState.setState((c) => {
         c.hints = !c.hints;
       }),
   });
   items.push({
     label: 'Sizes as at first',
     run: () =>
-      useChoices.setState((c) => {
+      useUiState.setState((c) => {
         c.layout = {};
         c.closed = [];
       }),
   });
   return (
     <Menu items={items} align="end">
-      <HeaderAct icon={LayoutPanelLeft} word="Panels" label="Panels" />
+      <HeaderButton icon={LayoutPanelLeft} caption="Panels" label="Panels" />
     </Menu>
   );
 }

@@ -2,22 +2,22 @@
 // and tabs above it switch between stage, log and events. An open drawer also replaces the panel. See phone.css for the layout.
 import { lazy, type ComponentType } from 'react';
 import { Tabs } from 'radix-ui';
-import { useGuide, type Guide } from '../../features/homework/state/assigned.ts';
-import { useChoices, type PhoneTab, type PhoneView } from '../../ui/state/choices.ts';
+import { useGuideKind, type GuideKind } from '../../features/homework/state/assigned.ts';
+import { useUiState, type PhoneTab, type PhoneView } from '../../ui/state/choices.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
 import { NoticeBoundary, PanelBoundary } from '../../ui/kit/Boundaries.tsx';
 import { Stage } from '../../ui/panels/stage/Stage.tsx';
-import { FirstStep } from '../../ui/panels/start/FirstStep.tsx';
-import { Bookmarked, NowStrip } from '../../ui/panels/start/NowStrip.tsx';
-import { Bands } from './Bands.tsx';
+import { GettingStartedHint } from '../../ui/panels/start/FirstStep.tsx';
+import { CurrentBookmark, StatusStrip } from '../../ui/panels/start/NowStrip.tsx';
+import { StatusBanners } from './Bands.tsx';
 import { Drawer } from './Drawer.tsx';
-import { crowding, usePhoneShape } from '../../ui/kit/layout-mode.ts';
+import { classifyNodeCount, usePhoneLayout } from '../../ui/kit/layout-mode.ts';
 import { CONTROL_DRAWERS } from './Rail.tsx';
-import { EventList, GuidePanel, Inspector, PanelComing } from './Workspace.tsx';
+import { EventList, GuidePanel, Inspector, PanelPlaceholder } from './Workspace.tsx';
 import './phone.css';
 
 const LogGrid = lazy(async () => ({ default: (await import('../../ui/panels/log/LogGrid.tsx')).LogGrid }));
-const SpaceTime = lazy(async () => ({ default: (await import('../../ui/panels/space-time/SpaceTime.tsx')).SpaceTime }));
+const SpaceTime = lazy(async () => ({ default: (await import('../../ui/panels/space-time/SpaceTime.tsx')).SpaceTimePanel }));
 
 type PanelName = Exclude<PhoneTab, 'lesson'> | PhoneView;
 
@@ -34,28 +34,28 @@ const TABS = ['log', 'space-time', 'events', 'inspector'] as const;
 const GUIDE_TAB = { lecture: 'Lecture', assignment: 'Assignment', lesson: 'Lesson' } as const;
 
 export function PhoneMain() {
-  const drawer = useChoices((c) => c.drawer);
-  const guide = useGuide();
+  const drawer = useUiState((c) => c.drawer);
+  const guide = useGuideKind();
   const nodes = useRunState((s) => s.frame?.nodes.length ?? 0);
-  const lying = usePhoneShape() === 'lying';
+  const landscape = usePhoneLayout() === 'lying';
   // Control drawers leave the stage visible so that their effect can be seen; other drawers cover it. In landscape there is room for both.
-  const covered = !lying && drawer !== null && !CONTROL_DRAWERS.includes(drawer);
+  const covered = !landscape && drawer !== null && !CONTROL_DRAWERS.includes(drawer);
   return (
-    <div className="phone" data-covered={covered || undefined} data-nodes={crowding(nodes)}>
-      {lying && <Bands />}
+    <div className="phone" data-covered={covered || undefined} data-nodes={classifyNodeCount(nodes)}>
+      {landscape && <StatusBanners />}
       <div className="phone-above" inert={covered}>
-        {guide === null ? <Part name="stage" /> : <Views />}
+        {guide === null ? <PhonePanel name="stage" /> : <ViewTabs />}
       </div>
-      {drawer !== null ? <Drawer sheet /> : guide === null ? <Below /> : <Read guide={guide} />}
+      {drawer !== null ? <Drawer sheet /> : guide === null ? <LowerPanel /> : <GuideTabs guide={guide} />}
     </div>
   );
 }
 
-function Part({ name }: { readonly name: PanelName }) {
+function PhonePanel({ name }: { readonly name: PanelName }) {
   const { Content } = PANELS[name];
   return (
     <div className="phone-part" data-part={name}>
-      <PanelBoundary loading={<PanelComing />}>
+      <PanelBoundary loading={<PanelPlaceholder />}>
         <Content />
       </PanelBoundary>
     </div>
@@ -63,15 +63,15 @@ function Part({ name }: { readonly name: PanelName }) {
 }
 
 /** Tabs for the views that a guide refers to. */
-function Views() {
-  const view = useChoices((c) => c.phoneView);
+function ViewTabs() {
+  const view = useUiState((c) => c.phoneView);
   return (
     <PhoneTabs
       label="What is seen"
       names={VIEWS}
       value={view}
       onChange={(next) =>
-        useChoices.setState((c) => {
+        useUiState.setState((c) => {
           c.phoneView = next;
         })
       }
@@ -79,14 +79,14 @@ function Views() {
   );
 }
 
-function Below() {
-  const chosen = useChoices((c) => c.phoneTab);
+function LowerPanel() {
+  const chosen = useUiState((c) => c.phoneTab);
   return (
     <div className="phone-below">
       <NoticeBoundary>
-        <FirstStep />
-        <Bookmarked />
-        <NowStrip />
+        <GettingStartedHint />
+        <CurrentBookmark />
+        <StatusStrip />
       </NoticeBoundary>
       <PhoneTabs label="Panels" names={TABS} value={chosen === 'lesson' ? 'log' : chosen} onChange={chooseTab} />
     </div>
@@ -94,7 +94,7 @@ function Below() {
 }
 
 function chooseTab(tab: PhoneTab): void {
-  useChoices.setState((c) => {
+  useUiState.setState((c) => {
     c.phoneTab = tab;
   });
 }
@@ -117,16 +117,16 @@ function PhoneTabs<Name extends PanelName>({ label, names, value, onChange }: Ph
         ))}
       </Tabs.List>
       <Tabs.Content key={value} value={value} className="phone-panel" tabIndex={-1}>
-        <Part name={value} />
+        <PhonePanel name={value} />
       </Tabs.Content>
     </Tabs.Root>
   );
 }
 
 /** Shows the guide, with a tab for the inspector once something is selected. */
-function Read({ guide }: { readonly guide: NonNullable<Guide> }) {
-  const selected = useChoices((c) => c.selection !== null);
-  const details = useChoices((c) => c.phoneTab === 'inspector') && selected;
+function GuideTabs({ guide }: { readonly guide: NonNullable<GuideKind> }) {
+  const selected = useUiState((c) => c.selection !== null);
+  const details = useUiState((c) => c.phoneTab === 'inspector') && selected;
   return (
     <div className="phone-below">
       <Tabs.Root className="phone-tabs" value={details ? 'inspector' : 'lesson'} onValueChange={(next) => chooseTab(next as PhoneTab)}>
@@ -143,7 +143,7 @@ function Read({ guide }: { readonly guide: NonNullable<Guide> }) {
           <GuidePanel guide={guide} />
         </Tabs.Content>
         <Tabs.Content value="inspector" className="phone-panel" tabIndex={-1}>
-          <Part name="inspector" />
+          <PhonePanel name="inspector" />
         </Tabs.Content>
       </Tabs.Root>
     </div>

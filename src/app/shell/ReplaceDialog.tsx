@@ -1,10 +1,10 @@
 // Confirms replacing a run that the user has changed, and offers to save it first.
-import { useAsking } from '../../ui/state/replacing.ts';
+import { useReplacePrompt } from '../../ui/state/replacing.ts';
 import { Button } from '../../ui/kit/Button.tsx';
 import { Dialog } from '../../ui/kit/Dialog.tsx';
 
-export function ReplaceDialog() {
-  const question = useAsking((a) => a.question);
+export function ReplaceRunDialog() {
+  const question = useReplacePrompt((a) => a.question);
   if (question === null) return null;
   const { what, loses, answer } = question;
   return (
@@ -16,10 +16,10 @@ export function ReplaceDialog() {
       actions={
         <>
           <Button onClick={() => answer('keep')}>Keep the run</Button>
-          <Button look="danger" onClick={() => answer('replace')}>
+          <Button variant="danger" onClick={() => answer('replace')}>
             Replace it
           </Button>
-          <Button look="primary" onClick={() => answer('save-first')}>
+          <Button variant="primary" onClick={() => answer('save-first')}>
             Save, then replace
           </Button>
         </>

@@ -1,48 +1,48 @@
 // Application shell: header, rail, drawer, main area and timeline.
 import { lazy, useEffect, useState } from 'react';
-import { useChoices } from '../../ui/state/choices.ts';
-import { useAsking } from '../../ui/state/replacing.ts';
+import { useUiState } from '../../ui/state/choices.ts';
+import { useReplacePrompt } from '../../ui/state/replacing.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
 import { NoticeBoundary, PanelBoundary } from '../../ui/kit/Boundaries.tsx';
 import { useMenu } from '../../ui/kit/menu.ts';
 import { Stage } from '../../ui/panels/stage/Stage.tsx';
-import { Transport } from '../../ui/panels/transport/Transport.tsx';
+import { TransportBar } from '../../ui/panels/transport/Transport.tsx';
 import { Dialogs } from './Dialogs.tsx';
 import { DropZone } from './DropZone.tsx';
-import { Header } from './Header.tsx';
-import { useLayoutMode, usePhoneShape, type LayoutMode } from '../../ui/kit/layout-mode.ts';
+import { AppHeader } from './Header.tsx';
+import { useLayoutMode, usePhoneLayout, type LayoutMode } from '../../ui/kit/layout-mode.ts';
 import { NoticeArea } from './NoticeArea.tsx';
-import { OpenFile } from '../../ui/kit/OpenFile.tsx';
-import { PhoneRail, Rail } from './Rail.tsx';
+import { HiddenFileInput } from '../../ui/kit/OpenFile.tsx';
+import { PhoneNavigationBar, NavigationRail } from './Rail.tsx';
 import { Workspace } from './Workspace.tsx';
 import './shell.css';
 
 const LiveRegion = lazy(async () => ({ default: (await import('./LiveRegion.tsx')).LiveRegion }));
-const Hall = lazy(async () => ({ default: (await import('../../features/lecture/ui/Hall.tsx')).Hall }));
-const Bands = lazy(async () => ({ default: (await import('./Bands.tsx')).Bands }));
+const LazyAudienceView = lazy(async () => ({ default: (await import('../../features/lecture/ui/Hall.tsx')).AudienceView }));
+const LazyStatusBanners = lazy(async () => ({ default: (await import('./Bands.tsx')).StatusBanners }));
 const Drawer = lazy(async () => ({ default: (await import('./Drawer.tsx')).Drawer }));
-const WaysOut = lazy(async () => ({ default: (await import('./WaysOut.tsx')).WaysOut }));
+const LazyRecoveryPanel = lazy(async () => ({ default: (await import('./WaysOut.tsx')).OpenRecoveryPanel }));
 const PhoneMain = lazy(async () => ({ default: (await import('./PhoneMain.tsx')).PhoneMain }));
 const Timeline = lazy(async () => ({ default: (await import('../../ui/panels/timeline/Timeline.tsx')).Timeline }));
 const MenuPopup = lazy(async () => ({ default: (await import('../../ui/kit/MenuPopup.tsx')).MenuPopup }));
 const TooltipPopup = lazy(async () => ({ default: (await import('../../ui/kit/TooltipPopup.tsx')).TooltipPopup }));
-const ReplaceDialog = lazy(async () => ({ default: (await import('./ReplaceDialog.tsx')).ReplaceDialog }));
+const LazyReplaceRunDialog = lazy(async () => ({ default: (await import('./ReplaceDialog.tsx')).ReplaceRunDialog }));
 
 export function Shell() {
-  const embed = useChoices((c) => c.embed);
+  const embed = useUiState((c) => c.embed);
   const mode = useLayoutMode(embed);
-  const shape = usePhoneShape();
+  const shape = usePhoneLayout();
   // The projector window has no live region, because the presenter's window makes the announcements.
-  const ownWindow = useChoices((c) => c.lecture !== 'projector');
-  const hall = useChoices((c) => c.lecture === 'hall' || c.lecture === 'projector');
-  if (hall)
+  const ownWindow = useUiState((c) => c.lecture !== 'projector');
+  const isAudienceView = useUiState((c) => c.lecture === 'hall' || c.lecture === 'projector');
+  if (isAudienceView)
     return (
       <>
         <PanelBoundary>
-          <Hall />
+          <LazyAudienceView />
         </PanelBoundary>
         <NoticeBoundary>{ownWindow && <LiveRegion />}</NoticeBoundary>
-        <AskToReplace />
+        <ReplaceRunPrompt />
         <Popups />
       </>
     );
@@ -51,42 +51,42 @@ export function Shell() {
     <>
       <SkipLinks />
       <div className="shell" data-mode={mode} data-shape={phone ? shape : undefined} data-embed={embed || undefined}>
-        {!embed && <Header mode={mode} />}
+        {!embed && <AppHeader mode={mode} />}
         {phone && shape === 'lying' ? (
-          <PhoneRail />
+          <PhoneNavigationBar />
         ) : (
           <NoticeBoundary>
-            <Bands />
+            <LazyStatusBanners />
           </NoticeBoundary>
         )}
-        {embed ? <EmbedMiddle /> : <Middle mode={mode} />}
+        {embed ? <EmbedMainArea /> : <MainArea mode={mode} />}
         <footer id="time" className="shell-time" tabIndex={-1} data-part="time">
           <NoticeBoundary>
-            <Transport mode={mode} embed={embed} />
+            <TransportBar mode={mode} embed={embed} />
           </NoticeBoundary>
           <NoticeBoundary loading={<div className="shell-track" />}>
             <Timeline />
           </NoticeBoundary>
         </footer>
-        {phone && shape !== 'lying' && <PhoneRail />}
+        {phone && shape !== 'lying' && <PhoneNavigationBar />}
       </div>
       <NoticeBoundary>
         <LiveRegion />
       </NoticeBoundary>
-      <OpenFile />
+      <HiddenFileInput />
       <DropZone />
       <Dialogs />
-      <AskToReplace />
+      <ReplaceRunPrompt />
       <Popups />
     </>
   );
 }
 
-function Middle({ mode }: { readonly mode: LayoutMode }) {
+function MainArea({ mode }: { readonly mode: LayoutMode }) {
   const phone = mode === 'phone';
   return (
     <div className="shell-middle">
-      {!phone && <Rail />}
+      {!phone && <NavigationRail />}
       {!phone && (
         <NoticeBoundary>
           <Drawer />
@@ -95,14 +95,14 @@ function Middle({ mode }: { readonly mode: LayoutMode }) {
       <main id="main" className="shell-main" tabIndex={-1}>
         <PanelBoundary>{phone ? <PhoneMain /> : <Workspace mode={mode} />}</PanelBoundary>
         <NoticeArea />
-        <Opening />
+        <OpeningWatchdog />
       </main>
     </div>
   );
 }
 
 /** Main area when embedded in a slide: only the stage. */
-function EmbedMiddle() {
+function EmbedMainArea() {
   const title = useRunState((s) => s.run?.title ?? '');
   return (
     <div className="shell-middle">
@@ -112,42 +112,42 @@ function EmbedMiddle() {
           <Stage />
         </PanelBoundary>
         <NoticeArea />
-        <Opening />
+        <OpeningWatchdog />
       </main>
     </div>
   );
 }
 
 /** Show progress if opening a run takes longer than this. */
-const LONG_MILLIS = 3_000;
+const SLOW_OPEN_MS = 3_000;
 
 /** Offers recovery actions when opening a run is slow or fails. */
-function Opening() {
+function OpeningWatchdog() {
   const stopped = useRunState((s) => s.engine === 'stopped');
-  const opens = useRunState((s) => s.engine !== 'ready' || s.opening !== null);
-  const [long, setLong] = useState(false);
+  const isOpening = useRunState((s) => s.engine !== 'ready' || s.opening !== null);
+  const [slow, setSlow] = useState(false);
   useEffect(() => {
-    if (!opens) return;
-    const timer = setTimeout(() => setLong(true), LONG_MILLIS);
+    if (!isOpening) return;
+    const timer = setTimeout(() => setSlow(true), SLOW_OPEN_MS);
     return () => {
       clearTimeout(timer);
-      setLong(false);
+      setSlow(false);
     };
-  }, [opens]);
-  return <NoticeBoundary>{(stopped || (opens && long)) && <WaysOut />}</NoticeBoundary>;
+  }, [isOpening]);
+  return <NoticeBoundary>{(stopped || (isOpening && slow)) && <LazyRecoveryPanel />}</NoticeBoundary>;
 }
 
 /** Also rendered in the audience view, because a lesson may switch to another run. */
-function AskToReplace() {
-  const asked = useAsking((a) => a.question !== null);
-  return <NoticeBoundary>{asked && <ReplaceDialog />}</NoticeBoundary>;
+function ReplaceRunPrompt() {
+  const pending = useReplacePrompt((a) => a.question !== null);
+  return <NoticeBoundary>{pending && <LazyReplaceRunDialog />}</NoticeBoundary>;
 }
 
 /** Loads the menu and tooltip code after the first frame, or when the first menu opens. */
 function Popups() {
-  const wanted = useMenu((m) => m.open);
+  const menuOpen = useMenu((m) => m.open);
   const started = useRunState((s) => s.frame !== null);
-  if (!started && !wanted) return null;
+  if (!started && !menuOpen) return null;
   return (
     <NoticeBoundary>
       <MenuPopup />

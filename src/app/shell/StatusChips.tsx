@@ -1,6 +1,6 @@
 // Header chips that show whether the checks hold and where the run is stored.
 import { Check, FileCode, HardDrive, Lock, MemoryStick, OctagonAlert } from 'lucide-react';
-import { alone } from '../../ui/state/alone.ts';
+import { standalonePage } from '../../ui/state/alone.ts';
 import { toggleDrawer } from '../../ui/state/choices.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
 import type { RunFrame } from '../../runtime/host/protocol.ts';
@@ -68,7 +68,7 @@ export function describeStorage(run: Pick<RunFrame, 'readOnly' | 'storage'>) {
       tip: 'The run is at work in another tab. Here everything can be looked at and nothing changed.',
       tone: 'warn',
     } as const;
-  if (alone !== null)
+  if (standalonePage !== null)
     return {
       icon: FileCode,
       words: 'stand-alone page',

@@ -3,29 +3,29 @@
 // corner if they are closed, so selecting never shifts the layout. Panels can be resized, closed, and reopened from the right edge.
 import { lazy, type ReactNode } from 'react';
 import { Group, Panel, Separator } from 'react-resizable-panels';
-import { select } from '../../ui/state/actions.ts';
-import { showSheet, useGuide, type Guide } from '../../features/homework/state/assigned.ts';
-import { leaveLesson, setPanelOpen, useChoices, type PanelName } from '../../ui/state/choices.ts';
+import { selectItem } from '../../ui/state/actions.ts';
+import { setAssignmentSheetShown, useGuideKind, type GuideKind } from '../../features/homework/state/assigned.ts';
+import { leaveLesson, setPanelOpen, useUiState, type PanelName } from '../../ui/state/choices.ts';
 import { NoticeBoundary, PanelBoundary } from '../../ui/kit/Boundaries.tsx';
-import { PanelClose } from '../../ui/kit/Panel.tsx';
+import { PanelCloseContext } from '../../ui/kit/Panel.tsx';
 import { Stage } from '../../ui/panels/stage/Stage.tsx';
-import { FirstStep } from '../../ui/panels/start/FirstStep.tsx';
-import { Bookmarked, NowStrip } from '../../ui/panels/start/NowStrip.tsx';
+import { GettingStartedHint } from '../../ui/panels/start/FirstStep.tsx';
+import { CurrentBookmark, StatusStrip } from '../../ui/panels/start/NowStrip.tsx';
 import type { LayoutMode } from '../../ui/kit/layout-mode.ts';
 import { PANEL_TITLES } from './PanelsMenu.tsx';
-import { useLayout } from './use-layout.ts';
+import { usePanelLayout } from './use-layout.ts';
 import './workspace.css';
 
 // Loaded lazily, so that the shell and stage render first.
 const LogPanel = lazy(async () => ({ default: (await import('../../ui/panels/log/LogPanel.tsx')).LogPanel }));
 export const EventList = lazy(async () => ({ default: (await import('../../ui/panels/events/EventList.tsx')).EventList }));
 export const Inspector = lazy(async () => ({ default: (await import('../../ui/panels/inspector/Inspector.tsx')).Inspector }));
-const Desk = lazy(async () => ({ default: (await import('../../features/lecture/ui/Desk.tsx')).Desk }));
+const LazyPresenterView = lazy(async () => ({ default: (await import('../../features/lecture/ui/Desk.tsx')).PresenterView }));
 const FloatingInspector = lazy(async () => ({
   default: (await import('../../ui/panels/inspector/FloatingInspector.tsx')).FloatingInspector,
 }));
 const LessonPlayer = lazy(async () => ({ default: (await import('../../features/lessons/ui/LessonPlayer.tsx')).LessonPlayer }));
-const TaskSheet = lazy(async () => ({ default: (await import('../../features/homework/ui/TaskSheet.tsx')).TaskSheet }));
+const TaskSheet = lazy(async () => ({ default: (await import('../../features/homework/ui/TaskSheet.tsx')).AssignmentPanel }));
 
 interface OpenPanels {
   readonly log: boolean;
@@ -37,23 +37,23 @@ interface OpenPanels {
 
 function useOpenPanels(mode: LayoutMode, guided: boolean): OpenPanels {
   // The editor, the lesson and the stage leave no room for other panels.
-  const writing = useChoices((c) => c.drawer === 'writing') && mode !== 'wide';
-  const closed = useChoices((c) => c.closed);
-  const selected = useChoices((c) => c.selection !== null && c.selection.kind !== 'event');
+  const writing = useUiState((c) => c.drawer === 'writing') && mode !== 'wide';
+  const closed = useUiState((c) => c.closed);
+  const selected = useUiState((c) => c.selection !== null && c.selection.kind !== 'event');
   const [events, inspector] = [!closed.includes('events'), !closed.includes('inspector')];
-  const beside = mode === 'wide' && !guided && events && inspector;
-  const instead = selected && inspector && events && !beside;
+  const nextToEvents = mode === 'wide' && !guided && events && inspector;
+  const replacesEvents = selected && inspector && events && !nextToEvents;
   if (writing) return { log: false, events: false, inspector: false, floats: false };
   return {
     log: !closed.includes('log'),
-    events: events && !instead,
-    inspector: beside || instead,
+    events: events && !replacesEvents,
+    inspector: nextToEvents || replacesEvents,
     floats: selected && inspector && !events,
   };
 }
 
 export function Workspace({ mode }: { readonly mode: LayoutMode }) {
-  const guide = useGuide();
+  const guide = useGuideKind();
   const open = useOpenPanels(mode, guide !== null);
   return (
     <div className="workspace">
@@ -69,32 +69,32 @@ export function Workspace({ mode }: { readonly mode: LayoutMode }) {
 }
 
 interface PanelsProps {
-  readonly guide: Guide;
+  readonly guide: GuideKind;
   readonly open: OpenPanels;
 }
 
-const isSided = (open: OpenPanels): boolean => open.log || open.events || open.inspector;
+const hasSidePanels = (open: OpenPanels): boolean => open.log || open.events || open.inspector;
 
 function SideBySide({ guide, open }: PanelsProps) {
-  const sided = isSided(open);
+  const showSide = hasSidePanels(open);
   const lesson = guide !== null;
-  const { key, ...sizes } = useLayout('main', [lesson ? 'lesson' : '', 'stage', sided ? 'side' : ''].filter(Boolean));
+  const { key, ...sizes } = usePanelLayout('main', [lesson ? 'lesson' : '', 'stage', showSide ? 'side' : ''].filter(Boolean));
   return (
     <Group key={key} {...sizes} orientation="horizontal" className="workspace-group">
       {lesson && (
         // The lesson is wider when there are no side panels.
-        <Panel id="lesson" minSize="20%" defaultSize={sided ? '33%' : '44%'}>
+        <Panel id="lesson" minSize="20%" defaultSize={showSide ? '33%' : '44%'}>
           <GuidePanel guide={guide} />
         </Panel>
       )}
-      {lesson && <Grip orientation="horizontal" label="Lesson and stage" />}
-      <Panel id="stage" minSize="28%" defaultSize={!sided ? (lesson ? '56%' : '100%') : lesson ? '36%' : '57%'}>
+      {lesson && <ResizeHandle orientation="horizontal" label="Lesson and stage" />}
+      <Panel id="stage" minSize="28%" defaultSize={!showSide ? (lesson ? '56%' : '100%') : lesson ? '36%' : '57%'}>
         <StageColumn />
       </Panel>
-      {sided && <Grip orientation="horizontal" label="Stage and panels" />}
-      {sided && (
+      {showSide && <ResizeHandle orientation="horizontal" label="Stage and panels" />}
+      {showSide && (
         <Panel id="side" minSize="22%" defaultSize={lesson ? '31%' : '43%'}>
-          <Side open={open} orientation="vertical" />
+          <SidePanels open={open} orientation="vertical" />
         </Panel>
       )}
     </Group>
@@ -103,35 +103,35 @@ function SideBySide({ guide, open }: PanelsProps) {
 
 /** Tablet layout: the stage on top, with the guide, log and events below it. */
 function Stacked({ guide, open }: PanelsProps) {
-  const below = guide !== null || isSided(open);
-  const { key, ...sizes } = useLayout('stack', ['stage', below ? 'below' : ''].filter(Boolean));
+  const below = guide !== null || hasSidePanels(open);
+  const { key, ...sizes } = usePanelLayout('stack', ['stage', below ? 'below' : ''].filter(Boolean));
   return (
     <Group key={key} {...sizes} orientation="vertical" className="workspace-group">
       <Panel id="stage" minSize="28%" defaultSize={below ? '52%' : '100%'}>
         <StageColumn />
       </Panel>
-      {below && <Grip orientation="vertical" label="Stage and panels" />}
+      {below && <ResizeHandle orientation="vertical" label="Stage and panels" />}
       {below && (
         <Panel id="below" minSize="22%">
-          {guide === null ? <Side open={open} orientation="horizontal" /> : <ReadBeside guide={guide} open={open} />}
+          {guide === null ? <SidePanels open={open} orientation="horizontal" /> : <GuideWithPanels guide={guide} open={open} />}
         </Panel>
       )}
     </Group>
   );
 }
 
-function ReadBeside({ guide, open }: PanelsProps) {
-  const sided = isSided(open);
-  const { key, ...sizes } = useLayout('read', ['lesson', sided ? 'side' : ''].filter(Boolean));
+function GuideWithPanels({ guide, open }: PanelsProps) {
+  const showSide = hasSidePanels(open);
+  const { key, ...sizes } = usePanelLayout('read', ['lesson', showSide ? 'side' : ''].filter(Boolean));
   return (
     <Group key={key} {...sizes} orientation="horizontal" className="workspace-group">
-      <Panel id="lesson" minSize="30%" defaultSize={sided ? '50%' : '100%'}>
+      <Panel id="lesson" minSize="30%" defaultSize={showSide ? '50%' : '100%'}>
         <GuidePanel guide={guide} />
       </Panel>
-      {sided && <Grip orientation="horizontal" label="Lesson and panels" />}
-      {sided && (
+      {showSide && <ResizeHandle orientation="horizontal" label="Lesson and panels" />}
+      {showSide && (
         <Panel id="side" minSize="30%">
-          <Side open={open} orientation="vertical" log="58%" />
+          <SidePanels open={open} orientation="vertical" log="58%" />
         </Panel>
       )}
     </Group>
@@ -139,10 +139,13 @@ function ReadBeside({ guide, open }: PanelsProps) {
 }
 
 /** Shows the current guide: a lesson, an assignment or the lecturer's notes. */
-export function GuidePanel({ guide }: { readonly guide: Guide }) {
+export function GuidePanel({ guide }: { readonly guide: GuideKind }) {
   return (
-    <PanelBoundary key={guide} onClose={guide === 'lesson' ? leaveLesson : guide === 'assignment' ? () => showSheet(false) : undefined}>
-      {guide === 'lecture' ? <Desk /> : guide === 'assignment' ? <TaskSheet /> : <LessonPlayer />}
+    <PanelBoundary
+      key={guide}
+      onClose={guide === 'lesson' ? leaveLesson : guide === 'assignment' ? () => setAssignmentSheetShown(false) : undefined}
+    >
+      {guide === 'lecture' ? <LazyPresenterView /> : guide === 'assignment' ? <TaskSheet /> : <LessonPlayer />}
     </PanelBoundary>
   );
 }
@@ -157,67 +160,67 @@ function StageColumn() {
         </PanelBoundary>
       </div>
       <NoticeBoundary>
-        <FirstStep />
-        <Bookmarked />
-        <NowStrip />
+        <GettingStartedHint />
+        <CurrentBookmark />
+        <StatusStrip />
       </NoticeBoundary>
     </div>
   );
 }
 
-interface SideProps {
+interface SidePanelsProps {
   readonly open: OpenPanels;
   readonly orientation: 'horizontal' | 'vertical';
   /** Default size of the log when it shares the area with other panels. */
   readonly log?: string;
 }
 
-function Side({ open, orientation, log = '45%' }: SideProps) {
+function SidePanels({ open, orientation, log = '45%' }: SidePanelsProps) {
   const lower = open.events || open.inspector;
-  const { key, ...sizes } = useLayout(`side-${orientation}`, [open.log ? 'log' : '', lower ? 'lower' : ''].filter(Boolean));
+  const { key, ...sizes } = usePanelLayout(`side-${orientation}`, [open.log ? 'log' : '', lower ? 'lower' : ''].filter(Boolean));
   return (
     <Group key={key} {...sizes} orientation={orientation} className="workspace-group">
       {open.log && (
         <Panel id="log" minSize="20%" defaultSize={lower ? log : '100%'}>
           <Closable name="log">
-            <PanelBoundary loading={<PanelComing />}>
+            <PanelBoundary loading={<PanelPlaceholder />}>
               <LogPanel />
             </PanelBoundary>
           </Closable>
         </Panel>
       )}
-      {open.log && lower && <Grip orientation={orientation} label="Log and events" />}
+      {open.log && lower && <ResizeHandle orientation={orientation} label="Log and events" />}
       {lower && (
         <Panel id="lower" minSize="20%">
-          <Lower open={open} />
+          <EventsAndInspector open={open} />
         </Panel>
       )}
     </Group>
   );
 }
 
-function Lower({ open }: { readonly open: OpenPanels }) {
-  const { key, ...sizes } = useLayout('lower', [open.events ? 'events' : '', open.inspector ? 'inspector' : ''].filter(Boolean));
+function EventsAndInspector({ open }: { readonly open: OpenPanels }) {
+  const { key, ...sizes } = usePanelLayout('lower', [open.events ? 'events' : '', open.inspector ? 'inspector' : ''].filter(Boolean));
   return (
     <Group key={key} {...sizes} orientation="horizontal" className="workspace-group">
       {open.events && (
         <Panel id="events" minSize="30%">
           <Closable name="events">
-            <PanelBoundary loading={<PanelComing />}>
+            <PanelBoundary loading={<PanelPlaceholder />}>
               <EventList />
             </PanelBoundary>
           </Closable>
         </Panel>
       )}
-      {open.events && open.inspector && <Grip orientation="horizontal" label="Events and inspector" />}
+      {open.events && open.inspector && <ResizeHandle orientation="horizontal" label="Events and inspector" />}
       {open.inspector && (
         <Panel id="inspector" minSize="30%">
           {/* Closing clears the selection, so the inspector returns with the next one. Closing an empty inspector hides the panel. */}
-          <Part name="inspector" onClose={closeInspector}>
+          <PanelSlot name="inspector" onClose={closeInspector}>
             <PanelBoundary>
               <Inspector />
             </PanelBoundary>
-          </Part>
+          </PanelSlot>
         </Panel>
       )}
     </Group>
@@ -225,38 +228,38 @@ function Lower({ open }: { readonly open: OpenPanels }) {
 }
 
 function closeInspector(): void {
-  if (useChoices.getState().selection === null) setPanelOpen('inspector', false);
-  else select(null);
+  if (useUiState.getState().selection === null) setPanelOpen('inspector', false);
+  else selectItem(null);
 }
 
 /** Placeholder for a panel whose code is still loading. */
-export function PanelComing() {
+export function PanelPlaceholder() {
   return <div className="kit-panel" aria-hidden />;
 }
 
 function Closable({ name, children }: { readonly name: PanelName; readonly children: ReactNode }) {
   return (
-    <Part name={name} onClose={() => setPanelOpen(name, false)}>
+    <PanelSlot name={name} onClose={() => setPanelOpen(name, false)}>
       {children}
-    </Part>
+    </PanelSlot>
   );
 }
 
-function Part({ name, onClose, children }: { readonly name: string; readonly onClose: () => void; readonly children: ReactNode }) {
+function PanelSlot({ name, onClose, children }: { readonly name: string; readonly onClose: () => void; readonly children: ReactNode }) {
   return (
     <div className="workspace-part" data-part={name}>
-      <PanelClose value={onClose}>{children}</PanelClose>
+      <PanelCloseContext value={onClose}>{children}</PanelCloseContext>
     </div>
   );
 }
 
-function Grip({ orientation, label }: { readonly orientation: 'horizontal' | 'vertical'; readonly label: string }) {
+function ResizeHandle({ orientation, label }: { readonly orientation: 'horizontal' | 'vertical'; readonly label: string }) {
   return <Separator className="workspace-grip" data-across={orientation} aria-label={`Divide: ${label}`} />;
 }
 
 /** Buttons at the right edge that reopen closed panels. */
 function ClosedPanels() {
-  const closed = useChoices((c) => c.closed).filter((name) => name !== 'inspector');
+  const closed = useUiState((c) => c.closed).filter((name) => name !== 'inspector');
   if (closed.length === 0) return null;
   return (
     <div className="workspace-closed" role="group" aria-label="Closed panels">

@@ -1,18 +1,18 @@
 // Header menu that shows the current world's name and offers to restart it, change it or open another.
 import { ChevronDown, Dices, FolderClock, FolderOpen, Globe, NotebookPen, RotateCcw, SlidersHorizontal } from 'lucide-react';
-import { openConfig } from '../../ui/state/actions.ts';
-import { useChoices } from '../../ui/state/choices.ts';
+import { openNewCluster } from '../../ui/state/actions.ts';
+import { useUiState } from '../../ui/state/choices.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
 import { Menu } from '../../ui/kit/Menu.tsx';
-import { chooseFile } from '../../ui/kit/OpenFile.tsx';
+import { openFilePicker } from '../../ui/kit/OpenFile.tsx';
 
-const SEEDS = 100_000;
+const SEED_RANGE = 100_000;
 
 export function WorldMenu() {
   const title = useRunState((s) => s.run?.title ?? '');
   const config = useRunState((s) => s.frame?.config);
   const openDrawer = (drawer: 'worlds' | 'cluster' | 'notes' | 'runs'): void => {
-    useChoices.setState((c) => {
+    useUiState.setState((c) => {
       c.drawer = drawer;
     });
   };
@@ -38,14 +38,14 @@ export function WorldMenu() {
           sentence: 'A new, empty cluster; the same seed gives the same run.',
           icon: RotateCcw,
           disabled: config === undefined,
-          run: () => config !== undefined && void openConfig(title, config),
+          run: () => config !== undefined && void openNewCluster(title, config),
         },
         {
           label: 'The same settings, another seed',
           sentence: 'Every random choice falls anew.',
           icon: Dices,
           disabled: config === undefined,
-          run: () => config !== undefined && void openConfig(title, { ...config, seed: (config.seed * 31 + 17) % SEEDS }),
+          run: () => config !== undefined && void openNewCluster(title, { ...config, seed: (config.seed * 31 + 17) % SEED_RANGE }),
         },
         { label: 'About this run', sentence: 'Title, author, notes, bookmarks.', icon: NotebookPen, run: () => openDrawer('notes') },
         'line',
@@ -56,7 +56,7 @@ export function WorldMenu() {
           keys: 'runs',
           run: () => openDrawer('runs'),
         },
-        { label: 'Open a saved run', icon: FolderOpen, keys: 'open', run: chooseFile },
+        { label: 'Open a saved run', icon: FolderOpen, keys: 'open', run: openFilePicker },
       ]}
     >
       <button type="button" className="shell-world" aria-label={`World: ${title}`}>

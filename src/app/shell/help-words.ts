@@ -1,24 +1,24 @@
 // Legend and glossary text of the Help drawer, for each protocol.
 import type { ProtocolName } from '../../core/sim/config.ts';
-import type { MarkKind } from '../../core/view/mark-signs.ts';
+import type { MarkerKind } from '../../core/view/mark-signs.ts';
 
-type Explained = readonly (readonly [what: string, says: string])[];
+type Definitions = readonly (readonly [what: string, says: string])[];
 
-interface HelpWords {
+interface HelpText {
   readonly election: string;
   readonly replication: string;
-  readonly colours: string;
-  readonly cells: Explained;
+  readonly colors: string;
+  readonly cells: Definitions;
   readonly inFact: string;
   /** Protocol-specific descriptions of timeline markers. Null hides a marker that the protocol lacks. */
-  readonly marks: Partial<Record<MarkKind, string | null>>;
-  readonly words: Explained;
+  readonly marks: Partial<Record<MarkerKind, string | null>>;
+  readonly glossary: Definitions;
 }
 
-const PAXOS: HelpWords = {
+const PAXOS: HelpText = {
   election: 'Phase 1: who may lead',
   replication: 'Phase 2: votes for a value',
-  colours: 'The colour says whose ballot the message belongs to. Each card shows the ballot of its node.',
+  colors: 'The colour says whose ballot the message belongs to. Each card shows the ballot of its node.',
   cells: [
     ['written', 'in the write cache, not synced: a crash may take it'],
     ['voted', 'the vote is synced'],
@@ -29,7 +29,7 @@ const PAXOS: HelpWords = {
   ],
   inFact: 'what is chosen by the votes on the disks',
   marks: {},
-  words: [
+  glossary: [
     [
       'ballot',
       'a numbered attempt to lead: 3.n2 is n2’s, in round 3. The higher round is higher; in the same round, the higher node. 3.n2 is above 3.n1 and 2.n5.',
@@ -45,10 +45,10 @@ const PAXOS: HelpWords = {
   ],
 };
 
-const RAFT: HelpWords = {
+const RAFT: HelpText = {
   election: 'Election: who may lead',
   replication: 'Replication: entries for the log',
-  colours: 'The colour stands for the term of the message, not for a node. Each card shows the term of its node.',
+  colors: 'The colour stands for the term of the message, not for a node. Each card shows the term of its node.',
   cells: [
     ['written', 'in the write cache, not synced: a crash may take it'],
     ['voted', 'synced; this node does not know yet whether it is committed'],
@@ -58,7 +58,7 @@ const RAFT: HelpWords = {
   ],
   inFact: 'what is committed',
   marks: { filled: 'a new leader appended its no-op', adopted: null },
-  words: [
+  glossary: [
     ['term', 'a numbered period that begins with an election: t3 is term 3. It has at most one leader.'],
     ['index', 'a place in the replicated log. A log has no gaps.'],
     ['majority', 'more than half of the members: two of three, three of five. Any two majorities have a node in common.'],
@@ -73,4 +73,4 @@ const RAFT: HelpWords = {
   ],
 };
 
-export const HELP_WORDS: Readonly<Record<ProtocolName, HelpWords>> = { 'multi-paxos': PAXOS, raft: RAFT };
+export const PROTOCOL_HELP_TEXT: Readonly<Record<ProtocolName, HelpText>> = { 'multi-paxos': PAXOS, raft: RAFT };

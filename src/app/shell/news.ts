@@ -1,117 +1,120 @@
 // Screen reader announcements for a run. While paused, the last event is announced. Playback is too fast for that, so only chosen slots,
 // inputs and faults are. Leader changes are always announced.
-import { termsOf } from '../../core/sim/terms.ts';
+import { termTranslatorFor } from '../../core/sim/terms.ts';
 import { bookmarkAt } from '../../ui/state/bookmarks-on-way.ts';
-import type { Selection } from '../../ui/state/choices.ts';
+import type { SelectedItem } from '../../ui/state/choices.ts';
 import type { RunState } from '../../ui/state/run-state.ts';
-import { say } from '../../ui/state/speech.ts';
-import type { TimelineMark } from '../../core/narration/described.ts';
-import { arrivalOrder } from '../../core/view/flights.ts';
+import { queueAnnouncement } from '../../ui/state/speech.ts';
+import type { TimelineMarker } from '../../core/narration/described.ts';
+import { sortByArrival } from '../../core/view/flights.ts';
 import type { Frame } from '../../core/view/frame.ts';
-import { flightWords, nodeSentence } from '../../core/view/stage-text.ts';
-import { ballotName } from '../../core/view/words.ts';
+import { describeFlightFrame, describeNodeFrame } from '../../core/view/stage-text.ts';
+import { formatBallotOrTerm } from '../../core/view/words.ts';
 import { formatSpeed } from '../../ui/kit/format.ts';
-import { sayNow } from '../../ui/panels/start/say-now.ts';
+import { describeCurrentFrame } from '../../ui/panels/start/say-now.ts';
 
-export type Told = Pick<RunState, 'frame' | 'run' | 'playing' | 'speed'>;
+export type AnnouncedRunState = Pick<RunState, 'frame' | 'run' | 'playing' | 'speed'>;
 
 /** Slots are chosen constantly, so announcements of them alone are throttled to this interval. */
-const BETWEEN_CHOICES_MILLIS = 8_000;
+const CHOSEN_THROTTLE_MS = 8_000;
 /** Maximum timeline markers announced individually. Earlier ones are only counted. */
-const MOST_TOLD = 3;
+const MAX_MARKERS_ANNOUNCED = 3;
 
 /** Already announced state: the run and branch, the leader, the highest chosen slot and the event of the last marker. */
-const known = { way: '', leader: '', chosen: 0, mark: -1 };
-const latest: { told: Told | null } = { told: null };
+const announced = { way: '', leader: '', chosen: 0, mark: -1 };
+const latest: { state: AnnouncedRunState | null } = { state: null };
 
-export function hearRun(now: Told, before: Told): void {
-  latest.told = now;
+export function announceRunChange(now: AnnouncedRunState, before: AnnouncedRunState): void {
+  latest.state = now;
   const { frame, run, playing } = now;
   if (frame === null) return;
-  const way = `${run?.session ?? ''} ${run?.branches.find((b) => b.current)?.id ?? ''}`;
+  const branchKey = `${run?.session ?? ''} ${run?.branches.find((b) => b.current)?.id ?? ''}`;
   const moved = frame.event !== before.frame?.event;
-  if (way !== known.way || (moved && !playing && !before.playing)) Object.assign(known, { way, mark: frame.event - 1 });
-  if (now.speed !== before.speed && frame === before.frame) say('act', `Speed ${formatSpeed(now.speed)}.`, { key: 'speed' });
-  if (playing !== before.playing && before.frame !== null) say('moment', playing ? 'Playing.' : () => `Paused. ${momentNow()}`);
-  else if (!playing && moved) say('moment', momentNow);
-  if (leaderOf(frame) !== known.leader) say('leader', leaderNow);
-  if (frame.log.commitIndex > known.chosen) {
-    if (playing) say('chosen', chosenNow, { patience: BETWEEN_CHOICES_MILLIS });
-    else if (frame.event > (before.frame?.event ?? 0) + 1) say('chosen', chosenNow);
-    else if (moved) known.chosen = frame.log.commitIndex;
-  } else known.chosen = frame.log.commitIndex;
-  if (playing && marksSince(now).length > 0) say('act', marksNow);
+  if (branchKey !== announced.way || (moved && !playing && !before.playing))
+    Object.assign(announced, { way: branchKey, mark: frame.event - 1 });
+  if (now.speed !== before.speed && frame === before.frame) queueAnnouncement('act', `Speed ${formatSpeed(now.speed)}.`, { key: 'speed' });
+  if (playing !== before.playing && before.frame !== null)
+    queueAnnouncement('moment', playing ? 'Playing.' : () => `Paused. ${eventAnnouncement()}`);
+  else if (!playing && moved) queueAnnouncement('moment', eventAnnouncement);
+  if (describeLeader(frame) !== announced.leader) queueAnnouncement('leader', leaderAnnouncement);
+  if (frame.log.commitIndex > announced.chosen) {
+    if (playing) queueAnnouncement('chosen', chosenAnnouncement, { patience: CHOSEN_THROTTLE_MS });
+    else if (frame.event > (before.frame?.event ?? 0) + 1) queueAnnouncement('chosen', chosenAnnouncement);
+    else if (moved) announced.chosen = frame.log.commitIndex;
+  } else announced.chosen = frame.log.commitIndex;
+  if (playing && pendingMarkers(now).length > 0) queueAnnouncement('act', markersAnnouncement);
 }
 
-const leaderOf = ({ leader }: Frame): string =>
-  leader === null ? 'Nobody leads.' : `n${leader.node} leads ${ballotName(leader.ballot.text)}.`;
+const describeLeader = ({ leader }: Frame): string =>
+  leader === null ? 'Nobody leads.' : `n${leader.node} leads ${formatBallotOrTerm(leader.ballot.text)}.`;
 
 /** Whether the current event's description already contains the text. */
-function isInSentence(words: string): boolean {
-  const { frame, playing } = latest.told!;
-  return !playing && frame!.sentence.includes(words);
+function isInEventDescription(phrase: string): boolean {
+  const { frame, playing } = latest.state!;
+  return !playing && frame!.sentence.includes(phrase);
 }
 
-function leaderNow(): string {
-  const { leader } = latest.told!.frame!;
-  const words = leaderOf(latest.told!.frame!);
-  if (words === known.leader) return '';
-  known.leader = words;
-  return leader !== null && isInSentence(`n${leader.node} leads ${leader.ballot.text}`) ? '' : words;
+function leaderAnnouncement(): string {
+  const { leader } = latest.state!.frame!;
+  const phrase = describeLeader(latest.state!.frame!);
+  if (phrase === announced.leader) return '';
+  announced.leader = phrase;
+  return leader !== null && isInEventDescription(`n${leader.node} leads ${leader.ballot.text}`) ? '' : phrase;
 }
 
-function chosenNow(): string {
-  const { log, config } = latest.told!.frame!;
-  const t = termsOf(config);
-  const first = known.chosen + 1;
+function chosenAnnouncement(): string {
+  const { log, config } = latest.state!.frame!;
+  const t = termTranslatorFor(config);
+  const first = announced.chosen + 1;
   const last = log.commitIndex;
-  known.chosen = last;
+  announced.chosen = last;
   if (first > last) return '';
   if (first < last) return t`Slots ${first} to ${last} are chosen.`;
-  const what = log.truth[last - log.first]?.text ?? '';
-  return isInSentence(t`slot ${last}`) ? '' : t`Slot ${last} is chosen${what === '' ? '' : `: ${what}`}.`;
+  const entryText = log.truth[last - log.first]?.text ?? '';
+  return isInEventDescription(t`slot ${last}`) ? '' : t`Slot ${last} is chosen${entryText === '' ? '' : `: ${entryText}`}.`;
 }
 
-function momentNow(): string {
-  const { frame, run } = latest.told!;
-  const sentence = sayNow(frame!, false);
+function eventAnnouncement(): string {
+  const { frame, run } = latest.state!;
+  const sentence = describeCurrentFrame(frame!, false);
   const bookmark = run === null || run.bookmarks.length === 0 ? undefined : bookmarkAt(run, frame!.event);
   if (bookmark === undefined) return sentence;
   // Strip an assignment's raw goal conditions. The assignment sheet presents them in prose.
   return `Bookmark: ${bookmark.title}. ${bookmark.text.replace(/^(goal|by) .*$/gm, '').trim()} ${sentence}`;
 }
 
-function marksNow(): string {
-  const marks = marksSince(latest.told!);
-  known.mark = marks.at(-1)?.event ?? known.mark;
-  const before = marks.length - MOST_TOLD;
-  return `${before > 0 ? `${before} other events, then: ` : ''}${marks.slice(-MOST_TOLD).map(sayMark).join(' ')}`;
+function markersAnnouncement(): string {
+  const marks = pendingMarkers(latest.state!);
+  announced.mark = marks.at(-1)?.event ?? announced.mark;
+  const before = marks.length - MAX_MARKERS_ANNOUNCED;
+  return `${before > 0 ? `${before} other events, then: ` : ''}${marks.slice(-MAX_MARKERS_ANNOUNCED).map(describeMarker).join(' ')}`;
 }
 
 /** Unannounced markers before the playhead. During a replay, the run also contains later markers. */
-const marksSince = ({ run, frame }: Told): readonly TimelineMark[] =>
-  run?.marks.filter((m) => m.event > known.mark && m.event < frame!.event && isTold(m)) ?? [];
+const pendingMarkers = ({ run, frame }: AnnouncedRunState): readonly TimelineMarker[] =>
+  run?.marks.filter((m) => m.event > announced.mark && m.event < frame!.event && shouldAnnounce(m)) ?? [];
 
 /** Elections are announced separately. Lost messages are announced only if the user dropped them. */
-const isTold = ({ kind, text }: TimelineMark): boolean => kind !== 'election' && (kind !== 'lost' || text.endsWith(' dropped'));
+const shouldAnnounce = ({ kind, text }: TimelineMarker): boolean => kind !== 'election' && (kind !== 'lost' || text.endsWith(' dropped'));
 
-const ACTS: readonly TimelineMark['kind'][] = ['input', 'cut', 'healed', 'restart', 'power-failure'];
+const USER_ACTION_KINDS: readonly TimelineMarker['kind'][] = ['input', 'cut', 'healed', 'restart', 'power-failure'];
 
 /** User actions are labeled as commands, such as "Restart n1", so they get a "Done:" prefix. */
-const sayMark = ({ kind, text }: TimelineMark): string => `${ACTS.includes(kind) ? 'Done: ' : ''}${text.replace(/\.$/, '')}.`;
+const describeMarker = ({ kind, text }: TimelineMarker): string =>
+  `${USER_ACTION_KINDS.includes(kind) ? 'Done: ' : ''}${text.replace(/\.$/, '')}.`;
 
 /** Announces a selection made by keyboard while focus is elsewhere. */
-export function hearSelection(selection: Selection): void {
-  say('selection', () => saySelection(selection, latest.told?.frame ?? null));
+export function announceSelection(selection: SelectedItem): void {
+  queueAnnouncement('selection', () => describeSelection(selection, latest.state?.frame ?? null));
 }
 
-function saySelection(selection: Selection, frame: Frame | null): string {
+function describeSelection(selection: SelectedItem, frame: Frame | null): string {
   if (selection.kind === 'node') {
     const node = frame?.nodes.find((n) => n.id === selection.node);
-    return node === undefined ? '' : `Selected: ${nodeSentence(node)}`;
+    return node === undefined ? '' : `Selected: ${describeNodeFrame(node)}`;
   }
   if (selection.kind !== 'flight' || frame === null) return '';
-  const order = arrivalOrder(frame.flights);
-  const place = order.findIndex((f) => f.id === selection.flight);
-  return place === -1 ? '' : `Selected: ${flightWords(order[place]!)}. Message ${place + 1} of ${order.length}.`;
+  const order = sortByArrival(frame.flights);
+  const index = order.findIndex((f) => f.id === selection.flight);
+  return index === -1 ? '' : `Selected: ${describeFlightFrame(order[index]!)}. Message ${index + 1} of ${order.length}.`;
 }

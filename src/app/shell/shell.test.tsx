@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { act, cleanup, configure, fireEvent, render, screen, within } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { openDialog, useChoices } from '../../ui/state/choices.ts';
+import { openDialog, useUiState } from '../../ui/state/choices.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
 import { Shell } from './Shell.tsx';
 
@@ -33,7 +33,7 @@ const working = (name: string) => screen.findByText(new RegExp(`${name} works`))
 beforeEach(() => {
   broken.clear();
   vi.spyOn(console, 'error').mockImplementation(() => undefined);
-  useChoices.setState(useChoices.getInitialState());
+  useUiState.setState(useUiState.getInitialState());
   useRunState.setState({ notices: [], engine: 'ready' });
 });
 afterEach(async () => {
@@ -46,7 +46,7 @@ describe('an error in one part of the page', () => {
 
   it.each(panels)('stays inside %s, which can be tried again', async (name) => {
     broken.add(name);
-    useChoices.setState({ drawer: 'help', lesson: 'gaps', closed: [] });
+    useUiState.setState({ drawer: 'help', lesson: 'gaps', closed: [] });
     renderShell();
     const alert = await screen.findByRole('alert');
     expect(alert.textContent).toContain(`${name} is broken`);
@@ -57,19 +57,19 @@ describe('an error in one part of the page', () => {
   });
 
   it('leaves other drawers usable when the remembered drawer cannot load', async () => {
-    useChoices.setState({ drawer: 'lessons' });
+    useUiState.setState({ drawer: 'lessons' });
     renderShell();
     expect((await screen.findByRole('alert')).closest('aside')?.dataset['drawer']).toBe('lessons');
-    act(() => useChoices.setState({ drawer: 'help' }));
+    act(() => useUiState.setState({ drawer: 'help' }));
     await working('HelpDrawer');
   });
 
   it('lets the user leave a lesson that cannot be shown', async () => {
     broken.add('LessonPlayer');
-    useChoices.setState({ lesson: 'gaps' });
+    useUiState.setState({ lesson: 'gaps' });
     renderShell();
     fireEvent.click(within(await screen.findByRole('alert')).getByText('Close'));
-    expect([useChoices.getState().lesson, screen.queryByRole('alert')]).toEqual(['', null]);
+    expect([useUiState.getState().lesson, screen.queryByRole('alert')]).toEqual(['', null]);
   });
 
   it('closes a dialog, reports the error, and lets the dialog open again', async () => {
@@ -77,7 +77,7 @@ describe('an error in one part of the page', () => {
     openDialog('keys');
     renderShell();
     await screen.findAllByText(/KeysDialog is broken/);
-    expect(useChoices.getState().dialog).toBeNull();
+    expect(useUiState.getState().dialog).toBeNull();
     broken.clear();
     act(() => openDialog('keys'));
     await working('KeysDialog');

@@ -2,12 +2,19 @@
 // any state returned before the request was sent. (The full linearizability check is in `linearizability/` and runs on demand.) I11: no
 // read is confirmed under a lease after another node has been elected with a higher ballot.
 import type { EventNumber, NodeId, SessionId, Slot } from '../../base/units.ts';
-import { compareBallots, printBallot, sameBallot, type Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
-import type { AppliedResult, Note } from '../../protocols/paxos/algorithm/effects.ts';
+import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
+import type { AppliedResult, NodeNote } from '../../protocols/paxos/algorithm/effects.ts';
 import type { Command, OperationResult } from '../../protocols/common/entry.ts';
-import type { Reply } from '../../protocols/paxos/algorithm/messages.ts';
+import type { ClientReply } from '../../protocols/paxos/algorithm/messages.ts';
 import type { WorldNote } from '../sim/events.ts';
-import { atEvent, finding, printCommand, printResult, type Finding, type Tried } from './wording.ts';
+import {
+  formatEventPrefix,
+  makeFinding,
+  formatCommandRef,
+  formatOperationResult,
+  type InvariantFinding,
+  type CheckCounts,
+} from './wording.ts';
 
 /** The state of a key starting at a slot. Immutable. */
 interface KeyVersion {
@@ -20,7 +27,7 @@ interface KeyVersion {
 const MAX_VERSIONS = 128;
 
 /** An outstanding request, with the freshness that its reply must have. Immutable. */
-interface Asked {
+interface OutstandingRequest {
   readonly sequence: number;
   readonly key: string;
   /** Slot of the key's newest state that any client had seen when the request was sent. */
@@ -29,29 +36,29 @@ interface Asked {
 }
 
 /** A read that was confirmed under a lease that had already ended. Immutable. */
-interface Outlived {
+interface ExpiredLeaseRead {
   readonly node: NodeId;
   readonly sequence: number;
-  readonly finding: Finding;
+  readonly finding: InvariantFinding;
 }
 
 /** A ballot in which a node was elected, and the first higher ballot in which another node was elected afterward. Immutable. */
-interface Led {
+interface LeadershipRecord {
   readonly ballot: Ballot;
   readonly over: { readonly ballot: Ballot; readonly event: EventNumber } | null;
 }
 
 /** Ballots remembered per node. No lease outlasts this many elections. */
-const MAX_LED = 4;
+const MAX_REMEMBERED_BALLOTS = 4;
 
 /** Mutable; copy with `clone()`. */
-export class Reads {
+export class ReadChecker {
   private versions = new Map<string, readonly KeyVersion[]>();
-  private asked = new Map<SessionId, Asked>();
+  private asked = new Map<SessionId, OutstandingRequest>();
   private told = new Map<string, { readonly slot: Slot; readonly event: EventNumber }>();
-  private outlived = new Map<SessionId, Outlived>();
+  private outlived = new Map<SessionId, ExpiredLeaseRead>();
   /** Each node's elections, newest last. */
-  private led = new Map<NodeId, readonly Led[]>();
+  private led = new Map<NodeId, readonly LeadershipRecord[]>();
 
   /** Records a slot's writes the first time that any node applies it. */
   onEffect(slot: Slot, commands: readonly Command[], results: readonly AppliedResult[]): void {
@@ -77,20 +84,20 @@ export class Reads {
     if (n.kind === 'invoke' && n.attempt === 1) {
       const told = this.told.get(n.operation.key);
       this.asked.set(n.session, { sequence: n.sequence, key: n.operation.key, since: told?.slot ?? 0, sinceEvent: told?.event ?? -1 });
-    } else if (n.kind === 'answered' && n.mode !== 'stale') this.tell(n.operation.key, n.result, event);
+    } else if (n.kind === 'answered' && n.mode !== 'stale') this.recordSeenState(n.operation.key, n.result, event);
   }
 
   /** I10: checks the reply to a read that bypassed the log. */
-  onReply(node: NodeId, m: Reply, event: EventNumber, tried: Tried): Finding | null {
+  onReply(node: NodeId, m: ClientReply, event: EventNumber, tried: CheckCounts): InvariantFinding | null {
     if (m.mode === 'log') return null;
     const asked = this.asked.get(m.session);
     if (asked === undefined || asked.sequence !== m.sequence) return null;
     tried.I10!++;
     const list = this.versions.get(asked.key) ?? [];
     const shown = stateAt(list, m.appliedIndex);
-    if (shown !== 'forgotten' && !shows(m.result, shown)) return notAPrefix(node, m, event, asked, shown);
+    if (shown !== 'forgotten' && !matchesState(m.result, shown)) return impossibleStateFinding(node, m, event, asked, shown);
     if (m.mode === 'stale' || shown === 'forgotten' || (shown?.slot ?? 0) >= asked.since) return null;
-    return tooOld(node, m, event, asked, list);
+    return staleReadFinding(node, m, event, asked, list);
   }
 
   /**
@@ -99,19 +106,19 @@ export class Reads {
    */
   onLead(ballot: Ballot, event: EventNumber): void {
     for (const [node, all] of this.led)
-      if (node !== ballot.node && all.some((l) => isEnded(l, ballot)))
+      if (node !== ballot.node && all.some((l) => isSupersededBy(l, ballot)))
         this.led.set(
           node,
-          all.map((l) => (isEnded(l, ballot) ? { ...l, over: { ballot, event } } : l)),
+          all.map((l) => (isSupersededBy(l, ballot) ? { ...l, over: { ballot, event } } : l)),
         );
-    this.led.set(ballot.node, [...(this.led.get(ballot.node) ?? []).slice(1 - MAX_LED), { ballot, over: null }]);
+    this.led.set(ballot.node, [...(this.led.get(ballot.node) ?? []).slice(1 - MAX_REMEMBERED_BALLOTS), { ballot, over: null }]);
   }
 
   /**
    * I11: checks a lease read when it is confirmed, but reports a violation only when it is answered. A leader that first learns of a
    * membership change never answers it (Q3, M4).
    */
-  onLeaseRead(node: NodeId, note: Extract<Note, { kind: 'read' }>, event: EventNumber, tried: Tried): Finding | null {
+  onLeaseRead(node: NodeId, note: Extract<NodeNote, { kind: 'read' }>, event: EventNumber, tried: CheckCounts): InvariantFinding | null {
     if (note.stage === 'answered') {
       const o = this.outlived.get(note.session);
       return o?.node === node && o.sequence === note.sequence ? o.finding : null;
@@ -123,22 +130,22 @@ export class Reads {
     // A node that is re-elected in a higher ballot remembers its grants, so only another leader is a violation.
     const other = this.led.get(note.ballot!.node)?.find((l) => sameBallot(l.ballot, note.ballot!))?.over ?? null;
     if (other === null) return null;
-    const mine = printBallot(note.ballot!);
-    const theirs = printBallot(other.ballot);
-    const found = finding(
+    const leaseBallot = formatBallot(note.ballot!);
+    const newerBallot = formatBallot(other.ballot);
+    const found = makeFinding(
       'I11',
       [node, other.ballot.node],
       null,
       `n${node} answers a read under a lease that is over: another node leads.`,
-      `${atEvent(other.event)} n${other.ballot.node} completed ballot ${theirs}.`,
-      `${atEvent(event)} n${node} confirms ${printCommand(note.session, note.sequence)} under its lease in ballot ${mine}.`,
+      `${formatEventPrefix(other.event)} n${other.ballot.node} completed ballot ${newerBallot}.`,
+      `${formatEventPrefix(event)} n${node} confirms ${formatCommandRef(note.session, note.sequence)} under its lease in ballot ${leaseBallot}.`,
     );
     this.outlived.set(note.session, { node, sequence: note.sequence, finding: found });
     return null;
   }
 
-  clone(): Reads {
-    const copy = new Reads();
+  clone(): ReadChecker {
+    const copy = new ReadChecker();
     copy.versions = new Map(this.versions);
     copy.asked = new Map(this.asked);
     copy.told = new Map(this.told);
@@ -148,7 +155,7 @@ export class Reads {
   }
 
   // Records that a client has seen this state of the key. Later reads must not return an older state.
-  private tell(key: string, result: OperationResult, event: EventNumber): void {
+  private recordSeenState(key: string, result: OperationResult, event: EventNumber): void {
     const list = this.versions.get(key) ?? [];
     const state = result.version === 0 ? undefined : list.findLast((v) => v.version === result.version);
     const known = this.told.get(key);
@@ -156,7 +163,7 @@ export class Reads {
   }
 }
 
-const isEnded = (l: Led, by: Ballot): boolean => l.over === null && compareBallots(l.ballot, by) < 0;
+const isSupersededBy = (l: LeadershipRecord, by: Ballot): boolean => l.over === null && compareBallots(l.ballot, by) < 0;
 
 /** Returns the key's state after a slot: undefined if it was never written, or 'forgotten' if the slot predates the retained versions. */
 function stateAt(list: readonly KeyVersion[], slot: Slot): KeyVersion | undefined | 'forgotten' {
@@ -164,33 +171,45 @@ function stateAt(list: readonly KeyVersion[], slot: Slot): KeyVersion | undefine
   return state === undefined && list.length >= MAX_VERSIONS ? 'forgotten' : state;
 }
 
-const shows = (r: OperationResult, state: KeyVersion | undefined): boolean =>
+const matchesState = (r: OperationResult, state: KeyVersion | undefined): boolean =>
   state === undefined || state.value === undefined ? r.version === 0 : r.version === state.version && r.value === state.value;
 
-const replyFact = (node: NodeId, m: Reply, event: EventNumber): string =>
-  `${atEvent(event)} n${node} answers ${printCommand(m.session, m.sequence)} with ${printResult(m.result)}, having applied slot ${m.appliedIndex}.`;
+const replyFact = (node: NodeId, m: ClientReply, event: EventNumber): string =>
+  `${formatEventPrefix(event)} n${node} answers ${formatCommandRef(m.session, m.sequence)} with ${formatOperationResult(m.result)}, having applied slot ${m.appliedIndex}.`;
 
-function notAPrefix(node: NodeId, m: Reply, event: EventNumber, asked: Asked, shown: KeyVersion | undefined): Finding {
-  const was = shown === undefined || shown.value === undefined ? 'is absent' : `is ${shown.value}, version ${shown.version}`;
-  return finding(
+function impossibleStateFinding(
+  node: NodeId,
+  m: ClientReply,
+  event: EventNumber,
+  asked: OutstandingRequest,
+  shown: KeyVersion | undefined,
+): InvariantFinding {
+  const stateText = shown === undefined || shown.value === undefined ? 'is absent' : `is ${shown.value}, version ${shown.version}`;
+  return makeFinding(
     'I10',
     [node],
     m.appliedIndex,
     `A read shows a state that the log never gave.`,
     replyFact(node, m, event),
-    `After slot ${m.appliedIndex} ${asked.key} ${was}.`,
+    `After slot ${m.appliedIndex} ${asked.key} ${stateText}.`,
   );
 }
 
-function tooOld(node: NodeId, m: Reply, event: EventNumber, asked: Asked, list: readonly KeyVersion[]): Finding {
+function staleReadFinding(
+  node: NodeId,
+  m: ClientReply,
+  event: EventNumber,
+  asked: OutstandingRequest,
+  list: readonly KeyVersion[],
+): InvariantFinding {
   const newer = list.findLast((v) => v.slot === asked.since);
   const state = newer === undefined ? `the state after slot ${asked.since}` : `version ${newer.version}, from slot ${newer.slot}`;
-  return finding(
+  return makeFinding(
     'I10',
     [node],
     asked.since,
     `A read shows an older state than one that a client had been told of before the read was sent.`,
-    `${atEvent(asked.sinceEvent)} a client had been told of ${asked.key} in ${state}.`,
+    `${formatEventPrefix(asked.sinceEvent)} a client had been told of ${asked.key} in ${state}.`,
     replyFact(node, m, event),
   );
 }

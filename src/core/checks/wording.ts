@@ -1,12 +1,12 @@
 // Invariant titles and formatting helpers for violations. A violation is written for students: one summary sentence, then the two
 // conflicting facts.
-import { nameOf, type EventNumber, type NodeId, type Slot } from '../../base/units.ts';
+import { formatAddress, type EventNumber, type NodeId, type Slot } from '../../base/units.ts';
 import type { Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
-import { printSession, type OperationResult } from '../../protocols/common/entry.ts';
+import { formatSession, type OperationResult } from '../../protocols/common/entry.ts';
 import type { Violation } from '../sim/events.ts';
 
 /** Titles of the Multi-Paxos invariants I1–I13, which must hold after every event. */
-export const CHECK_TITLES: Readonly<Record<string, string>> = {
+export const PAXOS_CHECK_TITLES: Readonly<Record<string, string>> = {
   I1: 'One entry per slot is ever chosen.',
   I2: 'A ballot proposes one entry per slot, and belongs to one life of one node.',
   I3: 'No node votes or promises below a promise that it has sent.',
@@ -29,61 +29,75 @@ export const RAFT_CHECK_TITLES: Readonly<Record<string, string>> = {
   R3: 'Log Matching: two logs that have the same entry at an index are the same up to there.',
   R4: 'Leader Completeness: a committed entry is in the log of every leader of a later term.',
   R5: 'State Machine Safety: no two servers apply different entries at the same index.',
-  I10: CHECK_TITLES.I10!,
+  I10: PAXOS_CHECK_TITLES.I10!,
 };
 
-export type CheckId = keyof typeof CHECK_TITLES;
+export type CheckId = keyof typeof PAXOS_CHECK_TITLES;
 
 /** Number of times that each invariant was checked. Mutable; copy with a spread. */
-export type Tried = Record<string, number>;
+export type CheckCounts = Record<string, number>;
 
-export const noneTried = (): Tried => ({ I1: 0, I2: 0, I3: 0, I4: 0, I5: 0, I6: 0, I7: 0, I8: 0, I9: 0, I10: 0, I11: 0, I12: 0, I13: 0 });
+export const emptyCheckCounts = (): CheckCounts => ({
+  I1: 0,
+  I2: 0,
+  I3: 0,
+  I4: 0,
+  I5: 0,
+  I6: 0,
+  I7: 0,
+  I8: 0,
+  I9: 0,
+  I10: 0,
+  I11: 0,
+  I12: 0,
+  I13: 0,
+});
 
 /** A violation without its event number, which `observe` adds. */
-export type Finding = Omit<Violation, 'event'>;
+export type InvariantFinding = Omit<Violation, 'event'>;
 
-export function finding(
+export function makeFinding(
   invariant: string,
   nodes: readonly NodeId[],
   slot: Slot | null,
   says: string,
   first: string,
   second: string,
-): Finding {
+): InvariantFinding {
   return { invariant, nodes: [...new Set(nodes)], slot, says, facts: [first, second] };
 }
 
 /** Encodes a ballot as an order-preserving number: round × 128 + node. */
-export const codeOf = (b: Ballot): number => b.round * 128 + b.node;
+export const encodeBallot = (b: Ballot): number => b.round * 128 + b.node;
 
 /** Formats an encoded ballot, such as `3.n2`. */
-export const printCode = (code: number): string => (code === 0 ? 'none' : `${Math.floor(code / 128)}.n${code % 128}`);
+export const formatEncodedBallot = (code: number): string => (code === 0 ? 'none' : `${Math.floor(code / 128)}.n${code % 128}`);
 
 /** Returns the node IDs in a bitmask, in ascending order. */
-export function nodesIn(mask: number): NodeId[] {
+export function nodesInBitmask(mask: number): NodeId[] {
   const nodes: NodeId[] = [];
   for (let n = 1; n < 31; n++) if ((mask & (1 << n)) !== 0) nodes.push(n);
   return nodes;
 }
 
 /** Formats nodes as `n1, n2 and n3`, or `nobody` for an empty list. */
-export function printNodes(nodes: readonly NodeId[]): string {
+export function formatNodesOrNobody(nodes: readonly NodeId[]): string {
   if (nodes.length === 0) return 'nobody';
-  const names = nodes.map(nameOf);
+  const names = nodes.map(formatAddress);
   const last = names.pop()!;
   return names.length === 0 ? last : `${names.join(', ')} and ${last}`;
 }
 
 /** Formats a command's identifier, such as `c1#7` for the seventh command of a session. */
-export const printCommand = (session: number, sequence: number): string => `${printSession(session)}#${sequence}`;
+export const formatCommandRef = (session: number, sequence: number): string => `${formatSession(session)}#${sequence}`;
 
-export const atEvent = (event: EventNumber): string => (event < 0 ? 'Before this run' : `At event ${event}`);
+export const formatEventPrefix = (event: EventNumber): string => (event < 0 ? 'Before this run' : `At event ${event}`);
 
 /** Formats a result as `version 3`, `version 3, value 4` or `version 2, refused`. */
-export function printResult(r: OperationResult): string {
+export function formatOperationResult(r: OperationResult): string {
   const value = r.value === undefined ? '' : `, value ${r.value}`;
   const taken = r.ok === undefined ? '' : r.ok ? ', done' : ', refused';
   return `version ${r.version}${value}${taken}`;
 }
 
-export const ALL_CHECK_TITLES: Readonly<Record<string, string>> = { ...CHECK_TITLES, ...RAFT_CHECK_TITLES };
+export const ALL_CHECK_TITLES: Readonly<Record<string, string>> = { ...PAXOS_CHECK_TITLES, ...RAFT_CHECK_TITLES };

@@ -28,7 +28,7 @@ export interface BookmarkAnswer {
   readonly right: boolean;
 }
 
-export interface About {
+export interface RunAnnotations {
   readonly title: string;
   readonly author: string;
   readonly notes: string;
@@ -37,7 +37,7 @@ export interface About {
 }
 
 /** Maximum lengths in characters. `bookmarks` and `answers` are maximum counts. */
-export const ABOUT_LIMITS = {
+export const ANNOTATION_LIMITS = {
   title: 200,
   author: 200,
   notes: 20_000,
@@ -50,13 +50,18 @@ export const ABOUT_LIMITS = {
   why: 300,
 } as const;
 
-export const onlyTitle = (title: string): About => ({ title, author: '', notes: '', bookmarks: [] });
+export const titleOnlyAnnotations = (title: string): RunAnnotations => ({ title, author: '', notes: '', bookmarks: [] });
 
 /** Copies only the annotation fields from a larger object. */
-export const aboutOf = ({ title, author, notes, bookmarks }: About): About => ({ title, author, notes, bookmarks });
+export const pickAnnotations = ({ title, author, notes, bookmarks }: RunAnnotations): RunAnnotations => ({
+  title,
+  author,
+  notes,
+  bookmarks,
+});
 
 /** Copies only the bookmark fields from a larger object. */
-export const bookmarkOf = ({ branch, event, title, text, question }: Bookmark): Bookmark => ({
+export const pickBookmarkFields = ({ branch, event, title, text, question }: Bookmark): Bookmark => ({
   branch,
   event,
   title,
@@ -65,21 +70,24 @@ export const bookmarkOf = ({ branch, event, title, text, question }: Bookmark): 
 });
 
 /** Formats a bookmark's question and answers as one line. Returns '' if there is no question. */
-export function questionLine({ question }: Bookmark): string {
+export function formatBookmarkQuestion({ question }: Bookmark): string {
   if (question === undefined) return '';
   const answers = question.answers.map((a) => `${a.text}${a.right ? ' (right)' : ''}`).join(' · ');
   return [question.ask, answers, question.why].filter(Boolean).join(' — ');
 }
 
 /** Appends orphaned bookmarks to the notes as paragraphs, so that their text is not lost. `left` counts those that did not fit. */
-export function intoNotes(about: About, homeless: readonly Bookmark[]): { readonly about: About; readonly left: number } {
+export function moveBookmarksToNotes(
+  about: RunAnnotations,
+  orphaned: readonly Bookmark[],
+): { readonly about: RunAnnotations; readonly left: number } {
   let { notes } = about;
   let left = 0;
-  for (const b of homeless) {
-    const words = [b.text, questionLine(b)].filter(Boolean).join('\n');
-    const paragraph = `${notes === '' ? '' : '\n\n'}Bookmark at event ${b.event}, “${b.title}”${words === '' ? '.' : `: ${words}`}`;
-    if (notes.length + paragraph.length > ABOUT_LIMITS.notes) left++;
+  for (const b of orphaned) {
+    const body = [b.text, formatBookmarkQuestion(b)].filter(Boolean).join('\n');
+    const paragraph = `${notes === '' ? '' : '\n\n'}Bookmark at event ${b.event}, “${b.title}”${body === '' ? '.' : `: ${body}`}`;
+    if (notes.length + paragraph.length > ANNOTATION_LIMITS.notes) left++;
     else notes += paragraph;
   }
-  return { about: { ...about, notes, bookmarks: about.bookmarks.filter((b) => !homeless.includes(b)) }, left };
+  return { about: { ...about, notes, bookmarks: about.bookmarks.filter((b) => !orphaned.includes(b)) }, left };
 }

@@ -5,13 +5,13 @@ import type { Moment } from './moment.ts';
 import type { RunBranch } from './run.ts';
 
 /** The run's digest after `event` events. */
-export interface DigestAt {
+export interface EventDigest {
   readonly event: EventNumber;
   readonly digest: number;
 }
 
 /** An engine assertion failure. The branch cannot continue past this event. */
-export interface Halt {
+export interface EngineHalt {
   readonly event: EventNumber;
   readonly says: string;
 }
@@ -31,12 +31,12 @@ export interface Branch {
   tipAt: Micros;
   /** State at the tip while the branch is not current. Null if it has not been computed since the run was opened. */
   end: Moment | null;
-  halt: Halt | null;
+  halt: EngineHalt | null;
   /** True if an invariant check has failed on this branch. */
   violated: boolean;
   /** Keyframes from the fork onward, in event order. Earlier keyframes belong to the parent. */
   keyframes: Keyframe[];
-  digests: DigestAt[];
+  digests: EventDigest[];
 }
 
 export function makeBranch(
@@ -69,10 +69,10 @@ export function makeBranch(
 export const ownJournal = (b: Branch): readonly JournalEntry[] => b.journal.slice(b.inherited);
 
 /** True if the journal has scripted inputs at or after the tip that have not been applied yet. */
-export const hasScript = (b: Branch): boolean => (b.journal.at(-1)?.event ?? -1) >= b.tipEvent;
+export const hasPendingInputs = (b: Branch): boolean => (b.journal.at(-1)?.event ?? -1) >= b.tipEvent;
 
 /** Returns the inputs of the last applied action, or an empty list. One action can consist of several joined inputs. */
-export function lastActOn({ journal, tipEvent }: Branch): readonly JournalEntry[] {
+export function lastActionInputs({ journal, tipEvent }: Branch): readonly JournalEntry[] {
   let end = journal.length;
   while (end > 0 && journal[end - 1]!.event >= tipEvent) end--;
   let from = Math.max(0, end - 1);
@@ -81,10 +81,10 @@ export function lastActOn({ journal, tipEvent }: Branch): readonly JournalEntry[
 }
 
 /** True for a fork with no inputs or events of its own. */
-export const isEmpty = (b: Branch): boolean => b.parent !== null && b.journal.length === b.inherited && b.tipEvent === b.forkEvent;
+export const isEmptyBranch = (b: Branch): boolean => b.parent !== null && b.journal.length === b.inherited && b.tipEvent === b.forkEvent;
 
 /** Converts a branch to the form used in storage and files. */
-export const asRunBranch = (b: Branch): RunBranch => ({
+export const toRunBranch = (b: Branch): RunBranch => ({
   id: b.id,
   name: b.name,
   parent: b.parent?.id ?? null,
@@ -93,7 +93,7 @@ export const asRunBranch = (b: Branch): RunBranch => ({
 });
 
 /** Like `toRunBranch`, but extends a halted branch by one event so that replaying it halts again. */
-export const asWhole = (b: Branch): RunBranch => ({ ...asRunBranch(b), tip: b.halt === null ? b.tipEvent : b.tipEvent + 1 });
+export const toReplayableBranch = (b: Branch): RunBranch => ({ ...toRunBranch(b), tip: b.halt === null ? b.tipEvent : b.tipEvent + 1 });
 
 /** Initial number of events between recorded digests. Digests are thinned like keyframes. */
 const DIGEST_EVERY = 1000;
@@ -102,11 +102,11 @@ const MAX_DIGESTS = 4096;
 const MAX_DIGEST_DISTANCE = 8 * DIGEST_EVERY;
 
 /** Returns the error message for a halted branch. */
-export const haltSentence = (b: Branch): string =>
+export const describeEngineHalt = (b: Branch): string =>
   `The engine stopped before event ${b.halt!.event}, on a state that its rules exclude: ${b.halt!.says}.`;
 
 /** Records the run digest if one is due. Call after every event at the tip. */
-export function noteDigest(branch: Branch, moment: Moment): void {
+export function recordDigestIfDue(branch: Branch, moment: Moment): void {
   if (moment.event % DIGEST_EVERY !== 0) return;
   const { digests } = branch;
   const distance = digests.length < 2 ? DIGEST_EVERY : digests[1]!.event - digests[0]!.event;

@@ -1,45 +1,45 @@
 import { describe, expect, it } from 'vitest';
-import { actsFrom, doneAtFork, partingOf } from './parting.ts';
-import { graft } from './restore.ts';
-import { drain } from './searching.ts';
-import { act, crash, make, run, straight, twiceForked } from './testing.ts';
+import { branchInputsFrom, inputAtFork, findDivergenceEvent } from './parting.ts';
+import { restorePrunedBranches } from './restore.ts';
+import { drainGenerator } from './searching.ts';
+import { applyUserInput, crashInput, makeTestTimeline, advanceTimeline, referenceDigest, makeTwiceForkedTimeline } from './testing.ts';
 
 describe('branches', () => {
   it('do not diverge at an input that differs only in key order', () => {
-    const t = make();
-    run(t, 50);
-    act(t, { kind: 'crash', node: 1 });
-    run(t, 50);
+    const t = makeTestTimeline();
+    advanceTimeline(t, 50);
+    applyUserInput(t, { kind: 'crash', node: 1 });
+    advanceTimeline(t, 50);
     const { current } = t;
     const journal = current.journal.map(({ event, at, input }) => ({ input, at, event }));
-    expect(partingOf(current, Object.create(current, { journal: { value: journal } }) as typeof current)).toBe(current.tipEvent);
+    expect(findDivergenceEvent(current, Object.create(current, { journal: { value: journal } }) as typeof current)).toBe(current.tipEvent);
   });
 
   it('an action in the past creates a fork and preserves the original branch', () => {
-    const t = make();
-    run(t, 2500);
+    const t = makeTestTimeline();
+    advanceTimeline(t, 2500);
     const old = t.live.world.digest();
     t.seek(1200);
-    act(t, crash(2));
-    run(t, 900);
+    applyUserInput(t, crashInput(2));
+    advanceTimeline(t, 900);
     expect([...t.branches.all()].map((b) => [b.name, b.parent?.id ?? null, b.forkEvent])).toEqual([
       ['First run', null, 0],
       ['crash', 1, 1200],
     ]);
     const forked = t.live.world.digest();
-    expect(forked).toBe(straight(t, 2101));
+    expect(forked).toBe(referenceDigest(t, 2101));
     expect(t.switchTo(1).ok).toBe(true);
     expect(t.live.world.digest()).toBe(old);
-    run(t, 100);
+    advanceTimeline(t, 100);
     t.switchTo(2);
     expect(t.live.world.digest()).toBe(forked);
     t.seek(700);
-    expect(t.shown.world.digest()).toBe(straight(t, 700));
+    expect(t.shown.world.digest()).toBe(referenceDigest(t, 700));
   });
 
   it('an action is applied at the requested time, but no later than the next event', () => {
-    const t = make();
-    run(t, 500);
+    const t = makeTestTimeline();
+    advanceTimeline(t, 500);
     const { at } = t.shown;
     const next = t.nextAt()!;
     const done = t.act({ kind: 'heal' }, at + 1_000_000_000);
@@ -48,54 +48,54 @@ describe('branches', () => {
   });
 
   it('undo switches to a branch without the action, and undoing a fork returns to its parent', () => {
-    const t = make();
-    run(t, 800);
-    act(t, crash(1));
-    run(t, 800);
+    const t = makeTestTimeline();
+    advanceTimeline(t, 800);
+    applyUserInput(t, crashInput(1));
+    advanceTimeline(t, 800);
     const with1 = t.live.world.digest();
     const undone = t.undo();
-    expect(undone.ok && undone.value[0]?.input).toEqual(crash(1));
-    expect([t.current.name, t.shown.event, t.lastAct()]).toEqual(['Without “crash”', 800, []]);
-    run(t, 50);
-    expect(t.live.world.digest()).toBe(straight(make(), 850));
+    expect(undone.ok && undone.value[0]?.input).toEqual(crashInput(1));
+    expect([t.current.name, t.shown.event, t.lastAction()]).toEqual(['Without “crash”', 800, []]);
+    advanceTimeline(t, 50);
+    expect(t.live.world.digest()).toBe(referenceDigest(makeTestTimeline(), 850));
     t.switchTo(1);
     expect(t.live.world.digest()).toBe(with1);
 
     t.seek(300);
-    act(t, crash(3));
-    run(t, 100);
+    applyUserInput(t, crashInput(3));
+    advanceTimeline(t, 100);
     const back = t.undo();
-    expect(back.ok && back.value[0]?.input).toEqual(crash(3));
+    expect(back.ok && back.value[0]?.input).toEqual(crashInput(3));
     expect([t.current.id, t.shown.event, t.atTip]).toEqual([1, 300, false]);
   });
 
   it('an action with several inputs is undone as a unit, both at the tip and after a fork', () => {
     for (const past of [false, true]) {
-      const t = make();
-      run(t, 200);
-      act(t, crash(3));
-      run(t, 200);
+      const t = makeTestTimeline();
+      advanceTimeline(t, 200);
+      applyUserInput(t, crashInput(3));
+      advanceTimeline(t, 200);
       if (past) t.seek(300);
       const { event } = t.shown;
       for (const node of [1, 2]) {
         expect(t.act({ kind: 'pause', node }, t.shown.at, node === 2).ok).toBe(true);
         t.forward();
       }
-      run(t, 50);
+      advanceTimeline(t, 50);
       const undone = t.undo();
       expect(undone.ok && undone.value.map((e) => e.input)).toEqual([1, 2].map((node) => ({ kind: 'pause', node })));
       expect(t.shown.event).toBe(event);
-      expect(t.lastAct().map((e) => e.input)).toEqual([crash(3)]);
+      expect(t.lastAction().map((e) => e.input)).toEqual([crashInput(3)]);
     }
   });
 
   it('repeated undo leaves no empty branches', () => {
-    const t = make();
+    const t = makeTestTimeline();
     for (const node of [1, 2, 3]) {
-      run(t, 200);
-      act(t, { kind: 'pause', node });
+      advanceTimeline(t, 200);
+      applyUserInput(t, { kind: 'pause', node });
     }
-    run(t, 10);
+    advanceTimeline(t, 10);
     for (const node of [3, 2, 1]) {
       const undone = t.undo();
       expect(undone.ok && undone.value[0]?.input).toEqual({ kind: 'pause', node });
@@ -106,26 +106,26 @@ describe('branches', () => {
   });
 
   it('scripted inputs apply when reached and cannot be undone, and acting before them forks', () => {
-    const script = [{ event: 600, at: 0, input: crash(1) }];
-    const plain = make();
-    run(plain, 600);
+    const script = [{ event: 600, at: 0, input: crashInput(1) }];
+    const plain = makeTestTimeline();
+    advanceTimeline(plain, 600);
     const at = plain.shown.at;
-    const t = make({}, {}, [{ ...script[0]!, at }]);
-    run(t, 601);
+    const t = makeTestTimeline({}, {}, [{ ...script[0]!, at }]);
+    advanceTimeline(t, 601);
     expect(t.live.world.node(1).status).toBe('crashed');
-    expect(t.lastAct()).toEqual([]);
-    const early = make({}, {}, [{ ...script[0]!, at }]);
-    run(early, 100);
-    act(early, crash(2));
-    run(early, 900);
+    expect(t.lastAction()).toEqual([]);
+    const early = makeTestTimeline({}, {}, [{ ...script[0]!, at }]);
+    advanceTimeline(early, 100);
+    applyUserInput(early, crashInput(2));
+    advanceTimeline(early, 900);
     expect(early.live.world.node(1).status).toBe('up');
     early.switchTo(1);
-    run(early, 600);
+    advanceTimeline(early, 600);
     expect(early.live.world.node(1).status).toBe('crashed');
   });
 
   it('are renamed to unique names, and deleted with their descendants', () => {
-    const t = twiceForked();
+    const t = makeTwiceForkedTimeline();
     expect(t.rename(3, '  First run ').ok).toBe(true);
     expect(t.current.name).toBe('First run (2)');
     expect(t.rename(9, 'x').ok || t.rename(1, '  ').ok).toBe(false);
@@ -136,46 +136,46 @@ describe('branches', () => {
   });
 
   it('are restored after deletion without changing the displayed state', () => {
-    const t = twiceForked();
-    run(t, 60);
+    const t = makeTwiceForkedTimeline();
+    advanceTimeline(t, 60);
     t.putBookmark({ branch: 3, event: 180, title: 'Look', text: 'Two are down.' });
-    const whole = t.run();
+    const original = t.run();
     const digests = [2, 3].map((id) => t.momentOf(t.branches.get(id)!, t.branches.get(id)!.tipEvent).world.digest());
     const pruned = t.prune(2);
     if (!pruned.ok) throw new Error(pruned.error);
     t.seek(77);
     const shown = t.shown.world.digest();
-    expect(drain(graft(t, pruned.value))).toEqual({ ok: true, value: null });
+    expect(drainGenerator(restorePrunedBranches(t, pruned.value))).toEqual({ ok: true, value: null });
     expect([t.current.id, t.shown.event, t.shown.world.digest()]).toEqual([1, 77, shown]);
-    expect(t.run()).toEqual({ ...whole, current: 1 });
+    expect(t.run()).toEqual({ ...original, current: 1 });
     expect([2, 3].map((id) => t.momentOf(t.branches.get(id)!, t.branches.get(id)!.tipEvent).world.digest())).toEqual(digests);
     const again = t.prune(3);
     t.prune(2);
-    expect(again.ok && drain(graft(t, again.value))).toMatchObject({
+    expect(again.ok && drainGenerator(restorePrunedBranches(t, again.value))).toMatchObject({
       ok: false,
       error: 'The branch that “crash (2)” left is not there any more.',
     });
   });
 
   it('diverge at the first differing input or at the end of a branch', () => {
-    const t = make();
-    run(t, 300);
+    const t = makeTestTimeline();
+    advanceTimeline(t, 300);
     t.seek(100);
-    act(t, crash(1));
-    run(t, 100);
+    applyUserInput(t, crashInput(1));
+    advanceTimeline(t, 100);
     t.switchTo(1);
     t.seek(100);
-    act(t, crash(1));
-    run(t, 50);
+    applyUserInput(t, crashInput(1));
+    advanceTimeline(t, 50);
     t.seek(120);
-    act(t, crash(2));
-    run(t, 50);
+    applyUserInput(t, crashInput(2));
+    advanceTimeline(t, 50);
     const [first, second, third, fourth] = [1, 2, 3, 4].map((id) => t.branches.get(id)!);
-    expect(partingOf(first!, second!)).toBe(100);
-    expect(partingOf(second!, third!)).toBe(third!.tipEvent); // Both branches have the same action.
-    expect(partingOf(fourth!, second!)).toBe(120);
-    expect(actsFrom(fourth!, 101).map((e) => e.input)).toEqual([crash(2)]);
-    expect(doneAtFork(second!)).toMatchObject({ entry: { input: crash(1) }, without: false });
-    expect(doneAtFork(first!)).toBeNull();
+    expect(findDivergenceEvent(first!, second!)).toBe(100);
+    expect(findDivergenceEvent(second!, third!)).toBe(third!.tipEvent); // Both branches have the same action.
+    expect(findDivergenceEvent(fourth!, second!)).toBe(120);
+    expect(branchInputsFrom(fourth!, 101).map((e) => e.input)).toEqual([crashInput(2)]);
+    expect(inputAtFork(second!)).toMatchObject({ entry: { input: crashInput(1) }, without: false });
+    expect(inputAtFork(first!)).toBeNull();
   });
 });

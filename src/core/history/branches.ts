@@ -1,20 +1,20 @@
-import { refuse, ok, type Result } from '../../base/result.ts';
+import { errorResult, ok, type Result } from '../../base/result.ts';
 import type { EventNumber, Micros } from '../../base/units.ts';
 import type { JournalEntry } from '../sim/inputs.ts';
 import { makeBranch, type Branch } from './branch.ts';
 
 /** Maximum number of branches per run. */
 export const MAX_BRANCHES = 100;
-export const MAX_BRANCH_NAME = 80;
+export const MAX_BRANCH_NAME_LENGTH = 80;
 
 /** The event and time at which a branch starts. */
-export interface Fork {
+export interface ForkPoint {
   readonly event: EventNumber;
   readonly at: Micros;
 }
 
 /** The branches of a run, with their IDs, names and parents. Owned by the timeline, which manages the simulation states. */
-export class Branches {
+export class BranchTree {
   private readonly byId = new Map<number, Branch>();
   private nextId = 1;
 
@@ -40,10 +40,15 @@ export class Branches {
   }
 
   /** Adds a branch. Pass `identity.id` to restore a branch with its original ID. */
-  add(as: { readonly id?: number; readonly name: string }, parent: Branch | null, fork: Fork, own: readonly JournalEntry[] = []): Branch {
-    const id = as.id ?? this.nextId;
+  add(
+    identity: { readonly id?: number; readonly name: string },
+    parent: Branch | null,
+    fork: ForkPoint,
+    own: readonly JournalEntry[] = [],
+  ): Branch {
+    const id = identity.id ?? this.nextId;
     this.nextId = Math.max(this.nextId, id + 1);
-    const branch = makeBranch(id, as.name, parent, fork, own);
+    const branch = makeBranch(id, identity.name, parent, fork, own);
     this.byId.set(id, branch);
     return branch;
   }
@@ -58,35 +63,37 @@ export class Branches {
   }
 
   /** Returns an error if adding `more` branches would exceed the limit. */
-  room(more = 1): Result<null> {
-    return this.size + more <= MAX_BRANCHES ? ok(null) : refuse(`The run has ${MAX_BRANCHES} branches; remove one first.`);
+  checkCapacity(more = 1): Result<null> {
+    return this.size + more <= MAX_BRANCHES ? ok(null) : errorResult(`The run has ${MAX_BRANCHES} branches; remove one first.`);
   }
 
   rename(id: number, name: string): Result<null> {
     const branch = this.byId.get(id);
-    if (branch === undefined) return refuse(`There is no branch ${id}.`);
-    const trimmed = name.trim().slice(0, MAX_BRANCH_NAME);
-    if (trimmed === '') return refuse('The name is empty; expected at least one character.');
-    branch.name = this.unused(trimmed, branch);
+    if (branch === undefined) return errorResult(`There is no branch ${id}.`);
+    const trimmed = name.trim().slice(0, MAX_BRANCH_NAME_LENGTH);
+    if (trimmed === '') return errorResult('The name is empty; expected at least one character.');
+    branch.name = this.uniqueName(trimmed, branch);
     return ok(null);
   }
 
   /** Returns the branch if it can be deleted with its descendants, otherwise an error. */
   prunable(id: number): Result<Branch> {
     const branch = this.byId.get(id);
-    if (branch === undefined) return refuse(`There is no branch ${id}.`);
-    return branch.parent === null ? refuse(`“${branch.name}” is the first branch: all others leave from it, so it stays.`) : ok(branch);
+    if (branch === undefined) return errorResult(`There is no branch ${id}.`);
+    return branch.parent === null
+      ? errorResult(`“${branch.name}” is the first branch: all others leave from it, so it stays.`)
+      : ok(branch);
   }
 
   /** Returns the branch and all its descendants, parents first. */
-  within(branch: Branch): Branch[] {
+  subtree(branch: Branch): Branch[] {
     const found = [branch];
     for (const b of found) for (const c of this.byId.values()) if (c.parent === b) found.push(c);
     return found;
   }
 
   /** Makes a name unique by appending a number if needed. */
-  unused(name: string, except?: Branch): string {
+  uniqueName(name: string, except?: Branch): string {
     const taken = new Set<string>();
     for (const b of this.byId.values()) if (b !== except) taken.add(b.name);
     if (!taken.has(name)) return name;
@@ -97,7 +104,7 @@ export class Branches {
 }
 
 /** Returns the parent for a fork of `from` at `event`: `from` itself, or the ancestor that owns the event. */
-export function leaves(from: Branch, event: EventNumber): Branch {
+export function findForkParent(from: Branch, event: EventNumber): Branch {
   let b = from;
   while (b.parent !== null && event <= b.forkEvent) b = b.parent;
   return b;

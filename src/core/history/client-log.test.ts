@@ -1,28 +1,28 @@
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG } from '../sim/config.ts';
 import type { RunHeader } from '../sim/inputs.ts';
-import { PAXOS_SEEDS } from '../search/known-seeds-testing.ts';
+import { PAXOS_VIOLATION_SEEDS } from '../search/known-seeds-testing.ts';
 import { runSeed, SEARCH_DEFAULTS } from '../search/run-seed.ts';
 import { makeWorld } from '../sim/world.ts';
-import { ClientHistory, MAX_OPERATIONS } from '../checks/linearizability/operations.ts';
-import { judge, judgeClients } from './client-log.ts';
-import { drain } from './searching.ts';
+import { ClientHistory, MAX_HISTORY_OPERATIONS } from '../checks/linearizability/operations.ts';
+import { checkClientHistory, checkTimelineClients } from './client-log.ts';
+import { drainGenerator } from './searching.ts';
 import { Timeline } from './timeline.ts';
 
 const config = { ...DEFAULT_CONFIG, seed: 3, nodes: 3, clients: 4, readPercent: 50 };
 
-function lived(header: RunHeader, events: number): Timeline {
+function runTimeline(header: RunHeader, events: number): Timeline {
   const t = new Timeline(header);
   while (t.tipEvent < events && t.forward() !== null);
   return t;
 }
 
-const judged = (t: Timeline) => drain(judgeClients(t));
+const checkClients = (t: Timeline) => drainGenerator(checkTimelineClients(t));
 
 describe('client history check', () => {
   it('finds the history linearizable (I10) with all rules enabled, and counts operations and keys', () => {
-    const t = lived({ config }, 3000);
-    const verdict = judged(t);
+    const t = runTimeline({ config }, 3000);
+    const verdict = checkClients(t);
     const { acknowledged } = t.live.counters;
     expect(verdict).toMatchObject({ window: null, undecided: [], stale: 0, forgotten: 0, keys: 4 });
     expect(verdict.operations - verdict.unknown).toBe(acknowledged);
@@ -30,39 +30,39 @@ describe('client history check', () => {
   });
 
   it('covers only the history up to the displayed point, also on a fork', () => {
-    const t = lived({ config }, 2000);
+    const t = runTimeline({ config }, 2000);
     const first = t.current.id;
-    const whole = judged(t);
+    const atTip = checkClients(t);
     t.seek(900);
-    const then = judged(t);
-    expect(then).toEqual(judged(lived({ config }, 900)));
+    const atEvent900 = checkClients(t);
+    expect(atEvent900).toEqual(checkClients(runTimeline({ config }, 900)));
     expect(t.act({ kind: 'crash', node: 1 }, t.shown.at).ok).toBe(true);
-    expect(judged(t)).toEqual(then);
+    expect(checkClients(t)).toEqual(atEvent900);
     for (let i = 0; i < 300; i++) t.forward();
-    expect(judged(t).operations).toBeGreaterThan(then.operations);
+    expect(checkClients(t).operations).toBeGreaterThan(atEvent900.operations);
     t.switchTo(first);
-    expect(judged(t)).toEqual(whole);
+    expect(checkClients(t)).toEqual(atTip);
   });
 
   it('checks only the end of a long run and reports how many operations were skipped', { tags: ['soak'] }, () => {
-    const t = lived({ config: { ...config, thinkMicros: 0 } }, 420_000);
+    const t = runTimeline({ config: { ...config, thinkMicros: 0 } }, 420_000);
     const { acknowledged } = t.live.counters;
-    expect(acknowledged).toBeGreaterThan(MAX_OPERATIONS);
-    const verdict = judged(t);
+    expect(acknowledged).toBeGreaterThan(MAX_HISTORY_OPERATIONS);
+    const verdict = checkClients(t);
     expect(verdict).toMatchObject({ window: null, undecided: [] });
     expect(verdict.forgotten).toBeGreaterThan(0);
     expect(verdict.forgotten + verdict.operations - verdict.unknown).toBeGreaterThan(acknowledged - 5);
-    expect(verdict.operations).toBeLessThan(MAX_OPERATIONS);
+    expect(verdict.operations).toBeLessThan(MAX_HISTORY_OPERATIONS);
   });
 
   it('excludes stale reads (Q5) and counts them', () => {
-    const verdict = judged(lived({ config: { ...config, readMode: 'stale' } }, 2000));
+    const verdict = checkClients(runTimeline({ config: { ...config, readMode: 'stale' } }, 2000));
     expect(verdict.window).toBeNull();
     expect(verdict.stale).toBeGreaterThan(10);
   });
 
   it('reports the smallest non-linearizable window when reads skip the quorum (Q2 disabled)', () => {
-    for (let seed = PAXOS_SEEDS['read-without-quorum'].byInvariant['I10']!; seed <= 400; seed++) {
+    for (let seed = PAXOS_VIOLATION_SEEDS['read-without-quorum'].byInvariant['I10']!; seed <= 400; seed++) {
       const found = runSeed(seed, { ...SEARCH_DEFAULTS, switches: ['read-without-quorum'], only: ['I10'] });
       if (found.violation?.invariant !== 'I10') continue;
       // The live check fires when the reply is sent. The client receives it slightly later.
@@ -74,7 +74,7 @@ describe('client history check', () => {
         const record = entry === undefined ? world.step() : world.apply(entry.input, entry.at);
         if (record !== null) history.observe(record);
       }
-      const { window } = judge(history, found.header);
+      const { window } = checkClientHistory(history, found.header);
       if (window === null) continue; // The reply was lost.
       expect(window!.operations.length).toBeLessThan(6);
       expect(window!.says).toMatch(/is not linearizable: no order of/);

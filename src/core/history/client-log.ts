@@ -1,14 +1,14 @@
 // On-demand linearizability check (I10) for any point in a run. It replays the run to collect the client history.
 import { clientOfSession, type Command } from '../../protocols/common/entry.ts';
 import type { DiskRow, RunHeader } from '../sim/inputs.ts';
-import { checkOperations, type HistoryVerdict } from '../checks/linearizability/check.ts';
-import { ABSENT } from '../checks/linearizability/model.ts';
-import { ClientHistory, MAX_OPERATIONS, type ClientOperation } from '../checks/linearizability/operations.ts';
-import { replay } from './searching.ts';
+import { checkOperationsLinearizable, type LinearizabilityReport } from '../checks/linearizability/check.ts';
+import { ABSENT_KEY_STATE } from '../checks/linearizability/model.ts';
+import { ClientHistory, MAX_HISTORY_OPERATIONS, type ClientOperation } from '../checks/linearizability/operations.ts';
+import { replayEventRange } from './searching.ts';
 import type { Timeline } from './timeline.ts';
 
 /** A linearizability result, with counts of the operations that were not checked. */
-export interface JudgedHistory extends HistoryVerdict {
+export interface CheckedClientHistory extends LinearizabilityReport {
   /** Number of stale-mode reads. They guarantee only a prefix of the log (Q5). */
   readonly stale: number;
   /** Number of old operations dropped from the history. */
@@ -16,25 +16,27 @@ export interface JudgedHistory extends HistoryVerdict {
 }
 
 /** Checks the client history up to the displayed point by replaying the run, or only its last part if it is long. Yields between chunks. */
-export function* judgeClients(t: Timeline): Generator<void, JudgedHistory> {
+export function* checkTimelineClients(t: Timeline): Generator<void, CheckedClientHistory> {
   const { event, counters } = t.shown;
   const start = t.latestWith((m) =>
-    counters.acknowledged <= MAX_OPERATIONS ? m.event === 0 : counters.acknowledged - m.counters.acknowledged >= LEAST_KEPT,
+    counters.acknowledged <= MAX_HISTORY_OPERATIONS
+      ? m.event === 0
+      : counters.acknowledged - m.counters.acknowledged >= MIN_CHECKED_OPERATIONS,
   );
   const history = ClientHistory.from(start.world, start.counters.acknowledged);
-  yield* replay(t, start.event, event - start.event, (record) => history.observe(record));
-  return judge(history, t.header);
+  yield* replayEventRange(t, start.event, event - start.event, (record) => history.observe(record));
+  return checkClientHistory(history, t.header);
 }
 
 /** Minimum number of operations to check when the full history is too long. */
-const LEAST_KEPT = MAX_OPERATIONS >> 1;
+const MIN_CHECKED_OPERATIONS = MAX_HISTORY_OPERATIONS >> 1;
 
 /** Checks a client history for linearizability, taking the run's initial disks into account. */
-export function judge(history: ClientHistory, header: RunHeader): JudgedHistory {
+export function checkClientHistory(history: ClientHistory, header: RunHeader): CheckedClientHistory {
   const operations = history.operations();
   const before = header.disks ?? [];
   const unknown = history.forgotten > 0 || before.some((rows) => rows.length > 1);
-  const verdict = checkOperations([...leftOver(before), ...operations], unknown ? null : ABSENT);
+  const verdict = checkOperationsLinearizable([...pendingOnDisks(before), ...operations], unknown ? null : ABSENT_KEY_STATE);
   const { forgotten } = history;
   const open = operations.filter((o) => o.answered === null).length;
   const stale = operations.filter((o) => o.mode === 'stale').length;
@@ -42,10 +44,10 @@ export function judge(history: ClientHistory, header: RunHeader): JudgedHistory 
 }
 
 /** Pseudo event number for operations invoked before the run started. */
-const BEFORE = -1;
+const BEFORE_RUN = -1;
 
 // Returns commands on the initial disks that are not known to be chosen. They may still take effect in this run.
-function leftOver(disks: readonly (readonly DiskRow[])[]): ClientOperation[] {
+function pendingOnDisks(disks: readonly (readonly DiskRow[])[]): ClientOperation[] {
   let chosenUpTo = 0;
   for (const { record } of disks.flat()) if ('commitIndex' in record) chosenUpTo = Math.max(chosenUpTo, record.commitIndex);
   const found = new Map<string, Command>();
@@ -57,7 +59,7 @@ function leftOver(disks: readonly (readonly DiskRow[])[]): ClientOperation[] {
     session,
     sequence,
     operation,
-    invoked: BEFORE,
+    invoked: BEFORE_RUN,
     invokedAt: 0,
     answered: null,
     answeredAt: null,

@@ -11,10 +11,10 @@ const MAX_KEYFRAMES = 1000;
  * Initial keyframe interval, in events. At 256, copying costs half as much as executing the events. At 1024 it costs a third of that, and a
  * seek takes under 2 ms.
  */
-const FIRST_DISTANCE = 1024;
+const INITIAL_INTERVAL = 1024;
 
 /** Number of events between persisted keyframes. Replaying this many takes a fraction of a second. */
-export const KEEP_EVERY = 65_536;
+export const PERSIST_INTERVAL_EVENTS = 65_536;
 
 /** A saved simulation state of a branch, used as a starting point for replay. */
 export interface Keyframe {
@@ -25,13 +25,13 @@ export interface Keyframe {
 }
 
 function keyframeOf(moment: Moment): Keyframe {
-  const kept = moment.clone();
-  return { event: kept.event, at: kept.at, moment: () => kept };
+  const copy = moment.clone();
+  return { event: copy.event, at: copy.at, moment: () => copy };
 }
 
 /** Maintains the keyframes of all branches. Owned by the timeline. */
-export class Keyframes {
-  private distance = FIRST_DISTANCE;
+export class KeyframeIndex {
+  private distance = INITIAL_INTERVAL;
   private total = 0;
   private readonly max: number;
 
@@ -40,12 +40,12 @@ export class Keyframes {
   }
 
   /** The current number of events between keyframes. */
-  get every(): number {
+  get interval(): number {
     return this.distance;
   }
 
   /** Adds a keyframe if one is due. Call after every event at a branch's tip. */
-  note(branch: Branch, moment: Moment, branches: Iterable<Branch>): void {
+  addIfDue(branch: Branch, moment: Moment, branches: Iterable<Branch>): void {
     if (moment.event % this.distance !== 0) return;
     branch.keyframes.push(keyframeOf(moment));
     if (++this.total > this.max) this.thin(branches);
@@ -62,9 +62,9 @@ export class Keyframes {
   }
 
   /** Adds persisted keyframes, which must be at or after the branch's fork. */
-  recall(branch: Branch, known: readonly Keyframe[]): void {
-    const there = new Set(branch.keyframes.map((k) => k.event));
-    const missing = known.filter((k) => !there.has(k.event));
+  addPersisted(branch: Branch, persisted: readonly Keyframe[]): void {
+    const existing = new Set(branch.keyframes.map((k) => k.event));
+    const missing = persisted.filter((k) => !existing.has(k.event));
     this.total += missing.length;
     branch.keyframes = [...branch.keyframes, ...missing].sort((a, b) => a.event - b.event);
   }

@@ -1,17 +1,17 @@
 // Persisted branch state, which lets a run resume from its last saved keyframe instead of replaying from the start.
 import type { EventNumber, Micros } from '../../base/units.ts';
-import type { Branch, DigestAt, Halt } from './branch.ts';
+import type { Branch, EventDigest, EngineHalt } from './branch.ts';
 import type { Keyframe } from './keyframes.ts';
 import type { Timeline } from './timeline.ts';
 
 /** Branch metadata saved with a persisted keyframe. */
-export interface BranchFacts {
+export interface BranchMetadata {
   readonly event: EventNumber;
   readonly at: Micros;
   readonly forkAt: Micros;
-  readonly halt: Halt | null;
+  readonly halt: EngineHalt | null;
   readonly violated: boolean;
-  readonly digests: readonly DigestAt[];
+  readonly digests: readonly EventDigest[];
   /** Event number and virtual time of each bookmark. */
   readonly bookmarks: readonly (readonly [EventNumber, Micros])[];
   /** Opaque state of the timeline observer for this branch. */
@@ -19,17 +19,17 @@ export interface BranchFacts {
 }
 
 /** Captures the current metadata of a branch. `seen` is the observer's state. */
-export function factsOf(t: Timeline, branch: Branch, seen: unknown): BranchFacts {
+export function captureBranchMetadata(t: Timeline, branch: Branch, seen: unknown): BranchMetadata {
   const { tipEvent: event, tipAt: at, forkAt, halt, violated, digests, id } = branch;
-  const bookmarks = t.writing.bookmarks().flatMap((b) => (b.branch === id ? [[b.event, b.at] as const] : []));
+  const bookmarks = t.annotations.bookmarks().flatMap((b) => (b.branch === id ? [[b.event, b.at] as const] : []));
   return { event, at, forkAt, halt, violated, digests, bookmarks, seen };
 }
 
-export interface KnownBranch {
-  readonly facts: BranchFacts;
+export interface SavedBranchState {
+  readonly facts: BranchMetadata;
   /** The state at `facts.event`. */
   readonly keyframe: Keyframe;
 }
 
 /** Saved state by branch ID. */
-export type KnownRun = ReadonlyMap<number, KnownBranch>;
+export type SavedBranchStates = ReadonlyMap<number, SavedBranchState>;

@@ -1,10 +1,10 @@
 import type { EventNumber, Micros } from '../../base/units.ts';
-import { makeChecks, type AnyChecks } from '../checks/any-checks.ts';
-import type { Violation, AnyRecord } from '../sim/events.ts';
+import { makeInvariantChecks, type InvariantChecks } from '../checks/any-checks.ts';
+import type { Violation, AnyEventRecord } from '../sim/events.ts';
 import type { JournalEntry, RunHeader } from '../sim/inputs.ts';
-import { readerOf } from '../sim/reader.ts';
+import { protocolReaderOf } from '../sim/reader.ts';
 import { makeAnyWorld, type AnyWorld } from '../sim/world.ts';
-import { cloneCounters, count, makeCounters, type Counters } from '../metrics/counters.ts';
+import { cloneCounters, countEvent, makeCounters, type RunCounters } from '../metrics/counters.ts';
 
 /**
  * The simulation state after one event: the world, invariant checks, counters and journal position. Mutable; `clone()` returns an
@@ -12,10 +12,10 @@ import { cloneCounters, count, makeCounters, type Counters } from '../metrics/co
  */
 export class Moment {
   readonly world: AnyWorld;
-  readonly checks: AnyChecks;
-  readonly counters: Counters;
+  readonly checks: InvariantChecks;
+  readonly counters: RunCounters;
   /** The event just executed; null before the first. */
-  record: AnyRecord | null = null;
+  record: AnyEventRecord | null = null;
   /** The first invariant violation up to this point, if any. */
   violation: Violation | null = null;
   /** True if the user chose to continue past the violation. */
@@ -23,7 +23,7 @@ export class Moment {
   /** Number of journal entries applied. */
   private taken = 0;
 
-  private constructor(world: AnyWorld, checks: AnyChecks, counters: Counters) {
+  private constructor(world: AnyWorld, checks: InvariantChecks, counters: RunCounters) {
     this.world = world;
     this.checks = checks;
     this.counters = counters;
@@ -32,7 +32,7 @@ export class Moment {
   /** Returns the state before the first event. */
   static first(header: RunHeader): Moment {
     const world = makeAnyWorld(header);
-    return new Moment(world, makeChecks(world), makeCounters());
+    return new Moment(world, makeInvariantChecks(world), makeCounters());
   }
 
   /** Events executed so far. */
@@ -65,10 +65,10 @@ export class Moment {
    * branch's full journal.
    * @throws AssertionFailure or another error on an engine bug. The instance is then unusable.
    */
-  step(journal: readonly JournalEntry[]): AnyRecord | null {
+  step(journal: readonly JournalEntry[]): AnyEventRecord | null {
     const { world } = this;
     const entry = journal[this.taken];
-    let record: AnyRecord | null;
+    let record: AnyEventRecord | null;
     if (entry !== undefined && entry.event === world.events) {
       this.taken++;
       record = world.apply(entry.input, entry.at);
@@ -76,7 +76,7 @@ export class Moment {
     } else record = world.step();
     if (record === null) return null;
     this.record = record;
-    count(this.counters, readerOf(world).common(record));
+    countEvent(this.counters, protocolReaderOf(world).common(record));
     // The checks keep running after a violation, because they track which entries are actually chosen.
     const found = this.checks.observe(record, world);
     this.violation ??= found;

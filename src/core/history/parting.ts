@@ -5,7 +5,7 @@ import type { JournalEntry } from '../sim/inputs.ts';
 import type { Branch } from './branch.ts';
 
 /** Returns the first event at which two branches may differ: an input that only one has, or the earlier tip. */
-export function partingOf(a: Branch, b: Branch): EventNumber {
+export function findDivergenceEvent(a: Branch, b: Branch): EventNumber {
   let i = 0;
   while (sameEntry(a.journal[i], b.journal[i])) i++;
   return Math.min(a.journal[i]?.event ?? Infinity, b.journal[i]?.event ?? Infinity, a.tipEvent, b.tipEvent);
@@ -18,17 +18,17 @@ function sameEntry(a: JournalEntry | undefined, b: JournalEntry | undefined): bo
 }
 
 /** Returns the branch's inputs from `event` up to its tip. */
-export const actsFrom = (b: Branch, event: EventNumber): readonly JournalEntry[] =>
+export const branchInputsFrom = (b: Branch, event: EventNumber): readonly JournalEntry[] =>
   b.journal.filter((e) => e.event >= event && e.event < b.tipEvent);
 
 /**
  * Returns the input that distinguishes a branch at its fork: its own, or the parent's input that it omits (`without`). Null if neither has
  * one.
  */
-export function doneAtFork(b: Branch): { readonly entry: JournalEntry; readonly without: boolean } | null {
+export function inputAtFork(b: Branch): { readonly entry: JournalEntry; readonly without: boolean } | null {
   if (b.parent === null) return null;
   const own = b.journal[b.inherited];
   if (own?.event === b.forkEvent) return { entry: own, without: false };
-  const theirs = b.parent.journal.find((e) => e.event === b.forkEvent);
-  return theirs === undefined ? null : { entry: theirs, without: true };
+  const parentEntry = b.parent.journal.find((e) => e.event === b.forkEvent);
+  return parentEntry === undefined ? null : { entry: parentEntry, without: true };
 }

@@ -1,8 +1,8 @@
 // Rebuilds a timeline from run data by executing each branch from its fork to its tip. Work is chunked so that the worker can report
 // progress and stay responsive. Inputs beyond a tip stay in the journal and apply when reached.
-import { refuse, ok, type Result } from '../../base/result.ts';
-import type { KnownRun } from './known.ts';
-import type { Pruned, Run, RunBranch } from './run.ts';
+import { errorResult, ok, type Result } from '../../base/result.ts';
+import type { SavedBranchStates } from './known.ts';
+import type { PrunedBranches, Run, RunBranch } from './run.ts';
 import { Timeline, type TimelineOptions } from './timeline.ts';
 
 /** Number of events replayed so far, out of `total`. */
@@ -11,38 +11,38 @@ export interface RestoreProgress {
   readonly total: number;
 }
 
-const PIECE = 1000;
+const EVENTS_PER_YIELD = 1000;
 
-const NOTHING: KnownRun = new Map();
+const NO_SAVED_STATE: SavedBranchStates = new Map();
 
 /**
  * Executes each branch to its tip, starting from its `saved` state if there is one. A branch that stops early (violation or halt) stays
  * there, and children that fork later are skipped. `shouldStop` is polled after each event to end the current branch early. Fails if the
  * branches do not form a tree.
  */
-export function* restore(
+export function* restoreTimeline(
   run: Run,
   options: TimelineOptions = {},
-  enough: () => boolean = () => false,
-  known: KnownRun = NOTHING,
+  shouldStop: () => boolean = () => false,
+  saved: SavedBranchStates = NO_SAVED_STATE,
 ): Generator<RestoreProgress, Result<Timeline>> {
-  const order = inOrder(run.branches);
+  const order = sortParentsFirst(run.branches);
   if (!order.ok) return order;
   const own = (b: RunBranch) => run.journal.get(b.id) ?? [];
   const root = order.value[0]!;
   const header = { ...run.header, scripted: run.header.scripted ?? 0 };
   const t = new Timeline(header, own(root), { ...options, about: run, first: root });
-  const total = order.value.reduce((sum, b) => sum + Math.max(0, b.tip - (known.get(b.id)?.facts.event ?? b.forkEvent)), 0);
+  const total = order.value.reduce((sum, b) => sum + Math.max(0, b.tip - (saved.get(b.id)?.facts.event ?? b.forkEvent)), 0);
   let done = 0;
   for (const b of order.value) {
     const parent = b.parent === null ? null : t.branches.get(b.parent);
     if (parent === undefined || (parent !== null && parent.tipEvent < b.forkEvent)) continue;
-    const from = known.get(b.id);
-    if (from !== undefined) t.know(b, own(b), from);
+    const from = saved.get(b.id);
+    if (from !== undefined) t.addSavedBranch(b, own(b), from);
     else if (parent !== null) t.adopt(b, parent, b.forkEvent, own(b));
     if (t.branches.get(b.id)!.tipEvent >= b.tip) continue;
     t.settleAt(b.id);
-    const executed = yield* execute(t, b.tip, { done, total }, enough);
+    const executed = yield* execute(t, b.tip, { done, total }, shouldStop);
     if (!executed.ok) return executed;
     done = executed.value;
   }
@@ -53,23 +53,26 @@ export function* restore(
 
 // Resolves the times of bookmarks that the replay skipped. Bookmarks with no matching event move to the notes.
 function placeBookmarks(t: Timeline): void {
-  for (const { branch: id, event } of t.writing.unplaced()) {
+  for (const { branch: id, event } of t.annotations.unplaced()) {
     const branch = t.branches.get(id);
-    if (branch !== undefined && event <= branch.tipEvent) t.writing.passed(id, event, t.momentOf(branch, event).at);
+    if (branch !== undefined && event <= branch.tipEvent) t.annotations.resolveTime(id, event, t.momentOf(branch, event).at);
   }
-  t.writing.settle();
+  t.annotations.settle();
 }
 
 /**
  * Restores deleted branches by replaying them, without changing the displayed state. Fails if their parent is gone or the branch limit is
  * reached.
  */
-export function* graft(t: Timeline, { branches, journal, bookmarks }: Pruned): Generator<RestoreProgress, Result<null>> {
+export function* restorePrunedBranches(
+  t: Timeline,
+  { branches, journal, bookmarks }: PrunedBranches,
+): Generator<RestoreProgress, Result<null>> {
   const [first] = branches;
   if (first === undefined || t.branches.get(first.parent!) === undefined)
-    return refuse(`The branch that “${first?.name ?? ''}” left is not there any more.`);
-  const room = t.branches.room(branches.length);
-  if (!room.ok) return room;
+    return errorResult(`The branch that “${first?.name ?? ''}” left is not there any more.`);
+  const capacity = t.branches.checkCapacity(branches.length);
+  if (!capacity.ok) return capacity;
   const current = t.current.id;
   const { event } = t.shown;
   const total = branches.reduce((sum, b) => sum + b.tip - b.forkEvent, 0);
@@ -80,25 +83,25 @@ export function* graft(t: Timeline, { branches, journal, bookmarks }: Pruned): G
     if (!executed.ok) return executed;
     done = executed.value;
   }
-  for (const b of bookmarks) t.writing.put(b);
+  for (const b of bookmarks) t.annotations.put(b);
   t.settleAt(current);
   t.seek(event);
   return ok(null);
 }
 
-function* execute(t: Timeline, tip: number, from: RestoreProgress, enough: () => boolean): Generator<RestoreProgress, Result<number>> {
+function* execute(t: Timeline, tip: number, from: RestoreProgress, shouldStop: () => boolean): Generator<RestoreProgress, Result<number>> {
   let { done } = from;
   while (t.tipEvent < tip) {
-    const misfit = timeMisfit(t);
-    if (misfit !== null) return refuse(misfit);
-    if (t.forward() === null || enough()) break;
-    if (++done % PIECE === 0) yield { done, total: from.total };
+    const timeError = findInputTimeError(t);
+    if (timeError !== null) return errorResult(timeError);
+    if (t.forward() === null || shouldStop()) break;
+    if (++done % EVENTS_PER_YIELD === 0) yield { done, total: from.total };
   }
   return ok(done);
 }
 
 // Validates the time of the next input. An imported journal may be invalid, which must not be reported as an engine bug.
-function timeMisfit({ live, current }: Timeline): string | null {
+function findInputTimeError({ live, current }: Timeline): string | null {
   if (!live.actsNext(current.journal)) return null;
   const at = live.nextAt(current.journal)!;
   const latest = live.world.nextAt() ?? at;
@@ -107,16 +110,18 @@ function timeMisfit({ live, current }: Timeline): string | null {
 }
 
 // Sorts branches with parents first. Requires exactly one root.
-function inOrder(branches: readonly RunBranch[]): Result<readonly RunBranch[]> {
+function sortParentsFirst(branches: readonly RunBranch[]): Result<readonly RunBranch[]> {
   const root = branches.find((b) => b.parent === null);
-  if (root === undefined) return refuse('The run has no first branch; expected one without a parent.');
+  if (root === undefined) return errorResult('The run has no first branch; expected one without a parent.');
   const placed = new Map([[root.id, root]]);
-  for (let left = branches.filter((b) => b !== root); left.length > 0;) {
-    const next = left.filter((b) => b.parent !== null && placed.has(b.parent) && !placed.has(b.id));
+  for (let remaining = branches.filter((b) => b !== root); remaining.length > 0;) {
+    const next = remaining.filter((b) => b.parent !== null && placed.has(b.parent) && !placed.has(b.id));
     if (next.length === 0)
-      return refuse(`The branches do not hang together: “${left[0]!.name}” leaves a branch that is not there, or has another’s number.`);
+      return errorResult(
+        `The branches do not hang together: “${remaining[0]!.name}” leaves a branch that is not there, or has another’s number.`,
+      );
     for (const b of next) placed.set(b.id, b);
-    left = left.filter((b) => !next.includes(b));
+    remaining = remaining.filter((b) => !next.includes(b));
   }
   return ok([...placed.values()]);
 }

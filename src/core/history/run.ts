@@ -2,7 +2,7 @@
 // timeline, trace files and storage.
 import type { EventNumber } from '../../base/units.ts';
 import type { JournalEntry, RunHeader } from '../sim/inputs.ts';
-import type { About } from './about.ts';
+import type { RunAnnotations } from './about.ts';
 import type { PlacedBookmark } from './writing.ts';
 
 export const FIRST_BRANCH_NAME = 'First run';
@@ -19,7 +19,7 @@ export interface RunBranch {
 }
 
 /** Deleted branches, parents first, with the data needed to restore them. */
-export interface Pruned {
+export interface PrunedBranches {
   readonly branches: readonly RunBranch[];
   /** Each branch's own journal entries in order, by branch ID. */
   readonly journal: ReadonlyMap<number, readonly JournalEntry[]>;
@@ -27,13 +27,13 @@ export interface Pruned {
 }
 
 /** Returns all inputs of a branch, including those inherited from its ancestors. */
-export function journalOf(run: Pick<Run, 'branches' | 'journal'>, id: number): readonly JournalEntry[] {
+export function fullJournalOf(run: Pick<Run, 'branches' | 'journal'>, id: number): readonly JournalEntry[] {
   const branch = run.branches.find((b) => b.id === id)!;
   const own = run.journal.get(id) ?? [];
-  return branch.parent === null ? own : [...journalOf(run, branch.parent).filter((e) => e.event < branch.forkEvent), ...own];
+  return branch.parent === null ? own : [...fullJournalOf(run, branch.parent).filter((e) => e.event < branch.forkEvent), ...own];
 }
 
-export interface Run extends About {
+export interface Run extends RunAnnotations {
   readonly header: RunHeader;
   readonly branches: readonly RunBranch[];
   /** Each branch's own journal entries in order, by branch ID. */

@@ -1,35 +1,35 @@
-import type { AnyRecord } from '../sim/events.ts';
-import type { Input, JournalEntry } from '../sim/inputs.ts';
-import type { About } from './about.ts';
+import type { AnyEventRecord } from '../sim/events.ts';
+import type { WorldInput, JournalEntry } from '../sim/inputs.ts';
+import type { RunAnnotations } from './about.ts';
 import type { Branch } from './branch.ts';
 import type { Moment } from './moment.ts';
 import type { Timeline } from './timeline.ts';
 
 /** Notified of every event executed at a tip, live or during a restore, and of every fork before its first event. */
-export interface Observer {
-  onEvent(branch: Branch, record: AnyRecord, moment: Moment): void;
+export interface TimelineObserver {
+  onEvent(branch: Branch, record: AnyEventRecord, moment: Moment): void;
   onFork(child: Branch, parent: Branch): void;
   /** Called when a branch is restored from saved state, with the observer state saved for it. */
-  onKnown?(branch: Branch, seen: unknown): void;
+  onBranchRestored?(branch: Branch, seen: unknown): void;
   /** Called when a branch is deleted. */
-  onGone(branch: Branch): void;
+  onBranchDeleted(branch: Branch): void;
 }
 
 export interface TimelineOptions {
   /** The run's title, notes and bookmarks. */
-  readonly about?: About;
-  readonly observer?: Observer;
+  readonly about?: RunAnnotations;
+  readonly observer?: TimelineObserver;
   /** Returns a label for an input, such as "crash n1". Used to name branches. */
-  readonly nameAct?: (input: Input) => string;
+  readonly describeAction?: (input: WorldInput) => string;
   readonly maxKeyframes?: number;
   /** Called periodically at a tip and when leaving a branch, to persist the live state. */
-  readonly keep?: (t: Timeline) => void;
+  readonly persist?: (t: Timeline) => void;
   /** ID and name of the root branch, when restoring a run. */
   readonly first?: { readonly id: number; readonly name: string };
 }
 
 /** The result of journaling an input. The input is applied by the next `forward()`. */
-export interface Act {
+export interface JournaledAction {
   readonly entry: JournalEntry;
   readonly branch: Branch;
   /** True if the input created a new branch, because it was not at the end of the run. */

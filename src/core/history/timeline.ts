@@ -2,27 +2,37 @@
 // branch, and an input in the past forks it. Every state is derived by replaying the journal. The timeline is synchronous and does no I/O:
 // the caller persists an input between `act` and `forward`.
 import { assert } from '../../base/assert.ts';
-import { refuse, ok, type Result } from '../../base/result.ts';
+import { errorResult, ok, type Result } from '../../base/result.ts';
 import type { EventNumber, Micros } from '../../base/units.ts';
-import type { Violation, AnyRecord } from '../sim/events.ts';
-import type { Input, JournalEntry, RunHeader } from '../sim/inputs.ts';
-import { onlyTitle, type Bookmark } from './about.ts';
-import { asRunBranch, asWhole, haltSentence, hasScript, isEmpty, lastActOn, noteDigest, ownJournal, type Branch } from './branch.ts';
-import { Branches, leaves } from './branches.ts';
-import { KEEP_EVERY, Keyframes, type Keyframe } from './keyframes.ts';
+import type { Violation, AnyEventRecord } from '../sim/events.ts';
+import type { WorldInput, JournalEntry, RunHeader } from '../sim/inputs.ts';
+import { titleOnlyAnnotations, type Bookmark } from './about.ts';
+import {
+  toRunBranch,
+  toReplayableBranch,
+  describeEngineHalt,
+  hasPendingInputs,
+  isEmptyBranch,
+  lastActionInputs,
+  recordDigestIfDue,
+  ownJournal,
+  type Branch,
+} from './branch.ts';
+import { BranchTree, findForkParent } from './branches.ts';
+import { PERSIST_INTERVAL_EVENTS, KeyframeIndex, type Keyframe } from './keyframes.ts';
 import { Moment } from './moment.ts';
-import type { KnownBranch } from './known.ts';
-import { FIRST_BRANCH_NAME, type Pruned, type Run, type RunBranch } from './run.ts';
-import type { Act, TimelineOptions } from './timeline-options.ts';
-import { Writing } from './writing.ts';
+import type { SavedBranchState } from './known.ts';
+import { FIRST_BRANCH_NAME, type PrunedBranches, type Run, type RunBranch } from './run.ts';
+import type { JournaledAction, TimelineOptions } from './timeline-options.ts';
+import { AnnotationStore } from './writing.ts';
 
-export type { Act, Observer, TimelineOptions } from './timeline-options.ts';
+export type { JournaledAction, TimelineObserver, TimelineOptions } from './timeline-options.ts';
 
 /** Mutable; do not share. */
 export class Timeline {
   readonly header: RunHeader;
-  readonly writing: Writing;
-  readonly branches = new Branches();
+  readonly annotations: AnnotationStore;
+  readonly branches = new BranchTree();
   current: Branch;
   /** The state at the tip of the current branch. */
   live: Moment;
@@ -30,14 +40,14 @@ export class Timeline {
   private readonly scripted: number;
   private past: Moment | null = null;
   private restoring = false;
-  private readonly keyframes: Keyframes;
+  private readonly keyframes: KeyframeIndex;
   private readonly options: TimelineOptions;
 
   /** `script` holds inputs to apply as the run reaches them. `header.scripted`, if set, is how many of them are not user actions. */
   constructor(header: RunHeader, script: readonly JournalEntry[] = [], options: TimelineOptions = {}) {
-    this.writing = new Writing(options.about ?? onlyTitle(''));
+    this.annotations = new AnnotationStore(options.about ?? titleOnlyAnnotations(''));
     this.options = options;
-    this.keyframes = new Keyframes(options.maxKeyframes);
+    this.keyframes = new KeyframeIndex(options.maxKeyframes);
     this.live = Moment.first(header);
     this.scripted = Math.min(header.scripted ?? script.length, script.length);
     const { scripted: _, ...rest } = header;
@@ -71,7 +81,7 @@ export class Timeline {
     const { violation } = this.live;
     if (violation !== null && this.live.stops(this.current.journal))
       return `The run stopped at event ${violation.event}: ${violation.invariant} does not hold. Step back, and act there to go another way; or go on in spite of it.`;
-    return this.current.halt === null ? null : haltSentence(this.current);
+    return this.current.halt === null ? null : describeEngineHalt(this.current);
   }
 
   get violation(): Violation | null {
@@ -118,11 +128,11 @@ export class Timeline {
   }
 
   /** Returns the latest matching keyframe up to the displayed state, or the first keyframe. Do not mutate it. */
-  latestWith(fits: (moment: Moment) => boolean): Moment {
+  latestWith(matches: (moment: Moment) => boolean): Moment {
     for (let event = this.shown.event; ; event--) {
       const found = this.keyframes.nearest(this.current, event);
       const moment = found.moment();
-      if (found.event === 0 || fits(moment)) return moment;
+      if (found.event === 0 || matches(moment)) return moment;
       event = found.event;
     }
   }
@@ -133,7 +143,7 @@ export class Timeline {
   seek(event: EventNumber): void {
     const target = Math.max(0, Math.min(event, this.tipEvent));
     if (target === this.tipEvent) this.past = null;
-    else if (this.past !== null && this.past.event <= target && target - this.past.event <= this.keyframes.every)
+    else if (this.past !== null && this.past.event <= target && target - this.past.event <= this.keyframes.interval)
       this.runTo(this.past, this.current, target);
     else this.past = this.momentAt(target);
   }
@@ -144,7 +154,7 @@ export class Timeline {
   }
 
   /** Advances by one event, replaying in the past or executing at the tip. Returns null if nothing is scheduled or the run has stopped. */
-  forward(): AnyRecord | null {
+  forward(): AnyEventRecord | null {
     if (this.past === null) return this.advance();
     const record = this.past.step(this.current.journal);
     if (this.past.event >= this.tipEvent) this.past = null;
@@ -152,10 +162,10 @@ export class Timeline {
   }
 
   // Executes a new event at the tip.
-  private advance(): AnyRecord | null {
+  private advance(): AnyEventRecord | null {
     if (this.current.halt !== null || this.live.stops(this.current.journal)) return null;
     const { event } = this.live;
-    let record: AnyRecord | null;
+    let record: AnyEventRecord | null;
     try {
       record = this.live.step(this.current.journal);
       if (record === null) return null;
@@ -163,20 +173,20 @@ export class Timeline {
       this.halt(event, error);
       return null;
     }
-    this.reached(record);
+    this.recordTipEvent(record);
     return record;
   }
 
-  private reached(record: AnyRecord): void {
+  private recordTipEvent(record: AnyEventRecord): void {
     const { current, live } = this;
     current.tipEvent = live.event;
     current.tipAt = live.at;
     current.violated = live.violation !== null;
-    this.keyframes.note(current, live, this.branches.all());
-    noteDigest(current, live);
-    this.writing.passed(current.id, live.event, live.at);
+    this.keyframes.addIfDue(current, live, this.branches.all());
+    recordDigestIfDue(current, live);
+    this.annotations.resolveTime(current.id, live.event, live.at);
     this.options.observer?.onEvent(current, record, live);
-    if (live.event % KEEP_EVERY === 0) this.options.keep?.(this);
+    if (live.event % PERSIST_INTERVAL_EVENTS === 0) this.options.persist?.(this);
   }
 
   // The failed step left the state partly updated, so rebuild it up to the previous event.
@@ -188,7 +198,8 @@ export class Timeline {
   private runTo(moment: Moment, branch: Branch, event: EventNumber): Moment {
     while (moment.event < event) {
       assert(moment.step(branch.journal) !== null, 'what happened once happens again', { event, at: moment.event });
-      if (moment.event % this.keyframes.every === 0) this.keyframes.fill(leaves(branch, moment.event), moment, this.branches.all());
+      if (moment.event % this.keyframes.interval === 0)
+        this.keyframes.fill(findForkParent(branch, moment.event), moment, this.branches.all());
     }
     return moment;
   }
@@ -199,16 +210,16 @@ export class Timeline {
    * Journals an input at the displayed state. `at` is clamped between the previous and next events. Forks if the state is before the tip or
    * scripted inputs are pending. `joined` makes the input part of the previous action.
    */
-  act(input: Input, at: Micros, joined = false): Result<Act> {
-    const refusal = this.whyNot(input);
-    if (refusal !== null) return refuse(refusal);
+  act(input: WorldInput, at: Micros, joined = false): Result<JournaledAction> {
+    const rejection = this.findInputError(input);
+    if (rejection !== null) return errorResult(rejection);
     const { shown } = this;
     const time = Math.max(shown.at, Math.min(at, shown.world.nextAt() ?? at));
     const entry: JournalEntry = { event: shown.event, at: time, input, ...(joined ? { joined } : {}) };
-    const forked = !this.atTip || hasScript(this.current);
+    const forked = !this.atTip || hasPendingInputs(this.current);
     if (forked) {
-      const made = this.fork(this.past ?? this.live.clone(), this.nameOf(input, false));
-      if (!made.ok) return made;
+      const forkResult = this.fork(this.past ?? this.live.clone(), this.nameOf(input, false));
+      if (!forkResult.ok) return forkResult;
     }
     this.current.journal.push(entry);
     return ok({ entry, branch: this.current, forked });
@@ -216,28 +227,28 @@ export class Timeline {
 
   // Returns the reason to reject an input, or null. `go-on` is valid only, and is the only valid input, when a violation has stopped the
   // run.
-  private whyNot({ kind }: Input): string | null {
+  private findInputError({ kind }: WorldInput): string | null {
     const violated = this.atTip && this.current.halt === null && this.live.stops(this.current.journal);
     if (kind === 'go-on') return violated ? null : 'No violation stops the run here: there is nothing to go on in spite of.';
     return this.atTip ? this.stopped() : null;
   }
 
   /** Number of user inputs on all branches. */
-  get acts(): number {
+  get userInputCount(): number {
     let acts = 0;
-    for (const b of this.branches.all()) acts += this.actsOf(b);
+    for (const b of this.branches.all()) acts += this.userInputCountOf(b);
     return acts;
   }
 
   /** Number of user inputs on one branch, excluding inherited ones. */
-  actsOf(b: Branch): number {
+  userInputCountOf(b: Branch): number {
     return b.journal.length - b.inherited - (b.parent === null ? this.scripted : 0);
   }
 
   /** Returns the inputs that `undo` would revert: the last applied action, unless it was scripted. */
-  lastAct(): readonly JournalEntry[] {
-    const act = lastActOn(this.current);
-    return act[0] === undefined || this.isScripted(act[0]) ? [] : act;
+  lastAction(): readonly JournalEntry[] {
+    const action = lastActionInputs(this.current);
+    return action[0] === undefined || this.isScripted(action[0]) ? [] : action;
   }
 
   /**
@@ -245,24 +256,24 @@ export class Timeline {
    * with the action is preserved. Displays the point of the action.
    */
   undo(): Result<readonly JournalEntry[]> {
-    const act = this.lastAct();
-    const [first] = act;
-    if (first === undefined) return ok(act);
+    const action = this.lastAction();
+    const [first] = action;
+    if (first === undefined) return ok(action);
     const { current } = this;
     if (current.parent !== null && current.journal[current.inherited] === first && first.event === current.forkEvent) {
       this.switchTo(current.parent.id);
       this.seek(first.event);
-      return ok(act);
+      return ok(action);
     }
-    const made = this.fork(this.momentAt(first.event), this.nameOf(first.input, true));
-    return made.ok ? ok(act) : made;
+    const forkResult = this.fork(this.momentAt(first.event), this.nameOf(first.input, true));
+    return forkResult.ok ? ok(action) : forkResult;
   }
 
   private isScripted(entry: JournalEntry): boolean {
     if (this.scripted === 0) return false;
     const first = this.branches.first();
-    const place = first.journal.indexOf(entry);
-    return place >= 0 && place < this.scripted;
+    const position = first.journal.indexOf(entry);
+    return position >= 0 && position < this.scripted;
   }
 
   // Branches
@@ -270,7 +281,7 @@ export class Timeline {
   /** Makes the branch current, at its tip. */
   switchTo(id: number): Result<null> {
     const target = this.branches.get(id);
-    if (target === undefined) return refuse(`There is no branch ${id}.`);
+    if (target === undefined) return errorResult(`There is no branch ${id}.`);
     this.past = null;
     if (target === this.current) return ok(null);
     const end = this.endOf(target);
@@ -286,14 +297,14 @@ export class Timeline {
   }
 
   /** Deletes a branch and its descendants, and returns their data for undo. Switches to the parent if the current branch is deleted. */
-  prune(id: number): Result<Pruned> {
+  prune(id: number): Result<PrunedBranches> {
     const found = this.branches.prunable(id);
     if (!found.ok) return found;
-    const gone = this.branches.within(found.value);
-    const bookmarks = this.writing.bookmarks().filter((m) => gone.some((b) => b.id === m.branch));
-    const pruned = { branches: gone.map(asWhole), journal: new Map(gone.map((b) => [b.id, ownJournal(b)])), bookmarks };
-    if (gone.includes(this.current)) this.switchTo(found.value.parent!.id);
-    for (const b of gone.reverse()) if (this.branches.get(b.id) === b) this.drop(b);
+    const deleted = this.branches.subtree(found.value);
+    const bookmarks = this.annotations.bookmarks().filter((m) => deleted.some((b) => b.id === m.branch));
+    const pruned = { branches: deleted.map(toReplayableBranch), journal: new Map(deleted.map((b) => [b.id, ownJournal(b)])), bookmarks };
+    if (deleted.includes(this.current)) this.switchTo(found.value.parent!.id);
+    for (const b of deleted.reverse()) if (this.branches.get(b.id) === b) this.drop(b);
     return ok(pruned);
   }
 
@@ -301,16 +312,16 @@ export class Timeline {
   putBookmark(bookmark: Bookmark): Result<Bookmark> {
     const { branch: id, event } = bookmark;
     const branch = this.branches.get(id);
-    if (branch === undefined) return refuse(`There is no branch ${id}.`);
-    if (event > branch.tipEvent) return refuse(`“${branch.name}” has ${branch.tipEvent} events; event ${event} is not among them.`);
-    const owner = leaves(branch, event);
+    if (branch === undefined) return errorResult(`There is no branch ${id}.`);
+    if (event > branch.tipEvent) return errorResult(`“${branch.name}” has ${branch.tipEvent} events; event ${event} is not among them.`);
+    const owner = findForkParent(branch, event);
     const put = { ...bookmark, branch: owner.id, at: this.timeOf(owner, event) };
-    const done = this.writing.put(put);
+    const done = this.annotations.put(put);
     return done.ok ? ok(put) : done;
   }
 
   private timeOf(branch: Branch, event: EventNumber): Micros {
-    const known = this.writing.at(branch.id, event) ?? (branch === this.current && this.shown.event === event ? this.shown : undefined);
+    const known = this.annotations.at(branch.id, event) ?? (branch === this.current && this.shown.event === event ? this.shown : undefined);
     return known?.at ?? this.momentOf(branch, event).at;
   }
 
@@ -318,37 +329,37 @@ export class Timeline {
   run(): Run {
     const all = [...this.branches.all()];
     return {
-      ...this.writing.about(),
+      ...this.annotations.about(),
       header: this.header,
-      branches: all.map(asRunBranch),
+      branches: all.map(toRunBranch),
       journal: new Map(all.map((b) => [b.id, ownJournal(b)])),
       current: this.current.id,
     };
   }
 
   /** Adds a stored branch and moves to its fork, for `restore.ts`. The parent must have reached the fork event. */
-  adopt(as: { readonly id: number; readonly name: string }, parent: Branch, fork: EventNumber, own: readonly JournalEntry[]): void {
+  adopt(identity: { readonly id: number; readonly name: string }, parent: Branch, fork: EventNumber, own: readonly JournalEntry[]): void {
     this.restoring = true;
     this.switchTo(parent.id);
-    this.begin(as, this.momentAt(fork), own);
+    this.begin(identity, this.momentAt(fork), own);
     this.restoring = false;
   }
 
   /** Adds a branch from saved state without switching to it, for `restore.ts`. The root branch already exists and is updated. */
-  know(as: RunBranch, own: readonly JournalEntry[], { facts, keyframe }: KnownBranch): void {
+  addSavedBranch(identity: RunBranch, own: readonly JournalEntry[], { facts, keyframe }: SavedBranchState): void {
     const { event, at, forkAt, halt, violated, digests, bookmarks, seen } = facts;
-    const parent = as.parent === null ? null : this.branches.get(as.parent)!;
-    const branch = parent === null ? this.current : this.branches.add(as, parent, { event: as.forkEvent, at: forkAt }, own);
+    const parent = identity.parent === null ? null : this.branches.get(identity.parent)!;
+    const branch = parent === null ? this.current : this.branches.add(identity, parent, { event: identity.forkEvent, at: forkAt }, own);
     Object.assign(branch, { tipEvent: event, tipAt: at, halt, violated, digests: [...digests] });
-    this.keyframes.recall(branch, [keyframe]);
+    this.keyframes.addPersisted(branch, [keyframe]);
     if (branch === this.current) this.live = keyframe.moment().clone();
-    for (const [place, time] of bookmarks) this.writing.passed(as.id, place, time);
-    this.options.observer?.onKnown?.(branch, seen);
+    for (const [position, time] of bookmarks) this.annotations.resolveTime(identity.id, position, time);
+    this.options.observer?.onBranchRestored?.(branch, seen);
   }
 
   /** Adds earlier persisted keyframes to a restored branch. */
-  recall(branch: Branch, keyframes: readonly Keyframe[]): void {
-    this.keyframes.recall(branch, keyframes);
+  addPersistedKeyframes(branch: Branch, keyframes: readonly Keyframe[]): void {
+    this.keyframes.addPersisted(branch, keyframes);
   }
 
   /** Switches to the tip of a branch during a restore, without dropping or persisting the previous branch. */
@@ -362,15 +373,15 @@ export class Timeline {
 
   // The new branch takes ownership of `moment`.
   private fork(moment: Moment, name: string): Result<null> {
-    const room = this.branches.room();
-    if (!room.ok) return room;
-    this.begin({ name: this.branches.unused(name) }, moment);
+    const capacity = this.branches.checkCapacity();
+    if (!capacity.ok) return capacity;
+    this.begin({ name: this.branches.uniqueName(name) }, moment);
     return ok(null);
   }
 
-  private begin(as: { readonly id?: number; readonly name: string }, moment: Moment, own: readonly JournalEntry[] = []): void {
-    const parent = leaves(this.current, moment.event);
-    const child = this.branches.add(as, parent, moment, own);
+  private begin(identity: { readonly id?: number; readonly name: string }, moment: Moment, own: readonly JournalEntry[] = []): void {
+    const parent = findForkParent(this.current, moment.event);
+    const child = this.branches.add(identity, parent, moment, own);
     this.options.observer?.onFork(child, parent);
     this.leave();
     this.past = null;
@@ -385,19 +396,19 @@ export class Timeline {
     const left = this.current;
     left.end = this.live;
     if (this.restoring) return;
-    if (isEmpty(left) && !this.branches.hasChildren(left)) this.drop(left);
-    else this.options.keep?.(this);
+    if (isEmptyBranch(left) && !this.branches.hasChildren(left)) this.drop(left);
+    else this.options.persist?.(this);
   }
 
   private drop(branch: Branch): void {
     this.keyframes.forget(branch);
-    this.writing.forget(branch.id);
+    this.annotations.forget(branch.id);
     this.branches.drop(branch);
-    this.options.observer?.onGone(branch);
+    this.options.observer?.onBranchDeleted(branch);
   }
 
-  private nameOf(act: Input, without: boolean): string {
-    const name = this.options.nameAct?.(act);
+  private nameOf(action: WorldInput, without: boolean): string {
+    const name = this.options.describeAction?.(action);
     if (name === undefined) return `Branch ${this.branches.next}`;
     return without ? `Without “${name}”` : name;
   }

@@ -84,7 +84,7 @@ export function visitTokens(nodes: readonly TokenNode[], visit: (token: Token) =
 }
 
 /** Appends the link definitions that a fragment uses, after a blank line, so that it can be rendered without its document. */
-export function withDefinitions(fragment: string, references: LinkDefinitions): string {
+export function appendLinkDefinitions(fragment: string, references: LinkDefinitions): string {
   const labels = Array.from(fragment.matchAll(/\[((?:\\.|[^\\[\]]){1,200})\]/g), (m) => parser.utils.normalizeReference(m[1]!));
   const definitions = [...new Set(labels)]
     .filter((label) => Object.hasOwn(references, label))

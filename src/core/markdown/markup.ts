@@ -17,7 +17,7 @@ export const isEmbeddedImage = (url: string): boolean => /^data:image\/(png|jpeg
 export const isVoidElement = ({ tag }: MarkupElement): boolean => tag === 'br' || tag === 'hr' || tag === 'img';
 
 /** Parses block Markdown: prose and replies. */
-export function parseBlocks(markdown: string): readonly MarkupNode[] {
+export function parseBlockMarkdown(markdown: string): readonly MarkupNode[] {
   try {
     return convertAll(parseBlockTokens(markdown));
   } catch (error) {
@@ -27,7 +27,7 @@ export function parseBlocks(markdown: string): readonly MarkupNode[] {
 }
 
 /** Parses inline Markdown: a question, option, task or label. Link definitions may follow after a blank line. */
-export function parseInline(markdown: string): readonly MarkupNode[] {
+export function parseInlineMarkdown(markdown: string): readonly MarkupNode[] {
   const [text = '', ...definitions] = markdown.split('\n\n');
   const references: LinkDefinitions = {};
   for (const definition of definitions) parseBlockTokens(definition, references);
@@ -122,10 +122,10 @@ export const withoutLinks = (nodes: readonly MarkupNode[]): readonly MarkupNode[
   });
 
 /** Inline Markdown as one line of plain text. */
-export const plainText = (markdown: string): string => textOf(parseInline(markdown)).replaceAll('\n', ' ');
+export const inlineToPlainText = (markdown: string): string => textOf(parseInlineMarkdown(markdown)).replaceAll('\n', ' ');
 
 /** Block Markdown as plain text, with a line for each paragraph, list item and table row. */
-export const plainBlocks = (markdown: string): string => textOf(parseBlocks(markdown));
+export const blocksToPlainText = (markdown: string): string => textOf(parseBlockMarkdown(markdown));
 
 const BLOCK_TAGS: readonly MarkupElement['tag'][] = ['p', 'ul', 'ol', 'pre', 'blockquote', 'table', 'tbody', 'tr', 'h3', 'h4', 'hr'];
 const isBlock = (node: MarkupNode | undefined): boolean => typeof node === 'object' && BLOCK_TAGS.includes(node.tag);

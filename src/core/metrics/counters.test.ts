@@ -1,12 +1,12 @@
-// `Meter`, `RunCounters` and `Trend` must agree. A Reject counts in the phase of the message it rejects, and each command counts once.
+// `RunMeter`, `RunCounters` and `TrendCollector` must agree. A Reject counts in the phase of the message it rejects, and each command counts once.
 import { describe, expect, it } from 'vitest';
-import { DEFAULT_CONFIG, type Config } from '../sim/config.ts';
-import { Meter } from './meter.ts';
+import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
+import { RunMeter } from './meter.ts';
 import { makeWorld } from '../sim/world.ts';
-import { count, makeCounters } from './counters.ts';
-import { Trend } from './trend.ts';
+import { countEvent, makeCounters } from './counters.ts';
+import { TrendCollector } from './trend.ts';
 
-const WORLDS: readonly (readonly [string, Partial<Config>])[] = [
+const WORLDS: readonly (readonly [string, Partial<WorldConfig>])[] = [
   ['time-outs that are too short', { electionTimeoutMicros: 30_000 }],
   ['Basic Paxos under load', { election: 'basic', clients: 16, thinkMicros: 0 }],
   ['a network that loses and repeats', { lossPpm: 100_000, duplicatePpm: 100_000, clients: 8 }],
@@ -15,14 +15,14 @@ const WORLDS: readonly (readonly [string, Partial<Config>])[] = [
 describe('messages and commands', () => {
   it.each(WORLDS)('are counted the same by all counters: %s', (_, change) => {
     const world = makeWorld({ config: { ...DEFAULT_CONFIG, ...change } });
-    const [meter, counters, trend] = [new Meter(), makeCounters(), new Trend()];
+    const [meter, counters, trend] = [new RunMeter(), makeCounters(), new TrendCollector()];
     const rejects = { Prepare: 0, Accept: 0 };
     const others = { phase1: 0, phase2: 0 };
     const done = new Set<string>();
     while (world.now < 5_000_000) {
       const record = world.step()!;
       meter.observe(record);
-      count(counters, record);
+      countEvent(counters, record);
       trend.observe(record, world);
       for (const n of record.notes)
         if (n.kind === 'apply') for (const r of n.results) if (!r.repeated) done.add(`${r.session}#${r.sequence}`);
@@ -40,7 +40,7 @@ describe('messages and commands', () => {
     const { phase1, phase2 } = meter.messages;
     expect([counters.phase1, counters.phase2]).toEqual([phase1, phase2]);
     expect([phase1, phase2]).toEqual([others.phase1 + rejects.Prepare, others.phase2 + rejects.Accept]);
-    const { bins } = trend.seen();
+    const { bins } = trend.series();
     expect(bins.reduce((sum, b) => sum + b.phase1, 0)).toBe(phase1);
     expect(bins.reduce((sum, b) => sum + b.phase2, 0)).toBe(phase2);
     expect(counters.messages).toBe(Object.values(meter.messages).reduce((a, b) => a + b, 0));

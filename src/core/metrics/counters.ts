@@ -1,22 +1,22 @@
 // Cumulative run statistics, updated per event and stored in every keyframe. Recent replies are also sampled, so that the displayed metrics
 // react quickly to setting changes.
 import { isClient, type Micros, type Slot } from '../../base/units.ts';
-import type { Note } from '../../protocols/paxos/algorithm/effects.ts';
+import type { NodeNote } from '../../protocols/paxos/algorithm/effects.ts';
 import type { ReadMode } from '../../protocols/paxos/algorithm/messages.ts';
 import type { WorldNote, AnyMessage } from '../sim/events.ts';
-import { classOf, type MessageClass } from './message-class.ts';
-import { newIn } from './meter.ts';
+import { classifyFlight, type MessageClass } from './message-class.ts';
+import { countNewCommands } from './meter.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
-import type { CommonRecord } from '../sim/reader.ts';
-import { NOTHING_BESIDE, withCopies, withDelivery, withNote, withRead, type Beside } from './take-over.ts';
+import type { NormalizedRecord } from '../sim/reader.ts';
+import { EMPTY_PROTOCOL_STATS, addCatchUpStats, addDeliveryStats, addNoteStats, addReadStats, type ProtocolStats } from './take-over.ts';
 
 /** Number of recent reply samples retained. */
-export const MAX_ANSWERS = 256;
+export const MAX_REPLY_SAMPLES = 256;
 /** Minimum number of reply samples needed for meaningful metrics. */
-export const LEAST_ANSWERS = 8;
+export const MIN_REPLY_SAMPLES = 8;
 
 /** A client reply, with the counter values at the time it arrived. Immutable. */
-export interface Answer {
+export interface ReplySample {
   readonly at: Micros;
   readonly afterMicros: Micros;
   /** The read mode, or null for a write. */
@@ -31,7 +31,7 @@ export interface Answer {
 }
 
 /** Cumulative statistics of a run. Mutable; copy with `cloneCounters`. */
-export interface Counters {
+export interface RunCounters {
   /** All messages sent over the network, including duplicates. */
   messages: number;
   /** Messages per phase: Prepares or Accepts and their replies, including Rejects. */
@@ -56,15 +56,15 @@ export interface Counters {
   drainingSince: Micros | null;
   pauseMicros: Micros | null;
   /** The most recent replies since the last setting change. */
-  answers: Answer[];
+  answers: ReplySample[];
   /** Replies from before the last setting change, for comparison. `changedAt` is the time of that change. */
-  before: readonly Answer[];
+  before: readonly ReplySample[];
   changedAt: Micros;
   /** Statistics for comparing Multi-Paxos with Raft: the last takeover, gaps and repairs. */
-  beside: Beside;
+  beside: ProtocolStats;
 }
 
-export const makeCounters = (): Counters => ({
+export const makeCounters = (): RunCounters => ({
   messages: 0,
   phase1: 0,
   phase2: 0,
@@ -80,43 +80,44 @@ export const makeCounters = (): Counters => ({
   answers: [],
   before: [],
   changedAt: 0,
-  beside: NOTHING_BESIDE,
+  beside: EMPTY_PROTOCOL_STATS,
 });
-export const cloneCounters = (c: Counters): Counters => ({ ...c, answers: c.answers.slice() });
+export const cloneCounters = (c: RunCounters): RunCounters => ({ ...c, answers: c.answers.slice() });
 
 /** Updates the counters for one event. This is a hot path, so each message and note is visited once. */
-export function count(c: Counters, record: CommonRecord): void {
+export function countEvent(c: RunCounters, record: NormalizedRecord): void {
   const { happening: h, sent, notes, actor } = record;
   if (sent.length > 0) countSent(c, record);
-  if (c.beside.candidacies.length > 0) c.beside = withDelivery(c.beside, record);
+  if (c.beside.candidacies.length > 0) c.beside = addDeliveryStats(c.beside, record);
   for (let i = 0; i < notes.length; i++) countNote(c, notes[i]!, record);
-  if (isClient(actor)) for (const n of record.worldNotes) if (n.kind === 'answered') countAnswer(c, record.at, n);
+  if (isClient(actor)) for (const n of record.worldNotes) if (n.kind === 'answered') countReply(c, record.at, n);
   // Only inputs have a null cause.
-  if (record.cause === null && h.kind === 'input' && (h.input.kind === 'set' || h.input.kind === 'set-node-sync')) beginAnew(c, record.at);
+  if (record.cause === null && h.kind === 'input' && (h.input.kind === 'set' || h.input.kind === 'set-node-sync'))
+    resetSamples(c, record.at);
 }
 
-function countSent(c: Counters, record: CommonRecord): void {
+function countSent(c: RunCounters, record: NormalizedRecord): void {
   let last: AnyMessage | null = null;
   let name: MessageClass | null = null;
   for (const f of record.sent) {
     if (f.from === f.to) continue;
     // Classify a broadcast message only once.
-    if (f.message !== last) name = classOf(f, record);
+    if (f.message !== last) name = classifyFlight(f, record);
     last = f.message;
     if (name !== null) c.messages++;
     if (name === 'phase2') c.phase2++;
     else if (name === 'phase1') c.phase1++;
-    else if (name === 'learning' && last.type === 'CatchUpReply') c.beside = withCopies(c.beside, last);
+    else if (name === 'learning' && last.type === 'CatchUpReply') c.beside = addCatchUpStats(c.beside, last);
   }
 }
 
-function countNote(c: Counters, n: Note, record: CommonRecord): void {
+function countNote(c: RunCounters, n: NodeNote, record: NormalizedRecord): void {
   switch (n.kind) {
     case 'vote':
     case 'count':
       return;
     case 'apply':
-      if (n.slot > c.appliedUpTo) c.commands += newIn(n.results);
+      if (n.slot > c.appliedUpTo) c.commands += countNewCommands(n.results);
       c.appliedUpTo = Math.max(c.appliedUpTo, n.slot);
       return;
     case 'chosen':
@@ -136,12 +137,12 @@ function countNote(c: Counters, n: Note, record: CommonRecord): void {
     case 'membership':
       countPause(c, record.at, n.stage);
   }
-  c.beside = withNote(c.beside, n, record, c.phase1);
+  c.beside = addNoteStats(c.beside, n, record, c.phase1);
 }
 
 // Resets the reply samples after a setting change. If only a few replies arrived since the previous change, they are discarded.
-function beginAnew(c: Counters, at: Micros): void {
-  if (c.answers.length >= LEAST_ANSWERS) {
+function resetSamples(c: RunCounters, at: Micros): void {
+  if (c.answers.length >= MIN_REPLY_SAMPLES) {
     c.before = c.answers;
     c.changedAt = at;
   }
@@ -149,7 +150,7 @@ function beginAnew(c: Counters, at: Micros): void {
 }
 
 // Measures how long a stop-the-world reconfiguration blocks requests. An alpha-window change has no pause.
-function countPause(c: Counters, at: Micros, stage: Extract<Note, { kind: 'membership' }>['stage']): void {
+function countPause(c: RunCounters, at: Micros, stage: Extract<NodeNote, { kind: 'membership' }>['stage']): void {
   if (stage === 'draining') c.drainingSince = at;
   else if (stage === 'proposed' && c.drainingSince === null) c.pauseMicros = 0;
   else if (stage === 'resumed' && c.drainingSince !== null) {
@@ -158,12 +159,12 @@ function countPause(c: Counters, at: Micros, stage: Extract<Note, { kind: 'membe
   }
 }
 
-function countAnswer(c: Counters, at: Micros, n: Extract<WorldNote<AnyProtocol>, { kind: 'answered' }>): void {
+function countReply(c: RunCounters, at: Micros, n: Extract<WorldNote<AnyProtocol>, { kind: 'answered' }>): void {
   const { afterMicros, behind } = n;
   const { phase1, phase2, phase1Rounds, phase2Rounds, commands } = c;
   c.acknowledged++;
   const read = n.operation.op === 'get' ? n.mode : null;
-  if (read !== null) c.beside = withRead(c.beside, read);
+  if (read !== null) c.beside = addReadStats(c.beside, read);
   c.answers.push({ at, afterMicros, read, behind, phase1, phase2, phase1Rounds, phase2Rounds, commands });
-  if (c.answers.length > MAX_ANSWERS) c.answers.shift();
+  if (c.answers.length > MAX_REPLY_SAMPLES) c.answers.shift();
 }

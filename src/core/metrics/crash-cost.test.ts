@@ -1,25 +1,25 @@
 // Compares the predicted cost of a power failure with the actual loss.
 import { describe, expect, test } from 'vitest';
-import { DEFAULT_CONFIG, type Config } from '../sim/config.ts';
+import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import { makeWorld, type World } from '../sim/world.ts';
-import { crashCost } from './crash-cost.ts';
+import { estimateCrashCost } from './crash-cost.ts';
 
-const LOADED: Config = { ...DEFAULT_CONFIG, clients: 8, thinkMicros: 0, checkpointEvery: 0, readPercent: 0 };
+const LOADED: WorldConfig = { ...DEFAULT_CONFIG, clients: 8, thinkMicros: 0, checkpointEvery: 0, readPercent: 0 };
 
 /** Cuts the power and counts the answered commands that are on no disk. */
-function goneAfter(world: World, answered: readonly string[]): number {
+function countLostCommands(world: World, answered: readonly string[]): number {
   world.apply({ kind: 'power-failure' }, world.now);
-  const kept = new Set<string>();
+  const surviving = new Set<string>();
   for (const n of world.nodes)
     for (let i = 0; i < n.disk.rows.length; i++) {
       const { record } = n.disk.rows.get(i)!;
       if (record.type === 'vote' && record.entry.type === 'commands')
-        for (const c of record.entry.commands) kept.add(`${c.session}#${c.sequence}`);
+        for (const c of record.entry.commands) surviving.add(`${c.session}#${c.sequence}`);
     }
-  return answered.filter((a) => !kept.has(a)).length;
+  return answered.filter((a) => !surviving.has(a)).length;
 }
 
-function run(config: Config, events: number): { readonly world: World; readonly answered: readonly string[] } {
+function run(config: WorldConfig, events: number): { readonly world: World; readonly answered: readonly string[] } {
   const world = makeWorld({ config });
   const answered: string[] = [];
   for (let i = 0; i < events; i++)
@@ -32,7 +32,7 @@ describe('the predicted cost of a power failure', () => {
     let unacknowledged = 0;
     for (let events = 500; events < 700; events += 7) {
       const { world } = run(LOADED, events);
-      const cost = crashCost(world);
+      const cost = estimateCrashCost(world);
       expect(cost.acknowledged).toBe(0);
       unacknowledged += cost.unacknowledged;
     }
@@ -40,13 +40,13 @@ describe('the predicted cost of a power failure', () => {
   });
 
   test('matches the actual loss when replies are sent early', () => {
-    let most = 0;
+    let maxLost = 0;
     for (let events = 600; events < 2_600; events += 200) {
       const { world, answered } = run({ ...LOADED, syncPolicy: 'background', groupMicros: 200_000, syncMicros: 5_000 }, events);
-      const { acknowledged } = crashCost(world);
-      expect(goneAfter(world, answered)).toBe(acknowledged);
-      most = Math.max(most, acknowledged);
+      const { acknowledged } = estimateCrashCost(world);
+      expect(countLostCommands(world, answered)).toBe(acknowledged);
+      maxLost = Math.max(maxLost, acknowledged);
     }
-    expect(most).toBeGreaterThan(0);
+    expect(maxLost).toBeGreaterThan(0);
   });
 });

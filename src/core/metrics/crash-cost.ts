@@ -4,8 +4,8 @@
 import type { Slot } from '../../base/units.ts';
 import type { Command, Entry } from '../../protocols/common/entry.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
-import { readerOf, type Reader } from '../sim/reader.ts';
-import type { AnyNode } from '../sim/sim-node.ts';
+import { protocolReaderOf, type ProtocolReader } from '../sim/reader.ts';
+import type { AnySimNode } from '../sim/sim-node.ts';
 import type { AnyWorld } from '../sim/world.ts';
 
 /** Counts of commands that would be missing from every disk. */
@@ -16,18 +16,18 @@ export interface CrashCost {
 }
 
 /** Maximum unsynced rows inspected per disk, oldest first. */
-const MAX_ROWS = 4096;
+const MAX_UNSYNCED_ROWS = 4096;
 /** Number of recent durable rows inspected when memory is inconclusive. Cached votes are recent, so their durable copies are too. */
-const LOOK_BACK = 256;
-const NOTHING: CrashCost = { acknowledged: 0, unacknowledged: 0 };
+const MAX_LOOKBACK_ROWS = 256;
+const NO_COST: CrashCost = { acknowledged: 0, unacknowledged: 0 };
 
-const nameOf = (c: Command): string => `${c.session}#${c.sequence}`;
+const commandKey = (c: Command): string => `${c.session}#${c.sequence}`;
 
-export function crashCost(world: AnyWorld): CrashCost {
+export function estimateCrashCost(world: AnyWorld): CrashCost {
   const cached = new Map<Slot, Map<string, Command>>();
-  const inCache = world.nodes.map((n) => cachedVotes(world, n, cached));
-  if (cached.size === 0) return NOTHING;
-  for (const [i, n] of world.nodes.entries()) forgetDurable(readerOf(world), n, inCache[i]!, cached);
+  const inCache = world.nodes.map((n) => collectCachedVotes(world, n, cached));
+  if (cached.size === 0) return NO_COST;
+  for (const [i, n] of world.nodes.entries()) excludeDurable(protocolReaderOf(world), n, inCache[i]!, cached);
   const answered = answeredUpTo(world);
   const cost = { acknowledged: 0, unacknowledged: 0 };
   for (const commands of cached.values())
@@ -37,16 +37,16 @@ export function crashCost(world: AnyWorld): CrashCost {
 
 // D3: adds the commands of the node's unsynced votes to `cached` and returns their slots. D6: truncated slots are skipped, because a
 // durable checkpoint covers them.
-function cachedVotes(world: AnyWorld, n: AnyNode, cached: Map<Slot, Map<string, Command>>): ReadonlySet<Slot> {
+function collectCachedVotes(world: AnyWorld, n: AnySimNode, cached: Map<Slot, Map<string, Command>>): ReadonlySet<Slot> {
   const { rows, durable } = n.disk;
   const slots = new Set<Slot>();
-  for (let i = durable; i < Math.min(rows.length, durable + MAX_ROWS); i++) {
-    const record = readerOf(world).voteIn(rows.get(i)!.record);
+  for (let i = durable; i < Math.min(rows.length, durable + MAX_UNSYNCED_ROWS); i++) {
+    const record = protocolReaderOf(world).voteIn(rows.get(i)!.record);
     if (record === null || record.entry.type !== 'commands') continue;
     if (world.nodes.some((other) => record.slot <= other.node.log.floor)) continue;
     slots.add(record.slot);
     const commands = cached.get(record.slot) ?? new Map<string, Command>();
-    for (const c of record.entry.commands) commands.set(nameOf(c), c);
+    for (const c of record.entry.commands) commands.set(commandKey(c), c);
     cached.set(record.slot, commands);
   }
   return slots;
@@ -54,23 +54,28 @@ function cachedVotes(world: AnyWorld, n: AnyNode, cached: Map<Slot, Map<string, 
 
 // Removes commands that are durable on this node. A running node's last vote in a slot is durable unless it is in the cache. In other
 // cases, the disk rows are read.
-function forgetDurable(read: Reader<AnyProtocol>, n: AnyNode, inCache: ReadonlySet<Slot>, cached: Map<Slot, Map<string, Command>>): void {
+function excludeDurable(
+  read: ProtocolReader<AnyProtocol>,
+  n: AnySimNode,
+  inCache: ReadonlySet<Slot>,
+  cached: Map<Slot, Map<string, Command>>,
+): void {
   if (n.status !== 'crashed')
     for (const [slot, commands] of cached) {
       const vote = inCache.has(slot) ? undefined : read.vote(n.node, slot);
-      if (vote !== undefined) forget(vote.entry, commands);
+      if (vote !== undefined) excludeEntry(vote.entry, commands);
     }
   if (n.status !== 'crashed' && inCache.size === 0) return;
   const { rows, durable } = n.disk;
-  for (let i = durable - 1; i >= Math.max(0, durable - LOOK_BACK); i--) {
+  for (let i = durable - 1; i >= Math.max(0, durable - MAX_LOOKBACK_ROWS); i--) {
     const { record, flaw } = rows.get(i)!;
     const vote = flaw === undefined ? read.voteIn(record) : null;
-    if (vote !== null && cached.has(vote.slot)) forget(vote.entry, cached.get(vote.slot)!);
+    if (vote !== null && cached.has(vote.slot)) excludeEntry(vote.entry, cached.get(vote.slot)!);
   }
 }
 
-function forget(entry: Entry, commands: Map<string, Command>): void {
-  if (entry.type === 'commands') for (const c of entry.commands) commands.delete(nameOf(c));
+function excludeEntry(entry: Entry, commands: Map<string, Command>): void {
+  if (entry.type === 'commands') for (const c of entry.commands) commands.delete(commandKey(c));
 }
 
 // S1: a session's requests are answered in order.

@@ -3,9 +3,9 @@
 import { percentileOf } from '../../base/percentile.ts';
 import type { Micros } from '../../base/units.ts';
 import type { ReadMode } from '../../protocols/paxos/algorithm/messages.ts';
-import { LEAST_ANSWERS, type Answer } from './counters.ts';
+import { MIN_REPLY_SAMPLES, type ReplySample } from './counters.ts';
 
-export interface ReadFigures {
+export interface ReadMetrics {
   readonly mode: ReadMode;
   readonly answers: number;
   readonly p50Micros: Micros;
@@ -13,7 +13,7 @@ export interface ReadFigures {
   readonly behind: number;
 }
 
-export interface Figures {
+export interface RecentMetrics {
   /** Number of replies in the sample. `spanMicros` is the time that they cover. */
   readonly answers: number;
   readonly spanMicros: Micros;
@@ -26,16 +26,16 @@ export interface Figures {
   readonly phase1Rounds: number;
   readonly phase2Rounds: number;
   readonly commands: number;
-  readonly reads: readonly ReadFigures[];
+  readonly reads: readonly ReadMetrics[];
 }
 
 /** Returns null if too few replies have arrived since the last setting change. The span ends at `now`, so idle time lowers the rate. */
-export function figuresOf(counters: { readonly answers: readonly Answer[] }, now: Micros): Figures | null {
+export function computeRecentMetrics(counters: { readonly answers: readonly ReplySample[] }, now: Micros): RecentMetrics | null {
   const { answers } = counters;
   const [first, last] = [answers[0], answers.at(-1)];
-  if (first === undefined || last === undefined || answers.length < LEAST_ANSWERS || now <= first.at) return null;
+  if (first === undefined || last === undefined || answers.length < MIN_REPLY_SAMPLES || now <= first.at) return null;
   const spanMicros = now - first.at;
-  const latencies = sorted(answers);
+  const latencies = sortedLatencies(answers);
   return {
     answers: answers.length,
     spanMicros,
@@ -47,24 +47,24 @@ export function figuresOf(counters: { readonly answers: readonly Answer[] }, now
     phase1Rounds: last.phase1Rounds - first.phase1Rounds,
     phase2Rounds: last.phase2Rounds - first.phase2Rounds,
     commands: last.commands - first.commands,
-    reads: readFigures(answers),
+    reads: computeReadMetrics(answers),
   };
 }
 
-function readFigures(answers: readonly Answer[]): ReadFigures[] {
-  const byMode = new Map<ReadMode, Answer[]>();
+function computeReadMetrics(answers: readonly ReplySample[]): ReadMetrics[] {
+  const byMode = new Map<ReadMode, ReplySample[]>();
   for (const a of answers) {
     if (a.read === null) continue;
-    const same = byMode.get(a.read);
-    if (same === undefined) byMode.set(a.read, [a]);
-    else same.push(a);
+    const samples = byMode.get(a.read);
+    if (samples === undefined) byMode.set(a.read, [a]);
+    else samples.push(a);
   }
-  return [...byMode].map(([mode, same]) => ({
+  return [...byMode].map(([mode, samples]) => ({
     mode,
-    answers: same.length,
-    p50Micros: percentileOf(sorted(same), 50)!,
-    behind: Math.max(...same.map((a) => a.behind)),
+    answers: samples.length,
+    p50Micros: percentileOf(sortedLatencies(samples), 50)!,
+    behind: Math.max(...samples.map((a) => a.behind)),
   }));
 }
 
-const sorted = (answers: readonly Answer[]): Micros[] => answers.map((a) => a.afterMicros).sort((a, b) => a - b);
+const sortedLatencies = (answers: readonly ReplySample[]): Micros[] => answers.map((a) => a.afterMicros).sort((a, b) => a - b);

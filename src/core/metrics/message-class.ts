@@ -1,11 +1,11 @@
 // The part of the protocol that a message is counted under.
-import type { AnyFlight, AnyRecord } from '../sim/events.ts';
+import type { AnyFlight, AnyEventRecord } from '../sim/events.ts';
 import type { MessageKind } from '../sim/messages/spec.ts';
-import { kindOf } from '../sim/messages/table.ts';
+import { messageKindOf } from '../sim/messages/table.ts';
 
 export type MessageClass = 'phase1' | 'phase2' | 'client' | 'learning' | 'heartbeat';
 
-const CLASSES: Readonly<Record<MessageKind, MessageClass>> = {
+const CLASS_BY_KIND: Readonly<Record<MessageKind, MessageClass>> = {
   phase1: 'phase1',
   phase2: 'phase2',
   heartbeat: 'heartbeat',
@@ -20,9 +20,9 @@ const CLASSES: Readonly<Record<MessageKind, MessageClass>> = {
  * Returns null unless this event sent the flight over the network. Reject and Members replies take the class of the message that they
  * answer (A1, A3, A4, A5).
  */
-export function classOf(f: AnyFlight, { number, happening }: AnyRecord): MessageClass | null {
+export function classifyFlight(f: AnyFlight, { number, happening }: AnyEventRecord): MessageClass | null {
   if (f.from === f.to || f.sentBy !== number) return null;
   const { type } = f.message;
-  const answers = (type === 'Reject' || type === 'Members') && happening.kind === 'deliver';
-  return CLASSES[kindOf(answers ? happening.flight.message : f.message)];
+  const isReply = (type === 'Reject' || type === 'Members') && happening.kind === 'deliver';
+  return CLASS_BY_KIND[messageKindOf(isReply ? happening.flight.message : f.message)];
 }

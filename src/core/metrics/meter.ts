@@ -2,16 +2,16 @@
 import { percentileOf } from '../../base/percentile.ts';
 import type { Micros, Slot } from '../../base/units.ts';
 import type { AppliedResult } from '../../protocols/paxos/algorithm/effects.ts';
-import type { AnyRecord } from '../sim/events.ts';
-import { classOf, type MessageClass } from './message-class.ts';
+import type { AnyEventRecord } from '../sim/events.ts';
+import { classifyFlight, type MessageClass } from './message-class.ts';
 
 const MAX_LATENCIES = 65_536;
 
 /** Counts the results that are not duplicates (S2). */
-export const newIn = (results: readonly AppliedResult[]): number => results.reduce((n, r) => n + (r.repeated ? 0 : 1), 0);
+export const countNewCommands = (results: readonly AppliedResult[]): number => results.reduce((n, r) => n + (r.repeated ? 0 : 1), 0);
 
 /** Metrics since the meter was created or `reset`. */
-export class Meter {
+export class RunMeter {
   /** Messages sent over the network, by class. */
   messages: Record<MessageClass, number> = { phase1: 0, phase2: 0, client: 0, learning: 0, heartbeat: 0 };
   /** Requests answered, including reads that bypassed the log. */
@@ -26,11 +26,11 @@ export class Meter {
   private since: Micros | null = null;
   private until: Micros = 0;
 
-  observe(r: AnyRecord): void {
+  observe(r: AnyEventRecord): void {
     this.since ??= r.at;
     this.until = r.at;
     for (const f of r.sent) {
-      const name = classOf(f, r);
+      const name = classifyFlight(f, r);
       if (name !== null) this.messages[name]++;
     }
     for (const n of r.notes)
@@ -38,9 +38,9 @@ export class Meter {
       else if (n.kind === 'candidate' || (n.kind === 'start-election' && !n.pre)) this.candidacies++;
       else if (n.kind === 'apply' && n.slot > this.appliedUpTo) {
         this.appliedUpTo = n.slot;
-        this.commands += newIn(n.results);
+        this.commands += countNewCommands(n.results);
       }
-    for (const n of r.worldNotes) if (n.kind === 'answered') this.noteAnswer(n.afterMicros);
+    for (const n of r.worldNotes) if (n.kind === 'answered') this.recordLatency(n.afterMicros);
   }
 
   /** Answered commands per second of virtual time, between the first and last observed events. */
@@ -67,11 +67,11 @@ export class Meter {
   /** Resets the counters. Keeps the applied index, so that slots are not counted again when other nodes apply them. */
   reset(): void {
     const { appliedUpTo } = this;
-    Object.assign(this, new Meter());
+    Object.assign(this, new RunMeter());
     this.appliedUpTo = appliedUpTo;
   }
 
-  private noteAnswer(after: Micros): void {
+  private recordLatency(after: Micros): void {
     this.answered++;
     if (this.latencies.length >= MAX_LATENCIES) this.latencies.splice(0, MAX_LATENCIES >> 1);
     this.latencies.push(after);

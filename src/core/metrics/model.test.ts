@@ -1,22 +1,22 @@
 // Compares the analytic model with measurements from the simulator.
 import { describe, expect, it } from 'vitest';
-import { DEFAULT_CONFIG, type Config } from '../sim/config.ts';
-import { foresee, predict } from './model.ts';
-import { measureValue, type SweepPoint } from '../../features/sweep/model/sweep.ts';
+import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
+import { predictSteadyLoad, predictCapacity } from './model.ts';
+import { measureSweepPoint, type SweepPoint } from '../../features/sweep/model/sweep.ts';
 
 const BUSY = { clients: 16, thinkMicros: 0 };
 const QUICK = { ...BUSY, delayMicros: 1_000, jitterMicros: 0 };
 
-function measured(change: Partial<Config>): SweepPoint {
-  const base = { ...DEFAULT_CONFIG, ...change };
-  const work = measureValue({ base, field: 'nodes', values: [], warmUpMicros: 1_000_000, spanMicros: 4_000_000 }, base.nodes);
+function measure(overrides: Partial<WorldConfig>): SweepPoint {
+  const base = { ...DEFAULT_CONFIG, ...overrides };
+  const work = measureSweepPoint({ base, field: 'nodes', values: [], warmUpMicros: 1_000_000, spanMicros: 4_000_000 }, base.nodes);
   for (;;) {
-    const piece = work.next();
-    if (piece.done === true) return piece.value;
+    const chunk = work.next();
+    if (chunk.done === true) return chunk.value;
   }
 }
 
-const NEAR: readonly (readonly [string, Partial<Config>])[] = [
+const PREDICTABLE_CASES: readonly (readonly [string, Partial<WorldConfig>])[] = [
   ['the default world', {}],
   ['under load', BUSY],
   ['one node', { ...BUSY, nodes: 1, syncMicros: 8_000 }],
@@ -37,28 +37,28 @@ const NEAR: readonly (readonly [string, Partial<Config>])[] = [
 ];
 
 describe('the model', () => {
-  it.each(NEAR)('is close to the measurement: %s', { tags: ['slow'] }, (_, change) => {
-    const { model, perSecond, p50Micros, phase1, phase2 } = measured(change);
-    const off = (found: number | null, foreseen: number | null): number => Math.abs(found! / foreseen! - 1);
-    expect(off(perSecond, model.perSecond), `${perSecond} a second, by the model ${model.perSecond}`).toBeLessThan(0.12);
-    expect(off(p50Micros, model.latencyMicros), `${p50Micros} µs, by the model ${model.latencyMicros}`).toBeLessThan(0.15);
+  it.each(PREDICTABLE_CASES)('is close to the measurement: %s', { tags: ['slow'] }, (_, overrides) => {
+    const { model, perSecond, p50Micros, phase1, phase2 } = measure(overrides);
+    const relativeError = (actual: number | null, predicted: number | null): number => Math.abs(actual! / predicted! - 1);
+    expect(relativeError(perSecond, model.perSecond), `${perSecond} a second, by the model ${model.perSecond}`).toBeLessThan(0.12);
+    expect(relativeError(p50Micros, model.latencyMicros), `${p50Micros} µs, by the model ${model.latencyMicros}`).toBeLessThan(0.15);
     expect(phase1! - model.phase1!).toBeLessThan(0.8);
     if (model.phase2 !== null) expect(Math.abs(phase2! - model.phase2)).toBeLessThan(0.8);
   });
 
   it('makes no prediction when retries amplify: Basic Paxos under load, or a link saturated by Accepts', () => {
-    const silent = { phase1: null, phase2: null, perSecond: null, latencyMicros: null };
-    for (const change of [{ ...BUSY, election: 'basic' } as const, { ...BUSY, bandwidthKibPerSecond: 5 }])
-      expect(measured(change).model).toEqual(silent);
+    const noPrediction = { phase1: null, phase2: null, perSecond: null, latencyMicros: null };
+    for (const overrides of [{ ...BUSY, election: 'basic' } as const, { ...BUSY, bandwidthKibPerSecond: 5 }])
+      expect(measure(overrides).model).toEqual(noPrediction);
   });
 
   it('makes no prediction for unsupported features', () => {
-    for (const change of [{ protocol: 'raft' } as const, { thrifty: true }, { quorum1: 4, quorum2: 2 }])
-      expect(foresee({ ...DEFAULT_CONFIG, ...change })).toMatchObject({ phase2: null, perSecond: null });
+    for (const overrides of [{ protocol: 'raft' } as const, { thrifty: true }, { quorum1: 4, quorum2: 2 }])
+      expect(predictSteadyLoad({ ...DEFAULT_CONFIG, ...overrides })).toMatchObject({ phase2: null, perSecond: null });
   });
 
   it('predicts that the leader’s network card saturates sooner with more nodes', () => {
-    const full = (nodes: number): number => predict({ ...DEFAULT_CONFIG, nodes, cardKibPerSecond: 100, window: 64 }).fullPerSecond;
+    const full = (nodes: number): number => predictCapacity({ ...DEFAULT_CONFIG, nodes, cardKibPerSecond: 100, window: 64 }).fullPerSecond;
     expect(full(3) / full(9)).toBeGreaterThan(3);
   });
 });

@@ -1,14 +1,14 @@
 // Statistics for the "Rules that differ" table, which compares Multi-Paxos with Raft. Values are immutable so that keyframes can share
 // them.
 import type { Micros, NodeId, Slot } from '../../base/units.ts';
-import { compareBallots, printBallot, sameBallot, type Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
-import type { Note } from '../../protocols/paxos/algorithm/effects.ts';
+import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
+import type { NodeNote } from '../../protocols/paxos/algorithm/effects.ts';
 import type { PromiseMessage, ReadMode } from '../../protocols/paxos/algorithm/messages.ts';
-import type { CommonRecord } from '../sim/reader.ts';
+import type { NormalizedRecord } from '../sim/reader.ts';
 import { messageBytes } from '../sim/sizes.ts';
 
 /** Statistics of the most recent successful election. */
-export interface TakeOver {
+export interface TakeoverStats {
   readonly node: NodeId;
   readonly ballot: string;
   /** Duration of the candidacy. */
@@ -42,8 +42,8 @@ interface Candidacy {
   readonly promises: readonly (readonly [NodeId, PromiseMessage])[];
 }
 
-export interface Beside {
-  readonly takeOver: TakeOver | null;
+export interface ProtocolStats {
+  readonly takeOver: TakeoverStats | null;
   /** The latest unsuccessful or pending candidacy of each node. */
   readonly candidacies: readonly Candidacy[];
   /** Number of slots that a leader saw chosen while a lower slot was not. */
@@ -58,7 +58,7 @@ export interface Beside {
   readonly reads: Readonly<Partial<Record<ReadMode, number>>>;
 }
 
-export const NOTHING_BESIDE: Beside = {
+export const EMPTY_PROTOCOL_STATS: ProtocolStats = {
   takeOver: null,
   candidacies: [],
   aboveHole: 0,
@@ -71,24 +71,30 @@ export const NOTHING_BESIDE: Beside = {
   reads: {},
 };
 
-export const withDelivery = (b: Beside, { happening: h, actor }: CommonRecord): Beside =>
-  h.kind === 'deliver' && h.flight.message.type === 'Promise' ? withPromise(b, actor, h.flight.from, h.flight.message) : b;
+export const addDeliveryStats = (b: ProtocolStats, { happening: h, actor }: NormalizedRecord): ProtocolStats =>
+  h.kind === 'deliver' && h.flight.message.type === 'Promise' ? addPromiseStats(b, actor, h.flight.from, h.flight.message) : b;
 
-export const withRead = (b: Beside, mode: ReadMode): Beside => ({ ...b, reads: { ...b.reads, [mode]: (b.reads[mode] ?? 0) + 1 } });
+export const addReadStats = (b: ProtocolStats, mode: ReadMode): ProtocolStats => ({
+  ...b,
+  reads: { ...b.reads, [mode]: (b.reads[mode] ?? 0) + 1 },
+});
 
-function withPromise(b: Beside, to: NodeId, from: NodeId, m: PromiseMessage): Beside {
+function addPromiseStats(b: ProtocolStats, to: NodeId, from: NodeId, m: PromiseMessage): ProtocolStats {
   const s = b.candidacies.find((x) => x.node === to && sameBallot(x.ballot, m.ballot));
   if (s === undefined || s.promises.some(([by]) => by === from)) return b;
-  const grown: Candidacy = { ...s, promises: [...s.promises, [from, m]] };
-  return { ...b, candidacies: b.candidacies.map((x) => (x === s ? grown : x)) };
+  const updated: Candidacy = { ...s, promises: [...s.promises, [from, m]] };
+  return { ...b, candidacies: b.candidacies.map((x) => (x === s ? updated : x)) };
 }
 
-export function withCopies(b: Beside, m: Parameters<typeof messageBytes>[0] & { readonly type: 'CatchUpReply' }): Beside {
+export function addCatchUpStats(
+  b: ProtocolStats,
+  m: Parameters<typeof messageBytes>[0] & { readonly type: 'CatchUpReply' },
+): ProtocolStats {
   return { ...b, copied: b.copied + m.entries.length, copiedBytes: b.copiedBytes + messageBytes(m) };
 }
 
 /** Updates the statistics for a note, or returns them unchanged. `phase1` is the Phase 1 message count including this event. */
-export function withNote(b: Beside, n: Note, record: CommonRecord, phase1: number): Beside {
+export function addNoteStats(b: ProtocolStats, n: NodeNote, record: NormalizedRecord, phase1: number): ProtocolStats {
   const { actor, at } = record;
   switch (n.kind) {
     case 'candidate': {
@@ -102,9 +108,9 @@ export function withNote(b: Beside, n: Note, record: CommonRecord, phase1: numbe
         ? { ...b, candidacies: b.candidacies.map((s) => (s.node === actor ? { ...s, asked: s.asked + 1 } : s)) }
         : b;
     case 'propose':
-      return withProposal(b, actor, n);
+      return addProposalStats(b, actor, n);
     case 'chosen':
-      return withChoice(b, n, record);
+      return addChosenStats(b, n, record);
     case 'offer':
       return { ...b, checkpointsSent: b.checkpointsSent + 1, checkpointsSentBytes: b.checkpointsSentBytes + n.bytes };
     case 'checkpoint':
@@ -114,33 +120,33 @@ export function withNote(b: Beside, n: Note, record: CommonRecord, phase1: numbe
   }
 }
 
-function withProposal(b: Beside, node: NodeId, n: Note & { kind: 'propose' }): Beside {
+function addProposalStats(b: ProtocolStats, node: NodeId, n: NodeNote & { kind: 'propose' }): ProtocolStats {
   const t = b.takeOver;
   if (n.why === 'new') return b;
-  const own = t !== null && t.node === node && t.ballot === printBallot(n.ballot);
+  const own = t !== null && t.node === node && t.ballot === formatBallot(n.ballot);
   const [adopted, filled] = n.why === 'adopted' ? [1, 0] : [0, 1];
   const takeOver = own ? { ...t, adopted: t.adopted + adopted, filled: t.filled + filled } : t;
   return { ...b, adopted: b.adopted + adopted, takeOver };
 }
 
 // R3: a slot that is chosen but not applied in the same event lies above a gap.
-function withChoice(b: Beside, n: Note & { kind: 'chosen' }, record: CommonRecord): Beside {
+function addChosenStats(b: ProtocolStats, n: NodeNote & { kind: 'chosen' }, record: NormalizedRecord): ProtocolStats {
   const { takeOver: t } = b;
   if (n.how === 'catch-up' && t?.node === record.actor) return { ...b, takeOver: { ...t, fetched: t.fetched + 1 } };
   if (n.how !== 'quorum' || record.notes.some((x) => x.kind === 'apply' && x.slot === n.slot)) return b;
   return { ...b, aboveHole: b.aboveHole + 1 };
 }
 
-function takeOver(b: Beside, node: NodeId, n: Note & { kind: 'lead' }, at: Micros, phase1: number): TakeOver {
+function takeOver(b: ProtocolStats, node: NodeId, n: NodeNote & { kind: 'lead' }, at: Micros, phase1: number): TakeoverStats {
   const s = b.candidacies.find((x) => x.node === node && sameBallot(x.ballot, n.ballot));
   const promises = s?.promises ?? [];
   const own = promises.find(([by]) => by === node)?.[1];
   const others = promises.filter(([by]) => by !== node);
-  const had = new Set(own?.votes.map((v) => v.slot));
+  const ownSlots = new Set(own?.votes.map((v) => v.slot));
   const reported = new Set<Slot>(others.flatMap(([, p]) => p.votes.map((v) => v.slot)));
   return {
     node,
-    ballot: printBallot(n.ballot),
+    ballot: formatBallot(n.ballot),
     micros: at - (s?.at ?? at),
     asked: s?.asked ?? 0,
     messages: phase1 - (s?.phase1 ?? phase1),
@@ -148,7 +154,7 @@ function takeOver(b: Beside, node: NodeId, n: Note & { kind: 'lead' }, at: Micro
     ahead: others.filter(([, p]) => own !== undefined && isLater(p, own)).map(([by]) => by),
     votes: others.reduce((sum, [, p]) => sum + p.votes.length, 0),
     bytes: others.reduce((sum, [, p]) => sum + messageBytes(p), 0),
-    learned: [...reported].filter((slot) => !had.has(slot)).length,
+    learned: [...reported].filter((slot) => !ownSlots.has(slot)).length,
     adopted: 0,
     filled: 0,
     fetched: 0,

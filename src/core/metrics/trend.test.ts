@@ -1,27 +1,27 @@
 import { expect, test } from 'vitest';
 import { DEFAULT_CONFIG } from '../sim/config.ts';
 import { makeWorld } from '../sim/world.ts';
-import { Trend } from './trend.ts';
+import { TrendCollector } from './trend.ts';
 
-function fold(until: number, looksAt: readonly number[] = []) {
+function collectTrend(until: number, readTimes: readonly number[] = []) {
   const world = makeWorld({ config: { ...DEFAULT_CONFIG, clients: 6, thinkMicros: 0, window: 2 } });
-  const trend = new Trend();
+  const trend = new TrendCollector();
   let answered = 0;
-  for (let looks = [...looksAt]; (world.nextAt() ?? Infinity) <= until;) {
+  for (let pendingReads = [...readTimes]; (world.nextAt() ?? Infinity) <= until;) {
     const record = world.step()!;
     trend.observe(record, world);
     for (const n of record.worldNotes) if (n.kind === 'answered') answered++;
-    if (record.at >= (looks[0] ?? Infinity)) {
-      trend.seen();
-      looks = looks.slice(1);
+    if (record.at >= (pendingReads[0] ?? Infinity)) {
+      trend.series();
+      pendingReads = pendingReads.slice(1);
     }
   }
-  return { seen: trend.seen(), answered };
+  return { seen: trend.series(), answered };
 }
 
 test('limits the number of bins without losing replies', () => {
   for (const until of [200_000, 1_500_000, 9_000_000]) {
-    const { seen, answered } = fold(until);
+    const { seen, answered } = collectTrend(until);
     expect(seen.bins.length).toBeLessThanOrEqual(100);
     expect(seen.bins.reduce((sum, b) => sum + b.answered, 0)).toBe(answered);
     expect(seen.bins.length * seen.binMicros).toBeGreaterThan(until - 100_000);
@@ -29,11 +29,11 @@ test('limits the number of bins without losing replies', () => {
 });
 
 test('is not affected by intermediate reads', () => {
-  expect(fold(3_000_000, [100_000, 900_000, 2_000_000]).seen).toEqual(fold(3_000_000).seen);
+  expect(collectTrend(3_000_000, [100_000, 900_000, 2_000_000]).seen).toEqual(collectTrend(3_000_000).seen);
 });
 
 test("reports the leader's queue, messages per command and latency", () => {
-  const { bins } = fold(4_000_000).seen;
+  const { bins } = collectTrend(4_000_000).seen;
   const bin = bins.at(-2)!;
   expect(bin.queued).toBeGreaterThanOrEqual(3);
   expect(bin.p50Micros).toBeGreaterThan(40_000);

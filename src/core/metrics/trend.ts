@@ -2,9 +2,9 @@
 // merged when there are too many, and latency samples are halved when a bin is full.
 import { percentileOf } from '../../base/percentile.ts';
 import type { Micros } from '../../base/units.ts';
-import type { AnyRecord } from '../sim/events.ts';
-import { classOf } from './message-class.ts';
-import { readerOf } from '../sim/reader.ts';
+import type { AnyEventRecord } from '../sim/events.ts';
+import { classifyFlight } from './message-class.ts';
+import { protocolReaderOf } from '../sim/reader.ts';
 import type { AnyWorld } from '../sim/world.ts';
 
 export interface TrendBin {
@@ -18,21 +18,21 @@ export interface TrendBin {
   readonly phase2: number;
 }
 
-export interface TrendSeen {
+export interface TrendSeries {
   readonly binMicros: Micros;
   readonly bins: readonly TrendBin[];
 }
 
-const MOST_KEPT = 256;
-const MOST_SHOWN = 100;
+const MAX_STORED_BINS = 256;
+const MAX_SHOWN_BINS = 100;
 /** Initial bin width. It doubles whenever bins are merged. */
-const FIRST_WIDTH: Micros = 5_000;
+const INITIAL_BIN_MICROS: Micros = 5_000;
 /** Bins are merged for display while they average fewer replies than this. */
-const LEAST_ANSWERS = 3;
+const MIN_REPLIES_PER_BIN = 3;
 /** Sparse bins are never merged below this count. */
-const FEWEST = 12;
+const MIN_BINS = 12;
 /** Maximum number of latency samples per bin. */
-const MOST_LATENCIES = 4096;
+const MAX_LATENCY_SAMPLES = 4096;
 
 interface Bin {
   answered: number;
@@ -43,73 +43,73 @@ interface Bin {
 }
 
 /** Accumulates the time series for one run. */
-export class Trend {
-  private width = FIRST_WIDTH;
+export class TrendCollector {
+  private width = INITIAL_BIN_MICROS;
   private bins: Bin[] = [];
   private queued = 0;
 
   /** `world` is the state after the event. */
-  observe(record: AnyRecord, world: AnyWorld): void {
+  observe(record: AnyEventRecord, world: AnyWorld): void {
     const bin = this.at(record.at);
-    this.queued = waiting(world);
+    this.queued = leaderQueueLength(world);
     bin.queued = Math.max(bin.queued, this.queued);
     for (const f of record.sent) {
-      const phase = classOf(f, record);
+      const phase = classifyFlight(f, record);
       if (phase === 'phase1' || phase === 'phase2') bin[phase]++;
     }
     for (const n of record.worldNotes) {
       if (n.kind !== 'answered') continue;
       bin.answered++;
       bin.latencies.push(n.afterMicros);
-      if (bin.latencies.length > MOST_LATENCIES) bin.latencies = everySecond(bin.latencies);
+      if (bin.latencies.length > MAX_LATENCY_SAMPLES) bin.latencies = halveSamples(bin.latencies);
     }
   }
 
   /** Returns the series for display, merging bins until they are few and full enough. */
-  seen(): TrendSeen {
+  series(): TrendSeries {
     let { bins, width } = this;
     const answered = bins.reduce((sum, b) => sum + b.answered, 0);
-    while (bins.length > MOST_SHOWN || (bins.length > 2 * FEWEST && answered < LEAST_ANSWERS * bins.length)) {
-      bins = joined(bins);
+    while (bins.length > MAX_SHOWN_BINS || (bins.length > 2 * MIN_BINS && answered < MIN_REPLIES_PER_BIN * bins.length)) {
+      bins = mergeAdjacentBins(bins);
       width *= 2;
     }
-    return { binMicros: width, bins: bins.map(figures) };
+    return { binMicros: width, bins: bins.map(summarizeBin) };
   }
 
   private at(time: Micros): Bin {
-    while (Math.floor(time / this.width) >= MOST_KEPT) {
-      this.bins = joined(this.bins);
+    while (Math.floor(time / this.width) >= MAX_STORED_BINS) {
+      this.bins = mergeAdjacentBins(this.bins);
       this.width *= 2;
     }
-    const place = Math.floor(time / this.width);
+    const index = Math.floor(time / this.width);
     // The queue length carries over into bins without events.
-    while (this.bins.length <= place) this.bins.push({ answered: 0, latencies: [], queued: this.queued, phase1: 0, phase2: 0 });
-    return this.bins[place]!;
+    while (this.bins.length <= index) this.bins.push({ answered: 0, latencies: [], queued: this.queued, phase1: 0, phase2: 0 });
+    return this.bins[index]!;
   }
 }
 
 /** Returns the longest request queue of any leader. */
-function waiting(world: AnyWorld): number {
-  let most = 0;
+function leaderQueueLength(world: AnyWorld): number {
+  let max = 0;
   for (const n of world.nodes)
-    if (n.status !== 'crashed' && n.node.role === 'leader') most = Math.max(most, readerOf(world).queued(n.node));
-  return most;
+    if (n.status !== 'crashed' && n.node.role === 'leader') max = Math.max(max, protocolReaderOf(world).queued(n.node));
+  return max;
 }
 
-function joined(bins: readonly Bin[]): Bin[] {
+function mergeAdjacentBins(bins: readonly Bin[]): Bin[] {
   const out: Bin[] = [];
   for (let i = 0; i < bins.length; i += 2) {
     const [a, b] = [bins[i]!, bins[i + 1]];
-    out.push(b === undefined ? { ...a, latencies: [...a.latencies] } : join(a, b));
+    out.push(b === undefined ? { ...a, latencies: [...a.latencies] } : mergeBins(a, b));
   }
   return out;
 }
 
-function join(a: Bin, b: Bin): Bin {
+function mergeBins(a: Bin, b: Bin): Bin {
   const both = [...a.latencies, ...b.latencies];
   return {
     answered: a.answered + b.answered,
-    latencies: both.length > MOST_LATENCIES ? everySecond(both) : both,
+    latencies: both.length > MAX_LATENCY_SAMPLES ? halveSamples(both) : both,
     queued: Math.max(a.queued, b.queued),
     phase1: a.phase1 + b.phase1,
     phase2: a.phase2 + b.phase2,
@@ -117,9 +117,9 @@ function join(a: Bin, b: Bin): Bin {
 }
 
 /** Drops every second sample in sorted order, which preserves the percentiles. */
-const everySecond = (latencies: readonly Micros[]): Micros[] => [...latencies].sort((a, b) => a - b).filter((_, i) => i % 2 === 0);
+const halveSamples = (latencies: readonly Micros[]): Micros[] => [...latencies].sort((a, b) => a - b).filter((_, i) => i % 2 === 0);
 
-function figures({ answered, latencies, queued, phase1, phase2 }: Bin): TrendBin {
+function summarizeBin({ answered, latencies, queued, phase1, phase2 }: Bin): TrendBin {
   const sorted = [...latencies].sort((a, b) => a - b);
   return { answered, p50Micros: percentileOf(sorted, 50), p99Micros: percentileOf(sorted, 99), queued, phase1, phase2 };
 }

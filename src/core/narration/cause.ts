@@ -1,21 +1,21 @@
 // Describes the cause of an event, such as "n1's Prepare at 402.730". Uses only the event's own record, since the world stores no past
 // records.
-import { formatTime, nameOf, YOU, type EventNumber } from '../../base/units.ts';
+import { formatTime, formatAddress, USER_CLIENT_ID, type EventNumber } from '../../base/units.ts';
 import type { TimerName } from '../../protocols/paxos/algorithm/effects.ts';
-import type { AnyRecord } from '../sim/events.ts';
-import type { Terms } from '../sim/terms.ts';
-import { clientOwn } from './wording.ts';
+import type { AnyEventRecord } from '../sim/events.ts';
+import type { TermTranslator } from '../sim/terms.ts';
+import { clientPossessive } from './wording.ts';
 
 /** Returns the number of the causing event. Null for inputs, and for timers and commands scheduled before the first event. */
-export function causeOf(record: AnyRecord): EventNumber | null {
-  const set = record.happening.kind === 'timer' || record.happening.kind === 'client';
-  return record.cause === null || (set && record.cause === 0) ? null : record.cause;
+export function causingEventOf(record: AnyEventRecord): EventNumber | null {
+  const isScheduled = record.happening.kind === 'timer' || record.happening.kind === 'client';
+  return record.cause === null || (isScheduled && record.cause === 0) ? null : record.cause;
 }
 
 /** Returns '' if no event in the run caused this one. */
-export function causeText(record: AnyRecord, t: Terms): string {
+export function causeText(record: AnyEventRecord, t: TermTranslator): string {
   const { happening: h } = record;
-  const cause = causeOf(record);
+  const cause = causingEventOf(record);
   if (cause === null) return '';
   switch (h.kind) {
     case 'deliver':
@@ -29,14 +29,14 @@ export function causeText(record: AnyRecord, t: Terms): string {
     case 'timer':
       return t(TIMERS[h.timer]);
     case 'client':
-      return h.what === 'timeout' ? `${clientOwn(h.client)} unanswered request` : `${clientOwn(h.client)} wait`;
+      return h.what === 'timeout' ? `${clientPossessive(h.client)} unanswered request` : `${clientPossessive(h.client)} wait`;
     case 'input':
       return '';
   }
 }
 
 const sentText = (f: { readonly from: number; readonly message: { readonly type: string }; readonly sentAt: number }): string =>
-  `${f.from === YOU ? 'your' : `${nameOf(f.from)}’s`} ${f.message.type} at ${formatTime(f.sentAt)}`;
+  `${f.from === USER_CLIENT_ID ? 'your' : `${formatAddress(f.from)}’s`} ${f.message.type} at ${formatTime(f.sentAt)}`;
 
 const TIMERS: Readonly<Record<TimerName, string>> = {
   election: 'its election time-out',

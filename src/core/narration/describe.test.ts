@@ -3,12 +3,12 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG } from '../sim/config.ts';
-import type { Input } from '../sim/inputs.ts';
+import type { WorldInput } from '../sim/inputs.ts';
 import { makeWorld } from '../sim/world.ts';
 import type { DescribedEvent } from './described.ts';
-import { describe as describeEvent, describeInput, marksOf } from './describe.ts';
-import { WORDED_NOTES } from '../../protocols/paxos/presentation/say-paxos.ts';
-import { node, perform, PLAYS, put } from '../trace/testing.ts';
+import { describeEvent, describeInput, timelineMarkersOf } from './describe.ts';
+import { DESCRIBED_NOTE_KINDS } from '../../protocols/paxos/presentation/say-paxos.ts';
+import { nodeInput, runTestScript, TEST_SCRIPTS, putInput } from '../trace/testing.ts';
 
 const line = (d: DescribedEvent): string =>
   [
@@ -31,15 +31,15 @@ describe('event descriptions', () => {
   it('match the golden file, with one example of each pattern', () => {
     const out: string[] = [];
     const seen = new Set<string>();
-    for (const play of PLAYS) {
+    for (const play of TEST_SCRIPTS) {
       out.push(`# ${play.name}`);
-      perform(play, (record, world) => {
+      runTestScript(play, (record, world) => {
         const d = describeEvent(record, world);
         const shape = shapeOf(d);
         if (seen.has(shape)) return;
         seen.add(shape);
         out.push(line(d));
-        for (const m of marksOf(record, world)) out.push(`    mark ${m.kind}: ${m.text}`);
+        for (const m of timelineMarkersOf(record, world)) out.push(`    mark ${m.kind}: ${m.text}`);
       });
     }
     const path = new URL('./testdata/sentences.txt', import.meta.url);
@@ -51,8 +51,8 @@ describe('event descriptions', () => {
   it('cover every kind of note, of happening and of input', () => {
     const kinds = new Set<string>();
     const inputs = new Set<string>();
-    for (const play of PLAYS)
-      perform(play, (record) => {
+    for (const play of TEST_SCRIPTS)
+      runTestScript(play, (record) => {
         kinds.add(record.happening.kind);
         for (const n of record.notes) kinds.add(n.kind);
         for (const n of record.worldNotes) kinds.add(n.kind);
@@ -74,14 +74,14 @@ describe('event descriptions', () => {
       'added',
     ];
     const happenings = ['deliver', 'lose', 'group', 'sync', 'timer', 'client', 'input'];
-    expect([...WORDED_NOTES, ...world, ...happenings].filter((k) => !kinds.has(k))).toEqual([]);
+    expect([...DESCRIBED_NOTE_KINDS, ...world, ...happenings].filter((k) => !kinds.has(k))).toEqual([]);
     expect(inputs.size).toBe(28);
   });
 
   it('are well-formed sentences of bounded length', () => {
     const malformed: DescribedEvent[] = [];
-    for (const play of PLAYS)
-      perform(play, (record, world) => {
+    for (const play of TEST_SCRIPTS)
+      runTestScript(play, (record, world) => {
         const described = describeEvent(record, world);
         const { text, causeText, cause } = described;
         const wellFormed =
@@ -97,7 +97,7 @@ describe('event descriptions', () => {
   it('explain why a node ignores a request to start an election', () => {
     const world = makeWorld({ config: { ...DEFAULT_CONFIG, nodes: 3 } });
     world.apply({ kind: 'add-node' }, 0);
-    const record = world.apply(node('campaign', 4), 0);
+    const record = world.apply(nodeInput('campaign', 4), 0);
     expect(describeEvent(record, world).text).toBe('n4 is no member: it starts no election.');
   });
 
@@ -126,14 +126,14 @@ describe('event descriptions', () => {
 });
 
 describe('input labels', () => {
-  it.each<[Input, string]>([
-    [node('crash', 1), 'Crash n1'],
-    [node('restart', 1), 'Restart n1'],
-    [node('pause', 2), 'Pause n2'],
-    [node('resume', 2), 'Resume n2'],
-    [node('lose-disk', 2), 'Empty n2’s disk'],
-    [node('isolate', 2), 'Isolate n2'],
-    [node('campaign', 3), 'Start an election on n3'],
+  it.each<[WorldInput, string]>([
+    [nodeInput('crash', 1), 'Crash n1'],
+    [nodeInput('restart', 1), 'Restart n1'],
+    [nodeInput('pause', 2), 'Pause n2'],
+    [nodeInput('resume', 2), 'Resume n2'],
+    [nodeInput('lose-disk', 2), 'Empty n2’s disk'],
+    [nodeInput('isolate', 2), 'Isolate n2'],
+    [nodeInput('campaign', 3), 'Start an election on n3'],
     [{ kind: 'damage', node: 1, lsn: 12 }, 'Damage record 12 of n1’s log'],
     [
       {
@@ -151,8 +151,8 @@ describe('input labels', () => {
     [{ kind: 'drop', flight: 7 }, 'Drop message 7'],
     [{ kind: 'delay', flight: 7, byMicros: 12_500 }, 'Delay message 7 by 12.5 ms'],
     [{ kind: 'duplicate', flight: 7 }, 'Duplicate message 7'],
-    [put('x', '4'), 'Send x=4'],
-    [put('x', '4', 2), 'Send x=4 to n2'],
+    [putInput('x', '4'), 'Send x=4'],
+    [putInput('x', '4', 2), 'Send x=4 to n2'],
     [{ kind: 'set', field: 'syncMicros', value: 850 }, 'Set sync latency, all nodes to 850 µs'],
     [{ kind: 'set', field: 'lossPpm', value: 15_000 }, 'Set loss to 1.5 %'],
     [{ kind: 'set', field: 'electionTimeoutMicros', value: 10_000_000 }, 'Set election time-out to 10 s'],
@@ -166,7 +166,7 @@ describe('input labels', () => {
     [{ kind: 'reconfigure', members: [1, 2, 4], policy: 'alpha-window' }, 'Make n1, n2 and n4 the members (α-window)'],
     [{ kind: 'command', operation: { op: 'get', key: 'x' }, mode: 'stale', to: 2 }, 'Send x? to n2 (stale read)'],
     [{ kind: 'power-failure' }, 'Cut the power'],
-  ])('%j', (input, words) => {
-    expect(describeInput(input)).toBe(words);
+  ])('%j', (input, expected) => {
+    expect(describeInput(input)).toBe(expected);
   });
 });

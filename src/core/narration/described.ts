@@ -42,7 +42,7 @@ export type EventTopic =
   | 'violation';
 
 /** A marker on the timeline. */
-export interface TimelineMark {
+export interface TimelineMarker {
   readonly event: EventNumber;
   readonly at: Micros;
   readonly kind:

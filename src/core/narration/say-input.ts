@@ -1,28 +1,28 @@
 import { assertNever } from '../../base/assert.ts';
-import { formatTime, nameOf, type NodeId } from '../../base/units.ts';
-import { exactSpan } from '../../base/words.ts';
-import { operationText } from '../../protocols/common/entry.ts';
+import { formatTime, formatAddress, type NodeId } from '../../base/units.ts';
+import { formatExactDuration } from '../../base/words.ts';
+import { formatShortOperation } from '../../protocols/common/entry.ts';
 import type { ReadMode } from '../../protocols/paxos/algorithm/messages.ts';
-import { type FieldName } from '../sim/config.ts';
-import { FIELDS } from '../sim/fields.ts';
-import type { FlightInput, Input } from '../sim/inputs.ts';
+import { type ConfigFieldName } from '../sim/config.ts';
+import { CONFIG_FIELDS } from '../sim/fields.ts';
+import type { FlightInput, WorldInput } from '../sim/inputs.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
-import { isWitnessIn } from '../sim/quorums.ts';
-import { termsOf } from '../sim/terms.ts';
+import { isConfiguredWitness } from '../sim/quorums.ts';
+import { termTranslatorFor } from '../sim/terms.ts';
 import type { EventTopic } from './described.ts';
-import { messageNamed } from './say-message.ts';
-import { MODE_WORDS } from '../../protocols/paxos/presentation/say-reads.ts';
-import { names, type Context, type Wording } from './wording.ts';
+import { formatMessageName } from './say-message.ts';
+import { READ_MODE_LABELS } from '../../protocols/paxos/presentation/say-reads.ts';
+import { formatNodeNames, type NarrationContext, type EventSentence } from './wording.ts';
 
 /** Returns an imperative label for an input, such as "Crash n1". Used for undo and branch names. */
-export function describeInput(input: Input): string {
+export function describeInput(input: WorldInput): string {
   switch (input.kind) {
     case 'set':
-      return `Set ${lower(FIELDS[input.field].label)} to ${fieldValue(input.field, input.value)}`;
+      return `Set ${lowercaseFirst(CONFIG_FIELDS[input.field].label)} to ${formatSettingValue(input.field, input.value)}`;
     case 'set-node-sync':
       return input.micros === null
         ? `Give n${input.node} the sync latency of the others`
-        : `Set n${input.node}’s sync latency to ${exactSpan(input.micros)}`;
+        : `Set n${input.node}’s sync latency to ${formatExactDuration(input.micros)}`;
     case 'crash':
       return `Crash n${input.node}`;
     case 'restart':
@@ -38,9 +38,9 @@ export function describeInput(input: Input): string {
     case 'partition':
       return `Split the network: ${groupsText(input.groups)}`;
     case 'cut':
-      return `Cut the link from ${nameOf(input.from)} to ${nameOf(input.to)}`;
+      return `Cut the link from ${formatAddress(input.from)} to ${formatAddress(input.to)}`;
     case 'mend':
-      return `Mend the link from ${nameOf(input.from)} to ${nameOf(input.to)}`;
+      return `Mend the link from ${formatAddress(input.from)} to ${formatAddress(input.to)}`;
     case 'isolate':
       return `Isolate n${input.node}`;
     case 'heal':
@@ -48,7 +48,7 @@ export function describeInput(input: Input): string {
     case 'drop':
       return `Drop message ${input.flight}`;
     case 'delay':
-      return `Delay message ${input.flight} by ${exactSpan(input.byMicros)}`;
+      return `Delay message ${input.flight} by ${formatExactDuration(input.byMicros)}`;
     case 'duplicate':
       return `Duplicate message ${input.flight}`;
     case 'hold':
@@ -56,9 +56,9 @@ export function describeInput(input: Input): string {
     case 'deliver':
       return `Deliver message ${input.flight}`;
     case 'command':
-      return `Send ${operationText(input.operation)}${input.to === undefined ? '' : ` to ${nameOf(input.to)}`}${modeText(input.mode)}`;
+      return `Send ${formatShortOperation(input.operation)}${input.to === undefined ? '' : ` to ${formatAddress(input.to)}`}${modeText(input.mode)}`;
     case 'stall':
-      return `Hold n${input.node}’s sync up for ${exactSpan(input.micros)}`;
+      return `Hold n${input.node}’s sync up for ${formatExactDuration(input.micros)}`;
     case 'fill-disk':
       return `Fill n${input.node}’s disk`;
     case 'free-disk':
@@ -68,7 +68,7 @@ export function describeInput(input: Input): string {
     case 'add-node':
       return 'Add a node';
     case 'reconfigure':
-      return `Make ${names(input.members)} the members (${POLICIES[input.policy]})`;
+      return `Make ${formatNodeNames(input.members)} the members (${POLICIES[input.policy]})`;
     case 'cancel-reconfigure':
       return 'Give up the change of members';
     case 'transfer':
@@ -85,17 +85,17 @@ export function describeInput(input: Input): string {
 }
 
 const POLICIES = { 'stop-the-world': 'stop-the-world', 'alpha-window': 'α-window' } as const;
-const modeText = (mode: ReadMode | undefined): string => (mode === undefined || mode === 'log' ? '' : ` (${MODE_WORDS[mode]})`);
+const modeText = (mode: ReadMode | undefined): string => (mode === undefined || mode === 'log' ? '' : ` (${READ_MODE_LABELS[mode]})`);
 
 /** Describes an applied input: "n1 is paused." Returns null if its notes describe it, as for a crash, restart, command or candidacy. */
-export function sayInput(input: Input, c: Context<AnyProtocol>): Wording | null {
-  const text = inputHappened(input, c);
+export function describeInputEvent(input: WorldInput, c: NarrationContext<AnyProtocol>): EventSentence | null {
+  const text = inputEventText(input, c);
   if (text === null) return null;
   const interest = LANDMARKS.has(input.kind) ? 'landmark' : 'notable';
   return { weight: 95, text: () => text, rules: [], topics: ['input', TOPICS[input.kind]], interest };
 }
 
-const LANDMARKS: ReadonlySet<Input['kind']> = new Set<Input['kind']>([
+const LANDMARKS: ReadonlySet<WorldInput['kind']> = new Set<WorldInput['kind']>([
   'partition',
   'isolate',
   'heal',
@@ -108,7 +108,7 @@ const LANDMARKS: ReadonlySet<Input['kind']> = new Set<Input['kind']>([
   'free-disk',
 ]);
 
-const TOPICS: Readonly<Record<Input['kind'], EventTopic>> = {
+const TOPICS: Readonly<Record<WorldInput['kind'], EventTopic>> = {
   set: 'input',
   'set-node-sync': 'disk',
   crash: 'fault',
@@ -141,14 +141,14 @@ const TOPICS: Readonly<Record<Input['kind'], EventTopic>> = {
   'go-on': 'violation',
 };
 
-function inputHappened(input: Input, c: Context<AnyProtocol>): string | null {
+function inputEventText(input: WorldInput, c: NarrationContext<AnyProtocol>): string | null {
   switch (input.kind) {
     case 'set':
-      return `“${FIELDS[input.field].label}” is ${typeof input.value === 'boolean' ? 'switched' : 'set to'} ${fieldValue(input.field, input.value)}.`;
+      return `“${CONFIG_FIELDS[input.field].label}” is ${typeof input.value === 'boolean' ? 'switched' : 'set to'} ${formatSettingValue(input.field, input.value)}.`;
     case 'set-node-sync':
       return input.micros === null
         ? `n${input.node}’s syncs take as long as the others’ again.`
-        : `n${input.node}’s syncs take ${exactSpan(input.micros)} from now on.`;
+        : `n${input.node}’s syncs take ${formatExactDuration(input.micros)} from now on.`;
     case 'crash':
     case 'restart':
     case 'drop':
@@ -159,9 +159,9 @@ function inputHappened(input: Input, c: Context<AnyProtocol>): string | null {
     case 'cancel-reconfigure':
       return null;
     case 'campaign':
-      return c.record.notes.length > 0 ? null : `n${input.node} ${whyNoElection(input.node, c)}: it starts no election.`;
+      return c.record.notes.length > 0 ? null : `n${input.node} ${noElectionReason(input.node, c)}: it starts no election.`;
     case 'stall':
-      return `n${input.node}’s disk stalls: its next sync to complete takes ${exactSpan(input.micros)} longer.`;
+      return `n${input.node}’s disk stalls: its next sync to complete takes ${formatExactDuration(input.micros)} longer.`;
     case 'fill-disk':
       return `n${input.node}’s disk is full: its next write will fail.`;
     case 'free-disk':
@@ -173,15 +173,15 @@ function inputHappened(input: Input, c: Context<AnyProtocol>): string | null {
     case 'resume':
       return `n${input.node} is resumed: it handles what has waited.`;
     case 'lose-disk':
-      return termsOf(c.world.config)`n${input.node}’s disk is emptied: what it had promised and voted is lost.`;
+      return termTranslatorFor(c.world.config)`n${input.node}’s disk is emptied: what it had promised and voted is lost.`;
     case 'damage':
       return `Record ${input.lsn} of n${input.node}’s log is damaged where it lies.`;
     case 'partition':
       return `The network is split: ${groupsText(input.groups)}. Messages pass only within a group.`;
     case 'cut':
-      return `The link from ${nameOf(input.from)} to ${nameOf(input.to)} is cut, in this direction only.`;
+      return `The link from ${formatAddress(input.from)} to ${formatAddress(input.to)} is cut, in this direction only.`;
     case 'mend':
-      return `The link from ${nameOf(input.from)} to ${nameOf(input.to)} works again.`;
+      return `The link from ${formatAddress(input.from)} to ${formatAddress(input.to)} works again.`;
     case 'isolate':
       return `n${input.node} is isolated: every link of it is cut, both ways.`;
     case 'heal':
@@ -190,7 +190,7 @@ function inputHappened(input: Input, c: Context<AnyProtocol>): string | null {
     case 'duplicate':
     case 'hold':
     case 'deliver':
-      return flightChanged(input, c);
+      return describeFlightInput(input, c);
     case 'power-failure':
       return 'The power fails: memories, write caches and messages are gone, and every node restarts from its disk.';
     case 'go-on':
@@ -200,30 +200,30 @@ function inputHappened(input: Input, c: Context<AnyProtocol>): string | null {
   }
 }
 
-const whyNoElection = (node: NodeId, { world }: Context<AnyProtocol>): string =>
-  world.node(node).node.role === 'leader' ? 'leads already' : isWitnessIn(world.config, node) ? 'is a witness' : 'is no member';
+const noElectionReason = (node: NodeId, { world }: NarrationContext<AnyProtocol>): string =>
+  world.node(node).node.role === 'leader' ? 'leads already' : isConfiguredWitness(world.config, node) ? 'is a witness' : 'is no member';
 
-function flightChanged(input: Exclude<FlightInput, { kind: 'drop' }>, c: Context<AnyProtocol>): string {
+function describeFlightInput(input: Exclude<FlightInput, { kind: 'drop' }>, c: NarrationContext<AnyProtocol>): string {
   const flight = c.record.sent.at(-1);
   if (flight === undefined) return `${describeInput(input)}.`;
-  const what = `${messageNamed(flight.message, flight.from)} to ${nameOf(flight.to)}`;
+  const what = `${formatMessageName(flight.message, flight.from)} to ${formatAddress(flight.to)}`;
   if (input.kind === 'duplicate') return `${what} is duplicated: it will arrive twice.`;
-  if (input.kind === 'hold') return `${what} is held: it waits at ${nameOf(flight.to)} until it is delivered.`;
+  if (input.kind === 'hold') return `${what} is held: it waits at ${formatAddress(flight.to)} until it is delivered.`;
   if (input.kind === 'deliver') return `${what} is delivered by hand.`;
-  return `${what} is delayed by ${exactSpan(input.byMicros)}: it arrives at ${formatTime(flight.arrivesAt)}.`;
+  return `${what} is delayed by ${formatExactDuration(input.byMicros)}: it arrives at ${formatTime(flight.arrivesAt)}.`;
 }
 
-const groupsText = (groups: readonly (readonly number[])[]): string => groups.map((g) => g.map(nameOf).join(' ')).join(' | ');
+const groupsText = (groups: readonly (readonly number[])[]): string => groups.map((g) => g.map(formatAddress).join(' ')).join(' | ');
 
 /** Formats a setting's value with its unit: `20 ms`, `1.5 %`, `on`. */
-export function fieldValue(field: FieldName, value: number | string | boolean): string {
+export function formatSettingValue(field: ConfigFieldName, value: number | string | boolean): string {
   if (typeof value === 'boolean') return value ? 'on' : 'off';
   if (typeof value === 'string') return value.replaceAll(',', ', ');
-  const spec = FIELDS[field];
+  const spec = CONFIG_FIELDS[field];
   const unit = spec.type === 'number' ? spec.unit : '';
-  if (unit === 'µs') return exactSpan(value);
+  if (unit === 'µs') return formatExactDuration(value);
   if (unit === 'ppm') return `${value / 10_000} %`;
   return unit === '' ? String(value) : `${value} ${unit}`;
 }
 
-const lower = (label: string): string => label.charAt(0).toLowerCase() + label.slice(1);
+const lowercaseFirst = (label: string): string => label.charAt(0).toLowerCase() + label.slice(1);

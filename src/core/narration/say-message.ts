@@ -1,24 +1,24 @@
-import { nameOf, YOU, type Address } from '../../base/units.ts';
-import { commandName } from '../../protocols/common/entry.ts';
+import { formatAddress, USER_CLIENT_ID, type Address } from '../../base/units.ts';
+import { formatCommandId } from '../../protocols/common/entry.ts';
 import type { AnyMessage } from '../sim/events.ts';
 import type { MessageKind } from '../sim/messages/spec.ts';
-import { entryIn, kindOf, slotOf, specOf, type AnyMessageType } from '../sim/messages/table.ts';
+import { messageEntryOf, messageKindOf, messageSlotOf, messageSpecOf, type AnyMessageType } from '../sim/messages/table.ts';
 import type { EventTopic } from './described.ts';
-import { commandOf, type Wording } from './wording.ts';
+import { firstCommandName, type EventSentence } from './wording.ts';
 
 /** Names a message with its sender: "n1's Accept (14, 2.n1, x=4)". */
-export const messageNamed = (m: AnyMessage, sender: Address): string =>
-  `${sender === YOU ? 'Your' : `${nameOf(sender)}’s`} ${specOf(m).name?.(m) ?? m.type}`;
+export const formatMessageName = (m: AnyMessage, sender: Address): string =>
+  `${sender === USER_CLIENT_ID ? 'Your' : `${formatAddress(sender)}’s`} ${messageSpecOf(m).name?.(m) ?? m.type}`;
 
 /** Returns the slot and command that a message refers to. */
-export function aboutOf(m: AnyMessage): Partial<Wording> {
-  if ('session' in m) return { command: commandName(m.session, m.sequence) };
-  const entry = entryIn(m);
-  return kindOf(m) === 'phase2' ? { slot: slotOf(m), ...(entry && { command: commandOf(entry) }) } : {};
+export function messageSlotAndCommand(m: AnyMessage): Partial<EventSentence> {
+  if ('session' in m) return { command: formatCommandId(m.session, m.sequence) };
+  const entry = messageEntryOf(m);
+  return messageKindOf(m) === 'phase2' ? { slot: messageSlotOf(m), ...(entry && { command: firstCommandName(entry) }) } : {};
 }
 
 const topicOfKind = (kind: MessageKind): EventTopic => (kind === 'lease' ? 'read' : kind);
 
 /** Returns the event-list filter topic of a message. */
-export const topicOf = (m: AnyMessage): EventTopic => topicOfKind(kindOf(m));
-export const topicOfType = (type: AnyMessageType): EventTopic => topicOfKind(specOf({ type }).kind);
+export const messageTopicOf = (m: AnyMessage): EventTopic => topicOfKind(messageKindOf(m));
+export const messageTypeTopicOf = (type: AnyMessageType): EventTopic => topicOfKind(messageSpecOf({ type }).kind);

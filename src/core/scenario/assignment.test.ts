@@ -1,25 +1,25 @@
 import { describe, expect, it } from 'vitest';
-import { assignmentIn, printAssignment } from './assignment.ts';
-import { isChallenge, readChallenge } from './challenge.ts';
+import { parseAssignment, printAssignment } from './assignment.ts';
+import { isChallenge, parseChallenge } from './challenge.ts';
 import { parseCondition } from './condition.ts';
-import { sayCondition } from './say-condition.ts';
+import { describeCondition } from './say-condition.ts';
 
-const said = (goal: string): string => {
+const describeGoal = (goal: string): string => {
   const read = parseCondition(goal);
-  return read.ok ? sayCondition(read.value) : read.error;
+  return read.ok ? describeCondition(read.value) : read.error;
 };
 
 describe('an assignment in a bookmark’s text', () => {
   it('round-trips through printing and parsing', () => {
     const assignment = { question: 'Why?\n\nExplain.', goals: ['no-op 8', 'chosen 9 x=4 in fact'], by: 2_500_000 };
-    expect(assignmentIn(printAssignment(assignment))).toEqual(assignment);
+    expect(parseAssignment(printAssignment(assignment))).toEqual(assignment);
   });
   it('is null if the text has no goal line', () => {
     for (const text of ['', 'What will the next leader propose?', 'goal of this step: see the gap', 'goals\ngoal', 'by 3s'])
-      expect(assignmentIn(text), text).toBeNull();
+      expect(parseAssignment(text), text).toBeNull();
   });
   it('keeps invalid goal and deadline lines as part of the question', () => {
-    expect(assignmentIn('by 3s\ngoal is reached\ngoal leader n3')).toEqual({
+    expect(parseAssignment('by 3s\ngoal is reached\ngoal leader n3')).toEqual({
       question: 'by 3s\ngoal is reached',
       goals: ['leader n3'],
       by: null,
@@ -31,7 +31,7 @@ describe('a challenge', () => {
   it('starts from an inline scenario, a built-in scenario or another file', () => {
     const text = 'title Mine\nquestion Why?\n# nobody reads this\ngoal leader n3\nby 2s\nfrom below\ncluster 3\ngoal is not read here\n';
     expect(isChallenge(text)).toBe(true);
-    expect(readChallenge(text, 'c')).toMatchObject({
+    expect(parseChallenge(text, 'c')).toMatchObject({
       ok: true,
       value: {
         title: 'Mine',
@@ -41,8 +41,8 @@ describe('a challenge', () => {
         from: { kind: 'below', text: 'cluster 3\ngoal is not read here' },
       },
     });
-    expect(readChallenge('from world:calm\ngoal leader', 'c')).toMatchObject({ value: { from: { kind: 'world', id: 'calm' } } });
-    expect(readChallenge('from a b.txt\ngoal leader', 'c')).toMatchObject({ value: { from: { kind: 'file', name: 'a b.txt' } } });
+    expect(parseChallenge('from world:calm\ngoal leader', 'c')).toMatchObject({ value: { from: { kind: 'world', id: 'calm' } } });
+    expect(parseChallenge('from a b.txt\ngoal leader', 'c')).toMatchObject({ value: { from: { kind: 'file', name: 'a b.txt' } } });
   });
   it('is rejected with the line number of the error', () => {
     for (const [text, why] of [
@@ -50,7 +50,7 @@ describe('a challenge', () => {
       ['points 7', /^c, line 1: found points 7/],
       ['goal leader', /has no from line/],
     ] as const)
-      expect(readChallenge(text, 'c')).toMatchObject({ ok: false, error: expect.stringMatching(why) });
+      expect(parseChallenge(text, 'c')).toMatchObject({ ok: false, error: expect.stringMatching(why) });
     expect(isChallenge('title A world\ncluster 3\nrun until leader')).toBe(false);
   });
 });
@@ -71,5 +71,5 @@ describe('a goal as a sentence', () => {
     ['unknown you', 'Your client does not know the outcome of its command'],
     ['arrival Accept 14 n1 -> n3', 'A message “Accept 14 n1 -> n3” arrives'],
     ['adoption 3', 'A node proposes again in slot 3 what its quorum reported'],
-  ])('%s', (goal, sentence) => expect(said(goal)).toBe(sentence));
+  ])('%s', (goal, sentence) => expect(describeGoal(goal)).toBe(sentence));
 });

@@ -14,7 +14,7 @@ export interface Assignment {
 }
 
 /** Parses a bookmark's text as an assignment. Returns null if it has no goals. */
-export function assignmentIn(text: string): Assignment | null {
+export function parseAssignment(text: string): Assignment | null {
   const question: string[] = [];
   const goals: string[] = [];
   let by: Micros | null = null;
@@ -33,7 +33,7 @@ export const isUntouchedAssignment = ({ run }: TraceFile): boolean =>
   run.author === '' &&
   run.notes === '' &&
   run.branches.length === 1 &&
-  run.bookmarks.some((b) => b.event === run.branches[0]!.tip && assignmentIn(b.text) !== null);
+  run.bookmarks.some((b) => b.event === run.branches[0]!.tip && parseAssignment(b.text) !== null);
 
 export function printAssignment({ question, goals, by }: Assignment): string {
   const lines = [...goals.map((g) => `goal ${g}`), ...(by === null ? [] : [`by ${printMicros(by)}`])];

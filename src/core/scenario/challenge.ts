@@ -1,21 +1,21 @@
 // Parses a challenge: a starting point, a question and goals. Built-in assignments and teachers' files share this format. If the starting
 // point is another file, the caller loads it.
-import { ok, refuse, type Result } from '../../base/result.ts';
+import { ok, errorResult, type Result } from '../../base/result.ts';
 import type { Assignment } from './assignment.ts';
 import { parseCondition } from './condition.ts';
 import { parseEngineVersion } from './engine-line.ts';
 import { readMicros } from './words.ts';
 
-export interface ChallengeText extends Assignment {
+export interface ParsedChallenge extends Assignment {
   readonly title: string;
   /** The engine that the `engine` line names, or null. */
   readonly engine: number | null;
-  readonly from: Origin;
+  readonly from: ChallengeStart;
   /** Line number of the `from` line. */
   readonly fromLine: number;
 }
 
-export type Origin =
+export type ChallengeStart =
   | { readonly kind: 'world'; readonly id: string }
   | { readonly kind: 'file'; readonly name: string }
   /** The rest of the same file, which holds a scenario or a saved run. */
@@ -26,47 +26,47 @@ export const isChallenge = (text: string): boolean =>
   /^[^\S\r\n]*from +\S/m.test(text) && /^[^\S\r\n]*goal +\S/m.test(text) && !/^\s*\{/.test(text);
 
 /** Parses a challenge. `name` identifies the text in error messages. */
-export function readChallenge(text: string, name: string): Result<ChallengeText> {
+export function parseChallenge(text: string, name: string): Result<ParsedChallenge> {
   const lines = text.split('\n');
   const question: string[] = [];
   const goals: string[] = [];
   let title = '';
   let by: number | null = null;
-  let from: Origin | null = null;
+  let from: ChallengeStart | null = null;
   let fromLine = 0;
   let engine: number | null = null;
   const given: { from?: string; by?: string } = {};
   for (const [i, line] of lines.entries()) {
     const [, word = '', rest = ''] = /^\s*(\S+)\s*(.*?)\s*$/.exec(line) ?? [];
-    const where = `${name}, line ${i + 1}`;
+    const location = `${name}, line ${i + 1}`;
     if (word === '' || word.startsWith('#')) continue;
     if (word === 'from' || word === 'by') {
-      if ((given[word] ?? rest) !== rest) return refuse(`${where}: found a second ${word} line; expected only one.`);
+      if ((given[word] ?? rest) !== rest) return errorResult(`${location}: found a second ${word} line; expected only one.`);
       given[word] = rest;
     }
     if (word === 'title') title = `${title} ${rest}`.trim();
     else if (word === 'about') continue;
     else if (word === 'question') question.push(rest);
     else if (word === 'engine') {
-      if (engine !== null) return refuse(`${where}: found a second engine line; expected only one.`);
+      if (engine !== null) return errorResult(`${location}: found a second engine line; expected only one.`);
       engine = parseEngineVersion(rest);
-      if (engine === null) return refuse(`${where}: found engine ${rest}; expected a version number, as in engine 4.`);
+      if (engine === null) return errorResult(`${location}: found engine ${rest}; expected a version number, as in engine 4.`);
     } else if (word === 'from' && rest !== '') {
       fromLine = i + 1;
-      from = originOf(rest, lines.slice(i + 1));
+      from = parseStart(rest, lines.slice(i + 1));
       if (from.kind === 'below') break;
     } else if (word === 'goal') {
       const goal = parseCondition(rest);
-      if (!goal.ok) return refuse(`${where}: ${goal.error}`);
+      if (!goal.ok) return errorResult(`${location}: ${goal.error}`);
       goals.push(rest);
     } else if (word === 'by' && readMicros(rest) !== null) by = readMicros(rest);
-    else return refuse(`${where}: found ${word} ${rest}; expected title, about, engine, question, from, goal or by with a time.`);
+    else return errorResult(`${location}: found ${word} ${rest}; expected title, about, engine, question, from, goal or by with a time.`);
   }
-  if (from === null || goals.length === 0) return refuse(`${name} has no ${from === null ? 'from' : 'goal'} line; expected one.`);
+  if (from === null || goals.length === 0) return errorResult(`${name} has no ${from === null ? 'from' : 'goal'} line; expected one.`);
   return ok({ title, engine, question: question.join('\n'), goals, by, from, fromLine });
 }
 
-function originOf(named: string, after: readonly string[]): Origin {
-  if (named.startsWith('world:')) return { kind: 'world', id: named.slice('world:'.length) };
-  return named === 'below' ? { kind: 'below', text: after.join('\n').trim() } : { kind: 'file', name: named };
+function parseStart(reference: string, after: readonly string[]): ChallengeStart {
+  if (reference.startsWith('world:')) return { kind: 'world', id: reference.slice('world:'.length) };
+  return reference === 'below' ? { kind: 'below', text: after.join('\n').trim() } : { kind: 'file', name: reference };
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { cleanText } from './clean-text.ts';
+import { normalizeImportedText } from './clean-text.ts';
 import { readScenario } from './scenario-json.ts';
-import { WORLDS } from './worlds.ts';
+import { BUILT_IN_SCENARIOS } from './worlds.ts';
 
 describe('a scenario or a challenge', () => {
   it.each([
@@ -14,7 +14,7 @@ describe('a scenario or a challenge', () => {
     ['cluster 3 sync\u2011policy=group break=own\u2013value', 'cluster 3 sync-policy=group break=own-value'],
     ['From world:leader\u2013dies.txt\nGoal no\u2013op 8', 'from world:leader\u2013dies.txt\ngoal no-op 8'],
   ])('%j', (found, plain) => {
-    expect(cleanText(found)).toBe(plain);
+    expect(normalizeImportedText(found)).toBe(plain);
   });
 
   it('preserves titles, comments and values', () => {
@@ -25,11 +25,11 @@ describe('a scenario or a challenge', () => {
       'command x=a\u2013b to n1',
       'expect acknowledged x=a\u2013b',
     ])
-      expect(cleanText(text)).toBe(text);
+      expect(normalizeImportedText(text)).toBe(text);
   });
 
   it('leaves every built-in scenario unchanged', () => {
-    for (const { text } of WORLDS) expect(cleanText(text)).toBe(text);
+    for (const { text } of BUILT_IN_SCENARIOS) expect(normalizeImportedText(text)).toBe(text);
   });
 });
 
@@ -37,18 +37,18 @@ describe('JSON', () => {
   const TRACE = '{"format":"synod-trace","title":"A \u201cgap\u201d\u00a0\u2013\u2028 \\"why\\" \\\\"}\n{"type":"end"}\n';
 
   it('has its line endings normalized and its strings preserved', () => {
-    expect(cleanText(TRACE)).toBe(TRACE);
+    expect(normalizeImportedText(TRACE)).toBe(TRACE);
     for (const end of ['\r\n', '\r', '\n\n', '\u2028', '\n\u00a0\n'])
-      expect(cleanText(`\ufeff${TRACE.replaceAll('\n', end)}${end}`)).toBe(TRACE);
+      expect(normalizeImportedText(`\ufeff${TRACE.replaceAll('\n', end)}${end}`)).toBe(TRACE);
   });
 
   it('may be wrapped in a Markdown code fence', () => {
-    expect(cleanText(`\`\`\`json\n${TRACE}\`\`\`\n`)).toBe(TRACE);
+    expect(normalizeImportedText(`\`\`\`json\n${TRACE}\`\`\`\n`)).toBe(TRACE);
   });
 
   it('may have word-processor quotes and spaces around its strings', () => {
     const typed =
       '{\n\u00a0\u00a0\u201cformat\u201d: \u201csynod-scenario\u201d,\n\u201cversion\u201d: 1, \u201esteps\u201c: [{\u201crunMicros\u201d: 5}]}';
-    expect(readScenario(cleanText(typed))).toMatchObject({ ok: true, value: { blocks: [{ source: ['run 5us'] }] } });
+    expect(readScenario(normalizeImportedText(typed))).toMatchObject({ ok: true, value: { blocks: [{ source: ['run 5us'] }] } });
   });
 });

@@ -1,12 +1,12 @@
 // Undoes the changes that word processors, email and learning platforms make to scenarios, challenges and traces: line endings, spaces,
 // dashes, quotes and capitalization. User content (titles, notes, values) is preserved.
-import type { HeadName } from './directive.ts';
+import type { MetadataFieldName } from './directive.ts';
 
 /** Normalizes the syntax characters of imported text. Clean text is returned unchanged. */
-export function cleanText(given: string): string {
-  const found = withoutColours(given);
+export function normalizeImportedText(input: string): string {
+  const found = stripAnsiColors(input);
   const text = FENCE.test(found) ? found.replace(FENCE, '$1').replace(FENCE_END, '$1') : found;
-  return /^[\s\u200b]*\{/.test(text) ? plainJson(text) : plainLines(text);
+  return /^[\s\u200b]*\{/.test(text) ? normalizeJson(text) : normalizeLines(text);
 }
 
 /**
@@ -14,17 +14,17 @@ export function cleanText(given: string): string {
  * value.
  */
 const ESCAPE = '\u001b';
-const COLOUR = new RegExp(`${ESCAPE}\\[[\\d;]*[mK]`, 'g');
-const STARTS_COLOURED = new RegExp(`^${COLOUR.source}`, 'm');
+const ANSI_COLOR = new RegExp(`${ESCAPE}\\[[\\d;]*[mK]`, 'g');
+const LINE_STARTS_WITH_COLOR = new RegExp(`^${ANSI_COLOR.source}`, 'm');
 
-export const withoutColours = (text: string): string => (STARTS_COLOURED.test(text) ? text.replace(COLOUR, '') : text);
+export const stripAnsiColors = (text: string): string => (LINE_STARTS_WITH_COLOR.test(text) ? text.replace(ANSI_COLOR, '') : text);
 
 /** Text copied from a forum or chat may be wrapped in a code fence. Removing it preserves line numbers. */
 const FENCE = /^(\s*)```[\w-]*[ \t]*(?=[\r\n])/;
 const FENCE_END = /([\r\n])```\s*$/;
 
 /** Matches line terminators other than LF. */
-export const LINE_ENDS = /\r\n?|[\v\f\u0085\u2028\u2029]/g;
+export const NON_LF_LINE_ENDINGS = /\r\n?|[\v\f\u0085\u2028\u2029]/g;
 const INVISIBLE = /[\u00ad\u200b-\u200f\u2060]/g;
 const DASHES = /[\u2010-\u2015\u2212]/g;
 /** Word autocorrects an arrow to this Wingdings character. */
@@ -33,7 +33,7 @@ const WORD_ARROW = '\uf0e0';
 // Scenarios and challenges. Line numbers are preserved.
 
 /** Keywords followed by free text or a file name, which must not be normalized. */
-const CONTENT: Readonly<Record<Exclude<HeadName, 'engine'> | 'question' | 'from', true>> = {
+const FREE_TEXT_KEYWORDS: Readonly<Record<Exclude<MetadataFieldName, 'engine'> | 'question' | 'from', true>> = {
   title: true,
   about: true,
   group: true,
@@ -42,49 +42,49 @@ const CONTENT: Readonly<Record<Exclude<HeadName, 'engine'> | 'question' | 'from'
   from: true,
 };
 
-const plainLines = (text: string): string => text.replace(LINE_ENDS, '\n').split('\n').map(plainLine).join('\n');
+const normalizeLines = (text: string): string => text.replace(NON_LF_LINE_ENDINGS, '\n').split('\n').map(normalizeLine).join('\n');
 
-function plainLine(line: string): string {
+function normalizeLine(line: string): string {
   const [, indent = '', found = '', rest = ''] = /^(\s*)(\S+)(.*)$/.exec(line) ?? [];
-  const first = plainWord(found);
+  const first = normalizeWord(found);
   if (first === '' || first.startsWith('#')) return line;
   const name = /^[A-Za-z-]+$/.test(first) ? first.toLowerCase() : first;
-  if (Object.hasOwn(CONTENT, name)) return `${indent}${name}${rest}`;
+  if (Object.hasOwn(FREE_TEXT_KEYWORDS, name)) return `${indent}${name}${rest}`;
   const onlyOptions = name === 'cluster' || name === 'set';
-  return `${indent}${name}${rest.replace(/\S+/g, onlyOptions ? plainWord : plainName)}`;
+  return `${indent}${name}${rest.replace(/\S+/g, onlyOptions ? normalizeWord : normalizeKeyPart)}`;
 }
 
-const plainWord = (word: string): string => word.replace(INVISIBLE, '').replace(DASHES, '-').replace(WORD_ARROW, '->');
+const normalizeWord = (word: string): string => word.replace(INVISIBLE, '').replace(DASHES, '-').replace(WORD_ARROW, '->');
 
 /** Normalizes only the part before `=`, since the value in `x=4` is user content. */
-function plainName(word: string): string {
+function normalizeKeyPart(word: string): string {
   const end = word.indexOf('=');
-  return end < 0 ? plainWord(word) : `${plainWord(word.slice(0, end))}${word.slice(end)}`;
+  return end < 0 ? normalizeWord(word) : `${normalizeWord(word.slice(0, end))}${word.slice(end)}`;
 }
 
 // Normalizes a trace or JSON scenario outside its strings. Blank lines are removed, because a trace records its line count.
 
-function plainJson(text: string): string {
+function normalizeJson(text: string): string {
   const json = text
     .replace(/^[\s\u200b]+/, '')
     .replace(/\r\n?/g, '\n') // A raw CR cannot occur inside a JSON string.
     .trimEnd();
-  return `${ODD.test(json) ? outsideStrings(json, plainPiece) : json}\n`;
+  return `${NEEDS_NORMALIZING.test(json) ? mapOutsideStrings(json, normalizeJsonSyntax) : json}\n`;
 }
 
 /** Fast check for characters that need normalizing, so that a clean trace is not split into pieces. */
-const ODD = /[^\S \t\n]|[“”„\u0085\u00ad\u200b-\u200f\u2060]|\n\s*\n/;
+const NEEDS_NORMALIZING = /[^\S \t\n]|[“”„\u0085\u00ad\u200b-\u200f\u2060]|\n\s*\n/;
 
 /** Matches a string in typographic quotes, or whitespace that JSON does not allow. */
 const TYPOGRAPHIC = /[“”„]([^“”„"]*)[“”]|[^\S \t\n]|[\u00ad\u200b-\u200f\u2060]/g;
 
-const plainPiece = (piece: string): string =>
+const normalizeJsonSyntax = (piece: string): string =>
   piece
-    .replace(LINE_ENDS, '\n')
+    .replace(NON_LF_LINE_ENDINGS, '\n')
     .replace(TYPOGRAPHIC, (_, quoted?: string) => (quoted === undefined ? ' ' : `"${quoted}"`))
     .replace(/\n\s*\n/g, '\n');
 
-function outsideStrings(json: string, change: (piece: string) => string): string {
+function mapOutsideStrings(json: string, change: (piece: string) => string): string {
   const pieces: string[] = [];
   for (let at = 0; at < json.length;) {
     const quote = json.indexOf('"', at);

@@ -2,94 +2,105 @@
 import { assertNever } from '../../base/assert.ts';
 import { nearestWord } from '../../base/nearest.ts';
 import type { Result } from '../../base/result.ts';
-import { nameOf, type Address, type Slot } from '../../base/units.ts';
-import { printBallot } from '../../protocols/paxos/algorithm/ballot.ts';
-import { printOperation } from '../../protocols/common/entry.ts';
-import type { Condition, Where } from './condition.ts';
-import { OCCURRENCES, type Occurrence, type OccurrenceName } from './occurrences.ts';
-import { printPattern, takePattern } from './pattern.ts';
-import { attempt, NO_OP, readBallot, takeMemberSets, takeOperation, takeOperationTextIf, unfit, Words } from './words.ts';
+import { formatAddress, type Address, type Slot } from '../../base/units.ts';
+import { formatBallot } from '../../protocols/paxos/algorithm/ballot.ts';
+import { formatOperation } from '../../protocols/common/entry.ts';
+import type { Condition, NodeScope } from './condition.ts';
+import { OCCURRENCE_ARGUMENTS, type EventOccurrence, type OccurrenceName } from './occurrences.ts';
+import { printPattern, parseMessagePattern } from './pattern.ts';
+import {
+  tryParse,
+  NO_OP_KEYWORD,
+  readBallot,
+  readMemberSets,
+  readOperation,
+  tryReadOperationText,
+  throwUnexpected,
+  TokenReader,
+} from './words.ts';
 
 /** Parses a condition such as `gap 14` or `leader n3 and open 3`. `nodes` is the cluster size, if known. */
 export function parseCondition(text: string, nodes?: number): Result<Condition> {
-  return attempt(`“${text.trim()}”`, () => {
-    const words = new Words(text, nodes);
-    const condition = takeCondition(words);
+  return tryParse(`“${text.trim()}”`, () => {
+    const words = new TokenReader(text, nodes);
+    const condition = consumeCondition(words);
     words.end();
     return condition;
   });
 }
 
 /** Consumes a condition, stopping at the first word that cannot be part of it. `and` binds tighter than `or`. */
-export function takeCondition(words: Words): Condition {
-  return takeJoined(words, 'or', 'any', () => takeJoined(words, 'and', 'all', () => takeOne(words)));
+export function consumeCondition(words: TokenReader): Condition {
+  return consumeJoined(words, 'or', 'any', () => consumeJoined(words, 'and', 'all', () => consumeSimpleCondition(words)));
 }
 
-function takeJoined(words: Words, joint: string, kind: 'all' | 'any', take: () => Condition): Condition {
+function consumeJoined(words: TokenReader, connective: string, kind: 'all' | 'any', take: () => Condition): Condition {
   const of = [take()];
-  while (words.takeIf(joint)) of.push(take());
+  while (words.takeIf(connective)) of.push(take());
   return of.length === 1 ? of[0]! : { kind, of };
 }
 
-const STATES =
+const STATE_KEYWORDS =
   'leader, no leader, ballot, candidate, promised, voted, synced, chosen, applied, no-op, gap, open, in flight, unsynced, up, crashed, paused, damaged, torn, acknowledged, unknown, checkpoint, truncated, configuration, member, learner, removed, lease, full, event or violation';
 
 /** Returns the "expected" part of an error message: the closest keyword, or the full list. */
-function wanted(found: string): string {
-  const near = nearestWord(found, [...STATES.split(/, | or /), ...Object.keys(OCCURRENCES)]);
-  return near === null ? `a condition: ${STATES}, or a moment: ${Object.keys(OCCURRENCES).join(', ')}` : `a condition, perhaps “${near}”`;
+function describeExpected(found: string): string {
+  const near = nearestWord(found, [...STATE_KEYWORDS.split(/, | or /), ...Object.keys(OCCURRENCE_ARGUMENTS)]);
+  return near === null
+    ? `a condition: ${STATE_KEYWORDS}, or a moment: ${Object.keys(OCCURRENCE_ARGUMENTS).join(', ')}`
+    : `a condition, perhaps “${near}”`;
 }
 
 /** Raft aliases for condition keywords. */
-const RAFT_NAMES: ReadonlyMap<string, string> = new Map([
+const RAFT_ALIASES: ReadonlyMap<string, string> = new Map([
   ['committed', 'chosen'],
   ['stored', 'voted'],
   ['term', 'promised'],
   ['snapshot', 'checkpoint'],
 ]);
 
-function takeOne(words: Words): Condition {
-  const written = words.take(wanted(''));
-  const word = RAFT_NAMES.get(written) ?? written;
-  if (Object.hasOwn(OCCURRENCES, word) && word !== 'configuration')
-    return { kind: 'moment', moment: takeMoment(words, word as OccurrenceName) };
+function consumeSimpleCondition(words: TokenReader): Condition {
+  const written = words.take(describeExpected(''));
+  const word = RAFT_ALIASES.get(written) ?? written;
+  if (Object.hasOwn(OCCURRENCE_ARGUMENTS, word) && word !== 'configuration')
+    return { kind: 'moment', moment: consumeOccurrence(words, word as OccurrenceName) };
   switch (word) {
     case 'leader':
       return { kind: 'leader', node: words.nodeIf(), ballot: null };
     case 'no':
-      if (!words.takeIf('leader')) unfit(words.peek(), 'leader, after “no”');
+      if (!words.takeIf('leader')) throwUnexpected(words.peek(), 'leader, after “no”');
       return { kind: 'no-leader' };
     case 'ballot':
       return { kind: 'leader', node: null, ballot: words.ballot() };
     case 'candidate':
       return { kind: 'candidate', node: words.nodeIf() };
     case 'promised':
-      return { kind: 'promised', ballot: words.ballot(), where: takeWhere(words) };
+      return { kind: 'promised', ballot: words.ballot(), where: consumeWhere(words) };
     case 'voted':
     case 'synced':
       return word === 'synced' && !/^\d+$/.test(words.peek() ?? '')
         ? { kind: 'all-synced', node: words.nodeIf() }
-        : takeVoted(words, word === 'synced');
+        : consumeVoted(words, word === 'synced');
     case 'chosen': {
       const slot = words.slot();
-      const content = takeContent(words);
-      const where = words.takeIf('in', 'fact') ? null : takeWhere(words);
+      const content = consumeContent(words);
+      const where = words.takeIf('in', 'fact') ? null : consumeWhere(words);
       // With a value and no node, the votes on the disks decide.
       const inFact = where === null || (where === 'somewhere' && content !== null);
       return inFact ? { kind: 'chosen-in-fact', slot, content } : { kind: 'chosen', slot, content, where };
     }
     case 'applied':
-      return { kind: 'applied', slot: words.slot(), where: takeWhere(words) };
+      return { kind: 'applied', slot: words.slot(), where: consumeWhere(words) };
     case 'no-op':
     case 'noop':
-      return takeNoop(words);
+      return consumeNoop(words);
     case 'gap':
-      return { kind: 'gap', slot: words.slotIf(), where: takeWhere(words) };
+      return { kind: 'gap', slot: words.slotIf(), where: consumeWhere(words) };
     case 'open':
-      return takeOpen(words);
+      return consumeOpen(words);
     case 'in':
-      if (!words.takeIf('flight')) unfit(words.peek(), 'flight, after “in”');
-      return { kind: 'in-flight', count: words.count('how many messages', 0, 1_000_000), pattern: takePattern(words) };
+      if (!words.takeIf('flight')) throwUnexpected(words.peek(), 'flight, after “in”');
+      return { kind: 'in-flight', count: words.count('how many messages', 0, 1_000_000), pattern: parseMessagePattern(words) };
     case 'unsynced':
       return { kind: 'unsynced', node: words.nodeIf() };
     case 'up':
@@ -100,15 +111,15 @@ function takeOne(words: Words): Condition {
     case 'torn':
       return { kind: 'torn', node: words.node() };
     case 'acknowledged':
-      return takeAcknowledged(words);
+      return consumeAcknowledged(words);
     case 'unknown':
-      return { kind: 'unknown-outcome', client: words.peek() === undefined || isJoint(words.peek()!) ? null : words.address() };
+      return { kind: 'unknown-outcome', client: words.peek() === undefined || isConnective(words.peek()!) ? null : words.address() };
     case 'checkpoint':
-      return { kind: 'checkpoint', ...takeNodeAndSlot(words) };
+      return { kind: 'checkpoint', ...consumeNodeAndSlot(words) };
     case 'truncated':
-      return { kind: 'truncated', ...takeNodeAndSlot(words) };
+      return { kind: 'truncated', ...consumeNodeAndSlot(words) };
     case 'configuration':
-      return takeConfiguration(words);
+      return consumeConfiguration(words);
     case 'member':
     case 'learner':
     case 'removed':
@@ -122,72 +133,72 @@ function takeOne(words: Words): Condition {
     case 'violation':
       return { kind: 'violation', invariant: /^[IR]\d+$/.test(words.peek() ?? '') ? words.take('an invariant') : null };
     default:
-      return unfit(word, wanted(word));
+      return throwUnexpected(word, describeExpected(word));
   }
 }
 
-const isJoint = (word: string): boolean => word === 'and' || word === 'or' || word === 'within';
+const isConnective = (word: string): boolean => word === 'and' || word === 'or' || word === 'within';
 
 // Parses the arguments of `voted 14 3.n1 x=4 on n2`.
-function takeVoted(words: Words, synced: boolean): Condition {
+function consumeVoted(words: TokenReader, synced: boolean): Condition {
   const slot = words.slot();
   const ballot = readBallot(words.peek() ?? '') === null ? null : words.ballot();
-  return { kind: 'voted', slot, ballot, content: takeContent(words), where: takeWhere(words), synced };
+  return { kind: 'voted', slot, ballot, content: consumeContent(words), where: consumeWhere(words), synced };
 }
 
 /** Consumes an optional entry: `x=4`, `del x` or `no-op`. */
-function takeContent(words: Words): string | null {
+function consumeContent(words: TokenReader): string | null {
   const next = words.peek();
-  if (next === undefined || isJoint(next) || ['everywhere', 'on', 'in'].includes(next)) return null;
-  return words.takeIf(NO_OP) || words.takeIf('noop') ? NO_OP : printOperation(takeOperation(words));
+  if (next === undefined || isConnective(next) || ['everywhere', 'on', 'in'].includes(next)) return null;
+  return words.takeIf(NO_OP_KEYWORD) || words.takeIf('noop') ? NO_OP_KEYWORD : formatOperation(readOperation(words));
 }
 
-function takeWhere(words: Words): Where {
+function consumeWhere(words: TokenReader): NodeScope {
   if (words.takeIf('everywhere')) return 'everywhere';
   return words.takeIf('on') ? words.node() : 'somewhere';
 }
 
 // Accepts `n1 50`, `50 on n1`, `50 everywhere` or `50`.
-function takeNodeAndSlot(words: Words): { readonly slot: Slot; readonly where: Where } {
+function consumeNodeAndSlot(words: TokenReader): { readonly slot: Slot; readonly where: NodeScope } {
   const node = words.nodeIf();
   const slot = words.slot();
-  return { slot, where: node ?? takeWhere(words) };
+  return { slot, where: node ?? consumeWhere(words) };
 }
 
 // Parses `configuration {n1 n2 n4} governs [where]`. Without braces, it matches the event that applies a configuration, optionally for a
 // slot or node.
-function takeConfiguration(words: Words): Condition {
-  if (words.peek()?.startsWith('{') !== true) return { kind: 'moment', moment: takeMoment(words, 'configuration') };
-  const members = takeMemberSets(words, 1)[0]!;
-  if (!words.takeIf('governs')) unfit(words.peek(), 'governs, after the members');
-  return { kind: 'governs', members, where: takeWhere(words) };
+function consumeConfiguration(words: TokenReader): Condition {
+  if (words.peek()?.startsWith('{') !== true) return { kind: 'moment', moment: consumeOccurrence(words, 'configuration') };
+  const members = readMemberSets(words, 1)[0]!;
+  if (!words.takeIf('governs')) throwUnexpected(words.peek(), 'governs, after the members');
+  return { kind: 'governs', members, where: consumeWhere(words) };
 }
 
 // With a slot, this is a state condition. Without one, it matches the event in which any no-op is chosen.
-function takeNoop(words: Words): Condition {
+function consumeNoop(words: TokenReader): Condition {
   const slot = words.slotIf();
   return slot === null
     ? { kind: 'moment', moment: { name: 'no-op-chosen', who: null, slot: null, pattern: null } }
     : { kind: 'no-op', slot };
 }
 
-function takeOpen(words: Words): Condition {
+function consumeOpen(words: TokenReader): Condition {
   const slots = words.count('how many slots', 1, 64);
   words.takeIf('slots');
   return { kind: 'open', slots };
 }
 
-function takeAcknowledged(words: Words): Condition {
+function consumeAcknowledged(words: TokenReader): Condition {
   // Without a key, `del` matches any delete.
-  const isLastWord = words.peek(1) === undefined || isJoint(words.peek(1)!);
-  const operation = isLastWord && words.takeIf('del') ? 'del' : takeOperationTextIf(words);
+  const isLastWord = words.peek(1) === undefined || isConnective(words.peek(1)!);
+  const operation = isLastWord && words.takeIf('del') ? 'del' : tryReadOperationText(words);
   if (operation !== null) return { kind: 'acknowledged-operation', operation };
   return { kind: 'acknowledged', count: words.count('how many answers, or an operation as x=4', 0, Number.MAX_SAFE_INTEGER) };
 }
 
-function takeMoment(words: Words, name: OccurrenceName): Occurrence {
-  const takes = OCCURRENCES[name];
-  if (takes === 'pattern') return { name, who: null, slot: null, pattern: takePattern(words) };
+function consumeOccurrence(words: TokenReader, name: OccurrenceName): EventOccurrence {
+  const takes = OCCURRENCE_ARGUMENTS[name];
+  if (takes === 'pattern') return { name, who: null, slot: null, pattern: parseMessagePattern(words) };
   const slot = takes === 'slot' ? words.slotIf() : null;
   const next = words.peek();
   const who = next === undefined || !/^(n\d+|c\d+|you)$/.test(next) ? null : words.address();
@@ -196,21 +207,21 @@ function takeMoment(words: Words, name: OccurrenceName): Occurrence {
 
 /** Formats a condition in the syntax that `parseCondition` accepts. */
 export function printCondition(c: Condition): string {
-  const node = (n: Address | null): string => (n === null ? '' : ` ${nameOf(n)}`);
-  const where = (w: Where): string => (w === 'somewhere' ? '' : w === 'everywhere' ? ' everywhere' : ` on ${nameOf(w)}`);
+  const node = (n: Address | null): string => (n === null ? '' : ` ${formatAddress(n)}`);
+  const where = (w: NodeScope): string => (w === 'somewhere' ? '' : w === 'everywhere' ? ' everywhere' : ` on ${formatAddress(w)}`);
   const content = (held: { readonly content: string | null }): string => (held.content === null ? '' : ` ${held.content}`);
   switch (c.kind) {
     case 'leader':
-      return c.ballot === null ? `leader${node(c.node)}` : `ballot ${printBallot(c.ballot)}`;
+      return c.ballot === null ? `leader${node(c.node)}` : `ballot ${formatBallot(c.ballot)}`;
     case 'no-leader':
       return 'no leader';
     case 'candidate':
     case 'unsynced':
       return `${c.kind}${node(c.node)}`;
     case 'promised':
-      return `promised ${printBallot(c.ballot)}${where(c.where)}`;
+      return `promised ${formatBallot(c.ballot)}${where(c.where)}`;
     case 'voted':
-      return `${c.synced ? 'synced' : 'voted'} ${c.slot}${c.ballot === null ? '' : ` ${printBallot(c.ballot)}`}${content(c)}${where(c.where)}`;
+      return `${c.synced ? 'synced' : 'voted'} ${c.slot}${c.ballot === null ? '' : ` ${formatBallot(c.ballot)}`}${content(c)}${where(c.where)}`;
     case 'chosen':
       return `chosen ${c.slot}${content(c)}${where(c.where)}`;
     case 'applied':
@@ -228,9 +239,9 @@ export function printCondition(c: Condition): string {
     case 'all-synced':
       return `synced${node(c.node)}`;
     case 'torn':
-      return `torn ${nameOf(c.node)}`;
+      return `torn ${formatAddress(c.node)}`;
     case 'status':
-      return `${c.status} ${nameOf(c.node)}`;
+      return `${c.status} ${formatAddress(c.node)}`;
     case 'acknowledged':
       return `acknowledged ${c.count}`;
     case 'acknowledged-operation':
@@ -241,19 +252,19 @@ export function printCondition(c: Condition): string {
     case 'truncated':
       return `${c.kind} ${c.slot}${where(c.where)}`;
     case 'governs':
-      return `configuration {${c.members.map(nameOf).join(' ')}} governs${where(c.where)}`;
+      return `configuration {${c.members.map(formatAddress).join(' ')}} governs${where(c.where)}`;
     case 'membership':
-      return `${c.is} ${nameOf(c.node)}`;
+      return `${c.is} ${formatAddress(c.node)}`;
     case 'lease':
       return `lease${node(c.node)}`;
     case 'disk-is-full':
-      return `full ${nameOf(c.node)}`;
+      return `full ${formatAddress(c.node)}`;
     case 'events':
       return `event ${c.events}`;
     case 'violation':
       return c.invariant === null ? 'violation' : `violation ${c.invariant}`;
     case 'moment':
-      return printMoment(c.moment);
+      return printOccurrence(c.moment);
     case 'all':
       return c.of.map(printCondition).join(' and ');
     case 'any':
@@ -263,10 +274,10 @@ export function printCondition(c: Condition): string {
   }
 }
 
-function printMoment(m: Occurrence): string {
+function printOccurrence(m: EventOccurrence): string {
   const parts: string[] = [m.name === 'no-op-chosen' ? 'no-op' : m.name];
   if (m.slot !== null) parts.push(String(m.slot));
-  if (m.who !== null) parts.push(nameOf(m.who));
+  if (m.who !== null) parts.push(formatAddress(m.who));
   if (m.pattern !== null) parts.push(printPattern(m.pattern));
   return parts.join(' ');
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG } from '../sim/config.ts';
 import { makeWorld, type World } from '../sim/world.ts';
-import { holds, parseCondition, printCondition, type Condition } from './condition.ts';
+import { conditionHolds, parseCondition, printCondition, type Condition } from './condition.ts';
 
 const read = (text: string): Condition => {
   const c = parseCondition(text);
@@ -13,7 +13,7 @@ function until(world: World, text: string): number {
   const c = read(text);
   for (let i = 0; i < 20_000; i++) {
     const record = world.step();
-    if (holds(c, record, world)) return i;
+    if (conditionHolds(c, record, world)) return i;
   }
   throw new Error(`${text} did not come`);
 }
@@ -104,26 +104,26 @@ describe('parsing and printing', () => {
     ['gap 14 within', '“within”; expected the end of the line'],
     ['happy', '“happy”; expected a condition: leader'],
     ['applied 3 and leder n3', '“leder”; expected a condition, perhaps “leader”'],
-  ])('rejects “%s” with a descriptive error', (text, says) => {
+  ])('rejects “%s” with a descriptive error', (text, expectedError) => {
     const c = parseCondition(text, 5);
-    expect(c.ok ? '' : c.error).toContain(says);
+    expect(c.ok ? '' : c.error).toContain(expectedError);
   });
 });
 
 describe('evaluation', () => {
   it('state conditions hold while true, and event conditions hold only at their event', () => {
     const w = makeWorld({ config: { ...DEFAULT_CONFIG, clients: 3, thinkMicros: 0 } });
-    expect(holds(read('no leader'), null, w)).toBe(true);
+    expect(conditionHolds(read('no leader'), null, w)).toBe(true);
     until(w, 'election');
-    expect(holds(read('leader'), null, w)).toBe(true);
-    expect(holds(read('election'), w.step(), w)).toBe(false);
+    expect(conditionHolds(read('leader'), null, w)).toBe(true);
+    expect(conditionHolds(read('election'), w.step(), w)).toBe(false);
     until(w, 'open 2');
     until(w, 'in flight 3 Accept');
     until(w, 'chosen 1 in fact');
     until(w, 'applied 3 everywhere');
     until(w, 'acknowledged 4');
-    expect(holds(read('violation'), null, w)).toBe(false);
-    expect(holds(read('leader and chosen 1 or violation'), null, w)).toBe(true);
+    expect(conditionHolds(read('violation'), null, w)).toBe(false);
+    expect(conditionHolds(read('leader and chosen 1 or violation'), null, w)).toBe(true);
   });
 
   it("can match a slot's entry and a vote's ballot", () => {
@@ -133,18 +133,23 @@ describe('evaluation', () => {
     until(w, 'applied 1 everywhere');
     const ballot = w.nodes.find((n) => n.node.role === 'leader')!.node.ballot;
     const name = `${ballot.round}.n${ballot.node}`;
-    for (const so of ['chosen 1 x=4 everywhere', 'chosen 1 x=4 in fact', `voted 1 ${name} x=4`, `synced 1 ${name}`])
-      expect(holds(read(so), null, w), so).toBe(true);
-    for (const not of ['chosen 1 x=5', 'chosen 1 no-op in fact', `voted 1 ${ballot.round + 1}.n${ballot.node}`, `voted 1 ${name} x=5`])
-      expect(holds(read(not), null, w), not).toBe(false);
+    for (const trueCondition of ['chosen 1 x=4 everywhere', 'chosen 1 x=4 in fact', `voted 1 ${name} x=4`, `synced 1 ${name}`])
+      expect(conditionHolds(read(trueCondition), null, w), trueCondition).toBe(true);
+    for (const falseCondition of [
+      'chosen 1 x=5',
+      'chosen 1 no-op in fact',
+      `voted 1 ${ballot.round + 1}.n${ballot.node}`,
+      `voted 1 ${name} x=5`,
+    ])
+      expect(conditionHolds(read(falseCondition), null, w), falseCondition).toBe(false);
   });
 
   it('a gap is a slot not known to be chosen below a chosen slot', () => {
     const w = makeWorld({ config: { ...DEFAULT_CONFIG, clients: 4, thinkMicros: 0, lossPpm: 200_000 } });
     until(w, 'gap');
-    const n = w.nodes.find((x) => holds({ kind: 'gap', slot: x.node.commitIndex + 1, where: x.id }, null, w))!;
+    const n = w.nodes.find((x) => conditionHolds({ kind: 'gap', slot: x.node.commitIndex + 1, where: x.id }, null, w))!;
     expect(n.node.log.chosen(n.node.commitIndex + 1)).toBeUndefined();
-    expect(holds(read(`gap ${n.node.commitIndex + 1} on n${n.id}`), null, w)).toBe(true);
-    expect(holds(read(`gap ${Math.max(1, n.node.commitIndex)} on n${n.id}`), null, w)).toBe(n.node.commitIndex === 0);
+    expect(conditionHolds(read(`gap ${n.node.commitIndex + 1} on n${n.id}`), null, w)).toBe(true);
+    expect(conditionHolds(read(`gap ${Math.max(1, n.node.commitIndex)} on n${n.id}`), null, w)).toBe(n.node.commitIndex === 0);
   });
 });

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { namedEngine, withEngine, withoutEngine } from './engine-line.ts';
+import { declaredEngineVersion, insertEngineLine, removeEngineLine } from './engine-line.ts';
 import { looksLikeScenario } from './looks-like.ts';
 import { readScenario, writeScenarioJson } from './scenario-json.ts';
 
@@ -10,16 +10,16 @@ describe('the engine line', () => {
   it.each(['cluster 3\nrun 1ms', '# Why.\r\ntitle A\r\n\r\ncluster 3', 'title A', JSON_SCENARIO])(
     'is added to and removed from %j',
     (text) => {
-      const named = withEngine(text, 3);
-      expect([namedEngine(text), namedEngine(named), looksLikeScenario(named)]).toEqual([null, 3, true]);
-      expect(withEngine(named, 4)).toBe(named);
+      const named = insertEngineLine(text, 3);
+      expect([declaredEngineVersion(text), declaredEngineVersion(named), looksLikeScenario(named)]).toEqual([null, 3, true]);
+      expect(insertEngineLine(named, 4)).toBe(named);
       expect(readScenario(named)).toMatchObject({ value: { engine: 3 } });
-      expect(readScenario(withoutEngine(named))).toMatchObject({ value: { engine: null } });
+      expect(readScenario(removeEngineLine(named))).toMatchObject({ value: { engine: null } });
     },
   );
 
   it('keeps line numbers when it is removed', () =>
-    expect(readScenario(withoutEngine('engine 3\ncluster 3\nfly'))).toMatchObject({ error: expect.stringMatching(/^Line 3:/) }));
+    expect(readScenario(removeEngineLine('engine 3\ncluster 3\nfly'))).toMatchObject({ error: expect.stringMatching(/^Line 3:/) }));
 
   it('survives conversion to JSON', () => {
     const read = readScenario('engine 3\ncluster 3');
@@ -27,8 +27,8 @@ describe('the engine line', () => {
   });
 
   it('of an embedded scenario does not belong to the challenge', () => {
-    expect(namedEngine('goal leader\nfrom below\nengine 3\ncluster 3')).toBeNull();
-    expect(namedEngine('engine 4\ngoal leader\nfrom below\nengine 3\ncluster 3')).toBe(4);
+    expect(declaredEngineVersion('goal leader\nfrom below\nengine 3\ncluster 3')).toBeNull();
+    expect(declaredEngineVersion('engine 4\ngoal leader\nfrom below\nengine 3\ncluster 3')).toBe(4);
   });
 
   it.each(['engine', 'engine four', 'engine 0', 'engine 3.5', 'engine 3 4', 'engine 3\nengine 4'])('is rejected in %j', (text) =>
@@ -40,8 +40,8 @@ describe('the engine line', () => {
     fc.assert(
       fc.property(fc.array(line, { maxLength: 6 }), fc.constantFrom('\n', '\r\n'), (lines, lineBreak) => {
         const text = lines.join(lineBreak);
-        const [named, read] = [namedEngine(text), readScenario(text)];
-        return !read.ok || (read.value.engine === named && namedEngine(withoutEngine(text)) === null);
+        const [named, read] = [declaredEngineVersion(text), readScenario(text)];
+        return !read.ok || (read.value.engine === named && declaredEngineVersion(removeEngineLine(text)) === null);
       }),
       { seed: 1, numRuns: 1000 },
     );

@@ -11,23 +11,23 @@ export const parseEngineVersion = (word: string): number | null => (/^[1-9]\d{0,
  * Returns the engine that the text names, or null. A malformed line counts as absent; the text's parser reports it.
  * In a challenge, the scenario after `from below` is a separate text and is not searched.
  */
-export function namedEngine(text: string): number | null {
+export function declaredEngineVersion(text: string): number | null {
   if (!isJson(text)) return findEngineLine(text.split('\n'))?.version ?? null;
   const engine = parseObject(text)?.engine;
   return typeof engine === 'number' ? parseEngineVersion(String(engine)) : null;
 }
 
 /** Removes the line, for engines that do not know it. An empty comment takes its place, so line numbers and blocks stay the same. */
-export function withoutEngine(text: string): string {
-  if (namedEngine(text) === null) return text;
+export function removeEngineLine(text: string): string {
+  if (declaredEngineVersion(text) === null) return text;
   if (isJson(text)) return JSON.stringify({ ...parseObject(text), engine: undefined });
   const lines = text.split('\n');
   return lines.with(findEngineLine(lines)!.index, '#').join('\n');
 }
 
 /** Adds the line after the leading comments and the title. A text that already names an engine is returned unchanged. */
-export function withEngine(text: string, version: number = ENGINE_VERSION): string {
-  if (namedEngine(text) !== null) return text;
+export function insertEngineLine(text: string, version: number = ENGINE_VERSION): string {
+  if (declaredEngineVersion(text) !== null) return text;
   if (isJson(text)) {
     const json = parseObject(text);
     return json === null || 'engine' in json ? text : JSON.stringify({ ...json, engine: version });
@@ -38,8 +38,8 @@ export function withEngine(text: string, version: number = ENGINE_VERSION): stri
 }
 
 /** Adds the `engine` line at the end of a scenario, so that error messages keep the line numbers of the user's file. */
-export const appendEngine = (text: string, version: number): string =>
-  isJson(text) || namedEngine(text) !== null ? withEngine(text, version) : `${text}\n\nengine ${version}`;
+export const appendEngineLine = (text: string, version: number): string =>
+  isJson(text) || declaredEngineVersion(text) !== null ? insertEngineLine(text, version) : `${text}\n\nengine ${version}`;
 
 function findEngineLine(lines: readonly string[]): { readonly index: number; readonly version: number } | null {
   let inExpectedOutput = false;

@@ -1,9 +1,9 @@
 // Elections in the style of exam questions: explicit ballot numbers, and proposers that are not acceptors.
 import { expect, it } from 'vitest';
-import { Checks } from '../../protocols/paxos/checks/checks.ts';
-import type { Input } from '../sim/inputs.ts';
-import { Chaos } from '../search/chaos.ts';
-import { drawConfig } from '../search/draw-config.ts';
+import { PaxosChecks } from '../../protocols/paxos/checks/checks.ts';
+import type { WorldInput } from '../sim/inputs.ts';
+import { FaultInjector } from '../search/chaos.ts';
+import { randomSearchConfig } from '../search/draw-config.ts';
 import { makeWorld } from '../sim/world.ts';
 import { openScenario } from './open-scenario.ts';
 
@@ -36,13 +36,13 @@ it('[E10] a proposer that is not an acceptor needs two of three promises and two
 });
 
 it('[E10] proposers that are not acceptors violate no invariant in random runs', () => {
-  let led = 0;
+  let timesElected = 0;
   for (let seed = 1; seed <= 60; seed++) {
-    const world = makeWorld({ config: drawConfig(seed, []) });
-    const checks = new Checks(world);
-    const chaos = new Chaos(seed);
+    const world = makeWorld({ config: randomSearchConfig(seed, []) });
+    const checks = new PaxosChecks(world);
+    const chaos = new FaultInjector(seed);
     const outsider = world.nodes.length + 1;
-    const inputs: Input[] = [{ kind: 'add-node' }];
+    const inputs: WorldInput[] = [{ kind: 'add-node' }];
     while (world.events < 1200) {
       if (world.events % 150 === 9) inputs.push({ kind: 'campaign', node: outsider, proposer: true });
       const isInput = inputs.length > 0;
@@ -51,8 +51,8 @@ it('[E10] proposers that are not acceptors violate no invariant in random runs',
       const found = checks.observe(record, world);
       if (found !== null) expect.fail(`Seed ${seed}: ${found.says}`);
       if (!isInput) inputs.push(...chaos.after(record, world));
-      if (record.actor === outsider && record.notes.some((n) => n.kind === 'lead')) led++;
+      if (record.actor === outsider && record.notes.some((n) => n.kind === 'lead')) timesElected++;
     }
   }
-  expect(led).toBeGreaterThan(30);
+  expect(timesElected).toBeGreaterThan(30);
 });

@@ -1,15 +1,15 @@
 // Records when each goal first holds during a run. Used for both the task sheet's indicators and the grading of submissions.
 import type { EventNumber, Micros } from '../../base/units.ts';
-import type { Violation, AnyRecord } from '../sim/events.ts';
+import type { Violation, AnyEventRecord } from '../sim/events.ts';
 import type { AnyWorld } from '../sim/world.ts';
-import { holds, type Condition } from './condition.ts';
+import { conditionHolds, type Condition } from './condition.ts';
 
-export interface WatchedGoal {
+export interface TrackedGoal {
   readonly text: string;
   readonly condition: Condition;
 }
 
-export interface ReachedGoal {
+export interface GoalProgress {
   readonly goal: string;
   /** The event after which the goal first held, and its time. Null if the goal has not been reached. */
   readonly event: EventNumber | null;
@@ -17,38 +17,40 @@ export interface ReachedGoal {
 }
 
 /** Tracks the goals of one run. Mutable; do not share. */
-export class GoalWatch {
-  private readonly goals: readonly WatchedGoal[];
+export class GoalTracker {
+  private readonly goals: readonly TrackedGoal[];
   private readonly from: EventNumber;
   private readonly by: Micros | null;
-  private reached: readonly ReachedGoal[];
+  private reached: readonly GoalProgress[];
   private violated = false;
   /** True once later events cannot change the results. */
-  over = false;
+  finished = false;
 
   /** `from` is the number of events before the task starts; goals that hold at that point count. `by` is the deadline in virtual time. */
-  constructor(goals: readonly WatchedGoal[], from: EventNumber, by: Micros | null) {
+  constructor(goals: readonly TrackedGoal[], from: EventNumber, by: Micros | null) {
     this.goals = goals;
     this.from = from;
     this.by = by;
     this.reached = goals.map((g) => ({ goal: g.text, event: null, at: null }));
   }
 
-  get state(): readonly ReachedGoal[] {
+  get state(): readonly GoalProgress[] {
     return this.reached;
   }
 
   /** Call after every event, in order. `violation` is the run's first invariant violation, if any. */
-  see(record: AnyRecord, world: AnyWorld, violation: Violation | null): void {
-    if (this.over) return;
-    this.over = this.by !== null && record.at > this.by;
+  observe(record: AnyEventRecord, world: AnyWorld, violation: Violation | null): void {
+    if (this.finished) return;
+    this.finished = this.by !== null && record.at > this.by;
     // A violation condition holds only at the event where the violation first occurs.
-    const found = this.violated ? null : violation;
+    const newViolation = this.violated ? null : violation;
     this.violated ||= violation !== null;
-    if (this.over || world.events < this.from) return;
+    if (this.finished || world.events < this.from) return;
     this.reached = this.reached.map((r, i) =>
-      r.event === null && holds(this.goals[i]!.condition, record, world, found) ? { ...r, event: record.number, at: record.at } : r,
+      r.event === null && conditionHolds(this.goals[i]!.condition, record, world, newViolation)
+        ? { ...r, event: record.number, at: record.at }
+        : r,
     );
-    this.over = this.reached.every((r) => r.event !== null);
+    this.finished = this.reached.every((r) => r.event !== null);
   }
 }

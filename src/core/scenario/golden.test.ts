@@ -26,14 +26,14 @@ describe('golden scenarios', () => {
     if (!run.ok) throw new Error(run.error);
     const { header, journal, events } = run.value;
     const world = makeAnyWorld(header);
-    const left = [...journal];
+    const remaining = [...journal];
     while (world.events < events) {
-      const next = left[0]?.event === world.events ? left.shift()! : null;
+      const next = remaining[0]?.event === world.events ? remaining.shift()! : null;
       if (next === null) world.step();
       else world.apply(next.input, next.at);
     }
-    expect(left).toEqual([]);
-    const again = runScenario(run.value.output);
-    expect(again.ok && again.value.output).toBe(run.value.output);
+    expect(remaining).toEqual([]);
+    const rerun = runScenario(run.value.output);
+    expect(rerun.ok && rerun.value.output).toBe(run.value.output);
   });
 });

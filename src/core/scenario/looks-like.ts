@@ -1,28 +1,29 @@
 // Guesses from its first lines whether a text is a scenario (text or JSON) or a lesson. Kept separate from the parsers so that the page can
 // call it without loading them.
 
-const HEAD = 4_000;
+const SNIFF_LENGTH = 4_000;
 
 /** True for JSON with the scenario format tag, or for text whose first non-comment line is `title`, `engine` or `cluster`. */
 export function looksLikeScenario(text: string): boolean {
-  const start = text.slice(0, HEAD).trimStart();
+  const start = text.slice(0, SNIFF_LENGTH).trimStart();
   if (start.startsWith('{')) return /"format"\s*:\s*"synod-scenario"/.test(start);
   return /^(title\s+\S|engine\s+\d+$|cluster\s+(n1|[1-9])\b)/.test(firstLine(start));
 }
 
 /** Front matter, comments or a long introduction can come before a lesson's first stop. */
-const LESSON_HEAD = 200_000;
+const LESSON_SNIFF_LENGTH = 200_000;
 
 /** A Markdown title or front matter, with more Markdown below. A scenario may begin with a comment, which looks like a title. */
 export function looksLikeLesson(text: string): boolean {
-  let start = text.slice(0, LESSON_HEAD).replace(/\r\n?/g, '\n').trimStart();
+  let start = text.slice(0, LESSON_SNIFF_LENGTH).replace(/\r\n?/g, '\n').trimStart();
   while (start.startsWith('<!--') && start.includes('-->')) start = start.slice(start.indexOf('-->') + 3).trimStart();
   if (!/^(#{1,2}[ \t\u00a0]+\S|---[ \t]*\n|<!--|.+\n=+[ \t]*\n)/.test(start) || looksLikeScenario(start)) return false;
-  return /\n[^\S\n]*(#{2,3}[ \t\u00a0]+\S|```|~~~)/.test(start.slice(0, HEAD)) || /\n[^\S\n]*(```|~~~)/.test(start);
+  return /\n[^\S\n]*(#{2,3}[ \t\u00a0]+\S|```|~~~)/.test(start.slice(0, SNIFF_LENGTH)) || /\n[^\S\n]*(```|~~~)/.test(start);
 }
 
 /** Distinguishes a scenario from a trace: a scenario may begin with any word, and a trace begins with a brace. */
-export const isScenario = (text: string): boolean => looksLikeScenario(text) || /^[a-z][a-z-]*(\s|$)/.test(firstLine(text.slice(0, HEAD)));
+export const isScenarioFile = (text: string): boolean =>
+  looksLikeScenario(text) || /^[a-z][a-z-]*(\s|$)/.test(firstLine(text.slice(0, SNIFF_LENGTH)));
 
 const firstLine = (text: string): string =>
   text

@@ -1,12 +1,12 @@
 // Occurrences are conditions that hold only right after the event that caused them. Each is evaluated on a single event record.
 import { assertNever } from '../../base/assert.ts';
 import type { Address, Slot } from '../../base/units.ts';
-import type { Note } from '../../protocols/paxos/algorithm/effects.ts';
-import type { CommonRecord } from '../sim/reader.ts';
-import { fits, type Pattern } from './pattern.ts';
+import type { NodeNote } from '../../protocols/paxos/algorithm/effects.ts';
+import type { NormalizedRecord } from '../sim/reader.ts';
+import { matchesPattern, type MessagePattern } from './pattern.ts';
 
 /** The arguments that each occurrence accepts: a node or client (`who`), a slot followed by a node (`slot`), or a message pattern. */
-export const OCCURRENCES = {
+export const OCCURRENCE_ARGUMENTS = {
   election: 'who',
   candidacy: 'who',
   'step-down': 'who',
@@ -48,45 +48,45 @@ export const OCCURRENCES = {
   loss: 'pattern',
 } as const satisfies Record<string, 'who' | 'slot' | 'pattern'>;
 
-export type OccurrenceName = keyof typeof OCCURRENCES;
+export type OccurrenceName = keyof typeof OCCURRENCE_ARGUMENTS;
 
-export interface Occurrence {
+export interface EventOccurrence {
   readonly name: OccurrenceName | 'no-op-chosen';
   readonly who: Address | null;
   readonly slot: Slot | null;
-  readonly pattern: Pattern | null;
+  readonly pattern: MessagePattern | null;
 }
 
 /** Whether the event caused this occurrence. */
-export function occurs(m: Occurrence, record: CommonRecord): boolean {
+export function occursInEvent(m: EventOccurrence, record: NormalizedRecord): boolean {
   switch (m.name) {
     case 'write':
-      return record.written.length > 0 && isBy(m, record.actor);
+      return record.written.length > 0 && matchesActor(m, record.actor);
     case 'sync':
-      return record.happening.kind === 'sync' && record.happening.rows > 0 && isBy(m, record.actor);
+      return record.happening.kind === 'sync' && record.happening.rows > 0 && matchesActor(m, record.actor);
     case 'retry':
-      return record.worldNotes.some((n) => n.kind === 'invoke' && n.attempt > 1 && isBy(m, n.client));
+      return record.worldNotes.some((n) => n.kind === 'invoke' && n.attempt > 1 && matchesActor(m, n.client));
     case 'redirect':
-      return record.worldNotes.some((n) => n.kind === 'redirected' && isBy(m, n.client));
+      return record.worldNotes.some((n) => n.kind === 'redirected' && matchesActor(m, n.client));
     case 'answer':
-      return record.worldNotes.some((n) => n.kind === 'answered' && isBy(m, n.client));
+      return record.worldNotes.some((n) => n.kind === 'answered' && matchesActor(m, n.client));
     case 'disk-full':
-      return record.worldNotes.some((n) => n.kind === 'disk-full' && isBy(m, n.node));
+      return record.worldNotes.some((n) => n.kind === 'disk-full' && matchesActor(m, n.node));
     case 'sent':
-      return record.sent.some((f) => f.from !== f.to && fits(m.pattern!, f));
+      return record.sent.some((f) => f.from !== f.to && matchesPattern(m.pattern!, f));
     case 'arrival':
-      return record.happening.kind === 'deliver' && fits(m.pattern!, record.happening.flight);
+      return record.happening.kind === 'deliver' && matchesPattern(m.pattern!, record.happening.flight);
     case 'loss':
-      return record.happening.kind === 'lose' && fits(m.pattern!, record.happening.flight);
+      return record.happening.kind === 'lose' && matchesPattern(m.pattern!, record.happening.flight);
     default:
-      return record.notes.some((n, i) => isNoteOf(m, n) && isBy(m, record.noteActors?.[i] ?? record.actor) && isAbout(m, n));
+      return record.notes.some((n, i) => matchesNote(m, n) && matchesActor(m, record.noteActors?.[i] ?? record.actor) && matchesSlot(m, n));
   }
 }
 
-const isBy = (m: Occurrence, who: Address): boolean => m.who === null || m.who === who;
-const isAbout = (m: Occurrence, n: Note): boolean => m.slot === null || ('slot' in n && n.slot === m.slot);
+const matchesActor = (m: EventOccurrence, who: Address): boolean => m.who === null || m.who === who;
+const matchesSlot = (m: EventOccurrence, n: NodeNote): boolean => m.slot === null || ('slot' in n && n.slot === m.slot);
 
-function isNoteOf(m: Occurrence, n: Note): boolean {
+function matchesNote(m: EventOccurrence, n: NodeNote): boolean {
   switch (m.name) {
     case 'election':
       return n.kind === 'lead';

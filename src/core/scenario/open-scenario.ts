@@ -1,13 +1,13 @@
 // Executes a scenario's directives and returns an ordinary run (header, journal and starting event) that the user can continue. The caller
 // replays the events up to the starting event.
-import { ok, refuse, type Result } from '../../base/result.ts';
+import { ok, errorResult, type Result } from '../../base/result.ts';
 import type { EventNumber, Micros } from '../../base/units.ts';
 import type { Violation } from '../sim/events.ts';
 import type { JournalEntry, RunHeader } from '../sim/inputs.ts';
 import type { Scenario } from './parse-scenario.ts';
-import { asksForEvents, headerOf, runBlock } from './run-scenario.ts';
+import { usesShowEvents, scenarioToHeader, runScenarioBlock } from './run-scenario.ts';
 import { readScenario } from './scenario-json.ts';
-import { Script } from './script.ts';
+import { ScenarioInterpreter } from './script.ts';
 
 export interface OpenedScenario {
   readonly title: string;
@@ -24,30 +24,33 @@ export interface OpenedScenario {
 }
 
 /** Receives each output line produced by the scenario's `show` and `trace` directives. */
-export type Print = (line: string) => void;
+export type LinePrinter = (line: string) => void;
 
 /**
  * Runs a text or JSON scenario on the current engine, with no fallback. Fails with the line number if the text is invalid, names another
  * engine, waits for a condition that never holds, or has an input that cannot take effect. `seed` overrides the scenario's seed.
  */
-export function openScenario(text: string, seed?: number, print?: Print): Result<OpenedScenario> {
+export function openScenario(text: string, seed?: number, print?: LinePrinter): Result<OpenedScenario> {
   const read = readScenario(text);
   if (!read.ok) return read;
   const { opened, stuck } = executeScenario(read.value, seed, print);
-  return stuck === null ? ok(opened) : refuse(stuck);
+  return stuck === null ? ok(opened) : errorResult(stuck);
 }
 
 /** Runs a scenario as far as it goes. `stuck` is the reason why it ended early, or null. */
 export function executeScenario(
   scenario: Scenario,
   seed = scenario.config.seed,
-  print?: Print,
+  print?: LinePrinter,
 ): { readonly opened: OpenedScenario; readonly stuck: string | null } {
-  const header = headerOf({ ...scenario, config: { ...scenario.config, seed } });
-  const script = print === undefined ? new Script(header, 'nothing', false) : new Script(header, 'asked', asksForEvents(scenario));
+  const header = scenarioToHeader({ ...scenario, config: { ...scenario.config, seed } });
+  const script =
+    print === undefined
+      ? new ScenarioInterpreter(header, 'nothing', false)
+      : new ScenarioInterpreter(header, 'asked', usesShowEvents(scenario));
   let stuck: string | null = null;
   for (const block of scenario.blocks) {
-    stuck ??= runBlock(script, block);
+    stuck ??= runScenarioBlock(script, block);
     for (const line of script.take()) print?.(line);
   }
   const { journal, events, clock, violation } = script.runner;

@@ -1,23 +1,23 @@
 // Parses scenario text into blocks of lines, each with its expected output (docs/reference/scenarios.md, Form). The text is untrusted, so
 // its size is limited.
-import { ok, refuse, type Result } from '../../base/result.ts';
-import { DEFAULT_CONFIG, type Config } from '../sim/config.ts';
+import { ok, errorResult, type Result } from '../../base/result.ts';
+import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import type { RunHeader } from '../sim/inputs.ts';
-import { isDirective, takeDirective, type Directive } from './directive.ts';
-import { disksOf, whyImpossible } from './table.ts';
-import { attempt, Words } from './words.ts';
+import { isDirective, parseDirective, type Directive } from './directive.ts';
+import { acceptorStatesToDisks, explainUnreachableState } from './table.ts';
+import { tryParse, TokenReader } from './words.ts';
 
-export interface Step {
+export interface ScenarioStep {
   /** Source location for error messages: `Line 7`, or `Step 3` in JSON. */
   readonly where: string;
   readonly directive: Directive;
 }
 
 /** A group of consecutive non-empty lines. */
-export interface Block {
+export interface ScenarioBlock {
   /** The comment and directive lines, verbatim. */
   readonly source: readonly string[];
-  readonly steps: readonly Step[];
+  readonly steps: readonly ScenarioStep[];
   /** The expected output below `----`, or null if the block has no `----`. */
   readonly expected: readonly string[] | null;
 }
@@ -31,48 +31,48 @@ export interface Scenario {
   readonly group: string;
   /** Suggestions for the user to try. */
   readonly tries: readonly string[];
-  readonly config: Config;
+  readonly config: WorldConfig;
   /** Initial disk contents. If absent, the nodes start with empty disks. */
   readonly disks?: RunHeader['disks'];
-  readonly blocks: readonly Block[];
+  readonly blocks: readonly ScenarioBlock[];
 }
 
-const MAX_TEXT = 200_000;
+const MAX_TEXT_LENGTH = 200_000;
 const MAX_STEPS = 2_000;
-const RULE = '----';
+const OUTPUT_SEPARATOR = '----';
 
 /** On failure, the error message gives the line number and the found and expected text. */
 export function parseScenario(text: string): Result<Scenario> {
-  const reading: Reading = { nodes: DEFAULT_CONFIG.nodes, steps: [], begun: false, acts: false };
-  const blocks = readBlocks(text, reading);
+  const state: ParserState = { nodes: DEFAULT_CONFIG.nodes, steps: [], started: false, hasActions: false };
+  const blocks = readBlocks(text, state);
   if (!blocks.ok) return blocks;
-  const table = readTable(reading);
-  return table.ok ? ok({ ...assemble(blocks.value, reading.steps), ...table.value }) : table;
+  const table = readInitialDisks(state);
+  return table.ok ? ok({ ...assemble(blocks.value, state.steps), ...table.value }) : table;
 }
 
 /** Parses directives for a cluster of `nodes` nodes that is already running. */
-export const parseLines = (text: string, nodes: number): Result<readonly Block[]> =>
-  readBlocks(text, { nodes, steps: [], begun: true, acts: true });
+export const parseScenarioLines = (text: string, nodes: number): Result<readonly ScenarioBlock[]> =>
+  readBlocks(text, { nodes, steps: [], started: true, hasActions: true });
 
-interface Reading {
+interface ParserState {
   nodes: number;
-  readonly steps: Step[];
+  readonly steps: ScenarioStep[];
   /** True once a directive other than metadata or `trace` has been parsed. `cluster` is rejected from then on. */
-  begun: boolean;
+  started: boolean;
   /** True once a directive that runs or inspects the world has been parsed. `holds` is rejected from then on. */
-  acts: boolean;
+  hasActions: boolean;
 }
 
-function readBlocks(text: string, reading: Reading): Result<readonly Block[]> {
-  if (text.length > MAX_TEXT) return refuse(`The scenario has ${text.length} characters; expected at most ${MAX_TEXT}.`);
-  const blocks: Block[] = [];
+function readBlocks(text: string, state: ParserState): Result<readonly ScenarioBlock[]> {
+  if (text.length > MAX_TEXT_LENGTH) return errorResult(`The scenario has ${text.length} characters; expected at most ${MAX_TEXT_LENGTH}.`);
+  const blocks: ScenarioBlock[] = [];
   for (const lines of splitBlocks(text)) {
-    const block = readBlock(lines, reading);
+    const block = readBlock(lines, state);
     if (!block.ok) return block;
     blocks.push(block.value);
   }
-  const steps = reading.steps.reduce((sum, { directive: d }) => sum + (d.kind === 'input' ? (d.times ?? 1) : 1), 0);
-  return steps > MAX_STEPS ? refuse(`The scenario has ${steps} directives; expected at most ${MAX_STEPS}.`) : ok(blocks);
+  const steps = state.steps.reduce((sum, { directive: d }) => sum + (d.kind === 'input' ? (d.times ?? 1) : 1), 0);
+  return steps > MAX_STEPS ? errorResult(`The scenario has ${steps} directives; expected at most ${MAX_STEPS}.`) : ok(blocks);
 }
 
 type NumberedLine = readonly [line: number, text: string];
@@ -86,72 +86,75 @@ function splitBlocks(text: string): NumberedLine[][] {
   return blocks.filter((b) => b.length > 0);
 }
 
-function readBlock(lines: readonly NumberedLine[], reading: Reading): Result<Block> {
-  const rule = lines.findIndex(([, l]) => l.trim() === RULE);
-  const commands = rule < 0 ? lines : lines.slice(0, rule);
-  const steps: Step[] = [];
+function readBlock(lines: readonly NumberedLine[], state: ParserState): Result<ScenarioBlock> {
+  const separatorIndex = lines.findIndex(([, l]) => l.trim() === OUTPUT_SEPARATOR);
+  const commands = separatorIndex < 0 ? lines : lines.slice(0, separatorIndex);
+  const steps: ScenarioStep[] = [];
   for (const [line, text] of commands) {
     if (text.trim().startsWith('#')) continue;
-    const step = readLine(line, text, reading);
+    const step = readLine(line, text, state);
     if (!step.ok) return step;
     steps.push(step.value);
-    reading.steps.push(step.value);
+    state.steps.push(step.value);
   }
-  const skipped = lines.slice(commands.length + 1).find(([, text]) => isDirective(text, reading.nodes));
+  const skipped = lines.slice(commands.length + 1).find(([, text]) => isDirective(text, state.nodes));
   if (skipped !== undefined)
-    return refuse(`Line ${skipped[0]}: found a directive under “${RULE}”, where it would not run; expected an empty line before it.`);
-  const expected = rule < 0 ? null : lines.slice(rule + 1).map(([, l]) => l.trimEnd());
+    return errorResult(
+      `Line ${skipped[0]}: found a directive under “${OUTPUT_SEPARATOR}”, where it would not run; expected an empty line before it.`,
+    );
+  const expected = separatorIndex < 0 ? null : lines.slice(separatorIndex + 1).map(([, l]) => l.trimEnd());
   return ok({ source: commands.map(([, l]) => l.trimEnd()), steps, expected });
 }
 
 const isEngineLine = (d: Directive): boolean => d.kind === 'head' && d.name === 'engine';
 
-function readLine(line: number, text: string, reading: Reading): Result<Step> {
-  const read = attempt(`Line ${line}`, () => takeDirective(new Words(text, reading.nodes), reading.nodes));
+function readLine(line: number, text: string, state: ParserState): Result<ScenarioStep> {
+  const read = tryParse(`Line ${line}`, () => parseDirective(new TokenReader(text, state.nodes), state.nodes));
   if (!read.ok) return read;
   const directive = read.value;
-  if (isEngineLine(directive) && reading.steps.some((s) => isEngineLine(s.directive)))
-    return refuse(`Line ${line}: found a second engine line; expected at most one.`);
+  if (isEngineLine(directive) && state.steps.some((s) => isEngineLine(s.directive)))
+    return errorResult(`Line ${line}: found a second engine line; expected at most one.`);
   if (directive.kind === 'cluster') {
-    if (reading.begun)
-      return refuse(`Line ${line}: found a second cluster, or one after something has happened; expected it once, at the beginning.`);
-    reading.nodes = directive.config.nodes;
+    if (state.started)
+      return errorResult(`Line ${line}: found a second cluster, or one after something has happened; expected it once, at the beginning.`);
+    state.nodes = directive.config.nodes;
   }
-  if (directive.kind === 'input' && directive.input.kind === 'add-node') reading.nodes += directive.times ?? 1;
+  if (directive.kind === 'input' && directive.input.kind === 'add-node') state.nodes += directive.times ?? 1;
   if (directive.kind === 'holds') {
     const { node } = directive.held;
-    if (reading.acts) return refuse(`Line ${line}: found what n${node} holds after something has happened; expected it before that.`);
-    if (reading.steps.some((s) => s.directive.kind === 'holds' && s.directive.held.node === node))
-      return refuse(`Line ${line}: found n${node} a second time; expected one line for each node.`);
-  } else reading.acts ||= directive.kind !== 'head' && directive.kind !== 'trace' && directive.kind !== 'cluster';
-  if (directive.kind !== 'head' && directive.kind !== 'trace') reading.begun = true;
+    if (state.hasActions)
+      return errorResult(`Line ${line}: found what n${node} holds after something has happened; expected it before that.`);
+    if (state.steps.some((s) => s.directive.kind === 'holds' && s.directive.held.node === node))
+      return errorResult(`Line ${line}: found n${node} a second time; expected one line for each node.`);
+  } else state.hasActions ||= directive.kind !== 'head' && directive.kind !== 'trace' && directive.kind !== 'cluster';
+  if (directive.kind !== 'head' && directive.kind !== 'trace') state.started = true;
   return ok({ where: `Line ${line}`, directive });
 }
 
 /** Builds the initial disks from the `holds` lines. */
-function readTable({ steps, nodes }: Reading): Result<Pick<Scenario, 'disks'>> {
+function readInitialDisks({ steps, nodes }: ParserState): Result<Pick<Scenario, 'disks'>> {
   const lines = steps.flatMap(({ where, directive: d }) => (d.kind === 'holds' ? [{ where, held: d.held }] : []));
   if (lines.length === 0) return ok({});
   if (steps.some(({ directive: d }) => d.kind === 'cluster' && d.config.protocol === 'raft'))
-    return refuse(`${lines[0]!.where}: found a table of promises and votes; expected none in a cluster of Raft.`);
+    return errorResult(`${lines[0]!.where}: found a table of promises and votes; expected none in a cluster of Raft.`);
   const table = lines.map((l) => l.held);
   const cluster = steps.map((s) => s.directive).find((d) => d.kind === 'cluster');
-  const why = whyImpossible(table, nodes, cluster?.config);
-  return why === null
-    ? ok({ disks: disksOf(table, nodes) })
-    : refuse(`${lines[0]!.where}: no run of the protocol leads to this table: ${why}.`);
+  const reason = explainUnreachableState(table, nodes, cluster?.config);
+  return reason === null
+    ? ok({ disks: acceptorStatesToDisks(table, nodes) })
+    : errorResult(`${lines[0]!.where}: no run of the protocol leads to this table: ${reason}.`);
 }
 
-function assemble(blocks: readonly Block[], steps: readonly Step[]): Scenario {
+function assemble(blocks: readonly ScenarioBlock[], steps: readonly ScenarioStep[]): Scenario {
   const directives = steps.map((s) => s.directive);
-  const heads = (name: string): string[] => directives.flatMap((d) => (d.kind === 'head' && d.name === name ? [d.text] : []));
+  const metadata = (name: string): string[] => directives.flatMap((d) => (d.kind === 'head' && d.name === name ? [d.text] : []));
   const cluster = directives.find((d) => d.kind === 'cluster');
   return {
-    title: heads('title').join(' '),
-    engine: heads('engine').map(Number)[0] ?? null,
-    about: heads('about').join(' '),
-    group: heads('group').join(' '),
-    tries: heads('try'),
+    title: metadata('title').join(' '),
+    engine: metadata('engine').map(Number)[0] ?? null,
+    about: metadata('about').join(' '),
+    group: metadata('group').join(' '),
+    tries: metadata('try'),
     config: cluster?.kind === 'cluster' ? cluster.config : DEFAULT_CONFIG,
     blocks,
   };

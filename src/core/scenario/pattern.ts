@@ -1,13 +1,28 @@
 // Message patterns, such as `Accept 14 n1 -> n3`, `Accept 7..19`, `Promise 3.n2`, `Request x=4` and `any from n1`. An omitted field matches
 // anything.
-import { nameOf, type Address, type Slot } from '../../base/units.ts';
-import { printBallot, sameBallot, type Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
-import { printEntry, printOperation } from '../../protocols/common/entry.ts';
+import { formatAddress, type Address, type Slot } from '../../base/units.ts';
+import { formatBallot, sameBallot, type Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
+import { formatEntry, formatOperation } from '../../protocols/common/entry.ts';
 import type { AnyFlight, AnyMessage } from '../sim/events.ts';
-import { ballotOf, entryIn, MESSAGE_TYPES, slotOf, specOf, type AnyMessageType } from '../sim/messages/table.ts';
-import { LineSettings, NO_OP, readBallot, takeMemberSets, takeOperationTextIf, unfit, type Words } from './words.ts';
+import {
+  messageBallotOf,
+  messageEntryOf,
+  MESSAGE_TYPES,
+  messageSlotOf,
+  messageSpecOf,
+  type AnyMessageType,
+} from '../sim/messages/table.ts';
+import {
+  LineSettings,
+  NO_OP_KEYWORD,
+  readBallot,
+  readMemberSets,
+  tryReadOperationText,
+  throwUnexpected,
+  type TokenReader,
+} from './words.ts';
 
-export interface Pattern {
+export interface MessagePattern {
   readonly type: AnyMessageType | 'any';
   readonly slot: Slot | null;
   /** The last slot, if the pattern has a slot range. */
@@ -19,7 +34,7 @@ export interface Pattern {
   readonly to: Address | null;
 }
 
-type Fields = Partial<Omit<Pattern, 'type'>>;
+type Fields = Partial<Omit<MessagePattern, 'type'>>;
 
 /** Words that belong to the directive or condition around a pattern. */
 const END_WORDS = ['by', 'and', 'or', 'within'];
@@ -33,16 +48,17 @@ const FIELD_LABELS = {
 };
 
 /** Reads a message type and then its fields, in any order. */
-export function takePattern(words: Words): Pattern {
-  const wanted = `a kind of message: ${MESSAGE_TYPES.join(', ')}, or any`;
-  const first = words.take(wanted);
-  const type = first === 'any' ? 'any' : (MESSAGE_TYPES.find((t) => t.toLowerCase() === first.toLowerCase()) ?? unfit(first, wanted));
-  let pattern: Pattern = { type, slot: null, ballot: null, content: null, from: null, to: null };
+export function parseMessagePattern(words: TokenReader): MessagePattern {
+  const expected = `a kind of message: ${MESSAGE_TYPES.join(', ')}, or any`;
+  const first = words.take(expected);
+  const type =
+    first === 'any' ? 'any' : (MESSAGE_TYPES.find((t) => t.toLowerCase() === first.toLowerCase()) ?? throwUnexpected(first, expected));
+  let pattern: MessagePattern = { type, slot: null, ballot: null, content: null, from: null, to: null };
   const settings = new LineSettings();
   for (let word = words.peek(); word !== undefined && !END_WORDS.includes(word); word = words.peek()) {
     const fields = takeFields(words);
     for (const name of Object.keys(fields) as (keyof Fields)[]) {
-      if (!hasField(type, name)) unfit(word, `no ${name}, because ${type} messages cannot be selected by ${name}`);
+      if (!hasField(type, name)) throwUnexpected(word, `no ${name}, because ${type} messages cannot be selected by ${name}`);
       settings.once(FIELD_LABELS[name], word, [fields[name], fields.lastSlot]);
     }
     pattern = { ...pattern, ...fields };
@@ -50,14 +66,14 @@ export function takePattern(words: Words): Pattern {
   return pattern;
 }
 
-function hasField(type: Pattern['type'], name: keyof Fields): boolean {
+function hasField(type: MessagePattern['type'], name: keyof Fields): boolean {
   if (type === 'any') return true;
-  if (name === 'slot') return specOf({ type }).slot !== undefined;
-  return name !== 'content' || type === 'Request' || specOf({ type }).entry !== undefined;
+  if (name === 'slot') return messageSpecOf({ type }).slot !== undefined;
+  return name !== 'content' || type === 'Request' || messageSpecOf({ type }).entry !== undefined;
 }
 
 /** Reads one field, or the two fields of a range or a link. */
-function takeFields(words: Words): Fields {
+function takeFields(words: TokenReader): Fields {
   if (words.takeIf('to')) return { to: takeEndpoint(words) };
   if (words.takeIf('from') || isArrow(words.peek(1))) {
     const from = takeEndpoint(words);
@@ -74,45 +90,45 @@ function takeFields(words: Words): Fields {
 
 const ARROWS = ['->', '→'];
 const isArrow = (word = ''): boolean => ARROWS.includes(word);
-const takeEndpoint = (words: Words): Address | null => (words.takeIf('any') ? null : words.address());
+const takeEndpoint = (words: TokenReader): Address | null => (words.takeIf('any') ? null : words.address());
 
-function takeContent(words: Words): string {
-  const noOp = printEntry({ type: 'noop' });
-  if ([noOp, NO_OP, 'noop'].some((word) => words.takeIf(word))) return noOp;
+function takeContent(words: TokenReader): string {
+  const noOp = formatEntry({ type: 'noop' });
+  if ([noOp, NO_OP_KEYWORD, 'noop'].some((word) => words.takeIf(word))) return noOp;
   if (words.peek()!.startsWith('{'))
-    return takeMemberSets(words, 2)
-      .map((set) => `{${set.map(nameOf).join(' ')}}`)
+    return readMemberSets(words, 2)
+      .map((set) => `{${set.map(formatAddress).join(' ')}}`)
       .join('+');
   return (
-    takeOperationTextIf(words) ??
-    unfit(words.peek(), 'a slot (14), a ballot (3.n1), a content (x=4, no-op) or a link (n1 -> n2, from n1, to n2)')
+    tryReadOperationText(words) ??
+    throwUnexpected(words.peek(), 'a slot (14), a ballot (3.n1), a content (x=4, no-op) or a link (n1 -> n2, from n1, to n2)')
   );
 }
 
-export function fits(p: Pattern, f: AnyFlight): boolean {
+export function matchesPattern(p: MessagePattern, f: AnyFlight): boolean {
   if (p.type !== 'any' && p.type !== f.message.type) return false;
   if (p.from !== null && p.from !== f.from) return false;
   if (p.to !== null && p.to !== f.to) return false;
-  if (p.slot !== null && !isWithin(slotOf(f.message), p.slot, p.lastSlot ?? p.slot)) return false;
+  if (p.slot !== null && !isWithin(messageSlotOf(f.message), p.slot, p.lastSlot ?? p.slot)) return false;
   if (p.content !== null && p.content !== contentOf(f.message)) return false;
-  const ballot = ballotOf(f.message);
+  const ballot = messageBallotOf(f.message);
   return p.ballot === null || (ballot !== null && sameBallot(p.ballot, ballot));
 }
 
 const isWithin = (slot: Slot, first: Slot, last: Slot): boolean => first <= slot && slot <= last;
 
 function contentOf(m: AnyMessage): string {
-  const entry = entryIn(m);
-  if (entry !== undefined) return printEntry(entry);
-  return m.type === 'Request' ? printOperation(m.operation) : '';
+  const entry = messageEntryOf(m);
+  if (entry !== undefined) return formatEntry(entry);
+  return m.type === 'Request' ? formatOperation(m.operation) : '';
 }
 
-export function printPattern(p: Pattern): string {
+export function printPattern(p: MessagePattern): string {
   const parts: string[] = [p.type];
   if (p.slot !== null) parts.push(p.lastSlot === undefined ? String(p.slot) : `${p.slot}..${p.lastSlot}`);
-  if (p.ballot !== null) parts.push(printBallot(p.ballot));
+  if (p.ballot !== null) parts.push(formatBallot(p.ballot));
   if (p.content !== null) parts.push(p.content);
-  const name = (a: Address | null): string => (a === null ? 'any' : nameOf(a));
+  const name = (a: Address | null): string => (a === null ? 'any' : formatAddress(a));
   if (p.from !== null || p.to !== null) parts.push(`${name(p.from)} -> ${name(p.to)}`);
   return parts.join(' ');
 }

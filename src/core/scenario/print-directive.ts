@@ -1,15 +1,15 @@
 // Prints directives as scenario lines; the inverse of directive.ts. Throws a `ParseError` for anything that the language cannot express.
 import { assertNever } from '../../base/assert.ts';
-import { nameOf } from '../../base/units.ts';
+import { formatAddress } from '../../base/units.ts';
 import type { Operation } from '../../protocols/common/entry.ts';
-import { DEFAULT_CONFIG, type Config } from '../sim/config.ts';
-import { FIELD_NAMES } from '../sim/fields.ts';
-import type { Input, RunHeader } from '../sim/inputs.ts';
+import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
+import { CONFIG_FIELD_NAMES } from '../sim/fields.ts';
+import type { WorldInput, RunHeader } from '../sim/inputs.ts';
 import type { Directive } from './directive.ts';
-import { OPTION_NAMES, printValue } from './options.ts';
+import { CONFIG_OPTION_NAMES, printOptionValue } from './options.ts';
 import { printPattern } from './pattern.ts';
-import { printHeld, tableOf } from './table.ts';
-import { printMicros, unfit } from './words.ts';
+import { printAcceptorState, disksToAcceptorStates } from './table.ts';
+import { printMicros, throwUnexpected } from './words.ts';
 
 export function printDirective(d: Directive): string {
   switch (d.kind) {
@@ -18,9 +18,9 @@ export function printDirective(d: Directive): string {
     case 'cluster':
       return printCluster(d.config);
     case 'holds':
-      return printHeld(d.held);
+      return printAcceptorState(d.held);
     case 'input':
-      return `${printInput(d.input) ?? unfit(`the input “${d.input.kind}”`, 'one that a scenario has words for')}${d.times === undefined ? '' : ` ${d.times} times`}`;
+      return `${printInput(d.input) ?? throwUnexpected(`the input “${d.input.kind}”`, 'one that a scenario has words for')}${d.times === undefined ? '' : ` ${d.times} times`}`;
     case 'message':
       return printMessageDirective(d);
     case 'crash-after-write':
@@ -34,7 +34,7 @@ export function printDirective(d: Directive): string {
     case 'expect':
       return `expect ${d.text}`;
     case 'show':
-      return ['show', d.show, ...d.nodes.map(nameOf)].join(' ');
+      return ['show', d.show, ...d.nodes.map(formatAddress)].join(' ');
     case 'trace':
       return `trace ${d.level}`;
     default:
@@ -43,24 +43,25 @@ export function printDirective(d: Directive): string {
 }
 
 function printMessageDirective(d: Extract<Directive, { kind: 'message' }>): string {
-  const which = d.which === 'oldest' ? '' : `${typeof d.which === 'number' ? ordinal(d.which) : d.which} `;
+  const which = d.which === 'oldest' ? '' : `${typeof d.which === 'number' ? formatOrdinal(d.which) : d.which} `;
   return `${d.act} ${which}${printPattern(d.pattern)}${d.act === 'delay' ? ` by ${printMicros(d.byMicros)}` : ''}`;
 }
 
-export const ordinal = (n: number): string => `${n}${n % 100 > 10 && n % 100 < 14 ? 'th' : (['th', 'st', 'nd', 'rd'][n % 10] ?? 'th')}`;
+export const formatOrdinal = (n: number): string =>
+  `${n}${n % 100 > 10 && n % 100 < 14 ? 'th' : (['th', 'st', 'nd', 'rd'][n % 10] ?? 'th')}`;
 
 /** Prints a run's initial state as `cluster` and `holds` lines. */
-export function printHeader({ config, disks }: RunHeader): readonly string[] {
-  const table = disks === undefined ? [] : tableOf(disks);
-  const held = table ?? unfit('disks of an earlier run', 'a run that begins with empty disks, or with a table of votes');
-  return [printCluster(config), ...held.map(printHeld)];
+export function printRunHeader({ config, disks }: RunHeader): readonly string[] {
+  const table = disks === undefined ? [] : disksToAcceptorStates(disks);
+  const held = table ?? throwUnexpected('disks of an earlier run', 'a run that begins with empty disks, or with a table of votes');
+  return [printCluster(config), ...held.map(printAcceptorState)];
 }
 
 /** Prints `cluster n1 n2 n3 seed=7 …`, with only the options that differ from the defaults. */
-export function printCluster(config: Config): string {
+export function printCluster(config: WorldConfig): string {
   const nodes = Array.from({ length: config.nodes }, (_, i) => `n${i + 1}`);
-  const options = FIELD_NAMES.flatMap((f) =>
-    f === 'nodes' || config[f] === DEFAULT_CONFIG[f] ? [] : [`${OPTION_NAMES[f]}=${printValue(f, config[f])}`],
+  const options = CONFIG_FIELD_NAMES.flatMap((f) =>
+    f === 'nodes' || config[f] === DEFAULT_CONFIG[f] ? [] : [`${CONFIG_OPTION_NAMES[f]}=${printOptionValue(f, config[f])}`],
   );
   const syncs = config.nodeSyncMicros.flatMap((m, i) => (m === null || i >= config.nodes ? [] : [`sync.n${i + 1}=${printMicros(m)}`]));
   const broken = config.switches.length === 0 ? [] : [`break=${config.switches.join(',')}`];
@@ -70,10 +71,10 @@ export function printCluster(config: Config): string {
 /**
  * Prints an input as a scenario line. Returns null if the language cannot express it directly, such as an input that names a message by ID.
  */
-export function printInput(i: Input): string | null {
+export function printInput(i: WorldInput): string | null {
   switch (i.kind) {
     case 'set':
-      return i.field === 'nodes' ? null : `set ${OPTION_NAMES[i.field]}=${printValue(i.field, i.value)}`;
+      return i.field === 'nodes' ? null : `set ${CONFIG_OPTION_NAMES[i.field]}=${printOptionValue(i.field, i.value)}`;
     case 'set-node-sync':
       return `set sync.n${i.node}=${i.micros === null ? 'same' : printMicros(i.micros)}`;
     case 'crash':
@@ -85,7 +86,7 @@ export function printInput(i: Input): string | null {
     case 'damage':
       return `damage n${i.node} ${i.lsn}`;
     case 'partition':
-      return `partition ${i.groups.map((g) => g.map(nameOf).join(' ')).join(' | ')}`;
+      return `partition ${i.groups.map((g) => g.map(formatAddress).join(' ')).join(' | ')}`;
     case 'cut':
     case 'mend':
       return `${i.kind} n${i.from} -> n${i.to}`;
@@ -100,7 +101,7 @@ export function printInput(i: Input): string | null {
     case 'stall':
       return `stall n${i.node} ${printMicros(i.micros)}`;
     case 'reconfigure':
-      return `reconfigure ${i.members.map(nameOf).join(' ')} by ${i.policy}`;
+      return `reconfigure ${i.members.map(formatAddress).join(' ')} by ${i.policy}`;
     case 'cancel-reconfigure':
       return 'cancel reconfigure';
     case 'power-failure':
@@ -115,7 +116,7 @@ export function printInput(i: Input): string | null {
   }
 }
 
-function printCommandLine({ operation, mode, to }: Extract<Input, { kind: 'command' }>): string {
+function printCommandLine({ operation, mode, to }: Extract<WorldInput, { kind: 'command' }>): string {
   const how = mode === undefined || operation.op !== 'get' ? '' : ` ${mode}`;
   return `command ${printOperation(operation)}${how}${to === undefined ? '' : ` to n${to}`}`;
 }

@@ -1,33 +1,33 @@
 // Replays a run and transcribes it into scenario lines that reproduce the same events. Each input follows a line that determines its timing
 // ("run until election n2"), and messages are identified by pattern.
 import type { EventNumber } from '../../base/units.ts';
-import type { AnyRecord } from '../sim/events.ts';
-import type { Input, JournalEntry, RunHeader } from '../sim/inputs.ts';
-import { readerOf } from '../sim/reader.ts';
+import type { AnyEventRecord } from '../sim/events.ts';
+import type { WorldInput, JournalEntry, RunHeader } from '../sim/inputs.ts';
+import { protocolReaderOf } from '../sim/reader.ts';
 import { makeAnyWorld, type AnyWorld } from '../sim/world.ts';
-import { toDirective } from './name-flight.ts';
+import { inputToDirective } from './name-flight.ts';
 import { printDirective, printInput } from './print-directive.ts';
-import { Stretch } from './stretch.ts';
-import { unfit } from './words.ts';
+import { EventInterval } from './stretch.ts';
+import { throwUnexpected } from './words.ts';
 
 /** Transcribes one run. Throws a `ParseError` for anything that the scenario language cannot express. */
-export class Retelling {
+export class ScenarioTranscriber {
   readonly world: AnyWorld;
-  private readonly hear: (record: AnyRecord, world: AnyWorld) => void;
+  private readonly onEvent: (record: AnyEventRecord, world: AnyWorld) => void;
   private written: string[] = [];
-  private stretch = new Stretch(0);
+  private interval = new EventInterval(0);
 
-  constructor(header: RunHeader, hear: (record: AnyRecord, world: AnyWorld) => void = () => undefined) {
+  constructor(header: RunHeader, onEvent: (record: AnyEventRecord, world: AnyWorld) => void = () => undefined) {
     this.world = makeAnyWorld(header);
-    this.hear = hear;
+    this.onEvent = onEvent;
   }
 
   /** Executes one event. Returns false if no event is pending. */
   step(): boolean {
     const record = this.world.step();
     if (record === null) return false;
-    this.stretch.saw(readerOf(this.world).common(record));
-    this.hear(record, this.world);
+    this.interval.addEvent(protocolReaderOf(this.world).common(record));
+    this.onEvent(record, this.world);
     return true;
   }
 
@@ -39,20 +39,23 @@ export class Retelling {
   // A rejected input changes nothing, so it is omitted.
   input({ input, at }: JournalEntry): void {
     const { world } = this;
-    const act = toDirective(input, world);
-    const line = act?.kind === 'message' ? printDirective(act) : printInput(input);
+    const directive = inputToDirective(input, world);
+    const line = directive?.kind === 'message' ? printDirective(directive) : printInput(input);
     const record = world.apply(input, at);
-    this.hear(record, world);
-    if (record.worldNotes.some((n) => n.kind === 'refused') || isNothing(input)) return;
-    this.written.push(...this.stretch.lines(at, world), line ?? unfit(`the input “${input.kind}”`, 'one that a scenario has words for'));
-    this.stretch = new Stretch(at);
+    this.onEvent(record, world);
+    if (record.worldNotes.some((n) => n.kind === 'refused') || isSelfLinkInput(input)) return;
+    this.written.push(
+      ...this.interval.lines(at, world),
+      line ?? throwUnexpected(`the input “${input.kind}”`, 'one that a scenario has words for'),
+    );
+    this.interval = new EventInterval(at);
   }
 
   /** Returns and clears the lines that lead from the previous call to the current state. */
   take(): readonly string[] {
-    const lines = [...this.written, ...this.stretch.lines(this.world.now, this.world)];
+    const lines = [...this.written, ...this.interval.lines(this.world.now, this.world)];
     this.written = [];
-    this.stretch = new Stretch(this.world.now);
+    this.interval = new EventInterval(this.world.now);
     return lines;
   }
 
@@ -64,4 +67,4 @@ export class Retelling {
   }
 }
 
-const isNothing = (i: Input): boolean => (i.kind === 'cut' || i.kind === 'mend') && i.from === i.to;
+const isSelfLinkInput = (i: WorldInput): boolean => (i.kind === 'cut' || i.kind === 'mend') && i.from === i.to;

@@ -4,9 +4,9 @@ import { ok, type Result } from '../../base/result.ts';
 import type { EventNumber } from '../../base/units.ts';
 import type { Violation } from '../sim/events.ts';
 import type { JournalEntry, RunHeader } from '../sim/inputs.ts';
-import type { Block, Scenario } from './parse-scenario.ts';
+import type { ScenarioBlock, Scenario } from './parse-scenario.ts';
 import { readScenario } from './scenario-json.ts';
-import { Script, Stuck } from './script.ts';
+import { ScenarioInterpreter, ScenarioStuckError } from './script.ts';
 
 export interface ScenarioRun {
   /** The source text, with the output below each block that has directives. */
@@ -27,14 +27,14 @@ export function runScenario(text: string): Result<ScenarioRun> {
 }
 
 function run(scenario: Scenario): ScenarioRun {
-  const script = new Script(headerOf(scenario), 'everything', asksForEvents(scenario));
+  const script = new ScenarioInterpreter(scenarioToHeader(scenario), 'everything', usesShowEvents(scenario));
   const output: string[] = [];
   let stuck: string | null = null;
   for (const block of scenario.blocks) {
     if (output.length > 0) output.push('');
     output.push(...block.source);
     if (stuck !== null || block.steps.length === 0) continue;
-    stuck = runBlock(script, block);
+    stuck = runScenarioBlock(script, block);
     const lines = [...script.take(), ...(stuck === null ? [] : [`stuck: ${stuck}`])];
     if (lines.length > 0 || block.expected !== null) output.push('----', ...lines);
   }
@@ -42,18 +42,18 @@ function run(scenario: Scenario): ScenarioRun {
   return { output: `${output.join('\n')}\n`, header, journal, events, violation, stuck };
 }
 
-export const headerOf = ({ config, disks }: Scenario): RunHeader => ({ config, ...(disks === undefined ? {} : { disks }) });
+export const scenarioToHeader = ({ config, disks }: Scenario): RunHeader => ({ config, ...(disks === undefined ? {} : { disks }) });
 
-export const asksForEvents = ({ blocks }: Pick<Scenario, 'blocks'>): boolean =>
+export const usesShowEvents = ({ blocks }: Pick<Scenario, 'blocks'>): boolean =>
   blocks.some((b) => b.steps.some(({ directive: d }) => d.kind === 'show' && d.show === 'events'));
 
 /** Executes a block. Returns the error message if it ended early, otherwise null. */
-export function runBlock(script: Script, block: Block): string | null {
+export function runScenarioBlock(script: ScenarioInterpreter, block: ScenarioBlock): string | null {
   for (const { where, directive } of block.steps)
     try {
       script.do(directive);
     } catch (error) {
-      if (error instanceof Stuck) return `${where}: ${error.message}`;
+      if (error instanceof ScenarioStuckError) return `${where}: ${error.message}`;
       throw error;
     }
   return null;

@@ -1,40 +1,40 @@
 // Drives a world for a scenario: executes events with invariant checks, applies inputs at the scenario's clock and records them in a
 // journal. Prints nothing; an optional listener receives every event record. Stops at a violation.
 import type { EventNumber, Micros } from '../../base/units.ts';
-import { makeChecks, type AnyChecks } from '../checks/any-checks.ts';
-import type { Violation, AnyFlight, AnyRecord } from '../sim/events.ts';
-import type { Input, JournalEntry, RunHeader } from '../sim/inputs.ts';
+import { makeInvariantChecks, type InvariantChecks } from '../checks/any-checks.ts';
+import type { Violation, AnyFlight, AnyEventRecord } from '../sim/events.ts';
+import type { WorldInput, JournalEntry, RunHeader } from '../sim/inputs.ts';
 import { makeAnyWorld, type AnyWorld } from '../sim/world.ts';
-import { holds, type Condition } from './condition.ts';
-import { fits, type Pattern } from './pattern.ts';
+import { conditionHolds, type Condition } from './condition.ts';
+import { matchesPattern, type MessagePattern } from './pattern.ts';
 
 /** Default event limit for a whole scenario. `MAX_WAIT_EVENTS` is the limit for a single wait. */
 const MAX_EVENTS = 1_000_000;
 export const MAX_WAIT_EVENTS = 100_000;
 
-export type Listener = (record: AnyRecord, world: AnyWorld) => void;
+export type EventRecordListener = (record: AnyEventRecord, world: AnyWorld) => void;
 
 /** The reason why execution stopped early: a violation, the event limit, no pending events, or the time limit. */
-export type Stop = 'violation' | 'bound' | 'nothing' | 'time';
+export type RunnerStopReason = 'violation' | 'bound' | 'nothing' | 'time';
 
-export class Runner {
+export class ScenarioRunner {
   readonly header: RunHeader;
   readonly world: AnyWorld;
-  readonly checks: AnyChecks;
+  readonly checks: InvariantChecks;
   readonly journal: JournalEntry[] = [];
   violation: Violation | null = null;
-  private wentOn = false;
+  private continuedPastViolation = false;
   /** The most recently executed event. */
-  last: AnyRecord | null = null;
+  last: AnyEventRecord | null = null;
   /** The scenario's current time, at or after the last event. */
   clock: Micros = 0;
-  private readonly listen: Listener | null;
+  private readonly listen: EventRecordListener | null;
   readonly maxEvents: number;
 
-  constructor(header: RunHeader, listen: Listener | null, maxEvents = MAX_EVENTS) {
+  constructor(header: RunHeader, listen: EventRecordListener | null, maxEvents = MAX_EVENTS) {
     this.header = header;
     this.world = makeAnyWorld(header);
-    this.checks = makeChecks(this.world);
+    this.checks = makeInvariantChecks(this.world);
     this.listen = listen;
     this.maxEvents = maxEvents;
   }
@@ -44,48 +44,48 @@ export class Runner {
   }
 
   /** Applies an input at the current time. Returns the rejection reason, or null on success. */
-  input(input: Input): string | null {
+  input(input: WorldInput): string | null {
     const at = this.clock;
     this.journal.push({ event: this.world.events, at, input });
     const record = this.world.apply(input, at);
     this.observe(record);
-    this.wentOn ||= input.kind === 'go-on' && this.violation !== null;
+    this.continuedPastViolation ||= input.kind === 'go-on' && this.violation !== null;
     const refused = record.worldNotes.find((n) => n.kind === 'refused');
     return refused?.kind === 'refused' ? refused.why : null;
   }
 
   /** Executes all events in the next `micros` microseconds. */
-  runFor(micros: Micros): Stop | null {
+  runFor(micros: Micros): RunnerStopReason | null {
     const end = this.clock + micros;
-    let stop: Stop | null = null;
+    let stop: RunnerStopReason | null = null;
     for (let next = this.world.nextAt(); stop === null && next !== null && next <= end; next = this.world.nextAt()) stop = this.step();
     if (stop === null) this.clock = end;
     return stop;
   }
 
   /** Executes events until the condition holds. Executes none if it already holds. */
-  runUntil(condition: Condition, within: Micros | null): Stop | null {
+  runUntil(condition: Condition, within: Micros | null): RunnerStopReason | null {
     return this.until(
       within,
-      () => holds(condition, this.last, this.world, this.violation),
-      holds(condition, null, this.world, this.violation),
+      () => conditionHolds(condition, this.last, this.world, this.violation),
+      conditionHolds(condition, null, this.world, this.violation),
     );
   }
 
   /** Executes events until an event record satisfies the predicate. */
-  runUntilRecord(is: (record: AnyRecord) => boolean): Stop | null {
-    return this.until(null, () => is(this.last!), false);
+  runUntilRecord(predicate: (record: AnyEventRecord) => boolean): RunnerStopReason | null {
+    return this.until(null, () => predicate(this.last!), false);
   }
 
   /** Executes events until a matching message is sent, and returns that message. */
-  runUntilSent(pattern: Pattern): AnyFlight | Stop {
+  runUntilSent(pattern: MessagePattern): AnyFlight | RunnerStopReason {
     let found: AnyFlight | undefined;
-    const stop = this.runUntilRecord((r) => (found = r.sent.find((f) => f.from !== f.to && fits(pattern, f))) !== undefined);
+    const stop = this.runUntilRecord((r) => (found = r.sent.find((f) => f.from !== f.to && matchesPattern(pattern, f))) !== undefined);
     return stop ?? found!;
   }
 
-  step(): Stop | null {
-    if (this.violation !== null && !this.wentOn) return 'violation';
+  step(): RunnerStopReason | null {
+    if (this.violation !== null && !this.continuedPastViolation) return 'violation';
     if (this.world.events >= this.maxEvents) return 'bound';
     const record = this.world.step();
     if (record === null) return 'nothing';
@@ -94,19 +94,19 @@ export class Runner {
     return null;
   }
 
-  private until(within: Micros | null, is: () => boolean, already: boolean): Stop | null {
-    if (already) return null;
+  private until(within: Micros | null, predicate: () => boolean, alreadyHolds: boolean): RunnerStopReason | null {
+    if (alreadyHolds) return null;
     const end = within === null ? Infinity : this.clock + within;
     for (let n = 0; n < MAX_WAIT_EVENTS; n++) {
       if ((this.world.nextAt() ?? 0) > end) return 'time';
       const stop = this.step();
       if (stop !== null) return stop;
-      if (is()) return null;
+      if (predicate()) return null;
     }
     return 'bound';
   }
 
-  private observe(record: AnyRecord): void {
+  private observe(record: AnyEventRecord): void {
     this.last = record;
     const found = this.checks.observe(record, this.world);
     this.violation ??= found;

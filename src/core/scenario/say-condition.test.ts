@@ -1,8 +1,8 @@
 // Goal descriptions use the terminology of each protocol.
 import { expect, it } from 'vitest';
-import { termsOf } from '../sim/terms.ts';
+import { termTranslatorFor } from '../sim/terms.ts';
 import { parseCondition } from './condition.ts';
-import { sayCondition } from './say-condition.ts';
+import { describeCondition } from './say-condition.ts';
 
 it.each([
   ['chosen 3 slot=vote', 'slot=vote is chosen in slot 3', 'slot=vote is committed at index 3'],
@@ -13,5 +13,5 @@ it.each([
 ])('%s', (text, paxos, raft) => {
   const read = parseCondition(text);
   if (!read.ok) throw new Error(read.error);
-  expect([sayCondition(read.value), sayCondition(read.value, termsOf({ protocol: 'raft' }))]).toEqual([paxos, raft]);
+  expect([describeCondition(read.value), describeCondition(read.value, termTranslatorFor({ protocol: 'raft' }))]).toEqual([paxos, raft]);
 });

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { openScenario } from './open-scenario.ts';
 import { parseScenario, type Scenario } from './parse-scenario.ts';
 import { readScenario, readScenarioJson, writeScenarioJson, writeScenarioText } from './scenario-json.ts';
-import { WORLDS } from './worlds.ts';
+import { BUILT_IN_SCENARIOS } from './worlds.ts';
 
 const parsed = (text: string): Scenario => {
   const read = readScenario(text);
@@ -17,7 +17,7 @@ const textOf = (s: Scenario): string => {
 };
 const directives = (s: Scenario): unknown =>
   s.blocks.flatMap((b) => b.steps.map((step) => step.directive)).filter((d) => d.kind !== 'head');
-const essence = ({ blocks: _, ...head }: Scenario): unknown => head;
+const withoutBlocks = ({ blocks: _, ...head }: Scenario): unknown => head;
 
 const GOLDEN = readdirSync('src/core/scenario/testdata')
   .filter((f) => !f.includes('refused'))
@@ -26,20 +26,20 @@ const GOLDEN = readdirSync('src/core/scenario/testdata')
 describe('JSON scenarios', () => {
   it('every built-in and golden scenario round-trips from text to JSON and back', () => {
     expect(GOLDEN.length).toBeGreaterThan(60);
-    for (const { id, text } of [...WORLDS, ...GOLDEN]) {
+    for (const { id, text } of [...BUILT_IN_SCENARIOS, ...GOLDEN]) {
       const first = parsed(text);
       const json = writeScenarioJson(first);
       const second = parsed(json);
-      expect([id, essence(second), directives(second)]).toEqual([id, essence(first), directives(first)]);
+      expect([id, withoutBlocks(second), directives(second)]).toEqual([id, withoutBlocks(first), directives(first)]);
       expect([id, writeScenarioJson(second)]).toEqual([id, json]);
       const third = parsed(textOf(second));
-      expect([id, essence(third), directives(third)]).toEqual([id, essence(first), directives(first)]);
+      expect([id, withoutBlocks(third), directives(third)]).toEqual([id, withoutBlocks(first), directives(first)]);
       expect([id, textOf(third)]).toEqual([id, textOf(first)]);
     }
   });
 
   it('produces the same run as the text form', () => {
-    for (const { id, text } of WORLDS.filter((_, i) => i % 3 === 0)) {
+    for (const { id, text } of BUILT_IN_SCENARIOS.filter((_, i) => i % 3 === 0)) {
       const [fromText, fromJson] = [openScenario(text), openScenario(writeScenarioJson(parsed(text)))];
       expect([id, fromText.ok]).toEqual([id, true]);
       expect([id, fromJson]).toEqual([id, fromText]);
@@ -47,7 +47,7 @@ describe('JSON scenarios', () => {
   });
 
   it('uses the given seed instead of its own', () => {
-    const opened = openScenario(WORLDS[0]!.text, 99);
+    const opened = openScenario(BUILT_IN_SCENARIOS[0]!.text, 99);
     expect(opened).toMatchObject({ ok: true, value: { header: { config: { seed: 99 } } } });
   });
 
@@ -57,12 +57,12 @@ describe('JSON scenarios', () => {
   });
 });
 
-const json = (steps: readonly unknown[], more: object = {}): string =>
-  JSON.stringify({ format: 'synod-scenario', version: 1, cluster: { nodes: 3 }, steps, ...more });
+const json = (steps: readonly unknown[], overrides: object = {}): string =>
+  JSON.stringify({ format: 'synod-scenario', version: 1, cluster: { nodes: 3 }, steps, ...overrides });
 
 describe('invalid JSON scenarios', () => {
   it('reports the location and the found and expected values', () => {
-    for (const [text, why] of [
+    for (const [text, expectedError] of [
       ['{', /begins as JSON does, and is none: .*JSON/],
       ['{}', /format/],
       [json([], { version: 2 }), /version/],
@@ -96,7 +96,7 @@ describe('invalid JSON scenarios', () => {
       [`{"format":"synod-scenario","version":1,"steps":[],"about":"${'x'.repeat(1_000_000)}"}`, /at most 1000000/],
     ] as const) {
       const read = readScenarioJson(text);
-      expect([text.slice(0, 90), read.ok ? 'read' : read.error]).toEqual([text.slice(0, 90), expect.stringMatching(why)]);
+      expect([text.slice(0, 90), read.ok ? 'read' : read.error]).toEqual([text.slice(0, 90), expect.stringMatching(expectedError)]);
     }
   });
 

@@ -1,40 +1,40 @@
 // The JSON form of a scenario (docs/reference/scenarios.md, In JSON), for programs that generate scenarios. The reader validates the JSON,
 // converts it to scenario lines and parses those, so both forms share the same limits, errors and behavior.
 import * as v from 'valibot';
-import { ok, refuse, type Result } from '../../base/result.ts';
-import { DEFAULT_CONFIG, type Config } from '../sim/config.ts';
-import { legible } from '../trace/legible.ts';
-import { check, configSchema, titleSchema } from '../trace/schema.ts';
+import { ok, errorResult, type Result } from '../../base/result.ts';
+import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
+import { sanitizeForTerminal } from '../trace/legible.ts';
+import { validateWithSchema, configSchema, titleSchema } from '../trace/schema.ts';
 import { findDuplicateKey } from './duplicate-key.ts';
 import { isJson } from './engine-line.ts';
-import { parseScenario, type Block, type Scenario } from './parse-scenario.ts';
+import { parseScenario, type ScenarioBlock, type Scenario } from './parse-scenario.ts';
 import { printCluster } from './print-directive.ts';
-import { directiveSteps, readStep } from './scenario-steps.ts';
-import { attempt } from './words.ts';
+import { blockToJsonSteps, jsonStepToLine } from './scenario-steps.ts';
+import { tryParse } from './words.ts';
 
 export const SCENARIO_FORMAT = 'synod-scenario';
 export const SCENARIO_VERSION = 1;
 
 const MAX_CHARACTERS = 1_000_000;
 const MAX_STEPS = 4_000;
-const CONTROL = /[\p{Cc}\u2028\u2029]/u;
+const CONTROL_CHARACTER = /[\p{Cc}\u2028\u2029]/u;
 
 /** Schema for a single line of text. Control characters are rejected so that a value cannot start another line. */
-const prose = (max: number) =>
+const singleLineSchema = (max: number) =>
   v.pipe(
     v.string(),
     v.maxLength(max),
-    v.check((s) => !CONTROL.test(s), 'found a line’s end or another control character; expected one line'),
+    v.check((s) => !CONTROL_CHARACTER.test(s), 'found a line’s end or another control character; expected one line'),
   );
 
 const schema = v.strictObject({
   format: v.literal(SCENARIO_FORMAT),
   version: v.literal(SCENARIO_VERSION),
   engine: v.exactOptional(v.number()),
-  title: v.exactOptional(v.pipe(titleSchema, prose(200))),
-  about: v.exactOptional(prose(2_000)),
-  group: v.exactOptional(prose(200)),
-  try: v.exactOptional(v.pipe(v.array(prose(2_000)), v.maxLength(50))),
+  title: v.exactOptional(v.pipe(titleSchema, singleLineSchema(200))),
+  about: v.exactOptional(singleLineSchema(2_000)),
+  group: v.exactOptional(singleLineSchema(200)),
+  try: v.exactOptional(v.pipe(v.array(singleLineSchema(2_000)), v.maxLength(50))),
   cluster: v.exactOptional(configSchema),
   steps: v.pipe(v.array(v.unknown()), v.maxLength(MAX_STEPS)),
 });
@@ -45,54 +45,57 @@ export const readScenario = (text: string): Result<Scenario> => (isJson(text) ? 
 
 /** On failure, the error message gives the step and the found and expected values. */
 export function readScenarioJson(text: string): Result<Scenario> {
-  if (text.length > MAX_CHARACTERS) return refuse(`The scenario has ${text.length} characters; expected at most ${MAX_CHARACTERS}.`);
+  if (text.length > MAX_CHARACTERS) return errorResult(`The scenario has ${text.length} characters; expected at most ${MAX_CHARACTERS}.`);
   let parsed: unknown;
   try {
     parsed = JSON.parse(text);
   } catch (error) {
-    const why = error instanceof Error ? legible(error.message).replaceAll('\n', ' ') : String(error);
-    return refuse(`The scenario begins as JSON does, and is none: ${why}.`);
+    const reason = error instanceof Error ? sanitizeForTerminal(error.message).replaceAll('\n', ' ') : String(error);
+    return errorResult(`The scenario begins as JSON does, and is none: ${reason}.`);
   }
   const duplicate = findDuplicateKey(text);
   if (duplicate !== null)
-    return refuse(
-      `Line ${duplicate.line}: found the field ${legible(JSON.stringify(duplicate.key.slice(0, 40)))} a second time; expected it once.`,
+    return errorResult(
+      `Line ${duplicate.line}: found the field ${sanitizeForTerminal(JSON.stringify(duplicate.key.slice(0, 40)))} a second time; expected it once.`,
     );
-  const read = check(schema, 'The scenario', parsed);
+  const read = validateWithSchema(schema, 'The scenario', parsed);
   return read.ok ? assemble(read.value) : read;
 }
 
 function assemble(json: ScenarioJson): Result<Scenario> {
   const lines: string[] = [];
   /** The location of each generated line, for error messages. */
-  const places: string[] = [];
-  const put = (line: string, place: string): void => {
+  const locations: string[] = [];
+  const addLine = (line: string, location: string): void => {
     lines.push(line);
-    places.push(place);
+    locations.push(location);
   };
   for (const name of ['title', 'engine', 'group', 'about'] as const)
-    if (json[name] !== undefined) put(`${name} ${json[name]}`, `The ${name}`);
-  json.try?.forEach((text, i) => put(`try ${text}`, `Try ${i + 1}`));
+    if (json[name] !== undefined) addLine(`${name} ${json[name]}`, `The ${name}`);
+  json.try?.forEach((text, i) => addLine(`try ${text}`, `Try ${i + 1}`));
   const { nodes, nodeSyncMicros } = json.cluster ?? DEFAULT_CONFIG;
   if (nodeSyncMicros.slice(nodes).some((micros) => micros !== null))
-    return refuse(`The cluster: found nodeSyncMicros for ${nodeSyncMicros.length} nodes; expected at most ${nodes}.`);
-  if (json.cluster !== undefined) put(printCluster(json.cluster), 'The cluster');
+    return errorResult(`The cluster: found nodeSyncMicros for ${nodeSyncMicros.length} nodes; expected at most ${nodes}.`);
+  if (json.cluster !== undefined) addLine(printCluster(json.cluster), 'The cluster');
   for (const [i, step] of json.steps.entries()) {
-    const place = `Step ${i + 1}`;
-    const line = attempt(place, () => readStep(step));
+    const location = `Step ${i + 1}`;
+    const line = tryParse(location, () => jsonStepToLine(step));
     if (!line.ok) return line;
-    put(line.value, place);
+    addLine(line.value, location);
   }
   const parsed = parseScenario(lines.join('\n'));
-  const placed = (text: string): string => text.replace(/^Line (\d+)/, (_, n: string) => places[Number(n) - 1]!);
-  if (!parsed.ok) return refuse(placed(parsed.error));
-  const blocks = parsed.value.blocks.map((b): Block => ({ ...b, steps: b.steps.map((s) => ({ ...s, where: placed(s.where) })) }));
+  const toJsonLocation = (text: string): string => text.replace(/^Line (\d+)/, (_, n: string) => locations[Number(n) - 1]!);
+  if (!parsed.ok) return errorResult(toJsonLocation(parsed.error));
+  const blocks = parsed.value.blocks.map((b): ScenarioBlock => ({
+    ...b,
+    steps: b.steps.map((s) => ({ ...s, where: toJsonLocation(s.where) })),
+  }));
   return ok({ ...parsed.value, blocks });
 }
 
 /** Serializes a scenario as JSON, without the expected output of golden scenarios. */
 export function writeScenarioJson(s: Scenario): string {
-  const clustered = s.blocks.some((b) => b.steps.some((step) => step.directive.kind === 'cluster'));
+  const hasCluster = s.blocks.some((b) => b.steps.some((step) => step.directive.kind === 'cluster'));
   const { steps, ...head } = {
     format: SCENARIO_FORMAT,
     version: SCENARIO_VERSION,
@@ -101,17 +104,17 @@ export function writeScenarioJson(s: Scenario): string {
     ...(s.group === '' ? {} : { group: s.group }),
     ...(s.about === '' ? {} : { about: s.about }),
     ...(s.tries.length === 0 ? {} : { try: s.tries }),
-    ...(clustered ? { cluster: differing(s.config) } : {}),
-    steps: s.blocks.flatMap(directiveSteps),
+    ...(hasCluster ? { cluster: nonDefaultFields(s.config) } : {}),
+    steps: s.blocks.flatMap(blockToJsonSteps),
   };
   const listed = steps.map((step) => `    ${JSON.stringify(step)}`).join(',\n');
   return `${JSON.stringify(head, null, 2).slice(0, -2)},\n  "steps": [${listed === '' ? '' : `\n${listed}\n  `}]\n}\n`;
 }
 
-const differing = (config: Config): object => ({
+const nonDefaultFields = (config: WorldConfig): object => ({
   nodes: config.nodes,
   ...Object.fromEntries(
-    Object.entries(config).filter(([name, value]) => JSON.stringify(value) !== JSON.stringify(DEFAULT_CONFIG[name as keyof Config])),
+    Object.entries(config).filter(([name, value]) => JSON.stringify(value) !== JSON.stringify(DEFAULT_CONFIG[name as keyof WorldConfig])),
   ),
 });
 

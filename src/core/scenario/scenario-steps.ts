@@ -1,32 +1,32 @@
 // Converts between JSON steps (objects with one verb) and scenario lines. Conditions and message patterns use their text syntax; inputs use
 // the trace file format.
 import * as v from 'valibot';
-import type { Input } from '../sim/inputs.ts';
-import { check, inputSchema, microsSchema, nodeSchema } from '../trace/schema.ts';
-import { takeCondition } from './condition-words.ts';
-import { MAX_TIMES, type Directive } from './directive.ts';
-import type { Block } from './parse-scenario.ts';
-import { printPattern, takePattern } from './pattern.ts';
+import type { WorldInput } from '../sim/inputs.ts';
+import { validateWithSchema, inputSchema, microsSchema, nodeSchema } from '../trace/schema.ts';
+import { consumeCondition } from './condition-words.ts';
+import { MAX_INPUT_REPEATS, type Directive } from './directive.ts';
+import type { ScenarioBlock } from './parse-scenario.ts';
+import { printPattern, parseMessagePattern } from './pattern.ts';
 import { printDirective } from './print-directive.ts';
-import { SHOWS } from './show.ts';
-import { printHeld, takeHeld } from './table.ts';
-import { ParseError, unfit, Words } from './words.ts';
+import { SHOW_TOPICS } from './show.ts';
+import { printAcceptorState, parseAcceptorState } from './table.ts';
+import { ParseError, throwUnexpected, TokenReader } from './words.ts';
 
-const words = v.pipe(v.string(), v.maxLength(1_000), v.regex(/^[^\r\n\u2028\u2029]*$/, 'found a line’s end; expected one line'));
+const lineSchema = v.pipe(v.string(), v.maxLength(1_000), v.regex(/^[^\r\n\u2028\u2029]*$/, 'found a line’s end; expected one line'));
 const count = (max: number) => v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(max));
 
 /** The schema and directive conversion for each verb. `comment` is handled separately because it is not a directive. */
-const STEPS = {
-  input: step({ input: inputSchema, times: v.exactOptional(count(MAX_TIMES)) }, ({ input, ...times }) => ({
+const STEP_READERS = {
+  input: step({ input: inputSchema, times: v.exactOptional(count(MAX_INPUT_REPEATS)) }, ({ input, ...times }) => ({
     kind: 'input',
     input: checkPrintable(input),
     ...times,
   })),
-  holds: step({ holds: words }, (s) => ({ kind: 'holds', held: whole(s.holds, takeHeld) })),
+  holds: step({ holds: lineSchema }, (s) => ({ kind: 'holds', held: parseCompletely(s.holds, parseAcceptorState) })),
   message: step(
     {
       message: v.picklist(['drop', 'delay', 'duplicate', 'hold', 'deliver']),
-      of: words,
+      of: lineSchema,
       which: v.exactOptional(v.union([v.picklist(['oldest', 'all', 'next']), count(9_999)])),
       byMicros: v.exactOptional(microsSchema),
     },
@@ -34,22 +34,24 @@ const STEPS = {
       kind: 'message',
       act: message,
       which,
-      pattern: whole(of, takePattern),
+      pattern: parseCompletely(of, parseMessagePattern),
       byMicros:
-        (message === 'delay') === (byMicros !== undefined) ? (byMicros ?? 0) : unfit(message, 'byMicros with a delay, and only there'),
+        (message === 'delay') === (byMicros !== undefined)
+          ? (byMicros ?? 0)
+          : throwUnexpected(message, 'byMicros with a delay, and only there'),
     }),
   ),
   crashAfterWrite: step({ crashAfterWrite: nodeSchema }, (s) => ({ kind: 'crash-after-write', node: s.crashAfterWrite })),
   runMicros: step({ runMicros: microsSchema }, (s) => ({ kind: 'run', micros: s.runMicros })),
   step: step({ step: count(100_000) }, (s) => ({ kind: 'step', events: s.step })),
-  runUntil: step({ runUntil: words, withinMicros: v.exactOptional(microsSchema) }, (s) => ({
+  runUntil: step({ runUntil: lineSchema, withinMicros: v.exactOptional(microsSchema) }, (s) => ({
     kind: 'run-until',
-    condition: whole(s.runUntil, takeCondition),
+    condition: parseCompletely(s.runUntil, consumeCondition),
     text: s.runUntil,
     within: s.withinMicros ?? null,
   })),
-  expect: step({ expect: words }, (s) => ({ kind: 'expect', condition: whole(s.expect, takeCondition), text: s.expect })),
-  show: step({ show: v.picklist(SHOWS), nodes: v.exactOptional(v.pipe(v.array(nodeSchema), v.maxLength(15))) }, (s) => ({
+  expect: step({ expect: lineSchema }, (s) => ({ kind: 'expect', condition: parseCompletely(s.expect, consumeCondition), text: s.expect })),
+  show: step({ show: v.picklist(SHOW_TOPICS), nodes: v.exactOptional(v.pipe(v.array(nodeSchema), v.maxLength(15))) }, (s) => ({
     kind: 'show',
     show: s.show,
     nodes: s.nodes ?? [],
@@ -57,71 +59,74 @@ const STEPS = {
   trace: step({ trace: v.picklist(['none', 'protocol', 'all']) }, (s) => ({ kind: 'trace', level: s.trace })),
 } as const;
 
-type StepReader = (found: unknown) => Directive;
+type StepReader = (value: unknown) => Directive;
 
 function step<E extends v.ObjectEntries>(
   entries: E,
   make: (s: v.InferOutput<v.StrictObjectSchema<E, undefined>>) => Directive,
 ): StepReader {
   const schema = v.strictObject(entries);
-  return (found) => {
-    const checked = check(schema, 'x', found);
+  return (value) => {
+    const checked = validateWithSchema(schema, 'x', value);
     if (!checked.ok) throw new ParseError(checked.error.replace(/^x(, at |: )/, '').replace(/\.$/, ''));
     return make(checked.value);
   };
 }
 
-const whole = <T>(text: string, take: (w: Words) => T): T => {
-  const list = new Words(text);
+const parseCompletely = <T>(text: string, take: (w: TokenReader) => T): T => {
+  const list = new TokenReader(text);
   const taken = take(list);
   list.end();
   return taken;
 };
 
 /** Rejects an input whose line would mean something else, such as a command with the value `4 to n2`. */
-function checkPrintable(input: Input): Input {
-  if ('flight' in input) unfit(`the input “${input.kind}”, of the number of a message`, 'a step “message”, which says what it is');
+function checkPrintable(input: WorldInput): WorldInput {
+  if ('flight' in input)
+    throwUnexpected(`the input “${input.kind}”, of the number of a message`, 'a step “message”, which says what it is');
   for (const field of Object.values(input.kind === 'command' ? input.operation : input))
-    if (typeof field === 'string' && !/^\S+$/.test(field)) unfit(JSON.stringify(field).slice(1, -1), 'one word, without spaces');
+    if (typeof field === 'string' && !/^\S+$/.test(field)) throwUnexpected(JSON.stringify(field).slice(1, -1), 'one word, without spaces');
   if (input.kind === 'command' && input.operation.op !== 'get' && (input.mode ?? 'log') !== 'log')
-    unfit(input.mode, 'a read mode only with the operation “get”');
+    throwUnexpected(input.mode, 'a read mode only with the operation “get”');
   return input;
 }
 
-const VERBS = [...Object.keys(STEPS), 'comment'];
+const VERBS = [...Object.keys(STEP_READERS), 'comment'];
 
 /**
  * Converts a JSON step to a scenario line.
  * @throws ParseError
  */
-export function readStep(found: unknown): string {
-  if (typeof found !== 'object' || found === null || Array.isArray(found))
-    return unfit(Array.isArray(found) ? 'a list' : JSON.stringify(found), 'an object with one verb');
-  const [verb, ...more] = Object.keys(found).filter((k) => VERBS.includes(k));
-  if (verb === undefined || more.length > 0) return unfit(Object.keys(found).slice(0, 5).join(', '), `one of ${VERBS.join(', ')}`);
-  if (verb !== 'comment') return printDirective(STEPS[verb as keyof typeof STEPS](found));
-  const comment = 'comment' in found ? found.comment : null;
-  if (Object.keys(found).length > 1 || !v.is(words, comment)) return unfit(verb, 'a comment of one line, and nothing beside it');
+export function jsonStepToLine(value: unknown): string {
+  if (typeof value !== 'object' || value === null || Array.isArray(value))
+    return throwUnexpected(Array.isArray(value) ? 'a list' : JSON.stringify(value), 'an object with one verb');
+  const [verb, ...otherVerbs] = Object.keys(value).filter((k) => VERBS.includes(k));
+  if (verb === undefined || otherVerbs.length > 0)
+    return throwUnexpected(Object.keys(value).slice(0, 5).join(', '), `one of ${VERBS.join(', ')}`);
+  if (verb !== 'comment') return printDirective(STEP_READERS[verb as keyof typeof STEP_READERS](value));
+  const comment = 'comment' in value ? value.comment : null;
+  if (Object.keys(value).length > 1 || !v.is(lineSchema, comment))
+    return throwUnexpected(verb, 'a comment of one line, and nothing beside it');
   return `# ${comment}`.trimEnd();
 }
 
 /** Converts a block to JSON steps, keeping comments in place. Metadata and the cluster are skipped because they have top-level fields. */
-export function directiveSteps({ source, steps }: Block): object[] {
+export function blockToJsonSteps({ source, steps }: ScenarioBlock): object[] {
   let next = 0;
   return source.flatMap((line): object[] => {
     const text = line.trim();
     if (text.startsWith('#')) return [{ comment: text.slice(1).trim() }];
     const { directive } = steps[next++]!;
-    return directive.kind === 'head' || directive.kind === 'cluster' ? [] : [stepOf(directive)];
+    return directive.kind === 'head' || directive.kind === 'cluster' ? [] : [directiveToJsonStep(directive)];
   });
 }
 
-export function stepOf(d: Exclude<Directive, { kind: 'head' | 'cluster' }>): object {
+export function directiveToJsonStep(d: Exclude<Directive, { kind: 'head' | 'cluster' }>): object {
   switch (d.kind) {
     case 'input':
       return { input: d.input, ...(d.times === undefined ? {} : { times: d.times }) };
     case 'holds':
-      return { holds: printHeld(d.held).replace('holds ', '') };
+      return { holds: printAcceptorState(d.held).replace('holds ', '') };
     case 'message': {
       const which = d.which === 'oldest' ? {} : { which: d.which };
       return { message: d.act, ...which, of: printPattern(d.pattern), ...(d.act === 'delay' ? { byMicros: d.byMicros } : {}) };

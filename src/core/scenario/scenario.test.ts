@@ -1,14 +1,14 @@
 // Tests the scenario language: parse errors and their messages, options, and the result of opening a scenario.
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG } from '../sim/config.ts';
-import { FIELD_NAMES, FIELDS } from '../sim/fields.ts';
+import { CONFIG_FIELD_NAMES, CONFIG_FIELDS } from '../sim/fields.ts';
 import { openScenario } from './open-scenario.ts';
-import { OPTION_NAMES } from './options.ts';
+import { CONFIG_OPTION_NAMES } from './options.ts';
 import { parseScenario } from './parse-scenario.ts';
 import { runScenario } from './run-scenario.ts';
 import { printMicros, readMicros } from './words.ts';
 
-const refusal = (text: string): string => {
+const parseErrorOf = (text: string): string => {
   const s = parseScenario(text);
   return s.ok ? '' : s.error;
 };
@@ -61,7 +61,7 @@ describe('scenario errors', () => {
     [`# ${'x'.repeat(200_001)}`, 'The scenario has 200003 characters; expected at most 200000.'],
     ['step\n'.repeat(2_001), 'The scenario has 2001 directives; expected at most 2000.'],
   ])('%#: %s', (text, says) => {
-    expect(refusal(text)).toContain(says);
+    expect(parseErrorOf(text)).toContain(says);
   });
 
   it('fails to open a scenario that cannot continue and reports the line', { tags: ['slow'] }, () => {
@@ -87,9 +87,9 @@ describe('scenario errors', () => {
 
 describe('configuration options', () => {
   it('every configuration field has an option name', () => {
-    expect(Object.keys(OPTION_NAMES).sort()).toEqual(FIELD_NAMES.filter((f) => f !== 'nodes').sort());
-    expect(new Set(Object.values(OPTION_NAMES)).size).toBe(FIELD_NAMES.length - 1);
-    expect(Object.values(FIELDS).every((f) => f.label !== '')).toBe(true);
+    expect(Object.keys(CONFIG_OPTION_NAMES).sort()).toEqual(CONFIG_FIELD_NAMES.filter((f) => f !== 'nodes').sort());
+    expect(new Set(Object.values(CONFIG_OPTION_NAMES)).size).toBe(CONFIG_FIELD_NAMES.length - 1);
+    expect(Object.values(CONFIG_FIELDS).every((f) => f.label !== '')).toBe(true);
   });
 
   it('options set the corresponding fields', () => {
@@ -145,7 +145,7 @@ describe('configuration options', () => {
   });
 
   it('later lines can refer to an added node', () => {
-    expect(refusal('cluster 3\nadd-node\nreconfigure n1 n2 n4 by stop-the-world\ncrash n4')).toBe('');
+    expect(parseErrorOf('cluster 3\nadd-node\nreconfigure n1 n2 n4 by stop-the-world\ncrash n4')).toBe('');
     const o = openScenario('cluster 3\nadd-node\nreconfigure n1 n2 n4');
     expect(o.ok ? '' : o.error).toBe('Line 3: Nobody leads; a change of members is asked of the leader.');
     const read = openScenario('cluster 3\ncommand x? quorum to n2\ncommand x? stale');

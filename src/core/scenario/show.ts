@@ -1,27 +1,27 @@
 // Implements `show`: formats the current state of the world as text, without modifying it.
 import { assertNever } from '../../base/assert.ts';
-import { nameOf, type NodeId } from '../../base/units.ts';
-import { printBallot } from '../../protocols/paxos/algorithm/ballot.ts';
-import { printEntry, printOperation, printSession } from '../../protocols/common/entry.ts';
+import { formatAddress, type NodeId } from '../../base/units.ts';
+import { formatBallot } from '../../protocols/paxos/algorithm/ballot.ts';
+import { formatEntry, formatOperation, formatSession } from '../../protocols/common/entry.ts';
 import { localTime } from '../sim/clock.ts';
 import { printResult } from '../sim/messages/client.ts';
 import { printMessage } from '../sim/messages/table.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
-import { isWitnessIn } from '../sim/quorums.ts';
-import { readerOf, type Reader } from '../sim/reader.ts';
-import type { AnyNode } from '../sim/sim-node.ts';
-import { termsOf } from '../sim/terms.ts';
+import { isConfiguredWitness } from '../sim/quorums.ts';
+import { protocolReaderOf, type ProtocolReader } from '../sim/reader.ts';
+import type { AnySimNode } from '../sim/sim-node.ts';
+import { termTranslatorFor } from '../sim/terms.ts';
 import type { AnyWorld } from '../sim/world.ts';
-import { chosenInFact } from './facts.ts';
-import { printRecord } from '../../protocols/paxos/presentation/terse-records.ts';
-import { printTime } from './terse.ts';
+import { findChosenByQuorum } from './facts.ts';
+import { formatDiskRecord } from '../../protocols/paxos/presentation/terse-records.ts';
+import { printTimeInMillis } from './terse.ts';
 
-export const SHOWS = ['nodes', 'log', 'disks', 'flights', 'clients', 'state', 'clocks', 'events', 'checks'] as const;
-export type Show = (typeof SHOWS)[number];
+export const SHOW_TOPICS = ['nodes', 'log', 'disks', 'flights', 'clients', 'state', 'clocks', 'events', 'checks'] as const;
+export type ShowTopic = (typeof SHOW_TOPICS)[number];
 
 /** Formats the topics that depend only on the current state. The interpreter handles `events` and `checks`. */
-export function showWorld(show: Exclude<Show, 'events' | 'checks'>, world: AnyWorld, only: readonly NodeId[]): string[] {
-  const nodes = world.nodes.filter((n) => only.length === 0 || only.includes(n.id));
+export function showWorld(show: Exclude<ShowTopic, 'events' | 'checks'>, world: AnyWorld, nodeFilter: readonly NodeId[]): string[] {
+  const nodes = world.nodes.filter((n) => nodeFilter.length === 0 || nodeFilter.includes(n.id));
   switch (show) {
     case 'nodes':
       return nodes.map((n) => showNode(world, n));
@@ -33,8 +33,8 @@ export function showWorld(show: Exclude<Show, 'events' | 'checks'>, world: AnyWo
       return orNone(
         world
           .flights()
-          .filter((f) => only.length === 0 || only.includes(f.from) || only.includes(f.to))
-          .map((f) => `${printMessage(f.message)} ${nameOf(f.from)} → ${nameOf(f.to)}, due ${printTime(f.endsAt)}`),
+          .filter((f) => nodeFilter.length === 0 || nodeFilter.includes(f.from) || nodeFilter.includes(f.to))
+          .map((f) => `${printMessage(f.message)} ${formatAddress(f.from)} → ${formatAddress(f.to)}, due ${printTimeInMillis(f.endsAt)}`),
       );
     case 'clients':
       return orNone(world.sessions.map(showSession));
@@ -50,40 +50,40 @@ export function showWorld(show: Exclude<Show, 'events' | 'checks'>, world: AnyWo
 const signed = (n: number): string => `${n > 0 ? '+' : ''}${n}`;
 const orNone = (lines: string[]): string[] => (lines.length === 0 ? ['none'] : lines);
 
-function showNode(world: AnyWorld, n: AnyNode): string {
-  const read = readerOf(world);
-  const t = termsOf(world.config);
+function showNode(world: AnyWorld, n: AnySimNode): string {
+  const reader = protocolReaderOf(world);
+  const t = termTranslatorFor(world.config);
   const { node } = n;
   if (n.status === 'crashed') return `n${n.id} crashed`;
   if (n.status === 'damaged') return `n${n.id} damaged: ${node.damage!}`;
   const role =
     node.role === 'follower'
-      ? `follower of ${node.leader === 0 ? 'nobody' : nameOf(node.leader)}`
-      : `${node.role} ${printBallot(read.ballot(node))}`;
+      ? `follower of ${node.leader === 0 ? 'nobody' : formatAddress(node.leader)}`
+      : `${node.role} ${formatBallot(reader.ballot(node))}`;
   const parts = [
     role,
-    ...[read.membership(node)].filter((is) => is !== 'member'),
-    t`promised ${printBallot(read.promised(node))}`,
+    ...[reader.membership(node)].filter((is) => is !== 'member'),
+    t`promised ${formatBallot(reader.promised(node))}`,
     `commit ${node.commitIndex}`,
-    isWitnessIn(world.config, n.id) ? 'witness' : `applied ${node.appliedIndex}`,
+    isConfiguredWitness(world.config, n.id) ? 'witness' : `applied ${node.appliedIndex}`,
   ];
   if (n.disk.durable < n.disk.rows.length) parts.push(`${n.disk.rows.length - n.disk.durable} unsynced`);
-  const checkpoint = read.checkpoint(node);
+  const checkpoint = reader.checkpoint(node);
   if (checkpoint !== null) parts.push(t`checkpoint ${checkpoint.index}`);
   if (n.status === 'paused') parts.push('paused');
   return `n${n.id} ${parts.join(', ')}`;
 }
 
 /** One row per slot: the entry chosen by the votes on disk, then a cell for each node. */
-function showLog(world: AnyWorld, nodes: readonly AnyNode[]): string[] {
+function showLog(world: AnyWorld, nodes: readonly AnySimNode[]): string[] {
   const last = Math.max(0, ...world.nodes.map((n) => n.node.log.last()));
-  const rows = [[termsOf(world.config)('slot'), 'in fact', ...nodes.map((n) => nameOf(n.id))]];
+  const rows = [[termTranslatorFor(world.config)('slot'), 'in fact', ...nodes.map((n) => formatAddress(n.id))]];
   for (let slot = 1; slot <= last; slot++) {
-    const fact = chosenInFact(world, slot);
+    const fact = findChosenByQuorum(world, slot);
     const cut = nodes.some((n) => slot <= n.node.log.floor);
     rows.push([
       String(slot),
-      fact === null ? (cut ? 'folded' : '-') : printEntry(fact.entry),
+      fact === null ? (cut ? 'folded' : '-') : formatEntry(fact.entry),
       ...nodes.map((n) => showCell(world, n, slot)),
     ]);
   }
@@ -100,48 +100,48 @@ function showLog(world: AnyWorld, nodes: readonly AnyNode[]): string[] {
  * Formats a node's slot with the furthest stage it has reached: written, voted (synced), chosen (known) or applied. `folded` means covered
  * by a checkpoint.
  */
-function showCell(world: AnyWorld, n: AnyNode, slot: number): string {
-  const read = readerOf(world);
+function showCell(world: AnyWorld, n: AnySimNode, slot: number): string {
+  const reader = protocolReaderOf(world);
   const { log } = n.node;
   if (n.status === 'crashed') return 'down';
   if (slot <= log.floor) return 'folded';
-  const chosen = read.chosen(n.node, slot);
-  const vote = read.vote(n.node, slot);
+  const chosen = reader.chosen(n.node, slot);
+  const vote = reader.vote(n.node, slot);
   if (chosen !== undefined)
-    return `${printEntry(chosen)} ${slot <= n.node.appliedIndex && !isWitnessIn(world.config, n.id) ? 'applied' : 'chosen'}`;
+    return `${formatEntry(chosen)} ${slot <= n.node.appliedIndex && !isConfiguredWitness(world.config, n.id) ? 'applied' : 'chosen'}`;
   if (vote === undefined) return '-';
-  return `${printEntry(vote.entry)} ${printBallot(vote.ballot)} ${isSynced(read, n, slot) ? termsOf(world.config)('voted') : 'written'}`;
+  return `${formatEntry(vote.entry)} ${formatBallot(vote.ballot)} ${isSynced(reader, n, slot) ? termTranslatorFor(world.config)('voted') : 'written'}`;
 }
 
-function isSynced(read: Reader<AnyProtocol>, n: AnyNode, slot: number): boolean {
+function isSynced(reader: ProtocolReader<AnyProtocol>, n: AnySimNode, slot: number): boolean {
   for (let i = n.disk.durable; i < n.disk.rows.length; i++) {
     const { record } = n.disk.rows.get(i)!;
-    if (read.voteIn(record)?.slot === slot) return false;
+    if (reader.voteIn(record)?.slot === slot) return false;
   }
   return true;
 }
 
-function showDisk(n: AnyNode): string[] {
+function showDisk(n: AnySimNode): string[] {
   const lines: string[] = [];
   for (let i = 0; i < n.disk.rows.length; i++) {
     const row = n.disk.rows.get(i)!;
     const state = row.flaw ?? (i < n.disk.durable ? 'synced' : 'unsynced');
-    lines.push(`n${n.id} #${row.lsn} ${printRecord(row.record)} (${state})`);
+    lines.push(`n${n.id} #${row.lsn} ${formatDiskRecord(row.record)} (${state})`);
   }
   return lines.length === 0 ? [`n${n.id} empty`] : lines;
 }
 
 function showSession(s: AnyWorld['sessions'][number]): string {
-  const name = printSession(s.id);
-  const before = s.last === null ? '' : `, before that ${printOperation(s.last.operation)}: ${printResult(s.last.result)}`;
+  const name = formatSession(s.id);
+  const before = s.last === null ? '' : `, before that ${formatOperation(s.last.operation)}: ${printResult(s.last.result)}`;
   if (s.operation === null) return `${name} idle, ${s.acknowledged} answered${before}`;
   const outcome = s.state === 'unknown' ? ', outcome unknown' : '';
-  return `${name} waits for ${printOperation(s.operation)} (#${s.sequence}) at ${nameOf(s.to)}, attempt ${s.attempt}${outcome}${before}`;
+  return `${name} waits for ${formatOperation(s.operation)} (#${s.sequence}) at ${formatAddress(s.to)}, attempt ${s.attempt}${outcome}${before}`;
 }
 
-function showState(world: AnyWorld, n: AnyNode): string {
+function showState(world: AnyWorld, n: AnySimNode): string {
   if (n.status === 'crashed' || n.status === 'damaged') return `n${n.id} ${n.status}`;
-  if (isWitnessIn(world.config, n.id)) return `n${n.id} is a witness: no state`;
+  if (isConfiguredWitness(world.config, n.id)) return `n${n.id} is a witness: no state`;
   const items = n.node.machine.contents().map(([key, value, version]) => `${key}=${value} v${version}`);
   return `n${n.id} at ${n.node.appliedIndex}: ${items.length === 0 ? 'empty' : items.join(', ')}`;
 }

@@ -2,8 +2,8 @@
 // golden scenario.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { SWITCH_NAMES } from '../../protocols/paxos/algorithm/switches.ts';
-import { WORLDS } from './worlds.ts';
+import { PAXOS_SWITCH_NAMES } from '../../protocols/paxos/algorithm/switches.ts';
+import { BUILT_IN_SCENARIOS } from './worlds.ts';
 
 const here = new URL('./', import.meta.url);
 const rows = readFileSync(new URL('../../../docs/guide/failure-stories.md', here), 'utf8')
@@ -15,7 +15,7 @@ describe('docs/guide/failure-stories.md', () => {
     const named = [...row.matchAll(/`([^`]+)`/g)].map((m) => m[1]!);
     expect(named.length > 0 || row.includes('no scenario')).toBe(true);
     for (const file of named) {
-      if (file.startsWith('world:')) expect(WORLDS.map((w) => `world:${w.id}`)).toContain(file);
+      if (file.startsWith('world:')) expect(BUILT_IN_SCENARIOS.map((w) => `world:${w.id}`)).toContain(file);
       else expect(existsSync(new URL(file, here)), file).toBe(true);
     }
   });
@@ -27,6 +27,6 @@ describe('docs/guide/failure-stories.md', () => {
 
   it('every switch has a golden scenario that ends in a violation', () => {
     const files = readdirSync(new URL('testdata/', here));
-    for (const name of SWITCH_NAMES) expect(files).toContain(`broken-${name}.txt`);
+    for (const name of PAXOS_SWITCH_NAMES) expect(files).toContain(`broken-${name}.txt`);
   });
 });

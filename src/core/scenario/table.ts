@@ -1,17 +1,17 @@
 // Parses `holds` lines, which give each acceptor's initial promise and votes as an exam or incident report would, and converts them to
 // disks. A state that the protocol cannot reach is rejected with a reason.
 import { sameJson } from '../../base/json.ts';
-import { YOU, type NodeId, type Slot } from '../../base/units.ts';
-import { listNodes } from '../../base/words.ts';
-import { compareBallots, printBallot, sameBallot, type Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
-import { printEntry, printOperation, sessionOf, type Entry, type Operation } from '../../protocols/common/entry.ts';
+import { USER_CLIENT_ID, type NodeId, type Slot } from '../../base/units.ts';
+import { formatNodeList } from '../../base/words.ts';
+import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
+import { formatEntry, formatOperation, makeSessionId, type Entry, type Operation } from '../../protocols/common/entry.ts';
 import type { DiskRecord } from '../../protocols/paxos/algorithm/records.ts';
-import { DEFAULT_CONFIG, type Config } from '../sim/config.ts';
+import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import type { DiskRow } from '../sim/inputs.ts';
-import { isWitnessIn, quorumIn } from '../sim/quorums.ts';
-import { takeOperation, unfit, Words } from './words.ts';
+import { isConfiguredWitness, configuredQuorumSize } from '../sim/quorums.ts';
+import { readOperation, throwUnexpected, TokenReader } from './words.ts';
 
-export interface HeldVote {
+export interface InitialVote {
   readonly slot: Slot;
   readonly ballot: Ballot;
   /** Null for a no-op. */
@@ -19,56 +19,60 @@ export interface HeldVote {
 }
 
 /** The initial promise and votes of one acceptor. */
-export interface Held {
+export interface InitialAcceptorState {
   readonly node: NodeId;
   /** If null, the promise is the highest ballot that the acceptor has voted in. */
   readonly promised: Ballot | null;
-  readonly votes: readonly HeldVote[];
+  readonly votes: readonly InitialVote[];
 }
 
-const WANTED = 'promised 3.n1, or voted 1 3.n1 x=4';
+const EXPECTED_SYNTAX = 'promised 3.n1, or voted 1 3.n1 x=4';
 
 /** Parses `n1 promised 3.n1, voted 1 3.n1 x=4`, up to the end of the line. */
-export function takeHeld(words: Words): Held {
+export function parseAcceptorState(words: TokenReader): InitialAcceptorState {
   const node = words.node();
   let promised: Ballot | null = null;
-  const votes: HeldVote[] = [];
+  const votes: InitialVote[] = [];
   const parts = words.rest().split(/,(?:\s+|$)/);
   for (const part of parts) {
-    const own = new Words(part);
-    const word = own.take(WANTED);
-    if (word === 'promised' && promised === null) promised = takePaxosBallot(own);
+    const partTokens = new TokenReader(part);
+    const word = partTokens.take(EXPECTED_SYNTAX);
+    if (word === 'promised' && promised === null) promised = takePaxosBallot(partTokens);
     else if (word === 'voted')
-      votes.push({ slot: own.slot(), ballot: takePaxosBallot(own), operation: own.takeIf('no-op') ? null : takeOperation(own) });
-    else unfit(word, promised === null ? WANTED : 'one promise, then votes: voted 1 3.n1 x=4');
-    own.end();
+      votes.push({
+        slot: partTokens.slot(),
+        ballot: takePaxosBallot(partTokens),
+        operation: partTokens.takeIf('no-op') ? null : readOperation(partTokens),
+      });
+    else throwUnexpected(word, promised === null ? EXPECTED_SYNTAX : 'one promise, then votes: voted 1 3.n1 x=4');
+    partTokens.end();
   }
-  const twice = votes.find((v, i) => votes.findIndex((w) => w.slot === v.slot) !== i);
-  if (twice !== undefined) unfit(`two votes in slot ${twice.slot}`, 'the latest one in each slot');
+  const duplicateVote = votes.find((v, i) => votes.findIndex((w) => w.slot === v.slot) !== i);
+  if (duplicateVote !== undefined) throwUnexpected(`two votes in slot ${duplicateVote.slot}`, 'the latest one in each slot');
   return { node, promised, votes };
 }
 
-const takePaxosBallot = (words: Words): Ballot =>
-  words.peek()?.startsWith('t') === true ? unfit(words.peek(), 'a ballot of Multi-Paxos, as 3.n2') : words.ballot();
+const takePaxosBallot = (words: TokenReader): Ballot =>
+  words.peek()?.startsWith('t') === true ? throwUnexpected(words.peek(), 'a ballot of Multi-Paxos, as 3.n2') : words.ballot();
 
-export function printHeld({ node, promised, votes }: Held): string {
+export function printAcceptorState({ node, promised, votes }: InitialAcceptorState): string {
   const voted = votes.map(
-    ({ slot, ballot, operation }) => `voted ${slot} ${printBallot(ballot)} ${operation === null ? 'no-op' : printOperation(operation)}`,
+    ({ slot, ballot, operation }) => `voted ${slot} ${formatBallot(ballot)} ${operation === null ? 'no-op' : formatOperation(operation)}`,
   );
-  return `holds n${node} ${[...(promised === null ? [] : [`promised ${printBallot(promised)}`]), ...voted].join(', ')}`;
+  return `holds n${node} ${[...(promised === null ? [] : [`promised ${formatBallot(promised)}`]), ...voted].join(', ')}`;
 }
 
 /** Builds the disks for the given acceptor states, which must be reachable. */
-export function disksOf(table: readonly Held[], nodes: number): readonly (readonly DiskRow[])[] {
+export function acceptorStatesToDisks(table: readonly InitialAcceptorState[], nodes: number): readonly (readonly DiskRow[])[] {
   const operations = [
-    ...new Set(table.flatMap((h) => h.votes.flatMap((v) => (v.operation === null ? [] : [printOperation(v.operation)])))),
+    ...new Set(table.flatMap((h) => h.votes.flatMap((v) => (v.operation === null ? [] : [formatOperation(v.operation)])))),
   ];
   const entryOf = (operation: Operation | null): Entry =>
     operation === null
       ? { type: 'noop' }
       : {
           type: 'commands',
-          commands: [{ session: sessionOf(YOU, operations.indexOf(printOperation(operation))), sequence: 1, operation }],
+          commands: [{ session: makeSessionId(USER_CLIENT_ID, operations.indexOf(formatOperation(operation))), sequence: 1, operation }],
         };
   return Array.from({ length: nodes }, (_, i) => {
     const held = table.find((h) => h.node === i + 1);
@@ -86,9 +90,9 @@ export function disksOf(table: readonly Held[], nodes: number): readonly (readon
 }
 
 /** The inverse of `acceptorStatesToDisks`. Returns null if the disks contain more than `holds` lines can express. */
-export function tableOf(disks: readonly (readonly DiskRow[])[]): readonly Held[] | null {
-  const table = disks.flatMap((rows, i): Held[] => {
-    const votes: HeldVote[] = [];
+export function disksToAcceptorStates(disks: readonly (readonly DiskRow[])[]): readonly InitialAcceptorState[] | null {
+  const table = disks.flatMap((rows, i): InitialAcceptorState[] => {
+    const votes: InitialVote[] = [];
     let promised: Ballot | null = null;
     for (const { record } of rows) {
       if (record.type !== 'promise' && record.type !== 'vote') continue;
@@ -99,34 +103,39 @@ export function tableOf(disks: readonly (readonly DiskRow[])[]): readonly Held[]
     }
     return promised === null ? [] : [{ node: i + 1, promised, votes }];
   });
-  return sameJson(disksOf(table, disks.length), disks) ? table : null;
+  return sameJson(acceptorStatesToDisks(table, disks.length), disks) ? table : null;
 }
 
 /** The acceptor's highest promise. A vote also counts as a promise [A3]. */
-function promiseOf({ promised, votes }: Held): Ballot | null {
+function promiseOf({ promised, votes }: InitialAcceptorState): Ballot | null {
   return votes.reduce<Ballot | null>((high, v) => (high === null || compareBallots(v.ballot, high) > 0 ? v.ballot : high), promised);
 }
 
 /** Explains why the protocol cannot reach these acceptor states. Returns null if they may be reachable. */
-export function whyImpossible(table: readonly Held[], nodes: number, config: Config = DEFAULT_CONFIG): string | null {
+export function explainUnreachableState(
+  table: readonly InitialAcceptorState[],
+  nodes: number,
+  config: WorldConfig = DEFAULT_CONFIG,
+): string | null {
   for (const { node, promised, votes } of table) {
     const above = votes.find((v) => promised !== null && compareBallots(v.ballot, promised) > 0);
     if (above !== undefined)
-      return `n${node} has voted in ${printBallot(above.ballot)}, and a vote is a promise (A3); so it cannot have promised only ${printBallot(promised!)}`;
+      return `n${node} has voted in ${formatBallot(above.ballot)}, and a vote is a promise (A3); so it cannot have promised only ${formatBallot(promised!)}`;
   }
   const ballots = table.flatMap((h) => [...(h.promised === null ? [] : [h.promised]), ...h.votes.map((v) => v.ballot)]);
-  const stranger = ballots.find((b) => b.node > nodes);
-  if (stranger !== undefined) return `${printBallot(stranger)} is a ballot of n${stranger.node}, and the cluster has ${nodes} nodes`;
-  const ofWitness = ballots.find((b) => isWitnessIn(config, b.node));
-  if (ofWitness !== undefined) return `${printBallot(ofWitness)} is a ballot of a witness, and a witness starts no election (W1)`;
+  const unknownNodeBallot = ballots.find((b) => b.node > nodes);
+  if (unknownNodeBallot !== undefined)
+    return `${formatBallot(unknownNodeBallot)} is a ballot of n${unknownNodeBallot.node}, and the cluster has ${nodes} nodes`;
+  const witnessBallot = ballots.find((b) => isConfiguredWitness(config, b.node));
+  if (witnessBallot !== undefined) return `${formatBallot(witnessBallot)} is a ballot of a witness, and a witness starts no election (W1)`;
   const promises = Array.from({ length: nodes }, (_, i) => {
     const held = table.find((h) => h.node === i + 1);
     return held === undefined ? null : promiseOf(held);
   });
   const slots = [...new Set(table.flatMap((h) => h.votes.map((v) => v.slot)))].sort((a, b) => a - b);
   for (const slot of slots) {
-    const why = new SlotTable(table, slot, promises, quorumIn(config, 'phase1', nodes)).whyImpossible();
-    if (why !== null) return why;
+    const reason = new SlotTable(table, slot, promises, configuredQuorumSize(config, 'phase1', nodes)).explainUnreachable();
+    if (reason !== null) return reason;
   }
   return null;
 }
@@ -143,22 +152,22 @@ class SlotTable {
   private readonly promises: readonly (Ballot | null)[];
   private readonly quorums: readonly (readonly number[])[];
 
-  constructor(table: readonly Held[], slot: Slot, promises: readonly (Ballot | null)[], quorum: number) {
+  constructor(table: readonly InitialAcceptorState[], slot: Slot, promises: readonly (Ballot | null)[], quorum: number) {
     this.slot = slot;
     this.promises = promises;
     this.votes = promises.map((_, i) => {
       const vote = table.find((h) => h.node === i + 1)?.votes.find((v) => v.slot === slot);
       return vote === undefined
         ? null
-        : { ballot: vote.ballot, value: vote.operation === null ? printEntry({ type: 'noop' }) : printOperation(vote.operation) };
+        : { ballot: vote.ballot, value: vote.operation === null ? formatEntry({ type: 'noop' }) : formatOperation(vote.operation) };
     });
     this.quorums = quorumsOf(promises.length, quorum);
   }
 
-  whyImpossible(): string | null {
+  explainUnreachable(): string | null {
     const held = this.votes.filter((v) => v !== null);
     for (const { ballot, value } of held) {
-      const name = printBallot(ballot);
+      const name = formatBallot(ballot);
       const other = held.find((v) => sameBallot(v.ballot, ballot) && v.value !== value);
       if (other !== undefined)
         return `in slot ${this.slot} ballot ${name} has ${value} and ${other.value}, and a ballot has one entry in a slot (L5)`;
@@ -169,7 +178,7 @@ class SlotTable {
       const needed = this.quorums[0]!.length;
       const quorum = needed === (this.promises.length >> 1) + 1 ? 'majority' : `Phase 1 quorum of ${needed}`;
       if (promised.length < needed)
-        return `there are votes in ${name}, and only ${listNodes(promised.map((i) => i + 1))} ${promised.length === 1 ? 'has' : 'have'} promised it: no ${quorum} (L1)`;
+        return `there are votes in ${name}, and only ${formatNodeList(promised.map((i) => i + 1))} ${promised.length === 1 ? 'has' : 'have'} promised it: no ${quorum} (L1)`;
       if (!this.canPropose(ballot, value))
         return `in slot ${this.slot}, whoever promised ${name} reported another vote than one for ${value}: it could not be proposed there (L3)`;
     }

@@ -1,51 +1,51 @@
 // Formats an event as one deterministic line of golden scenario output: time, actor, trigger, effects, writes and sends. See
 // core/narration/describe.ts for prose descriptions.
 import { assertNever } from '../../base/assert.ts';
-import { isClient, nameOf, type Address, type Micros, type NodeId } from '../../base/units.ts';
-import { printOperation } from '../../protocols/common/entry.ts';
+import { isClient, formatAddress, type Address, type Micros, type NodeId } from '../../base/units.ts';
+import { formatOperation } from '../../protocols/common/entry.ts';
 import type { ProtocolName } from '../sim/config.ts';
-import type { Happening, WorldNote, AnyFlight, AnyMessage, AnyNote, AnyRecord } from '../sim/events.ts';
+import type { EventTrigger, WorldNote, AnyFlight, AnyMessage, AnyNote, AnyEventRecord } from '../sim/events.ts';
 import { isHeartbeat, printMessage } from '../sim/messages/table.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
-import { terseNote } from '../../protocols/paxos/presentation/terse-notes.ts';
+import { formatPaxosNote } from '../../protocols/paxos/presentation/terse-notes.ts';
 import type { TraceLevel } from './directive.ts';
-import { terseRaftNote } from '../../protocols/raft/presentation/terse-raft.ts';
-import { printRecord } from '../../protocols/paxos/presentation/terse-records.ts';
+import { formatRaftNote } from '../../protocols/raft/presentation/terse-raft.ts';
+import { formatDiskRecord } from '../../protocols/paxos/presentation/terse-records.ts';
 
 /** Returns null if the trace level omits the event. */
-export function terse(record: AnyRecord, level: TraceLevel, protocol: ProtocolName): string | null {
+export function formatEventLine(record: AnyEventRecord, level: TraceLevel, protocol: ProtocolName): string | null {
   if (level === 'none' || (level === 'protocol' && isRoutine(record))) return null;
-  const actor = record.actor === 0 ? 'world' : nameOf(record.actor);
-  const head = terseHappening(record.happening);
-  const did = [...terseWorldNotes(record), ...terseNotes(record, protocol), ...terseWrites(record)].join('; ');
-  const sends = level === 'all' ? record.sent : record.sent.filter((f) => !isHeartbeat(f.message) || isLead(record));
-  const what = [head, did].filter((s) => s !== '').join(': ');
-  const sent = terseSends(record, sends);
-  if (what === '' && sent === '') return null; // The input's own directive line already describes it.
-  return `${printTime(record.at)} ${actor}${what === '' ? '' : ` ${what}`}${sent === '' ? '' : ` → ${sent}`}`;
+  const actor = record.actor === 0 ? 'world' : formatAddress(record.actor);
+  const trigger = formatTrigger(record.happening);
+  const effects = [...formatWorldNotes(record), ...formatNotes(record, protocol), ...formatWrites(record)].join('; ');
+  const sends = level === 'all' ? record.sent : record.sent.filter((f) => !isHeartbeat(f.message) || isLeaderElected(record));
+  const summary = [trigger, effects].filter((s) => s !== '').join(': ');
+  const sent = formatSends(record, sends);
+  if (summary === '' && sent === '') return null; // The input's own directive line already describes it.
+  return `${printTimeInMillis(record.at)} ${actor}${summary === '' ? '' : ` ${summary}`}${sent === '' ? '' : ` → ${sent}`}`;
 }
 
 /** Formats a time in milliseconds with microsecond precision. */
-export const printTime = (at: Micros): string => (at / 1000).toFixed(3);
+export const printTimeInMillis = (at: Micros): string => (at / 1000).toFixed(3);
 
-const isLead = (r: AnyRecord): boolean => r.notes.some((n) => n.kind === 'lead');
+const isLeaderElected = (r: AnyEventRecord): boolean => r.notes.some((n) => n.kind === 'lead');
 
 // Routine events are heartbeats that change nothing and timers that have no effect.
-function isRoutine(r: AnyRecord): boolean {
+function isRoutine(r: AnyEventRecord): boolean {
   const { happening: h } = r;
   if (r.notes.length > 0 || r.written.length > 0 || r.worldNotes.some((n) => n.kind !== 'sync-begins')) return false;
   if (h.kind === 'input' || h.kind === 'sync' || h.kind === 'lose') return h.kind === 'lose' && isHeartbeat(h.flight.message);
   return r.sent.every((f) => isHeartbeat(f.message)) && (h.kind !== 'deliver' || isHeartbeat(h.flight.message) || isClient(h.flight.to));
 }
 
-function terseHappening(h: Happening<AnyProtocol>): string {
+function formatTrigger(h: EventTrigger<AnyProtocol>): string {
   switch (h.kind) {
     case 'deliver': {
       const { from, to, message } = h.flight;
-      return `receives ${printMessage(message)} from ${from === to ? 'itself' : nameOf(from)}`;
+      return `receives ${printMessage(message)} from ${from === to ? 'itself' : formatAddress(from)}`;
     }
     case 'lose':
-      return `never gets ${printMessage(h.flight.message)} from ${nameOf(h.flight.from)} (${LOST[h.why]})`;
+      return `never gets ${printMessage(h.flight.message)} from ${formatAddress(h.flight.from)} (${LOSS_REASON_LABELS[h.why]})`;
     case 'sync':
       return `synced ${h.rows} ${h.rows === 1 ? 'record' : 'records'}`;
     case 'group':
@@ -55,47 +55,47 @@ function terseHappening(h: Happening<AnyProtocol>): string {
     case 'client':
       return { next: '', timeout: 'time-out', retry: '' }[h.what];
     case 'input':
-      return 'flight' in h.input ? ON_FLIGHT[h.input.kind] : '';
+      return 'flight' in h.input ? MESSAGE_ACTION_LABELS[h.input.kind] : '';
     default:
       return assertNever(h);
   }
 }
 
 /** Labels for manual actions on a message. A drop is reported by its world note instead. */
-const ON_FLIGHT = { drop: '', delay: 'delayed', duplicate: 'sent twice', hold: 'held', deliver: 'delivered by hand' } as const;
-const LOST = { loss: 'lost', cut: 'link cut', down: 'node down', hand: 'dropped' } as const;
+const MESSAGE_ACTION_LABELS = { drop: '', delay: 'delayed', duplicate: 'sent twice', hold: 'held', deliver: 'delivered by hand' } as const;
+const LOSS_REASON_LABELS = { loss: 'lost', cut: 'link cut', down: 'node down', hand: 'dropped' } as const;
 
-const NOTES: Readonly<Record<ProtocolName, { print(n: AnyNote): string }>> = {
-  'multi-paxos': { print: terseNote },
-  raft: { print: terseRaftNote },
+const NOTE_FORMATTERS: Readonly<Record<ProtocolName, { print(n: AnyNote): string }>> = {
+  'multi-paxos': { print: formatPaxosNote },
+  raft: { print: formatRaftNote },
 };
 
 // If an input affects several nodes, each note is prefixed with its node.
-function terseNotes(r: AnyRecord, protocol: ProtocolName): string[] {
-  return r.notes.map((n, i) => (r.noteActors === null ? '' : `${nameOf(r.noteActors[i]!)} `) + NOTES[protocol].print(n));
+function formatNotes(r: AnyEventRecord, protocol: ProtocolName): string[] {
+  return r.notes.map((n, i) => (r.noteActors === null ? '' : `${formatAddress(r.noteActors[i]!)} `) + NOTE_FORMATTERS[protocol].print(n));
 }
 
-function terseWrites(r: AnyRecord): string[] {
+function formatWrites(r: AnyEventRecord): string[] {
   if (r.written.length === 0) return r.held === 0 ? [] : [`holds ${r.held}`];
-  const rows = r.written.map((row) => printRecord(row.record)).join(', ');
+  const rows = r.written.map((row) => formatDiskRecord(row.record)).join(', ');
   return [`writes ${rows}${r.held === 0 ? '' : `, holding ${r.held}`}`];
 }
 
-function terseWorldNotes(r: AnyRecord): string[] {
+function formatWorldNotes(r: AnyEventRecord): string[] {
   return r.worldNotes.flatMap((n) => {
-    const text = terseWorldNote(n);
-    return text === '' ? [] : [r.noteActors !== null && 'node' in n ? `${nameOf(n.node)} ${text}` : text];
+    const text = formatWorldNote(n);
+    return text === '' ? [] : [r.noteActors !== null && 'node' in n ? `${formatAddress(n.node)} ${text}` : text];
   });
 }
 
-function terseWorldNote(n: WorldNote<AnyProtocol>): string {
+function formatWorldNote(n: WorldNote<AnyProtocol>): string {
   switch (n.kind) {
     case 'invoke':
-      return `asks ${nameOf(n.to)} for ${printOperation(n.operation)} (#${n.sequence}${n.attempt > 1 ? `, attempt ${n.attempt}` : ''})`;
+      return `asks ${formatAddress(n.to)} for ${formatOperation(n.operation)} (#${n.sequence}${n.attempt > 1 ? `, attempt ${n.attempt}` : ''})`;
     case 'answered':
-      return `has its answer for ${printOperation(n.operation)} (#${n.sequence}) after ${printTime(n.afterMicros)}`;
+      return `has its answer for ${formatOperation(n.operation)} (#${n.sequence}) after ${printTimeInMillis(n.afterMicros)}`;
     case 'redirected':
-      return n.leader === 0 ? 'hears that nobody leads' : `is sent to ${nameOf(n.leader)}`;
+      return n.leader === 0 ? 'hears that nobody leads' : `is sent to ${formatAddress(n.leader)}`;
     case 'crashed': {
       const lost = n.lost.length === 0 ? 'nothing lost' : `lost ${n.lost.map((l) => `#${l}`).join(' ')}`;
       return `crashes, ${lost}${n.torn ? ', the first of them torn' : ''}`;
@@ -115,7 +115,7 @@ function terseWorldNote(n: WorldNote<AnyProtocol>): string {
     case 'added':
       return 'is added';
     case 'dropped':
-      return `${printMessage(n.flight.message)} ${nameOf(n.flight.from)} → ${nameOf(n.flight.to)} dropped`;
+      return `${printMessage(n.flight.message)} ${formatAddress(n.flight.from)} → ${formatAddress(n.flight.to)} dropped`;
     case 'refused':
       return `refused: ${n.why}`;
     default:
@@ -124,16 +124,18 @@ function terseWorldNote(n: WorldNote<AnyProtocol>): string {
 }
 
 // A message sent to several receivers is printed once.
-function terseSends(r: AnyRecord, sent: readonly AnyFlight[]): string {
+function formatSends(r: AnyEventRecord, sent: readonly AnyFlight[]): string {
   const groups: { readonly message: AnyMessage; readonly from: Address; readonly to: string[] }[] = [];
   for (const f of sent) {
     const same = groups.find((g) => g.message === f.message && g.from === f.from);
     const to =
       f.from === f.to
         ? 'itself'
-        : nameOf(f.to as NodeId) + (f.fate === 'arrive' ? '' : ' (will not arrive)') + (f.copyOf === undefined ? '' : ' (copy)');
+        : formatAddress(f.to as NodeId) + (f.fate === 'arrive' ? '' : ' (will not arrive)') + (f.copyOf === undefined ? '' : ' (copy)');
     if (same) same.to.push(to);
     else groups.push({ message: f.message, from: f.from, to: [to] });
   }
-  return groups.map((g) => `${g.from === r.actor ? '' : `${nameOf(g.from)} `}${printMessage(g.message)} to ${g.to.join(' ')}`).join(', ');
+  return groups
+    .map((g) => `${g.from === r.actor ? '' : `${formatAddress(g.from)} `}${printMessage(g.message)} to ${g.to.join(' ')}`)
+    .join(', ');
 }

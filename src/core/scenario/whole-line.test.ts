@@ -1,17 +1,17 @@
 // A line is understood completely or rejected: no word is ignored, overwritten or read as something else.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { readChallenge } from './challenge.ts';
-import { takeDirective, type Directive } from './directive.ts';
+import { parseChallenge } from './challenge.ts';
+import { parseDirective, type Directive } from './directive.ts';
 import { findDuplicateKey } from './duplicate-key.ts';
-import { OCCURRENCES } from './occurrences.ts';
+import { OCCURRENCE_ARGUMENTS } from './occurrences.ts';
 import { openScenario } from './open-scenario.ts';
 import { printDirective } from './print-directive.ts';
 import { readScenario } from './scenario-json.ts';
-import { attempt, Words } from './words.ts';
+import { tryParse, TokenReader } from './words.ts';
 
 function parse(line: string): Directive | null {
-  const read = attempt('', () => takeDirective(new Words(line, 5), 5));
+  const read = tryParse('', () => parseDirective(new TokenReader(line, 5), 5));
   return read.ok ? read.value : null;
 }
 
@@ -93,7 +93,8 @@ describe('rejects a line that would be parsed only in part', () => {
     ['cluster 3\n----\ncrash n1', 'Line 3: found a directive under “----”'],
   ])('%s', (line, error) => expect(errorOf(line)).toContain(error));
 
-  const command = (operation: string, more = ''): string => `"steps":[{"input":{"kind":"command","operation":{${operation}}${more}}}]`;
+  const command = (operation: string, extraFields = ''): string =>
+    `"steps":[{"input":{"kind":"command","operation":{${operation}}${extraFields}}}]`;
 
   it.each([
     [command('"op":"put","key":"x","value":"4 to n2"'), 'Step 1: found “4 to n2”; expected one word'],
@@ -120,11 +121,11 @@ describe('a challenge', () => {
   const text = 'title Elect\nfrom world:calm\ngoal leader\nby 1s\n';
 
   it.each(['by 2s', 'from world:busy'])('rejects the conflicting line “%s”', (line) => {
-    expect(readChallenge(text + line, 'a.txt')).toMatchObject({ error: expect.stringContaining('line 5: found a second') });
+    expect(parseChallenge(text + line, 'a.txt')).toMatchObject({ error: expect.stringContaining('line 5: found a second') });
   });
 
   it('joins title lines, as a scenario does', () => {
-    expect(readChallenge(`${text}title a leader`, 'a.txt')).toMatchObject({ value: { title: 'Elect a leader' } });
+    expect(parseChallenge(`${text}title a leader`, 'a.txt')).toMatchObject({ value: { title: 'Elect a leader' } });
   });
 });
 
@@ -145,7 +146,7 @@ const LINES = [
     add-node; reconfigure n1 n2 by stop-the-world; cancel reconfigure; stall n1 by 5ms; fill-disk n1; free-disk n1; battery-failure n1
     lose-disk n1; damage n1 3; run 1s; step; run until sent Accept 2 within 1s; show log n1; show checks; trace all`),
   ...CONDITIONS.map((condition) => `expect ${condition}`),
-  ...Object.entries(OCCURRENCES).map(([name, takes]) => `expect ${name}${takes === 'pattern' ? ' Accept' : ''}`),
+  ...Object.entries(OCCURRENCE_ARGUMENTS).map(([name, takes]) => `expect ${name}${takes === 'pattern' ? ' Accept' : ''}`),
 ].map((line) => line.split(' '));
 
 /** Words that only label the next word, so the meaning is the same without them. */

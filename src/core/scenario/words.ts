@@ -1,25 +1,25 @@
 // Tokenizer and value parsers for the scenario language: nodes, ballots, durations, percentages and operations. Invalid input throws a
 // `ParseError`, which `tryParse` converts to a `Result` before it leaves this folder.
-import { refuse, ok, type Result } from '../../base/result.ts';
-import { ms, YOU, type Address, type Micros, type NodeId, type Slot } from '../../base/units.ts';
+import { errorResult, ok, type Result } from '../../base/result.ts';
+import { ms, USER_CLIENT_ID, type Address, type Micros, type NodeId, type Slot } from '../../base/units.ts';
 import { termBallot, type Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
-import { printOperation, type Operation } from '../../protocols/common/entry.ts';
+import { formatOperation, type Operation } from '../../protocols/common/entry.ts';
 
 /** Thrown for invalid scenario text. The message gives the found and the expected text. */
 export class ParseError extends Error {
   override readonly name = 'ParseError';
 }
 
-export function unfit(found: string | undefined, wanted: string): never {
-  throw new ParseError(`${found === undefined || found === '' ? 'nothing' : `“${found}”`}; expected ${wanted}`);
+export function throwUnexpected(found: string | undefined, expected: string): never {
+  throw new ParseError(`${found === undefined || found === '' ? 'nothing' : `“${found}”`}; expected ${expected}`);
 }
 
 /** Runs a parser and converts a `ParseError` to an error result prefixed with the location `where`. */
-export function attempt<T>(where: string, read: () => T): Result<T> {
+export function tryParse<T>(where: string, read: () => T): Result<T> {
   try {
     return ok(read());
   } catch (error) {
-    if (error instanceof ParseError) return refuse(`${where}: found ${error.message}.`);
+    if (error instanceof ParseError) return errorResult(`${where}: found ${error.message}.`);
     throw error;
   }
 }
@@ -31,7 +31,7 @@ export class LineSettings {
   /** Returns `value`. Rejects `word` if the line already gave this setting a different value. */
   once<T>(setting: string, word: string, value: T): T {
     const json = JSON.stringify(value);
-    if ((this.given.get(setting) ?? json) !== json) unfit(word, `only one ${setting}`);
+    if ((this.given.get(setting) ?? json) !== json) throwUnexpected(word, `only one ${setting}`);
     this.given.set(setting, json);
     return value;
   }
@@ -41,7 +41,7 @@ const MAX_NODES = 99;
 const MAX_SLOT = 1_000_000_000;
 
 /** Reads the whitespace-separated words of one line from left to right. */
-export class Words {
+export class TokenReader {
   private readonly list: readonly string[];
   private next = 0;
   private readonly nodes: number;
@@ -63,9 +63,9 @@ export class Words {
     return this.next >= this.list.length;
   }
 
-  take(wanted: string): string {
+  take(expected: string): string {
     const word = this.list[this.next];
-    if (word === undefined) return unfit(undefined, wanted);
+    if (word === undefined) return throwUnexpected(undefined, expected);
     this.next++;
     return word;
   }
@@ -84,12 +84,12 @@ export class Words {
   }
 
   end(): void {
-    if (!this.done) unfit(this.rest(), 'the end of the line');
+    if (!this.done) throwUnexpected(this.rest(), 'the end of the line');
   }
 
   node(): NodeId {
-    const word = this.take(this.nodesWanted());
-    return readNode(word, this.nodes) ?? unfit(word, this.nodesWanted());
+    const word = this.take(this.expectedNodeText());
+    return readNode(word, this.nodes) ?? throwUnexpected(word, this.expectedNodeText());
   }
 
   /** Reads a node, or returns null if the next word is not a node name. */
@@ -101,7 +101,7 @@ export class Words {
 
   address(): Address {
     const word = this.take('a node or a client');
-    return readClient(word) ?? readNode(word, this.nodes) ?? unfit(word, `${this.nodesWanted()}, you, or a client as c1`);
+    return readClient(word) ?? readNode(word, this.nodes) ?? throwUnexpected(word, `${this.expectedNodeText()}, you, or a client as c1`);
   }
 
   slot(): Slot {
@@ -110,10 +110,10 @@ export class Words {
 
   /** Reads an inclusive slot range such as `7..19`. */
   slots(): readonly [Slot, Slot] {
-    const wanted = 'slots, as 7..19, the lower first';
-    const word = this.take(wanted);
+    const expected = 'slots, as 7..19, the lower first';
+    const word = this.take(expected);
     const [first = 0, last = 0] = word.split('..').map(Number);
-    return 1 <= first && first <= last && last <= MAX_SLOT ? [first, last] : unfit(word, wanted);
+    return 1 <= first && first <= last && last <= MAX_SLOT ? [first, last] : throwUnexpected(word, expected);
   }
 
   slotIf(): Slot | null {
@@ -121,23 +121,23 @@ export class Words {
     return word !== undefined && /^\d+$/.test(word) ? this.slot() : null;
   }
 
-  count(wanted: string, min: number, max: number): number {
-    const word = this.take(wanted);
+  count(expected: string, min: number, max: number): number {
+    const word = this.take(expected);
     const n = /^\d+$/.test(word) ? Number(word) : -1;
-    return n >= min && n <= max ? n : unfit(word, wanted);
+    return n >= min && n <= max ? n : throwUnexpected(word, expected);
   }
 
   ballot(): Ballot {
     const word = this.take('a ballot, as 3.n2');
-    return readBallot(word) ?? unfit(word, 'a ballot, as 3.n2');
+    return readBallot(word) ?? throwUnexpected(word, 'a ballot, as 3.n2');
   }
 
   micros(): Micros {
     const word = this.take('a time, as 3ms');
-    return readMicros(word) ?? unfit(word, 'a time, as 150us, 3ms or 2s');
+    return readMicros(word) ?? throwUnexpected(word, 'a time, as 150us, 3ms or 2s');
   }
 
-  private nodesWanted(): string {
+  private expectedNodeText(): string {
     return this.nodes === MAX_NODES ? 'a node, as n3' : this.nodes === 1 ? 'n1, the only node' : `a node, n1 to n${this.nodes}`;
   }
 }
@@ -148,9 +148,9 @@ function readNode(word: string, nodes: number): NodeId | null {
 }
 
 function readClient(word: string): Address | null {
-  if (word === 'you') return YOU;
+  if (word === 'you') return USER_CLIENT_ID;
   const n = /^c([1-9]\d?)$/.exec(word);
-  return n === null ? null : YOU + Number(n[1]);
+  return n === null ? null : USER_CLIENT_ID + Number(n[1]);
 }
 
 export function readBallot(word: string): Ballot | null {
@@ -168,7 +168,7 @@ export function readMicros(word: string): Micros | null {
 }
 
 /** The keyword for a slot that holds no command. */
-export const NO_OP = 'no-op';
+export const NO_OP_KEYWORD = 'no-op';
 
 /** Formats a duration in the largest unit that gives an integer, such as `150us`, `3ms` or `2s`. */
 export function printMicros(micros: Micros): string {
@@ -184,59 +184,61 @@ export function readPpm(word: string): number | null {
   return Number.isInteger(ppm) ? ppm : null;
 }
 
-const OPERATIONS = 'a command: x=4, x? (get), del x, x=4 if v2, x=4 if absent';
+const EXPECTED_OPERATION = 'a command: x=4, x? (get), del x, x=4 if v2, x=4 if absent';
 
 /** Reads an operation: `x=4`, `x?` or `get x`, `del x`, `delete x` or `x×`, `x=4 if v2`, `x=4 if absent`. */
-export function takeOperation(words: Words): Operation {
-  const first = words.take(OPERATIONS);
+export function readOperation(words: TokenReader): Operation {
+  const first = words.take(EXPECTED_OPERATION);
   if (first === 'get') return { op: 'get', key: readKey(words.take('a key, as x')) };
   if (first === 'del' || first === 'delete') return { op: 'delete', key: readKey(words.take('a key, as x')) };
   const short = /^([A-Za-z0-9_-]{1,20})(\?|×)$/.exec(first);
   if (short !== null) return { op: short[2] === '?' ? 'get' : 'delete', key: short[1]! };
   const put = /^([A-Za-z0-9_-]{1,20})=([^\s=]{1,40})$/.exec(first);
-  if (put === null) return unfit(first, OPERATIONS);
+  if (put === null) return throwUnexpected(first, EXPECTED_OPERATION);
   const [, key, value] = put as unknown as [string, string, string];
-  return words.takeIf('if') ? { op: 'cas', key, value, expect: takeVersion(words) } : { op: 'put', key, value };
+  return words.takeIf('if') ? { op: 'cas', key, value, expect: readVersion(words) } : { op: 'put', key, value };
 }
 
 /**
  * Reads an operation to look for, in its printed form. Returns null if no operation comes next.
  * Any key and value are allowed, because a trace can contain some that `command` does not accept.
  */
-export function takeOperationTextIf(words: Words): string | null {
+export function tryReadOperationText(words: TokenReader): string | null {
   const word = words.peek() ?? '';
-  if (/^.+(=|\?$)/.test(word) && words.peek(1) !== 'if') return words.take(OPERATIONS);
-  return /^(get|del|delete)$|=|×$/.test(word) ? printOperation(takeOperation(words)) : null;
+  if (/^.+(=|\?$)/.test(word) && words.peek(1) !== 'if') return words.take(EXPECTED_OPERATION);
+  return /^(get|del|delete)$|=|×$/.test(word) ? formatOperation(readOperation(words)) : null;
 }
 
 /** Reads `{n1 n2 n4}`, or the two sets of a joint configuration, `{n1 n2}+{n3 n4}`. The nodes need not exist yet. */
-export function takeMemberSets(words: Words, maxSets: 1 | 2): NodeId[][] {
-  const wanted = 'members in braces, as {n1 n2 n4}';
-  const parts = [words.take(wanted)];
-  while (!parts.at(-1)!.endsWith('}')) parts.push(words.take(wanted));
+export function readMemberSets(words: TokenReader, maxSets: 1 | 2): NodeId[][] {
+  const expected = 'members in braces, as {n1 n2 n4}';
+  const parts = [words.take(expected)];
+  while (!parts.at(-1)!.endsWith('}')) parts.push(words.take(expected));
   const text = parts.join(' ');
   const sets = text.slice(1, -1).split('}+{');
-  if (sets.length > maxSets) unfit(text, wanted);
+  if (sets.length > maxSets) throwUnexpected(text, expected);
   return sets.map((set) => {
-    const inside = new Words(set);
-    const members = takeDistinctNodes(inside);
-    return inside.done ? members : unfit(inside.peek(), wanted);
+    const inside = new TokenReader(set);
+    const members = readDistinctNodes(inside);
+    return inside.done ? members : throwUnexpected(inside.peek(), expected);
   });
 }
 
 /** Reads one or more nodes, none of them twice. */
-export function takeDistinctNodes(words: Words): NodeId[] {
-  const wanted = 'the members, each once: n1 n2 n4';
+export function readDistinctNodes(words: TokenReader): NodeId[] {
+  const expected = 'the members, each once: n1 n2 n4';
   const nodes: NodeId[] = [];
-  for (let node = words.nodeIf(); node !== null; node = words.nodeIf()) nodes.push(nodes.includes(node) ? unfit(`n${node}`, wanted) : node);
-  return nodes.length > 0 ? nodes : unfit(words.peek(), wanted);
+  for (let node = words.nodeIf(); node !== null; node = words.nodeIf())
+    nodes.push(nodes.includes(node) ? throwUnexpected(`n${node}`, expected) : node);
+  return nodes.length > 0 ? nodes : throwUnexpected(words.peek(), expected);
 }
 
-const readKey = (word: string): string => (/^[A-Za-z0-9_-]{1,20}$/.test(word) ? word : unfit(word, 'a key of letters and digits'));
+const readKey = (word: string): string =>
+  /^[A-Za-z0-9_-]{1,20}$/.test(word) ? word : throwUnexpected(word, 'a key of letters and digits');
 
-function takeVersion(words: Words): number {
+function readVersion(words: TokenReader): number {
   const word = words.take('a version, as v2, or absent');
   if (word === 'absent') return 0;
   const v = /^v(\d{1,9})$/.exec(word);
-  return v === null ? unfit(word, 'a version, as v2, or absent') : Number(v[1]);
+  return v === null ? throwUnexpected(word, 'a version, as v2, or absent') : Number(v[1]);
 }

@@ -1,15 +1,15 @@
 // Each built-in scenario must open in the state that its `expect` line describes and continue without a violation, unless it is meant to
 // demonstrate that violation.
 import { describe, expect, it } from 'vitest';
-import { makeChecks, type AnyChecks } from '../checks/any-checks.ts';
-import type { AnyRecord, Violation } from '../sim/events.ts';
+import { makeInvariantChecks, type InvariantChecks } from '../checks/any-checks.ts';
+import type { AnyEventRecord, Violation } from '../sim/events.ts';
 import { makeAnyWorld, type AnyWorld } from '../sim/world.ts';
-import { holds, parseCondition } from './condition.ts';
+import { conditionHolds, parseCondition } from './condition.ts';
 import { openScenario, type OpenedScenario } from './open-scenario.ts';
 import { parseScenario } from './parse-scenario.ts';
-import { DEFAULT_WORLD, WORLDS } from './worlds.ts';
+import { DEFAULT_SCENARIO, BUILT_IN_SCENARIOS } from './worlds.ts';
 
-const BROKEN: Readonly<Record<string, string>> = {
+const EXPECTED_VIOLATIONS: Readonly<Record<string, string>> = {
   phantom: 'I9',
   'own-value': 'I5',
   'disjoint-quorums': 'I5',
@@ -20,7 +20,7 @@ const BROKEN: Readonly<Record<string, string>> = {
   'raft-figure-8': 'R4',
 };
 /** The conditions that must hold, in order, when each scenario continues without inputs. */
-const COMES: Readonly<Record<string, readonly string[]>> = {
+const EXPECTED_CONDITIONS: Readonly<Record<string, readonly string[]>> = {
   calm: ['election', 'applied 3 everywhere'],
   'nine-nodes': ['applied 8 everywhere'],
   'leader-dies': ['chosen 7 in fact', 'candidacy', 'filling 8', 'adoption 9', 'applied 9 everywhere', 'retry', 'acknowledged 9'],
@@ -93,16 +93,16 @@ const COMES: Readonly<Record<string, readonly string[]>> = {
   'early-answers': ['acknowledged 30'],
 };
 
-const opened = (text: string): OpenedScenario => {
+const openOrThrow = (text: string): OpenedScenario => {
   const o = openScenario(text);
   if (!o.ok) throw new Error(o.error);
   return o.value;
 };
 
 /** Replays the header and journal up to the starting event, as the worker does. */
-function executed(o: OpenedScenario): { world: AnyWorld; checks: AnyChecks; violation: Violation | null } {
+function replayToStart(o: OpenedScenario): { world: AnyWorld; checks: InvariantChecks; violation: Violation | null } {
   const world = makeAnyWorld(o.header);
-  const checks = makeChecks(world);
+  const checks = makeInvariantChecks(world);
   let violation: Violation | null = null;
   const journal = [...o.journal];
   while (world.events < o.startEvent) {
@@ -115,7 +115,7 @@ function executed(o: OpenedScenario): { world: AnyWorld; checks: AnyChecks; viol
 
 describe('the list of built-in scenarios', () => {
   it("has a title, group, description and suggestions that match the parser's result", () => {
-    for (const w of WORLDS) {
+    for (const w of BUILT_IN_SCENARIOS) {
       const s = parseScenario(w.text);
       if (!s.ok) throw new Error(`${w.id}: ${s.error}`);
       expect([s.value.title, s.value.group, s.value.about, s.value.tries]).toEqual([w.title, w.group, w.about, w.tries]);
@@ -123,28 +123,28 @@ describe('the list of built-in scenarios', () => {
         w.title !== '' && w.group !== '' && w.about.endsWith('.') && w.tries.length >= 2 && w.tries.every((t) => t.endsWith('.')),
       ).toBe(true);
     }
-    expect(new Set(WORLDS.map((w) => w.id)).size).toBe(WORLDS.length);
-    expect(Object.keys(COMES).sort()).toEqual(WORLDS.map((w) => w.id).sort());
-    const groups = WORLDS.map((w) => w.group).filter((g, i, all) => g !== all[i - 1]);
+    expect(new Set(BUILT_IN_SCENARIOS.map((w) => w.id)).size).toBe(BUILT_IN_SCENARIOS.length);
+    expect(Object.keys(EXPECTED_CONDITIONS).sort()).toEqual(BUILT_IN_SCENARIOS.map((w) => w.id).sort());
+    const groups = BUILT_IN_SCENARIOS.map((w) => w.group).filter((g, i, all) => g !== all[i - 1]);
     expect(new Set(groups).size, 'worlds of a group stand together').toBe(groups.length);
   });
 });
 
 describe('each built-in scenario', () => {
-  it.each(WORLDS.map((w) => [w.id, w] as const))('%s opens in the expected state and continues as expected', (id, w) => {
-    const o = opened(w.text);
+  it.each(BUILT_IN_SCENARIOS.map((w) => [w.id, w] as const))('%s opens in the expected state and continues as expected', (id, w) => {
+    const o = openOrThrow(w.text);
     expect(o.violation).toBeNull();
-    const { world, checks, violation } = executed(o);
+    const { world, checks, violation } = replayToStart(o);
     expect(violation).toBeNull();
     expect(o.startAt).toBeGreaterThanOrEqual(world.now);
     expect(o.startAt).toBeLessThanOrEqual(world.nextAt()!);
-    const found = goOn(world, checks, COMES[id]!);
-    expect(found?.invariant ?? 'none').toBe(BROKEN[id] ?? 'none');
+    const found = continueRun(world, checks, EXPECTED_CONDITIONS[id]!);
+    expect(found?.invariant ?? 'none').toBe(EXPECTED_VIOLATIONS[id] ?? 'none');
   });
 
   it('the default scenario starts with messages in flight and elects a leader within 2.5 s at 1/20 speed', () => {
-    const o = opened(DEFAULT_WORLD.text);
-    const { world } = executed(o);
+    const o = openOrThrow(DEFAULT_SCENARIO.text);
+    const { world } = replayToStart(o);
     expect(world.flights().length).toBeGreaterThan(3);
     expect(world.nextAt()! - o.startAt).toBeLessThan(5_000);
     expect(o.header.config.nodes).toBe(5);
@@ -156,33 +156,33 @@ describe('each built-in scenario', () => {
 
 describe('unsafe configurations', () => {
   it('with replies before the sync, a power failure loses votes that were already sent', () => {
-    const { world, checks } = executed(opened(WORLDS.find((w) => w.id === 'early-answers')!.text));
+    const { world, checks } = replayToStart(openOrThrow(BUILT_IN_SCENARIOS.find((w) => w.id === 'early-answers')!.text));
     for (let i = 0; i < 200; i++) expect(checks.observe(world.step()!, world)).toBeNull();
     while (world.nodes.every((n) => n.disk.durable === n.disk.rows.length)) expect(checks.observe(world.step()!, world)).toBeNull();
     expect(checks.observe(world.apply({ kind: 'power-failure' }, world.now), world)?.invariant).toMatch(/^I[49]$/);
   });
 
   it('after a battery failure, a crash loses state that the node has already sent', () => {
-    const { world, checks } = executed(opened(WORLDS.find((w) => w.id === 'disk-battery')!.text));
+    const { world, checks } = replayToStart(openOrThrow(BUILT_IN_SCENARIOS.find((w) => w.id === 'disk-battery')!.text));
     expect(checks.observe(world.apply({ kind: 'battery-failure', node: 2 }, world.now), world)).toBeNull();
     expect(checks.observe(world.apply({ kind: 'crash', node: 2 }, world.now), world)?.invariant).toMatch(/^I[49]$/);
   });
 });
 
 /** Runs up to 5,000 events, stopping at a violation, and asserts that the conditions hold in order. */
-function goOn(world: AnyWorld, checks: AnyChecks, comes: readonly string[]): Violation | null {
-  const left = comes.map((text) => {
+function continueRun(world: AnyWorld, checks: InvariantChecks, conditions: readonly string[]): Violation | null {
+  const remaining = conditions.map((text) => {
     const c = parseCondition(text);
     if (!c.ok) throw new Error(c.error);
     return c.value;
   });
   let found: Violation | null = null;
   for (let i = 0; i < 5_000 && found === null; i++) {
-    const record: AnyRecord | null = world.step();
+    const record: AnyEventRecord | null = world.step();
     if (record === null) break; // No events are pending when delivery is manual.
     found = checks.observe(record, world);
-    while (left.length > 0 && holds(left[0]!, record, world, found)) left.shift();
+    while (remaining.length > 0 && conditionHolds(remaining[0]!, record, world, found)) remaining.shift();
   }
-  expect(left, 'everything came in its order').toEqual([]);
+  expect(remaining, 'everything came in its order').toEqual([]);
   return found;
 }

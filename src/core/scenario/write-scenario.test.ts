@@ -1,43 +1,43 @@
 // A violating run from the search, once shrunk and written as a scenario, must reproduce the same violation.
 import { describe, expect, it } from 'vitest';
-import { SWITCH_NAMES, type SwitchName } from '../../protocols/paxos/algorithm/switches.ts';
-import { PAXOS_SEEDS } from '../search/known-seeds-testing.ts';
+import { PAXOS_SWITCH_NAMES, type PaxosSwitchName } from '../../protocols/paxos/algorithm/switches.ts';
+import { PAXOS_VIOLATION_SEEDS } from '../search/known-seeds-testing.ts';
 import { runSeed, SEARCH_DEFAULTS } from '../search/run-seed.ts';
-import { shrink, type Found } from '../search/shrink.ts';
+import { shrinkFailingRun, type FailingRun } from '../search/shrink.ts';
 import { openScenario } from './open-scenario.ts';
-import { toScenario } from './write-scenario.ts';
+import { violatingRunToScenario } from './write-scenario.ts';
 
 const SHRINK_ATTEMPTS = 120;
 
-function violatingRun(name: SwitchName, seed: number): Found {
+function violatingRun(name: PaxosSwitchName, seed: number): FailingRun {
   const { header, journal, violation } = runSeed(seed, { ...SEARCH_DEFAULTS, switches: [name] });
   expect(violation).not.toBeNull();
   return { header, journal, violation: violation! };
 }
 
 describe('writing a violating run as a scenario', () => {
-  for (const name of SWITCH_NAMES)
-    for (const [i, seed] of PAXOS_SEEDS[name].any.entries())
+  for (const name of PAXOS_SWITCH_NAMES)
+    for (const [i, seed] of PAXOS_VIOLATION_SEEDS[name].any.entries())
       it(`${name}, seed ${seed}: the scenario reproduces the violation`, { tags: [i === 0 ? 'slow' : 'soak'] }, () => {
-        const small = shrink(violatingRun(name, seed), SHRINK_ATTEMPTS);
-        const written = toScenario(small);
+        const shrunk = shrinkFailingRun(violatingRun(name, seed), SHRINK_ATTEMPTS);
+        const written = violatingRunToScenario(shrunk);
         if (!written.ok) throw new Error(written.error);
         expect(written.value).toMatch(/^engine \d+$/m);
         const opened = openScenario(written.value);
         if (!opened.ok) throw new Error(opened.error);
         const { invariant, slot, nodes } = opened.value.violation!;
         expect({ invariant, slot, nodes }).toEqual({
-          invariant: small.violation.invariant,
-          slot: small.violation.slot,
-          nodes: small.violation.nodes,
+          invariant: shrunk.violation.invariant,
+          slot: shrunk.violation.slot,
+          nodes: shrunk.violation.nodes,
         });
-        expect(opened.value.about).toBe(small.violation.says);
+        expect(opened.value.about).toBe(shrunk.violation.says);
         expect(written.value).toContain(`break=${name}`);
       });
 
   it('fails with an error message if the run started from the disks of an earlier run', () => {
-    const found = violatingRun('own-value', PAXOS_SEEDS['own-value'].any[0]);
-    const written = toScenario({ ...found, header: { ...found.header, disks: [[], [], []] } });
+    const found = violatingRun('own-value', PAXOS_VIOLATION_SEEDS['own-value'].any[0]);
+    const written = violatingRunToScenario({ ...found, header: { ...found.header, disks: [[], [], []] } });
     expect(written).toMatchObject({ ok: false, error: expect.stringMatching(/disks of an earlier run.*empty disks/) });
   });
 });

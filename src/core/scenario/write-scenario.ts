@@ -1,50 +1,50 @@
 // Writes a violating run as a readable scenario that reproduces the violation: the non-default cluster options, then the inputs. Fails if
 // the scenario language cannot express the run.
-import { refuse, type Result } from '../../base/result.ts';
-import { makeChecks } from '../checks/any-checks.ts';
+import { errorResult, type Result } from '../../base/result.ts';
+import { makeInvariantChecks } from '../checks/any-checks.ts';
 import type { Violation } from '../sim/events.ts';
 import type { JournalEntry, RunHeader } from '../sim/inputs.ts';
-import { withEngine } from './engine-line.ts';
+import { insertEngineLine } from './engine-line.ts';
 import { openScenario } from './open-scenario.ts';
-import { printHeader } from './print-directive.ts';
-import { Retelling } from './retelling.ts';
-import { attempt } from './words.ts';
+import { printRunHeader } from './print-directive.ts';
+import { ScenarioTranscriber } from './retelling.ts';
+import { tryParse } from './words.ts';
 
-export interface FoundRun {
+export interface ViolatingRun {
   readonly header: RunHeader;
   readonly journal: readonly JournalEntry[];
   readonly violation: Violation;
 }
 
 /** Returns the scenario text, after running it to verify that it reproduces the violation. */
-export function toScenario(found: FoundRun, title = `${found.violation.invariant} is violated`): Result<string> {
-  const written = attempt('The run', () => withEngine(write(found, title)));
+export function violatingRunToScenario(found: ViolatingRun, title = `${found.violation.invariant} is violated`): Result<string> {
+  const written = tryParse('The run', () => insertEngineLine(write(found, title)));
   if (!written.ok) return written;
   const opened = openScenario(written.value);
   if (!opened.ok) return opened;
   const { violation } = opened.value;
   // I10 can be detected on the complete client history without stopping the run. The scenario then notes this in a comment.
-  if (violation === null && isWhole(found)) return written;
-  if (violation === null || !isSame(violation, found.violation))
-    return refuse('The run, written as a scenario, does not end in the same violation.');
+  if (violation === null && isHistoryViolation(found)) return written;
+  if (violation === null || !isSameViolation(violation, found.violation))
+    return errorResult('The run, written as a scenario, does not end in the same violation.');
   return written;
 }
 
 /** Returns the title for a shrunk run that the search found. */
-export function foundTitle({ header, violation }: FoundRun, seed: number): string {
+export function shrunkRunTitle({ header, violation }: ViolatingRun, seed: number): string {
   const { switches } = header.config;
   const where = switches.length === 0 ? '' : ` without a rule (${switches.join(', ')})`;
   return `${violation.invariant} is violated${where}: seed ${seed}, made smaller`;
 }
 
-const isSame = (a: Violation, b: Violation): boolean =>
+const isSameViolation = (a: Violation, b: Violation): boolean =>
   a.invariant === b.invariant && a.slot === b.slot && a.nodes.join() === b.nodes.join();
-const isWhole = (found: FoundRun): boolean => found.violation.invariant === 'I10';
+const isHistoryViolation = (found: ViolatingRun): boolean => found.violation.invariant === 'I10';
 
-function write(found: FoundRun, title: string): string {
+function write(found: ViolatingRun, title: string): string {
   const { header, violation } = found;
-  const begins = printHeader(header);
-  const { lines, stopped } = retell(found);
+  const headerLines = printRunHeader(header);
+  const { lines, stopped } = transcribe(found);
   const last = stopped
     ? ['run until violation', `expect violation ${violation.invariant}`]
     : ['# No check stops this run: what the clients saw, taken together, is what no order explains.'];
@@ -54,7 +54,7 @@ function write(found: FoundRun, title: string): string {
     '',
     `# ${violation.facts[0]}`,
     `# ${violation.facts[1]}`,
-    ...begins,
+    ...headerLines,
     '',
     ...lines,
     ...last,
@@ -63,13 +63,13 @@ function write(found: FoundRun, title: string): string {
 }
 
 /** Transcribes the run up to its violation. `stopped` is true if an invariant check stops the run there. */
-function retell({ header, journal, violation }: FoundRun): { readonly lines: readonly string[]; readonly stopped: boolean } {
+function transcribe({ header, journal, violation }: ViolatingRun): { readonly lines: readonly string[]; readonly stopped: boolean } {
   const found: { first: Violation | null } = { first: null };
-  const run = new Retelling(header, (record, world) => {
+  const run = new ScenarioTranscriber(header, (record, world) => {
     found.first ??= checks.observe(record, world);
   });
   const { world } = run;
-  const checks = makeChecks(world);
+  const checks = makeInvariantChecks(world);
   for (const entry of journal) {
     while (world.events < entry.event && found.first === null) run.step();
     if (found.first !== null) break;

@@ -1,13 +1,13 @@
 // Limits of an exploration. Messages can always arrive in any order, late or never; every other kind of action is limited to a number of
 // occurrences.
-import { refuse, ok, type Result } from '../../base/result.ts';
+import { errorResult, ok, type Result } from '../../base/result.ts';
 import type { Slot } from '../../base/units.ts';
 
 /** The kinds of action that are counted along each execution path. */
-export const FAULTS = ['candidacies', 'crashes', 'copies', 'commands', 'retries', 'timers', 'waits'] as const;
-export type Fault = (typeof FAULTS)[number];
+export const EXPLORER_FAULTS = ['candidacies', 'crashes', 'copies', 'commands', 'retries', 'timers', 'waits'] as const;
+export type ExplorerFault = (typeof EXPLORER_FAULTS)[number];
 
-export interface Bounds extends Readonly<Record<Fault, number>> {
+export interface ExplorationBounds extends Readonly<Record<ExplorerFault, number>> {
   /** A path ends when a slot above this one is used. */
   readonly slots: Slot;
   /** Maximum number of distinct states. Limits memory use. */
@@ -15,22 +15,28 @@ export interface Bounds extends Readonly<Record<Fault, number>> {
 }
 
 /** The label and one-sentence description of each fault kind. */
-export const FAULT_WORDS: Readonly<Record<Fault, { readonly label: string; readonly does: string }>> = {
-  candidacies: { label: 'Time-outs', does: 'A node hears nothing from a leader in time, and starts an election.' },
-  crashes: { label: 'Crashes', does: 'A node crashes, with or without what it wrote last. Whoever is down may come back at any time.' },
-  commands: { label: 'New commands', does: 'A client sends a new command, to any node.' },
-  retries: { label: 'Impatient clients', does: 'A client waits no longer, and sends the same request to the next node.' },
-  copies: { label: 'Copies', does: 'The network delivers a message twice.' },
-  waits: { label: 'Leases run on', does: 'Half the time of a lease passes on every clock.' },
-  timers: { label: 'Other timers', does: 'A node sends a heartbeat, sends something again, asks for entries, or takes a checkpoint.' },
+export const FAULT_LABELS: Readonly<Record<ExplorerFault, { readonly label: string; readonly description: string }>> = {
+  candidacies: { label: 'Time-outs', description: 'A node hears nothing from a leader in time, and starts an election.' },
+  crashes: {
+    label: 'Crashes',
+    description: 'A node crashes, with or without what it wrote last. Whoever is down may come back at any time.',
+  },
+  commands: { label: 'New commands', description: 'A client sends a new command, to any node.' },
+  retries: { label: 'Impatient clients', description: 'A client waits no longer, and sends the same request to the next node.' },
+  copies: { label: 'Copies', description: 'The network delivers a message twice.' },
+  waits: { label: 'Leases run on', description: 'Half the time of a lease passes on every clock.' },
+  timers: {
+    label: 'Other timers',
+    description: 'A node sends a heartbeat, sends something again, asks for entries, or takes a checkpoint.',
+  },
 };
 
 /** Each fault counter is stored in four bits. */
-export const MOST_OF_A_FAULT = 15;
-export const MOST_STATES = 20_000_000;
-export const DEFAULT_STATES = 2_000_000;
+export const MAX_FAULT_COUNT = 15;
+export const MAX_EXPLORED_STATES = 20_000_000;
+export const DEFAULT_STATE_LIMIT = 2_000_000;
 
-export const NO_FAULTS: Readonly<Record<Fault, number>> = {
+export const NO_FAULTS: Readonly<Record<ExplorerFault, number>> = {
   candidacies: 0,
   crashes: 0,
   copies: 0,
@@ -41,17 +47,19 @@ export const NO_FAULTS: Readonly<Record<Fault, number>> = {
 };
 
 /** Validates the bounds. The error message gives the allowed range. */
-export function checkBounds(b: Bounds): Result<Bounds> {
-  const fits = (n: number, least: number, most: number): boolean => Number.isSafeInteger(n) && n >= least && n <= most;
-  for (const f of FAULTS)
-    if (!fits(b[f], 0, MOST_OF_A_FAULT)) return refuse(`${FAULT_WORDS[f].label} is ${b[f]}; expected 0 to ${MOST_OF_A_FAULT}.`);
-  if (!fits(b.slots, 1, 1_000_000_000)) return refuse(`The last slot is ${b.slots}; expected 1 or more.`);
-  if (!fits(b.states, 1, MOST_STATES)) return refuse(`The number of states is ${b.states}; expected 1 to ${MOST_STATES}.`);
+export function checkBounds(b: ExplorationBounds): Result<ExplorationBounds> {
+  const inRange = (n: number, min: number, max: number): boolean => Number.isSafeInteger(n) && n >= min && n <= max;
+  for (const f of EXPLORER_FAULTS)
+    if (!inRange(b[f], 0, MAX_FAULT_COUNT)) return errorResult(`${FAULT_LABELS[f].label} is ${b[f]}; expected 0 to ${MAX_FAULT_COUNT}.`);
+  if (!inRange(b.slots, 1, 1_000_000_000)) return errorResult(`The last slot is ${b.slots}; expected 1 or more.`);
+  if (!inRange(b.states, 1, MAX_EXPLORED_STATES))
+    return errorResult(`The number of states is ${b.states}; expected 1 to ${MAX_EXPLORED_STATES}.`);
   return ok(b);
 }
 
-const BITS = 4;
+const BITS_PER_FAULT = 4;
 /** Extracts one fault's count from the packed counters `used`. */
-export const timesOf = (used: number, f: Fault): number => (used >> (FAULTS.indexOf(f) * BITS)) & MOST_OF_A_FAULT;
+export const faultCount = (used: number, f: ExplorerFault): number =>
+  (used >> (EXPLORER_FAULTS.indexOf(f) * BITS_PER_FAULT)) & MAX_FAULT_COUNT;
 /** The value to add to the packed counters to increment one fault's count. */
-export const oneMore = (f: Fault): number => 1 << (FAULTS.indexOf(f) * BITS);
+export const faultIncrement = (f: ExplorerFault): number => 1 << (EXPLORER_FAULTS.indexOf(f) * BITS_PER_FAULT);

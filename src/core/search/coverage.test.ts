@@ -1,20 +1,20 @@
 // A few hundred seeds should reach nearly all coverage points. `npm run fuzz` runs all 20,000.
 import { describe, expect, it } from 'vitest';
-import { Coverage, MARKS } from './coverage.ts';
+import { PaxosCoverage, PAXOS_COVERAGE_POINTS } from './coverage.ts';
 import { replayRun, runSeed } from './run-seed.ts';
 import { makeWorld } from '../sim/world.ts';
 import { DEFAULT_CONFIG } from '../sim/config.ts';
 
 describe('coverage points', () => {
   it('have unique names', () => {
-    expect(new Set(MARKS).size).toBe(MARKS.length);
-    expect(MARKS.length).toBeGreaterThan(50);
+    expect(new Set(PAXOS_COVERAGE_POINTS).size).toBe(PAXOS_COVERAGE_POINTS.length);
+    expect(PAXOS_COVERAGE_POINTS.length).toBeGreaterThan(50);
   });
 
   it('are counted deterministically, and a fault-free run reaches few of them', () => {
     const counts = (): Readonly<Record<string, number>> => {
       const world = makeWorld({ config: DEFAULT_CONFIG });
-      const coverage = new Coverage();
+      const coverage = new PaxosCoverage();
       for (let i = 0; i < 3_000; i++) coverage.observe(world.step()!, world);
       return coverage.counts;
     };
@@ -30,7 +30,7 @@ describe('coverage points', () => {
       for (const mark of Object.keys(outcome.coverage)) seen.add(mark);
       if (seed === 1) expect(replayRun(outcome.header, outcome.journal, outcome.events).digest).toBe(outcome.digest);
     }
-    expect([...seen].filter((mark) => !MARKS.includes(mark))).toEqual([]);
-    expect(MARKS.filter((mark) => !seen.has(mark)).length).toBeLessThan(10);
+    expect([...seen].filter((mark) => !PAXOS_COVERAGE_POINTS.includes(mark))).toEqual([]);
+    expect(PAXOS_COVERAGE_POINTS.filter((mark) => !seen.has(mark)).length).toBeLessThan(10);
   });
 });

@@ -1,21 +1,21 @@
 // Counts how often a search reaches the corner cases that the protocol rules exist for. Like the invariant checks, it reads only event
 // records, so the protocol is unaware of it. A count of zero means that the search proves nothing about that case.
-import type { Note, NoteKind } from '../../protocols/paxos/algorithm/effects.ts';
+import type { NodeNote, NodeNoteKind } from '../../protocols/paxos/algorithm/effects.ts';
 import type { EventRecord, Flight, WorldNote } from '../sim/events.ts';
 import type { SimNode } from '../sim/sim-node.ts';
 import type { World } from '../sim/world.ts';
 
-type Of<K extends NoteKind> = Extract<Note, { kind: K }>;
-type Marks<T> = readonly [mark: string, is: (what: T, node: SimNode | undefined, record: EventRecord) => boolean];
+type NoteOfKind<K extends NodeNoteKind> = Extract<NodeNote, { kind: K }>;
+type CoveragePoint<T> = readonly [mark: string, is: (what: T, node: SimNode | undefined, record: EventRecord) => boolean];
 
 const always = (): boolean => true;
-const note = <K extends NoteKind>(kind: K, ...marks: readonly Marks<Of<K>>[]): readonly [NoteKind, readonly Marks<Note>[]] => [
-  kind,
-  marks as unknown as readonly Marks<Note>[],
-];
+const note = <K extends NodeNoteKind>(
+  kind: K,
+  ...marks: readonly CoveragePoint<NoteOfKind<K>>[]
+): readonly [NodeNoteKind, readonly CoveragePoint<NodeNote>[]] => [kind, marks as unknown as readonly CoveragePoint<NodeNote>[]];
 
 /** Coverage points by the kind of note that can trigger them. */
-const BY_NOTE: ReadonlyMap<NoteKind, readonly Marks<Note>[]> = new Map([
+const BY_NOTE: ReadonlyMap<NodeNoteKind, readonly CoveragePoint<NodeNote>[]> = new Map([
   note(
     'propose',
     ['L3: a new leader fills a gap with a no-op', (n) => n.why === 'filled'],
@@ -39,7 +39,7 @@ const BY_NOTE: ReadonlyMap<NoteKind, readonly Marks<Note>[]> = new Map([
       (n, at) => at?.node.configurations.some((c) => c.from === n.slot && c.from > c.slot + 1) === true,
     ],
   ),
-  note('vote', ['A3: an Accept that comes again is answered again', (n, _, r) => n.again && isOf(r, 'Accept')]),
+  note('vote', ['A3: an Accept that comes again is answered again', (n, _, r) => n.again && isDeliveryOf(r, 'Accept')]),
   note('chosen', ['R2: chosen by commit index', (n) => n.how === 'commit-index'], ['R2: chosen by catch-up', (n) => n.how === 'catch-up']),
   note(
     'step-down',
@@ -101,7 +101,7 @@ const BY_NOTE: ReadonlyMap<NoteKind, readonly Marks<Note>[]> = new Map([
     ['M5: a learner has caught up', (n) => n.stage === 'caught-up'],
     ['M6: a leader hands over', (n) => n.stage === 'handed-over'],
     ['M7: a change is refused', (n) => n.stage === 'refused'],
-    ['A4: a removed node is told', (n, _, r) => n.stage === 'removed' && isOf(r, 'Members')],
+    ['A4: a removed node is told', (n, _, r) => n.stage === 'removed' && isDeliveryOf(r, 'Members')],
   ),
   note('configuration', [
     'M5: a learner becomes a member',
@@ -120,7 +120,7 @@ const BY_NOTE: ReadonlyMap<NoteKind, readonly Marks<Note>[]> = new Map([
 ]);
 
 const isTimer = (r: EventRecord, timer: string): boolean => r.happening.kind === 'timer' && r.happening.timer === timer;
-const isOf = (r: EventRecord, type: string): boolean => r.happening.kind === 'deliver' && r.happening.flight.message.type === type;
+const isDeliveryOf = (r: EventRecord, type: string): boolean => r.happening.kind === 'deliver' && r.happening.flight.message.type === type;
 // True if a stop-the-world change is proposed in a later event than the one that started draining.
 const wasDrained = (r: EventRecord): boolean =>
   r.notes.some((n) => n.kind === 'propose' && n.entry.type === 'configuration' && n.entry.after === 1) &&
@@ -149,14 +149,14 @@ const BY_WORLD: readonly (readonly [mark: string, is: (n: WorldNote) => boolean]
 ];
 
 /** Names of all Multi-Paxos coverage points. */
-export const MARKS: readonly string[] = [
+export const PAXOS_COVERAGE_POINTS: readonly string[] = [
   ...[...BY_NOTE.values()].flatMap((marks) => marks.map(([mark]) => mark)),
   ...BY_FLIGHT.map(([mark]) => mark),
   ...BY_WORLD.map(([mark]) => mark),
 ];
 
 /** Counts the Multi-Paxos coverage points reached in one run. */
-export class Coverage {
+export class PaxosCoverage {
   readonly counts: Record<string, number> = {};
 
   observe(record: EventRecord, world: World): void {
@@ -165,10 +165,10 @@ export class Coverage {
       const marks = BY_NOTE.get(n.kind);
       if (marks === undefined) continue;
       const node = world.nodes[(record.noteActors?.[i] ?? record.actor) - 1];
-      for (const [mark, is] of marks) if (is(n, node, record)) this.bump(mark);
+      for (const [mark, matches] of marks) if (matches(n, node, record)) this.bump(mark);
     }
-    for (const f of record.sent) for (const [mark, is] of BY_FLIGHT) if (is(f, record, world)) this.bump(mark);
-    for (const n of record.worldNotes) for (const [mark, is] of BY_WORLD) if (is(n)) this.bump(mark);
+    for (const f of record.sent) for (const [mark, matches] of BY_FLIGHT) if (matches(f, record, world)) this.bump(mark);
+    for (const n of record.worldNotes) for (const [mark, matches] of BY_WORLD) if (matches(n)) this.bump(mark);
   }
 
   private bump(mark: string): void {

@@ -1,19 +1,19 @@
 // Generates the configuration for a search seed. Values are valid but biased toward bugs: a window of one, syncs slower than the network,
 // timeouts close to a round trip, and early retries.
-import { below, chance, makeStream, pick, type Stream } from '../../base/prng.ts';
+import { randomBelow, randomChance, makeRandomStream, pickRandom, type RandomStream } from '../../base/prng.ts';
 import type { Micros } from '../../base/units.ts';
-import { DEFAULT_CONFIG, type Config } from '../sim/config.ts';
+import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import type { AnySwitch } from '../sim/switches.ts';
 
 const NODES = [1, 2, 3, 3, 3, 3, 3, 3, 4, 4, 5, 5, 5, 5, 5, 5, 6, 7, 7, 9];
 const ELECTIONS = ['eager', 'eager', 'eager', 'eager', 'lazy', 'basic'] as const;
 
 /** Returns the initial configuration for a seed. Deterministic. */
-export function drawConfig(seed: number, switches: readonly AnySwitch[]): Config {
-  const s = makeStream(seed, 'search config');
-  const nodes = pick(s, NODES);
-  const network = drawNetwork(s);
-  const disks = drawDisks(s, nodes);
+export function randomSearchConfig(seed: number, switches: readonly AnySwitch[]): WorldConfig {
+  const s = makeRandomStream(seed, 'search config');
+  const nodes = pickRandom(s, NODES);
+  const network = randomNetwork(s);
+  const disks = randomDisks(s, nodes);
   const roundTrip = 2 * (network.delayMicros + network.jitterMicros) + 2 * disks.syncMicros;
   return {
     ...DEFAULT_CONFIG,
@@ -22,18 +22,18 @@ export function drawConfig(seed: number, switches: readonly AnySwitch[]): Config
     switches,
     ...network,
     ...disks,
-    ...drawTimes(s, roundTrip),
-    ...drawLoad(s, roundTrip),
-    window: pick(s, [1, 2, 3, 8, 8, 16, 64]),
-    ...drawFeatures(makeStream(seed, 'search features'), roundTrip, switches),
-    ...drawSpeeds(makeStream(seed, 'search rates')),
-    ...drawManners(makeStream(seed, 'search elections')),
-    ...helpFor(switches),
+    ...randomTimeouts(s, roundTrip),
+    ...randomLoad(s, roundTrip),
+    window: pickRandom(s, [1, 2, 3, 8, 8, 16, 64]),
+    ...randomFeatures(makeRandomStream(seed, 'search features'), roundTrip, switches),
+    ...randomSpeeds(makeRandomStream(seed, 'search rates')),
+    ...randomElectionRules(makeRandomStream(seed, 'search elections')),
+    ...settingsForSwitches(switches),
   };
 }
 
 /** Low-latency settings, so that lease events occur often. */
-export const PROMPT: Partial<Config> = {
+export const LOW_LATENCY_CONFIG: Partial<WorldConfig> = {
   election: 'eager',
   clientTimeoutMicros: 20_000,
   delayMicros: 1_000,
@@ -54,17 +54,25 @@ export const PROMPT: Partial<Config> = {
 };
 
 /** Few commands, so that a run spans many leases. */
-const LEASED: Partial<Config> = { ...PROMPT, nodes: 3, clients: 3, keys: 1, driftPpm: 0, lossPpm: 0, preVote: false };
+const LEASE_CONFIG: Partial<WorldConfig> = {
+  ...LOW_LATENCY_CONFIG,
+  nodes: 3,
+  clients: 3,
+  keys: 1,
+  driftPpm: 0,
+  lossPpm: 0,
+  preVote: false,
+};
 
 // Returns settings that expose a disabled rule, such as reads for a read rule or clock drift for a lease rule.
-function helpFor(switches: readonly AnySwitch[]): Partial<Config> {
+function settingsForSwitches(switches: readonly AnySwitch[]): Partial<WorldConfig> {
   const reading = { readPercent: 50, clients: 8, keys: 1, thinkMicros: 2_000 };
   if (switches.includes('read-without-quorum')) return { ...reading, readMode: 'quorum' };
   // Slots are chosen above a gap while a follower is granted a lease.
   if (switches.includes('lease-below-gap'))
     return {
       ...reading,
-      ...PROMPT,
+      ...LOW_LATENCY_CONFIG,
       nodes: 3,
       readPercent: 60,
       thinkMicros: 500,
@@ -81,7 +89,7 @@ function helpFor(switches: readonly AnySwitch[]): Partial<Config> {
   // A leader without a quorum steps down, then leads again while its followers' leases are still valid.
   if (switches.includes('forget-lease-holders'))
     return {
-      ...LEASED,
+      ...LEASE_CONFIG,
       readPercent: 50,
       thinkMicros: 2_000,
       readMode: 'follower-lease',
@@ -92,7 +100,7 @@ function helpFor(switches: readonly AnySwitch[]): Partial<Config> {
     };
   if (switches.includes('follow-old-leader'))
     return {
-      ...LEASED,
+      ...LEASE_CONFIG,
       readPercent: 100, // An Accept would update the promise, while a heartbeat does not.
       thinkMicros: 2_000,
       readMode: 'leader-lease',
@@ -104,7 +112,7 @@ function helpFor(switches: readonly AnySwitch[]): Partial<Config> {
   if (switches.includes('no-drift-bound'))
     return {
       ...reading,
-      ...PROMPT,
+      ...LOW_LATENCY_CONFIG,
       clients: 4,
       readPercent: 85,
       thinkMicros: 4_000,
@@ -119,50 +127,53 @@ function helpFor(switches: readonly AnySwitch[]): Partial<Config> {
 }
 
 // Enables optional features in a fraction of the seeds. Each group has its own random stream, so adding a group does not affect the others.
-function drawFeatures(s: Stream, roundTrip: Micros, switches: readonly AnySwitch[]): Partial<Config> {
+function randomFeatures(s: RandomStream, roundTrip: Micros, switches: readonly AnySwitch[]): Partial<WorldConfig> {
   return {
-    ...drawCheckpoints(s, roundTrip),
-    alpha: pick(s, [1, 2, 4, 8]),
-    batchSize: pick(s, [1, 1, 1, 2, 8]),
-    batchMicros: pick(s, [0, 1_000, 20_000]),
-    ...drawReads(s, roundTrip, switches),
-    receiveMicros: pick(s, [0, 0, 0, 10, 500]),
-    sendMicros: pick(s, [0, 0, 0, 10, 500]),
-    delayShape: pick(s, ['uniform', 'uniform', 'uniform', 'heavy'] as const),
-    bandwidthKibPerSecond: pick(s, [0, 0, 0, 20, 1_000]),
-    stallPpm: pick(s, [0, 0, 0, 10_000]),
-    syncPolicy: pick(s, ['group', 'group', 'group', 'each'] as const),
-    battery: chance(s, 60_000),
+    ...randomCheckpoints(s, roundTrip),
+    alpha: pickRandom(s, [1, 2, 4, 8]),
+    batchSize: pickRandom(s, [1, 1, 1, 2, 8]),
+    batchMicros: pickRandom(s, [0, 1_000, 20_000]),
+    ...randomReads(s, roundTrip, switches),
+    receiveMicros: pickRandom(s, [0, 0, 0, 10, 500]),
+    sendMicros: pickRandom(s, [0, 0, 0, 10, 500]),
+    delayShape: pickRandom(s, ['uniform', 'uniform', 'uniform', 'heavy'] as const),
+    bandwidthKibPerSecond: pickRandom(s, [0, 0, 0, 20, 1_000]),
+    stallPpm: pickRandom(s, [0, 0, 0, 10_000]),
+    syncPolicy: pickRandom(s, ['group', 'group', 'group', 'each'] as const),
+    battery: randomChance(s, 60_000),
   };
 }
 
 // Usually negligible. Sometimes slow enough that votes wait for a checkpoint, Accepts for the leader's network card, and elections for log
 // replay.
-function drawSpeeds(s: Stream): Partial<Config> {
+function randomSpeeds(s: RandomStream): Partial<WorldConfig> {
   return {
-    diskKibPerSecond: pick(s, [0, 0, 0, 0, 20, 200]),
-    replayMicros: pick(s, [0, 0, 0, 0, 100, 5_000]),
-    cardKibPerSecond: pick(s, [0, 0, 0, 0, 50, 1_000]),
+    diskKibPerSecond: pickRandom(s, [0, 0, 0, 0, 20, 200]),
+    replayMicros: pickRandom(s, [0, 0, 0, 0, 100, 5_000]),
+    cardKibPerSecond: pickRandom(s, [0, 0, 0, 0, 50, 1_000]),
   };
 }
 
 // Pre-vote and check-quorum reduce elections. Without them, ballots conflict more often.
-const drawManners = (s: Stream): Partial<Config> => ({ preVote: chance(s, 600_000), checkQuorum: chance(s, 600_000) });
+const randomElectionRules = (s: RandomStream): Partial<WorldConfig> => ({
+  preVote: randomChance(s, 600_000),
+  checkQuorum: randomChance(s, 600_000),
+});
 
-function drawCheckpoints(s: Stream, roundTrip: Micros): Partial<Config> {
+function randomCheckpoints(s: RandomStream, roundTrip: Micros): Partial<WorldConfig> {
   return {
-    checkpointEvery: pick(s, [0, 1, 3, 3, 10, 10, 50]),
-    checkpointPolicy: pick(s, ['own', 'own', 'coordinated'] as const),
-    checkpointMode: pick(s, ['blocking', 'background', 'background', 'idle'] as const),
-    serialiseMicrosPerKib: pick(s, [0, 1_000, 20_000]),
-    checkpointWaitMicros: within(1_000, 400_000, roundTrip * pick(s, [1, 4])),
+    checkpointEvery: pickRandom(s, [0, 1, 3, 3, 10, 10, 50]),
+    checkpointPolicy: pickRandom(s, ['own', 'own', 'coordinated'] as const),
+    checkpointMode: pickRandom(s, ['blocking', 'background', 'background', 'idle'] as const),
+    serialiseMicrosPerKib: pickRandom(s, [0, 1_000, 20_000]),
+    checkpointWaitMicros: clampBetween(1_000, 400_000, roundTrip * pickRandom(s, [1, 4])),
   };
 }
 
 // A lease is useless if it expires before the next heartbeat. Clock drift matters only with leases.
-function drawReads(s: Stream, roundTrip: Micros, switches: readonly AnySwitch[]): Partial<Config> {
-  const leased = chance(s, switches.includes('no-drift-bound') ? 1_000_000 : 250_000);
-  const readMode = pick(s, [
+function randomReads(s: RandomStream, roundTrip: Micros, switches: readonly AnySwitch[]): Partial<WorldConfig> {
+  const leased = randomChance(s, switches.includes('no-drift-bound') ? 1_000_000 : 250_000);
+  const readMode = pickRandom(s, [
     'log',
     'quorum',
     'quorum',
@@ -171,64 +182,67 @@ function drawReads(s: Stream, roundTrip: Micros, switches: readonly AnySwitch[])
     leased ? 'follower-lease' : 'quorum',
   ] as const);
   return {
-    readMode: leased ? pick(s, ['leader-lease', 'leader-lease', 'follower-lease'] as const) : readMode,
-    leaseMicros: leased ? within(5_000, 3_000_000, roundTrip * pick(s, [2, 4, 8, 40])) : 0,
-    followerLeaseMicros: leased ? within(2_000, 400_000, roundTrip * pick(s, [1, 2])) : 0,
-    driftPpm: pick(s, [0, 1_000, 100_000, 300_000]),
-    clockOffsetMicros: pick(s, [0, 1_000_000]),
+    readMode: leased ? pickRandom(s, ['leader-lease', 'leader-lease', 'follower-lease'] as const) : readMode,
+    leaseMicros: leased ? clampBetween(5_000, 3_000_000, roundTrip * pickRandom(s, [2, 4, 8, 40])) : 0,
+    followerLeaseMicros: leased ? clampBetween(2_000, 400_000, roundTrip * pickRandom(s, [1, 2])) : 0,
+    driftPpm: pickRandom(s, [0, 1_000, 100_000, 300_000]),
+    clockOffsetMicros: pickRandom(s, [0, 1_000_000]),
   };
 }
 
-function drawNetwork(s: Stream): Pick<Config, 'delayMicros' | 'jitterMicros' | 'lossPpm' | 'duplicatePpm' | 'fifo'> {
-  const delayMicros = pick(s, [200, 1_000, 5_000, 10_000, 10_000, 30_000]);
-  const jitterMicros = pick(s, [0, delayMicros >> 2, delayMicros - 1, delayMicros - 1]);
+function randomNetwork(s: RandomStream): Pick<WorldConfig, 'delayMicros' | 'jitterMicros' | 'lossPpm' | 'duplicatePpm' | 'fifo'> {
+  const delayMicros = pickRandom(s, [200, 1_000, 5_000, 10_000, 10_000, 30_000]);
+  const jitterMicros = pickRandom(s, [0, delayMicros >> 2, delayMicros - 1, delayMicros - 1]);
   return {
     delayMicros,
     jitterMicros,
-    lossPpm: pick(s, [0, 0, 20_000, 100_000, 250_000]),
-    duplicatePpm: pick(s, [0, 0, 50_000, 250_000]),
-    fifo: chance(s, 150_000),
+    lossPpm: pickRandom(s, [0, 0, 20_000, 100_000, 250_000]),
+    duplicatePpm: pickRandom(s, [0, 0, 50_000, 250_000]),
+    fifo: randomChance(s, 150_000),
   };
 }
 
-function drawDisks(
-  s: Stream,
+function randomDisks(
+  s: RandomStream,
   nodes: number,
-): Pick<Config, 'syncMicros' | 'syncJitterPercent' | 'groupSize' | 'groupMicros' | 'nodeSyncMicros'> {
+): Pick<WorldConfig, 'syncMicros' | 'syncJitterPercent' | 'groupSize' | 'groupMicros' | 'nodeSyncMicros'> {
   const latencies = [1, 100, 1_000, 5_000, 20_000, 60_000];
   const nodeSyncMicros: (Micros | null)[] = Array.from({ length: nodes }, () => null);
-  if (chance(s, 300_000)) nodeSyncMicros[below(s, nodes)] = pick(s, latencies);
+  if (randomChance(s, 300_000)) nodeSyncMicros[randomBelow(s, nodes)] = pickRandom(s, latencies);
   return {
-    syncMicros: pick(s, latencies),
-    syncJitterPercent: pick(s, [0, 10, 95]),
-    groupSize: pick(s, [1, 1, 1, 4, 16]),
-    groupMicros: pick(s, [0, 1_000, 5_000, 20_000]),
+    syncMicros: pickRandom(s, latencies),
+    syncJitterPercent: pickRandom(s, [0, 10, 95]),
+    groupSize: pickRandom(s, [1, 1, 1, 4, 16]),
+    groupMicros: pickRandom(s, [0, 1_000, 5_000, 20_000]),
     nodeSyncMicros,
   };
 }
 
-function drawTimes(
-  s: Stream,
+function randomTimeouts(
+  s: RandomStream,
   roundTrip: Micros,
-): Pick<Config, 'election' | 'electionTimeoutMicros' | 'heartbeatMicros' | 'resendMicros' | 'catchUpMicros'> {
-  const electionTimeoutMicros = within(5_000, 400_000, roundTrip * pick(s, [1, 2, 3, 6]));
+): Pick<WorldConfig, 'election' | 'electionTimeoutMicros' | 'heartbeatMicros' | 'resendMicros' | 'catchUpMicros'> {
+  const electionTimeoutMicros = clampBetween(5_000, 400_000, roundTrip * pickRandom(s, [1, 2, 3, 6]));
   return {
-    election: pick(s, ELECTIONS),
+    election: pickRandom(s, ELECTIONS),
     electionTimeoutMicros,
-    heartbeatMicros: within(1_000, 200_000, Math.floor(electionTimeoutMicros / pick(s, [2, 3, 6]))),
-    resendMicros: within(2_000, 400_000, (roundTrip * pick(s, [1, 2, 4])) >> 1),
-    catchUpMicros: within(1_000, 400_000, (roundTrip * pick(s, [1, 2, 4])) >> 2),
+    heartbeatMicros: clampBetween(1_000, 200_000, Math.floor(electionTimeoutMicros / pickRandom(s, [2, 3, 6]))),
+    resendMicros: clampBetween(2_000, 400_000, (roundTrip * pickRandom(s, [1, 2, 4])) >> 1),
+    catchUpMicros: clampBetween(1_000, 400_000, (roundTrip * pickRandom(s, [1, 2, 4])) >> 2),
   };
 }
 
-function drawLoad(s: Stream, roundTrip: Micros): Pick<Config, 'clients' | 'thinkMicros' | 'clientTimeoutMicros' | 'readPercent' | 'keys'> {
+function randomLoad(
+  s: RandomStream,
+  roundTrip: Micros,
+): Pick<WorldConfig, 'clients' | 'thinkMicros' | 'clientTimeoutMicros' | 'readPercent' | 'keys'> {
   return {
-    clients: pick(s, [1, 2, 3, 4, 8]),
-    thinkMicros: pick(s, [0, 0, 2_000, 20_000]),
-    clientTimeoutMicros: within(5_000, 1_000_000, roundTrip * pick(s, [1, 2, 4, 10])),
-    readPercent: pick(s, [0, 20, 50]),
-    keys: pick(s, [1, 2, 4]),
+    clients: pickRandom(s, [1, 2, 3, 4, 8]),
+    thinkMicros: pickRandom(s, [0, 0, 2_000, 20_000]),
+    clientTimeoutMicros: clampBetween(5_000, 1_000_000, roundTrip * pickRandom(s, [1, 2, 4, 10])),
+    readPercent: pickRandom(s, [0, 20, 50]),
+    keys: pickRandom(s, [1, 2, 4]),
   };
 }
 
-const within = (low: number, high: number, value: number): number => Math.max(low, Math.min(high, value));
+const clampBetween = (low: number, high: number, value: number): number => Math.max(low, Math.min(high, value));

@@ -4,13 +4,13 @@ import type { ProtocolName } from '../sim/config.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import type { SimNode } from '../sim/sim-node.ts';
 import type { AnyWorld, World } from '../sim/world.ts';
-import type { Bounds, Fault } from './bounds.ts';
-import { OF_PAXOS } from '../../protocols/paxos/search/of-paxos.ts';
-import { OF_RAFT } from '../../protocols/raft/search/of-raft.ts';
+import type { ExplorationBounds, ExplorerFault } from './bounds.ts';
+import { PAXOS_EXPLORER_ADAPTER } from '../../protocols/paxos/search/of-paxos.ts';
+import { RAFT_EXPLORER_ADAPTER } from '../../protocols/raft/search/of-raft.ts';
 
-export interface Explorable<P extends AnyProtocol = AnyProtocol> {
+export interface ExplorerProtocolAdapter<P extends AnyProtocol = AnyProtocol> {
   /** Whether future behavior can depend on which nodes acknowledged a heartbeat, and when. */
-  acksMatter(world: World<P>, bounds: Bounds): boolean;
+  acksMatter(world: World<P>, bounds: ExplorationBounds): boolean;
   /** The node and message fields that can be ignored when `acksMatter` is false. */
   readonly ackFields: readonly string[];
   /** Whether a message that has no effect on the node now can never have one later. */
@@ -18,7 +18,7 @@ export interface Explorable<P extends AnyProtocol = AnyProtocol> {
   /** Whether the message is a heartbeat or a heartbeat reply. */
   keepsAlive(message: P['message']): boolean;
   /** The number of log slots that elections themselves consume. */
-  slotsForElections?(world: World<P>, faults: Readonly<Record<Fault, number>>): number;
+  slotsForElections?(world: World<P>, faults: Readonly<Record<ExplorerFault, number>>): number;
   /**
    * The clock does not advance in the explorer, so this makes the node behave as if enough time had passed. Called before every action,
    * with the timer if one fires.
@@ -26,6 +26,9 @@ export interface Explorable<P extends AnyProtocol = AnyProtocol> {
   age?(node: P['node'], timer: P['timer'] | null): void;
 }
 
-const TABLE: Readonly<Record<ProtocolName, Explorable>> = { 'multi-paxos': OF_PAXOS, raft: OF_RAFT };
+const ADAPTERS: Readonly<Record<ProtocolName, ExplorerProtocolAdapter>> = {
+  'multi-paxos': PAXOS_EXPLORER_ADAPTER,
+  raft: RAFT_EXPLORER_ADAPTER,
+};
 
-export const explorableOf = (world: AnyWorld): Explorable => TABLE[world.config.protocol];
+export const explorerAdapterFor = (world: AnyWorld): ExplorerProtocolAdapter => ADAPTERS[world.config.protocol];

@@ -1,29 +1,29 @@
 // Liveness search under partial link failure. A healthy world gets one permanent network fault that leaves some node connected to a
 // majority: a node that receives nothing, a chain, or a star. Clients must then keep getting replies within a few election timeouts. It
 // runs only on request, because it uses its own worlds.
-import { below, makeStream, pick, type Stream } from '../../base/prng.ts';
-import { YOU, type Micros, type NodeId } from '../../base/units.ts';
-import { DEFAULT_CONFIG, type Config } from '../sim/config.ts';
-import type { Input, JournalEntry, RunHeader } from '../sim/inputs.ts';
+import { randomBelow, makeRandomStream, pickRandom, type RandomStream } from '../../base/prng.ts';
+import { USER_CLIENT_ID, type Micros, type NodeId } from '../../base/units.ts';
+import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
+import type { WorldInput, JournalEntry, RunHeader } from '../sim/inputs.ts';
 import { makeWorld, type World } from '../sim/world.ts';
-import type { Outcome } from './run-seed.ts';
+import type { SeedOutcome } from './run-seed.ts';
 
 /** Longest allowed gap between client replies, in election timeouts. */
-export const MOST_TIMEOUTS = 8;
+export const MAX_STALL_TIMEOUTS = 8;
 /** Observation period, in election timeouts. */
-const WATCHED = 40;
+const OBSERVED_TIMEOUTS = 40;
 
-const SHAPES = {
+const TOPOLOGIES = {
   none: 'every link works',
   deaf: 'a follower hears nobody',
   'deaf-leader': 'the leader hears nobody',
   chain: 'each node reaches its neighbours only',
   star: 'all reach one node only',
 } as const;
-export type Shape = keyof typeof SHAPES;
+export type LinkTopology = keyof typeof TOPOLOGIES;
 
-export interface ProgressRun {
-  readonly shape: Shape;
+export interface LivenessRun {
+  readonly shape: LinkTopology;
   /** Longest gap between client replies, in election timeouts. */
   readonly timeouts: number;
   readonly world: World;
@@ -31,16 +31,16 @@ export interface ProgressRun {
 }
 
 /** Runs the liveness check for a seed. The outcome is `held` or `stuck`. */
-export function searchProgress(seed: number): Outcome {
-  const { shape, timeouts, world, journal } = runProgress(seed);
-  const held = timeouts <= MOST_TIMEOUTS;
+export function checkLivenessSeed(seed: number): SeedOutcome {
+  const { shape, timeouts, world, journal } = runLivenessSeed(seed);
+  const held = timeouts <= MAX_STALL_TIMEOUTS;
   return {
     seed,
     kind: held ? 'held' : 'stuck',
     violation: null,
     why: held
       ? ''
-      : `no client was answered for ${timeouts.toFixed(1)} election time-outs, though some node could talk to a majority: ${SHAPES[shape]}`,
+      : `no client was answered for ${timeouts.toFixed(1)} election time-outs, though some node could talk to a majority: ${TOPOLOGIES[shape]}`,
     header: world.header,
     journal,
     events: world.events,
@@ -52,12 +52,12 @@ export function searchProgress(seed: number): Outcome {
 }
 
 /** Returns a configuration in which only link failures can block progress. */
-function drawCalm(s: Stream, seed: number): Config {
-  const electionTimeoutMicros = pick(s, [100_000, 200_000, 400_000]);
+function randomHealthyConfig(s: RandomStream, seed: number): WorldConfig {
+  const electionTimeoutMicros = pickRandom(s, [100_000, 200_000, 400_000]);
   return {
     ...DEFAULT_CONFIG,
     seed,
-    nodes: pick(s, [3, 5]),
+    nodes: pickRandom(s, [3, 5]),
     clients: 3,
     electionTimeoutMicros,
     heartbeatMicros: electionTimeoutMicros >> 2,
@@ -66,19 +66,19 @@ function drawCalm(s: Stream, seed: number): Config {
 }
 
 /** Runs a seed with the given topology, or a random one if omitted. */
-export function runProgress(seed: number, asked?: Shape): ProgressRun {
-  const s = makeStream(seed, 'search progress');
-  const header: RunHeader = { config: drawCalm(s, seed) };
-  const shape = asked ?? pick(s, Object.keys(SHAPES) as Shape[]);
+export function runLivenessSeed(seed: number, requested?: LinkTopology): LivenessRun {
+  const s = makeRandomStream(seed, 'search progress');
+  const header: RunHeader = { config: randomHealthyConfig(s, seed) };
+  const shape = requested ?? pickRandom(s, Object.keys(TOPOLOGIES) as LinkTopology[]);
   const world = makeWorld(header);
   const timeout = header.config.electionTimeoutMicros;
-  longestSilence(world, 5 * timeout + below(s, timeout));
+  longestSilence(world, 5 * timeout + randomBelow(s, timeout));
   const journal: JournalEntry[] = [];
   for (const input of cutsOf(shape, world, s)) {
     journal.push({ event: world.events, at: world.now, input });
     world.apply(input, world.now);
   }
-  const timeouts = longestSilence(world, world.now + WATCHED * timeout) / timeout;
+  const timeouts = longestSilence(world, world.now + OBSERVED_TIMEOUTS * timeout) / timeout;
   return { shape, timeouts, world, journal };
 }
 
@@ -88,7 +88,7 @@ function longestSilence(world: World, until: Micros): Micros {
   let longest = 0;
   while ((world.nextAt() ?? Infinity) <= until) {
     const { at, worldNotes } = world.step()!;
-    if (!worldNotes.some((n) => n.kind === 'answered' && n.client !== YOU)) continue;
+    if (!worldNotes.some((n) => n.kind === 'answered' && n.client !== USER_CLIENT_ID)) continue;
     longest = Math.max(longest, at - last);
     last = at;
   }
@@ -96,21 +96,21 @@ function longestSilence(world: World, until: Micros): Micros {
 }
 
 /** Returns the link cuts that create the topology. Clients can still reach every node. */
-function cutsOf(shape: Shape, world: World, s: Stream): readonly Input[] {
+function cutsOf(shape: LinkTopology, world: World, s: RandomStream): readonly WorldInput[] {
   const ids = world.nodes.map((n) => n.id);
-  const both = (a: NodeId, b: NodeId): Input[] => [
+  const both = (a: NodeId, b: NodeId): WorldInput[] => [
     { kind: 'cut', from: a, to: b },
     { kind: 'cut', from: b, to: a },
   ];
   const pairs = ids.flatMap((a) => ids.filter((b) => b > a).map((b) => [a, b] as const));
   const leader = world.nodes.find((n) => n.node.role === 'leader')?.id ?? 1;
-  const deaf = (node: NodeId): Input[] => ids.filter((n) => n !== node).map((from) => ({ kind: 'cut', from, to: node }));
+  const deaf = (node: NodeId): WorldInput[] => ids.filter((n) => n !== node).map((from) => ({ kind: 'cut', from, to: node }));
   switch (shape) {
     case 'none':
       return [];
     case 'deaf':
       return deaf(
-        pick(
+        pickRandom(
           s,
           ids.filter((n) => n !== leader),
         ),
@@ -120,7 +120,7 @@ function cutsOf(shape: Shape, world: World, s: Stream): readonly Input[] {
     case 'chain':
       return pairs.filter(([a, b]) => b - a > 1).flatMap(([a, b]) => both(a, b));
     case 'star': {
-      const hub = pick(s, ids);
+      const hub = pickRandom(s, ids);
       return pairs.filter(([a, b]) => a !== hub && b !== hub).flatMap(([a, b]) => both(a, b));
     }
   }

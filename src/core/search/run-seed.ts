@@ -1,24 +1,24 @@
 // Runs one seed of the random search: a random world, a fault phase, then a recovery phase in which every request must be answered and the
 // replicas must converge (liveness). The outcome includes the journal, so any failure replays exactly.
 import { AssertionFailure } from '../../base/assert.ts';
-import { makeStream, below } from '../../base/prng.ts';
-import { ms, YOU } from '../../base/units.ts';
-import { makeChecks, type AnyChecks } from '../checks/any-checks.ts';
-import type { Config, ProtocolName } from '../sim/config.ts';
+import { makeRandomStream, randomBelow } from '../../base/prng.ts';
+import { ms, USER_CLIENT_ID } from '../../base/units.ts';
+import { makeInvariantChecks, type InvariantChecks } from '../checks/any-checks.ts';
+import type { WorldConfig, ProtocolName } from '../sim/config.ts';
 import type { EventRecord as RecordOf, Violation } from '../sim/events.ts';
-import type { Input, JournalEntry, RunHeader } from '../sim/inputs.ts';
+import type { WorldInput, JournalEntry, RunHeader } from '../sim/inputs.ts';
 import { ClientHistory } from '../checks/linearizability/operations.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
-import { isWitnessIn } from '../sim/quorums.ts';
+import { isConfiguredWitness } from '../sim/quorums.ts';
 import type { AnySwitch } from '../sim/switches.ts';
 import { makeAnyWorld, type AnyWorld } from '../sim/world.ts';
-import { Chaos, membersOf } from './chaos.ts';
-import { drawConfig } from './draw-config.ts';
-import { judgeWhole } from './judge-whole.ts';
-import { searchProgress } from './progress.ts';
-import { calmingInputs } from './settings.ts';
-import { SUBJECTS, type MarkCounter } from './subjects.ts';
-import { hasVariants, Variants } from '../../protocols/paxos/search/variants.ts';
+import { FaultInjector, latestMembersOf } from './chaos.ts';
+import { randomSearchConfig } from './draw-config.ts';
+import { findHistoryViolation } from './judge-whole.ts';
+import { checkLivenessSeed } from './progress.ts';
+import { recoveryInputs } from './settings.ts';
+import { SEARCH_TARGETS, type CoverageCounter } from './subjects.ts';
+import { usesPaxosVariants, VariantInjector } from '../../protocols/paxos/search/variants.ts';
 
 export interface SearchOptions {
   /** Defaults to Multi-Paxos. */
@@ -32,7 +32,7 @@ export interface SearchOptions {
   readonly progress?: boolean;
 }
 
-export interface Outcome {
+export interface SeedOutcome {
   readonly seed: number;
   /**
    * `held`: nothing found. `violation`: an invariant failed. `stuck`: the cluster did not recover. `failed`: an engine assertion failed.
@@ -56,61 +56,61 @@ type EventRecord = RecordOf<AnyProtocol>;
 export const SEARCH_DEFAULTS: SearchOptions = { switches: [], maxEvents: 1500 };
 
 /** Limits for the recovery phase, far above the needs of a correct cluster. */
-const CALM_MICROS = ms(120_000);
-const CALM_EVENTS = 60_000;
+const MAX_RECOVERY_MICROS = ms(120_000);
+const MAX_RECOVERY_EVENTS = 60_000;
 const PROBES = 3;
 
 /** Runs a seed to completion or to its first failure. */
-export function runSeed(seed: number, options: SearchOptions = SEARCH_DEFAULTS): Outcome {
-  if (options.progress === true) return searchProgress(seed);
+export function runSeed(seed: number, options: SearchOptions = SEARCH_DEFAULTS): SeedOutcome {
+  if (options.progress === true) return checkLivenessSeed(seed);
   const { protocol = 'multi-paxos', switches, maxEvents, only } = options;
-  const own = SUBJECTS[protocol].drawPlots?.(seed, switches);
-  const config = { ...drawConfig(seed, switches), protocol, ...own?.config };
-  const variants = hasVariants(config) ? new Variants(config) : null;
-  const run = new Search({ ...config, ...variants?.config }, only);
-  return run.finish(() => run.underFire(variants ?? new Chaos(seed, switches, [], own?.plots), maxEvents));
+  const scriptSet = SEARCH_TARGETS[protocol].pickFaultScripts?.(seed, switches);
+  const config = { ...randomSearchConfig(seed, switches), protocol, ...scriptSet?.config };
+  const variants = usesPaxosVariants(config) ? new VariantInjector(config) : null;
+  const run = new SeedRun({ ...config, ...variants?.config }, only);
+  return run.finish(() => run.injectFaults(variants ?? new FaultInjector(seed, switches, [], scriptSet?.scripts), maxEvents));
 }
 
 /**
  * Runs both protocols with the same settings and the same timed inputs. Faults target Multi-Paxos for odd seeds and Raft for even seeds.
  * Inputs that name a specific message or record are omitted, because the other run does not have it.
  */
-export function runSeedOnBoth(seed: number, maxEvents = SEARCH_DEFAULTS.maxEvents): readonly [Outcome, Outcome] {
-  const config = drawConfig(seed, []);
-  const [paxos, raft] = [new Search(config), new Search({ ...config, protocol: 'raft' })];
+export function runSeedOnBoth(seed: number, maxEvents = SEARCH_DEFAULTS.maxEvents): readonly [SeedOutcome, SeedOutcome] {
+  const config = randomSearchConfig(seed, []);
+  const [paxos, raft] = [new SeedRun(config), new SeedRun({ ...config, protocol: 'raft' })];
   const [first, second] = seed % 2 === 1 ? [paxos, raft] : [raft, paxos];
-  let story: readonly JournalEntry[] = [];
-  const told = first.finish(() => {
-    first.underFire(new Chaos(seed), maxEvents, (input) => !('flight' in input) && !('lsn' in input));
-    story = first.journal.slice();
+  let entries: readonly JournalEntry[] = [];
+  const firstOutcome = first.finish(() => {
+    first.injectFaults(new FaultInjector(seed), maxEvents, (input) => !('flight' in input) && !('lsn' in input));
+    entries = first.journal.slice();
   });
-  return [told, second.finish(() => second.follow(story))];
+  return [firstOutcome, second.finish(() => second.replayInputs(entries))];
 }
 
-class Search {
+class SeedRun {
   readonly journal: JournalEntry[] = [];
   private readonly world: AnyWorld;
-  private readonly checks: AnyChecks;
-  private readonly coverage: MarkCounter;
+  private readonly checks: InvariantChecks;
+  private readonly coverage: CoverageCounter;
   private readonly history = new ClientHistory();
   private violation: Violation | null = null;
   private failure = '';
   private stuck = '';
   private readonly only: readonly string[] | undefined;
 
-  constructor(config: Config, only?: readonly string[]) {
+  constructor(config: WorldConfig, only?: readonly string[]) {
     this.only = only;
     this.world = makeAnyWorld({ config });
-    this.checks = makeChecks(this.world);
-    this.coverage = SUBJECTS[config.protocol].countMarks();
+    this.checks = makeInvariantChecks(this.world);
+    this.coverage = SEARCH_TARGETS[config.protocol].makeCoverageCounter();
   }
 
   /** Runs the fault phase, the recovery phase and the final history check. */
-  finish(trouble: () => void): Outcome {
+  finish(runFaults: () => void): SeedOutcome {
     try {
-      trouble();
-      if (this.violation === null) this.calm();
-      this.judgeHistory();
+      runFaults();
+      if (this.violation === null) this.checkRecovery();
+      this.checkFullHistory();
     } catch (error) {
       if (!(error instanceof AssertionFailure)) throw error;
       this.failure = error.message;
@@ -118,8 +118,9 @@ class Search {
     return this.outcome();
   }
 
-  underFire(chaos: Pick<Chaos, 'after'>, maxEvents: number, allows: (input: Input) => boolean = () => true): void {
-    const length = (maxEvents >> 2) + below(makeStream(this.world.config.seed, 'search length'), maxEvents - (maxEvents >> 2) + 1);
+  injectFaults(chaos: Pick<FaultInjector, 'after'>, maxEvents: number, allows: (input: WorldInput) => boolean = () => true): void {
+    const length =
+      (maxEvents >> 2) + randomBelow(makeRandomStream(this.world.config.seed, 'search length'), maxEvents - (maxEvents >> 2) + 1);
     while (this.world.events < length && this.violation === null) {
       const record = this.step();
       if (record === null || this.violation !== null) return;
@@ -131,8 +132,8 @@ class Search {
   }
 
   /** Applies the inputs of another run at their recorded times. */
-  follow(story: readonly JournalEntry[]): void {
-    for (const { at, input } of story) {
+  replayInputs(entries: readonly JournalEntry[]): void {
+    for (const { at, input } of entries) {
       while (this.violation === null && (this.world.nextAt() ?? at) < at) this.step();
       if (this.violation === null) this.apply(input, at);
     }
@@ -142,29 +143,29 @@ class Search {
    * Liveness check. Repairs all faults and waits for every client to progress. Then stops the load, waits for pending and probe requests,
    * and waits for the replicas to converge.
    */
-  calm(): void {
-    for (const input of calmingInputs(this.world)) if (this.violation === null) this.apply(input);
+  checkRecovery(): void {
+    for (const input of recoveryInputs(this.world)) if (this.violation === null) this.apply(input);
     const before = new Map(this.world.sessions.map((s) => [s.id, s.acknowledged]));
-    const loaded = this.world.sessions.filter((s) => s.client !== YOU && s.client - YOU <= this.world.config.clients);
+    const loaded = this.world.sessions.filter((s) => s.client !== USER_CLIENT_ID && s.client - USER_CLIENT_ID <= this.world.config.clients);
     this.until(() => loaded.every((s) => s.acknowledged > before.get(s.id)!), 'clients do not get on, though the world is calm');
-    if (this.goesOn()) this.apply({ kind: 'set', field: 'clients', value: 0 });
+    if (this.canContinue()) this.apply({ kind: 'set', field: 'clients', value: 0 });
     this.until(() => this.allAnswered(), 'a request stays unanswered');
-    for (let i = 0; i < PROBES && this.goesOn(); i++) {
-      const members = membersOf(this.world);
+    for (let i = 0; i < PROBES && this.canContinue(); i++) {
+      const members = latestMembersOf(this.world);
       const up = this.world.nodes.filter((n) => n.status === 'up' && members.includes(n.id));
       this.apply({ kind: 'command', operation: { op: 'put', key: 'z', value: String(i) }, to: up[i % up.length]!.id });
       this.until(() => this.allAnswered(), 'a request sent in the calm stays unanswered');
     }
-    if (this.goesOn()) this.until(() => this.converged(), 'the replicas do not become one');
+    if (this.canContinue()) this.until(() => this.converged(), 'the replicas do not become one');
   }
 
   /** Checks the complete client history for linearizability (I10). */
-  judgeHistory(): void {
+  checkFullHistory(): void {
     if (this.violation !== null || (this.only !== undefined && !this.only.includes('I10'))) return;
-    this.violation = judgeWhole(this.history, this.world);
+    this.violation = findHistoryViolation(this.history, this.world);
   }
 
-  outcome(): Outcome {
+  outcome(): SeedOutcome {
     const { world, violation, failure, stuck } = this;
     const kind = violation !== null ? 'violation' : failure !== '' ? 'failed' : stuck !== '' ? 'stuck' : 'held';
     const why = violation?.says ?? (failure || stuck);
@@ -184,16 +185,16 @@ class Search {
     };
   }
 
-  private goesOn(): boolean {
+  private canContinue(): boolean {
     return this.violation === null && this.stuck === '';
   }
 
-  private until(holds: () => boolean, otherwise: string): void {
+  private until(holds: () => boolean, failureMessage: string): void {
     const { world } = this;
-    const lastAt = world.now + CALM_MICROS;
-    const lastEvent = world.events + CALM_EVENTS;
-    while (this.goesOn() && !holds()) {
-      if (world.now > lastAt || world.events > lastEvent || this.step() === null) this.stuck = otherwise;
+    const lastAt = world.now + MAX_RECOVERY_MICROS;
+    const lastEvent = world.events + MAX_RECOVERY_EVENTS;
+    while (this.canContinue() && !holds()) {
+      if (world.now > lastAt || world.events > lastEvent || this.step() === null) this.stuck = failureMessage;
     }
   }
 
@@ -203,7 +204,7 @@ class Search {
 
   private converged(): boolean {
     const last = this.checks.lastChosen();
-    const members = membersOf(this.world).filter((m) => !isWitnessIn(this.world.config, m));
+    const members = latestMembersOf(this.world).filter((m) => !isConfiguredWitness(this.world.config, m));
     return this.world.nodes.every((n) => n.status !== 'up' || !members.includes(n.id) || this.checks.appliedBy(n.id) === last);
   }
 
@@ -213,7 +214,7 @@ class Search {
     return record;
   }
 
-  private apply(input: Input, at = this.world.now): void {
+  private apply(input: WorldInput, at = this.world.now): void {
     const { events } = this.world;
     this.journal.push({ event: events, at, input });
     this.observe(this.world.apply(input, at));
@@ -235,7 +236,7 @@ export function replayRun(
   events: number,
 ): { readonly violation: Violation | null; readonly digest: number } {
   const world = makeAnyWorld(header);
-  const checks = makeChecks(world);
+  const checks = makeInvariantChecks(world);
   let next = 0;
   while (world.events < events) {
     const entry = journal[next];

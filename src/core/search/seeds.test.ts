@@ -2,11 +2,11 @@
 // disabled, the search must find a violation that replays exactly and can be minimized.
 import { describe, expect, it } from 'vitest';
 import { seedRanges } from '../../base/tier-testing.ts';
-import { checkConfig } from '../sim/config.ts';
-import { replayRun, runSeed, SEARCH_DEFAULTS, type Outcome } from './run-seed.ts';
-import { shrink } from './shrink.ts';
+import { parseWorldConfig } from '../sim/config.ts';
+import { replayRun, runSeed, SEARCH_DEFAULTS, type SeedOutcome } from './run-seed.ts';
+import { shrinkFailingRun } from './shrink.ts';
 
-const summary = (o: Outcome): unknown => ({ seed: o.seed, kind: o.kind, why: o.why, violation: o.violation });
+const summary = (o: SeedOutcome): unknown => ({ seed: o.seed, kind: o.kind, why: o.why, violation: o.violation });
 
 describe('with all rules enabled', () => {
   for (const { seeds, label, tags } of seedRanges({ quick: 30, slow: 150, soak: 600 }))
@@ -20,7 +20,7 @@ describe('with all rules enabled', () => {
 
   it('the seeds exercise every invariant, inject many faults and choose many entries', { tags: ['slow'] }, () => {
     const outcomes = Array.from({ length: 60 }, (_, i) => runSeed(i + 1));
-    const total = (of: (o: Outcome) => number): number => outcomes.reduce((n, o) => n + of(o), 0);
+    const total = (of: (o: SeedOutcome) => number): number => outcomes.reduce((n, o) => n + of(o), 0);
     for (const id of ['I1', 'I2', 'I3', 'I4', 'I5', 'I6', 'I7', 'I8', 'I9'])
       expect(
         total((o) => o.tried[id]!),
@@ -29,7 +29,7 @@ describe('with all rules enabled', () => {
     expect(total((o) => o.journal.length)).toBeGreaterThan(1000);
     expect(total((o) => o.chosen)).toBeGreaterThan(400);
     expect(new Set(outcomes.map((o) => o.header.config.nodes)).size).toBeGreaterThan(4);
-    expect(outcomes.every((o) => checkConfig(o.header.config).ok)).toBe(true);
+    expect(outcomes.every((o) => parseWorldConfig(o.header.config).ok)).toBe(true);
   });
 });
 
@@ -58,7 +58,7 @@ describe('a seed outcome', () => {
     const { header, journal, violation } = outcome;
     expect(violation).not.toBeNull();
     expect(replayRun(header, journal, outcome.events).violation).toEqual(violation);
-    const small = shrink({ header, journal, violation: violation! });
+    const small = shrinkFailingRun({ header, journal, violation: violation! });
     expect(small.journal.length).toBeLessThan(journal.length);
     expect(small.violation.invariant).toBe(violation!.invariant);
     expect(replayRun(small.header, small.journal, small.violation.event + 1).violation).toEqual(small.violation);
@@ -68,7 +68,7 @@ describe('a seed outcome', () => {
     const only = ['I10'];
     const { header, journal, violation } = runSeed(7, { ...SEARCH_DEFAULTS, switches: ['own-value'], only });
     expect(violation?.invariant).toBe('I10');
-    const small = shrink({ header, journal, violation: violation!, only });
+    const small = shrinkFailingRun({ header, journal, violation: violation!, only });
     expect(small.journal.length).toBeLessThan(journal.length);
     expect(small.violation.invariant).toBe('I10');
     expect(small.violation.event).toBeLessThanOrEqual(violation!.event);

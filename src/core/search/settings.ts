@@ -1,26 +1,26 @@
 // Setting changes during a search: random changes in the fault phase, and a reset to healthy values for recovery.
-import { below, pick, type Stream } from '../../base/prng.ts';
-import { DEFAULT_CONFIG, type FieldName } from '../sim/config.ts';
-import type { Input } from '../sim/inputs.ts';
+import { randomBelow, pickRandom, type RandomStream } from '../../base/prng.ts';
+import { DEFAULT_CONFIG, type ConfigFieldName } from '../sim/config.ts';
+import type { WorldInput } from '../sim/inputs.ts';
 import type { AnyWorld } from '../sim/world.ts';
 
 /** Returns a random setting change, within limits that let the run finish. */
-export function drawSetting(world: AnyWorld, s: Stream): Input {
-  const micros = pick(s, [1, 500, 5_000, 40_000]);
-  return pick<() => Input>(s, [
-    () => ({ kind: 'set', field: 'lossPpm', value: pick(s, [0, 50_000, 300_000]) }),
-    () => ({ kind: 'set', field: 'duplicatePpm', value: pick(s, [0, 300_000]) }),
-    () => ({ kind: 'set', field: 'delayMicros', value: pick(s, [200, 5_000, 30_000]) }),
+export function randomSettingInput(world: AnyWorld, s: RandomStream): WorldInput {
+  const micros = pickRandom(s, [1, 500, 5_000, 40_000]);
+  return pickRandom<() => WorldInput>(s, [
+    () => ({ kind: 'set', field: 'lossPpm', value: pickRandom(s, [0, 50_000, 300_000]) }),
+    () => ({ kind: 'set', field: 'duplicatePpm', value: pickRandom(s, [0, 300_000]) }),
+    () => ({ kind: 'set', field: 'delayMicros', value: pickRandom(s, [200, 5_000, 30_000]) }),
     () => ({ kind: 'set', field: 'syncMicros', value: micros }),
-    () => ({ kind: 'set', field: 'window', value: pick(s, [1, 3, 16]) }),
-    () => ({ kind: 'set', field: 'clients', value: below(s, 6) }),
-    () => ({ kind: 'set', field: 'electionTimeoutMicros', value: pick(s, [5_000, 50_000, 200_000]) }),
-    () => ({ kind: 'set', field: 'groupSize', value: pick(s, [1, 8]) }),
-    () => ({ kind: 'set-node-sync', node: pick(s, world.nodes).id, micros: pick(s, [null, micros]) }),
+    () => ({ kind: 'set', field: 'window', value: pickRandom(s, [1, 3, 16]) }),
+    () => ({ kind: 'set', field: 'clients', value: randomBelow(s, 6) }),
+    () => ({ kind: 'set', field: 'electionTimeoutMicros', value: pickRandom(s, [5_000, 50_000, 200_000]) }),
+    () => ({ kind: 'set', field: 'groupSize', value: pickRandom(s, [1, 8]) }),
+    () => ({ kind: 'set-node-sync', node: pickRandom(s, world.nodes).id, micros: pickRandom(s, [null, micros]) }),
   ])();
 }
 
-const CALM: readonly (readonly [FieldName, number | boolean | string])[] = [
+const RECOVERY_SETTINGS: readonly (readonly [ConfigFieldName, number | boolean | string])[] = [
   ['lossPpm', 0],
   ['duplicatePpm', 0],
   ['delayMicros', 5_000],
@@ -47,14 +47,14 @@ const CALM: readonly (readonly [FieldName, number | boolean | string])[] = [
 ];
 
 /** Returns the inputs that repair all faults: links healed, nodes running, fast disks, no message loss and a moderate load. */
-export function calmingInputs(world: AnyWorld): readonly Input[] {
+export function recoveryInputs(world: AnyWorld): readonly WorldInput[] {
   const slow = world.config.nodeSyncMicros.flatMap((m, i) => (m === null || m === undefined ? [] : [i + 1]));
   return [
     { kind: 'heal' },
-    ...CALM.map(([field, value]): Input => ({ kind: 'set', field, value })),
-    ...slow.map((node): Input => ({ kind: 'set-node-sync', node, micros: null })),
-    ...world.nodes.flatMap((n): Input[] => (n.disk.full ? [{ kind: 'free-disk', node: n.id }] : [])),
-    ...world.nodes.flatMap((n): Input[] =>
+    ...RECOVERY_SETTINGS.map(([field, value]): WorldInput => ({ kind: 'set', field, value })),
+    ...slow.map((node): WorldInput => ({ kind: 'set-node-sync', node, micros: null })),
+    ...world.nodes.flatMap((n): WorldInput[] => (n.disk.full ? [{ kind: 'free-disk', node: n.id }] : [])),
+    ...world.nodes.flatMap((n): WorldInput[] =>
       n.status === 'paused' ? [{ kind: 'resume', node: n.id }] : n.status === 'crashed' ? [{ kind: 'restart', node: n.id }] : [],
     ),
   ];

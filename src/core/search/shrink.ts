@@ -1,18 +1,18 @@
 // Minimizes a failing run by removing inputs and simplifying settings while the same invariant still fails. Removal shifts later events, so
 // inputs are replayed at their event numbers on a best-effort basis. The result has its own journal, which replays exactly.
 import { AssertionFailure } from '../../base/assert.ts';
-import { makeChecks, type AnyChecks } from '../checks/any-checks.ts';
-import { DEFAULT_CONFIG, type Config } from '../sim/config.ts';
+import { makeInvariantChecks, type InvariantChecks } from '../checks/any-checks.ts';
+import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import type { EventRecord, Violation } from '../sim/events.ts';
-import { FIELD_NAMES } from '../sim/fields.ts';
+import { CONFIG_FIELD_NAMES } from '../sim/fields.ts';
 import type { JournalEntry, RunHeader } from '../sim/inputs.ts';
 import { ClientHistory } from '../checks/linearizability/operations.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import { makeAnyWorld, type AnyWorld } from '../sim/world.ts';
-import { judgeWhole } from './judge-whole.ts';
+import { findHistoryViolation } from './judge-whole.ts';
 
 /** A run that ends in an invariant violation. Immutable. */
-export interface Found {
+export interface FailingRun {
   readonly header: RunHeader;
   readonly journal: readonly JournalEntry[];
   readonly violation: Violation;
@@ -25,28 +25,28 @@ const MAX_ATTEMPTS = 900;
 const MAX_ROUNDS = 4;
 
 /** Returns a smaller run that violates the same invariant, or the original run. Deterministic. */
-export function shrink(found: Found, maxAttempts = MAX_ATTEMPTS): Found {
-  const work = shrinking(found, maxAttempts);
+export function shrinkFailingRun(found: FailingRun, maxAttempts = MAX_ATTEMPTS): FailingRun {
+  const work = shrinkIncrementally(found, maxAttempts);
   for (;;) {
     const { done, value } = work.next();
     if (done === true) return value;
   }
 }
 
-export interface Shrinking {
+export interface ShrinkProgress {
   /** Attempts made so far. `most` is the limit. */
   readonly attempts: number;
   readonly most: number;
   /** The smallest failing run so far. */
-  readonly best: Found;
+  readonly best: FailingRun;
 }
 
 /** Incremental version of `shrinkFailingRun`. Yields after each attempt, so that callers can show progress or cancel. */
-export function* shrinking(found: Found, most = MAX_ATTEMPTS): Generator<Shrinking, Found> {
+export function* shrinkIncrementally(found: FailingRun, most = MAX_ATTEMPTS): Generator<ShrinkProgress, FailingRun> {
   const budget: Budget = { left: most, most };
-  let best = yield* cut(found, budget);
+  let best = yield* removeInputs(found, budget);
   for (let round = 0; round < MAX_ROUNDS && budget.left > 0; round++) {
-    const smaller = yield* cut(yield* plainer(best, budget, found.violation.event), budget);
+    const smaller = yield* removeInputs(yield* simplifyConfig(best, budget, found.violation.event), budget);
     if (smaller === best) break;
     best = smaller;
   }
@@ -58,15 +58,15 @@ interface Budget {
   readonly most: number;
 }
 
-const progress = ({ left, most }: Budget, best: Found): Shrinking => ({ attempts: most - Math.max(0, left), most, best });
+const progress = ({ left, most }: Budget, best: FailingRun): ShrinkProgress => ({ attempts: most - Math.max(0, left), most, best });
 
 // Removes progressively smaller chunks of the journal (Zeller's ddmin, without complements).
-function* cut(found: Found, budget: Budget): Generator<Shrinking, Found> {
+function* removeInputs(found: FailingRun, budget: Budget): Generator<ShrinkProgress, FailingRun> {
   let best = found;
   for (let size = Math.max(1, best.journal.length >> 1); budget.left > 0; size >>= 1) {
     for (let from = 0; from < best.journal.length && budget.left > 0;) {
       const rest = [...best.journal.slice(0, from), ...best.journal.slice(from + size)];
-      const smaller = attempt(best.header, rest, best, budget);
+      const smaller = tryCandidate(best.header, rest, best, budget);
       if (smaller === null) from += size;
       else best = smaller;
       yield progress(budget, best);
@@ -76,10 +76,10 @@ function* cut(found: Found, budget: Budget): Generator<Shrinking, Found> {
   return best;
 }
 
-type Change = (c: Config) => Partial<Config>;
+type Change = (c: WorldConfig) => Partial<WorldConfig>;
 
 /** Simplifications to try, entire features first. A change that has no effect does not use an attempt. */
-const PLAINER: readonly Change[] = [
+const SIMPLIFICATIONS: readonly Change[] = [
   () => ({ lossPpm: 0, duplicatePpm: 0, jitterMicros: 0, syncJitterPercent: 0 }),
   () => ({ lossPpm: 0 }),
   () => ({ duplicatePpm: 0 }),
@@ -108,21 +108,21 @@ const PLAINER: readonly Change[] = [
   (c) => ({ nodes: Math.min(3, c.nodes) }),
   (c) => ({ nodes: c.nodes - 2 }),
   (c) => ({ nodes: c.nodes - 1 }),
-  ...FIELD_NAMES.filter((f) => f !== 'protocol' && f !== 'seed' && f !== 'nodes' && f !== 'clients').map((f): Change => () => ({
+  ...CONFIG_FIELD_NAMES.filter((f) => f !== 'protocol' && f !== 'seed' && f !== 'nodes' && f !== 'clients').map((f): Change => () => ({
     [f]: DEFAULT_CONFIG[f],
   })),
 ];
 
 // Tries each simplification. The violation may occur later than before, up to event `latest`.
-function* plainer(found: Found, budget: Budget, latest: number): Generator<Shrinking, Found> {
+function* simplifyConfig(found: FailingRun, budget: Budget, latest: number): Generator<ShrinkProgress, FailingRun> {
   let best = found;
-  for (const change of PLAINER) {
+  for (const change of SIMPLIFICATIONS) {
     const { config: before } = best.header;
-    const wanted = change(before);
-    const config = { ...before, ...wanted };
-    const same = Object.entries(wanted).every(([name, value]) => sameValue(before[name as keyof Config], value));
-    if (same || config.nodes < 1 || isOff(before, wanted)) continue;
-    best = attempt({ ...best.header, config }, best.journal, best, budget, latest) ?? best;
+    const patch = change(before);
+    const config = { ...before, ...patch };
+    const same = Object.entries(patch).every(([name, value]) => sameValue(before[name as keyof WorldConfig], value));
+    if (same || config.nodes < 1 || wouldReenable(before, patch)) continue;
+    best = tryCandidate({ ...best.header, config }, best.journal, best, budget, latest) ?? best;
     yield progress(budget, best);
   }
   return best;
@@ -131,11 +131,11 @@ function* plainer(found: Found, budget: Budget, latest: number): Generator<Shrin
 const sameValue = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
 // True if resetting to the default would re-enable a feature that was already turned off.
-function isOff(c: Config, wanted: Partial<Config>): boolean {
-  const names = Object.keys(wanted);
-  return names.length === 1 && OFF.some(([name, off]) => name === names[0] && c[name] === off);
+function wouldReenable(c: WorldConfig, patch: Partial<WorldConfig>): boolean {
+  const names = Object.keys(patch);
+  return names.length === 1 && OFF_VALUES.some(([name, off]) => name === names[0] && c[name] === off);
 }
-const OFF: readonly (readonly [keyof Config, number])[] = [
+const OFF_VALUES: readonly (readonly [keyof WorldConfig, number])[] = [
   ['jitterMicros', 0],
   ['syncJitterPercent', 0],
   ['checkpointEvery', 0],
@@ -144,13 +144,13 @@ const OFF: readonly (readonly [keyof Config, number])[] = [
 ];
 
 // Replays a candidate. Returns it only if it violates the same invariant no later than event `latest`.
-function attempt(
+function tryCandidate(
   header: RunHeader,
   journal: readonly JournalEntry[],
-  best: Found,
+  best: FailingRun,
   budget: Budget,
   latest = best.violation.event,
-): Found | null {
+): FailingRun | null {
   if (budget.left-- <= 0) return null;
   const replay = new Replay(header, journal, best.only);
   try {
@@ -163,8 +163,8 @@ function attempt(
     if (!(error instanceof AssertionFailure)) throw error;
     return null;
   }
-  const whole = best.violation.invariant === 'I10' ? judgeWhole(replay.history, replay.world) : null;
-  return whole === null ? null : replay.found(whole);
+  const historyViolation = best.violation.invariant === 'I10' ? findHistoryViolation(replay.history, replay.world) : null;
+  return historyViolation === null ? null : replay.found(historyViolation);
 }
 
 /** Best-effort replay of one candidate run. */
@@ -173,7 +173,7 @@ class Replay {
   private readonly header: RunHeader;
   readonly history = new ClientHistory();
   violation: Violation | null = null;
-  private readonly checks: AnyChecks;
+  private readonly checks: InvariantChecks;
   private readonly done: JournalEntry[] = [];
   private readonly journal: readonly JournalEntry[];
   private next = 0;
@@ -183,11 +183,11 @@ class Replay {
     this.only = only;
     this.header = header;
     this.world = makeAnyWorld(header);
-    this.checks = makeChecks(this.world);
+    this.checks = makeInvariantChecks(this.world);
     this.journal = journal;
   }
 
-  found(violation: Violation): Found {
+  found(violation: Violation): FailingRun {
     const { only } = this;
     const journal = this.done.filter((e) => e.event <= violation.event);
     return { header: this.header, journal, violation, ...(only === undefined ? {} : { only }) };

@@ -1,25 +1,25 @@
 // Per-protocol search support: coverage points and protocol-specific fault scripts.
 import type { ProtocolName } from '../sim/config.ts';
-import type { AnyRecord } from '../sim/events.ts';
+import type { AnyEventRecord } from '../sim/events.ts';
 import type { AnySwitch } from '../sim/switches.ts';
 import type { AnyWorld } from '../sim/world.ts';
-import { Coverage, MARKS } from './coverage.ts';
-import { RAFT_MARKS, RaftCoverage } from '../../protocols/raft/search/raft-coverage.ts';
-import { drawRaftPlots, type Plots } from '../../protocols/raft/search/raft-plots.ts';
+import { PaxosCoverage, PAXOS_COVERAGE_POINTS } from './coverage.ts';
+import { RAFT_COVERAGE_POINTS, RaftCoverage } from '../../protocols/raft/search/raft-coverage.ts';
+import { pickRaftFaultScripts, type FaultScriptSet } from '../../protocols/raft/search/raft-plots.ts';
 
 /** Counts the coverage points reached in one run. */
-export interface MarkCounter {
+export interface CoverageCounter {
   readonly counts: Readonly<Record<string, number>>;
-  observe(record: AnyRecord, world: AnyWorld): void;
+  observe(record: AnyEventRecord, world: AnyWorld): void;
 }
 
-interface Subject {
-  readonly marks: readonly string[];
-  countMarks(): MarkCounter;
-  drawPlots?(seed: number, switches: readonly AnySwitch[]): Plots;
+interface SearchTarget {
+  readonly coveragePoints: readonly string[];
+  makeCoverageCounter(): CoverageCounter;
+  pickFaultScripts?(seed: number, switches: readonly AnySwitch[]): FaultScriptSet;
 }
 
-export const SUBJECTS: Readonly<Record<ProtocolName, Subject>> = {
-  'multi-paxos': { marks: MARKS, countMarks: () => new Coverage() },
-  raft: { marks: RAFT_MARKS, countMarks: () => new RaftCoverage(), drawPlots: drawRaftPlots },
+export const SEARCH_TARGETS: Readonly<Record<ProtocolName, SearchTarget>> = {
+  'multi-paxos': { coveragePoints: PAXOS_COVERAGE_POINTS, makeCoverageCounter: () => new PaxosCoverage() },
+  raft: { coveragePoints: RAFT_COVERAGE_POINTS, makeCoverageCounter: () => new RaftCoverage(), pickFaultScripts: pickRaftFaultScripts },
 };

@@ -1,9 +1,9 @@
 import type { ProtocolName } from '../sim/config.ts';
-import type { Outcome } from './run-seed.ts';
-import { SUBJECTS } from './subjects.ts';
+import type { SeedOutcome } from './run-seed.ts';
+import { SEARCH_TARGETS } from './subjects.ts';
 
 /** Running totals of a random search. Mutable. Totals from several processes can be merged. */
-export interface Tally {
+export interface SearchTotals {
   seeds: number;
   events: number;
   /** Number of faults and other inputs applied. */
@@ -15,13 +15,22 @@ export interface Tally {
   /** Number of failing seeds and the lowest one, keyed by invariant, `stuck` or `failed`. */
   found: Record<string, { count: number; seed: number }>;
   /** The outcome of the lowest failing seed. */
-  worst: Outcome | null;
+  worst: SeedOutcome | null;
 }
 
-export const emptyTally = (): Tally => ({ seeds: 0, events: 0, inputs: 0, chosen: 0, tried: {}, coverage: {}, found: {}, worst: null });
+export const emptySearchTotals = (): SearchTotals => ({
+  seeds: 0,
+  events: 0,
+  inputs: 0,
+  chosen: 0,
+  tried: {},
+  coverage: {},
+  found: {},
+  worst: null,
+});
 
 /** Adds a seed's outcome. `broken` means that a rule is disabled; such a cluster may get stuck, so only violations count as failures. */
-export function countOutcome(t: Tally, o: Outcome, broken: boolean): void {
+export function addSeedOutcome(t: SearchTotals, o: SeedOutcome, broken: boolean): void {
   t.seeds++;
   t.events += o.events;
   t.inputs += o.journal.length;
@@ -38,9 +47,9 @@ function add(to: Record<string, number>, more: Readonly<Record<string, number>>)
   for (const [name, n] of Object.entries(more)) to[name] = (to[name] ?? 0) + n;
 }
 
-export function mergeTallies(tallies: readonly Tally[]): Tally {
-  const all = emptyTally();
-  for (const t of tallies) {
+export function mergeSearchTotals(totals: readonly SearchTotals[]): SearchTotals {
+  const all = emptySearchTotals();
+  for (const t of totals) {
     all.seeds += t.seeds;
     all.events += t.events;
     all.inputs += t.inputs;
@@ -55,5 +64,5 @@ export function mergeTallies(tallies: readonly Tally[]): Tally {
 }
 
 /** Returns every coverage point with its hit count, rarest first. */
-export const marksByCount = (t: Tally, protocol: ProtocolName): readonly (readonly [mark: string, count: number])[] =>
-  SUBJECTS[protocol].marks.map((mark) => [mark, t.coverage[mark] ?? 0] as const).sort((a, b) => a[1] - b[1]);
+export const coverageByCount = (t: SearchTotals, protocol: ProtocolName): readonly (readonly [mark: string, count: number])[] =>
+  SEARCH_TARGETS[protocol].coveragePoints.map((mark) => [mark, t.coverage[mark] ?? 0] as const).sort((a, b) => a[1] - b[1]);

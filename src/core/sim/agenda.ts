@@ -12,7 +12,7 @@ import type { World } from './world.ts';
  * A queue entry. Its owner (a node, session or client) stores the `sequence` of the current entry, which makes its other entries of that
  * kind stale.
  */
-export interface Scheduled<P extends AnyProtocol = MultiPaxos> {
+export interface ScheduledEvent<P extends AnyProtocol = MultiPaxos> {
   readonly at: Micros;
   readonly rank: number;
   readonly sequence: number;
@@ -29,27 +29,27 @@ export interface Scheduled<P extends AnyProtocol = MultiPaxos> {
 }
 
 /** T3: order within one instant: syncs, then the messages that they release to their own node, then all other events. */
-export const RANK = { sync: 0, local: 1, other: 2 } as const;
+export const EVENT_RANK = { sync: 0, local: 1, other: 2 } as const;
 
 /** Mutable; copy with `clone()`. */
-export class Agenda<P extends AnyProtocol = MultiPaxos> {
-  private queue = new Heap<Scheduled<P>>();
+export class EventQueue<P extends AnyProtocol = MultiPaxos> {
+  private queue = new Heap<ScheduledEvent<P>>();
   /** Messages held until they are delivered manually, by ID. */
   private waiting = new Map<number, Flight<P>>();
   private sequence = 0;
   /** Sequence number of each client's next scheduled command under an open-loop load. */
   readonly arrivals = new Map<ClientId, number>();
 
-  peek(): Scheduled<P> | undefined {
+  peek(): ScheduledEvent<P> | undefined {
     return this.queue.peek();
   }
 
-  pop(): Scheduled<P> | undefined {
+  pop(): ScheduledEvent<P> | undefined {
     return this.queue.pop();
   }
 
   /** Returns the entry's sequence number. */
-  schedule(at: Micros, rank: number, cause: EventNumber, what: Scheduled<P>['what']): number {
+  schedule(at: Micros, rank: number, cause: EventNumber, what: ScheduledEvent<P>['what']): number {
     const sequence = this.sequence++;
     this.queue.push({ at, rank, sequence, cause, what });
     return sequence;
@@ -74,8 +74,8 @@ export class Agenda<P extends AnyProtocol = MultiPaxos> {
 
   /** Removes and returns an in-flight message, or undefined if it is no longer in flight. */
   takeFlight(id: number): Flight<P> | undefined {
-    const waits = this.waiting.get(id);
-    if (this.waiting.delete(id)) return waits;
+    const heldFlight = this.waiting.get(id);
+    if (this.waiting.delete(id)) return heldFlight;
     const found = this.queue.remove(({ what }) => what.kind === 'deliver' && what.flight.id === id && what.flight.from !== what.flight.to);
     return found?.what.kind === 'deliver' ? found.what.flight : undefined;
   }
@@ -88,14 +88,14 @@ export class Agenda<P extends AnyProtocol = MultiPaxos> {
       this.queue.pop();
       if (live === 'later' && s.what.kind === 'timer') {
         const t = world.node(s.what.node).timers.get(s.what.timer)!;
-        t.tag = this.schedule(t.dueAt, RANK.other, t.cause, s.what);
+        t.tag = this.schedule(t.dueAt, EVENT_RANK.other, t.cause, s.what);
         t.queuedAt = t.dueAt;
       }
     }
   }
 
-  clone(): Agenda<P> {
-    const copy = new Agenda<P>();
+  clone(): EventQueue<P> {
+    const copy = new EventQueue<P>();
     copy.queue = this.queue.clone();
     copy.waiting = new Map(this.waiting);
     copy.sequence = this.sequence;
@@ -103,7 +103,7 @@ export class Agenda<P extends AnyProtocol = MultiPaxos> {
     return copy;
   }
 
-  private liveness(world: World<P>, s: Scheduled<P>): 'live' | 'stale' | 'later' {
+  private liveness(world: World<P>, s: ScheduledEvent<P>): 'live' | 'stale' | 'later' {
     const { what } = s;
     if (what.kind === 'deliver') return 'live';
     if (what.kind === 'arrival') return this.arrivals.get(what.client) === s.sequence ? 'live' : 'stale';

@@ -1,5 +1,5 @@
 // The client section of the configuration field table in `fields.ts`.
-import { count, micros, percent, type FieldSpec } from './field-spec.ts';
+import { countField, microsField, percentField, type FieldSpec } from './field-spec.ts';
 
 export const CLIENT_FIELDS = {
   load: {
@@ -13,7 +13,7 @@ export const CLIENT_FIELDS = {
     group: 'clients',
   },
   openPerSecond: {
-    ...count(1, 100_000, 20),
+    ...countField(1, 100_000, 20),
     option: 'rate',
     label: 'Open load, commands/s',
     does: 'How many commands each client sends in a second on average, whatever the answers.',
@@ -32,7 +32,7 @@ export const CLIENT_FIELDS = {
     part: 'Reads and keys',
   },
   hotPercent: {
-    ...percent(100, 0),
+    ...percentField(100, 0),
     option: 'hot',
     label: 'Hot key',
     does: 'Which share of the commands goes to the first key.',
@@ -41,7 +41,7 @@ export const CLIENT_FIELDS = {
     part: 'Reads and keys',
   },
   clients: {
-    ...count(0, 32, 2),
+    ...countField(0, 32, 2),
     option: 'clients',
     label: 'Clients',
     does: 'How many clients send commands.',
@@ -49,7 +49,7 @@ export const CLIENT_FIELDS = {
     group: 'clients',
   },
   thinkMicros: {
-    ...micros(0, 10_000_000, 20_000),
+    ...microsField(0, 10_000_000, 20_000),
     option: 'think',
     label: 'Think time',
     does: 'How long a client waits after an answer before it sends its next command.',
@@ -57,7 +57,7 @@ export const CLIENT_FIELDS = {
     group: 'clients',
   },
   clientTimeoutMicros: {
-    ...micros(5_000, 60_000_000, 400_000),
+    ...microsField(5_000, 60_000_000, 400_000),
     option: 'client-timeout',
     label: 'Client time-out',
     does: 'After this long without an answer a client sends the same request again, to another node.',
@@ -65,7 +65,7 @@ export const CLIENT_FIELDS = {
     group: 'clients',
   },
   readPercent: {
-    ...percent(100, 20),
+    ...percentField(100, 20),
     option: 'reads',
     label: 'Reads',
     does: 'Which share of the clients’ commands are reads.',
@@ -74,7 +74,7 @@ export const CLIENT_FIELDS = {
     part: 'Reads and keys',
   },
   keys: {
-    ...count(1, 26, 4),
+    ...countField(1, 26, 4),
     option: 'keys',
     label: 'Keys',
     does: 'How many different keys the clients use.',

@@ -1,11 +1,11 @@
 // Simulated clients and the user's own commands. A client that gets no reply retries the request at another node with the same sequence
 // number (S1, S2). The outcome is unknown until a reply arrives.
-import { below, chance, pick, type Stream } from '../../base/prng.ts';
+import { randomBelow, randomChance, pickRandom, type RandomStream } from '../../base/prng.ts';
 import type { ClientId, Micros, NodeId, SessionId } from '../../base/units.ts';
-import { YOU } from '../../base/units.ts';
-import { sessionOf, type Operation, type OperationResult } from '../../protocols/common/entry.ts';
-import type { ReadMode, Redirect, Reply } from '../../protocols/paxos/algorithm/messages.ts';
-import type { Config } from './config.ts';
+import { USER_CLIENT_ID } from '../../base/units.ts';
+import { makeSessionId, type Operation, type OperationResult } from '../../protocols/common/entry.ts';
+import type { ReadMode, Redirect, ClientReply } from '../../protocols/paxos/algorithm/messages.ts';
+import type { WorldConfig } from './config.ts';
 import type { AnyWorld } from './world.ts';
 
 /** A client session, with at most one outstanding request (S1). Mutable and owned by the world; copy with `cloneSession`. */
@@ -37,7 +37,7 @@ export interface SimSession {
 export const cloneSession = (s: SimSession): SimSession => ({ ...s });
 
 export function makeSession(client: ClientId, nth: number, to: NodeId): SimSession {
-  const id = sessionOf(client, nth);
+  const id = makeSessionId(client, nth);
   return {
     id,
     client,
@@ -56,58 +56,61 @@ export function makeSession(client: ClientId, nth: number, to: NodeId): SimSessi
 }
 
 const KEYS = 'xyzwabcdefghijklmnopqrstuv';
-const WRITES_THAT_COMPARE_PPM = 120_000;
-const WRITES_THAT_DELETE_PPM = 30_000;
+const CAS_WRITE_PPM = 120_000;
+const DELETE_WRITE_PPM = 30_000;
 
 /** Draws a client's next operation. `last` is its previous result, which supplies the expected version for compare-and-set. */
-export function drawOperation(config: Config, stream: Stream, last: SimSession['last']): Operation {
+export function drawOperation(config: WorldConfig, stream: RandomStream, last: SimSession['last']): Operation {
   const key =
-    config.hotPercent > 0 && below(stream, 100) < config.hotPercent ? KEYS[0]! : pick(stream, KEYS.slice(0, config.keys).split(''));
-  const value = String(1 + below(stream, 99));
-  if (below(stream, 100) < config.readPercent) return { op: 'get', key };
-  if (chance(stream, WRITES_THAT_DELETE_PPM)) return { op: 'delete', key };
-  if (!chance(stream, WRITES_THAT_COMPARE_PPM)) return { op: 'put', key, value };
+    config.hotPercent > 0 && randomBelow(stream, 100) < config.hotPercent
+      ? KEYS[0]!
+      : pickRandom(stream, KEYS.slice(0, config.keys).split(''));
+  const value = String(1 + randomBelow(stream, 99));
+  if (randomBelow(stream, 100) < config.readPercent) return { op: 'get', key };
+  if (randomChance(stream, DELETE_WRITE_PPM)) return { op: 'delete', key };
+  if (!randomChance(stream, CAS_WRITE_PPM)) return { op: 'put', key, value };
   const expect = last !== null && last.operation.key === key ? last.result.version : 0;
   return { op: 'cas', key, expect, value };
 }
 
 /** Sends a closed-loop client's next command after its think time. */
-export function sendNext(world: AnyWorld, s: SimSession): void {
-  if (s.client - YOU > world.config.clients || world.config.load === 'open') return; // The client was removed, or the load is open-loop.
-  ask(world, s, drawOperation(world.config, world.clientStream, s.last), world.config.readMode);
+export function sendNextCommand(world: AnyWorld, s: SimSession): void {
+  if (s.client - USER_CLIENT_ID > world.config.clients || world.config.load === 'open') return; // The client was removed, or the load is open-loop.
+  sendNewRequest(world, s, drawOperation(world.config, world.clientStream, s.last), world.config.readMode);
 }
 
 /** Maximum outstanding sessions per open-loop client. Further commands are not sent. */
-const MAX_OPEN = 64;
+const MAX_OPEN_LOOP_SESSIONS = 64;
 /**
  * Sixteen quantiles of the exponential distribution, -ln(1 - u), in thousandths. They space open-loop commands like independent arrivals.
  */
-const GAPS = [32, 98, 170, 247, 330, 421, 521, 633, 758, 901, 1068, 1269, 1520, 1856, 2367, 3466];
+const ARRIVAL_GAP_QUANTILES = [32, 98, 170, 247, 330, 421, 521, 633, 758, 901, 1068, 1269, 1520, 1856, 2367, 3466];
 
 /** Sends an open-loop command regardless of earlier replies. S1: each outstanding command has its own session. */
-export function onArrival(world: AnyWorld, client: ClientId): void {
+export function onOpenLoopArrival(world: AnyWorld, client: ClientId): void {
   const { config } = world;
-  if (config.load !== 'open' || client - YOU > config.clients) return;
-  const mine = world.sessions.filter((x) => x.client === client);
-  let s = mine.find((x) => x.state === 'idle');
-  if (s === undefined && mine.length < MAX_OPEN) s = world.open(client, mine.length, mine[0]?.to ?? 1);
-  if (s === undefined) world.note({ kind: 'refused', why: `${MAX_OPEN} commands of this client wait for an answer already.` });
-  else ask(world, s, drawOperation(config, world.clientStream, s.last), config.readMode);
+  if (config.load !== 'open' || client - USER_CLIENT_ID > config.clients) return;
+  const sessions = world.sessions.filter((x) => x.client === client);
+  let s = sessions.find((x) => x.state === 'idle');
+  if (s === undefined && sessions.length < MAX_OPEN_LOOP_SESSIONS) s = world.open(client, sessions.length, sessions[0]?.to ?? 1);
+  if (s === undefined)
+    world.note({ kind: 'refused', why: `${MAX_OPEN_LOOP_SESSIONS} commands of this client wait for an answer already.` });
+  else sendNewRequest(world, s, drawOperation(config, world.clientStream, s.last), config.readMode);
   scheduleArrival(world, client);
 }
 
 /** Schedules an open-loop client's next command. */
 export function scheduleArrival(world: AnyWorld, client: ClientId): void {
   const mean = Math.ceil(1_000_000 / world.config.openPerSecond);
-  world.scheduleArrival(client, Math.max(1, Math.floor((mean * pick(world.clientStream, GAPS)) / 979)));
+  world.scheduleArrival(client, Math.max(1, Math.floor((mean * pickRandom(world.clientStream, ARRIVAL_GAP_QUANTILES)) / 979)));
 }
 
 /** Sends a new request. The session must have no outstanding request. */
-export function ask(world: AnyWorld, s: SimSession, operation: Operation, mode: ReadMode = 'log'): void {
+export function sendNewRequest(world: AnyWorld, s: SimSession, operation: Operation, mode: ReadMode = 'log'): void {
   s.sequence++;
   s.mode = operation.op === 'get' ? mode : 'log';
   // Simulated clients spread follower reads across the nodes. The user picks the node explicitly.
-  if (s.client !== YOU && (s.mode === 'stale' || s.mode === 'follower-lease')) s.to = nextNode(world, s.to);
+  if (s.client !== USER_CLIENT_ID && (s.mode === 'stale' || s.mode === 'follower-lease')) s.to = nextNode(world, s.to);
   s.operation = operation;
   s.state = 'waiting';
   s.attempt = 1;
@@ -121,11 +124,11 @@ export function onClientTimeout(world: AnyWorld, s: SimSession): void {
   if (s.operation === null) return;
   s.state = 'unknown';
   s.attempt++;
-  takeTurn(world, s);
+  rotateTarget(world, s);
   send(world, s);
 }
 
-export function onReply(world: AnyWorld, s: SimSession, m: Reply): void {
+export function onClientReply(world: AnyWorld, s: SimSession, m: ClientReply): void {
   if (s.operation === null || m.sequence !== s.sequence) return;
   const afterMicros = world.now - s.since;
   const { client, id: session, sequence, operation } = s;
@@ -136,15 +139,15 @@ export function onReply(world: AnyWorld, s: SimSession, m: Reply): void {
   s.operation = null;
   s.state = 'idle';
   s.timer = -1;
-  if (client !== YOU && world.config.load === 'closed') world.scheduleClient(s, 'next', world.config.thinkMicros);
+  if (client !== USER_CLIENT_ID && world.config.load === 'closed') world.scheduleClient(s, 'next', world.config.thinkMicros);
 }
 
 /** Follows a redirect. If no leader is known, waits and then tries the next node. */
-export function onRedirect(world: AnyWorld, s: SimSession, m: Redirect): void {
+export function onClientRedirect(world: AnyWorld, s: SimSession, m: Redirect): void {
   if (s.operation === null || m.sequence !== s.sequence) return;
   world.note({ kind: 'redirected', client: s.client, session: s.id, sequence: s.sequence, leader: m.leader });
   if (m.leader === 0 || m.leader === s.to) {
-    takeTurn(world, s);
+    rotateTarget(world, s);
     world.scheduleClient(s, 'retry', world.config.clientTimeoutMicros >> 2);
     return;
   }
@@ -153,7 +156,7 @@ export function onRedirect(world: AnyWorld, s: SimSession, m: Redirect): void {
 }
 
 /** Resends the request after a redirect that named no leader. */
-export function resend(world: AnyWorld, s: SimSession): void {
+export function resendClientRequest(world: AnyWorld, s: SimSession): void {
   if (s.operation !== null) send(world, s);
 }
 
@@ -166,7 +169,7 @@ function send(world: AnyWorld, s: SimSession): void {
 }
 
 // Moves to the next node in round-robin order, so that every node is eventually tried.
-function takeTurn(world: AnyWorld, s: SimSession): void {
+function rotateTarget(world: AnyWorld, s: SimSession): void {
   s.turn = s.to = nextNode(world, s.turn);
 }
 

@@ -1,9 +1,9 @@
 // A node's local clock, defined by its offset and drift from true time.
-import { below, between, makeStream } from '../../base/prng.ts';
+import { randomBelow, randomBetween, makeRandomStream } from '../../base/prng.ts';
 import type { Micros, NodeId } from '../../base/units.ts';
-import type { Config } from './config.ts';
+import type { WorldConfig } from './config.ts';
 
-export interface Clock {
+export interface NodeClock {
   readonly offsetMicros: Micros;
   readonly driftPpm: number;
 }
@@ -11,18 +11,18 @@ export interface Clock {
 const MILLION = 1_000_000;
 
 /** Converts true time to the clock's local time. Uses only integers and is exact below 2⁵³. */
-export function localTime(c: Clock, now: Micros): Micros {
+export function localTime(c: NodeClock, now: Micros): Micros {
   const seconds = Math.floor(now / MILLION);
   return c.offsetMicros + now + seconds * c.driftPpm + Math.floor(((now - seconds * MILLION) * c.driftPpm) / MILLION);
 }
 
 /** Converts a duration on the local clock to true time. */
-export const trueSpan = (c: Clock, micros: Micros): Micros =>
+export const toTrueDuration = (c: NodeClock, micros: Micros): Micros =>
   c.driftPpm === 0 ? micros : Math.max(1, Math.ceil((micros * MILLION) / (MILLION + c.driftPpm)));
 
 /** Derives a node's clock from the seed and the node ID. */
-export function drawClock(config: Config, node: NodeId): Clock {
-  const s = makeStream(config.seed, `clock ${node}`);
+export function makeRandomClock(config: WorldConfig, node: NodeId): NodeClock {
+  const s = makeRandomStream(config.seed, `clock ${node}`);
   const { driftPpm, clockOffsetMicros } = config;
-  return { offsetMicros: below(s, clockOffsetMicros + 1), driftPpm: between(s, -driftPpm, driftPpm) };
+  return { offsetMicros: randomBelow(s, clockOffsetMicros + 1), driftPpm: randomBetween(s, -driftPpm, driftPpm) };
 }

@@ -2,10 +2,10 @@
 // (docs/reference/trace-format.md).
 import { ms, type Micros } from '../../base/units.ts';
 
-export const CLOUD_SOURCE = 'Microsoft, “Azure network round-trip latency statistics”, medians of the 30 days to 2 July 2026';
+export const CLOUD_LATENCY_SOURCE = 'Microsoft, “Azure network round-trip latency statistics”, medians of the 30 days to 2 July 2026';
 
 /** Published round-trip times in ms. Each row is a source region; the columns are in the same order as the rows. */
-const PUBLISHED = {
+const ROUND_TRIP_TABLE_MS = {
   'west-us': [0, 74, 174, 153, 227, 174, 110, 145],
   'east-us': [73, 0, 121, 85, 205, 235, 172, 199],
   'brazil-south': [172, 120, 0, 187, 307, 338, 265, 297],
@@ -16,12 +16,12 @@ const PUBLISHED = {
   'australia-east': [147, 203, 298, 265, 154, 96, 105, 0],
 } as const;
 
-export type CloudRegion = keyof typeof PUBLISHED;
-export const CLOUD_REGIONS = Object.keys(PUBLISHED) as readonly CloudRegion[];
-export const isCloudRegion = (name: string): name is CloudRegion => Object.hasOwn(PUBLISHED, name);
+export type CloudRegion = keyof typeof ROUND_TRIP_TABLE_MS;
+export const CLOUD_REGIONS = Object.keys(ROUND_TRIP_TABLE_MS) as readonly CloudRegion[];
+export const isCloudRegion = (name: string): name is CloudRegion => Object.hasOwn(ROUND_TRIP_TABLE_MS, name);
 
 /** Returns the mean of both directions, or null unless `a` and `b` are two different cloud regions. */
 export function cloudRoundTrip(a: string, b: string): Micros | null {
   if (a === b || !isCloudRegion(a) || !isCloudRegion(b)) return null;
-  return ms((PUBLISHED[a][CLOUD_REGIONS.indexOf(b)]! + PUBLISHED[b][CLOUD_REGIONS.indexOf(a)]!) / 2);
+  return ms((ROUND_TRIP_TABLE_MS[a][CLOUD_REGIONS.indexOf(b)]! + ROUND_TRIP_TABLE_MS[b][CLOUD_REGIONS.indexOf(a)]!) / 2);
 }

@@ -1,9 +1,9 @@
 // The disk section of the configuration field table in `fields.ts`.
-import { count, micros, percent, ppm, type FieldSpec } from './field-spec.ts';
+import { countField, microsField, percentField, ppmField, type FieldSpec } from './field-spec.ts';
 
 export const DISK_FIELDS = {
   syncMicros: {
-    ...micros(1, 5_000_000, 1_000),
+    ...microsField(1, 5_000_000, 1_000),
     option: 'sync',
     label: 'Sync latency, all nodes',
     does: 'How long a sync of next to nothing takes; its bytes come on top. NVMe with power-loss protection about 0.1 ms, other SSDs 1 ms or more, spinning disk 5–10 ms.',
@@ -11,7 +11,7 @@ export const DISK_FIELDS = {
     group: 'disks',
   },
   diskKibPerSecond: {
-    ...count(0, 10_000_000, 500_000),
+    ...countField(0, 10_000_000, 500_000),
     option: 'disk-throughput',
     label: 'Disk throughput, KiB/s',
     does: 'How much a disk writes or reads in a second (0: no limit). Votes wait behind a large checkpoint. Spinning disk about 250,000, SATA SSD 500,000, NVMe 2,000,000.',
@@ -22,7 +22,7 @@ export const DISK_FIELDS = {
     added: { version: 4, before: 0 },
   },
   replayMicros: {
-    ...micros(0, 100_000, 4),
+    ...microsField(0, 100_000, 4),
     option: 'replay',
     label: 'To replay a record',
     does: 'Processor time for each record that a node reads back when it restarts. Until it has read its whole log it hears nothing.',
@@ -32,7 +32,7 @@ export const DISK_FIELDS = {
     added: { version: 4, before: 0 },
   },
   syncJitterPercent: {
-    ...percent(95, 10),
+    ...percentField(95, 10),
     option: 'sync-jitter',
     label: 'Sync jitter',
     does: 'Each sync takes up to this much more or less.',
@@ -41,7 +41,7 @@ export const DISK_FIELDS = {
     part: 'Jitter and stalls',
   },
   groupSize: {
-    ...count(1, 256, 1),
+    ...countField(1, 256, 1),
     option: 'group',
     label: 'Group commit, records',
     does: 'A sync starts when this many records wait (1: at once, whenever the disk is idle).',
@@ -49,7 +49,7 @@ export const DISK_FIELDS = {
     group: 'disks',
   },
   groupMicros: {
-    ...micros(0, 1_000_000, 2_000),
+    ...microsField(0, 1_000_000, 2_000),
     option: 'group-time',
     label: 'Group commit, time',
     does: 'A sync starts at the latest this long after the first record of a group was written.',
@@ -76,7 +76,7 @@ export const DISK_FIELDS = {
     group: 'disks',
   },
   stallPpm: {
-    ...ppm(0),
+    ...ppmField(0),
     option: 'stalls',
     label: 'Stalls',
     does: 'Which share of the syncs takes much longer.',
@@ -85,7 +85,7 @@ export const DISK_FIELDS = {
     part: 'Jitter and stalls',
   },
   stallMicros: {
-    ...micros(0, 10_000_000, 100_000),
+    ...microsField(0, 10_000_000, 100_000),
     option: 'stall-time',
     label: 'Length of a stall',
     does: 'How much longer such a sync takes.',

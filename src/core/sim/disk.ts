@@ -1,17 +1,17 @@
 // A simulated disk. Writes enter the cache immediately. One sync runs at a time and makes all earlier writes durable. A crash keeps the
 // synced rows plus a random prefix of the rest, whose last row may be torn. The disk also holds the messages that wait for a sync.
-import { Chunked } from '../../base/chunked.ts';
-import { below, between, chance, type Stream } from '../../base/prng.ts';
+import { ChunkedArray } from '../../base/chunked.ts';
+import { randomBelow, randomBetween, randomChance, type RandomStream } from '../../base/prng.ts';
 import type { EventNumber, Lsn, Micros, Slot } from '../../base/units.ts';
-import { nthOfSession } from '../../protocols/common/entry.ts';
-import { CACHE_MICROS, type Config } from './config.ts';
+import { sessionIndexOf } from '../../protocols/common/entry.ts';
+import { BATTERY_CACHE_MICROS, type WorldConfig } from './config.ts';
 import type { DiskRow } from './inputs.ts';
 import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
-import type { AnyProtocol, Outgoing, Protocol } from './protocol.ts';
-import { timeOfBytes } from './sizes.ts';
+import type { AnyProtocol, OutgoingMessage, Protocol } from './protocol.ts';
+import { transferMicros } from './sizes.ts';
 
 /** A sync in progress. */
-export interface Sync {
+export interface DiskSync {
   /** The sync makes the first `covers` rows durable. `upTo` is the LSN of the last of them. */
   readonly covers: number;
   readonly upTo: Lsn;
@@ -22,19 +22,19 @@ export interface Sync {
 }
 
 /** Messages that are sent once `afterRows` rows are durable. */
-export interface Held<P extends AnyProtocol> {
+export interface HeldMessages<P extends AnyProtocol> {
   readonly afterRows: number;
-  readonly sends: readonly Outgoing<P>[];
+  readonly sends: readonly OutgoingMessage<P>[];
 }
 
 /** Mutable; do not share. Copy with `cloneDisk`. */
-export interface Disk<P extends AnyProtocol = MultiPaxos> {
+export interface SimDisk<P extends AnyProtocol = MultiPaxos> {
   /** All rows, durable rows first. A row's position is not its LSN. */
-  readonly rows: Chunked<DiskRow<P>>;
+  readonly rows: ChunkedArray<DiskRow<P>>;
   durable: number;
   nextLsn: Lsn;
-  sync: Sync | null;
-  held: Held<P>[];
+  sync: DiskSync | null;
+  held: HeldMessages<P>[];
   /** True if a non-lazy row or a held message needs a sync. */
   wanted: boolean;
   /** Deadline of the group commit being collected, or null. */
@@ -49,11 +49,11 @@ export interface Disk<P extends AnyProtocol = MultiPaxos> {
   stall: Micros;
 }
 
-type AnyDisk = Disk<AnyProtocol>;
+type AnyDisk = SimDisk<AnyProtocol>;
 
-export function makeDisk<P extends AnyProtocol>(rows: readonly DiskRow<P>[]): Disk<P> {
-  const disk: Disk<P> = {
-    rows: new Chunked(),
+export function makeDisk<P extends AnyProtocol>(rows: readonly DiskRow<P>[]): SimDisk<P> {
+  const disk: SimDisk<P> = {
+    rows: new ChunkedArray(),
     durable: rows.length,
     nextLsn: 1,
     sync: null,
@@ -72,10 +72,10 @@ export function makeDisk<P extends AnyProtocol>(rows: readonly DiskRow<P>[]): Di
   return disk;
 }
 
-export const cloneDisk = <P extends AnyProtocol>(d: Disk<P>): Disk<P> => ({ ...d, rows: d.rows.clone(), held: d.held.slice() });
+export const cloneDisk = <P extends AnyProtocol>(d: SimDisk<P>): SimDisk<P> => ({ ...d, rows: d.rows.clone(), held: d.held.slice() });
 
 /** Appends a record to the write cache. */
-export function writeRow<P extends AnyProtocol>(disk: Disk<P>, record: P['record'], lazy: boolean): DiskRow<P> {
+export function writeDiskRow<P extends AnyProtocol>(disk: SimDisk<P>, record: P['record'], lazy: boolean): DiskRow<P> {
   const row: DiskRow<P> = { lsn: disk.nextLsn++, record };
   disk.rows.push(row);
   if (!lazy) disk.wanted = true;
@@ -83,13 +83,13 @@ export function writeRow<P extends AnyProtocol>(disk: Disk<P>, record: P['record
 }
 
 /** Holds the messages until all earlier writes are durable. */
-export function hold<P extends AnyProtocol>(disk: Disk<P>, sends: readonly Outgoing<P>[]): void {
+export function holdUntilSync<P extends AnyProtocol>(disk: SimDisk<P>, sends: readonly OutgoingMessage<P>[]): void {
   disk.held.push({ afterRows: disk.rows.length, sends });
   disk.wanted = true;
 }
 
 /** Returns whether a sync should start 'now', at the group commit deadline ('later'), or not at all ('no'). */
-export function syncReadiness(disk: AnyDisk, config: Config): 'now' | 'later' | 'no' {
+export function syncReadiness(disk: AnyDisk, config: WorldConfig): 'now' | 'later' | 'no' {
   if (disk.sync !== null || !disk.wanted || disk.durable === disk.rows.length) return 'no';
   if (config.syncPolicy === 'each') return 'now';
   if (config.syncPolicy === 'background') return 'later';
@@ -97,12 +97,18 @@ export function syncReadiness(disk: AnyDisk, config: Config): 'now' | 'later' | 
   return config.groupSize <= 1 || full || config.groupMicros === 0 ? 'now' : 'later';
 }
 
-const coveredBy = (disk: AnyDisk, config: Config): number => (config.syncPolicy === 'each' ? disk.durable + 1 : disk.rows.length);
+const rowsInNextSync = (disk: AnyDisk, config: WorldConfig): number => (config.syncPolicy === 'each' ? disk.durable + 1 : disk.rows.length);
 
 /** Starts a sync of all written rows, or of one row under the `each` policy. The latency is at least 1 µs (T3). */
-export function beginSync(disk: AnyDisk, config: Config, now: Micros, latency: Micros, cause: EventNumber): Sync {
-  const covers = coveredBy(disk, config);
-  const sync: Sync = { covers, upTo: disk.rows.get(covers - 1)!.lsn, began: now, dueAt: now + Math.max(1, latency + disk.stall), cause };
+export function beginSync(disk: AnyDisk, config: WorldConfig, now: Micros, latency: Micros, cause: EventNumber): DiskSync {
+  const covers = rowsInNextSync(disk, config);
+  const sync: DiskSync = {
+    covers,
+    upTo: disk.rows.get(covers - 1)!.lsn,
+    began: now,
+    dueAt: now + Math.max(1, latency + disk.stall),
+    cause,
+  };
   disk.stall = 0;
   disk.sync = sync;
   disk.groupDueAt = null;
@@ -111,13 +117,15 @@ export function beginSync(disk: AnyDisk, config: Config, now: Micros, latency: M
 }
 
 /** Completes the sync. Returns the number of synced rows and the released messages. */
-export function endSync<P extends AnyProtocol>(disk: Disk<P>): { readonly rows: number; readonly released: readonly Outgoing<P>[] } {
+export function endSync<P extends AnyProtocol>(
+  disk: SimDisk<P>,
+): { readonly rows: number; readonly released: readonly OutgoingMessage<P>[] } {
   const { covers } = disk.sync!;
   const rows = covers - disk.durable;
   disk.durable = covers;
   disk.sync = null;
   let n = 0;
-  const released: Outgoing<P>[] = [];
+  const released: OutgoingMessage<P>[] = [];
   while (n < disk.held.length && disk.held[n]!.afterRows <= covers) released.push(...disk.held[n++]!.sends);
   if (n > 0) disk.held.splice(0, n);
   if (disk.held.length > 0) disk.wanted = true;
@@ -125,18 +133,24 @@ export function endSync<P extends AnyProtocol>(disk: Disk<P>): { readonly rows: 
 }
 
 /** Draws the duration of the next sync: the node's latency with jitter, plus the transfer time. */
-export function drawSyncLatency(rules: Protocol<AnyProtocol>, disk: AnyDisk, config: Config, node: number, stream: Stream): Micros {
+export function drawSyncLatency(
+  rules: Protocol<AnyProtocol>,
+  disk: AnyDisk,
+  config: WorldConfig,
+  node: number,
+  stream: RandomStream,
+): Micros {
   const base = config.nodeSyncMicros[node - 1] ?? config.syncMicros;
   const spread = Math.floor((base * config.syncJitterPercent) / 100);
-  const latency = between(stream, base - spread, base + spread);
-  if (config.battery) return CACHE_MICROS;
-  return latency + Math.floor(timeOfBytes(bytesOf(rules, disk, disk.durable, coveredBy(disk, config)), config.diskKibPerSecond));
+  const latency = randomBetween(stream, base - spread, base + spread);
+  if (config.battery) return BATTERY_CACHE_MICROS;
+  return latency + Math.floor(transferMicros(bytesOf(rules, disk, disk.durable, rowsInNextSync(disk, config)), config.diskKibPerSecond));
 }
 
 /** Returns the time that a node needs to read and replay its entire disk. */
-export function recoveryMicros(rules: Protocol<AnyProtocol>, disk: AnyDisk, config: Config): Micros {
+export function recoveryMicros(rules: Protocol<AnyProtocol>, disk: AnyDisk, config: WorldConfig): Micros {
   const rows = disk.rows.length;
-  return Math.floor(timeOfBytes(bytesOf(rules, disk, 0, rows), config.diskKibPerSecond)) + rows * config.replayMicros;
+  return Math.floor(transferMicros(bytesOf(rules, disk, 0, rows), config.diskKibPerSecond)) + rows * config.replayMicros;
 }
 
 function bytesOf(rules: Protocol<AnyProtocol>, disk: AnyDisk, from: number, to: number): number {
@@ -149,7 +163,7 @@ function bytesOf(rules: Protocol<AnyProtocol>, disk: AnyDisk, from: number, to: 
 const TORN_PPM = 400_000;
 
 /** Maximum synced rows lost in a crash after a battery failure. */
-const CACHE_ROWS = 64;
+const MAX_LOST_CACHE_ROWS = 64;
 
 /**
  * Simulates a crash, and returns the lost rows and whether the last remaining row is torn. `kept` is the number of unsynced rows that
@@ -157,16 +171,17 @@ const CACHE_ROWS = 64;
  */
 export function crashDisk(
   disk: AnyDisk,
-  config: Config,
-  stream: Stream,
+  config: WorldConfig,
+  stream: RandomStream,
   kept: number | null,
 ): { readonly lost: readonly Lsn[]; readonly torn: boolean } {
   // With a failed battery, rows that were only in the cache are lost.
-  if (config.battery && disk.batteryFailed && disk.durable > 1) disk.durable -= below(stream, Math.min(CACHE_ROWS, disk.durable - 1) + 1);
+  if (config.battery && disk.batteryFailed && disk.durable > 1)
+    disk.durable -= randomBelow(stream, Math.min(MAX_LOST_CACHE_ROWS, disk.durable - 1) + 1);
   const unsynced = disk.rows.length - disk.durable;
-  const keep = kept === null ? below(stream, unsynced + 1) : Math.min(kept, unsynced);
+  const keep = kept === null ? randomBelow(stream, unsynced + 1) : Math.min(kept, unsynced);
   // D7: a record is written before its completion mark, so a torn record has no mark.
-  const torn = kept === null && keep < unsynced && chance(stream, TORN_PPM);
+  const torn = kept === null && keep < unsynced && randomChance(stream, TORN_PPM);
   const lost: Lsn[] = [];
   for (let i = disk.durable + keep; i < disk.rows.length; i++) lost.push(disk.rows.get(i)!.lsn);
   const tornRow = torn ? disk.rows.get(disk.durable + keep)! : undefined;
@@ -190,24 +205,24 @@ export function dropUnsynced(disk: AnyDisk): Lsn[] {
  * promises and checkpoints (the checkpoint includes the promise). Returns their LSNs.
  */
 export function truncateRows(rules: Protocol<AnyProtocol>, disk: AnyDisk, index: Slot): Lsn[] {
-  const at = checkpointRow(rules, disk, index, disk.durable) ?? checkpointRow(rules, disk, index, disk.rows.length) ?? -1;
-  const gone: Lsn[] = [];
+  const at = findCheckpointRow(rules, disk, index, disk.durable) ?? findCheckpointRow(rules, disk, index, disk.rows.length) ?? -1;
+  const removed: Lsn[] = [];
   const kept: DiskRow<AnyProtocol>[] = [];
   for (let i = 0; i < disk.rows.length; i++) {
     const row = disk.rows.get(i)!;
-    if (i < disk.durable && i < at && rules.isCovered(row.record, index)) gone.push(row.lsn);
+    if (i < disk.durable && i < at && rules.isCovered(row.record, index)) removed.push(row.lsn);
     else kept.push(row);
   }
   disk.rows.truncate(0);
   for (const row of kept) disk.rows.push(row);
-  disk.durable -= gone.length;
-  if (disk.sync !== null) disk.sync = { ...disk.sync, covers: disk.sync.covers - gone.length };
-  disk.held = disk.held.map((h) => ({ ...h, afterRows: h.afterRows - gone.length }));
-  return gone;
+  disk.durable -= removed.length;
+  if (disk.sync !== null) disk.sync = { ...disk.sync, covers: disk.sync.covers - removed.length };
+  disk.held = disk.held.map((h) => ({ ...h, afterRows: h.afterRows - removed.length }));
+  return removed;
 }
 
 // Finds the last of the first `rows` rows that holds a checkpoint at or after `index`.
-function checkpointRow(rules: Protocol<AnyProtocol>, disk: AnyDisk, index: Slot, rows: number): number | null {
+function findCheckpointRow(rules: Protocol<AnyProtocol>, disk: AnyDisk, index: Slot, rows: number): number | null {
   for (let i = rows - 1; i >= 0; i--) {
     const covers = rules.checkpointIn(disk.rows.get(i)!.record);
     if (covers > 0 && covers >= index) return i;
@@ -216,7 +231,7 @@ function checkpointRow(rules: Protocol<AnyProtocol>, disk: AnyDisk, index: Slot,
 }
 
 /** D7: removes torn records from the end of the log, since they were never synced. Returns their LSNs. */
-export function cutTornTail(disk: AnyDisk): Lsn[] {
+export function removeTornTail(disk: AnyDisk): Lsn[] {
   const cut: Lsn[] = [];
   while (disk.rows.length > 0 && disk.rows.get(disk.rows.length - 1)!.flaw === 'torn') {
     cut.push(disk.rows.get(disk.rows.length - 1)!.lsn);
@@ -227,7 +242,7 @@ export function cutTornTail(disk: AnyDisk): Lsn[] {
 }
 
 /** D7: returns the reason why the log cannot be trusted, or null. Remove the torn tail first. */
-export function damageOf(disk: AnyDisk): string | null {
+export function describeDiskDamage(disk: AnyDisk): string | null {
   for (let i = 0; i < disk.rows.length; i++) {
     const row = disk.rows.get(i)!;
     if (row.flaw === undefined) continue;
@@ -239,14 +254,14 @@ export function damageOf(disk: AnyDisk): string | null {
   return null;
 }
 
-export function* recordsOf<P extends AnyProtocol>(disk: Disk<P>): Generator<P['record']> {
+export function* diskRecords<P extends AnyProtocol>(disk: SimDisk<P>): Generator<P['record']> {
   for (let i = 0; i < disk.rows.length; i++) yield disk.rows.get(i)!.record;
 }
 
 /** Returns the highest number of sessions that any client has opened, according to the commands and checkpoints on these disks. */
-export function sessionsUsed(rules: Protocol<AnyProtocol>, disks: readonly (readonly DiskRow<AnyProtocol>[])[]): number {
+export function maxSessionsPerClient(rules: Protocol<AnyProtocol>, disks: readonly (readonly DiskRow<AnyProtocol>[])[]): number {
   let used = 0;
   for (const rows of disks)
-    for (const { record } of rows) for (const session of rules.sessionsIn(record)) used = Math.max(used, nthOfSession(session) + 1);
+    for (const { record } of rows) for (const session of rules.sessionsIn(record)) used = Math.max(used, sessionIndexOf(session) + 1);
   return used;
 }

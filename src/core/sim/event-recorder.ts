@@ -6,53 +6,53 @@ import type { DiskRow } from './inputs.ts';
 import type { AnyProtocol } from './protocol.ts';
 
 // Not frozen: V8 allocates an object for each iteration over a frozen array, and every event has several such loops.
-const NOTHING: readonly never[] = [];
+const EMPTY_LIST: readonly never[] = [];
 
 // Appends the item in place, allocating a list only if `list` is the shared empty list.
-function added<T>(list: readonly T[], item: T): readonly T[] {
-  if (list === NOTHING) return [item];
+function appendLazily<T>(list: readonly T[], item: T): readonly T[] {
+  if (list === EMPTY_LIST) return [item];
   (list as T[]).push(item);
   return list;
 }
 
 /** Mutable; owned by the world. */
 export class EventRecorder<P extends AnyProtocol> {
-  notes: readonly P['note'][] = NOTHING;
+  notes: readonly P['note'][] = EMPTY_LIST;
   /** The node that produced each note, or null if the event's actor produced them all. */
   noteActors: NodeId[] | null = null;
-  worldNotes: readonly WorldNote<P>[] = NOTHING;
-  sent: readonly Flight<P>[] = NOTHING;
-  written: readonly DiskRow<P>[] = NOTHING;
+  worldNotes: readonly WorldNote<P>[] = EMPTY_LIST;
+  sent: readonly Flight<P>[] = EMPTY_LIST;
+  written: readonly DiskRow<P>[] = EMPTY_LIST;
   held = 0;
 
-  noted(note: P['note'], by: NodeId): void {
-    this.notes = added(this.notes, note);
+  addNote(note: P['note'], by: NodeId): void {
+    this.notes = appendLazily(this.notes, note);
     this.noteActors?.push(by);
   }
 
-  worldNoted(note: WorldNote<P>): void {
-    this.worldNotes = added(this.worldNotes, note);
+  addWorldNote(note: WorldNote<P>): void {
+    this.worldNotes = appendLazily(this.worldNotes, note);
   }
 
-  launched(flight: Flight<P>): void {
-    this.sent = added(this.sent, flight);
+  addFlight(flight: Flight<P>): void {
+    this.sent = appendLazily(this.sent, flight);
   }
 
-  wrote(row: DiskRow<P>): void {
-    this.written = added(this.written, row);
+  addRow(row: DiskRow<P>): void {
+    this.written = appendLazily(this.written, row);
   }
 
   /** Starts recording the node of each note, for an input that affects several nodes. */
-  tellActors(): void {
+  trackNoteActors(): void {
     this.noteActors = [];
   }
 
   clear(): void {
-    this.notes = NOTHING;
+    this.notes = EMPTY_LIST;
     this.noteActors = null;
-    this.worldNotes = NOTHING;
-    this.sent = NOTHING;
-    this.written = NOTHING;
+    this.worldNotes = EMPTY_LIST;
+    this.sent = EMPTY_LIST;
+    this.written = EMPTY_LIST;
     this.held = 0;
   }
 }

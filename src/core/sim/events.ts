@@ -3,7 +3,7 @@
 import type { Address, ClientId, EventNumber, Lsn, Micros, NodeId, SessionId } from '../../base/units.ts';
 import type { Operation, OperationResult } from '../../protocols/common/entry.ts';
 import type { ReadMode } from '../../protocols/paxos/algorithm/messages.ts';
-import type { DiskRow, Input } from './inputs.ts';
+import type { DiskRow, WorldInput } from './inputs.ts';
 import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 import type { AnyProtocol } from './protocol.ts';
 
@@ -27,7 +27,7 @@ export interface Flight<P extends AnyProtocol = MultiPaxos> {
   readonly waits?: true;
 }
 
-export type Happening<P extends AnyProtocol = MultiPaxos> =
+export type EventTrigger<P extends AnyProtocol = MultiPaxos> =
   /** A message is delivered and handled. If `from` equals `to`, a sync released it and it bypassed the network. */
   | { readonly kind: 'deliver'; readonly flight: Flight<P> }
   /** A message is lost to packet loss, a cut link, a node that is down, or a manual drop. */
@@ -39,7 +39,7 @@ export type Happening<P extends AnyProtocol = MultiPaxos> =
   | { readonly kind: 'timer'; readonly node: NodeId; readonly timer: P['timer'] }
   /** A client sends its next command, retries after a timeout, or retries after finding no leader. */
   | { readonly kind: 'client'; readonly client: ClientId; readonly session: SessionId; readonly what: 'next' | 'timeout' | 'retry' }
-  | { readonly kind: 'input'; readonly input: Input };
+  | { readonly kind: 'input'; readonly input: WorldInput };
 
 /** An action of a client or the simulator, as opposed to a node's note. */
 export type WorldNote<P extends AnyProtocol = MultiPaxos> =
@@ -97,7 +97,7 @@ export interface EventRecord<P extends AnyProtocol = MultiPaxos> {
   readonly cause: EventNumber | null;
   /** The acting node or client, or 0 for the simulator. */
   readonly actor: Address;
-  readonly happening: Happening<P>;
+  readonly happening: EventTrigger<P>;
   /** The acting node's notes, in order. A power failure has notes from all nodes; see `noteActors`. */
   readonly notes: readonly P['note'][];
   /** The node that produced each note, or null if the actor produced them all. */
@@ -123,7 +123,7 @@ export interface Violation {
 }
 
 /** An event record of either protocol, for protocol-independent code. */
-export type AnyRecord = EventRecord<AnyProtocol>;
+export type AnyEventRecord = EventRecord<AnyProtocol>;
 export type AnyFlight = Flight<AnyProtocol>;
 export type AnyMessage = AnyProtocol['message'];
 export type AnyNote = AnyProtocol['note'];

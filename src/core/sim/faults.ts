@@ -1,35 +1,35 @@
 // Applies inputs to a world: faults, message manipulation, setting changes and user commands. An invalid input changes nothing and records
 // the reason.
 import { assertNever } from '../../base/assert.ts';
-import { nameOf, YOU, type Address, type Micros, type NodeId } from '../../base/units.ts';
+import { formatAddress, USER_CLIENT_ID, type Address, type Micros, type NodeId } from '../../base/units.ts';
 import type { Operation } from '../../protocols/common/entry.ts';
 import type { ReadMode } from '../../protocols/paxos/algorithm/messages.ts';
-import { ask } from './clients.ts';
-import { checkField, type Config, type FieldName } from './config.ts';
-import { FIELDS } from './fields.ts';
+import { sendNewRequest } from './clients.ts';
+import { validateConfigField, type WorldConfig, type ConfigFieldName } from './config.ts';
+import { CONFIG_FIELDS } from './fields.ts';
 import { crashDisk, makeDisk } from './disk.ts';
-import { RANK } from './agenda.ts';
+import { EVENT_RANK } from './agenda.ts';
 import type { Flight } from './events.ts';
-import type { FlightInput, Input } from './inputs.ts';
-import { drive, release, stall } from './node-host.ts';
+import type { FlightInput, WorldInput } from './inputs.ts';
+import { driveNode, rescheduleDeferred, stallSync } from './node-host.ts';
 import type { AnyProtocol } from './protocol.ts';
-import { bootNode, makeSimNode, settingsOf, type SimNode } from './sim-node.ts';
+import { bootNode, makeSimNode, nodeSettingsOf, type SimNode } from './sim-node.ts';
 import type { AnyWorld } from './world.ts';
 
 /** Maximum manual message delay or disk stall: ten minutes. */
-const MAX_DELAY: Micros = 600_000_000;
+const MAX_DELAY_MICROS: Micros = 600_000_000;
 
 /** Applies the input and returns the address of its actor. */
-export function carryOut(world: AnyWorld, input: Input): Address {
-  const refused = refusal(world, input);
-  if (refused !== null) {
-    world.note({ kind: 'refused', why: refused });
+export function applyWorldInput(world: AnyWorld, input: WorldInput): Address {
+  const rejection = validateInput(world, input);
+  if (rejection !== null) {
+    world.note({ kind: 'refused', why: rejection });
     return 'node' in input ? input.node : 0;
   }
-  return act(world, input);
+  return dispatchInput(world, input);
 }
 
-function act(world: AnyWorld, input: Input): Address {
+function dispatchInput(world: AnyWorld, input: WorldInput): Address {
   switch (input.kind) {
     case 'set':
       return setField(world, input.field, input.value);
@@ -46,27 +46,27 @@ function act(world: AnyWorld, input: Input): Address {
     case 'fill-disk':
     case 'free-disk':
     case 'battery-failure':
-      return onNode(world, input, world.node(input.node));
+      return applyNodeInput(world, input, world.node(input.node));
     case 'add-node':
       return addNode(world);
     case 'transfer':
     case 'reconfigure':
     case 'cancel-reconfigure':
-      return askLeader(world, input);
+      return sendToLeader(world, input);
     case 'partition':
     case 'cut':
     case 'mend':
     case 'isolate':
     case 'heal':
-      return onLinks(world, input);
+      return applyLinkInput(world, input);
     case 'drop':
     case 'delay':
     case 'duplicate':
     case 'hold':
     case 'deliver':
-      return onFlight(world, input);
+      return applyFlightInput(world, input);
     case 'command':
-      return command(world, input.operation, input.to, input.mode ?? 'log');
+      return sendUserCommand(world, input.operation, input.to, input.mode ?? 'log');
     case 'power-failure':
       return powerFailure(world);
     case 'go-on':
@@ -76,18 +76,18 @@ function act(world: AnyWorld, input: Input): Address {
   }
 }
 
-function refusal(world: AnyWorld, input: Input): string | null {
+function validateInput(world: AnyWorld, input: WorldInput): string | null {
   const ids = world.nodes.map((n) => n.id);
-  const named = nodesOf(input).find((n) => !ids.includes(n));
-  if (named !== undefined) return `There is no n${named}; expected ${ids.map(nameOf).join(', ')}.`;
+  const unknownNode = referencedNodes(input).find((n) => !ids.includes(n));
+  if (unknownNode !== undefined) return `There is no n${unknownNode}; expected ${ids.map(formatAddress).join(', ')}.`;
   switch (input.kind) {
     case 'set': {
-      if (!FIELDS[input.field].live) return `${FIELDS[input.field].label} takes effect in a new world only.`;
-      const checked = checkField(input.field, input.value);
+      if (!CONFIG_FIELDS[input.field].live) return `${CONFIG_FIELDS[input.field].label} takes effect in a new world only.`;
+      const checked = validateConfigField(input.field, input.value);
       return checked.ok ? null : checked.error;
     }
     case 'set-node-sync': {
-      const checked = input.micros === null ? null : checkField('syncMicros', input.micros);
+      const checked = input.micros === null ? null : validateConfigField('syncMicros', input.micros);
       return checked === null || checked.ok ? null : checked.error;
     }
     case 'crash':
@@ -95,22 +95,22 @@ function refusal(world: AnyWorld, input: Input): string | null {
     case 'restart':
     case 'lose-disk':
     case 'damage':
-      return nodeIsDown(world, input.node);
+      return requireCrashed(world, input.node);
     case 'pause':
     case 'campaign':
       return world.node(input.node).status === 'up'
-        ? whyNotThatBallot(world, input)
+        ? validateCampaign(world, input)
         : `n${input.node} is ${world.node(input.node).status}; expected it to be up.`;
     case 'delay':
-      return Number.isSafeInteger(input.byMicros) && input.byMicros > 0 && input.byMicros <= MAX_DELAY
+      return Number.isSafeInteger(input.byMicros) && input.byMicros > 0 && input.byMicros <= MAX_DELAY_MICROS
         ? null
-        : `The delay is ${input.byMicros} µs; expected 1 to ${MAX_DELAY}.`;
+        : `The delay is ${input.byMicros} µs; expected 1 to ${MAX_DELAY_MICROS}.`;
     case 'free-disk':
       return world.node(input.node).disk.full ? null : `The disk of n${input.node} is not full.`;
     case 'stall':
-      return Number.isSafeInteger(input.micros) && input.micros > 0 && input.micros <= MAX_DELAY
+      return Number.isSafeInteger(input.micros) && input.micros > 0 && input.micros <= MAX_DELAY_MICROS
         ? null
-        : `The stall is ${input.micros} µs; expected 1 to ${MAX_DELAY}.`;
+        : `The stall is ${input.micros} µs; expected 1 to ${MAX_DELAY_MICROS}.`;
     case 'battery-failure':
       return world.config.battery ? null : 'No disk here has a battery-backed cache.';
     case 'add-node':
@@ -126,10 +126,10 @@ function refusal(world: AnyWorld, input: Input): string | null {
   }
 }
 
-const nodeIsDown = (world: AnyWorld, node: NodeId): string | null =>
+const requireCrashed = (world: AnyWorld, node: NodeId): string | null =>
   world.node(node).status === 'crashed' ? null : `n${node} is ${world.node(node).status}; expected it to be crashed.`;
 
-function nodesOf(input: Input): readonly NodeId[] {
+function referencedNodes(input: WorldInput): readonly NodeId[] {
   if ('node' in input) return [input.node];
   if (input.kind === 'transfer') return [input.to];
   if (input.kind === 'partition') return input.groups.flat();
@@ -138,8 +138,8 @@ function nodesOf(input: Input): readonly NodeId[] {
   return input.kind === 'command' && input.to !== undefined ? [input.to] : [];
 }
 
-function setField(world: AnyWorld, field: FieldName, value: number | string | boolean): Address {
-  world.config = { ...world.config, [field]: value } as Config;
+function setField(world: AnyWorld, field: ConfigFieldName, value: number | string | boolean): Address {
+  world.config = { ...world.config, [field]: value } as WorldConfig;
   world.applySettings();
   if (field === 'clients' || field === 'load') world.reconcileClients();
   if (field === 'byHand' && value === false) releaseHeldMessages(world);
@@ -152,8 +152,8 @@ function setNodeSync(world: AnyWorld, node: NodeId, micros: Micros | null): Addr
   return node;
 }
 
-type NodeInput = Extract<
-  Input,
+type SingleNodeInput = Extract<
+  WorldInput,
   {
     kind:
       | 'crash'
@@ -170,7 +170,7 @@ type NodeInput = Extract<
   }
 >;
 
-function onNode(world: AnyWorld, input: NodeInput, n: SimNode<AnyProtocol>): Address {
+function applyNodeInput(world: AnyWorld, input: SingleNodeInput, n: SimNode<AnyProtocol>): Address {
   switch (input.kind) {
     case 'crash':
       crash(world, n, input.keeps ?? null);
@@ -185,7 +185,7 @@ function onNode(world: AnyWorld, input: NodeInput, n: SimNode<AnyProtocol>): Add
       const { deferred } = n;
       n.status = 'up';
       n.deferred = [];
-      release(world, n, deferred);
+      rescheduleDeferred(world, n, deferred);
       break;
     }
     case 'lose-disk':
@@ -195,10 +195,10 @@ function onNode(world: AnyWorld, input: NodeInput, n: SimNode<AnyProtocol>): Add
       damage(world, n, input.lsn);
       break;
     case 'campaign':
-      drive(world, n, input);
+      driveNode(world, n, input);
       break;
     case 'stall':
-      stall(world, n, input.micros);
+      stallSync(world, n, input.micros);
       break;
     case 'fill-disk':
       n.disk.full = true;
@@ -216,8 +216,8 @@ function onNode(world: AnyWorld, input: NodeInput, n: SimNode<AnyProtocol>): Add
   return n.id;
 }
 
-function crash(world: AnyWorld, n: SimNode<AnyProtocol>, kept: number | null): void {
-  const { lost, torn } = crashDisk(n.disk, world.config, world.faultStream, kept);
+function crash(world: AnyWorld, n: SimNode<AnyProtocol>, survivingRows: number | null): void {
+  const { lost, torn } = crashDisk(n.disk, world.config, world.faultStream, survivingRows);
   n.status = 'crashed';
   n.timers.clear();
   n.deferred = [];
@@ -237,14 +237,14 @@ function damage(world: AnyWorld, n: SimNode<AnyProtocol>, lsn: number): void {
 
 // Discards all volatile state: memory, write caches and in-flight messages. Clients are unaffected and keep waiting.
 function powerFailure(world: AnyWorld): Address {
-  world.recorder.tellActors();
+  world.recorder.trackNoteActors();
   for (const f of world.flights()) world.agenda.takeFlight(f.id);
   for (const n of world.nodes) if (n.status !== 'crashed') crash(world, n, 0);
   for (const n of world.nodes) bootNode(world, n);
   return 0;
 }
 
-function onLinks(world: AnyWorld, input: Extract<Input, { kind: 'partition' | 'cut' | 'mend' | 'isolate' | 'heal' }>): Address {
+function applyLinkInput(world: AnyWorld, input: Extract<WorldInput, { kind: 'partition' | 'cut' | 'mend' | 'isolate' | 'heal' }>): Address {
   const { network } = world;
   const ids = world.nodes.map((n) => n.id);
   switch (input.kind) {
@@ -266,7 +266,7 @@ function onLinks(world: AnyWorld, input: Extract<Input, { kind: 'partition' | 'c
   }
 }
 
-function onFlight(world: AnyWorld, input: FlightInput): Address {
+function applyFlightInput(world: AnyWorld, input: FlightInput): Address {
   const flight = world.agenda.takeFlight(input.flight);
   if (flight === undefined) {
     world.note({ kind: 'refused', why: `Message ${input.flight} is not under way any more.` });
@@ -277,7 +277,7 @@ function onFlight(world: AnyWorld, input: FlightInput): Address {
       world.note({ kind: 'dropped', flight });
       break;
     case 'delay':
-      world.launch(later(flight, input.byMicros, world.now));
+      world.launch(delayFlight(flight, input.byMicros, world.now));
       break;
     case 'duplicate':
       world.launch(flight);
@@ -288,7 +288,7 @@ function onFlight(world: AnyWorld, input: FlightInput): Address {
       break;
     case 'deliver':
       // Deliver before any other message that arrives at this instant.
-      world.launch(arriving(flight, world.now), RANK.local);
+      world.launch(withArrivalAt(flight, world.now), EVENT_RANK.local);
       break;
     default:
       assertNever(input);
@@ -297,7 +297,7 @@ function onFlight(world: AnyWorld, input: FlightInput): Address {
 }
 
 /** Returns a copy of the flight that arrives at `at`, regardless of its original fate. */
-function arriving(flight: Flight<AnyProtocol>, at: Micros): Flight<AnyProtocol> {
+function withArrivalAt(flight: Flight<AnyProtocol>, at: Micros): Flight<AnyProtocol> {
   const { waits: _, ...rest } = flight;
   return { ...rest, fate: 'arrive', endsAt: at, arrivesAt: at };
 }
@@ -306,12 +306,12 @@ function arriving(flight: Flight<AnyProtocol>, at: Micros): Flight<AnyProtocol> 
 function releaseHeldMessages(world: AnyWorld): void {
   for (const { id, endsAt } of world.agenda.held()) {
     const flight = world.agenda.takeFlight(id)!;
-    world.launch(arriving(flight, Math.max(endsAt, world.now)));
+    world.launch(withArrivalAt(flight, Math.max(endsAt, world.now)));
   }
 }
 
 // Delays a flight and releases it if it is held. A message that already reached a just-resumed node is delayed from `now`.
-function later({ waits: _, ...flight }: Flight<AnyProtocol>, byMicros: Micros, now: Micros): Flight<AnyProtocol> {
+function delayFlight({ waits: _, ...flight }: Flight<AnyProtocol>, byMicros: Micros, now: Micros): Flight<AnyProtocol> {
   const endsAt = Math.max(flight.endsAt, now) + byMicros;
   return { ...flight, endsAt, arrivesAt: Math.max(flight.arrivesAt, now) + byMicros };
 }
@@ -322,58 +322,58 @@ const MAX_NODES = 15;
 // M5: adds a node with an empty disk. It is not a member until a configuration entry includes it.
 function addNode(world: AnyWorld): Address {
   const id = world.nodes.length + 1;
-  const n = makeSimNode(world.rules, id, world.config, settingsOf(world), undefined);
+  const n = makeSimNode(world.rules, id, world.config, nodeSettingsOf(world), undefined);
   world.nodes = [...world.nodes, n];
   world.note({ kind: 'added', node: id });
   bootNode(world, n, true);
   return id;
 }
 
-function askLeader(world: AnyWorld, input: Extract<Input, { kind: 'transfer' | 'reconfigure' | 'cancel-reconfigure' }>): Address {
+function sendToLeader(world: AnyWorld, input: Extract<WorldInput, { kind: 'transfer' | 'reconfigure' | 'cancel-reconfigure' }>): Address {
   const leader = likelyLeader(world, 0);
   if (leader === 0) {
     const what = input.kind === 'transfer' ? 'a leadership transfer' : 'a change of members';
     world.note({ kind: 'refused', why: `Nobody leads; ${what} is asked of the leader.` });
     return 0;
   }
-  drive(world, world.node(leader), input);
+  driveNode(world, world.node(leader), input);
   return leader;
 }
 
 /** Maximum number of sessions that the user may have open. */
-const MAX_SESSIONS = 64;
+const MAX_USER_SESSIONS = 64;
 
 // S1: each of the user's outstanding commands has its own session.
-function command(world: AnyWorld, operation: Operation, to: NodeId | undefined, mode: ReadMode): Address {
-  let s = world.sessions.find((x) => x.client === YOU && x.state === 'idle');
+function sendUserCommand(world: AnyWorld, operation: Operation, to: NodeId | undefined, mode: ReadMode): Address {
+  let s = world.sessions.find((x) => x.client === USER_CLIENT_ID && x.state === 'idle');
   if (s === undefined) {
-    const mine = world.sessions.filter((x) => x.client === YOU).length;
-    if (mine >= MAX_SESSIONS) {
-      world.note({ kind: 'refused', why: `${MAX_SESSIONS} commands of yours wait for an answer already.` });
-      return YOU;
+    const sessionCount = world.sessions.filter((x) => x.client === USER_CLIENT_ID).length;
+    if (sessionCount >= MAX_USER_SESSIONS) {
+      world.note({ kind: 'refused', why: `${MAX_USER_SESSIONS} commands of yours wait for an answer already.` });
+      return USER_CLIENT_ID;
     }
-    s = world.open(YOU, mine, world.nodes[0]!.id);
+    s = world.open(USER_CLIENT_ID, sessionCount, world.nodes[0]!.id);
   }
   s.to = to ?? likelyLeader(world, s.to);
-  ask(world, s, operation, mode);
-  return YOU;
+  sendNewRequest(world, s, operation, mode);
+  return USER_CLIENT_ID;
 }
 
 // Returns the running node with the newest claim to leadership, or `fallback`. The protocol redirects a wrong guess.
-function likelyLeader(world: AnyWorld, otherwise: NodeId): NodeId {
-  let best = otherwise;
+function likelyLeader(world: AnyWorld, fallback: NodeId): NodeId {
+  let best = fallback;
   let latest = 0;
   for (const n of world.nodes) {
-    const reign = n.status === 'up' ? world.rules.reign(n.node) : 0;
-    if (reign <= latest) continue;
+    const leaderRank = n.status === 'up' ? world.rules.reign(n.node) : 0;
+    if (leaderRank <= latest) continue;
     best = n.id;
-    latest = reign;
+    latest = leaderRank;
   }
   return best;
 }
 
 // E10: validates the `round` and `proposer` options of a campaign input.
-function whyNotThatBallot(world: AnyWorld, input: Input): string | null {
+function validateCampaign(world: AnyWorld, input: WorldInput): string | null {
   if (input.kind !== 'campaign' || (input.round === undefined && input.proposer === undefined)) return null;
   const { node } = world.node(input.node);
   if (!('roundSeen' in node)) return 'Raft has no ballots and no proposers; expected a plain time-out.';

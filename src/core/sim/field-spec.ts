@@ -15,7 +15,7 @@ interface FlagField {
   readonly type: 'flag';
   readonly initial: boolean;
 }
-export const MAX_FIELD_TEXT = 4_000;
+export const MAX_TEXT_FIELD_LENGTH = 4_000;
 /** A field whose value is a single word, without spaces. */
 interface TextField {
   readonly type: 'text';
@@ -45,7 +45,7 @@ export type FieldSpec = (NumberField | ChoiceField | FlagField | TextField) & {
 };
 
 /** The type of the field's value in a configuration. */
-export type ValueOf<Spec> = Spec extends { readonly type: 'flag' }
+export type FieldValueOf<Spec> = Spec extends { readonly type: 'flag' }
   ? boolean
   : Spec extends { readonly type: 'choice'; readonly choices: readonly (infer Choice)[] }
     ? Choice
@@ -53,11 +53,11 @@ export type ValueOf<Spec> = Spec extends { readonly type: 'flag' }
       ? string
       : number;
 
-const number =
+const numberField =
   (unit: NumberField['unit']) =>
   (min: number, max: number, initial: number): NumberField => ({ type: 'number', unit, min, max, initial });
 
-export const micros = number('µs');
-export const count = number('');
-export const ppm = (initial: number): NumberField => number('ppm')(0, 900_000, initial);
-export const percent = (max: number, initial: number): NumberField => number('%')(0, max, initial);
+export const microsField = numberField('µs');
+export const countField = numberField('');
+export const ppmField = (initial: number): NumberField => numberField('ppm')(0, 900_000, initial);
+export const percentField = (max: number, initial: number): NumberField => numberField('%')(0, max, initial);

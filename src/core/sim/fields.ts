@@ -2,13 +2,13 @@
 // world (as a journaled input). All other code that depends on the fields is derived from this table.
 import { CLIENT_FIELDS } from './client-fields.ts';
 import { DISK_FIELDS } from './disk-fields.ts';
-import { count, micros, ppm, type FieldSpec } from './field-spec.ts';
+import { countField, microsField, ppmField, type FieldSpec } from './field-spec.ts';
 import { QUORUM_FIELDS } from './quorum-fields.ts';
 import { REGION_FIELDS } from './region-fields.ts';
 
-const TABLE = {
+const FIELD_TABLE = {
   seed: {
-    ...count(0, 4_294_967_295, 42),
+    ...countField(0, 4_294_967_295, 42),
     option: 'seed',
     label: 'Seed',
     does: 'Every random choice of the run follows from it.',
@@ -27,7 +27,7 @@ const TABLE = {
     added: { version: 4 },
   },
   nodes: {
-    ...count(1, 9, 5),
+    ...countField(1, 9, 5),
     label: 'Nodes',
     does: 'How many nodes the cluster has. A majority of them is a quorum, unless other sizes are set.',
     live: false,
@@ -45,7 +45,7 @@ const TABLE = {
     only: 'multi-paxos',
   },
   electionTimeoutMicros: {
-    ...micros(5_000, 10_000_000, 200_000),
+    ...microsField(5_000, 10_000_000, 200_000),
     option: 'timeout',
     label: 'Election time-out',
     does: 'T: a follower that hears no leader for a time drawn from T to 2T starts an election.',
@@ -76,7 +76,7 @@ const TABLE = {
   },
   ...QUORUM_FIELDS,
   heartbeatMicros: {
-    ...micros(1_000, 5_000_000, 50_000),
+    ...microsField(1_000, 5_000_000, 50_000),
     option: 'heartbeat',
     label: 'Heartbeat',
     does: 'How often a leader says that it is there.',
@@ -84,7 +84,7 @@ const TABLE = {
     group: 'cluster',
   },
   resendMicros: {
-    ...micros(2_000, 10_000_000, 60_000),
+    ...microsField(2_000, 10_000_000, 60_000),
     option: 'resend',
     label: 'Send again after',
     does: 'How long a node waits for an answer before it sends a message again.',
@@ -92,7 +92,7 @@ const TABLE = {
     group: 'cluster',
   },
   catchUpMicros: {
-    ...micros(1_000, 10_000_000, 25_000),
+    ...microsField(1_000, 10_000_000, 25_000),
     option: 'catch-up',
     label: 'Ask after',
     does: 'How long a follower waits for an entry that it was told is chosen before it asks for it.',
@@ -101,7 +101,7 @@ const TABLE = {
     only: 'multi-paxos',
   },
   window: {
-    ...count(1, 64, 8),
+    ...countField(1, 64, 8),
     option: 'window',
     label: 'Window',
     does: 'How many slots beyond the commit index a leader may have open.',
@@ -109,7 +109,7 @@ const TABLE = {
     group: 'cluster',
   },
   alpha: {
-    ...count(1, 64, 8),
+    ...countField(1, 64, 8),
     option: 'alpha',
     label: 'Members’ window, α',
     does: 'No slot is proposed in that lies further than this beyond the commit index; a new configuration governs so many slots after its own.',
@@ -118,7 +118,7 @@ const TABLE = {
     only: 'multi-paxos',
   },
   batchSize: {
-    ...count(1, 64, 1),
+    ...countField(1, 64, 1),
     option: 'batch',
     label: 'Batch, commands',
     does: 'How many commands the leader puts into one entry at most.',
@@ -127,7 +127,7 @@ const TABLE = {
     part: 'Batching',
   },
   batchMicros: {
-    ...micros(0, 1_000_000, 0),
+    ...microsField(0, 1_000_000, 0),
     option: 'batch-time',
     label: 'Batch, time',
     does: 'How long the leader waits for a batch to fill.',
@@ -138,7 +138,7 @@ const TABLE = {
     zero: 'no wait',
   },
   checkpointEvery: {
-    ...count(0, 100_000, 50),
+    ...countField(0, 100_000, 50),
     option: 'checkpoint',
     label: 'Checkpoint every',
     does: 'After how many applied slots a checkpoint is taken (0: never).',
@@ -171,7 +171,7 @@ const TABLE = {
     part: 'Checkpoints',
   },
   serialiseMicrosPerKib: {
-    ...micros(0, 1_000_000, 1_000),
+    ...microsField(0, 1_000_000, 1_000),
     option: 'serialise',
     label: 'Serialising 1 KiB',
     does: 'How long a node needs to serialise a KiB of state for a checkpoint, and to install a KiB of one.',
@@ -180,7 +180,7 @@ const TABLE = {
     part: 'Checkpoints',
   },
   checkpointWaitMicros: {
-    ...micros(1_000, 60_000_000, 400_000),
+    ...microsField(1_000, 60_000_000, 400_000),
     option: 'checkpoint-wait',
     label: 'Waits at most',
     does: 'Coordinated: how long the leader waits for slow nodes before it cuts with a quorum. Idle: how long a checkpoint is put off.',
@@ -190,7 +190,7 @@ const TABLE = {
     part: 'Checkpoints',
   },
   leaseMicros: {
-    ...micros(0, 10_000_000, 0),
+    ...microsField(0, 10_000_000, 0),
     option: 'lease',
     label: 'Leader lease',
     does: 'How long an acknowledged heartbeat holds off other candidates, so that the leader may answer reads alone (0: no leases).',
@@ -200,7 +200,7 @@ const TABLE = {
     zero: 'none',
   },
   followerLeaseMicros: {
-    ...micros(0, 10_000_000, 0),
+    ...microsField(0, 10_000_000, 0),
     option: 'follower-lease',
     label: 'Follower lease',
     does: 'How long a follower may answer reads when the leader has granted it a lease (0: none).',
@@ -224,7 +224,7 @@ const TABLE = {
     part: 'Leases and clocks',
   },
   clockOffsetMicros: {
-    ...micros(0, 60_000_000, 0),
+    ...microsField(0, 60_000_000, 0),
     option: 'clock-offset',
     label: 'Clock offset',
     does: 'By how much clocks may differ at the start. Nothing in the protocol depends on it.',
@@ -233,7 +233,7 @@ const TABLE = {
     part: 'Leases and clocks',
   },
   receiveMicros: {
-    ...micros(0, 100_000, 0),
+    ...microsField(0, 100_000, 0),
     option: 'receive',
     label: 'To handle a message',
     does: 'Processor time for each message received; a node handles one at a time.',
@@ -242,7 +242,7 @@ const TABLE = {
     part: 'Processor',
   },
   sendMicros: {
-    ...micros(0, 100_000, 0),
+    ...microsField(0, 100_000, 0),
     option: 'send',
     label: 'To send a message',
     does: 'Processor time for each message sent.',
@@ -262,7 +262,7 @@ const TABLE = {
     part: 'Bandwidth and order',
   },
   bandwidthKibPerSecond: {
-    ...count(0, 10_000_000, 0),
+    ...countField(0, 10_000_000, 0),
     option: 'bandwidth',
     label: 'Bandwidth, KiB/s',
     does: 'How much one link carries in a second, one message after another (0: no limit). Large checkpoints take their time.',
@@ -272,7 +272,7 @@ const TABLE = {
     zero: 'no limit',
   },
   cardKibPerSecond: {
-    ...count(0, 10_000_000, 0),
+    ...countField(0, 10_000_000, 0),
     option: 'card',
     label: 'Network card, KiB/s',
     does: 'How much one node sends in a second over all its links together (0: no limit). The leader sends every command to everybody: its card fills first.',
@@ -283,7 +283,7 @@ const TABLE = {
     added: { version: 4, before: 0 },
   },
   delayMicros: {
-    ...micros(10, 5_000_000, 10_000),
+    ...microsField(10, 5_000_000, 10_000),
     option: 'delay',
     label: 'Delay',
     does: 'How long a message travels, one way. With regions: within a region.',
@@ -291,7 +291,7 @@ const TABLE = {
     group: 'network',
   },
   jitterMicros: {
-    ...micros(0, 5_000_000, 2_000),
+    ...microsField(0, 5_000_000, 2_000),
     option: 'jitter',
     label: 'Jitter',
     does: 'Each message takes up to this much more or less; messages overtake one another.',
@@ -299,7 +299,7 @@ const TABLE = {
     group: 'network',
   },
   lossPpm: {
-    ...ppm(0),
+    ...ppmField(0),
     option: 'loss',
     label: 'Loss',
     does: 'Which share of the messages is lost on the way.',
@@ -307,7 +307,7 @@ const TABLE = {
     group: 'network',
   },
   duplicatePpm: {
-    ...ppm(0),
+    ...ppmField(0),
     option: 'duplicates',
     label: 'Duplication',
     does: 'Which share of the messages arrives twice.',
@@ -338,7 +338,7 @@ const TABLE = {
   ...CLIENT_FIELDS,
 } as const satisfies Readonly<Record<string, FieldSpec>>;
 
-export type Fields = typeof TABLE;
-export type FieldName = keyof Fields;
-export const FIELDS: Readonly<Record<FieldName, FieldSpec>> = TABLE;
-export const FIELD_NAMES = Object.keys(FIELDS) as readonly FieldName[];
+export type ConfigFieldTable = typeof FIELD_TABLE;
+export type ConfigFieldName = keyof ConfigFieldTable;
+export const CONFIG_FIELDS: Readonly<Record<ConfigFieldName, FieldSpec>> = FIELD_TABLE;
+export const CONFIG_FIELD_NAMES = Object.keys(CONFIG_FIELDS) as readonly ConfigFieldName[];

@@ -3,12 +3,12 @@ import type { EventNumber, Lsn, Micros, NodeId } from '../../base/units.ts';
 import type { MembershipPolicy } from '../../protocols/paxos/algorithm/effects.ts';
 import type { Operation } from '../../protocols/common/entry.ts';
 import type { ReadMode } from '../../protocols/paxos/algorithm/messages.ts';
-import type { Config, FieldName } from './config.ts';
+import type { WorldConfig, ConfigFieldName } from './config.ts';
 import type { AnyProtocol } from './protocol.ts';
 
-export type Input =
+export type WorldInput =
   /** Changes a live field of the configuration. */
-  | { readonly kind: 'set'; readonly field: FieldName; readonly value: number | string | boolean }
+  | { readonly kind: 'set'; readonly field: ConfigFieldName; readonly value: number | string | boolean }
   /** Overrides one node's sync latency. Null removes the override. */
   | { readonly kind: 'set-node-sync'; readonly node: NodeId; readonly micros: Micros | null }
   /** `keeps` is the number of unsynced records that survive the crash; random if absent. */
@@ -62,15 +62,15 @@ export type Input =
   /** The user continues the run after a violation (core/history/moment.ts). The world does not change. */
   | { readonly kind: 'go-on' };
 
-export type InputKind = Input['kind'];
+export type InputKind = WorldInput['kind'];
 /** An input that targets one in-flight message. */
-export type FlightInput = Extract<Input, { readonly flight: number }>;
+export type FlightInput = Extract<WorldInput, { readonly flight: number }>;
 
 /** `input` takes effect as event number `event`, at virtual time `at`. */
 export interface JournalEntry {
   readonly event: EventNumber;
   readonly at: Micros;
-  readonly input: Input;
+  readonly input: WorldInput;
   /**
    * Set if the same user action produced the previous entry, so that both are undone together. Persisted in the store but not in trace
    * files.
@@ -89,7 +89,7 @@ export interface DiskRow<P extends AnyProtocol = AnyProtocol> {
 
 /** The initial conditions of a run. */
 export interface RunHeader<P extends AnyProtocol = AnyProtocol> {
-  readonly config: Config;
+  readonly config: WorldConfig;
   /** Disks to recover from, in node order. If absent, all disks start empty. */
   readonly disks?: readonly (readonly DiskRow<P>[])[];
   /** Number of leading journal inputs that came from a scenario script instead of the user. Absent means 0. */

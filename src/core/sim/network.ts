@@ -1,18 +1,18 @@
 // Simulated network with per-message delay, loss and duplication, and directed link cuts. A node's messages pass through its network card
 // and then the link. A lost message travels part of the way, so that the loss is a separate event.
-import { between, chance, cloneStream, makeStream, pick, type Stream } from '../../base/prng.ts';
+import { randomBetween, randomChance, cloneStream, makeRandomStream, pickRandom, type RandomStream } from '../../base/prng.ts';
 import { isClient, type Address, type EventNumber, type Micros } from '../../base/units.ts';
-import type { Config } from './config.ts';
+import type { WorldConfig } from './config.ts';
 import type { Flight } from './events.ts';
 import type { AnyProtocol, Protocol } from './protocol.ts';
 import { linkDelay } from './regions.ts';
-import { timeOfBytes } from './sizes.ts';
+import { transferMicros } from './sizes.ts';
 
 /** Extra delay of the heavy-tailed distribution, in percent of the base delay. One message in sixteen takes ten times as long. */
 const HEAVY_PERCENT = [0, 0, 0, 0, 0, 0, 0, 0, 5, 10, 20, 40, 80, 150, 300, 900];
 /** Queues `bytes` on the link or card `key` and returns the time at which the last byte is sent. Updates `free`. */
-function passed(free: Map<number, number>, key: number, now: Micros, bytes: number, kibPerSecond: number): Micros {
-  const done = Math.max(now, free.get(key) ?? 0) + timeOfBytes(bytes, kibPerSecond);
+function reserveBandwidth(free: Map<number, number>, key: number, now: Micros, bytes: number, kibPerSecond: number): Micros {
+  const done = Math.max(now, free.get(key) ?? 0) + transferMicros(bytes, kibPerSecond);
   free.set(key, done);
   return Math.ceil(done);
 }
@@ -22,9 +22,9 @@ const linkKey = (from: Address, to: Address): number => from * 1000 + to;
 /** Network state of one world. Mutable; use `clone()` to copy. */
 export class Network<P extends AnyProtocol> {
   private readonly rules: Protocol<P>;
-  private delays: Stream;
-  private losses: Stream;
-  private copies: Stream;
+  private delays: RandomStream;
+  private losses: RandomStream;
+  private copies: RandomStream;
   private nextId = 1;
   private cut = new Set<number>();
   /** Nodes cut off from all peers, including clients that join later. */
@@ -37,9 +37,9 @@ export class Network<P extends AnyProtocol> {
 
   constructor(rules: Protocol<P>, seed: number) {
     this.rules = rules;
-    this.delays = makeStream(seed, 'network delay');
-    this.losses = makeStream(seed, 'network loss');
-    this.copies = makeStream(seed, 'network duplication');
+    this.delays = makeRandomStream(seed, 'network delay');
+    this.losses = makeRandomStream(seed, 'network loss');
+    this.copies = makeRandomStream(seed, 'network duplication');
   }
 
   isCut(from: Address, to: Address): boolean {
@@ -74,11 +74,11 @@ export class Network<P extends AnyProtocol> {
   }
 
   /** Sends a message. Returns one flight, or two if the network duplicates it. `now` is when the sender finishes processing it. */
-  send(config: Config, from: Address, to: Address, message: P['message'], now: Micros, sentBy: EventNumber): readonly Flight<P>[] {
-    const left = this.throughCard(config, from, message, now);
-    const flight = this.launch(config, from, to, message, left, sentBy);
-    if (!chance(this.copies, config.duplicatePpm)) return [flight];
-    return [flight, { ...this.launch(config, from, to, message, left, sentBy), copyOf: flight.id }];
+  send(config: WorldConfig, from: Address, to: Address, message: P['message'], now: Micros, sentBy: EventNumber): readonly Flight<P>[] {
+    const departsAt = this.throughCard(config, from, message, now);
+    const flight = this.launch(config, from, to, message, departsAt, sentBy);
+    if (!randomChance(this.copies, config.duplicatePpm)) return [flight];
+    return [flight, { ...this.launch(config, from, to, message, departsAt, sentBy), copyOf: flight.id }];
   }
 
   /** Returns the time at which the node's network card becomes idle. */
@@ -92,7 +92,7 @@ export class Network<P extends AnyProtocol> {
   }
 
   /** Duplicates a message at the user's request. The copy starts traveling at `now`. */
-  copy(config: Config, original: Flight<P>, now: Micros): Flight<P> {
+  copy(config: WorldConfig, original: Flight<P>, now: Micros): Flight<P> {
     const { from, to, message, sentBy } = original;
     const flight = this.launch({ ...config, lossPpm: 0 }, from, to, message, now, sentBy);
     return { ...flight, copyOf: original.id };
@@ -117,12 +117,12 @@ export class Network<P extends AnyProtocol> {
     this.setCut(b, a, true);
   }
 
-  private launch(config: Config, from: Address, to: Address, message: P['message'], now: Micros, sentBy: EventNumber): Flight<P> {
+  private launch(config: WorldConfig, from: Address, to: Address, message: P['message'], now: Micros, sentBy: EventNumber): Flight<P> {
     const delay = linkDelay(config, from, to);
     const jitter = Math.min(config.jitterMicros, delay - 1);
-    let arrivesAt = this.throughLink(config, from, to, message, now) + between(this.delays, delay - jitter, delay + jitter);
-    if (config.delayShape === 'heavy') arrivesAt += Math.floor((delay * pick(this.delays, HEAVY_PERCENT)) / 100);
-    const lost = chance(this.losses, config.lossPpm);
+    let arrivesAt = this.throughLink(config, from, to, message, now) + randomBetween(this.delays, delay - jitter, delay + jitter);
+    if (config.delayShape === 'heavy') arrivesAt += Math.floor((delay * pickRandom(this.delays, HEAVY_PERCENT)) / 100);
+    const lost = randomChance(this.losses, config.lossPpm);
     if (config.fifo) arrivesAt = this.inOrder(from, to, arrivesAt);
     const fate = this.isCut(from, to) ? 'cut' : lost ? 'lost' : 'arrive';
     const endsAt = fate === 'arrive' ? arrivesAt : now + Math.max(1, (arrivesAt - now) >> 1);
@@ -131,16 +131,16 @@ export class Network<P extends AnyProtocol> {
   }
 
   // A node's network card sends messages one at a time, regardless of destination.
-  private throughCard({ cardKibPerSecond }: Config, from: Address, message: P['message'], now: Micros): Micros {
+  private throughCard({ cardKibPerSecond }: WorldConfig, from: Address, message: P['message'], now: Micros): Micros {
     return cardKibPerSecond === 0 || isClient(from)
       ? now
-      : passed(this.cardFree, from, now, this.rules.messageBytes(message), cardKibPerSecond);
+      : reserveBandwidth(this.cardFree, from, now, this.rules.messageBytes(message), cardKibPerSecond);
   }
 
-  private throughLink({ bandwidthKibPerSecond }: Config, from: Address, to: Address, message: P['message'], now: Micros): Micros {
+  private throughLink({ bandwidthKibPerSecond }: WorldConfig, from: Address, to: Address, message: P['message'], now: Micros): Micros {
     return bandwidthKibPerSecond === 0
       ? now
-      : passed(this.linkFree, linkKey(from, to), now, this.rules.messageBytes(message), bandwidthKibPerSecond);
+      : reserveBandwidth(this.linkFree, linkKey(from, to), now, this.rules.messageBytes(message), bandwidthKibPerSecond);
   }
 
   private inOrder(from: Address, to: Address, arrivesAt: Micros): Micros {

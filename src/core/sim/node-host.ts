@@ -1,12 +1,12 @@
 // Hosts a pure protocol node: feeds it inputs and executes its effects (messages, writes, timers) on the simulated CPU, disk and clock.
-import { between, chance } from '../../base/prng.ts';
+import { randomBetween, randomChance } from '../../base/prng.ts';
 import type { EventNumber, Micros } from '../../base/units.ts';
-import { RANK, type Scheduled as ScheduledOf } from './agenda.ts';
-import { answersEarly } from './config.ts';
-import { beginSync, drawSyncLatency, dropUnsynced, endSync, hold, syncReadiness, truncateRows, writeRow } from './disk.ts';
-import type { Happening } from './events.ts';
-import type { AnyProtocol, Effect, NodeInput, Outgoing } from './protocol.ts';
-import { localTime, trueSpan } from './clock.ts';
+import { EVENT_RANK, type ScheduledEvent as ScheduledOf } from './agenda.ts';
+import { repliesBeforeSync } from './config.ts';
+import { beginSync, drawSyncLatency, dropUnsynced, endSync, holdUntilSync, syncReadiness, truncateRows, writeDiskRow } from './disk.ts';
+import type { EventTrigger } from './events.ts';
+import type { AnyProtocol, Effect, NodeInput, OutgoingMessage } from './protocol.ts';
+import { localTime, toTrueDuration } from './clock.ts';
 import type { SimNode as NodeOf } from './sim-node.ts';
 import type { AnyWorld } from './world.ts';
 
@@ -18,16 +18,16 @@ type TimerName = AnyProtocol['timer'];
 const actsAt = (n: SimNode, now: Micros): Micros => Math.max(now, n.readyAt);
 
 /** Passes one input to a node, executes the resulting effects and accounts for the CPU time. */
-export function drive(world: AnyWorld, n: SimNode, input: NodeInput<AnyProtocol>): void {
+export function driveNode(world: AnyWorld, n: SimNode, input: NodeInput<AnyProtocol>): void {
   if (input.kind === 'message') n.busyUntil = Math.max(n.busyUntil, world.now) + world.config.receiveMicros;
   for (const effect of world.rules.step(n.node, input, localTime(n.clock, actsAt(n, world.now)))) {
     if (n.status === 'damaged' && n.disk.full) break; // A full disk stopped the node partway through its effects.
-    carryOutEffect(world, n, effect);
+    executeEffect(world, n, effect);
   }
   maybeSync(world, n);
 }
 
-function carryOutEffect(world: AnyWorld, n: SimNode, e: Effect<AnyProtocol>): void {
+function executeEffect(world: AnyWorld, n: SimNode, e: Effect<AnyProtocol>): void {
   switch (e.kind) {
     case 'send':
       return sendFrom(world, n, e);
@@ -35,45 +35,45 @@ function carryOutEffect(world: AnyWorld, n: SimNode, e: Effect<AnyProtocol>): vo
       n.busyUntil = Math.max(n.busyUntil, world.now) + e.micros;
       return;
     case 'write':
-      if (n.disk.full) return stopFull(world, n);
-      if (e.record !== null) world.recorder.wrote(writeRow(n.disk, e.record, e.lazy === true));
+      if (n.disk.full) return stopOnFullDisk(world, n);
+      if (e.record !== null) world.recorder.addRow(writeDiskRow(n.disk, e.record, e.lazy === true));
       if (e.then.length > 0) holdOrSend(world, n, e.then);
       return;
     case 'timer':
-      return setTimer(world, n, e.timer, trueSpan(n.clock, between(world.timerStream, e.min, e.max)));
+      return setTimer(world, n, e.timer, toTrueDuration(n.clock, randomBetween(world.timerStream, e.min, e.max)));
     case 'cancel':
       n.timers.delete(e.timer);
-      return forgetFired(n, e.timer);
+      return dropFiredTimer(n, e.timer);
     case 'truncate':
       world.note({ kind: 'truncated', node: n.id, lsns: truncateRows(world.rules, n.disk, e.index) });
-      return world.recorder.noted(e, n.id);
+      return world.recorder.addNote(e, n.id);
     default:
-      return world.recorder.noted(e, n.id);
+      return world.recorder.addNote(e, n.id);
   }
 }
 
 // Disk
 
-function holdOrSend(world: AnyWorld, n: SimNode, sends: readonly Outgoing<AnyProtocol>[]): void {
+function holdOrSend(world: AnyWorld, n: SimNode, sends: readonly OutgoingMessage<AnyProtocol>[]): void {
   const { disk } = n;
   // Unsafe sync policies send promises and votes before the sync. A checkpoint notification always waits, since it delays no client.
-  const early = answersEarly(world.config) && !sends.some((o) => world.rules.isOwnCheckpoint(o.message));
+  const early = repliesBeforeSync(world.config) && !sends.some((o) => world.rules.isOwnCheckpoint(o.message));
   if (disk.durable === disk.rows.length || early) {
     for (const outgoing of sends) sendFrom(world, n, outgoing);
     return;
   }
-  hold(disk, sends);
+  holdUntilSync(disk, sends);
   world.recorder.held += sends.length;
 }
 
 // Sending costs CPU time. The message leaves when the CPU is done.
-function sendFrom(world: AnyWorld, n: SimNode, { to, message }: Outgoing<AnyProtocol>): void {
+function sendFrom(world: AnyWorld, n: SimNode, { to, message }: OutgoingMessage<AnyProtocol>): void {
   if (to !== n.id) n.busyUntil = Math.max(n.busyUntil, world.now) + world.config.sendMicros;
   world.send(n.id, to, message, Math.max(n.busyUntil, world.now));
 }
 
 // Stops a node after a failed write. Its memory is ahead of its disk, so no dependent effect may run.
-function stopFull(world: AnyWorld, n: SimNode): void {
+function stopOnFullDisk(world: AnyWorld, n: SimNode): void {
   n.status = 'damaged';
   n.node = { ...n.node, damage: 'its disk is full: what it would promise cannot be written' };
   n.timers.clear();
@@ -89,30 +89,30 @@ function maybeSync(world: AnyWorld, n: SimNode): void {
   if (ready === 'now') startSync(world, n);
   else if (n.disk.groupDueAt === null) {
     n.disk.groupDueAt = world.now + world.config.groupMicros;
-    n.groupTag = world.agenda.schedule(n.disk.groupDueAt, RANK.other, world.events, { kind: 'group', node: n.id });
+    n.groupTag = world.agenda.schedule(n.disk.groupDueAt, EVENT_RANK.other, world.events, { kind: 'group', node: n.id });
   }
 }
 
 function startSync(world: AnyWorld, n: SimNode): void {
   const { config } = world;
   const latency = drawSyncLatency(world.rules, n.disk, config, n.id, world.diskStream);
-  const stall = chance(world.stallStream, config.stallPpm) ? config.stallMicros : 0;
+  const stall = randomChance(world.stallStream, config.stallPpm) ? config.stallMicros : 0;
   const sync = beginSync(n.disk, config, actsAt(n, world.now), latency + stall, world.events);
-  n.syncTag = world.agenda.schedule(sync.dueAt, RANK.sync, world.events, { kind: 'sync', node: n.id });
+  n.syncTag = world.agenda.schedule(sync.dueAt, EVENT_RANK.sync, world.events, { kind: 'sync', node: n.id });
   world.note({ kind: 'sync-begins', node: n.id, upTo: sync.upTo, dueAt: sync.dueAt });
 }
 
 /** Starts a sync when the group commit interval expires. */
-export function onGroup(world: AnyWorld, n: SimNode, s: Scheduled): void {
-  if (defer(world, n, s)) return;
+export function onGroupCommitDue(world: AnyWorld, n: SimNode, s: Scheduled): void {
+  if (deferIfPaused(world, n, s)) return;
   n.disk.groupDueAt = null;
   if (n.disk.sync === null && n.disk.durable < n.disk.rows.length) startSync(world, n);
 }
 
 /** Completes a sync and sends the messages that were waiting for it. */
-export function onSync(world: AnyWorld, n: SimNode, s: Scheduled): Extract<Happening, { kind: 'sync' }> {
+export function onSyncComplete(world: AnyWorld, n: SimNode, s: Scheduled): Extract<EventTrigger, { kind: 'sync' }> {
   const { upTo, began } = n.disk.sync!;
-  if (defer(world, n, s)) return { kind: 'sync', node: n.id, upTo, rows: 0, began };
+  if (deferIfPaused(world, n, s)) return { kind: 'sync', node: n.id, upTo, rows: 0, began };
   const { rows, released } = endSync(n.disk);
   for (const outgoing of released) sendFrom(world, n, outgoing);
   maybeSync(world, n);
@@ -120,7 +120,7 @@ export function onSync(world: AnyWorld, n: SimNode, s: Scheduled): Extract<Happe
 }
 
 /** Delays the sync in progress, or the next sync, by `micros`. */
-export function stall(world: AnyWorld, n: SimNode, micros: Micros): void {
+export function stallSync(world: AnyWorld, n: SimNode, micros: Micros): void {
   const { sync } = n.disk;
   if (sync === null) {
     n.disk.stall += micros;
@@ -128,14 +128,14 @@ export function stall(world: AnyWorld, n: SimNode, micros: Micros): void {
   }
   const dueAt = Math.max(world.now, sync.dueAt) + micros; // A paused node's sync may be overdue.
   n.disk.sync = { ...sync, dueAt };
-  n.syncTag = world.agenda.schedule(dueAt, RANK.sync, sync.cause, { kind: 'sync', node: n.id });
+  n.syncTag = world.agenda.schedule(dueAt, EVENT_RANK.sync, sync.cause, { kind: 'sync', node: n.id });
 }
 
 // Timers
 
 // Postponing a timer keeps its queue entry, which is rescheduled when it becomes due (see `Agenda.settle`).
 function setTimer(world: AnyWorld, n: SimNode, timer: TimerName, after: Micros): void {
-  forgetFired(n, timer);
+  dropFiredTimer(n, timer);
   const { events: cause } = world;
   const now = actsAt(n, world.now);
   const dueAt = now + after;
@@ -146,31 +146,31 @@ function setTimer(world: AnyWorld, n: SimNode, timer: TimerName, after: Micros):
     old.cause = cause;
     return;
   }
-  const tag = world.agenda.schedule(dueAt, RANK.other, cause, { kind: 'timer', node: n.id, timer });
+  const tag = world.agenda.schedule(dueAt, EVENT_RANK.other, cause, { kind: 'timer', node: n.id, timer });
   n.timers.set(timer, { setAt: now, dueAt, cause, tag, queuedAt: dueAt });
 }
 
 // Drops a fired timer that is still waiting for the CPU, because it was reset or canceled.
-function forgetFired(n: SimNode, timer: TimerName): void {
+function dropFiredTimer(n: SimNode, timer: TimerName): void {
   if (n.inbox.length > 0) n.inbox = n.inbox.filter((s) => s.what.kind !== 'timer' || s.what.timer !== timer);
 }
 
-export function onTimer(world: AnyWorld, n: SimNode, timer: TimerName, s: Scheduled): void {
-  if (defer(world, n, s)) return;
+export function onNodeTimer(world: AnyWorld, n: SimNode, timer: TimerName, s: Scheduled): void {
+  if (deferIfPaused(world, n, s)) return;
   n.timers.delete(timer);
-  if (!waitsTurn(world, n, s)) drive(world, n, { kind: 'timer', timer });
+  if (!queueIfBusy(world, n, s)) driveNode(world, n, { kind: 'timer', timer });
 }
 
 // CPU
 
 /** Handles an arriving message, or queues it if the node is busy or paused. */
-export function onArrived(world: AnyWorld, n: SimNode, s: Scheduled): void {
-  if (s.what.kind !== 'deliver' || defer(world, n, s) || waitsTurn(world, n, s)) return;
-  drive(world, n, { kind: 'message', from: s.what.flight.from, message: s.what.flight.message });
+export function onMessageArrived(world: AnyWorld, n: SimNode, s: Scheduled): void {
+  if (s.what.kind !== 'deliver' || deferIfPaused(world, n, s) || queueIfBusy(world, n, s)) return;
+  driveNode(world, n, { kind: 'message', from: s.what.flight.from, message: s.what.flight.message });
 }
 
 // Queues the event in FIFO order if the node's CPU is busy. Returns true if it was queued.
-function waitsTurn(world: AnyWorld, n: SimNode, s: Scheduled): boolean {
+function queueIfBusy(world: AnyWorld, n: SimNode, s: Scheduled): boolean {
   if (n.busyUntil <= world.now && n.inbox.length === 0) return false;
   n.inbox.push(s);
   world.note({ kind: 'busy', node: n.id, waiting: n.inbox.length });
@@ -179,23 +179,23 @@ function waitsTurn(world: AnyWorld, n: SimNode, s: Scheduled): boolean {
 }
 
 function scheduleWake(world: AnyWorld, n: SimNode): void {
-  n.wakeTag = world.agenda.schedule(Math.max(world.now, n.busyUntil), RANK.other, world.events, { kind: 'wake', node: n.id });
+  n.wakeTag = world.agenda.schedule(Math.max(world.now, n.busyUntil), EVENT_RANK.other, world.events, { kind: 'wake', node: n.id });
 }
 
 /** Handles the first event in the node's inbox and returns it. */
-export function onWake(world: AnyWorld, n: SimNode): Happening<AnyProtocol> {
+export function onNodeWake(world: AnyWorld, n: SimNode): EventTrigger<AnyProtocol> {
   const s = n.inbox.shift()!;
   const { what } = s;
-  if (!defer(world, n, s)) {
-    if (what.kind === 'deliver') drive(world, n, { kind: 'message', from: what.flight.from, message: what.flight.message });
-    else if (what.kind === 'timer') drive(world, n, { kind: 'timer', timer: what.timer });
+  if (!deferIfPaused(world, n, s)) {
+    if (what.kind === 'deliver') driveNode(world, n, { kind: 'message', from: what.flight.from, message: what.flight.message });
+    else if (what.kind === 'timer') driveNode(world, n, { kind: 'timer', timer: what.timer });
   }
   if (n.inbox.length > 0) scheduleWake(world, n);
-  return what as Happening<AnyProtocol>; // The inbox holds only messages and timers.
+  return what as EventTrigger<AnyProtocol>; // The inbox holds only messages and timers.
 }
 
 // Defers the event until resume if the node is paused. Returns true if it was deferred.
-function defer(world: AnyWorld, n: SimNode, s: Scheduled): boolean {
+function deferIfPaused(world: AnyWorld, n: SimNode, s: Scheduled): boolean {
   if (n.status !== 'paused') return false;
   n.deferred.push(s);
   world.note({ kind: 'deferred', node: n.id });
@@ -203,7 +203,7 @@ function defer(world: AnyWorld, n: SimNode, s: Scheduled): boolean {
 }
 
 /** Reschedules the events that were deferred while the node was paused. */
-export function release(world: AnyWorld, n: SimNode, deferred: readonly Scheduled[]): void {
+export function rescheduleDeferred(world: AnyWorld, n: SimNode, deferred: readonly Scheduled[]): void {
   for (const d of deferred) {
     const sequence = world.agenda.schedule(world.now, d.rank, d.cause, d.what);
     if (d.what.kind === 'timer') retag(world, n, d.what.timer, sequence, d.cause);

@@ -1,7 +1,7 @@
 // Liveness under random one-way link failures: if some node can exchange messages with a majority, clients get replies within eight
 // election timeouts and leadership stabilizes (E5, E6).
 import { expect, it } from 'vitest';
-import { below, chance, makeStream, pick, type Stream } from '../../base/prng.ts';
+import { randomBelow, randomChance, makeRandomStream, pickRandom, type RandomStream } from '../../base/prng.ts';
 import { seedRanges } from '../../base/tier-testing.ts';
 import type { NodeId } from '../../base/units.ts';
 import { DEFAULT_CONFIG } from './config.ts';
@@ -10,11 +10,11 @@ import { makeWorld, type World } from './world.ts';
 const T = DEFAULT_CONFIG.electionTimeoutMicros;
 
 /** Cuts a random set of links such that some node still reaches a majority in both directions. */
-function cutSome(world: World, s: Stream): void {
+function cutRandomLinks(world: World, s: RandomStream): void {
   const ids = world.nodes.map((n) => n.id);
-  const share = pick(s, [200_000, 500_000, 800_000]);
+  const share = pickRandom(s, [200_000, 500_000, 800_000]);
   for (;;) {
-    const cuts = ids.flatMap((from) => ids.filter((to) => to !== from && chance(s, share)).map((to) => ({ from, to })));
+    const cuts = ids.flatMap((from) => ids.filter((to) => to !== from && randomChance(s, share)).map((to) => ({ from, to })));
     const isCut = (a: NodeId, b: NodeId): boolean => cuts.some((c) => (c.from === a && c.to === b) || (c.from === b && c.to === a));
     if (!ids.some((a) => ids.filter((b) => !isCut(a, b)).length * 2 > ids.length)) continue;
     world.apply({ kind: 'heal' }, world.now);
@@ -41,12 +41,12 @@ function longestSilence(world: World, spanMicros: number): { readonly silence: n
 for (const { seeds, label, tags } of seedRanges({ quick: 2, slow: 8, soak: 20 }))
   it(`[E5] [E6] clients are answered within 8T of the fault, and few elections follow: ${label}`, { tags }, () => {
     for (const seed of seeds) {
-      const s = makeStream(seed, 'partial links');
-      const world = makeWorld({ config: { ...DEFAULT_CONFIG, seed, nodes: pick(s, [3, 5, 5, 7]), clients: 3 } });
+      const s = makeRandomStream(seed, 'partial links');
+      const world = makeWorld({ config: { ...DEFAULT_CONFIG, seed, nodes: pickRandom(s, [3, 5, 5, 7]), clients: 3 } });
       longestSilence(world, 2_000_000);
       for (let fault = 0; fault < 3; fault++) {
-        cutSome(world, s);
-        if (chance(s, 300_000)) world.apply({ kind: 'campaign', node: 1 + below(s, world.nodes.length) }, world.now);
+        cutRandomLinks(world, s);
+        if (randomChance(s, 300_000)) world.apply({ kind: 'campaign', node: 1 + randomBelow(s, world.nodes.length) }, world.now);
         const { silence, elections } = longestSilence(world, 4_000_000);
         expect(silence, `seed ${seed}, fault ${fault}`).toBeLessThanOrEqual(8 * T);
         expect(elections, `seed ${seed}, fault ${fault}`).toBeLessThan(8);

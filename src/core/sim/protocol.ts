@@ -3,7 +3,7 @@
 import type { Digest } from '../../base/digest.ts';
 import type { Address, Micros, NodeId, SessionId, Slot } from '../../base/units.ts';
 import type { NodeInput as PaxosInput } from '../../protocols/paxos/algorithm/effects.ts';
-import type { Settings } from '../../protocols/paxos/algorithm/settings.ts';
+import type { PaxosSettings } from '../../protocols/paxos/algorithm/settings.ts';
 import type { RaftSettings } from '../../protocols/raft/algorithm/settings.ts';
 import type { ProtocolName } from './config.ts';
 import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
@@ -13,9 +13,9 @@ import type { Raft } from '../../protocols/raft/simulation/raft.ts';
 export type AnyProtocol = MultiPaxos | Raft;
 
 /** Settings passed to every node. Each protocol reads only the fields it knows. */
-export type NodeSettings = Settings & RaftSettings;
+export type NodeSettings = PaxosSettings & RaftSettings;
 
-export interface Outgoing<P extends AnyProtocol> {
+export interface OutgoingMessage<P extends AnyProtocol> {
   readonly to: Address;
   readonly message: P['message'];
 }
@@ -31,8 +31,8 @@ export type NodeInput<P extends AnyProtocol> =
  * the guarantees.
  */
 export type Effect<P extends AnyProtocol> =
-  | ({ readonly kind: 'send' } & Outgoing<P>)
-  | { readonly kind: 'write'; readonly record: P['record'] | null; readonly then: readonly Outgoing<P>[]; readonly lazy?: boolean }
+  | ({ readonly kind: 'send' } & OutgoingMessage<P>)
+  | { readonly kind: 'write'; readonly record: P['record'] | null; readonly then: readonly OutgoingMessage<P>[]; readonly lazy?: boolean }
   | { readonly kind: 'timer'; readonly timer: P['timer']; readonly min: Micros; readonly max: Micros }
   | { readonly kind: 'cancel'; readonly timer: P['timer'] }
   | { readonly kind: 'busy'; readonly micros: Micros }

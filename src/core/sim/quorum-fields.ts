@@ -1,9 +1,9 @@
 // Leader and quorum settings. Part of the settings table in `fields.ts`.
-import { count, type FieldSpec } from './field-spec.ts';
+import { countField, type FieldSpec } from './field-spec.ts';
 
 export const QUORUM_FIELDS = {
   preferredLeader: {
-    ...count(0, 15, 0),
+    ...countField(0, 15, 0),
     option: 'preferred-leader',
     label: 'Preferred leader',
     does: 'The number of the node that should lead (0: none). Any other leader transfers the leadership to it.',
@@ -26,7 +26,7 @@ export const QUORUM_FIELDS = {
     added: { version: 4 },
   },
   quorum1: {
-    ...count(0, 9, 0),
+    ...countField(0, 9, 0),
     option: 'quorum1',
     label: 'Phase 1 quorum',
     does: 'How many promises elect a leader (0: a majority; at most all nodes). Safe only if both quorums add up to more than the number of nodes.',
@@ -38,7 +38,7 @@ export const QUORUM_FIELDS = {
     added: { version: 4 },
   },
   quorum2: {
-    ...count(0, 9, 0),
+    ...countField(0, 9, 0),
     option: 'quorum2',
     label: 'Phase 2 quorum',
     does: 'How many votes choose an entry (0: a majority; at most all nodes). A smaller one is faster, and needs a larger Phase 1 quorum.',
@@ -50,7 +50,7 @@ export const QUORUM_FIELDS = {
     added: { version: 4 },
   },
   witnesses: {
-    ...count(0, 8, 0),
+    ...countField(0, 8, 0),
     option: 'witnesses',
     label: 'Witnesses',
     does: 'How many nodes, counted from the last, store votes but no state. They never lead and answer no reads. n1 is never a witness.',

@@ -2,11 +2,11 @@
 // term is a ballot without an owner, a log entry is a vote, and committed means chosen.
 import type { Micros, NodeId, Slot } from '../../base/units.ts';
 import type { Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
-import type { Note } from '../../protocols/paxos/algorithm/effects.ts';
+import type { NodeNote } from '../../protocols/paxos/algorithm/effects.ts';
 import type { Entry } from '../../protocols/common/entry.ts';
 import type { Vote } from '../../protocols/paxos/algorithm/log.ts';
-import type { Config, ProtocolName } from './config.ts';
-import type { AnyRecord, EventRecord } from './events.ts';
+import type { WorldConfig, ProtocolName } from './config.ts';
+import type { AnyEventRecord, EventRecord } from './events.ts';
 import type { AnyProtocol } from './protocol.ts';
 import { PAXOS_READER } from '../../protocols/paxos/simulation/read-paxos.ts';
 import { RAFT_READER } from '../../protocols/raft/simulation/read-raft.ts';
@@ -14,9 +14,9 @@ import { RAFT_READER } from '../../protocols/raft/simulation/read-raft.ts';
 export type Membership = 'member' | 'learner' | 'removed';
 
 /** An event record with its notes translated to their Multi-Paxos equivalents. */
-export type CommonRecord = Omit<AnyRecord, 'notes'> & { readonly notes: readonly Note[] };
+export type NormalizedRecord = Omit<AnyEventRecord, 'notes'> & { readonly notes: readonly NodeNote[] };
 
-export interface Reader<P extends AnyProtocol> {
+export interface ProtocolReader<P extends AnyProtocol> {
   /** The node's own ballot if it is a leader or candidate, otherwise its promised ballot. */
   ballot(node: P['node']): Ballot;
   /** The promised ballot. The node rejects leaders with a lower ballot. */
@@ -38,10 +38,11 @@ export interface Reader<P extends AnyProtocol> {
   checkpoint(node: P['node']): { readonly index: Slot; readonly bytes: number } | null;
   /** Local time until which the node may answer reads without contacting other nodes. */
   leaseUntil(node: P['node'], now: Micros): Micros;
-  common(record: EventRecord<P>): CommonRecord;
+  common(record: EventRecord<P>): NormalizedRecord;
 }
 
-const READERS: Readonly<Record<ProtocolName, Reader<AnyProtocol>>> = { 'multi-paxos': PAXOS_READER, raft: RAFT_READER };
+const READERS: Readonly<Record<ProtocolName, ProtocolReader<AnyProtocol>>> = { 'multi-paxos': PAXOS_READER, raft: RAFT_READER };
 
 /** Returns the reader for a world or a run header. Engine 3 headers have no protocol and use Multi-Paxos. */
-export const readerOf = ({ config }: { readonly config: Config }): Reader<AnyProtocol> => READERS[config.protocol] ?? PAXOS_READER;
+export const protocolReaderOf = ({ config }: { readonly config: WorldConfig }): ProtocolReader<AnyProtocol> =>
+  READERS[config.protocol] ?? PAXOS_READER;

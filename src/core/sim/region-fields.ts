@@ -3,13 +3,13 @@ import { ms, type Micros } from '../../base/units.ts';
 import { CLOUD_REGIONS, isCloudRegion } from './cloud-regions.ts';
 import type { FieldSpec } from './field-spec.ts';
 
-export const ROUND_TRIP_MILLIS = { min: 0.02, max: 10_000 } as const;
-const MAX_LISTED = 32;
+export const ROUND_TRIP_BOUNDS_MS = { min: 0.02, max: 10_000 } as const;
+const MAX_REGIONS = 32;
 
 // Custom regions need the `site-` prefix, so that a misspelled cloud region is rejected.
 const isRegion = (name: string): boolean => isCloudRegion(name) || /^site-[a-z0-9]{1,9}$/.test(name);
-const isRegionList = (text: string): boolean => text.split(',').every((name, i) => i < MAX_LISTED && isRegion(name));
-const REGION_LIST = `up to ${MAX_LISTED} regions with commas between them: ${CLOUD_REGIONS.join(', ')}, or your own, as site-a`;
+const isRegionList = (text: string): boolean => text.split(',').every((name, i) => i < MAX_REGIONS && isRegion(name));
+const REGION_LIST = `up to ${MAX_REGIONS} regions with commas between them: ${CLOUD_REGIONS.join(', ')}, or your own, as site-a`;
 
 export interface RoundTrip {
   readonly a: string;
@@ -18,15 +18,15 @@ export interface RoundTrip {
 }
 
 /** Parses `site-a:site-b:30ms`. Returns null for invalid input. */
-export function readRoundTrip(text: string): RoundTrip | null {
+export function parseRoundTrip(text: string): RoundTrip | null {
   const [, a = '', b = '', number] = /^([^:]+):([^:]+):(\d+(?:\.\d+)?)ms$/.exec(text) ?? [];
   const millis = Number(number);
-  const fits = a !== b && isRegion(a) && isRegion(b) && millis >= ROUND_TRIP_MILLIS.min && millis <= ROUND_TRIP_MILLIS.max;
+  const fits = a !== b && isRegion(a) && isRegion(b) && millis >= ROUND_TRIP_BOUNDS_MS.min && millis <= ROUND_TRIP_BOUNDS_MS.max;
   return fits ? { a, b, micros: ms(millis) } : null;
 }
 
-export const REGIONS_PART = 'Regions';
-const SHARED = { type: 'text', live: true, group: 'network', part: REGIONS_PART } as const;
+export const REGIONS_SECTION = 'Regions';
+const SHARED = { type: 'text', live: true, group: 'network', part: REGIONS_SECTION } as const;
 
 export const REGION_FIELDS = {
   regions: {
@@ -52,8 +52,8 @@ export const REGION_FIELDS = {
   roundTrips: {
     ...SHARED,
     initial: 'measured',
-    fits: (text: string): boolean => text.split(',').every((one) => readRoundTrip(one) !== null),
-    expected: `measured, or round trips of ${ROUND_TRIP_MILLIS.min}ms to ${ROUND_TRIP_MILLIS.max}ms between two regions, as site-a:site-b:30ms,site-a:east-us:8ms`,
+    fits: (text: string): boolean => text.split(',').every((item) => parseRoundTrip(item) !== null),
+    expected: `measured, or round trips of ${ROUND_TRIP_BOUNDS_MS.min}ms to ${ROUND_TRIP_BOUNDS_MS.max}ms between two regions, as site-a:site-b:30ms,site-a:east-us:8ms`,
     option: 'round-trips',
     label: 'Round trips between regions',
     does: 'Your own figures. They replace the measured ones.',

@@ -1,18 +1,25 @@
 import { expect, it } from 'vitest';
-import { ms, nameOf, YOU } from '../../base/units.ts';
-import { checkConfig, DEFAULT_CONFIG, type Config } from './config.ts';
-import { deployedIn, longerTimeouts } from './deployments.ts';
-import { foresee } from '../metrics/model.ts';
-import { linkDelay, longestDelay, regionLabel, regionOf } from './regions.ts';
+import { ms, formatAddress, USER_CLIENT_ID } from '../../base/units.ts';
+import { parseWorldConfig, DEFAULT_CONFIG, type WorldConfig } from './config.ts';
+import { settingsForRegions, suggestLongerTimeouts } from './deployments.ts';
+import { predictSteadyLoad } from '../metrics/model.ts';
+import { linkDelay, maxLinkDelay, regionLabel, regionOf } from './regions.ts';
 import { makeWorld } from './world.ts';
 
-const THREE: Config = { ...DEFAULT_CONFIG, ...deployedIn('west-us,east-us,west-europe'), nodes: 3, clients: 3, jitterMicros: 0 };
+const THREE_REGIONS: WorldConfig = {
+  ...DEFAULT_CONFIG,
+  ...settingsForRegions('west-us,east-us,west-europe'),
+  nodes: 3,
+  clients: 3,
+  jitterMicros: 0,
+};
 
 it('a message takes half of the round trip between its regions, also after a node has moved', () => {
-  const world = makeWorld({ config: { ...THREE, ...longerTimeouts(THREE) } });
+  const world = makeWorld({ config: { ...THREE_REGIONS, ...suggestLongerTimeouts(THREE_REGIONS) } });
   const delaysUntil = (until: number): Record<string, number> => {
     const delays: Record<string, number> = {};
-    while (world.now < until) for (const f of world.step()!.sent) delays[`${nameOf(f.from)} ${nameOf(f.to)}`] = f.arrivesAt - f.sentAt;
+    while (world.now < until)
+      for (const f of world.step()!.sent) delays[`${formatAddress(f.from)} ${formatAddress(f.to)}`] = f.arrivesAt - f.sentAt;
     return delays;
   };
   world.apply({ kind: 'campaign', node: 1 }, 0);
@@ -22,16 +29,18 @@ it('a message takes half of the round trip between its regions, also after a nod
 });
 
 it("repeats short region lists and places the user's client with the first client", () => {
-  const config = { ...THREE, clientRegions: 'site-a,japan-east' };
-  const labels = [4, YOU, YOU + 1, YOU + 2, YOU + 3].map((address) => regionLabel(regionOf(config, address)));
+  const config = { ...THREE_REGIONS, clientRegions: 'site-a,japan-east' };
+  const labels = [4, USER_CLIENT_ID, USER_CLIENT_ID + 1, USER_CLIENT_ID + 2, USER_CLIENT_ID + 3].map((address) =>
+    regionLabel(regionOf(config, address)),
+  );
   expect(labels).toEqual(['West US', 'Site A', 'Site A', 'Japan East', 'Site A']);
 });
 
 it('custom round trips override measured ones, and an unknown pair uses the default delay', () => {
-  const config = { ...THREE, regions: 'west-us,east-us,site-a', roundTrips: 'east-us:west-us:10ms,site-a:west-us:300.5ms' };
+  const config = { ...THREE_REGIONS, regions: 'west-us,east-us,site-a', roundTrips: 'east-us:west-us:10ms,site-a:west-us:300.5ms' };
   expect([linkDelay(config, 1, 2), linkDelay(config, 1, 3), linkDelay(config, 2, 3)]).toEqual([5_000, 150_250, 500]);
-  expect(longestDelay(config)).toBe(150_250);
-  expect(longestDelay({ delayMicros: 7 })).toBe(7);
+  expect(maxLinkDelay(config)).toBe(150_250);
+  expect(maxLinkDelay({ delayMicros: 7 })).toBe(7);
 });
 
 it.each([
@@ -45,17 +54,17 @@ it.each([
   { roundTrips: 'site-a:site-b:5' },
   { roundTrips: Array(500).fill('site-a:site-b:5ms').join() },
 ])('rejects invalid region settings %#', (config) => {
-  expect(checkConfig(config)).toMatchObject({ ok: false, error: expect.stringContaining('expected') as string });
+  expect(parseWorldConfig(config)).toMatchObject({ ok: false, error: expect.stringContaining('expected') as string });
 });
 
 it('raises timeouts only if they are too short, and keeps them in range', () => {
-  expect(longerTimeouts(DEFAULT_CONFIG)).toEqual({});
-  const far = { ...THREE, roundTrips: 'west-us:east-us:10000ms' };
-  const fitted = { ...far, ...longerTimeouts(far) };
-  expect(checkConfig(fitted).ok).toBe(true);
-  expect(longerTimeouts(fitted)).toEqual({});
+  expect(suggestLongerTimeouts(DEFAULT_CONFIG)).toEqual({});
+  const far = { ...THREE_REGIONS, roundTrips: 'west-us:east-us:10000ms' };
+  const fitted = { ...far, ...suggestLongerTimeouts(far) };
+  expect(parseWorldConfig(fitted).ok).toBe(true);
+  expect(suggestLongerTimeouts(fitted)).toEqual({});
 });
 
 it('the performance model makes no prediction when regions are set', () => {
-  expect(foresee(THREE)).toEqual({ phase1: null, phase2: null, perSecond: null, latencyMicros: null });
+  expect(predictSteadyLoad(THREE_REGIONS)).toEqual({ phase1: null, phase2: null, perSecond: null, latencyMicros: null });
 });

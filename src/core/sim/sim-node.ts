@@ -1,11 +1,11 @@
 import type { EventNumber, Micros, NodeId } from '../../base/units.ts';
-import { drawClock, type Clock } from './clock.ts';
-import { initialMembers, type Config } from './config.ts';
-import { cloneDisk, cutTornTail, damageOf, makeDisk, recordsOf, recoveryMicros, type Disk } from './disk.ts';
+import { makeRandomClock, type NodeClock } from './clock.ts';
+import { initialMembers, type WorldConfig } from './config.ts';
+import { cloneDisk, removeTornTail, describeDiskDamage, makeDisk, diskRecords, recoveryMicros, type SimDisk } from './disk.ts';
 import type { DiskRow, RunHeader } from './inputs.ts';
-import type { Scheduled } from './agenda.ts';
+import type { ScheduledEvent } from './agenda.ts';
 import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
-import { drive } from './node-host.ts';
+import { driveNode } from './node-host.ts';
 import type { AnyProtocol, Protocol, NodeSettings } from './protocol.ts';
 import type { AnyWorld } from './world.ts';
 
@@ -25,27 +25,27 @@ export interface SimNode<P extends AnyProtocol = MultiPaxos> {
   /** A `damaged` node is running but does not participate, because its disk is corrupt (D7, D8) or full. */
   status: 'up' | 'crashed' | 'paused' | 'damaged';
   node: P['node'];
-  disk: Disk<P>;
+  disk: SimDisk<P>;
   readonly timers: Map<P['timer'], SimTimer>;
   /** Events that arrived while the node was paused. */
-  deferred: Scheduled<P>[];
+  deferred: ScheduledEvent<P>[];
   syncTag: number;
   groupTag: number;
   /** Time at which log replay ends. Until then the node neither receives messages nor acts. */
   readyAt: Micros;
   /** Time until which the CPU is busy. Events that arrive earlier wait in `inbox`. */
   busyUntil: Micros;
-  inbox: Scheduled<P>[];
+  inbox: ScheduledEvent<P>[];
   wakeTag: number;
   /** The node's local clock: initial offset and drift rate. */
-  readonly clock: Clock;
+  readonly clock: NodeClock;
 }
 
 /** Creates a node with an empty disk, or with `rows` to recover from. */
 export function makeSimNode<P extends AnyProtocol>(
   rules: Protocol<P>,
   id: NodeId,
-  config: Config,
+  config: WorldConfig,
   settings: NodeSettings,
   rows: readonly DiskRow<P>[] | undefined,
 ): SimNode<P> {
@@ -64,7 +64,7 @@ export function makeSimNode<P extends AnyProtocol>(
     busyUntil: 0,
     inbox: [],
     wakeTag: -1,
-    clock: drawClock(config, id),
+    clock: makeRandomClock(config, id),
   };
 }
 
@@ -79,19 +79,25 @@ export function cloneSimNode<P extends AnyProtocol>(rules: Protocol<P>, n: SimNo
  * passed.
  */
 export function bootNode(world: AnyWorld, n: SimNode<AnyProtocol>, isNew = false): void {
-  const lsns = cutTornTail(n.disk);
+  const lsns = removeTornTail(n.disk);
   if (lsns.length > 0) world.note({ kind: 'cut-tail', node: n.id, lsns });
-  const damage = damageOf(n.disk);
-  n.node = world.rules.recover(n.id, settingsOf(world), recordsOf(n.disk), damage);
+  const damage = describeDiskDamage(n.disk);
+  n.node = world.rules.recover(n.id, nodeSettingsOf(world), diskRecords(n.disk), damage);
   n.status = n.node.damage === null ? 'up' : 'damaged';
   n.disk.lost = 0;
   n.readyAt = world.now + (isNew ? 0 : recoveryMicros(world.rules, n.disk, world.config));
   n.busyUntil = n.readyAt;
-  drive(world, n, { kind: 'start', isNew });
+  driveNode(world, n, { kind: 'start', isNew });
 }
 
 /** Derives the node settings from the configuration. Membership and lease settings keep their initial values. */
-export function settingsOf({ config, header }: { readonly config: Config; readonly header: RunHeader<AnyProtocol> }): NodeSettings {
+export function nodeSettingsOf({
+  config,
+  header,
+}: {
+  readonly config: WorldConfig;
+  readonly header: RunHeader<AnyProtocol>;
+}): NodeSettings {
   const { nodes, alpha, window, leaseMicros, followerLeaseMicros, driftPpm } = header.config;
   return {
     ...config,
@@ -104,4 +110,4 @@ export function settingsOf({ config, header }: { readonly config: Config; readon
   };
 }
 
-export type AnyNode = SimNode<AnyProtocol>;
+export type AnySimNode = SimNode<AnyProtocol>;

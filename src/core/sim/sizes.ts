@@ -1,17 +1,17 @@
 // Approximate sizes of messages and disk records, and transfer times. Shared by the network, disks, recovery and the performance model.
 import type { Entry, Operation } from '../../protocols/common/entry.ts';
-import type { Message, Reply, Request } from '../../protocols/paxos/algorithm/messages.ts';
+import type { Message, ClientReply, ClientRequest } from '../../protocols/paxos/algorithm/messages.ts';
 import type { DiskRecord } from '../../protocols/paxos/algorithm/records.ts';
 
 /** Fixed overhead of a message or record: type, ballot, slot, commit index and checksum. */
-export const FRAME_BYTES = 64;
+export const ENVELOPE_BYTES = 64;
 /** Size of a command with a short key and value, or of any other entry. */
 const ENTRY_BYTES = 64;
 /** Text up to this length is already included in the fixed sizes. */
 const SHORT_TEXT = 16;
 
-const longText = (length: number): number => Math.max(0, length - SHORT_TEXT);
-const textBytes = (o: Operation): number => longText(o.key.length + ('value' in o ? o.value.length : 0));
+const excessLength = (length: number): number => Math.max(0, length - SHORT_TEXT);
+const textBytes = (o: Operation): number => excessLength(o.key.length + ('value' in o ? o.value.length : 0));
 
 export function entryBytes(e: Entry): number {
   if (e.type !== 'commands') return ENTRY_BYTES;
@@ -21,35 +21,35 @@ export function entryBytes(e: Entry): number {
 }
 
 /** Size of a client request or reply. The same for all protocols. */
-export const clientMessageBytes = (m: Request | Reply): number =>
-  FRAME_BYTES + (m.type === 'Request' ? textBytes(m.operation) : longText(m.result.value?.length ?? 0));
+export const clientMessageBytes = (m: ClientRequest | ClientReply): number =>
+  ENVELOPE_BYTES + (m.type === 'Request' ? textBytes(m.operation) : excessLength(m.result.value?.length ?? 0));
 
 export function messageBytes(m: Message): number {
   switch (m.type) {
     case 'InstallCheckpoint':
-      return FRAME_BYTES + m.checkpoint.bytes;
+      return ENVELOPE_BYTES + m.checkpoint.bytes;
     case 'Promise':
-      return m.votes.reduce((sum, v) => sum + entryBytes(v.entry), FRAME_BYTES);
+      return m.votes.reduce((sum, v) => sum + entryBytes(v.entry), ENVELOPE_BYTES);
     case 'CatchUpReply':
-      return m.entries.reduce((sum, e) => sum + entryBytes(e), FRAME_BYTES);
+      return m.entries.reduce((sum, e) => sum + entryBytes(e), ENVELOPE_BYTES);
     case 'Accept':
-      return FRAME_BYTES + entryBytes(m.entry);
+      return ENVELOPE_BYTES + entryBytes(m.entry);
     case 'Request':
     case 'Reply':
       return clientMessageBytes(m);
     default:
-      return FRAME_BYTES;
+      return ENVELOPE_BYTES;
   }
 }
 
 export function recordBytes(r: DiskRecord): number {
-  if (r.type === 'checkpoint') return FRAME_BYTES + r.checkpoint.bytes;
-  return r.type === 'vote' || r.type === 'learned' ? FRAME_BYTES + entryBytes(r.entry) : FRAME_BYTES;
+  if (r.type === 'checkpoint') return ENVELOPE_BYTES + r.checkpoint.bytes;
+  return r.type === 'vote' || r.type === 'learned' ? ENVELOPE_BYTES + entryBytes(r.entry) : ENVELOPE_BYTES;
 }
 
 /** Size of an Accept or vote record that carries `commands` short commands. With 0, the size of a message without an entry. */
-export const voteBytes = (commands: number): number => FRAME_BYTES + commands * ENTRY_BYTES;
+export const voteBytes = (commands: number): number => ENVELOPE_BYTES + commands * ENTRY_BYTES;
 
 /** Time to transfer `bytes`, in microseconds. Not rounded, so that small transfers add up. A rate of 0 means unlimited. */
-export const timeOfBytes = (bytes: number, kibPerSecond: number): number =>
+export const transferMicros = (bytes: number, kibPerSecond: number): number =>
   kibPerSecond === 0 ? 0 : (bytes * 1_000_000) / (kibPerSecond * 1024);

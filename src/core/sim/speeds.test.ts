@@ -1,13 +1,13 @@
 // Size-dependent delays: log replay on restart, disk syncs, and the sender's network card.
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../base/units.ts';
-import { DEFAULT_CONFIG, type Config } from './config.ts';
+import { DEFAULT_CONFIG, type WorldConfig } from './config.ts';
 import { recoveryMicros } from './disk.ts';
 import type { EventRecord } from './events.ts';
-import type { Input } from './inputs.ts';
+import type { WorldInput } from './inputs.ts';
 import { makeWorld, type World } from './world.ts';
 
-const QUIET: Config = {
+const QUIET: WorldConfig = {
   ...DEFAULT_CONFIG,
   nodes: 3,
   clients: 4,
@@ -17,14 +17,14 @@ const QUIET: Config = {
   checkpointEvery: 0,
 };
 
-const world = (change: Partial<Config>): World => makeWorld({ config: { ...QUIET, ...change } });
+const world = (change: Partial<WorldConfig>): World => makeWorld({ config: { ...QUIET, ...change } });
 
-function until(w: World, at: number, see: (r: EventRecord) => void = () => undefined): void {
-  while ((w.nextAt() ?? Infinity) <= at) see(w.step()!);
+function until(w: World, at: number, onRecord: (r: EventRecord) => void = () => undefined): void {
+  while ((w.nextAt() ?? Infinity) <= at) onRecord(w.step()!);
 }
 
 const follower = (w: World): NodeId => w.nodes.find((n) => n.node.role !== 'leader')!.id;
-const act = (w: World, input: Input): EventRecord => w.apply(input, w.now);
+const applyInput = (w: World, input: WorldInput): EventRecord => w.apply(input, w.now);
 
 describe('a restart', () => {
   it('takes time proportional to the disk contents, so checkpoints speed it up', () => {
@@ -32,9 +32,9 @@ describe('a restart', () => {
       const w = world({ checkpointEvery, replayMicros: 100, diskKibPerSecond: 1_000 });
       until(w, 4_000_000);
       const node = follower(w);
-      act(w, { kind: 'crash', node });
+      applyInput(w, { kind: 'crash', node });
       const { disk } = w.node(node);
-      act(w, { kind: 'restart', node });
+      applyInput(w, { kind: 'restart', node });
       const span = w.node(node).readyAt - w.now;
       expect(span).toBe(recoveryMicros(w.rules, disk, w.config));
       expect(span).toBeGreaterThan(disk.rows.length * 100);
@@ -47,8 +47,8 @@ describe('a restart', () => {
     const w = world({ replayMicros: 2_000 });
     until(w, 2_000_000);
     const node = follower(w);
-    act(w, { kind: 'crash', node });
-    const restart = act(w, { kind: 'restart', node });
+    applyInput(w, { kind: 'crash', node });
+    const restart = applyInput(w, { kind: 'restart', node });
     const { readyAt } = w.node(node);
     expect(readyAt - w.now).toBeGreaterThan(w.config.electionTimeoutMicros);
     expect(restart.notes.some((n) => n.kind === 'recover')).toBe(true);
@@ -66,7 +66,7 @@ describe('a restart', () => {
 
   it('takes no time for a new node', () => {
     const w = world({ replayMicros: 2_000 });
-    act(w, { kind: 'add-node' });
+    applyInput(w, { kind: 'add-node' });
     expect(w.node(4).readyAt).toBe(w.now);
   });
 });
@@ -79,8 +79,11 @@ describe('a sync', () => {
       for (const n of r.worldNotes) {
         if (n.kind !== 'sync-begins') continue;
         const { disk } = w.node(n.node);
-        const has = Array.from({ length: disk.sync!.covers - disk.durable }, (_, i) => disk.rows.get(disk.durable + i)!.record.type);
-        const kind = has.includes('checkpoint') ? 'checkpoint' : 'vote';
+        const recordTypes = Array.from(
+          { length: disk.sync!.covers - disk.durable },
+          (_, i) => disk.rows.get(disk.durable + i)!.record.type,
+        );
+        const kind = recordTypes.includes('checkpoint') ? 'checkpoint' : 'vote';
         spans[kind] = Math.max(spans[kind], n.dueAt - r.at);
       }
     });
@@ -91,7 +94,7 @@ describe('a sync', () => {
 });
 
 describe('a network card', () => {
-  const perSecond = (change: Partial<Config>): number => {
+  const perSecond = (change: Partial<WorldConfig>): number => {
     const w = world({ clients: 16, ...change });
     let answered = 0;
     until(w, 1_000_000);

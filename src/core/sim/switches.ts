@@ -1,12 +1,12 @@
 // Rule switches of all protocols. Each switch disables one protocol rule.
-import { SWITCHES, type SwitchName } from '../../protocols/paxos/algorithm/switches.ts';
-import { RAFT_SWITCHES, type RaftSwitch } from '../../protocols/raft/algorithm/settings.ts';
+import { PAXOS_SWITCHES, type PaxosSwitchName } from '../../protocols/paxos/algorithm/switches.ts';
+import { RAFT_SWITCHES, type RaftSwitchName } from '../../protocols/raft/algorithm/settings.ts';
 import type { ProtocolName } from './config.ts';
 
-export type AnySwitch = SwitchName | RaftSwitch;
+export type AnySwitch = PaxosSwitchName | RaftSwitchName;
 
 const TABLES: Readonly<Record<ProtocolName, Readonly<Partial<Record<AnySwitch, string>>>>> = {
-  'multi-paxos': SWITCHES,
+  'multi-paxos': PAXOS_SWITCHES,
   raft: RAFT_SWITCHES,
 };
 

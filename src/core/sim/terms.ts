@@ -2,12 +2,12 @@
 import type { ProtocolName } from './config.ts';
 
 /** Translates a string, or the literal parts of a tagged template. Interpolated values, such as user data, are not translated. */
-export type Terms = (text: string | TemplateStringsArray, ...values: readonly (string | number)[]) => string;
+export type TermTranslator = (text: string | TemplateStringsArray, ...values: readonly (string | number)[]) => string;
 
 export const PROTOCOL_TITLES: Readonly<Record<ProtocolName, string>> = { 'multi-paxos': 'Multi-Paxos', raft: 'Raft' };
 
 /** Keys are lowercase, and longer phrases must precede their parts. A phrase that maps to itself is protected from translation. */
-const RAFT_WORDS: Readonly<Record<string, string>> = {
+const RAFT_TRANSLATIONS: Readonly<Record<string, string>> = {
   'a prepare, a leader, the first accept': 'an election starts, or is won',
   'what it had promised and voted is': 'its term, its vote and its log are',
   'and must take over what they report': 'and gets them only if its log is not behind',
@@ -62,20 +62,23 @@ const RAFT_WORDS: Readonly<Record<string, string>> = {
 };
 
 function translator(words: Readonly<Record<string, string>>): (text: string) => string {
-  const any = new RegExp(`\\b(?:${Object.keys(words).join('|')})\\b`, 'gi');
+  const pattern = new RegExp(`\\b(?:${Object.keys(words).join('|')})\\b`, 'gi');
   return (text) =>
-    text.replace(any, (found) => {
+    text.replace(pattern, (found) => {
       const other = words[found.toLowerCase()]!;
       return /^[A-Z]/.test(found) ? other[0]!.toUpperCase() + other.slice(1) : other;
     });
 }
 
 const makeTerms =
-  (translate: (text: string) => string): Terms =>
+  (translate: (text: string) => string): TermTranslator =>
   (text, ...values) =>
     typeof text === 'string' ? translate(text) : text.map((part, i) => `${translate(part)}${values[i] ?? ''}`).join('');
 
-const TERMS: Readonly<Record<ProtocolName, Terms>> = { 'multi-paxos': makeTerms((text) => text), raft: makeTerms(translator(RAFT_WORDS)) };
+const TERMS: Readonly<Record<ProtocolName, TermTranslator>> = {
+  'multi-paxos': makeTerms((text) => text),
+  raft: makeTerms(translator(RAFT_TRANSLATIONS)),
+};
 
 /** Returns the translator for a configuration or frame part. Data from engine 3 has no protocol and uses Multi-Paxos. */
-export const termsOf = (of?: { readonly protocol?: ProtocolName }): Terms => TERMS[of?.protocol ?? 'multi-paxos'];
+export const termTranslatorFor = (of?: { readonly protocol?: ProtocolName }): TermTranslator => TERMS[of?.protocol ?? 'multi-paxos'];

@@ -2,24 +2,24 @@
 import { describe, expect, it } from 'vitest';
 import { ms, type NodeId } from '../../base/units.ts';
 import type { MessageType } from '../../protocols/paxos/algorithm/messages.ts';
-import { Checks } from '../../protocols/paxos/checks/checks.ts';
-import { DEFAULT_CONFIG, type Config } from './config.ts';
+import { PaxosChecks } from '../../protocols/paxos/checks/checks.ts';
+import { DEFAULT_CONFIG, type WorldConfig } from './config.ts';
 import type { EventRecord } from './events.ts';
-import type { Input } from './inputs.ts';
-import { quorumIn, unsafeQuorums } from './quorums.ts';
+import type { WorldInput } from './inputs.ts';
+import { configuredQuorumSize, describeUnsafeQuorums } from './quorums.ts';
 import { makeWorld, type World } from './world.ts';
 
 class Cluster {
   readonly world: World;
-  private readonly checks: Checks;
+  private readonly checks: PaxosChecks;
 
-  constructor(config: Partial<Config>) {
+  constructor(config: Partial<WorldConfig>) {
     this.world = makeWorld({ config: { ...DEFAULT_CONFIG, ...config } });
-    this.checks = new Checks(this.world);
+    this.checks = new PaxosChecks(this.world);
   }
 
   /** Applies the inputs and runs for `millis`. Throws on an invariant violation. */
-  run(millis: number, ...inputs: Input[]): EventRecord[] {
+  run(millis: number, ...inputs: WorldInput[]): EventRecord[] {
     const records = inputs.map((input) => this.checked(this.world.apply(input, this.world.now)));
     const end = this.world.now + ms(millis);
     while ((this.world.nextAt() ?? Infinity) <= end) records.push(this.checked(this.world.step()!));
@@ -33,19 +33,19 @@ class Cluster {
   }
 }
 
-function ledByN1(config: Partial<Config>): Cluster {
+function ledByN1(config: Partial<WorldConfig>): Cluster {
   const cluster = new Cluster(config);
   cluster.run(500, { kind: 'campaign', node: 1 });
   return cluster;
 }
 
-const crash = (node: NodeId): Input => ({ kind: 'crash', node });
-const restart = (node: NodeId): Input => ({ kind: 'restart', node });
-const cut = (a: NodeId, b: NodeId): Input[] => [
+const crash = (node: NodeId): WorldInput => ({ kind: 'crash', node });
+const restart = (node: NodeId): WorldInput => ({ kind: 'restart', node });
+const cut = (a: NodeId, b: NodeId): WorldInput[] => [
   { kind: 'cut', from: a, to: b },
   { kind: 'cut', from: b, to: a },
 ];
-const apart = (...nodes: NodeId[]): Input[] => nodes.flatMap((a) => nodes.flatMap((b) => (a < b ? cut(a, b) : [])));
+const disconnectAll = (...nodes: NodeId[]): WorldInput[] => nodes.flatMap((a) => nodes.flatMap((b) => (a < b ? cut(a, b) : [])));
 const elected = (records: EventRecord[]): NodeId[] => records.filter((r) => r.notes.some((n) => n.kind === 'lead')).map((r) => r.actor);
 const answers = (records: EventRecord[]): number => records.filter((r) => r.worldNotes.some((n) => n.kind === 'answered')).length;
 const sent = (records: EventRecord[], type: MessageType): EventRecord['sent'] =>
@@ -58,20 +58,20 @@ describe('ballot leader election, without pre-vote and check-quorum', () => {
     return cluster;
   }
 
-  function expectRecovery(cluster: Cluster, faults: Input[], leader: NodeId): void {
+  function expectRecovery(cluster: Cluster, faults: WorldInput[], leader: NodeId): void {
     expect(elected(cluster.run(850, ...faults))).toEqual([leader]); // Four election rounds plus Phase 1.
     const later = cluster.run(3_000);
     expect(elected(later)).toEqual([]);
     expect(answers(later)).toBeGreaterThan(50);
   }
 
-  it('[E7] quorum loss: the only node that reaches a quorum takes over', () => expectRecovery(settled(5), apart(2, 3, 4, 5), 1));
+  it('[E7] quorum loss: the only node that reaches a quorum takes over', () => expectRecovery(settled(5), disconnectAll(2, 3, 4, 5), 1));
 
   it('[E8] constrained election: the connected node takes over although its log is behind', () => {
     const cluster = settled(5);
     cluster.run(140, ...cut(5, 1));
     expect(cluster.world.node(1).node.log.last()).toBeLessThan(cluster.world.node(2).node.log.last());
-    expectRecovery(cluster, [{ kind: 'isolate', node: 5 }, ...apart(2, 3, 4)], 1);
+    expectRecovery(cluster, [{ kind: 'isolate', node: 5 }, ...disconnectAll(2, 3, 4)], 1);
   });
 
   it('[E8] chained: the leader changes once', () => expectRecovery(settled(3), cut(1, 3), 1));
@@ -92,7 +92,7 @@ describe('leadership transfer', () => {
 
   it('[H3] the preferred leader takes over only when it can reach a quorum', () => {
     const cluster = ledByN1({});
-    expect(elected(cluster.run(1_500, ...apart(2, 3, 4, 5), { kind: 'set', field: 'preferredLeader', value: 5 }))).toEqual([]);
+    expect(elected(cluster.run(1_500, ...disconnectAll(2, 3, 4, 5), { kind: 'set', field: 'preferredLeader', value: 5 }))).toEqual([]);
     expect(elected(cluster.run(500, { kind: 'heal' }))).toEqual([5]);
   });
 });
@@ -110,8 +110,8 @@ describe('flexible quorums', () => {
 
   it('[F1] non-intersecting quorums are reported as unsafe, and a check detects the resulting violation', () => {
     const cluster = ledByN1({ quorum2: 2 });
-    expect(unsafeQuorums(cluster.world.config)).toContain('3 (Phase 1) and 2 (Phase 2) among 5');
-    expect(unsafeQuorums({ ...cluster.world.config, quorum1: 4 })).toBeNull();
+    expect(describeUnsafeQuorums(cluster.world.config)).toContain('3 (Phase 1) and 2 (Phase 2) among 5');
+    expect(describeUnsafeQuorums({ ...cluster.world.config, quorum1: 4 })).toBeNull();
     cluster.run(1_000, {
       kind: 'partition',
       groups: [
@@ -128,23 +128,23 @@ describe('flexible quorums', () => {
     expect(answers(cluster.run(300, crash(2)))).toBeGreaterThan(5);
     cluster.run(100, crash(3));
     expect(answers(cluster.run(300))).toBe(0);
-    expect(quorumIn({ ...cluster.world.config, protocol: 'raft' }, 'phase2')).toBe(2);
+    expect(configuredQuorumSize({ ...cluster.world.config, protocol: 'raft' }, 'phase2')).toBe(2);
   });
 });
 
 it('[F4] a thrifty leader sends to the fastest quorum, and to other nodes when a member of it is down', () => {
   const cluster = ledByN1({ thrifty: true, nodeSyncMicros: [null, ms(20), ms(10), null, null] });
-  const asked = (): NodeId[] => {
+  const acceptTargets = (): NodeId[] => {
     const accepts = sent(cluster.run(1_000), 'Accept').filter((f) => 'slot' in f.message && f.message.slot % 32 !== 0);
     return [...new Set(accepts.map((f) => f.to))].sort();
   };
-  expect(asked()).toEqual([4, 5]);
+  expect(acceptTargets()).toEqual([4, 5]);
   expect(cluster.world.node(2).node.appliedIndex).toBeGreaterThan(30);
   expect(sent(cluster.run(2_000), 'InstallCheckpoint')).toEqual([]);
   cluster.run(300, crash(5));
-  expect(asked()).toEqual([3, 4]);
+  expect(acceptTargets()).toEqual([3, 4]);
   cluster.run(1_500, restart(5));
-  expect(asked()).toEqual([4, 5]);
+  expect(acceptTargets()).toEqual([4, 5]);
 });
 
 describe('a witness', () => {
@@ -152,7 +152,7 @@ describe('a witness', () => {
 
   it('[W1] never leads, answers no read, and holds no state', () => {
     const cluster = ledByN1(WITNESS);
-    const read: Input = { kind: 'command', operation: { op: 'get', key: 'x' }, mode: 'stale', to: 3 };
+    const read: WorldInput = { kind: 'command', operation: { op: 'get', key: 'x' }, mode: 'stale', to: 3 };
     const records = cluster.run(1_000, read, { kind: 'campaign', node: 3 }, { kind: 'transfer', to: 3 });
     expect(elected(records)).toEqual([]);
     expect(sent(records, 'Reply').filter((f) => f.from === 3)).toEqual([]);

@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { isClient, YOU } from '../../base/units.ts';
-import { clientOfSession, nthOfSession, printSession, sessionOf, type Entry } from '../../protocols/common/entry.ts';
-import { DEFAULT_CONFIG, type Config } from './config.ts';
+import { isClient, USER_CLIENT_ID } from '../../base/units.ts';
+import { clientOfSession, sessionIndexOf, formatSession, makeSessionId, type Entry } from '../../protocols/common/entry.ts';
+import { DEFAULT_CONFIG, type WorldConfig } from './config.ts';
 import type { EventRecord } from './events.ts';
-import type { DiskRow, Input } from './inputs.ts';
+import type { DiskRow, WorldInput } from './inputs.ts';
 import { makeWorld, type World } from './world.ts';
 
-const world = (change: Partial<Config> = {}): World => makeWorld({ config: { ...DEFAULT_CONFIG, ...change } });
+const world = (change: Partial<WorldConfig> = {}): World => makeWorld({ config: { ...DEFAULT_CONFIG, ...change } });
 
 function run(w: World, events: number): EventRecord[] {
   return Array.from({ length: events }, () => w.step()!);
@@ -22,7 +22,7 @@ function until(w: World, holds: (r: EventRecord) => boolean, bound = 5000): Even
   throw new Error('it did not come to that');
 }
 
-const act = (w: World, input: Input): EventRecord => w.apply(input, w.now);
+const applyInput = (w: World, input: WorldInput): EventRecord => w.apply(input, w.now);
 const leads = (w: World): number => w.nodes.find((n) => n.node.role === 'leader')?.id ?? 0;
 const untilLeader = (w: World): number => {
   until(w, (r) => r.notes.some((n) => n.kind === 'lead'));
@@ -48,7 +48,7 @@ describe('determinism', () => {
         const w = world({ seed, lossPpm: 30_000 });
         run(w, at);
         const copy = w.clone();
-        act(w, { kind: 'crash', node: 1 });
+        applyInput(w, { kind: 'crash', node: 1 });
         run(w, 300);
         run(copy, 500);
         expect(copy.digest()).toBe(straight.digest());
@@ -86,7 +86,7 @@ describe('commands', () => {
   it('are chosen and applied on every node, with equal state digests', () => {
     const w = world({ clients: 3 });
     run(w, 4000);
-    act(w, { kind: 'set', field: 'clients', value: 0 });
+    applyInput(w, { kind: 'set', field: 'clients', value: 0 });
     until(
       w,
       () => w.sessions.every((s) => s.state === 'idle') && w.nodes.every((n) => n.node.appliedIndex === w.nodes[0]!.node.appliedIndex),
@@ -98,7 +98,7 @@ describe('commands', () => {
   it('each user command gets its own session, and several may be outstanding', () => {
     const w = world({ clients: 0 });
     untilLeader(w);
-    for (const value of ['1', '2', '3']) act(w, { kind: 'command', operation: { op: 'put', key: 'x', value } });
+    for (const value of ['1', '2', '3']) applyInput(w, { kind: 'command', operation: { op: 'put', key: 'x', value } });
     until(w, () => w.sessions.filter((s) => s.acknowledged === 1).length === 3);
     expect(w.nodes[leads(w) - 1]!.node.machine.get('x')!.version).toBe(3);
   });
@@ -110,7 +110,7 @@ describe('clients', () => {
     const old = untilLeader(w);
     until(w, () => w.sessions[0]!.acknowledged === 2);
     const others = w.nodes.map((n) => n.id).filter((n) => n !== old);
-    act(w, { kind: 'partition', groups: [[old, others[0]!], others.slice(1)] });
+    applyInput(w, { kind: 'partition', groups: [[old, others[0]!], others.slice(1)] });
     until(w, () => w.sessions[0]!.acknowledged === 6);
     expect(w.node(old).node.role).toBe('leader');
   });
@@ -134,10 +134,10 @@ describe('disks', () => {
       until(w, () => w.node(leader).disk.rows.length >= w.node(leader).disk.durable + 3);
       const { durable } = w.node(leader).disk;
       const synced = w.node(leader).disk.rows.get(durable - 1)!;
-      act(w, { kind: 'crash', node: leader });
+      applyInput(w, { kind: 'crash', node: leader });
       expect(w.node(leader).disk.rows.get(durable - 1)).toBe(synced);
       const flawed = w.node(leader).disk.rows.get(w.node(leader).disk.rows.length - 1)!.flaw === 'torn';
-      const back = act(w, { kind: 'restart', node: leader });
+      const back = applyInput(w, { kind: 'restart', node: leader });
       expect(back.worldNotes.some((n) => n.kind === 'cut-tail')).toBe(flawed);
       if (flawed) torn++;
       expect(w.node(leader).status).toBe('up');
@@ -158,16 +158,16 @@ describe('disks', () => {
   });
 
   it('a node with a lost or damaged disk does not participate', () => {
-    for (const harm of [
+    for (const diskFault of [
       { kind: 'lose-disk', node: 3 },
       { kind: 'damage', node: 3, lsn: 2 },
     ] as const) {
       const w = world();
       until(w, (r) => r.actor === 3 && r.written.length > 0);
       run(w, 300);
-      act(w, { kind: 'crash', node: 3 });
-      act(w, harm);
-      act(w, { kind: 'restart', node: 3 });
+      applyInput(w, { kind: 'crash', node: 3 });
+      applyInput(w, diskFault);
+      applyInput(w, { kind: 'restart', node: 3 });
       expect(w.node(3).status).toBe('damaged');
       expect(run(w, 1500).filter((r) => r.actor === 3 && r.sent.length > 0)).toEqual([]);
     }
@@ -186,26 +186,26 @@ describe('disks', () => {
 
   it('[S1] session IDs of different clients never collide, regardless of the number of earlier runs', () => {
     const seen = new Set<number>();
-    for (const client of [YOU, YOU + 1, YOU + 2, YOU + 32])
+    for (const client of [USER_CLIENT_ID, USER_CLIENT_ID + 1, USER_CLIENT_ID + 2, USER_CLIENT_ID + 32])
       for (const nth of [0, 1, 63, 999, 1000, 1001, 1999, 2000, 999_999, 1_000_000]) {
-        const session = sessionOf(client, nth);
-        expect([clientOfSession(session), nthOfSession(session)]).toEqual([client, nth]);
+        const session = makeSessionId(client, nth);
+        expect([clientOfSession(session), sessionIndexOf(session)]).toEqual([client, nth]);
         seen.add(session);
       }
     expect(seen.size).toBe(4 * 10);
-    expect(printSession(sessionOf(YOU + 1, 1500))).toBe('c1/1501');
-    expect(() => sessionOf(1000, 0)).toThrow('a session has a number of its own');
+    expect(formatSession(makeSessionId(USER_CLIENT_ID + 1, 1500))).toBe('c1/1501');
+    expect(() => makeSessionId(1000, 0)).toThrow('a session has a number of its own');
 
     // The disk holds c1's 1,700th session, so each client must continue with its own 1,701st session.
     const entry: Entry = {
       type: 'commands',
-      commands: [{ session: sessionOf(YOU + 1, 1699), sequence: 1, operation: { op: 'get', key: 'x' } }],
+      commands: [{ session: makeSessionId(USER_CLIENT_ID + 1, 1699), sequence: 1, operation: { op: 'get', key: 'x' } }],
     };
     const vote: DiskRow = { lsn: 2, record: { type: 'vote', ballot: { round: 1, node: 1 }, slot: 1, entry, commitIndex: 0 } };
     const disks = [1, 2, 3].map((node): DiskRow[] => [{ lsn: 1, record: { type: 'identity', node, incarnation: 1 } }, vote]);
     const world = makeWorld({ config: { ...DEFAULT_CONFIG, nodes: 3, clients: 3 }, disks });
-    expect(world.sessions.map((s) => [s.client, nthOfSession(s.id), clientOfSession(s.id)])).toEqual(
-      [1, 2, 3].map((c) => [YOU + c, 1700, YOU + c]),
+    expect(world.sessions.map((s) => [s.client, sessionIndexOf(s.id), clientOfSession(s.id)])).toEqual(
+      [1, 2, 3].map((c) => [USER_CLIENT_ID + c, 1700, USER_CLIENT_ID + c]),
     );
   });
 
@@ -213,7 +213,7 @@ describe('disks', () => {
     const w = world({ clients: 4 });
     run(w, 3000);
     const durable = w.nodes.map((n) => n.disk.durable);
-    const r = act(w, { kind: 'power-failure' });
+    const r = applyInput(w, { kind: 'power-failure' });
     expect(w.flights().filter((f) => !isClient(f.from))).toEqual([]);
     expect(w.nodes.map((n) => n.disk.rows.length)).toEqual(durable);
     expect(r.noteActors).toHaveLength(r.notes.length);
@@ -228,14 +228,14 @@ describe('network', () => {
     const w = world();
     const leader = untilLeader(w);
     const other = (leader % 5) + 1;
-    act(w, { kind: 'cut', from: leader, to: other });
+    applyInput(w, { kind: 'cut', from: leader, to: other });
     const events = run(w, 1500);
     const cut = events.filter((r) => r.happening.kind === 'lose' && r.happening.why === 'cut');
     expect(cut.length).toBeGreaterThan(0);
     expect(cut.every((r) => r.happening.kind === 'lose' && r.happening.flight.from === leader && r.happening.flight.to === other)).toBe(
       true,
     );
-    act(w, { kind: 'heal' });
+    applyInput(w, { kind: 'heal' });
     expect(w.network.cuts()).toEqual([]);
   });
 
@@ -243,37 +243,37 @@ describe('network', () => {
     const w = world();
     until(w, () => w.flights().length >= 4);
     const [a, b, c] = w.flights();
-    act(w, { kind: 'drop', flight: a!.id });
-    act(w, { kind: 'delay', flight: b!.id, byMicros: 5_000 });
-    act(w, { kind: 'duplicate', flight: c!.id });
+    applyInput(w, { kind: 'drop', flight: a!.id });
+    applyInput(w, { kind: 'delay', flight: b!.id, byMicros: 5_000 });
+    applyInput(w, { kind: 'duplicate', flight: c!.id });
     const after = w.flights();
     expect(after.some((f) => f.id === a!.id)).toBe(false);
     expect(after.find((f) => f.id === b!.id)!.arrivesAt).toBe(b!.arrivesAt + 5_000);
     expect(after.filter((f) => f.id === c!.id || f.copyOf === c!.id)).toHaveLength(2);
-    expect(act(w, { kind: 'drop', flight: a!.id }).worldNotes[0]).toMatchObject({ kind: 'refused' });
+    expect(applyInput(w, { kind: 'drop', flight: a!.id }).worldNotes[0]).toMatchObject({ kind: 'refused' });
   });
 
   it('a held message waits until it is delivered, and is then the next event', () => {
     const w = world();
     until(w, () => w.flights().length >= 4);
     const [held, other] = w.flights();
-    act(w, { kind: 'hold', flight: held!.id });
+    applyInput(w, { kind: 'hold', flight: held!.id });
     until(w, () => w.now > held!.endsAt + 100_000);
     expect(w.flights().find((f) => f.id === held!.id)).toMatchObject({ waits: true });
     expect(w.clone().flights()).toEqual(w.flights());
     expect(w.flights().some((f) => f.id === other!.id)).toBe(false);
-    act(w, { kind: 'deliver', flight: held!.id });
+    applyInput(w, { kind: 'deliver', flight: held!.id });
     const { happening, at } = w.step()!;
     expect(happening).toMatchObject({ kind: 'deliver', flight: { id: held!.id, arrivesAt: at } });
   });
 
   it('manual delivery holds all messages between nodes, and releases them when turned off', () => {
     const w = world({ byHand: true });
-    const heard = run(w, 150).flatMap((r) => (r.happening.kind === 'deliver' ? [r.happening.flight] : []));
-    expect(heard.filter((f) => f.from !== f.to && !isClient(f.from) && !isClient(f.to))).toEqual([]);
+    const delivered = run(w, 150).flatMap((r) => (r.happening.kind === 'deliver' ? [r.happening.flight] : []));
+    expect(delivered.filter((f) => f.from !== f.to && !isClient(f.from) && !isClient(f.to))).toEqual([]);
     const waiting = w.flights().filter((f) => f.waits === true);
     expect(waiting.length).toBeGreaterThan(3);
-    act(w, { kind: 'set', field: 'byHand', value: false });
+    applyInput(w, { kind: 'set', field: 'byHand', value: false });
     const arrived = new Set(run(w, 300).flatMap((r) => (r.happening.kind === 'deliver' ? [r.happening.flight.id] : [])));
     expect(waiting.every((f) => arrived.has(f.id))).toBe(true);
   });
@@ -281,25 +281,25 @@ describe('network', () => {
   it('delaying a message that waited at a paused node counts from the current time', () => {
     const w = world({ clients: 3, thinkMicros: 0 });
     const leader = untilLeader(w);
-    act(w, { kind: 'pause', node: leader });
+    applyInput(w, { kind: 'pause', node: leader });
     const waiting = until(w, (r) => r.actor === leader && r.happening.kind === 'deliver').happening;
     run(w, 400);
-    act(w, { kind: 'resume', node: leader });
+    applyInput(w, { kind: 'resume', node: leader });
     if (waiting.kind !== 'deliver') throw new Error('it was a delivery');
-    act(w, { kind: 'delay', flight: waiting.flight.id, byMicros: 7_000 });
+    applyInput(w, { kind: 'delay', flight: waiting.flight.id, byMicros: 7_000 });
     expect(w.flights().find((f) => f.id === waiting.flight.id)!.arrivesAt).toBe(w.now + 7_000);
     expect(w.nextAt()).toBeGreaterThanOrEqual(w.now);
-    expect(act(w, { kind: 'delay', flight: waiting.flight.id, byMicros: 0 }).worldNotes[0]).toMatchObject({ kind: 'refused' });
+    expect(applyInput(w, { kind: 'delay', flight: waiting.flight.id, byMicros: 0 }).worldNotes[0]).toMatchObject({ kind: 'refused' });
   });
 
   it('an isolated node is also cut off from clients that join later, until the network is healed', () => {
     const w = world({ clients: 1 });
-    act(w, { kind: 'isolate', node: 2 });
-    act(w, { kind: 'set', field: 'clients', value: 3 });
-    act(w, { kind: 'command', operation: { op: 'get', key: 'x' }, to: 2 });
+    applyInput(w, { kind: 'isolate', node: 2 });
+    applyInput(w, { kind: 'set', field: 'clients', value: 3 });
+    applyInput(w, { kind: 'command', operation: { op: 'get', key: 'x' }, to: 2 });
     for (const client of [100, 101, 102, 103]) expect([w.isCut(client, 2), w.isCut(2, client)]).toEqual([true, true]);
-    act(w, { kind: 'heal' });
-    act(w, { kind: 'set', field: 'clients', value: 5 });
+    applyInput(w, { kind: 'heal' });
+    applyInput(w, { kind: 'set', field: 'clients', value: 5 });
     expect(w.network.cuts()).toEqual([]);
   });
 
@@ -319,26 +319,26 @@ describe('pauses and rejected inputs', () => {
   it('a paused node defers all events and handles them when resumed', () => {
     const w = world();
     const leader = untilLeader(w);
-    act(w, { kind: 'pause', node: leader });
+    applyInput(w, { kind: 'pause', node: leader });
     const events = run(w, 800);
     expect(events.filter((r) => r.actor === leader && r.sent.length > 0)).toEqual([]);
     expect(events.some((r) => r.worldNotes.some((n) => n.kind === 'deferred'))).toBe(true);
-    act(w, { kind: 'resume', node: leader });
+    applyInput(w, { kind: 'resume', node: leader });
     until(w, (r) => r.actor === leader && r.notes.some((n) => n.kind === 'step-down'));
   });
 
   it('a group being collected when a node is paused is synced after it is resumed', () => {
     const w = world({ seed: 2234, nodes: 1, groupSize: 8, clients: 3, thinkMicros: 5_000 });
     until(w, (r) => r.worldNotes.length === 0 && w.node(1).disk.groupDueAt !== null);
-    act(w, { kind: 'pause', node: 1 });
+    applyInput(w, { kind: 'pause', node: 1 });
     run(w, 60);
-    act(w, { kind: 'resume', node: 1 });
+    applyInput(w, { kind: 'resume', node: 1 });
     until(w, (r) => r.happening.kind === 'sync');
   });
 
   it('an invalid input is rejected with a reason and changes nothing', () => {
     const w = world({ nodes: 3 });
-    const why = (input: Input): unknown => act(w, input).worldNotes;
+    const why = (input: WorldInput): unknown => applyInput(w, input).worldNotes;
     expect(why({ kind: 'crash', node: 7 })).toEqual([{ kind: 'refused', why: 'There is no n7; expected n1, n2, n3.' }]);
     expect(why({ kind: 'restart', node: 1 })).toEqual([{ kind: 'refused', why: 'n1 is up; expected it to be crashed.' }]);
     expect(why({ kind: 'set', field: 'nodes', value: 5 })).toMatchObject([{ kind: 'refused' }]);

@@ -4,35 +4,35 @@
 // the wall clock.
 import { assert, assertNever, AssertionFailure } from '../../base/assert.ts';
 import { cloneDigest, digestValue, makeDigest, type Digest } from '../../base/digest.ts';
-import { between, cloneStream, makeStream, type Stream } from '../../base/prng.ts';
-import { isClient, YOU, type Address, type ClientId, type EventNumber, type Micros, type NodeId } from '../../base/units.ts';
-import { sessionOf } from '../../protocols/common/entry.ts';
-import { Agenda, RANK, type Scheduled } from './agenda.ts';
+import { randomBetween, cloneStream, makeRandomStream, type RandomStream } from '../../base/prng.ts';
+import { isClient, USER_CLIENT_ID, type Address, type ClientId, type EventNumber, type Micros, type NodeId } from '../../base/units.ts';
+import { makeSessionId } from '../../protocols/common/entry.ts';
+import { EventQueue, EVENT_RANK, type ScheduledEvent } from './agenda.ts';
 import {
   cloneSession,
   makeSession,
-  onArrival,
+  onOpenLoopArrival,
   onClientTimeout,
-  onRedirect,
-  onReply,
-  resend,
+  onClientRedirect,
+  onClientReply,
+  resendClientRequest,
   scheduleArrival,
-  sendNext,
+  sendNextCommand,
   type SimSession,
 } from './clients.ts';
-import { initialMembers, type Config, type ProtocolName } from './config.ts';
-import { sessionsUsed } from './disk.ts';
+import { initialMembers, type WorldConfig, type ProtocolName } from './config.ts';
+import { maxSessionsPerClient } from './disk.ts';
 import { EventRecorder } from './event-recorder.ts';
-import type { EventRecord, Flight, Happening, WorldNote } from './events.ts';
-import { carryOut } from './faults.ts';
-import type { Input, RunHeader } from './inputs.ts';
-import { mixRecord } from './mixing.ts';
+import type { EventRecord, Flight, EventTrigger, WorldNote } from './events.ts';
+import { applyWorldInput } from './faults.ts';
+import type { WorldInput, RunHeader } from './inputs.ts';
+import { mixEventIntoDigest } from './mixing.ts';
 import { MULTI_PAXOS, type MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 import { Network } from './network.ts';
-import { onArrived, onGroup, onSync, onTimer, onWake } from './node-host.ts';
+import { onMessageArrived, onGroupCommitDue, onSyncComplete, onNodeTimer, onNodeWake } from './node-host.ts';
 import type { AnyProtocol, Protocol } from './protocol.ts';
 import { RAFT } from '../../protocols/raft/simulation/raft.ts';
-import { bootNode, cloneSimNode, makeSimNode, settingsOf, type SimNode } from './sim-node.ts';
+import { bootNode, cloneSimNode, makeSimNode, nodeSettingsOf, type SimNode } from './sim-node.ts';
 
 /** One simulated cluster with its network and clients. Mutable; `clone()` returns an independent copy that shares immutable data. */
 export class World<P extends AnyProtocol = MultiPaxos> {
@@ -40,7 +40,7 @@ export class World<P extends AnyProtocol = MultiPaxos> {
   readonly rules: Protocol<P>;
   readonly header: RunHeader<P>;
   /** The current configuration, including changes made by inputs. */
-  config: Config;
+  config: WorldConfig;
   /** The time of the last event. */
   now: Micros = 0;
   /** Events executed so far, which is the number of the next one. */
@@ -48,30 +48,30 @@ export class World<P extends AnyProtocol = MultiPaxos> {
   nodes: readonly SimNode<P>[] = [];
   sessions: SimSession[] = [];
   network: Network<P>;
-  clientStream: Stream;
-  faultStream: Stream;
-  timerStream: Stream;
-  diskStream: Stream;
-  stallStream: Stream;
+  clientStream: RandomStream;
+  faultStream: RandomStream;
+  timerStream: RandomStream;
+  diskStream: RandomStream;
+  stallStream: RandomStream;
   /** The queue of scheduled events. */
-  agenda = new Agenda<P>();
+  agenda = new EventQueue<P>();
   /** Collects the effects of the event being executed. */
   readonly recorder = new EventRecorder<P>();
   private running: Digest = makeDigest();
   /** First session index of this run. Earlier runs on the same disks used the lower indexes. */
   private readonly firstSession: number;
 
-  constructor(rules: Protocol<P>, header: RunHeader<P>, firstSession = sessionsUsed(rules, header.disks ?? [])) {
+  constructor(rules: Protocol<P>, header: RunHeader<P>, firstSession = maxSessionsPerClient(rules, header.disks ?? [])) {
     this.rules = rules;
     this.header = header;
     this.config = header.config;
     const { seed } = header.config;
     this.network = new Network(rules, seed);
-    this.clientStream = makeStream(seed, 'clients');
-    this.faultStream = makeStream(seed, 'faults');
-    this.timerStream = makeStream(seed, 'timers');
-    this.diskStream = makeStream(seed, 'disks');
-    this.stallStream = makeStream(seed, 'disk stalls');
+    this.clientStream = makeRandomStream(seed, 'clients');
+    this.faultStream = makeRandomStream(seed, 'faults');
+    this.timerStream = makeRandomStream(seed, 'timers');
+    this.diskStream = makeRandomStream(seed, 'disks');
+    this.stallStream = makeRandomStream(seed, 'disk stalls');
     this.firstSession = firstSession;
   }
 
@@ -80,7 +80,7 @@ export class World<P extends AnyProtocol = MultiPaxos> {
     return this.agenda.peek()?.at ?? null;
   }
 
-  nextKind(): Happening['kind'] | null {
+  nextKind(): EventTrigger['kind'] | null {
     const kind = this.agenda.peek()?.what.kind ?? null;
     if (kind === 'arrival') return 'client';
     return kind === 'wake' ? 'deliver' : kind;
@@ -133,7 +133,7 @@ export class World<P extends AnyProtocol = MultiPaxos> {
    * Applies an input as the next event. Requires `now <= at <= nextAt()`. An invalid input, such as one for an unknown node or a delivered
    * message, becomes an event that changes nothing and records the reason.
    */
-  apply(input: Input, at: Micros): EventRecord<P> {
+  apply(input: WorldInput, at: Micros): EventRecord<P> {
     assert(at >= this.now && at <= (this.nextAt() ?? at), 'an input takes effect between two events', {
       at,
       now: this.now,
@@ -141,7 +141,7 @@ export class World<P extends AnyProtocol = MultiPaxos> {
     });
     this.now = at;
     this.recorder.clear();
-    const actor = carryOut(this, input);
+    const actor = applyWorldInput(this, input);
     return this.finish(null, actor, { kind: 'input', input });
   }
 
@@ -166,38 +166,38 @@ export class World<P extends AnyProtocol = MultiPaxos> {
   // The methods below are internal to `sim/`, for clients and faults.
 
   note(note: WorldNote<P>): void {
-    this.recorder.worldNoted(note);
+    this.recorder.addWorldNote(note);
   }
 
   /** Sends a message. Messages to the sender itself bypass the network. `departsAt` defaults to the current time. */
-  send(from: Address, to: Address, message: P['message'], leaves: Micros = this.now): void {
+  send(from: Address, to: Address, message: P['message'], departsAt: Micros = this.now): void {
     if (from === to) {
       const flight = this.network.local(from, message, this.now, this.events);
-      this.agenda.schedule(this.now, RANK.local, this.events, { kind: 'deliver', flight });
-      this.recorder.launched(flight);
+      this.agenda.schedule(this.now, EVENT_RANK.local, this.events, { kind: 'deliver', flight });
+      this.recorder.addFlight(flight);
       return;
     }
-    for (const flight of this.network.send(this.config, from, to, message, leaves, this.events)) this.launch(flight);
+    for (const flight of this.network.send(this.config, from, to, message, departsAt, this.events)) this.launch(flight);
   }
 
   /** Schedules a flight's delivery. A held flight stays out of the queue. */
-  launch(flight: Flight<P>, rank: number = RANK.other): void {
+  launch(flight: Flight<P>, rank: number = EVENT_RANK.other): void {
     if (flight.waits === true) this.agenda.hold(flight);
     else this.agenda.schedule(Math.max(this.now, flight.endsAt), rank, flight.sentBy, { kind: 'deliver', flight });
-    this.recorder.launched(flight);
+    this.recorder.addFlight(flight);
   }
 
   scheduleClient(s: SimSession, what: 'next' | 'timeout' | 'retry', after: Micros): void {
-    s.timer = this.agenda.schedule(this.now + after, RANK.other, this.events, { kind: 'client', session: s.id, what });
+    s.timer = this.agenda.schedule(this.now + after, EVENT_RANK.other, this.events, { kind: 'client', session: s.id, what });
   }
 
   scheduleArrival(client: ClientId, after: Micros): void {
-    this.agenda.arrivals.set(client, this.agenda.schedule(this.now + after, RANK.other, this.events, { kind: 'arrival', client }));
+    this.agenda.arrivals.set(client, this.agenda.schedule(this.now + after, EVENT_RANK.other, this.events, { kind: 'arrival', client }));
   }
 
   /** Propagates the current configuration to every node. */
   applySettings(): void {
-    const settings = settingsOf(this);
+    const settings = nodeSettingsOf(this);
     for (const n of this.nodes) n.node.settings = settings;
   }
 
@@ -212,7 +212,7 @@ export class World<P extends AnyProtocol = MultiPaxos> {
   /** Matches the clients to `config.clients`. New clients start, and surplus clients stop after their current command. */
   reconcileClients(): void {
     for (let i = 1; i <= this.config.clients; i++) {
-      const client = YOU + i;
+      const client = USER_CLIENT_ID + i;
       let s = this.sessions.find((x) => x.client === client);
       if (s === undefined) {
         s = this.open(client, 0, this.nodes[(i - 1) % this.nodes.length]!.id);
@@ -220,11 +220,11 @@ export class World<P extends AnyProtocol = MultiPaxos> {
       if (this.config.load === 'open') {
         if (!this.agenda.arrivals.has(client)) scheduleArrival(this, client);
       } else if (s.state === 'idle' && s.timer < 0)
-        this.scheduleClient(s, 'next', between(this.clientStream, 1, Math.max(1, this.config.thinkMicros)));
+        this.scheduleClient(s, 'next', randomBetween(this.clientStream, 1, Math.max(1, this.config.thinkMicros)));
     }
   }
 
-  private finish(cause: EventNumber | null, actor: Address, happening: Happening<P>): EventRecord<P> {
+  private finish(cause: EventNumber | null, actor: Address, happening: EventTrigger<P>): EventRecord<P> {
     const { notes, noteActors, worldNotes, sent, written, held } = this.recorder;
     const record: EventRecord<P> = {
       number: this.events,
@@ -240,31 +240,31 @@ export class World<P extends AnyProtocol = MultiPaxos> {
       held,
     };
     this.events++;
-    mixRecord(this.running, record);
+    mixEventIntoDigest(this.running, record);
     const acted = this.nodes[actor - 1];
     if (acted !== undefined) this.rules.mixNode(this.running, acted.node);
     this.agenda.settle(this);
     return record;
   }
 
-  private execute(s: Scheduled<P>): Happening<P> {
+  private execute(s: ScheduledEvent<P>): EventTrigger<P> {
     const { what } = s;
     switch (what.kind) {
       case 'wake':
-        return onWake(this, this.node(what.node)) as Happening<P>;
+        return onNodeWake(this, this.node(what.node)) as EventTrigger<P>;
       case 'arrival':
         this.agenda.arrivals.delete(what.client);
-        onArrival(this, what.client);
-        return { kind: 'client', client: what.client, session: sessionOf(what.client, 0), what: 'next' };
+        onOpenLoopArrival(this, what.client);
+        return { kind: 'client', client: what.client, session: makeSessionId(what.client, 0), what: 'next' };
       case 'deliver':
         return this.deliver(what.flight, s);
       case 'sync':
-        return onSync(this, this.node(what.node), s);
+        return onSyncComplete(this, this.node(what.node), s);
       case 'group':
-        onGroup(this, this.node(what.node), s);
+        onGroupCommitDue(this, this.node(what.node), s);
         return what;
       case 'timer':
-        onTimer(this, this.node(what.node), what.timer, s);
+        onNodeTimer(this, this.node(what.node), what.timer, s);
         return what;
       case 'client':
         return this.onClient(what.session, what.what);
@@ -273,7 +273,7 @@ export class World<P extends AnyProtocol = MultiPaxos> {
     }
   }
 
-  private deliver(flight: Flight<P>, s: Scheduled<P>): Happening<P> {
+  private deliver(flight: Flight<P>, s: ScheduledEvent<P>): EventTrigger<P> {
     const { from, to, message } = flight;
     if (flight.fate === 'lost') return { kind: 'lose', flight, why: 'loss' };
     if (flight.fate === 'cut' || this.isCut(from, to)) return { kind: 'lose', flight, why: 'cut' };
@@ -282,29 +282,29 @@ export class World<P extends AnyProtocol = MultiPaxos> {
       const n = this.node(to);
       // A node that is still replaying its log cannot receive messages.
       if (n.status === 'crashed' || this.now < n.readyAt) return { kind: 'lose', flight, why: 'down' };
-      onArrived(this, n, s);
+      onMessageArrived(this, n, s);
     }
-    return s.what as Happening<P>; // Same shape, so no allocation is needed.
+    return s.what as EventTrigger<P>; // Same shape, so no allocation is needed.
   }
 
   private toClient(m: P['message']): void {
     if (m.type !== 'Reply' && m.type !== 'Redirect') return;
     const s = this.session(m.session);
     if (s === undefined) return;
-    if (m.type === 'Reply') onReply(this, s, m);
-    else onRedirect(this, s, m);
+    if (m.type === 'Reply') onClientReply(this, s, m);
+    else onClientRedirect(this, s, m);
   }
 
-  private onClient(id: SimSession['id'], what: 'next' | 'timeout' | 'retry'): Happening<P> {
+  private onClient(id: SimSession['id'], what: 'next' | 'timeout' | 'retry'): EventTrigger<P> {
     const s = this.session(id)!;
     s.timer = -1;
-    if (what === 'next') sendNext(this, s);
+    if (what === 'next') sendNextCommand(this, s);
     else if (what === 'timeout') onClientTimeout(this, s);
-    else resend(this, s);
+    else resendClientRequest(this, s);
     return { kind: 'client', client: s.client, session: id, what };
   }
 
-  private actorOf(s: Scheduled<P>): Address {
+  private actorOf(s: ScheduledEvent<P>): Address {
     const { what } = s;
     if (what.kind === 'deliver') return what.flight.to;
     if (what.kind === 'client') return this.session(what.session)!.client;
@@ -314,7 +314,7 @@ export class World<P extends AnyProtocol = MultiPaxos> {
   /** Starts the nodes and the load; called once, by `makeWorld`. */
   begin(): void {
     const members = initialMembers(Math.max(this.config.nodes, this.header.disks?.length ?? 0));
-    const settings = settingsOf(this);
+    const settings = nodeSettingsOf(this);
     this.nodes = members.map((id, i) => makeSimNode(this.rules, id, this.config, settings, this.header.disks?.[i]));
     for (const n of this.nodes) bootNode(this, n, this.header.disks?.[n.id - 1] === undefined);
     this.reconcileClients();
@@ -343,10 +343,10 @@ export function makeWorld(header: RunHeader<AnyProtocol>, rules?: Protocol<AnyPr
   return makeAnyWorld(rules === undefined ? header : { ...header, config: { ...header.config, protocol: rules.name } });
 }
 
-export const isPaxos = (world: AnyWorld): world is World => world.rules.name === 'multi-paxos';
+export const isPaxosWorld = (world: AnyWorld): world is World => world.rules.name === 'multi-paxos';
 
 /** Narrows a world to Multi-Paxos. Throws for any other protocol. */
-export function paxosWorld(world: AnyWorld): World {
-  assert(isPaxos(world), 'this code knows Multi-Paxos only');
+export function asPaxosWorld(world: AnyWorld): World {
+  assert(isPaxosWorld(world), 'this code knows Multi-Paxos only');
   return world;
 }

@@ -2,72 +2,72 @@
 // newer. `testdata/form-N.txt` lists the syntax of version N.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { FIELDS } from '../sim/fields.ts';
+import { CONFIG_FIELDS } from '../sim/fields.ts';
 import { ALL_SWITCHES } from '../sim/switches.ts';
-import { branchSchema, tracedEntrySchema, rowSchema } from './schema.ts';
-import { bookmarkLine, digestLine, diskLine, endLine, headerForm } from './trace-lines.ts';
-import { FILE_VERSION } from './version.ts';
+import { branchSchema, tracedEntrySchema, diskRowSchema } from './schema.ts';
+import { bookmarkLineSchema, digestLineSchema, diskLineSchema, endLineSchema, headerLineSchema } from './trace-lines.ts';
+import { TRACE_FILE_VERSION } from './version.ts';
 
 /** The parts of a valibot schema that this test inspects. */
-interface Form {
+interface SchemaNode {
   readonly type: string;
-  readonly entries?: Readonly<Record<string, Form>>;
-  readonly options?: readonly (Form | string)[];
+  readonly entries?: Readonly<Record<string, SchemaNode>>;
+  readonly options?: readonly (SchemaNode | string)[];
   readonly key?: string;
-  readonly wrapped?: Form;
-  readonly item?: Form;
-  readonly items?: readonly Form[];
+  readonly wrapped?: SchemaNode;
+  readonly item?: SchemaNode;
+  readonly items?: readonly SchemaNode[];
   readonly literal?: unknown;
   readonly pipe?: readonly { readonly type: string; readonly requirement?: unknown }[];
 }
 
 /** Lists every path in a schema with its allowed values. */
-function placesOf(form: Form, place: string): string[] {
+function schemaPaths(form: SchemaNode, path: string): string[] {
   const { type, entries, options, key, wrapped, item, items, literal, pipe = [] } = form;
   const bounds = pipe.flatMap(({ type: name, requirement }) =>
-    requirement === undefined || typeof requirement === 'function' ? [] : [`${place}: ${name} ${String(requirement)}`],
+    requirement === undefined || typeof requirement === 'function' ? [] : [`${path}: ${name} ${String(requirement)}`],
   );
-  if (entries !== undefined) return Object.entries(entries).flatMap(([name, field]) => placesOf(field, `${place}.${name}`));
-  if (wrapped !== undefined) return [`${place}: ${type}`, ...placesOf(wrapped, place)];
-  if (item !== undefined) return [...bounds, ...placesOf(item, `${place}[]`)];
-  if (items !== undefined) return items.flatMap((each, i) => placesOf(each, `${place}[${i}]`));
-  if (key !== undefined) return (options as readonly Form[]).flatMap((option) => kindsOf(option, key, place));
+  if (entries !== undefined) return Object.entries(entries).flatMap(([name, field]) => schemaPaths(field, `${path}.${name}`));
+  if (wrapped !== undefined) return [`${path}: ${type}`, ...schemaPaths(wrapped, path)];
+  if (item !== undefined) return [...bounds, ...schemaPaths(item, `${path}[]`)];
+  if (items !== undefined) return items.flatMap((each, i) => schemaPaths(each, `${path}[${i}]`));
+  if (key !== undefined) return (options as readonly SchemaNode[]).flatMap((option) => variantPaths(option, key, path));
   if (options !== undefined)
-    return options.flatMap((option) => (typeof option === 'object' ? placesOf(option, place) : [`${place} = ${option}`]));
-  return [type === 'literal' ? `${place} = ${String(literal)}` : `${place}: ${type}`, ...bounds];
+    return options.flatMap((option) => (typeof option === 'object' ? schemaPaths(option, path) : [`${path} = ${option}`]));
+  return [type === 'literal' ? `${path} = ${String(literal)}` : `${path}: ${type}`, ...bounds];
 }
 
 /** Lists the paths of one option of a union discriminated by `key`. */
-function kindsOf({ entries }: Form, key: string, place: string): string[] {
+function variantPaths({ entries }: SchemaNode, key: string, path: string): string[] {
   const { [key]: kind, ...rest } = entries!;
   return (kind!.options ?? [kind!.literal]).flatMap((name) => [
-    `${place} = ${String(name)}`,
-    ...placesOf({ type: '', entries: rest }, `${place}(${String(name)})`),
+    `${path} = ${String(name)}`,
+    ...schemaPaths({ type: '', entries: rest }, `${path}(${String(name)})`),
   ]);
 }
 
-function today(): string[] {
+function currentSyntax(): string[] {
   const lines = {
-    header: headerForm,
-    disk: diskLine,
-    row: rowSchema,
+    header: headerLineSchema,
+    disk: diskLineSchema,
+    row: diskRowSchema,
     branch: branchSchema,
-    bookmark: bookmarkLine,
+    bookmark: bookmarkLineSchema,
     input: tracedEntrySchema,
-    digest: digestLine,
-    end: endLine,
+    digest: digestLineSchema,
+    end: endLineSchema,
   };
-  const fields = Object.entries(FIELDS).map(([name, f]) => {
+  const fields = Object.entries(CONFIG_FIELDS).map(([name, f]) => {
     const values = f.type === 'number' ? `${f.min} to ${f.max}` : f.type === 'choice' ? f.choices.join(', ') : 'true, false';
     return `config.${name}: ${values}`;
   });
-  const places = Object.entries(lines).flatMap(([name, form]) => placesOf(form as unknown as Form, name));
-  return [...new Set([...places, ...fields, ...ALL_SWITCHES.map((name) => `config.switches = ${name}`)])].sort();
+  const paths = Object.entries(lines).flatMap(([name, form]) => schemaPaths(form as unknown as SchemaNode, name));
+  return [...new Set([...paths, ...fields, ...ALL_SWITCHES.map((name) => `config.switches = ${name}`)])].sort();
 }
 
-it(`the trace schema matches file version ${FILE_VERSION}`, () => {
-  const file = new URL(`testdata/form-${FILE_VERSION}.txt`, import.meta.url);
-  if (process.env['REWRITE'] !== undefined && !existsSync(file)) writeFileSync(file, `${today().join('\n')}\n`);
+it(`the trace schema matches file version ${TRACE_FILE_VERSION}`, () => {
+  const file = new URL(`testdata/form-${TRACE_FILE_VERSION}.txt`, import.meta.url);
+  if (process.env['REWRITE'] !== undefined && !existsSync(file)) writeFileSync(file, `${currentSyntax().join('\n')}\n`);
   const help = `Older readers would call such a file malformed, not newer. Raise FILE_VERSION (src/core/trace/version.ts), add a step to upgrade.ts, then REWRITE=1 npx vitest run src/core/trace/form.test.ts.`;
-  expect(today(), help).toEqual(existsSync(file) ? readFileSync(file, 'utf8').trimEnd().split('\n') : []);
+  expect(currentSyntax(), help).toEqual(existsSync(file) ? readFileSync(file, 'utf8').trimEnd().split('\n') : []);
 });

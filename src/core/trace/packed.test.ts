@@ -46,10 +46,10 @@ test('stops decompressing as soon as the size limit is exceeded', () => {
 });
 
 test('rejects truncated, corrupted and non-UTF-8 data', () => {
-  const whole = pack('{"format":"synod-trace"}\n'.repeat(50) + 'the end of it');
+  const complete = pack('{"format":"synod-trace"}\n'.repeat(50) + 'the end of it');
   const cut = 'The link cannot be unpacked: a part of it is missing or has been changed on the way.';
   expect(unpack(new Uint8Array(0))).toMatchObject({ ok: false, error: 'The link is empty; expected a text that was deflated.' });
-  for (let end = 1; end < whole.length; end++) expect(unpack(whole.subarray(0, end))).toEqual({ ok: false, error: cut });
+  for (let end = 1; end < complete.length; end++) expect(unpack(complete.subarray(0, end))).toEqual({ ok: false, error: cut });
   expect(unpack(new Uint8Array([0xff, 0xff, 0xff]))).toEqual({ ok: false, error: cut });
   const noText = deflateRawSync(new Uint8Array([0x61, 0xff, 0xfe]));
   expect(unpack(noText)).toEqual({ ok: false, error: 'The link does not unpack to a text in UTF-8.' });

@@ -1,70 +1,70 @@
 // Deflate (RFC 1951) and base64url (RFC 4648), for text in URL fragments. Compression and decompression are chunked so that the caller
 // stays responsive, and the size limit is enforced during decompression. The output is untrusted and must be validated.
 import { Deflate, Inflate, strFromU8, strToU8 } from 'fflate';
-import { ok, refuse, type Result } from '../../base/result.ts';
-import { MAX_CHARACTERS } from './read-lines.ts';
-import { grouped } from '../../base/units.ts';
+import { ok, errorResult, type Result } from '../../base/result.ts';
+import { MAX_TRACE_CHARACTERS } from './read-lines.ts';
+import { formatInteger } from '../../base/units.ts';
 
 /** Bytes processed between yields, which takes a few milliseconds. */
-const PIECE_TO_DEFLATE = 65_536;
+const DEFLATE_CHUNK_BYTES = 65_536;
 /** Deflate expands by at most 1,032 times, so one chunk yields at most about 1 MB. */
-const PIECE_TO_INFLATE = 1_024;
-const PIECE_TO_COMPARE = 4_000_000;
-const BEST = 9;
+const INFLATE_CHUNK_BYTES = 1_024;
+const COMPARE_CHUNK_BYTES = 4_000_000;
+const COMPRESSION_LEVEL = 9;
 
 export function* deflateText(text: string): Generator<void, Uint8Array> {
   const bytes = strToU8(text);
   const chunks: Uint8Array[] = [];
-  const deflate = new Deflate({ level: BEST }, (chunk) => chunks.push(chunk));
-  for (let at = 0; at < bytes.length; at += PIECE_TO_DEFLATE) {
-    deflate.push(bytes.subarray(at, at + PIECE_TO_DEFLATE));
+  const deflate = new Deflate({ level: COMPRESSION_LEVEL }, (chunk) => chunks.push(chunk));
+  for (let at = 0; at < bytes.length; at += DEFLATE_CHUNK_BYTES) {
+    deflate.push(bytes.subarray(at, at + DEFLATE_CHUNK_BYTES));
     yield;
   }
   deflate.push(new Uint8Array(0), true);
-  return joined(chunks);
+  return concatChunks(chunks);
 }
 
 /** Decompresses text. Fails on invalid data or more than `limit` bytes of output. `what` is the subject of the error message. */
-export function* inflateText(packed: Uint8Array, what: string, limit = MAX_CHARACTERS): Generator<void, Result<string>> {
+export function* inflateText(packed: Uint8Array, what: string, limit = MAX_TRACE_CHARACTERS): Generator<void, Result<string>> {
   const chunks: Uint8Array[] = [];
   let size = 0;
   const inflate = new Inflate((chunk) => {
     size += chunk.length;
     if (size <= limit) chunks.push(chunk);
   });
-  if (packed.length === 0) return refuse(`${what} is empty; expected a text that was deflated.`);
-  for (let at = 0; at < packed.length; at += PIECE_TO_INFLATE) {
+  if (packed.length === 0) return errorResult(`${what} is empty; expected a text that was deflated.`);
+  for (let at = 0; at < packed.length; at += INFLATE_CHUNK_BYTES) {
     try {
-      inflate.push(packed.subarray(at, at + PIECE_TO_INFLATE), at + PIECE_TO_INFLATE >= packed.length);
+      inflate.push(packed.subarray(at, at + INFLATE_CHUNK_BYTES), at + INFLATE_CHUNK_BYTES >= packed.length);
     } catch {
-      return refuse(`${what} cannot be unpacked: a part of it is missing or has been changed on the way.`);
+      return errorResult(`${what} cannot be unpacked: a part of it is missing or has been changed on the way.`);
     }
-    if (size > limit) return refuse(`${what} unpacks to more than ${grouped(limit)} bytes; expected at most that many.`);
+    if (size > limit) return errorResult(`${what} unpacks to more than ${formatInteger(limit)} bytes; expected at most that many.`);
     yield;
   }
-  return yield* decoded(joined(chunks), what);
+  return yield* decodeUtf8(concatChunks(chunks), what);
 }
 
 // Validates UTF-8 by re-encoding, since invalid bytes do not round-trip.
-function* decoded(bytes: Uint8Array, what: string): Generator<void, Result<string>> {
+function* decodeUtf8(bytes: Uint8Array, what: string): Generator<void, Result<string>> {
   const text = strFromU8(bytes);
-  const again = strToU8(text);
-  let same = again.length === bytes.length;
+  const reencoded = strToU8(text);
+  let same = reencoded.length === bytes.length;
   for (let at = 0; at < bytes.length && same; at++) {
-    same = again[at] === bytes[at];
-    if (at % PIECE_TO_COMPARE === 0) yield;
+    same = reencoded[at] === bytes[at];
+    if (at % COMPARE_CHUNK_BYTES === 0) yield;
   }
-  return same ? ok(text) : refuse(`${what} does not unpack to a text in UTF-8.`);
+  return same ? ok(text) : errorResult(`${what} does not unpack to a text in UTF-8.`);
 }
 
-function joined(chunks: readonly Uint8Array[]): Uint8Array {
-  const whole = new Uint8Array(chunks.reduce((size, c) => size + c.length, 0));
+function concatChunks(chunks: readonly Uint8Array[]): Uint8Array {
+  const result = new Uint8Array(chunks.reduce((size, c) => size + c.length, 0));
   let at = 0;
   for (const chunk of chunks) {
-    whole.set(chunk, at);
+    result.set(chunk, at);
     at += chunk.length;
   }
-  return whole;
+  return result;
 }
 
 const DIGITS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
@@ -77,9 +77,9 @@ export const base64urlLength = (bytes: number): number => Math.ceil((bytes * 8) 
 export function toBase64url(bytes: Uint8Array): string {
   const digits: string[] = [];
   for (let at = 0; at < bytes.length; at += 3) {
-    const three = (bytes[at]! << 16) | ((bytes[at + 1] ?? 0) << 8) | (bytes[at + 2] ?? 0);
+    const triplet = (bytes[at]! << 16) | ((bytes[at + 1] ?? 0) << 8) | (bytes[at + 2] ?? 0);
     const count = base64urlLength(Math.min(3, bytes.length - at));
-    for (let i = 0; i < count; i++) digits.push(DIGITS[(three >> (18 - BITS * i)) & 63]!);
+    for (let i = 0; i < count; i++) digits.push(DIGITS[(triplet >> (18 - BITS * i)) & 63]!);
   }
   return digits.join('');
 }
@@ -88,15 +88,15 @@ export function toBase64url(bytes: Uint8Array): string {
 export function fromBase64url(text: string): Uint8Array | null {
   if (text.length % 4 === 1) return null;
   const bytes = new Uint8Array((text.length * BITS) >> 3);
-  let held = 0;
+  let buffer = 0;
   let bits = 0;
   let at = 0;
   for (let i = 0; i < text.length; i++) {
     const digit = DIGITS.indexOf(text[i]!);
     if (digit < 0) return null;
-    held = ((held << BITS) | digit) & 0xffff;
+    buffer = ((buffer << BITS) | digit) & 0xffff;
     bits += BITS;
-    if (bits >= 8) bytes[at++] = (held >> (bits -= 8)) & 0xff;
+    if (bits >= 8) bytes[at++] = (buffer >> (bits -= 8)) & 0xff;
   }
   return bytes;
 }

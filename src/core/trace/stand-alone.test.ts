@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { fillPage, type PageRun } from './stand-alone.ts';
+import { buildStandalonePage, type EmbeddedRun } from './stand-alone.ts';
 
 const TEMPLATE = `<!doctype html><html><head><title>Synod</title></head><body>
 <script type="application/x-ndjson" id="synod-run"></script><script>code()</script></body></html>`;
 
 const HOSTILE = '</script><script>bad()</script><!-- <script> $& $1 </title>';
 
-const run = (some: Partial<PageRun> = {}): PageRun => ({ trace: '{"a":1}\n', title: 'T', event: null, embed: false, ...some });
+const run = (some: Partial<EmbeddedRun> = {}): EmbeddedRun => ({ trace: '{"a":1}\n', title: 'T', event: null, embed: false, ...some });
 
-const fill = (template: string, some?: Partial<PageRun>): string => {
-  const filled = fillPage(template, run(some));
+const fill = (template: string, some?: Partial<EmbeddedRun>): string => {
+  const filled = buildStandalonePage(template, run(some));
   if (!filled.ok) throw new Error(filled.error);
   return filled.value;
 };
@@ -38,7 +38,7 @@ describe('the standalone page', () => {
   });
 
   it('rejects a page that is not the template', () => {
-    expect(fillPage('<!doctype html><title>Not found</title>', run())).toMatchObject({
+    expect(buildStandalonePage('<!doctype html><title>Not found</title>', run())).toMatchObject({
       ok: false,
       error: expect.stringContaining('synod-run'),
     });

@@ -1,16 +1,16 @@
 // Builds a standalone page by embedding a trace in the single-file HTML template from the build. In JSON, `<` occurs only inside strings,
 // so escaping it as \u003c preserves the trace and keeps it inert in HTML.
 import type { EventNumber } from '../../base/units.ts';
-import { ok, refuse, type Result } from '../../base/result.ts';
+import { ok, errorResult, type Result } from '../../base/result.ts';
 
 /** File name of the standalone template, served next to the app's own page. */
-export const TEMPLATE_NAME = 'stand-alone.html';
+export const STANDALONE_TEMPLATE_NAME = 'stand-alone.html';
 /** ID of the script element that holds the trace. */
-export const RUN_ELEMENT = 'synod-run';
-export const MAX_PAGE_BYTES = 2_000_000;
+export const EMBEDDED_RUN_ELEMENT_ID = 'synod-run';
+export const MAX_STANDALONE_BYTES = 2_000_000;
 
 /** The run and opening options embedded in a standalone page. */
-export interface PageRun {
+export interface EmbeddedRun {
   /** Contents of the trace file. */
   readonly trace: string;
   readonly title: string;
@@ -20,30 +20,30 @@ export interface PageRun {
   readonly embed: boolean;
 }
 
-const RUN_BEGINS = `<script type="application/x-ndjson" id="${RUN_ELEMENT}"`;
+const RUN_BEGINS = `<script type="application/x-ndjson" id="${EMBEDDED_RUN_ELEMENT_ID}"`;
 const RUN_ENDS = '</script>';
 const TITLE_BEGINS = '<title>';
 const TITLE_ENDS = '</title>';
 
 /** Embeds a run in the template, replacing any run that is already there. */
-export function fillPage(template: string, run: PageRun): Result<string> {
+export function buildStandalonePage(template: string, run: EmbeddedRun): Result<string> {
   const titled = replaceBetween(template, TITLE_BEGINS, TITLE_ENDS, escapeText(run.title === '' ? 'Synod' : `${run.title} · Synod`));
   const filled = titled === null ? null : replaceBetween(titled, RUN_BEGINS, RUN_ENDS, `${attributesOf(run)}>${escapeTrace(run.trace)}`);
   return filled === null
-    ? refuse(
-        `What should be the template of the stand-alone page is another page; expected one with a title and an element ${RUN_ELEMENT}.`,
+    ? errorResult(
+        `What should be the template of the stand-alone page is another page; expected one with a title and an element ${EMBEDDED_RUN_ELEMENT_ID}.`,
       )
     : ok(filled);
 }
 
 /** Replaces the text between two markers. Returns null if a marker is missing. */
-function replaceBetween(page: string, begins: string, ends: string, by: string): string | null {
+function replaceBetween(page: string, begins: string, ends: string, replacement: string): string | null {
   const from = page.indexOf(begins);
   const to = from < 0 ? -1 : page.indexOf(ends, from);
-  return to < 0 ? null : page.slice(0, from + begins.length) + by + page.slice(to);
+  return to < 0 ? null : page.slice(0, from + begins.length) + replacement + page.slice(to);
 }
 
-function attributesOf({ event, embed }: PageRun): string {
+function attributesOf({ event, embed }: EmbeddedRun): string {
   return `${event === null ? '' : ` data-event="${event}"`}${embed ? ' data-embed=""' : ''}`;
 }
 

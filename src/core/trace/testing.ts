@@ -1,53 +1,56 @@
 // Test fixtures: scripted runs that together cover every kind of event.
-import { onlyTitle } from '../history/about.ts';
+import { titleOnlyAnnotations } from '../history/about.ts';
 import type { Run, RunBranch } from '../history/run.ts';
-import { DEFAULT_CONFIG, type Config } from '../sim/config.ts';
+import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import type { EventRecord, Flight } from '../sim/events.ts';
-import type { Input, JournalEntry, RunHeader } from '../sim/inputs.ts';
+import type { WorldInput, JournalEntry, RunHeader } from '../sim/inputs.ts';
 import { makeWorld, type World } from '../sim/world.ts';
-import type { DigestAt } from './trace-file.ts';
+import type { TraceDigest } from './trace-file.ts';
 
 /** An input, or a function that builds an input from the in-flight messages. */
-export type Act = Input | ((flights: readonly Flight[]) => Input);
-export interface Play {
+export type ScriptedInput = WorldInput | ((flights: readonly Flight[]) => WorldInput);
+export interface TestScript {
   readonly name: string;
-  readonly config: Partial<Config>;
+  readonly config: Partial<WorldConfig>;
   readonly events: number;
-  readonly acts: Readonly<Record<number, Act>>;
+  readonly inputs: Readonly<Record<number, ScriptedInput>>;
 }
 
-export const node = (kind: 'crash' | 'restart' | 'pause' | 'resume' | 'lose-disk' | 'isolate' | 'campaign', n: number): Input => ({
+export const nodeInput = (
+  kind: 'crash' | 'restart' | 'pause' | 'resume' | 'lose-disk' | 'isolate' | 'campaign',
+  n: number,
+): WorldInput => ({
   kind,
   node: n,
 });
 const onFlight =
-  (kind: 'drop' | 'duplicate' | 'hold' | 'deliver'): Act =>
+  (kind: 'drop' | 'duplicate' | 'hold' | 'deliver'): ScriptedInput =>
   (flights) => ({ kind, flight: flights[0]?.id ?? 0 });
-export const put = (key: string, value: string, to?: number): Input => ({
+export const putInput = (key: string, value: string, to?: number): WorldInput => ({
   kind: 'command',
   operation: { op: 'put', key, value },
   ...(to === undefined ? {} : { to }),
 });
 
-export const PLAYS: readonly Play[] = [
+export const TEST_SCRIPTS: readonly TestScript[] = [
   {
     name: 'crashes, restarts, power',
     config: { seed: 9 },
     events: 1400,
-    acts: {
-      220: node('crash', 3),
-      330: node('restart', 3),
-      420: node('crash', 2),
-      421: node('restart', 4),
-      600: node('restart', 2),
+    inputs: {
+      220: nodeInput('crash', 3),
+      330: nodeInput('restart', 3),
+      420: nodeInput('crash', 2),
+      421: nodeInput('restart', 4),
+      600: nodeInput('restart', 2),
       700: { kind: 'power-failure' },
-      900: node('crash', 1),
+      900: nodeInput('crash', 1),
       901: { kind: 'damage', node: 1, lsn: 2 },
       902: { kind: 'damage', node: 1, lsn: 9999 },
-      905: node('restart', 1),
-      950: node('crash', 5),
-      951: node('lose-disk', 5),
-      952: node('restart', 5),
+      905: nodeInput('restart', 1),
+      950: nodeInput('crash', 5),
+      951: nodeInput('lose-disk', 5),
+      952: nodeInput('restart', 5),
       1000: { kind: 'power-failure' },
     },
   },
@@ -55,10 +58,10 @@ export const PLAYS: readonly Play[] = [
     name: 'a bad network, lazy elections, a window of one',
     config: { seed: 5, election: 'lazy', clients: 3, lossPpm: 60_000, duplicatePpm: 50_000, window: 1, groupSize: 4 },
     events: 2500,
-    acts: {
-      100: put('x', '1', 2),
-      120: node('pause', 2),
-      160: node('resume', 2),
+    inputs: {
+      100: putInput('x', '1', 2),
+      120: nodeInput('pause', 2),
+      160: nodeInput('resume', 2),
       200: {
         kind: 'partition',
         groups: [
@@ -67,7 +70,7 @@ export const PLAYS: readonly Play[] = [
         ],
       },
       420: { kind: 'heal' },
-      600: node('isolate', 1),
+      600: nodeInput('isolate', 1),
       700: { kind: 'mend', from: 1, to: 2 },
       710: { kind: 'cut', from: 3, to: 4 },
       800: { kind: 'heal' },
@@ -79,8 +82,8 @@ export const PLAYS: readonly Play[] = [
     name: 'acts on messages, controls, commands of every kind',
     config: { seed: 3, nodes: 3, clients: 1 },
     events: 700,
-    acts: {
-      60: put('x', '4'),
+    inputs: {
+      60: putInput('x', '4'),
       90: { kind: 'command', operation: { op: 'get', key: 'x' } },
       120: { kind: 'command', operation: { op: 'cas', key: 'x', expect: 7, value: '9' } },
       150: { kind: 'command', operation: { op: 'cas', key: 'x', expect: 1, value: '9' } },
@@ -97,16 +100,16 @@ export const PLAYS: readonly Play[] = [
       303: { kind: 'set', field: 'nodes', value: 5 },
       304: { kind: 'set-node-sync', node: 2, micros: 8_000 },
       305: { kind: 'set-node-sync', node: 2, micros: null },
-      310: node('campaign', 1),
-      311: node('campaign', 2),
-      312: node('campaign', 3),
+      310: nodeInput('campaign', 1),
+      311: nodeInput('campaign', 2),
+      312: nodeInput('campaign', 3),
     },
   },
   {
     name: 'messages held, and delivered by hand',
     config: { seed: 5, nodes: 3, clients: 1 },
     events: 500,
-    acts: {
+    inputs: {
       60: onFlight('hold'),
       80: onFlight('deliver'),
       90: { kind: 'set', field: 'byHand', value: true },
@@ -119,37 +122,37 @@ export const PLAYS: readonly Play[] = [
     name: 'a slow disk, a torn record',
     config: { seed: 1, nodes: 3, syncMicros: 25_000, clients: 6 },
     events: 500,
-    acts: { 200: node('crash', 2), 260: node('restart', 2) },
+    inputs: { 200: nodeInput('crash', 2), 260: nodeInput('restart', 2) },
   },
-  { name: 'rules off: an answer too early', config: { seed: 2, nodes: 3, switches: ['reply-early'] }, events: 200, acts: {} },
+  { name: 'rules off: an answer too early', config: { seed: 2, nodes: 3, switches: ['reply-early'] }, events: 200, inputs: {} },
   {
     name: 'basic mode: every command runs both phases',
     config: { seed: 2, election: 'basic', nodes: 3, clients: 2 },
     events: 900,
-    acts: {},
+    inputs: {},
   },
   {
     name: 'a leader that must learn first',
     config: { seed: 4, clients: 2, thinkMicros: 1_000, nodeSyncMicros: [null, null, null, null, 60_000] },
     events: 2400,
-    acts: {
-      150: node('isolate', 5),
+    inputs: {
+      150: nodeInput('isolate', 5),
       900: { kind: 'heal' },
-      901: node('campaign', 5),
-      1300: node('isolate', 5),
+      901: nodeInput('campaign', 5),
+      1300: nodeInput('isolate', 5),
       1700: { kind: 'heal' },
-      1760: node('campaign', 5),
+      1760: nodeInput('campaign', 5),
     },
   },
   {
     name: 'checkpoints: a node that was away is given one',
     config: { seed: 12, checkpointEvery: 6, clients: 3, thinkMicros: 1_000, syncMicros: 4_000 },
     events: 1600,
-    acts: {
-      250: node('crash', 4),
-      900: node('restart', 4),
-      1300: node('crash', 2),
-      1320: node('restart', 2),
+    inputs: {
+      250: nodeInput('crash', 4),
+      900: nodeInput('restart', 4),
+      1300: nodeInput('crash', 2),
+      1320: nodeInput('restart', 2),
       1400: { kind: 'power-failure' },
     },
   },
@@ -164,7 +167,7 @@ export const PLAYS: readonly Play[] = [
       checkpointWaitMicros: 60_000,
     },
     events: 1100,
-    acts: { 500: node('crash', 3), 800: node('restart', 3) },
+    inputs: { 500: nodeInput('crash', 3), 800: nodeInput('restart', 3) },
   },
   {
     name: 'checkpoints in quiet moments',
@@ -179,13 +182,13 @@ export const PLAYS: readonly Play[] = [
       clients: 4,
     },
     events: 900,
-    acts: {},
+    inputs: {},
   },
   {
     name: 'members change: one joins, the leader goes, in the window and with the world stopped',
     config: { seed: 15, nodes: 3, clients: 2, checkpointEvery: 20 },
     events: 3000,
-    acts: {
+    inputs: {
       100: { kind: 'reconfigure', members: [1, 2], policy: 'alpha-window' },
       300: { kind: 'add-node' },
       400: { kind: 'reconfigure', members: [1, 2, 3, 4], policy: 'alpha-window' },
@@ -193,8 +196,8 @@ export const PLAYS: readonly Play[] = [
       900: { kind: 'add-node' },
       1000: { kind: 'reconfigure', members: [3, 4, 5], policy: 'stop-the-world' },
       1800: { kind: 'reconfigure', members: [1, 2], policy: 'alpha-window' },
-      1900: node('campaign', 3),
-      2500: node('isolate', 1),
+      1900: nodeInput('campaign', 3),
+      2500: nodeInput('isolate', 1),
       2600: { kind: 'heal' },
     },
   },
@@ -202,7 +205,7 @@ export const PLAYS: readonly Play[] = [
     name: 'reads that ask a quorum, a node whose disk is full',
     config: { seed: 16, nodes: 3, clients: 3, readPercent: 60, readMode: 'quorum', receiveMicros: 300, sendMicros: 200 },
     events: 900,
-    acts: {
+    inputs: {
       200: { kind: 'stall', node: 1, micros: 50_000 },
       300: { kind: 'fill-disk', node: 2 },
       500: { kind: 'free-disk', node: 2 },
@@ -225,13 +228,13 @@ export const PLAYS: readonly Play[] = [
       clockOffsetMicros: 500_000,
     },
     events: 900,
-    acts: {
-      300: node('campaign', 1),
-      301: node('campaign', 2),
-      302: node('campaign', 3),
-      500: node('crash', 2),
-      520: node('restart', 2),
-      521: node('campaign', 2),
+    inputs: {
+      300: nodeInput('campaign', 1),
+      301: nodeInput('campaign', 2),
+      302: nodeInput('campaign', 3),
+      500: nodeInput('crash', 2),
+      520: nodeInput('restart', 2),
+      521: nodeInput('campaign', 2),
     },
   },
   {
@@ -247,101 +250,113 @@ export const PLAYS: readonly Play[] = [
       battery: true,
     },
     events: 1400,
-    acts: {
-      500: node('isolate', 2),
+    inputs: {
+      500: nodeInput('isolate', 2),
       620: { kind: 'heal' },
       800: { kind: 'set', field: 'readMode', value: 'stale' },
       900: { kind: 'battery-failure', node: 1 },
       910: { kind: 'command', operation: { op: 'get', key: 'x' }, mode: 'stale', to: 2 },
-      950: node('crash', 1),
-      960: node('restart', 1),
+      950: nodeInput('crash', 1),
+      960: nodeInput('restart', 1),
     },
   },
   {
     name: 'leadership transfers',
     config: { seed: 21, nodes: 3, clients: 4, preferredLeader: 3 },
     events: 1400,
-    acts: { 400: { kind: 'transfer', to: 3 }, 410: { kind: 'transfer', to: 1 }, 850: node('crash', 2), 851: { kind: 'transfer', to: 2 } },
+    inputs: {
+      400: { kind: 'transfer', to: 3 },
+      410: { kind: 'transfer', to: 1 },
+      850: nodeInput('crash', 2),
+      851: { kind: 'transfer', to: 2 },
+    },
   },
   {
     name: 'ballot leader election, a thrifty leader, a witness',
     config: { seed: 22, nodes: 3, election: 'ble', thrifty: true, witnesses: 1, checkpointEvery: 10 },
     events: 1000,
-    acts: { 200: put('x', '1', 3), 210: { kind: 'transfer', to: 3 }, 400: node('isolate', 2), 700: { kind: 'heal' } },
+    inputs: { 200: putInput('x', '1', 3), 210: { kind: 'transfer', to: 3 }, 400: nodeInput('isolate', 2), 700: { kind: 'heal' } },
   },
   {
     name: 'rules off: reads that ask nobody',
     config: { seed: 19, nodes: 3, readPercent: 60, readMode: 'quorum', switches: ['read-without-quorum'] },
     events: 400,
-    acts: {},
+    inputs: {},
   },
   {
     name: 'rules off: a log cut too early',
     config: { seed: 20, nodes: 3, checkpointEvery: 5, switches: ['truncate-early'] },
     events: 500,
-    acts: {},
+    inputs: {},
   },
   {
     name: 'rules off: promise and vote before the sync',
     config: { seed: 6, nodes: 3, switches: ['promise-before-sync', 'vote-before-sync'] },
     events: 300,
-    acts: {},
+    inputs: {},
   },
   {
     name: 'rules off: own values',
     config: { seed: 7, nodes: 3, thinkMicros: 0, clients: 6, switches: ['own-value'] },
     events: 900,
-    acts: { 200: node('crash', 1), 300: node('restart', 1), 420: node('crash', 2), 500: node('restart', 2), 600: node('crash', 3) },
+    inputs: {
+      200: nodeInput('crash', 1),
+      300: nodeInput('restart', 1),
+      420: nodeInput('crash', 2),
+      500: nodeInput('restart', 2),
+      600: nodeInput('crash', 3),
+    },
   },
   {
     name: 'rules off: no Phase 1, requests twice',
     config: { seed: 8, nodes: 3, clientTimeoutMicros: 30_000, switches: ['skip-phase-1'] },
     events: 500,
-    acts: { 250: node('crash', 1) },
+    inputs: { 250: nodeInput('crash', 1) },
   },
 ];
 
 /** Runs a script, calling `onEvent` with each record and the world after it. */
-export function perform(play: Play, see: (record: EventRecord, world: World) => void): void {
-  const world = makeWorld({ config: { ...DEFAULT_CONFIG, ...play.config } });
-  for (let i = 0; i < play.events; i++) {
-    const act = play.acts[i];
-    const record = act === undefined ? world.step() : world.apply(typeof act === 'function' ? act(world.flights()) : act, world.now);
+export function runTestScript(script: TestScript, onEvent: (record: EventRecord, world: World) => void): void {
+  const world = makeWorld({ config: { ...DEFAULT_CONFIG, ...script.config } });
+  for (let i = 0; i < script.events; i++) {
+    const scripted = script.inputs[i];
+    const record =
+      scripted === undefined ? world.step() : world.apply(typeof scripted === 'function' ? scripted(world.flights()) : scripted, world.now);
     if (record === null) return;
-    see(record, world);
+    onEvent(record, world);
   }
 }
 
-const EVERY = 100;
+const DIGEST_INTERVAL = 100;
 
 /** Executes a journal up to `tip` and returns periodic digests. */
-export function execute(header: RunHeader, journal: readonly JournalEntry[], tip: number): DigestAt[] {
+export function computeDigests(header: RunHeader, journal: readonly JournalEntry[], tip: number): TraceDigest[] {
   const world = makeWorld(header);
   const at = new Map(journal.map((e) => [e.event, e]));
-  const digests: DigestAt[] = [];
+  const digests: TraceDigest[] = [];
   while (world.events < tip) {
     const entry = at.get(world.events);
     if (entry === undefined) world.step();
     else world.apply(entry.input, entry.at);
-    if (world.events % EVERY === 0 || world.events === tip) digests.push({ event: world.events, digest: world.digest() });
+    if (world.events % DIGEST_INTERVAL === 0 || world.events === tip) digests.push({ event: world.events, digest: world.digest() });
   }
   return digests;
 }
 
 /** Builds a two-branch run from a journal, with its digests. */
-export function runOf(
+export function makeTwoBranchRun(
   header: RunHeader,
   journal: readonly JournalEntry[],
   tip: number,
   title = 'A run',
-): { run: Run; digests: Map<number, DigestAt[]> } {
+): { run: Run; digests: Map<number, TraceDigest[]> } {
   const branches: RunBranch[] = [
     { id: 0, name: 'first', parent: null, forkEvent: 0, tip },
     { id: 1, name: 'Crash n1', parent: 0, forkEvent: Math.floor(tip / 2), tip: Math.floor(tip / 2) + 1 },
   ];
-  const crash: JournalEntry = { event: branches[1]!.forkEvent, at: 10_000_000, input: node('crash', 1) };
+  const crash: JournalEntry = { event: branches[1]!.forkEvent, at: 10_000_000, input: nodeInput('crash', 1) };
   const run: Run = {
-    ...onlyTitle(title),
+    ...titleOnlyAnnotations(title),
     header,
     branches,
     journal: new Map([
@@ -350,7 +365,7 @@ export function runOf(
     ]),
     current: 0,
   };
-  return { run, digests: new Map([[0, execute(header, journal, tip)]]) };
+  return { run, digests: new Map([[0, computeDigests(header, journal, tip)]]) };
 }
 
 const QUESTION = {
@@ -363,11 +378,11 @@ const QUESTION = {
 };
 
 /** A small annotated run that the trace file tests share. */
-export const sample = (() => {
+export const SAMPLE_TRACE = (() => {
   const header = { config: { ...DEFAULT_CONFIG, seed: 11, nodes: 3 } };
   const world = makeWorld(header);
   while (world.events < 40) world.step();
-  const { run, digests } = runOf(header, [{ event: 40, at: world.now, input: put('x', '4') }], 300);
+  const { run, digests } = makeTwoBranchRun(header, [{ event: 40, at: world.now, input: putInput('x', '4') }], 300);
   const bookmarks = [
     { branch: 0, event: 120, title: 'n1 leads', text: 'Who voted?\nAnd “why”?', question: QUESTION },
     { branch: 1, event: 151, title: '<b>n1</b> is gone', text: '' },

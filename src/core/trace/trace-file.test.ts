@@ -2,14 +2,14 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { onlyTitle } from '../history/about.ts';
+import { titleOnlyAnnotations } from '../history/about.ts';
 import type { Run } from '../history/run.ts';
-import { DEFAULT_CONFIG, type Config } from '../sim/config.ts';
-import type { DiskRow, Input, JournalEntry } from '../sim/inputs.ts';
-import { execute, PLAYS, perform, put, runOf, sample } from './testing.ts';
-import { ENGINE_VERSION, FILE_VERSION, readTrace, writeTrace, type TraceFile } from './trace-file.ts';
+import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
+import type { DiskRow, WorldInput, JournalEntry } from '../sim/inputs.ts';
+import { computeDigests, TEST_SCRIPTS, runTestScript, putInput, makeTwoBranchRun, SAMPLE_TRACE } from './testing.ts';
+import { ENGINE_VERSION, TRACE_FILE_VERSION, readTrace, writeTrace, type TraceFile } from './trace-file.ts';
 
-const opened = (text: string): TraceFile => {
+const parseOrThrow = (text: string): TraceFile => {
   const read = readTrace(text);
   if (!read.ok) throw new Error(read.error);
   return read.value;
@@ -32,28 +32,28 @@ const disks: DiskRow[][] = [
   [],
   [{ lsn: 1, record: { type: 'identity', node: 3, incarnation: 1 } }],
 ];
-const small = runOf(
+const small = makeTwoBranchRun(
   { config: { ...DEFAULT_CONFIG, seed: 11, nodes: 3 }, disks },
-  [{ event: 40, at: 30_000_000, input: put('x', '<b>&"é∅\u2028') }],
+  [{ event: 40, at: 30_000_000, input: putInput('x', '<b>&"é∅\u2028') }],
   0,
 );
-const TEXT = writeTrace(sample.run, sample.digests);
+const TEXT = writeTrace(SAMPLE_TRACE.run, SAMPLE_TRACE.digests);
 describe('a trace file', () => {
-  it.each(PLAYS.map((p) => [p.name, p] as const))('round-trips a run that replays identically: %s', (_name, play) => {
+  it.each(TEST_SCRIPTS.map((p) => [p.name, p] as const))('round-trips a run that replays identically: %s', (_name, script) => {
     const journal: JournalEntry[] = [];
-    const config: Config = { ...DEFAULT_CONFIG, ...play.config };
+    const config: WorldConfig = { ...DEFAULT_CONFIG, ...script.config };
     let tip = 0;
     let digest = 0;
-    perform(play, (record, world) => {
+    runTestScript(script, (record, world) => {
       if (record.happening.kind === 'input') journal.push({ event: record.number, at: record.at, input: record.happening.input });
       tip = world.events;
       digest = world.digest();
     });
-    const { run, digests } = runOf({ config }, journal, tip, play.name);
-    const file = opened(writeTrace(run, digests));
+    const { run, digests } = makeTwoBranchRun({ config }, journal, tip, script.name);
+    const file = parseOrThrow(writeTrace(run, digests));
     expect(file.run).toEqual(run);
     expect(file.digests).toEqual(digests);
-    const again = execute(file.run.header, file.run.journal.get(0)!, tip);
+    const again = computeDigests(file.run.header, file.run.journal.get(0)!, tip);
     expect(again).toEqual(digests.get(0));
     expect(again.at(-1)).toEqual({ event: tip, digest });
   });
@@ -66,7 +66,7 @@ describe('a trace file', () => {
       journal: new Map([[0, journal]]),
       title: '<script>alert(1)</script>',
     };
-    expect(opened(writeTrace(run, new Map())).run).toEqual(run);
+    expect(parseOrThrow(writeTrace(run, new Map())).run).toEqual(run);
   });
 
   it('round-trips random journals', () => {
@@ -74,7 +74,7 @@ describe('a trace file', () => {
     const n = fc.integer({ min: 1, max: 5 });
     const text = fc.string({ unit: 'grapheme', maxLength: 20 });
     const key = fc.string({ minLength: 1, maxLength: 8 });
-    const input: fc.Arbitrary<Input> = fc.oneof(
+    const input: fc.Arbitrary<WorldInput> = fc.oneof(
       fc.record({ kind: fc.constantFrom('crash' as const, 'restart' as const, 'pause' as const, 'isolate' as const), node: n }),
       fc.record({ kind: fc.constant('delay' as const), flight: fc.nat(), byMicros: micros }),
       fc.record({ kind: fc.constant('partition' as const), groups: fc.array(fc.array(n, { maxLength: 5 }), { maxLength: 5 }) }),
@@ -100,51 +100,55 @@ describe('a trace file', () => {
           let at = 0;
           const journal = steps.map(([gap, span, i]) => ({ event: (event += gap), at: (at += span), input: i }));
           const run: Run = {
-            ...onlyTitle(title),
+            ...titleOnlyAnnotations(title),
             header: { config: { ...DEFAULT_CONFIG, seed } },
             branches: [{ id: 3, name: title, parent: null, forkEvent: 0, tip: event + 1 }],
             journal: new Map([[3, journal]]),
             current: 3,
           };
-          expect(opened(writeTrace(run, new Map())).run).toEqual(run);
+          expect(parseOrThrow(writeTrace(run, new Map())).run).toEqual(run);
         },
       ),
       { numRuns: 150 },
     );
   });
 
-  it.each(Array.from({ length: FILE_VERSION }, (_, i) => i + 1))(
+  it.each(Array.from({ length: TRACE_FILE_VERSION }, (_, i) => i + 1))(
     'of version %i still opens, and replays identically if the engine matches',
     (version) => {
       const path = new URL(`./testdata/version-${version}.synod`, import.meta.url);
-      if (process.env['REWRITE'] === '1' && version === FILE_VERSION && !existsSync(path)) writeFileSync(path, TEXT); // Existing fixtures are never overwritten.
+      if (process.env['REWRITE'] === '1' && version === TRACE_FILE_VERSION && !existsSync(path)) writeFileSync(path, TEXT); // Existing fixtures are never overwritten.
       const text = readFileSync(path, 'utf8');
       expect(JSON.parse(text.slice(0, text.indexOf('\n')))).toMatchObject({ version });
-      const { run, digests, engine } = opened(text);
+      const { run, digests, engine } = parseOrThrow(text);
       expect([run.title, run.branches.length, run.header.config.seed]).toEqual(['A run', 2, 11]);
       expect(run.header.config.preVote).toBe(version > 3);
-      if (engine === ENGINE_VERSION) expect(execute(run.header, run.journal.get(0)!, run.branches[0]!.tip)).toEqual(digests.get(0));
+      if (engine === ENGINE_VERSION) expect(computeDigests(run.header, run.journal.get(0)!, run.branches[0]!.tip)).toEqual(digests.get(0));
     },
   );
 
   it('of version 1 is read as the same run, with a title as its only annotation', () => {
-    const { run, digests } = opened(readFileSync(new URL('./testdata/version-1.synod', import.meta.url), 'utf8'));
+    const { run, digests } = parseOrThrow(readFileSync(new URL('./testdata/version-1.synod', import.meta.url), 'utf8'));
     const config = {
-      ...sample.run.header.config,
+      ...SAMPLE_TRACE.run.header.config,
       preVote: false,
       checkQuorum: false,
       cardKibPerSecond: 0,
       diskKibPerSecond: 0,
       replayMicros: 0,
     };
-    expect(run).toMatchObject({ ...onlyTitle(sample.run.title), header: { ...sample.run.header, config }, branches: sample.run.branches });
+    expect(run).toMatchObject({
+      ...titleOnlyAnnotations(SAMPLE_TRACE.run.title),
+      header: { ...SAMPLE_TRACE.run.header, config },
+      branches: SAMPLE_TRACE.run.branches,
+    });
     // Input times depend on the engine version, so compare only the inputs.
     const inputs = (of: Run) => [...of.journal.values()].map((entries) => entries.map((e) => e.input));
-    expect(inputs(run)).toEqual(inputs(sample.run));
-    expect(opened(writeTrace(run, digests)).run).toEqual(run);
+    expect(inputs(run)).toEqual(inputs(SAMPLE_TRACE.run));
+    expect(parseOrThrow(writeTrace(run, digests)).run).toEqual(run);
   });
 
   it('may begin with a byte order mark and have Windows line ends', () => {
-    expect(opened(`\ufeff${TEXT.replaceAll('\n', '\r\n')}`).run).toEqual(sample.run);
+    expect(parseOrThrow(`\ufeff${TEXT.replaceAll('\n', '\r\n')}`).run).toEqual(SAMPLE_TRACE.run);
   });
 });

@@ -1,29 +1,29 @@
 // Reads and writes trace files (docs/reference/trace-format.md): JSON lines with a header, disks, branches, bookmarks, inputs, digests and
 // an end line. Replay and digest verification happen elsewhere. The reader never repairs input: it returns a complete run, or an error with
 // the line number and the found and expected values.
-import { printDigest } from '../../base/digest.ts';
+import { formatDigest } from '../../base/digest.ts';
 import type { Result } from '../../base/result.ts';
-import { bookmarkOf } from '../history/about.ts';
+import { pickBookmarkFields } from '../history/about.ts';
 import type { Run } from '../history/run.ts';
-import { readLines } from './read-lines.ts';
+import { parseJsonLines } from './read-lines.ts';
 import { TraceReader } from './trace-reader.ts';
-import { ENGINE_VERSION, FILE_OF_ENGINE, FILE_VERSION, TRACE_FORMAT, type DigestAt, type TraceFile } from './version.ts';
+import { ENGINE_VERSION, FILE_VERSION_BY_ENGINE, TRACE_FILE_VERSION, TRACE_FORMAT, type TraceDigest, type TraceFile } from './version.ts';
 
-export { ENGINE_VERSION, FILE_VERSION, TRACE_FORMAT, type DigestAt, type TraceFile } from './version.ts';
+export { ENGINE_VERSION, TRACE_FILE_VERSION, TRACE_FORMAT, type TraceDigest, type TraceFile } from './version.ts';
 
 /**
  * Serializes a run. The end line holds the line count, so that readers detect missing lines. `engine` is the version that executed the run.
  */
 export function writeTrace(
   run: Run,
-  digests: ReadonlyMap<number, readonly DigestAt[]>,
+  digests: ReadonlyMap<number, readonly TraceDigest[]>,
   engine = ENGINE_VERSION,
-  version = FILE_OF_ENGINE[engine] ?? FILE_VERSION,
+  version = FILE_VERSION_BY_ENGINE[engine] ?? TRACE_FILE_VERSION,
 ): string {
   const { disks } = run.header;
   const { seed, ...config } = run.header.config;
   const { title, author, notes } = run;
-  const scripted = scriptedIn(run);
+  const scripted = scriptedInputCount(run);
   const about = { title, author, notes, ...(scripted === 0 ? {} : { scripted }) };
   const lines: object[] = [{ format: TRACE_FORMAT, version, engine, ...about, seed, config }];
   disks?.forEach((rows, i) => {
@@ -31,27 +31,27 @@ export function writeTrace(
     for (const row of rows) lines.push({ type: 'row', ...row });
   });
   for (const { id, name, parent, forkEvent, tip } of run.branches) lines.push({ type: 'branch', id, name, parent, forkEvent, tip });
-  for (const bookmark of run.bookmarks) lines.push({ type: 'bookmark', ...bookmarkOf(bookmark) });
+  for (const bookmark of run.bookmarks) lines.push({ type: 'bookmark', ...pickBookmarkFields(bookmark) });
   for (const { id } of run.branches) {
     for (const { event, at, input } of run.journal.get(id) ?? []) lines.push({ type: 'input', branch: id, event, at, input });
-    for (const { event, digest } of digests.get(id) ?? []) lines.push({ type: 'digest', branch: id, event, digest: printDigest(digest) });
+    for (const { event, digest } of digests.get(id) ?? []) lines.push({ type: 'digest', branch: id, event, digest: formatDigest(digest) });
   }
   lines.push({ type: 'end', current: run.current, lines: lines.length });
-  return lines.map((l) => `${escaped(JSON.stringify(l))}\n`).join('');
+  return lines.map((l) => `${escapeReplacementChar(JSON.stringify(l))}\n`).join('');
 }
 
 /** Returns the number of scripted inputs, capped at the length of the root branch's journal. */
-function scriptedIn({ header, branches, journal }: Run): number {
+function scriptedInputCount({ header, branches, journal }: Run): number {
   const first = branches.find((b) => b.parent === null);
   return Math.min(header.scripted ?? 0, first === undefined ? 0 : (journal.get(first.id)?.length ?? 0));
 }
 
 // Escapes U+FFFD, because the reader treats a raw one as evidence of invalid UTF-8.
-const escaped = (json: string): string => json.replaceAll('\ufffd', '\\ufffd');
+const escapeReplacementChar = (json: string): string => json.replaceAll('\ufffd', '\\ufffd');
 
 /** Parses a trace file. The limits on the text bound the time and memory used. */
 export function readTrace(text: string): Result<TraceFile> {
   const reader = new TraceReader();
-  const read = readLines(text, (line, number) => reader.take(line, number));
+  const read = parseJsonLines(text, (line, number) => reader.readLine(line, number));
   return read.ok ? reader.finish(read.value) : read;
 }

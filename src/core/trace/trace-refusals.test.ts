@@ -1,23 +1,23 @@
 // Each invalid file must be rejected with one sentence that names the line and the found and expected values.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { sessionOf } from '../../protocols/common/entry.ts';
-import { sample } from './testing.ts';
+import { makeSessionId } from '../../protocols/common/entry.ts';
+import { SAMPLE_TRACE } from './testing.ts';
 import { readTrace, writeTrace } from './trace-file.ts';
 
-const refusal = (text: string): string => {
+const errorOf = (text: string): string => {
   const read = readTrace(text);
   expect(read.ok).toBe(false);
   return read.ok ? '' : read.error;
 };
 
-const TEXT = writeTrace(sample.run, sample.digests);
+const TEXT = writeTrace(SAMPLE_TRACE.run, SAMPLE_TRACE.digests);
 const LINES = TEXT.trimEnd().split('\n');
 const without = (i: number): string => `${LINES.filter((_, k) => k !== i).join('\n')}\n`;
 /** Serializes a line as `writeTrace` does. */
-const written = (line: object): string => JSON.stringify(line).replaceAll('\ufffd', '\\ufffd');
+const serializeLine = (line: object): string => JSON.stringify(line).replaceAll('\ufffd', '\\ufffd');
 const changed = (i: number, change: (line: Record<string, unknown>) => object): string =>
-  `${LINES.map((l, k) => (k === i ? written(change(JSON.parse(l) as Record<string, unknown>)) : l)).join('\n')}\n`;
+  `${LINES.map((l, k) => (k === i ? serializeLine(change(JSON.parse(l) as Record<string, unknown>)) : l)).join('\n')}\n`;
 const lineOf = (type: string): number => LINES.findIndex((l) => l.includes(`"type":"${type}"`));
 
 describe('an invalid trace file', () => {
@@ -189,12 +189,12 @@ describe('an invalid trace file', () => {
       /^Line 2: found type “"banana"”; expected disk, row, branch, bookmark, input, digest or end\.$/,
     ],
     ['a current branch that is none', changed(LINES.length - 1, (l) => ({ ...l, current: 9 })), /found branch 9 as the current one/],
-  ])('%s', (_name, text, sentence) => {
-    expect(refusal(text)).toMatch(sentence);
+  ])('%s', (_name, text, expectedError) => {
+    expect(errorOf(text)).toMatch(expectedError);
   });
 
   it('is rejected if its disks leave no free session IDs', () => {
-    const command = { session: sessionOf(101, 2_000_000), sequence: 1, operation: { op: 'get', key: 'x' } };
+    const command = { session: makeSessionId(101, 2_000_000), sequence: 1, operation: { op: 'get', key: 'x' } };
     const vote = { ballot: { round: 1, node: 1 }, slot: 1, entry: { type: 'commands', commands: [command] }, commitIndex: 0 };
     const [header, ...rest] = LINES;
     const lines = [
@@ -203,8 +203,8 @@ describe('an invalid trace file', () => {
       JSON.stringify({ type: 'row', lsn: 1, record: { type: 'vote', ...vote } }),
       ...rest.filter((l) => !/"type":"(disk|row|end)"/.test(l)),
     ];
-    const end = JSON.stringify({ type: 'end', current: sample.run.current, lines: lines.length });
-    expect(refusal(`${[...lines, end].join('\n')}\n`)).toBe(
+    const end = JSON.stringify({ type: 'end', current: SAMPLE_TRACE.run.current, lines: lines.length });
+    expect(errorOf(`${[...lines, end].join('\n')}\n`)).toBe(
       'The disks: found session number 2,000,001 of a client; expected at most 1,000,000, so that new ones have numbers.',
     );
   });
@@ -215,10 +215,10 @@ describe('an invalid trace file', () => {
   });
 
   it('never throws and yields a bounded error message for random corruption', () => {
-    const act = fc.record({ at: fc.nat(TEXT.length), take: fc.nat(40), put: fc.string({ unit: 'binary', maxLength: 12 }) });
+    const edit = fc.record({ at: fc.nat(TEXT.length), take: fc.nat(40), put: fc.string({ unit: 'binary', maxLength: 12 }) });
     fc.assert(
-      fc.property(fc.array(act, { minLength: 1, maxLength: 4 }), (acts) => {
-        const text = acts.reduce((t, { at, take, put: insert }) => t.slice(0, at) + insert + t.slice(at + take), TEXT);
+      fc.property(fc.array(edit, { minLength: 1, maxLength: 4 }), (edits) => {
+        const text = edits.reduce((t, { at, take, put: insert }) => t.slice(0, at) + insert + t.slice(at + take), TEXT);
         const read = readTrace(text);
         if (read.ok) return;
         // The path and the found value take at most 120 characters each, and the expected value 400.

@@ -1,35 +1,35 @@
 // Upgrades older trace files line by line, one version at a time. Each step rejects features that its source version did not have. All
 // other validation is left to the current reader.
-import { ok, refuse, type Result } from '../../base/result.ts';
-import type { Config } from '../sim/config.ts';
-import { FIELDS } from '../sim/fields.ts';
+import { ok, errorResult, type Result } from '../../base/result.ts';
+import type { WorldConfig } from '../sim/config.ts';
+import { CONFIG_FIELDS } from '../sim/fields.ts';
 import type { JsonObject } from './read-lines.ts';
 
 /** Upgrades a line by one version. `number` is the 1-based line number; line 1 is the header. */
-type Step = (line: JsonObject, number: number) => Result<JsonObject>;
+type UpgradeStep = (line: JsonObject, number: number) => Result<JsonObject>;
 
 /** `STEPS[0]` upgrades version 1 to version 2, and so on. */
-const STEPS: readonly Step[] = [toVersion2, toVersion3, toVersion4];
+const STEPS: readonly UpgradeStep[] = [toVersion2, toVersion3, toVersion4];
 
 /** Upgrades a line to the current version. Requires `1 <= version <= TRACE_FILE_VERSION`. */
-export function upgraded(version: number, line: JsonObject, number: number): Result<JsonObject> {
-  let now = line;
+export function upgradeTraceLine(version: number, line: JsonObject, number: number): Result<JsonObject> {
+  let current = line;
   for (const step of STEPS.slice(version - 1)) {
-    const next = step(now, number);
+    const next = step(current, number);
     if (!next.ok) return next;
-    now = next.value;
+    current = next.value;
   }
-  return ok(now);
+  return ok(current);
 }
 
 // Version 2 adds the author, notes and bookmarks, and moves the seed out of the configuration.
 function toVersion2(line: JsonObject, number: number): Result<JsonObject> {
   if (number > 1)
     return line['type'] === 'bookmark'
-      ? refuse(`Line ${number}: found type “bookmark”; expected disk, row, branch, input, digest or end, the lines of version 1.`)
+      ? errorResult(`Line ${number}: found type “bookmark”; expected disk, row, branch, input, digest or end, the lines of version 1.`)
       : ok(line);
   for (const field of ['author', 'notes', 'seed'])
-    if (Object.hasOwn(line, field)) return refuse(`Line 1: found a field “${field}”; expected none of that name in version 1.`);
+    if (Object.hasOwn(line, field)) return errorResult(`Line 1: found a field “${field}”; expected none of that name in version 1.`);
   const { config } = line;
   if (!isObject(config) || !Object.hasOwn(config, 'seed')) return ok({ ...line, version: 2, author: '', notes: '', seed: 0 });
   const { seed, ...rest } = config;
@@ -40,41 +40,42 @@ function toVersion2(line: JsonObject, number: number): Result<JsonObject> {
 function toVersion3(line: JsonObject, number: number): Result<JsonObject> {
   if (number === 1)
     return isObject(line['config']) && Object.hasOwn(line['config'], 'byHand')
-      ? refuse('Line 1: found a field “byHand” of the configuration; expected none of that name in version 2.')
+      ? errorResult('Line 1: found a field “byHand” of the configuration; expected none of that name in version 2.')
       : ok({ ...line, version: 3 });
   const { input } = line;
   const kind = isObject(input) ? input['kind'] : null;
   return kind === 'hold' || kind === 'deliver'
-    ? refuse(`Line ${number}: found an input “${kind}”; expected one that version 2 knows.`)
+    ? errorResult(`Line ${number}: found an input “${kind}”; expected one that version 2 knows.`)
     : ok(line);
 }
 
 // Values of the settings added in version 4 that reproduce version 3 behavior. Version 4 also adds leadership transfers, canceled
 // reconfigurations and bookmark questions.
-const BEFORE_4: JsonObject = Object.fromEntries(
-  Object.entries(FIELDS).flatMap(([name, { added, initial }]) => (added?.version === 4 ? [[name, added.before ?? initial]] : [])),
+const V3_SETTING_DEFAULTS: JsonObject = Object.fromEntries(
+  Object.entries(CONFIG_FIELDS).flatMap(([name, { added, initial }]) => (added?.version === 4 ? [[name, added.before ?? initial]] : [])),
 );
 
 /** Fills in the settings that an engine 3 configuration lacks, with values that match that engine's behavior. */
-export const withAllSettings = (config: Config): Config => ({ ...BEFORE_4, ...config });
+export const withLegacyDefaults = (config: WorldConfig): WorldConfig => ({ ...V3_SETTING_DEFAULTS, ...config });
 
 function toVersion4(line: JsonObject, number: number): Result<JsonObject> {
   const { config, input } = line;
   if (number > 1) {
     if (line['type'] === 'bookmark' && Object.hasOwn(line, 'question'))
-      return refuse(`Line ${number}: found a field “question”; expected none of that name in version 3.`);
+      return errorResult(`Line ${number}: found a field “question”; expected none of that name in version 3.`);
     if (!isObject(input)) return ok(line);
     const field = input['kind'] === 'set' ? String(input['field']) : '';
-    if (Object.hasOwn(BEFORE_4, field)) return refuse(`Line ${number}: found the field “${field}”; expected one that version 3 knows.`);
+    if (Object.hasOwn(V3_SETTING_DEFAULTS, field))
+      return errorResult(`Line ${number}: found the field “${field}”; expected one that version 3 knows.`);
     return input['kind'] === 'cancel-reconfigure' || input['kind'] === 'transfer'
-      ? refuse(`Line ${number}: found an input “${input['kind']}”; expected one that version 3 knows.`)
+      ? errorResult(`Line ${number}: found an input “${input['kind']}”; expected one that version 3 knows.`)
       : ok(line);
   }
   if (!isObject(config)) return ok({ ...line, version: 4 });
-  const early = Object.keys(BEFORE_4).find((name) => Object.hasOwn(config, name));
-  return early === undefined
-    ? ok({ ...line, version: 4, config: { ...config, ...BEFORE_4 } })
-    : refuse(`Line 1: found a field “${early}” of the configuration; expected none of that name in version 3.`);
+  const newerField = Object.keys(V3_SETTING_DEFAULTS).find((name) => Object.hasOwn(config, name));
+  return newerField === undefined
+    ? ok({ ...line, version: 4, config: { ...config, ...V3_SETTING_DEFAULTS } })
+    : errorResult(`Line 1: found a field “${newerField}” of the configuration; expected none of that name in version 3.`);
 }
 
 const isObject = (found: unknown): found is JsonObject => typeof found === 'object' && found !== null && !Array.isArray(found);

@@ -3,12 +3,12 @@ import type { Run } from '../history/run.ts';
 
 export const TRACE_FORMAT = 'synod-trace';
 /** Version of the trace file syntax. The reader supports all earlier versions. */
-export const FILE_VERSION = 4;
+export const TRACE_FILE_VERSION = 4;
 /** Version of the simulator's behavior. Increment it when a golden digest changes, since older traces then replay differently. */
 export const ENGINE_VERSION = 4;
 
 /** The trace file version written by each legacy engine. */
-export const FILE_OF_ENGINE: Readonly<Record<number, number>> = { 3: 3 };
+export const FILE_VERSION_BY_ENGINE: Readonly<Record<number, number>> = { 3: 3 };
 
 /** Maximum events between digests in a saved branch, so that a forged file is detected early. */
 export const MAX_DIGEST_GAP = 10_000;
@@ -16,10 +16,10 @@ export const MAX_DIGEST_GAP = 10_000;
  * Maximum events without a digest that the reader accepts. A run saved without being replayed has fewer digests. The limit exceeds an
  * overnight run.
  */
-export const MAX_UNCONFIRMED = 100_000_000;
+export const MAX_UNVERIFIED_EVENTS = 100_000_000;
 
 /** The run digest after `event` events of a branch. */
-export interface DigestAt {
+export interface TraceDigest {
   readonly event: EventNumber;
   readonly digest: number;
 }
@@ -29,5 +29,5 @@ export interface TraceFile {
   /** The engine version that wrote the file. If it differs from `ENGINE_VERSION`, a replay may diverge. */
   readonly engine: number;
   /** Digests in event order, by branch ID. */
-  readonly digests: ReadonlyMap<number, readonly DigestAt[]>;
+  readonly digests: ReadonlyMap<number, readonly TraceDigest[]>;
 }

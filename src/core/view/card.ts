@@ -1,9 +1,9 @@
 // Text, tones and dimensions of a node card, shared by the stage and exported images. Lengths are in units of the card's small text height.
-import { termsOf } from '../sim/terms.ts';
-import type { DiskFrame, FlightShape, HeldFrame, NodeFrame } from './frame.ts';
+import { termTranslatorFor } from '../sim/terms.ts';
+import type { DiskFrame, FlightShape, HeldMessageFrame, NodeFrame } from './frame.ts';
 
 /** Card layout for each detail level. A `cell` height of 0 omits the log cells and the line below them. */
-export const CARD_MEASURES = {
+export const CARD_DIMENSIONS = {
   full: { pad: 1.05, name: 2.12, chip: 0.78, cells: 3.05, cell: 1.4, bar: 5.05, barHeight: 0.5, status: 6.78, big: 1.34 },
   medium: { pad: 0.85, name: 1.86, chip: 0.55, cells: 2.55, cell: 1.2, bar: 4.15, barHeight: 0.42, status: 5.82, big: 1.24 },
   small: { pad: 0.7, name: 1.72, chip: 0.42, cells: 0, cell: 0, bar: 2.62, barHeight: 0.42, status: 3.1, big: 1.24 },
@@ -11,15 +11,15 @@ export const CARD_MEASURES = {
 } as const;
 
 /** Vertical center of the "paused" bar. The bar covers the card's last line so that the log and disk stay visible. */
-export const PAUSED_AT = { full: 6.45, medium: 5.45, small: 3.9, least: 3.8 } as const;
-export const PAUSED_HEIGHT = 1.6;
+export const PAUSED_BAR_Y = { full: 6.45, medium: 5.45, small: 3.9, least: 3.8 } as const;
+export const PAUSED_BAR_HEIGHT = 1.6;
 /** Height of the election timeout bar on the card's bottom edge. */
-export const TIMEOUT_HEIGHT = 0.2;
+export const TIMEOUT_BAR_HEIGHT = 0.2;
 
-export type Tone = 'plain' | 'strong' | 'warn' | 'bad';
+export type StatusTone = 'plain' | 'strong' | 'warn' | 'bad';
 
 /** Returns the role or status label shown next to the node's name. */
-export function roleWords(n: NodeFrame): string {
+export function nodeRoleLabel(n: NodeFrame): string {
   if (n.status === 'crashed') return 'crashed';
   if (n.status === 'damaged') return n.disk.full === true ? 'disk full' : 'damaged';
   if (n.role === 'follower' && n.unaware === true) return 'removed';
@@ -28,7 +28,7 @@ export function roleWords(n: NodeFrame): string {
 }
 
 /** Returns the status line at the bottom of a card: the disk state, unless the node has a more important status. */
-export function statusWords(n: NodeFrame, cutOff: boolean, brief: boolean): readonly [string, Tone] {
+export function nodeStatusLine(n: NodeFrame, cutOff: boolean, brief: boolean): readonly [string, StatusTone] {
   const pending = n.disk.written - n.disk.synced;
   if (n.status === 'crashed') {
     // A compact card has no room for "crashed" in its header, so the status line shows it.
@@ -37,14 +37,14 @@ export function statusWords(n: NodeFrame, cutOff: boolean, brief: boolean): read
   }
   if (n.status === 'damaged') return [brief ? 'stopped' : n.disk.full === true ? 'has stopped' : 'takes no part', 'bad'];
   if (n.role === 'candidate' && n.promises !== null)
-    return [termsOf(n)`${n.promises.from.length} of ${n.promises.needed} promises`, 'strong'];
+    return [termTranslatorFor(n)`${n.promises.from.length} of ${n.promises.needed} promises`, 'strong'];
   if (cutOff) return ['cut off', 'bad'];
   if (n.disk.sync !== null) return [`syncing ${n.disk.sync.covers - n.disk.synced}`, 'warn'];
   return pending > 0 ? [`${pending} written`, 'plain'] : ['synced', 'plain'];
 }
 
 /** Whether the status line should also show the node's applied index. */
-export const saysApplied = (n: NodeFrame, tone: Tone, brief: boolean): boolean =>
+export const showsAppliedIndex = (n: NodeFrame, tone: StatusTone, brief: boolean): boolean =>
   n.witness !== true && n.status !== 'crashed' && n.status !== 'damaged' && tone !== 'strong' && (!brief || tone === 'plain');
 
 /** A4, W1: only members start an election, and no witness does. */
@@ -55,32 +55,32 @@ export const canStartElection = ({ membership = 'member', witness }: Pick<NodeFr
 export const isCutOff = (n: NodeFrame, nodes: number): boolean => nodes > 1 && n.cutTo.length === nodes - 1;
 
 /** The disk bar shows the tail of the log: up to this many synced rows, plus all unsynced rows. */
-const SYNCED_SHOWN = 16;
-const ROWS_SHOWN = 20;
+const MAX_SYNCED_ROWS_SHOWN = 16;
+const MIN_BAR_ROWS = 20;
 
 /** Returns the segments of the disk bar as fractions of its width. */
-export function diskShares({ synced, written, sync }: DiskFrame): {
+export function diskBarSegments({ synced, written, sync }: DiskFrame): {
   readonly solid: number;
   readonly written: number;
   readonly covered: number;
 } {
-  const solid = Math.min(synced, SYNCED_SHOWN);
-  const rows = Math.max(ROWS_SHOWN, solid + written - synced);
+  const solid = Math.min(synced, MAX_SYNCED_ROWS_SHOWN);
+  const rows = Math.max(MIN_BAR_ROWS, solid + written - synced);
   return { solid: solid / rows, written: (written - synced) / rows, covered: sync === null ? 0 : (sync.covers - synced) / rows };
 }
 
 /** Maximum number of messages awaiting a disk sync that are drawn individually. */
-export const HELD_SHOWN = 3;
-const LONGEST_LABEL = 13;
+export const MAX_HELD_MESSAGES_SHOWN = 3;
+const MAX_LABEL_LENGTH = 13;
 
-export function heldText(held: readonly HeldFrame[], count: number, words: boolean): string {
+export function formatHeldMessages(held: readonly HeldMessageFrame[], count: number, verbose: boolean): string {
   const first = held[0]?.label ?? '';
   const same = held.every((h) => h.label === first) && held.length === count;
-  if (words && same && first.length <= LONGEST_LABEL) return count === 1 ? first : `${count} × ${first.split(' ')[0]}`;
-  return words ? `${count} held` : String(count);
+  if (verbose && same && first.length <= MAX_LABEL_LENGTH) return count === 1 ? first : `${count} × ${first.split(' ')[0]}`;
+  return verbose ? `${count} held` : String(count);
 }
 
-const OF_ELECTIONS = new Set(['Prepare', 'Promise', 'RequestVote', 'Vote']);
-const QUESTIONS = new Set(['Prepare', 'Accept', 'RequestVote']);
-export const heldAsks = (h: HeldFrame): boolean => QUESTIONS.has(h.type);
-export const heldShape = (h: HeldFrame): FlightShape => (OF_ELECTIONS.has(h.type) ? 'phase1' : 'phase2');
+const ELECTION_TYPES = new Set(['Prepare', 'Promise', 'RequestVote', 'Vote']);
+const REQUEST_TYPES = new Set(['Prepare', 'Accept', 'RequestVote']);
+export const isHeldRequest = (h: HeldMessageFrame): boolean => REQUEST_TYPES.has(h.type);
+export const heldMessageShape = (h: HeldMessageFrame): FlightShape => (ELECTION_TYPES.has(h.type) ? 'phase1' : 'phase2');

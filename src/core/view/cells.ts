@@ -1,18 +1,18 @@
 // Log cell constructors shared by all protocols.
-import { printEntry, type Entry } from '../../protocols/common/entry.ts';
+import { formatEntry, type Entry } from '../../protocols/common/entry.ts';
 import type { CellFrame } from './frame.ts';
-import { commandOf } from './words.ts';
+import { entryCommandName } from './words.ts';
 
-export const EMPTY: CellFrame = { state: 'empty', ballot: null, text: '', noop: false, command: '' };
+export const EMPTY_CELL: CellFrame = { state: 'empty', ballot: null, text: '', noop: false, command: '' };
 
-export const FOLDED: CellFrame = { ...EMPTY, state: 'folded' };
+export const FOLDED_CELL: CellFrame = { ...EMPTY_CELL, state: 'folded' };
 
-export const GAP: CellFrame = { ...EMPTY, state: 'gap' };
+export const GAP_CELL: CellFrame = { ...EMPTY_CELL, state: 'gap' };
 
-export const cell = (state: CellFrame['state'], entry: Entry, ballot: CellFrame['ballot']): CellFrame => ({
+export const makeLogCell = (state: CellFrame['state'], entry: Entry, ballot: CellFrame['ballot']): CellFrame => ({
   state,
   ballot,
-  text: printEntry(entry),
+  text: formatEntry(entry),
   noop: entry.type === 'noop',
-  command: commandOf(entry),
+  command: entryCommandName(entry),
 });

@@ -1,10 +1,10 @@
 // A frame is a small, plain-data view of a world after one event. `projectFrame` builds it in the worker; renderers and panels read it.
 // A frame is valid from `at` until `nextAt`. Rendering in that interval is a function of the frame and the virtual time.
 import type { Address, ClientId, EventNumber, Micros, NodeId, SessionId, Slot } from '../../base/units.ts';
-import type { Figures } from '../metrics/figures.ts';
-import type { Beside } from '../metrics/take-over.ts';
+import type { RecentMetrics } from '../metrics/figures.ts';
+import type { ProtocolStats } from '../metrics/take-over.ts';
 import type { ReadMode } from '../../protocols/paxos/algorithm/messages.ts';
-import type { Config, ProtocolName } from '../sim/config.ts';
+import type { WorldConfig, ProtocolName } from '../sim/config.ts';
 import type { Violation } from '../sim/events.ts';
 import type { CrashCost } from '../metrics/crash-cost.ts';
 
@@ -16,7 +16,7 @@ export interface BallotFrame {
 }
 
 export type NodeStatus = 'up' | 'crashed' | 'paused' | 'damaged';
-export type Role = 'follower' | 'candidate' | 'leader';
+export type NodeRole = 'follower' | 'candidate' | 'leader';
 
 export interface CheckpointFrame {
   /** Last slot (0 if none) and size of the newest durable checkpoint. */
@@ -51,14 +51,14 @@ export interface DiskFrame {
   /** The sync in progress. It covers the first `covers` rows and runs from `began` to `dueAt`. */
   readonly sync: { readonly covers: number; readonly began: Micros; readonly dueAt: Micros } | null;
   /** Messages waiting for a sync, oldest first. At most 12 are listed; `heldCount` is the total. */
-  readonly held: readonly HeldFrame[];
+  readonly held: readonly HeldMessageFrame[];
   readonly heldCount: number;
   /** Rows lost in the last crash. Reported until the node restarts. */
   readonly lost: number;
   readonly syncMicros: Micros;
 }
 
-export interface HeldFrame {
+export interface HeldMessageFrame {
   readonly to: Address;
   readonly type: string;
   readonly label: string;
@@ -72,7 +72,7 @@ export interface NodeFrame {
   /** Region name, such as `West US`. Absent in a world without regions. */
   readonly region?: string;
   readonly status: NodeStatus;
-  readonly role: Role;
+  readonly role: NodeRole;
   /** The node's own ballot as leader or candidate; otherwise its promised ballot. */
   readonly ballot: BallotFrame | null;
   readonly promised: BallotFrame | null;
@@ -214,7 +214,7 @@ export interface LogFrame {
  * The slots around the commit index that node cards show. The range is the same for all nodes and independent of the log grid's scroll
  * position.
  */
-export interface StripFrame {
+export interface LogStripFrame {
   readonly first: Slot;
   readonly rows: readonly { readonly node: NodeId; readonly cells: readonly CellFrame[] }[];
 }
@@ -226,7 +226,7 @@ export interface SlotDetail {
   readonly lines: readonly string[];
 }
 
-export interface CheckFrame {
+export interface InvariantCheckFrame {
   /** Invariant ID, such as `I1`. */
   readonly id: string;
   readonly title: string;
@@ -249,11 +249,11 @@ export interface CountersFrame {
   /** M2: how long the last membership change paused commands. Null or absent if there was no change. */
   readonly pauseMicros?: Micros | null;
   /** Statistics for the most recent responses since the last settings change. Null if there are too few. */
-  readonly recent?: Figures | null;
+  readonly recent?: RecentMetrics | null;
   /** Statistics for the period before the settings change at `changedAt`, or null if there are none. */
-  readonly before?: Figures | null;
+  readonly before?: RecentMetrics | null;
   readonly changedAt?: Micros;
-  readonly beside?: Beside;
+  readonly beside?: ProtocolStats;
 }
 
 export interface Frame {
@@ -262,7 +262,7 @@ export interface Frame {
   /** Times of the last event and of the next event. `nextAt` is null if nothing is scheduled. */
   readonly at: Micros;
   readonly nextAt: Micros | null;
-  readonly config: Config;
+  readonly config: WorldConfig;
   /** Settings in `config` that the run's legacy engine does not support. They cannot be changed. */
   readonly unknownSettings?: readonly string[];
   readonly nodes: readonly NodeFrame[];
@@ -273,9 +273,9 @@ export interface Frame {
   /** Directed links that are cut. */
   readonly cuts: readonly (readonly [Address, Address])[];
   readonly log: LogFrame;
-  readonly strip?: StripFrame;
+  readonly strip?: LogStripFrame;
   readonly leader: { readonly node: NodeId; readonly ballot: BallotFrame } | null;
-  readonly checks: readonly CheckFrame[];
+  readonly checks: readonly InvariantCheckFrame[];
   readonly violation: Violation | null;
   /** The run continued past `violation`. */
   readonly wentOn?: boolean;

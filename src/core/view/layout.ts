@@ -1,7 +1,7 @@
 // Stage layout for any size and aspect ratio: a ring of node cards with clients at the edge. Searches for the largest cards that leave room
 // for messages between them. Lengths are in the drawing's own units.
 import type { NodeId } from '../../base/units.ts';
-import { directionOf, frameOf, type Direction } from './ring.ts';
+import { ringDirection, perimeterPosition, type RingDirection } from './ring.ts';
 
 /**
  * Detail level of a node card. `full`: everything, with text. `medium`: name, ballot, log and disk. `small`: name, ballot and disk.
@@ -12,7 +12,7 @@ export type CardDetail = 'full' | 'medium' | 'small' | 'least';
 export type ClientDetail = 'box' | 'chip';
 
 /** A rectangle whose `x` and `y` are its center. */
-export interface Box {
+export interface CenteredBox {
   readonly x: number;
   readonly y: number;
   readonly w: number;
@@ -27,12 +27,12 @@ export interface StageLayout {
   /** Layout unit: `text` multiplied by the card scale. */
   readonly unit: number;
   readonly detail: CardDetail;
-  readonly nodes: ReadonlyMap<NodeId, Box>;
+  readonly nodes: ReadonlyMap<NodeId, CenteredBox>;
   /** Center of the ring of nodes. */
   readonly centre: { readonly x: number; readonly y: number };
   readonly clientDetail: ClientDetail;
   /** Boxes of the visible clients, in order. If `hiddenClients` is nonzero, the last box represents them. */
-  readonly clients: readonly Box[];
+  readonly clients: readonly CenteredBox[];
   readonly hiddenClients: number;
 }
 
@@ -45,39 +45,39 @@ export interface StageSize {
   readonly least?: number;
 }
 
-interface Fit {
+interface CardFit {
   readonly detail: CardDetail;
   readonly scale: number;
   /** If set, nodes line the edges of the stage with this many on each side. Otherwise they form a ring. */
-  readonly aside?: number;
+  readonly nodesPerSide?: number;
 }
 /** Client placement. `two` puts one client in each top corner; `one` uses only the top left corner. */
-type Edge = 'corners' | 'pairs' | 'left' | 'top' | 'two' | 'one';
+type ClientPlacement = 'corners' | 'pairs' | 'left' | 'top' | 'two' | 'one';
 
 /** Card width and height, and the minimum clearance between neighboring cards, in units. */
-const CARDS: Readonly<Record<CardDetail, { readonly w: number; readonly h: number; readonly way: number }>> = {
-  full: { w: 13.8, h: 7.7, way: 4.6 },
-  medium: { w: 10.2, h: 6.7, way: 2.3 },
-  small: { w: 7.9, h: 3.9, way: 1.8 },
-  least: { w: 4.9, h: 3.8, way: 0.8 },
+const CARD_SIZES: Readonly<Record<CardDetail, { readonly w: number; readonly h: number; readonly clearance: number }>> = {
+  full: { w: 13.8, h: 7.7, clearance: 4.6 },
+  medium: { w: 10.2, h: 6.7, clearance: 2.3 },
+  small: { w: 7.9, h: 3.9, clearance: 1.8 },
+  least: { w: 4.9, h: 3.8, clearance: 0.8 },
 };
-const CLIENTS: Readonly<Record<ClientDetail, { readonly w: number; readonly h: number }>> = {
+const CLIENT_SIZES: Readonly<Record<ClientDetail, { readonly w: number; readonly h: number }>> = {
   box: { w: 10.4, h: 3.7 },
   chip: { w: 8.4, h: 2 },
 };
 const CLIENT_GAP = 0.7;
 /** Minimum clearance between a client and a card, so that messages between them are visible. */
-const CLIENT_WAY: Readonly<Record<CardDetail, number>> = { full: 1.9, medium: 1.2, small: 0.7, least: 0.4 };
+const CLIENT_CLEARANCE: Readonly<Record<CardDetail, number>> = { full: 1.9, medium: 1.2, small: 0.7, least: 0.4 };
 const MARGIN = 1;
 /** Space reserved below a card for messages awaiting a disk sync. */
-const HANGING: Readonly<Record<CardDetail, number>> = { full: 2.5, medium: 2.5, small: 2.5, least: 1.7 };
+const HELD_MESSAGES_HEIGHT: Readonly<Record<CardDetail, number>> = { full: 2.5, medium: 2.5, small: 2.5, least: 1.7 };
 /** Extra clearance per unit of scale above 1. Room for messages takes priority over card size. */
-const WAY_PER_SCALE = 10;
+const CLEARANCE_PER_SCALE = 10;
 /** Maximum aspect ratio of the ring, in either direction. */
-const MAX_STRETCH = 2.1;
+const MAX_ASPECT_RATIO = 2.1;
 
 /** Candidate sizes, from largest to smallest. */
-const FITS: readonly Fit[] = [
+const FITS: readonly CardFit[] = [
   ...[1.55, 1.45, 1.35, 1.25, 1.15, 1.08, 1, 0.95].map((scale) => ({ detail: 'full' as const, scale })),
   ...[1.1, 1, 0.94, 0.88, 0.83].map((scale) => ({ detail: 'medium' as const, scale })),
   ...[1.08, 1, 0.92, 0.84, 0.76].map((scale) => ({ detail: 'small' as const, scale })),
@@ -92,29 +92,31 @@ export function layoutStage(size: StageSize, nodes: readonly NodeId[], clients: 
   for (const fit of [...large, ...FITS.filter((f) => !large.includes(f))]) {
     for (const edge of clients === 0 ? (['left'] as const) : edgesFor(size, fit)) {
       last = arrange(size, nodes, clients, fit, edge);
-      if (hasRoom(last, wayOf(fit) * size.text)) return last;
+      if (hasRoom(last, requiredClearance(fit) * size.text)) return last;
     }
   }
   return last!;
 }
 
-const wayOf = ({ detail, scale }: Fit): number =>
-  CARDS[detail].way * scale + (detail === 'full' ? Math.max(0, scale - 1) * WAY_PER_SCALE : 0);
+const requiredClearance = ({ detail, scale }: CardFit): number =>
+  CARD_SIZES[detail].clearance * scale + (detail === 'full' ? Math.max(0, scale - 1) * CLEARANCE_PER_SCALE : 0);
 
-const edgesFor = (size: StageSize, fit: Fit): readonly Edge[] => {
-  const edges: readonly Edge[] =
+const edgesFor = (size: StageSize, fit: CardFit): readonly ClientPlacement[] => {
+  const edges: readonly ClientPlacement[] =
     size.width > size.height * 1.15 ? ['corners', 'pairs', 'left', 'top'] : ['corners', 'pairs', 'top', 'left'];
   return fit.detail === 'least' ? [...edges, 'two', 'one'] : edges;
 };
 
-function arrange(size: StageSize, nodes: readonly NodeId[], clients: number, fit: Fit, edge: Edge): StageLayout {
+function arrange(size: StageSize, nodes: readonly NodeId[], clients: number, fit: CardFit, edge: ClientPlacement): StageLayout {
   const unit = size.text * fit.scale;
   const clientDetail: ClientDetail = fit.detail === 'full' ? 'box' : 'chip';
   const clientUnit = size.text * Math.min(fit.scale, 1.3);
   const places = placeClients(size, clientDetail, clientUnit, clients, edge);
   const area = ringArea(size, places, edge, clientUnit, clients);
   const directions = nodes.map((_, i) =>
-    fit.aside === undefined ? directionOf(i, nodes.length, fit.detail === 'least') : frameOf(i, nodes.length, fit.aside),
+    fit.nodesPerSide === undefined
+      ? ringDirection(i, nodes.length, fit.detail === 'least')
+      : perimeterPosition(i, nodes.length, fit.nodesPerSide),
   );
   const placed = placeNodes(area, nodes, directions, fit.detail, unit);
   return {
@@ -124,16 +126,16 @@ function arrange(size: StageSize, nodes: readonly NodeId[], clients: number, fit
     unit,
     detail: fit.detail,
     nodes: placed,
-    centre: middleOf([...placed.values()]),
+    centre: centroidOf([...placed.values()]),
     clientDetail,
     clients: places,
     hiddenClients: places.length < clients ? clients - places.length + 1 : 0,
   };
 }
 
-function placeClients(size: StageSize, detail: ClientDetail, unit: number, count: number, edge: Edge): Box[] {
-  const w = CLIENTS[detail].w * unit;
-  const h = CLIENTS[detail].h * unit;
+function placeClients(size: StageSize, detail: ClientDetail, unit: number, count: number, edge: ClientPlacement): CenteredBox[] {
+  const w = CLIENT_SIZES[detail].w * unit;
+  const h = CLIENT_SIZES[detail].h * unit;
   const step = edge === 'top' ? w + CLIENT_GAP * unit : h + CLIENT_GAP * unit;
   const room = Math.max(1, Math.floor((edge === 'top' ? size.width - unit : size.height * (edge === 'left' ? 0.9 : 0.46)) / step));
   const rows = edge === 'corners' ? Math.min(room, 3) : edge === 'pairs' ? Math.min(room, 2) : edge === 'two' ? 1 : 0;
@@ -149,7 +151,7 @@ function placeClients(size: StageSize, detail: ClientDetail, unit: number, count
 }
 
 // Returns the area left for the ring. Clients along the left or top edge reserve a strip; clients in corners do not.
-function ringArea(size: StageSize, places: readonly Box[], edge: Edge, unit: number, clients: number): Box {
+function ringArea(size: StageSize, places: readonly CenteredBox[], edge: ClientPlacement, unit: number, clients: number): CenteredBox {
   const { width, height } = size;
   const taken =
     clients === 0 || (edge !== 'left' && edge !== 'top')
@@ -162,54 +164,55 @@ function ringArea(size: StageSize, places: readonly Box[], edge: Edge, unit: num
 }
 
 function placeNodes(
-  area: Box,
+  area: CenteredBox,
   nodes: readonly NodeId[],
-  directions: readonly Direction[],
+  directions: readonly RingDirection[],
   detail: CardDetail,
   unit: number,
-): Map<NodeId, Box> {
-  const w = CARDS[detail].w * unit;
-  const h = CARDS[detail].h * unit;
-  const hanging = HANGING[detail];
+): Map<NodeId, CenteredBox> {
+  const w = CARD_SIZES[detail].w * unit;
+  const h = CARD_SIZES[detail].h * unit;
+  const hanging = HELD_MESSAGES_HEIGHT[detail];
   const [xs, ys] = [directions.map((d) => d[0]), directions.map((d) => d[1])];
   const spanX = Math.max(...xs) - Math.min(...xs);
   const spanY = Math.max(...ys) - Math.min(...ys);
   const roomX = Math.max(0, area.w - w - 2 * MARGIN * unit);
   const roomY = Math.max(0, area.h - h - (2 * MARGIN + hanging) * unit);
-  const scaleX = spanX === 0 ? 0 : Math.min(roomX / spanX, spanY === 0 ? (w * 3.2) / spanX : (MAX_STRETCH * roomY) / spanY);
-  const scaleY = spanY === 0 ? 0 : Math.min(roomY / spanY, (MAX_STRETCH * Math.max(scaleX, 1)) / 1);
+  const scaleX = spanX === 0 ? 0 : Math.min(roomX / spanX, spanY === 0 ? (w * 3.2) / spanX : (MAX_ASPECT_RATIO * roomY) / spanY);
+  const scaleY = spanY === 0 ? 0 : Math.min(roomY / spanY, (MAX_ASPECT_RATIO * Math.max(scaleX, 1)) / 1);
   const midX = (Math.max(...xs) + Math.min(...xs)) / 2;
   const midY = (Math.max(...ys) + Math.min(...ys)) / 2;
   const y0 = area.y - (hanging * unit) / 2;
   return new Map(nodes.map((n, i) => [n, { x: area.x + (xs[i]! - midX) * scaleX, y: y0 + (ys[i]! - midY) * scaleY, w, h }]));
 }
 
-const middleOf = (boxes: readonly Box[]): { x: number; y: number } => ({
+const centroidOf = (boxes: readonly CenteredBox[]): { x: number; y: number } => ({
   x: boxes.reduce((sum, b) => sum + b.x, 0) / Math.max(1, boxes.length),
   y: boxes.reduce((sum, b) => sum + b.y, 0) / Math.max(1, boxes.length),
 });
 
-function hasRoom(l: StageLayout, way: number): boolean {
+function hasRoom(l: StageLayout, minClearance: number): boolean {
   const cards = [...l.nodes.values()];
-  const hang = HANGING[l.detail] * l.unit;
+  const heldHeight = HELD_MESSAGES_HEIGHT[l.detail] * l.unit;
   // At the tightest detail level, a card's held messages must not overlap the next card.
-  const meet = (a: Box, b: Box): boolean => l.detail === 'least' && (overlap(a, b, 0, hang) || overlap(b, a, 0, hang));
+  const collide = (a: CenteredBox, b: CenteredBox): boolean =>
+    l.detail === 'least' && (boxesOverlap(a, b, 0, heldHeight) || boxesOverlap(b, a, 0, heldHeight));
   for (const c of cards) {
-    if (c.x - c.w / 2 < 0 || c.x + c.w / 2 > l.width || c.y - c.h / 2 < 0 || c.y + c.h / 2 + hang > l.height) return false;
-    if (l.clients.some((p) => overlap(c, p, l.unit * CLIENT_WAY[l.detail], hang))) return false;
+    if (c.x - c.w / 2 < 0 || c.x + c.w / 2 > l.width || c.y - c.h / 2 < 0 || c.y + c.h / 2 + heldHeight > l.height) return false;
+    if (l.clients.some((p) => boxesOverlap(c, p, l.unit * CLIENT_CLEARANCE[l.detail], heldHeight))) return false;
   }
-  return cards.every((a, i) => cards.slice(i + 1).every((b) => !meet(a, b) && freeWay(a, b) >= way));
+  return cards.every((a, i) => cards.slice(i + 1).every((b) => !collide(a, b) && clearanceBetween(a, b) >= minClearance));
 }
 
-export const overlap = (a: Box, b: Box, gap = 0, below = 0): boolean =>
+export const boxesOverlap = (a: CenteredBox, b: CenteredBox, gap = 0, below = 0): boolean =>
   Math.abs(a.x - b.x) < (a.w + b.w) / 2 + gap && b.y - a.y < (a.h + b.h) / 2 + gap + below && a.y - b.y < (a.h + b.h) / 2 + gap;
 
 /** Returns the length of the line between two cards' centers that lies outside both cards. */
-export function freeWay(a: Box, b: Box): number {
+export function clearanceBetween(a: CenteredBox, b: CenteredBox): number {
   const dx = Math.abs(b.x - a.x);
   const dy = Math.abs(b.y - a.y);
   const length = Math.sqrt(dx * dx + dy * dy);
   if (length === 0) return 0;
-  const covered = (c: Box): number => Math.min(dx === 0 ? Infinity : c.w / 2 / dx, dy === 0 ? Infinity : c.h / 2 / dy);
+  const covered = (c: CenteredBox): number => Math.min(dx === 0 ? Infinity : c.w / 2 / dx, dy === 0 ? Infinity : c.h / 2 / dy);
   return length * (1 - covered(a) - covered(b));
 }

@@ -1,23 +1,23 @@
 // Icons for event markers on the timeline and in the space-time diagram. They are paths, so they do not depend on fonts. The shape
 // identifies the event and the color identifies the node.
-import type { TimelineMark } from '../narration/described.ts';
+import type { TimelineMarker } from '../narration/described.ts';
 
-export type MarkKind = TimelineMark['kind'];
+export type MarkerKind = TimelineMarker['kind'];
 /** Name of a CSS color token. */
-export type SignColour = 'bad' | 'warn' | 'ok' | 'ink-2';
+export type MarkerColorToken = 'bad' | 'warn' | 'ok' | 'ink-2';
 
-export interface MarkSign {
+export interface MarkerIcon {
   readonly d: string;
   readonly filled: boolean;
   /** Null means the color of the node involved. */
-  readonly colour: SignColour | null;
+  readonly colour: MarkerColorToken | null;
   readonly words: string;
 }
 
 const CIRCLE = 'M7 1.8 a5.200 5.200 0 1 0 .01 0 Z';
 
 /** Marker icons in a 14 x 14 box, in priority order. Where markers overlap, the first kind listed is shown. */
-export const MARK_SIGNS: Readonly<Record<MarkKind, MarkSign>> = {
+export const MARKER_ICONS: Readonly<Record<MarkerKind, MarkerIcon>> = {
   violation: {
     d: 'M7 1 A6 6 0 1 1 6.990 1 Z M5.500 2.800 V8 H8.500 V2.800 Z M5.500 9 V11.500 H8.500 V9 Z',
     filled: true,
@@ -53,4 +53,4 @@ export const MARK_SIGNS: Readonly<Record<MarkKind, MarkSign>> = {
   input: { d: 'M3 2 L11.500 7 L3 12 Z', filled: false, colour: 'ink-2', words: 'something you did' },
 };
 
-export const MARK_KINDS = Object.keys(MARK_SIGNS) as readonly MarkKind[];
+export const MARKER_KINDS = Object.keys(MARKER_ICONS) as readonly MarkerKind[];

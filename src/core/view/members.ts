@@ -1,23 +1,24 @@
 // Cluster membership per slot, from an outside observer's view (M1). A configuration that no node remembers governs only slots that are
 // already chosen.
 import type { NodeId, Slot } from '../../base/units.ts';
-import { governing, type Configuration } from '../../protocols/paxos/algorithm/configuration.ts';
+import { configurationForSlot, type Configuration } from '../../protocols/paxos/algorithm/configuration.ts';
 import type { World } from '../sim/world.ts';
 
 /** Returns the members whose votes count in the slot. */
-export const membersOf = (world: World, slot: Slot): readonly NodeId[] => governing({ configurations: known(world) }, slot).members;
+export const membersAtSlot = (world: World, slot: Slot): readonly NodeId[] =>
+  configurationForSlot({ configurations: knownConfigurations(world) }, slot).members;
 
 /** Returns every configuration known to any node, sorted by starting slot. */
-export function configurationsOf(world: World): readonly Configuration[] {
+export function collectConfigurations(world: World): readonly Configuration[] {
   const all = new Map<Slot, Configuration>();
   for (const { node } of world.nodes) for (const c of node.configurations) all.set(c.from, c);
   return [...all.values()].sort((a, b) => a.from - b.from);
 }
 
 // The first configuration also covers earlier slots. Avoids allocating a list if membership never changed.
-function known(world: World): readonly Configuration[] {
+function knownConfigurations(world: World): readonly Configuration[] {
   const { configurations } = world.nodes[0]!.node;
   const { from } = configurations[0]!;
   const same = world.nodes.every((n) => n.node.configurations.length === 1 && n.node.configurations[0]!.from === from);
-  return same ? configurations : configurationsOf(world);
+  return same ? configurations : collectConfigurations(world);
 }

@@ -12,25 +12,26 @@ const QUEUE_END = 0.3;
  * Returns a message's progress along its path at time `t`, from 0 to 1. A lost message stops where it is lost; a queued message stops
  * behind those ahead of it.
  */
-export function progressOf(f: Pick<FlightFrame, 'sentAt' | 'arrivesAt' | 'lostAt' | 'waits'>, t: Micros): number {
-  const whole = Math.max(1, f.arrivesAt - f.sentAt);
-  const p = (t - f.sentAt) / whole;
-  const end = f.lostAt === undefined ? Math.max(QUEUE_END, 1 - (f.waits ?? 0) * QUEUE_STEP) : (f.lostAt - f.sentAt) / whole;
+export function flightProgress(f: Pick<FlightFrame, 'sentAt' | 'arrivesAt' | 'lostAt' | 'waits'>, t: Micros): number {
+  const duration = Math.max(1, f.arrivesAt - f.sentAt);
+  const p = (t - f.sentAt) / duration;
+  const end = f.lostAt === undefined ? Math.max(QUEUE_END, 1 - (f.waits ?? 0) * QUEUE_STEP) : (f.lostAt - f.sentAt) / duration;
   return Math.min(Math.max(p, 0), Math.max(0, Math.min(end, 1)));
 }
 
 /** Returns a message's opacity at time `t`. Only lost messages fade. */
-export function visibilityOf(f: Pick<FlightFrame, 'sentAt' | 'lostAt'>, t: Micros): number {
+export function flightOpacity(f: Pick<FlightFrame, 'sentAt' | 'lostAt'>, t: Micros): number {
   if (f.lostAt === undefined) return 1;
   const share = (t - f.sentAt) / Math.max(1, f.lostAt - f.sentAt);
   return Math.min(1, Math.max(0, (1 - share) / (1 - FADE_FROM)));
 }
 
 /** For reduced motion, snaps progress to one of three positions: near the sender, halfway, or near the receiver. */
-export function threePlaces(p: number): number {
+export function snapFlightProgress(p: number): number {
   if (p < 1 / 3) return 1 / 6;
   return p < 2 / 3 ? 1 / 2 : 5 / 6;
 }
 
 /** Returns the fraction of an interval that has elapsed at time `t`, from 0 to 1. */
-export const shareOf = (from: Micros, to: Micros, t: Micros): number => Math.min(1, Math.max(0, (t - from) / Math.max(1, to - from)));
+export const elapsedFraction = (from: Micros, to: Micros, t: Micros): number =>
+  Math.min(1, Math.max(0, (t - from) / Math.max(1, to - from)));

@@ -3,17 +3,17 @@ import type { NodeId } from '../../base/units.ts';
 import type { BallotFrame, FlightShape } from './frame.ts';
 
 /** Number of node colors. A tenth node would reuse the first color. */
-const COLOURS = 9;
+const NODE_COLOR_COUNT = 9;
 
 /** Returns the CSS variable for a node's color. */
-export const colourOf = (node: NodeId): string => `var(--n${((node - 1) % COLOURS) + 1})`;
+export const nodeCssColor = (node: NodeId): string => `var(--n${((node - 1) % NODE_COLOR_COUNT) + 1})`;
 
 /** Returns the color of the ballot's owner, or a neutral color if there is no ballot. */
-export const ballotColour = (ballot: Pick<BallotFrame, 'node'> | null): string =>
-  ballot === null ? 'var(--ink-2)' : colourOf(ballot.node);
+export const ballotCssColor = (ballot: Pick<BallotFrame, 'node'> | null): string =>
+  ballot === null ? 'var(--ink-2)' : nodeCssColor(ballot.node);
 
 /** Legend label for each message shape. */
-export const SHAPE_NAMES: Readonly<Record<FlightShape, string>> = {
+export const FLIGHT_SHAPE_LABELS: Readonly<Record<FlightShape, string>> = {
   phase1: 'Phase 1',
   phase2: 'Phase 2',
   client: 'Client',
@@ -22,10 +22,10 @@ export const SHAPE_NAMES: Readonly<Record<FlightShape, string>> = {
 };
 
 /** Message shapes in legend order. */
-export const SHAPES: readonly FlightShape[] = ['phase1', 'phase2', 'client', 'catch-up', 'heartbeat'];
+export const FLIGHT_SHAPES: readonly FlightShape[] = ['phase1', 'phase2', 'client', 'catch-up', 'heartbeat'];
 
 /** Returns the SVG path of a message shape, centered on the origin with a radius of about `r`. */
-export function shapeOutline(shape: FlightShape, r: number): string {
+export function flightShapePath(shape: FlightShape, r: number): string {
   switch (shape) {
     case 'phase1': {
       const d = r * 1.22;

@@ -1,14 +1,14 @@
 // A minimal drawing interface, so that the same code can draw to a canvas, to the shapes of an exported image, or to a test log.
 // Coordinates are in pixels and colors are resolved.
 
-export interface LineLook {
+export interface PenLineStyle {
   readonly stroke: string;
   readonly width: number;
   readonly dash?: readonly number[];
   readonly alpha?: number;
 }
 
-export interface FillLook {
+export interface PenFillStyle {
   readonly fill?: string;
   readonly stroke?: string;
   readonly width?: number;
@@ -16,7 +16,7 @@ export interface FillLook {
   readonly alpha?: number;
 }
 
-export interface TextLook {
+export interface PenTextStyle {
   readonly size: number;
   readonly fill: string;
   readonly weight?: 400 | 500 | 600 | 700;
@@ -25,15 +25,15 @@ export interface TextLook {
   readonly alpha?: number;
 }
 
-export interface Pen {
+export interface DrawingPen {
   /** Draws line segments in one style. `points` holds x0, y0, x1, y1 for each segment. */
-  lines(points: readonly number[], look: LineLook): void;
+  lines(points: readonly number[], style: PenLineStyle): void;
   /** `r` is the corner radius. */
-  rect(x: number, y: number, w: number, h: number, r: number, look: FillLook): void;
+  rect(x: number, y: number, w: number, h: number, r: number, style: PenFillStyle): void;
   /** Draws an SVG path with its origin at (x, y). */
-  sign(outline: string, x: number, y: number, scale: number, look: FillLook): void;
+  sign(outline: string, x: number, y: number, scale: number, style: PenFillStyle): void;
   /** `y` is the baseline. */
-  text(x: number, y: number, words: string, look: TextLook): void;
+  text(x: number, y: number, content: string, style: PenTextStyle): void;
   /** Calls `draw` with output clipped to the rectangle. */
   within(x: number, y: number, w: number, h: number, draw: () => void): void;
 }

@@ -2,18 +2,18 @@
 import { isClient, type Address } from '../../base/units.ts';
 import { clientOfSession } from '../../protocols/common/entry.ts';
 import type { ClientFrame } from './frame.ts';
-import type { Box, StageLayout } from './layout.ts';
+import type { CenteredBox, StageLayout } from './layout.ts';
 
 /** All sessions of one client, drawn as one box. `shown` is the session that has waited longest. */
-export interface ClientGroup {
+export interface ClientSessionGroup {
   readonly client: number;
   readonly shown: ClientFrame;
   readonly sessions: number;
   readonly waiting: number;
 }
 
-export function groupClients(clients: readonly ClientFrame[]): ClientGroup[] {
-  const groups = new Map<number, ClientGroup>();
+export function groupClients(clients: readonly ClientFrame[]): ClientSessionGroup[] {
+  const groups = new Map<number, ClientSessionGroup>();
   for (const c of clients) {
     const client = clientOfSession(c.session);
     const g = groups.get(client);
@@ -32,10 +32,11 @@ const waitsLonger = (a: ClientFrame, b: ClientFrame): boolean =>
   (a.state === 'idle') !== (b.state === 'idle') ? b.state === 'idle' : a.state !== 'idle' && a.since < b.since;
 
 /** Maps each client ID to the index of its box. */
-export const clientPlaces = (groups: readonly ClientGroup[]): Map<number, number> => new Map(groups.map((g, i) => [g.client, i]));
+export const clientBoxIndexes = (groups: readonly ClientSessionGroup[]): Map<number, number> =>
+  new Map(groups.map((g, i) => [g.client, i]));
 
-export function boxOf(layout: StageLayout, places: ReadonlyMap<number, number>, address: Address): Box | undefined {
+export function findStageBox(layout: StageLayout, clientIndexes: ReadonlyMap<number, number>, address: Address): CenteredBox | undefined {
   if (!isClient(address)) return layout.nodes.get(address);
-  const i = places.get(address);
+  const i = clientIndexes.get(address);
   return i === undefined ? undefined : layout.clients[Math.min(i, layout.clients.length - 1)];
 }

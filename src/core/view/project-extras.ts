@@ -1,23 +1,23 @@
 // Projects a Multi-Paxos node's membership, checkpoint and leases into a frame. Converts times from the node's clock to true time.
-import { isBound, leaseGranted, leaseUntil } from '../../protocols/paxos/algorithm/leases.ts';
-import { isWitnessIn } from '../sim/quorums.ts';
+import { isBoundByLease, blockingLease, leaderLeaseExpiry } from '../../protocols/paxos/algorithm/leases.ts';
+import { isConfiguredWitness } from '../sim/quorums.ts';
 import { membershipOf } from '../../protocols/paxos/simulation/read-paxos.ts';
-import { configurationsOf, membersOf } from './members.ts';
-import { localTime, trueSpan } from '../sim/clock.ts';
+import { collectConfigurations, membersAtSlot } from './members.ts';
+import { localTime, toTrueDuration } from '../sim/clock.ts';
 import type { SimNode } from '../sim/sim-node.ts';
 import type { World } from '../sim/world.ts';
 import type { CheckpointFrame, LeaseFrame, NodeFrame } from './frame.ts';
-import { changeWaits } from './waits-for.ts';
+import { describeReconfigWait } from './waits-for.ts';
 
-type Extras = Pick<NodeFrame, 'membership' | 'witness' | 'unaware' | 'change' | 'checkpoint' | 'logFloor' | 'leases'>;
+type NodeExtras = Pick<NodeFrame, 'membership' | 'witness' | 'unaware' | 'change' | 'checkpoint' | 'logFloor' | 'leases'>;
 
-export function projectExtras(world: World, n: SimNode): Extras {
+export function projectNodeExtras(world: World, n: SimNode): NodeExtras {
   const down = n.status === 'crashed';
   return {
     membership: membershipOf(n.node),
-    ...(isWitnessIn(world.config, n.id) ? { witness: true } : {}),
-    ...(isUnaware(world, n) ? { unaware: true } : {}),
-    change: down || n.node.leadership === null ? '' : changeWaits(n, n.node.leadership, world),
+    ...(isConfiguredWitness(world.config, n.id) ? { witness: true } : {}),
+    ...(isUnawareOfRemoval(world, n) ? { unaware: true } : {}),
+    change: down || n.node.leadership === null ? '' : describeReconfigWait(n, n.node.leadership, world),
     checkpoint: projectCheckpoint(n),
     logFloor: n.node.log.floor,
     leases: down ? [] : projectLeases(world, n),
@@ -26,11 +26,11 @@ export function projectExtras(world: World, n: SimNode): Extras {
 
 // M3, A4: whether the node believes it is a member but is in neither the current configuration nor a later one. A new node can learn its
 // configuration before that takes effect.
-function isUnaware(world: World, n: SimNode): boolean {
+function isUnawareOfRemoval(world: World, n: SimNode): boolean {
   if (membershipOf(n.node) !== 'member') return false;
   const next = Math.max(...world.nodes.map((x) => x.node.commitIndex)) + 1;
-  if (membersOf(world, next).includes(n.id)) return false;
-  return !configurationsOf(world).some((c) => c.from > next && c.members.includes(n.id));
+  if (membersAtSlot(world, next).includes(n.id)) return false;
+  return !collectConfigurations(world).some((c) => c.from > next && c.members.includes(n.id));
 }
 
 function projectCheckpoint(n: SimNode): CheckpointFrame {
@@ -54,16 +54,16 @@ function projectLeases(world: World, n: SimNode): LeaseFrame[] {
   if (node.settings.leaseMicros === 0) return [];
   const now = localTime(n.clock, world.now);
   const leases: LeaseFrame[] = [];
-  const add = (what: LeaseFrame['what'], whose: number, until: number): void => {
-    if (until > now) leases.push({ what, node: whose, until: world.now + trueSpan(n.clock, until - now) });
+  const add = (what: LeaseFrame['what'], owner: number, until: number): void => {
+    if (until > now) leases.push({ what, node: owner, until: world.now + toTrueDuration(n.clock, until - now) });
   };
   if (node.leadership !== null) {
-    add('leader', n.id, leaseUntil(node, node.leadership, now));
+    add('leader', n.id, leaderLeaseExpiry(node, node.leadership, now));
     for (const [holder, until] of node.holders) add('holder', holder, until);
   } else {
     add('follower', n.id, node.followerLease.until);
-    const granted = leaseGranted(node, now);
-    if (isBound(node, n.id, now)) add('bound', granted.to, granted.until);
+    const granted = blockingLease(node, now);
+    if (isBoundByLease(node, n.id, now)) add('bound', granted.to, granted.until);
   }
   return leases;
 }

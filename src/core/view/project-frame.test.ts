@@ -1,44 +1,45 @@
 // Tests frames of real worlds: the ground truth row against an independent oracle, crashed nodes, and size bounds.
 import { describe, expect, it } from 'vitest';
 import type { DiskRecord } from '../../protocols/paxos/algorithm/records.ts';
-import { DEFAULT_CONFIG, type Config } from '../sim/config.ts';
+import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import type { EventRecord } from '../sim/events.ts';
-import type { Input } from '../sim/inputs.ts';
+import type { WorldInput } from '../sim/inputs.ts';
 import { makeWorld, type World } from '../sim/world.ts';
 import type { Frame } from './frame.ts';
 import { MAX_FLIGHTS, projectFlight } from './project-flight.ts';
-import { projectFrame, slotDetail } from './project-frame.ts';
+import { projectFrame, describePaxosSlot } from './project-frame.ts';
 
-const world = (change: Partial<Config> = {}): World => makeWorld({ config: { ...DEFAULT_CONFIG, ...change } });
-const look = (w: World, firstSlot: number | null = null, slots = 24): Frame => projectFrame(w, { firstSlot, slots }, null, 'A sentence.');
-const act = (w: World, input: Input): EventRecord => w.apply(input, w.now);
+const world = (change: Partial<WorldConfig> = {}): World => makeWorld({ config: { ...DEFAULT_CONFIG, ...change } });
+const project = (w: World, firstSlot: number | null = null, slots = 24): Frame =>
+  projectFrame(w, { firstSlot, slots }, null, 'A sentence.');
+const applyInput = (w: World, input: WorldInput): EventRecord => w.apply(input, w.now);
 
-function until(w: World, holds: (r: EventRecord) => boolean, bound = 20_000): EventRecord {
+function stepUntil(w: World, predicate: (r: EventRecord) => boolean, bound = 20_000): EventRecord {
   for (let i = 0; i < bound; i++) {
     const r = w.step()!;
-    if (holds(r)) return r;
+    if (predicate(r)) return r;
   }
   throw new Error('it did not come to that');
 }
 
 /** Independent oracle for chosen slots: counts every vote that ever became durable. */
-class Account {
+class ChosenOracle {
   private seen: number[] = [];
   private votes = new Map<string, Set<number>>();
   readonly chosen = new Map<number, string>();
 
-  look(w: World): void {
+  observe(w: World): void {
     for (const n of w.nodes) {
       const from = Math.min(this.seen[n.id] ?? 0, n.disk.durable);
       for (let i = from; i < n.disk.durable; i++) {
         const row = n.disk.rows.get(i)!;
-        if (row.flaw === undefined) this.take(w, n.id, row.record);
+        if (row.flaw === undefined) this.recordVote(w, n.id, row.record);
       }
       this.seen[n.id] = n.disk.durable;
     }
   }
 
-  private take(w: World, node: number, r: DiskRecord): void {
+  private recordVote(w: World, node: number, r: DiskRecord): void {
     if (r.type !== 'vote') return;
     const key = `${r.slot} ${r.ballot.round}.${r.ballot.node}`;
     const voters = this.votes.get(key) ?? new Set<number>();
@@ -47,7 +48,7 @@ class Account {
   }
 }
 
-const FAULTS: readonly Input[] = [
+const FAULTS: readonly WorldInput[] = [
   { kind: 'crash', node: 1 },
   { kind: 'crash', node: 3 },
   { kind: 'restart', node: 1 },
@@ -63,43 +64,43 @@ describe('ground truth row', () => {
   it('matches the durable votes through crashes, elections and message loss', { tags: ['slow'] }, () => {
     for (const seed of [1, 2, 3, 4, 5, 6]) {
       const w = world({ seed, lossPpm: 60_000, syncMicros: 6_000, clients: 4, electionTimeoutMicros: 60_000, keys: 3 });
-      const account = new Account();
+      const oracle = new ChosenOracle();
       for (let i = 0; i < 4000; i++) {
         w.step();
-        if (i % 97 === 96) act(w, FAULTS[((i / 97 + seed * 5) % FAULTS.length) | 0]!);
-        account.look(w);
+        if (i % 97 === 96) applyInput(w, FAULTS[((i / 97 + seed * 5) % FAULTS.length) | 0]!);
+        oracle.observe(w);
         if (i % 50 !== 0) continue;
-        const { log } = look(w);
+        const { log } = project(w);
         log.truth.forEach((cell, k) =>
-          expect([seed, i, log.first + k, cell.state !== 'empty']).toEqual([seed, i, log.first + k, account.chosen.has(log.first + k)]),
+          expect([seed, i, log.first + k, cell.state !== 'empty']).toEqual([seed, i, log.first + k, oracle.chosen.has(log.first + k)]),
         );
       }
-      expect(account.chosen.size).toBeGreaterThan(20);
+      expect(oracle.chosen.size).toBeGreaterThan(20);
     }
   });
 
   it('shows a slot as chosen when a quorum synced its votes but no running node knows', () => {
     const w = world({ seed: 7 });
-    until(w, (r) => r.notes.some((n) => n.kind === 'lead'));
+    stepUntil(w, (r) => r.notes.some((n) => n.kind === 'lead'));
     const leader = w.nodes.find((n) => n.node.role === 'leader')!.id;
     // Run until a quorum's votes are durable but no node has counted them yet.
-    until(w, () => {
-      const f = look(w);
+    stepUntil(w, () => {
+      const f = project(w);
       return f.log.truth.some(
         (c, i) => c.state === 'chosen' && f.log.rows.every((r) => ['voted', 'written', 'empty', 'gap'].includes(r.cells[i]!.state)),
       );
     });
-    act(w, { kind: 'crash', node: leader });
-    const f = look(w);
+    applyInput(w, { kind: 'crash', node: leader });
+    const f = project(w);
     const slot = f.log.truth.findIndex((c) => c.state === 'chosen');
     expect(slot).toBeGreaterThanOrEqual(0);
-    expect(slotDetail(w, f.log.first + slot).lines.join(' ')).toMatch(/In fact .* is chosen in ballot .* No node that is up knows/);
+    expect(describePaxosSlot(w, f.log.first + slot).lines.join(' ')).toMatch(/In fact .* is chosen in ballot .* No node that is up knows/);
   });
 
   it("does not trust a node's state when rules are switched off", () => {
     const w = world({ nodes: 4, switches: ['small-quorum'], seed: 3, nodeSyncMicros: [null, null, 900_000, 900_000] });
-    until(w, () => {
-      const f = look(w);
+    stepUntil(w, () => {
+      const f = project(w);
       return f.log.truth.some((c, i) => c.state === 'empty' && f.log.rows.some((r) => r.cells[i]!.state === 'applied'));
     });
   });
@@ -108,26 +109,26 @@ describe('ground truth row', () => {
 describe('nodes', () => {
   it('shows only the disk state of a crashed node', () => {
     const w = world({ syncMicros: 20_000 });
-    until(w, (r) => r.notes.some((n) => n.kind === 'lead'));
+    stepUntil(w, (r) => r.notes.some((n) => n.kind === 'lead'));
     for (let i = 0; i < 400; i++) w.step();
-    const leader = look(w).leader!.node;
-    until(w, () => w.node(leader).disk.rows.length > w.node(leader).disk.durable);
-    act(w, { kind: 'crash', node: leader });
-    const n = look(w).nodes[leader - 1]!;
+    const leader = project(w).leader!.node;
+    stepUntil(w, () => w.node(leader).disk.rows.length > w.node(leader).disk.durable);
+    applyInput(w, { kind: 'crash', node: leader });
+    const n = project(w).nodes[leader - 1]!;
     expect(n).toMatchObject({ status: 'crashed', role: 'follower', leader: 0, appliedIndex: 0, timeout: null, promises: null, queued: 0 });
     expect(n.waitsFor).toBe('Waits to be restarted.');
     expect(n.promised).not.toBeNull();
-    expect(look(w).log.rows[leader - 1]!.cells.every((c) => ['empty', 'voted', 'chosen'].includes(c.state))).toBe(true);
-    expect(look(w).leader).toBeNull();
+    expect(project(w).log.rows[leader - 1]!.cells.every((c) => ['empty', 'voted', 'chosen'].includes(c.state))).toBe(true);
+    expect(project(w).leader).toBeNull();
   });
 
   it('describes in one sentence why each node is waiting', () => {
     const w = world({ syncMicros: 30_000, lossPpm: 100_000, clients: 4 });
-    const heard = new Set<string>();
+    const reasons = new Set<string>();
     for (let i = 0; i < 6000; i++) {
       w.step();
-      if (i % 900 === 700) act(w, { kind: 'campaign', node: 1 + (i % 5) });
-      if (i % 3 === 0) for (const n of look(w, null, 1).nodes) heard.add(n.waitsFor.replace(/\d+(\.n\d)?/g, '#'));
+      if (i % 900 === 700) applyInput(w, { kind: 'campaign', node: 1 + (i % 5) });
+      if (i % 3 === 0) for (const n of project(w, null, 1).nodes) reasons.add(n.waitsFor.replace(/\d+(\.n\d)?/g, '#'));
     }
     for (const s of [
       'Waits for the sync of its vote in slot #.',
@@ -137,14 +138,14 @@ describe('nodes', () => {
       'Waits for what is chosen in slot #.',
       '',
     ])
-      expect([...heard]).toContain(s);
-    for (const s of heard) expect(s).toMatch(/^$|^[A-Z].*\.$/);
+      expect([...reasons]).toContain(s);
+    for (const s of reasons) expect(s).toMatch(/^$|^[A-Z].*\.$/);
   });
 
   it('distinguishes written from synced rows and lists messages awaiting a sync', () => {
     const w = world({ syncMicros: 30_000 });
-    until(w, () => look(w).nodes.some((n) => n.disk.held.some((h) => h.type === 'Accepted') && n.role === 'follower'));
-    const f = look(w);
+    stepUntil(w, () => project(w).nodes.some((n) => n.disk.held.some((h) => h.type === 'Accepted') && n.role === 'follower'));
+    const f = project(w);
     const n = f.nodes.find((x) => x.role === 'follower' && x.disk.held.some((h) => h.type === 'Accepted'))!;
     expect(n.disk.written).toBeGreaterThan(n.disk.synced);
     expect(n.disk.sync).not.toBeNull();
@@ -159,7 +160,7 @@ describe('messages', () => {
     const kinds = new Map<string, string>();
     for (let i = 0; i < 8000; i++) {
       w.step();
-      if (i % 400 === 300) act(w, { kind: 'campaign', node: 1 + (i % 5) });
+      if (i % 400 === 300) applyInput(w, { kind: 'campaign', node: 1 + (i % 5) });
       if (i % 4 > 0) continue;
       for (const f of w.flights().map((x) => projectFlight(w, x))) {
         kinds.set(f.type, `${f.shape} ${f.answer ? 'answer' : 'question'}`);
@@ -196,9 +197,9 @@ describe('messages', () => {
       electionTimeoutMicros: 5_000_000,
       heartbeatMicros: 1_000_000,
     });
-    act(w, { kind: 'campaign', node: 1 });
-    until(w, () => w.flights().length > MAX_FLIGHTS, 100_000);
-    const f = look(w);
+    applyInput(w, { kind: 'campaign', node: 1 });
+    stepUntil(w, () => w.flights().length > MAX_FLIGHTS, 100_000);
+    const f = project(w);
     expect(f.flights).toHaveLength(MAX_FLIGHTS);
     expect(f.flightCount).toBeGreaterThan(MAX_FLIGHTS);
   });
@@ -211,7 +212,7 @@ describe('bounds', () => {
       let count = 0;
       const originals = w.nodes.map((n) => n.disk.rows.get);
       w.nodes.forEach((n) => (n.disk.rows.get = (i) => (count++, originals[n.id - 1]!.call(n.disk.rows, i))));
-      look(w);
+      project(w);
       w.nodes.forEach((n) => (n.disk.rows.get = originals[n.id - 1]!));
       return count;
     };
@@ -226,10 +227,10 @@ describe('bounds', () => {
     const w = world();
     const firsts = new Set<number>();
     let events = 0;
-    while (look(w).log.last < 60) {
+    while (project(w).log.last < 60) {
       w.step();
       events++;
-      const { first, count, last } = look(w, null, 12).log;
+      const { first, count, last } = project(w, null, 12).log;
       firsts.add(first);
       expect(first + count - 1).toBeGreaterThanOrEqual(last + 2);
     }
@@ -240,8 +241,8 @@ describe('bounds', () => {
   it('describes the first slot and slots beyond the end of the log', () => {
     const w = world({ checkpointEvery: 0 });
     for (let i = 0; i < 1500; i++) w.step();
-    expect(slotDetail(w, 5000).lines[0]).toMatch(/^Nobody has proposed anything in slot 5000/);
-    expect(slotDetail(w, 1).lines[0]).toMatch(/^In fact .* is chosen/);
-    expect(look(w, 1, 5).log).toMatchObject({ first: 1, count: 5 });
+    expect(describePaxosSlot(w, 5000).lines[0]).toMatch(/^Nobody has proposed anything in slot 5000/);
+    expect(describePaxosSlot(w, 1).lines[0]).toMatch(/^In fact .* is chosen/);
+    expect(project(w, 1, 5).log).toMatchObject({ first: 1, count: 5 });
   });
 });

@@ -1,25 +1,25 @@
 // Builds the frame that renderers and panels read. Runs up to 60 times per second on logs of any length, so its cost must be bounded by the
 // visible content. Never mutates the world.
-import { isClient, YOU, type Address, type NodeId } from '../../base/units.ts';
-import { printOperation, printSession } from '../../protocols/common/entry.ts';
+import { isClient, USER_CLIENT_ID, type Address, type NodeId } from '../../base/units.ts';
+import { formatOperation, formatSession } from '../../protocols/common/entry.ts';
 import { ALL_CHECK_TITLES } from '../checks/wording.ts';
 import type { SimSession } from '../sim/clients.ts';
 import type { Violation } from '../sim/events.ts';
-import { crashCost } from '../metrics/crash-cost.ts';
+import { estimateCrashCost } from '../metrics/crash-cost.ts';
 import type { AnyWorld } from '../sim/world.ts';
-import type { CheckFrame, ClientFrame, CountersFrame, Frame } from './frame.ts';
+import type { InvariantCheckFrame, ClientFrame, CountersFrame, Frame } from './frame.ts';
 import { projectFlights } from './project-flight.ts';
-import { projectLog, type LogView } from './project-log.ts';
-import { leaderOf, projectNode } from './project-node.ts';
-import { viewOf } from './protocol-view.ts';
-import { outcomeText } from './results.ts';
-import type { ChoicesSeen } from './truth.ts';
+import { projectLog, type LogViewport } from './project-log.ts';
+import { projectLeader, projectNode } from './project-node.ts';
+import { protocolViewOf } from './protocol-view.ts';
+import { describeCommandOutcome } from './results.ts';
+import type { ChosenValueLookup } from './truth.ts';
 
-export { slotDetail } from './slot-detail.ts';
-export type { LogView } from './project-log.ts';
+export { describePaxosSlot } from './slot-detail.ts';
+export type { LogViewport } from './project-log.ts';
 
 /** The part of the invariant checker's state that frames need. The simulator's `Checks` satisfies it. */
-export interface ChecksSeen extends ChoicesSeen {
+export interface InvariantChecksView extends ChosenValueLookup {
   readonly tried: Readonly<Record<string, number>>;
 }
 
@@ -30,7 +30,13 @@ export interface FrameExtras {
 }
 
 /** Projects the state after the world's last event. `sentence` describes that event. */
-export function projectFrame(world: AnyWorld, view: LogView, checks: ChecksSeen | null, sentence: string, extras: FrameExtras = {}): Frame {
+export function projectFrame(
+  world: AnyWorld,
+  view: LogViewport,
+  checks: InvariantChecksView | null,
+  sentence: string,
+  extras: FrameExtras = {},
+): Frame {
   const flights = world.flights();
   const cuts = world.network.cuts();
   const { log, strip } = projectLog(world, view, checks);
@@ -46,17 +52,17 @@ export function projectFrame(world: AnyWorld, view: LogView, checks: ChecksSeen 
     cuts,
     log,
     strip,
-    leader: leaderOf(world),
-    members: viewOf(world).members(world, log.commitIndex + 1),
-    crashCost: crashCost(world),
+    leader: projectLeader(world),
+    members: protocolViewOf(world).members(world, log.commitIndex + 1),
+    crashCost: estimateCrashCost(world),
     checks: checks === null ? [] : projectChecks(checks),
     violation: extras.violation ?? null,
-    counters: { ...NO_COUNTS, acknowledged: world.sessions.reduce((sum, s) => sum + s.acknowledged, 0), ...extras.counters },
+    counters: { ...ZERO_COUNTERS, acknowledged: world.sessions.reduce((sum, s) => sum + s.acknowledged, 0), ...extras.counters },
     sentence,
   };
 }
 
-const NO_COUNTS: CountersFrame = { messages: 0, phase1: 0, phase2: 0, acknowledged: 0, elections: 0, noops: 0 };
+const ZERO_COUNTERS: CountersFrame = { messages: 0, phase1: 0, phase2: 0, acknowledged: 0, elections: 0, noops: 0 };
 
 function cutFrom(cuts: readonly (readonly [Address, Address])[], node: NodeId): NodeId[] {
   const to: NodeId[] = [];
@@ -64,16 +70,18 @@ function cutFrom(cuts: readonly (readonly [Address, Address])[], node: NodeId): 
   return to;
 }
 
-function projectChecks(checks: ChecksSeen): CheckFrame[] {
+function projectChecks(checks: InvariantChecksView): InvariantCheckFrame[] {
   return Object.entries(checks.tried).map(([id, tried]) => ({ id, title: ALL_CHECK_TITLES[id] ?? id, tried }));
 }
 
 // Lists all busy sessions and those of the configured workload clients. Adds one of the user's sessions if none is busy.
 function projectClients(world: AnyWorld): ClientFrame[] {
-  const shown = world.sessions.filter((s) => s.state !== 'idle' || (s.client !== YOU && s.client - YOU <= world.config.clients));
-  if (!shown.some((s) => s.client === YOU)) {
-    const mine = world.sessions.find((s) => s.client === YOU);
-    if (mine !== undefined) shown.push(mine);
+  const shown = world.sessions.filter(
+    (s) => s.state !== 'idle' || (s.client !== USER_CLIENT_ID && s.client - USER_CLIENT_ID <= world.config.clients),
+  );
+  if (!shown.some((s) => s.client === USER_CLIENT_ID)) {
+    const userSession = world.sessions.find((s) => s.client === USER_CLIENT_ID);
+    if (userSession !== undefined) shown.push(userSession);
   }
   return shown.sort((a, b) => a.id - b.id).map(projectClient);
 }
@@ -83,14 +91,14 @@ function projectClient(s: SimSession): ClientFrame {
   return {
     id: s.client,
     session: s.id,
-    name: printSession(s.id),
+    name: formatSession(s.id),
     state: s.state,
-    operation: operation === null ? '' : printOperation(operation),
+    operation: operation === null ? '' : formatOperation(operation),
     sequence: s.sequence,
     attempt: s.attempt,
     to: s.to,
     since: s.since,
-    last: s.last === null ? '' : outcomeText(s.last.operation, s.last.result),
+    last: s.last === null ? '' : describeCommandOutcome(s.last.operation, s.last.result),
     acknowledged: s.acknowledged,
     ...(operation?.op === 'get' ? { mode: s.mode } : {}),
   };

@@ -2,17 +2,17 @@
 // not to the log length.
 import type { Slot } from '../../base/units.ts';
 import type { AnyWorld } from '../sim/world.ts';
-import type { LogFrame, StripFrame } from './frame.ts';
-import { viewOf } from './protocol-view.ts';
-import type { ChoicesSeen } from './truth.ts';
+import type { LogFrame, LogStripFrame } from './frame.ts';
+import { protocolViewOf } from './protocol-view.ts';
+import type { ChosenValueLookup } from './truth.ts';
 
-export const MAX_SLOTS = 200;
+export const MAX_VISIBLE_SLOTS = 200;
 
 /** Number of slots shown on a node card. */
 export const STRIP_SLOTS = 9;
 
 /** The range of slots to show. A null `firstSlot` follows the end of the log. */
-export interface LogView {
+export interface LogViewport {
   readonly firstSlot: Slot | null;
   readonly slots: number;
 }
@@ -20,34 +20,34 @@ export interface LogView {
 const slotsFrom = (first: Slot, count: number): readonly Slot[] => Array.from({ length: count }, (_, i) => first + i);
 
 const rowsOf = (world: AnyWorld, slots: readonly Slot[]): LogFrame['rows'] =>
-  world.nodes.map((n) => ({ node: n.id, cells: viewOf(world).row(n, slots) }));
+  world.nodes.map((n) => ({ node: n.id, cells: protocolViewOf(world).row(n, slots) }));
 
 export function projectLog(
   world: AnyWorld,
-  view: LogView,
-  checks: ChoicesSeen | null,
-): { readonly log: LogFrame; readonly strip: StripFrame } {
-  const extent = viewOf(world).extent(world);
+  view: LogViewport,
+  checks: ChosenValueLookup | null,
+): { readonly log: LogFrame; readonly strip: LogStripFrame } {
+  const extent = protocolViewOf(world).extent(world);
   const { last, commitIndex } = extent;
-  const count = Math.min(MAX_SLOTS, Math.max(1, Math.floor(view.slots)));
-  const first = Math.max(1, view.firstSlot === null ? tipFirst(last, count) : Math.floor(view.firstSlot));
+  const count = Math.min(MAX_VISIBLE_SLOTS, Math.max(1, Math.floor(view.slots)));
+  const first = Math.max(1, view.firstSlot === null ? firstSlotAtTail(last, count) : Math.floor(view.firstSlot));
   const slots = slotsFrom(first, count);
   const log: LogFrame = {
     first,
     count,
-    truth: viewOf(world).truth(world, slots, checks),
+    truth: protocolViewOf(world).truth(world, slots, checks),
     rows: rowsOf(world, slots),
     ...extent,
     windowEnd: commitIndex + world.config.window,
     ...membersShown(world, first, first + count - 1),
   };
-  const onCards = Math.max(1, Math.min(commitIndex - 2, last + 3 - STRIP_SLOTS));
-  return { log, strip: { first: onCards, rows: rowsOf(world, slotsFrom(onCards, STRIP_SLOTS)) } };
+  const stripFirst = Math.max(1, Math.min(commitIndex - 2, last + 3 - STRIP_SLOTS));
+  return { log, strip: { first: stripFirst, rows: rowsOf(world, slotsFrom(stripFirst, STRIP_SLOTS)) } };
 }
 
 // M1: returns configurations only if membership has ever changed.
 function membersShown(world: AnyWorld, first: Slot, last: Slot): Pick<LogFrame, 'members'> {
-  const all = viewOf(world).configurations(world);
+  const all = protocolViewOf(world).configurations(world);
   if (all.length === 1 && all[0]!.slot === 0) return {};
   const shown = all.filter((c, i) => c.from <= last && (all[i + 1]?.from ?? Infinity) > first);
   return { members: shown.map((c) => ({ from: c.from, members: c.members })) };
@@ -55,8 +55,8 @@ function membersShown(world: AnyWorld, first: Slot, last: Slot): Pick<LogFrame, 
 
 // Returns the first visible slot when following the end of the log. Scrolls in steps so that columns stay still, and keeps two empty slots
 // visible.
-function tipFirst(last: Slot, count: number): Slot {
+function firstSlotAtTail(last: Slot, count: number): Slot {
   const step = Math.max(1, count >> 2);
-  const least = Math.max(1, last + 3 - count);
-  return Math.ceil((least - 1) / step) * step + 1;
+  const minFirst = Math.max(1, last + 3 - count);
+  return Math.ceil((minFirst - 1) / step) * step + 1;
 }

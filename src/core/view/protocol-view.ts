@@ -8,24 +8,24 @@ import type { AnyWorld, World } from '../sim/world.ts';
 import type { CellFrame, LogFrame, NodeFrame, SlotDetail } from './frame.ts';
 import { PAXOS_VIEW } from '../../protocols/paxos/presentation/paxos-view.ts';
 import { RAFT_VIEW } from '../../protocols/raft/presentation/raft-view.ts';
-import type { ChoicesSeen } from './truth.ts';
+import type { ChosenValueLookup } from './truth.ts';
 
 /** The `NodeFrame` fields that a protocol supplies. */
-export type CardFacts = Omit<NodeFrame, 'id' | 'status' | 'disk' | 'queued' | 'cutTo'>;
+export type ProtocolCardFields = Omit<NodeFrame, 'id' | 'status' | 'disk' | 'queued' | 'cutTo'>;
 
 export interface ProtocolView<P extends AnyProtocol> {
-  card(world: World<P>, n: SimNode<P>): CardFacts;
+  card(world: World<P>, n: SimNode<P>): ProtocolCardFields;
   /** Returns the last slot, the commit index and the missing slots. */
   extent(world: World<P>): Pick<LogFrame, 'last' | 'commitIndex' | 'gaps' | 'lacking'>;
   /** `row` returns one node's cells and `truth` the ground truth cells. `slots` must be consecutive. */
   row(n: SimNode<P>, slots: readonly Slot[]): readonly CellFrame[];
-  truth(world: World<P>, slots: readonly Slot[], checks: ChoicesSeen | null): readonly CellFrame[];
+  truth(world: World<P>, slots: readonly Slot[], checks: ChosenValueLookup | null): readonly CellFrame[];
   /** Returns configurations sorted by starting slot. The initial configuration has `slot` 0. */
   configurations(world: World<P>): readonly Configuration[];
   members(world: World<P>, next: Slot): readonly NodeId[];
-  slot(world: World<P>, slot: Slot, checks: ChoicesSeen | null): SlotDetail;
+  slot(world: World<P>, slot: Slot, checks: ChosenValueLookup | null): SlotDetail;
 }
 
 const VIEWS: Readonly<Record<ProtocolName, ProtocolView<AnyProtocol>>> = { 'multi-paxos': PAXOS_VIEW, raft: RAFT_VIEW };
 
-export const viewOf = (world: AnyWorld): ProtocolView<AnyProtocol> => VIEWS[world.config.protocol];
+export const protocolViewOf = (world: AnyWorld): ProtocolView<AnyProtocol> => VIEWS[world.config.protocol];

@@ -1,9 +1,9 @@
 // Node positions on the ring. Uses a lookup table instead of sine and cosine so that results are identical in all browsers.
 
-export type Direction = readonly [x: number, y: number];
+export type RingDirection = readonly [x: number, y: number];
 
 /** Unit vectors for rings of one to nine nodes, clockwise from n1 at the top or top left. */
-const DIRECTIONS: readonly (readonly Direction[])[] = [
+const DIRECTIONS: readonly (readonly RingDirection[])[] = [
   [[0, 0]],
   [
     [-1, 0],
@@ -68,16 +68,16 @@ const DIRECTIONS: readonly (readonly Direction[])[] = [
 ];
 
 /** Rings with more nodes than this are stretched toward the corners, where there is room. */
-const ROUND_UP_TO = 5;
-const DRAWN_OUT = 0.35;
+const MAX_ROUND_RING_NODES = 5;
+const CORNER_STRETCH = 0.35;
 
 /** Returns the direction of node `i` from the ring's center. Positions repeat beyond nine nodes. `round` disables stretching. */
-export function directionOf(i: number, count: number, round = false): Direction {
+export function ringDirection(i: number, count: number, round = false): RingDirection {
   const ring = DIRECTIONS[Math.min(count, DIRECTIONS.length) - 1]!;
   const [x, y] = ring[i % ring.length]!;
-  const far = Math.max(Math.abs(x), Math.abs(y));
-  if (round || count <= ROUND_UP_TO || far === 0) return [x, y];
-  const k = 1 + DRAWN_OUT * (1 / far - 1);
+  const maxComponent = Math.max(Math.abs(x), Math.abs(y));
+  if (round || count <= MAX_ROUND_RING_NODES || maxComponent === 0) return [x, y];
+  const k = 1 + CORNER_STRETCH * (1 / maxComponent - 1);
   return [x * k, y * k];
 }
 
@@ -85,15 +85,15 @@ export function directionOf(i: number, count: number, round = false): Direction 
  * Returns the position of node `i` along the stage's edges, clockwise from the top left. Each side has `perSide` nodes; the rest are at the
  * top and bottom.
  */
-export function frameOf(i: number, count: number, aside: number): Direction {
-  const beside = Math.min(aside, Math.floor((count - 1) / 2));
-  const above = Math.ceil((count - 2 * beside) / 2);
-  const below = count - 2 * beside - above;
+export function perimeterPosition(i: number, count: number, perSide: number): RingDirection {
+  const sideCount = Math.min(perSide, Math.floor((count - 1) / 2));
+  const above = Math.ceil((count - 2 * sideCount) / 2);
+  const below = count - 2 * sideCount - above;
   const along = (k: number, of: number): number => (of === 1 ? 0 : (2 * k) / (of - 1) - 1);
   /** Spaces side nodes between the top and bottom rows, or down to the edge if there is no bottom row. */
-  const down = (k: number): number => (2 * k) / (below === 0 ? beside : beside + 1) - 1;
+  const down = (k: number): number => (2 * k) / (below === 0 ? sideCount : sideCount + 1) - 1;
   if (i < above) return [along(i, above), -1];
-  if (i < above + beside) return [1, down(i - above + 1)];
-  if (i < above + beside + below) return [-along(i - above - beside, below), 1];
+  if (i < above + sideCount) return [1, down(i - above + 1)];
+  if (i < above + sideCount + below) return [-along(i - above - sideCount, below), 1];
   return [-1, down(count - i)];
 }

@@ -1,29 +1,29 @@
 // Describes one Multi-Paxos slot: the votes in each ballot, the chosen value, the reason for it, and which nodes know it.
-import { listNodes, plural } from '../../base/words.ts';
+import { formatNodeList, plural } from '../../base/words.ts';
 import type { NodeId, Slot } from '../../base/units.ts';
-import { compareBallots, printBallot, type Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
-import { printEntry, sameEntry, type Entry } from '../../protocols/common/entry.ts';
-import { isWitnessIn, quorumIn } from '../sim/quorums.ts';
+import { compareBallots, formatBallot, type Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
+import { formatEntry, sameEntry, type Entry } from '../../protocols/common/entry.ts';
+import { isConfiguredWitness, configuredQuorumSize } from '../sim/quorums.ts';
 import type { World } from '../sim/world.ts';
 import type { SlotDetail } from './frame.ts';
-import { configurationsOf, membersOf } from './members.ts';
-import { lastHeard } from '../../protocols/paxos/presentation/paxos-extent.ts';
-import { storedVotes, type StoredVotes } from './stored-votes.ts';
-import { truthOf, type Truth } from './truth.ts';
-import { commandOf } from './words.ts';
+import { collectConfigurations, membersAtSlot } from './members.ts';
+import { clusterLastSlot } from '../../protocols/paxos/presentation/paxos-extent.ts';
+import { readStoredVotes, type StoredVotes } from './stored-votes.ts';
+import { findGroundTruth, type SlotGroundTruth } from './truth.ts';
+import { entryCommandName } from './words.ts';
 
-export function slotDetail(world: World, slot: Slot): SlotDetail {
-  const votes = world.nodes.map((n) => storedVotes(n, slot, slot));
-  const truth = truthOf(world, votes, slot);
+export function describePaxosSlot(world: World, slot: Slot): SlotDetail {
+  const votes = world.nodes.map((n) => readStoredVotes(n, slot, slot));
+  const truth = findGroundTruth(world, votes, slot);
   const ballots = votesByBallot(world, votes, slot);
-  if (truth === null && ballots.length === 0) return { slot, lines: [nothing(world, slot)] };
+  if (truth === null && ballots.length === 0) return { slot, lines: [describeEmptySlot(world, slot)] };
   const lines = [
-    verdict(world, slot, truth, ballots),
+    describeOutcome(world, slot, truth, ballots),
     ...ballots.map(voteLine),
-    why(world, slot, truth),
-    ...knowing(world, slot, truth),
-    folded(world, slot),
-    governs(world, slot),
+    describeOrigin(world, slot, truth),
+    ...describeKnowledge(world, slot, truth),
+    describeTruncation(world, slot),
+    describeVoters(world, slot),
   ];
   return { slot, lines: lines.filter((l) => l !== '') };
 }
@@ -48,8 +48,8 @@ function votesByBallot(world: World, votes: readonly StoredVotes[], slot: Slot):
   return found.sort((a, b) => compareBallots(b.ballot, a.ballot));
 }
 
-function nothing(world: World, slot: Slot): string {
-  const last = lastHeard(world);
+function describeEmptySlot(world: World, slot: Slot): string {
+  const last = clusterLastSlot(world);
   if (slot > last) return `Nobody has proposed anything in slot ${slot} yet; the highest slot heard of is ${last}.`;
   const floor = Math.max(...world.nodes.map((n) => n.node.log.floor));
   if (slot <= floor)
@@ -58,62 +58,62 @@ function nothing(world: World, slot: Slot): string {
 }
 
 // D6: lists the nodes that have already truncated the slot.
-function folded(world: World, slot: Slot): string {
+function describeTruncation(world: World, slot: Slot): string {
   const by = world.nodes.filter((n) => n.status !== 'crashed' && n.node.log.floor >= slot).map((n) => n.id);
-  return by.length === 0 ? '' : `${listNodes(by)} ${by.length === 1 ? 'has' : 'have'} it under a checkpoint, and the row cut.`;
+  return by.length === 0 ? '' : `${formatNodeList(by)} ${by.length === 1 ? 'has' : 'have'} it under a checkpoint, and the row cut.`;
 }
 
 // M1, M3: returns '' unless membership has ever changed.
-function governs(world: World, slot: Slot): string {
-  const all = configurationsOf(world);
+function describeVoters(world: World, slot: Slot): string {
+  const all = collectConfigurations(world);
   if (all.length === 1 && all[0]!.slot === 0) return '';
   const c = all.findLast((x) => x.from <= slot) ?? all[0]!;
   const where = c.slot === 0 ? '' : `, by the configuration in slot ${c.slot}, which governs from slot ${c.from} on`;
-  return `${listNodes(c.members)} vote on it${where}.`;
+  return `${formatNodeList(c.members)} vote on it${where}.`;
 }
 
-function verdict(world: World, slot: Slot, truth: Truth | null, ballots: readonly BallotVotes[]): string {
-  const needed = quorumIn(world.config, 'phase2', membersOf(world, slot).length);
+function describeOutcome(world: World, slot: Slot, truth: SlotGroundTruth | null, ballots: readonly BallotVotes[]): string {
+  const needed = configuredQuorumSize(world.config, 'phase2', membersAtSlot(world, slot).length);
   if (truth !== null) {
-    const by = truth.ballot === null ? '' : ` in ballot ${printBallot(truth.ballot)}`;
-    return `In fact ${printEntry(truth.entry)} is chosen${by}: a quorum of ${needed} has had its votes on disk.`;
+    const by = truth.ballot === null ? '' : ` in ballot ${formatBallot(truth.ballot)}`;
+    return `In fact ${formatEntry(truth.entry)} is chosen${by}: a quorum of ${needed} has had its votes on disk.`;
   }
-  const most = Math.max(0, ...ballots.map((b) => b.synced.length));
-  return `Nothing is chosen: at most ${plural(most, 'synced vote')} in one ballot, ${needed} needed.`;
+  const maxVotes = Math.max(0, ...ballots.map((b) => b.synced.length));
+  return `Nothing is chosen: at most ${plural(maxVotes, 'synced vote')} in one ballot, ${needed} needed.`;
 }
 
 function voteLine(b: BallotVotes): string {
   const parts = [];
-  if (b.synced.length > 0) parts.push(`${listNodes(b.synced)} (synced)`);
-  if (b.written.length > 0) parts.push(`${listNodes(b.written)} (written, not synced: nobody may hear of it yet)`);
-  return `${printBallot(b.ballot)}: ${printEntry(b.entry)}, voted for by ${parts.join('; ')}.`;
+  if (b.synced.length > 0) parts.push(`${formatNodeList(b.synced)} (synced)`);
+  if (b.written.length > 0) parts.push(`${formatNodeList(b.written)} (written, not synced: nobody may hear of it yet)`);
+  return `${formatBallot(b.ballot)}: ${formatEntry(b.entry)}, voted for by ${parts.join('; ')}.`;
 }
 
 // L3, L4: explains the value's origin, from the leader's state if available and otherwise from the entry itself.
-function why(world: World, slot: Slot, truth: Truth | null): string {
+function describeOrigin(world: World, slot: Slot, truth: SlotGroundTruth | null): string {
   const leader = world.nodes.find((n) => n.status !== 'crashed' && n.node.leadership !== null);
   const reported = leader?.node.leadership?.reported.get(slot);
   if (leader !== undefined && reported !== undefined)
-    return `n${leader.id} proposes it under ${printBallot(leader.node.ballot)} because ${listNodes(reported.by)} reported a vote for it in ${printBallot(reported.ballot)}, the highest reported (L3).`;
+    return `n${leader.id} proposes it under ${formatBallot(leader.node.ballot)} because ${formatNodeList(reported.by)} reported a vote for it in ${formatBallot(reported.ballot)}, the highest reported (L3).`;
   const entry = truth?.entry ?? leader?.node.leadership?.proposals.get(slot)?.entry;
   if (entry === undefined) return '';
   if (entry.type === 'noop')
     return 'It is a no-op: its leader’s quorum reported no vote there, so nothing could have been chosen, and the slot had to be filled (L3).';
-  if (entry.type === 'configuration') return `It names the members: ${listNodes(entry.members)}.`;
-  const command = commandOf(entry);
+  if (entry.type === 'configuration') return `It names the members: ${formatNodeList(entry.members)}.`;
+  const command = entryCommandName(entry);
   return command === '' ? '' : `It is ${command.replace('#', '’s request ')}.`;
 }
 
-function knowing(world: World, slot: Slot, truth: Truth | null): string[] {
+function describeKnowledge(world: World, slot: Slot, truth: SlotGroundTruth | null): string[] {
   if (truth === null) return [];
   const up = world.nodes.filter((n) => n.status !== 'crashed');
   const knows = up.filter((n) => n.node.log.chosen(slot) !== undefined || n.node.log.floor >= slot).map((n) => n.id);
-  const applied = up.filter((n) => n.node.appliedIndex >= slot && !isWitnessIn(world.config, n.id)).map((n) => n.id);
+  const applied = up.filter((n) => n.node.appliedIndex >= slot && !isConfiguredWitness(world.config, n.id)).map((n) => n.id);
   if (knows.length === 0) return ['No node that is up knows that it is chosen.'];
-  const known = `${listNodes(knows)} ${knows.length === 1 ? 'knows' : 'know'} that it is chosen`;
+  const known = `${formatNodeList(knows)} ${knows.length === 1 ? 'knows' : 'know'} that it is chosen`;
   return [
     applied.length === 0
       ? `${known}; none has applied it.`
-      : `${known}; ${listNodes(applied)} ${applied.length === 1 ? 'has' : 'have'} applied it.`,
+      : `${known}; ${formatNodeList(applied)} ${applied.length === 1 ? 'has' : 'have'} applied it.`,
   ];
 }

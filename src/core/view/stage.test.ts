@@ -1,18 +1,18 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseScenario } from '../scenario/parse-scenario.ts';
-import { WORLDS } from '../scenario/worlds.ts';
-import { DEFAULT_CONFIG, type Config } from '../sim/config.ts';
+import { BUILT_IN_SCENARIOS } from '../scenario/worlds.ts';
+import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import { makeWorld, type World } from '../sim/world.ts';
-import { groundOf } from './flights.ts';
+import { routingAreaOf } from './flights.ts';
 import type { FlightFrame, FlightShape } from './frame.ts';
-import { pointOn, svgPath, type Ground } from './ground.ts';
-import { freeWay, layoutStage, type Box, type StageLayout } from './layout.ts';
-import { progressOf, threePlaces, visibilityOf } from './motion.ts';
-import { ballotColour, shapeOutline, SHAPES } from './palette.ts';
+import { pointOnPath, toSvgPathData, type RoutingArea } from './ground.ts';
+import { clearanceBetween, layoutStage, type CenteredBox, type StageLayout } from './layout.ts';
+import { flightProgress, snapFlightProgress, flightOpacity } from './motion.ts';
+import { ballotCssColor, flightShapePath, FLIGHT_SHAPES } from './palette.ts';
 import { projectFrame } from './project-frame.ts';
-import { clientSentence, leaderSentence, stageText } from './stage-text.ts';
-import { pathOf } from './ways.ts';
+import { describeClientFrame, describeLeadership, describeStage } from './stage-text.ts';
+import { routeFlightPath } from './ways.ts';
 
 const ids = (n: number): number[] => Array.from({ length: n }, (_, i) => i + 1);
 const SIZES = [
@@ -35,7 +35,7 @@ const SCREENS = {
 /** Returns the node and client counts of the built-in scenarios. The user can add one client, and at most six are shown. */
 function worldSizes(): readonly (readonly [nodes: number, clients: number])[] {
   const sizes = new Map<string, readonly [number, number]>();
-  for (const { text } of WORLDS) {
+  for (const { text } of BUILT_IN_SCENARIOS) {
     const scenario = parseScenario(text);
     if (!scenario.ok) throw new Error(scenario.error);
     const { nodes, clients } = scenario.value.config;
@@ -45,8 +45,8 @@ function worldSizes(): readonly (readonly [nodes: number, clients: number])[] {
 }
 
 /** Lists the paths that leave the stage or cross an unrelated card. */
-function astray(l: StageLayout): string[] {
-  const ground = groundOf(l);
+function findBadPaths(l: StageLayout): string[] {
+  const area = routingAreaOf(l);
   const nodes = [...l.nodes].map(([n, box]) => [`n${n}`, box] as const);
   const clients = l.clients.map((box, i) => [`c${i + 1}`, box] as const);
   const between = (a: string, b: string): readonly Pick<FlightFrame, 'answer' | 'slot' | 'shape'>[] =>
@@ -59,17 +59,18 @@ function astray(l: StageLayout): string[] {
       .filter(([b]) => a !== b && !(a.startsWith('c') && b.startsWith('c')))
       .flatMap(([b, to]) => between(a, b).map((f) => ({ b, to, f })))
       .filter(({ to, f }) => {
-        const way = pathOf(f, from, to, ground);
-        const others = ground.boxes.filter((box) => box !== from && box !== to);
-        return Array.from({ length: 41 }, (_, i) => pointOn(way, i / 40)).some(
-          ({ x, y }) => x < 0 || y < 0 || x > l.width || y > l.height || others.some((box) => meet({ x, y, w: 0, h: 0 }, box)),
+        const route = routeFlightPath(f, from, to, area);
+        const others = area.boxes.filter((box) => box !== from && box !== to);
+        return Array.from({ length: 41 }, (_, i) => pointOnPath(route, i / 40)).some(
+          ({ x, y }) => x < 0 || y < 0 || x > l.width || y > l.height || others.some((box) => overlaps({ x, y, w: 0, h: 0 }, box)),
         );
       })
       .map(({ b, f }) => `${a} to ${b}${f.answer ? ', answer' : ''}`),
   );
 }
 
-const meet = (a: Box, b: Box): boolean => Math.abs(a.x - b.x) < (a.w + b.w) / 2 && Math.abs(a.y - b.y) < (a.h + b.h) / 2;
+const overlaps = (a: CenteredBox, b: CenteredBox): boolean =>
+  Math.abs(a.x - b.x) < (a.w + b.w) / 2 && Math.abs(a.y - b.y) < (a.h + b.h) / 2;
 
 function expectApart(l: StageLayout): void {
   const boxes = [...l.nodes.values(), ...l.clients];
@@ -78,7 +79,7 @@ function expectApart(l: StageLayout): void {
     expect(a.x + a.w / 2).toBeLessThanOrEqual(l.width);
     expect(a.y - a.h / 2).toBeGreaterThanOrEqual(0);
     expect(a.y + a.h / 2).toBeLessThanOrEqual(l.height);
-    for (const b of boxes.slice(i + 1)) expect(meet(a, b)).toBe(false);
+    for (const b of boxes.slice(i + 1)) expect(overlaps(a, b)).toBe(false);
   });
 }
 
@@ -114,7 +115,7 @@ describe('layout', () => {
     for (const size of SIZES) {
       const l = layoutStage(size, ids(5), 2);
       const boxes = [...l.nodes.values()];
-      boxes.forEach((a, i) => boxes.slice(i + 1).forEach((b) => expect(freeWay(a, b)).toBeGreaterThan(size.text * 1.8)));
+      boxes.forEach((a, i) => boxes.slice(i + 1).forEach((b) => expect(clearanceBetween(a, b)).toBeGreaterThan(size.text * 1.8)));
     }
   });
 
@@ -143,115 +144,117 @@ describe('layout', () => {
 });
 
 describe('motion', () => {
-  const a: Box = { x: 100, y: 400, w: 100, h: 60 };
-  const b: Box = { x: 500, y: 400, w: 100, h: 60 };
-  const ground: Ground = { width: 1000, height: 1000, centre: { x: 300, y: 400 }, gap: 0, boxes: [a, b], clients: [] };
-  const way = (from: Box, to: Box, answer: boolean, slot = 3, shape: FlightShape = 'phase2') =>
-    pathOf({ answer, slot, shape }, from, to, ground);
+  const a: CenteredBox = { x: 100, y: 400, w: 100, h: 60 };
+  const b: CenteredBox = { x: 500, y: 400, w: 100, h: 60 };
+  const area: RoutingArea = { width: 1000, height: 1000, centre: { x: 300, y: 400 }, gap: 0, boxes: [a, b], clients: [] };
+  const route = (from: CenteredBox, to: CenteredBox, answer: boolean, slot = 3, shape: FlightShape = 'phase2') =>
+    routeFlightPath({ answer, slot, shape }, from, to, area);
 
   it('bends a request and its response to opposite sides', () => {
-    const there = pointOn(way(a, b, false), 0.5);
-    const back = pointOn(way(b, a, true), 0.5);
+    const there = pointOnPath(route(a, b, false), 0.5);
+    const back = pointOnPath(route(b, a, true), 0.5);
     expect(Math.sign(there.y - a.y)).toBe(-Math.sign(back.y - a.y));
   });
 
   it('separates requests, responses and adjacent slots on the same link', () => {
-    const heights = [way(a, b, false, 3), way(a, b, false, 4), way(a, b, false, 5), way(a, b, true, 3)].map((p) => pointOn(p, 0.5).y);
+    const heights = [route(a, b, false, 3), route(a, b, false, 4), route(a, b, false, 5), route(a, b, true, 3)].map(
+      (p) => pointOnPath(p, 0.5).y,
+    );
     expect(new Set(heights.map((h) => Math.round(h))).size).toBe(4);
   });
 
   it('starts and ends a path at the card edges', () => {
-    const p = way(a, b, false);
-    expect(pointOn(p, 0)).toEqual({ x: p.x0, y: p.y0 });
+    const p = route(a, b, false);
+    expect(pointOnPath(p, 0)).toEqual({ x: p.x0, y: p.y0 });
     expect(p.x0).toBeCloseTo(150, 0);
     expect(p.x1).toBeCloseTo(450, 0);
-    expect(svgPath(p)).toMatch(/^M[\d. -]+Q[\d. -]+$/);
+    expect(toSvgPathData(p)).toMatch(/^M[\d. -]+Q[\d. -]+$/);
   });
 
   it('ends a path outside a nearby card for any bend', () => {
-    const client: Box = { x: 190, y: 410, w: 60, h: 20 };
-    const near: Ground = { ...ground, centre: { x: 100, y: 400 }, gap: 5, boxes: [a, client], clients: [client] };
+    const client: CenteredBox = { x: 190, y: 410, w: 60, h: 20 };
+    const near: RoutingArea = { ...area, centre: { x: 100, y: 400 }, gap: 5, boxes: [a, client], clients: [client] };
     for (const shape of ['client', 'phase2'] as const)
       for (const [from, to] of [
         [client, a],
         [a, client],
       ] as const) {
-        const p = pathOf({ answer: false, slot: 2, shape }, from, to, near);
-        for (const end of [pointOn(p, 0), pointOn(p, 1)]) expect(meet({ ...end, w: 1, h: 1 }, a)).toBe(false);
+        const p = routeFlightPath({ answer: false, slot: 2, shape }, from, to, near);
+        for (const end of [pointOnPath(p, 0), pointOnPath(p, 1)]) expect(overlaps({ ...end, w: 1, h: 1 }, a)).toBe(false);
       }
   });
 
   it('starts simultaneous messages side by side', () => {
-    const roomy: Ground = { ...ground, gap: 12 };
-    const lanes = [3, 4, 5].map((slot) => pathOf({ answer: false, slot, shape: 'phase2' }, a, b, roomy).y0);
+    const roomy: RoutingArea = { ...area, gap: 12 };
+    const lanes = [3, 4, 5].map((slot) => routeFlightPath({ answer: false, slot, shape: 'phase2' }, a, b, roomy).y0);
     expect(Math.abs(lanes[0]! - lanes[1]!)).toBeGreaterThan(6);
     expect(Math.abs(lanes[1]! - lanes[2]!)).toBeGreaterThan(6);
   });
 
   it('routes around a card between the endpoints', () => {
-    const between: Box = { x: 300, y: 380, w: 80, h: 60 };
-    const around: Ground = { ...ground, centre: { x: 300, y: 700 }, gap: 6, boxes: [a, b, between] };
-    const path = pathOf({ answer: false, slot: 0, shape: 'phase1' }, a, b, around);
-    for (let p = 0; p <= 1; p += 0.05) expect(meet({ ...pointOn(path, p), w: 1, h: 1 }, between)).toBe(false);
+    const between: CenteredBox = { x: 300, y: 380, w: 80, h: 60 };
+    const around: RoutingArea = { ...area, centre: { x: 300, y: 700 }, gap: 6, boxes: [a, b, between] };
+    const path = routeFlightPath({ answer: false, slot: 0, shape: 'phase1' }, a, b, around);
+    for (let p = 0; p <= 1; p += 0.05) expect(overlaps({ ...pointOnPath(path, p), w: 1, h: 1 }, between)).toBe(false);
   });
 
   it('keeps paths in bounds and off unrelated cards in every built-in scenario on every screen', { tags: ['slow'] }, () => {
     for (const [screen, size] of Object.entries(SCREENS))
       for (const [nodes, clients] of worldSizes()) {
         const l = layoutStage(size, ids(nodes), clients);
-        expect(astray(l), `${screen}, ${nodes} nodes, ${clients} clients`).toEqual([]);
+        expect(findBadPaths(l), `${screen}, ${nodes} nodes, ${clients} clients`).toEqual([]);
       }
   });
 
   it('moves a message with virtual time, and stops and fades a lost message', () => {
     const f = { sentAt: 1000, arrivesAt: 11_000 };
-    expect([0, 1000, 6000, 11_000, 20_000].map((t) => progressOf(f, t))).toEqual([0, 0, 0.5, 1, 1]);
+    expect([0, 1000, 6000, 11_000, 20_000].map((t) => flightProgress(f, t))).toEqual([0, 0, 0.5, 1, 1]);
     const lost = { ...f, lostAt: 6000 };
-    expect(progressOf(lost, 20_000)).toBe(0.5);
-    expect(visibilityOf(lost, 1000)).toBe(1);
-    expect(visibilityOf(lost, 6000)).toBe(0);
-    expect(visibilityOf(f, 99_999)).toBe(1);
+    expect(flightProgress(lost, 20_000)).toBe(0.5);
+    expect(flightOpacity(lost, 1000)).toBe(1);
+    expect(flightOpacity(lost, 6000)).toBe(0);
+    expect(flightOpacity(f, 99_999)).toBe(1);
   });
 
   it('snaps to three positions with reduced motion', () => {
-    expect(new Set(Array.from({ length: 101 }, (_, i) => threePlaces(i / 100)))).toEqual(new Set([1 / 6, 1 / 2, 5 / 6]));
+    expect(new Set(Array.from({ length: 101 }, (_, i) => snapFlightProgress(i / 100)))).toEqual(new Set([1 / 6, 1 / 2, 5 / 6]));
   });
 });
 
 describe('palette', () => {
   it('colors a ballot by its owner and gives each message kind a distinct shape', () => {
-    expect(ballotColour({ node: 3 })).toBe('var(--n3)');
-    expect(ballotColour(null)).toBe('var(--ink-2)');
-    expect(new Set(SHAPES.map((s) => shapeOutline(s, 8))).size).toBe(SHAPES.length);
+    expect(ballotCssColor({ node: 3 })).toBe('var(--n3)');
+    expect(ballotCssColor(null)).toBe('var(--ink-2)');
+    expect(new Set(FLIGHT_SHAPES.map((s) => flightShapePath(s, 8))).size).toBe(FLIGHT_SHAPES.length);
   });
 });
 
 describe('stage description', () => {
-  const world = (change: Partial<Config> = {}): World => makeWorld({ config: { ...DEFAULT_CONFIG, ...change } });
-  const look = (w: World) => projectFrame(w, { firstSlot: null, slots: 12 }, null, '');
+  const world = (change: Partial<WorldConfig> = {}): World => makeWorld({ config: { ...DEFAULT_CONFIG, ...change } });
+  const project = (w: World) => projectFrame(w, { firstSlot: null, slots: 12 }, null, '');
 
   it('describes the leader, crashed nodes, cut links, in-flight messages and waiting clients', () => {
     const w = world();
-    while (look(w).leader === null || w.node(1).node.commitIndex < 5) w.step();
-    const leader = look(w).leader!;
-    expect(leaderSentence(look(w))).toBe(`n${leader.node} leads ballot ${leader.ballot.text}`);
+    while (project(w).leader === null || w.node(1).node.commitIndex < 5) w.step();
+    const leader = project(w).leader!;
+    expect(describeLeadership(project(w))).toBe(`n${leader.node} leads ballot ${leader.ballot.text}`);
     const other = (leader.node % 5) + 1;
     w.apply({ kind: 'cut', from: leader.node, to: other }, w.now);
     while (w.flights().length < 3) w.step();
-    const text = stageText(look(w)).join('\n');
+    const text = describeStage(project(w)).join('\n');
     expect(text).toContain(`Cut, one way: n${leader.node} to n${other}.`);
     expect(text).toMatch(/messages are under way: .+ from n\d to n\d/);
     expect(text).toMatch(/c\d(: last answer: | waits for .+ sent to n\d)/);
     w.apply({ kind: 'crash', node: leader.node }, w.now);
-    expect(leaderSentence(look(w))).toBe('Nobody leads');
-    expect(stageText(look(w)).join('\n')).toMatch(new RegExp(`n${leader.node}, crashed`));
+    expect(describeLeadership(project(w))).toBe('Nobody leads');
+    expect(describeStage(project(w)).join('\n')).toMatch(new RegExp(`n${leader.node}, crashed`));
     expect(text).not.toMatch(/undefined|NaN|\[object/);
   });
 
   it('counts promises during an election', () => {
     const w = world();
-    while (!look(w).nodes.some((n) => (n.promises?.from.length ?? 0) > 0)) w.step();
-    expect(leaderSentence(look(w))).toMatch(/^n\d asks for promises in 1\.n\d: 1 of 3 promises$/);
+    while (!project(w).nodes.some((n) => (n.promises?.from.length ?? 0) > 0)) w.step();
+    expect(describeLeadership(project(w))).toMatch(/^n\d asks for promises in 1\.n\d: 1 of 3 promises$/);
   });
 
   it('describes an unknown outcome', () => {
@@ -259,15 +262,15 @@ describe('stage description', () => {
     let c = null;
     while (c === null) {
       w.step();
-      c = look(w).clients.find((x) => x.state === 'unknown') ?? null;
+      c = project(w).clients.find((x) => x.state === 'unknown') ?? null;
     }
-    expect(clientSentence(c, w.now)).toMatch(/its outcome is unknown\. It was sent again, under the same number, to n\d: attempt \d/);
+    expect(describeClientFrame(c, w.now)).toMatch(/its outcome is unknown\. It was sent again, under the same number, to n\d: attempt \d/);
   });
 
   it('keeps message labels short', () => {
     const w = world();
     for (let i = 0; i < 500; i++) w.step();
-    const flights: readonly FlightFrame[] = look(w).flights;
+    const flights: readonly FlightFrame[] = project(w).flights;
     expect(flights.every((f) => f.label.length < 40)).toBe(true);
   });
 });

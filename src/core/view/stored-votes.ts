@@ -22,13 +22,13 @@ export interface StoredVote {
 export type StoredVotes = ReadonlyMap<Slot, readonly StoredVote[]>;
 
 /** The state that a node would recover from its disk. A crashed node has no other state. */
-export interface DiskKnowledge {
+export interface RecoverableState {
   readonly commitIndex: Slot;
   readonly promised: Ballot;
 }
 
 /** Returns the votes on a node's disk for slots `first` to `last`. */
-export function storedVotes(n: SimNode, first: Slot, last: Slot): StoredVotes {
+export function readStoredVotes(n: SimNode, first: Slot, last: Slot): StoredVotes {
   const { rows, durable } = n.disk;
   const found = new Map<Slot, StoredVote[]>();
   const from = Math.max(0, Math.min(rows.length - LOOK_BACK, durable), rows.length - MAX_UNSYNCED);
@@ -47,15 +47,15 @@ export function storedVotes(n: SimNode, first: Slot, last: Slot): StoredVotes {
 
 // The in-memory log has each slot's last vote. If a crash lost rows, only slots up to the disk's commit index are certain to have survived.
 function addOlder(n: SimNode, first: Slot, last: Slot, found: Map<Slot, StoredVote[]>): void {
-  const sure = n.status === 'crashed' && n.disk.lost > 0 ? diskKnowledge(n).commitIndex : last;
-  for (let slot = first; slot <= Math.min(last, sure); slot++) {
+  const lastReliable = n.status === 'crashed' && n.disk.lost > 0 ? readRecoverableState(n).commitIndex : last;
+  for (let slot = first; slot <= Math.min(last, lastReliable); slot++) {
     const vote = found.has(slot) ? undefined : n.node.log.vote(slot);
     if (vote !== undefined) found.set(slot, [{ ballot: vote.ballot, entry: vote.entry, synced: true }]);
   }
 }
 
 /** D7: reads the commit index and promise from the newest records. Both are monotonic across rows. */
-export function diskKnowledge(n: SimNode): DiskKnowledge {
+export function readRecoverableState(n: SimNode): RecoverableState {
   const { rows } = n.disk;
   let commitIndex: Slot | null = null;
   let promised = NO_BALLOT;

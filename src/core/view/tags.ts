@@ -1,11 +1,11 @@
 // Status tags on the top edge of a node card, most severe first. Computes only text and widths; `NodeTags` draws them and the card painter
 // animates countdowns and progress.
-import { formatSpan, plural } from '../../base/words.ts';
-import { termsOf } from '../sim/terms.ts';
+import { formatDuration, plural } from '../../base/words.ts';
+import { termTranslatorFor } from '../sim/terms.ts';
 import type { LeaseFrame, NodeFrame } from './frame.ts';
 import type { CardDetail } from './layout.ts';
 
-export interface Tag {
+export interface NodeTag {
   readonly key: 'full' | 'battery' | 'member' | 'change' | 'queue' | 'checkpoint' | 'install' | 'wait' | 'lease' | 'region';
   readonly text: string;
   readonly tone: 'bad' | 'warn' | 'quiet';
@@ -18,27 +18,27 @@ export interface Tag {
 }
 
 /** Sizes in text heights. */
-const CHARACTER = 0.59;
+const CHARACTER_WIDTH = 0.59;
 const PAD = 1.1;
 export const TAG_GAP = 0.35;
 export const TAG_HEIGHT = 1.45;
 /** Reserves a fixed width so that the countdown does not resize its tag. */
-const LONGEST_TIME = 'lease 888 ms';
+const WIDEST_LEASE_TEXT = 'lease 888 ms';
 
 /** Returns the tag text height: the small text size, slightly more on large cards and less on small cards. */
-export const tagUnit = (unit: number, text: number): number => Math.max(Math.min(unit, text), unit * 0.82, 10);
+export const tagTextSize = (unit: number, text: number): number => Math.max(Math.min(unit, text), unit * 0.82, 10);
 
 /** Returns the tags that fit in `room`, abbreviated if the full texts do not all fit. */
-export function tagsOf(n: NodeFrame, detail: CardDetail, room: number): readonly Tag[] {
-  const headed = detail === 'full';
-  const whole = allTags(n, headed, detail === 'small' || detail === 'least');
-  const tags = widthOf(whole) <= room ? whole : allTags(n, headed, true);
+export function fitNodeTags(n: NodeFrame, detail: CardDetail, room: number): readonly NodeTag[] {
+  const hasRoleHeader = detail === 'full';
+  const fullTags = allTags(n, hasRoleHeader, detail === 'small' || detail === 'least');
+  const tags = widthOf(fullTags) <= room ? fullTags : allTags(n, hasRoleHeader, true);
   return tags.filter((_, i) => widthOf(tags.slice(0, i + 1)) <= room);
 }
 
-const allTags = (n: NodeFrame, headed: boolean, brief: boolean): readonly Tag[] => [
-  ...diskTags(n, brief, headed),
-  ...memberTags(n, headed),
+const allTags = (n: NodeFrame, hasRoleHeader: boolean, brief: boolean): readonly NodeTag[] => [
+  ...diskTags(n, brief, hasRoleHeader),
+  ...memberTags(n, hasRoleHeader),
   ...changeTags(n, brief),
   ...waitTags(n),
   ...checkpointTags(n, brief),
@@ -46,40 +46,41 @@ const allTags = (n: NodeFrame, headed: boolean, brief: boolean): readonly Tag[] 
   ...regionTags(n, brief),
 ];
 
-const widthOf = (tags: readonly Tag[]): number => tags.reduce((sum, t) => sum + t.width + TAG_GAP, -TAG_GAP);
+const widthOf = (tags: readonly NodeTag[]): number => tags.reduce((sum, t) => sum + t.width + TAG_GAP, -TAG_GAP);
 
-const tag = (key: Tag['key'], text: string, tone: Tag['tone'], says: string): Tag => ({
+const tag = (key: NodeTag['key'], text: string, tone: NodeTag['tone'], says: string): NodeTag => ({
   key,
   text,
   tone,
-  width: text.length * CHARACTER + PAD,
+  width: text.length * CHARACTER_WIDTH + PAD,
   says,
 });
 
-function diskTags({ disk, status }: NodeFrame, brief: boolean, headed: boolean): Tag[] {
-  const tags: Tag[] = [];
+function diskTags({ disk, status }: NodeFrame, brief: boolean, hasRoleHeader: boolean): NodeTag[] {
+  const tags: NodeTag[] = [];
   // Omit the tag if the card's header already shows this.
-  if (disk.full === true && !(headed && status === 'damaged')) tags.push(tag('full', 'disk full', 'bad', 'Its disk is full: writes fail.'));
+  if (disk.full === true && !(hasRoleHeader && status === 'damaged'))
+    tags.push(tag('full', 'disk full', 'bad', 'Its disk is full: writes fail.'));
   if (disk.battery === 'failed')
     tags.push(tag('battery', brief ? 'battery' : 'battery failed', 'bad', 'The battery behind its write cache has failed.'));
   return tags;
 }
 
 // M5, A4: a full-detail card shows a follower's membership in its header, so it needs no tag.
-function memberTags(n: NodeFrame, headed: boolean): Tag[] {
-  if (n.unaware === true && !(headed && n.role === 'follower'))
+function memberTags(n: NodeFrame, hasRoleHeader: boolean): NodeTag[] {
+  if (n.unaware === true && !(hasRoleHeader && n.role === 'follower'))
     return [tag('member', 'removed', 'quiet', 'The members have changed without it, and it has not heard of that.')];
   if (n.membership === undefined || n.membership === 'member')
-    return n.witness === true && (!headed || n.status === 'crashed')
+    return n.witness === true && (!hasRoleHeader || n.status === 'crashed')
       ? [tag('member', 'witness', 'quiet', 'It votes, but has no state and never leads.')]
       : [];
-  if (headed && n.role === 'follower') return [];
+  if (hasRoleHeader && n.role === 'follower') return [];
   const says = n.membership === 'learner' ? 'It is a learner, not a member yet: its vote does not count.' : 'It is no member any more.';
   return [tag('member', n.membership, 'quiet', says)];
 }
 
 // M2, M3: the leader's pending membership change and the number of requests it blocks.
-function changeTags({ change = '', queued }: NodeFrame, brief: boolean): Tag[] {
+function changeTags({ change = '', queued }: NodeFrame, brief: boolean): NodeTag[] {
   if (change === '') return [];
   const tags = [tag('change', brief ? 'members' : 'changes members', 'warn', change)];
   if (queued > 0) tags.push(tag('queue', `${queued} queued`, 'warn', `${plural(queued, 'request waits', 'requests wait')} for it.`));
@@ -87,7 +88,7 @@ function changeTags({ change = '', queued }: NodeFrame, brief: boolean): Tag[] {
 }
 
 // C3, C5: a checkpoint that is being taken or installed.
-function checkpointTags(n: NodeFrame, brief: boolean): Tag[] {
+function checkpointTags(n: NodeFrame, brief: boolean): NodeTag[] {
   const { checkpoint: c, status } = n;
   if (c === undefined || status === 'crashed') return [];
   if (c.installingFrom !== 0) {
@@ -96,40 +97,41 @@ function checkpointTags(n: NodeFrame, brief: boolean): Tag[] {
   }
   if (c.taking === null) return [];
   const { index, until } = c.taking;
-  const how = until === null ? 'is being written to its disk' : 'is being serialised';
+  const phase = until === null ? 'is being written to its disk' : 'is being serialised';
   return [
     tag(
       'checkpoint',
-      brief ? termsOf(n)`cp ${index}` : termsOf(n)`checkpoint ${index}`,
+      brief ? termTranslatorFor(n)`cp ${index}` : termTranslatorFor(n)`checkpoint ${index}`,
       'warn',
-      termsOf(n)`Its checkpoint at slot ${index} ${how}.`,
+      termTranslatorFor(n)`Its checkpoint at slot ${index} ${phase}.`,
     ),
   ];
 }
 
-function waitTags({ processor, status }: NodeFrame): Tag[] {
+function waitTags({ processor, status }: NodeFrame): NodeTag[] {
   const waiting = processor?.waiting ?? 0;
   if (waiting === 0 || status === 'crashed') return [];
   return [tag('wait', `${waiting} wait`, 'quiet', `${waiting} wait for its processor.`)];
 }
 
-function regionTags({ region }: NodeFrame, brief: boolean): Tag[] {
+function regionTags({ region }: NodeFrame, brief: boolean): NodeTag[] {
   if (region === undefined) return [];
   // Only US regions need their compass direction to be unique.
   const short = region.endsWith('US') ? region : region.replace(/^(West|Central|Southeast|Site) | (South|East)$/, '');
   return [tag('region', brief ? short : region, 'quiet', `It is in ${region}.`)];
 }
 
-function leaseTags(n: NodeFrame, brief: boolean): Tag[] {
-  const lease = leaseOf(n);
+function leaseTags(n: NodeFrame, brief: boolean): NodeTag[] {
+  const lease = findReadLease(n);
   if (lease === null) return [];
   const says = 'Under a lease: it may answer reads alone until the lease runs out.';
-  return [{ ...tag('lease', brief ? 'lease' : LONGEST_TIME, 'quiet', says), moves: !brief }];
+  return [{ ...tag('lease', brief ? 'lease' : WIDEST_LEASE_TEXT, 'quiet', says), moves: !brief }];
 }
 
 /** Returns the lease that lets the node serve reads locally (Q3, Q4). */
-export const leaseOf = (n: NodeFrame): LeaseFrame | null => n.leases?.find((l) => l.what === 'leader' || l.what === 'follower') ?? null;
+export const findReadLease = (n: NodeFrame): LeaseFrame | null =>
+  n.leases?.find((l) => l.what === 'leader' || l.what === 'follower') ?? null;
 
 /** Formats the time left on a lease at time `t`. */
-export const leaseText = (lease: LeaseFrame, t: number): string =>
-  `lease ${formatSpan(Math.max(0, Math.ceil((lease.until - t) / 1000) * 1000))}`;
+export const formatLeaseTag = (lease: LeaseFrame, t: number): string =>
+  `lease ${formatDuration(Math.max(0, Math.ceil((lease.until - t) / 1000) * 1000))}`;

@@ -3,15 +3,15 @@
 import type { Slot } from '../../base/units.ts';
 import { compareBallots, sameBallot, type Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
 import { sameEntry, type Entry } from '../../protocols/common/entry.ts';
-import type { AnyChecks } from '../checks/any-checks.ts';
-import { answersEarly, isBroken, type Config } from '../sim/config.ts';
-import { quorumIn } from '../sim/quorums.ts';
+import type { InvariantChecks } from '../checks/any-checks.ts';
+import { repliesBeforeSync, isUnsafeConfig, type WorldConfig } from '../sim/config.ts';
+import { configuredQuorumSize } from '../sim/quorums.ts';
 import type { SimNode } from '../sim/sim-node.ts';
 import type { World } from '../sim/world.ts';
-import { membersOf } from './members.ts';
+import { membersAtSlot } from './members.ts';
 import type { StoredVotes } from './stored-votes.ts';
 
-export interface Truth {
+export interface SlotGroundTruth {
   readonly entry: Entry;
   /** The lowest ballot in which the slot was chosen, among the votes still on disk. */
   readonly ballot: Ballot | null;
@@ -20,26 +20,31 @@ export interface Truth {
 }
 
 /** Chosen values recorded by the invariant checker, which remembers quorums whose votes have since been replaced. */
-export type ChoicesSeen = Partial<Pick<AnyChecks, 'chosen'>>;
+export type ChosenValueLookup = Partial<Pick<InvariantChecks, 'chosen'>>;
 
 /** Returns the value chosen in a slot, or null. `votes` has one item per node, in the world's order. */
-export function truthOf(world: World, votes: readonly StoredVotes[], slot: Slot, counted: ChoicesSeen | null = null): Truth | null {
-  const members = membersOf(world, slot);
+export function findGroundTruth(
+  world: World,
+  votes: readonly StoredVotes[],
+  slot: Slot,
+  counted: ChosenValueLookup | null = null,
+): SlotGroundTruth | null {
+  const members = membersAtSlot(world, slot);
   const tally = tallyOf(
     votes.filter((_, i) => members.includes(world.nodes[i]!.id)),
     slot,
   );
-  const needed = quorumIn(world.config, 'phase2', members.length);
+  const needed = configuredQuorumSize(world.config, 'phase2', members.length);
   const quorums = tally.filter((t) => t.count >= needed);
   const first = quorums.reduce<Tally | null>((low, t) => (low === null || compareBallots(t.ballot, low.ballot) < 0 ? t : low), null);
   if (first !== null) return { entry: first.entry, ballot: first.ballot, applied: isApplied(world, slot) };
   const known = syncsFirst(world.config) ? counted?.chosen?.(slot) : undefined;
   if (known !== undefined) return { entry: known.entry, ballot: known.ballot ?? null, applied: isApplied(world, slot) };
-  return believed(world, tally, slot);
+  return inferFromLearned(world, tally, slot);
 }
 
 // The checker counts a vote when its Accepted is sent, which implies durability only if nodes sync first.
-const syncsFirst = (c: Config): boolean => !answersEarly(c) && !c.switches.includes('vote-before-sync');
+const syncsFirst = (c: WorldConfig): boolean => !repliesBeforeSync(c) && !c.switches.includes('vote-before-sync');
 
 interface Tally {
   readonly ballot: Ballot;
@@ -62,15 +67,15 @@ function tallyOf(votes: readonly StoredVotes[], slot: Slot): Tally[] {
 
 // The quorum's votes may be outside the scanned rows or on a lost disk. A node that learned the slot proves that the quorum existed, but
 // only if no rules are switched off.
-function believed(world: World, tally: readonly Tally[], slot: Slot): Truth | null {
-  if (isBroken(world.config)) return null;
-  const knower = world.nodes.find((n) => n.status !== 'crashed' && n.node.log.chosen(slot) !== undefined);
-  const entry = knower?.node.log.chosen(slot) ?? knownBeforeCrash(world, slot);
+function inferFromLearned(world: World, tally: readonly Tally[], slot: Slot): SlotGroundTruth | null {
+  if (isUnsafeConfig(world.config)) return null;
+  const informedNode = world.nodes.find((n) => n.status !== 'crashed' && n.node.log.chosen(slot) !== undefined);
+  const entry = informedNode?.node.log.chosen(slot) ?? knownBeforeCrash(world, slot);
   if (entry === undefined) return null;
-  const most = tally
+  const largestTally = tally
     .filter((t) => sameEntry(t.entry, entry))
     .reduce<Tally | null>((a, t) => (a === null || t.count > a.count ? t : a), null);
-  return { entry, ballot: most?.ballot ?? null, applied: isApplied(world, slot) };
+  return { entry, ballot: largestTally?.ballot ?? null, applied: isApplied(world, slot) };
 }
 
 // A slot stays chosen even if every node that learned it has crashed.

@@ -1,25 +1,25 @@
 // Short labels for ballots, commands and answer options. Event descriptions are in core/narration/describe.ts.
-import { printBallot, type Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
-import { commandName, type Entry } from '../../protocols/common/entry.ts';
+import { formatBallot, type Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
+import { formatCommandId, type Entry } from '../../protocols/common/entry.ts';
 import type { BallotFrame } from './frame.ts';
 
 /** Number of colors that Raft terms cycle through, since a term has no owner. */
-const TERM_COLOURS = 9;
+const TERM_COLOR_COUNT = 9;
 
 /** Converts a ballot for display. Returns null for the zero ballot. */
-export const ballotFrame = (b: Ballot): BallotFrame | null =>
-  b.round === 0 ? null : { round: b.round, node: b.node || ((b.round - 1) % TERM_COLOURS) + 1, text: printBallot(b) };
+export const toBallotFrame = (b: Ballot): BallotFrame | null =>
+  b.round === 0 ? null : { round: b.round, node: b.node || ((b.round - 1) % TERM_COLOR_COUNT) + 1, text: formatBallot(b) };
 
 /** Returns the name of the entry's command, or '' unless it has exactly one. */
-export function commandOf(entry: Entry): string {
+export function entryCommandName(entry: Entry): string {
   const only = entry.type === 'commands' && entry.commands.length === 1 ? entry.commands[0]! : null;
-  return only === null ? '' : commandName(only.session, only.sequence);
+  return only === null ? '' : formatCommandId(only.session, only.sequence);
 }
 
 /** Returns the letter of an answer option: A for index 0, B for 1, and so on. */
-export const letterOf = (place: number): string => String.fromCharCode(65 + place);
+export const answerLetter = (index: number): string => String.fromCharCode(65 + index);
 
-export const isTerm = (text: string): boolean => text.startsWith('t');
+export const isTermLabel = (text: string): boolean => text.startsWith('t');
 
 /** Formats a ballot or term, such as `ballot 3.n2` or `term 3`. */
-export const ballotName = (text: string): string => (isTerm(text) ? `term ${text.slice(1)}` : `ballot ${text}`);
+export const formatBallotOrTerm = (text: string): string => (isTermLabel(text) ? `term ${text.slice(1)}` : `ballot ${text}`);

@@ -1,6 +1,6 @@
 // Immutable log entries and their short text forms.
 import { assert, assertNever } from '../../base/assert.ts';
-import { nameOf, type NodeId, type SessionId } from '../../base/units.ts';
+import { formatAddress, type NodeId, type SessionId } from '../../base/units.ts';
 
 export type Operation =
   | { readonly op: 'put'; readonly key: string; readonly value: string }
@@ -39,28 +39,32 @@ export interface OperationResult {
  * of earlier runs opens its sessions after theirs, so a client can exceed 1,000. Those sessions use the next block and never collide with
  * another client's (S1).
  */
-const SESSIONS_IN_BLOCK = 1000;
-const BLOCK = 1_000_000;
+const SESSIONS_PER_CLIENT_BLOCK = 1000;
+const SESSION_BLOCK_SIZE = 1_000_000;
 /** The highest client ID that fits in a block. */
-const LAST_CLIENT = BLOCK / SESSIONS_IN_BLOCK - 1;
+const MAX_CLIENT_ID = SESSION_BLOCK_SIZE / SESSIONS_PER_CLIENT_BLOCK - 1;
 
-export function sessionOf(client: number, nth: number): SessionId {
-  const session = Math.floor(nth / SESSIONS_IN_BLOCK) * BLOCK + client * SESSIONS_IN_BLOCK + (nth % SESSIONS_IN_BLOCK);
-  assert(client <= LAST_CLIENT && Number.isSafeInteger(session), 'a session has a number of its own', { client, nth });
+export function makeSessionId(client: number, nth: number): SessionId {
+  const session =
+    Math.floor(nth / SESSIONS_PER_CLIENT_BLOCK) * SESSION_BLOCK_SIZE +
+    client * SESSIONS_PER_CLIENT_BLOCK +
+    (nth % SESSIONS_PER_CLIENT_BLOCK);
+  assert(client <= MAX_CLIENT_ID && Number.isSafeInteger(session), 'a session has a number of its own', { client, nth });
   return session;
 }
-export const clientOfSession = (session: SessionId): number => Math.floor((session % BLOCK) / SESSIONS_IN_BLOCK);
+export const clientOfSession = (session: SessionId): number => Math.floor((session % SESSION_BLOCK_SIZE) / SESSIONS_PER_CLIENT_BLOCK);
 /** Returns the zero-based index of the session among its client's sessions. */
-export const nthOfSession = (session: SessionId): number => Math.floor(session / BLOCK) * SESSIONS_IN_BLOCK + (session % SESSIONS_IN_BLOCK);
+export const sessionIndexOf = (session: SessionId): number =>
+  Math.floor(session / SESSION_BLOCK_SIZE) * SESSIONS_PER_CLIENT_BLOCK + (session % SESSIONS_PER_CLIENT_BLOCK);
 
 /** Formats a session as its client: `c1`, or `c1/2` for the client's second session. */
-export function printSession(session: SessionId): string {
-  const nth = nthOfSession(session);
-  return nth === 0 ? nameOf(clientOfSession(session)) : `${nameOf(clientOfSession(session))}/${nth + 1}`;
+export function formatSession(session: SessionId): string {
+  const nth = sessionIndexOf(session);
+  return nth === 0 ? formatAddress(clientOfSession(session)) : `${formatAddress(clientOfSession(session))}/${nth + 1}`;
 }
 
 /** Formats an operation as `x=4` (put), `x?` (get), `del x`, or `x=4 if v2` (compare-and-set). */
-export function printOperation(o: Operation): string {
+export function formatOperation(o: Operation): string {
   switch (o.op) {
     case 'put':
       return `${o.key}=${o.value}`;
@@ -78,17 +82,17 @@ export function printOperation(o: Operation): string {
 /**
  * Formats an entry: `x=4`, `x=4 +2` (batch of three), `∅` (no-op), `{n1 n2 n3}` (configuration), `{n1 n2}+{n3 n4}` (joint configuration).
  */
-export function printEntry(entry: Entry): string {
+export function formatEntry(entry: Entry): string {
   switch (entry.type) {
     case 'noop':
       return '∅';
     case 'commands': {
-      const first = printOperation(entry.commands[0]!.operation);
+      const first = formatOperation(entry.commands[0]!.operation);
       return entry.commands.length === 1 ? first : `${first} +${entry.commands.length - 1}`;
     }
     case 'configuration':
       return (entry.old === undefined ? [entry.members] : [entry.old, entry.members])
-        .map((side) => `{${side.map(nameOf).join(' ')}}`)
+        .map((side) => `{${side.map(formatAddress).join(' ')}}`)
         .join('+');
     default:
       return assertNever(entry);
@@ -100,7 +104,7 @@ export function sameEntry(a: Entry, b: Entry): boolean {
   if (a === b) return true;
   if (a.type === 'noop' || b.type === 'noop') return a.type === b.type;
   if (a.type === 'configuration' || b.type === 'configuration')
-    return a.type === 'configuration' && b.type === 'configuration' && a.after === b.after && printEntry(a) === printEntry(b);
+    return a.type === 'configuration' && b.type === 'configuration' && a.after === b.after && formatEntry(a) === formatEntry(b);
   return (
     a.commands.length === b.commands.length &&
     a.commands.every((c, i) => {
@@ -116,14 +120,14 @@ function sameOperation(a: Operation, b: Operation): boolean {
   return a.op !== 'cas' || (a.value === (b as typeof a).value && a.expect === (b as typeof a).expect);
 }
 
-const MAX_ENTRY = 28;
+const MAX_ENTRY_CHARS = 28;
 
-const clip = (text: string): string => (text.length > MAX_ENTRY ? `${text.slice(0, MAX_ENTRY - 1)}…` : text);
+const clip = (text: string): string => (text.length > MAX_ENTRY_CHARS ? `${text.slice(0, MAX_ENTRY_CHARS - 1)}…` : text);
 
 /** Formats an entry, truncated to 28 characters. */
-export const entryText = (entry: Entry): string => clip(printEntry(entry));
+export const formatShortEntry = (entry: Entry): string => clip(formatEntry(entry));
 
-export const operationText = (operation: Operation): string => clip(printOperation(operation));
+export const formatShortOperation = (operation: Operation): string => clip(formatOperation(operation));
 
 /** Formats a command's identifier, such as `c1#7`. */
-export const commandName = (session: SessionId, sequence: number): string => `${printSession(session)}#${sequence}`;
+export const formatCommandId = (session: SessionId, sequence: number): string => `${formatSession(session)}#${sequence}`;

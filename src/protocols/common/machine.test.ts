@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Command, Operation } from './entry.ts';
-import { Machine } from './machine.ts';
+import { StateMachine } from './machine.ts';
 
 const key = fc.constantFrom('x', 'y');
 const operation: fc.Arbitrary<Operation> = fc.oneof(
@@ -21,8 +21,8 @@ const history = fc.array(fc.tuple(fc.constantFrom(101_000, 102_000), operation),
   });
 });
 
-const run = (commands: readonly Command[]): Machine => {
-  const machine = new Machine();
+const run = (commands: readonly Command[]): StateMachine => {
+  const machine = new StateMachine();
   for (const c of commands) machine.apply(c, true);
   return machine;
 };
@@ -30,12 +30,12 @@ const run = (commands: readonly Command[]): Machine => {
 describe('the state machine', () => {
   it('[S2] retried commands change nothing and return the original reply', () => {
     fc.assert(
-      fc.property(history, fc.array(fc.nat(), { maxLength: 20 }), (commands, again) => {
-        const machine = new Machine();
+      fc.property(history, fc.array(fc.nat(), { maxLength: 20 }), (commands, retries) => {
+        const machine = new StateMachine();
         const replies = new Map<string, unknown>();
         commands.forEach((c, i) => {
           replies.set(`${c.session}#${c.sequence}`, machine.apply(c, true).result);
-          for (const a of again.filter((n) => n % commands.length === i)) {
+          for (const a of retries.filter((n) => n % commands.length === i)) {
             const old = commands[a % (i + 1)]!;
             const before = machine.digest();
             const { repeated, result } = machine.apply(old, true);
@@ -60,7 +60,7 @@ describe('the state machine', () => {
   it('[S4] never reuses a version, even after a delete', () => {
     fc.assert(
       fc.property(history, (commands) => {
-        const machine = new Machine();
+        const machine = new StateMachine();
         const seen = new Map<string, number>();
         for (const c of commands) {
           const { result } = machine.apply(c, true);

@@ -1,7 +1,7 @@
 // The replicated state machine: a versioned key-value store, plus a session table that makes each command take effect once (S1–S4). The
 // digest covers both and is updated incrementally, so that replicas can be compared at every index (I7).
 import { assertNever } from '../../base/assert.ts';
-import { digestValue, makeDigest, mix, mixText, type Digest } from '../../base/digest.ts';
+import { digestValue, makeDigest, mixInteger, mixText, type Digest } from '../../base/digest.ts';
 import type { SessionId } from '../../base/units.ts';
 import type { Command, Operation, OperationResult } from './entry.ts';
 
@@ -24,7 +24,7 @@ export interface CommandOutcome {
 }
 
 /** The state and sessions as plain data, for checkpoints (C2, S3). Sorted, so that equal states serialize identically. */
-export interface MachineDump {
+export interface StateMachineDump {
   /** Tuples of key, value (null for a deleted key) and version. */
   readonly items: readonly (readonly [string, string | null, number])[];
   /** Tuples of session, last sequence number and last reply. */
@@ -32,7 +32,7 @@ export interface MachineDump {
 }
 
 /** Mutable; copy with `clone()`. */
-export class Machine {
+export class StateMachine {
   private readonly items = new Map<string, Item>();
   private readonly sessions = new Map<SessionId, SessionEntry>();
   /** XOR of the digests of all items and sessions, so the order of changes does not matter. */
@@ -63,7 +63,7 @@ export class Machine {
     const last = this.sessions.get(command.session);
     if (dedup && last !== undefined && command.sequence <= last.sequence) return { result: last.result, repeated: true };
     const result = this.run(command.operation);
-    this.remember(command.session, command.sequence, result);
+    this.recordReply(command.session, command.sequence, result);
     return { result, repeated: false };
   }
 
@@ -73,23 +73,23 @@ export class Machine {
   }
 
   /** Exports the state as plain data. Passing false omits the sessions, which disables rule S3. */
-  dump(sessions = true): MachineDump {
+  dump(sessions = true): StateMachineDump {
     const items = [...this.items].map(([k, i]) => [k, i.value ?? null, i.version] as const).sort((a, b) => (a[0] < b[0] ? -1 : 1));
     const table = [...this.sessions].map(([id, s]) => [id, s.sequence, s.result] as const).sort((a, b) => a[0] - b[0]);
     return { items, sessions: sessions ? table : [] };
   }
 
   /** Replaces the entire state with the dump. */
-  load(dump: MachineDump): void {
+  load(dump: StateMachineDump): void {
     this.items.clear();
     this.sessions.clear();
     this.sum = { high: 0, low: 0 };
     for (const [key, value, version] of dump.items) this.put(key, value ?? undefined, version);
-    for (const [session, sequence, result] of dump.sessions) this.remember(session, sequence, result);
+    for (const [session, sequence, result] of dump.sessions) this.recordReply(session, sequence, result);
   }
 
-  clone(): Machine {
-    const copy = new Machine();
+  clone(): StateMachine {
+    const copy = new StateMachine();
     for (const [k, i] of this.items) copy.items.set(k, i);
     for (const [id, s] of this.sessions) copy.sessions.set(id, s);
     copy.sum = { high: this.sum.high, low: this.sum.low };
@@ -126,25 +126,25 @@ export class Machine {
     const part = makeDigest();
     mixText(part, key);
     mixText(part, value ?? '\u0000absent');
-    mix(part, version);
-    if (old) this.toggle(old.part);
-    this.toggle(part);
+    mixInteger(part, version);
+    if (old) this.xorIntoDigest(old.part);
+    this.xorIntoDigest(part);
     this.items.set(key, { value, version, part });
   }
 
-  private remember(session: SessionId, sequence: number, result: OperationResult): void {
+  private recordReply(session: SessionId, sequence: number, result: OperationResult): void {
     const part = makeDigest();
-    mix(part, session);
-    mix(part, sequence);
-    mix(part, result.version * 4 + (result.ok === undefined ? 0 : result.ok ? 1 : 2));
+    mixInteger(part, session);
+    mixInteger(part, sequence);
+    mixInteger(part, result.version * 4 + (result.ok === undefined ? 0 : result.ok ? 1 : 2));
     mixText(part, result.value ?? '');
     const old = this.sessions.get(session);
-    if (old) this.toggle(old.part);
-    this.toggle(part);
+    if (old) this.xorIntoDigest(old.part);
+    this.xorIntoDigest(part);
     this.sessions.set(session, { sequence, result, part });
   }
 
-  private toggle(part: Digest): void {
+  private xorIntoDigest(part: Digest): void {
     this.sum.high ^= part.high;
     this.sum.low ^= part.low;
   }

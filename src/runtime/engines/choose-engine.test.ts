@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { makeWorld } from '../../api/index.ts';
 import { LESSONS } from '../../features/lessons/model/index.ts';
-import { lastStops, scenarioAt } from '../../features/lessons/model/script.ts';
-import { READY_ASSIGNMENTS } from '../../features/homework/model/assignments.ts';
-import { readChallenge } from '../../core/scenario/challenge.ts';
-import { withEngine } from '../../core/scenario/engine-line.ts';
+import { lastStopOfEachRun, scenarioForStop } from '../../features/lessons/model/script.ts';
+import { BUILT_IN_ASSIGNMENTS } from '../../features/homework/model/assignments.ts';
+import { parseChallenge } from '../../core/scenario/challenge.ts';
+import { insertEngineLine } from '../../core/scenario/engine-line.ts';
 import { openScenario } from '../../core/scenario/open-scenario.ts';
-import { WORLDS } from '../../core/scenario/worlds.ts';
+import { BUILT_IN_SCENARIOS } from '../../core/scenario/worlds.ts';
 import { DEFAULT_CONFIG } from '../../core/sim/config.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import { chooseEngine, violatesWithAllRulesOn } from './choose-engine.ts';
@@ -14,7 +14,7 @@ import { loadEngine } from './load.ts';
 import { NEEDS_ENGINE_3, STALE_READ } from './testing.ts';
 
 /** Returns the chosen engine version or the error message. */
-async function chosen(...texts: string[]): Promise<number | string> {
+async function engineOrError(...texts: string[]): Promise<number | string> {
   const choice = await chooseEngine(texts);
   return choice.ok ? choice.value.engine : choice.error;
 }
@@ -24,14 +24,14 @@ describe('a text that names its engine', () => {
     expect(await chooseEngine([`engine ${engine}\nrun until leader`])).toMatchObject({ value: { engine, notice: null } }),
   );
 
-  it('never falls back', async () => expect(await chosen(withEngine(NEEDS_ENGINE_3))).toMatch(/^Line 7: .* did not come/));
+  it('never falls back', async () => expect(await engineOrError(insertEngineLine(NEEDS_ENGINE_3))).toMatch(/^Line 7: .* did not come/));
 
   it('reports errors with the original line numbers', async () =>
-    expect(await chosen('engine 3\n\ncluster 3 protocol=raft')).toMatch(/^Line 3: .* The text names engine 3\.$/));
+    expect(await engineOrError('engine 3\n\ncluster 3 protocol=raft')).toMatch(/^Line 3: .* The text names engine 3\.$/));
 
   it('is rejected if the engine is unknown, before any newer syntax is reported', async () => {
-    expect(await chosen('teleport n1\nengine 99')).toMatch(/^Engine 99 is unknown; expected 3 or .* Update Synod/);
-    expect(await chosen('engine 2')).toMatch(/^Engine 2 is unknown/);
+    expect(await engineOrError('teleport n1\nengine 99')).toMatch(/^Engine 99 is unknown; expected 3 or .* Update Synod/);
+    expect(await engineOrError('engine 2')).toMatch(/^Engine 2 is unknown/);
   });
 
   it.each([
@@ -45,7 +45,7 @@ describe('a text that names its engine', () => {
   );
 
   it('is never run on another engine by the library', () => {
-    expect(makeWorld(withEngine('run until leader')).is('leader')).toBe(true);
+    expect(makeWorld(insertEngineLine('run until leader')).is('leader')).toBe(true);
     expect(() => makeWorld('engine 3\nrun 1ms')).toThrow(`found engine 3; only engine ${ENGINE_VERSION}`);
     expect(() => makeWorld().do('engine 99')).toThrow('found engine 99');
   });
@@ -56,8 +56,8 @@ describe('the lax parser of engine 3', () => {
 
   it.each(['drop Accept 2 1', 'drop Accept please x=1'])('never receives the line %j, which it would misparse', async (line) => {
     expect((await loadEngine(3)).traces.walk({ name: '', text: start + line }).end).toBeGreaterThan(0);
-    expect(await chosen(start + line)).toMatch(/^Line 6: found/);
-    expect(await chosen(withEngine(start + line, 3))).toMatch(/^Line 7: found/);
+    expect(await engineOrError(start + line)).toMatch(/^Line 6: found/);
+    expect(await engineOrError(insertEngineLine(start + line, 3))).toMatch(/^Line 7: found/);
   });
 
   it('gets newer spellings in the form that it understands', async () => {
@@ -67,7 +67,7 @@ describe('the lax parser of engine 3', () => {
   });
 
   it.each(['drop Accept 1..2', 'run until sent Accept del x or applied 1'])('is not given %j, which has no such form', async (line) =>
-    expect(await chosen(`engine 3\n${start}${line}`)).toMatch(/^Line 7: .* engine 3 supports neither/),
+    expect(await engineOrError(`engine 3\n${start}${line}`)).toMatch(/^Line 7: .* engine 3 supports neither/),
   );
 });
 
@@ -85,21 +85,21 @@ describe('the fallback', () => {
   });
 
   it('uses one engine for all runs of a lesson', async () => {
-    expect(await chosen('run until leader', NEEDS_ENGINE_3)).toBe(3);
-    expect(await chosen('cluster 3 protocol=raft', NEEDS_ENGINE_3)).toMatch(/did not come/);
+    expect(await engineOrError('run until leader', NEEDS_ENGINE_3)).toBe(3);
+    expect(await engineOrError('cluster 3 protocol=raft', NEEDS_ENGINE_3)).toMatch(/did not come/);
   });
 
   it('does not produce a violation with all rules on', async () => {
     const text = STALE_READ.onlyOnEngine3;
-    expect(await chosen(withEngine(text, 3))).toBe(3);
-    expect(await chosen(text.replace(/run 20ms\n$/, ''))).toBe(3);
-    expect(await chosen(text)).toMatch(/did not come within 30ms, up to [\d.]+ ms\.$/);
+    expect(await engineOrError(insertEngineLine(text, 3))).toBe(3);
+    expect(await engineOrError(text.replace(/run 20ms\n$/, ''))).toBe(3);
+    expect(await engineOrError(text)).toMatch(/did not come within 30ms, up to [\d.]+ ms\.$/);
   });
 
   it('does not hide a violation with all rules on', async () => {
     const text = STALE_READ.onlyOnEngine4;
-    expect(await chosen(withEngine(text, 3))).toBe(3);
-    expect(await chosen(text)).toMatch(/does not hold .* violates I10 with all rules on/);
+    expect(await engineOrError(insertEngineLine(text, 3))).toBe(3);
+    expect(await engineOrError(text)).toMatch(/does not hold .* violates I10 with all rules on/);
   });
 
   it('treats an unsafe setting as a disabled rule only after it is set', () => {
@@ -109,12 +109,13 @@ describe('the fallback', () => {
   });
 
   it('is not needed by any built-in world, assignment or lesson', async () => {
-    const starts = READY_ASSIGNMENTS.flatMap(({ id, text }) => {
-      const read = readChallenge(text, id);
+    const starts = BUILT_IN_ASSIGNMENTS.flatMap(({ id, text }) => {
+      const read = parseChallenge(text, id);
       if (!read.ok) throw new Error(read.error);
       return read.value.from.kind === 'below' ? [read.value.from.text] : [];
     });
-    const runs = LESSONS.flatMap((lesson) => lastStops(lesson).map((stop) => scenarioAt(lesson, stop)));
-    for (const text of [...WORLDS.map((w) => w.text), ...starts, ...runs]) expect(await chosen(text), text).toBe(ENGINE_VERSION);
+    const runs = LESSONS.flatMap((lesson) => lastStopOfEachRun(lesson).map((stop) => scenarioForStop(lesson, stop)));
+    for (const text of [...BUILT_IN_SCENARIOS.map((w) => w.text), ...starts, ...runs])
+      expect(await engineOrError(text), text).toBe(ENGINE_VERSION);
   });
 });

@@ -1,18 +1,18 @@
 // Decides which engine runs a scenario text. This is the only place that knows the fallback policy (docs/reference/scenarios.md, Engines).
-import { ok, refuse, type Result } from '../../base/result.ts';
-import { namedEngine } from '../../core/scenario/engine-line.ts';
-import { executeScenario, type Print } from '../../core/scenario/open-scenario.ts';
+import { ok, errorResult, type Result } from '../../base/result.ts';
+import { declaredEngineVersion } from '../../core/scenario/engine-line.ts';
+import { executeScenario, type LinePrinter } from '../../core/scenario/open-scenario.ts';
 import type { Scenario } from '../../core/scenario/parse-scenario.ts';
 import { readScenario } from '../../core/scenario/scenario-json.ts';
-import { isBroken } from '../../core/sim/config.ts';
+import { isUnsafeConfig } from '../../core/sim/config.ts';
 import type { Violation } from '../../core/sim/events.ts';
-import { checkHistory } from '../../core/checks/linearizability/check.ts';
+import { checkLinearizability } from '../../core/checks/linearizability/check.ts';
 import { ClientHistory } from '../../core/checks/linearizability/operations.ts';
-import type { Course } from '../../core/trace/exports/executed.ts';
-import { withAllSettings } from '../../core/trace/upgrade.ts';
+import type { LinearRun } from '../../core/trace/exports/executed.ts';
+import { withLegacyDefaults } from '../../core/trace/upgrade.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
-import { textForEarlierEngine, unsupportedByEngine3 } from './earlier-text.ts';
-import type { Walker } from './engine.ts';
+import { rewriteForLegacyEngine, unsupportedByEngine3 } from './earlier-text.ts';
+import type { RunCursor } from './engine.ts';
 import { FROZEN_VERSIONS, loadEngine } from './load.ts';
 
 export interface EngineChoice {
@@ -20,21 +20,21 @@ export interface EngineChoice {
   /** A message for the user if the engine is a fallback; otherwise null. */
   readonly notice: string | null;
   /** One entry for each text, in the same order. */
-  readonly runs: readonly ChosenRun[];
+  readonly runs: readonly PreparedScenarioRun[];
 }
 
-export interface ChosenRun {
+export interface PreparedScenarioRun {
   readonly title: string;
   /** The text to give to the chosen engine. */
   readonly text: string;
-  readonly course: Course;
+  readonly course: LinearRun;
 }
 
-export interface ChoiceOptions {
+export interface ChooseEngineOptions {
   /** Replaces the scenario's own seed. */
   readonly seed?: number | undefined;
   /** Receives the output of `show` and `trace` lines on the current engine, even if that run does not finish. */
-  readonly print?: Print;
+  readonly print?: LinePrinter;
 }
 
 interface ParsedText {
@@ -43,22 +43,22 @@ interface ParsedText {
 }
 
 /** Legacy engines, newest first, which is the fallback order. */
-const EARLIER_ENGINES = FROZEN_VERSIONS.filter((version) => version < ENGINE_VERSION).reverse();
+const LEGACY_ENGINES = FROZEN_VERSIONS.filter((version) => version < ENGINE_VERSION).reverse();
 
 /** Returns an error message if this version of Synod does not have the engine; otherwise null. */
 export function unknownEngineError(engine: number): string | null {
-  const known = [...EARLIER_ENGINES.toReversed(), ENGINE_VERSION];
+  const known = [...LEGACY_ENGINES.toReversed(), ENGINE_VERSION];
   if (known.includes(engine)) return null;
   const advice = engine > ENGINE_VERSION ? 'Update Synod, or remove' : 'Remove';
   return `Engine ${engine} is unknown; expected ${known.join(' or ')}. ${advice} the engine line to use the current engine.`;
 }
 
 /** Executes the texts and returns one engine on which all of them finish. A scenario is one text; a lesson has one for each run. */
-export async function chooseEngine(texts: readonly string[], options: ChoiceOptions = {}): Promise<Result<EngineChoice>> {
-  const [named, otherNamed] = new Set(texts.flatMap((text) => namedEngine(text) ?? []));
-  if (otherNamed !== undefined) return refuse(`Found engine ${named} and engine ${otherNamed}; expected one engine for all runs.`);
+export async function chooseEngine(texts: readonly string[], options: ChooseEngineOptions = {}): Promise<Result<EngineChoice>> {
+  const [named, otherNamed] = new Set(texts.flatMap((text) => declaredEngineVersion(text) ?? []));
+  if (otherNamed !== undefined) return errorResult(`Found engine ${named} and engine ${otherNamed}; expected one engine for all runs.`);
   const unknown = named === undefined ? null : unknownEngineError(named);
-  if (unknown !== null) return refuse(unknown);
+  if (unknown !== null) return errorResult(unknown);
 
   // The current parser checks every text, because frozen parsers accept some lines that they do not understand.
   const parsed: ParsedText[] = [];
@@ -67,7 +67,7 @@ export async function chooseEngine(texts: readonly string[], options: ChoiceOpti
     if (!scenario.ok) return scenario;
     parsed.push({ text, scenario: scenario.value });
   }
-  if (named !== undefined && named !== ENGINE_VERSION) return runOnEarlier(named, parsed, options, null);
+  if (named !== undefined && named !== ENGINE_VERSION) return runOnLegacyEngine(named, parsed, options, null);
 
   const current = parsed.map(({ scenario }) => executeScenario(scenario, options.seed, options.print));
   const error = current.find(({ stuck }) => stuck !== null)?.stuck ?? null;
@@ -80,66 +80,67 @@ export async function chooseEngine(texts: readonly string[], options: ChoiceOpti
     return ok({ engine: ENGINE_VERSION, notice: null, runs });
   }
   const violation = current.find(({ opened }) => violatesWithAllRulesOn(opened, opened.violation))?.opened.violation;
-  if (violation) return refuse(`${error} Event ${violation.event} violates ${violation.invariant} with all rules on: ${violation.says}`);
-  return named === undefined ? fallBack(parsed, options, error) : refuse(error);
+  if (violation)
+    return errorResult(`${error} Event ${violation.event} violates ${violation.invariant} with all rules on: ${violation.says}`);
+  return named === undefined ? fallBack(parsed, options, error) : errorResult(error);
 }
 
 /** Whether the run has a violation that no rule switch, unsafe setting or failed battery explains. A fallback must neither hide nor produce one. */
-export function violatesWithAllRulesOn(run: Pick<Course, 'header' | 'journal'>, violation: Pick<Violation, 'event'> | null): boolean {
+export function violatesWithAllRulesOn(run: Pick<LinearRun, 'header' | 'journal'>, violation: Pick<Violation, 'event'> | null): boolean {
   if (violation === null) return false;
-  let config = withAllSettings(run.header.config);
+  let config = withLegacyDefaults(run.header.config);
   for (const { event, input } of run.journal) {
-    if (isBroken(config) || event > violation.event) break;
+    if (isUnsafeConfig(config) || event > violation.event) break;
     if (input.kind === 'battery-failure' && config.battery) return false;
     if (input.kind === 'set') config = { ...config, [input.field]: input.value };
   }
-  return !isBroken(config);
+  return !isUnsafeConfig(config);
 }
 
-async function fallBack(parsed: readonly ParsedText[], options: ChoiceOptions, error: string): Promise<Result<EngineChoice>> {
-  for (const engine of EARLIER_ENGINES) {
+async function fallBack(parsed: readonly ParsedText[], options: ChooseEngineOptions, error: string): Promise<Result<EngineChoice>> {
+  for (const engine of LEGACY_ENGINES) {
     const notice = `Running on engine ${engine}, an earlier version of the simulator, because the scenario names no engine and cannot finish on engine ${ENGINE_VERSION}. ${error}`;
     try {
-      const choice = await runOnEarlier(engine, parsed, options, notice);
+      const choice = await runOnLegacyEngine(engine, parsed, options, notice);
       if (choice.ok) return choice;
     } catch (loadError) {
-      return refuse(`${error} ${messageOf(loadError)}`);
+      return errorResult(`${error} ${messageOf(loadError)}`);
     }
   }
-  return refuse(error);
+  return errorResult(error);
 }
 
 /** `notice` is null if the text names the engine. Rejects only if the engine cannot be loaded. */
-async function runOnEarlier(
+async function runOnLegacyEngine(
   engine: number,
   parsed: readonly ParsedText[],
-  { seed }: ChoiceOptions,
+  { seed }: ChooseEngineOptions,
   notice: string | null,
 ): Promise<Result<EngineChoice>> {
   const { traces } = await loadEngine(engine);
-  const runs: ChosenRun[] = [];
-  for (const each of parsed) {
-    const unsupported = engine === 3 ? unsupportedByEngine3(each.scenario) : null;
-    if (unsupported !== null) return refuse(unsupported);
-    const text = textForEarlierEngine(each.text, each.scenario, seed);
+  const runs: PreparedScenarioRun[] = [];
+  for (const item of parsed) {
+    const unsupported = engine === 3 ? unsupportedByEngine3(item.scenario) : null;
+    if (unsupported !== null) return errorResult(unsupported);
+    const text = rewriteForLegacyEngine(item.text, item.scenario, seed);
     try {
       const walker = traces.walk({ name: '', text });
-      if (notice !== null && !isSafeFallback(walker)) return refuse(`The run on engine ${engine} violates an invariant.`);
+      if (notice !== null && !isSafeFallback(walker)) return errorResult(`The run on engine ${engine} violates an invariant.`);
       runs.push({ title: walker.title, text, course: walker.course });
     } catch (error) {
       // The engine starts its message with the name of the source, which is empty here.
-      return refuse(`${messageOf(error).replace(/^: /, '')} The text names engine ${engine}.`);
+      return errorResult(`${messageOf(error).replace(/^: /, '')} The text names engine ${engine}.`);
     }
   }
   return ok({ engine, notice, runs });
 }
 
 /** Executes the run to its end. Returns false if it violates an invariant with all rules on. */
-export function isSafeFallback(walker: Walker): boolean {
+export function isSafeFallback(walker: RunCursor): boolean {
   const history = new ClientHistory();
   while (walker.event < walker.end) history.observe(walker.on()!);
   // Linearizability is checked over the whole history, not at each event.
-  const violation = walker.moment.violation ?? (checkHistory(history).window === null ? null : { event: walker.end });
+  const violation = walker.moment.violation ?? (checkLinearizability(history).window === null ? null : { event: walker.end });
   return !violatesWithAllRulesOn(walker.course, violation);
 }
 

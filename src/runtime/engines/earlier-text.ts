@@ -1,22 +1,22 @@
 // Rewrites a scenario for the parser of a frozen engine. Line and step numbers are kept, so its errors point into the user's file.
-import { ok, refuse, type Result } from '../../base/result.ts';
+import { ok, errorResult, type Result } from '../../base/result.ts';
 import { DEFAULT_CONFIG } from '../../core/sim/config.ts';
 import { parseCondition, printCondition, type Condition } from '../../core/scenario/condition.ts';
 import type { Directive } from '../../core/scenario/directive.ts';
-import { isJson, withoutEngine } from '../../core/scenario/engine-line.ts';
+import { isJson, removeEngineLine } from '../../core/scenario/engine-line.ts';
 import type { Scenario } from '../../core/scenario/parse-scenario.ts';
-import { printPattern, type Pattern } from '../../core/scenario/pattern.ts';
+import { printPattern, type MessagePattern } from '../../core/scenario/pattern.ts';
 import { printDirective } from '../../core/scenario/print-directive.ts';
-import { stepOf } from '../../core/scenario/scenario-steps.ts';
+import { directiveToJsonStep } from '../../core/scenario/scenario-steps.ts';
 
 /** `scenario` is the parsed form of `text`. `seed`, if given, replaces the scenario's own seed. */
-export function textForEarlierEngine(text: string, scenario: Scenario, seed?: number): string {
+export function rewriteForLegacyEngine(text: string, scenario: Scenario, seed?: number): string {
   const directives = new Map<number, Directive>();
   for (const { where, directive } of scenario.blocks.flatMap((block) => block.steps)) {
     const number = /^(?:Line|Step) (\d+)$/.exec(where)?.[1];
     if (number !== undefined) directives.set(Number(number) - 1, directive);
   }
-  return (isJson(text) ? rewriteJson : rewriteLines)(withoutEngine(text), directives, seed);
+  return (isJson(text) ? rewriteJson : rewriteLines)(removeEngineLine(text), directives, seed);
 }
 
 /** Frozen parsers read unknown words in a message pattern as a text filter, so they only get the canonical spelling. */
@@ -40,15 +40,15 @@ export function conditionForEngine3(text: string): Result<string> {
   if (!condition.ok) return condition;
   const patterns = patternsIn(condition.value);
   const error = unsupportedPattern(`“${text}”`, patterns);
-  return error !== null ? refuse(error) : ok(patterns.length === 0 ? text : printCondition(condition.value));
+  return error !== null ? errorResult(error) : ok(patterns.length === 0 ? text : printCondition(condition.value));
 }
 
-function unsupportedPattern(where: string, patterns: readonly Pattern[]): string | null {
+function unsupportedPattern(where: string, patterns: readonly MessagePattern[]): string | null {
   const found = patterns.find(({ lastSlot, content }) => lastSlot !== undefined || content?.includes(' '));
   return found ? `${where}: found “${printPattern(found)}”; engine 3 supports neither slot ranges nor contents of several words.` : null;
 }
 
-function patternsIn(condition: Condition): readonly Pattern[] {
+function patternsIn(condition: Condition): readonly MessagePattern[] {
   if (condition.kind === 'all' || condition.kind === 'any') return condition.of.flatMap(patternsIn);
   if (condition.kind === 'in-flight') return [condition.pattern];
   return condition.kind === 'moment' && condition.moment.pattern !== null ? [condition.moment.pattern] : [];
@@ -67,7 +67,7 @@ function rewriteLines(text: string, directives: ReadonlyMap<number, Directive>, 
 
 function rewriteJson(text: string, directives: ReadonlyMap<number, Directive>, seed?: number): string {
   const json = JSON.parse(text) as { cluster?: object; steps: object[] };
-  for (const [index, directive] of directives) if (mayHavePattern(directive)) json.steps[index] = stepOf(directive);
+  for (const [index, directive] of directives) if (mayHavePattern(directive)) json.steps[index] = directiveToJsonStep(directive);
   if (seed !== undefined) json.cluster = { ...json.cluster, seed };
   return JSON.stringify(json);
 }

@@ -4,7 +4,7 @@ import { ENGINE_VERSION, TRACE_FORMAT } from '../../core/trace/version.ts';
  * Returns the engine version in a trace's first line. Falls back to the current engine for other or malformed text, so that it reports the
  * error.
  */
-export function engineOf(text: string): number {
+export function detectTraceEngine(text: string): number {
   if (!isTrace(text)) return ENGINE_VERSION;
   try {
     const { engine } = JSON.parse(firstLine(text)) as { readonly engine?: unknown };

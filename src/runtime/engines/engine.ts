@@ -4,36 +4,36 @@
 // only be extended. Fields may be added where frozen engines ignore them, and their output may lack newer fields. Never rename, remove or
 // redefine a field.
 import type { EventNumber, Micros } from '../../base/units.ts';
-import type { AnyRecord, Violation } from '../../core/sim/events.ts';
+import type { AnyEventRecord, Violation } from '../../core/sim/events.ts';
 import type { AnyWorld } from '../../core/sim/world.ts';
-import type { Library } from '../storage/library.ts';
+import type { RunLibrary } from '../storage/library.ts';
 import type { DescribedEvent } from '../../core/narration/described.ts';
-import type { Course } from '../../core/trace/exports/executed.ts';
+import type { LinearRun } from '../../core/trace/exports/executed.ts';
 import type { Frame } from '../../core/view/frame.ts';
 
-export interface Engine {
+export interface SimulatorEngine {
   /** Version of the engine's behavior. */
   readonly engine: number;
   /** Request types that this engine's host supports (src/runtime/host/protocol.ts). */
   readonly requests: readonly string[];
   /** Creates the worker side of the page protocol. */
-  readonly makeHost: (deps: EngineDeps) => Host;
-  readonly traces: Traces;
+  readonly makeHost: (deps: EngineDeps) => EngineHost;
+  readonly traces: TraceOperations;
 }
 
-export interface Host {
+export interface EngineHost {
   readonly receive: (message: unknown) => void;
 }
 
 export interface EngineDeps {
   /** Opens the library of stored runs. Storage always uses the current implementation. */
-  readonly openLibrary: (home: string) => Library;
+  readonly openLibrary: (home: string) => RunLibrary;
   /** Posts a message to the page. */
   readonly post: (message: { readonly type: string }) => void;
   /** Real time in milliseconds. */
   readonly now: () => number;
   /** Resolves after a real-time delay. A delay of 0 yields until pending messages have been handled. */
-  readonly sleep: (millis: number) => Promise<void>;
+  readonly sleep: (delayMs: number) => Promise<void>;
   /** Reports an unexpected error that is not tied to a request. */
   readonly failed: (error: unknown) => void;
 }
@@ -42,21 +42,21 @@ export interface EngineDeps {
  * Operations on a trace's text. Long operations are generators, so the caller can pause, report progress or cancel. Invalid input throws an
  * error named `Refused` with a user-facing message.
  */
-export interface Traces {
+export interface TraceOperations {
   /** Replays every branch and compares the digests. */
-  readonly verify: (source: Source) => Work<Verified>;
+  readonly verify: (source: TraceSource) => ChunkedTask<TraceVerification>;
   /** Describes the run's landmark events, or all events. */
-  readonly show: (source: Source, options: { readonly events: boolean }) => Work<Shown>;
+  readonly show: (source: TraceSource, options: { readonly events: boolean }) => ChunkedTask<ShowTraceResult>;
   /** Exports the run in another tool's format. */
-  readonly write: (source: Source, options: WriteOptions) => Work<void>;
+  readonly write: (source: TraceSource, options: TraceExportOptions) => ChunkedTask<void>;
   /** Returns a function that grades traces against this challenge. */
-  readonly grader: (challenge: Challenge) => (source: Source) => Work<Grade>;
+  readonly grader: (challenge: GradingChallenge) => (source: TraceSource) => ChunkedTask<TraceGrade>;
   /** Returns a cursor at the start of the run, for rendering. */
-  readonly walk: (source: Source) => Walker;
+  readonly walk: (source: TraceSource) => RunCursor;
 }
 
 /** The input of a trace operation: a trace, or a scenario whose initial run is used. */
-export interface Source {
+export interface TraceSource {
   /** Name used in error messages. */
   readonly name: string;
   readonly text: string;
@@ -64,26 +64,26 @@ export interface Source {
   readonly branch?: string | number | null;
 }
 
-export type Work<T> = Generator<Part, T>;
+export type ChunkedTask<T> = Generator<OutputChunk, T>;
 
 /** A chunk of output text, possibly empty, with progress in events. */
-export interface Part {
+export interface OutputChunk {
   readonly text: string;
   readonly done: EventNumber;
   readonly total: EventNumber;
 }
 
-export interface Verified {
+export interface TraceVerification {
   readonly equal: boolean;
   readonly says: string;
 }
 
-export interface Shown {
+export interface ShowTraceResult {
   /** True if no invariant is violated and all digests match. */
   readonly sound: boolean;
 }
 
-export interface WriteOptions {
+export interface TraceExportOptions {
   /** ID of an export format. */
   readonly format: string;
   /** Time interval covered by one row of metrics. */
@@ -93,7 +93,7 @@ export interface WriteOptions {
   readonly to?: EventNumber;
 }
 
-export interface Challenge {
+export interface GradingChallenge {
   /** Required starting state: a scenario, or a trace that ends there. Engine 3 supports only scenarios. */
   readonly scenario: string;
   /** ID of the built-in scenario, whose text differs per engine, or null. */
@@ -103,7 +103,7 @@ export interface Challenge {
   readonly by: Micros | null;
 }
 
-export interface Grade {
+export interface TraceGrade {
   /** The author named in the trace. */
   readonly author: string;
   readonly verdict: 'passed' | 'failed' | 'refused';
@@ -115,13 +115,13 @@ export interface Grade {
 }
 
 /** Progress callback that receives a status message and the amount of work done. */
-export type Say = (says: string, done: number, total: number) => void;
+export type ProgressReporter = (status: string, done: number, total: number) => void;
 
 /** A forward-only cursor over a run. */
-export interface Walker {
+export interface RunCursor {
   readonly title: string;
   /** The header and inputs of the run. The configuration has only the settings that this engine knows. */
-  readonly course: Course;
+  readonly course: LinearRun;
   /** The current state: the first violation so far, and the digest. */
   readonly moment: { readonly violation: Violation | null; readonly world: Pick<AnyWorld, 'events' | 'digest' | 'nextAt'> };
   /** Number of events executed so far and the time of the last event. */
@@ -130,13 +130,13 @@ export interface Walker {
   /** Total number of events in the run. */
   readonly end: EventNumber;
   /** Advances until `event` events have been executed. */
-  readonly to: (event: EventNumber, say: Say) => void;
+  readonly to: (event: EventNumber, onProgress: ProgressReporter) => void;
   /** Executes the next event. Returns null if there is none. */
-  readonly on: () => AnyRecord | null;
+  readonly on: () => AnyEventRecord | null;
   /** Describes the last executed event. Returns null before the first event. */
   readonly said: () => DescribedEvent | null;
   readonly nextAt: () => Micros | null;
   readonly frame: () => Frame;
   /** Returns an independent cursor at the same position. */
-  readonly fork: () => Walker;
+  readonly fork: () => RunCursor;
 }

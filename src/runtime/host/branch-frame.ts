@@ -1,11 +1,11 @@
 // Summarizes a branch for the page: its fork point, its tip and the input that made it diverge.
 import type { Branch } from '../../core/history/branch.ts';
-import { doneAtFork } from '../../core/history/parting.ts';
+import { inputAtFork } from '../../core/history/parting.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
 import { describeInput } from '../../core/narration/say-input.ts';
 import type { BranchFrame } from './protocol.ts';
 
-export const branchFrame = (t: Timeline, b: Branch): BranchFrame => ({
+export const toBranchFrame = (t: Timeline, b: Branch): BranchFrame => ({
   id: b.id,
   name: b.name,
   parent: b.parent?.id ?? null,
@@ -14,14 +14,14 @@ export const branchFrame = (t: Timeline, b: Branch): BranchFrame => ({
   tipEvent: b.tipEvent,
   tipAt: b.tipAt,
   current: b === t.current,
-  did: didIn(b),
-  acts: t.actsOf(b),
+  did: describeDivergence(b),
+  acts: t.userInputCountOf(b),
   stops: b.halt !== null ? 'halt' : b.violated ? 'violation' : null,
 });
 
-function didIn(b: Branch): string {
-  const done = doneAtFork(b);
-  if (done === null) return '';
-  const words = describeInput(done.entry.input);
-  return done.without ? `Without “${words}”` : words;
+function describeDivergence(b: Branch): string {
+  const forkInput = inputAtFork(b);
+  if (forkInput === null) return '';
+  const description = describeInput(forkInput.entry.input);
+  return forkInput.without ? `Without “${description}”` : description;
 }

@@ -1,28 +1,29 @@
 // Tests comparing, removing and restoring branches, and saving them to storage and traces.
 import { describe, expect, it } from 'vitest';
-import type { Comparison } from './protocol.ts';
-import { Page, SCENARIO } from './testing.ts';
+import type { BranchComparison } from './protocol.ts';
+import { TestPage, TEST_SCENARIO } from './testing.ts';
 
-const CALM = `${SCENARIO}run until leader\n`;
+const CALM = `${TEST_SCENARIO}run until leader\n`;
 
 /** Creates a run and a branch, forked at about event 200, in which the leader crashes. */
-async function forked(): Promise<{ page: Page; ids: readonly [number, number]; fork: number }> {
-  const page = await Page.open(undefined, { fallback: { title: 'Calm', scenario: CALM } });
-  await page.ask('run-until', { condition: 'acknowledged 6', speed: null });
+async function forked(): Promise<{ page: TestPage; ids: readonly [number, number]; fork: number }> {
+  const page = await TestPage.open(undefined, { fallback: { title: 'Calm', scenario: CALM } });
+  await page.request('run-until', { condition: 'acknowledged 6', speed: null });
   const fork = page.run.tipEvent - 60;
-  await page.ask('seek', { event: fork });
+  await page.request('seek', { event: fork });
   const leader = (await frameOf(page)).leader!.node;
-  const { forked: second } = await page.ask('input', { input: { kind: 'crash', node: leader } });
-  await page.ask('run-until', { condition: 'leader', speed: null });
+  const { forked: second } = await page.request('input', { input: { kind: 'crash', node: leader } });
+  await page.request('run-until', { condition: 'leader', speed: null });
   return { page, ids: [page.run.branches[0]!.id, second!], fork };
 }
 
-async function frameOf(page: Page): Promise<Page['frame']['frame']> {
-  await page.pass(100);
+async function frameOf(page: TestPage): Promise<TestPage['frame']['frame']> {
+  await page.advance(100);
   return page.frame.frame;
 }
 
-const compare = (page: Page, branches: readonly [number, number]): Promise<Comparison> => page.ask('compare-branches', { branches });
+const compare = (page: TestPage, branches: readonly [number, number]): Promise<BranchComparison> =>
+  page.request('compare-branches', { branches });
 
 describe('comparing branches', () => {
   it('reports the divergence point, the first differing event and each outcome', async () => {
@@ -30,8 +31,8 @@ describe('comparing branches', () => {
     const c = await compare(page, ids);
     expect(c.parts).toBe(fork);
     expect(c.common).toMatchObject({ events: fork });
-    await page.ask('seek', { event: fork });
-    expect((await page.ask('digest')).digest).toBe(c.common.digest);
+    await page.request('seek', { event: fork });
+    expect((await page.request('digest')).digest).toBe(c.common.digest);
     const [first, second] = c.sides;
     expect(first.acts).toEqual([]);
     expect(second.acts).toMatchObject([{ event: fork, text: expect.stringMatching(/^Crash n\d$/) }]);
@@ -48,16 +49,16 @@ describe('comparing branches', () => {
     expect(crashed.digest).toBe('');
     expect(first.end.nodes[0]!.digest).toMatch(/^[0-9a-f]{14}$/);
     // Swapping the arguments only swaps the sides.
-    const turned = await compare(page, [ids[1], ids[0]]);
-    expect(turned.sides[1]).toEqual(first);
+    const swapped = await compare(page, [ids[1], ids[0]]);
+    expect(swapped.sides[1]).toEqual(first);
   });
 
   it('reports no divergence when both branches have the same action or one is only longer', async () => {
     const { page, ids, fork } = await forked();
-    await page.ask('switch-branch', { branch: ids[0] });
-    await page.ask('seek', { event: fork });
+    await page.request('switch-branch', { branch: ids[0] });
+    await page.request('seek', { event: fork });
     const crash = (await compare(page, ids)).sides[1].acts[0]!;
-    const { forked: third } = await page.ask('input', { input: { kind: 'crash', node: Number(crash.text.slice(-1)) } });
+    const { forked: third } = await page.request('input', { input: { kind: 'crash', node: Number(crash.text.slice(-1)) } });
     const c = await compare(page, [ids[1], third!]);
     expect(c.parts).toBeNull();
     expect(c.sides[0].differs).toBeNull();
@@ -67,22 +68,22 @@ describe('comparing branches', () => {
   });
 
   it('reports progress without blocking the run, and can be stopped', async () => {
-    const page = await Page.open(undefined, { fallback: { title: 'Calm', scenario: CALM } });
-    await page.ask('run-until', { condition: 'acknowledged 400', speed: null });
-    await page.ask('seek', { event: 100 });
+    const page = await TestPage.open(undefined, { fallback: { title: 'Calm', scenario: CALM } });
+    await page.request('run-until', { condition: 'acknowledged 400', speed: null });
+    await page.request('seek', { event: 100 });
     // This setting has no effect until a client times out.
-    const { forked: other } = await page.ask('input', { input: { kind: 'set', field: 'clientTimeoutMicros', value: 900_000 } });
-    await page.ask('run-until', { condition: 'acknowledged 400', speed: null });
-    await page.ask('run-until', { condition: 'acknowledged 400', speed: null });
-    page.slow = 20;
-    const asked = compare(page, [1, other!]);
-    const stopped = expect(asked).rejects.toThrow('The comparison was stopped.');
-    await page.pass(1);
-    const told = page.said.filter((m) => m.type === 'comparing');
-    expect(told.length).toBeGreaterThan(0);
-    expect(told.at(-1)!.done).toBeLessThan(told.at(-1)!.total);
-    await page.ask('stop-comparing');
-    await page.pass(100);
+    const { forked: other } = await page.request('input', { input: { kind: 'set', field: 'clientTimeoutMicros', value: 900_000 } });
+    await page.request('run-until', { condition: 'acknowledged 400', speed: null });
+    await page.request('run-until', { condition: 'acknowledged 400', speed: null });
+    page.msPerClockRead = 20;
+    const pending = compare(page, [1, other!]);
+    const stopped = expect(pending).rejects.toThrow('The comparison was stopped.');
+    await page.advance(1);
+    const progress = page.messages.filter((m) => m.type === 'comparing');
+    expect(progress.length).toBeGreaterThan(0);
+    expect(progress.at(-1)!.done).toBeLessThan(progress.at(-1)!.total);
+    await page.request('stop-comparing');
+    await page.advance(100);
     await stopped;
   });
 });
@@ -90,36 +91,36 @@ describe('comparing branches', () => {
 describe('removing branches', () => {
   it('removes descendants too, and restores them unchanged in memory and in storage', async () => {
     const { page, ids } = await forked();
-    await page.ask('seek', { event: page.run.tipEvent - 5 });
-    await page.ask('input', { input: { kind: 'heal' } });
-    await page.ask('step', { unit: 'commit', direction: 1 });
+    await page.request('seek', { event: page.run.tipEvent - 5 });
+    await page.request('input', { input: { kind: 'heal' } });
+    await page.request('step', { unit: 'commit', direction: 1 });
     const branches = page.run.branches;
-    const tip = await page.ask('digest');
+    const tip = await page.request('digest');
     expect(branches.map((b) => [b.parent, b.did !== '', b.acts])).toEqual([
       [null, false, 0],
       [1, true, 1],
       [2, true, 1],
     ]);
-    expect(await page.ask('remove-branch', { branch: ids[1] })).toEqual({ removed: 2 });
+    expect(await page.request('remove-branch', { branch: ids[1] })).toEqual({ removed: 2 });
     expect(page.run.branches.map((b) => [b.id, b.current])).toEqual([[1, true]]);
-    await expect(page.ask('remove-branch', { branch: 1 })).rejects.toThrow(/is the first branch/);
-    await page.ask('restore-branches');
+    await expect(page.request('remove-branch', { branch: 1 })).rejects.toThrow(/is the first branch/);
+    await page.request('restore-branches');
     expect(page.run.branches.map((b) => ({ ...b, current: false }))).toEqual(branches.map((b) => ({ ...b, current: false })));
-    await expect(page.ask('restore-branches')).rejects.toThrow('No branch was removed that could be had back.');
+    await expect(page.request('restore-branches')).rejects.toThrow('No branch was removed that could be had back.');
     page.kill();
-    const again = await Page.open(page.device);
+    const again = await TestPage.open(page.device);
     expect(again.notices).toEqual([]);
-    await again.ask('switch-branch', { branch: 3 });
-    expect(await again.ask('digest')).toEqual(tip);
+    await again.request('switch-branch', { branch: 3 });
+    expect(await again.request('digest')).toEqual(tip);
   });
 
   it('preserves branch names, forks and actions exactly in a trace', async () => {
     const { page, ids } = await forked();
-    await page.ask('rename-branch', { branch: ids[1], name: 'Without its leader' });
-    const { text } = await page.ask('save');
+    await page.request('rename-branch', { branch: ids[1], name: 'Without its leader' });
+    const { text } = await page.request('save');
     const compared = await compare(page, ids);
-    const other = await Page.open();
-    expect(await other.ask('open-trace', { name: 'x', text })).toEqual({ note: null });
+    const other = await TestPage.open();
+    expect(await other.request('open-trace', { name: 'x', text })).toEqual({ note: null });
     expect(other.run.branches).toEqual(page.run.branches);
     expect(await compare(other, ids)).toEqual(compared);
   });

@@ -1,20 +1,20 @@
 // Frozen engines use older field names. This is the only module that maps them to the current names.
-import { withAllSettings } from '../../core/trace/upgrade.ts';
+import { withLegacyDefaults } from '../../core/trace/upgrade.ts';
 import type { CountersFrame, Frame } from '../../core/view/frame.ts';
-import type { FromWorker } from './protocol.ts';
+import type { EngineWorkerMessage } from './protocol.ts';
 
 /** Converts a message from a legacy engine's host to the current format. */
-export function inTodaysNames(message: FromWorker): FromWorker {
+export function upgradeLegacyMessage(message: EngineWorkerMessage): EngineWorkerMessage {
   if (message.type === 'run') {
     const { reigns } = message.run as unknown as { readonly reigns?: typeof message.run.leaderSpans };
     return reigns === undefined ? message : { ...message, run: { ...message.run, leaderSpans: reigns } };
   }
-  return message.type === 'frame' ? { ...message, frame: todaysFrame(message.frame) } : message;
+  return message.type === 'frame' ? { ...message, frame: upgradeLegacyFrame(message.frame) } : message;
 }
 
 /** Fills in settings that a legacy engine lacks with values that match its behavior. */
-export function todaysFrame(frame: Frame): Frame {
-  const config = withAllSettings(frame.config);
+export function upgradeLegacyFrame(frame: Frame): Frame {
+  const config = withLegacyDefaults(frame.config);
   const unknownSettings = Object.keys(config).filter((name) => !(name in frame.config));
   return { ...frame, config, unknownSettings, ...(frame.counters && { counters: withCandidacies(frame.counters) }) };
 }

@@ -1,11 +1,11 @@
-// The current implementation of the `Engine` interface. `npm run freeze` bundles this file and its dependencies into a frozen engine.
-import type { Engine } from '../engines/engine.ts';
+// The current implementation of the `SimulatorEngine` interface. `npm run freeze` bundles this file and its dependencies into a frozen engine.
+import type { SimulatorEngine } from '../engines/engine.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
-import { handlers } from './handlers.ts';
+import { requestHandlers } from './handlers.ts';
 import { makeHost as makeTodaysHost } from './host.ts';
-import { traces as todaysTraces } from '../traces/today.ts';
+import { currentEngineTraces as todaysTraces } from '../traces/today.ts';
 
-export const engine: Engine['engine'] = ENGINE_VERSION;
-export const requests: Engine['requests'] = Object.keys(handlers);
-export const makeHost: Engine['makeHost'] = makeTodaysHost;
-export const traces: Engine['traces'] = todaysTraces;
+export const engine: SimulatorEngine['engine'] = ENGINE_VERSION;
+export const requests: SimulatorEngine['requests'] = Object.keys(requestHandlers);
+export const makeHost: SimulatorEngine['makeHost'] = makeTodaysHost;
+export const traces: SimulatorEngine['traces'] = todaysTraces;

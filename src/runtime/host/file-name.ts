@@ -1,6 +1,6 @@
 // Converts a run's title to a portable file name of letters, digits and hyphens.
 
-export const fileName = (title: string): string =>
+export const titleToFileName = (title: string): string =>
   title
     .toLowerCase()
     .replace(/[^a-z0-9]+/g, '-')

@@ -1,69 +1,84 @@
 // Maps each request type to its handler.
-import { about, putBookmark, removeBookmark } from './on-about.ts';
-import { input, switchBranch, undo } from './on-acts.ts';
-import { assignment, goals } from './on-assignment.ts';
-import { compareBranches, removeBranch, renameBranch, restoreBranches, stopComparing } from './on-branches.ts';
-import { addBranch } from './on-explore.ts';
-import { checkHistory } from './on-history.ts';
-import { digest, events, findEvents, slotDetail, storedRows, view } from './on-looks.ts';
-import { recovery } from './on-recovery.ts';
-import { link, openConfig, openScenario, openTrace, save, stopOpening } from './on-open.ts';
-import { moveRun, openRun, removeRun, renameRun, runs, saveRun } from './on-runs.ts';
-import { start } from './on-start.ts';
-import { pastFlight, spaceTime } from './on-space-time.ts';
-import { holds, pause, play, runUntil, seek, seekTime, speed, step } from './on-time.ts';
-import { trend } from './on-trend.ts';
-import type { Handlers } from './host.ts';
-import { Refused } from './refused.ts';
+import { handleSetMetadata, handlePutBookmark, handleRemoveBookmark } from './on-about.ts';
+import { handleInput, handleSwitchBranch, handleUndo } from './on-acts.ts';
+import { handleExportAssignment, handleCheckGoals } from './on-assignment.ts';
+import {
+  handleCompareBranches,
+  handleRemoveBranch,
+  handleRenameBranch,
+  handleRestoreBranches,
+  handleStopComparing,
+} from './on-branches.ts';
+import { handleAddBranch } from './on-explore.ts';
+import { handleCheckHistory } from './on-history.ts';
+import { handleDigest, handleListEvents, handleFindEvents, handleSlotDetail, handleStoredRows, handleSetLogView } from './on-looks.ts';
+import { handleRecoveryDetail } from './on-recovery.ts';
+import { handleCreateLink, handleOpenConfig, handleOpenScenario, handleOpenTrace, handleSave, handleStopOpening } from './on-open.ts';
+import { handleMigrateRun, handleOpenRun, handleRemoveRun, handleRenameRun, handleListRuns, handleSaveRun } from './on-runs.ts';
+import { handleStart } from './on-start.ts';
+import { handlePastFlight, handleSpaceTime } from './on-space-time.ts';
+import {
+  handleCheckCondition,
+  handlePause,
+  handlePlay,
+  handleRunUntil,
+  handleSeek,
+  handleSeekTime,
+  handleSetSpeed,
+  handleStep,
+} from './on-time.ts';
+import { handleTrend } from './on-trend.ts';
+import type { RequestHandlerMap } from './host.ts';
+import { RejectedError } from './refused.ts';
 
-export const handlers: Handlers = {
-  start,
-  'open-scenario': openScenario,
-  'open-config': openConfig,
-  'open-trace': openTrace,
-  'move-run': moveRun,
-  'choose-engine': () => Promise.reject(new Refused('Only the router can choose an engine.')),
-  'stop-opening': stopOpening,
-  runs,
-  'open-run': openRun,
-  'rename-run': renameRun,
-  'remove-run': removeRun,
-  'save-run': saveRun,
-  save,
-  link,
-  play,
-  pause,
-  speed,
-  step,
-  seek,
-  'seek-time': seekTime,
-  'run-until': runUntil,
-  holds,
-  input,
-  view,
-  events,
-  'find-events': findEvents,
-  'slot-detail': slotDetail,
-  'stored-rows': storedRows,
-  recovery,
-  'space-time': spaceTime,
-  'past-flight': pastFlight,
-  'switch-branch': switchBranch,
-  'rename-branch': renameBranch,
-  'remove-branch': removeBranch,
-  'restore-branches': restoreBranches,
-  'compare-branches': compareBranches,
-  'stop-comparing': stopComparing,
-  'add-branch': addBranch,
-  undo,
-  about,
-  'put-bookmark': putBookmark,
-  'remove-bookmark': removeBookmark,
-  'check-history': checkHistory,
-  trend,
-  assignment,
-  goals,
-  digest,
+export const requestHandlers: RequestHandlerMap = {
+  start: handleStart,
+  'open-scenario': handleOpenScenario,
+  'open-config': handleOpenConfig,
+  'open-trace': handleOpenTrace,
+  'move-run': handleMigrateRun,
+  'choose-engine': () => Promise.reject(new RejectedError('Only the router can choose an engine.')),
+  'stop-opening': handleStopOpening,
+  runs: handleListRuns,
+  'open-run': handleOpenRun,
+  'rename-run': handleRenameRun,
+  'remove-run': handleRemoveRun,
+  'save-run': handleSaveRun,
+  save: handleSave,
+  link: handleCreateLink,
+  play: handlePlay,
+  pause: handlePause,
+  speed: handleSetSpeed,
+  step: handleStep,
+  seek: handleSeek,
+  'seek-time': handleSeekTime,
+  'run-until': handleRunUntil,
+  holds: handleCheckCondition,
+  input: handleInput,
+  view: handleSetLogView,
+  events: handleListEvents,
+  'find-events': handleFindEvents,
+  'slot-detail': handleSlotDetail,
+  'stored-rows': handleStoredRows,
+  recovery: handleRecoveryDetail,
+  'space-time': handleSpaceTime,
+  'past-flight': handlePastFlight,
+  'switch-branch': handleSwitchBranch,
+  'rename-branch': handleRenameBranch,
+  'remove-branch': handleRemoveBranch,
+  'restore-branches': handleRestoreBranches,
+  'compare-branches': handleCompareBranches,
+  'stop-comparing': handleStopComparing,
+  'add-branch': handleAddBranch,
+  undo: handleUndo,
+  about: handleSetMetadata,
+  'put-bookmark': handlePutBookmark,
+  'remove-bookmark': handleRemoveBookmark,
+  'check-history': handleCheckHistory,
+  trend: handleTrend,
+  assignment: handleExportAssignment,
+  goals: handleCheckGoals,
+  digest: handleDigest,
   painted: (context) => {
     context.sender.painted();
     return Promise.resolve(null);

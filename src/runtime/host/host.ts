@@ -1,23 +1,23 @@
 // The engine side of the page protocol. Every request gets exactly one reply, a value or an error, after its changes have been sent. The
 // host only dispatches to handlers. It runs in the worker, and in tests with a fake clock.
 import { AssertionFailure } from '../../base/assert.ts';
-import type { Library } from '../storage/library.ts';
+import type { RunLibrary } from '../storage/library.ts';
 import { checkRequest } from './check-request.ts';
-import { handlers } from './handlers.ts';
+import { requestHandlers } from './handlers.ts';
 import { SerialQueue } from './serial-queue.ts';
 import type { LiveRun } from './live-run.ts';
-import type { GoalsSoFar } from './on-assignment.ts';
-import type { TrendSoFar } from './on-trend.ts';
+import type { GoalProgressCache } from './on-assignment.ts';
+import type { TrendProgressCache } from './on-trend.ts';
 import { Playhead } from './playhead.ts';
-import type { FromWorker, Replies, Request } from './protocol.ts';
-import { Pump } from './pump.ts';
-import { Refused } from './refused.ts';
-import { Sender } from './sender.ts';
+import type { EngineWorkerMessage, EngineReplies, EngineRequest } from './protocol.ts';
+import { PlaybackLoop } from './pump.ts';
+import { RejectedError } from './refused.ts';
+import { UpdateSender } from './sender.ts';
 
 export interface HostDeps {
   /** Opens the library of stored runs. `home` is the path of the page's folder. */
-  readonly openLibrary: (home: string) => Library;
-  readonly post: (message: FromWorker) => void;
+  readonly openLibrary: (home: string) => RunLibrary;
+  readonly post: (message: EngineWorkerMessage) => void;
   /** Real time in ms. */
   readonly now: () => number;
   /** Resolves after `millis` of real time. With 0, resolves once pending messages have been handled. */
@@ -31,32 +31,35 @@ export interface HandlerContext {
   readonly deps: HostDeps;
   readonly queue: SerialQueue;
   readonly playhead: Playhead;
-  readonly sender: Sender;
-  readonly pump: Pump;
+  readonly sender: UpdateSender;
+  readonly pump: PlaybackLoop;
   /** Null until the first request. */
-  library: Library | null;
+  library: RunLibrary | null;
   run: LiveRun | null;
   /** Cached progress of the trend computation. Null if there is none or it is in use. */
-  trend: TrendSoFar | null;
+  trend: TrendProgressCache | null;
   /** Cached progress of checking an assignment's goals. Null if there is none or it is in use. */
-  goals: GoalsSoFar | null;
+  goals: GoalProgressCache | null;
   /** Incremented to cancel the current branch comparison, on each compare or stop request. */
-  comparisons: number;
+  compareGeneration: number;
   /** Incremented to cancel opening a file. */
-  openings: number;
+  openGeneration: number;
   /** Incremented on each space-time diagram request, which cancels the previous one. */
-  stretches: number;
+  spaceTimeGeneration: number;
   /** Incremented on each request that cancels a long-running operation. */
-  wishes: number;
+  cancelGeneration: number;
   /** Incremented on each interactive request, so that searches can yield to it. */
-  heard: number;
+  interactiveRequests: number;
 }
 
-export type Handler<K extends Request['type']> = (context: HandlerContext, request: Extract<Request, { type: K }>) => Promise<Replies[K]>;
-export type Handlers = { readonly [K in Request['type']]: Handler<K> };
+export type RequestHandler<K extends EngineRequest['type']> = (
+  context: HandlerContext,
+  request: Extract<EngineRequest, { type: K }>,
+) => Promise<EngineReplies[K]>;
+export type RequestHandlerMap = { readonly [K in EngineRequest['type']]: RequestHandler<K> };
 
 /** Requests that cancel a long step or a run-until in progress. */
-const ENDS_LONG: readonly Request['type'][] = [
+const CANCELING_REQUESTS: readonly EngineRequest['type'][] = [
   'pause',
   'play',
   'seek',
@@ -71,7 +74,7 @@ const ENDS_LONG: readonly Request['type'][] = [
 ];
 
 /** Requests that arrive continuously during playback. */
-export const QUIET: readonly Request['type'][] = ['painted', 'space-time'];
+export const PLAYBACK_REQUESTS: readonly EngineRequest['type'][] = ['painted', 'space-time'];
 
 export function makeHost(deps: HostDeps): { readonly receive: (message: unknown) => void } {
   const context = makeContext(deps);
@@ -79,7 +82,7 @@ export function makeHost(deps: HostDeps): { readonly receive: (message: unknown)
     receive: (message) => {
       const id = idOf(message);
       if (id === null) return;
-      void answer(context, id, message);
+      void respond(context, id, message);
     },
   };
 }
@@ -87,8 +90,8 @@ export function makeHost(deps: HostDeps): { readonly receive: (message: unknown)
 function makeContext(deps: HostDeps): HandlerContext {
   const queue = new SerialQueue(deps);
   const playhead = new Playhead(deps.now);
-  const sender = new Sender(deps, playhead);
-  const pump = new Pump({ queue, playhead, sender, sleep: deps.sleep, run: () => context.run, now: deps.now, failed: deps.failed });
+  const sender = new UpdateSender(deps, playhead);
+  const pump = new PlaybackLoop({ queue, playhead, sender, sleep: deps.sleep, run: () => context.run, now: deps.now, failed: deps.failed });
   const context: HandlerContext = {
     deps,
     queue,
@@ -99,49 +102,52 @@ function makeContext(deps: HostDeps): HandlerContext {
     run: null,
     trend: null,
     goals: null,
-    comparisons: 0,
-    openings: 0,
-    stretches: 0,
-    wishes: 0,
-    heard: 0,
+    compareGeneration: 0,
+    openGeneration: 0,
+    spaceTimeGeneration: 0,
+    cancelGeneration: 0,
+    interactiveRequests: 0,
   };
   return context;
 }
 
-async function answer(context: HandlerContext, id: number, message: unknown): Promise<void> {
+async function respond(context: HandlerContext, id: number, message: unknown): Promise<void> {
   const { post } = context.deps;
   let painted = false;
   try {
     const request = checkRequest(message);
-    if (!request.ok) throw new Refused(request.error);
+    if (!request.ok) throw new RejectedError(request.error);
     painted = request.value.type === 'painted';
-    const quiet = QUIET.includes(request.value.type);
-    if (!quiet) context.heard++;
-    if (ENDS_LONG.includes(request.value.type)) context.wishes++;
+    const quiet = PLAYBACK_REQUESTS.includes(request.value.type);
+    if (!quiet) context.interactiveRequests++;
+    if (CANCELING_REQUESTS.includes(request.value.type)) context.cancelGeneration++;
     const value = await handle(context, request.value);
     // Persist changes before replying.
     if (!painted) await context.run?.recorder.commit(context.run.timeline);
     if (!quiet) await context.sender.catchUp();
     post({ type: 'reply', id, ok: true, value });
   } catch (error) {
-    post({ type: 'reply', id, ok: false, error: sentenceOf(error) });
+    post({ type: 'reply', id, ok: false, error: toErrorMessage(error) });
   }
   // During fast playback, do not resend the whole run after each painted frame, or the page would redraw it every frame.
   const { playing, speed } = context.playhead;
   context.sender.flush(!(painted && playing && speed > 1));
 }
 
-function handle<K extends Request['type']>(context: HandlerContext, request: Extract<Request, { type: K }>): Promise<Replies[K]> {
-  const handler = (handlers as Handlers)[request.type as K] as unknown as Handler<K>;
+function handle<K extends EngineRequest['type']>(
+  context: HandlerContext,
+  request: Extract<EngineRequest, { type: K }>,
+): Promise<EngineReplies[K]> {
+  const handler = (requestHandlers as RequestHandlerMap)[request.type as K] as unknown as RequestHandler<K>;
   return handler(context, request);
 }
 
-function sentenceOf(error: unknown): string {
-  if (error instanceof Refused) return error.message;
-  const what = error instanceof Error ? error.message : String(error);
+function toErrorMessage(error: unknown): string {
+  if (error instanceof RejectedError) return error.message;
+  const detail = error instanceof Error ? error.message : String(error);
   return error instanceof AssertionFailure
-    ? `The engine came to a state that its rules exclude: ${what}.`
-    : `The engine could not do it: ${what}.`;
+    ? `The engine came to a state that its rules exclude: ${detail}.`
+    : `The engine could not do it: ${detail}.`;
 }
 
 function idOf(message: unknown): number | null {

@@ -2,7 +2,7 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { Moment } from '../../core/history/moment.ts';
 import { expensiveFiles, malformedFiles, type HostileFile } from '../../core/trace/hostile-testing.ts';
-import { Page } from './testing.ts';
+import { TestPage } from './testing.ts';
 
 /** The events that one digest confirms, plus the events executed to reach them. */
 const MAX_EVENTS = 45_000;
@@ -13,9 +13,9 @@ const MAY_OPEN =
   /^(line \d+( and the one before are swapped| comes last|: (name|title|text|author|notes|parent) is )|scrambled|a hundred branches|a tip of \d+ and no digest)/;
 
 /** Returns the error message, or null if the file opened. */
-async function tryToOpen(page: Page, { name, text }: HostileFile): Promise<string | null> {
+async function tryToOpen(page: TestPage, { name, text }: HostileFile): Promise<string | null> {
   try {
-    await page.ask('open-trace', { name, text });
+    await page.request('open-trace', { name, text });
     return null;
   } catch (error) {
     return (error as Error).message;
@@ -34,15 +34,15 @@ function countSteps(): { steps: number } {
   return counter;
 }
 
-async function pageWithRun(): Promise<Page> {
-  const page = await Page.open();
-  await page.ask('play', { speed: 1 });
-  await page.pass(500);
-  await page.ask('seek', { event: 60 });
-  await page.ask('input', { input: { kind: 'crash', node: 1 } });
-  await page.ask('step', { unit: 'message', direction: 1 });
-  await page.ask('about', { title: 'A run', author: 'Ada', notes: 'First.\nThen.' });
-  await page.ask('put-bookmark', { bookmark: { branch: page.run.branches[0]!.id, event: 40, title: 'Here', text: 'Look.' } });
+async function pageWithRun(): Promise<TestPage> {
+  const page = await TestPage.open();
+  await page.request('play', { speed: 1 });
+  await page.advance(500);
+  await page.request('seek', { event: 60 });
+  await page.request('input', { input: { kind: 'crash', node: 1 } });
+  await page.request('step', { unit: 'message', direction: 1 });
+  await page.request('about', { title: 'A run', author: 'Ada', notes: 'First.\nThen.' });
+  await page.request('put-bookmark', { bookmark: { branch: page.run.branches[0]!.id, event: 40, title: 'Here', text: 'Look.' } });
   return page;
 }
 
@@ -51,21 +51,21 @@ async function openAll(derive: (good: string) => Iterable<HostileFile>): Promise
   const page = await pageWithRun();
   const counter = countSteps();
   let refused = 0;
-  let before = await page.ask('digest');
-  for (const file of derive((await page.ask('save')).text)) {
+  let before = await page.request('digest');
+  for (const file of derive((await page.request('save')).text)) {
     const { name } = file;
     counter.steps = 0;
     const message = await tryToOpen(page, file);
     expect(counter.steps, name).toBeLessThanOrEqual(UNCONFIRMED.test(name) ? 1_050_000 : MAX_EVENTS);
     if (message === null) {
       expect(name).toMatch(MAY_OPEN);
-      before = await page.ask('digest');
+      before = await page.request('digest');
       continue;
     }
     refused++;
     expect(message, name).toMatch(/^(Line \d+|The file|[^:]{1,60}: )[^]*([Ee]xpected|ends too soon)[^]*\.$/);
     expect(message.length, name).toBeLessThan(600);
-    expect(await page.ask('digest'), name).toEqual(before);
+    expect(await page.request('digest'), name).toEqual(before);
   }
   return refused;
 }

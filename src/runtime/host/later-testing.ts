@@ -4,16 +4,16 @@ import type * as prng from '../../base/prng.ts';
 import type * as version from '../../core/trace/version.ts';
 
 /** Runs `load` so that its imports use the simulated future engine. */
-export async function inLaterSynod<T>(load: () => Promise<T>): Promise<T> {
+export async function importWithFutureEngine<T>(load: () => Promise<T>): Promise<T> {
   vi.resetModules();
-  vi.doMock('../trace/version.ts', async (original) => {
-    const today = await original<typeof version>();
-    return { ...today, ENGINE_VERSION: today.ENGINE_VERSION + 1 };
+  vi.doMock('../../core/trace/version.ts', async (original) => {
+    const actual = await original<typeof version>();
+    return { ...actual, ENGINE_VERSION: actual.ENGINE_VERSION + 1 };
   });
   // Offset the seed so that random choices differ.
-  vi.doMock('../base/prng.ts', async (original) => {
-    const today = await original<typeof prng>();
-    return { ...today, makeStream: (seed: number, name: string) => today.makeStream(seed + 1, name) };
+  vi.doMock('../../base/prng.ts', async (original) => {
+    const actual = await original<typeof prng>();
+    return { ...actual, makeRandomStream: (seed: number, name: string) => actual.makeRandomStream(seed + 1, name) };
   });
   try {
     return await load();

@@ -1,103 +1,104 @@
 // The open run: its timeline, time track and recorder. Owned by the host and accessed only from the queue.
-import { ok, refuse, type Result } from '../../base/result.ts';
+import { ok, errorResult, type Result } from '../../base/result.ts';
 import type { Micros } from '../../base/units.ts';
 import type { Branch } from '../../core/history/branch.ts';
 import type { Moment } from '../../core/history/moment.ts';
-import type { Pruned } from '../../core/history/run.ts';
+import type { PrunedBranches } from '../../core/history/run.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
-import { type Act, type Observer, type TimelineOptions } from '../../core/history/timeline.ts';
-import type { AnyRecord } from '../../core/sim/events.ts';
-import type { Input } from '../../core/sim/inputs.ts';
-import type { Past } from '../storage/past.ts';
+import { type JournaledAction, type TimelineObserver, type TimelineOptions } from '../../core/history/timeline.ts';
+import type { AnyEventRecord } from '../../core/sim/events.ts';
+import type { WorldInput } from '../../core/sim/inputs.ts';
+import type { KeyframeStore } from '../storage/past.ts';
 import { describeInput } from '../../core/narration/say-input.ts';
-import type { Recorder } from './recorder.ts';
-import { Refused } from './refused.ts';
-import { Track, type BranchTrack } from './track.ts';
+import type { RunRecorder } from './recorder.ts';
+import { RejectedError } from './refused.ts';
+import { TimeTrackBuilder, type BranchTimeTrack } from './track.ts';
 
-export const READ_ONLY = 'The run is open in another tab. Here it can be looked at, and nothing can be changed.';
+export const READ_ONLY_MESSAGE = 'The run is open in another tab. Here it can be looked at, and nothing can be changed.';
 
 /** Forwards timeline events to the time track and, once one is attached, to the recorder. */
-export class Watch implements Observer {
-  readonly track = new Track();
-  recorder: Recorder | null = null;
+export class RunObserver implements TimelineObserver {
+  readonly track = new TimeTrackBuilder();
+  recorder: RunRecorder | null = null;
   /** Store for persisted keyframes. */
-  past: Past | null = null;
+  past: KeyframeStore | null = null;
   /** Optional extra listener for events at a branch tip. */
-  also: Observer['onEvent'] | null = null;
+  extraListener: TimelineObserver['onEvent'] | null = null;
 
-  onEvent(branch: Branch, record: AnyRecord, moment: Moment): void {
+  onEvent(branch: Branch, record: AnyEventRecord, moment: Moment): void {
     this.track.onEvent(branch, record, moment);
     this.recorder?.observe(record);
-    this.also?.(branch, record, moment);
+    this.extraListener?.(branch, record, moment);
   }
-  onFork(...fork: Parameters<Observer['onFork']>): void {
+  onFork(...fork: Parameters<TimelineObserver['onFork']>): void {
     this.track.onFork(...fork);
   }
-  onKnown(branch: Branch, seen: unknown): void {
-    this.track.know(branch, seen as BranchTrack);
+  onBranchRestored(branch: Branch, seen: unknown): void {
+    this.track.restore(branch, seen as BranchTimeTrack);
   }
-  onGone(...branch: Parameters<Observer['onGone']>): void {
+  onBranchDeleted(...branch: Parameters<TimelineObserver['onBranchDeleted']>): void {
     this.track.onGone(...branch);
   }
 }
 
 /** Returns the options used for every timeline in the worker. */
-export const optionsFor = (watch: Watch): TimelineOptions => ({
-  observer: watch,
-  nameAct: describeInput,
-  keep: (t) => void watch.past?.keep(t, t.current, watch.track.of(t.current)),
+export const makeTimelineOptions = (runObserver: RunObserver): TimelineOptions => ({
+  observer: runObserver,
+  describeAction: describeInput,
+  persist: (t) => void runObserver.past?.keep(t, t.current, runObserver.track.of(t.current)),
 });
 
 /** Throws if another tab owns the run. */
-export function mayChange({ recorder }: LiveRun): void {
-  if (recorder.readOnly) throw new Refused(READ_ONLY);
+export function assertRunWritable({ recorder }: LiveRun): void {
+  if (recorder.readOnly) throw new RejectedError(READ_ONLY_MESSAGE);
 }
 
 export class LiveRun {
   readonly timeline: Timeline;
-  readonly watch: Watch;
-  readonly recorder: Recorder;
+  readonly watch: RunObserver;
+  readonly recorder: RunRecorder;
   /** The most recently removed branches, kept so that they can be restored. */
-  pruned: Pruned | null = null;
+  pruned: PrunedBranches | null = null;
 
-  constructor(timeline: Timeline, watch: Watch, recorder: Recorder) {
+  constructor(timeline: Timeline, runObserver: RunObserver, recorder: RunRecorder) {
     this.timeline = timeline;
-    this.watch = watch;
+    this.watch = runObserver;
     this.recorder = recorder;
-    watch.recorder = recorder;
-    watch.past = recorder.store.past;
-    watch.past.stored = () => recorder.commit(timeline);
-    watch.also = null;
+    runObserver.recorder = recorder;
+    runObserver.past = recorder.store.past;
+    runObserver.past.stored = () => recorder.commit(timeline);
+    runObserver.extraListener = null;
   }
 
   /** Returns why the run cannot advance from the displayed state, or null if it can. */
-  stuck(): string | null {
+  blockedReason(): string | null {
     const { timeline: t } = this;
     if (!t.atTip) return null;
     return (
-      t.stopped() ?? (this.recorder.readOnly ? READ_ONLY : t.nextAt() === null ? 'Nothing is scheduled any more: the run is over.' : null)
+      t.stopped() ??
+      (this.recorder.readOnly ? READ_ONLY_MESSAGE : t.nextAt() === null ? 'Nothing is scheduled any more: the run is over.' : null)
     );
   }
 
   /** Advances by one event. Returns null if the run is blocked; `blockedReason` says why. */
-  forward(): AnyRecord | null {
+  forward(): AnyEventRecord | null {
     return this.timeline.atTip && this.recorder.readOnly ? null : this.timeline.forward();
   }
 
   /** Applies an input at the displayed state. An impossible input is rejected and not recorded. */
-  act(input: Input, at: Micros, joined = false): Result<Act> {
-    if (this.recorder.readOnly) return refuse(READ_ONLY);
-    const impossible = this.whyNot(input);
-    if (impossible !== null) return refuse(impossible);
+  act(input: WorldInput, at: Micros, joined = false): Result<JournaledAction> {
+    if (this.recorder.readOnly) return errorResult(READ_ONLY_MESSAGE);
+    const impossible = this.rejectionReason(input);
+    if (impossible !== null) return errorResult(impossible);
     const act = this.timeline.act(input, at, joined);
     if (!act.ok) return act;
-    this.recorder.acted(act.value);
+    this.recorder.recordAction(act.value);
     this.forward();
     const { halt } = this.timeline.current;
-    return halt === null ? ok(act.value) : refuse(this.timeline.stopped()!);
+    return halt === null ? ok(act.value) : errorResult(this.timeline.stopped()!);
   }
 
-  private whyNot(input: Input): string | null {
+  private rejectionReason(input: WorldInput): string | null {
     const world = this.timeline.shown.world.clone();
     try {
       const refused = world.apply(input, world.now).worldNotes.find((n) => n.kind === 'refused');

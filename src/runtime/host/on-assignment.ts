@@ -2,52 +2,52 @@
 // a cached copy, so each request executes only new events.
 import { Moment } from '../../core/history/moment.ts';
 import { parseCondition } from '../../core/scenario/condition.ts';
-import { GoalWatch } from '../../core/scenario/goal-watch.ts';
+import { GoalTracker } from '../../core/scenario/goal-watch.ts';
 import type { JournalEntry } from '../../core/sim/inputs.ts';
-import { cutRun, digestsOfCut } from '../../core/trace/cut.ts';
+import { truncateRun, truncatedRunDigests } from '../../core/trace/cut.ts';
 import { writeTrace } from '../../core/trace/trace-file.ts';
-import { fileName } from './file-name.ts';
-import { looking, must } from './handler-context.ts';
-import type { HandlerContext, Handler } from './host.ts';
+import { titleToFileName } from './file-name.ts';
+import { queueQuery, unwrapOrReject } from './handler-context.ts';
+import type { HandlerContext, RequestHandler } from './host.ts';
 import type { LiveRun } from './live-run.ts';
-import type { Request } from './protocol.ts';
+import type { EngineRequest } from './protocol.ts';
 
-type Asked = Extract<Request, { type: 'goals' }>;
+type GoalsRequest = Extract<EngineRequest, { type: 'goals' }>;
 
 /** Cached progress of replaying a branch to check an assignment's goals. */
-export interface GoalsSoFar {
+export interface GoalProgressCache {
   readonly run: LiveRun;
   readonly branch: number;
-  readonly asked: string;
+  readonly queryKey: string;
   /** The branch's journal at the time of the last replay. */
   readonly journal: readonly JournalEntry[];
   readonly moment: Moment;
-  readonly watch: GoalWatch;
+  readonly watch: GoalTracker;
 }
 
-export const assignment: Handler<'assignment'> = (context, { title, text }) =>
-  looking(context, ({ timeline }) => {
+export const handleExportAssignment: RequestHandler<'assignment'> = (context, { title, text }) =>
+  queueQuery(context, ({ timeline }) => {
     const { shown, current } = timeline;
-    const run = cutRun(timeline.run(), current.id, shown.event, { title, text });
+    const run = truncateRun(timeline.run(), current.id, shown.event, { title, text });
     return {
-      name: `${fileName(title)}.synod.json`,
-      text: writeTrace(run, digestsOfCut(shown.world.digest(), shown.event)),
+      name: `${titleToFileName(title)}.synod.json`,
+      text: writeTrace(run, truncatedRunDigests(shown.world.digest(), shown.event)),
       event: shown.event,
     };
   });
 
-export const goals: Handler<'goals'> = async (context, asked) => {
-  const { from, journal, tip } = await looking(context, (run) => {
+export const handleCheckGoals: RequestHandler<'goals'> = async (context, query) => {
+  const { from, journal, tip } = await queueQuery(context, (run) => {
     const { current, tipEvent } = run.timeline;
     const all = [...current.journal];
-    return { from: takeUp(context, run, current.id, all, tipEvent, asked), journal: all, tip: tipEvent };
+    return { from: takeCachedProgress(context, run, current.id, all, tipEvent, query), journal: all, tip: tipEvent };
   });
   const { moment, watch } = from;
   const slice = context.queue.slice();
-  while (moment.event < tip && !watch.over) {
+  while (moment.event < tip && !watch.finished) {
     const record = moment.step(journal);
     if (record === null) break;
-    watch.see(record, moment.world, moment.violation);
+    watch.observe(record, moment.world, moment.violation);
     if (slice.over()) await slice.pause();
   }
   if (context.run === from.run) context.goals = { ...from, journal };
@@ -56,25 +56,25 @@ export const goals: Handler<'goals'> = async (context, asked) => {
 
 // Reuses the cached progress if it matches this branch and these goals. The cache is cleared while in use so that no other request shares
 // it.
-function takeUp(
+function takeCachedProgress(
   context: HandlerContext,
   run: LiveRun,
   branch: number,
   journal: readonly JournalEntry[],
   tip: number,
-  { goals: texts, from, by }: Asked,
-): GoalsSoFar {
-  const known = context.goals;
+  { goals: texts, from, by }: GoalsRequest,
+): GoalProgressCache {
+  const cached = context.goals;
   context.goals = null;
-  const asked = JSON.stringify([texts, from, by]);
-  const goesOn =
-    known !== null &&
-    known.run === run &&
-    known.branch === branch &&
-    known.asked === asked &&
-    known.moment.event <= tip &&
-    known.journal.every((e, i) => e === journal[i] || e.event >= known.moment.event);
-  if (goesOn) return known;
-  const watched = texts.map((text) => ({ text, condition: must(parseCondition(text)) }));
-  return { run, branch, asked, journal, moment: Moment.first(run.timeline.header), watch: new GoalWatch(watched, from, by) };
+  const query = JSON.stringify([texts, from, by]);
+  const reusable =
+    cached !== null &&
+    cached.run === run &&
+    cached.branch === branch &&
+    cached.queryKey === query &&
+    cached.moment.event <= tip &&
+    cached.journal.every((e, i) => e === journal[i] || e.event >= cached.moment.event);
+  if (reusable) return cached;
+  const watched = texts.map((text) => ({ text, condition: unwrapOrReject(parseCondition(text)) }));
+  return { run, branch, queryKey: query, journal, moment: Moment.first(run.timeline.header), watch: new GoalTracker(watched, from, by) };
 }

@@ -1,33 +1,33 @@
 // Checks the client history on demand and formats the result for the page. Read-only.
-import { judgeClients } from '../../core/history/client-log.ts';
-import { clientOfSession, commandName, printOperation } from '../../protocols/common/entry.ts';
-import { printResult, sentence, type Window } from '../../core/checks/linearizability/explain.ts';
+import { checkTimelineClients } from '../../core/history/client-log.ts';
+import { clientOfSession, formatCommandId, formatOperation } from '../../protocols/common/entry.ts';
+import { formatClientResult, describeClientOperation, type NonLinearizableWindow } from '../../core/checks/linearizability/explain.ts';
 import type { ClientOperation } from '../../core/checks/linearizability/operations.ts';
-import { looking } from './handler-context.ts';
-import type { Handler } from './host.ts';
-import type { HistoryOperation, HistoryWindow } from './protocol.ts';
+import { queueQuery } from './handler-context.ts';
+import type { RequestHandler } from './host.ts';
+import type { HistoryOperation, NonlinearizableWindow } from './protocol.ts';
 
-export const checkHistory: Handler<'check-history'> = (context) =>
-  looking(context, async ({ timeline }) => {
+export const handleCheckHistory: RequestHandler<'check-history'> = (context) =>
+  queueQuery(context, async ({ timeline }) => {
     const { event } = timeline.shown;
-    const judged = await context.queue.drive(judgeClients(timeline));
-    const { operations, unknown, stale, keys, forgotten, undecided, window } = judged;
-    return { event, operations, unknown, stale, keys, forgotten, undecided, window: window === null ? null : inWords(window) };
+    const verdict = await context.queue.drive(checkTimelineClients(timeline));
+    const { operations, unknown, stale, keys, forgotten, undecided, window } = verdict;
+    return { event, operations, unknown, stale, keys, forgotten, undecided, window: window === null ? null : describeWindow(window) };
   });
 
-const inWords = ({ key, says, facts, operations, last }: Window): HistoryWindow => ({
+const describeWindow = ({ key, says, facts, operations, last }: NonLinearizableWindow): NonlinearizableWindow => ({
   key,
   says,
   facts,
-  operations: operations.map((o) => operationInWords(o, o.session === last.session && o.sequence === last.sequence)),
+  operations: operations.map((o) => toHistoryOperation(o, o.session === last.session && o.sequence === last.sequence)),
 });
 
-const operationInWords = (o: ClientOperation, wrong: boolean): HistoryOperation => ({
+const toHistoryOperation = (o: ClientOperation, wrong: boolean): HistoryOperation => ({
   client: clientOfSession(o.session),
-  command: commandName(o.session, o.sequence),
-  text: sentence(o),
-  operation: printOperation(o.operation),
-  told: o.result === null ? '' : printResult(o.result),
+  command: formatCommandId(o.session, o.sequence),
+  text: describeClientOperation(o),
+  operation: formatOperation(o.operation),
+  told: o.result === null ? '' : formatClientResult(o.result),
   invoked: o.invoked,
   invokedAt: o.invokedAt,
   answered: o.answered,

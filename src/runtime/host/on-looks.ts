@@ -1,47 +1,49 @@
 // Read-only handlers for events, slots, stored rows and the digest. Events are recovered by replay.
-import { printDigest } from '../../base/digest.ts';
+import { formatDigest } from '../../base/digest.ts';
 import type { EventNumber, NodeId } from '../../base/units.ts';
 import type { Moment } from '../../core/history/moment.ts';
-import { replay } from '../../core/history/searching.ts';
+import { replayEventRange } from '../../core/history/searching.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
-import type { AnyRecord } from '../../core/sim/events.ts';
+import type { AnyEventRecord } from '../../core/sim/events.ts';
 import type { AnyWorld } from '../../core/sim/world.ts';
-import { storeRow } from '../storage/rows.ts';
-import type { Store } from '../storage/store.ts';
+import { encodeStoredRow } from '../storage/rows.ts';
+import type { RunStore } from '../storage/store.ts';
 import type { DescribedEvent } from '../../core/narration/described.ts';
-import { viewOf } from '../../core/view/protocol-view.ts';
-import { looking } from './handler-context.ts';
-import type { HandlerContext, Handler } from './host.ts';
+import { protocolViewOf } from '../../core/view/protocol-view.ts';
+import { queueQuery } from './handler-context.ts';
+import type { HandlerContext, RequestHandler } from './host.ts';
 import type { LiveRun } from './live-run.ts';
-import type { EventFilter, Replies } from './protocol.ts';
-import { inWords } from './words.ts';
+import type { EventFilter, EngineReplies } from './protocol.ts';
+import { describeCheckedEvent } from './words.ts';
 
 /** Real-time budget for one search request, after which it returns partial results. */
-const SEARCH_MILLIS = 120;
+const SEARCH_BUDGET_MS = 120;
 /** Events searched between deadline checks. */
-const EVENTS_AT_ONCE = 300;
+const SEARCH_BATCH_EVENTS = 300;
 /** Rows read per batch when comparing disks with the store. */
-const ROWS_AT_ONCE = 2000;
+const COMPARE_BATCH_ROWS = 2000;
 
-export const view: Handler<'view'> = (context, { firstSlot, slots }) => {
+export const handleSetLogView: RequestHandler<'view'> = (context, { firstSlot, slots }) => {
   context.sender.view = { firstSlot, slots };
   context.sender.changed(false);
   return Promise.resolve(null);
 };
 
-export const slotDetail: Handler<'slot-detail'> = (context, { slot }) =>
-  looking(context, ({ timeline }) => viewOf(timeline.shown.world).slot(timeline.shown.world, slot, timeline.shown.checks));
+export const handleSlotDetail: RequestHandler<'slot-detail'> = (context, { slot }) =>
+  queueQuery(context, ({ timeline }) => protocolViewOf(timeline.shown.world).slot(timeline.shown.world, slot, timeline.shown.checks));
 
-export const events: Handler<'events'> = (context, { from, count }) =>
-  looking(context, async ({ timeline }) => {
+export const handleListEvents: RequestHandler<'events'> = (context, { from, count }) =>
+  queueQuery(context, async ({ timeline }) => {
     const found: DescribedEvent[] = [];
-    await context.queue.drive(replay(timeline, from, count, (record, moment) => found.push(inWords(record, moment))));
+    await context.queue.drive(
+      replayEventRange(timeline, from, count, (record, moment) => found.push(describeCheckedEvent(record, moment))),
+    );
     return found;
   });
 
 /** Finds events that match a filter, newest first. */
-export const findEvents: Handler<'find-events'> = (context, { filter, before, limit }) =>
-  looking(context, ({ timeline }) => search(context, timeline, filter, before ?? timeline.shown.event, limit));
+export const handleFindEvents: RequestHandler<'find-events'> = (context, { filter, before, limit }) =>
+  queueQuery(context, ({ timeline }) => search(context, timeline, filter, before ?? timeline.shown.event, limit));
 
 async function search(
   context: HandlerContext,
@@ -49,36 +51,41 @@ async function search(
   filter: EventFilter,
   before: EventNumber,
   limit: number,
-): Promise<Replies['find-events']> {
-  const fits = makeFits(filter);
-  const until = context.deps.now() + SEARCH_MILLIS;
-  const { heard } = context;
+): Promise<EngineReplies['find-events']> {
+  const match = makeEventMatcher(filter);
+  const until = context.deps.now() + SEARCH_BUDGET_MS;
+  const { interactiveRequests: requestsAtStart } = context;
   const found: DescribedEvent[] = [];
   const top = Math.min(before, t.tipEvent);
   let end = top;
-  while (end > 0 && found.length < limit && context.deps.now() < until && (context.heard === heard || end === top)) {
-    const start = Math.max(t.keyframeBefore(end), end - EVENTS_AT_ONCE);
-    const here: DescribedEvent[] = [];
+  while (
+    end > 0 &&
+    found.length < limit &&
+    context.deps.now() < until &&
+    (context.interactiveRequests === requestsAtStart || end === top)
+  ) {
+    const start = Math.max(t.keyframeBefore(end), end - SEARCH_BATCH_EVENTS);
+    const batch: DescribedEvent[] = [];
     await context.queue.drive(
-      replay(t, start, end - start, (record, moment) => {
-        const described = fits(record, moment);
-        if (described !== null) here.push(described);
+      replayEventRange(t, start, end - start, (record, moment) => {
+        const described = match(record, moment);
+        if (described !== null) batch.push(described);
       }),
     );
-    found.push(...here.reverse());
+    found.push(...batch.reverse());
     end = start;
   }
-  const kept = found.slice(0, limit);
-  const back = kept.length < found.length ? kept.at(-1)!.event : end;
-  return { events: kept, searchedBackTo: back, done: back === 0 };
+  const results = found.slice(0, limit);
+  const back = results.length < found.length ? results.at(-1)!.event : end;
+  return { events: results, searchedBackTo: back, done: back === 0 };
 }
 
 // Returns a function that describes an event if it matches the filter. The actor is checked first because describing an event is expensive.
-function makeFits(filter: EventFilter): (record: AnyRecord, moment: Moment) => DescribedEvent | null {
+function makeEventMatcher(filter: EventFilter): (record: AnyEventRecord, moment: Moment) => DescribedEvent | null {
   const text = filter.text.trim().toLowerCase();
   return (record, moment) => {
     if (filter.actor !== 0 && record.actor !== filter.actor) return null;
-    const d = inWords(record, moment);
+    const d = describeCheckedEvent(record, moment);
     if (filter.notableOnly && d.interest === 'routine') return null;
     if (filter.topics.length > 0 && !d.topics.some((t) => filter.topics.includes(t))) return null;
     if (text !== '' && !d.text.toLowerCase().includes(text) && d.command.toLowerCase() !== text) return null;
@@ -87,8 +94,8 @@ function makeFits(filter: EventFilter): (record: AnyRecord, moment: Moment) => D
 }
 
 /** Returns the stored rows, followed by rows that are only in the disk's write cache. */
-export const storedRows: Handler<'stored-rows'> = (context, { node, from, count }) =>
-  looking(context, async (run) => {
+export const handleStoredRows: RequestHandler<'stored-rows'> = (context, { node, from, count }) =>
+  queueQuery(context, async (run) => {
     const { store } = run.recorder;
     const stored = store.counts().rowsOf[node - 1] ?? 0;
     const rows = await store.rows(node, from, count);
@@ -104,31 +111,32 @@ export const storedRows: Handler<'stored-rows'> = (context, { node, from, count 
     };
   });
 
-function cachedRows({ timeline }: LiveRun, node: NodeId): ReturnType<typeof storeRow>[] {
+function cachedRows({ timeline }: LiveRun, node: NodeId): ReturnType<typeof encodeStoredRow>[] {
   const disk = timeline.live.world.nodes[node - 1]?.disk;
   if (disk === undefined) return [];
-  const rows: ReturnType<typeof storeRow>[] = [];
-  for (let i = disk.durable; i < disk.rows.length; i++) rows.push(storeRow(node - 1, disk.rows.get(i - 1)?.lsn ?? 0, disk.rows.get(i)!));
+  const rows: ReturnType<typeof encodeStoredRow>[] = [];
+  for (let i = disk.durable; i < disk.rows.length; i++)
+    rows.push(encodeStoredRow(node - 1, disk.rows.get(i - 1)?.lsn ?? 0, disk.rows.get(i)!));
   return rows;
 }
 
-export const digest: Handler<'digest'> = (context) =>
-  looking(context, async ({ timeline, recorder }) => {
-    await recorder.keep(timeline);
+export const handleDigest: RequestHandler<'digest'> = (context) =>
+  queueQuery(context, async ({ timeline, recorder }) => {
+    await recorder.commitAtTip(timeline);
     const { world, event } = timeline.shown;
-    return { digest: printDigest(world.digest()), event, disksMatchStore: await disksMatch(timeline.live.world, recorder.store) };
+    return { digest: formatDigest(world.digest()), event, disksMatchStore: await disksMatch(timeline.live.world, recorder.store) };
   });
 
 /** Returns whether every disk's durable rows match the stored rows in text and checksum. */
-async function disksMatch(world: AnyWorld, store: Store): Promise<boolean> {
+async function disksMatch(world: AnyWorld, store: RunStore): Promise<boolean> {
   for (const { id, disk } of world.nodes) {
     if ((store.counts().rowsOf[id - 1] ?? 0) !== disk.durable) return false;
-    for (let from = 0; from < disk.durable; from += ROWS_AT_ONCE) {
-      const stored = await store.rows(id, from, ROWS_AT_ONCE);
+    for (let from = 0; from < disk.durable; from += COMPARE_BATCH_ROWS) {
+      const stored = await store.rows(id, from, COMPARE_BATCH_ROWS);
       for (const [i, row] of stored.entries()) {
         if (from + i >= disk.durable) return false; // Another tab is still writing.
-        const own = storeRow(id - 1, disk.rows.get(from + i - 1)?.lsn ?? 0, disk.rows.get(from + i)!);
-        if (row.lsn !== own.lsn || row.text !== own.text || row.sum !== own.sum) return false;
+        const expected = encodeStoredRow(id - 1, disk.rows.get(from + i - 1)?.lsn ?? 0, disk.rows.get(from + i)!);
+        if (row.lsn !== expected.lsn || row.text !== expected.text || row.sum !== expected.sum) return false;
       }
     }
   }

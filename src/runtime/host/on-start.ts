@@ -1,72 +1,72 @@
 // Handles the `start` request and reopens stored runs. A stored run is replayed from its latest persisted keyframe to its cut, and
 // src/runtime/storage compares the result with the stored rows. If nothing is stored, the fallback is opened.
-// With `powerFailure`, every node then loses its memory and recovers from its durable rows, which were just verified against storage. This
+// With `triggerPowerFailure`, every node then loses its memory and recovers from its durable rows, which were just verified against storage. This
 // is an ordinary input, so clients continue and undo reverts it.
-import { KEEP_EVERY } from '../../core/history/keyframes.ts';
-import { restore } from '../../core/history/restore.ts';
+import { PERSIST_INTERVAL_EVENTS } from '../../core/history/keyframes.ts';
+import { restoreTimeline } from '../../core/history/restore.ts';
 import type { Run } from '../../core/history/run.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
-import type { Past } from '../storage/past.ts';
-import type { Opened, OpenOptions, Replay, Replayed } from '../storage/store.ts';
-import type { HandlerContext, Handler } from './host.ts';
-import { LiveRun, optionsFor, Watch } from './live-run.ts';
+import type { KeyframeStore } from '../storage/past.ts';
+import type { OpenedStore, OpenStoreOptions, StoreReplayFunction, StoreReplayResult } from '../storage/store.ts';
+import type { HandlerContext, RequestHandler } from './host.ts';
+import { LiveRun, makeTimelineOptions, RunObserver } from './live-run.ts';
 import { durableRows } from './mirror.ts';
-import { fromScenario, fromTrace, place, show, tells, type NewTimeline } from './on-open.ts';
-import type { Fallback, Shown } from './protocol.ts';
-import { Recorder } from './recorder.ts';
+import { timelineFromScenario, timelineFromTrace, installNewRun, setActiveRun, baseStoreOptions, type NewTimeline } from './on-open.ts';
+import type { FallbackRun, LastViewedPosition } from './protocol.ts';
+import { RunRecorder } from './recorder.ts';
 
-export interface Executed {
+export interface ReplayedRun {
   readonly timeline: Timeline;
-  readonly watch: Watch;
+  readonly watch: RunObserver;
 }
 
-export const start: Handler<'start'> = (
+export const handleStart: RequestHandler<'start'> = (
   context,
   { fallback, powerFailure, home = '', wanted = null, fresh = false, left, take, look, shown = null },
 ) =>
   context.queue.run(async () => {
     const library = (context.library = context.deps.openLibrary(home));
-    const asked = {
+    const tabOptions = {
       ...(left === undefined ? {} : { left }),
       ...(take === undefined ? {} : { take }),
       ...(look === undefined ? {} : { look }),
     };
-    const { opened, executed } = await executing(context, (options) =>
-      fresh ? library.create(options) : library.open(wanted, { ...options, ...asked }),
+    const { opened, executed } = await openAndReplay(context, (options) =>
+      fresh ? library.create(options) : library.open(wanted, { ...options, ...tabOptions }),
     );
-    if (opened.found.kind === 'run' && executed !== null) resume(context, executed, opened, powerFailure, shown);
-    else await place(context, await beginning(context, fallback), opened);
+    if (opened.found.kind === 'run' && executed !== null) resumeStoredRun(context, executed, opened, powerFailure, shown);
+    else await installNewRun(context, await openFallback(context, fallback), opened);
     for (const notice of opened.found.notices) context.sender.notice(notice);
     return null;
   });
 
 /** Opens a store and replays the run found in it, if any. */
-export async function executing<T extends Opened>(
+export async function openAndReplay<T extends OpenedStore>(
   context: HandlerContext,
-  open: (options: OpenOptions) => Promise<T>,
-): Promise<{ readonly opened: T; readonly executed: Executed | null }> {
-  let executed: Executed | null = null;
-  const replay: Replay = async (run, branch, event, past) => {
-    const made = await fromThePast(context, run, branch, event, past);
+  open: (options: OpenStoreOptions) => Promise<T>,
+): Promise<{ readonly opened: T; readonly executed: ReplayedRun | null }> {
+  let executed: ReplayedRun | null = null;
+  const replay: StoreReplayFunction = async (run, branch, event, past) => {
+    const made = await restoreFromKeyframes(context, run, branch, event, past);
     if ('why' in made) return { ok: false, why: made.why };
     executed = made;
     return disksOf(made.timeline);
   };
-  const opened = await open({ ...tells(context), replay });
+  const opened = await open({ ...baseStoreOptions(context), replay });
   return { opened, executed };
 }
 
 // Opens the fallback. If its trace cannot be opened, notifies the user and opens its scenario instead.
-async function beginning(context: HandlerContext, { title, scenario, trace }: Fallback): Promise<NewTimeline> {
-  if (trace === undefined) return fromScenario(context, title, scenario);
+async function openFallback(context: HandlerContext, { title, scenario, trace }: FallbackRun): Promise<NewTimeline> {
+  if (trace === undefined) return timelineFromScenario(context, title, scenario);
   const { name, text, event } = trace;
-  const opened = await fromTrace(context, name, text);
+  const opened = await timelineFromTrace(context, name, text);
   if (!opened.ok) {
     const error = `${opened.error} “${title}” begins in its place.`;
     context.sender.notice({ id: 'open', tone: 'error', title: `${name} was not opened`, text: error });
-    return fromScenario(context, title, scenario);
+    return timelineFromScenario(context, title, scenario);
   }
-  const { made, note } = opened.value;
+  const { created: made, note } = opened.value;
   if (note !== null) context.sender.notice({ id: 'opened', tone: 'warning', title: `${name} was opened in part`, text: note });
   if (event === null) return made;
   made.timeline.seek(event);
@@ -74,31 +74,32 @@ async function beginning(context: HandlerContext, { title, scenario, trace }: Fa
 }
 
 // Falls back to a full replay if the persisted keyframes are unusable.
-async function fromThePast(...[context, run, branch, event, past]: Parameters<typeof execute>): ReturnType<typeof execute> {
+async function restoreFromKeyframes(...[context, run, branch, event, past]: Parameters<typeof restoreRun>): ReturnType<typeof restoreRun> {
   try {
-    return await execute(context, run, branch, event, past);
+    return await restoreRun(context, run, branch, event, past);
   } catch (error) {
     if (!past.isUsed) throw error;
     console.warn('The moments that were kept of the run cannot be used:', error);
     past.doubt();
-    return execute(context, run, branch, event, past);
+    return restoreRun(context, run, branch, event, past);
   }
 }
 
 // Restores the run with all its branches, making `branch` current with its tip at `event`.
-async function execute(
+async function restoreRun(
   context: HandlerContext,
   run: Run,
   branch: number,
   event: number,
-  past: Past,
-): Promise<Executed | { readonly why: string }> {
-  const watch = new Watch();
+  past: KeyframeStore,
+): Promise<ReplayedRun | { readonly why: string }> {
+  const watch = new RunObserver();
   watch.past = past;
   const branches = run.branches.map((b) => (b.id === branch ? { ...b, tip: event } : b));
-  const whole = { ...run, branches, current: branch };
-  const restored = await context.queue.drive(restore(whole, optionsFor(watch), undefined, past.known(whole)), (progress) =>
-    context.sender.opening(progress),
+  const fullRun = { ...run, branches, current: branch };
+  const restored = await context.queue.drive(
+    restoreTimeline(fullRun, makeTimelineOptions(watch), undefined, past.known(fullRun)),
+    (progress) => context.sender.opening(progress),
   );
   context.sender.opened();
   if (!restored.ok) return { why: restored.error };
@@ -109,34 +110,34 @@ async function execute(
   return { timeline, watch };
 }
 
-const disksOf = (t: Timeline): Replayed => ({
+const disksOf = (t: Timeline): StoreReplayResult => ({
   ok: true,
   cut: { branch: t.current.id, event: t.live.event, at: t.live.at },
   disks: durableRows(t.live.world),
 });
 
 /** Continues a stored run. `shown` is the position that the page displayed when it was closed. */
-export function resume(
+export function resumeStoredRun(
   context: HandlerContext,
-  { timeline, watch }: Executed,
-  opened: Opened & { readonly id: string },
+  { timeline, watch }: ReplayedRun,
+  opened: OpenedStore & { readonly id: string },
   powerFailure: boolean,
-  shown: Shown | null,
+  shown: LastViewedPosition | null,
 ): void {
-  const recorder = new Recorder(opened.store, (notice) => context.sender.notice(notice), opened.id);
+  const recorder = new RunRecorder(opened.store, (notice) => context.sender.notice(notice), opened.id);
   const run = new LiveRun(timeline, watch, recorder);
   recorder.resume(timeline, opened.found.kind === 'run' ? opened.found.run.session : '');
   // Apply any input that was persisted but not yet executed.
   while (!recorder.readOnly && timeline.live.actsNext(timeline.current.journal)) if (run.forward() === null) break;
-  if (shown !== null && shown.session === recorder.session && shown.branch === timeline.current.id) goOnTo(run, shown.at);
+  if (shown !== null && shown.session === recorder.session && shown.branch === timeline.current.id) advanceToTime(run, shown.at);
   if (powerFailure) run.act({ kind: 'power-failure' }, timeline.live.at);
-  show(context, run, timeline.live.at);
+  setActiveRun(context, run, timeline.live.at);
   // Load the history as the next queued task, so that requests that need it wait.
   void context.queue.run(() => opened.store.past.recall(timeline));
 }
 
 // Replays the events that were displayed beyond the stored cut when the page was closed.
-function goOnTo(run: LiveRun, at: number): void {
+function advanceToTime(run: LiveRun, at: number): void {
   const { timeline } = run;
-  for (let n = 0; n < KEEP_EVERY && run.stuck() === null && timeline.nextAt()! <= at; n++) run.forward();
+  for (let n = 0; n < PERSIST_INTERVAL_EVENTS && run.blockedReason() === null && timeline.nextAt()! <= at; n++) run.forward();
 }

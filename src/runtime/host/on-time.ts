@@ -1,29 +1,29 @@
 // Handlers for playing, stepping, seeking and running until a condition holds. Stepping and seeking pause playback.
 import type { EventNumber } from '../../base/units.ts';
-import { stepBack, stepForward } from '../../core/history/searching.ts';
-import { isChoice, isDelivery, isEvent, isPhase, type Wanted } from '../../core/history/units.ts';
-import { holds as conditionHolds, parseCondition, type Condition } from '../../core/scenario/condition.ts';
-import { describe } from '../../core/narration/describe.ts';
-import { changing, looking, must } from './handler-context.ts';
-import type { HandlerContext, Handler } from './host.ts';
+import { findStepBackTarget, findStepForwardTarget } from '../../core/history/searching.ts';
+import { isSlotNewlyChosen, isDelivery, isAnyEvent, isPhaseStart, type EventPredicate } from '../../core/history/units.ts';
+import { conditionHolds, parseCondition, type Condition } from '../../core/scenario/condition.ts';
+import { describeEvent } from '../../core/narration/describe.ts';
+import { queueMutation, queueQuery, unwrapOrReject } from './handler-context.ts';
+import type { HandlerContext, RequestHandler } from './host.ts';
 import type { LiveRun } from './live-run.ts';
-import { Refused } from './refused.ts';
-import type { Replies, StepUnit } from './protocol.ts';
-import { MAX_UNTIL_EVENTS, type Until } from './pump.ts';
-import { LOOK_EVERY } from './serial-queue.ts';
+import { RejectedError } from './refused.ts';
+import type { EngineReplies, StepUnit } from './protocol.ts';
+import { MAX_RUN_UNTIL_EVENTS, type PlaybackStopCondition } from './pump.ts';
+import { EVENTS_PER_CLOCK_READ } from './serial-queue.ts';
 
 /** Maximum events searched for the target of one step. */
 const MAX_STEP_EVENTS = 20_000;
 
-const WANTED: Readonly<Record<StepUnit, Wanted>> = {
-  event: isEvent,
+const STEP_PREDICATES: Readonly<Record<StepUnit, EventPredicate>> = {
+  event: isAnyEvent,
   message: isDelivery,
-  commit: isChoice,
-  phase: isPhase,
-  landmark: (record, world) => describe(record, world).interest === 'landmark',
+  commit: isSlotNewlyChosen,
+  phase: isPhaseStart,
+  landmark: (record, world) => describeEvent(record, world).interest === 'landmark',
 };
 
-const SOUGHT: Readonly<Record<StepUnit, string>> = {
+const NOT_FOUND_MESSAGES: Readonly<Record<StepUnit, string>> = {
   event: 'No event',
   message: 'No delivery',
   commit: 'No slot newly chosen',
@@ -31,85 +31,93 @@ const SOUGHT: Readonly<Record<StepUnit, string>> = {
   landmark: 'Nothing out of the ordinary',
 };
 
-export const play: Handler<'play'> = (context, { speed: at, toTip = false, until, mayStand = false }) =>
-  changing(context, (run) => {
-    const stuck = run.stuck();
+export const handlePlay: RequestHandler<'play'> = (context, { speed: at, toTip = false, until, mayStand = false }) =>
+  queueMutation(context, (run) => {
+    const stuck = run.blockedReason();
     if (stuck !== null && mayStand) return null;
-    if (stuck !== null) throw new Refused(stuck);
+    if (stuck !== null) throw new RejectedError(stuck);
     const { atTip, shown } = run.timeline;
     if (until !== undefined && until > shown.event)
       context.pump.play(
         at,
-        standing((r) => r.timeline.shown.event >= until),
+        stopWhen((r) => r.timeline.shown.event >= until),
       );
-    else context.pump.play(at, toTip && !atTip ? standing((r) => r.timeline.atTip) : null);
+    else context.pump.play(at, toTip && !atTip ? stopWhen((r) => r.timeline.atTip) : null);
     return null;
   });
 
 /** Builds a stop condition with no event limit, for targets that are already recorded. */
-const standing = (there: (run: LiveRun) => boolean): Until => ({
-  holds: (_record, run) => there(run),
+const stopWhen = (isTarget: (run: LiveRun) => boolean): PlaybackStopCondition => ({
+  holds: (_record, run) => isTarget(run),
   done: () => undefined,
-  most: Infinity,
+  maxEvents: Infinity,
   events: 0,
 });
 
-export const pause: Handler<'pause'> = (context) =>
-  changing(context, async () => {
+export const handlePause: RequestHandler<'pause'> = (context) =>
+  queueMutation(context, async () => {
     await context.pump.pause();
     return null;
   });
 
-export const speed: Handler<'speed'> = (context, { speed: at }) => {
+export const handleSetSpeed: RequestHandler<'speed'> = (context, { speed: at }) => {
   context.pump.setSpeed(at);
   return Promise.resolve(null);
 };
 
-export const step: Handler<'step'> = (context, { unit, direction }) => {
-  const wish = context.wishes;
-  return changing(context, async (run) => {
+export const handleStep: RequestHandler<'step'> = (context, { unit, direction }) => {
+  const generation = context.cancelGeneration;
+  return queueMutation(context, async (run) => {
     await context.pump.pause();
     const { timeline } = run;
     const from = { event: timeline.shown.event, at: Math.floor(context.playhead.at()) };
-    if (direction === 1) await forwards(context, run, unit, wish);
-    else timeline.seek(await context.queue.drive(stepBack(timeline, WANTED[unit])));
+    if (direction === 1) await stepToNextTarget(context, run, unit, generation);
+    else timeline.seek(await context.queue.drive(findStepBackTarget(timeline, STEP_PREDICATES[unit])));
     context.playhead.set(timeline.shown.at);
-    await run.recorder.keep(timeline);
+    await run.recorder.commitAtTip(timeline);
     return from;
   });
 };
 
 // Finds the target before advancing, so that a failed search leaves the run unchanged.
-async function forwards(context: HandlerContext, run: LiveRun, unit: StepUnit, wish: number): Promise<void> {
-  const stuck = run.stuck();
-  if (stuck !== null) throw new Refused(stuck);
-  const to = await context.queue.drive(stepForward(run.timeline, WANTED[unit], MAX_STEP_EVENTS));
+async function stepToNextTarget(context: HandlerContext, run: LiveRun, unit: StepUnit, generation: number): Promise<void> {
+  const stuck = run.blockedReason();
+  if (stuck !== null) throw new RejectedError(stuck);
+  const to = await context.queue.drive(findStepForwardTarget(run.timeline, STEP_PREDICATES[unit], MAX_STEP_EVENTS));
   if (to === null)
-    throw new Refused(`${SOUGHT[unit]} within the next ${MAX_STEP_EVENTS.toLocaleString('en')} events; the run was left where it is.`);
-  await goForward(context, run, () => run.timeline.shown.event >= to, wish, MAX_STEP_EVENTS);
+    throw new RejectedError(
+      `${NOT_FOUND_MESSAGES[unit]} within the next ${MAX_STEP_EVENTS.toLocaleString('en')} events; the run was left where it is.`,
+    );
+  await advanceUntil(context, run, () => run.timeline.shown.event >= to, generation, MAX_STEP_EVENTS);
 }
 
 // Advances until `isTarget` holds, `bound` events have passed or a newer request cancels. Returns whether the target was reached.
-async function goForward(context: HandlerContext, run: LiveRun, there: () => boolean, wish: number, bound: number): Promise<boolean> {
+async function advanceUntil(
+  context: HandlerContext,
+  run: LiveRun,
+  isTarget: () => boolean,
+  generation: number,
+  bound: number,
+): Promise<boolean> {
   const slice = context.queue.slice();
-  for (let n = 1; n <= bound && context.wishes === wish; n++) {
+  for (let n = 1; n <= bound && context.cancelGeneration === generation; n++) {
     if (run.forward() === null) return false;
-    if (there()) return true;
-    if (n % LOOK_EVERY === 0 && slice.over()) await slice.pause();
+    if (isTarget()) return true;
+    if (n % EVENTS_PER_CLOCK_READ === 0 && slice.over()) await slice.pause();
   }
   return false;
 }
 
-export const seek: Handler<'seek'> = (context, { event, at = null }) => seekBy(context, (run) => run.timeline.seek(event), at);
+export const handleSeek: RequestHandler<'seek'> = (context, { event, at = null }) => seekBy(context, (run) => run.timeline.seek(event), at);
 
-export const seekTime: Handler<'seek-time'> = (context, { at }) => seekBy(context, (run) => run.timeline.seekTime(at), at);
+export const handleSeekTime: RequestHandler<'seek-time'> = (context, { at }) => seekBy(context, (run) => run.timeline.seekTime(at), at);
 
 // The latest seek wins: a superseded seek is skipped.
 function seekBy(context: HandlerContext, go: (run: LiveRun) => void, at: number | null): Promise<null> {
-  const wish = context.wishes;
-  return changing(context, async (run) => {
+  const generation = context.cancelGeneration;
+  return queueMutation(context, async (run) => {
     await context.pump.pause();
-    if (context.wishes !== wish) return null;
+    if (context.cancelGeneration !== generation) return null;
     go(run);
     const { shown } = run.timeline;
     context.playhead.set(at === null ? shown.at : Math.max(shown.at, Math.min(at, run.timeline.nextAt() ?? at)));
@@ -117,22 +125,24 @@ function seekBy(context: HandlerContext, go: (run: LiveRun) => void, at: number 
   });
 }
 
-export const holds: Handler<'holds'> = (context, { condition: text }) => looking(context, (run) => ({ holds: isSo(read(run, text), run) }));
+export const handleCheckCondition: RequestHandler<'holds'> = (context, { condition: text }) =>
+  queueQuery(context, (run) => ({ holds: holdsNow(parseRunCondition(run, text), run) }));
 
 /** Replies when the condition holds or the wait is interrupted. The queue stays free during playback. */
-export const runUntil: Handler<'run-until'> = async (context, { condition: text, speed: at, from }) => {
-  const wish = context.wishes;
-  const waiting = await changing(context, async (run) => {
-    const condition = read(run, text);
+export const handleRunUntil: RequestHandler<'run-until'> = async (context, { condition: text, speed: at, from }) => {
+  const generation = context.cancelGeneration;
+  const waiting = await queueMutation(context, async (run) => {
+    const condition = parseRunCondition(run, text);
     await context.pump.pause();
-    const ended = (reached: boolean): Replies['run-until'] => ({ reached, event: run.timeline.shown.event });
-    if (from === undefined ? isSoAlready(condition, run) : await wasSo(context, run, condition, from, wish)) return { reply: ended(true) };
-    if (at === null) return { reply: ended(await atOnce(context, run, condition, wish)) };
-    const reply = new Promise<Replies['run-until']>((answer) =>
+    const ended = (reached: boolean): EngineReplies['run-until'] => ({ reached, event: run.timeline.shown.event });
+    if (from === undefined ? holdsInState(condition, run) : await heldSince(context, run, condition, from, generation))
+      return { reply: ended(true) };
+    if (at === null) return { reply: ended(await runUntilUnpaced(context, run, condition, generation)) };
+    const reply = new Promise<EngineReplies['run-until']>((resolve) =>
       context.pump.play(at, {
-        holds: (_record, r) => isSo(condition, r),
-        done: (reached) => answer(ended(reached)),
-        most: MAX_UNTIL_EVENTS,
+        holds: (_record, r) => holdsNow(condition, r),
+        done: (reached) => resolve(ended(reached)),
+        maxEvents: MAX_RUN_UNTIL_EVENTS,
         events: 0,
       }),
     );
@@ -144,32 +154,39 @@ export const runUntil: Handler<'run-until'> = async (context, { condition: text,
 };
 
 /** Checks the displayed state only. A condition on an event can only be met by a later event. */
-function isSoAlready(condition: Condition, { timeline }: LiveRun): boolean {
+function holdsInState(condition: Condition, { timeline }: LiveRun): boolean {
   const { world, violation } = timeline.shown;
   return conditionHolds(condition, null, world, violation);
 }
 
 // Replays the events after `from` and stops at the first one where the condition held. Returns whether there was one.
-async function wasSo(context: HandlerContext, run: LiveRun, condition: Condition, from: EventNumber, wish: number): Promise<boolean> {
+async function heldSince(
+  context: HandlerContext,
+  run: LiveRun,
+  condition: Condition,
+  from: EventNumber,
+  generation: number,
+): Promise<boolean> {
   const { timeline } = run;
   const seen = timeline.shown.event;
-  if (seen === from) return isSoAlready(condition, run);
+  if (seen === from) return holdsInState(condition, run);
   timeline.seek(from);
-  const so = isSoAlready(condition, run) || (await goForward(context, run, () => isSo(condition, run), wish, seen - from));
-  if (so || seen < from) context.playhead.set(timeline.shown.at);
-  return so;
+  const held = holdsInState(condition, run) || (await advanceUntil(context, run, () => holdsNow(condition, run), generation, seen - from));
+  if (held || seen < from) context.playhead.set(timeline.shown.at);
+  return held;
 }
 
-async function atOnce(context: HandlerContext, run: LiveRun, condition: Condition, wish: number): Promise<boolean> {
-  const reached = await goForward(context, run, () => isSo(condition, run), wish, MAX_UNTIL_EVENTS);
+async function runUntilUnpaced(context: HandlerContext, run: LiveRun, condition: Condition, generation: number): Promise<boolean> {
+  const reached = await advanceUntil(context, run, () => holdsNow(condition, run), generation, MAX_RUN_UNTIL_EVENTS);
   context.playhead.set(run.timeline.shown.at);
-  await run.recorder.keep(run.timeline);
+  await run.recorder.commitAtTip(run.timeline);
   return reached;
 }
 
-const read = (run: LiveRun, text: string): Condition => must(parseCondition(text, run.timeline.shown.world.nodes.length));
+const parseRunCondition = (run: LiveRun, text: string): Condition =>
+  unwrapOrReject(parseCondition(text, run.timeline.shown.world.nodes.length));
 
-function isSo(condition: Condition, { timeline }: LiveRun): boolean {
+function holdsNow(condition: Condition, { timeline }: LiveRun): boolean {
   const { record, world, violation } = timeline.shown;
   return conditionHolds(condition, record, world, violation);
 }

@@ -2,49 +2,55 @@
 // events and the run can continue meanwhile.
 import type { EventNumber } from '../../base/units.ts';
 import { Moment } from '../../core/history/moment.ts';
-import { Trend } from '../../core/metrics/trend.ts';
+import { TrendCollector } from '../../core/metrics/trend.ts';
 import type { JournalEntry } from '../../core/sim/inputs.ts';
-import { looking } from './handler-context.ts';
-import type { HandlerContext, Handler } from './host.ts';
+import { queueQuery } from './handler-context.ts';
+import type { HandlerContext, RequestHandler } from './host.ts';
 import type { LiveRun } from './live-run.ts';
 
 /** Cached progress of replaying a branch for its trend. */
-export interface TrendSoFar {
+export interface TrendProgressCache {
   readonly run: LiveRun;
   readonly branch: number;
   /** The branch's journal at the time of the last replay. */
   readonly journal: readonly JournalEntry[];
   readonly moment: Moment;
-  readonly trend: Trend;
+  readonly trend: TrendCollector;
 }
 
-export const trend: Handler<'trend'> = async (context) => {
-  const { from, journal, tip, at } = await looking(context, (run) => {
+export const handleTrend: RequestHandler<'trend'> = async (context) => {
+  const { from, journal, tip, at } = await queueQuery(context, (run) => {
     const { current, tipEvent, live } = run.timeline;
     const all = [...current.journal];
-    return { from: takeUp(context, run, current.id, all, tipEvent), journal: all, tip: tipEvent, at: live.at };
+    return { from: takeCachedProgress(context, run, current.id, all, tipEvent), journal: all, tip: tipEvent, at: live.at };
   });
-  await follow(context, from, journal, tip);
+  await replayToTip(context, from, journal, tip);
   if (context.run === from.run) context.trend = { ...from, journal };
-  return { branch: from.branch, event: tip, at, ...from.trend.seen() };
+  return { branch: from.branch, event: tip, at, ...from.trend.series() };
 };
 
 // Reuses the cached progress if it matches this branch. The cache is cleared while in use so that no other request shares it.
-function takeUp(context: HandlerContext, run: LiveRun, branch: number, journal: readonly JournalEntry[], tip: EventNumber): TrendSoFar {
-  const known = context.trend;
+function takeCachedProgress(
+  context: HandlerContext,
+  run: LiveRun,
+  branch: number,
+  journal: readonly JournalEntry[],
+  tip: EventNumber,
+): TrendProgressCache {
+  const cached = context.trend;
   context.trend = null;
-  const goesOn =
-    known !== null &&
-    known.run === run &&
-    known.branch === branch &&
-    known.moment.event <= tip &&
-    known.journal.every((e, i) => e === journal[i] || e.event >= known.moment.event);
-  return goesOn ? known : { run, branch, journal, moment: Moment.first(run.timeline.header), trend: new Trend() };
+  const reusable =
+    cached !== null &&
+    cached.run === run &&
+    cached.branch === branch &&
+    cached.moment.event <= tip &&
+    cached.journal.every((e, i) => e === journal[i] || e.event >= cached.moment.event);
+  return reusable ? cached : { run, branch, journal, moment: Moment.first(run.timeline.header), trend: new TrendCollector() };
 }
 
-async function follow(
+async function replayToTip(
   context: HandlerContext,
-  { moment, trend: fold }: TrendSoFar,
+  { moment, trend: fold }: TrendProgressCache,
   journal: readonly JournalEntry[],
   tip: EventNumber,
 ): Promise<void> {

@@ -1,15 +1,15 @@
 // Summarizes a run's state in a few numbers, for comparison with another run.
-import { printDigest } from '../../base/digest.ts';
+import { formatDigest } from '../../base/digest.ts';
 import type { Moment } from '../../core/history/moment.ts';
 import { sameEntry } from '../../protocols/common/entry.ts';
-import type { AnyNode } from '../../core/sim/sim-node.ts';
+import type { AnySimNode } from '../../core/sim/sim-node.ts';
 import type { AnyWorld } from '../../core/sim/world.ts';
-import { entryNamed } from '../../core/narration/wording.ts';
-import { leaderOf, projectNode } from '../../core/view/project-node.ts';
-import type { Comparison, Outcome, OutcomeNode } from './protocol.ts';
+import { formatEntryPhrase } from '../../core/narration/wording.ts';
+import { projectLeader, projectNode } from '../../core/view/project-node.ts';
+import type { BranchComparison, RunOutcomeSummary, NodeOutcomeSummary } from './protocol.ts';
 
-export function outcomeOf({ event, at, world, checks, counters, violation }: Moment): Outcome {
-  const leader = leaderOf(world);
+export function summarizeOutcome({ event, at, world, checks, counters, violation }: Moment): RunOutcomeSummary {
+  const leader = projectLeader(world);
   return {
     event,
     at,
@@ -24,20 +24,20 @@ export function outcomeOf({ event, at, world, checks, counters, violation }: Mom
 }
 
 // A crashed node has no state machine, so it has no digest.
-function nodeOutcome(world: AnyWorld, n: AnyNode): OutcomeNode {
+function nodeOutcome(world: AnyWorld, n: AnySimNode): NodeOutcomeSummary {
   const { id, status, promised, appliedIndex } = projectNode(world, n, []);
-  const digest = status === 'crashed' ? '' : printDigest(n.node.machine.digest());
+  const digest = status === 'crashed' ? '' : formatDigest(n.node.machine.digest());
   return { node: id, status, promised: promised?.text ?? '', applied: appliedIndex, digest };
 }
 
 /** Returns the first slot in which the two runs chose different entries, or null. */
-export function firstOtherSlot(a: Moment, b: Moment): Comparison['slot'] {
+export function findFirstDifferingSlot(a: Moment, b: Moment): BranchComparison['slot'] {
   const last = Math.min(a.checks.lastChosen(), b.checks.lastChosen());
   for (let slot = 1; slot <= last; slot++) {
     const left = a.checks.chosen(slot);
     const right = b.checks.chosen(slot);
     if (left === undefined || right === undefined || sameEntry(left.entry, right.entry)) continue;
-    return { slot, chosen: [entryNamed(left.entry), entryNamed(right.entry)] };
+    return { slot, chosen: [formatEntryPhrase(left.entry), formatEntryPhrase(right.entry)] };
   }
   return null;
 }

@@ -1,44 +1,44 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { engineOf } from '../engines/engine-of.ts';
+import { detectTraceEngine } from '../engines/engine-of.ts';
 import { NEEDS_ENGINE_3 } from '../engines/testing.ts';
-import { assignmentIn } from '../../core/scenario/assignment.ts';
+import { parseAssignment } from '../../core/scenario/assignment.ts';
 import { readTrace } from '../../core/trace/trace-file.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
-import { must } from './handler-context.ts';
-import { makeRouter } from './router.ts';
-import { Device, Page, SCENARIO } from './testing.ts';
+import { unwrapOrReject } from './handler-context.ts';
+import { makeEngineRouter } from './router.ts';
+import { TestDevice, TestPage, TEST_SCENARIO } from './testing.ts';
 
-const openPage = (device = new Device()): Promise<Page> => Page.open(device, {}, makeRouter);
-const engineOfRun = async (page: Page): Promise<number> => engineOf((await page.ask('save')).text);
+const openPage = (device = new TestDevice()): Promise<TestPage> => TestPage.open(device, {}, makeEngineRouter);
+const engineOfRun = async (page: TestPage): Promise<number> => detectTraceEngine((await page.request('save')).text);
 
 it('opens a scenario on the fallback engine with a notice, and keeps that engine after a reload', async () => {
   const page = await openPage();
-  expect(await page.ask('open-trace', { name: 'old.txt', text: NEEDS_ENGINE_3 })).toEqual({ note: null });
-  expect(await page.ask('open-scenario', { title: 'Old', scenario: NEEDS_ENGINE_3 })).toBeNull();
+  expect(await page.request('open-trace', { name: 'old.txt', text: NEEDS_ENGINE_3 })).toEqual({ note: null });
+  expect(await page.request('open-scenario', { title: 'Old', scenario: NEEDS_ENGINE_3 })).toBeNull();
   expect([await engineOfRun(page), page.run.title, page.notices]).toEqual([3, 'Old', ['engine', 'engine']]);
-  const digest = await page.ask('digest');
+  const digest = await page.request('digest');
   page.kill();
   const reloaded = await openPage(page.device);
-  expect(await reloaded.ask('digest')).toEqual(digest);
-  await reloaded.ask('open-trace', { name: 'new.txt', text: SCENARIO });
+  expect(await reloaded.request('digest')).toEqual(digest);
+  await reloaded.request('open-trace', { name: 'new.txt', text: TEST_SCENARIO });
   expect([await engineOfRun(reloaded), reloaded.notices]).toEqual([ENGINE_VERSION, []]);
 });
 
 it('opens a scenario on its named engine without a notice, and keeps the run if the next engine is unknown', async () => {
   const page = await openPage();
-  await page.ask('open-trace', { name: 'a.txt', text: 'engine 3\nrun until leader' });
+  await page.request('open-trace', { name: 'a.txt', text: 'engine 3\nrun until leader' });
   const { id } = page.run;
-  await expect(page.ask('open-trace', { name: 'b.txt', text: 'engine 99' })).rejects.toThrow('Engine 99 is unknown');
+  await expect(page.request('open-trace', { name: 'b.txt', text: 'engine 99' })).rejects.toThrow('Engine 99 is unknown');
   expect([await engineOfRun(page), page.run.id, page.notices]).toEqual([3, id, []]);
 });
 
 it('gives a legacy engine only conditions that the current parser understands', async () => {
   const page = await openPage();
-  await page.ask('open-scenario', { title: 'Old', scenario: 'engine 3\ncluster 3 exact\ntimeout n1' });
-  expect(await page.ask('run-until', { condition: 'arrival Promise from n2 to n1', speed: null })).toMatchObject({ reached: true });
-  await expect(page.ask('holds', { condition: 'sent Accept 1 2' })).rejects.toThrow('found');
-  await expect(page.ask('holds', { condition: 'sent Accept 1..2' })).rejects.toThrow('slot ranges');
+  await page.request('open-scenario', { title: 'Old', scenario: 'engine 3\ncluster 3 exact\ntimeout n1' });
+  expect(await page.request('run-until', { condition: 'arrival Promise from n2 to n1', speed: null })).toMatchObject({ reached: true });
+  await expect(page.request('holds', { condition: 'sent Accept 1 2' })).rejects.toThrow('found');
+  await expect(page.request('holds', { condition: 'sent Accept 1..2' })).rejects.toThrow('slot ranges');
 });
 
 it.each([
@@ -48,8 +48,8 @@ it.each([
   ['starts from an old trace', `from below\n${readFileSync('tools/released/engine-3/world-calm.synod', 'utf8')}`],
 ])('opens a challenge that %s, with its goals at the start', async (_, start) => {
   const page = await openPage();
-  await page.ask('open-trace', { name: 'challenge.txt', text: `title Cut\ngoal leader n2\n${start}` });
-  const { engine, run } = must(readTrace((await page.ask('save')).text));
+  await page.request('open-trace', { name: 'challenge.txt', text: `title Cut\ngoal leader n2\n${start}` });
+  const { engine, run } = unwrapOrReject(readTrace((await page.request('save')).text));
   const bookmark = run.bookmarks.find((b) => b.title === 'Cut')!;
-  expect([engine, bookmark.event, assignmentIn(bookmark.text)?.goals]).toEqual([3, page.run.tipEvent, ['leader n2']]);
+  expect([engine, bookmark.event, parseAssignment(bookmark.text)?.goals]).toEqual([3, page.run.tipEvent, ['leader n2']]);
 });

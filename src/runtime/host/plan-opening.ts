@@ -1,24 +1,24 @@
 // Finds the engine for a trace, scenario or challenge that the page opens, and translates the request for that engine's host.
 import { chooseEngine } from '../engines/choose-engine.ts';
-import { engineOf } from '../engines/engine-of.ts';
-import { engineFor } from '../engines/load.ts';
-import { ABOUT_LIMITS, type Bookmark } from '../../core/history/about.ts';
+import { detectTraceEngine } from '../engines/engine-of.ts';
+import { resolveEngineVersion } from '../engines/load.ts';
+import { ANNOTATION_LIMITS, type Bookmark } from '../../core/history/about.ts';
 import { printAssignment } from '../../core/scenario/assignment.ts';
-import { isChallenge, readChallenge } from '../../core/scenario/challenge.ts';
-import { appendEngine, namedEngine } from '../../core/scenario/engine-line.ts';
-import { isScenario } from '../../core/scenario/looks-like.ts';
-import { WORLDS } from '../../core/scenario/worlds.ts';
+import { isChallenge, parseChallenge } from '../../core/scenario/challenge.ts';
+import { appendEngineLine, declaredEngineVersion } from '../../core/scenario/engine-line.ts';
+import { isScenarioFile } from '../../core/scenario/looks-like.ts';
+import { BUILT_IN_SCENARIOS } from '../../core/scenario/worlds.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
-import { must } from './handler-context.ts';
-import type { Notice, Replies, Request } from './protocol.ts';
-import { Refused } from './refused.ts';
-import { openSource } from '../traces/opened.ts';
+import { unwrapOrReject } from './handler-context.ts';
+import type { Notice, EngineReplies, EngineRequest } from './protocol.ts';
+import { RejectedError } from './refused.ts';
+import { openRunSource } from '../traces/opened.ts';
 
-export type OpenRequest = Extract<Request, { type: 'open-scenario' | 'open-trace' }>;
+export type OpenRequest = Extract<EngineRequest, { type: 'open-scenario' | 'open-trace' }>;
 
 export interface OpeningPlan {
   readonly engine: number;
-  readonly request: Request;
+  readonly request: EngineRequest;
   /** A message for the user if the engine is a fallback. */
   readonly notice?: Notice | null;
   /** A challenge's question and goals, added after opening, because a frozen host may not read challenges. */
@@ -31,13 +31,13 @@ const FIRST_BRANCH = 1;
 export async function planOpening(request: OpenRequest): Promise<OpeningPlan> {
   if (request.type === 'open-scenario') return planScenario(request, request.title, request.scenario);
   if (isChallenge(request.text)) return planChallenge(request);
-  if (isScenario(request.text)) return planScenario(request, '', request.text);
-  return { engine: engineFor(engineOf(request.text)), request };
+  if (isScenarioFile(request.text)) return planScenario(request, '', request.text);
+  return { engine: resolveEngineVersion(detectTraceEngine(request.text)), request };
 }
 
 /** @throws Refused if no engine can run all the scenarios */
-export async function chooseForPage(scenarios: readonly string[]): Promise<Replies['choose-engine']> {
-  const { engine, notice, runs } = must(await chooseEngine(scenarios));
+export async function chooseEngineForPage(scenarios: readonly string[]): Promise<EngineReplies['choose-engine']> {
+  const { engine, notice, runs } = unwrapOrReject(await chooseEngine(scenarios));
   return { engine, notice: pageNotice(notice), events: runs.map((run) => run.course.events) };
 }
 
@@ -45,7 +45,7 @@ const pageNotice = (text: string | null): Notice | null =>
   text === null ? null : { id: 'engine', tone: 'warning', title: 'Opened with an earlier engine', text };
 
 async function planScenario(request: OpenRequest, title: string, text: string, assignment?: string): Promise<OpeningPlan> {
-  const { engine, notice, runs } = must(await chooseEngine([text]));
+  const { engine, notice, runs } = unwrapOrReject(await chooseEngine([text]));
   if (engine === ENGINE_VERSION) return { engine, request };
   const run = runs[0]!;
   const plan: OpeningPlan = { engine, notice: pageNotice(notice), request: { type: 'open-scenario', title, scenario: run.text } };
@@ -56,19 +56,19 @@ async function planScenario(request: OpenRequest, title: string, text: string, a
 
 async function planChallenge(request: Extract<OpenRequest, { type: 'open-trace' }>): Promise<OpeningPlan> {
   const { name, text } = request;
-  const challenge = must(readChallenge(text, name));
+  const challenge = unwrapOrReject(parseChallenge(text, name));
   const { title, from, engine: named } = challenge;
-  const start = from.kind === 'below' ? from.text : WORLDS.find((w) => from.kind === 'world' && w.id === from.id)?.text;
+  const start = from.kind === 'below' ? from.text : BUILT_IN_SCENARIOS.find((w) => from.kind === 'world' && w.id === from.id)?.text;
   // The host explains why the start is missing.
   if (start === undefined) return { engine: ENGINE_VERSION, request };
-  const namedByStart = namedEngine(start);
+  const namedByStart = declaredEngineVersion(start);
   if (named !== null && namedByStart !== null && named !== namedByStart)
-    throw new Refused(`${name}: the scenario names engine ${namedByStart}; expected the challenge’s engine ${named}.`);
-  if (isScenario(start))
-    return planScenario(request, title, named === null ? start : appendEngine(start, named), printAssignment(challenge));
-  const engine = engineFor(engineOf(start));
+    throw new RejectedError(`${name}: the scenario names engine ${namedByStart}; expected the challenge’s engine ${named}.`);
+  if (isScenarioFile(start))
+    return planScenario(request, title, named === null ? start : appendEngineLine(start, named), printAssignment(challenge));
+  const engine = resolveEngineVersion(detectTraceEngine(start));
   if (engine === ENGINE_VERSION) return { engine, request };
-  const trace = openSource({ name, text: start });
+  const trace = openRunSource({ name, text: start });
   const bookmark = bookmarkOf(trace.file!.run.current, trace.course.events, title || trace.title, printAssignment(challenge));
   return { engine, request: { ...request, text: start }, bookmark };
 }
@@ -76,6 +76,6 @@ async function planChallenge(request: Extract<OpenRequest, { type: 'open-trace' 
 const bookmarkOf = (branch: number, event: number, title: string, text: string): Bookmark => ({
   branch,
   event,
-  title: title.slice(0, ABOUT_LIMITS.bookmarkTitle) || 'An assignment',
+  title: title.slice(0, ANNOTATION_LIMITS.bookmarkTitle) || 'An assignment',
   text,
 });

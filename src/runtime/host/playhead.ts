@@ -9,7 +9,7 @@ export class Playhead {
   speed = 1;
   private anchor: Micros = 0;
   /** Real time in ms at which the playhead was at `anchor`. */
-  private since = 0;
+  private anchoredAtMs = 0;
   private readonly now: () => number;
 
   constructor(now: () => number) {
@@ -18,12 +18,12 @@ export class Playhead {
 
   /** Returns the current virtual time. */
   at(): Micros {
-    return this.playing ? Math.floor(this.anchor + (this.now() - this.since) * MICROS_PER_MILLI * this.speed) : this.anchor;
+    return this.playing ? Math.floor(this.anchor + (this.now() - this.anchoredAtMs) * MICROS_PER_MILLI * this.speed) : this.anchor;
   }
 
   set(at: Micros): void {
     this.anchor = at;
-    this.since = this.now();
+    this.anchoredAtMs = this.now();
   }
 
   play(speed: number): void {

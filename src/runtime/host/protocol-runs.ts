@@ -1,17 +1,17 @@
 // Worker requests and replies for starting, opening and managing stored runs.
 import type { EventNumber, Micros } from '../../base/units.ts';
-import type { Config } from '../../core/sim/config.ts';
+import type { WorldConfig } from '../../core/sim/config.ts';
 import type { Notice } from './protocol.ts';
 
 export type RunRequest =
   /**
-   * The first request. Resumes a stored run, or opens `fallback` if there is none. `powerFailure` restarts every node from its stored disk.
+   * The first request. Resumes a stored run, or opens `fallback` if there is none. `triggerPowerFailure` restarts every node from its stored disk.
    */
-  | ({ readonly type: 'start'; readonly fallback: Fallback; readonly powerFailure: boolean } & StartFrom)
+  | ({ readonly type: 'start'; readonly fallback: FallbackRun; readonly powerFailure: boolean } & RunStartOptions)
   /** Starts a new run. The previous run stays stored. */
   | { readonly type: 'open-scenario'; readonly title: string; readonly scenario: string }
   /** `at` is the virtual time to display first. Defaults to the start. */
-  | { readonly type: 'open-config'; readonly title: string; readonly config: Config; readonly at?: Micros }
+  | { readonly type: 'open-config'; readonly title: string; readonly config: WorldConfig; readonly at?: Micros }
   | { readonly type: 'open-trace'; readonly name: string; readonly text: string }
   /** Replays the open run on the current engine and stores the result as a separate run. */
   | { readonly type: 'move-run' }
@@ -39,7 +39,7 @@ export interface RunReplies {
   /** `notice` announces a fallback. `events` has the length of each scenario's run. */
   'choose-engine': { readonly engine: number; readonly notice: Notice | null; readonly events: readonly number[] };
   'stop-opening': null;
-  runs: readonly KeptRun[];
+  runs: readonly StoredRunSummary[];
   'open-run': null;
   'rename-run': null;
   'remove-run': null;
@@ -47,7 +47,7 @@ export interface RunReplies {
 }
 
 /** Specifies which run to open and how to coordinate with other tabs. */
-export interface StartFrom {
+export interface RunStartOptions {
   /** Path of the page's folder, which selects the set of stored runs. */
   readonly home?: string;
   /** ID of the stored run to open. Defaults to the most recently used. */
@@ -61,17 +61,17 @@ export interface StartFrom {
   /** Open read-only, because another tab has just taken over the run. */
   readonly look?: boolean;
   /** The position displayed when the page was closed. The run resumes there. */
-  readonly shown?: Shown | null;
+  readonly shown?: LastViewedPosition | null;
 }
 
-export interface Shown {
+export interface LastViewedPosition {
   readonly session: string;
   readonly branch: number;
   readonly at: Micros;
 }
 
 /** List entry for a run stored in this browser. */
-export interface KeptRun {
+export interface StoredRunSummary {
   readonly id: string;
   readonly title: string;
   /** Creation time, in ms since the Unix epoch. */
@@ -88,7 +88,7 @@ export interface KeptRun {
 }
 
 /** The run to open when nothing is stored: `trace` if it is given and valid, otherwise `scenario`. */
-export interface Fallback {
+export interface FallbackRun {
   readonly title: string;
   readonly scenario: string;
   /** `event` is the event to display first, or null for the end of the trace. */

@@ -2,25 +2,25 @@
 // imports only the types in this file from the worker.
 import type { EventNumber, Micros, NodeId, Slot } from '../../base/units.ts';
 import type { Bookmark } from '../../core/history/about.ts';
-import type { TrendSeen } from '../../core/metrics/trend.ts';
-import type { ReachedGoal } from '../../core/scenario/goal-watch.ts';
-import type { Input, JournalEntry } from '../../core/sim/inputs.ts';
-import type { DescribedEvent, EventTopic, TimelineMark } from '../../core/narration/described.ts';
+import type { TrendSeries } from '../../core/metrics/trend.ts';
+import type { GoalProgress } from '../../core/scenario/goal-watch.ts';
+import type { WorldInput, JournalEntry } from '../../core/sim/inputs.ts';
+import type { DescribedEvent, EventTopic, TimelineMarker } from '../../core/narration/described.ts';
 import type { RecoveryStep } from '../../protocols/paxos/presentation/say-recovery.ts';
 import type { FlightFrame, Frame, NodeStatus, SlotDetail } from '../../core/view/frame.ts';
-import type { SpaceTime } from '../../core/view/space-time/model.ts';
+import type { SpaceTimeData } from '../../core/view/space-time/model.ts';
 import type { OpeningProgress, RunReplies, RunRequest } from './protocol-runs.ts';
 
-export type { Fallback, KeptRun, OpeningProgress, Shown, StartFrom } from './protocol-runs.ts';
+export type { FallbackRun, StoredRunSummary, OpeningProgress, LastViewedPosition, RunStartOptions } from './protocol-runs.ts';
 
-export type Request =
+export type EngineRequest =
   | RunRequest
   /** Exports the run as trace text. */
   | { readonly type: 'save' }
   /** Exports a minimal trace and the displayed event, for a link. */
   | { readonly type: 'link' }
   /**
-   * Starts playback. `toTip`: if starting in the past, pause at the tip. `until`: pause after this event count. `mayStand`: do not fail if
+   * Starts playback. `seekToTip`: if starting in the past, pause at the tip. `until`: pause after this event count. `mayStand`: do not fail if
    * the run cannot advance.
    */
   | {
@@ -48,7 +48,7 @@ export type Request =
   | { readonly type: 'holds'; readonly condition: string }
   /** Applies a user action at the displayed state. An action in the past forks a branch. */
   /** `joined`: part of the same gesture as the previous input, so one undo reverts both. */
-  | { readonly type: 'input'; readonly input: Input; readonly joined?: boolean }
+  | { readonly type: 'input'; readonly input: WorldInput; readonly joined?: boolean }
   /** Sets which slots the log grid shows. A null `firstSlot` follows the end of the log. */
   | { readonly type: 'view'; readonly firstSlot: Slot | null; readonly slots: number }
   | { readonly type: 'events'; readonly from: EventNumber; readonly count: number }
@@ -118,7 +118,7 @@ export interface EventFilter {
 }
 
 /** Reply value for each request type. */
-export interface Replies extends RunReplies {
+export interface EngineReplies extends RunReplies {
   save: { readonly name: string; readonly text: string };
   link: { readonly text: string; readonly event: EventNumber };
   play: null;
@@ -142,7 +142,7 @@ export interface Replies extends RunReplies {
     readonly rows: readonly { readonly lsn: number; readonly text: string; readonly sum: string; readonly synced: boolean }[];
   };
   recovery: { readonly at: Micros; readonly total: number; readonly steps: readonly RecoveryStep[] };
-  'space-time': (SpaceTime & { readonly branch: number }) | null;
+  'space-time': (SpaceTimeData & { readonly branch: number }) | null;
   'past-flight': {
     readonly flight: FlightFrame;
     /** Null if the message is still in flight. */
@@ -153,7 +153,7 @@ export interface Replies extends RunReplies {
   /** Number of branches removed. */
   'remove-branch': { readonly removed: number };
   'restore-branches': null;
-  'compare-branches': Comparison;
+  'compare-branches': BranchComparison;
   'stop-comparing': null;
   'add-branch': { readonly branch: number };
   /** Description of the undone action, or null if there was nothing to undo. */
@@ -163,16 +163,16 @@ export interface Replies extends RunReplies {
   'put-bookmark': Bookmark;
   /** The removed bookmark, so that it can be restored. */
   'remove-bookmark': Bookmark;
-  'check-history': HistoryReport;
+  'check-history': LinearizabilityReport;
   trend: TrendFrame;
   assignment: { readonly name: string; readonly text: string; readonly event: EventNumber };
-  goals: { readonly branch: number; readonly goals: readonly ReachedGoal[] };
+  goals: { readonly branch: number; readonly goals: readonly GoalProgress[] };
   digest: { readonly digest: string; readonly event: EventNumber; readonly disksMatchStore: boolean };
   painted: null;
 }
 
 /** Result of checking the client history for linearizability, key by key. */
-export interface HistoryReport {
+export interface LinearizabilityReport {
   /** The report covers the run up to this event count. */
   readonly event: EventNumber;
   /** Total operations. `unknown` counts those without a reply, and `stale` those with a stale reply, which are not checked (Q5). */
@@ -185,11 +185,11 @@ export interface HistoryReport {
   /** Keys whose history is too complex to check. */
   readonly undecided: readonly string[];
   /** The counterexample. Null means linearizable, provided that `undecided` is empty. */
-  readonly window: HistoryWindow | null;
+  readonly window: NonlinearizableWindow | null;
 }
 
 /** The smallest part of one key's history that cannot be linearized. */
-export interface HistoryWindow {
+export interface NonlinearizableWindow {
   readonly key: string;
   readonly says: string;
   readonly facts: readonly [string, string];
@@ -215,13 +215,13 @@ export interface HistoryOperation {
 }
 
 /** A branch's metrics in bins of virtual time, from 0 to its tip. */
-export interface TrendFrame extends TrendSeen {
+export interface TrendFrame extends TrendSeries {
   readonly branch: number;
   readonly event: EventNumber;
   readonly at: Micros;
 }
 
-export type ToWorker = { readonly id: number } & Request;
+export type EngineRequestMessage = { readonly id: number } & EngineRequest;
 
 export interface BranchFrame {
   readonly id: number;
@@ -241,20 +241,20 @@ export interface BranchFrame {
 }
 
 /** Result of comparing two branches of a run. */
-export interface Comparison {
+export interface BranchComparison {
   /** The first event that differs, or null if the branches are identical up to the end of the shorter one. */
   readonly parts: EventNumber | null;
   readonly partsAt: Micros;
   /** The shared prefix. Its digest is verified by replaying both branches. */
   readonly common: { readonly events: EventNumber; readonly digest: string; readonly last: readonly DescribedEvent[] };
-  readonly sides: readonly [ComparedSide, ComparedSide];
+  readonly sides: readonly [ComparedBranch, ComparedBranch];
   /** The first slot in which the branches chose different entries, and those entries. Null if there is none. */
   readonly slot: { readonly slot: Slot; readonly chosen: readonly [string, string] } | null;
   /** Virtual time at which the shorter branch ends. */
   readonly until: Micros;
 }
 
-export interface ComparedSide {
+export interface ComparedBranch {
   readonly branch: number;
   readonly name: string;
   /** The first few user actions after the divergence. `actCount` is the total. */
@@ -264,13 +264,13 @@ export interface ComparedSide {
   readonly events: readonly DescribedEvent[];
   /** The first event, other than a user action, that the other branch lacks. Null if there is none. */
   readonly differs: EventNumber | null;
-  readonly end: Outcome;
+  readonly end: RunOutcomeSummary;
   /** Outcome at the time the shorter branch ends. */
-  readonly meanwhile: Outcome;
+  readonly meanwhile: RunOutcomeSummary;
 }
 
 /** Summary of a run's state at one event. */
-export interface Outcome {
+export interface RunOutcomeSummary {
   readonly event: EventNumber;
   readonly at: Micros;
   readonly leader: { readonly node: NodeId; readonly ballot: string } | null;
@@ -279,12 +279,12 @@ export interface Outcome {
   readonly acknowledged: number;
   readonly elections: number;
   readonly messages: number;
-  readonly nodes: readonly OutcomeNode[];
+  readonly nodes: readonly NodeOutcomeSummary[];
   /** The violation, such as `I1: ...`, or ''. */
   readonly violation: string;
 }
 
-export interface OutcomeNode {
+export interface NodeOutcomeSummary {
   readonly node: NodeId;
   readonly status: NodeStatus;
   /** Promised ballot, such as `3.n1`, or ''. */
@@ -323,7 +323,7 @@ export interface RunFrame {
   readonly tipEvent: EventNumber;
   readonly tipAt: Micros;
   readonly branches: readonly BranchFrame[];
-  readonly marks: readonly TimelineMark[];
+  readonly marks: readonly TimelineMarker[];
   /** Number of markers omitted because there are too many to send. */
   readonly marksOmitted: number;
   readonly leaderSpans: readonly LeaderSpan[];
@@ -349,8 +349,8 @@ export interface Notice {
   readonly text: string;
 }
 
-export type FromWorker =
-  | { readonly type: 'reply'; readonly id: number; readonly ok: true; readonly value: Replies[keyof Replies] }
+export type EngineWorkerMessage =
+  | { readonly type: 'reply'; readonly id: number; readonly ok: true; readonly value: EngineReplies[keyof EngineReplies] }
   | { readonly type: 'reply'; readonly id: number; readonly ok: false; readonly error: string }
   /** `shownAt` is the playhead's current virtual time. While `playing`, it advances at `speed` up to the frame's `nextAt`. */
   | {

@@ -2,37 +2,37 @@
 // event is due. The wall clock affects how many events a slice runs, never which ones (T5). If the speed cannot be sustained, the playhead
 // is held back. Playback also waits if storage lags too far behind.
 import type { Micros } from '../../base/units.ts';
-import type { AnyRecord } from '../../core/sim/events.ts';
+import type { AnyEventRecord } from '../../core/sim/events.ts';
 import type { LiveRun } from './live-run.ts';
 import type { Playhead } from './playhead.ts';
-import type { Sender } from './sender.ts';
-import { LOOK_EVERY, type SerialQueue } from './serial-queue.ts';
+import type { UpdateSender } from './sender.ts';
+import { EVENTS_PER_CLOCK_READ, type SerialQueue } from './serial-queue.ts';
 
 /** Maximum sleep. A speed change or an action wakes the loop earlier. */
-const MAX_SLEEP_MILLIS = 500;
+const MAX_SLEEP_MS = 500;
 /** Interval between commits when no frame triggers one, such as in a hidden page. */
-const COMMIT_EVERY_MILLIS = 100;
+const COMMIT_INTERVAL_MS = 100;
 /** Playback waits for a commit that takes longer than this. */
-const MOST_BEHIND_MILLIS = 300;
+const MAX_COMMIT_LAG_MS = 300;
 /** Maximum lag, in real time, that playback tries to catch up on. */
-const MOST_LATE_MILLIS = 500;
+const MAX_LAG_MS = 500;
 /** Maximum events executed by one run-until request. */
-export const MAX_UNTIL_EVENTS = 100_000;
+export const MAX_RUN_UNTIL_EVENTS = 100_000;
 
 /** Stops playback when `holds` returns true. `done` is called exactly once, even if playback is interrupted. */
-export interface Until {
-  readonly holds: (record: AnyRecord, run: LiveRun) => boolean;
+export interface PlaybackStopCondition {
+  readonly holds: (record: AnyEventRecord, run: LiveRun) => boolean;
   readonly done: (reached: boolean) => void;
   /** Give up after this many events. */
-  readonly most: number;
+  readonly maxEvents: number;
   /** Events executed so far. */
   events: number;
 }
 
-interface PumpParts {
+interface PlaybackLoopDeps {
   readonly queue: SerialQueue;
   readonly playhead: Playhead;
-  readonly sender: Sender;
+  readonly sender: UpdateSender;
   readonly sleep: (millis: number) => Promise<void>;
   readonly run: () => LiveRun | null;
   readonly now: () => number;
@@ -40,37 +40,37 @@ interface PumpParts {
   readonly failed: (error: unknown) => void;
 }
 
-export class Pump {
-  private readonly parts: PumpParts;
-  private until: Until | null = null;
-  private going = false;
+export class PlaybackLoop {
+  private readonly parts: PlaybackLoopDeps;
+  private until: PlaybackStopCondition | null = null;
+  private running = false;
   private committedAt = Number.NEGATIVE_INFINITY;
   private wake: () => void = () => undefined;
 
-  constructor(parts: PumpParts) {
+  constructor(parts: PlaybackLoopDeps) {
     this.parts = parts;
   }
 
   /** Starts playback from the displayed state. Call only from the queue. */
-  play(speed: number, until: Until | null = null): void {
+  play(speed: number, until: PlaybackStopCondition | null = null): void {
     this.endUntil(false);
     this.until = until;
     this.parts.playhead.play(speed);
-    this.told();
+    this.notifyPage();
     this.nudge();
-    if (!this.going) this.loop().catch(this.parts.failed);
+    if (!this.running) this.loop().catch(this.parts.failed);
   }
 
   /** Pauses playback and persists the tip as the cut. Call only from the queue. */
   async pause(): Promise<void> {
     this.stop(false);
     const run = this.parts.run();
-    if (run !== null) await run.recorder.keep(run.timeline);
+    if (run !== null) await run.recorder.commitAtTip(run.timeline);
   }
 
   setSpeed(speed: number): void {
     this.parts.playhead.setSpeed(speed);
-    this.told();
+    this.notifyPage();
     this.nudge();
   }
 
@@ -85,7 +85,7 @@ export class Pump {
       playhead.pause();
       const next = this.parts.run()?.timeline.nextAt() ?? null;
       if (next !== null) playhead.set(Math.min(playhead.at(), next)); // Do not leave the playhead past an unexecuted event.
-      this.told();
+      this.notifyPage();
     }
     this.endUntil(reached);
   }
@@ -96,19 +96,19 @@ export class Pump {
     until?.done(reached);
   }
 
-  private told(): void {
+  private notifyPage(): void {
     this.parts.sender.changed(true);
   }
 
   private async loop(): Promise<void> {
     const { queue, playhead, sleep } = this.parts;
-    this.going = true;
+    this.running = true;
     while (playhead.playing) {
       const millis = await queue.run(() => this.slice());
       const nudged = new Promise<void>((resolve) => (this.wake = resolve));
       if (playhead.playing) await (millis <= 0 ? sleep(0) : Promise.race([sleep(millis), nudged]));
     }
-    this.going = false;
+    this.running = false;
   }
 
   // Runs one time slice and returns the ms until the next event is due.
@@ -116,52 +116,52 @@ export class Pump {
     const { queue, playhead, sender } = this.parts;
     const run = this.parts.run();
     if (run === null || !playhead.playing) return 0;
-    await this.storeInTime(run);
+    await this.commitIfDue(run);
     const clock = queue.slice();
     const { timeline } = run;
     const horizon = playhead.at();
     let behind = false;
     for (let n = 1; playhead.playing && !behind; n++) {
-      if (run.stuck() !== null) await this.pause();
+      if (run.blockedReason() !== null) await this.pause();
       else if (timeline.nextAt()! > horizon) break;
       else {
         const record = run.forward();
         if (record === null) await this.pause();
         else if (this.until !== null) {
           const reached = this.until.holds(record, run);
-          if (reached || ++this.until.events >= this.until.most) await this.arrive(run, reached);
+          if (reached || ++this.until.events >= this.until.maxEvents) await this.finishUntil(run, reached);
         }
-        behind = n % LOOK_EVERY === 0 && clock.over();
+        behind = n % EVENTS_PER_CLOCK_READ === 0 && clock.over();
       }
     }
-    if (playhead.playing && behind) this.fallBack(timeline.nextAt() ?? horizon, horizon);
+    if (playhead.playing && behind) this.limitLag(timeline.nextAt() ?? horizon, horizon);
     sender.changed(true);
     sender.flush(false);
     const next = timeline.nextAt();
-    return behind || next === null ? 0 : Math.min(MAX_SLEEP_MILLIS, playhead.millisTo(next));
+    return behind || next === null ? 0 : Math.min(MAX_SLEEP_MS, playhead.millisTo(next));
   }
 
   // Holds the playhead back so that the lag never exceeds `MAX_LAG_MS`.
-  private fallBack(executed: Micros, horizon: Micros): void {
+  private limitLag(executed: Micros, horizon: Micros): void {
     const { playhead } = this.parts;
-    const most = MOST_LATE_MILLIS * 1000 * playhead.speed;
-    if (horizon - executed > most) playhead.set(executed + most);
+    const maxLagMicros = MAX_LAG_MS * 1000 * playhead.speed;
+    if (horizon - executed > maxLagMicros) playhead.set(executed + maxLagMicros);
   }
 
   // Starts a commit periodically, and waits for one that is taking too long.
-  private async storeInTime({ recorder, timeline }: LiveRun): Promise<void> {
+  private async commitIfDue({ recorder, timeline }: LiveRun): Promise<void> {
     const { now } = this.parts;
     if (recorder.busy) {
-      if (now() - this.committedAt > MOST_BEHIND_MILLIS) await recorder.commit(timeline);
-    } else if (!recorder.isSafe && now() - this.committedAt > COMMIT_EVERY_MILLIS) {
+      if (now() - this.committedAt > MAX_COMMIT_LAG_MS) await recorder.commit(timeline);
+    } else if (!recorder.isSafe && now() - this.committedAt > COMMIT_INTERVAL_MS) {
       this.committedAt = now();
       recorder.commit(timeline).catch(this.parts.failed);
     }
   }
 
-  private async arrive(run: LiveRun, reached: boolean): Promise<void> {
+  private async finishUntil(run: LiveRun, reached: boolean): Promise<void> {
     this.parts.playhead.set(run.timeline.shown.at);
     this.stop(reached);
-    await run.recorder.keep(run.timeline);
+    await run.recorder.commitAtTip(run.timeline);
   }
 }

@@ -2,50 +2,50 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { Result } from '../../base/result.ts';
-import { readMoment, writeMoment } from '../../core/history/snapshot.ts';
+import { deserializeMoment, serializeMoment } from '../../core/history/snapshot.ts';
 import { Timeline } from '../../core/history/timeline.ts';
-import { leadingNode } from '../../core/scenario/facts.ts';
+import { findCurrentLeader } from '../../core/scenario/facts.ts';
 import type { ProtocolName } from '../../core/sim/config.ts';
 import { runSeed, SEARCH_DEFAULTS } from '../../core/search/run-seed.ts';
-import { readRow, storeRow } from '../storage/rows.ts';
-import type { Course } from '../../core/trace/exports/executed.ts';
-import { exportCourse } from '../../core/trace/exports/exports.ts';
-import { EXPORTS, whyNotExported } from '../../core/trace/exports/formats.ts';
-import { marksOf } from '../../core/narration/marks.ts';
+import { decodeStoredRow, encodeStoredRow } from '../storage/rows.ts';
+import type { LinearRun } from '../../core/trace/exports/executed.ts';
+import { exportLinearRun } from '../../core/trace/exports/exports.ts';
+import { EXPORT_FORMATS, findExportError } from '../../core/trace/exports/formats.ts';
+import { timelineMarkersOf } from '../../core/narration/marks.ts';
 import { readTrace, writeTrace } from '../../core/trace/trace-file.ts';
-import { stageText } from '../../core/view/stage-text.ts';
-import { tellStory } from '../../features/what-if/model/tell.ts';
-import { whatIf } from '../../features/what-if/model/what-if.ts';
-import { tracedRun } from './follow-trace.ts';
+import { describeStage } from '../../core/view/stage-text.ts';
+import { deriveWhatIfScript } from '../../features/what-if/model/tell.ts';
+import { runWhatIf } from '../../features/what-if/model/what-if.ts';
+import { prepareRunForTrace } from './follow-trace.ts';
 import { durableRows } from './mirror.ts';
 import { openScenario } from '../../core/scenario/open-scenario.ts';
-import { frameOf } from './sender.ts';
-import { inWords } from './words.ts';
+import { buildDisplayedFrame } from './sender.ts';
+import { describeCheckedEvent } from './words.ts';
 
 const PAXOS_WORDS = /\b(ballots?|slots?|chosen|promise[sd]?|checkpoints?|acceptors?|Phase|Copy at|undefined|NaN)\b/i;
 const SPEC = readFileSync(new URL('../../protocols/raft/SPEC.md', import.meta.url), 'utf8');
 const VIEW = { firstSlot: null, slots: 12 };
 
-function value<T>(result: Result<T>): T {
+function unwrap<T>(result: Result<T>): T {
   if (!result.ok) throw new Error(result.error);
   return result.value;
 }
 
 function finish<T>(work: Generator<unknown, T>): T {
   for (;;) {
-    const piece = work.next();
-    if (piece.done === true) return piece.value;
+    const step = work.next();
+    if (step.done === true) return step.value;
   }
 }
 
-function courseFrom(text: string): Course {
-  const { header, journal, startEvent } = value(openScenario(text));
+function courseFrom(text: string): LinearRun {
+  const { header, journal, startEvent } = unwrap(openScenario(text));
   return { header, journal, events: startEvent };
 }
 
-function played({ header, journal, events }: Course, see: (t: Timeline) => void = () => undefined): Timeline {
+function playCourse({ header, journal, events }: LinearRun, onEvent: (t: Timeline) => void = () => undefined): Timeline {
   const t = new Timeline(header, journal);
-  while (t.tipEvent < events && t.forward() !== null) see(t);
+  while (t.tipEvent < events && t.forward() !== null) onEvent(t);
   return t;
 }
 
@@ -56,13 +56,13 @@ describe('random runs of Raft', () => {
     const foreign = new Set<string>();
     const rules = new Set<string>();
     for (const run of RANDOM)
-      played(run, (t) => {
+      playCourse(run, (t) => {
         const record = t.live.record!;
-        const said = inWords(record, t.live);
-        for (const rule of said.rules) rules.add(rule);
-        const marks = marksOf(record, t.live.world).filter((m) => m.kind !== 'input');
-        const shown = record.number % 40 === 0 ? stageText(frameOf(t, VIEW)) : [];
-        for (const text of [said.text, said.causeText, ...marks.map((m) => m.text), ...shown])
+        const described = describeCheckedEvent(record, t.live);
+        for (const rule of described.rules) rules.add(rule);
+        const marks = timelineMarkersOf(record, t.live.world).filter((m) => m.kind !== 'input');
+        const shown = record.number % 40 === 0 ? describeStage(buildDisplayedFrame(t, VIEW)) : [];
+        for (const text of [described.text, described.causeText, ...marks.map((m) => m.text), ...shown])
           if (PAXOS_WORDS.test(text)) foreign.add(text);
       });
     expect([...foreign].slice(0, 8)).toEqual([]);
@@ -72,27 +72,27 @@ describe('random runs of Raft', () => {
 
   it('round-trip their disk rows, states and traces', { tags: ['slow'] }, () => {
     for (const run of RANDOM) {
-      const t = played(run);
+      const t = playCourse(run);
       expect(t.live.world.digest()).toBe(run.digest);
       const disks = durableRows(t.live.world);
-      for (const row of disks.flat()) expect(readRow(storeRow(0, 0, row))).toEqual({ row, why: null });
-      const both = [t.live.clone(), readMoment(writeMoment(t.live))];
+      for (const row of disks.flat()) expect(decodeStoredRow(encodeStoredRow(0, 0, row))).toEqual({ row, why: null });
+      const both = [t.live.clone(), deserializeMoment(serializeMoment(t.live))];
       for (const moment of both) for (let i = 0; i < 100; i++) moment.step(run.journal);
       expect(both[1]!.world.digest()).toBe(both[0]!.world.digest());
       // Start a run from these disks, as happens when the journal is lost.
-      const next = played({ header: { config: run.header.config, disks }, journal: [], events: 300 });
+      const next = playCourse({ header: { config: run.header.config, disks }, journal: [], events: 300 });
       expect(next.violation).toBeNull();
-      const { run: saved, digests } = tracedRun(next);
-      expect(value(readTrace(writeTrace(saved, digests))).run.header).toEqual(saved.header);
+      const { run: saved, digests } = prepareRunForTrace(next);
+      expect(unwrap(readTrace(writeTrace(saved, digests))).run.header).toEqual(saved.header);
     }
   });
 
   it('are exported in every format that is not defined by ballots', () => {
     const run = RANDOM[0]!;
-    const refused = EXPORTS.filter(({ id }) => whyNotExported(id, run.header.config) !== null);
+    const refused = EXPORT_FORMATS.filter(({ id }) => findExportError(id, run.header.config) !== null);
     expect(refused.map((f) => f.id)).toEqual(['events', 'itf']);
-    for (const { id } of EXPORTS.filter((f) => !refused.includes(f))) {
-      const text = [...exportCourse(run, id)].map((part) => part.text).join('');
+    for (const { id } of EXPORT_FORMATS.filter((f) => !refused.includes(f))) {
+      const text = [...exportLinearRun(run, id)].map((part) => part.text).join('');
       expect(text.length).toBeGreaterThan(100);
       expect(text).not.toMatch(/undefined|NaN/);
     }
@@ -102,7 +102,7 @@ describe('random runs of Raft', () => {
 describe('the Raft log in a frame', () => {
   const BEGIN = 'cluster 3 exact protocol=raft\ntimeout n1\nrun until applied 1 everywhere\ncommand x=1 to n1\nrun until stored 2 on n2';
   const cells = (more: string) => {
-    const { log } = frameOf(played(courseFrom(`${BEGIN}\n${more}`)), VIEW);
+    const { log } = buildDisplayedFrame(playCourse(courseFrom(`${BEGIN}\n${more}`)), VIEW);
     return [log.truth[1]!.state, log.rows[1]!.cells[1]!.state];
   };
 
@@ -128,28 +128,28 @@ describe('data from the other protocol', () => {
     [{ type: 'promise', ballot: { round: 1, node: 1 }, commitIndex: 0 }, 'expected one that Raft writes'],
     [{ type: 'append', index: 900_000_000, term: 1, entry: { type: 'noop' } }, 'gap'],
   ] as const)('is rejected on a disk: %j', (record, why) => {
-    const { run, digests } = tracedRun(played(courseFrom('cluster 1 protocol=raft')));
+    const { run, digests } = prepareRunForTrace(playCourse(courseFrom('cluster 1 protocol=raft')));
     const header = { ...run.header, disks: [[{ lsn: 2, record }]] };
     expect(readTrace(writeTrace({ ...run, header }, digests))).toMatchObject({ error: expect.stringContaining(why) });
   });
 });
 
 describe('replaying a script on the other protocol', () => {
-  const compared = (course: Course, protocol: ProtocolName) =>
-    value(finish(whatIf({ course, story: finish(tellStory(course)), change: { protocol }, from: 0, whens: new Map() })));
+  const compared = (course: LinearRun, protocol: ProtocolName) =>
+    unwrap(finish(runWhatIf({ course, story: finish(deriveWhatIfScript(course)), change: { protocol }, from: 0, whens: new Map() })));
 
   it.each([
     ['multi-paxos', 'raft'],
     ['raft', 'multi-paxos'],
-  ] as const)('from %s to %s: applies the same command, crash and cut at the same times', (here, there) => {
-    const text = `cluster 5 protocol=${here} clients=2\ntimeout n2\nrun 500ms\ncommand q=7\nrun 100ms\ncrash n2\nrun 1s\ncut n3 -> n4\nrun 300ms`;
+  ] as const)('from %s to %s: applies the same command, crash and cut at the same times', (sourceProtocol, targetProtocol) => {
+    const text = `cluster 5 protocol=${sourceProtocol} clients=2\ntimeout n2\nrun 500ms\ncommand q=7\nrun 100ms\ncrash n2\nrun 1s\ncut n3 -> n4\nrun 300ms`;
     const course = courseFrom(text);
-    const { retold, sides, verdict } = compared(course, there);
-    const acts = (journal: Course['journal']) => journal.map((e) => [e.at, e.input.kind]);
+    const { retold, sides, verdict } = compared(course, targetProtocol);
+    const acts = (journal: LinearRun['journal']) => journal.map((e) => [e.at, e.input.kind]);
     expect(acts(retold.journal)).toEqual(acts(course.journal));
     const worlds = sides.map((side) => side.timeline.live.world);
-    expect(worlds.map((w) => w.rules.name)).toEqual([here, there]);
-    for (const w of worlds) expect(leadingNode(w)!.node.machine.contents()).toContainEqual(['q', '7', 1]);
+    expect(worlds.map((w) => w.rules.name)).toEqual([sourceProtocol, targetProtocol]);
+    for (const w of worlds) expect(findCurrentLeader(w)!.node.machine.contents()).toContainEqual(['q', '7', 1]);
     const found = worlds.map((w) => ({ answered: w.sessions.reduce((sum, s) => sum + s.acknowledged, 0), elections: 2 }));
     expect(verdict[0]).toMatchObject({ kind: 'protocols', found });
   });

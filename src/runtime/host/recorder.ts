@@ -3,30 +3,30 @@
 // forward() -> build frame -> commit -> IndexedDB `oncomplete` -> send frame
 // State lost in a browser crash was therefore never seen, and is reproduced from the inputs. If the store fails, the full run continues in
 // memory.
-import { aboutOf } from '../../core/history/about.ts';
-import { asRunBranch } from '../../core/history/branch.ts';
+import { pickAnnotations } from '../../core/history/about.ts';
+import { toRunBranch } from '../../core/history/branch.ts';
 import type { Moment } from '../../core/history/moment.ts';
-import type { Pruned } from '../../core/history/run.ts';
-import type { Act, Timeline } from '../../core/history/timeline.ts';
-import type { AnyRecord } from '../../core/sim/events.ts';
-import type { Commit, Cut } from '../storage/durable.ts';
-import { toFailure } from '../storage/failure.ts';
-import type { NewRun, Store } from '../storage/store.ts';
-import { Mirror } from './mirror.ts';
+import type { PrunedBranches } from '../../core/history/run.ts';
+import type { JournaledAction, Timeline } from '../../core/history/timeline.ts';
+import type { AnyEventRecord } from '../../core/sim/events.ts';
+import type { StorageCommit, CommitPoint } from '../storage/durable.ts';
+import { toStorageFailure } from '../storage/failure.ts';
+import type { NewStoredRun, RunStore } from '../storage/store.ts';
+import { DiskMirror } from './mirror.ts';
 import type { Notice, StorageState } from './protocol.ts';
 
-const NOWHERE: Cut = { branch: -1, event: -1, at: 0 };
+const NO_CUT: CommitPoint = { branch: -1, event: -1, at: 0 };
 
-export class Recorder {
-  readonly store: Store;
+export class RunRecorder {
+  readonly store: RunStore;
   readonly id: string;
   /** The store's session ID for this run. */
   session = '';
-  private readonly say: (notice: Notice) => void;
-  private readonly mirror = new Mirror();
-  private cut = NOWHERE;
+  private readonly notify: (notice: Notice) => void;
+  private readonly mirror = new DiskMirror();
+  private cut = NO_CUT;
   /** Inputs not yet committed. */
-  private inputs: Commit['journal'][number][] = [];
+  private inputs: StorageCommit['journal'][number][] = [];
   private rowsChanged = false;
   private branchesChanged = false;
   private aboutChanged = false;
@@ -34,10 +34,10 @@ export class Recorder {
   private writing: Promise<void> | null = null;
 
   /** `id` is the run's ID in the list of stored runs. */
-  constructor(store: Store, say: (notice: Notice) => void, id = '') {
+  constructor(store: RunStore, notify: (notice: Notice) => void, id = '') {
     this.store = store;
     this.id = id;
-    this.say = say;
+    this.notify = notify;
   }
 
   get readOnly(): boolean {
@@ -61,19 +61,19 @@ export class Recorder {
   async begin(t: Timeline): Promise<void> {
     if (this.readOnly) return this.capture(t);
     try {
-      this.session = await this.store.begin(this.whole(t));
+      this.session = await this.store.begin(this.snapshotRun(t));
     } catch (thrown) {
-      await this.goOnInMemory(t, thrown);
+      await this.fallBackToMemory(t, thrown);
     }
   }
 
   /** Called for every live event. Tracks whether rows became durable and which disks changed other than by appending. */
-  observe({ happening }: AnyRecord): void {
+  observe({ happening }: AnyEventRecord): void {
     if (happening.kind === 'sync') this.rowsChanged = true;
     if (happening.kind !== 'input') return;
     this.rowsChanged = true;
     const { input } = happening;
-    if (input.kind === 'power-failure') this.mirror.doubt();
+    if (input.kind === 'power-failure') this.mirror.invalidate();
     else if (
       input.kind === 'crash' ||
       input.kind === 'restart' ||
@@ -81,27 +81,27 @@ export class Recorder {
       input.kind === 'damage' ||
       input.kind === 'free-disk'
     )
-      this.mirror.doubt(input.node);
+      this.mirror.invalidate(input.node);
   }
 
   /** Records an input that was added to the journal. */
-  acted({ entry, branch, forked }: Act): void {
+  recordAction({ entry, branch, forked }: JournaledAction): void {
     this.inputs.push({ branch: branch.id, entry });
-    if (forked) this.branchesDiffer();
+    if (forked) this.markBranchesChanged();
   }
 
   /** Call when a branch is renamed, forked, removed or made current. */
-  branchesDiffer(): void {
+  markBranchesChanged(): void {
     this.branchesChanged = true;
   }
 
   /** Call when the run's metadata or bookmarks change. */
-  aboutDiffers(): void {
+  markMetadataChanged(): void {
     this.aboutChanged = true;
   }
 
   /** Records restored branches and their journals. */
-  branchesBack({ journal, bookmarks }: Pruned): void {
+  recordRestoredBranches({ journal, bookmarks }: PrunedBranches): void {
     this.branchesChanged = true;
     this.aboutChanged ||= bookmarks.length > 0;
     for (const [branch, entries] of journal) for (const entry of entries) this.inputs.push({ branch, entry });
@@ -119,7 +119,7 @@ export class Recorder {
   }
 
   /** Like `commit`, but also moves the cut to the tip, so that the run reopens exactly there. */
-  async keep(t: Timeline): Promise<void> {
+  async commitAtTip(t: Timeline): Promise<void> {
     while (this.writing !== null) await this.writing;
     const { branch, event } = this.cut;
     if (!this.isSafe || (!this.readOnly && (branch !== t.current.id || event !== t.live.event))) await this.write(t);
@@ -134,23 +134,23 @@ export class Recorder {
     const commit = this.next(t);
     this.writing = this.store
       .commit(commit)
-      .catch((thrown: unknown) => this.writeAgain(t, thrown))
+      .catch((thrown: unknown) => this.retryWrite(t, thrown))
       .finally(() => (this.writing = null));
     return this.writing;
   }
 
   /** Collects all unstored changes up to the tip and marks them as stored. */
-  private next(t: Timeline): Commit {
+  private next(t: Timeline): StorageCommit {
     const branch = t.current.id;
     const { event, at, world } = t.live;
-    if (branch !== this.cut.branch || event < this.cut.event) this.mirror.doubt();
-    const commit: Commit = {
-      rows: this.mirror.bring(world),
+    if (branch !== this.cut.branch || event < this.cut.event) this.mirror.invalidate();
+    const commit: StorageCommit = {
+      rows: this.mirror.sync(world),
       disks: world.nodes.length,
       journal: this.inputs,
       branches: this.branchesChanged ? branchesOf(t) : [],
       cut: { branch, event, at },
-      ...(this.aboutChanged ? { about: t.writing.about() } : {}),
+      ...(this.aboutChanged ? { about: t.annotations.about() } : {}),
     };
     this.settle(commit.cut);
     return commit;
@@ -161,7 +161,7 @@ export class Recorder {
     this.settle(cutOf(t, t.live));
   }
 
-  private settle(cut: Cut): void {
+  private settle(cut: CommitPoint): void {
     this.cut = cut;
     this.inputs = [];
     this.rowsChanged = false;
@@ -170,22 +170,22 @@ export class Recorder {
   }
 
   // Reopens a lost connection once. On any other failure, the run continues in memory.
-  private async writeAgain(t: Timeline, thrown: unknown): Promise<void> {
-    const { reason } = toFailure(thrown);
+  private async retryWrite(t: Timeline, thrown: unknown): Promise<void> {
+    const { reason } = toStorageFailure(thrown);
     // Never resolve, so that nothing more is displayed or answered. The page restarts from the other tab's data.
     if (reason === 'taken') return new Promise(() => this.store.lost());
-    if (reason !== 'closed' && reason !== 'aborted') return this.goOnInMemory(t, thrown);
+    if (reason !== 'closed' && reason !== 'aborted') return this.fallBackToMemory(t, thrown);
     try {
-      await this.store.rewrite(this.whole(t));
+      await this.store.rewrite(this.snapshotRun(t));
     } catch (again) {
-      await this.goOnInMemory(t, again);
+      await this.fallBackToMemory(t, again);
     }
   }
 
-  private async goOnInMemory(t: Timeline, thrown: unknown): Promise<void> {
-    const why = toFailure(thrown).message;
-    await this.store.retreat(this.whole(t), why);
-    this.say({
+  private async fallBackToMemory(t: Timeline, thrown: unknown): Promise<void> {
+    const why = toStorageFailure(thrown).message;
+    await this.store.retreat(this.snapshotRun(t), why);
+    this.notify({
       id: 'storage-memory',
       tone: 'warning',
       title: 'The run goes on in memory only',
@@ -193,13 +193,13 @@ export class Recorder {
     });
   }
 
-  private whole(t: Timeline): NewRun {
+  private snapshotRun(t: Timeline): NewStoredRun {
     this.capture(t);
     const { header, journal, ...rest } = t.run();
-    return { ...aboutOf(rest), header, branches: branchesOf(t), journal, cut: this.cut, disks: this.mirror.rows() };
+    return { ...pickAnnotations(rest), header, branches: branchesOf(t), journal, cut: this.cut, disks: this.mirror.rows() };
   }
 }
 
-const branchesOf = (t: Timeline): ReturnType<typeof asRunBranch>[] => [...t.branches.all()].map(asRunBranch);
+const branchesOf = (t: Timeline): ReturnType<typeof toRunBranch>[] => [...t.branches.all()].map(toRunBranch);
 
-const cutOf = (t: Timeline, { event, at }: Moment): Cut => ({ branch: t.current.id, event, at });
+const cutOf = (t: Timeline, { event, at }: Moment): CommitPoint => ({ branch: t.current.id, event, at });

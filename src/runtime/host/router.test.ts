@@ -2,11 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it, vi } from 'vitest';
 import { FROZEN_VERSIONS } from '../engines/load.ts';
-import { KEEP_EVERY } from '../../core/history/keyframes.ts';
+import { PERSIST_INTERVAL_EVENTS } from '../../core/history/keyframes.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
-import { inLaterSynod } from './later-testing.ts';
-import type { Page } from './testing.ts';
-import { Device, SCENARIO } from './testing.ts';
+import { importWithFutureEngine } from './later-testing.ts';
+import type { TestPage } from './testing.ts';
+import { TestDevice, TEST_SCENARIO } from './testing.ts';
 
 const FROZEN = FROZEN_VERSIONS.at(-1)!;
 const trace = readFileSync(new URL(`../../tools/released/engine-${FROZEN}/world-leader-dies.synod`, import.meta.url), 'utf8');
@@ -15,73 +15,73 @@ const versionIn = (text: string): number => Number(/"version":(\d+)/.exec(text)!
 const engineIn = (text: string): number => Number(/"engine":(\d+)/.exec(text)![1]);
 
 const load = async () => ({
-  Page: (await import('./testing.ts')).Page,
-  makeRouter: (await import('./router.ts')).makeRouter,
-  rescued: (await import('../../features/runs/job/rescue-run.ts')).rescued,
+  Page: (await import('./testing.ts')).TestPage,
+  makeRouter: (await import('./router.ts')).makeEngineRouter,
+  rescued: (await import('../../features/runs/job/rescue-run.ts')).rescueRunAsTrace,
 });
 // If the current engine is the same as the latest frozen one, simulate a future release.
 const isFrozen = FROZEN === ENGINE_VERSION;
-const later = await (isFrozen ? inLaterSynod(load) : load());
+const later = await (isFrozen ? importWithFutureEngine(load) : load());
 const ENGINE = isFrozen ? ENGINE_VERSION + 1 : ENGINE_VERSION;
 
-const openLater = (device = new Device(), start = {}): Promise<Page> =>
-  later.Page.open(device, start, later.makeRouter) as unknown as Promise<Page>;
+const openLater = (device = new TestDevice(), start = {}): Promise<TestPage> =>
+  later.Page.open(device, start, later.makeRouter) as unknown as Promise<TestPage>;
 
 it.each([
-  ['today’s engine', SCENARIO],
+  ['today’s engine', TEST_SCENARIO],
   ['an earlier engine', trace],
 ])('with %s, changes are sent before the reply, even if the page does not paint', async (_, text) => {
   const page = await openLater();
   page.paints = false;
   const before = page.run.id;
-  await page.ask('open-trace', { name: 'a.synod', text });
+  await page.request('open-trace', { name: 'a.synod', text });
   expect(page.run.id).not.toBe(before);
   const { tipEvent } = page.run;
   for (const steps of [1, 2, 3]) {
-    await page.ask('step', { unit: 'event', direction: 1 });
+    await page.request('step', { unit: 'event', direction: 1 });
     expect([page.frame.frame.event, page.run.tipEvent]).toEqual([tipEvent + steps, tipEvent + steps]);
   }
-  await page.ask('play', { speed: 1 });
+  await page.request('play', { speed: 1 });
   expect(page.frame.playing).toBe(true);
-  await page.pass(300);
-  await page.ask('pause');
-  expect([page.frame.playing, page.frame.frame.event]).toEqual([false, (await page.ask('digest')).event]);
-  await page.ask('seek', { event: 2 });
+  await page.advance(300);
+  await page.request('pause');
+  expect([page.frame.playing, page.frame.frame.event]).toEqual([false, (await page.request('digest')).event]);
+  await page.request('seek', { event: 2 });
   expect(page.frame.frame.event).toBe(2);
 });
 
 describe('a legacy engine run', () => {
   it('resumes from storage unchanged, continues and resumes again', async () => {
     const page = await openLater();
-    await page.ask('open-trace', { name: 'a.synod', text: trace });
-    await page.ask('play', { speed: 1 });
-    await page.pass(300);
-    await page.ask('pause');
-    const digest = await page.ask('digest');
+    await page.request('open-trace', { name: 'a.synod', text: trace });
+    await page.request('play', { speed: 1 });
+    await page.advance(300);
+    await page.request('pause');
+    const digest = await page.request('digest');
     page.kill();
     const again = await openLater(page.device);
-    expect(await again.ask('digest')).toEqual(digest);
+    expect(await again.request('digest')).toEqual(digest);
     expect(again.notices).toEqual([]);
-    await again.ask('input', { input: { kind: 'crash', node: 1 } });
-    await again.ask('play', { speed: 1 });
-    await again.pass(300);
-    await again.ask('pause');
-    const further = await again.ask('digest');
+    await again.request('input', { input: { kind: 'crash', node: 1 } });
+    await again.request('play', { speed: 1 });
+    await again.advance(300);
+    await again.request('pause');
+    const further = await again.request('digest');
     expect([further.disksMatchStore, further.event > digest.event]).toEqual([true, true]);
     again.kill();
-    expect(await (await openLater(page.device)).ask('digest')).toEqual(further);
+    expect(await (await openLater(page.device)).request('digest')).toEqual(further);
   });
 
   it('reopens from its latest persisted keyframe', { tags: ['slow'] }, async () => {
     const page = await openLater();
-    await page.ask('open-trace', { name: 'a.synod', text: trace });
-    await page.ask('run-until', { condition: 'violation', speed: null });
-    const digest = await page.ask('digest');
+    await page.request('open-trace', { name: 'a.synod', text: trace });
+    await page.request('run-until', { condition: 'violation', speed: null });
+    const digest = await page.request('digest');
     page.kill();
     const written = vi.spyOn(page.device.latest.moments, 'write');
     const warned = vi.spyOn(console, 'warn');
     expect(page.device.latest.moments.moments.size).toBe(1);
-    expect(await (await openLater(page.device)).ask('digest')).toEqual(digest);
+    expect(await (await openLater(page.device)).request('digest')).toEqual(digest);
     // A replay from the start would persist the keyframe again.
     expect([written.mock.calls.length, warned.mock.calls]).toEqual([0, []]);
     vi.restoreAllMocks();
@@ -89,80 +89,82 @@ describe('a legacy engine run', () => {
 
   it('opens fully from a file and saves with its own engine version, while new runs use the current engine', async () => {
     const page = await openLater();
-    expect(engineIn((await page.ask('save')).text)).toBe(ENGINE);
+    expect(engineIn((await page.request('save')).text)).toBe(ENGINE);
     const { session } = page.run;
-    await page.ask('view', { firstSlot: null, slots: 5 });
-    await page.ask('speed', { speed: 0.25 });
-    expect(await page.ask('open-trace', { name: 'a.synod', text: trace })).toEqual({ note: null });
+    await page.request('view', { firstSlot: null, slots: 5 });
+    await page.request('speed', { speed: 0.25 });
+    expect(await page.request('open-trace', { name: 'a.synod', text: trace })).toEqual({ note: null });
     expect(page.run.title).toBe('world leader-dies');
     expect([page.frame.speed, page.frame.frame.log.count]).toEqual([0.25, 5]);
     expect(page.run.session).not.toBe(session);
-    const { text } = await page.ask('save');
+    const { text } = await page.request('save');
     expect(engineIn(text)).toBe(FROZEN);
     expect(digestsIn(text).at(-1)).toBe(digestsIn(trace).at(-1));
     // Play far enough that the current engine would persist a keyframe.
-    await page.ask('play', { speed: 1000 });
-    while (page.run.tipEvent < KEEP_EVERY) await page.pass(50);
-    await page.ask('pause');
-    expect((await page.ask('digest')).disksMatchStore).toBe(true);
-    await page.ask('open-scenario', { title: 'New', scenario: SCENARIO });
-    expect([page.run.title, engineIn((await page.ask('save')).text)]).toEqual(['New', ENGINE]);
-    expect((await page.ask('digest')).disksMatchStore).toBe(true);
+    await page.request('play', { speed: 1000 });
+    while (page.run.tipEvent < PERSIST_INTERVAL_EVENTS) await page.advance(50);
+    await page.request('pause');
+    expect((await page.request('digest')).disksMatchStore).toBe(true);
+    await page.request('open-scenario', { title: 'New', scenario: TEST_SCENARIO });
+    expect([page.run.title, engineIn((await page.request('save')).text)]).toEqual(['New', ENGINE]);
+    expect((await page.request('digest')).disksMatchStore).toBe(true);
   });
 
   it('is saved and reopened by its own engine while another run is open', async () => {
     const page = await openLater();
-    await page.ask('open-trace', { name: 'a.synod', text: trace });
-    const [{ id, digest }, saved] = [{ id: page.run.id, digest: await page.ask('digest') }, (await page.ask('save')).text];
-    await page.ask('open-scenario', { title: 'New', scenario: SCENARIO });
-    expect((await page.ask('runs')).map((r) => r.title)).toEqual(['New', 'world leader-dies', 'A cluster']);
-    expect((await page.ask('save-run', { run: id })).text).toBe(saved);
+    await page.request('open-trace', { name: 'a.synod', text: trace });
+    const [{ id, digest }, saved] = [{ id: page.run.id, digest: await page.request('digest') }, (await page.request('save')).text];
+    await page.request('open-scenario', { title: 'New', scenario: TEST_SCENARIO });
+    expect((await page.request('runs')).map((r) => r.title)).toEqual(['New', 'world leader-dies', 'A cluster']);
+    expect((await page.request('save-run', { run: id })).text).toBe(saved);
     expect(page.run.title).toBe('New');
-    await page.ask('open-run', { run: id });
-    expect([page.run.title, await page.ask('digest')]).toEqual(['world leader-dies', digest]);
+    await page.request('open-run', { run: id });
+    expect([page.run.title, await page.request('digest')]).toEqual(['world leader-dies', digest]);
   });
 
   it('is rescued as a trace for its own engine', async () => {
     const page = await openLater();
-    await page.ask('open-trace', { name: 'a.synod', text: trace });
-    const digest = await page.ask('digest');
+    await page.request('open-trace', { name: 'a.synod', text: trace });
+    const digest = await page.request('digest');
     page.kill();
     const file = await later.rescued(page.device.latest.platform());
     if ('error' in file) throw new Error(file.error);
     expect([engineIn(file.text), versionIn(file.text)]).toEqual([FROZEN, versionIn(trace)]);
     const again = await openLater();
-    await again.ask('open-trace', file);
-    expect(await again.ask('digest')).toEqual(digest);
+    await again.request('open-trace', file);
+    expect(await again.request('digest')).toEqual(digest);
   });
 
   it('migrates to the current engine as a new run, keeping the original', async () => {
     const page = await openLater();
-    await page.ask('open-trace', { name: 'a.synod', text: trace });
+    await page.request('open-trace', { name: 'a.synod', text: trace });
     const { id } = page.run;
-    const { says } = await page.ask('move-run');
+    const { says } = await page.request('move-run');
     expect(says).toMatch(new RegExp(`^On engine ${ENGINE} `));
-    expect([page.run.id === id, engineIn((await page.ask('save')).text)]).toEqual([false, ENGINE]);
-    expect((await page.ask('runs')).map((r) => r.title)).toEqual(['world leader-dies', 'world leader-dies', 'A cluster']);
-    await expect(page.ask('move-run')).rejects.toThrow(/today’s engine already/);
+    expect([page.run.id === id, engineIn((await page.request('save')).text)]).toEqual([false, ENGINE]);
+    expect((await page.request('runs')).map((r) => r.title)).toEqual(['world leader-dies', 'world leader-dies', 'A cluster']);
+    await expect(page.request('move-run')).rejects.toThrow(/today’s engine already/);
   });
 
   it('leaves the open run unchanged if it fails to open', async () => {
     const page = await openLater();
-    const digest = await page.ask('digest');
+    const digest = await page.request('digest');
     const half = trace.slice(0, trace.length / 2);
-    const opening = page.ask('open-trace', { name: 'half.synod', text: half });
-    const meanwhile = page.ask('step', { unit: 'event', direction: 1 });
+    const opening = page.request('open-trace', { name: 'half.synod', text: half });
+    const meanwhile = page.request('step', { unit: 'event', direction: 1 });
     await expect(opening).rejects.toThrow(/^Line \d+.*expected/);
     await meanwhile;
-    const { event, disksMatchStore } = await page.ask('digest');
+    const { event, disksMatchStore } = await page.request('digest');
     expect([event, disksMatchStore, page.run.title]).toEqual([digest.event + 1, true, 'A cluster']);
   });
 
   it('rejects requests that its engine does not support', async () => {
-    const page = await openLater(new Device(), {
-      fallback: { title: '', scenario: SCENARIO, trace: { name: 'a', text: trace, event: null } },
+    const page = await openLater(new TestDevice(), {
+      fallback: { title: '', scenario: TEST_SCENARIO, trace: { name: 'a', text: trace, event: null } },
     });
-    expect(engineIn((await page.ask('save')).text)).toBe(FROZEN);
-    await expect(page.ask('fly' as 'pause')).rejects.toThrow(/goes on with engine \d+, which cannot do that\. Move it to today’s engine/);
+    expect(engineIn((await page.request('save')).text)).toBe(FROZEN);
+    await expect(page.request('fly' as 'pause')).rejects.toThrow(
+      /goes on with engine \d+, which cannot do that\. Move it to today’s engine/,
+    );
   });
 });

@@ -1,30 +1,30 @@
 import { expect, test } from 'vitest';
 import { readScenario, writeScenarioJson } from '../../core/scenario/scenario-json.ts';
-import { WORLDS } from '../../core/scenario/worlds.ts';
-import { Page } from './testing.ts';
+import { BUILT_IN_SCENARIOS } from '../../core/scenario/worlds.ts';
+import { TestPage } from './testing.ts';
 
 test('opens a scenario file, as text or JSON, in the same state as the built-in scenario', async () => {
-  const world = WORLDS.find((w) => w.id === 'leader-dies')!;
+  const world = BUILT_IN_SCENARIOS.find((w) => w.id === 'leader-dies')!;
   const read = readScenario(world.text);
   const json = read.ok ? writeScenarioJson(read.value) : '';
-  const page = await Page.open();
-  await page.ask('open-scenario', { title: world.title, scenario: world.text });
-  const { digest } = await page.ask('digest');
+  const page = await TestPage.open();
+  await page.request('open-scenario', { title: world.title, scenario: world.text });
+  const { digest } = await page.request('digest');
   for (const text of [world.text, json]) {
-    const other = await Page.open();
-    expect(await other.ask('open-trace', { name: 'mine.txt', text })).toEqual({ note: null });
-    expect(await other.ask('digest')).toMatchObject({ digest });
+    const other = await TestPage.open();
+    expect(await other.request('open-trace', { name: 'mine.txt', text })).toEqual({ note: null });
+    expect(await other.request('digest')).toMatchObject({ digest });
   }
 });
 
 test('rejects an invalid scenario file with its line or step, and keeps the open run', async () => {
-  const page = await Page.open();
-  const before = await page.ask('digest');
+  const page = await TestPage.open();
+  const before = await page.request('digest');
   for (const [text, why] of [
     ['title Mine\ncluster 3\nfly n1\n', /Line 3: found “fly”/],
     ['{"format":"synod-scenario","version":1,"steps":[{"fly":1}]}', /Step 1: found “fly”/],
     ['cluster 3\nexpect leader n1\n', /Line 2: “leader n1” does not hold/],
   ] as const)
-    await expect(page.ask('open-trace', { name: 'mine.txt', text })).rejects.toThrow(why);
-  expect(await page.ask('digest')).toEqual(before);
+    await expect(page.request('open-trace', { name: 'mine.txt', text })).rejects.toThrow(why);
+  expect(await page.request('digest')).toEqual(before);
 });

@@ -1,30 +1,30 @@
 // Pushes frames, run updates and notices to the page. During playback, the next frame is built only after the page has painted the last, so
 // a slow page gets fewer frames and never stale ones. A message is sent only after the state it describes is stored.
 import type { Micros } from '../../base/units.ts';
-import { figuresOf } from '../../core/metrics/figures.ts';
+import { computeRecentMetrics } from '../../core/metrics/figures.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
 import type { Frame } from '../../core/view/frame.ts';
-import { projectFrame, type LogView } from '../../core/view/project-frame.ts';
-import { branchFrame } from './branch-frame.ts';
+import { projectFrame, type LogViewport } from '../../core/view/project-frame.ts';
+import { toBranchFrame } from './branch-frame.ts';
 import type { LiveRun } from './live-run.ts';
 import type { Playhead } from './playhead.ts';
-import type { FromWorker, Notice, OpeningProgress, RunFrame } from './protocol.ts';
-import { inWords } from './words.ts';
+import type { EngineWorkerMessage, Notice, OpeningProgress, RunFrame } from './protocol.ts';
+import { describeCheckedEvent } from './words.ts';
 
 /** Minimum interval between run updates during playback. */
-const RUN_EVERY_MILLIS = 200;
-const BEGINNING = 'Nothing has happened yet.';
+const RUN_UPDATE_INTERVAL_MS = 200;
+const INITIAL_DESCRIPTION = 'Nothing has happened yet.';
 
-interface SenderDeps {
-  readonly post: (message: FromWorker) => void;
+interface UpdateSenderDeps {
+  readonly post: (message: EngineWorkerMessage) => void;
   readonly now: () => number;
   readonly failed: (error: unknown) => void;
 }
 
-export class Sender {
+export class UpdateSender {
   /** The slots shown in the log grid. */
-  view: LogView = { firstSlot: null, slots: 16 };
-  private readonly deps: SenderDeps;
+  view: LogViewport = { firstSlot: null, slots: 16 };
+  private readonly deps: UpdateSenderDeps;
   private readonly playhead: Playhead;
   private run: LiveRun | null = null;
   private frameDue = false;
@@ -37,7 +37,7 @@ export class Sender {
   private runSentAt = Number.NEGATIVE_INFINITY;
   private openingSentAt = Number.NEGATIVE_INFINITY;
 
-  constructor(deps: SenderDeps, playhead: Playhead) {
+  constructor(deps: UpdateSenderDeps, playhead: Playhead) {
     this.deps = deps;
     this.playhead = playhead;
   }
@@ -53,7 +53,7 @@ export class Sender {
   /** Reports replay progress for a run that is being opened. Throttled. */
   opening(progress: OpeningProgress): void {
     const tick = this.deps.now();
-    if (tick - this.openingSentAt < RUN_EVERY_MILLIS) return;
+    if (tick - this.openingSentAt < RUN_UPDATE_INTERVAL_MS) return;
     this.openingSentAt = tick;
     this.deps.post({ type: 'opening', progress });
   }
@@ -109,10 +109,10 @@ export class Sender {
   }
 
   // Captures the current state. The playhead position is read later, when each message is sent.
-  private due(run: LiveRun): (() => FromWorker)[] {
-    const messages: (() => FromWorker)[] = [];
+  private due(run: LiveRun): (() => EngineWorkerMessage)[] {
+    const messages: (() => EngineWorkerMessage)[] = [];
     const tick = this.deps.now();
-    if (this.runDue && tick - this.runSentAt >= RUN_EVERY_MILLIS) {
+    if (this.runDue && tick - this.runSentAt >= RUN_UPDATE_INTERVAL_MS) {
       this.runDue = false;
       this.runSentAt = tick;
       const whole = runFrame(run);
@@ -121,46 +121,51 @@ export class Sender {
     if (!this.frameDue || this.unpainted) return messages;
     this.frameDue = false;
     this.unpainted = true;
-    const frame = frameOf(run.timeline, this.view);
+    const frame = buildDisplayedFrame(run.timeline, this.view);
     const live = run.timeline.atTip;
     const { playing, speed } = this.playhead;
     messages.push(() => {
       this.sentPlaying = playing;
-      return { type: 'frame', frame, shownAt: within(frame, this.playhead.at()), playing, speed, live };
+      return { type: 'frame', frame, shownAt: clampToFrame(frame, this.playhead.at()), playing, speed, live };
     });
     return messages;
   }
 }
 
 /** Builds a frame of the timeline's displayed state. */
-export function frameOf(t: Timeline, view: LogView): Frame {
+export function buildDisplayedFrame(t: Timeline, view: LogViewport): Frame {
   const { shown } = t;
   const { world, record, violation } = shown;
   const { answers, before, changedAt, ...counted } = shown.counters;
-  const counters = { ...counted, changedAt, recent: figuresOf({ answers }, world.now), before: figuresOf({ answers: before }, changedAt) };
-  const sentence = record === null ? BEGINNING : inWords(record, shown).text;
+  const counters = {
+    ...counted,
+    changedAt,
+    recent: computeRecentMetrics({ answers }, world.now),
+    before: computeRecentMetrics({ answers: before }, changedAt),
+  };
+  const sentence = record === null ? INITIAL_DESCRIPTION : describeCheckedEvent(record, shown).text;
   return { ...projectFrame(world, view, shown.checks, sentence, { violation, counters }), nextAt: t.nextAt(), wentOn: shown.wentOn };
 }
 
-const within = (frame: Frame, at: Micros): Micros => Math.max(frame.at, Math.min(at, frame.nextAt ?? at));
+const clampToFrame = (frame: Frame, at: Micros): Micros => Math.max(frame.at, Math.min(at, frame.nextAt ?? at));
 
 function runFrame({ timeline: t, watch, recorder }: LiveRun): RunFrame {
   return {
     id: recorder.id,
     token: recorder.store.token,
-    title: t.writing.title,
-    author: t.writing.author,
-    notes: t.writing.notes,
-    bookmarks: t.writing.bookmarks(),
+    title: t.annotations.title,
+    author: t.annotations.author,
+    notes: t.annotations.notes,
+    bookmarks: t.annotations.bookmarks(),
     session: recorder.session,
     tipEvent: t.tipEvent,
     tipAt: t.live.at,
-    branches: [...t.branches.all()].map((b) => branchFrame(t, b)),
+    branches: [...t.branches.all()].map((b) => toBranchFrame(t, b)),
     ...watch.track.frameOf(t.current),
     storage: recorder.state(),
     readOnly: recorder.readOnly,
-    canUndo: t.lastAct().length > 0,
-    acts: t.acts,
+    canUndo: t.lastAction().length > 0,
+    acts: t.userInputCount,
     halted: t.current.halt === null ? null : t.stopped(),
   };
 }

@@ -3,9 +3,9 @@
 import type { HostDeps } from './host.ts';
 
 /** Maximum time to block the thread before yielding to the event loop. */
-const SLICE_MILLIS = 6;
+const TIME_SLICE_MS = 6;
 /** Events executed between clock reads. In a browser, a read costs a significant fraction of an event. */
-export const LOOK_EVERY = 16;
+export const EVENTS_PER_CLOCK_READ = 16;
 
 export class SerialQueue {
   private last: Promise<unknown> = Promise.resolve();
@@ -30,7 +30,7 @@ export class SerialQueue {
     const { deps } = this;
     let since = deps.now();
     return {
-      over: () => deps.now() - since >= SLICE_MILLIS,
+      over: () => deps.now() - since >= TIME_SLICE_MS,
       pause: async () => {
         await deps.sleep(0);
         since = deps.now();
@@ -39,12 +39,12 @@ export class SerialQueue {
   }
 
   /** Runs a generator to completion in time slices, passing each yielded value to `onYield`. */
-  async drive<Y, T>(work: Generator<Y, T>, seen: (piece: Y) => void = () => undefined): Promise<T> {
+  async drive<Y, T>(work: Generator<Y, T>, onYield: (step: Y) => void = () => undefined): Promise<T> {
     const slice = this.slice();
     for (;;) {
-      const piece = work.next();
-      if (piece.done === true) return piece.value;
-      seen(piece.value);
+      const step = work.next();
+      if (step.done === true) return step.value;
+      onYield(step.value);
       if (slice.over()) await slice.pause();
     }
   }

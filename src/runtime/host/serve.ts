@@ -1,16 +1,16 @@
 // Connects the engine host to the worker's messages, clock and stores.
-import type { Library } from '../storage/library.ts';
-import type { FromWorker } from './protocol.ts';
-import { makeRouter } from './router.ts';
+import type { RunLibrary } from '../storage/library.ts';
+import type { EngineWorkerMessage } from './protocol.ts';
+import { makeEngineRouter } from './router.ts';
 import { sleep } from './sleep.ts';
 
 const scope = self as unknown as {
   onmessage: ((event: MessageEvent<unknown>) => void) | null;
-  postMessage(message: FromWorker): void;
+  postMessage(message: EngineWorkerMessage): void;
 };
 
-export function serve(openLibrary: (home: string) => Library): void {
-  const host = makeRouter({
+export function serveEngine(openLibrary: (home: string) => RunLibrary): void {
+  const host = makeEngineRouter({
     openLibrary,
     post: (message) => scope.postMessage(message),
     now: () => performance.now(),

@@ -1,25 +1,30 @@
 // Simulates the next release, in which the current engine is also a legacy engine.
 import { expect, it, vi } from 'vitest';
 import { makeWorld } from '../../api/index.ts';
-import type { Engine } from '../engines/engine.ts';
+import type { SimulatorEngine } from '../engines/engine.ts';
 import { loadEngine } from '../engines/load.ts';
 import { NEEDS_ENGINE_3 } from '../engines/testing.ts';
-import { withEngine } from '../../core/scenario/engine-line.ts';
+import { insertEngineLine } from '../../core/scenario/engine-line.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
-import { inLaterSynod } from './later-testing.ts';
-import { traces } from '../traces/today.ts';
+import { importWithFutureEngine } from './later-testing.ts';
+import { currentEngineTraces } from '../traces/today.ts';
 
 it('the fallback tries the newest legacy engine first', async () => {
-  const engines: Record<number, Pick<Engine, 'traces'>> = { 3: await loadEngine(3), [ENGINE_VERSION]: { traces } };
+  const engines: Record<number, Pick<SimulatorEngine, 'traces'>> = {
+    3: await loadEngine(3),
+    [ENGINE_VERSION]: { traces: currentEngineTraces },
+  };
   vi.doMock('../engines/load.ts', () => ({
     FROZEN_VERSIONS: [3, ENGINE_VERSION],
     loadEngine: async (version: number) => engines[version],
   }));
-  const later = await inLaterSynod(() => import('../engines/choose-engine.ts')).finally(() => vi.doUnmock('../engines/load.ts'));
+  const later = await importWithFutureEngine(() => import('../engines/choose-engine.ts')).finally(() => vi.doUnmock('../engines/load.ts'));
   // The future engine draws different election timeouts.
   const election = 'cluster 5 exact seed=1\nrun until leader';
   const needsEarlier = `${election}\nexpect leader ${makeWorld(election).read().leader}`;
-  expect((await later.chooseEngine([withEngine(needsEarlier, 3)])).ok).toBe(true);
-  const choices = await Promise.all([election, withEngine(election), needsEarlier, NEEDS_ENGINE_3].map((t) => later.chooseEngine([t])));
+  expect((await later.chooseEngine([insertEngineLine(needsEarlier, 3)])).ok).toBe(true);
+  const choices = await Promise.all(
+    [election, insertEngineLine(election), needsEarlier, NEEDS_ENGINE_3].map((t) => later.chooseEngine([t])),
+  );
   expect(choices.map((c) => c.ok && c.value.engine)).toEqual([ENGINE_VERSION + 1, ENGINE_VERSION, ENGINE_VERSION, 3]);
 });

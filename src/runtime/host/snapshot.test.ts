@@ -1,15 +1,15 @@
 // Tests that a serialized state continues like the original, and detects format changes.
 import { describe, expect, it } from 'vitest';
-import { shapesIn } from '../../base/graph-text.ts';
+import { listObjectShapes } from '../../base/graph-text.ts';
 import { openScenario } from '../../core/scenario/open-scenario.ts';
-import { WORLDS } from '../../core/scenario/worlds.ts';
-import { readMoment, SNAPSHOT_VERSION, writeMoment } from '../../core/history/snapshot.ts';
+import { BUILT_IN_SCENARIOS } from '../../core/scenario/worlds.ts';
+import { deserializeMoment, SNAPSHOT_VERSION, serializeMoment } from '../../core/history/snapshot.ts';
 import { Timeline } from '../../core/history/timeline.ts';
-import { FIELD_NAMES } from '../../core/sim/fields.ts';
+import { CONFIG_FIELD_NAMES } from '../../core/sim/fields.ts';
 
 const EVENTS = 1_000;
 
-function lived(text: string): Timeline {
+function runScenario(text: string): Timeline {
   const opened = openScenario(text);
   if (!opened.ok) throw new Error(opened.error);
   const t = new Timeline(opened.value.header, opened.value.journal);
@@ -21,11 +21,11 @@ describe('a serialized state', () => {
   const shapes = new Set<string>();
 
   it('continues like the original in every built-in scenario', () => {
-    for (const { id, text } of WORLDS) {
-      const { live, current } = lived(text);
-      const written = writeMoment(live);
-      for (const shape of shapesIn(written)) shapes.add(shape.replace(FIELD_NAMES.join(' '), '(settings)'));
-      const again = readMoment(written);
+    for (const { id, text } of BUILT_IN_SCENARIOS) {
+      const { live, current } = runScenario(text);
+      const written = serializeMoment(live);
+      for (const shape of listObjectShapes(written)) shapes.add(shape.replace(CONFIG_FIELD_NAMES.join(' '), '(settings)'));
+      const again = deserializeMoment(written);
       const original = live.clone();
       for (let i = 0; i < 200 && original.step(current.journal) !== null; i++) again.step(current.journal);
       expect([id, again.event, again.world.digest()]).toEqual([id, original.event, original.world.digest()]);

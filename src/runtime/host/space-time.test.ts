@@ -1,45 +1,45 @@
 // Tests the `space-time` and `past-flight` requests.
 import { describe, expect, it } from 'vitest';
-import { Page, SEEN_MILLIS } from './testing.ts';
+import { TestPage, PAINT_WAIT_MS } from './testing.ts';
 
-async function played(): Promise<Page> {
-  const page = await Page.open();
-  await page.ask('play', { speed: 1 });
-  await page.pass(600);
-  await page.ask('pause');
-  await page.pass(SEEN_MILLIS);
+async function openPlayedPage(): Promise<TestPage> {
+  const page = await TestPage.open();
+  await page.request('play', { speed: 1 });
+  await page.advance(600);
+  await page.request('pause');
+  await page.advance(PAINT_WAIT_MS);
   return page;
 }
 
 describe('a space-time request', () => {
   it('is repeatable and does not change the run', async () => {
-    const page = await played();
-    const before = await page.ask('digest');
-    const want = { from: 100_000, to: 400_000, about: 200_000, heartbeats: false };
-    const first = await page.ask('space-time', want);
+    const page = await openPlayedPage();
+    const before = await page.request('digest');
+    const query = { from: 100_000, to: 400_000, about: 200_000, heartbeats: false };
+    const first = await page.request('space-time', query);
     expect(first!.flights.length).toBeGreaterThan(10);
     expect(first!.from).toBeLessThanOrEqual(100_000);
     expect(first!.to).toBe(400_000);
-    expect(await page.ask('space-time', want)).toEqual(first);
-    expect(await page.ask('digest')).toEqual(before);
+    expect(await page.request('space-time', query)).toEqual(first);
+    expect(await page.request('digest')).toEqual(before);
   });
 
   it('is canceled by a newer request', async () => {
-    const page = await played();
-    const want = { from: 0, to: 500_000, about: 200_000, heartbeats: true };
-    const [old, latest] = await Promise.all([page.ask('space-time', want), page.ask('space-time', want)]);
+    const page = await openPlayedPage();
+    const query = { from: 0, to: 500_000, about: 200_000, heartbeats: true };
+    const [old, latest] = await Promise.all([page.request('space-time', query), page.request('space-time', query)]);
     expect(old).toBeNull();
     expect(latest!.flights.length).toBeGreaterThan(0);
   });
 
   it("returns a message's details and where it ended", async () => {
-    const page = await played();
-    const stretch = await page.ask('space-time', { from: 100_000, to: 400_000, about: 200_000, heartbeats: false });
-    const f = stretch!.flights.find((x) => x.type === 'Accept' && x.end === 'arrived' && x.sentAt >= 100_000)!;
-    const told = await page.ask('past-flight', { flight: f.id, sentBy: f.sentBy! });
-    expect(told.flight.fields.length).toBeGreaterThan(0);
-    expect(told.ended).toEqual({ event: f.endedBy, at: f.endsAt, lost: false });
-    await expect(page.ask('past-flight', { flight: f.id, sentBy: f.sentBy! + 1 })).rejects.toThrow('does not send message');
-    await expect(page.ask('past-flight', { flight: f.id, sentBy: 9_999_999 })).rejects.toThrow('There is no event');
+    const page = await openPlayedPage();
+    const range = await page.request('space-time', { from: 100_000, to: 400_000, about: 200_000, heartbeats: false });
+    const f = range!.flights.find((x) => x.type === 'Accept' && x.end === 'arrived' && x.sentAt >= 100_000)!;
+    const detail = await page.request('past-flight', { flight: f.id, sentBy: f.sentBy! });
+    expect(detail.flight.fields.length).toBeGreaterThan(0);
+    expect(detail.ended).toEqual({ event: f.endedBy, at: f.endsAt, lost: false });
+    await expect(page.request('past-flight', { flight: f.id, sentBy: f.sentBy! + 1 })).rejects.toThrow('does not send message');
+    await expect(page.request('past-flight', { flight: f.id, sentBy: 9_999_999 })).rejects.toThrow('There is no event');
   });
 });

@@ -5,9 +5,9 @@ import type { Moment } from '../../core/history/moment.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
 import type { JournalEntry } from '../../core/sim/inputs.ts';
 import { SpaceTimeCollector } from '../../core/view/space-time/collect.ts';
-import type { SpaceTime } from '../../core/view/space-time/model.ts';
+import type { SpaceTimeData } from '../../core/view/space-time/model.ts';
 
-export interface WantedStretch {
+export interface SpaceTimeQuery {
   readonly from: Micros;
   readonly to: Micros;
   /** If the range has too many events, keep those nearest to this time. */
@@ -16,35 +16,35 @@ export interface WantedStretch {
 }
 
 /** Maximum events replayed for one range. At most `MAX_EVENTS_BEFORE` of them precede `about`. */
-export const MAX_EVENTS = 8000;
-const MAX_BEFORE = 5000;
-const PIECE = 200;
+export const MAX_SPACE_TIME_EVENTS = 8000;
+const MAX_EVENTS_BEFORE = 5000;
+const EVENTS_PER_YIELD = 200;
 
 /** Copies the required state from the timeline, so the returned generator is independent of it. */
-export function beginSpaceTime(t: Timeline, wanted: WantedStretch): Generator<void, SpaceTime> {
+export function beginSpaceTime(t: Timeline, query: SpaceTimeQuery): Generator<void, SpaceTimeData> {
   const { current } = t;
-  const about = Math.max(wanted.from, Math.min(wanted.about, wanted.to));
-  const here = t.momentOfTime(current, about).event;
-  const start = t.momentOfTime(current, Math.max(0, wanted.from - 1));
-  const earlier = here - start.event > MAX_BEFORE;
-  const moment = earlier ? t.momentOf(current, here - MAX_BEFORE) : start;
-  return collect(moment, [...current.journal], current.tipEvent, { ...wanted, about }, earlier);
+  const about = Math.max(query.from, Math.min(query.about, query.to));
+  const focusEvent = t.momentOfTime(current, about).event;
+  const start = t.momentOfTime(current, Math.max(0, query.from - 1));
+  const earlier = focusEvent - start.event > MAX_EVENTS_BEFORE;
+  const moment = earlier ? t.momentOf(current, focusEvent - MAX_EVENTS_BEFORE) : start;
+  return collect(moment, [...current.journal], current.tipEvent, { ...query, about }, earlier);
 }
 
 function* collect(
   moment: Moment,
   journal: readonly JournalEntry[],
   tip: EventNumber,
-  { to, about, heartbeats }: WantedStretch,
+  { to, about, heartbeats }: SpaceTimeQuery,
   earlier: boolean,
-): Generator<void, SpaceTime> {
+): Generator<void, SpaceTimeData> {
   const collector = new SpaceTimeCollector(moment, heartbeats);
-  const last = Math.min(tip, moment.event + MAX_EVENTS);
+  const last = Math.min(tip, moment.event + MAX_SPACE_TIME_EVENTS);
   for (let at = moment.nextAt(journal); moment.event < last && at !== null && at <= to; at = moment.nextAt(journal)) {
     const record = moment.step(journal);
     if (record === null) break;
     collector.add(record, moment);
-    if (moment.event % PIECE === 0) yield;
+    if (moment.event % EVENTS_PER_YIELD === 0) yield;
   }
   const next = moment.nextAt(journal);
   const later = moment.event < tip && next !== null && next <= to;

@@ -1,37 +1,37 @@
 // Test harness for the host: a fake page with a manual clock, and stores that outlive it so that it can be killed and restarted at any
 // point.
-import { DEFAULT_CONFIG, type Config } from '../../core/sim/config.ts';
-import type { Durable } from '../storage/durable.ts';
-import { Library, makeMemoryList } from '../storage/library.ts';
+import { DEFAULT_CONFIG, type WorldConfig } from '../../core/sim/config.ts';
+import type { RunDatabase } from '../storage/durable.ts';
+import { RunLibrary, makeMemoryRunList } from '../storage/library.ts';
 import { makeMemoryFiles } from '../storage/files.ts';
 import { makeMemoryMarker } from '../storage/marker.ts';
-import { makeMemoryDurable, makeTables } from '../storage/memory.ts';
-import { makeMemoryMoments } from '../storage/moments.ts';
-import { openWith, type Platform } from '../storage/open.ts';
+import { makeMemoryDatabase, makeMemoryTables } from '../storage/memory.ts';
+import { makeMemoryKeyframeTable } from '../storage/moments.ts';
+import { openRunStore, type StoragePlatform } from '../storage/open.ts';
 import { readRunContent } from '../storage/run-content.ts';
 import { makeHost, type HostDeps } from './host.ts';
-import type { FromWorker, Replies, Request } from './protocol.ts';
+import type { EngineWorkerMessage, EngineReplies, EngineRequest } from './protocol.ts';
 
-type Kind = Request['type'];
-type Body<K extends Kind> = Omit<Extract<Request, { type: K }>, 'type'>;
+type Kind = EngineRequest['type'];
+type Body<K extends Kind> = Omit<Extract<EngineRequest, { type: K }>, 'type'>;
 
 /** Simulated time to paint one frame. */
-const FRAME_MILLIS = 16;
+const FRAME_MS = 16;
 /** Time to wait for a change to be painted. */
-export const SEEN_MILLIS = 2 * FRAME_MILLIS + 1;
+export const PAINT_WAIT_MS = 2 * FRAME_MS + 1;
 
 /** In-memory browser storage that survives killing the engine. */
-export class Device {
+export class TestDevice {
   /** Storage for each run after the first, by run ID. */
-  readonly others = new Map<string, Device>();
-  readonly library = new Library({
-    list: makeMemoryList(),
+  readonly others = new Map<string, TestDevice>();
+  readonly library = new RunLibrary({
+    list: makeMemoryRunList(),
     stores: () => Promise.resolve([]),
-    open: (id, options) => openWith(this.storeOf(id).platform(), options),
+    open: (id, options) => openRunStore(this.storeOf(id).platform(), options),
     engineOf: async (id) => Number(/"engine":(\d+)/.exec(this.storeOf(id).tables.meta.get('header')?.text ?? '')?.[1] ?? 0) || null,
-    read: (id) => readRunContent(makeMemoryDurable(this.storeOf(id).tables), this.storeOf(id).files),
+    read: (id) => readRunContent(makeMemoryDatabase(this.storeOf(id).tables), this.storeOf(id).files),
     write: () => Promise.reject(new Error('Test restores with the IndexedDB library.')),
-    isInUse: () => Promise.resolve(!this.mine),
+    isInUse: () => Promise.resolve(!this.ownsRun),
     acceptsId: () => false,
     drop: async (id) => void this.others.delete(id),
     newId: () => `run ${++this.stores}`,
@@ -39,41 +39,41 @@ export class Device {
   });
   private stores = 0;
   private clock = 0;
-  readonly tables = makeTables();
+  readonly tables = makeMemoryTables();
   readonly files = makeMemoryFiles();
   readonly marker = makeMemoryMarker();
-  readonly moments = makeMemoryMoments();
+  readonly moments = makeMemoryKeyframeTable();
   /** Wraps the database to count, fail or hang operations. */
-  wrap: (durable: Durable) => Durable = (d) => d;
-  mine = true;
+  wrap: (durable: RunDatabase) => RunDatabase = (d) => d;
+  ownsRun = true;
 
   /** The most recently created store. */
-  get latest(): Device {
+  get latest(): TestDevice {
     return [...this.others.values()].at(-1) ?? this;
   }
 
-  private storeOf(id: string): Device {
+  private storeOf(id: string): TestDevice {
     if (id === 'run 1') return this;
     let other = this.others.get(id);
-    if (other === undefined) this.others.set(id, (other = new Device()));
+    if (other === undefined) this.others.set(id, (other = new TestDevice()));
     other.wrap = this.wrap;
-    other.mine = this.mine;
+    other.ownsRun = this.ownsRun;
     return other;
   }
 
-  platform(): Platform {
+  platform(): StoragePlatform {
     return {
       // The in-memory store reports `indexeddb` so that the same code paths run.
-      durable: () => Promise.resolve(this.wrap({ ...bound(makeMemoryDurable(this.tables)), kind: 'indexeddb' })),
+      durable: () => Promise.resolve(this.wrap({ ...bound(makeMemoryDatabase(this.tables)), kind: 'indexeddb' })),
       files: () => Promise.resolve(this.files),
       marker: this.marker,
       moments: () => Promise.resolve(this.moments),
-      tabs: { isThere: () => Promise.resolve(!this.mine), take: () => Promise.resolve(), hold: () => undefined },
+      tabs: { isThere: () => Promise.resolve(!this.ownsRun), take: () => Promise.resolve(), hold: () => undefined },
     };
   }
 }
 
-const bound = (d: Durable): Durable => ({
+const bound = (d: RunDatabase): RunDatabase => ({
   kind: d.kind,
   owner: () => d.owner(),
   claim: (t) => d.claim(t),
@@ -85,16 +85,16 @@ const bound = (d: Durable): Durable => ({
   close: () => d.close(),
 });
 
-export const SCENARIO = 'title A cluster\nabout Three nodes and two clients.\n\ncluster n1 n2 n3 seed=5 clients=2\nrun 1ms\n';
+export const TEST_SCENARIO = 'title A cluster\nabout Three nodes and two clients.\n\ncluster n1 n2 n3 seed=5 clients=2\nrun 1ms\n';
 
 interface Timer {
   readonly at: number;
   readonly wake: () => void;
 }
 
-export class Page {
-  readonly said: FromWorker[] = [];
-  readonly device: Device;
+export class TestPage {
+  readonly messages: EngineWorkerMessage[] = [];
+  readonly device: TestDevice;
   private readonly host: ReturnType<typeof makeHost>;
   private readonly replies = new Map<number, { resolve: (v: never) => void; reject: (e: Error) => void }>();
   private timers: Timer[] = [];
@@ -104,16 +104,16 @@ export class Page {
   /** Whether to acknowledge every frame, like a visible page. */
   paints = true;
   /** Milliseconds added on every clock read, to simulate a slow machine. */
-  slow = 0;
+  msPerClockRead = 0;
 
   /** `make` creates the host or router under test. */
-  constructor(device = new Device(), make: (deps: HostDeps) => ReturnType<typeof makeHost> = makeHost) {
+  constructor(device = new TestDevice(), make: (deps: HostDeps) => ReturnType<typeof makeHost> = makeHost) {
     this.device = device;
     this.host = make({
       openLibrary: () => device.library,
-      post: (message) => this.hear(message),
-      now: () => (this.clock += this.slow),
-      sleep: (millis) => (millis <= 0 ? turn() : this.after(Math.ceil(millis))),
+      post: (message) => this.onMessage(message),
+      now: () => (this.clock += this.msPerClockRead),
+      sleep: (millis) => (millis <= 0 ? nextTick() : this.after(Math.ceil(millis))),
       failed: (error) => {
         throw error;
       },
@@ -121,15 +121,15 @@ export class Page {
   }
 
   /** Creates a page and starts or resumes its run. */
-  static async open(device = new Device(), start: Partial<Body<'start'>> = {}, make = makeHost): Promise<Page> {
-    const page = new Page(device, make);
-    await page.ask('start', { fallback: { title: 'A cluster', scenario: SCENARIO }, powerFailure: false, ...start });
+  static async open(device = new TestDevice(), start: Partial<Body<'start'>> = {}, make = makeHost): Promise<TestPage> {
+    const page = new TestPage(device, make);
+    await page.request('start', { fallback: { title: 'A cluster', scenario: TEST_SCENARIO }, powerFailure: false, ...start });
     return page;
   }
 
-  ask<K extends Kind>(type: K, body?: Body<K>): Promise<Replies[K]> {
+  request<K extends Kind>(type: K, body?: Body<K>): Promise<EngineReplies[K]> {
     const id = this.nextId++;
-    const reply = new Promise<Replies[K]>((resolve, reject) => this.replies.set(id, { resolve: resolve as never, reject }));
+    const reply = new Promise<EngineReplies[K]>((resolve, reject) => this.replies.set(id, { resolve: resolve as never, reject }));
     this.host.receive({ ...body, type, id });
     return reply;
   }
@@ -140,7 +140,7 @@ export class Page {
   }
 
   /** Advances the fake clock, firing timers in order. */
-  async pass(millis: number): Promise<void> {
+  async advance(millis: number): Promise<void> {
     const end = this.clock + millis;
     for (;;) {
       await settle();
@@ -158,31 +158,31 @@ export class Page {
     this.dead = true;
   }
 
-  get frame(): Extract<FromWorker, { type: 'frame' }> {
+  get frame(): Extract<EngineWorkerMessage, { type: 'frame' }> {
     return this.last('frame');
   }
-  get run(): Extract<FromWorker, { type: 'run' }>['run'] {
+  get run(): Extract<EngineWorkerMessage, { type: 'run' }>['run'] {
     return this.last('run').run;
   }
   get notices(): string[] {
-    return this.said.flatMap((m) => (m.type === 'notice' ? [m.notice.id] : []));
+    return this.messages.flatMap((m) => (m.type === 'notice' ? [m.notice.id] : []));
   }
 
   private after(millis: number): Promise<void> {
     return new Promise((wake) => this.timers.push({ at: this.clock + millis, wake }));
   }
 
-  private last<T extends FromWorker['type']>(type: T): Extract<FromWorker, { type: T }> {
-    const found = this.said.findLast((m) => m.type === type);
+  private last<T extends EngineWorkerMessage['type']>(type: T): Extract<EngineWorkerMessage, { type: T }> {
+    const found = this.messages.findLast((m) => m.type === type);
     if (found === undefined) throw new Error(`no ${type} was sent`);
-    return found as Extract<FromWorker, { type: T }>;
+    return found as Extract<EngineWorkerMessage, { type: T }>;
   }
 
-  private hear(message: FromWorker): void {
+  private onMessage(message: EngineWorkerMessage): void {
     if (this.dead) return;
     if (message.type !== 'reply') {
-      this.said.push(message);
-      if (message.type === 'frame' && this.paints) void this.after(FRAME_MILLIS).then(() => this.ask('painted'));
+      this.messages.push(message);
+      if (message.type === 'frame' && this.paints) void this.after(FRAME_MS).then(() => this.request('painted'));
       return;
     }
     const waiting = this.replies.get(message.id);
@@ -194,11 +194,11 @@ export class Page {
 }
 
 /** Returns a three-node test configuration with `change` applied. */
-export const config = (change: Partial<Config> = {}): Config => ({ ...DEFAULT_CONFIG, nodes: 3, seed: 5, ...change });
+export const testConfig = (change: Partial<WorldConfig> = {}): WorldConfig => ({ ...DEFAULT_CONFIG, nodes: 3, seed: 5, ...change });
 
-const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+const nextTick = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 /** Lets pending asynchronous work run without advancing the clock. */
 async function settle(): Promise<void> {
-  for (let i = 0; i < 20; i++) await turn();
+  for (let i = 0; i < 20; i++) await nextTick();
 }

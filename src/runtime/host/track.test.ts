@@ -1,10 +1,10 @@
 // Tests that each leader span on the time track ends when its node stops leading.
 import { describe, expect, it } from 'vitest';
-import { Page } from './testing.ts';
+import { TestPage } from './testing.ts';
 
 async function leadersAfter(scenario: string): Promise<readonly string[]> {
-  const page = await Page.open();
-  await page.ask('open-scenario', { title: 'LeaderSpans', scenario: `title LeaderSpans\n${scenario}` });
+  const page = await TestPage.open();
+  await page.request('open-scenario', { title: 'LeaderSpans', scenario: `title LeaderSpans\n${scenario}` });
   return page.run.leaderSpans.map((r) => `${r.ballot} ${r.to === null ? 'leads' : 'led'}`);
 }
 

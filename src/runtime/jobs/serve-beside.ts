@@ -2,7 +2,7 @@
 // open run.
 import { sleep } from '../host/sleep.ts';
 
-export interface BesideDeps<Message> {
+export interface BackgroundJobDeps<Message> {
   readonly post: (message: Message) => void;
   /** Real time in ms. */
   readonly now: () => number;
@@ -11,11 +11,11 @@ export interface BesideDeps<Message> {
   readonly failed: (error: unknown) => void;
 }
 
-export interface Beside {
+export interface BackgroundJobHandler {
   readonly receive: (message: unknown) => void;
 }
 
-export function serveBeside<Message>(make: (deps: BesideDeps<Message>) => Beside): void {
+export function serveBackgroundJob<Message>(make: (deps: BackgroundJobDeps<Message>) => BackgroundJobHandler): void {
   const scope = self as unknown as {
     onmessage: ((event: MessageEvent<unknown>) => void) | null;
     postMessage(message: Message): void;

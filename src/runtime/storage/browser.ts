@@ -1,103 +1,104 @@
 // Browser storage backends: named databases, files and markers. Runs are namespaced by the path that Synod is served from, so that two
 // deployments on one host do not overwrite each other.
 import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
-import type { Durable, Progress, StoredRun } from './durable.ts';
-import { toFailure } from './failure.ts';
+import type { RunDatabase, CommitCounts, StoredRun } from './durable.ts';
+import { toStorageFailure } from './failure.ts';
 import { openIndexedDb } from './indexeddb.ts';
-import { Library, makeMemoryList, type RunEntry, type RunList } from './library.ts';
-import { openMarker } from './marker.ts';
-import { openMomentTable } from './moments.ts';
-import { openWith, type Platform } from './open.ts';
+import { RunLibrary, makeMemoryRunList, type StoredRunEntry, type RunList } from './library.ts';
+import { openRunMarker } from './marker.ts';
+import { openKeyframeTable } from './moments.ts';
+import { openRunStore, type StoragePlatform } from './open.ts';
 import { openOpfs, snapshotOpfs } from './opfs.ts';
-import { newToken, openTabs } from './owner.ts';
+import { makeRandomToken, openTabCoordinator } from './owner.ts';
 import { readRunContent, type RunContent } from './run-content.ts';
-import { COPIES, FILES, openSecondCopy } from './second-copy.ts';
-import type { Opened, OpenOptions } from './store.ts';
+import { BACKUP_JOURNAL_FILES, ALL_BACKUP_FILES, openBackupJournal } from './second-copy.ts';
+import type { OpenedStore, OpenStoreOptions } from './store.ts';
 
 /** Name of the legacy store, which held one run for the whole host. The first deployment to open it owns it. */
-const SHARED = 'synod';
-const MOMENTS = ' moments';
-const MARKER = '-marker';
-const NO_COMMITS: Progress = { commits: 0, changes: 0 };
+const LEGACY_STORE_NAME = 'synod';
+const KEYFRAME_DB_SUFFIX = ' moments';
+const MARKER_SUFFIX = '-marker';
+const NO_COMMITS: CommitCounts = { commits: 0, changes: 0 };
 
 /** `home` is the path of the page's folder. */
-export const platformOf = (name: string, home: string): Platform => ({
+export const makeBrowserPlatform = (name: string, home: string): StoragePlatform => ({
   durable: () => openIndexedDb({ name, home }),
   files: () => openOpfs(name),
-  moments: () => openMomentTable(`${name}${MOMENTS}`),
-  marker: openMarker(`${name}${MARKER}`),
-  tabs: openTabs(name),
+  moments: () => openKeyframeTable(`${name}${KEYFRAME_DB_SUFFIX}`),
+  marker: openRunMarker(`${name}${MARKER_SUFFIX}`),
+  tabs: openTabCoordinator(name),
 });
 
 /** Opens a run's store by name. */
-export const openStore = (name: string, options: OpenOptions): Promise<Opened> => openWith(platformOf(name, ''), options);
+export const openBrowserStore = (name: string, options: OpenStoreOptions): Promise<OpenedStore> =>
+  openRunStore(makeBrowserPlatform(name, ''), options);
 
-export function openLibrary(home: string): Library {
-  const own = `synod ${encodeURIComponent(home)}`;
-  return new Library({
-    list: openList(own),
-    stores: () => storesNamed(`${own} `, home),
-    open: (id, options) => openWith(platformOf(id, home), options),
-    engineOf: (id) => engineOf(id, home),
+export function openBrowserLibrary(home: string): RunLibrary {
+  const libraryName = `synod ${encodeURIComponent(home)}`;
+  return new RunLibrary({
+    list: openList(libraryName),
+    stores: () => storesNamed(`${libraryName} `, home),
+    open: (id, options) => openRunStore(makeBrowserPlatform(id, home), options),
+    engineOf: (id) => readEngineVersion(id, home),
     read: async (id) => {
-      const files = await snapshotOpfs(id, FILES);
+      const files = await snapshotOpfs(id, ALL_BACKUP_FILES);
       return readRunContent(await openExisting(id), files);
     },
-    write,
+    write: writeRestoredRun,
     isInUse,
-    drop,
-    acceptsId: (id) => id.startsWith(own) && /^ [\dT-]+ [0-9a-f]{16}$/.test(id.slice(own.length)),
+    drop: deleteStore,
+    acceptsId: (id) => id.startsWith(libraryName) && /^ [\dT-]+ [0-9a-f]{16}$/.test(id.slice(libraryName.length)),
     // IDs sort by creation time, so the newest run can be found if the run list is lost.
-    newId: () => `${own} ${new Date().toISOString().slice(0, 23).replace(/[:.]/g, '')} ${newToken()}`,
+    newId: () => `${libraryName} ${new Date().toISOString().slice(0, 23).replace(/[:.]/g, '')} ${makeRandomToken()}`,
     now: () => Date.now(),
   });
 }
 
 interface Tables extends DBSchema {
-  runs: { key: string; value: RunEntry };
+  runs: { key: string; value: StoredRunEntry };
 }
 
 function openList(name: string): RunList {
-  if (typeof indexedDB === 'undefined') return makeMemoryList();
+  if (typeof indexedDB === 'undefined') return makeMemoryRunList();
   // Open the database per operation, because a suspended tab with an open connection blocks other tabs.
-  const using = async <T>(act: (db: IDBPDatabase<Tables>) => Promise<T>): Promise<T> => {
+  const withDatabase = async <T>(operation: (db: IDBPDatabase<Tables>) => Promise<T>): Promise<T> => {
     const db = await openDB<Tables>(name, 1, { upgrade: (fresh) => void fresh.createObjectStore('runs', { keyPath: 'id' }) });
     try {
-      return await act(db);
+      return await operation(db);
     } finally {
       db.close();
     }
   };
   return {
-    all: () => using((db) => db.getAll('runs')),
-    put: (entry) => using(async (db) => void (await db.put('runs', entry))),
+    all: () => withDatabase((db) => db.getAll('runs')),
+    put: (entry) => withDatabase(async (db) => void (await db.put('runs', entry))),
     update: (id, change) =>
-      using(async (db) => {
+      withDatabase(async (db) => {
         const { store, done } = db.transaction('runs', 'readwrite');
         await Promise.all([store.get(id).then((entry) => entry && store.put({ ...entry, ...change })), done]);
       }),
-    remove: (id) => using((db) => db.delete('runs', id)),
+    remove: (id) => withDatabase((db) => db.delete('runs', id)),
   };
 }
 
 // Finds stores by any remaining part: a database, a directory or a marker.
 async function storesNamed(prefix: string, home: string): Promise<readonly string[]> {
   const found = new Set<string>();
-  const see = (name: string | undefined, end = ''): void => {
-    if (name?.endsWith(end) === true && (name.startsWith(prefix) || name === SHARED + end))
+  const addName = (name: string | undefined, end = ''): void => {
+    if (name?.endsWith(end) === true && (name.startsWith(prefix) || name === LEGACY_STORE_NAME + end))
       found.add(name.slice(0, name.length - end.length));
   };
-  const looks = [
-    async () => (await databases(SHARED)).filter((name) => !name.endsWith(MOMENTS)).forEach((name) => see(name)),
+  const scans = [
+    async () => (await databases(LEGACY_STORE_NAME)).filter((name) => !name.endsWith(KEYFRAME_DB_SUFFIX)).forEach((name) => addName(name)),
     async () => {
       const root = (await navigator.storage.getDirectory()) as FileSystemDirectoryHandle & { keys(): AsyncIterable<string> };
-      for await (const name of root.keys()) see(name);
+      for await (const name of root.keys()) addName(name);
     },
-    async () => (await caches.keys()).forEach((name) => see(name, MARKER)),
+    async () => (await caches.keys()).forEach((name) => addName(name, MARKER_SUFFIX)),
   ];
   // Each API is unavailable in some browsers or over plain HTTP.
-  for (const look of looks) await look().catch(() => undefined);
-  if (found.has(SHARED) && !(await isOurs(home))) found.delete(SHARED);
+  for (const scan of scans) await scan().catch(() => undefined);
+  if (found.has(LEGACY_STORE_NAME) && !(await ownsLegacyStore(home))) found.delete(LEGACY_STORE_NAME);
   return [...found];
 }
 
@@ -124,47 +125,47 @@ function exists(name: string): Promise<boolean> {
   });
 }
 
-async function openExisting(name: string): Promise<Durable | null> {
+async function openExisting(name: string): Promise<RunDatabase | null> {
   return typeof indexedDB !== 'undefined' && (await exists(name)) ? openIndexedDb({ name }) : null;
 }
 
 async function isInUse(name: string): Promise<boolean> {
   const durable = await openExisting(name);
   const owner = (await durable?.owner().finally(durable.close)) ?? '';
-  return owner !== '' && openTabs(name).isThere(owner);
+  return owner !== '' && openTabCoordinator(name).isThere(owner);
 }
 
-async function write(name: string, content: RunContent): Promise<void> {
+async function writeRestoredRun(name: string, content: RunContent): Promise<void> {
   const run: StoredRun = { ...content, disks: [], damage: [], needsReplay: true };
   const durable = await openIndexedDb({ name });
   try {
     // Another tab may be restoring the same file.
     if ((await durable.load({ rows: false })) !== null) return;
     await durable.reset(run, NO_COMMITS);
-    await writeSecondCopy(name, run).catch((thrown: unknown) => console.warn('The restored run has no second copy:', thrown));
+    await writeBackupJournal(name, run).catch((thrown: unknown) => console.warn('The restored run has no second copy:', thrown));
   } catch (thrown) {
     // An empty database would be listed as an untitled run.
-    if (toFailure(thrown).reason === 'quota') indexedDB.deleteDatabase(name);
+    if (toStorageFailure(thrown).reason === 'quota') indexedDB.deleteDatabase(name);
     throw thrown;
   } finally {
     durable.close();
   }
 }
 
-async function writeSecondCopy(name: string, run: StoredRun): Promise<void> {
+async function writeBackupJournal(name: string, run: StoredRun): Promise<void> {
   const files = await openOpfs(name);
   if (files === null) return;
-  const second = await openSecondCopy(files);
+  const backup = await openBackupJournal(files);
   try {
-    second.begin(run, NO_COMMITS);
+    backup.begin(run, NO_COMMITS);
   } finally {
-    second.close();
+    backup.close();
   }
 }
 
-async function isOurs(home: string): Promise<boolean> {
-  if (!(await databases(SHARED)).includes(SHARED)) return true;
-  const durable = await openIndexedDb({ name: SHARED, home });
+async function ownsLegacyStore(home: string): Promise<boolean> {
+  if (!(await databases(LEGACY_STORE_NAME)).includes(LEGACY_STORE_NAME)) return true;
+  const durable = await openIndexedDb({ name: LEGACY_STORE_NAME, home });
   try {
     return (await durable.home()) === null || (await durable.home()) === home;
   } finally {
@@ -173,7 +174,7 @@ async function isOurs(home: string): Promise<boolean> {
 }
 
 // Reads the engine version from the database, or else from the header line of the backup journal.
-async function engineOf(name: string, home: string): Promise<number | null> {
+async function readEngineVersion(name: string, home: string): Promise<number | null> {
   if ((await databases(name)).includes(name)) {
     const durable = await openIndexedDb({ name, home });
     const engine = await durable.engine().finally(durable.close);
@@ -181,7 +182,7 @@ async function engineOf(name: string, home: string): Promise<number | null> {
   }
   if (typeof navigator === 'undefined' || typeof navigator.storage?.getDirectory !== 'function') return null;
   const folder = await (await navigator.storage.getDirectory()).getDirectoryHandle(name);
-  for (const file of COPIES) {
+  for (const file of BACKUP_JOURNAL_FILES) {
     const [, engine] = /"engine":(\d+)/.exec(await (await (await folder.getFileHandle(file)).getFile()).slice(0, 500).text()) ?? [];
     if (engine !== undefined) return Number(engine);
   }
@@ -189,19 +190,19 @@ async function engineOf(name: string, home: string): Promise<number | null> {
 }
 
 // Clear each database first, because a suspended tab can hold it open and delay its deletion.
-async function drop(name: string): Promise<void> {
+async function deleteStore(name: string): Promise<void> {
   if (typeof indexedDB !== 'undefined') {
-    for (const db of [name, `${name}${MOMENTS}`]) {
-      if ((await databases(db)).includes(db)) await emptied(db);
+    for (const db of [name, `${name}${KEYFRAME_DB_SUFFIX}`]) {
+      if ((await databases(db)).includes(db)) await clearDatabase(db);
       indexedDB.deleteDatabase(db);
     }
   }
   if (typeof navigator !== 'undefined' && typeof navigator.storage?.getDirectory === 'function')
     await (await navigator.storage.getDirectory()).removeEntry(name, { recursive: true }).catch(() => undefined);
-  if (typeof caches !== 'undefined') await caches.delete(`${name}${MARKER}`);
+  if (typeof caches !== 'undefined') await caches.delete(`${name}${MARKER_SUFFIX}`);
 }
 
-async function emptied(name: string): Promise<void> {
+async function clearDatabase(name: string): Promise<void> {
   const db = await openDB(name);
   const stores = [...db.objectStoreNames];
   if (stores.length > 0) {

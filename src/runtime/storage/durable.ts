@@ -1,7 +1,7 @@
 // Interface of a run's primary storage, implemented in memory and on IndexedDB. Commits are atomic and survive a browser crash once they
 // resolve. recover.ts decides how to handle data loss.
 import type { EventNumber, Lsn, Micros } from '../../base/units.ts';
-import type { About } from '../../core/history/about.ts';
+import type { RunAnnotations } from '../../core/history/about.ts';
 import type { RunBranch } from '../../core/history/run.ts';
 import type { DiskRow, JournalEntry, RunHeader } from '../../core/sim/inputs.ts';
 
@@ -11,14 +11,14 @@ export type StoredBranch = RunBranch;
  * The point in the run that the stored disks reflect: on `branch`, after exactly `event` events, at virtual time `at`. The stored rows are
  * all the rows that were durable at that point.
  */
-export interface Cut {
+export interface CommitPoint {
   readonly branch: number;
   readonly event: EventNumber;
   readonly at: Micros;
 }
 
 /** A run loaded from storage. Its rows have passed schema, bounds and checksum validation. */
-export interface StoredRun extends About {
+export interface StoredRun extends RunAnnotations {
   /** ID assigned when the run starts, shared by the database, the backup journal and the marker. Later runs have higher IDs. */
   readonly session: string;
   /** Engine version that executes the run. Defaults to the current engine. */
@@ -27,7 +27,7 @@ export interface StoredRun extends About {
   readonly branches: readonly StoredBranch[];
   /** Each branch's own journal entries in order, keyed by branch ID. */
   readonly journal: ReadonlyMap<number, readonly JournalEntry[]>;
-  readonly cut: Cut;
+  readonly cut: CommitPoint;
   /** Each node's rows in LSN order, indexed by node ID - 1. An unreadable row has `flaw: 'damaged'` and is reported in `damage`. */
   readonly disks: readonly (readonly DiskRow[])[];
   /** One message for each damaged row or table. */
@@ -49,7 +49,7 @@ export interface DiskChange {
 }
 
 /** The changes written in one storage transaction. */
-export interface Commit {
+export interface StorageCommit {
   readonly rows: readonly DiskChange[];
   /** The new number of disks. Omit if unchanged. */
   readonly disks?: number;
@@ -59,21 +59,21 @@ export interface Commit {
   readonly journal: readonly { readonly branch: number; readonly entry: JournalEntry }[];
   /** The full branch list if any branch changed, and otherwise empty. Unlisted branches are deleted with their journals. */
   readonly branches: readonly StoredBranch[];
-  readonly cut: Cut;
+  readonly cut: CommitPoint;
   /** The run's metadata, if it changed. */
-  readonly about?: About;
+  readonly about?: RunAnnotations;
 }
 
 /** Counts a run's commits, and how many of them changed the journal, branches or metadata. */
-export interface Progress {
+export interface CommitCounts {
   readonly commits: number;
   readonly changes: number;
 }
 
 /** Result of loading a run from the database. */
-export interface Loaded {
+export interface LoadedRun {
   readonly run: StoredRun;
-  readonly progress: Progress;
+  readonly progress: CommitCounts;
   /** Whether the journal and branches are complete and readable. */
   readonly journalWhole: boolean;
   /** Whether the run's metadata is present and readable. */
@@ -82,7 +82,7 @@ export interface Loaded {
   readonly damagedNodes: readonly number[];
 }
 
-export interface Durable {
+export interface RunDatabase {
   readonly kind: 'memory' | 'indexeddb';
   /** Returns the token of the tab that may write, or '' if no tab owns the run. @throws StorageFailure */
   owner(): Promise<string>;
@@ -92,11 +92,11 @@ export interface Durable {
    * Loads the run. Returns null if the store is empty, or `unreadable` if the header is corrupt. With `rows: false`, disks may be omitted
    * and no commit may follow. @throws StorageFailure
    */
-  load(options?: { readonly rows: boolean }): Promise<Loaded | { readonly unreadable: string } | null>;
+  load(options?: { readonly rows: boolean }): Promise<LoadedRun | { readonly unreadable: string } | null>;
   /** Resolves once the commit is durable. @throws StorageFailure (quota exceeded, closed by another version, or aborted) */
-  commit(commit: Commit, progress: Progress): Promise<void>;
+  commit(commit: StorageCommit, progress: CommitCounts): Promise<void>;
   /** Replaces the store's contents with this run in one transaction. */
-  reset(run: StoredRun, progress: Progress): Promise<void>;
+  reset(run: StoredRun, progress: CommitCounts): Promise<void>;
   /** Returns up to `count` raw rows of a node, starting at zero-based index `from`. Used by the disk panel. */
   rows(node: number, from: number, count: number): Promise<readonly StoredRow[]>;
   /** Returns the number of stored rows per node, indexed by node ID - 1. */
@@ -114,13 +114,13 @@ export interface StoredRow {
   readonly sum: string;
 }
 
-export type FailureReason = 'newer' | 'quota' | 'blocked' | 'closed' | 'aborted' | 'unavailable' | 'read-only' | 'taken' | 'unknown';
+export type StorageFailureReason = 'newer' | 'quota' | 'blocked' | 'closed' | 'aborted' | 'unavailable' | 'read-only' | 'taken' | 'unknown';
 
 /** A storage error with a user-facing message. */
 export class StorageFailure extends Error {
   override readonly name = 'StorageFailure';
-  readonly reason: FailureReason;
-  constructor(reason: FailureReason, message: string) {
+  readonly reason: StorageFailureReason;
+  constructor(reason: StorageFailureReason, message: string) {
     super(message);
     this.reason = reason;
   }

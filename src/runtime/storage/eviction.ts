@@ -2,7 +2,7 @@
 import { equalJson } from '../../base/fingerprint.ts';
 import { Timeline } from '../../core/history/timeline.ts';
 import { openScenario } from '../../core/scenario/open-scenario.ts';
-import { WORLDS } from '../../core/scenario/worlds.ts';
+import { BUILT_IN_SCENARIOS } from '../../core/scenario/worlds.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import type { RunContent } from './run-content.ts';
 
@@ -13,9 +13,9 @@ export function hasUserChanges({ author, notes, bookmarks, branches, journal, he
 }
 
 /** Whether opening a built-in world and playing it produces exactly this run. */
-export function isRecreatable(run: RunContent): boolean {
+export function isRecreatableRun(run: RunContent): boolean {
   if (run.engine !== ENGINE_VERSION || hasUserChanges(run)) return false;
-  return WORLDS.some(({ title, text }) => title === run.title && equalJson(setupOfWorld(text), setupOf(run)));
+  return BUILT_IN_SCENARIOS.some(({ title, text }) => title === run.title && equalJson(setupOfWorld(text), setupOf(run)));
 }
 
 const setupOf = ({ header, branches, journal }: Pick<RunContent, 'header' | 'branches' | 'journal'>): unknown => [

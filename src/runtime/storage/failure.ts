@@ -1,7 +1,7 @@
 // Maps browser storage errors to a reason and a user-facing message that says what to do.
-import { StorageFailure, type FailureReason } from './durable.ts';
+import { StorageFailure, type StorageFailureReason } from './durable.ts';
 
-const SENTENCES: Readonly<Record<FailureReason, string>> = {
+const MESSAGES: Readonly<Record<StorageFailureReason, string>> = {
   quota: 'The browser’s storage for this site is full; free some space, then try again. What was stored before is safe.',
   blocked:
     'The browser did not give out the stored run in time. Another tab or window may hold it: close the other tabs of this page, then try again.',
@@ -15,7 +15,7 @@ const SENTENCES: Readonly<Record<FailureReason, string>> = {
   unknown: 'The stored run could not be written.',
 };
 
-const REASONS: Readonly<Record<string, FailureReason>> = {
+const REASONS: Readonly<Record<string, StorageFailureReason>> = {
   QuotaExceededError: 'quota',
   VersionError: 'newer',
   InvalidStateError: 'closed',
@@ -25,18 +25,18 @@ const REASONS: Readonly<Record<string, FailureReason>> = {
   NotFoundError: 'closed',
 };
 
-export const failure = (reason: FailureReason): StorageFailure => new StorageFailure(reason, SENTENCES[reason]);
+export const makeStorageFailure = (reason: StorageFailureReason): StorageFailure => new StorageFailure(reason, MESSAGES[reason]);
 
 /** Converts any thrown value to a `StorageFailure`. Unrecognized errors keep their original message. */
-export function toFailure(thrown: unknown): StorageFailure {
+export function toStorageFailure(thrown: unknown): StorageFailure {
   if (thrown instanceof StorageFailure) return thrown;
   const name = thrown instanceof Error || isNamed(thrown) ? thrown.name : '';
   const reason = REASONS[name] ?? 'unknown';
-  if (reason !== 'unknown') return failure(reason);
-  const said = thrown instanceof Error || isNamed(thrown) ? ((thrown as { message?: string }).message ?? '') : String(thrown);
+  if (reason !== 'unknown') return makeStorageFailure(reason);
+  const detail = thrown instanceof Error || isNamed(thrown) ? ((thrown as { message?: string }).message ?? '') : String(thrown);
   return new StorageFailure(
     'unknown',
-    `${SENTENCES.unknown.slice(0, -1)}: ${said || name || 'the browser does not say why'}.`.replace('..', '.'),
+    `${MESSAGES.unknown.slice(0, -1)}: ${detail || name || 'the browser does not say why'}.`.replace('..', '.'),
   );
 }
 

@@ -12,13 +12,13 @@ export interface ByteFile {
   close(): void;
 }
 
-export interface Files {
+export interface FileDirectory {
   /** Opens a file, creating it if necessary. */
   open(name: string): Promise<ByteFile>;
 }
 
 /** In-memory files keyed by name. Setting `failing` makes every write throw. */
-export interface MemoryFiles extends Files {
+export interface MemoryFiles extends FileDirectory {
   readonly bytes: Map<string, Uint8Array>;
   /** Contents at the last flush, which would survive a power failure. */
   readonly flushed: Map<string, Uint8Array>;
@@ -33,23 +33,23 @@ export function makeMemoryFiles(): MemoryFiles {
 
 function openMemory(files: MemoryFiles, name: string): ByteFile {
   const { bytes } = files;
-  const now = (): Uint8Array => bytes.get(name) ?? new Uint8Array();
-  const change = (next: Uint8Array): void => {
+  const contents = (): Uint8Array => bytes.get(name) ?? new Uint8Array();
+  const replaceContents = (next: Uint8Array): void => {
     if (files.failing) throw new DOMException('No space is left.', 'QuotaExceededError');
     bytes.set(name, next);
   };
   if (!bytes.has(name)) bytes.set(name, new Uint8Array());
   return {
-    size: () => now().length,
-    readAll: now,
+    size: () => contents().length,
+    readAll: contents,
     write: (part, at) => {
-      const next = new Uint8Array(Math.max(now().length, at + part.length));
-      next.set(now());
+      const next = new Uint8Array(Math.max(contents().length, at + part.length));
+      next.set(contents());
       next.set(part, at);
-      change(next);
+      replaceContents(next);
     },
-    truncate: (size) => change(now().slice(0, size)),
-    flush: () => void files.flushed.set(name, now()),
+    truncate: (size) => replaceContents(contents().slice(0, size)),
+    flush: () => void files.flushed.set(name, contents()),
     close: () => undefined,
   };
 }

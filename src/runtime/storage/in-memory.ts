@@ -1,42 +1,42 @@
 // Non-persistent storage for the standalone page. Uses no browser storage and shows no storage notices.
-import { failure } from './failure.ts';
-import { KeptStore } from './kept-store.ts';
-import { makeMemoryDurable } from './memory.ts';
+import { makeStorageFailure } from './failure.ts';
+import { PersistentStore } from './kept-store.ts';
+import { makeMemoryDatabase } from './memory.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
-import { Library, makeMemoryList } from './library.ts';
-import { newToken, NOBODY } from './owner.ts';
-import { Past } from './past.ts';
-import type { Opened, OpenOptions } from './store.ts';
+import { RunLibrary, makeMemoryRunList } from './library.ts';
+import { makeRandomToken, NOOP_TAB_COORDINATOR } from './owner.ts';
+import { KeyframeStore } from './past.ts';
+import type { OpenedStore, OpenStoreOptions } from './store.ts';
 
 /** Returns a run library that persists nothing. */
-export const openNothing = (): Library =>
-  new Library({
-    list: makeMemoryList(),
+export const openEphemeralLibrary = (): RunLibrary =>
+  new RunLibrary({
+    list: makeMemoryRunList(),
     stores: () => Promise.resolve([]),
     open: (_id, options) => openInMemory(options),
     engineOf: () => Promise.resolve(null),
     read: () => Promise.resolve(null),
-    write: () => Promise.reject(failure('unavailable')),
+    write: () => Promise.reject(makeStorageFailure('unavailable')),
     isInUse: () => Promise.resolve(false),
     acceptsId: () => false,
     drop: () => Promise.resolve(),
-    newId: newToken,
+    newId: makeRandomToken,
     now: () => 0,
   });
 
-function openInMemory({ notice = () => undefined, engine = ENGINE_VERSION }: OpenOptions): Promise<Opened> {
-  const store = new KeptStore({
-    durable: makeMemoryDurable(),
+function openInMemory({ notice = () => undefined, engine = ENGINE_VERSION }: OpenStoreOptions): Promise<OpenedStore> {
+  const store = new PersistentStore({
+    durable: makeMemoryDatabase(),
     why: 'A stand-alone page keeps nothing; save the run as a file to keep it.',
     engine,
     token: 'alone',
-    tabs: NOBODY,
+    tabs: NOOP_TAB_COORDINATOR,
     lost: () => undefined,
     second: null,
     secondWords: 'There is no second copy: a stand-alone page keeps nothing.',
     marker: null,
-    past: new Past(null),
-    reopen: () => Promise.resolve(makeMemoryDurable()),
+    past: new KeyframeStore(null),
+    reopen: () => Promise.resolve(makeMemoryDatabase()),
     notice,
     session: '00000000-0000000000000000',
     progress: { commits: 0, changes: 0 },

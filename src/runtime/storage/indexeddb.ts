@@ -2,13 +2,13 @@
 // Durability is 'relaxed'. In measurements, neither mode lost an acknowledged transaction to SIGKILL, and 'strict' cost a third of the
 // throughput (2,500-3,500 versus 4,300-4,700 commits per second). The backup journal is flushed, so it covers power failures.
 import { openDB, unwrap, type DBSchema, type IDBPDatabase } from 'idb';
-import type { Durable, Loaded, StoredRow } from './durable.ts';
-import { failure, toFailure } from './failure.ts';
-import { makeLedger, planCommit, planReset, type Ledger, type Plan } from './ledger.ts';
-import { Assembly, isNode, type StoredEntry, type StoredText } from './stored.ts';
+import type { RunDatabase, LoadedRun, StoredRow } from './durable.ts';
+import { makeStorageFailure, toStorageFailure } from './failure.ts';
+import { makeStoreIndex, planCommit, planReset, type StoreIndex, type TransactionPlan } from './ledger.ts';
+import { RunAssembler, isNodeIndex, type StoredJournalEntry, type StoredMetaRecord } from './stored.ts';
 
 /** Record in the meta store that identifies the tab allowed to write. */
-interface Owner {
+interface OwnerRecord {
   readonly key: 'owner';
   readonly token: string;
   /** Folder path of the deployment that owns the run. */
@@ -16,8 +16,8 @@ interface Owner {
 }
 
 interface Tables extends DBSchema {
-  meta: { key: string; value: StoredText | Owner };
-  journal: { key: [number, number]; value: StoredEntry };
+  meta: { key: string; value: StoredMetaRecord | OwnerRecord };
+  journal: { key: [number, number]; value: StoredJournalEntry };
   rows: { key: [number, number]; value: StoredRow };
 }
 type Database = IDBPDatabase<Tables>;
@@ -25,9 +25,9 @@ type Database = IDBPDatabase<Tables>;
 const VERSION = 1;
 const STORES = ['meta', 'journal', 'rows'] as const;
 /** Rows per read. A `getAll` of 10,000 rows takes 55 ms, so paging keeps the thread responsive. */
-const PAGE = 5_000;
+const ROWS_PER_PAGE = 5_000;
 /** A database that takes longer to open is treated as blocked. Some browsers never respond. */
-const OPEN_MS = 5_000;
+const OPEN_TIMEOUT_MS = 5_000;
 
 export interface IndexedDbOptions {
   readonly name: string;
@@ -40,49 +40,49 @@ export interface IndexedDbOptions {
 /** @throws StorageFailure if IndexedDB is unavailable or blocked by another tab. */
 export async function openIndexedDb(
   options: IndexedDbOptions,
-): Promise<Durable & { home(): Promise<string | null>; engine(): Promise<number | null> }> {
+): Promise<RunDatabase & { home(): Promise<string | null>; engine(): Promise<number | null> }> {
   const { home = '' } = options;
   const connection = await connect(options.name);
-  const ledger = makeLedger();
+  const ledger = makeStoreIndex();
   let token = '';
-  const write = async (plan: Plan, fresh: boolean): Promise<void> => {
-    await carryOut(connection.use(), plan, fresh, { key: 'owner', token, home });
+  const write = async (plan: TransactionPlan, fresh: boolean): Promise<void> => {
+    await executePlan(connection.use(), plan, fresh, { key: 'owner', token, home });
     plan.settle();
   };
   return {
     kind: 'indexeddb',
-    owner: () => guarded(async () => ownerIn(await answered(connection.use().get('meta', 'owner')))),
+    owner: () => withStorageErrors(async () => ownerIn(await readWithTimeout(connection.use().get('meta', 'owner')))),
     home: () =>
-      guarded(async () => {
+      withStorageErrors(async () => {
         const found = await connection.use().get('meta', 'owner');
         return found !== undefined && 'home' in found ? found.home : null;
       }),
     engine: () =>
-      guarded(async () => {
+      withStorageErrors(async () => {
         const header = await connection.use().get('meta', 'header');
         return header !== undefined && 'text' in header ? Number(/"engine":(\d+)/.exec(header.text)?.[1] ?? Number.NaN) || null : null;
       }),
-    claim: (wanted) =>
-      guarded(async () => {
-        await connection.use().put('meta', { key: 'owner', token: wanted, home });
-        token = wanted;
+    claim: (newToken) =>
+      withStorageErrors(async () => {
+        await connection.use().put('meta', { key: 'owner', token: newToken, home });
+        token = newToken;
       }),
-    load: ({ rows } = { rows: true }) => guarded(() => load(connection.use(), ledger, rows, options.progress)),
-    commit: (commit, progress) => guarded(() => write(planCommit(ledger, commit, progress), false)),
-    reset: (run, progress) => guarded(() => write(planReset(ledger, run, progress), true)),
-    rows: (node, from, count) => guarded(() => readRows(connection.use(), ledger, node, from, count)),
+    load: ({ rows } = { rows: true }) => withStorageErrors(() => load(connection.use(), ledger, rows, options.progress)),
+    commit: (commit, progress) => withStorageErrors(() => write(planCommit(ledger, commit, progress), false)),
+    reset: (run, progress) => withStorageErrors(() => write(planReset(ledger, run, progress), true)),
+    rows: (node, from, count) => withStorageErrors(() => readRows(connection.use(), ledger, node, from, count)),
     counts: () => ledger.lsns.map((l) => l.length),
     close: connection.close,
   };
 }
 
-async function guarded<T>(act: () => Promise<T>): Promise<T> {
+async function withStorageErrors<T>(operation: () => Promise<T>): Promise<T> {
   try {
-    return await act();
+    return await operation();
   } catch (thrown) {
     // A failed assertion is a bug, not a storage failure.
     if (thrown instanceof Error && thrown.name === 'AssertionFailure') throw thrown;
-    throw toFailure(thrown);
+    throw toStorageFailure(thrown);
   }
 }
 
@@ -93,7 +93,7 @@ interface Connection {
 }
 
 async function connect(name: string): Promise<Connection> {
-  if (typeof indexedDB === 'undefined') throw failure('unavailable');
+  if (typeof indexedDB === 'undefined') throw makeStorageFailure('unavailable');
   let closed = false;
   const open = (): Promise<Database> =>
     openDB<Tables>(name, VERSION, {
@@ -109,9 +109,9 @@ async function connect(name: string): Promise<Connection> {
       },
       terminated: () => (closed = true),
     });
-  const db = await inTime(persistently(open));
+  const db = await openWithTimeout(openWithRetry(open));
   const use = (): Database => {
-    if (closed) throw failure('closed');
+    if (closed) throw makeStorageFailure('closed');
     return db;
   };
   const close = (): void => {
@@ -124,45 +124,45 @@ async function connect(name: string): Promise<Connection> {
 /**
  * After a browser crash, the database files may be damaged or still locked. Opening then fails with UnknownError but can succeed on retry.
  */
-const OPEN_TRIES = 6;
-const BETWEEN_TRIES_MS = 400;
+const MAX_OPEN_ATTEMPTS = 6;
+const RETRY_DELAY_MS = 400;
 
-async function persistently(open: () => Promise<Database>): Promise<Database> {
+async function openWithRetry(open: () => Promise<Database>): Promise<Database> {
   for (let tries = 1; ; tries++) {
     try {
       return await open();
     } catch (thrown) {
-      if (tries >= OPEN_TRIES || !(thrown instanceof Error) || thrown.name !== 'UnknownError') throw thrown;
-      await new Promise((resolve) => setTimeout(resolve, BETWEEN_TRIES_MS));
+      if (tries >= MAX_OPEN_ATTEMPTS || !(thrown instanceof Error) || thrown.name !== 'UnknownError') throw thrown;
+      await new Promise((resolve) => setTimeout(resolve, RETRY_DELAY_MS));
     }
   }
 }
 
 /** Adds a timeout to the first transaction, which can hang while a suspended tab holds the database. */
-function answered<T>(reading: Promise<T>): Promise<T> {
+function readWithTimeout<T>(reading: Promise<T>): Promise<T> {
   let timer: ReturnType<typeof setTimeout> | undefined;
-  const late = new Promise<never>((_, reject) => (timer = setTimeout(() => reject(failure('blocked')), OPEN_MS)));
-  return Promise.race([reading, late]).finally(() => clearTimeout(timer));
+  const timeout = new Promise<never>((_, reject) => (timer = setTimeout(() => reject(makeStorageFailure('blocked')), OPEN_TIMEOUT_MS)));
+  return Promise.race([reading, timeout]).finally(() => clearTimeout(timer));
 }
 
-async function inTime(opening: Promise<Database>): Promise<Database> {
+async function openWithTimeout(opening: Promise<Database>): Promise<Database> {
   let timer: ReturnType<typeof setTimeout> | undefined;
-  const late = new Promise<'late'>((resolve) => (timer = setTimeout(() => resolve('late'), OPEN_MS)));
+  const timeout = new Promise<'late'>((resolve) => (timer = setTimeout(() => resolve('late'), OPEN_TIMEOUT_MS)));
   try {
-    const first = await Promise.race([opening, late]);
+    const first = await Promise.race([opening, timeout]);
     if (first !== 'late') return first;
-    void opening.then((db) => db.close()).catch(toFailure);
-    throw failure('blocked');
+    void opening.then((db) => db.close()).catch(toStorageFailure);
+    throw makeStorageFailure('blocked');
   } catch (thrown) {
-    const failed = toFailure(thrown);
-    throw failed.reason === 'closed' || failed.reason === 'unknown' ? failure('unavailable') : failed;
+    const failed = toStorageFailure(thrown);
+    throw failed.reason === 'closed' || failed.reason === 'unknown' ? makeStorageFailure('unavailable') : failed;
   } finally {
     clearTimeout(timer);
   }
 }
 
 // Uses raw requests because a promise per put would double the cost. A failed request aborts the transaction.
-async function carryOut(db: Database, plan: Plan, fresh: boolean, ours: Owner): Promise<void> {
+async function executePlan(db: Database, plan: TransactionPlan, fresh: boolean, thisOwner: OwnerRecord): Promise<void> {
   const tx = db.transaction(STORES, 'readwrite', { durability: 'relaxed' });
   const done = tx.done;
   try {
@@ -175,7 +175,7 @@ async function carryOut(db: Database, plan: Plan, fresh: boolean, ours: Owner): 
     let taken = false;
     const owner = meta.get('owner');
     owner.onsuccess = () => {
-      if (ownerIn(owner.result as Owner | undefined) === ours.token) return;
+      if (ownerIn(owner.result as OwnerRecord | undefined) === thisOwner.token) return;
       taken = true;
       tx.abort();
     };
@@ -185,9 +185,9 @@ async function carryOut(db: Database, plan: Plan, fresh: boolean, ours: Owner): 
     for (const text of plan.meta) meta.put(text);
     for (const entry of plan.journal) journal.put(entry);
     for (const row of plan.rows) rows.put(row);
-    if (fresh) meta.put(ours);
+    if (fresh) meta.put(thisOwner);
     await done.catch((thrown: unknown) => {
-      throw taken ? failure('taken') : thrown;
+      throw taken ? makeStorageFailure('taken') : thrown;
     });
   } catch (thrown) {
     // Abort so that no part of the commit is stored.
@@ -197,28 +197,28 @@ async function carryOut(db: Database, plan: Plan, fresh: boolean, ours: Owner): 
   }
 }
 
-const ownerIn = (found: StoredText | Owner | undefined): string => (found !== undefined && 'token' in found ? found.token : '');
+const ownerIn = (found: StoredMetaRecord | OwnerRecord | undefined): string => (found !== undefined && 'token' in found ? found.token : '');
 
 // Reads in one transaction to get a consistent snapshot even if another tab is writing.
 async function load(
   db: Database,
-  ledger: Ledger,
+  ledger: StoreIndex,
   withRows: boolean,
   progress: IndexedDbOptions['progress'],
-): Promise<Loaded | { readonly unreadable: string } | null> {
+): Promise<LoadedRun | { readonly unreadable: string } | null> {
   const tx = db.transaction(STORES, 'readonly');
-  const texts = (await tx.objectStore('meta').getAll()).filter((t): t is StoredText => t.key !== 'owner');
+  const texts = (await tx.objectStore('meta').getAll()).filter((t): t is StoredMetaRecord => t.key !== 'owner');
   const entries = await tx.objectStore('journal').getAll();
-  const assembly = new Assembly(texts, entries);
+  const assembly = new RunAssembler(texts, entries);
   const lsns: number[][] = [];
   let read = 0;
   for (let range: IDBKeyRange | null = null; withRows;) {
-    const page: StoredRow[] = await tx.objectStore('rows').getAll(range, PAGE);
+    const page: StoredRow[] = await tx.objectStore('rows').getAll(range, ROWS_PER_PAGE);
     assembly.addRows(page);
-    for (const row of page) if (isNode(row.node)) (lsns[row.node] ??= []).push(row.lsn);
+    for (const row of page) if (isNodeIndex(row.node)) (lsns[row.node] ??= []).push(row.lsn);
     read += page.length;
     progress?.(read);
-    if (page.length < PAGE) break;
+    if (page.length < ROWS_PER_PAGE) break;
     range = IDBKeyRange.lowerBound([page.at(-1)!.node, page.at(-1)!.lsn], true);
   }
   const found = assembly.finish();
@@ -226,15 +226,15 @@ async function load(
   ledger.lsns.splice(0, ledger.lsns.length, ...Array.from(lsns, (l) => l ?? []));
   ledger.about = texts.find((t) => t.key === 'about')?.sum ?? null;
   ledger.journal.clear();
-  for (const [branch, own] of found.run.journal)
+  for (const [branch, branchEntries] of found.run.journal)
     ledger.journal.set(
       branch,
-      own.map((e) => e.event),
+      branchEntries.map((e) => e.event),
     );
   return found;
 }
 
-function readRows(db: Database, ledger: Ledger, node: number, from: number, count: number): Promise<readonly StoredRow[]> {
+function readRows(db: Database, ledger: StoreIndex, node: number, from: number, count: number): Promise<readonly StoredRow[]> {
   const first = ledger.lsns[node]?.[from];
   if (first === undefined || count <= 0) return Promise.resolve([]);
   return db.getAll('rows', IDBKeyRange.bound([node, first], [node, Infinity]), count);

@@ -2,60 +2,60 @@
 // effect only after that. open.ts handles data loss found at startup.
 import { assert } from '../../base/assert.ts';
 import type { NodeId } from '../../base/units.ts';
-import { failure, toFailure } from './failure.ts';
-import type { Commit, Durable, Progress, StoredRow, StoredRun } from './durable.ts';
-import type { Marker } from './marker.ts';
-import { makeMemoryDurable } from './memory.ts';
-import { NOTICES, type StorageNotice } from './notices.ts';
-import type { Past } from './past.ts';
-import type { Tabs } from './owner.ts';
-import type { SecondCopy } from './second-copy.ts';
-import type { NewRun, Store } from './store.ts';
+import { makeStorageFailure, toStorageFailure } from './failure.ts';
+import type { StorageCommit, RunDatabase, CommitCounts, StoredRow, StoredRun } from './durable.ts';
+import type { RunMarker } from './marker.ts';
+import { makeMemoryDatabase } from './memory.ts';
+import { STORAGE_NOTICES, type StorageNotice } from './notices.ts';
+import type { KeyframeStore } from './past.ts';
+import type { TabCoordinator } from './owner.ts';
+import type { BackupJournal } from './second-copy.ts';
+import type { NewStoredRun, RunStore } from './store.ts';
 
 /** Dependencies and initial state of a `PersistentStore`. */
-export interface StoreParts {
-  durable: Durable;
+export interface PersistentStoreParts {
+  durable: RunDatabase;
   /** Reason why the run is stored only in memory, or null. */
   why: string | null;
   /** This tab's ownership token, or null if another tab owns the run. */
   token: string | null;
-  readonly tabs: Tabs;
-  second: SecondCopy | null;
+  readonly tabs: TabCoordinator;
+  second: BackupJournal | null;
   secondWords: string;
-  readonly marker: Marker | null;
-  readonly past: Past;
+  readonly marker: RunMarker | null;
+  readonly past: KeyframeStore;
   /** Reopens the database after the connection is lost. */
-  readonly reopen: () => Promise<Durable>;
+  readonly reopen: () => Promise<RunDatabase>;
   /** Called when another tab takes over the run. */
   readonly lost: () => void;
   readonly notice: (notice: StorageNotice) => void;
   /** Version of the engine that executes the run. */
   readonly engine: number;
   session: string;
-  progress: Progress;
+  progress: CommitCounts;
 }
 
 /** Estimated size on disk of one row with its checksum. */
-const BYTES_OF_ROW = 300;
+const BYTES_PER_ROW = 300;
 
-export const SECOND_KEPT = 'The journal is kept a second time in a file, each input before it takes effect.';
+export const BACKUP_ACTIVE_MESSAGE = 'The journal is kept a second time in a file, each input before it takes effect.';
 
 /** Returns a session ID that sorts after all known IDs. */
-export function nextSession(known: readonly (string | undefined)[]): string {
+export function nextStorageSessionId(known: readonly (string | undefined)[]): string {
   const epoch = Math.max(0, ...known.map((s) => (s === undefined ? 0 : Number.parseInt(s, 10)))) + 1;
   const random = crypto.getRandomValues(new Uint8Array(8));
   return `${String(epoch).padStart(8, '0')}-${[...random].map((b) => b.toString(16).padStart(2, '0')).join('')}`;
 }
 
-export class KeptStore implements Store {
-  private readonly parts: StoreParts;
+export class PersistentStore implements RunStore {
+  private readonly parts: PersistentStoreParts;
   /** True while a commit is in progress. Callers must await each commit. */
   private busy = false;
   private settled: Promise<void> = Promise.resolve();
 
-  constructor(parts: StoreParts) {
+  constructor(parts: PersistentStoreParts) {
     this.parts = parts;
-    if (parts.token !== null) parts.tabs.hold(parts.token, () => this.giveUp());
+    if (parts.token !== null) parts.tabs.hold(parts.token, () => this.handOver());
   }
 
   get kind(): 'memory' | 'indexeddb' {
@@ -70,59 +70,59 @@ export class KeptStore implements Store {
   get token(): string {
     return this.parts.token ?? '';
   }
-  get past(): Past {
+  get past(): KeyframeStore {
     return this.parts.past;
   }
   get secondCopy(): { readonly kept: boolean; readonly words: string } {
     return { kept: this.parts.second !== null, words: this.parts.secondWords };
   }
 
-  begin(run: NewRun): Promise<string> {
-    return this.alone(async () => {
-      const session = nextSession([this.parts.session]);
-      await this.writeWhole({ ...run, session, damage: [] }, { commits: 0, changes: 0 });
+  begin(run: NewStoredRun): Promise<string> {
+    return this.runExclusive(async () => {
+      const session = nextStorageSessionId([this.parts.session]);
+      await this.writeEntireRun({ ...run, session, damage: [] }, { commits: 0, changes: 0 });
       return session;
     });
   }
 
-  commit(commit: Commit): Promise<void> {
-    return this.alone(async () => {
+  commit(commit: StorageCommit): Promise<void> {
+    return this.runExclusive(async () => {
       const { parts } = this;
       const changes = commit.journal.length + commit.branches.length + (commit.dropJournal?.length ?? 0) > 0 || commit.about !== undefined;
       const next = { commits: parts.progress.commits + 1, changes: parts.progress.changes + (changes ? 1 : 0) };
-      if (changes) this.onSecond((second) => second.append(commit, next));
+      if (changes) this.withBackup((second) => second.append(commit, next));
       try {
         await parts.durable.commit(commit, next);
       } catch (thrown) {
-        if (changes) this.onSecond((second) => second.retract());
+        if (changes) this.withBackup((second) => second.retract());
         throw thrown;
       }
       parts.progress = next;
-      this.onSecond((second) => second.mark(commit.cut, next));
+      this.withBackup((second) => second.mark(commit.cut, next));
       if (commit.about !== undefined) await this.mark({ session: parts.session, title: commit.about.title });
     });
   }
 
-  rewrite(run: NewRun): Promise<void> {
-    return this.alone(async () => {
+  rewrite(run: NewStoredRun): Promise<void> {
+    return this.runExclusive(async () => {
       const { parts } = this;
       if (parts.durable.kind === 'indexeddb') {
         parts.durable.close();
         parts.durable = await parts.reopen();
         await parts.durable.claim(parts.token!);
       }
-      await this.writeWhole({ ...run, session: parts.session, damage: [] }, { ...parts.progress, commits: parts.progress.commits + 1 });
+      await this.writeEntireRun({ ...run, session: parts.session, damage: [] }, { ...parts.progress, commits: parts.progress.commits + 1 });
     });
   }
 
-  retreat(run: NewRun, why: string): Promise<void> {
-    return this.alone(async () => {
+  retreat(run: NewStoredRun, why: string): Promise<void> {
+    return this.runExclusive(async () => {
       const { parts } = this;
       parts.durable.close();
-      parts.durable = makeMemoryDurable();
+      parts.durable = makeMemoryDatabase();
       await parts.durable.claim(parts.token!);
       parts.why = why;
-      await this.writeWhole({ ...run, session: parts.session, damage: [] }, { ...parts.progress, commits: parts.progress.commits + 1 });
+      await this.writeEntireRun({ ...run, session: parts.session, damage: [] }, { ...parts.progress, commits: parts.progress.commits + 1 });
     });
   }
 
@@ -136,7 +136,7 @@ export class KeptStore implements Store {
   }
 
   bytes(): number {
-    return this.counts().rows * BYTES_OF_ROW + this.parts.past.bytes;
+    return this.counts().rows * BYTES_PER_ROW + this.parts.past.bytes;
   }
 
   lost(): void {
@@ -158,30 +158,30 @@ export class KeptStore implements Store {
   }
 
   // Hands the run to another tab after the write in progress completes.
-  private async giveUp(): Promise<void> {
+  private async handOver(): Promise<void> {
     await this.settled;
     await this.close();
     this.parts.lost();
   }
 
   /** Writes the backup journal for a run that is already in IndexedDB. Used while opening. */
-  writeSecond(run: StoredRun): Promise<void> {
-    this.onSecond((second) => second.begin(run, this.parts.progress));
+  writeBackup(run: StoredRun): Promise<void> {
+    this.withBackup((second) => second.begin(run, this.parts.progress));
     return this.mark(run);
   }
 
   /** Writes the run to IndexedDB and then to the backup journal. Used while opening. */
   async place(run: StoredRun): Promise<void> {
-    await this.writeWhole(run, this.parts.progress);
+    await this.writeEntireRun(run, this.parts.progress);
   }
 
-  private async writeWhole(found: StoredRun, progress: Progress): Promise<void> {
+  private async writeEntireRun(found: StoredRun, progress: CommitCounts): Promise<void> {
     const run = { ...found, engine: this.parts.engine };
     if (run.session !== this.parts.session) this.parts.past.begin(run.session);
     await this.parts.durable.reset(run, progress);
     this.parts.session = run.session;
     this.parts.progress = progress;
-    await this.writeSecond(run);
+    await this.writeBackup(run);
   }
 
   // The marker only helps detect data loss, so a failed write is not an error.
@@ -189,30 +189,30 @@ export class KeptStore implements Store {
     try {
       await this.parts.marker?.write({ session, title });
     } catch (thrown) {
-      console.warn(`The marker of the run could not be written: ${toFailure(thrown).message}`);
+      console.warn(`The marker of the run could not be written: ${toStorageFailure(thrown).message}`);
     }
   }
 
-  private onSecond(act: (second: SecondCopy) => void): void {
+  private withBackup(operation: (second: BackupJournal) => void): void {
     const { parts } = this;
     if (parts.second === null) return;
     try {
-      act(parts.second);
+      operation(parts.second);
     } catch (thrown) {
       if (thrown instanceof Error && thrown.name === 'AssertionFailure') throw thrown;
-      const why = toFailure(thrown).message;
+      const why = toStorageFailure(thrown).message;
       parts.second.abandon();
       parts.second = null;
       parts.secondWords = `There is no second copy: ${why}`;
-      parts.notice(NOTICES.secondLost(why));
+      parts.notice(STORAGE_NOTICES.backupLost(why));
     }
   }
 
-  private async alone<T>(act: () => Promise<T>): Promise<T> {
-    if (this.parts.token === null) throw failure('read-only');
+  private async runExclusive<T>(operation: () => Promise<T>): Promise<T> {
+    if (this.parts.token === null) throw makeStorageFailure('read-only');
     assert(!this.busy, 'one commit at a time: each is awaited');
     this.busy = true;
-    const done = act();
+    const done = operation();
     this.settled = done.then(
       () => undefined,
       () => undefined,

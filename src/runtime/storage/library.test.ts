@@ -2,10 +2,10 @@ import { IDBFactory } from 'fake-indexeddb';
 import 'fake-indexeddb/auto';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { DEFAULT_CONFIG } from '../../core/sim/config.ts';
-import { openLibrary, openStore } from './browser.ts';
-import { execute, Lab, replay } from './testing/lab.ts';
-import type { Library } from './library.ts';
-import { putRaw } from './testing/tampering.ts';
+import { openBrowserLibrary, openBrowserStore } from './browser.ts';
+import { replayWorld, StoreHarness, replayStoredRun } from './testing/lab.ts';
+import type { RunLibrary } from './library.ts';
+import { putRawRecord } from './testing/tampering.ts';
 
 const HEADER = { config: { ...DEFAULT_CONFIG, nodes: 3, clients: 2, seed: 4 } };
 const facts = { title: 'A run', events: 10, at: 5, bytes: 100, touched: true };
@@ -15,9 +15,9 @@ beforeEach(() => {
 });
 
 /** Creates a run in the library, executes it and closes it. */
-async function begun(library: Library, title: string, events = 200): Promise<{ id: string; events: number }> {
+async function createRun(library: RunLibrary, title: string, events = 200): Promise<{ id: string; events: number }> {
   let id = '';
-  const lab = await Lab.start(HEADER, async (options) => {
+  const lab = await StoreHarness.start(HEADER, async (options) => {
     const opened = await library.create(options);
     ({ id } = opened);
     return opened;
@@ -29,42 +29,42 @@ async function begun(library: Library, title: string, events = 200): Promise<{ i
 }
 
 /** Asserts that the run resumed near its last event with an identical state digest. */
-function sameAs(lab: Lab, events: number): void {
+function expectResumedAt(lab: StoreHarness, events: number): void {
   expect(lab.world.events).toBeLessThanOrEqual(events + 1);
   expect(lab.world.events).toBeGreaterThan(events - 50);
-  expect(lab.world.digest()).toBe(execute(HEADER, [], lab.world.events).digest());
+  expect(lab.world.digest()).toBe(replayWorld(HEADER, [], lab.world.events).digest());
 }
 
 describe('run library', () => {
   it('opens one run without affecting the others', async () => {
-    const library = openLibrary('/a/');
-    const first = await begun(library, 'First', 200);
-    const second = await begun(library, 'Second', 500);
+    const library = openBrowserLibrary('/a/');
+    const first = await createRun(library, 'First', 200);
+    const second = await createRun(library, 'Second', 500);
     expect((await library.all()).map((r) => r.title)).toEqual(['Second', 'First']);
     for (const { id, events } of [first, second]) {
-      const lab = await Lab.start(HEADER, (options) => library.open(id, options));
+      const lab = await StoreHarness.start(HEADER, (options) => library.open(id, options));
       expect(lab.found).toMatchObject({ kind: 'run', rebuilt: false });
-      sameAs(lab, events);
+      expectResumedAt(lab, events);
       await lab.store.close();
     }
   });
 
   it('separates runs by the folder that the page is served from', async () => {
-    await begun(openLibrary('/a/'), 'Of a');
-    expect(await openLibrary('/b/').all()).toEqual([]);
-    expect((await openLibrary('/a/').all()).map((r) => r.title)).toEqual(['Of a']);
+    await createRun(openBrowserLibrary('/a/'), 'Of a');
+    expect(await openBrowserLibrary('/b/').all()).toEqual([]);
+    expect((await openBrowserLibrary('/a/').all()).map((r) => r.title)).toEqual(['Of a']);
   });
 
   it('finds runs by their stores when the run list is lost', async () => {
-    const library = openLibrary('/a/');
-    const { id } = await begun(library, 'First');
+    const library = openBrowserLibrary('/a/');
+    const { id } = await createRun(library, 'First');
     indexedDB.deleteDatabase('synod %2Fa%2F');
     expect((await library.all()).map((r) => r.id)).toEqual([id]);
   });
 
   it("reads a run's engine version when the browser cannot list databases", async () => {
-    const library = openLibrary('/a/');
-    const { id } = await begun(library, 'First');
+    const library = openBrowserLibrary('/a/');
+    const { id } = await createRun(library, 'First');
     Object.assign(indexedDB, { databases: undefined });
     expect(await library.engineOf(id)).toEqual(expect.any(Number));
     await library.remove(id);
@@ -72,8 +72,8 @@ describe('run library', () => {
   });
 
   it('renames and removes a run', async () => {
-    const library = openLibrary('/a/');
-    const { id } = await begun(library, 'First');
+    const library = openBrowserLibrary('/a/');
+    const { id } = await createRun(library, 'First');
     await library.rename(id, 'Homework');
     expect((await library.all())[0]).toMatchObject({ id, title: 'Homework' });
     await library.remove(id);
@@ -83,34 +83,34 @@ describe('run library', () => {
 });
 
 describe('legacy single-run store', () => {
-  const before = async (): Promise<void> => {
-    const lab = await Lab.start(HEADER, (options) => openStore('synod', options));
+  const createLegacyStore = async (): Promise<void> => {
+    const lab = await StoreHarness.start(HEADER, (options) => openBrowserStore('synod', options));
     await lab.run(300);
     await lab.store.close();
-    await putRaw({ name: 'synod', table: 'meta', key: 'owner' }); // Legacy stores had no owner record.
+    await putRawRecord({ name: 'synod', table: 'meta', key: 'owner' }); // Legacy stores had no owner record.
   };
 
   it('opens intact and belongs to the first deployment that opens it', async () => {
-    await before();
-    const library = openLibrary('/a/');
+    await createLegacyStore();
+    const library = openBrowserLibrary('/a/');
     expect((await library.all()).map((r) => r.id)).toEqual(['synod']);
-    const lab = await Lab.start(HEADER, (options) => library.open(null, options));
+    const lab = await StoreHarness.start(HEADER, (options) => library.open(null, options));
     expect(lab.found.kind).toBe('run');
-    sameAs(lab, 300);
+    expectResumedAt(lab, 300);
     await lab.store.close();
-    expect(await openLibrary('/b/').all()).toEqual([]);
+    expect(await openBrowserLibrary('/b/').all()).toEqual([]);
     expect((await library.all()).map((r) => r.id)).toEqual(['synod']);
   });
 });
 
 describe('a tab whose run was taken over', () => {
   it('is notified and can no longer write', async () => {
-    const told = vi.fn();
-    const first = await Lab.start(HEADER, (options) => openStore('r', { ...options, lost: told }));
+    const onLost = vi.fn();
+    const first = await StoreHarness.start(HEADER, (options) => openBrowserStore('r', { ...options, lost: onLost }));
     await first.run(100);
-    const second = await openStore('r', { replay, take: true });
+    const second = await openBrowserStore('r', { replay: replayStoredRun, take: true });
     expect(second.found.kind).toBe('run');
     await expect(first.run(300)).rejects.toMatchObject({ name: 'StorageFailure' });
-    expect(told).toHaveBeenCalled();
+    expect(onLost).toHaveBeenCalled();
   });
 });

@@ -1,12 +1,12 @@
 // The library of runs stored in this browser. Each run has its own store, so opening one never affects another. Runs are found through a
 // list, or by scanning the stores if the list is lost.
 import type { Micros } from '../../base/units.ts';
-import { hasUserChanges, isRecreatable } from './eviction.ts';
+import { hasUserChanges, isRecreatableRun } from './eviction.ts';
 import type { RunContent } from './run-content.ts';
-import type { Opened, OpenOptions } from './store.ts';
+import type { OpenedStore, OpenStoreOptions } from './store.ts';
 
 /** Summary of a stored run, available without opening it. */
-export interface RunEntry {
+export interface StoredRunEntry {
   /** Name of the run's store. */
   readonly id: string;
   readonly title: string;
@@ -28,7 +28,7 @@ export interface LibraryPlatform {
   readonly list: RunList;
   /** Lists the existing stores, independently of the run list. */
   readonly stores: () => Promise<readonly string[]>;
-  readonly open: (id: string, options: OpenOptions) => Promise<Opened>;
+  readonly open: (id: string, options: OpenStoreOptions) => Promise<OpenedStore>;
   /** Reads the engine version recorded in a store. Null if there is none or it is unreadable. */
   readonly engineOf: (id: string) => Promise<number | null>;
   /** Returns null if the store is empty. Throws if the run is damaged. */
@@ -46,17 +46,17 @@ export interface LibraryPlatform {
 }
 
 export interface RunList {
-  all(): Promise<readonly RunEntry[]>;
-  put(entry: RunEntry): Promise<void>;
+  all(): Promise<readonly StoredRunEntry[]>;
+  put(entry: StoredRunEntry): Promise<void>;
   /** Changes an entry atomically, if it exists. */
-  update(id: string, change: Partial<RunEntry>): Promise<void>;
+  update(id: string, change: Partial<StoredRunEntry>): Promise<void>;
   remove(id: string): Promise<void>;
 }
 
 /** How many unchanged built-in worlds are kept besides the open run. */
 const MAX_RECREATABLE = 8;
 
-export class Library {
+export class RunLibrary {
   private readonly platform: LibraryPlatform;
 
   constructor(platform: LibraryPlatform) {
@@ -64,35 +64,35 @@ export class Library {
   }
 
   /** Lists all runs, most recently used first. */
-  async all(): Promise<readonly RunEntry[]> {
+  async all(): Promise<readonly StoredRunEntry[]> {
     const { list, stores } = this.platform;
-    const listed = await attempt(() => list.all(), []);
-    const found = (await attempt(stores, [])).filter((id) => !listed.some((e) => e.id === id));
+    const listed = await tryOrDefault(() => list.all(), []);
+    const found = (await tryOrDefault(stores, [])).filter((id) => !listed.some((e) => e.id === id));
     return [...[...listed].sort((a, b) => b.used - a.used), ...[...found].sort().reverse().map(unknownRun)];
   }
 
   /** Returns the engine version that a run needs, or null if none is recorded. */
   engineOf(id: string): Promise<number | null> {
-    return attempt(() => this.platform.engineOf(id), null);
+    return tryOrDefault(() => this.platform.engineOf(id), null);
   }
 
   /** Opens the requested run. Falls back to the most recently used run, and then to a new empty store. */
-  async open(wanted: string | null, options: OpenOptions): Promise<Opened & { readonly id: string }> {
+  async open(requestedId: string | null, options: OpenStoreOptions): Promise<OpenedStore & { readonly id: string }> {
     const all = await this.all();
-    const id = (all.find((e) => e.id === wanted) ?? all[0])?.id ?? this.platform.newId();
+    const id = (all.find((e) => e.id === requestedId) ?? all[0])?.id ?? this.platform.newId();
     return { ...(await this.platform.open(id, options)), id };
   }
 
   /** Creates an empty store for a new run. */
-  async create(options: OpenOptions): Promise<Opened & { readonly id: string }> {
+  async create(options: OpenStoreOptions): Promise<OpenedStore & { readonly id: string }> {
     const id = this.platform.newId();
     return { ...(await this.platform.open(id, options)), id };
   }
 
   /** Updates an open run's entry and its last-used time. */
-  async note(id: string, facts: Omit<RunEntry, 'id' | 'begun' | 'used'>): Promise<void> {
+  async note(id: string, facts: Omit<StoredRunEntry, 'id' | 'begun' | 'used'>): Promise<void> {
     const now = this.platform.now();
-    await attempt(async () => {
+    await tryOrDefault(async () => {
       const before = (await this.platform.list.all()).find((e) => e.id === id);
       await this.platform.list.put({ ...facts, id, begun: before?.begun ?? now, used: now });
     }, undefined);
@@ -118,46 +118,46 @@ export class Library {
   }
 
   /** Stores a restored run and adds its ID to `taken`. The run keeps its former ID where possible, because lesson progress refers to it. */
-  async add(run: RunContent, former: Pick<RunEntry, 'id' | 'begun' | 'used' | 'bytes'>, taken: Set<string>): Promise<void> {
+  async add(run: RunContent, former: Pick<StoredRunEntry, 'id' | 'begun' | 'used' | 'bytes'>, taken: Set<string>): Promise<void> {
     const { acceptsId, newId, write, list } = this.platform;
     const id = acceptsId(former.id) && !taken.has(former.id) ? former.id : newId();
     taken.add(id);
     await write(id, run);
-    await list.put({ id, begun: former.begun, used: former.used, bytes: former.bytes, ...summaryOf(run), custom: !isRecreatable(run) });
+    await list.put({ id, begun: former.begun, used: former.used, bytes: former.bytes, ...summaryOf(run), custom: !isRecreatableRun(run) });
   }
 
   /** Like `all`, but entries that look evictable are first checked against their stored runs. A closed tab leaves its entry out of date. */
-  async reviewed(): Promise<readonly RunEntry[]> {
-    const entries: RunEntry[] = [];
+  async reviewed(): Promise<readonly StoredRunEntry[]> {
+    const entries: StoredRunEntry[] = [];
     for (const entry of await this.all()) entries.push(await this.review(entry));
     return entries;
   }
 
   /** Evicts the oldest unchanged built-in worlds, except the run `open` and runs that are open in other tabs. */
   async tidy(open: string): Promise<void> {
-    const surplus = (entries: readonly RunEntry[]): readonly RunEntry[] =>
+    const surplus = (entries: readonly StoredRunEntry[]): readonly StoredRunEntry[] =>
       entries.filter((e) => looksEvictable(e) && e.id !== open).slice(MAX_RECREATABLE);
     if (surplus(await this.all()).length === 0) return;
     for (const entry of surplus(await this.reviewed()))
-      await attempt(async () => {
+      await tryOrDefault(async () => {
         // Asking the other tabs takes time, so the run is read again afterwards.
         if (!(await this.isInUse(entry.id)) && looksEvictable(await this.review(entry))) await this.remove(entry.id);
       }, undefined);
   }
 
-  private async review(entry: RunEntry): Promise<RunEntry> {
+  private async review(entry: StoredRunEntry): Promise<StoredRunEntry> {
     if (!looksEvictable(entry)) return entry;
-    const run = await attempt(() => this.read(entry.id), null);
-    if (run !== null && isRecreatable(run)) return entry;
+    const run = await tryOrDefault(() => this.read(entry.id), null);
+    if (run !== null && isRecreatableRun(run)) return entry;
     const change = { ...(run === null ? {} : summaryOf(run)), custom: true };
-    await attempt(() => this.platform.list.update(entry.id, change), undefined);
+    await tryOrDefault(() => this.platform.list.update(entry.id, change), undefined);
     return { ...entry, ...change };
   }
 }
 
-const looksEvictable = (entry: RunEntry): boolean => !entry.touched && entry.custom !== true;
+const looksEvictable = (entry: StoredRunEntry): boolean => !entry.touched && entry.custom !== true;
 
-const summaryOf = (run: RunContent): Pick<RunEntry, 'title' | 'events' | 'at' | 'touched'> => ({
+const summaryOf = (run: RunContent): Pick<StoredRunEntry, 'title' | 'events' | 'at' | 'touched'> => ({
   title: run.title,
   events: run.cut.event,
   at: run.cut.at,
@@ -165,21 +165,21 @@ const summaryOf = (run: RunContent): Pick<RunEntry, 'title' | 'events' | 'at' | 
 });
 
 /** Placeholder entry for a store that is missing from the run list. */
-const unknownRun = (id: string): RunEntry => ({ id, title: '', begun: 0, used: 0, events: 0, at: 0, bytes: 0, touched: true });
+const unknownRun = (id: string): StoredRunEntry => ({ id, title: '', begun: 0, used: 0, events: 0, at: 0, bytes: 0, touched: true });
 
 // Errors are logged and ignored, because runs can be opened without the list.
-async function attempt<T>(act: () => Promise<T>, otherwise: T): Promise<T> {
+async function tryOrDefault<T>(operation: () => Promise<T>, fallback: T): Promise<T> {
   try {
-    return await act();
+    return await operation();
   } catch (thrown) {
     console.warn('The list of runs:', thrown);
-    return otherwise;
+    return fallback;
   }
 }
 
 /** Returns an in-memory run list, for tests and for browsers without IndexedDB. */
-export function makeMemoryList(): RunList {
-  const entries = new Map<string, RunEntry>();
+export function makeMemoryRunList(): RunList {
+  const entries = new Map<string, StoredRunEntry>();
   return {
     all: () => Promise.resolve([...entries.values()]),
     put: async (entry) => void entries.set(entry.id, entry),

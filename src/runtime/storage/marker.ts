@@ -1,31 +1,31 @@
 // A small marker that records that a run was started, to distinguish a lost store from an unused store. It lives in the Cache API, which
 // the browser stores separately from IndexedDB and files, and holds only the session ID and title.
 import * as v from 'valibot';
-import { checkJson, titleSchema } from '../../core/trace/schema.ts';
-import { sessionSchema } from './stored.ts';
+import { parseJsonWithSchema, titleSchema } from '../../core/trace/schema.ts';
+import { storageSessionSchema } from './stored.ts';
 
-export interface Marked {
+export interface RunMarkerData {
   readonly session: string;
   readonly title: string;
 }
 
-export interface Marker {
+export interface RunMarker {
   /** Returns null if there is no valid marker. */
-  read(): Promise<Marked | null>;
-  write(marked: Marked): Promise<void>;
+  read(): Promise<RunMarkerData | null>;
+  write(marked: RunMarkerData): Promise<void>;
 }
 
-const schema: v.GenericSchema<unknown, Marked> = v.strictObject({ session: sessionSchema, title: titleSchema });
+const schema: v.GenericSchema<unknown, RunMarkerData> = v.strictObject({ session: storageSessionSchema, title: titleSchema });
 
 /** Returns null if the Cache API is unavailable, as in an insecure context. */
-export function openMarker(name: string): Marker | null {
+export function openRunMarker(name: string): RunMarker | null {
   if (typeof caches === 'undefined') return null;
   const key = `/${encodeURIComponent(name)}`;
   return {
     read: async () => {
       const found = await (await caches.open(name)).match(key);
       if (found === undefined) return null;
-      const checked = checkJson(schema, 'marker', await found.text());
+      const checked = parseJsonWithSchema(schema, 'marker', await found.text());
       return checked.ok ? checked.value : null;
     },
     write: async (marked) => (await caches.open(name)).put(key, new Response(JSON.stringify(marked))),
@@ -33,8 +33,8 @@ export function openMarker(name: string): Marker | null {
 }
 
 /** Returns an in-memory marker for tests. */
-export function makeMemoryMarker(): Marker & { marked: Marked | null } {
-  const marker: Marker & { marked: Marked | null } = {
+export function makeMemoryMarker(): RunMarker & { marked: RunMarkerData | null } {
+  const marker: RunMarker & { marked: RunMarkerData | null } = {
     marked: null,
     read: () => Promise.resolve(marker.marked),
     write: async (marked) => {

@@ -1,44 +1,44 @@
 // In-memory run database, used when IndexedDB is unavailable. Its data is lost when the tab closes.
-import type { Commit, Durable, Loaded, Progress, StoredRow, StoredRun } from './durable.ts';
-import { failure } from './failure.ts';
-import { makeLedger, planCommit, planReset, type Plan } from './ledger.ts';
-import { Assembly, type StoredEntry, type StoredText } from './stored.ts';
+import type { StorageCommit, RunDatabase, LoadedRun, CommitCounts, StoredRow, StoredRun } from './durable.ts';
+import { makeStorageFailure } from './failure.ts';
+import { makeStoreIndex, planCommit, planReset, type TransactionPlan } from './ledger.ts';
+import { RunAssembler, type StoredJournalEntry, type StoredMetaRecord } from './stored.ts';
 
 /** The database's contents, exposed so that tests can corrupt them. */
 export interface MemoryTables {
-  readonly meta: Map<string, StoredText>;
+  readonly meta: Map<string, StoredMetaRecord>;
   /** Journal entries in order, keyed by branch. */
-  readonly journal: Map<number, StoredEntry[]>;
+  readonly journal: Map<number, StoredJournalEntry[]>;
   /** Rows in LSN order, indexed by node. */
   readonly rows: StoredRow[][];
   owner: string;
 }
 
-export const makeTables = (): MemoryTables => ({ meta: new Map(), journal: new Map(), rows: [], owner: '' });
+export const makeMemoryTables = (): MemoryTables => ({ meta: new Map(), journal: new Map(), rows: [], owner: '' });
 
 /** Tests pass existing `tables` to simulate reopening. `load` rebuilds the index from them. */
-export function makeMemoryDurable(tables: MemoryTables = makeTables()): Durable {
-  const ledger = makeLedger();
+export function makeMemoryDatabase(tables: MemoryTables = makeMemoryTables()): RunDatabase {
+  const ledger = makeStoreIndex();
   let token = '';
-  const mayWrite = (): void => {
-    if (tables.owner !== token) throw failure('taken');
+  const assertOwner = (): void => {
+    if (tables.owner !== token) throw makeStorageFailure('taken');
   };
   return {
     kind: 'memory',
     owner: () => Promise.resolve(tables.owner),
-    claim: async (wanted) => void (tables.owner = token = wanted),
+    claim: async (newToken) => void (tables.owner = token = newToken),
     load: () => Promise.resolve(load(tables, ledger)),
-    commit: async (commit: Commit, progress: Progress) => {
-      mayWrite();
-      carryOut(tables, planCommit(ledger, commit, progress));
+    commit: async (commit: StorageCommit, progress: CommitCounts) => {
+      assertOwner();
+      executePlan(tables, planCommit(ledger, commit, progress));
     },
-    reset: async (run: StoredRun, progress: Progress) => {
-      mayWrite();
+    reset: async (run: StoredRun, progress: CommitCounts) => {
+      assertOwner();
       const plan = planReset(ledger, run, progress);
       tables.meta.clear();
       tables.journal.clear();
       tables.rows.length = 0;
-      carryOut(tables, plan);
+      executePlan(tables, plan);
     },
     rows: (node, from, count) => Promise.resolve((tables.rows[node] ?? []).slice(from, from + count)),
     counts: () => ledger.lsns.map((l) => l.length),
@@ -46,24 +46,24 @@ export function makeMemoryDurable(tables: MemoryTables = makeTables()): Durable 
   };
 }
 
-function load(tables: MemoryTables, ledger: ReturnType<typeof makeLedger>): Loaded | { readonly unreadable: string } | null {
+function load(tables: MemoryTables, ledger: ReturnType<typeof makeStoreIndex>): LoadedRun | { readonly unreadable: string } | null {
   const entries = [...tables.journal.values()].flat();
-  const assembly = new Assembly([...tables.meta.values()], entries);
+  const assembly = new RunAssembler([...tables.meta.values()], entries);
   for (const rows of tables.rows) assembly.addRows(rows);
   const found = assembly.finish();
   if (found === null || 'unreadable' in found) return found;
   ledger.lsns.splice(0, ledger.lsns.length, ...tables.rows.map((rows) => rows.map((r) => r.lsn)));
   ledger.about = tables.meta.get('about')?.sum ?? null;
   ledger.journal.clear();
-  for (const [branch, own] of found.run.journal)
+  for (const [branch, branchEntries] of found.run.journal)
     ledger.journal.set(
       branch,
-      own.map((e) => e.event),
+      branchEntries.map((e) => e.event),
     );
   return found;
 }
 
-function carryOut(tables: MemoryTables, plan: Plan): void {
+function executePlan(tables: MemoryTables, plan: TransactionPlan): void {
   for (const { node, from, to } of plan.deleteRows) tables.rows[node] = (tables.rows[node] ?? []).filter((r) => r.lsn < from || r.lsn > to);
   for (const { branch, from } of plan.deleteJournal) tables.journal.set(branch, (tables.journal.get(branch) ?? []).slice(0, from));
   for (const text of plan.meta) tables.meta.set(text.key, text);

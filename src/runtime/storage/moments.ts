@@ -4,7 +4,7 @@ import { openDB, type DBSchema } from 'idb';
 import type { EventNumber, Micros } from '../../base/units.ts';
 
 /** A serialized simulation state at one event of a branch. */
-export interface SavedMoment {
+export interface PersistedKeyframe {
   readonly branch: number;
   readonly event: EventNumber;
   readonly at: Micros;
@@ -16,46 +16,46 @@ export interface SavedMoment {
 }
 
 /** Serialized summary of a branch as of its latest persisted keyframe. */
-export interface SavedFacts {
+export interface PersistedBranchFacts {
   readonly branch: number;
   readonly event: EventNumber;
   readonly text: string;
 }
 
 /** The changes written to the keyframe table in one transaction. */
-export interface MomentChange {
-  readonly moments: readonly SavedMoment[];
-  readonly facts: readonly SavedFacts[];
-  readonly gone: readonly Place[];
+export interface KeyframeTableChange {
+  readonly moments: readonly PersistedKeyframe[];
+  readonly facts: readonly PersistedBranchFacts[];
+  readonly gone: readonly KeyframeKey[];
 }
 
-export type Place = readonly [branch: number, event: EventNumber];
+export type KeyframeKey = readonly [branch: number, event: EventNumber];
 
 /** The keyframe data loaded when a run is opened. */
-export interface LatestMoments {
-  readonly facts: readonly SavedFacts[];
+export interface LatestKeyframes {
+  readonly facts: readonly PersistedBranchFacts[];
   /** The keyframes that `facts` refer to. */
-  readonly latest: readonly SavedMoment[];
+  readonly latest: readonly PersistedKeyframe[];
   /** Keys of all keyframes in the table. */
-  readonly places: readonly Place[];
+  readonly places: readonly KeyframeKey[];
 }
 
 /** Frozen engines use it too, so it may only be extended (src/runtime/engines/engine.ts). */
-export interface MomentTable {
-  latest(): Promise<LatestMoments>;
+export interface KeyframeTable {
+  latest(): Promise<LatestKeyframes>;
   /** Loads the whole table. Keyframes are in event order within each branch. */
-  load(): Promise<{ readonly moments: readonly SavedMoment[]; readonly facts: readonly SavedFacts[] }>;
-  write(change: MomentChange): Promise<void>;
+  load(): Promise<{ readonly moments: readonly PersistedKeyframe[]; readonly facts: readonly PersistedBranchFacts[] }>;
+  write(change: KeyframeTableChange): Promise<void>;
   clear(): Promise<void>;
   close(): void;
 }
 
 interface Tables extends DBSchema {
-  moments: { key: [number, number]; value: SavedMoment };
-  facts: { key: number; value: SavedFacts };
+  moments: { key: [number, number]; value: PersistedKeyframe };
+  facts: { key: number; value: PersistedBranchFacts };
 }
 
-export async function openMomentTable(name: string): Promise<MomentTable> {
+export async function openKeyframeTable(name: string): Promise<KeyframeTable> {
   const db = await openDB<Tables>(name, 1, {
     upgrade(fresh) {
       fresh.createObjectStore('moments', { keyPath: ['branch', 'event'] });
@@ -78,12 +78,12 @@ export async function openMomentTable(name: string): Promise<MomentTable> {
     },
     write: async ({ moments, facts, gone }) => {
       const tx = db.transaction(['moments', 'facts'], 'readwrite', { durability: 'relaxed' });
-      const work = [
+      const requests = [
         ...gone.map((key) => tx.objectStore('moments').delete([...key])),
         ...moments.map((moment) => tx.objectStore('moments').put(moment)),
         ...facts.map((fact) => tx.objectStore('facts').put(fact)),
       ];
-      await Promise.all([...work, tx.done]);
+      await Promise.all([...requests, tx.done]);
     },
     clear: async () => {
       const tx = db.transaction(['moments', 'facts'], 'readwrite', { durability: 'relaxed' });
@@ -94,14 +94,14 @@ export async function openMomentTable(name: string): Promise<MomentTable> {
 }
 
 /** In-memory keyframe table with its contents exposed so that tests can corrupt them. */
-export interface MemoryMoments extends MomentTable {
-  readonly moments: Map<string, SavedMoment>;
-  readonly facts: Map<number, SavedFacts>;
+export interface MemoryKeyframeTable extends KeyframeTable {
+  readonly moments: Map<string, PersistedKeyframe>;
+  readonly facts: Map<number, PersistedBranchFacts>;
 }
 
-export function makeMemoryMoments(): MemoryMoments {
-  const moments = new Map<string, SavedMoment>();
-  const facts = new Map<number, SavedFacts>();
+export function makeMemoryKeyframeTable(): MemoryKeyframeTable {
+  const moments = new Map<string, PersistedKeyframe>();
+  const facts = new Map<number, PersistedBranchFacts>();
   return {
     moments,
     facts,
@@ -109,7 +109,7 @@ export function makeMemoryMoments(): MemoryMoments {
       Promise.resolve({
         facts: [...facts.values()],
         latest: [...facts.values()].flatMap((f) => moments.get(`${f.branch},${f.event}`) ?? []),
-        places: [...moments.values()].map((m): Place => [m.branch, m.event]),
+        places: [...moments.values()].map((m): KeyframeKey => [m.branch, m.event]),
       }),
     load: () =>
       Promise.resolve({

@@ -1,5 +1,5 @@
 // Text of all user-facing notices about storage loss and recovery.
-import { nameOf, type NodeId } from '../../base/units.ts';
+import { formatAddress, type NodeId } from '../../base/units.ts';
 
 /** A notice that the worker forwards to the page unchanged. */
 export interface StorageNotice {
@@ -16,23 +16,23 @@ const notice = (tone: StorageNotice['tone'], id: string, title: string, text: st
   text,
 });
 
-const names = (nodes: readonly NodeId[]): string => nodes.map(nameOf).join(', ');
-const all = (sentences: readonly string[]): string => sentences.slice(0, 4).join(' ');
-const AGAIN =
+const formatNodes = (nodes: readonly NodeId[]): string => nodes.map(formatAddress).join(', ');
+const joinDamage = (messages: readonly string[]): string => messages.slice(0, 4).join(' ');
+const REBUILT_TEXT =
   'It was executed again from the second copy of its journal, which brought back every disk, and the rows were written anew; nothing that was acknowledged is lost.';
 
-export const NOTICES = {
+export const STORAGE_NOTICES = {
   rebuiltFromNothing: (title: string) =>
-    notice('warning', 'rebuilt', 'The run was rebuilt', `The browser had lost all that IndexedDB held of “${title}”. ${AGAIN}`),
+    notice('warning', 'rebuilt', 'The run was rebuilt', `The browser had lost all that IndexedDB held of “${title}”. ${REBUILT_TEXT}`),
   rebuiltFromBehind: (title: string) =>
     notice(
       'warning',
       'rebuilt',
       'The run was rebuilt',
-      `IndexedDB held an earlier state of “${title}” than the one that had been acknowledged. ${AGAIN}`,
+      `IndexedDB held an earlier state of “${title}” than the one that had been acknowledged. ${REBUILT_TEXT}`,
     ),
   rebuiltFromUnreadable: (title: string, why: string) =>
-    notice('warning', 'rebuilt', 'The run was rebuilt', `What IndexedDB held of “${title}” could not be read. ${why} ${AGAIN}`),
+    notice('warning', 'rebuilt', 'The run was rebuilt', `What IndexedDB held of “${title}” could not be read. ${why} ${REBUILT_TEXT}`),
   rebuiltInMemory: (title: string, why: string) =>
     notice(
       'warning',
@@ -44,36 +44,36 @@ export const NOTICES = {
     notice(
       'warning',
       'rows-rebuilt',
-      `${names(nodes)}: stored rows rebuilt`,
-      `Stored rows of ${names(nodes)} were missing or damaged. The journal is whole: the run was executed again, which gave those disks back to the byte, and the rows were written anew. The other disks equal their stored rows.`,
+      `${formatNodes(nodes)}: stored rows rebuilt`,
+      `Stored rows of ${formatNodes(nodes)} were missing or damaged. The journal is whole: the run was executed again, which gave those disks back to the byte, and the rows were written anew. The other disks equal their stored rows.`,
     ),
-  journalMended: (damage: readonly string[]) =>
+  journalRepaired: (damage: readonly string[]) =>
     notice(
       'warning',
       'journal-mended',
       'The journal was mended',
-      `${all(damage)} The journal was taken from the second copy, the disks equal their stored rows, and all was written anew.`,
+      `${joinDamage(damage)} The journal was taken from the second copy, the disks equal their stored rows, and all was written anew.`,
     ),
-  aboutMended: (whole: boolean) =>
+  metadataRepaired: (backupIntact: boolean) =>
     notice(
       'warning',
       'about-mended',
       'Notes and bookmarks were mended',
-      `What was written about the run could not be read from IndexedDB. It was taken from the second copy${whole ? '; nothing of it is lost.' : ', which is damaged itself: the latest changes may be missing.'}`,
+      `What was written about the run could not be read from IndexedDB. It was taken from the second copy${backupIntact ? '; nothing of it is lost.' : ', which is damaged itself: the latest changes may be missing.'}`,
     ),
-  aboutGone: () =>
+  metadataLost: () =>
     notice(
       'error',
       'about-gone',
       'Notes and bookmarks are lost',
       'What was written about the run could not be read from IndexedDB, and there is no second copy to take it from. The run itself is whole.',
     ),
-  journalShort: (damage: readonly string[]) =>
+  journalTruncated: (damage: readonly string[]) =>
     notice(
       'error',
       'journal-short',
       'The end of the run is lost',
-      `${all(damage)} IndexedDB could not help, so that the run goes on from the last moment before which nothing is missing.`,
+      `${joinDamage(damage)} IndexedDB could not help, so that the run goes on from the last moment before which nothing is missing.`,
     ),
   commitsLost: (commits: number) =>
     notice(
@@ -87,7 +87,7 @@ export const NOTICES = {
       'error',
       'restarted',
       'The nodes were restarted from their disks',
-      `${all(damage)} Neither copy of the journal is whole, so that the run cannot be executed again. A new run begins in which every node recovers from its stored disk alone, with the settings of the old run’s beginning.`,
+      `${joinDamage(damage)} Neither copy of the journal is whole, so that the run cannot be executed again. A new run begins in which every node recovers from its stored disk alone, with the settings of the old run’s beginning.`,
     ),
   notReplayed: (why: string) =>
     notice(
@@ -101,30 +101,30 @@ export const NOTICES = {
       'error',
       'restarted',
       'The nodes were restarted from their disks',
-      `Executed again, the run does not give the rows that ${names(nodes)} had stored, as happens when this version of Synod works differently from the one that wrote them. The stored rows count: a new run begins in which every node recovers from its stored disk alone.`,
+      `Executed again, the run does not give the rows that ${formatNodes(nodes)} had stored, as happens when this version of Synod works differently from the one that wrote them. The stored rows count: a new run begins in which every node recovers from its stored disk alone.`,
     ),
   diskLost: (nodes: readonly NodeId[]) =>
     notice(
       'error',
       'disk-lost',
-      `${names(nodes)}: disk lost`,
-      `Stored rows of ${names(nodes)} are missing or damaged and nothing is left to rebuild them from. What ${nodes.length === 1 ? 'it' : 'they'} had promised is unknown, so that ${nodes.length === 1 ? 'it never votes' : 'they never vote'} again under the old identity (rule D8).`,
+      `${formatNodes(nodes)}: disk lost`,
+      `Stored rows of ${formatNodes(nodes)} are missing or damaged and nothing is left to rebuild them from. What ${nodes.length === 1 ? 'it' : 'they'} had promised is unknown, so that ${nodes.length === 1 ? 'it never votes' : 'they never vote'} again under the old identity (rule D8).`,
     ),
   notRebuilt: (title: string, why: string) =>
     notice('error', 'not-rebuilt', 'The run could not be rebuilt', `The second copy of “${title}” could not be executed again: ${why}`),
-  secondMissing: () =>
+  backupMissing: () =>
     notice(
       'info',
       'second-missing',
       'The second copy was written anew',
       'The second copy of the journal was not there. IndexedDB is whole, and the second copy was written from it.',
     ),
-  secondDamaged: (damage: readonly string[]) =>
+  backupDamaged: (damage: readonly string[]) =>
     notice(
       'info',
       'second-damaged',
       'The second copy was written anew',
-      `${all(damage)} IndexedDB is whole, and the second copy was written from it.`,
+      `${joinDamage(damage)} IndexedDB is whole, and the second copy was written from it.`,
     ),
   bothGone: (title: string) =>
     notice(
@@ -149,7 +149,7 @@ export const NOTICES = {
     ),
   laterGone: (title: string) =>
     notice('error', 'later-gone', 'A later run is gone', `“${title}” was begun after the run that was found, and nothing of it is left.`),
-  noSecond: (why: string) =>
+  noBackup: (why: string) =>
     notice('info', 'no-second', 'No second copy', `${why} If the browser loses what IndexedDB holds, the run is gone.`),
   inMemory: (why: string) =>
     notice('warning', 'memory', 'Stored in memory only', `${why} The run is gone when this tab closes; save it as a file to keep it.`),
@@ -160,7 +160,7 @@ export const NOTICES = {
       'Open in another tab',
       'The run is open in another tab. Here it can be looked at as it was stored when this tab was opened; nothing can be changed.',
     ),
-  secondLost: (why: string) =>
+  backupLost: (why: string) =>
     notice(
       'warning',
       'second-lost',

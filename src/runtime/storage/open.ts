@@ -1,133 +1,148 @@
 // Opens a run's store: claims ownership, reads the database, backup journal and marker, and executes the recovery plan from recover.ts.
 // Damaged copies are rewritten, and every recovery step produces a notice.
-import type { Durable, StoredRun } from './durable.ts';
-import { toFailure } from './failure.ts';
-import type { Files } from './files.ts';
-import { KeptStore, nextSession, SECOND_KEPT, type StoreParts } from './kept-store.ts';
-import type { Marked, Marker } from './marker.ts';
-import { makeMemoryDurable } from './memory.ts';
-import type { MomentTable } from './moments.ts';
-import { NOTICES, type StorageNotice } from './notices.ts';
-import { newToken, type Tabs } from './owner.ts';
-import { Past } from './past.ts';
-import { plan, restartFromDisks, settle, type FirstFound, type Plan, type SecondState, type Settled } from './recover.ts';
-import { openSecondCopy, type SecondCopy } from './second-copy.ts';
+import type { RunDatabase, StoredRun } from './durable.ts';
+import { toStorageFailure } from './failure.ts';
+import type { FileDirectory } from './files.ts';
+import { PersistentStore, nextStorageSessionId, BACKUP_ACTIVE_MESSAGE, type PersistentStoreParts } from './kept-store.ts';
+import type { RunMarkerData, RunMarker } from './marker.ts';
+import { makeMemoryDatabase } from './memory.ts';
+import type { KeyframeTable } from './moments.ts';
+import { STORAGE_NOTICES, type StorageNotice } from './notices.ts';
+import { makeRandomToken, type TabCoordinator } from './owner.ts';
+import { KeyframeStore } from './past.ts';
+import {
+  planRecovery,
+  restartFromDisks,
+  evaluateReplay,
+  type PrimaryState,
+  type RecoveryPlan,
+  type BackupState,
+  type ReplayDecision,
+} from './recover.ts';
+import { openBackupJournal, type BackupJournal } from './second-copy.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
-import type { Found, Opened, OpenOptions, Replay } from './store.ts';
+import type { StoreContents, OpenedStore, OpenStoreOptions, StoreReplayFunction } from './store.ts';
 
 /** The storage backends of one run, provided by the browser or a test double. */
-export interface Platform {
+export interface StoragePlatform {
   /** @throws StorageFailure */
-  readonly durable: () => Promise<Durable>;
+  readonly durable: () => Promise<RunDatabase>;
   /** Returns null if no file system is available. May throw. */
-  readonly files: () => Promise<Files | null>;
-  readonly marker: Marker | null;
+  readonly files: () => Promise<FileDirectory | null>;
+  readonly marker: RunMarker | null;
   /** May throw. */
-  readonly moments: () => Promise<MomentTable>;
-  readonly tabs: Tabs;
+  readonly moments: () => Promise<KeyframeTable>;
+  readonly tabs: TabCoordinator;
 }
 
 /** The backends opened at startup and the data found in them. */
-interface Copies {
-  durable: Durable;
+interface OpenedBackends {
+  durable: RunDatabase;
   why: string | null;
-  readonly first: FirstFound;
-  readonly second: SecondCopy | null;
-  readonly secondState: SecondState;
-  readonly marked: Marked | null;
-  readonly past: Past;
+  readonly first: PrimaryState;
+  readonly second: BackupJournal | null;
+  readonly secondState: BackupState;
+  readonly marked: RunMarkerData | null;
+  readonly past: KeyframeStore;
   /** This tab's ownership token, or null if another tab owns the run. */
   readonly token: string | null;
 }
 
-export async function openWith(platform: Platform, options: OpenOptions): Promise<Opened> {
-  const copies = await openCopies(platform, options);
-  if (copies.token === null) return openToLookAt(platform, copies, options);
-  const planned = plan({ first: copies.first, second: copies.secondState, marker: copies.marked });
-  const outcome = await carryOut(planned, options.replay, copies);
-  const store = new KeptStore({
-    ...partsOf(platform, copies, options),
+export async function openRunStore(platform: StoragePlatform, options: OpenStoreOptions): Promise<OpenedStore> {
+  const backends = await openBackends(platform, options);
+  if (backends.token === null) return openReadOnly(platform, backends, options);
+  const planned = planRecovery({ first: backends.first, second: backends.secondState, marker: backends.marked });
+  const outcome = await executeRecovery(planned, options.replay, backends);
+  const store = new PersistentStore({
+    ...partsOf(platform, backends, options),
     ...(outcome.act === 'resume' ? { session: outcome.run.session, progress: outcome.progress } : {}),
   });
-  const notices = [...outcome.notices, ...standing(copies)];
+  const notices = [...outcome.notices, ...persistentNotices(backends)];
   if (outcome.act === 'nothing') return { store, found: { kind: 'nothing', notices } };
   const { run, lostDisks } = outcome;
   const rebuilt = outcome.write;
-  if (rebuilt || copies.durable.kind === 'memory') await write(store, run, notices);
-  else await store.writeSecond(run);
+  if (rebuilt || backends.durable.kind === 'memory') await writeRecoveredRun(store, run, notices);
+  else await store.writeBackup(run);
   return { store, found: { kind: 'run', run, notices, rebuilt, lostDisks } };
 }
 
-type Outcome =
+type RecoveryOutcome =
   | { readonly act: 'nothing'; readonly notices: readonly StorageNotice[] }
-  | (Extract<Settled, { act: 'resume' }> & { readonly lostDisks: readonly number[] });
+  | (Extract<ReplayDecision, { act: 'resume' }> & { readonly lostDisks: readonly number[] });
 
 // Each plan either succeeds or yields a fallback that trusts less data. The last resort is a restart from the disks, or no run at all.
-async function carryOut(first: Plan, replay: Replay, copies: Copies): Promise<Outcome> {
-  const { past } = copies;
+async function executeRecovery(first: RecoveryPlan, replay: StoreReplayFunction, backends: OpenedBackends): Promise<RecoveryOutcome> {
+  const { past } = backends;
   let planned = first;
   for (;;) {
     if (planned.act === 'nothing') return { act: 'nothing', notices: planned.notices };
-    if (planned.act === 'restart') return restart(planned, replay, copies);
+    if (planned.act === 'restart') return restart(planned, replay, backends);
     const { run, cut } = planned;
-    let settled = settle(planned, await replay(run, cut.branch, cut.event, past));
+    let settled = evaluateReplay(planned, await replay(run, cut.branch, cut.event, past));
     if (settled.act === 'instead' && past.isUsed) {
       past.doubt();
-      settled = settle(planned, await replay(run, cut.branch, cut.event, past));
+      settled = evaluateReplay(planned, await replay(run, cut.branch, cut.event, past));
     }
     if (settled.act === 'resume') return { ...settled, lostDisks: [] };
     planned = settled.plan;
   }
 }
 
-async function restart(planned: Extract<Plan, { act: 'restart' }>, replay: Replay, copies: Copies): Promise<Outcome> {
+async function restart(
+  planned: Extract<RecoveryPlan, { act: 'restart' }>,
+  replay: StoreReplayFunction,
+  backends: OpenedBackends,
+): Promise<RecoveryOutcome> {
   const { run, lostDisks } = restartFromDisks(planned);
-  const session = nextSession(sessionsOf(copies));
-  copies.past.begin(session);
+  const session = nextStorageSessionId(sessionsOf(backends));
+  backends.past.begin(session);
   const { cut } = run;
-  const replayed = await replay({ ...run, current: cut.branch }, cut.branch, cut.event, copies.past);
-  const notices = lostDisks.length === 0 ? planned.notices : [...planned.notices, NOTICES.diskLost(lostDisks)];
-  if (!replayed.ok) return { act: 'nothing', notices: [...notices, NOTICES.notReplayed(replayed.why)] };
-  const begun: StoredRun = { ...run, session, disks: replayed.disks, cut: replayed.cut };
-  return { act: 'resume', run: begun, progress: { commits: 0, changes: 0 }, write: true, notices, lostDisks };
+  const replayed = await replay({ ...run, current: cut.branch }, cut.branch, cut.event, backends.past);
+  const notices = lostDisks.length === 0 ? planned.notices : [...planned.notices, STORAGE_NOTICES.diskLost(lostDisks)];
+  if (!replayed.ok) return { act: 'nothing', notices: [...notices, STORAGE_NOTICES.notReplayed(replayed.why)] };
+  const restarted: StoredRun = { ...run, session, disks: replayed.disks, cut: replayed.cut };
+  return { act: 'resume', run: restarted, progress: { commits: 0, changes: 0 }, write: true, notices, lostDisks };
 }
 
-async function openCopies(platform: Platform, options: OpenOptions): Promise<Copies> {
-  const opened = await openFirst(platform, options);
-  const mine = opened.token !== null;
-  const [files, marked] = [mine ? await openSecond(platform) : null, await readMarker(platform.marker)];
+async function openBackends(platform: StoragePlatform, options: OpenStoreOptions): Promise<OpenedBackends> {
+  const opened = await openPrimary(platform, options);
+  const isOwner = opened.token !== null;
+  const [files, marked] = [isOwner ? await openBackup(platform) : null, await readMarker(platform.marker)];
   const second = files !== null && 'second' in files ? files.second : null;
-  const secondState: SecondState =
+  const secondState: BackupState =
     second === null
       ? { kind: 'unavailable', why: files !== null && 'why' in files ? files.why : '' }
       : second.found === null
         ? { kind: 'nothing' }
         : { kind: 'run', found: second.found };
-  const { pastOf = () => new Past(null) } = options;
-  const past = pastOf(opened.durable.kind === 'memory' ? null : await openMoments(platform), mine);
+  const { pastOf = () => new KeyframeStore(null) } = options;
+  const past = pastOf(opened.durable.kind === 'memory' ? null : await tryOpenKeyframeTable(platform), isOwner);
   const session = opened.first.kind === 'run' ? opened.first.loaded.run.session : second?.found?.copy.head.session;
   if (session !== undefined) await past.open(session);
   return { ...opened, second, secondState, marked, past };
 }
 
-async function openFirst(platform: Platform, options: OpenOptions): Promise<Pick<Copies, 'durable' | 'why' | 'first' | 'token'>> {
-  const token = newToken();
+async function openPrimary(
+  platform: StoragePlatform,
+  options: OpenStoreOptions,
+): Promise<Pick<OpenedBackends, 'durable' | 'why' | 'first' | 'token'>> {
+  const token = makeRandomToken();
   try {
     const durable = await platform.durable();
-    const mine = await claim(durable, platform.tabs, token, options);
-    return { durable, why: null, first: await loadFirst(durable), token: mine ? token : null };
+    const isOwner = await claim(durable, platform.tabs, token, options);
+    return { durable, why: null, first: await loadPrimary(durable), token: isOwner ? token : null };
   } catch (thrown) {
-    const why = toFailure(thrown).message;
-    return { durable: makeMemoryDurable(), why, first: { kind: 'unavailable', why }, token };
+    const why = toStorageFailure(thrown).message;
+    return { durable: makeMemoryDatabase(), why, first: { kind: 'unavailable', why }, token };
   }
 }
 
 /** Tries to take ownership of the run. A live owner keeps it unless the user asked to take over. */
 async function claim(
-  durable: Durable,
-  tabs: Tabs,
+  durable: RunDatabase,
+  tabs: TabCoordinator,
   token: string,
-  { left = [], take = false, look = false }: OpenOptions,
+  { left = [], take = false, look = false }: OpenStoreOptions,
 ): Promise<boolean> {
   if (look) return false;
   const holder = await durable.owner();
@@ -141,69 +156,70 @@ async function claim(
   return true;
 }
 
-async function loadFirst(durable: Durable): Promise<FirstFound> {
+async function loadPrimary(durable: RunDatabase): Promise<PrimaryState> {
   try {
     const loaded = await durable.load();
     if (loaded === null) return { kind: 'nothing' };
     return 'unreadable' in loaded ? { kind: 'unreadable', why: loaded.unreadable } : { kind: 'run', loaded };
   } catch (thrown) {
-    return { kind: 'unreadable', why: toFailure(thrown).message };
+    return { kind: 'unreadable', why: toStorageFailure(thrown).message };
   }
 }
 
-async function openSecond(platform: Platform): Promise<{ readonly second: SecondCopy } | { readonly why: string }> {
+async function openBackup(platform: StoragePlatform): Promise<{ readonly second: BackupJournal } | { readonly why: string }> {
   try {
     const files = await platform.files();
     if (files === null)
       return {
         why: 'This browser gives the page no files of its own here: they need a page that was served securely, and some browsers have none in a private window.',
       };
-    return { second: await openSecondCopy(files) };
+    return { second: await openBackupJournal(files) };
   } catch (thrown) {
-    return { why: toFailure(thrown).message };
+    return { why: toStorageFailure(thrown).message };
   }
 }
 
-async function openMoments(platform: Platform): Promise<MomentTable | null> {
+async function tryOpenKeyframeTable(platform: StoragePlatform): Promise<KeyframeTable | null> {
   try {
     return await platform.moments();
   } catch (thrown) {
-    console.warn(`No moments of the run are kept: ${toFailure(thrown).message}`);
+    console.warn(`No moments of the run are kept: ${toStorageFailure(thrown).message}`);
     return null;
   }
 }
 
-async function readMarker(marker: Marker | null): Promise<Marked | null> {
+async function readMarker(marker: RunMarker | null): Promise<RunMarkerData | null> {
   try {
     return (await marker?.read()) ?? null;
   } catch (thrown) {
-    console.warn(`The marker of the run could not be read: ${toFailure(thrown).message}`);
+    console.warn(`The marker of the run could not be read: ${toStorageFailure(thrown).message}`);
     return null;
   }
 }
 
-const sessionsOf = ({ first, secondState, marked }: Copies): readonly (string | undefined)[] => [
+const sessionsOf = ({ first, secondState, marked }: OpenedBackends): readonly (string | undefined)[] => [
   first.kind === 'run' ? first.loaded.run.session : undefined,
   secondState.kind === 'run' ? secondState.found.copy.head.session : undefined,
   marked?.session,
 ];
 
 function partsOf(
-  platform: Platform,
-  copies: Copies,
-  { notice = () => undefined, lost = () => undefined, engine = ENGINE_VERSION }: OpenOptions,
-): StoreParts {
-  const { durable, token, why, second, secondState, first } = copies;
-  const newest = sessionsOf(copies).reduce<string>((best, s) => (s !== undefined && s > best ? s : best), '');
+  platform: StoragePlatform,
+  backends: OpenedBackends,
+  { notice = () => undefined, lost = () => undefined, engine = ENGINE_VERSION }: OpenStoreOptions,
+): PersistentStoreParts {
+  const { durable, token, why, second, secondState, first } = backends;
+  const newest = sessionsOf(backends).reduce<string>((best, s) => (s !== undefined && s > best ? s : best), '');
   return {
     durable,
     why,
     token,
     engine,
     second,
-    secondWords: second !== null ? SECOND_KEPT : secondState.kind === 'unavailable' ? `There is no second copy: ${secondState.why}` : '',
+    secondWords:
+      second !== null ? BACKUP_ACTIVE_MESSAGE : secondState.kind === 'unavailable' ? `There is no second copy: ${secondState.why}` : '',
     marker: platform.marker,
-    past: copies.past,
+    past: backends.past,
     reopen: platform.durable,
     lost,
     notice,
@@ -214,30 +230,30 @@ function partsOf(
 }
 
 /** Returns notices about conditions that last as long as this tab is open. */
-function standing({ why, secondState }: Copies): StorageNotice[] {
-  if (why !== null) return [NOTICES.inMemory(why)];
-  return secondState.kind === 'unavailable' ? [NOTICES.noSecond(secondState.why)] : [];
+function persistentNotices({ why, secondState }: OpenedBackends): StorageNotice[] {
+  if (why !== null) return [STORAGE_NOTICES.inMemory(why)];
+  return secondState.kind === 'unavailable' ? [STORAGE_NOTICES.noBackup(secondState.why)] : [];
 }
 
 // Writes the rebuilt run to IndexedDB. On failure, falls back to memory and adds a notice.
-async function write(store: KeptStore, run: StoredRun, notices: StorageNotice[]): Promise<void> {
+async function writeRecoveredRun(store: PersistentStore, run: StoredRun, notices: StorageNotice[]): Promise<void> {
   try {
     await store.place(run);
   } catch (thrown) {
-    const why = toFailure(thrown).message;
+    const why = toStorageFailure(thrown).message;
     await store.retreat(run, why);
-    notices.push(NOTICES.inMemory(why));
+    notices.push(STORAGE_NOTICES.inMemory(why));
   }
 }
 
-async function openToLookAt(platform: Platform, copies: Copies, options: OpenOptions): Promise<Opened> {
-  const store = new KeptStore(partsOf(platform, copies, options));
-  const { first } = copies;
-  const nothing: Found = { kind: 'nothing', notices: [NOTICES.readOnly()] };
+async function openReadOnly(platform: StoragePlatform, backends: OpenedBackends, options: OpenStoreOptions): Promise<OpenedStore> {
+  const store = new PersistentStore(partsOf(platform, backends, options));
+  const { first } = backends;
+  const nothing: StoreContents = { kind: 'nothing', notices: [STORAGE_NOTICES.readOnly()] };
   if (first.kind !== 'run') return { store, found: nothing };
   const { run } = first.loaded;
   const { cut } = run;
-  const replayed = await options.replay({ ...run, current: cut.branch }, cut.branch, cut.event, copies.past);
+  const replayed = await options.replay({ ...run, current: cut.branch }, cut.branch, cut.event, backends.past);
   if (!replayed.ok) return { store, found: nothing };
-  return { store, found: { kind: 'run', run, notices: [NOTICES.readOnly()], rebuilt: false, lostDisks: [] } };
+  return { store, found: { kind: 'run', run, notices: [STORAGE_NOTICES.readOnly()], rebuilt: false, lostDisks: [] } };
 }

@@ -1,6 +1,6 @@
 // Backup journal files in the origin private file system (OPFS). Synchronous access handles hand each write to the operating system before
 // returning. They exist only in workers in a secure context.
-import { makeMemoryFiles, type ByteFile, type Files } from './files.ts';
+import { makeMemoryFiles, type ByteFile, type FileDirectory } from './files.ts';
 
 /** `FileSystemSyncAccessHandle`, which TypeScript's DOM library omits. */
 interface AccessHandle {
@@ -14,11 +14,11 @@ interface AccessHandle {
 type Handle = FileSystemFileHandle & { createSyncAccessHandle(): Promise<AccessHandle> };
 
 /** A terminated worker may hold its file locks briefly, so opening is retried. */
-const TRIES = 15;
-const TRY_AGAIN_MS = 100;
+const MAX_OPEN_ATTEMPTS = 15;
+const RETRY_DELAY_MS = 100;
 
 /** Opens a store's own folder. Returns null if OPFS is unavailable. */
-export async function openOpfs(folder: string): Promise<Files | null> {
+export async function openOpfs(folder: string): Promise<FileDirectory | null> {
   if (typeof navigator === 'undefined' || typeof navigator.storage?.getDirectory !== 'function') return null;
   if (typeof FileSystemFileHandle === 'undefined' || !('createSyncAccessHandle' in FileSystemFileHandle.prototype)) return null;
   // Safari rejects this in a private window.
@@ -29,7 +29,7 @@ export async function openOpfs(folder: string): Promise<Files | null> {
 }
 
 /** An in-memory copy of the files, read without locking them. Null if they are missing or unreadable. */
-export async function snapshotOpfs(folder: string, names: readonly string[]): Promise<Files | null> {
+export async function snapshotOpfs(folder: string, names: readonly string[]): Promise<FileDirectory | null> {
   try {
     const directory = await (await navigator.storage.getDirectory()).getDirectoryHandle(folder);
     const files = makeMemoryFiles();
@@ -44,13 +44,13 @@ export async function snapshotOpfs(folder: string, names: readonly string[]): Pr
 }
 
 async function accessHandle(handle: Handle): Promise<AccessHandle> {
-  for (let tried = 1; ; tried++) {
+  for (let attempt = 1; ; attempt++) {
     try {
       return await handle.createSyncAccessHandle();
     } catch (thrown) {
-      const held = thrown instanceof DOMException && thrown.name === 'NoModificationAllowedError';
-      if (!held || tried === TRIES) throw thrown;
-      await new Promise((resolve) => setTimeout(resolve, TRY_AGAIN_MS));
+      const isLocked = thrown instanceof DOMException && thrown.name === 'NoModificationAllowedError';
+      if (!isLocked || attempt === MAX_OPEN_ATTEMPTS) throw thrown;
+      await new Promise((resolve) => setTimeout(resolve, RETRY_DELAY_MS));
     }
   }
 }

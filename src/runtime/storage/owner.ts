@@ -2,7 +2,7 @@
 // in the run's store that every write checks, so it works on any server and against pages restored from the back/forward cache.
 
 /** A message between tabs. Each field holds an ownership token. */
-type Word =
+type TabMessage =
   /** Liveness probe and its reply. */
   | { readonly ask: string }
   | { readonly here: string }
@@ -11,58 +11,63 @@ type Word =
   | { readonly given: string };
 
 /** Time allowed for a live but busy tab to answer a probe. */
-const ANSWER_MILLIS = 400;
+const PROBE_TIMEOUT_MS = 400;
 /** Time allowed for the owner to finish its current write and release the run. */
-const GIVE_MILLIS = 1_500;
+const RELEASE_TIMEOUT_MS = 1_500;
 
-export interface Tabs {
+export interface TabCoordinator {
   /** Whether the tab that holds the token responds. */
   isThere(token: string): Promise<boolean>;
   /** Asks the owner to release the run. Resolves when it does, or on timeout. */
   take(token: string): Promise<void>;
   /** Starts answering probes for `token`. Calls `release` when another tab requests the run. */
-  hold(token: string, give: () => Promise<void>): void;
+  hold(token: string, release: () => Promise<void>): void;
 }
 
-export const newToken = (): string => [...crypto.getRandomValues(new Uint8Array(8))].map((b) => b.toString(16).padStart(2, '0')).join('');
+export const makeRandomToken = (): string =>
+  [...crypto.getRandomValues(new Uint8Array(8))].map((b) => b.toString(16).padStart(2, '0')).join('');
 
 /** Fallback without BroadcastChannel. Other tabs are assumed closed; a live owner finds out at its next write. */
-export const NOBODY: Tabs = { isThere: () => Promise.resolve(false), take: () => Promise.resolve(), hold: () => undefined };
+export const NOOP_TAB_COORDINATOR: TabCoordinator = {
+  isThere: () => Promise.resolve(false),
+  take: () => Promise.resolve(),
+  hold: () => undefined,
+};
 
-export function openTabs(name: string): Tabs {
-  if (typeof BroadcastChannel === 'undefined') return NOBODY;
+export function openTabCoordinator(name: string): TabCoordinator {
+  if (typeof BroadcastChannel === 'undefined') return NOOP_TAB_COORDINATOR;
   let channel: BroadcastChannel;
   try {
     channel = new BroadcastChannel(name);
   } catch {
-    return NOBODY; // Blocked by the browser's settings.
+    return NOOP_TAB_COORDINATOR; // Blocked by the browser's settings.
   }
   let held: { readonly token: string; readonly give: () => Promise<void> } | null = null;
-  const answered = (question: Word, answer: string, millis: number): Promise<boolean> =>
+  const sendAndWait = (message: TabMessage, expectedToken: string, timeoutMs: number): Promise<boolean> =>
     new Promise((resolve) => {
       const end = (found: boolean): void => {
-        channel.removeEventListener('message', hear);
+        channel.removeEventListener('message', onReply);
         clearTimeout(timer);
         resolve(found);
       };
-      const hear = ({ data }: MessageEvent<Word>): void => {
-        if (('here' in data && data.here === answer) || ('given' in data && data.given === answer)) end(true);
+      const onReply = ({ data }: MessageEvent<TabMessage>): void => {
+        if (('here' in data && data.here === expectedToken) || ('given' in data && data.given === expectedToken)) end(true);
       };
-      const timer = setTimeout(() => end(false), millis);
-      channel.addEventListener('message', hear);
-      channel.postMessage(question);
+      const timer = setTimeout(() => end(false), timeoutMs);
+      channel.addEventListener('message', onReply);
+      channel.postMessage(message);
     });
-  channel.addEventListener('message', ({ data }: MessageEvent<Word>) => {
+  channel.addEventListener('message', ({ data }: MessageEvent<TabMessage>) => {
     if (held === null) return;
-    const { token, give } = held;
-    if ('ask' in data && data.ask === token) channel.postMessage({ here: token } satisfies Word);
+    const { token, give: release } = held;
+    if ('ask' in data && data.ask === token) channel.postMessage({ here: token } satisfies TabMessage);
     if (!('take' in data) || data.take !== token) return;
     held = null;
-    void give().finally(() => channel.postMessage({ given: token } satisfies Word));
+    void release().finally(() => channel.postMessage({ given: token } satisfies TabMessage));
   });
   return {
-    isThere: (token) => answered({ ask: token }, token, ANSWER_MILLIS),
-    take: async (token) => void (await answered({ take: token }, token, GIVE_MILLIS)),
-    hold: (token, give) => (held = { token, give }),
+    isThere: (token) => sendAndWait({ ask: token }, token, PROBE_TIMEOUT_MS),
+    take: async (token) => void (await sendAndWait({ take: token }, token, RELEASE_TIMEOUT_MS)),
+    hold: (token, release) => (held = { token, give: release }),
   };
 }

@@ -1,10 +1,10 @@
 // Table tests that map the state of IndexedDB, the backup journal and the marker to a recovery plan and its notices.
 import { describe, expect, it } from 'vitest';
-import { commitOf, crashAt, sampleRun } from './testing/contract-parts.ts';
-import type { Loaded, StoredRun } from './durable.ts';
-import { applyChange, copyOf } from './lines.ts';
-import { plan, restartFromDisks, settle, type FirstFound, type Plan, type SecondState } from './recover.ts';
-import type { SecondFound } from './second-copy.ts';
+import { makeCommit, crashJournalEntry, sampleRun } from './testing/contract-parts.ts';
+import type { LoadedRun, StoredRun } from './durable.ts';
+import { applyBackupChange, toBackupContents } from './lines.ts';
+import { planRecovery, restartFromDisks, evaluateReplay, type PrimaryState, type RecoveryPlan, type BackupState } from './recover.ts';
+import type { LoadedBackup } from './second-copy.ts';
 
 const S1 = '00000001-00000000000000aa';
 const S2 = '00000002-00000000000000bb';
@@ -12,7 +12,7 @@ const NOTHING = { kind: 'nothing' } as const;
 const UNAVAILABLE = { kind: 'unavailable', why: 'No IndexedDB here.' } as const;
 const UNREADABLE = { kind: 'unreadable', why: 'The stored header is missing.' } as const;
 
-const loadedOf = (change: Partial<Loaded> = {}, run: Partial<StoredRun> = {}): Loaded => ({
+const loadedOf = (change: Partial<LoadedRun> = {}, run: Partial<StoredRun> = {}): LoadedRun => ({
   run: sampleRun(run),
   progress: { commits: 10, changes: 1 },
   journalWhole: true,
@@ -20,34 +20,37 @@ const loadedOf = (change: Partial<Loaded> = {}, run: Partial<StoredRun> = {}): L
   damagedNodes: [],
   ...change,
 });
-const first = (change: Partial<Loaded> = {}, run: Partial<StoredRun> = {}): FirstFound => ({ kind: 'run', loaded: loadedOf(change, run) });
+const first = (change: Partial<LoadedRun> = {}, run: Partial<StoredRun> = {}): PrimaryState => ({
+  kind: 'run',
+  loaded: loadedOf(change, run),
+});
 
 function second(
   commits: number,
-  change: Partial<SecondFound> & { readonly session?: string; readonly changes?: number } = {},
-): SecondState {
+  change: Partial<LoadedBackup> & { readonly session?: string; readonly changes?: number } = {},
+): BackupState {
   const { session = S1, changes = 1, ...rest } = change;
-  const copy = copyOf(sampleRun({ session }), { commits: Math.min(commits, 5), changes });
+  const copy = toBackupContents(sampleRun({ session }), { commits: Math.min(commits, 5), changes });
   return {
     kind: 'run',
     found: { copy, acknowledged: { commits, changes }, whole: true, cut: { branch: 0, event: 20, at: 200 }, damage: [], ...rest },
   };
 }
 
-const short = second(12, { whole: false, damage: ['The second copy has 1 of 2 changes of the journal.'] });
+const truncatedBackup = second(12, { whole: false, damage: ['The second copy has 1 of 2 changes of the journal.'] });
 const marker = { session: S1, title: 'Old' };
 
-interface Row {
+interface PlanCase {
   readonly name: string;
-  readonly first: FirstFound;
-  readonly second: SecondState;
+  readonly first: PrimaryState;
+  readonly second: BackupState;
   readonly marker?: typeof marker | null;
-  readonly act: Plan['act'];
+  readonly act: RecoveryPlan['act'];
   readonly session?: string;
   readonly notices: readonly string[];
 }
 
-const TABLE: readonly Row[] = [
+const TABLE: readonly PlanCase[] = [
   { name: 'a first visit', first: NOTHING, second: NOTHING, act: 'nothing', notices: [] },
   { name: 'a first visit without files', first: NOTHING, second: UNAVAILABLE, act: 'nothing', notices: [] },
   { name: 'both are whole', first: first(), second: second(10), act: 'compare', session: S1, notices: [] },
@@ -101,7 +104,7 @@ const TABLE: readonly Row[] = [
   {
     name: 'both have lost their end, IndexedDB less',
     first: first(),
-    second: short,
+    second: truncatedBackup,
     act: 'compare',
     session: S1,
     notices: ['storage-commits-lost', 'storage-second-damaged'],
@@ -109,7 +112,7 @@ const TABLE: readonly Row[] = [
   {
     name: 'IndexedDB is empty and the second copy has lost its end',
     first: NOTHING,
-    second: short,
+    second: truncatedBackup,
     act: 'rebuild',
     session: S1,
     notices: ['storage-rebuilt', 'storage-journal-short'],
@@ -168,14 +171,14 @@ const TABLE: readonly Row[] = [
 describe('recovery planning', () => {
   for (const row of TABLE)
     it(row.name, () => {
-      const planned = plan({ first: row.first, second: row.second, marker: row.marker ?? null });
+      const planned = planRecovery({ first: row.first, second: row.second, marker: row.marker ?? null });
       expect(planned.act).toBe(row.act);
       expect(planned.notices.map((n) => n.id)).toEqual(row.notices);
       if (row.session !== undefined && 'session' in planned) expect(planned.session).toBe(row.session);
     });
 
   it('rebuilds to the last acknowledged commit and continues counting above both copies', () => {
-    const planned = plan({ first: first(), second: second(14, { cut: { branch: 0, event: 33, at: 330 } }), marker: null });
+    const planned = planRecovery({ first: first(), second: second(14, { cut: { branch: 0, event: 33, at: 330 } }), marker: null });
     expect(planned).toMatchObject({
       act: 'rebuild',
       cut: { event: 33 },
@@ -187,28 +190,28 @@ describe('recovery planning', () => {
   it('keeps an input that only the backup journal has when IndexedDB is lost', () => {
     const found = second(10);
     if (found.kind === 'run')
-      applyChange(found.found.copy, {
-        ...commitOf({ journal: [{ branch: 0, entry: crashAt(20) }] }),
+      applyBackupChange(found.found.copy, {
+        ...makeCommit({ journal: [{ branch: 0, entry: crashJournalEntry(20) }] }),
         drop: [],
         progress: { commits: 11, changes: 2 },
       });
-    const planned = plan({ first: NOTHING, second: found, marker: null });
-    expect(planned.act === 'rebuild' && planned.run.journal.get(0)).toEqual([crashAt(7), crashAt(20)]);
+    const planned = planRecovery({ first: NOTHING, second: found, marker: null });
+    expect(planned.act === 'rebuild' && planned.run.journal.get(0)).toEqual([crashJournalEntry(7), crashJournalEntry(20)]);
   });
 });
 
-const compare = (damaged: readonly number[]): Extract<Plan, { act: 'compare' }> => {
-  const planned = plan({ first: first({ damagedNodes: damaged }), second: second(10), marker: null });
+const compare = (damaged: readonly number[]): Extract<RecoveryPlan, { act: 'compare' }> => {
+  const planned = planRecovery({ first: first({ damagedNodes: damaged }), second: second(10), marker: null });
   if (planned.act !== 'compare') throw new Error(planned.act);
   return planned;
 };
 const disks = sampleRun().disks;
 const cut = sampleRun().cut;
-const others = [disks[0]!, disks[1]!.slice(0, 2), disks[2]!];
+const differingDisks = [disks[0]!, disks[1]!.slice(0, 2), disks[2]!];
 
 describe('replay evaluation', () => {
   it('resumes without writing when the disks match', () => {
-    expect(settle(compare([]), { ok: true, cut, disks })).toMatchObject({
+    expect(evaluateReplay(compare([]), { ok: true, cut, disks })).toMatchObject({
       act: 'resume',
       write: false,
       notices: [],
@@ -217,32 +220,32 @@ describe('replay evaluation', () => {
   });
 
   it("restores a damaged node's rows exactly and notifies the user", () => {
-    const settled = settle(compare([1]), { ok: true, cut, disks: others });
-    expect(settled).toMatchObject({ act: 'resume', write: true, run: { disks: others } });
+    const settled = evaluateReplay(compare([1]), { ok: true, cut, disks: differingDisks });
+    expect(settled).toMatchObject({ act: 'resume', write: true, run: { disks: differingDisks } });
     expect(settled.act === 'resume' && settled.notices.map((n) => n.title)).toEqual(['n2: stored rows rebuilt']);
   });
 
   it('restarts from the stored rows when intact rows differ from the replay', () => {
-    const settled = settle(compare([]), { ok: true, cut, disks: others });
+    const settled = evaluateReplay(compare([]), { ok: true, cut, disks: differingDisks });
     expect(settled).toMatchObject({ act: 'instead', plan: { act: 'restart', damaged: [], from: { disks } } });
     expect(settled.act === 'instead' && settled.plan.notices[0]?.text).toContain('does not give the rows that n2 had stored');
   });
 
   it('restarts from the disks when the replay fails', () => {
-    const settled = settle(compare([2]), { ok: false, why: 'Event 7 failed.' });
+    const settled = evaluateReplay(compare([2]), { ok: false, why: 'Event 7 failed.' });
     expect(settled).toMatchObject({ act: 'instead', plan: { act: 'restart', damaged: [2] } });
   });
 
   it('falls back to IndexedDB, then to no run, when the backup journal cannot be replayed', () => {
-    const rebuild = (found: FirstFound): Plan => plan({ first: found, second: second(20), marker: null });
+    const rebuild = (found: PrimaryState): RecoveryPlan => planRecovery({ first: found, second: second(20), marker: null });
     const failed = { ok: false, why: 'Event 7 failed.' } as const;
     const behind = rebuild(first());
-    expect(behind.act === 'rebuild' && settle(behind, failed)).toMatchObject({
+    expect(behind.act === 'rebuild' && evaluateReplay(behind, failed)).toMatchObject({
       act: 'instead',
       plan: { act: 'compare', notices: [{ id: 'storage-not-rebuilt' }] },
     });
     const empty = rebuild(NOTHING);
-    expect(empty.act === 'rebuild' && settle(empty, failed)).toMatchObject({
+    expect(empty.act === 'rebuild' && evaluateReplay(empty, failed)).toMatchObject({
       act: 'instead',
       plan: { act: 'nothing', notices: [{ id: 'storage-not-rebuilt' }] },
     });

@@ -1,43 +1,44 @@
 // Stored form of a disk row: canonical JSON plus a checksum over the text and its position. Equal records have equal text regardless of
 // field order, so disks can be compared as text. Decoding reports damage and never repairs it.
 import { assertNever } from '../../base/assert.ts';
-import { digestText, printDigest } from '../../base/digest.ts';
+import { digestText, formatDigest } from '../../base/digest.ts';
 import type { Lsn } from '../../base/units.ts';
 import { NO_BALLOT } from '../../protocols/paxos/algorithm/ballot.ts';
 import type { Checkpoint } from '../../protocols/paxos/algorithm/checkpoint.ts';
 import { NOOP, type Entry, type Operation, type OperationResult } from '../../protocols/common/entry.ts';
-import type { Snapshot } from '../../protocols/raft/algorithm/snapshot.ts';
+import type { RaftSnapshot } from '../../protocols/raft/algorithm/snapshot.ts';
 import type { DiskRow } from '../../core/sim/inputs.ts';
-import { checkJson, recordSchema } from '../../core/trace/schema.ts';
+import { parseJsonWithSchema, diskRecordSchema } from '../../core/trace/schema.ts';
 import type { StoredRow } from './durable.ts';
 
 /** Returns the checksum of a text and its position, as 14 hexadecimal digits. */
-export const sumOf = (place: string, text: string): string => printDigest(digestText(`${place} ${text}`));
+export const storageChecksum = (position: string, text: string): string => formatDigest(digestText(`${position} ${text}`));
 
 /** Serializes a row's record followed by its flaw, if any: `{"type":"promise",…}` or `{"type":"vote",…} torn`. */
-export const rowText = (row: DiskRow): string => JSON.stringify(canonical(row.record)) + (row.flaw === undefined ? '' : ` ${row.flaw}`);
+export const serializeDiskRow = (row: DiskRow): string =>
+  JSON.stringify(canonical(row.record)) + (row.flaw === undefined ? '' : ` ${row.flaw}`);
 
 /** Encodes a row for storage. `node` is zero-based, as everywhere in the store. */
-export function storeRow(node: number, after: Lsn, row: DiskRow): StoredRow {
-  const text = rowText(row);
-  return { node, lsn: row.lsn, after, text, sum: sumOf(rowPlace(node, row.lsn, after), text) };
+export function encodeStoredRow(node: number, after: Lsn, row: DiskRow): StoredRow {
+  const text = serializeDiskRow(row);
+  return { node, lsn: row.lsn, after, text, sum: storageChecksum(rowPosition(node, row.lsn, after), text) };
 }
 
 /** Placeholder that keeps an unreadable row's position in the log for D7. Its record has no effect on promises or votes. */
-export const unreadableRow = (lsn: Lsn): DiskRow => ({
+export const makeUnreadableRow = (lsn: Lsn): DiskRow => ({
   lsn,
   record: { type: 'promise', ballot: NO_BALLOT, commitIndex: 0 },
   flaw: 'damaged',
 });
 
 /** Decodes a stored row, validating the checksum and then the schema. `why` describes the damage, or is null. */
-export function readRow(stored: StoredRow): { readonly row: DiskRow; readonly why: string | null } {
+export function decodeStoredRow(stored: StoredRow): { readonly row: DiskRow; readonly why: string | null } {
   const { node, lsn, after, text, sum } = stored;
-  const bad = (why: string) => ({ row: unreadableRow(lsn), why: `n${node + 1}’s record ${lsn} ${why}` });
+  const bad = (why: string) => ({ row: makeUnreadableRow(lsn), why: `n${node + 1}’s record ${lsn} ${why}` });
   if (typeof text !== 'string' || typeof sum !== 'string') return bad('has no text.');
-  if (sum !== sumOf(rowPlace(node, lsn, after), text)) return bad('does not fit its checksum.');
+  if (sum !== storageChecksum(rowPosition(node, lsn, after), text)) return bad('does not fit its checksum.');
   const [, json = text, flaw] = / (torn|damaged)$/.test(text) ? (/^(.*) (torn|damaged)$/s.exec(text) ?? []) : [text, text];
-  const record = checkJson(recordSchema, 'record', json);
+  const record = parseJsonWithSchema(diskRecordSchema, 'record', json);
   if (!record.ok) return bad(`cannot be read: ${record.error}`);
   return {
     row: flaw === undefined ? { lsn, record: record.value } : { lsn, record: record.value, flaw: flaw as 'torn' | 'damaged' },
@@ -45,7 +46,7 @@ export function readRow(stored: StoredRow): { readonly row: DiskRow; readonly wh
   };
 }
 
-const rowPlace = (node: number, lsn: Lsn, after: Lsn): string => `row ${node} ${lsn} ${after}`;
+const rowPosition = (node: number, lsn: Lsn, after: Lsn): string => `row ${node} ${lsn} ${after}`;
 
 function canonical(r: DiskRow['record']): DiskRow['record'] {
   switch (r.type) {
@@ -90,7 +91,7 @@ function canonicalState({ items, sessions }: Checkpoint['state']): Checkpoint['s
   return { items, sessions: sessions.map(([session, sequence, reply]) => [session, sequence, result(reply)] as const) };
 }
 
-function canonicalSnapshot({ index, term, configuration: c, state, digest, bytes }: Snapshot): Snapshot {
+function canonicalSnapshot({ index, term, configuration: c, state, digest, bytes }: RaftSnapshot): RaftSnapshot {
   return { index, term, configuration: { index: c.index, members: c.members, old: c.old }, state: canonicalState(state), digest, bytes };
 }
 

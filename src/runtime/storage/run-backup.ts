@@ -1,12 +1,12 @@
 // Exports stored runs as JSON records and merges such records back in. Nothing is executed, so this works for runs of every engine.
 import * as v from 'valibot';
 import { equalJson, fingerprint } from '../../base/fingerprint.ts';
-import { ABOUT_LIMITS, aboutOf } from '../../core/history/about.ts';
-import { aboutSchema, check, journalEntrySchema } from '../../core/trace/schema.ts';
+import { ANNOTATION_LIMITS, pickAnnotations } from '../../core/history/about.ts';
+import { annotationsSchema, validateWithSchema, journalEntrySchema } from '../../core/trace/schema.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
-import type { Library, RunEntry } from './library.ts';
+import type { RunLibrary, StoredRunEntry } from './library.ts';
 import type { RunContent } from './run-content.ts';
-import { branchesSchema, cutSchema, storedHeader, storedHeaderSchema } from './stored.ts';
+import { branchesSchema, commitPointSchema, toStoredHeader, storedHeaderSchema } from './stored.ts';
 
 const MAX_DATE = 8.64e15;
 const amount = v.pipe(v.number(), v.minValue(0), v.maxValue(MAX_DATE));
@@ -18,11 +18,11 @@ const recordSchema = v.pipe(
     used: amount,
     bytes: amount,
     head: storedHeaderSchema,
-    about: aboutSchema,
+    about: annotationsSchema,
     branches: branchesSchema,
     /** One journal per branch, in the order of `branches`. */
     journals: v.array(v.array(journalEntrySchema)),
-    cut: cutSchema,
+    cut: commitPointSchema,
   }),
   v.check(
     ({ branches, journals, cut }) => branches.length === journals.length && branches.some((b) => b.id === cut.branch),
@@ -44,11 +44,11 @@ export interface ImportedRuns {
 }
 
 /** Exports all runs, or only the run with the given ID. */
-export async function exportRuns(library: Library, only: string | null = null): Promise<ExportedRuns> {
+export async function exportRuns(library: RunLibrary, onlyId: string | null = null): Promise<ExportedRuns> {
   const records: RunRecord[] = [];
   const problems: string[] = [];
   for (const entry of await library.all()) {
-    if (only !== null && entry.id !== only) continue;
+    if (onlyId !== null && entry.id !== onlyId) continue;
     try {
       const run = await library.read(entry.id);
       if (run !== null) records.push(toRecord(entry, run));
@@ -61,7 +61,7 @@ export async function exportRuns(library: Library, only: string | null = null): 
 }
 
 /** Adds the runs that the library lacks. Existing runs are never changed. */
-export async function importRuns(library: Library, records: readonly unknown[]): Promise<ImportedRuns> {
+export async function importRuns(library: RunLibrary, records: readonly unknown[]): Promise<ImportedRuns> {
   const existing = new Map<string, RunContent>();
   const ids = new Set((await library.all()).map((entry) => entry.id));
   for (const id of ids) {
@@ -71,7 +71,7 @@ export async function importRuns(library: Library, records: readonly unknown[]):
   let added = 0;
   const problems: string[] = [];
   for (const [index, found] of records.entries()) {
-    const name = v.is(v.object({ about: aboutSchema }), found) ? `“${found.about.title}”` : `Run ${index + 1}`;
+    const name = v.is(v.object({ about: annotationsSchema }), found) ? `“${found.about.title}”` : `Run ${index + 1}`;
     try {
       const record = parseRecord(found);
       const run = missingVersion(toContent(record), existing);
@@ -89,7 +89,7 @@ export async function importRuns(library: Library, records: readonly unknown[]):
 function parseRecord(found: unknown): RunRecord {
   if (v.is(v.object({ head: v.object({ engine: v.number() }) }), found) && found.head.engine > ENGINE_VERSION)
     throw new Error('The run needs a newer version of Synod.');
-  const record = check(recordSchema, 'The run', found);
+  const record = validateWithSchema(recordSchema, 'The run', found);
   if (!record.ok) throw new Error(record.error);
   return record.value;
 }
@@ -104,8 +104,8 @@ function missingVersion(run: RunContent, existing: ReadonlyMap<string, RunConten
   const stored = existing.get(run.session);
   if (stored === undefined) return run;
   if (contains(stored, run)) return null;
-  const content = fingerprint([run.session, aboutOf(run), run.branches.map((b) => [b.name, run.journal.get(b.id)])]);
-  const fits = run.title.length + COPY_SUFFIX.length <= ABOUT_LIMITS.title && !run.title.endsWith(COPY_SUFFIX);
+  const content = fingerprint([run.session, pickAnnotations(run), run.branches.map((b) => [b.name, run.journal.get(b.id)])]);
+  const fits = run.title.length + COPY_SUFFIX.length <= ANNOTATION_LIMITS.title && !run.title.endsWith(COPY_SUFFIX);
   return missingVersion({ ...run, session: `00000001-00${content}`, title: fits ? run.title + COPY_SUFFIX : run.title }, existing);
 }
 
@@ -126,10 +126,10 @@ function contains(stored: RunContent, run: RunContent): boolean {
   );
 }
 
-function toRecord({ id, begun, used, bytes }: RunEntry, run: RunContent): RunRecord {
+function toRecord({ id, begun, used, bytes }: StoredRunEntry, run: RunContent): RunRecord {
   const journals = run.branches.map((branch) => [...(run.journal.get(branch.id) ?? [])]);
-  const about = { ...aboutOf(run), bookmarks: [...run.bookmarks] } as RunRecord['about'];
-  return { id, begun, used, bytes, head: storedHeader(run), about, branches: [...run.branches], journals, cut: run.cut };
+  const about = { ...pickAnnotations(run), bookmarks: [...run.bookmarks] } as RunRecord['about'];
+  return { id, begun, used, bytes, head: toStoredHeader(run), about, branches: [...run.branches], journals, cut: run.cut };
 }
 
 function toContent({ head: { session, engine, header }, about, branches, journals, cut }: RunRecord): RunContent {

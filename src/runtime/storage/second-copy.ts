@@ -2,60 +2,60 @@
 // flushed before it takes effect, and a separate file records the last acknowledged commit.
 // Two journal files alternate. A new base is complete before the old file is emptied, so a crash always leaves one intact copy.
 import { assert } from '../../base/assert.ts';
-import type { Commit, Cut, Progress, StoredRun } from './durable.ts';
-import type { ByteFile, Files } from './files.ts';
+import type { StorageCommit, CommitPoint, CommitCounts, StoredRun } from './durable.ts';
+import type { ByteFile, FileDirectory } from './files.ts';
 import {
-  applyChange,
-  baseLines,
-  changeLine,
-  copyOf,
-  MARK_BYTES,
-  markText,
-  readLines,
-  readMarks,
-  type ChangeLine,
-  type JournalCopy,
-  type CutLine,
-  type ReadFile,
+  applyBackupChange,
+  encodeBackupBase,
+  encodeBackupChange,
+  toBackupContents,
+  COMMIT_RECORD_BYTES,
+  encodeCommitRecord,
+  parseBackupFile,
+  readLatestCommitRecord,
+  type BackupChange,
+  type BackupContents,
+  type CommitRecord,
+  type ParsedBackupFile,
 } from './lines.ts';
 
 /** The result of reading the backup journal. */
-export interface SecondFound {
-  readonly copy: JournalCopy;
+export interface LoadedBackup {
+  readonly copy: BackupContents;
   /** Counts of the last commit known to have been acknowledged. */
-  readonly acknowledged: Progress;
+  readonly acknowledged: CommitCounts;
   /** Whether the journal contains every acknowledged change. */
   readonly whole: boolean;
   /** The last acknowledged commit point if the journal is complete; otherwise the last point before any missing change. */
-  readonly cut: Cut;
+  readonly cut: CommitPoint;
   readonly damage: readonly string[];
 }
 
-export interface SecondCopy {
+export interface BackupJournal {
   /** Contents of the files when they were opened. */
-  readonly found: SecondFound | null;
+  readonly found: LoadedBackup | null;
   /** Replaces the contents with this run. */
-  begin(run: StoredRun, progress: Progress): void;
+  begin(run: StoredRun, progress: CommitCounts): void;
   /** Appends and flushes a change. Call before the change takes effect. */
-  append(commit: Commit, progress: Progress): void;
+  append(commit: StorageCommit, progress: CommitCounts): void;
   /** Undoes the last `append` after its commit failed in the database. */
   retract(): void;
   /** Records an acknowledged commit. The write survives a browser crash immediately but is flushed to disk only periodically. */
-  mark(cut: Cut, progress: Progress): void;
+  mark(cut: CommitPoint, progress: CommitCounts): void;
   /** Empties and closes the files so that a stale backup is never used. Never throws. */
   abandon(): void;
   close(): void;
 }
 
 /** The two journal files, used alternately. */
-export const COPIES = ['journal-a', 'journal-b'] as const;
-export const FILES = [...COPIES, 'mark'] as const;
+export const BACKUP_JOURNAL_FILES = ['journal-a', 'journal-b'] as const;
+export const ALL_BACKUP_FILES = [...BACKUP_JOURNAL_FILES, 'mark'] as const;
 /** A file is compacted when it exceeds twice its base size plus this many bytes. */
-const GROWTH = 1_000_000;
+const COMPACTION_SLACK_BYTES = 1_000_000;
 /** Maximum number of commit records written between flushes. */
-const MARKS_A_FLUSH = 256;
+const COMMITS_PER_FLUSH = 256;
 
-interface Open {
+interface BackupWriterState {
   readonly journals: readonly [ByteFile, ByteFile];
   readonly mark: ByteFile;
   /** Index of the current journal file. */
@@ -65,26 +65,26 @@ interface Open {
   size: number;
   baseSize: number;
   /** Current contents, from which the next base is written. */
-  copy: JournalCopy | null;
+  copy: BackupContents | null;
   unflushedMarks: number;
   /** State before the last append, kept until that commit is acknowledged. */
-  before: { readonly size: number; readonly copy: JournalCopy } | null;
+  before: { readonly size: number; readonly copy: BackupContents } | null;
 }
 
 /** Opens and reads the backup files. Platform errors propagate. */
-export async function openSecondCopy(files: Files): Promise<SecondCopy> {
+export async function openBackupJournal(files: FileDirectory): Promise<BackupJournal> {
   const opened: ByteFile[] = [];
   try {
-    for (const name of FILES) opened.push(await files.open(name));
+    for (const name of ALL_BACKUP_FILES) opened.push(await files.open(name));
   } catch (thrown) {
     for (const file of opened) file.close();
     throw thrown;
   }
   const [a, b, mark] = opened as [ByteFile, ByteFile, ByteFile];
-  const read = [readLines(textOf(a)), readLines(textOf(b))] as const;
+  const read = [parseBackupFile(textOf(a)), parseBackupFile(textOf(b))] as const;
   const newest = (read[1]?.generation ?? 0) > (read[0]?.generation ?? 0) ? 1 : 0;
   const newestRead = read[newest];
-  const open: Open = {
+  const state: BackupWriterState = {
     journals: [a, b],
     mark,
     turn: newest,
@@ -96,53 +96,54 @@ export async function openSecondCopy(files: Files): Promise<SecondCopy> {
     unflushedMarks: 0,
     before: null,
   };
-  const found = newestRead === null || newestRead === undefined ? null : judge(newestRead, readMarks(slotsOf(mark)));
+  const found =
+    newestRead === null || newestRead === undefined ? null : checkCompleteness(newestRead, readLatestCommitRecord(slotsOf(mark)));
   return {
     found,
     begin: (run, progress) => {
-      writeBase(open, copyOf(run, progress));
-      writeMark(open, run.cut, progress);
-      open.mark.flush();
+      writeBase(state, toBackupContents(run, progress));
+      writeCommitRecord(state, run.cut, progress);
+      state.mark.flush();
     },
-    append: (commit, progress) => append(open, commit, progress),
-    retract: () => retract(open),
-    mark: (cut, progress) => acknowledge(open, cut, progress),
-    abandon: () => opened.forEach(empty),
+    append: (commit, progress) => append(state, commit, progress),
+    retract: () => retract(state),
+    mark: (cut, progress) => acknowledge(state, cut, progress),
+    abandon: () => opened.forEach(truncateAndClose),
     close: () => opened.forEach((file) => file.close()),
   };
 }
 
 // If the commit record counts more changes than the journal file has, some are missing.
-function judge(read: ReadFile, mark: CutLine | null): SecondFound {
+function checkCompleteness(read: ParsedBackupFile, mark: CommitRecord | null): LoadedBackup {
   const { copy, damage } = read;
   const own = mark !== null && mark.session === copy.head.session ? mark : null;
   const missing = own !== null && own.progress.changes > copy.progress.changes;
-  const sentences = damage === null ? [] : [damage];
-  if (missing) sentences.push(`The second copy has ${copy.progress.changes} of ${own.progress.changes} changes of the journal.`);
-  const branchIsThere = own !== null && copy.branches.some((b) => b.id === own.cut.branch);
+  const messages = damage === null ? [] : [damage];
+  if (missing) messages.push(`The second copy has ${copy.progress.changes} of ${own.progress.changes} changes of the journal.`);
+  const branchExists = own !== null && copy.branches.some((b) => b.id === own.cut.branch);
   const whole = damage === null && !missing;
-  const cut = whole && branchIsThere ? own.cut : copy.cut;
+  const cut = whole && branchExists ? own.cut : copy.cut;
   // Without a commit record, only the commit before the last line is known to have been acknowledged.
   const acknowledged = own?.progress ?? { ...copy.progress, commits: Math.max(0, copy.progress.commits - 1) };
-  return { copy, acknowledged, whole, cut, damage: sentences };
+  return { copy, acknowledged, whole, cut, damage: messages };
 }
 
-function writeBase(open: Open, copy: JournalCopy): void {
-  const next = open.turn === 0 ? 1 : 0;
-  const file = open.journals[next];
-  const generation = open.generation + 1;
-  const { text, lines } = baseLines(generation, copy);
+function writeBase(state: BackupWriterState, copy: BackupContents): void {
+  const next = state.turn === 0 ? 1 : 0;
+  const file = state.journals[next];
+  const generation = state.generation + 1;
+  const { text, lines } = encodeBackupBase(generation, copy);
   const bytes = new TextEncoder().encode(text);
   file.truncate(0);
   file.write(bytes, 0);
   file.flush();
-  const old = open.journals[open.turn];
-  Object.assign(open, { turn: next, generation, lines, size: bytes.length, baseSize: bytes.length, copy, before: null });
+  const old = state.journals[state.turn];
+  Object.assign(state, { turn: next, generation, lines, size: bytes.length, baseSize: bytes.length, copy, before: null });
   old.truncate(0);
 }
 
-function append(open: Open, commit: Commit, progress: Progress): void {
-  const { copy } = open;
+function append(state: BackupWriterState, commit: StorageCommit, progress: CommitCounts): void {
+  const { copy } = state;
   assert(copy !== null, 'a run has been begun before it is changed');
   const change = {
     drop: commit.dropJournal ?? [],
@@ -152,57 +153,57 @@ function append(open: Open, commit: Commit, progress: Progress): void {
     progress,
     ...(commit.about === undefined ? {} : { about: commit.about }),
   };
-  const bytes = new TextEncoder().encode(changeLine(open.generation, open.lines, change));
-  const file = open.journals[open.turn];
-  open.before = { size: open.size, copy: snapshot(copy, change) };
-  file.write(bytes, open.size);
+  const bytes = new TextEncoder().encode(encodeBackupChange(state.generation, state.lines, change));
+  const file = state.journals[state.turn];
+  state.before = { size: state.size, copy: snapshot(copy, change) };
+  file.write(bytes, state.size);
   file.flush();
-  open.lines++;
-  open.size += bytes.length;
-  applyChange(copy, change);
+  state.lines++;
+  state.size += bytes.length;
+  applyBackupChange(copy, change);
 }
 
 // Copies only the entry lists that the change affects. The entries themselves are shared.
-function snapshot(copy: JournalCopy, change: ChangeLine): JournalCopy {
+function snapshot(copy: BackupContents, change: BackupChange): BackupContents {
   const touched = new Set(change.drop.length + change.branches.length > 0 ? copy.journal.keys() : change.journal.map((j) => j.branch));
   const journal = new Map([...copy.journal].map(([branch, own]) => [branch, touched.has(branch) ? own.slice() : own]));
   return { ...copy, journal };
 }
 
-function retract(open: Open): void {
-  const { before } = open;
+function retract(state: BackupWriterState): void {
+  const { before } = state;
   if (before === null) return;
-  const file = open.journals[open.turn];
+  const file = state.journals[state.turn];
   file.truncate(before.size);
   file.flush();
-  Object.assign(open, { size: before.size, lines: open.lines - 1, copy: before.copy, before: null });
+  Object.assign(state, { size: before.size, lines: state.lines - 1, copy: before.copy, before: null });
 }
 
-function acknowledge(open: Open, cut: Cut, progress: Progress): void {
-  assert(open.copy !== null, 'a run has been begun before it is marked');
-  open.before = null;
-  writeMark(open, cut, progress);
-  if (open.size > open.baseSize * 2 + GROWTH) writeBase(open, open.copy);
+function acknowledge(state: BackupWriterState, cut: CommitPoint, progress: CommitCounts): void {
+  assert(state.copy !== null, 'a run has been begun before it is marked');
+  state.before = null;
+  writeCommitRecord(state, cut, progress);
+  if (state.size > state.baseSize * 2 + COMPACTION_SLACK_BYTES) writeBase(state, state.copy);
 }
 
-function writeMark(open: Open, cut: Cut, progress: Progress): void {
-  const { session } = open.copy!.head;
-  open.mark.write(new TextEncoder().encode(markText({ session, progress, cut })), (progress.commits % 2) * MARK_BYTES);
-  if (++open.unflushedMarks < MARKS_A_FLUSH) return;
-  open.mark.flush();
-  open.unflushedMarks = 0;
+function writeCommitRecord(state: BackupWriterState, cut: CommitPoint, progress: CommitCounts): void {
+  const { session } = state.copy!.head;
+  state.mark.write(new TextEncoder().encode(encodeCommitRecord({ session, progress, cut })), (progress.commits % 2) * COMMIT_RECORD_BYTES);
+  if (++state.unflushedMarks < COMMITS_PER_FLUSH) return;
+  state.mark.flush();
+  state.unflushedMarks = 0;
 }
 
 // Errors are ignored because the file may already be gone.
-function empty(file: ByteFile): void {
-  attempt(() => file.truncate(0));
-  attempt(() => file.flush());
-  attempt(() => file.close());
+function truncateAndClose(file: ByteFile): void {
+  tryIgnoringErrors(() => file.truncate(0));
+  tryIgnoringErrors(() => file.flush());
+  tryIgnoringErrors(() => file.close());
 }
 
-function attempt(act: () => void): boolean {
+function tryIgnoringErrors(operation: () => void): boolean {
   try {
-    act();
+    operation();
     return true;
   } catch {
     return false;
@@ -213,5 +214,5 @@ const textOf = (file: ByteFile): string => new TextDecoder().decode(file.readAll
 
 function slotsOf(file: ByteFile): readonly string[] {
   const bytes = file.readAll();
-  return [0, 1].map((n) => new TextDecoder().decode(bytes.slice(n * MARK_BYTES, (n + 1) * MARK_BYTES)));
+  return [0, 1].map((n) => new TextDecoder().decode(bytes.slice(n * COMMIT_RECORD_BYTES, (n + 1) * COMMIT_RECORD_BYTES)));
 }

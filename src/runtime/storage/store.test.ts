@@ -1,22 +1,22 @@
 // Integration tests of the store with a real world: recovery after crashes, data loss and tampering. Uses a fake IndexedDB and in-memory
 // files; e2e/ repeats this in a real browser.
-import { onlyTitle } from '../../core/history/about.ts';
+import { titleOnlyAnnotations } from '../../core/history/about.ts';
 import { IDBFactory } from 'fake-indexeddb';
 import 'fake-indexeddb/auto';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG } from '../../core/sim/config.ts';
-import type { Durable } from './durable.ts';
-import { failure } from './failure.ts';
+import type { RunDatabase } from './durable.ts';
+import { makeStorageFailure } from './failure.ts';
 import { makeMemoryFiles, type MemoryFiles } from './files.ts';
 import { openIndexedDb } from './indexeddb.ts';
-import { durableRows, execute, Lab, replay } from './testing/lab.ts';
+import { durableRowsByNode, replayWorld, StoreHarness, replayStoredRun } from './testing/lab.ts';
 import { makeMemoryMarker } from './marker.ts';
-import { makeMemoryMoments } from './moments.ts';
-import { openWith, type Platform } from './open.ts';
-import { NOBODY } from './owner.ts';
-import { rowText } from './rows.ts';
+import { makeMemoryKeyframeTable } from './moments.ts';
+import { openRunStore, type StoragePlatform } from './open.ts';
+import { NOOP_TAB_COORDINATOR } from './owner.ts';
+import { serializeDiskRow } from './rows.ts';
 import type { StorageNotice } from './store.ts';
-import { corruptRow, deleteDatabase, deleteRowsOf, putRaw } from './testing/tampering.ts';
+import { corruptRow, deleteDatabase, deleteNodeRows, putRawRecord } from './testing/tampering.ts';
 
 const HEADER = { config: { ...DEFAULT_CONFIG, nodes: 3, clients: 3, seed: 7 } };
 const name = 'synod';
@@ -24,9 +24,9 @@ const name = 'synod';
 interface Machine {
   readonly files: MemoryFiles;
   readonly marker: ReturnType<typeof makeMemoryMarker>;
-  readonly told: StorageNotice[];
-  change: (platform: Platform) => Platform;
-  start(): Promise<Lab>;
+  readonly notices: StorageNotice[];
+  change: (platform: StoragePlatform) => StoragePlatform;
+  start(): Promise<StoreHarness>;
 }
 
 let machine: Machine;
@@ -38,66 +38,67 @@ beforeEach(() => {
 function makeMachine(): Machine {
   const files = makeMemoryFiles();
   const marker = makeMemoryMarker();
-  const told: StorageNotice[] = [];
-  const platform: Platform = {
+  const notices: StorageNotice[] = [];
+  const platform: StoragePlatform = {
     durable: () => openIndexedDb({ name }),
     files: () => Promise.resolve(files),
     marker,
-    moments: () => Promise.resolve(makeMemoryMoments()),
-    tabs: NOBODY,
+    moments: () => Promise.resolve(makeMemoryKeyframeTable()),
+    tabs: NOOP_TAB_COORDINATOR,
   };
-  const own: Machine = {
+  const created: Machine = {
     files,
     marker,
-    told,
+    notices,
     change: (p) => p,
-    start: () => Lab.start(HEADER, (options) => openWith(own.change(platform), { ...options, notice: (n) => told.push(n) })),
+    start: () =>
+      StoreHarness.start(HEADER, (options) => openRunStore(created.change(platform), { ...options, notice: (n) => notices.push(n) })),
   };
-  return own;
+  return created;
 }
 
 /** Executes a run with several kinds of inputs and closes its store. */
-async function worked(events = 500): Promise<Lab> {
+async function runAndClose(events = 500): Promise<StoreHarness> {
   const lab = await machine.start();
   await lab.run(events);
-  await lab.act({ kind: 'command', operation: { op: 'put', key: 'x', value: 'mine' } });
+  await lab.applyInput({ kind: 'command', operation: { op: 'put', key: 'x', value: 'mine' } });
   await lab.run(200);
-  await lab.act({ kind: 'crash', node: 1 });
+  await lab.applyInput({ kind: 'crash', node: 1 });
   await lab.run(300);
-  await lab.act({ kind: 'restart', node: 1 });
+  await lab.applyInput({ kind: 'restart', node: 1 });
   await lab.run(300);
   await lab.store.close();
   return lab;
 }
 
-const texts = (lab: Lab): readonly string[][] => durableRows(lab.world).map((rows) => rows.map(rowText));
+const texts = (lab: StoreHarness): readonly string[][] => durableRowsByNode(lab.world).map((rows) => rows.map(serializeDiskRow));
 
 /** Asserts that `lab` continues the same run as `before` and that its stored rows match its disks. */
-async function sameRun(lab: Lab, before: Lab): Promise<void> {
+async function expectSameRun(lab: StoreHarness, before: StoreHarness): Promise<void> {
   expect(lab.journal).toEqual(before.journal);
-  const there = Math.max(lab.world.events, before.world.events);
-  const [a, b] = [execute(lab.header, lab.journal, there), execute(before.header, before.journal, there)];
+  const lastEvent = Math.max(lab.world.events, before.world.events);
+  const [a, b] = [replayWorld(lab.header, lab.journal, lastEvent), replayWorld(before.header, before.journal, lastEvent)];
   expect(a.digest()).toBe(b.digest());
-  await equalsItsStore(lab);
+  await expectStoreMatchesDisks(lab);
 }
 
-async function equalsItsStore(lab: Lab): Promise<void> {
+async function expectStoreMatchesDisks(lab: StoreHarness): Promise<void> {
   for (const [node, rows] of texts(lab).entries()) {
     const stored = await lab.store.rows(node + 1, 0, 1e6);
     expect(stored.map((r) => r.text)).toEqual(rows);
   }
 }
 
-const ids = (lab: Lab): readonly string[] => lab.found.notices.map((n) => n.id);
+const ids = (lab: StoreHarness): readonly string[] => lab.found.notices.map((n) => n.id);
 
 describe('reopening a run', () => {
   it('resumes without notices or a rebuild', async () => {
-    const before = await worked();
+    const before = await runAndClose();
     const after = await machine.start();
     expect(after.found).toMatchObject({ kind: 'run', rebuilt: false, notices: [], lostDisks: [] });
-    await sameRun(after, before);
+    await expectSameRun(after, before);
     await after.run(500);
-    await equalsItsStore(await restarted(after));
+    await expectStoreMatchesDisks(await restarted(after));
   });
 
   it('resumes after repeated restarts at arbitrary events', async () => {
@@ -105,15 +106,15 @@ describe('reopening a run', () => {
     let current = lab;
     for (let kill = 0; kill < 12; kill++) {
       await current.run(37 * (kill + 1));
-      if (kill % 3 === 1) await current.act({ kind: 'campaign', node: 2 });
+      if (kill % 3 === 1) await current.applyInput({ kind: 'campaign', node: 2 });
       const next = await restarted(current);
       expect(next.found).toMatchObject({ kind: 'run', rebuilt: false, notices: [] });
-      await sameRun(next, current);
+      await expectSameRun(next, current);
       current = next;
     }
   });
 
-  const restarted = async (lab: Lab): Promise<Lab> => {
+  const restarted = async (lab: StoreHarness): Promise<StoreHarness> => {
     await lab.store.close();
     return machine.start();
   };
@@ -121,16 +122,16 @@ describe('reopening a run', () => {
 
 describe('recovery from data loss', () => {
   it('rebuilds the run exactly from the backup journal when IndexedDB is empty', async () => {
-    const before = await worked();
+    const before = await runAndClose();
     await deleteDatabase({ name });
     const after = await machine.start();
     expect(after.found).toMatchObject({ kind: 'run', rebuilt: true });
     expect(ids(after)).toEqual(['storage-rebuilt']);
-    await sameRun(after, before);
+    await expectSameRun(after, before);
     await after.store.close();
-    const again = await machine.start();
-    expect(again.found).toMatchObject({ kind: 'run', rebuilt: false, notices: [] });
-    await sameRun(again, before);
+    const reopened = await machine.start();
+    expect(reopened.found).toMatchObject({ kind: 'run', rebuilt: false, notices: [] });
+    await expectSameRun(reopened, before);
   });
 
   it('rebuilds the run when IndexedDB reverted to an earlier state', async () => {
@@ -140,7 +141,7 @@ describe('recovery from data loss', () => {
     const old = await dump();
     const later = await machine.start();
     await later.run(800);
-    await later.act({ kind: 'pause', node: 3 });
+    await later.applyInput({ kind: 'pause', node: 3 });
     await later.run(400);
     await later.store.close();
     globalThis.indexedDB = new IDBFactory();
@@ -149,54 +150,54 @@ describe('recovery from data loss', () => {
     durable.close();
     const after = await machine.start();
     expect(ids(after)).toEqual(['storage-rebuilt']);
-    await sameRun(after, later);
+    await expectSameRun(after, later);
   });
 
   it.each([
-    ['all rows of a node are deleted', () => deleteRowsOf({ name, node: 1 })],
-    ['a row in the middle is deleted', () => deleteRowsOf({ name, node: 1, from: 5, only: 1 })],
-    ['the last rows are deleted', () => deleteRowsOf({ name, node: 1, from: 9 })],
+    ['all rows of a node are deleted', () => deleteNodeRows({ name, node: 1 })],
+    ['a row in the middle is deleted', () => deleteNodeRows({ name, node: 1, from: 5, only: 1 })],
+    ['the last rows are deleted', () => deleteNodeRows({ name, node: 1, from: 9 })],
     ['a row is corrupted', () => corruptRow({ name, node: 1, nth: 4 })],
   ])('rebuilds by replay and names the node when %s', async (_, tamper) => {
-    const before = await worked();
+    const before = await runAndClose();
     await tamper();
     const after = await machine.start();
     expect(after.found).toMatchObject({ kind: 'run', rebuilt: true, lostDisks: [] });
     expect(after.found.notices.map((n) => n.title)).toEqual(['n2: stored rows rebuilt']);
-    await sameRun(after, before);
+    await expectSameRun(after, before);
   });
 
   it('rewrites a missing backup journal so that it covers the next loss', async () => {
-    const before = await worked();
+    const before = await runAndClose();
     machine.files.bytes.clear();
     const after = await machine.start();
     expect(ids(after)).toEqual(['storage-second-missing']);
     await after.store.close();
     await deleteDatabase({ name });
-    const again = await machine.start();
-    expect(ids(again)).toEqual(['storage-rebuilt']);
-    await sameRun(again, before);
+    const reopened = await machine.start();
+    expect(ids(reopened)).toEqual(['storage-rebuilt']);
+    await expectSameRun(reopened, before);
   });
 
   it('rewrites a truncated backup journal when IndexedDB is intact', async () => {
-    const before = await worked();
+    const before = await runAndClose();
     for (const file of ['journal-a', 'journal-b']) machine.files.bytes.set(file, machine.files.bytes.get(file)!.slice(0, -40));
     const after = await machine.start();
     expect(ids(after)).toEqual(['storage-second-damaged']);
-    await sameRun(after, before);
+    await expectSameRun(after, before);
   });
 
   it('restores a damaged IndexedDB journal from the backup journal', async () => {
-    const before = await worked();
-    await putRaw({ name, table: 'journal', key: [0, 1] });
+    const before = await runAndClose();
+    await putRawRecord({ name, table: 'journal', key: [0, 1] });
     const after = await machine.start();
     expect(after.found).toMatchObject({ rebuilt: true });
     expect(ids(after)).toEqual(['storage-journal-mended']);
-    await sameRun(after, before);
+    await expectSameRun(after, before);
   });
 
   it('reports the loss when only the marker remains', async () => {
-    await worked();
+    await runAndClose();
     await deleteDatabase({ name });
     machine.files.bytes.clear();
     const after = await machine.start();
@@ -207,9 +208,9 @@ describe('recovery from data loss', () => {
 
 describe('[D8] unrecoverable loss', () => {
   it('keeps a node out permanently when its rows and both journals are damaged, and restarts the others from their disks', async () => {
-    const before = await worked();
-    await deleteRowsOf({ name, node: 2, from: 3 });
-    await putRaw({ name, table: 'journal', key: [0, 0] });
+    const before = await runAndClose();
+    await deleteNodeRows({ name, node: 2, from: 3 });
+    await putRawRecord({ name, table: 'journal', key: [0, 0] });
     machine.files.bytes.clear();
     const after = await machine.start();
     expect(after.found).toMatchObject({ kind: 'run', rebuilt: true, lostDisks: [3] });
@@ -219,18 +220,18 @@ describe('[D8] unrecoverable loss', () => {
     await after.run(500);
     expect(after.world.node(3).node.damage).toContain('its disk is empty');
     await after.store.close();
-    const again = await machine.start();
-    expect(again.found).toMatchObject({ kind: 'run', rebuilt: false, notices: [] });
-    expect(again.world.node(3).status).toBe('damaged');
+    const reopened = await machine.start();
+    expect(reopened.found).toMatchObject({ kind: 'run', rebuilt: false, notices: [] });
+    expect(reopened.world.node(3).status).toBe('damaged');
   });
 
   it('does not overwrite intact rows when the engine behaves differently', async () => {
-    const before = await worked();
-    const lab = await Lab.start(HEADER, (options) =>
-      openWith(platformOf(machine), {
+    const before = await runAndClose();
+    const lab = await StoreHarness.start(HEADER, (options) =>
+      openRunStore(platformOf(machine), {
         ...options,
         replay: async (run, branch, event) => {
-          const replayed = await replay(run, branch, event);
+          const replayed = await replayStoredRun(run, branch, event);
           return replayed.ok && event > 0 ? { ...replayed, disks: replayed.disks.map((d) => d.slice(0, -1)) } : replayed;
         },
       }),
@@ -242,23 +243,23 @@ describe('[D8] unrecoverable loss', () => {
 
 describe('platform failures', () => {
   it('falls back to memory without IndexedDB, with a notice, and recovers from the backup journal', async () => {
-    machine.change = (p) => ({ ...p, durable: () => Promise.reject(failure('unavailable')) });
+    machine.change = (p) => ({ ...p, durable: () => Promise.reject(makeStorageFailure('unavailable')) });
     const lab = await machine.start();
-    expect([lab.store.kind, lab.store.why]).toEqual(['memory', failure('unavailable').message]);
+    expect([lab.store.kind, lab.store.why]).toEqual(['memory', makeStorageFailure('unavailable').message]);
     expect(ids(lab)).toEqual(['storage-memory']);
-    const before = await worked();
+    const before = await runAndClose();
     const after = await machine.start();
     expect(ids(after)).toEqual(['storage-rebuilt', 'storage-memory']);
-    await sameRun(after, before);
+    await expectSameRun(after, before);
   });
 
   it('uses only IndexedDB without a file system, with a notice', async () => {
     machine.change = (p) => ({ ...p, files: () => Promise.resolve(null) });
-    const before = await worked();
+    const before = await runAndClose();
     expect(before.store.secondCopy.kept).toBe(false);
     const after = await machine.start();
     expect(ids(after)).toEqual(['storage-no-second']);
-    await sameRun(after, before);
+    await expectSameRun(after, before);
   });
 
   it('supports rewriting and falling back to memory after a quota error', async () => {
@@ -267,21 +268,21 @@ describe('platform failures', () => {
     const lab = await machine.start();
     await lab.run(600);
     full = true;
-    await expect(lab.act({ kind: 'crash', node: 1 })).rejects.toMatchObject({ reason: 'quota' });
+    await expect(lab.applyInput({ kind: 'crash', node: 1 })).rejects.toMatchObject({ reason: 'quota' });
     full = false;
-    await lab.act({ kind: 'crash', node: 2 });
+    await lab.applyInput({ kind: 'crash', node: 2 });
     await lab.run(100);
-    const run = { ...onlyTitle('Lab'), header: HEADER, branches: [{ id: 0, name: 'main', parent: null, forkEvent: 0, tip: 0 }] };
-    const whole = {
+    const run = { ...titleOnlyAnnotations('Lab'), header: HEADER, branches: [{ id: 0, name: 'main', parent: null, forkEvent: 0, tip: 0 }] };
+    const fullRun = {
       ...run,
       journal: new Map([[0, lab.journal]]),
       cut: { branch: 0, event: lab.world.events, at: lab.world.now },
-      disks: durableRows(lab.world),
+      disks: durableRowsByNode(lab.world),
     };
-    await lab.store.rewrite(whole);
-    await lab.store.retreat(whole, 'The browser’s storage is full.');
+    await lab.store.rewrite(fullRun);
+    await lab.store.retreat(fullRun, 'The browser’s storage is full.');
     expect([lab.store.kind, lab.store.why]).toEqual(['memory', 'The browser’s storage is full.']);
-    await lab.act({ kind: 'restart', node: 2 });
+    await lab.applyInput({ kind: 'restart', node: 2 });
     await lab.store.close();
     await deleteDatabase({ name });
     const after = await machine.start();
@@ -289,7 +290,7 @@ describe('platform failures', () => {
       { kind: 'crash', node: 2 },
       { kind: 'restart', node: 2 },
     ]);
-    await sameRun(after, lab);
+    await expectSameRun(after, lab);
   });
 
   it('stores an input in neither copy if its commit fails', async () => {
@@ -298,50 +299,50 @@ describe('platform failures', () => {
     const lab = await machine.start();
     await lab.run(300);
     full = true;
-    await expect(lab.act({ kind: 'crash', node: 1 })).rejects.toMatchObject({ reason: 'quota' });
+    await expect(lab.applyInput({ kind: 'crash', node: 1 })).rejects.toMatchObject({ reason: 'quota' });
     full = false;
-    await lab.act({ kind: 'pause', node: 2 });
+    await lab.applyInput({ kind: 'pause', node: 2 });
     await lab.store.close();
     await deleteDatabase({ name });
     const after = await machine.start();
     expect(after.journal.map((e) => e.input)).toEqual([{ kind: 'pause', node: 2 }]);
-    await sameRun(after, lab);
+    await expectSameRun(after, lab);
   });
 
   it('fails a commit on a lost connection and reconnects on rewrite', async () => {
     const lab = await machine.start();
     await lab.run(400);
     await deleteDatabase({ name });
-    await expect(lab.act({ kind: 'crash', node: 1 })).rejects.toMatchObject({ reason: 'closed' });
+    await expect(lab.applyInput({ kind: 'crash', node: 1 })).rejects.toMatchObject({ reason: 'closed' });
     const branches = [{ id: 0, name: 'main', parent: null, forkEvent: 0, tip: 0 }];
     const cut = { branch: 0, event: lab.world.events, at: lab.world.now };
     await lab.store.rewrite({
-      ...onlyTitle('Lab'),
+      ...titleOnlyAnnotations('Lab'),
       header: HEADER,
       branches,
       journal: new Map([[0, lab.journal]]),
       cut,
-      disks: durableRows(lab.world),
+      disks: durableRowsByNode(lab.world),
     });
     await lab.run(200);
     await lab.store.close();
     const after = await machine.start();
     expect(after.found).toMatchObject({ kind: 'run', rebuilt: false, notices: [] });
-    await sameRun(after, lab);
+    await expectSameRun(after, lab);
   });
 
   it('abandons an unwritable backup journal with a single notice', async () => {
     const lab = await machine.start();
     await lab.run(400);
     machine.files.failing = true;
-    await lab.act({ kind: 'crash', node: 1 });
-    await lab.act({ kind: 'restart', node: 1 });
-    expect(machine.told.map((n) => n.id)).toEqual(['storage-second-lost']);
+    await lab.applyInput({ kind: 'crash', node: 1 });
+    await lab.applyInput({ kind: 'restart', node: 1 });
+    expect(machine.notices.map((n) => n.id)).toEqual(['storage-second-lost']);
     expect(lab.store.secondCopy.kept).toBe(false);
     await lab.store.close();
     machine.files.failing = false;
     const after = await machine.start();
-    await sameRun(after, lab);
+    await expectSameRun(after, lab);
   });
 
   it('opens read-only in a second tab', async () => {
@@ -349,33 +350,33 @@ describe('platform failures', () => {
     await first.run(500);
     machine.change = (p) => ({
       ...p,
-      moments: () => Promise.resolve(makeMemoryMoments()),
-      tabs: { ...NOBODY, isThere: () => Promise.resolve(true) },
+      moments: () => Promise.resolve(makeMemoryKeyframeTable()),
+      tabs: { ...NOOP_TAB_COORDINATOR, isThere: () => Promise.resolve(true) },
     });
     const second = await machine.start();
     expect([second.store.readOnly, ids(second)]).toEqual([true, ['storage-read-only']]);
-    await expect(second.act({ kind: 'heal' })).rejects.toMatchObject({ reason: 'read-only' });
+    await expect(second.applyInput({ kind: 'heal' })).rejects.toMatchObject({ reason: 'read-only' });
     await first.run(500);
     await first.store.close();
     machine.change = (p) => p;
     const third = await machine.start();
     expect(third.found).toMatchObject({ rebuilt: false, notices: [] });
-    await sameRun(third, first);
+    await expectSameRun(third, first);
   });
 
   it('gives a new run a new session and updates the marker', async () => {
-    const before = await worked();
+    const before = await runAndClose();
     const marked = machine.marker.marked!;
     expect(marked.title).toBe('Lab');
     const after = await machine.start();
     const branches = [{ id: 0, name: 'main', parent: null, forkEvent: 0, tip: 0 }];
     const session = await after.store.begin({
-      ...onlyTitle('Another'),
+      ...titleOnlyAnnotations('Another'),
       header: HEADER,
       branches,
       journal: new Map([[0, []]]),
       cut: { branch: 0, event: 0, at: 0 },
-      disks: durableRows(execute(HEADER, [], 0)),
+      disks: durableRowsByNode(replayWorld(HEADER, [], 0)),
     });
     expect(session > marked.session).toBe(true);
     expect(machine.marker.marked).toEqual({ session, title: 'Another' });
@@ -386,17 +387,17 @@ describe('platform failures', () => {
   });
 });
 
-const platformOf = (m: Machine): Platform => ({
+const platformOf = (m: Machine): StoragePlatform => ({
   durable: () => openIndexedDb({ name }),
   files: () => Promise.resolve(m.files),
   marker: m.marker,
-  moments: () => Promise.resolve(makeMemoryMoments()),
-  tabs: NOBODY,
+  moments: () => Promise.resolve(makeMemoryKeyframeTable()),
+  tabs: NOOP_TAB_COORDINATOR,
 });
 
-const failingWhen = (durable: Durable, full: () => boolean): Durable => ({
+const failingWhen = (durable: RunDatabase, full: () => boolean): RunDatabase => ({
   ...durable,
-  commit: (commit, progress) => (full() ? Promise.reject(failure('quota')) : durable.commit(commit, progress)),
+  commit: (commit, progress) => (full() ? Promise.reject(makeStorageFailure('quota')) : durable.commit(commit, progress)),
 });
 
 async function dump() {

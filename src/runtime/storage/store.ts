@@ -3,25 +3,25 @@
 import type { EventNumber, NodeId } from '../../base/units.ts';
 import type { Run } from '../../core/history/run.ts';
 import type { DiskRow } from '../../core/sim/inputs.ts';
-import type { Commit, Cut, StoredRow, StoredRun } from './durable.ts';
+import type { StorageCommit, CommitPoint, StoredRow, StoredRun } from './durable.ts';
 import type { StorageNotice } from './notices.ts';
-import type { MomentTable } from './moments.ts';
-import type { Past } from './past.ts';
+import type { KeyframeTable } from './moments.ts';
+import type { KeyframeStore } from './past.ts';
 
 export type { StorageNotice } from './notices.ts';
 
 /** Result of replaying a run to a given event. */
-export type Replayed =
-  | { readonly ok: true; readonly cut: Cut; /** Each node's durable rows. */ readonly disks: readonly (readonly DiskRow[])[] }
+export type StoreReplayResult =
+  | { readonly ok: true; readonly cut: CommitPoint; /** Each node's durable rows. */ readonly disks: readonly (readonly DiskRow[])[] }
   | { readonly ok: false; /** Reason why the run could not be replayed that far. */ readonly why: string };
 
 /**
  * Replays `branch` up to `event` events, from the start or from a keyframe in `past`. The store may call it more than once while opening.
  * The caller may reuse the state from the last call, which is the resumed run at its commit point.
  */
-export type Replay = (run: Run, branch: number, event: EventNumber, past: Past) => Promise<Replayed>;
+export type StoreReplayFunction = (run: Run, branch: number, event: EventNumber, past: KeyframeStore) => Promise<StoreReplayResult>;
 
-export type Found =
+export type StoreContents =
   /** There is no run to resume. `notices` reports a run that was lost. */
   | { readonly kind: 'nothing'; readonly notices: readonly StorageNotice[] }
   /**
@@ -39,9 +39,9 @@ export type Found =
     };
 
 /** A run to be stored. The store assigns its session ID. */
-export type NewRun = Omit<StoredRun, 'session' | 'damage' | 'engine'>;
+export type NewStoredRun = Omit<StoredRun, 'session' | 'damage' | 'engine'>;
 
-export interface Store {
+export interface RunStore {
   readonly kind: 'memory' | 'indexeddb';
   /** Reason why the run is stored only in memory, or null with IndexedDB. */
   readonly why: string | null;
@@ -50,20 +50,20 @@ export interface Store {
   /** This tab's ownership token. */
   readonly token: string;
   /** The run's persisted keyframes. */
-  readonly past: Past;
+  readonly past: KeyframeStore;
   /** Whether the backup journal is active, and a status message for the user. */
   readonly secondCopy: { readonly kept: boolean; readonly words: string };
   /** Replaces the store's contents with this run. Resolves to its session ID once it is durable. @throws StorageFailure */
-  begin(run: NewRun): Promise<string>;
+  begin(run: NewStoredRun): Promise<string>;
   /**
    * Writes inputs and branches to the backup journal, then everything to IndexedDB. Resolves once durable. Await each commit before
    * starting the next. @throws StorageFailure
    */
-  commit(commit: Commit): Promise<void>;
+  commit(commit: StorageCommit): Promise<void>;
   /** Reconnects and rewrites the whole run after a failure. @throws StorageFailure */
-  rewrite(run: NewRun): Promise<void>;
+  rewrite(run: NewStoredRun): Promise<void>;
   /** Switches to in-memory storage when the user chooses to continue after a failure. */
-  retreat(run: NewRun, why: string): Promise<void>;
+  retreat(run: NewStoredRun, why: string): Promise<void>;
   /** Returns up to `count` raw rows of a node, starting at zero-based index `from`. */
   rows(node: NodeId, from: number, count: number): Promise<readonly StoredRow[]>;
   counts(): { readonly commits: number; readonly rows: number; readonly rowsOf: readonly number[] };
@@ -74,15 +74,15 @@ export interface Store {
   close(): Promise<void>;
 }
 
-export interface Opened {
-  readonly store: Store;
-  readonly found: Found;
+export interface OpenedStore {
+  readonly store: RunStore;
+  readonly found: StoreContents;
 }
 
-export interface OpenOptions {
-  readonly replay: Replay;
+export interface OpenStoreOptions {
+  readonly replay: StoreReplayFunction;
   /** Called periodically with a status message, such as "Loading the stored run: 40,000 rows." */
-  readonly progress?: (words: string) => void;
+  readonly progress?: (message: string) => void;
   /** Called when writing the backup journal fails. The run continues with IndexedDB only. */
   readonly notice?: (notice: StorageNotice) => void;
   /** Engine version that executes the run. Defaults to the current engine. */
@@ -91,7 +91,7 @@ export interface OpenOptions {
    * Creates the keyframe store. The run's engine supplies it because keyframes contain that engine's state. If omitted, no keyframes are
    * persisted.
    */
-  readonly pastOf?: (table: MomentTable | null, mayWrite: boolean) => Past;
+  readonly pastOf?: (table: KeyframeTable | null, mayWrite: boolean) => KeyframeStore;
   /** Called when another tab takes over the run. */
   readonly lost?: () => void;
   /** Tokens of tabs known to be closed, which need not be probed. */

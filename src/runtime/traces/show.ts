@@ -1,49 +1,51 @@
 // Describes a run as text: its metadata, its landmarks or all events, its scenario's output and the final node states.
-import type { Part, Shown, Source, Work } from '../engines/engine.ts';
-import { questionLine } from '../../core/history/about.ts';
+import type { OutputChunk, ShowTraceResult, TraceSource, ChunkedTask } from '../engines/engine.ts';
+import { formatBookmarkQuestion } from '../../core/history/about.ts';
 import { showWorld } from '../../core/scenario/show.ts';
-import { printTime } from '../../core/scenario/terse.ts';
+import { printTimeInMillis } from '../../core/scenario/terse.ts';
 import type { Violation } from '../../core/sim/events.ts';
 import type { AnyWorld } from '../../core/sim/world.ts';
-import { describe } from '../../core/narration/describe.ts';
-import { legible } from '../../core/trace/legible.ts';
-import { otherEngine } from '../../core/trace/other-engine.ts';
-import { differs, executing, openSource, type Opened } from './opened.ts';
+import { describeEvent } from '../../core/narration/describe.ts';
+import { sanitizeForTerminal } from '../../core/trace/legible.ts';
+import { describeEngineMismatch } from '../../core/trace/other-engine.ts';
+import { hasDigestMismatch, executeChecked, openRunSource, type OpenedRunSource } from './opened.ts';
 
-export const sayViolation = (v: Violation): string => `Event ${v.event} breaks ${v.invariant}: ${v.says} ${v.facts.join(' ')}`;
+export const formatViolationLine = (v: Violation): string => `Event ${v.event} breaks ${v.invariant}: ${v.says} ${v.facts.join(' ')}`;
 
-export function* show(source: Source, { events }: { readonly events: boolean }): Work<Shown> {
+export function* describeRunAsText(source: TraceSource, { events }: { readonly events: boolean }): ChunkedTask<ShowTraceResult> {
   const printed: string[] = [];
-  const opened = openSource(source, (line) => printed.push(line));
+  const opened = openRunSource(source, (line) => printed.push(line));
   const { course, digests, file } = opened;
   let broken: Violation | null = null;
   let different: number | null = null;
   let last: AnyWorld | null = null;
-  const said = (text: string): Part => ({ text, done: last?.events ?? 0, total: course.events });
-  yield said(legible(headOf(opened)));
-  for (const { record, world, violation } of executing(course)) {
+  const toPart = (text: string): OutputChunk => ({ text, done: last?.events ?? 0, total: course.events });
+  yield toPart(sanitizeForTerminal(formatHeader(opened)));
+  for (const { record, world, violation } of executeChecked(course)) {
     last = world;
     broken ??= violation;
-    if (different === null && differs(digests, world)) different = world.events;
-    const { text, interest } = describe(record, world);
-    yield said(events || interest === 'landmark' ? `${record.number} ${printTime(record.at)} ${legible(text)}\n` : '');
+    if (different === null && hasDigestMismatch(digests, world)) different = world.events;
+    const { text, interest } = describeEvent(record, world);
+    yield toPart(
+      events || interest === 'landmark' ? `${record.number} ${printTimeInMillis(record.at)} ${sanitizeForTerminal(text)}\n` : '',
+    );
   }
-  for (const line of printed) yield said(`${legible(line)}\n`);
-  if (last !== null) for (const line of showWorld('nodes', last, [])) yield said(`${line}\n`);
-  if (broken !== null) yield said(`${sayViolation(broken)}\n`);
+  for (const line of printed) yield toPart(`${sanitizeForTerminal(line)}\n`);
+  if (last !== null) for (const line of showWorld('nodes', last, [])) yield toPart(`${line}\n`);
+  if (broken !== null) yield toPart(`${formatViolationLine(broken)}\n`);
   if (different !== null)
-    yield said(
-      `The file has another digest after event ${different}: from there on this is not the run that was saved.${otherEngine(file!)}\n`,
+    yield toPart(
+      `The file has another digest after event ${different}: from there on this is not the run that was saved.${describeEngineMismatch(file!)}\n`,
     );
   return { sound: broken === null && different === null };
 }
 
 /** Formats the run's title, size, notes, branches and bookmarks. */
-function headOf({ title, course, file }: Opened): string {
+function formatHeader({ title, course, file }: OpenedRunSource): string {
   const { config } = course.header;
   const inputs = course.journal.length;
-  const what = `${config.nodes} nodes, seed ${config.seed}, ${course.events} events, ${inputs} input${inputs === 1 ? '' : 's'}`;
-  const lines = [title, what];
+  const summary = `${config.nodes} nodes, seed ${config.seed}, ${course.events} events, ${inputs} input${inputs === 1 ? '' : 's'}`;
+  const lines = [title, summary];
   if (file === null) return `${lines.join('\n')}\n`;
   const { author, notes, bookmarks, branches, current } = file.run;
   if (author !== '') lines.splice(1, 0, `by ${author}`);
@@ -51,8 +53,8 @@ function headOf({ title, course, file }: Opened): string {
   for (const b of branches)
     lines.push(`branch ${b.name}: from event ${b.forkEvent} to ${b.tip}${b.id === current ? ', the current one' : ''}`);
   for (const b of bookmarks) {
-    const words = [`bookmark after event ${b.event}: ${b.title}`, b.text, questionLine(b)].filter(Boolean).join('\n');
-    lines.push(words.replaceAll('\n', '\n  '));
+    const entry = [`bookmark after event ${b.event}: ${b.title}`, b.text, formatBookmarkQuestion(b)].filter(Boolean).join('\n');
+    lines.push(entry.replaceAll('\n', '\n  '));
   }
   return `${lines.join('\n')}\n`;
 }

@@ -1,9 +1,15 @@
 // The current engine's trace operations.
-import type { Traces } from '../engines/engine.ts';
-import { grader } from './grade.ts';
-import { show } from './show.ts';
-import { verify } from './verify.ts';
-import { walk } from './walk.ts';
-import { write } from './write.ts';
+import type { TraceOperations } from '../engines/engine.ts';
+import { makeGrader } from './grade.ts';
+import { describeRunAsText } from './show.ts';
+import { verifyTraceDigests } from './verify.ts';
+import { makeRunWalker } from './walk.ts';
+import { writeRunExport } from './write.ts';
 
-export const traces: Traces = { verify, show, write, grader, walk };
+export const currentEngineTraces: TraceOperations = {
+  verify: verifyTraceDigests,
+  show: describeRunAsText,
+  write: writeRunExport,
+  grader: makeGrader,
+  walk: makeRunWalker,
+};

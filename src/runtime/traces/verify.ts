@@ -1,31 +1,33 @@
 // Replays every branch of a trace and verifies its digests.
-import { printDigest } from '../../base/digest.ts';
-import type { Part, Source, Verified, Work } from '../engines/engine.ts';
-import { courseOf } from '../../core/trace/exports/executed.ts';
-import { otherEngine } from '../../core/trace/other-engine.ts';
+import { formatDigest } from '../../base/digest.ts';
+import type { OutputChunk, TraceSource, TraceVerification, ChunkedTask } from '../engines/engine.ts';
+import { toLinearRun } from '../../core/trace/exports/executed.ts';
+import { describeEngineMismatch } from '../../core/trace/other-engine.ts';
 import type { TraceFile } from '../../core/trace/trace-file.ts';
-import { Refused } from '../host/refused.ts';
-import { executing, openSource } from './opened.ts';
+import { RejectedError } from '../host/refused.ts';
+import { executeChecked, openRunSource } from './opened.ts';
 
-export function* verify(source: Source): Work<Verified> {
-  const { file } = openSource(source);
-  if (file === null) throw new Refused(`${source.name} is a scenario; expected a trace.`);
-  const found = yield* difference(file);
-  return found === null ? { equal: true, says: `equal, ${count(file)}` } : { equal: false, says: `${found}${otherEngine(file)}` };
+export function* verifyTraceDigests(source: TraceSource): ChunkedTask<TraceVerification> {
+  const { file } = openRunSource(source);
+  if (file === null) throw new RejectedError(`${source.name} is a scenario; expected a trace.`);
+  const found = yield* findFirstMismatch(file);
+  return found === null
+    ? { equal: true, says: `equal, ${describeSize(file)}` }
+    : { equal: false, says: `${found}${describeEngineMismatch(file)}` };
 }
 
 // Describes the first mismatch, or returns null if there is none.
-function* difference(file: TraceFile): Generator<Part, string | null> {
+function* findFirstMismatch(file: TraceFile): Generator<OutputChunk, string | null> {
   for (const b of file.run.branches) {
     const expected = new Map((file.digests.get(b.id) ?? []).map((d) => [d.event, d.digest]));
-    const course = courseOf(file.run, b.id);
+    const course = toLinearRun(file.run, b.id);
     let equal = 0;
     let tip = 0;
-    for (const { world } of executing(course)) {
+    for (const { world } of executeChecked(course)) {
       tip = world.events;
       const digest = expected.get(tip);
       if (digest !== undefined && digest !== world.digest())
-        return `“${b.name}” differs at event ${tip}: digest ${printDigest(world.digest())}, the file has ${printDigest(digest)}; equal up to ${equal}`;
+        return `“${b.name}” differs at event ${tip}: digest ${formatDigest(world.digest())}, the file has ${formatDigest(digest)}; equal up to ${equal}`;
       if (digest !== undefined) equal = tip;
       yield { text: '', done: tip, total: course.events };
     }
@@ -34,7 +36,7 @@ function* difference(file: TraceFile): Generator<Part, string | null> {
   return null;
 }
 
-function count(file: TraceFile): string {
+function describeSize(file: TraceFile): string {
   const { branches } = file.run;
   const events = branches.reduce((n, b) => n + b.tip - b.forkEvent, 0);
   const digests = [...file.digests.values()].reduce((n, d) => n + d.length, 0);

@@ -2,33 +2,33 @@
 // time.
 import { assert } from '../../base/assert.ts';
 import type { EventNumber, Micros } from '../../base/units.ts';
-import type { Say, Source, Walker } from '../engines/engine.ts';
+import type { ProgressReporter, TraceSource, RunCursor } from '../engines/engine.ts';
 import { Moment } from '../../core/history/moment.ts';
-import type { AnyRecord } from '../../core/sim/events.ts';
-import type { Course } from '../../core/trace/exports/executed.ts';
+import type { AnyEventRecord } from '../../core/sim/events.ts';
+import type { LinearRun } from '../../core/trace/exports/executed.ts';
 import type { DescribedEvent } from '../../core/narration/described.ts';
 import type { Frame } from '../../core/view/frame.ts';
 import { projectFrame } from '../../core/view/project-frame.ts';
-import { Refused } from '../host/refused.ts';
-import { inWords } from '../host/words.ts';
-import { openSource } from './opened.ts';
+import { RejectedError } from '../host/refused.ts';
+import { describeCheckedEvent } from '../host/words.ts';
+import { openRunSource } from './opened.ts';
 
 /** Maximum log slots shown in an image. */
-const SLOTS = 16;
-const SAY_EVERY = 500;
-const BEGINNING = 'Nothing has happened yet.';
+const MAX_LOG_SLOTS = 16;
+const EVENTS_PER_REPORT = 500;
+const INITIAL_DESCRIPTION = 'Nothing has happened yet.';
 
-export function walk(source: Source): Walker {
-  const { title, course } = openSource(source);
-  return new Walk(title, course);
+export function makeRunWalker(source: TraceSource): RunCursor {
+  const { title, course } = openRunSource(source);
+  return new RunWalker(title, course);
 }
 
-class Walk implements Walker {
+class RunWalker implements RunCursor {
   readonly title: string;
-  readonly course: Course;
+  readonly course: LinearRun;
   readonly moment: Moment;
 
-  constructor(title: string, course: Course, moment = Moment.first(course.header)) {
+  constructor(title: string, course: LinearRun, moment = Moment.first(course.header)) {
     this.title = title;
     this.course = course;
     this.moment = moment;
@@ -46,21 +46,21 @@ class Walk implements Walker {
     return this.course.events;
   }
 
-  to(event: EventNumber, say: Say): void {
+  to(event: EventNumber, report: ProgressReporter): void {
     assert(event >= this.event, 'a walk goes on, never back', { event, at: this.event });
     while (this.event < event) {
-      if (this.event % SAY_EVERY === 0) say('Executing the run again', this.event, event);
-      if (this.on() === null) throw new Refused(`The run ends at event ${this.event}; expected it to go on to event ${event}.`);
+      if (this.event % EVENTS_PER_REPORT === 0) report('Executing the run again', this.event, event);
+      if (this.on() === null) throw new RejectedError(`The run ends at event ${this.event}; expected it to go on to event ${event}.`);
     }
   }
 
-  on(): AnyRecord | null {
+  on(): AnyEventRecord | null {
     return this.moment.step(this.course.journal);
   }
 
   said(): DescribedEvent | null {
     const { moment } = this;
-    return moment.record === null ? null : inWords(moment.record, moment);
+    return moment.record === null ? null : describeCheckedEvent(moment.record, moment);
   }
 
   nextAt(): Micros | null {
@@ -69,11 +69,11 @@ class Walk implements Walker {
 
   frame(): Frame {
     const { world, checks, violation } = this.moment;
-    const sentence = this.said()?.text ?? BEGINNING;
-    return { ...projectFrame(world, { firstSlot: null, slots: SLOTS }, checks, sentence, { violation }), nextAt: this.nextAt() };
+    const sentence = this.said()?.text ?? INITIAL_DESCRIPTION;
+    return { ...projectFrame(world, { firstSlot: null, slots: MAX_LOG_SLOTS }, checks, sentence, { violation }), nextAt: this.nextAt() };
   }
 
-  fork(): Walker {
-    return new Walk(this.title, this.course, this.moment.clone());
+  fork(): RunCursor {
+    return new RunWalker(this.title, this.course, this.moment.clone());
   }
 }

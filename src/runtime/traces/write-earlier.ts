@@ -1,25 +1,27 @@
 // Exports a legacy run to another tool's format. The legacy engine supplies the events and the current code formats them, so format fixes
 // apply to every run. Formats that need more than events are written by the legacy engine.
-import type { Source, Traces, Walker, Work, WriteOptions } from '../engines/engine.ts';
-import type { Told } from '../../core/trace/exports/executed.ts';
-import { exportTold, isOfEvents } from '../../core/trace/exports/exports.ts';
-import { withAllSettings } from '../../core/trace/upgrade.ts';
-import { possible } from './opened.ts';
+import type { TraceSource, TraceOperations, RunCursor, ChunkedTask, TraceExportOptions } from '../engines/engine.ts';
+import type { ExportEvent } from '../../core/trace/exports/executed.ts';
+import { exportFromEvents, isRecordOnlyFormat } from '../../core/trace/exports/exports.ts';
+import { withLegacyDefaults } from '../../core/trace/upgrade.ts';
+import { rejectOnAssertion } from './opened.ts';
 
-export const writeBy = (earlier: Traces): Traces['write'] =>
-  function* write(source: Source, options: WriteOptions): Work<void> {
+export const makeLegacyExporter = (legacy: TraceOperations): TraceOperations['write'] =>
+  function* write(source: TraceSource, options: TraceExportOptions): ChunkedTask<void> {
     const { format, to = Infinity, ...more } = options;
-    if (!isOfEvents(format)) return yield* earlier.write(source, options);
-    const walker = earlier.walk(source);
+    if (!isRecordOnlyFormat(format)) return yield* legacy.write(source, options);
+    const walker = legacy.walk(source);
     const { header } = walker.course;
     const events = Math.min(walker.end, to);
-    yield* possible(exportTold({ ...header, config: withAllSettings(header.config) }, toldBy(walker, events), events, format, more));
+    yield* rejectOnAssertion(
+      exportFromEvents({ ...header, config: withLegacyDefaults(header.config) }, describedEvents(walker, events), events, format, more),
+    );
   };
 
-function* toldBy(walker: Walker, events: number): Generator<Told> {
+function* describedEvents(walker: RunCursor, events: number): Generator<ExportEvent> {
   while (walker.event < events) {
     const record = walker.on();
     if (record === null) return;
-    yield { record, said: () => walker.said()! };
+    yield { record, getDescription: () => walker.said()! };
   }
 }

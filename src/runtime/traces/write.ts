@@ -1,19 +1,19 @@
 // Exports a run in one of the text formats in src/core/trace/exports.
-import type { Source, Work, WriteOptions } from '../engines/engine.ts';
-import { whyNotExported } from '../../core/trace/exports/formats.ts';
+import type { TraceSource, ChunkedTask, TraceExportOptions } from '../engines/engine.ts';
+import { findExportError } from '../../core/trace/exports/formats.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
-import { exportCourse, exportNamed } from '../../core/trace/exports/exports.ts';
-import { Refused } from '../host/refused.ts';
-import { openSource, possible } from './opened.ts';
+import { exportLinearRun, findExportFormat } from '../../core/trace/exports/exports.ts';
+import { RejectedError } from '../host/refused.ts';
+import { openRunSource, rejectOnAssertion } from './opened.ts';
 
-export function* write(source: Source, { format, to = Infinity, ...options }: WriteOptions): Work<void> {
-  const known = exportNamed(format);
+export function* writeRunExport(source: TraceSource, { format, to = Infinity, ...options }: TraceExportOptions): ChunkedTask<void> {
+  const known = findExportFormat(format);
   if (known === undefined)
-    throw new Refused(
+    throw new RejectedError(
       `${source.name} is a run of engine ${ENGINE_VERSION}, which does not write ${format}. Move the run to today’s engine.`,
     );
-  const { course } = openSource(source);
-  const why = whyNotExported(known.id, course.header.config);
-  if (why !== null) throw new Refused(why);
-  yield* possible(exportCourse({ ...course, events: Math.min(course.events, to) }, known.id, options));
+  const { course } = openRunSource(source);
+  const why = findExportError(known.id, course.header.config);
+  if (why !== null) throw new RejectedError(why);
+  yield* rejectOnAssertion(exportLinearRun({ ...course, events: Math.min(course.events, to) }, known.id, options));
 }

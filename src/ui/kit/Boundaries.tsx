@@ -3,7 +3,7 @@ import { Suspense, use, type ReactNode } from 'react';
 import { reportDisplayError } from '../state/run-state.ts';
 import { Button } from './Button.tsx';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
-import { PanelClose } from './Panel.tsx';
+import { PanelCloseContext } from './Panel.tsx';
 
 interface BoundaryProps {
   /** Shown while the children's code loads. */
@@ -18,7 +18,7 @@ interface PanelBoundaryProps extends BoundaryProps {
 
 /** Error and loading boundary for a panel or drawer. An error replaces its contents. */
 export function PanelBoundary({ loading = null, onClose, children }: PanelBoundaryProps): ReactNode {
-  const closePanel = use(PanelClose);
+  const closePanel = use(PanelCloseContext);
   return (
     <ErrorBoundary fallback={(error, retry) => <PanelError error={error} retry={retry} close={onClose ?? closePanel} />}>
       <Suspense fallback={loading}>{children}</Suspense>

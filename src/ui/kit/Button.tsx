@@ -1,28 +1,28 @@
 import type { ComponentPropsWithRef, ReactElement } from 'react';
 import type { LucideIcon } from 'lucide-react';
-import type { KeyName } from '../state/keys.ts';
-import { keyShortcut, useKeyWorks } from './KeyHint.tsx';
+import type { ShortcutName } from '../state/keys.ts';
+import { toAriaKeyShortcut, useShortcutEnabled } from './KeyHint.tsx';
 import { Tooltip } from './Tooltip.tsx';
 import './kit.css';
 
-interface Common extends Omit<ComponentPropsWithRef<'button'>, 'type'> {
+interface BaseButtonProps extends Omit<ComponentPropsWithRef<'button'>, 'type'> {
   readonly icon?: LucideIcon | undefined;
   readonly type?: 'button' | 'submit';
   /** Visual variant. 'primary' marks the main action, 'quiet' has no border, and 'danger' marks a destructive action. */
-  readonly look?: 'plain' | 'primary' | 'quiet' | 'danger';
+  readonly variant?: 'plain' | 'primary' | 'quiet' | 'danger';
   readonly size?: 'sm' | 'md' | 'lg';
   /** State of a toggle button. */
   readonly pressed?: boolean | undefined;
-  readonly keys?: KeyName | undefined;
+  readonly keys?: ShortcutName | undefined;
   readonly tooltipSide?: 'top' | 'right' | 'bottom' | 'left';
 }
 
-export interface ButtonProps extends Common {
+export interface ButtonProps extends BaseButtonProps {
   /** One sentence that describes the action. */
   readonly tooltip?: string | undefined;
 }
 
-export interface IconButtonProps extends Common {
+export interface IconButtonProps extends BaseButtonProps {
   readonly icon: LucideIcon;
   readonly label: string;
   /** Tooltip text. Defaults to the label. */
@@ -30,25 +30,25 @@ export interface IconButtonProps extends Common {
 }
 
 export function Button({ tooltip, tooltipSide, ...rest }: ButtonProps) {
-  const button = <Bare {...rest} />;
+  const button = <BaseButton {...rest} />;
   return withTooltip(button, tooltip, rest.keys, tooltipSide);
 }
 
 export function IconButton({ label, tooltip, tooltipSide, ...rest }: IconButtonProps) {
-  const button = <Bare {...rest} aria-label={label} data-icon-only="" />;
+  const button = <BaseButton {...rest} aria-label={label} data-icon-only="" />;
   return withTooltip(button, tooltip ?? label, rest.keys, tooltipSide);
 }
 
-function Bare({ icon: Icon, look = 'plain', size = 'md', pressed, keys, className, children, ...rest }: Common) {
-  const works = useKeyWorks(keys);
+function BaseButton({ icon: Icon, variant = 'plain', size = 'md', pressed, keys, className, children, ...rest }: BaseButtonProps) {
+  const shortcutEnabled = useShortcutEnabled(keys);
   return (
     <button
       type="button"
       className={`kit-button${className === undefined ? '' : ` ${className}`}`}
-      data-look={look}
+      data-look={variant}
       data-size={size}
       aria-pressed={pressed}
-      aria-keyshortcuts={works ? keyShortcut(keys!) : undefined}
+      aria-keyshortcuts={shortcutEnabled ? toAriaKeyShortcut(keys!) : undefined}
       {...rest}
     >
       {Icon !== undefined && <Icon className="kit-icon" aria-hidden />}
@@ -57,7 +57,7 @@ function Bare({ icon: Icon, look = 'plain', size = 'md', pressed, keys, classNam
   );
 }
 
-function withTooltip(button: ReactElement, text: string | undefined, keys: KeyName | undefined, side: Common['tooltipSide']) {
+function withTooltip(button: ReactElement, text: string | undefined, keys: ShortcutName | undefined, side: BaseButtonProps['tooltipSide']) {
   if (text === undefined) return button;
   return (
     <Tooltip text={text} keys={keys} {...(side === undefined ? {} : { side })}>

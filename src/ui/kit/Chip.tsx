@@ -12,7 +12,7 @@ export interface ChipProps extends Omit<ComponentPropsWithRef<'button'>, 'type'>
 }
 
 export function Chip({ tone = 'plain', icon: Icon, node, children, onClick, className, ...rest }: ChipProps) {
-  const inside = (
+  const content = (
     <>
       {Icon !== undefined && <Icon className="kit-icon" aria-hidden />}
       {children}
@@ -22,11 +22,11 @@ export function Chip({ tone = 'plain', icon: Icon, node, children, onClick, clas
   // A non-interactive chip still forwards the ref and handlers that a tooltip trigger needs.
   return onClick === undefined ? (
     <span {...shared} {...(rest as ComponentPropsWithRef<'span'>)}>
-      {inside}
+      {content}
     </span>
   ) : (
     <button type="button" {...shared} onClick={onClick} {...rest}>
-      {inside}
+      {content}
     </button>
   );
 }

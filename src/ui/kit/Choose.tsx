@@ -1,16 +1,25 @@
 import { useId } from 'react';
 import { Check, ChevronDown } from 'lucide-react';
 import { Select as RadixSelect, Switch as RadixSwitch } from 'radix-ui';
-import { ChooseHead, type ChooseProps } from './Segmented.tsx';
+import { ChoiceLabel, type ChoiceControlProps } from './Segmented.tsx';
 import './choose.css';
 
-export { Segmented, type Option } from './Segmented.tsx';
+export { Segmented, type ChoiceOption } from './Segmented.tsx';
 
-export function Select<T extends string>({ label, value, options, onChange, sentence, note, disabled, bare = false }: ChooseProps<T>) {
+export function Select<T extends string>({
+  label,
+  value,
+  options,
+  onChange,
+  sentence,
+  note,
+  disabled,
+  bare = false,
+}: ChoiceControlProps<T>) {
   const id = useId();
   return (
     <div className="kit-choose">
-      <ChooseHead id={id} label={label} note={note} bare={bare} />
+      <ChoiceLabel id={id} label={label} note={note} bare={bare} />
       <RadixSelect.Root value={value} onValueChange={(v) => onChange(v as T)} disabled={disabled ?? false}>
         <RadixSelect.Trigger className="kit-select" aria-labelledby={id}>
           <RadixSelect.Value />

@@ -3,7 +3,7 @@ import { useRef, type ReactNode } from 'react';
 import { X } from 'lucide-react';
 import { Dialog as Radix } from 'radix-ui';
 import { IconButton } from './Button.tsx';
-import { giveFocusBack, placeOfFocus, type Place } from './focus-back.ts';
+import { restoreFocus, captureFocusChain, type FocusChain } from './focus-back.ts';
 import './dialog.css';
 
 export interface DialogProps {
@@ -20,7 +20,7 @@ export interface DialogProps {
 }
 
 export function Dialog({ open, onClose, title, text, width = 'narrow', children, actions }: DialogProps) {
-  const from = useRef<Place>([]);
+  const returnFocus = useRef<FocusChain>([]);
   return (
     <Radix.Root open={open} onOpenChange={(next) => !next && onClose()}>
       <Radix.Portal>
@@ -29,12 +29,12 @@ export function Dialog({ open, onClose, title, text, width = 'narrow', children,
           className="kit-dialog"
           data-width={width}
           onOpenAutoFocus={(event) => {
-            from.current = placeOfFocus(event.currentTarget as Element);
-            focusWhole(event);
+            returnFocus.current = captureFocusChain(event.currentTarget as Element);
+            setInitialFocus(event);
           }}
           onCloseAutoFocus={(event) => {
             event.preventDefault();
-            giveFocusBack(from.current);
+            restoreFocus(returnFocus.current);
           }}
           {...(text === undefined ? { 'aria-describedby': undefined } : {})}
         >
@@ -43,7 +43,7 @@ export function Dialog({ open, onClose, title, text, width = 'narrow', children,
               <h2>{title}</h2>
             </Radix.Title>
             <Radix.Close asChild>
-              <IconButton icon={X} label="Close" look="quiet" size="sm" keys="clear" />
+              <IconButton icon={X} label="Close" variant="quiet" size="sm" keys="clear" />
             </Radix.Close>
           </header>
           {/* Without action buttons, the body must be focusable so that it can be scrolled by keyboard. */}
@@ -62,7 +62,7 @@ export function Dialog({ open, onClose, title, text, width = 'narrow', children,
  * Focuses the `data-first` element if there is one, otherwise the dialog itself, so that its title is read first and no button is triggered
  * by accident.
  */
-function focusWhole(event: Event): void {
+function setInitialFocus(event: Event): void {
   event.preventDefault();
   if (!(event.currentTarget instanceof HTMLElement)) return;
   (event.currentTarget.querySelector<HTMLElement>('[data-first]') ?? event.currentTarget).focus();

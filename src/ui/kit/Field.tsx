@@ -18,15 +18,15 @@ export interface NumberFieldProps {
 export function NumberField({ label, value, min, max, unit = '', sentence, note, disabled, onCommit }: NumberFieldProps) {
   const id = useId();
   const [text, setText] = useState(String(value));
-  const [shown, setShown] = useState(value);
+  const [lastValue, setLastValue] = useState(value);
   // Reset the text when the `value` prop changes.
-  if (shown !== value) {
-    setShown(value);
+  if (lastValue !== value) {
+    setLastValue(value);
     setText(String(value));
   }
-  const refusal = refuseNumber(text, min, max, unit);
+  const error = validateIntegerInput(text, min, max, unit);
   const commit = (): void => {
-    if (refusal === '' && Number(text) !== value) onCommit(Number(text));
+    if (error === '' && Number(text) !== value) onCommit(Number(text));
   };
   return (
     <div className="kit-field">
@@ -42,7 +42,7 @@ export function NumberField({ label, value, min, max, unit = '', sentence, note,
           autoComplete="off"
           value={text}
           disabled={disabled}
-          aria-invalid={refusal !== ''}
+          aria-invalid={error !== ''}
           aria-describedby={`${id}-does`}
           onChange={(e) => setText(e.target.value)}
           onBlur={commit}
@@ -53,15 +53,15 @@ export function NumberField({ label, value, min, max, unit = '', sentence, note,
         />
         {unit !== '' && <span className="kit-field-unit">{unit}</span>}
       </div>
-      <p id={`${id}-does`} className="kit-sentence" data-tone={refusal === '' ? undefined : 'bad'}>
-        {refusal === '' ? sentence : refusal}
+      <p id={`${id}-does`} className="kit-sentence" data-tone={error === '' ? undefined : 'bad'}>
+        {error === '' ? sentence : error}
       </p>
     </div>
   );
 }
 
 /** Returns an error message unless the text is an integer in the range, in which case it returns ''. */
-export function refuseNumber(text: string, min: number, max: number, unit: string): string {
+export function validateIntegerInput(text: string, min: number, max: number, unit: string): string {
   const n = Number(text);
   if (text.trim() !== '' && Number.isSafeInteger(n) && n >= min && n <= max) return '';
   const range = `a whole number from ${min.toLocaleString('en')} to ${max.toLocaleString('en')}${unit === '' ? '' : ` ${unit}`}`;
@@ -72,10 +72,10 @@ export interface TextFieldProps extends Omit<ComponentPropsWithRef<'input'>, 'ty
   readonly label: string;
   /** Hides the label visually, keeping it for screen readers. */
   readonly bare?: boolean;
-  readonly refusal?: string | undefined;
+  readonly error?: string | undefined;
 }
 
-export function TextField({ label, bare = false, refusal, className, ...rest }: TextFieldProps) {
+export function TextField({ label, bare = false, error, className, ...rest }: TextFieldProps) {
   const id = useId();
   return (
     <div className={`kit-field${className === undefined ? '' : ` ${className}`}`}>
@@ -86,13 +86,13 @@ export function TextField({ label, bare = false, refusal, className, ...rest }: 
         id={id}
         className="kit-input"
         autoComplete="off"
-        aria-invalid={refusal !== undefined && refusal !== ''}
+        aria-invalid={error !== undefined && error !== ''}
         aria-describedby={`${id}-refusal`}
         {...rest}
       />
-      {refusal !== undefined && refusal !== '' && (
+      {error !== undefined && error !== '' && (
         <p id={`${id}-refusal`} className="kit-sentence" data-tone="bad" role="alert">
-          {refusal}
+          {error}
         </p>
       )}
     </div>

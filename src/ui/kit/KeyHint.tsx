@@ -1,21 +1,21 @@
 // Key labels for shortcuts. `KeyHint` hides a disabled shortcut; `KeyCap`, used in the shortcut list, always shows it.
-import { useChoices } from '../state/choices.ts';
-import { isLetterKey, keySpec, type KeyName } from '../state/keys.ts';
+import { useUiState } from '../state/choices.ts';
+import { isCharacterShortcut, getShortcut, type ShortcutName } from '../state/keys.ts';
 import './kit.css';
 
-export function KeyHint({ of }: { readonly of: KeyName }) {
-  return useKeyWorks(of) && <KeyCap of={of} />;
+export function KeyHint({ shortcut }: { readonly shortcut: ShortcutName }) {
+  return useShortcutEnabled(shortcut) && <KeyCap shortcut={shortcut} />;
 }
 
-export const KeyCap = ({ of }: { readonly of: KeyName }) => <kbd className="kit-key">{keySpec(of).print}</kbd>;
+export const KeyCap = ({ shortcut }: { readonly shortcut: ShortcutName }) => <kbd className="kit-key">{getShortcut(shortcut).label}</kbd>;
 
-export function useKeyWorks(of: KeyName | undefined): boolean {
-  return useChoices((c) => of !== undefined && (c.letterKeys || !isLetterKey(keySpec(of))));
+export function useShortcutEnabled(shortcut: ShortcutName | undefined): boolean {
+  return useUiState((c) => shortcut !== undefined && (c.letterKeys || !isCharacterShortcut(getShortcut(shortcut))));
 }
 
 /** Formats a shortcut for the `aria-keyshortcuts` attribute. */
-export function keyShortcut(of: KeyName): string {
-  const spec: { key: string; shift?: boolean; ctrl?: boolean } = keySpec(of);
+export function toAriaKeyShortcut(shortcut: ShortcutName): string {
+  const spec: { key: string; shift?: boolean; ctrl?: boolean } = getShortcut(shortcut);
   const key =
     spec.key === ' '
       ? 'Space'

@@ -1,13 +1,13 @@
 // Triggers for dropdown and context menus. `MenuPopup` renders the items.
 import { useRef, type KeyboardEvent, type MouseEvent, type PointerEvent, type ReactElement } from 'react';
 import { Slot } from 'radix-ui';
-import { openMenu, useMenu, type Focusable, type MenuItem, type OpenMenu } from './menu.ts';
+import { openMenu, useMenu, type FocusableElement, type MenuItem, type MenuState } from './menu.ts';
 
 interface MenuProps {
   readonly items: readonly MenuItem[];
   /** The trigger button. Must accept a ref. */
   readonly children: ReactElement;
-  readonly align?: OpenMenu['align'];
+  readonly align?: MenuState['align'];
 }
 
 export function Menu({ items, children, align = 'start' }: MenuProps) {
@@ -44,7 +44,7 @@ export function Menu({ items, children, align = 'start' }: MenuProps) {
 }
 
 /** Long-press delay for touch. Needed because not all touch browsers fire `contextmenu`. */
-const LONG_PRESS_MILLIS = 700;
+const LONG_PRESS_MS = 700;
 
 interface ContextMenuProps {
   /** Returns the menu items for the clicked element. An empty list shows no menu. */
@@ -55,9 +55,9 @@ interface ContextMenuProps {
 
 export function ContextMenu({ itemsOf, children }: ContextMenuProps) {
   const timer = useRef(0);
-  const still = (): void => window.clearTimeout(timer.current);
+  const cancelLongPress = (): void => window.clearTimeout(timer.current);
   const show = (target: EventTarget, left: number, top: number): void => {
-    const from = document.activeElement === document.body ? null : (document.activeElement as Focusable | null);
+    const from = document.activeElement === document.body ? null : (document.activeElement as FocusableElement | null);
     const items = itemsOf(target);
     if (items.length === 0) return;
     openMenu({ items, align: 'start', from, at: { left, top, width: 0, height: 0 } });
@@ -65,18 +65,18 @@ export function ContextMenu({ itemsOf, children }: ContextMenuProps) {
   return (
     <Slot.Root
       onContextMenu={(e: MouseEvent) => {
-        still();
+        cancelLongPress();
         e.preventDefault();
         show(e.target, e.clientX, e.clientY);
       }}
       onPointerDown={(e: PointerEvent) => {
-        still();
+        cancelLongPress();
         const { target, clientX, clientY } = e;
-        if (e.pointerType !== 'mouse') timer.current = window.setTimeout(() => show(target, clientX, clientY), LONG_PRESS_MILLIS);
+        if (e.pointerType !== 'mouse') timer.current = window.setTimeout(() => show(target, clientX, clientY), LONG_PRESS_MS);
       }}
-      onPointerMove={still}
-      onPointerUp={still}
-      onPointerCancel={still}
+      onPointerMove={cancelLongPress}
+      onPointerUp={cancelLongPress}
+      onPointerCancel={cancelLongPress}
     >
       {children}
     </Slot.Root>

@@ -1,25 +1,25 @@
 // Shared popup for all menus. Stays mounted once loaded, so that it handles the first key press.
 import { useEffect, useRef } from 'react';
 import { DropdownMenu } from 'radix-ui';
-import { giveFocusBack, placeAround, type Place } from './focus-back.ts';
+import { restoreFocus, focusChainOf, type FocusChain } from './focus-back.ts';
 import { KeyHint } from './KeyHint.tsx';
-import { closeMenu, useMenu, type Focusable, type MenuItem } from './menu.ts';
+import { closeMenu, useMenu, type FocusableElement, type MenuItem } from './menu.ts';
 import './choose.css';
 
 export function MenuPopup() {
   const { open, menu } = useMenu();
-  const outside = useRef(false);
-  const place = useRef<Place>([]);
+  const closedFromOutside = useRef(false);
+  const returnFocus = useRef<FocusChain>([]);
   useEffect(() => {
     if (!open) return undefined;
-    place.current = placeAround(useMenu.getState().menu?.from ?? null);
+    returnFocus.current = focusChainOf(useMenu.getState().menu?.from ?? null);
     // Close on resize, because the popup is anchored to the trigger's old position.
     window.addEventListener('resize', closeMenu);
     return () => window.removeEventListener('resize', closeMenu);
   }, [open]);
   const { items = [], align = 'start', at, from = null } = menu ?? {};
   return (
-    <DropdownMenu.Root modal={false} open={open} onOpenChange={(stays) => !stays && closeMenu()}>
+    <DropdownMenu.Root modal={false} open={open} onOpenChange={(isOpen) => !isOpen && closeMenu()}>
       <DropdownMenu.Trigger asChild>
         <span className="kit-menu-anchor" style={at} aria-hidden tabIndex={-1} />
       </DropdownMenu.Trigger>
@@ -32,14 +32,14 @@ export function MenuPopup() {
           collisionPadding={8}
           loop
           aria-labelledby={undefined}
-          aria-label={nameOf(items, from)}
+          aria-label={menuLabel(items, from)}
           onInteractOutside={() => {
-            outside.current = true;
+            closedFromOutside.current = true;
           }}
           onCloseAutoFocus={(e) => {
             e.preventDefault();
-            if (!outside.current) giveFocusBack(place.current);
-            outside.current = false;
+            if (!closedFromOutside.current) restoreFocus(returnFocus.current);
+            closedFromOutside.current = false;
           }}
         >
           <Items items={items} />
@@ -50,7 +50,7 @@ export function MenuPopup() {
 }
 
 /** Returns the menu's accessible name: the trigger's label, or else the menu's heading. */
-function nameOf(items: readonly MenuItem[], from: Focusable | null): string {
+function menuLabel(items: readonly MenuItem[], from: FocusableElement | null): string {
   const heading = items.find((i) => typeof i === 'object' && 'heading' in i);
   const button = from?.getAttribute('aria-haspopup') === 'menu' ? from.getAttribute('aria-label') : null;
   return button ?? (heading as { readonly heading: string } | undefined)?.heading ?? 'Menu';
@@ -81,7 +81,7 @@ function Items({ items }: { readonly items: readonly MenuItem[] }) {
           {checked === true && <span className="unseen"> (chosen)</span>}
           {sentence !== undefined && <span className="kit-item-note">{sentence}</span>}
         </span>
-        {keys !== undefined && <KeyHint of={keys} />}
+        {keys !== undefined && <KeyHint shortcut={keys} />}
       </DropdownMenu.Item>
     );
   });

@@ -4,7 +4,7 @@ import { CircleAlert, Info, TriangleAlert, X } from 'lucide-react';
 import { Button, IconButton } from './Button.tsx';
 import './notices.css';
 
-export interface ShownNotice {
+export interface NoticeCardData {
   readonly id: string;
   readonly tone: 'info' | 'warning' | 'error';
   readonly title: string;
@@ -12,27 +12,27 @@ export interface ShownNotice {
   readonly action?: { readonly label: string; readonly run: () => void } | undefined;
 }
 
-interface NoticesProps {
-  readonly notices: readonly ShownNotice[];
+interface NoticeListProps {
+  readonly notices: readonly NoticeCardData[];
   /** Shows only the newest notice and, unless it is an error, dismisses it after its reading time. */
-  readonly passing?: boolean;
+  readonly transient?: boolean;
   readonly onDismiss: (id: string) => void;
 }
 
 /** Reading time, set generously for slow readers. */
-const READ_MILLIS = 5_000;
-const READ_MILLIS_A_CHARACTER = 80;
+const BASE_READ_MS = 5_000;
+const READ_MS_PER_CHARACTER = 80;
 
 const ICONS = { info: Info, warning: TriangleAlert, error: CircleAlert } as const;
 
-export function Notices({ notices, passing = false, onDismiss }: NoticesProps) {
+export function NoticeList({ notices, transient = false, onDismiss }: NoticeListProps) {
   return (
     <section className="kit-notices" aria-label="Notices">
       {notices.map((notice) => (
         <NoticeCard
           key={notice.id}
           notice={notice}
-          passes={passing && notice.tone !== 'error' && notice === notices.at(-1)}
+          autoDismiss={transient && notice.tone !== 'error' && notice === notices.at(-1)}
           onDismiss={() => onDismiss(notice.id)}
         />
       ))}
@@ -41,34 +41,34 @@ export function Notices({ notices, passing = false, onDismiss }: NoticesProps) {
 }
 
 interface NoticeCardProps {
-  readonly notice: ShownNotice;
-  readonly passes?: boolean;
+  readonly notice: NoticeCardData;
+  readonly autoDismiss?: boolean;
   readonly onDismiss?: (() => void) | undefined;
 }
 
-export function NoticeCard({ notice, passes = false, onDismiss }: NoticeCardProps) {
+export function NoticeCard({ notice, autoDismiss = false, onDismiss }: NoticeCardProps) {
   const { tone, title, text, action } = notice;
-  const [whole, setWhole] = useState(false);
+  const [expanded, setExpanded] = useState(false);
   // Keep the latest callback in a ref, so that a new callback does not restart the timer.
-  const goes = useRef(onDismiss);
+  const onDismissRef = useRef(onDismiss);
   useEffect(() => {
-    goes.current = onDismiss;
+    onDismissRef.current = onDismiss;
   });
   // Allow extra time for a warning or an action button.
-  const millis = (READ_MILLIS + text.length * READ_MILLIS_A_CHARACTER) * (tone === 'info' && action === undefined ? 1 : 3);
+  const timeoutMs = (BASE_READ_MS + text.length * READ_MS_PER_CHARACTER) * (tone === 'info' && action === undefined ? 1 : 3);
   useEffect(() => {
-    if (!passes || whole) return undefined;
-    const timer = setTimeout(() => goes.current?.(), millis);
+    if (!autoDismiss || expanded) return undefined;
+    const timer = setTimeout(() => onDismissRef.current?.(), timeoutMs);
     return () => clearTimeout(timer);
-  }, [passes, whole, text, millis]);
+  }, [autoDismiss, expanded, text, timeoutMs]);
   const Icon = ICONS[tone];
   return (
-    <article className="kit-notice" data-tone={tone} data-whole={whole || undefined}>
+    <article className="kit-notice" data-tone={tone} data-whole={expanded || undefined}>
       <Icon className="kit-icon" aria-hidden />
       <div className="kit-notice-text">
         <h3>{title}</h3>
         {/* Phones show only the first line. A tap expands the notice and cancels auto-dismiss. */}
-        <p onClick={() => setWhole(!whole)}>{text}</p>
+        <p onClick={() => setExpanded(!expanded)}>{text}</p>
         {action !== undefined && (
           <Button
             size="sm"
@@ -82,7 +82,7 @@ export function NoticeCard({ notice, passes = false, onDismiss }: NoticeCardProp
         )}
       </div>
       {onDismiss !== undefined && (
-        <IconButton icon={X} label={`Dismiss: ${title}`} tooltip="Dismiss" look="quiet" size="sm" onClick={onDismiss} />
+        <IconButton icon={X} label={`Dismiss: ${title}`} tooltip="Dismiss" variant="quiet" size="sm" onClick={onDismiss} />
       )}
     </article>
   );

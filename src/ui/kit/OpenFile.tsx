@@ -4,11 +4,11 @@ import { openTraceFile } from '../state/actions.ts';
 const INPUT_ID = 'open-file';
 
 /** Must be called from a click or key handler, since browsers require a user gesture to open a picker. */
-export function chooseFile(): void {
+export function openFilePicker(): void {
   document.getElementById(INPUT_ID)?.click();
 }
 
-export function OpenFile() {
+export function HiddenFileInput() {
   return (
     <input
       id={INPUT_ID}

@@ -5,7 +5,7 @@ import { IconButton } from './Button.tsx';
 import './panel.css';
 
 /** Callback that closes the enclosing panel, provided by the shell. Null if the panel cannot be closed. */
-export const PanelClose = createContext<(() => void) | null>(null);
+export const PanelCloseContext = createContext<(() => void) | null>(null);
 
 export interface PanelProps {
   readonly title: string;
@@ -23,7 +23,7 @@ export interface PanelProps {
 
 export function Panel({ title, heading, note, actions, flush = false, className, children }: PanelProps) {
   const id = useId();
-  const close = use(PanelClose);
+  const close = use(PanelCloseContext);
   return (
     <section className={`kit-panel${className === undefined ? '' : ` ${className}`}`} aria-labelledby={id}>
       <header className="kit-panel-head">
@@ -34,7 +34,7 @@ export function Panel({ title, heading, note, actions, flush = false, className,
         {note !== undefined && <div className="kit-panel-note">{note}</div>}
         <div className="kit-panel-actions">
           {actions}
-          {close !== null && <IconButton icon={X} label={`Close ${title}`} look="quiet" size="sm" onClick={close} />}
+          {close !== null && <IconButton icon={X} label={`Close ${title}`} variant="quiet" size="sm" onClick={close} />}
         </div>
       </header>
       <div className="kit-panel-body" data-flush={flush || undefined}>

@@ -3,7 +3,7 @@ import { useId, type ReactNode } from 'react';
 import { RadioGroup } from 'radix-ui';
 import './choose.css';
 
-export interface Option<T extends string> {
+export interface ChoiceOption<T extends string> {
   readonly value: T;
   readonly label: ReactNode;
   /** Help text for the option, shown in a `Select` list. */
@@ -11,10 +11,10 @@ export interface Option<T extends string> {
   readonly disabled?: boolean;
 }
 
-export interface ChooseProps<T extends string> {
+export interface ChoiceControlProps<T extends string> {
   readonly label: string;
   readonly value: T;
-  readonly options: readonly Option<T>[];
+  readonly options: readonly ChoiceOption<T>[];
   readonly onChange: (value: T) => void;
   readonly sentence?: string | undefined;
   readonly note?: string | undefined;
@@ -23,11 +23,20 @@ export interface ChooseProps<T extends string> {
   readonly bare?: boolean;
 }
 
-export function Segmented<T extends string>({ label, value, options, onChange, sentence, note, disabled, bare = false }: ChooseProps<T>) {
+export function Segmented<T extends string>({
+  label,
+  value,
+  options,
+  onChange,
+  sentence,
+  note,
+  disabled,
+  bare = false,
+}: ChoiceControlProps<T>) {
   const id = useId();
   return (
     <div className="kit-choose">
-      <ChooseHead id={id} label={label} note={note} bare={bare} />
+      <ChoiceLabel id={id} label={label} note={note} bare={bare} />
       <RadioGroup.Root
         className="kit-segmented"
         orientation="horizontal"
@@ -47,7 +56,7 @@ export function Segmented<T extends string>({ label, value, options, onChange, s
   );
 }
 
-export function ChooseHead({
+export function ChoiceLabel({
   id,
   label,
   note,

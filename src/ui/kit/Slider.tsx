@@ -38,11 +38,11 @@ export function Slider(props: SliderProps) {
   const id = useId();
   const { step, scale } = props;
   const track = useMemo(
-    () => makeTrack({ min, max, ...(step === undefined ? {} : { step }), ...(scale === undefined ? {} : { scale }) }),
+    () => makeSliderScale({ min, max, ...(step === undefined ? {} : { step }), ...(scale === undefined ? {} : { scale }) }),
     [min, max, step, scale],
   );
   const shown = drag ?? value;
-  const say = (v: number): string => props.format?.(v) ?? `${v}${unit === '' ? '' : ` ${unit}`}`;
+  const formatValue = (v: number): string => props.format?.(v) ?? `${v}${unit === '' ? '' : ` ${unit}`}`;
   const canReset = defaultValue !== undefined && defaultValue !== value && !disabled;
   return (
     <div className="kit-slider" data-node={node} data-disabled={disabled || undefined}>
@@ -56,14 +56,14 @@ export function Slider(props: SliderProps) {
           <IconButton
             className="kit-slider-reset"
             icon={RotateCcw}
-            look="quiet"
+            variant="quiet"
             size="sm"
-            label={`Reset ${label} to ${say(defaultValue)}`}
+            label={`Reset ${label} to ${formatValue(defaultValue)}`}
             disabled={!canReset}
             onClick={() => onCommit(defaultValue)}
           />
         )}
-        <span className="kit-slider-value mono">{say(shown)}</span>
+        <span className="kit-slider-value mono">{formatValue(shown)}</span>
       </div>
       <Radix.Root
         className="kit-slider-root"
@@ -89,12 +89,12 @@ export function Slider(props: SliderProps) {
           className="kit-slider-thumb"
           aria-labelledby={id}
           aria-describedby={sentence === undefined ? undefined : `${id}-does`}
-          aria-valuetext={say(shown)}
+          aria-valuetext={formatValue(shown)}
         />
       </Radix.Root>
       <div className="kit-slider-ends" aria-hidden>
-        <span>{say(min)}</span>
-        <span>{say(max)}</span>
+        <span>{formatValue(min)}</span>
+        <span>{formatValue(max)}</span>
       </div>
       {sentence !== undefined && (
         <p id={`${id}-does`} className="kit-sentence">
@@ -105,20 +105,25 @@ export function Slider(props: SliderProps) {
   );
 }
 
-interface Track {
+interface SliderScale {
   readonly last: number;
   readonly toPosition: (value: number) => number;
   readonly toValue: (position: number) => number;
 }
 
 /** Maps between integer thumb positions and values, which are rounded to the step and to readable figures. */
-export function makeTrack({ min, max, step = 1, scale = 'linear' }: Pick<SliderProps, 'min' | 'max' | 'step' | 'scale'>): Track {
-  const within = (v: number): number => Math.min(max, Math.max(min, v));
+export function makeSliderScale({
+  min,
+  max,
+  step = 1,
+  scale = 'linear',
+}: Pick<SliderProps, 'min' | 'max' | 'step' | 'scale'>): SliderScale {
+  const clamp = (v: number): number => Math.min(max, Math.max(min, v));
   if (scale === 'linear')
     return {
       last: Math.round((max - min) / step),
-      toPosition: (v) => Math.round((within(v) - min) / step),
-      toValue: (p) => within(Number((min + p * step).toPrecision(12))),
+      toPosition: (v) => Math.round((clamp(v) - min) / step),
+      toValue: (p) => clamp(Number((min + p * step).toPrecision(12))),
     };
   const values = logValues(min, max, step);
   return {

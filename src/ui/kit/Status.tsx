@@ -1,6 +1,6 @@
 // Status text whose changes are announced to screen readers through the shared queue (state/announcements.ts).
 import { useEffect, useId, useRef, type ComponentPropsWithoutRef, type RefObject } from 'react';
-import { say, unsay } from '../state/speech.ts';
+import { queueAnnouncement, cancelAnnouncement } from '../state/speech.ts';
 
 interface StatusProps extends ComponentPropsWithoutRef<'p'> {
   readonly ref?: RefObject<HTMLElement | null>;
@@ -9,27 +9,27 @@ interface StatusProps extends ComponentPropsWithoutRef<'p'> {
   /** Throttles announcements, for text that reports progress. */
   readonly progress?: boolean;
   /** Announces only changes, not the initial text. */
-  readonly later?: boolean;
+  readonly skipInitial?: boolean;
 }
 
-const BETWEEN_PROGRESS_MILLIS = 10_000;
+const PROGRESS_INTERVAL_MS = 10_000;
 
-export function Status({ ref, as = 'p', progress = false, later = false, ...rest }: StatusProps) {
-  const own = useRef<HTMLElement>(null);
-  const element = ref ?? own;
-  const said = useRef<string | null>(later ? null : '');
+export function Status({ ref, as = 'p', progress = false, skipInitial = false, ...rest }: StatusProps) {
+  const ownRef = useRef<HTMLElement>(null);
+  const element = ref ?? ownRef;
+  const lastText = useRef<string | null>(skipInitial ? null : '');
   const key = useId();
   useEffect(() => {
     const text = element.current!.textContent.trim();
-    const before = said.current;
-    said.current = text;
+    const before = lastText.current;
+    lastText.current = text;
     if (before !== null && text !== before)
-      say('status', () => wordsIn(element.current), { key, patience: progress ? BETWEEN_PROGRESS_MILLIS : 0 });
+      queueAnnouncement('status', () => visibleText(element.current), { key, patience: progress ? PROGRESS_INTERVAL_MS : 0 });
   });
-  useEffect(() => () => unsay(key), [key]);
+  useEffect(() => () => cancelAnnouncement(key), [key]);
   const Tag = as as 'div';
   return <Tag ref={element as RefObject<HTMLDivElement | null>} role="status" aria-live="off" {...rest} />;
 }
 
 /** Uses `innerText`, because `textContent` has no whitespace between block elements. */
-const wordsIn = (element: HTMLElement | null): string => element?.innerText.replace(/\s+/g, ' ') ?? '';
+const visibleText = (element: HTMLElement | null): string => element?.innerText.replace(/\s+/g, ' ') ?? '';

@@ -2,17 +2,17 @@
 import { useEffect } from 'react';
 import { Tooltip as Radix } from 'radix-ui';
 import { KeyHint } from './KeyHint.tsx';
-import { hideTip, keepTip, pointAway, useTip, type Tip } from './tip.ts';
+import { hideTooltip, cancelTooltipClose, scheduleTooltipClose, useTooltipStore, type TooltipState } from './tip.ts';
 import './choose.css';
 
 const TEXT_ID = 'tooltip-text';
 
 export function TooltipPopup() {
-  const tip = useTip((t) => t.tip);
-  return tip !== null && <Shown tip={tip} />;
+  const tip = useTooltipStore((t) => t.tip);
+  return tip !== null && <ActiveTooltip tip={tip} />;
 }
 
-function Shown({ tip: { text, keys, side, from } }: { readonly tip: Tip }) {
+function ActiveTooltip({ tip: { text, keys, side, from } }: { readonly tip: TooltipState }) {
   useEffect(() => {
     if (from.hasAttribute('aria-describedby') || from.getAttribute('aria-label') === text) return undefined;
     from.setAttribute('aria-describedby', TEXT_ID);
@@ -21,7 +21,7 @@ function Shown({ tip: { text, keys, side, from } }: { readonly tip: Tip }) {
   const { left, top, width, height } = from.getBoundingClientRect();
   return (
     <Radix.Provider>
-      <Radix.Root open onOpenChange={(stays) => !stays && hideTip()}>
+      <Radix.Root open onOpenChange={(isOpen) => !isOpen && hideTooltip()}>
         <Radix.Trigger asChild>
           <span className="kit-menu-anchor" style={{ left, top, width, height }} aria-hidden tabIndex={-1} />
         </Radix.Trigger>
@@ -32,11 +32,11 @@ function Shown({ tip: { text, keys, side, from } }: { readonly tip: Tip }) {
             side={side}
             sideOffset={6}
             collisionPadding={8}
-            onPointerEnter={keepTip}
-            onPointerLeave={pointAway}
+            onPointerEnter={cancelTooltipClose}
+            onPointerLeave={scheduleTooltipClose}
           >
             <span id={TEXT_ID}>{text}</span>
-            {keys !== undefined && <KeyHint of={keys} />}
+            {keys !== undefined && <KeyHint shortcut={keys} />}
           </Radix.Content>
         </Radix.Portal>
       </Radix.Root>

@@ -2,7 +2,7 @@
 import { scaleLinear, scaleLog, scalePoint, type ScaleLinear } from 'd3-scale';
 
 /** Chart size and margins, in pixels. */
-export interface Frame {
+export interface ChartDimensions {
   readonly width: number;
   readonly height: number;
   readonly left: number;
@@ -11,7 +11,7 @@ export interface Frame {
   readonly bottom: number;
 }
 
-export interface YAxis {
+export interface ChartYAxis {
   readonly y: ScaleLinear<number, number>;
   readonly ticks: readonly number[];
   /** Larger values are clamped to the top of the chart and labeled. Null if no value is clamped. */
@@ -21,13 +21,13 @@ export interface YAxis {
 const TICKS = 3;
 
 /** Builds a y axis from zero to a round number above all values, or to `cap` if some values exceed it. */
-export function yAxis(values: readonly (number | null)[], { height, top, bottom }: Frame, cap = Infinity): YAxis {
-  const most = Math.max(0, ...values.filter((v) => v !== null));
-  const y = scaleLinear([0, most === 0 ? 1 : Math.min(most, cap)], [height - bottom, top]).nice(TICKS);
-  return { y, ticks: y.ticks(TICKS), cap: most > cap ? y.domain()[1]! : null };
+export function makeYAxis(values: readonly (number | null)[], { height, top, bottom }: ChartDimensions, cap = Infinity): ChartYAxis {
+  const largest = Math.max(0, ...values.filter((v) => v !== null));
+  const y = scaleLinear([0, largest === 0 ? 1 : Math.min(largest, cap)], [height - bottom, top]).nice(TICKS);
+  return { y, ticks: y.ticks(TICKS), cap: largest > cap ? y.domain()[1]! : null };
 }
 
-export interface XAxis {
+export interface ChartXAxis {
   readonly x: (value: number | string) => number;
   /** Values whose labels fit without overlapping. */
   readonly labels: readonly (number | string)[];
@@ -38,38 +38,42 @@ export interface XAxis {
 const LOG_FROM_RATIO = 8;
 
 /** Builds an x axis for the values of a swept setting. `labelWidth` returns a label's width in pixels. */
-export function valueAxis(values: readonly (number | string)[], frame: Frame, room: (value: number | string) => number): XAxis {
+export function makeSettingAxis(
+  values: readonly (number | string)[],
+  frame: ChartDimensions,
+  labelWidth: (value: number | string) => number,
+): ChartXAxis {
   const ends: [number, number] = [frame.left, frame.width - frame.right];
-  const each = [...new Set(values)];
-  const numbers = each.filter((v) => typeof v === 'number').sort((a, b) => a - b);
-  if (numbers.length < each.length) {
-    const point = scalePoint(each.map(String), ends).padding(0.5);
-    return { x: (v) => point(String(v)) ?? ends[0], labels: each, kind: 'names' };
+  const distinct = [...new Set(values)];
+  const numbers = distinct.filter((v) => typeof v === 'number').sort((a, b) => a - b);
+  if (numbers.length < distinct.length) {
+    const point = scalePoint(distinct.map(String), ends).padding(0.5);
+    return { x: (v) => point(String(v)) ?? ends[0], labels: distinct, kind: 'names' };
   }
   const [min, max] = [numbers[0] ?? 0, numbers.at(-1) ?? 1];
   const log = min > 0 && max / min >= LOG_FROM_RATIO;
   const scale = min === max ? () => (ends[0] + ends[1]) / 2 : log ? scaleLog([min, max], ends) : scaleLinear([min, max], ends);
   const x = (v: number | string): number => scale(v as number);
-  return { x, labels: apart(numbers, x, room), kind: log ? 'log' : 'linear' };
+  return { x, labels: pickLabels(numbers, x, labelWidth), kind: log ? 'log' : 'linear' };
 }
 
 /** Selects both end labels and as many in between as fit without overlapping. */
-function apart(numbers: readonly number[], x: XAxis['x'], room: (value: number) => number): readonly number[] {
+function pickLabels(numbers: readonly number[], x: ChartXAxis['x'], labelWidth: (value: number) => number): readonly number[] {
   const last = numbers.at(-1);
-  const kept: number[] = [];
+  const picked: number[] = [];
   for (const n of numbers) {
-    const before = kept.at(-1);
-    const free = before === undefined || x(n) - x(before) >= (room(n) + room(before)) / 2;
-    const leaves = n === last || last === undefined || x(last) - x(n) >= (room(n) + room(last)) / 2;
-    if (n === last && !free) kept.pop();
-    if (n === last || (free && leaves)) kept.push(n);
+    const before = picked.at(-1);
+    const clearsPrevious = before === undefined || x(n) - x(before) >= (labelWidth(n) + labelWidth(before)) / 2;
+    const clearsLast = n === last || last === undefined || x(last) - x(n) >= (labelWidth(n) + labelWidth(last)) / 2;
+    if (n === last && !clearsPrevious) picked.pop();
+    if (n === last || (clearsPrevious && clearsLast)) picked.push(n);
   }
-  return kept;
+  return picked;
 }
 
 /** Returns the value whose position is closest to `position`. */
-export function nearest<T>(values: readonly T[], placeOf: (value: T) => number, place: number): T | null {
+export function findNearestValue<T>(values: readonly T[], positionOf: (value: T) => number, position: number): T | null {
   let best: T | null = null;
-  for (const v of values) if (best === null || Math.abs(placeOf(v) - place) < Math.abs(placeOf(best) - place)) best = v;
+  for (const v of values) if (best === null || Math.abs(positionOf(v) - position) < Math.abs(positionOf(best) - position)) best = v;
   return best;
 }

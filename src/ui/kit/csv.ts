@@ -1,20 +1,20 @@
 // CSV formatting for spreadsheets in any locale.
 
 /** Decimal separator style. Decimal-comma locales separate cells with semicolons, and would read 1.5 as a date. */
-export type Decimals = '1.5' | '1,5';
+export type CsvDecimalStyle = '1.5' | '1,5';
 
 /** Makes spreadsheets read the file as UTF-8. */
 const BYTE_ORDER_MARK = '\uFEFF';
 
-export type Cell = number | string | null;
+export type CsvCell = number | string | null;
 
 /** `withBom` adds a byte-order mark, which non-ASCII text needs. */
-export function csvText(rows: readonly (readonly Cell[])[], decimals: Decimals, marked = true): string {
-  const between = decimals === '1.5' ? ',' : ';';
-  return `${marked ? BYTE_ORDER_MARK : ''}${rows.map((row) => row.map((v) => cell(v, decimals)).join(between)).join('\n')}\n`;
+export function formatCsv(rows: readonly (readonly CsvCell[])[], decimals: CsvDecimalStyle, withBom = true): string {
+  const separator = decimals === '1.5' ? ',' : ';';
+  return `${withBom ? BYTE_ORDER_MARK : ''}${rows.map((row) => row.map((v) => formatCell(v, decimals)).join(separator)).join('\n')}\n`;
 }
 
-function cell(value: Cell, decimals: Decimals): string {
+function formatCell(value: CsvCell, decimals: CsvDecimalStyle): string {
   if (value === null) return '';
   if (typeof value === 'number') return String(Number(value.toFixed(6))).replace('.', decimals[1]!);
   // Escape text that a spreadsheet would evaluate as a formula.

@@ -10,51 +10,51 @@ import { closeDrawer } from '../state/choices.ts';
 export type LayoutMode = 'phone' | 'tablet' | 'desk' | 'wide';
 
 /** Phone layout. `upright`: stacked. `lying`: side by side. `low`: stacked and taller than the window, so the page scrolls. */
-export type PhoneShape = 'upright' | 'lying' | 'low';
+export type PhoneLayout = 'upright' | 'lying' | 'low';
 
 /** Minimum width for two columns. */
-const LYING_FROM_REM = 34;
+const MIN_LANDSCAPE_WIDTH_REM = 34;
 /** Minimum height for the stage, one panel and the fixed bars without scrolling. */
-const UPRIGHT_FROM_REM = 34;
+const MIN_PORTRAIT_HEIGHT_REM = 34;
 /** Minimum portrait width for two panels below the stage. */
-const TABLET_FROM_REM = 44;
+const MIN_TABLET_WIDTH_REM = 44;
 /** Minimum size for the log above the events, plus the fixed bars. */
-const DESK_FROM_REM = { width: 60, height: 34 };
+const MIN_DESKTOP_SIZE_REM = { width: 60, height: 34 };
 /** A portrait window at least this wide uses the desktop layout. */
-const UPRIGHT_DESK_FROM_REM = 80;
+const MIN_PORTRAIT_DESKTOP_REM = 80;
 /** Just above 96 rem, the width of a 1920 px window in presenter mode. */
-const WIDE_FROM_REM = 100;
+const MIN_WIDE_WIDTH_REM = 100;
 
-export function modeFor(width: number, height: number): LayoutMode {
-  if (height > width && width < UPRIGHT_DESK_FROM_REM) return width < TABLET_FROM_REM ? 'phone' : 'tablet';
-  if (width < DESK_FROM_REM.width || height < DESK_FROM_REM.height) return 'phone';
-  return width < WIDE_FROM_REM ? 'desk' : 'wide';
+export function layoutModeForSize(width: number, height: number): LayoutMode {
+  if (height > width && width < MIN_PORTRAIT_DESKTOP_REM) return width < MIN_TABLET_WIDTH_REM ? 'phone' : 'tablet';
+  if (width < MIN_DESKTOP_SIZE_REM.width || height < MIN_DESKTOP_SIZE_REM.height) return 'phone';
+  return width < MIN_WIDE_WIDTH_REM ? 'desk' : 'wide';
 }
 
-export function shapeFor(width: number, height: number): PhoneShape {
-  if (width >= height && width >= LYING_FROM_REM) return 'lying';
-  return height < UPRIGHT_FROM_REM ? 'low' : 'upright';
+export function phoneLayoutForSize(width: number, height: number): PhoneLayout {
+  if (width >= height && width >= MIN_LANDSCAPE_WIDTH_REM) return 'lying';
+  return height < MIN_PORTRAIT_HEIGHT_REM ? 'low' : 'upright';
 }
 
 /** Classifies the node count, since more nodes need a taller stage on phones. */
-export const crowding = (nodes: number): 'most' | 'many' | undefined => (nodes > 8 ? 'most' : nodes > 6 ? 'many' : undefined);
+export const classifyNodeCount = (nodes: number): 'most' | 'many' | undefined => (nodes > 8 ? 'most' : nodes > 6 ? 'many' : undefined);
 
 const inRem = <T>(decide: (width: number, height: number) => T): T => {
   const rem = parseFloat(getComputedStyle(document.documentElement).fontSize);
   return decide(window.innerWidth / rem, window.innerHeight / rem);
 };
-const readMode = (): LayoutMode => inRem(modeFor);
-const readShape = (): PhoneShape => inRem(shapeFor);
+const readMode = (): LayoutMode => inRem(layoutModeForSize);
+const readShape = (): PhoneLayout => inRem(phoneLayoutForSize);
 /** An embedded slide has only the stage and the bar below it, so only the width matters. */
-const readSlideMode = (): LayoutMode => inRem((width) => modeFor(width, Infinity));
+const readSlideMode = (): LayoutMode => inRem((width) => layoutModeForSize(width, Infinity));
 
-function subscribe(changed: () => void): () => void {
-  window.addEventListener('resize', changed);
+function subscribe(onChange: () => void): () => void {
+  window.addEventListener('resize', onChange);
   // Presenter mode changes the root's font size by an attribute.
-  const observer = new MutationObserver(changed);
+  const observer = new MutationObserver(onChange);
   observer.observe(document.documentElement, { attributes: true, attributeFilter: ['data-presenter'] });
   return () => {
-    window.removeEventListener('resize', changed);
+    window.removeEventListener('resize', onChange);
     observer.disconnect();
   };
 }
@@ -62,9 +62,9 @@ function subscribe(changed: () => void): () => void {
 export const isPhone = (): boolean => readMode() === 'phone';
 
 /** Closes the drawer on phones, where it covers the stage. Call after a drawer action whose result appears on the stage. */
-export function uncoverStage(): void {
+export function closeDrawerOnPhone(): void {
   if (isPhone()) closeDrawer();
 }
 
 export const useLayoutMode = (slide = false): LayoutMode => useSyncExternalStore(subscribe, slide ? readSlideMode : readMode);
-export const usePhoneShape = (): PhoneShape => useSyncExternalStore(subscribe, readShape);
+export const usePhoneLayout = (): PhoneLayout => useSyncExternalStore(subscribe, readShape);

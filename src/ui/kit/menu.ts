@@ -1,14 +1,14 @@
 // State of the single open menu. The popup (MenuPopup.tsx) loads after the first frame or on first use.
 import type { LucideIcon } from 'lucide-react';
 import { create } from 'zustand';
-import type { KeyName } from '../state/keys.ts';
+import type { ShortcutName } from '../state/keys.ts';
 
 export type MenuItem =
   | {
       readonly label: string;
       readonly sentence?: string | undefined;
       readonly icon?: LucideIcon | undefined;
-      readonly keys?: KeyName | undefined;
+      readonly keys?: ShortcutName | undefined;
       readonly danger?: boolean;
       readonly disabled?: boolean;
       /** Marks the selected item in a group of alternatives. */
@@ -18,20 +18,20 @@ export type MenuItem =
   | 'line'
   | { readonly heading: string };
 
-export interface OpenMenu {
+export interface MenuState {
   readonly items: readonly MenuItem[];
   readonly align: 'start' | 'center' | 'end';
   /** Anchor rectangle in viewport pixels. Has zero size for a context menu. */
   readonly at: { readonly left: number; readonly top: number; readonly width: number; readonly height: number };
   /** Element that regains focus on close. Its label also names the menu for screen readers. */
-  readonly from: Focusable | null;
+  readonly from: FocusableElement | null;
 }
 
 /** Includes SVG elements, because nodes on the stage are focusable. */
-export type Focusable = HTMLElement | SVGElement;
+export type FocusableElement = HTMLElement | SVGElement;
 
 /** `menu` keeps its value while the menu closes. */
-export const useMenu = create<{ readonly open: boolean; readonly menu: OpenMenu | null }>()(() => ({ open: false, menu: null }));
+export const useMenu = create<{ readonly open: boolean; readonly menu: MenuState | null }>()(() => ({ open: false, menu: null }));
 
-export const openMenu = (menu: OpenMenu): void => useMenu.setState({ open: true, menu });
+export const openMenu = (menu: MenuState): void => useMenu.setState({ open: true, menu });
 export const closeMenu = (): void => useMenu.setState({ open: false });

@@ -2,10 +2,10 @@ import { useSyncExternalStore } from 'react';
 
 const REDUCED = '(prefers-reduced-motion: reduce)';
 
-function onReducedMotion(changed: () => void): () => void {
+function subscribeToReducedMotion(changed: () => void): () => void {
   const query = matchMedia(REDUCED);
   query.addEventListener('change', changed);
   return () => query.removeEventListener('change', changed);
 }
 
-export const useReducedMotion = (): boolean => useSyncExternalStore(onReducedMotion, () => matchMedia(REDUCED).matches);
+export const useReducedMotion = (): boolean => useSyncExternalStore(subscribeToReducedMotion, () => matchMedia(REDUCED).matches);

@@ -1,47 +1,47 @@
 // State of the single visible tooltip. It opens after a delay and stays while the pointer is on the trigger or the tooltip. The popup
 // (TooltipPopup.tsx) loads after the first frame.
 import { create } from 'zustand';
-import type { KeyName } from '../state/keys.ts';
+import type { ShortcutName } from '../state/keys.ts';
 
-export interface Tip {
+export interface TooltipState {
   readonly text: string;
-  readonly keys: KeyName | undefined;
+  readonly keys: ShortcutName | undefined;
   readonly side: 'top' | 'right' | 'bottom' | 'left';
   readonly from: Element;
 }
 
-export const useTip = create<{ readonly tip: Tip | null }>()(() => ({ tip: null }));
+export const useTooltipStore = create<{ readonly tip: TooltipState | null }>()(() => ({ tip: null }));
 
-const DELAY_MILLIS = 450;
+const OPEN_DELAY_MS = 450;
 /** A tooltip opens without delay if another closed within this time. */
-const NEXT_MILLIS = 250;
+const SKIP_DELAY_WINDOW_MS = 250;
 /** Close delay that lets the pointer move from the trigger to the tooltip. */
-const LEAVE_MILLIS = 120;
+const CLOSE_DELAY_MS = 120;
 
-const watch = { timer: 0, hiddenAt: Number.NEGATIVE_INFINITY };
+const timing = { timer: 0, hiddenAt: Number.NEGATIVE_INFINITY };
 
-export function showTip(tip: Tip): void {
-  window.clearTimeout(watch.timer);
-  useTip.setState({ tip });
+export function showTooltip(tip: TooltipState): void {
+  window.clearTimeout(timing.timer);
+  useTooltipStore.setState({ tip });
 }
 
-export function hideTip(): void {
-  window.clearTimeout(watch.timer);
-  if (useTip.getState().tip === null) return;
-  watch.hiddenAt = performance.now();
-  useTip.setState({ tip: null });
+export function hideTooltip(): void {
+  window.clearTimeout(timing.timer);
+  if (useTooltipStore.getState().tip === null) return;
+  timing.hiddenAt = performance.now();
+  useTooltipStore.setState({ tip: null });
 }
 
-export function pointAt(tip: Tip): void {
-  window.clearTimeout(watch.timer);
-  const soon = useTip.getState().tip !== null || performance.now() - watch.hiddenAt < NEXT_MILLIS;
-  watch.timer = window.setTimeout(() => tip.from.isConnected && showTip(tip), soon ? 0 : DELAY_MILLIS);
+export function scheduleTooltipOpen(tip: TooltipState): void {
+  window.clearTimeout(timing.timer);
+  const skipDelay = useTooltipStore.getState().tip !== null || performance.now() - timing.hiddenAt < SKIP_DELAY_WINDOW_MS;
+  timing.timer = window.setTimeout(() => tip.from.isConnected && showTooltip(tip), skipDelay ? 0 : OPEN_DELAY_MS);
 }
 
-export function pointAway(): void {
-  window.clearTimeout(watch.timer);
-  watch.timer = window.setTimeout(hideTip, LEAVE_MILLIS);
+export function scheduleTooltipClose(): void {
+  window.clearTimeout(timing.timer);
+  timing.timer = window.setTimeout(hideTooltip, CLOSE_DELAY_MS);
 }
 
 /** Cancels the pending close when the pointer enters the tooltip. */
-export const keepTip = (): void => window.clearTimeout(watch.timer);
+export const cancelTooltipClose = (): void => window.clearTimeout(timing.timer);

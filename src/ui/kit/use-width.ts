@@ -1,14 +1,14 @@
 // Tracks an element's width, its font size and the root font size, in pixels.
 import { useEffect, useState, type RefObject } from 'react';
 
-export interface Measured {
+export interface ElementMetrics {
   readonly width: number;
   readonly rem: number;
   readonly em: number;
 }
 
-export function useWidth(ref: RefObject<HTMLElement | null>): Measured {
-  const [measured, setMeasured] = useState<Measured>({ width: 0, rem: 16, em: 16 });
+export function useElementMetrics(ref: RefObject<HTMLElement | null>): ElementMetrics {
+  const [measured, setMeasured] = useState<ElementMetrics>({ width: 0, rem: 16, em: 16 });
   useEffect(() => {
     const element = ref.current;
     if (element === null) return undefined;

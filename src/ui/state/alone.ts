@@ -1,9 +1,9 @@
 // Reads the data embedded in a standalone page: its run, its opening options and its own HTML, from which other pages are exported. Read
 // once before rendering.
 import type { EventNumber } from '../../base/units.ts';
-import { RUN_ELEMENT } from '../../core/trace/stand-alone.ts';
+import { EMBEDDED_RUN_ELEMENT_ID } from '../../core/trace/stand-alone.ts';
 
-export interface Alone {
+export interface StandalonePageData {
   /** The embedded trace text, or null if the page has none. */
   readonly trace: string | null;
   /** The event to open at. Null starts playback from the beginning. */
@@ -14,8 +14,8 @@ export interface Alone {
   readonly source: string;
 }
 
-function findAlone(): Alone | null {
-  const element = document.getElementById(RUN_ELEMENT);
+function readStandalonePage(): StandalonePageData | null {
+  const element = document.getElementById(EMBEDDED_RUN_ELEMENT_ID);
   if (element === null) return null;
   const { event = '', embed } = element.dataset;
   const trace = element.textContent;
@@ -36,12 +36,12 @@ function sourceOf(root: HTMLElement): string {
 }
 
 /** Returns whether a URL fragment requests embed mode (`#embed`). */
-export const asksEmbed = (hash: string): boolean => new URLSearchParams(hash.replace(/^#/, '')).has('embed');
+export const isEmbedFragment = (hash: string): boolean => new URLSearchParams(hash.replace(/^#/, '')).has('embed');
 
-export const alone: Alone | null = typeof document === 'undefined' ? null : findAlone();
+export const standalonePage: StandalonePageData | null = typeof document === 'undefined' ? null : readStandalonePage();
 
 /** URL fragment of the projector window (projector-window.ts). */
 export const PROJECTOR_HASH = '#projector';
 export const opensAsProjector: boolean = typeof location !== 'undefined' && location.hash === PROJECTOR_HASH;
 
-export const opensEmbedded: boolean = alone?.embed === true || (typeof location !== 'undefined' && asksEmbed(location.hash));
+export const opensEmbedded: boolean = standalonePage?.embed === true || (typeof location !== 'undefined' && isEmbedFragment(location.hash));

@@ -5,36 +5,36 @@ import type { BookmarkFrame, BranchFrame, RunFrame } from '../../runtime/host/pr
 type Run = Pick<RunFrame, 'bookmarks' | 'branches'>;
 
 /** Maps each branch on the current path to its last event on that path. */
-function wayOf(branches: readonly BranchFrame[]): ReadonlyMap<number, EventNumber> {
-  const way = new Map<number, EventNumber>();
+function currentPathOf(branches: readonly BranchFrame[]): ReadonlyMap<number, EventNumber> {
+  const path = new Map<number, EventNumber>();
   let limit = Infinity;
   for (let b = branches.find((x) => x.current); b !== undefined; b = branches.find((x) => x.id === b!.parent)) {
-    if (way.has(b.id)) break;
-    way.set(b.id, limit);
+    if (path.has(b.id)) break;
+    path.set(b.id, limit);
     limit = Math.min(limit, b.forkEvent);
   }
-  return way;
+  return path;
 }
 
-export const isOnWay = ({ branches }: Run, { branch, event }: Pick<BookmarkFrame, 'branch' | 'event'>): boolean =>
-  event <= (wayOf(branches).get(branch) ?? -1);
+export const isOnCurrentPath = ({ branches }: Run, { branch, event }: Pick<BookmarkFrame, 'branch' | 'event'>): boolean =>
+  event <= (currentPathOf(branches).get(branch) ?? -1);
 
 /** Returns the bookmarks on the current path, in event order. */
-export function bookmarksOnWay({ bookmarks, branches }: Run): readonly BookmarkFrame[] {
-  const way = wayOf(branches);
-  return bookmarks.filter((b) => b.event <= (way.get(b.branch) ?? -1)).sort((a, b) => a.event - b.event);
+export function bookmarksOnPath({ bookmarks, branches }: Run): readonly BookmarkFrame[] {
+  const path = currentPathOf(branches);
+  return bookmarks.filter((b) => b.event <= (path.get(b.branch) ?? -1)).sort((a, b) => a.event - b.event);
 }
 
 /** Returns the bookmarks that are only on other branches. */
-export function bookmarksElsewhere(run: Run): readonly BookmarkFrame[] {
-  const here = new Set(bookmarksOnWay(run));
-  return run.bookmarks.filter((b) => !here.has(b));
+export function bookmarksOffPath(run: Run): readonly BookmarkFrame[] {
+  const onPath = new Set(bookmarksOnPath(run));
+  return run.bookmarks.filter((b) => !onPath.has(b));
 }
 
-export const bookmarkAt = (run: Run, event: EventNumber): BookmarkFrame | undefined => bookmarksOnWay(run).find((b) => b.event === event);
+export const bookmarkAt = (run: Run, event: EventNumber): BookmarkFrame | undefined => bookmarksOnPath(run).find((b) => b.event === event);
 
 /** Returns the next or previous bookmark on the current path, relative to `event`. */
-export function bookmarkAfter(run: Run, event: EventNumber, direction: 1 | -1): BookmarkFrame | undefined {
-  const way = bookmarksOnWay(run);
-  return direction === 1 ? way.find((b) => b.event > event) : way.findLast((b) => b.event < event);
+export function findAdjacentBookmark(run: Run, event: EventNumber, direction: 1 | -1): BookmarkFrame | undefined {
+  const path = bookmarksOnPath(run);
+  return direction === 1 ? path.find((b) => b.event > event) : path.findLast((b) => b.event < event);
 }

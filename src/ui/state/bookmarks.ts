@@ -2,36 +2,36 @@
 // lazily.
 import { create } from 'zustand';
 import type { EventNumber } from '../../base/units.ts';
-import { bookmarkOf, type Bookmark, type BookmarkQuestion } from '../../core/history/about.ts';
+import { pickBookmarkFields, type Bookmark, type BookmarkQuestion } from '../../core/history/about.ts';
 import type { RunFrame } from '../../runtime/host/protocol.ts';
-import { attempt, seek, switchBranch } from './actions.ts';
-import { bookmarkAfter, bookmarkAt, isOnWay } from './bookmarks-on-way.ts';
+import { tryWithNotice, seek, switchBranch } from './actions.ts';
+import { findAdjacentBookmark, bookmarkAt, isOnCurrentPath } from './bookmarks-on-way.ts';
 import { closeDialog, openDialog } from './choices.ts';
 import { engine } from './engine.ts';
 import { saveRunText } from './run-drafts.ts';
 import { showNotice, useRunState } from './run-state.ts';
 
-const MAX_TITLE = 120;
+const MAX_TITLE_LENGTH = 120;
 
 /** The bookmark being edited in the dialog. */
-export const useEdited = create<{ readonly place: Place | null }>()(() => ({ place: null }));
+export const useEditedBookmark = create<{ readonly location: BookmarkLocation | null }>()(() => ({ location: null }));
 
-export interface Place {
+export interface BookmarkLocation {
   readonly branch: number;
   readonly event: EventNumber;
 }
 
 /** Seeks to a bookmark, switching branches if necessary. */
-export async function goToBookmark({ branch, event }: Place): Promise<void> {
+export async function goToBookmark({ branch, event }: BookmarkLocation): Promise<void> {
   const { run } = useRunState.getState();
-  if (run !== null && !isOnWay(run, { branch, event })) await switchBranch(branch);
+  if (run !== null && !isOnCurrentPath(run, { branch, event })) await switchBranch(branch);
   await seek(event);
 }
 
-export async function walkBookmarks(direction: 1 | -1): Promise<void> {
+export async function goToAdjacentBookmark(direction: 1 | -1): Promise<void> {
   const { run, frame } = useRunState.getState();
   if (run === null || frame === null) return;
-  const to = bookmarkAfter(run, frame.event, direction);
+  const to = findAdjacentBookmark(run, frame.event, direction);
   if (to !== undefined) return goToBookmark(to);
   const none = run.bookmarks.length === 0;
   const title = none
@@ -48,80 +48,88 @@ export async function walkBookmarks(direction: 1 | -1): Promise<void> {
 }
 
 /** Opens the editor for the bookmark at the displayed event, first creating and storing one if necessary. */
-export async function bookmarkHere(): Promise<void> {
+export async function bookmarkCurrentEvent(): Promise<void> {
   const { run, frame, playing } = useRunState.getState();
   const current = run?.branches.find((b) => b.current);
   if (run === null || frame === null || current === undefined) return;
   const { event } = frame;
   if (playing) {
-    await attempt('It does not pause', () => engine.request('pause'));
+    await tryWithNotice('It does not pause', () => engine.request('pause'));
     await seek(event);
   }
-  const there = bookmarkAt(run, event);
-  if (there !== undefined) return edit(there);
-  const bookmark = { branch: current.id, event, title: clean(frame.sentence).slice(0, MAX_TITLE), text: '' };
-  const put = await attempt('The bookmark was not added', () => engine.request('put-bookmark', { bookmark }));
-  if (put !== null) edit(put);
+  const existing = bookmarkAt(run, event);
+  if (existing !== undefined) return openBookmarkEditor(existing);
+  const bookmark = { branch: current.id, event, title: stripControlChars(frame.sentence).slice(0, MAX_TITLE_LENGTH), text: '' };
+  const put = await tryWithNotice('The bookmark was not added', () => engine.request('put-bookmark', { bookmark }));
+  if (put !== null) openBookmarkEditor(put);
 }
 
-export function edit({ branch, event }: Place): void {
-  useEdited.setState({ place: { branch, event } });
+export function openBookmarkEditor({ branch, event }: BookmarkLocation): void {
+  useEditedBookmark.setState({ location: { branch, event } });
   openDialog('bookmark');
 }
 
 /** The editable fields of a bookmark. */
-export interface Words {
+export interface BookmarkFields {
   readonly title: string;
   readonly text: string;
   readonly question: BookmarkQuestion | null;
 }
 
 /** Saves a bookmark's fields. An empty title keeps the old title, and an empty question is omitted. */
-export async function keepBookmark(b: Bookmark, { title, text, question }: Words): Promise<void> {
-  const asked = question === null ? null : tidied(question);
+export async function saveBookmark(b: Bookmark, { title, text, question }: BookmarkFields): Promise<void> {
+  const normalized = question === null ? null : normalizeQuestion(question);
   const bookmark: Bookmark = {
     branch: b.branch,
     event: b.event,
-    title: line(title) || b.title,
-    text: clean(text),
-    ...(asked === null ? {} : { question: asked }),
+    title: toSingleLine(title) || b.title,
+    text: stripControlChars(text),
+    ...(normalized === null ? {} : { question: normalized }),
   };
   const { run } = useRunState.getState();
-  if (run === null || JSON.stringify(bookmark) === JSON.stringify(bookmarkOf(b))) return;
-  await attempt('The bookmark stays as it was', () => saveRunText(run, bookmark));
+  if (run === null || JSON.stringify(bookmark) === JSON.stringify(pickBookmarkFields(b))) return;
+  await tryWithNotice('The bookmark stays as it was', () => saveRunText(run, bookmark));
 }
 
 /** Removes empty answers. Returns null if the question text is empty. */
-function tidied({ ask, answers, why }: BookmarkQuestion): BookmarkQuestion | null {
-  if (line(ask) === '') return null;
-  return { ask: line(ask), answers: answers.flatMap((a) => (line(a.text) === '' ? [] : [{ ...a, text: line(a.text) }])), why: line(why) };
+function normalizeQuestion({ ask, answers, why }: BookmarkQuestion): BookmarkQuestion | null {
+  if (toSingleLine(ask) === '') return null;
+  return {
+    ask: toSingleLine(ask),
+    answers: answers.flatMap((a) => (toSingleLine(a.text) === '' ? [] : [{ ...a, text: toSingleLine(a.text) }])),
+    why: toSingleLine(why),
+  };
 }
 
-export async function removeBookmark({ branch, event }: Place): Promise<void> {
+export async function removeBookmark({ branch, event }: BookmarkLocation): Promise<void> {
   closeDialog();
-  const gone = await attempt('The bookmark was not removed', () => engine.request('remove-bookmark', { branch, event }));
-  if (gone === null) return;
-  const bookmark = bookmarkOf(gone);
+  const removed = await tryWithNotice('The bookmark was not removed', () => engine.request('remove-bookmark', { branch, event }));
+  if (removed === null) return;
+  const bookmark = pickBookmarkFields(removed);
   showNotice({
     id: `bookmark:${branch}:${event}`,
     tone: 'info',
     title: 'The bookmark was removed',
-    text: `“${gone.title}”, at event ${event.toLocaleString('en')}.`,
+    text: `“${removed.title}”, at event ${event.toLocaleString('en')}.`,
     action: {
       label: 'Put it back',
-      run: () => void attempt('The bookmark was not put back', () => engine.request('put-bookmark', { bookmark })),
+      run: () => void tryWithNotice('The bookmark was not put back', () => engine.request('put-bookmark', { bookmark })),
     },
   });
 }
 
 /** Resolves to whether the fields are stored. An empty title keeps the old title. */
-export async function keepAbout(run: RunFrame, title: string, author: string, notes: string): Promise<boolean> {
-  const words = { title: clean(title).trim() || run.title, author: clean(author).trim(), notes: clean(notes) };
-  if (words.title === run.title && words.author === run.author && words.notes === run.notes) return true;
-  return (await attempt('The notes were not saved', () => saveRunText(run, words))) !== null;
+export async function saveRunMetadata(run: RunFrame, title: string, author: string, notes: string): Promise<boolean> {
+  const fields = {
+    title: stripControlChars(title).trim() || run.title,
+    author: stripControlChars(author).trim(),
+    notes: stripControlChars(notes),
+  };
+  if (fields.title === run.title && fields.author === run.author && fields.notes === run.notes) return true;
+  return (await tryWithNotice('The notes were not saved', () => saveRunText(run, fields))) !== null;
 }
 
-const line = (text: string): string => clean(text.replaceAll(/\s+/g, ' ')).trim();
+const toSingleLine = (text: string): string => stripControlChars(text.replaceAll(/\s+/g, ' ')).trim();
 
 /** Removes control characters and lone surrogates, which pasted text may contain. */
-export const clean = (text: string): string => text.replace(/[^\P{Cc}\n\t]|\p{Surrogate}/gu, '');
+export const stripControlChars = (text: string): string => text.replace(/[^\P{Cc}\n\t]|\p{Surrogate}/gu, '');

@@ -5,11 +5,11 @@ import { immer } from 'zustand/middleware/immer';
 import type { ClientId, EventNumber, NodeId, Slot } from '../../base/units.ts';
 import type { EventFilter } from '../../runtime/host/protocol.ts';
 import { opensAsProjector, opensEmbedded } from './alone.ts';
-import type { Item } from '../../features/lessons/state/content-items.ts';
-import { readPreferences, savePreferences, type Kept } from './kept.ts';
+import type { ContentItem } from '../../features/lessons/state/content-items.ts';
+import { readPreferences, savePreferences, type StoredPreferences } from './kept.ts';
 
 /** The item selected in all views. It is identified by ID, so it stays selected while stepping. */
-export type Selection =
+export type SelectedItem =
   | { readonly kind: 'node'; readonly node: NodeId }
   /** `sentBy` locates the message once it is no longer in flight. */
   | { readonly kind: 'flight'; readonly flight: number; readonly sentBy?: EventNumber }
@@ -20,8 +20,8 @@ export type Selection =
   | { readonly kind: 'recovery'; readonly node: NodeId; readonly event: EventNumber };
 
 /** Name of a drawer opened from the side rail. */
-export type Drawer = NonNullable<Kept['drawer']>;
-export const DRAWERS: readonly Drawer[] = [
+export type DrawerName = NonNullable<StoredPreferences['drawer']>;
+export const DRAWERS: readonly DrawerName[] = [
   'lessons',
   'worlds',
   'cluster',
@@ -45,20 +45,20 @@ export type PhoneTab = 'lesson' | 'log' | 'space-time' | 'events' | 'inspector';
 export type PhoneView = 'stage' | 'log' | 'space-time' | 'events';
 
 /** A highlighted panel, and the nodes, slots or clients highlighted in it. Empty lists highlight the whole panel. */
-export interface Lit {
+export interface ActiveHighlight {
   readonly panel: string;
   readonly nodes: readonly NodeId[];
   readonly slots: readonly Slot[];
   readonly clients: readonly ClientId[];
 }
 
-export interface Choices extends Kept {
+export interface UiState extends StoredPreferences {
   /** These four fields are user content. content.ts loads them and saves their changes. */
-  lessons: Record<string, Item<'progress'>>;
-  lessonRuns: Record<string, Item<'position'>>;
-  recalled: Record<string, Item<'recall'>>;
-  practised: Record<string, Item<'practice'>>;
-  selection: Selection | null;
+  lessons: Record<string, ContentItem<'progress'>>;
+  lessonRuns: Record<string, ContentItem<'position'>>;
+  recalled: Record<string, ContentItem<'recall'>>;
+  practised: Record<string, ContentItem<'practice'>>;
+  selection: SelectedItem | null;
   /** The hovered command, such as `c1#7`, whose path is highlighted in all views. '' if none. */
   hoverCommand: string;
   /** The message under the pointer. */
@@ -102,13 +102,13 @@ export interface Choices extends Kept {
   /** The what-if comparison in URL syntax (features/what-if/model/ask-text.ts), or ''. */
   whatIf: string;
   /** The elements that the lesson highlights. */
-  lit: Lit | null;
+  lit: ActiveHighlight | null;
   /** True if the lesson's current stop explains the violation, so the violation is expected. */
   told: boolean;
 }
 
-export const useChoices = create<Choices>()(
-  immer((): Choices => ({
+export const useUiState = create<UiState>()(
+  immer((): UiState => ({
     selection: null,
     hoverCommand: '',
     hoverFlight: null,
@@ -148,55 +148,55 @@ export const useChoices = create<Choices>()(
     ...readPreferences(),
   })),
 );
-useChoices.subscribe(savePreferences);
+useUiState.subscribe(savePreferences);
 
 /** Opens the drawer, or closes it if it is already open. */
-export function toggleDrawer(drawer: Drawer): void {
-  useChoices.setState((c) => {
+export function toggleDrawer(drawer: DrawerName): void {
+  useUiState.setState((c) => {
     c.drawer = c.drawer === drawer ? null : drawer;
   });
 }
 
 export function closeDrawer(): void {
-  useChoices.setState((c) => {
+  useUiState.setState((c) => {
     c.drawer = null;
   });
 }
 
 /** Closes the lesson. The user's progress is kept. */
 export function leaveLesson(): void {
-  useChoices.setState((c) => {
+  useUiState.setState((c) => {
     c.lesson = '';
     c.lit = null;
   });
 }
 
-export function openDialog(dialog: NonNullable<Choices['dialog']>): void {
-  useChoices.setState((c) => {
+export function openDialog(dialog: NonNullable<UiState['dialog']>): void {
+  useUiState.setState((c) => {
     c.dialog = dialog;
   });
 }
 
 /** Formats a what-if comparison as a URL parameter. */
-export const whatIfPart = (whatIf: string): string => (whatIf === '' ? '' : `&what-if=${encodeURIComponent(whatIf)}`);
+export const formatWhatIfParam = (whatIf: string): string => (whatIf === '' ? '' : `&what-if=${encodeURIComponent(whatIf)}`);
 
 /** Opens the dialog that explains the rules with these codes. */
-export function openRules(codes: readonly string[]): void {
-  useChoices.setState((c) => {
+export function openRulesDialog(codes: readonly string[]): void {
+  useUiState.setState((c) => {
     c.rules = [...codes];
     c.dialog = 'rules';
   });
 }
 
 export function closeDialog(): void {
-  useChoices.setState((c) => {
+  useUiState.setState((c) => {
     c.dialog = null;
   });
 }
 
 /** Shows the log or the space-time diagram next to the stage. */
-export function showBeside(beside: Choices['beside']): void {
-  useChoices.setState((c) => {
+export function showSideView(beside: UiState['beside']): void {
+  useUiState.setState((c) => {
     c.beside = beside;
   });
   showOnPhone(beside);
@@ -204,22 +204,22 @@ export function showBeside(beside: Choices['beside']): void {
 
 /** On a phone, shows the view above the lesson, or in its own tab if there is no lesson. */
 export function showOnPhone(view: PhoneView): void {
-  useChoices.setState((c) => {
+  useUiState.setState((c) => {
     c.phoneView = view;
     if (view !== 'stage') c.phoneTab = view;
   });
 }
 
 /** On a phone, selects the lesson tab with the stage above it. */
-export function readOnPhone(): void {
-  useChoices.setState((c) => {
+export function showGuideOnPhone(): void {
+  useUiState.setState((c) => {
     c.phoneTab = 'lesson';
     c.phoneView = 'stage';
   });
 }
 
 export function setPanelOpen(panel: PanelName, open: boolean): void {
-  useChoices.setState((c) => {
+  useUiState.setState((c) => {
     c.closed = c.closed.filter((p) => p !== panel);
     if (!open) c.closed.push(panel);
   });
@@ -228,21 +228,21 @@ export function setPanelOpen(panel: PanelName, open: boolean): void {
 const THEMES = ['system', 'light', 'dark'] as const;
 
 /** Cycles through the system, light and dark themes. */
-export function nextTheme(): void {
-  useChoices.setState((c) => {
+export function cycleTheme(): void {
+  useUiState.setState((c) => {
     c.theme = THEMES[(THEMES.indexOf(c.theme) + 1) % THEMES.length]!;
   });
 }
 
 export function togglePresenter(): void {
-  useChoices.setState((c) => {
+  useUiState.setState((c) => {
     c.presenter = !c.presenter;
   });
 }
 
 /** Turns embed mode, which shows only the stage and timeline, on or off. */
 export function setEmbed(embed: boolean): void {
-  useChoices.setState((c) => {
+  useUiState.setState((c) => {
     c.embed = embed;
   });
 }

@@ -1,21 +1,21 @@
 // Connects the engine to the stores and the frame source, and reports engine state changes as notices. Frames go through `FrameSource` to
 // the painters and `useRunState`; run updates and notices go directly to `useRunState`.
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
-import { comparingGoesOn } from '../../features/branches/state/comparing.ts';
+import { setComparisonProgress } from '../../features/branches/state/comparing.ts';
 import { engine, type WorkerLike } from './engine.ts';
 import { frameSource, type FrameMessage } from './frame-source.ts';
-import { browserFrames, pacedFrames } from './paced-frames.ts';
-import type { Fallback, OpeningProgress } from '../../runtime/host/protocol.ts';
-import { wasTaken } from './others.ts';
-import { rememberRun, startFrom } from './tab.ts';
-import { shownNow } from './leaving.ts';
+import { makeBrowserFrameHost, makeFrameScheduler } from './paced-frames.ts';
+import type { FallbackRun, OpeningProgress } from '../../runtime/host/protocol.ts';
+import { handleRunTakenOver } from './others.ts';
+import { rememberOpenRun, getEngineStartOptions } from './tab.ts';
+import { currentPlaybackPosition } from './leaving.ts';
 import { dismissNotice, reportDisplayError, showNotice, useRunState } from './run-state.ts';
-import { TrueSpeed } from './true-speed.ts';
+import { PlaybackSpeedMeter } from './true-speed.ts';
 
 /** Starts painting frames in this window. `painted` is called when a frame is on screen and the next may be sent. */
-export function paintWith(painted: () => void): void {
+export function startPaintingFrames(painted: () => void): void {
   frameSource.connect({
-    schedule: pacedFrames(browserFrames()),
+    schedule: makeFrameScheduler(makeBrowserFrameHost()),
     now: () => performance.now(),
     // During playback, the speed comes from the frame. While paused, keep the speed selected locally.
     publish: ({ frame, playing, speed, live }) => useRunState.setState({ frame, playing, live, ...(playing ? { speed } : {}) }),
@@ -25,18 +25,22 @@ export function paintWith(painted: () => void): void {
 }
 
 /** Starts the engine and resolves once a run is ready. If startup fails, resolves after the user recovers from it. */
-export function connectEngine(makeWorker: () => WorkerLike, fallback: Fallback): Promise<void> {
-  paintWith(() => void engine.request('painted').catch(() => undefined));
+export function connectEngine(makeWorker: () => WorkerLike, fallback: FallbackRun): Promise<void> {
+  startPaintingFrames(() => void engine.request('painted').catch(() => undefined));
   const started = new Promise<void>((resolve) => {
-    const stop = useRunState.subscribe((said) => {
-      if (said.engine !== 'ready') return;
+    const stop = useRunState.subscribe((runState) => {
+      if (runState.engine !== 'ready') return;
       stop();
       resolve();
     });
   });
   // A failed start is reported through the listener.
   engine
-    .begin(makeWorker, listener, () => ({ fallback, powerFailure: false, ...startFrom(useRunState.getState().run, shownNow()) }))
+    .begin(makeWorker, listener, () => ({
+      fallback,
+      powerFailure: false,
+      ...getEngineStartOptions(useRunState.getState().run, currentPlaybackPosition()),
+    }))
     .catch(() => undefined);
   return started;
 }
@@ -44,7 +48,7 @@ export function connectEngine(makeWorker: () => WorkerLike, fallback: Fallback):
 /** Time and event count of the first progress report, used to estimate the remaining time. */
 const opening = { since: 0, from: 0 };
 
-function openingGoesOn(progress: OpeningProgress | null): void {
+function updateOpeningProgress(progress: OpeningProgress | null): void {
   if (progress === null) return useRunState.setState({ opening: null });
   const { done, total } = progress;
   const now = performance.now();
@@ -54,35 +58,35 @@ function openingGoesOn(progress: OpeningProgress | null): void {
   useRunState.setState({ opening: { done, total, leftMillis } });
 }
 
-const trueSpeed = new TrueSpeed();
+const trueSpeed = new PlaybackSpeedMeter();
 
-function frameCame(message: FrameMessage): void {
-  const speed = trueSpeed.hear(message, performance.now());
+function handleFrame(message: FrameMessage): void {
+  const speed = trueSpeed.record(message, performance.now());
   if (speed !== useRunState.getState().trueSpeed) useRunState.setState({ trueSpeed: speed });
   frameSource.accept(message);
 }
 
 const listener: Parameters<typeof engine.begin>[1] = {
-  said(message) {
-    if (message.type === 'frame') frameCame(message);
+  onMessage(message) {
+    if (message.type === 'frame') handleFrame(message);
     else if (message.type === 'run') {
       const { run, engine: version = ENGINE_VERSION } = message;
       useRunState.setState({ run, earlierEngine: version === ENGINE_VERSION ? null : version });
-      rememberRun(message.run);
-    } else if (message.type === 'opening') openingGoesOn(message.progress);
-    else if (message.type === 'comparing') comparingGoesOn(message.done, message.total);
-    else if (message.type === 'taken') wasTaken();
+      rememberOpenRun(message.run);
+    } else if (message.type === 'opening') updateOpeningProgress(message.progress);
+    else if (message.type === 'comparing') setComparisonProgress(message.done, message.total);
+    else if (message.type === 'taken') handleRunTakenOver();
     else showNotice(message.notice);
   },
   state(state, why) {
     if (state === 'ready' || state === 'restarted') useRunState.setState({ engine: 'ready' });
     else useRunState.setState({ engine: state, why, playing: false, opening: null });
-    if (state === 'restarted') sayRestarted(why);
+    if (state === 'restarted') notifyRestarted(why);
     if (state === 'ready') dismissNotice('engine');
   },
 };
 
-function sayRestarted(why: string): void {
+function notifyRestarted(why: string): void {
   if (useRunState.getState().run?.storage.kind === 'memory')
     return showNotice({
       id: 'engine',

@@ -1,4 +1,4 @@
-export function download(name: string, text: string, type = 'application/json'): void {
+export function downloadText(name: string, text: string, type = 'application/json'): void {
   downloadFile(name, new Blob([text], { type }));
 }
 

@@ -1,48 +1,48 @@
 // RPC client for the engine worker. Each request gets one reply, a value or an error. A watchdog replaces a failed or unresponsive worker
 // with a new one that resumes the stored run.
-import type { FromWorker, Replies, Request, ToWorker } from '../../runtime/host/protocol.ts';
+import type { EngineWorkerMessage, EngineReplies, EngineRequest, EngineRequestMessage } from '../../runtime/host/protocol.ts';
 
-type Kind = Request['type'];
-type Body<K extends Kind> = Omit<Extract<Request, { type: K }>, 'type'>;
+type Kind = EngineRequest['type'];
+type Body<K extends Kind> = Omit<Extract<EngineRequest, { type: K }>, 'type'>;
 type Rest<K extends Kind> = keyof Body<K> extends never ? [] : [body: Body<K>];
 type StartBody = Body<'start'>;
 
 /** The subset of `Worker` that the client uses. */
 export interface WorkerLike {
-  postMessage(message: ToWorker): void;
+  postMessage(message: EngineRequestMessage): void;
   terminate(): void;
-  onmessage: ((event: MessageEvent<FromWorker>) => void) | null;
+  onmessage: ((event: MessageEvent<EngineWorkerMessage>) => void) | null;
   onerror: ((event: ErrorEvent) => void) | null;
 }
 
 export interface EngineListener {
-  said(message: Exclude<FromWorker, { type: 'reply' }>): void;
+  onMessage(message: Exclude<EngineWorkerMessage, { type: 'reply' }>): void;
   /** `stopped`: the worker failed to start or crashed too often, and is not restarted automatically. `why` is the cause, if known. */
   state(state: 'starting' | 'ready' | 'restarted' | 'lost' | 'stopped', why: string): void;
 }
 
 /** The worker rejected a request. The message gives its reason. */
-export class Refused extends Error {
+export class RequestRejectedError extends Error {
   override readonly name = 'Refused';
 }
 
 /** The worker died before replying. */
-export class EngineLost extends Error {
+export class EngineLostError extends Error {
   override readonly name = 'EngineLost';
 }
 
-interface Pending {
+interface PendingRequest {
   readonly type: Kind;
-  readonly resolve: (value: Replies[Kind]) => void;
+  readonly resolve: (value: EngineReplies[Kind]) => void;
   readonly reject: (error: Error) => void;
 }
 
 /** Watchdog interval. Timeouts count ticks instead of elapsed time, so that a suspended page does not time out. */
-const LOOK_MILLIS = 1000;
-const PATIENCE_LOOKS = 6;
+const WATCHDOG_TICK_MS = 1000;
+const TIMEOUT_TICKS = 6;
 /** Timeout for requests that may replay a whole run. Progress messages reset it. */
-const LONG_PATIENCE_LOOKS = 90;
-const LONG: readonly Kind[] = [
+const LONG_TIMEOUT_TICKS = 90;
+const SLOW_REQUESTS: readonly Kind[] = [
   'start',
   'runs',
   'choose-engine',
@@ -54,23 +54,23 @@ const LONG: readonly Kind[] = [
   'restore-branches',
   'add-branch',
 ];
-const ASK_WHEN_SILENT_LOOKS = 4;
-const MAX_DEATHS = 3;
-const DEATHS_FORGOTTEN_LOOKS = 60;
+const PING_AFTER_TICKS = 4;
+const MAX_CRASHES = 3;
+const CRASH_RESET_TICKS = 60;
 
-export class Engine {
+export class EngineClient {
   #worker: WorkerLike | null = null;
   #makeWorker: (() => WorkerLike) | null = null;
   #listener: EngineListener | null = null;
   #start: (() => StartBody) | null = null;
-  #pending = new Map<number, Pending>();
+  #pending = new Map<number, PendingRequest>();
   #nextId = 1;
-  #silentLooks = 0;
-  #deaths = 0;
-  #looksSinceDeath = 0;
+  #silentTicks = 0;
+  #crashCount = 0;
+  #ticksSinceCrash = 0;
   /** Called before each request is sent. */
-  asked: (type: Kind) => void = () => undefined;
-  #watch: ReturnType<typeof setInterval> | null = null;
+  onRequest: (type: Kind) => void = () => undefined;
+  #watchdog: ReturnType<typeof setInterval> | null = null;
 
   /**
    * Starts the first worker. Resolves once it has resumed a stored run or opened the fallback. `start` is called again for each new worker.
@@ -79,39 +79,39 @@ export class Engine {
     this.#makeWorker = makeWorker;
     this.#listener = listener;
     this.#start = start;
-    this.#watch ??= setInterval(() => this.#look(), LOOK_MILLIS);
+    this.#watchdog ??= setInterval(() => this.#checkWatchdog(), WATCHDOG_TICK_MS);
     await this.#spawn(start(), 'starting', '');
   }
 
   /** Terminates the worker and starts a new one from the stored run. */
-  async restart(how: Partial<StartBody> = {}): Promise<void> {
+  async restart(overrides: Partial<StartBody> = {}): Promise<void> {
     if (this.#start === null) return;
-    this.#bury('The engine was stopped before it answered.');
-    this.#deaths = 0;
-    await this.#spawn({ ...this.#start(), ...how }, 'starting', '');
+    this.#discardWorker('The engine was stopped before it answered.');
+    this.#crashCount = 0;
+    await this.#spawn({ ...this.#start(), ...overrides }, 'starting', '');
   }
 
   /** Terminates the worker when the user leaves the page. Call `restart` if the page is restored. */
   leave(): void {
-    this.#bury('The page was left.');
+    this.#discardWorker('The page was left.');
   }
 
   /** Terminates the worker and stops the watchdog. */
   end(): void {
-    if (this.#watch !== null) clearInterval(this.#watch);
-    this.#watch = null;
-    this.#bury('The engine was ended.');
+    if (this.#watchdog !== null) clearInterval(this.#watchdog);
+    this.#watchdog = null;
+    this.#discardWorker('The engine was ended.');
   }
 
   /** Sends a request. Rejects with `RequestRejectedError` on an error reply, or `EngineLostError` if the worker dies first. */
-  request<K extends Kind>(type: K, ...rest: Rest<K>): Promise<Replies[K]> {
+  request<K extends Kind>(type: K, ...rest: Rest<K>): Promise<EngineReplies[K]> {
     const worker = this.#worker;
-    if (worker === null) return Promise.reject(new EngineLost('The engine is not running.'));
-    this.asked(type);
+    if (worker === null) return Promise.reject(new EngineLostError('The engine is not running.'));
+    this.onRequest(type);
     const id = this.#nextId++;
-    const reply = new Promise<Replies[Kind]>((resolve, reject) => this.#pending.set(id, { type, resolve, reject }));
-    worker.postMessage({ ...(rest[0] ?? {}), type, id } as unknown as ToWorker);
-    return reply as Promise<Replies[K]>;
+    const reply = new Promise<EngineReplies[Kind]>((resolve, reject) => this.#pending.set(id, { type, resolve, reject }));
+    worker.postMessage({ ...(rest[0] ?? {}), type, id } as unknown as EngineRequestMessage);
+    return reply as Promise<EngineReplies[K]>;
   }
 
   async #spawn(start: StartBody, state: 'starting' | 'lost', why: string): Promise<void> {
@@ -119,64 +119,64 @@ export class Engine {
     const worker = this.#makeWorker?.() ?? null;
     if (worker === null) return;
     this.#worker = worker;
-    this.#silentLooks = 0;
+    this.#silentTicks = 0;
     worker.onmessage = (event) => {
-      if (this.#worker === worker) this.#hear(event.data);
+      if (this.#worker === worker) this.#onMessage(event.data);
     };
     worker.onerror = (event) => {
       event.preventDefault();
-      if (this.#worker === worker) this.#died(event.message || 'its script could not be loaded');
+      if (this.#worker === worker) this.#onCrash(event.message || 'its script could not be loaded');
     };
     await this.request('start', start).catch((error: unknown) => {
-      if (error instanceof Refused && this.#worker === worker) this.#stop(error.message);
+      if (error instanceof RequestRejectedError && this.#worker === worker) this.#stop(error.message);
       throw error;
     });
     if (this.#worker === worker) this.#listener?.state(state === 'lost' ? 'restarted' : 'ready', why);
   }
 
-  #hear(message: FromWorker): void {
-    this.#silentLooks = 0;
-    if (message.type !== 'reply') return this.#listener?.said(message);
+  #onMessage(message: EngineWorkerMessage): void {
+    this.#silentTicks = 0;
+    if (message.type !== 'reply') return this.#listener?.onMessage(message);
     const pending = this.#pending.get(message.id);
     this.#pending.delete(message.id);
     if (message.ok) pending?.resolve(message.value);
-    else pending?.reject(new Refused(message.error));
+    else pending?.reject(new RequestRejectedError(message.error));
   }
 
-  #look(): void {
+  #checkWatchdog(): void {
     if (this.#worker === null) return;
-    this.#silentLooks++;
+    this.#silentTicks++;
     const waiting = [...this.#pending.values()];
     const starting = waiting.some((p) => p.type === 'start');
     // Do not reset the crash count during startup, or a worker that always fails to start would restart forever.
-    if (!starting && ++this.#looksSinceDeath > DEATHS_FORGOTTEN_LOOKS) this.#deaths = 0;
+    if (!starting && ++this.#ticksSinceCrash > CRASH_RESET_TICKS) this.#crashCount = 0;
     // A worker can die silently (killed, out of memory), so ping it when idle. A pending `run-until` may legitimately take a long time.
-    if (waiting.every((p) => p.type === 'run-until') && this.#silentLooks >= ASK_WHEN_SILENT_LOOKS) {
-      this.#silentLooks = 0;
+    if (waiting.every((p) => p.type === 'run-until') && this.#silentTicks >= PING_AFTER_TICKS) {
+      this.#silentTicks = 0;
       this.request('painted').catch(() => undefined);
       return;
     }
-    const patience = waiting.some((p) => LONG.includes(p.type)) ? LONG_PATIENCE_LOOKS : PATIENCE_LOOKS;
-    if (waiting.length === 0 || this.#silentLooks < patience) return;
+    const timeoutTicks = waiting.some((p) => SLOW_REQUESTS.includes(p.type)) ? LONG_TIMEOUT_TICKS : TIMEOUT_TICKS;
+    if (waiting.length === 0 || this.#silentTicks < timeoutTicks) return;
     // Do not retry a start that timed out, because it would time out again.
     if (starting) this.#stop('it did not answer');
-    else this.#died('it no longer answered');
+    else this.#onCrash('it no longer answered');
   }
 
   #stop(why: string): void {
-    this.#bury(`The engine was stopped: ${why}.`);
+    this.#discardWorker(`The engine was stopped: ${why}.`);
     this.#listener?.state('stopped', why);
   }
 
-  #died(why: string): void {
-    this.#bury(`The engine stopped before it answered: ${why}.`);
-    this.#looksSinceDeath = 0;
-    if (++this.#deaths > MAX_DEATHS || this.#start === null) return this.#listener?.state('stopped', why);
+  #onCrash(why: string): void {
+    this.#discardWorker(`The engine stopped before it answered: ${why}.`);
+    this.#ticksSinceCrash = 0;
+    if (++this.#crashCount > MAX_CRASHES || this.#start === null) return this.#listener?.state('stopped', why);
     // A failed start is already reported to the listener.
     this.#spawn(this.#start(), 'lost', why).catch(() => undefined);
   }
 
-  #bury(sentence: string): void {
+  #discardWorker(reason: string): void {
     const worker = this.#worker;
     this.#worker = null;
     if (worker !== null) {
@@ -186,9 +186,9 @@ export class Engine {
     }
     const pending = [...this.#pending.values()];
     this.#pending.clear();
-    for (const p of pending) p.reject(new EngineLost(sentence));
+    for (const p of pending) p.reject(new EngineLostError(reason));
   }
 }
 
 /** The page's shared engine client. */
-export const engine = new Engine();
+export const engine = new EngineClient();

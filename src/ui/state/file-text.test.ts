@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { textOfFile } from './file-text.ts';
+import { decodeTextFile } from './file-text.ts';
 
 const SCENARIO = 'title Élection – n2\ncluster 3\nrun until leader\n';
 const utf8 = (text: string): Uint8Array => new TextEncoder().encode(text);
@@ -23,7 +23,7 @@ describe('a file', () => {
     ['CR', utf8(SCENARIO.replaceAll('\n', '\r'))],
     ['Word’s Shift+Enter', utf8(SCENARIO.replaceAll('\n', '\v'))],
   ])('decodes to the same text from %s', (_, bytes) => {
-    expect(textOfFile(bytes, 'x')).toEqual({ ok: true, value: SCENARIO });
+    expect(decodeTextFile(bytes, 'x')).toEqual({ ok: true, value: SCENARIO });
   });
 
   it.each([
@@ -41,17 +41,17 @@ describe('a file', () => {
     [utf8('https://example.org/synod/#trace=abc&event=4'), 'x holds a link'],
     [utf8('[InternetShortcut]\r\nURL=https://example.org/#trace=abc'), 'x holds a link'],
     [utf8('My answer: https://example.org/#trace=abc'), 'x holds a link'],
-  ])('%#: is rejected: %s %s', (bytes, says) => {
-    const read = textOfFile(bytes, 'x');
-    expect(read.ok ? '' : read.error).toContain(says);
+  ])('%#: is rejected: %s %s', (bytes, expectedError) => {
+    const read = decodeTextFile(bytes, 'x');
+    expect(read.ok ? '' : read.error).toContain(expectedError);
     expect(read.ok ? '' : read.error).toMatch(/expected .*\.$/);
   });
 
   it('yields text or a one-line error for arbitrary bytes', () => {
     const beginnings = ['', 'PK\u0003\u0004', '{"format":', 'title A\n', '# A\n', '\u00ff\u00fe', '```\n', 'p1 {"p1":1}\n'].map(latin1);
     fc.assert(
-      fc.property(fc.constantFrom(...beginnings), fc.uint8Array({ maxLength: 60 }), (begins, rest) => {
-        const read = textOfFile(Uint8Array.from([...begins, ...rest]), 'x');
+      fc.property(fc.constantFrom(...beginnings), fc.uint8Array({ maxLength: 60 }), (prefix, rest) => {
+        const read = decodeTextFile(Uint8Array.from([...prefix, ...rest]), 'x');
         expect(read.ok ? '.' : read.error).toMatch(/^[^\n]*\.$/);
       }),
       { numRuns: 500 },
@@ -60,6 +60,6 @@ describe('a file', () => {
 
   it('may contain a link in a title or comment', () => {
     for (const text of ['title See https://example.org/#trace=abc\ncluster 3\n', '# https://example.org/#trace=abc\ncluster 3\n'])
-      expect(textOfFile(utf8(text), 'x')).toEqual({ ok: true, value: text });
+      expect(decodeTextFile(utf8(text), 'x')).toEqual({ ok: true, value: text });
   });
 });

@@ -1,40 +1,44 @@
 // Opens scenarios, configurations and trace files as runs, and saves the open run to a file.
-import { refuse, type Result } from '../../base/result.ts';
+import { errorResult, type Result } from '../../base/result.ts';
 import type { Micros } from '../../base/units.ts';
 import { looksLikeLesson } from '../../core/scenario/looks-like.ts';
-import type { Config } from '../../core/sim/config.ts';
-import { engine, EngineLost } from './engine.ts';
-import { leaveLesson, useChoices } from './choices.ts';
-import { download } from './download.ts';
-import { bringLesson } from '../../features/lessons/state/own-lessons.ts';
-import { askToReplace, rememberSaved } from './replacing.ts';
+import type { WorldConfig } from '../../core/sim/config.ts';
+import { engine, EngineLostError } from './engine.ts';
+import { leaveLesson, useUiState } from './choices.ts';
+import { downloadText } from './download.ts';
+import { queueLessonImport } from '../../features/lessons/state/own-lessons.ts';
+import { confirmReplaceRun, markRunSaved } from './replacing.ts';
 import { dismissNotice, showNotice, useRunState } from './run-state.ts';
 
-export { download, downloadFile } from './download.ts';
+export { downloadText, downloadFile } from './download.ts';
 
 /** Result of opening a run. On failure, `error` is a message for the caller to display. */
-export type Opened = { readonly ok: true } | { readonly ok: false; readonly error: string };
+export type OpenRunResult = { readonly ok: true } | { readonly ok: false; readonly error: string };
 
 /** Traces contain only inputs and are small, so a larger file cannot be one. */
 const MAX_FILE_BYTES = 64 * 1024 * 1024;
 
-interface Opening {
+interface OpenRunOptions {
   /** Whether to ask for confirmation if replacing the open run could lose work. */
-  readonly ask?: boolean;
+  readonly confirm?: boolean;
   /** Keeps the current lesson open. Opening any other run closes it. */
   readonly forLesson?: boolean;
 }
 
-async function open(what: string, request: () => Promise<unknown>, { ask = true, forLesson = false }: Opening = {}): Promise<Opened> {
-  const answer = ask ? await askToReplace(what) : 'replace';
+async function replaceRun(
+  label: string,
+  request: () => Promise<unknown>,
+  { confirm: ask = true, forLesson = false }: OpenRunOptions = {},
+): Promise<OpenRunResult> {
+  const answer = ask ? await confirmReplaceRun(label) : 'replace';
   if (answer === 'keep') return { ok: false, error: 'The run at hand was kept.' };
-  if (answer === 'save-first') await save();
+  if (answer === 'save-first') await saveRunAsFile();
   dismissNotice('engine');
   try {
     await request();
   } catch (error) {
     const text = error instanceof Error ? error.message : String(error);
-    if (!(error instanceof EngineLost)) showNotice({ id: 'open', tone: 'error', title: `${what} was not opened`, text });
+    if (!(error instanceof EngineLostError)) showNotice({ id: 'open', tone: 'error', title: `${label} was not opened`, text });
     return { ok: false, error: text };
   }
   forgetOldRun();
@@ -44,73 +48,73 @@ async function open(what: string, request: () => Promise<unknown>, { ask = true,
 
 /** Clears the selection, scroll position and notices of the previous run. */
 function forgetOldRun(): void {
-  useChoices.setState((c) => {
+  useUiState.setState((c) => {
     c.selection = null;
     c.hoverCommand = '';
     c.hoverFlight = null;
     c.logFirst = null;
     c.dialog = null;
   });
-  useRunState.setState((said) => ({
-    notices: said.notices.filter((n) => !['open', 'forked', 'undo', 'removed', 'power-failure', 'bookmark'].includes(n.id.split(':')[0]!)),
+  useRunState.setState((state) => ({
+    notices: state.notices.filter((n) => !['open', 'forked', 'undo', 'removed', 'power-failure', 'bookmark'].includes(n.id.split(':')[0]!)),
   }));
 }
 
 /** Returns whether the page is being presented to a class. Runs then open paused. */
-export const isForClass = ({ presenter, lecture } = useChoices.getState()): boolean => presenter || lecture !== 'off';
+export const isPresentingToClass = ({ presenter, lecture } = useUiState.getState()): boolean => presenter || lecture !== 'off';
 
 // Plays the newly opened run, unless presenting. A finished run stays at its end.
-const goOn = (): Promise<null> =>
-  isForClass() ? engine.request('pause') : engine.request('play', { speed: useRunState.getState().speed, mayStand: true });
+const playUnlessPresenting = (): Promise<null> =>
+  isPresentingToClass() ? engine.request('pause') : engine.request('play', { speed: useRunState.getState().speed, mayStand: true });
 
 /** Opens a scenario and plays it at the selected speed. It stays paused when presenting. */
-export async function openScenario(title: string, text: string): Promise<Opened> {
-  return open(`“${title}”`, async () => {
+export async function openAndPlayScenario(title: string, text: string): Promise<OpenRunResult> {
+  return replaceRun(`“${title}”`, async () => {
     await engine.request('open-scenario', { title, scenario: text });
-    await goOn();
+    await playUnlessPresenting();
   });
 }
 
 /** Opens a scenario, seeks back to virtual time `at` and plays toward its end. */
-export async function openBefore(title: string, text: string, at: Micros): Promise<Opened> {
-  return open(`“${title}”`, async () => {
+export async function openScenarioAtTime(title: string, text: string, at: Micros): Promise<OpenRunResult> {
+  return replaceRun(`“${title}”`, async () => {
     await engine.request('open-scenario', { title, scenario: text });
     await engine.request('seek-time', { at });
-    await goOn();
+    await playUnlessPresenting();
   });
 }
 
 /** Opens a built-in scenario, or a lesson's run up to a stop, and leaves it paused. */
-export async function openStanding(title: string, text: string, opening?: Opening): Promise<Opened> {
-  return open(
+export async function openScenarioPaused(title: string, text: string, options?: OpenRunOptions): Promise<OpenRunResult> {
+  return replaceRun(
     `“${title}”`,
     async () => {
       await engine.request('open-scenario', { title, scenario: text });
       await engine.request('pause');
     },
-    opening,
+    options,
   );
 }
 
 /** Opens a stored run, paused where it was left. */
-export const openKept = (run: string, title: string, opening?: Opening): Promise<Opened> =>
-  open(`“${title}”`, () => engine.request('open-run', { run }), opening);
+export const openStoredRun = (run: string, title: string, options?: OpenRunOptions): Promise<OpenRunResult> =>
+  replaceRun(`“${title}”`, () => engine.request('open-run', { run }), options);
 
 /** Opens a new cluster at virtual time `at` and plays it. */
-export async function openConfig(title: string, config: Config, at: Micros = 0): Promise<Opened> {
-  return open('The new world', async () => {
+export async function openNewCluster(title: string, config: WorldConfig, at: Micros = 0): Promise<OpenRunResult> {
+  return replaceRun('The new world', async () => {
     await engine.request('open-config', { title, config, at });
-    await goOn();
+    await playUnlessPresenting();
   });
 }
 
-type Brought = File | { readonly name: string; readonly text: string };
+type ImportedFile = File | { readonly name: string; readonly text: string };
 
 /**
  * Opens a trace, scenario, lesson, backup or another program's log. A trace is replayed and verified against its digests; a notice reports
  * a partial match.
  */
-export async function openTraceFile(file: Brought): Promise<Opened> {
+export async function openTraceFile(file: ImportedFile): Promise<OpenRunResult> {
   // A link never restores a backup: following one must not change stored answers or preferences. An unreadable file is reported below.
   if (
     file instanceof Blob &&
@@ -126,33 +130,37 @@ export async function openTraceFile(file: Brought): Promise<Opened> {
   }
   const read = await readText(file);
   if (read.ok && looksLikeLesson(read.value)) {
-    bringLesson({ kind: 'text', name: file.name, text: read.value });
+    queueLessonImport({ kind: 'text', name: file.name, text: read.value });
     return { ok: true };
   }
-  const drawn = read.ok ? (await import('../../features/import-log/state/other-log.ts')).showOtherLog(file.name, read.value) : null;
-  if (drawn !== null) return drawn;
-  return open(file.name, async () => {
+  const otherLogResult = read.ok
+    ? (await import('../../features/import-log/state/other-log.ts')).showExternalLog(file.name, read.value)
+    : null;
+  if (otherLogResult !== null) return otherLogResult;
+  return replaceRun(file.name, async () => {
     if (!read.ok) throw new Error(read.error);
     const { note } = await engine.request('open-trace', { name: file.name, text: read.value });
-    rememberSaved();
+    markRunSaved();
     if (note !== null) showNotice({ id: 'opened', tone: 'warning', title: `${file.name} was opened in part`, text: note });
   });
 }
 
-async function readText(file: Brought): Promise<Result<string>> {
+async function readText(file: ImportedFile): Promise<Result<string>> {
   try {
-    const { textFrom, textOfFile } = await import('./file-text.ts');
-    return file instanceof Blob ? textOfFile(new Uint8Array(await file.arrayBuffer()), file.name) : textFrom(file.text, file.name);
+    const { cleanImportedText, decodeTextFile } = await import('./file-text.ts');
+    return file instanceof Blob
+      ? decodeTextFile(new Uint8Array(await file.arrayBuffer()), file.name)
+      : cleanImportedText(file.text, file.name);
   } catch (error) {
     // The file was moved or deleted, or is not readable.
-    return refuse(error instanceof Error ? error.message : String(error));
+    return errorResult(error instanceof Error ? error.message : String(error));
   }
 }
 
 /** Migrates the open run to the current engine as a new run, keeping the original. */
-export async function moveToToday(): Promise<Opened> {
+export async function migrateToCurrentEngine(): Promise<OpenRunResult> {
   const title = useRunState.getState().run?.title ?? '';
-  return open(`“${title}” by today’s engine`, async () => {
+  return replaceRun(`“${title}” by today’s engine`, async () => {
     const { says } = await engine.request('move-run');
     showNotice({
       id: 'moved',
@@ -164,11 +172,11 @@ export async function moveToToday(): Promise<Opened> {
 }
 
 /** Downloads the run as a trace file. */
-export async function save(): Promise<void> {
+export async function saveRunAsFile(): Promise<void> {
   try {
     const { name, text } = await engine.request('save');
-    download(name, text);
-    rememberSaved();
+    downloadText(name, text);
+    markRunSaved();
     showNotice({
       id: 'saved',
       tone: 'info',

@@ -23,41 +23,41 @@ function setUp() {
     painted: () => page.painted++,
     onPaintError: (error) => page.errors.push(error),
   });
-  const turn = (millis = 16): void => {
+  const tick = (millis = 16): void => {
     page.now += millis;
     for (const run of page.queue.splice(0)) run();
   };
-  return { page, source, turn };
+  return { page, source, turn: tick };
 }
 
 describe('FrameSource', () => {
   it('paints a new frame once, acknowledges it and goes idle', () => {
-    const { page, source, turn } = setUp();
+    const { page, source, turn: tick } = setUp();
     const times: number[] = [];
     source.onPaint((_, t) => times.push(t));
     source.accept(message(7, 500, 900));
-    turn();
+    tick();
     expect(times).toEqual([500]);
     expect(page).toMatchObject({ published: [7], painted: 1, queue: [] });
   });
 
   it('calls a newly added painter immediately', () => {
-    const { source, turn } = setUp();
+    const { source, turn: tick } = setUp();
     source.accept(message(7, 500, 900));
-    turn();
+    tick();
     const times: number[] = [];
     source.onPaint((_, t) => times.push(t));
     expect(times).toEqual([500]);
   });
 
   it('moves the playhead at its speed while playing, up to the next event and no further', () => {
-    const { page, source, turn } = setUp();
+    const { page, source, turn: tick } = setUp();
     const times: number[] = [];
     source.accept(message(1, 0, 2000, { playing: true, speed: 0.05 }));
     source.onPaint((_, t) => times.push(t));
-    turn(0);
-    turn(20); // 20 ms at 1/20 speed is 1,000 microseconds.
-    turn(60);
+    tick(0);
+    tick(20); // 20 ms at 1/20 speed is 1,000 microseconds.
+    tick(60);
     expect(times).toEqual([0, 0, 1000, 2000]);
     expect(page.queue).toEqual([]);
   });
@@ -79,25 +79,25 @@ describe('FrameSource', () => {
   });
 
   it('publishes every frame to React when stepping, and throttles playback without dropping the last frame', () => {
-    const { page, source, turn } = setUp();
+    const { page, source, turn: tick } = setUp();
     for (let i = 0; i < 3; i++) {
       source.accept(message(i, i, null));
-      turn();
+      tick();
     }
     expect(page.published).toEqual([0, 1, 2]);
     for (let i = 3; i < 30; i++) {
       source.accept(message(i, i * 10, i * 10 + 10, { playing: true, speed: 100 }));
-      turn();
+      tick();
     }
     expect(page.published.length).toBeLessThan(15);
-    turn(500);
+    tick(500);
     expect(page.published.at(-1)).toBe(29);
     expect(page.painted).toBe(30);
   });
 });
 
 it('keeps painting and acknowledging frames when one painter throws, and reports the error once', () => {
-  const { page, source, turn } = setUp();
+  const { page, source, turn: tick } = setUp();
   const error = new Error('broken painter');
   const seen = new Set<number>();
   source.onPaint(() => {
@@ -106,7 +106,7 @@ it('keeps painting and acknowledging frames when one painter throws, and reports
   source.onPaint((frame) => seen.add(frame.event));
   for (const event of [1, 2]) {
     source.accept(message(event, event * 1000, null, { playing: true }));
-    turn();
+    tick();
   }
   expect([[...seen], page.painted, page.errors]).toEqual([[1, 2], 2, [error]]);
 });

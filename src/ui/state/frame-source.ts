@@ -2,10 +2,10 @@
 // moves or changes. It acknowledges painted frames to the worker and throttles updates to React.
 import type { Micros } from '../../base/units.ts';
 import type { Frame } from '../../core/view/frame.ts';
-import type { FromWorker } from '../../runtime/host/protocol.ts';
+import type { EngineWorkerMessage } from '../../runtime/host/protocol.ts';
 
-export type FrameMessage = Extract<FromWorker, { type: 'frame' }>;
-export type Painter = (frame: Frame, t: Micros) => void;
+export type FrameMessage = Extract<EngineWorkerMessage, { type: 'frame' }>;
+export type FramePainter = (frame: Frame, t: Micros) => void;
 
 export interface FrameSourceHost {
   /** Requests an animation frame. */
@@ -24,18 +24,18 @@ export interface FrameSourceHost {
  * Minimum interval between React updates during playback; painters get every frame. It is longer above real-time speed so that numbers stay
  * legible.
  */
-const publishEveryMillis = (speed: number): number => (speed >= VERY_FAST ? 500 : speed > 1 ? 250 : 66);
+const publishIntervalMs = (speed: number): number => (speed >= NO_ANIMATION_SPEED ? 500 : speed > 1 ? 250 : 66);
 /** At or above this speed, consecutive frames have nothing in common, so they are replaced instead of animated. */
-export const VERY_FAST = 20;
+export const NO_ANIMATION_SPEED = 20;
 /** A frame that is late by less than this much real time does not move the playhead backward. */
-const BACKWARD_TOLERANCE_MILLIS = 120;
+const BACKWARD_TOLERANCE_MS = 120;
 const MICROS_PER_MILLI = 1000;
 
 export class FrameSource {
   #host: FrameSourceHost | null = null;
-  #painters = new Set<Painter>();
-  #failedPainters = new WeakSet<Painter>();
-  #hearers = new Set<(message: FrameMessage) => void>();
+  #painters = new Set<FramePainter>();
+  #failedPainters = new WeakSet<FramePainter>();
+  #frameListeners = new Set<(message: FrameMessage) => void>();
   #message: FrameMessage | null = null;
   /** The playhead's virtual time at real time `#since` (ms). */
   #anchor: Micros = 0;
@@ -66,13 +66,13 @@ export class FrameSource {
     if (message.playing && last?.playing === true) this.#dirty = true;
     else this.#paint(message, host);
     this.#wake();
-    for (const hear of this.#hearers) hear(message);
+    for (const listener of this.#frameListeners) listener(message);
   }
 
   /** Subscribes to every incoming frame, even while the page is hidden. Returns an unsubscribe function. */
-  onFrame(hear: (message: FrameMessage) => void): () => void {
-    this.#hearers.add(hear);
-    return () => this.#hearers.delete(hear);
+  onFrame(listener: (message: FrameMessage) => void): () => void {
+    this.#frameListeners.add(listener);
+    return () => this.#frameListeners.delete(listener);
   }
 
   /** Returns the latest frame message with the current playhead time. */
@@ -87,7 +87,7 @@ export class FrameSource {
   }
 
   /** Calls `painter` immediately and on every animation frame in which something changes. Returns an unsubscribe function. */
-  onPaint(painter: Painter): () => void {
+  onPaint(painter: FramePainter): () => void {
     this.#painters.add(painter);
     if (this.#message !== null) painter(this.#message.frame, this.virtualNow());
     this.invalidate();
@@ -111,7 +111,7 @@ export class FrameSource {
   #continues(last: FrameMessage, next: FrameMessage, before: Micros): boolean {
     if (!last.playing || !next.playing || next.frame.event < last.frame.event) return false;
     const ahead = before - next.shownAt;
-    return ahead > 0 && ahead < BACKWARD_TOLERANCE_MILLIS * MICROS_PER_MILLI * next.speed;
+    return ahead > 0 && ahead < BACKWARD_TOLERANCE_MS * MICROS_PER_MILLI * next.speed;
   }
 
   #wake(): void {
@@ -130,7 +130,7 @@ export class FrameSource {
       this.#acknowledge = false;
       host.painted();
     }
-    if (this.#dirty || this.#moves(message, t) || this.#published !== message) this.#wake();
+    if (this.#dirty || this.#isAnimating(message, t) || this.#published !== message) this.#wake();
   }
 
   /** Runs all painters and returns the virtual time painted. */
@@ -154,14 +154,14 @@ export class FrameSource {
     const last = this.#published;
     if (last === message) return;
     const changed = last === null || last.playing !== message.playing || last.speed !== message.speed || last.live !== message.live;
-    const due = !message.playing || changed || host.now() - this.#publishedAt >= publishEveryMillis(message.speed);
+    const due = !message.playing || changed || host.now() - this.#publishedAt >= publishIntervalMs(message.speed);
     if (!due) return;
     this.#published = message;
     this.#publishedAt = host.now();
     host.publish(message);
   }
 
-  #moves(message: FrameMessage, t: Micros): boolean {
+  #isAnimating(message: FrameMessage, t: Micros): boolean {
     return message.playing && (message.frame.nextAt === null || t < message.frame.nextAt);
   }
 }
@@ -172,7 +172,7 @@ export const frameSource = new FrameSource();
  * Registers a painter with the shared `FrameSource` and returns an unsubscribe function. Call from a layout effect, so that nothing is
  * shown before it is painted.
  */
-export const onPaint = (painter: Painter): (() => void) => frameSource.onPaint(painter);
+export const onPaint = (painter: FramePainter): (() => void) => frameSource.onPaint(painter);
 export const latestFrame = (): Frame | null => frameSource.latestFrame();
 export const virtualNow = (): Micros => frameSource.virtualNow();
-export const invalidate = (): void => frameSource.invalidate();
+export const requestRepaint = (): void => frameSource.invalidate();

@@ -1,39 +1,45 @@
 // Latest result of the client history check, used by the checks panel and the timeline. A result is shown only for the run and branch that
 // were checked.
 import { create } from 'zustand';
-import type { HistoryReport, HistoryWindow, RunFrame } from '../../runtime/host/protocol.ts';
-import { sentenceOf } from './actions.ts';
+import type { LinearizabilityReport, NonlinearizableWindow, RunFrame } from '../../runtime/host/protocol.ts';
+import { errorMessageOf } from './actions.ts';
 import { engine } from './engine.ts';
 import { useRunState } from './run-state.ts';
 
-export interface Judged {
-  readonly report: HistoryReport | null;
+export interface HistoryCheckState {
+  readonly report: LinearizabilityReport | null;
   /** Key of the run and branch that were checked. */
-  readonly of: string;
-  readonly refusal: string;
+  readonly branchKey: string;
+  readonly errorMessage: string;
   readonly busy: boolean;
   /** Incremented to make the timeline reveal the reported window. */
-  readonly shows: number;
+  readonly revealCount: number;
 }
 
-export const useJudged = create<Judged>()(() => ({ report: null, of: '', refusal: '', busy: false, shows: 0 }));
+export const useHistoryCheck = create<HistoryCheckState>()(() => ({
+  report: null,
+  branchKey: '',
+  errorMessage: '',
+  busy: false,
+  revealCount: 0,
+}));
 
-export const branchNamed = (run: Pick<RunFrame, 'session' | 'branches'> | null): string =>
+export const currentBranchKey = (run: Pick<RunFrame, 'session' | 'branches'> | null): string =>
   run === null ? '' : `${run.session} ${run.branches.find((b) => b.current)?.id ?? ''}`;
 
 /** Checks the client history up to the playhead. */
-export async function judgeHistory(): Promise<void> {
-  const of = branchNamed(useRunState.getState().run);
-  useJudged.setState({ busy: true });
+export async function runHistoryCheck(): Promise<void> {
+  const of = currentBranchKey(useRunState.getState().run);
+  useHistoryCheck.setState({ busy: true });
   try {
-    useJudged.setState({ report: await engine.request('check-history'), of, refusal: '', busy: false });
+    useHistoryCheck.setState({ report: await engine.request('check-history'), branchKey: of, errorMessage: '', busy: false });
   } catch (error) {
-    useJudged.setState({ report: null, of, refusal: sentenceOf(error), busy: false });
+    useHistoryCheck.setState({ report: null, branchKey: of, errorMessage: errorMessageOf(error), busy: false });
   }
 }
 
 /** Returns the window of the latest report, or null if the report is for another run or branch. */
-export const windowIn = ({ report, of }: Judged, run: RunFrame | null): HistoryWindow | null =>
-  run !== null && of === branchNamed(run) ? (report?.window ?? null) : null;
+export const historyWindowFor = ({ report, branchKey: of }: HistoryCheckState, run: RunFrame | null): NonlinearizableWindow | null =>
+  run !== null && of === currentBranchKey(run) ? (report?.window ?? null) : null;
 
-export const showOnTrack = (): void => useJudged.setState(({ shows }) => ({ shows: shows + 1 }));
+export const showWindowOnTimeline = (): void => useHistoryCheck.setState(({ revealCount: shows }) => ({ revealCount: shows + 1 }));

@@ -1,32 +1,32 @@
 // Preferences and page layout, stored in localStorage. User content is stored by content-store.ts.
 import * as v from 'valibot';
-import { readLocalState, writeLocal } from './local-storage.ts';
+import { readLocalState, writeLocalJson } from './local-storage.ts';
 
-export const CHOICES_KEY = 'synod.choices';
+export const PREFERENCES_KEY = 'synod.choices';
 /** Key under which earlier releases stored all of the user's lessons. */
 export const LEGACY_LESSONS_KEY = 'synod.lessons';
 
-export const Count = v.pipe(v.number(), v.integer(), v.minValue(0));
+export const CountSchema = v.pipe(v.number(), v.integer(), v.minValue(0));
 
 /** A position in a run. `branch` and `acts` (the number of user actions) detect whether the run has changed since. */
-const Place = v.object({
+const RunPosition = v.object({
   session: v.pipe(v.string(), v.maxLength(200)),
   branch: v.pipe(v.number(), v.integer()),
   event: v.pipe(v.number(), v.integer()),
   acts: v.pipe(v.number(), v.integer()),
 });
-export type Place = v.InferOutput<typeof Place>;
+export type RunPosition = v.InferOutput<typeof RunPosition>;
 
-export const LessonAt = v.object({
-  stop: Count,
+export const LessonPosition = v.object({
+  stop: CountSchema,
   /** Run position of the current stop, or null if unknown. */
-  place: v.nullable(Place),
+  place: v.nullable(RunPosition),
   /** Position where playback toward the next stop began, after the lesson's own actions. Null if no such playback is in progress. */
-  left: v.nullable(Place),
+  left: v.nullable(RunPosition),
 });
-export type LessonAt = v.InferOutput<typeof LessonAt>;
+export type LessonPosition = v.InferOutput<typeof LessonPosition>;
 
-const KeptSchema = {
+const PreferencesSchema = {
   theme: v.picklist(['system', 'light', 'dark']),
   presenter: v.boolean(),
   drawer: v.nullable(
@@ -67,44 +67,44 @@ const KeptSchema = {
   /** ID of the active lesson, or ''. */
   lesson: v.pipe(v.string(), v.maxLength(60)),
   /** Position of the active lesson in its run. */
-  lessonAt: v.nullable(LessonAt),
+  lessonAt: v.nullable(LessonPosition),
   /** ID of the lesson open in the editor, or ''. */
   writing: v.string(),
   /** Whether the getting-started hint was dismissed. */
   knowsStart: v.boolean(),
 };
 
-export type Kept = { -readonly [Name in keyof typeof KeptSchema]: v.InferOutput<(typeof KeptSchema)[Name]> };
+export type StoredPreferences = { -readonly [Name in keyof typeof PreferencesSchema]: v.InferOutput<(typeof PreferencesSchema)[Name]> };
 
 /** Validates each field independently and drops the invalid ones. */
-export function checkKept(found: unknown): Partial<Kept> {
-  if (typeof found !== 'object' || found === null) return {};
-  const fits: Record<string, unknown> = {};
-  for (const [name, schema] of Object.entries(KeptSchema)) {
-    const parsed = v.safeParse(schema, (found as Record<string, unknown>)[name]);
-    if (parsed.success) fits[name] = parsed.output;
+export function parsePreferences(stored: unknown): Partial<StoredPreferences> {
+  if (typeof stored !== 'object' || stored === null) return {};
+  const valid: Record<string, unknown> = {};
+  for (const [name, schema] of Object.entries(PreferencesSchema)) {
+    const parsed = v.safeParse(schema, (stored as Record<string, unknown>)[name]);
+    if (parsed.success) valid[name] = parsed.output;
   }
-  return fits as Partial<Kept>;
+  return valid as Partial<StoredPreferences>;
 }
 
-export const readPreferences = (): Partial<Kept> => checkKept(readLocalState(CHOICES_KEY));
+export const readPreferences = (): Partial<StoredPreferences> => parsePreferences(readLocalState(PREFERENCES_KEY));
 
-const SHARED: readonly (keyof Kept)[] = ['theme', 'diagram', 'hints', 'letterKeys', 'warned', 'knowsStart'];
+const SHARED_FIELDS: readonly (keyof StoredPreferences)[] = ['theme', 'diagram', 'hints', 'letterKeys', 'warned', 'knowsStart'];
 
-const pick = (from: Partial<Kept>, names: readonly (keyof Kept)[]): Partial<Kept> =>
+const pick = (from: Partial<StoredPreferences>, names: readonly (keyof StoredPreferences)[]): Partial<StoredPreferences> =>
   Object.fromEntries(names.filter((name) => name in from).map((name) => [name, from[name]]));
 
 /** The preferences that apply to all tabs and go into backups. The other fields describe one window. */
-export const sharedPreferences = (from: Partial<Kept>): Partial<Kept> => pick(from, SHARED);
+export const sharedPreferences = (from: Partial<StoredPreferences>): Partial<StoredPreferences> => pick(from, SHARED_FIELDS);
 
 /** Set `on` to false while UI state changes for a reason other than a user action, as in the projector window. */
-export const keeping = { on: true };
+export const preferenceSaving = { on: true };
 
 /** Writes only the changed fields, so that changes by other tabs survive. */
-export function savePreferences(now: Kept, before: Kept): void {
-  const changed = (Object.keys(KeptSchema) as (keyof Kept)[]).filter((name) => now[name] !== before[name]);
-  if (changed.length === 0 || !keeping.on) return;
+export function savePreferences(now: StoredPreferences, before: StoredPreferences): void {
+  const changed = (Object.keys(PreferencesSchema) as (keyof StoredPreferences)[]).filter((name) => now[name] !== before[name]);
+  if (changed.length === 0 || !preferenceSaving.on) return;
   // A position is only valid together with its lesson.
   if (changed.includes('lesson') || changed.includes('lessonAt')) changed.push('lesson', 'lessonAt');
-  writeLocal(CHOICES_KEY, { state: { ...readLocalState(CHOICES_KEY), ...pick(now, changed) }, version: 0 });
+  writeLocalJson(PREFERENCES_KEY, { state: { ...readLocalState(PREFERENCES_KEY), ...pick(now, changed) }, version: 0 });
 }

@@ -1,7 +1,7 @@
 // Coalesces async calls: while a call is in progress, only the most recent argument is queued.
 
 /** The returned function resolves when no call is running or queued, and rejects if a call fails. */
-export function makeLatest<A>(call: (argument: A) => Promise<unknown>): (argument: A) => Promise<void> {
+export function coalesceCalls<A>(call: (argument: A) => Promise<unknown>): (argument: A) => Promise<void> {
   let running: Promise<void> | null = null;
   let next: { readonly argument: A } | null = null;
   const run = async (): Promise<void> => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { shownNow } from './leaving.ts';
+import { currentPlaybackPosition } from './leaving.ts';
 import { useRunState } from './run-state.ts';
 import type { RunFrame } from '../../runtime/host/protocol.ts';
 
@@ -8,11 +8,11 @@ const run = { id: 'r', session: 's', branches: [{ id: 2, current: true }] } as u
 describe('position saved when the page is hidden', () => {
   it('is the playback time of a live, playing run, and null when paused or in the past', () => {
     useRunState.setState({ run, live: true, playing: true });
-    expect(shownNow()).toMatchObject({ session: 's', branch: 2 });
+    expect(currentPlaybackPosition()).toMatchObject({ session: 's', branch: 2 });
     // A paused run is already stored exactly. A time alone is ambiguous, because the next event may share it.
     useRunState.setState({ playing: false });
-    expect(shownNow()).toBeNull();
+    expect(currentPlaybackPosition()).toBeNull();
     useRunState.setState({ playing: true, live: false });
-    expect(shownNow()).toBeNull();
+    expect(currentPlaybackPosition()).toBeNull();
   });
 });

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { keepFiles, useOffline } from './offline.ts';
+import { enableOfflineCache, useOfflineReady } from './offline.ts';
 import { useRunState } from './run-state.ts';
 
 type State = 'installing' | 'activated' | 'redundant';
@@ -13,11 +13,11 @@ class Worker extends EventTarget {
 }
 
 /** Stubs a browser whose service worker reaches the given state on each registration attempt. */
-function browser(ends: readonly State[], refusal?: string) {
-  const left = [...ends];
+function stubBrowser(finalStates: readonly State[], refusal?: string) {
+  const remaining = [...finalStates];
   const register = vi.fn(async () => {
     const worker = new Worker();
-    setTimeout(() => worker.become(left.shift()!), 100);
+    setTimeout(() => worker.become(remaining.shift()!), 100);
     return { active: null, waiting: null, installing: worker };
   });
   vi.stubGlobal('navigator', { serviceWorker: { register, controller: null } });
@@ -31,7 +31,7 @@ describe('offline caching', () => {
     vi.stubEnv('PROD', true);
     vi.useFakeTimers();
     vi.spyOn(console, 'info').mockReturnValue();
-    useOffline.setState(false, true);
+    useOfflineReady.setState(false, true);
   });
   afterEach(() => {
     vi.useRealTimers();
@@ -41,40 +41,40 @@ describe('offline caching', () => {
   });
 
   it('reports offline readiness only after all files are cached', async () => {
-    browser(['activated']);
-    const done = keepFiles();
+    stubBrowser(['activated']);
+    const done = enableOfflineCache();
     await vi.advanceTimersByTimeAsync(50);
-    expect(useOffline.getState()).toBe(false);
+    expect(useOfflineReady.getState()).toBe(false);
     await vi.advanceTimersByTimeAsync(100);
     await done;
-    expect(useOffline.getState()).toBe(true);
+    expect(useOfflineReady.getState()).toBe(true);
   });
 
   it('retries after a network failure and eventually gives up', async () => {
-    const register = browser(['redundant', 'redundant', 'activated']);
-    void keepFiles();
+    const register = stubBrowser(['redundant', 'redundant', 'activated']);
+    void enableOfflineCache();
     await vi.advanceTimersByTimeAsync(5000);
     expect(register).toHaveBeenCalledTimes(1);
     await vi.advanceTimersByTimeAsync(100_000);
     expect(register).toHaveBeenCalledTimes(3);
-    expect(useOffline.getState()).toBe(true);
+    expect(useOfflineReady.getState()).toBe(true);
 
-    useOffline.setState(false, true);
-    const refused = browser(['redundant', 'redundant', 'redundant', 'redundant']);
-    void keepFiles();
+    useOfflineReady.setState(false, true);
+    const alwaysFailing = stubBrowser(['redundant', 'redundant', 'redundant', 'redundant']);
+    void enableOfflineCache();
     await vi.advanceTimersByTimeAsync(3_600_000);
-    expect(refused).toHaveBeenCalledTimes(4);
-    expect(useOffline.getState()).toBe(false);
+    expect(alwaysFailing).toHaveBeenCalledTimes(4);
+    expect(useOfflineReady.getState()).toBe(false);
     expect(console.info).toHaveBeenCalledOnce();
   });
 
   it('shows a notice only if the server rejects the page request', async () => {
-    browser(['activated', 'activated']);
-    void keepFiles();
+    stubBrowser(['activated', 'activated']);
+    void enableOfflineCache();
     await vi.advanceTimersByTimeAsync(1000);
     expect(useRunState.getState().notices).toEqual([]);
-    browser(['activated'], '410');
-    void keepFiles();
+    stubBrowser(['activated'], '410');
+    void enableOfflineCache();
     await vi.advanceTimersByTimeAsync(1000);
     expect(useRunState.getState().notices).toMatchObject([{ id: 'refusal', text: expect.stringContaining('410') as string }]);
   });

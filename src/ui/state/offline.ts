@@ -4,33 +4,33 @@ import { create } from 'zustand';
 import { showNotice } from './run-state.ts';
 
 /** Service worker file name. Its location sets its scope. */
-export const OFFLINE_WORKER = 'offline.js';
+export const OFFLINE_WORKER_FILE = 'offline.js';
 
 /** True when the app is cached and can open offline. */
-export const useOffline = create<boolean>()(() => false);
+export const useOfflineReady = create<boolean>()(() => false);
 
 /** Query that bypasses the service worker, so that the user can see the server's response or enter a password. */
-const FROM_SERVER = '?from=server';
+const BYPASS_CACHE_QUERY = '?from=server';
 
 /** Delay before each registration attempt. Files that are already cached are not downloaded again. */
-const TRY_AGAIN_AFTER_MILLIS = [0, 10_000, 60_000, 600_000];
+const RETRY_DELAYS_MS = [0, 10_000, 60_000, 600_000];
 
-export async function keepFiles(): Promise<void> {
+export async function enableOfflineCache(): Promise<void> {
   if (!import.meta.env.PROD || !('serviceWorker' in navigator)) return;
-  sayRefusal(document.documentElement.dataset['refusal']);
+  reportServerRejection(document.documentElement.dataset['refusal']);
   // Remove the one-time bypass query from the URL.
-  if (location.search === FROM_SERVER) history.replaceState(history.state, '', location.pathname + location.hash);
+  if (location.search === BYPASS_CACHE_QUERY) history.replaceState(history.state, '', location.pathname + location.hash);
   // The app was cached on an earlier visit. Report that now, because registering can hang if the server does not respond.
-  if (navigator.serviceWorker.controller !== null) useOffline.setState(true, true);
+  if (navigator.serviceWorker.controller !== null) useOfflineReady.setState(true, true);
   let reason: unknown;
-  for (const millis of TRY_AGAIN_AFTER_MILLIS) {
-    await new Promise((over) => setTimeout(over, millis));
+  for (const delayMs of RETRY_DELAYS_MS) {
+    await new Promise((wake) => setTimeout(wake, delayMs));
     try {
-      await workerStands(await navigator.serviceWorker.register(OFFLINE_WORKER, { updateViaCache: 'none' }));
-      useOffline.setState(true, true);
+      await waitForActivation(await navigator.serviceWorker.register(OFFLINE_WORKER_FILE, { updateViaCache: 'none' }));
+      useOfflineReady.setState(true, true);
       return;
-    } catch (refused) {
-      reason = refused;
+    } catch (error) {
+      reason = error;
     }
   }
   // The browser may block storage, or the server may alter the files. No run depends on the cache, so only log the failure.
@@ -38,26 +38,26 @@ export async function keepFiles(): Promise<void> {
 }
 
 /** Resolves when the service worker is active. Rejects if the browser discards the worker because a file failed to load. */
-function workerStands({ active, waiting, installing }: ServiceWorkerRegistration): Promise<void> {
+function waitForActivation({ active, waiting, installing }: ServiceWorkerRegistration): Promise<void> {
   const worker = active ?? waiting ?? installing;
-  return new Promise((stands, fails) => {
-    const look = (): void => {
-      if (worker === null || worker.state === 'redundant') fails(new Error('Not every file of the page could be loaded.'));
-      else if (worker.state === 'activated') stands();
+  return new Promise((resolve, reject) => {
+    const checkState = (): void => {
+      if (worker === null || worker.state === 'redundant') reject(new Error('Not every file of the page could be loaded.'));
+      else if (worker.state === 'activated') resolve();
     };
-    worker?.addEventListener('statechange', look);
-    look();
+    worker?.addEventListener('statechange', checkState);
+    checkState();
   });
 }
 
 /** Warns that the cached copy is shown because the server rejected the request. Unlike an outage, a rejection may be permanent. */
-function sayRefusal(status: string | undefined): void {
+function reportServerRejection(status: string | undefined): void {
   if (status === undefined) return;
   showNotice({
     id: 'refusal',
     tone: 'warning',
     title: 'The server does not give out this page',
     text: `It answered ${status}. You see the copy that this browser keeps, with the runs stored here. Save those that you need as files.`,
-    action: { label: 'See its answer', run: () => location.assign(FROM_SERVER + location.hash) },
+    action: { label: 'See its answer', run: () => location.assign(BYPASS_CACHE_QUERY + location.hash) },
   });
 }

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { pacedFrames } from './paced-frames.ts';
+import { makeFrameScheduler } from './paced-frames.ts';
 
 /** Simulates one second on a 60 Hz display where each frame takes `cost` ms, and returns the number of frames painted. */
-function picturesWithin(cost: (picture: number) => number): number {
+function countPaintedFrames(cost: (frameIndex: number) => number): number {
   let now = 0;
-  let pictures = 0;
+  let painted = 0;
   let before: (() => void)[] = [];
   const after: (() => void)[] = [];
-  const schedule = pacedFrames({ beforePaint: (run) => before.push(run), afterPaint: (run) => after.push(run), now: () => now });
+  const schedule = makeFrameScheduler({ beforePaint: (run) => before.push(run), afterPaint: (run) => after.push(run), now: () => now });
   const paint = (): void => {
-    now += cost(pictures++);
+    now += cost(painted++);
     schedule(paint);
   };
   schedule(paint);
@@ -20,18 +20,18 @@ function picturesWithin(cost: (picture: number) => number): number {
     for (const run of runs) run();
     for (const done of after.splice(0)) done();
   }
-  return pictures;
+  return painted;
 }
 
 describe('animation frames', () => {
   it('run at the full rate when frames are fast, even if a single frame is slow', () => {
-    expect(picturesWithin(() => 3)).toBe(60);
-    expect(picturesWithin((picture) => (picture === 10 ? 60 : 3))).toBe(60);
+    expect(countPaintedFrames(() => 3)).toBe(60);
+    expect(countPaintedFrames((frameIndex) => (frameIndex === 10 ? 60 : 3))).toBe(60);
   });
 
   it('run at half the rate when every frame takes more than half of the frame interval', () => {
-    const pictures = picturesWithin(() => 12);
-    expect(pictures).toBeGreaterThan(30);
-    expect(pictures).toBeLessThan(45);
+    const painted = countPaintedFrames(() => 12);
+    expect(painted).toBeGreaterThan(30);
+    expect(painted).toBeLessThan(45);
   });
 });

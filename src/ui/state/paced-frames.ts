@@ -2,11 +2,11 @@
 // even and input stays responsive on slow machines.
 
 /** Time budget per frame, including layout and paint: half of a frame at 60 Hz. */
-const AT_MOST = 8;
+const FRAME_BUDGET_MS = 8;
 /** Weight of the newest sample in the moving average of frame cost, so that a single slow frame has no effect. */
-const SHARE = 1 / 16;
+const SMOOTHING_FACTOR = 1 / 16;
 
-export interface PacedFramesHost {
+export interface FrameSchedulerHost {
   /** Runs the callback before the next paint. */
   beforePaint(run: () => void): void;
   /** Runs the callback after the upcoming paint. */
@@ -16,17 +16,17 @@ export interface PacedFramesHost {
 }
 
 /** Returns a `requestAnimationFrame` replacement that runs at the full or half frame rate. */
-export function pacedFrames(host: PacedFramesHost): (run: () => void) => void {
+export function makeFrameScheduler(host: FrameSchedulerHost): (run: () => void) => void {
   let cost = 0;
   const paint = (run: () => void): void => {
-    const began = host.now();
-    host.afterPaint(() => (cost += SHARE * (host.now() - began - cost)));
+    const startedAt = host.now();
+    host.afterPaint(() => (cost += SMOOTHING_FACTOR * (host.now() - startedAt - cost)));
     run();
   };
-  return (run) => host.beforePaint(() => (cost > AT_MOST ? host.beforePaint(() => paint(run)) : paint(run)));
+  return (run) => host.beforePaint(() => (cost > FRAME_BUDGET_MS ? host.beforePaint(() => paint(run)) : paint(run)));
 }
 
-export function browserFrames(): PacedFramesHost {
+export function makeBrowserFrameHost(): FrameSchedulerHost {
   const { port1, port2 } = new MessageChannel();
   const waiting: (() => void)[] = [];
   port1.onmessage = () => waiting.shift()?.();

@@ -1,11 +1,11 @@
 // Requests persistent storage after the user's first action in a run. Nothing waits for the result, because some browsers prompt the user.
 import { create } from 'zustand';
-import { useChoices } from './choices.ts';
-import { save } from './files.ts';
+import { useUiState } from './choices.ts';
+import { saveRunAsFile } from './files.ts';
 import { showNotice, useRunState } from './run-state.ts';
 
 /** Whether the browser has granted persistent storage, or null if unknown. */
-export const usePromise = create<{ readonly promised: boolean | null }>()(() => ({ promised: null }));
+export const useStoragePersistence = create<{ readonly persisted: boolean | null }>()(() => ({ persisted: null }));
 
 /** Detects Safari's engine, which every iPhone browser uses. */
 export const isSafari = (): boolean => navigator.vendor.startsWith('Apple');
@@ -14,31 +14,31 @@ export const isSafari = (): boolean => navigator.vendor.startsWith('Apple');
 const storage = (): Partial<StorageManager> => (navigator as { readonly storage?: StorageManager }).storage ?? {};
 
 /** Number of user actions after which Safari users are advised to save the run. */
-const ACTS_WORTH_A_FILE = 5;
+const SAVE_REMINDER_ACTIONS = 5;
 
-export function watchPromise(): void {
-  const told = (promised: boolean): void => usePromise.setState({ promised });
+export function watchStoragePersistence(): void {
+  const setPersisted = (persisted: boolean): void => useStoragePersistence.setState({ persisted });
   storage()
     .persisted?.()
-    .then(told)
+    .then(setPersisted)
     .catch(() => undefined);
   const stop = useRunState.subscribe(({ run }, before) => {
     if (run === null || run.session !== before.run?.session || run.acts <= before.run.acts) return;
     stop();
     storage()
       .persist?.()
-      .then(told)
+      .then(setPersisted)
       .catch(() => undefined);
   });
   useRunState.subscribe(({ run }, before) => {
-    if (run === null || run === before.run || run.acts < ACTS_WORTH_A_FILE || run.storage.kind === 'memory') return;
-    if (isSafari() && usePromise.getState().promised !== true && !useChoices.getState().warned) offerFile();
+    if (run === null || run === before.run || run.acts < SAVE_REMINDER_ACTIONS || run.storage.kind === 'memory') return;
+    if (isSafari() && useStoragePersistence.getState().persisted !== true && !useUiState.getState().warned) showSaveReminder();
   });
 }
 
 /** Suggests saving the run as a file. Shown only once. */
-function offerFile(): void {
-  useChoices.setState((c) => {
+function showSaveReminder(): void {
+  useUiState.setState((c) => {
     c.warned = true;
   });
   showNotice({
@@ -46,12 +46,12 @@ function offerFile(): void {
     tone: 'info',
     title: 'Save this run if you want to keep it for long',
     text: 'Safari deletes what a site has stored when you have not used the site for about a week. A file stays.',
-    action: { label: 'Save the run as a file', run: () => void save() },
+    action: { label: 'Save the run as a file', run: () => void saveRunAsFile() },
   });
 }
 
-export function sayPromise(promised: boolean | null): string {
-  if (promised === true) return 'This browser has promised to keep your runs until you delete them.';
+export function describeStoragePersistence(persisted: boolean | null): string {
+  if (persisted === true) return 'This browser has promised to keep your runs until you delete them.';
   return isSafari()
     ? 'Safari deletes runs when you have not used this site for about a week. Save the ones that you need as files.'
     : 'The browser may delete any run when the disk is nearly full, so back up the runs that you need.';

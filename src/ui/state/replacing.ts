@@ -3,48 +3,48 @@ import { create } from 'zustand';
 import type { RunFrame } from '../../runtime/host/protocol.ts';
 import { useRunState } from './run-state.ts';
 
-export type Answer = 'keep' | 'save-first' | 'replace';
+export type ReplaceDecision = 'keep' | 'save-first' | 'replace';
 
-interface Asking {
+interface ReplacePromptState {
   /** Pending confirmation, or null. `what` names the replacement, and `loses` describes the unsaved changes. */
-  readonly question: { readonly what: string; readonly loses: string; readonly answer: (a: Answer) => void } | null;
+  readonly question: { readonly what: string; readonly loses: string; readonly answer: (a: ReplaceDecision) => void } | null;
   /** Fingerprint of the run when it was last saved to a file. */
   readonly saved: string;
 }
 
-export const useAsking = create<Asking>()(() => ({ question: null, saved: '' }));
+export const useReplacePrompt = create<ReplacePromptState>()(() => ({ question: null, saved: '' }));
 
 /** Fingerprint of a run's user content. Excludes playback progress, which is reproducible. */
-const stateOf = ({ session, acts, branches, title, author, notes, bookmarks }: RunFrame): string =>
+const contentFingerprint = ({ session, acts, branches, title, author, notes, bookmarks }: RunFrame): string =>
   JSON.stringify([session, acts, branches.map((b) => [b.id, b.name]), title, author, notes, bookmarks]);
 
-export function rememberSaved(): void {
+export function markRunSaved(): void {
   const { run } = useRunState.getState();
-  if (run !== null) useAsking.setState({ saved: stateOf(run) });
+  if (run !== null) useReplacePrompt.setState({ saved: contentFingerprint(run) });
 }
 
 /** Describes the user's unsaved changes, or returns '' if there are none. A run that was only played is reproducible and has none. */
-export function wouldLose(run: RunFrame | null, saved: string): string {
-  if (run === null || run.readOnly || stateOf(run) === saved) return '';
-  const written = run.author !== '' || run.notes !== '' || run.bookmarks.length > 0;
-  if (run.acts === 0 && run.branches.length < 2 && !written) return '';
+export function describeUnsavedChanges(run: RunFrame | null, saved: string): string {
+  if (run === null || run.readOnly || contentFingerprint(run) === saved) return '';
+  const hasAnnotations = run.author !== '' || run.notes !== '' || run.bookmarks.length > 0;
+  if (run.acts === 0 && run.branches.length < 2 && !hasAnnotations) return '';
   const parts = [`${run.tipEvent.toLocaleString('en')} events`];
   if (run.acts > 0) parts.push('what you did in it');
-  if (written) parts.push('what is written about it');
+  if (hasAnnotations) parts.push('what is written about it');
   if (run.branches.length > 1) parts.push(`${run.branches.length} branches`);
   return parts.length === 1 ? parts[0]! : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)!}`;
 }
 
 /** Resolves with the user's answer, or immediately with 'replace' if nothing would be lost. */
-export function askToReplace(what: string): Promise<Answer> {
+export function confirmReplaceRun(what: string): Promise<ReplaceDecision> {
   const { run } = useRunState.getState();
-  const loses = run?.storage.kind === 'indexeddb' ? '' : wouldLose(run, useAsking.getState().saved);
+  const loses = run?.storage.kind === 'indexeddb' ? '' : describeUnsavedChanges(run, useReplacePrompt.getState().saved);
   if (loses === '') return Promise.resolve('replace');
   return new Promise((resolve) => {
-    const answer = (a: Answer): void => {
-      useAsking.setState({ question: null });
+    const answer = (a: ReplaceDecision): void => {
+      useReplacePrompt.setState({ question: null });
       resolve(a);
     };
-    useAsking.setState({ question: { what, loses, answer } });
+    useReplacePrompt.setState({ question: { what, loses, answer } });
   });
 }

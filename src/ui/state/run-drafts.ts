@@ -2,13 +2,13 @@
 // confirms it, and is sent again when the run is next opened.
 import * as v from 'valibot';
 import { equalJson, fingerprint } from '../../base/fingerprint.ts';
-import { bookmarkOf, type About, type Bookmark } from '../../core/history/about.ts';
+import { pickBookmarkFields, type RunAnnotations, type Bookmark } from '../../core/history/about.ts';
 import type { RunFrame } from '../../runtime/host/protocol.ts';
-import { engine, EngineLost } from './engine.ts';
-import { localKeys, readLocal, removeLocal, writeLocal } from './local-storage.ts';
+import { engine, EngineLostError } from './engine.ts';
+import { listLocalKeys, readLocalJson, removeLocalItem, writeLocalJson } from './local-storage.ts';
 import { useRunState } from './run-state.ts';
 
-type RunText = Omit<About, 'bookmarks'> | Bookmark;
+type RunText = Omit<RunAnnotations, 'bookmarks'> | Bookmark;
 
 const Draft = v.object({
   /** The engine validates the fields. */
@@ -21,32 +21,32 @@ const prefixOf = (run: RunFrame): string => `synod.draft.${run.session}.`;
 
 function storedVersion({ title, author, notes, bookmarks }: RunFrame, text: RunText): string {
   if (!('event' in text)) return fingerprint({ title, author, notes });
-  return fingerprint(bookmarks.map(bookmarkOf).find((b) => b.branch === text.branch && b.event === text.event));
+  return fingerprint(bookmarks.map(pickBookmarkFields).find((b) => b.branch === text.branch && b.event === text.event));
 }
 
 /** Resolves to true when the text is stored. Rejects like `engine.request`. */
 export async function saveRunText(run: RunFrame, text: RunText): Promise<true> {
   const key = prefixOf(run) + ('event' in text ? `${text.branch}.${text.event}` : 'about');
-  const earlier = readLocal(key);
+  const earlier = readLocalJson(key);
   const draft = {
     text,
     replaces: [storedVersion(run, text), ...(v.is(Draft, earlier) ? [...earlier.replaces, fingerprint(earlier.text)] : [])],
   };
   const discard = (): void => {
-    if (equalJson(readLocal(key), draft)) removeLocal(key);
+    if (equalJson(readLocalJson(key), draft)) removeLocalItem(key);
   };
-  writeLocal(key, draft);
+  writeLocalJson(key, draft);
   try {
     await ('event' in text ? engine.request('put-bookmark', { bookmark: text }) : engine.request('about', text));
   } catch (error) {
-    if (!(error instanceof EngineLost)) discard();
+    if (!(error instanceof EngineLostError)) discard();
     throw error;
   }
   discard();
   return true;
 }
 
-export function watchDrafts(): void {
+export function watchRunDrafts(): void {
   resendDrafts(useRunState.getState().run);
   useRunState.subscribe(({ run }, before) => {
     if (run?.token !== before.run?.token) resendDrafts(run);
@@ -55,10 +55,10 @@ export function watchDrafts(): void {
 
 function resendDrafts(run: RunFrame | null): void {
   if (run === null || run.readOnly) return;
-  for (const key of localKeys(prefixOf(run))) {
-    const draft = readLocal(key);
+  for (const key of listLocalKeys(prefixOf(run))) {
+    const draft = readLocalJson(key);
     if (v.is(Draft, draft) && draft.replaces.includes(storedVersion(run, draft.text)))
       saveRunText(run, draft.text).catch((error: unknown) => console.warn('A draft was not restored:', error));
-    else removeLocal(key);
+    else removeLocalItem(key);
   }
 }

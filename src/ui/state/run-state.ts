@@ -4,7 +4,7 @@ import type { Frame } from '../../core/view/frame.ts';
 import type { Notice, OpeningProgress, RunFrame } from '../../runtime/host/protocol.ts';
 
 /** Replay progress of a run that is being opened. */
-export interface Opening extends OpeningProgress {
+export interface RunOpeningStatus extends OpeningProgress {
   /** Estimated time remaining, or null if not known yet. */
   readonly leftMillis: number | null;
 }
@@ -29,7 +29,7 @@ export interface RunState {
   readonly live: boolean;
   readonly notices: readonly PageNotice[];
   /** Null unless a run is being opened. */
-  readonly opening: Opening | null;
+  readonly opening: RunOpeningStatus | null;
   /** 'lost': the worker crashed and is restarting. 'stopped': the worker crashed too often or could not start. */
   readonly engine: 'starting' | 'ready' | 'lost' | 'stopped';
   /** Reason that the engine is lost or stopped. */
@@ -37,7 +37,7 @@ export interface RunState {
 }
 
 /** Slow enough to follow a message by eye. */
-export const STARTING_SPEED = 0.05;
+export const DEFAULT_PLAYBACK_SPEED = 0.05;
 
 /** The oldest notice is dropped beyond this limit. */
 const MAX_NOTICES = 6;
@@ -47,7 +47,7 @@ export const useRunState = create<RunState>()(() => ({
   run: null,
   earlierEngine: null,
   playing: false,
-  speed: STARTING_SPEED,
+  speed: DEFAULT_PLAYBACK_SPEED,
   trueSpeed: null,
   live: true,
   notices: [],
@@ -58,11 +58,11 @@ export const useRunState = create<RunState>()(() => ({
 
 /** Shows a notice; one with the same id is replaced. */
 export function showNotice(notice: PageNotice): void {
-  useRunState.setState((said) => ({ notices: [...said.notices.filter((n) => n.id !== notice.id), notice].slice(-MAX_NOTICES) }));
+  useRunState.setState((state) => ({ notices: [...state.notices.filter((n) => n.id !== notice.id), notice].slice(-MAX_NOTICES) }));
 }
 
 export function dismissNotice(id: string): void {
-  useRunState.setState((said) => ({ notices: said.notices.filter((n) => n.id !== id) }));
+  useRunState.setState((state) => ({ notices: state.notices.filter((n) => n.id !== id) }));
 }
 
 /** Reports an error that broke one part of the display. */

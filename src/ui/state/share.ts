@@ -1,57 +1,58 @@
 // Copies a link to a run, assignment or lesson, or shows it in a dialog if the clipboard is unavailable. The link builder loads on demand,
 // but the clipboard write starts at once, within the user gesture.
-import { useChoices } from './choices.ts';
-import { EngineLost } from './engine.ts';
-import { save } from './files.ts';
-import type { Link } from './link.ts';
-import { MAX_LINK, whoRefuses } from './link-length.ts';
+import { useUiState } from './choices.ts';
+import { EngineLostError } from './engine.ts';
+import { saveRunAsFile } from './files.ts';
+import type { ShareLinkResult } from './link.ts';
+import { MAX_LINK_LENGTH, describeChatLinkLimits } from './link-length.ts';
 import { showNotice } from './run-state.ts';
 
-const grouped = (n: number): string => n.toLocaleString('en');
+const formatCount = (n: number): string => n.toLocaleString('en');
 
 /** Notice text for a shared item: its name, a description of the link's contents, and a fallback action to save it as a file. */
-export interface Given {
+export interface ShareLinkOptions {
   readonly what: string;
   readonly copied: string;
   readonly save: { readonly label: string; readonly run: () => void };
 }
 
-const RUN: Given = {
+const RUN_SHARE_OPTIONS: ShareLinkOptions = {
   what: 'run',
   copied: 'hold the whole run: whoever opens it has the same run at the same moment, and a copy of their own.',
-  save: { label: 'Save the run as a file', run: () => void save() },
+  save: { label: 'Save the run as a file', run: () => void saveRunAsFile() },
 };
 
 /** Copies a link to the run at the playhead. */
-export const copyLink = (): Promise<void> => copyAddress(async (page) => (await import('./link.ts')).makeLink(page), RUN);
+export const copyRunLink = (): Promise<void> =>
+  copyShareLink(async (page) => (await import('./link.ts')).makeRunLink(page), RUN_SHARE_OPTIONS);
 
 /** Copies a link that contains the lesson's text. */
 export const copyLessonLink = (text: Promise<string>, saveLesson: () => void): Promise<void> =>
-  copyAddress(async (page) => (await import('./link.ts')).makeLessonLink(page, await text), {
+  copyShareLink(async (page) => (await import('./link.ts')).makeLessonLink(page, await text), {
     what: 'lesson',
     copied: 'hold the whole lesson: whoever opens it can take it at once, and has a copy of their own.',
     save: { label: 'Save the lesson as a file', run: saveLesson },
   });
 
-export async function copyAddress(make: (page: string) => Promise<Link>, given: Given): Promise<void> {
-  if (location.protocol === 'file:') return sayOnlyHere(given);
+export async function copyShareLink(buildLink: (page: string) => Promise<ShareLinkResult>, options: ShareLinkOptions): Promise<void> {
+  if (location.protocol === 'file:') return notifyLocalFile(options);
   const page = location.href.replace(/#.*/s, '');
-  const making = make(page);
-  const address = making.then((link) => (link.ok ? link.address : Promise.reject(new Error('The link is too long.'))));
-  const copied = toClipboard(address);
+  const pendingLink = buildLink(page);
+  const url = pendingLink.then((link) => (link.ok ? link.address : Promise.reject(new Error('The link is too long.'))));
+  const copied = writeToClipboard(url);
   try {
-    const link = await making;
-    if (!link.ok) sayTooLong(link, given);
-    else if (await copied) sayCopied(link.address, given);
+    const link = await pendingLink;
+    if (!link.ok) notifyTooLong(link, options);
+    else if (await copied) notifyCopied(link.address, options);
     else showLink(link.address);
   } catch (error) {
-    if (error instanceof EngineLost) return;
+    if (error instanceof EngineLostError) return;
     showNotice({ id: 'link', tone: 'error', title: 'No link was made', text: error instanceof Error ? error.message : String(error) });
   }
 }
 
 /** Returns whether the copy succeeded. Browsers require the write to start within the user gesture, but accept a promise for the text. */
-async function toClipboard(text: Promise<string>): Promise<boolean> {
+async function writeToClipboard(text: Promise<string>): Promise<boolean> {
   try {
     const blob = text.then((t) => new Blob([t], { type: 'text/plain' }));
     blob.catch(() => undefined); // The caller reports the error. This only prevents an unhandled rejection.
@@ -65,19 +66,19 @@ async function toClipboard(text: Promise<string>): Promise<boolean> {
   }
 }
 
-function sayCopied({ length }: string, given: Given): void {
-  const refused = whoRefuses(length);
+function notifyCopied({ length }: string, options: ShareLinkOptions): void {
+  const chatWarning = describeChatLinkLimits(length);
   showNotice({
     id: 'link',
     tone: 'info',
     title: 'The link is copied',
-    text: `Its ${grouped(length)} characters ${given.copied} Nothing is sent to a server. ${refused}`.trimEnd(),
-    action: refused === '' ? undefined : given.save,
+    text: `Its ${formatCount(length)} characters ${options.copied} Nothing is sent to a server. ${chatWarning}`.trimEnd(),
+    action: chatWarning === '' ? undefined : options.save,
   });
 }
 
 /** Explains that the URL of a page opened from a file does not work on other computers. */
-function sayOnlyHere({ what, save: action }: Given): void {
+function notifyLocalFile({ what, save: action }: ShareLinkOptions): void {
   showNotice({
     id: 'link',
     tone: 'info',
@@ -87,19 +88,19 @@ function sayOnlyHere({ what, save: action }: Given): void {
   });
 }
 
-function sayTooLong({ length }: Extract<Link, { ok: false }>, { what, save: action }: Given): void {
+function notifyTooLong({ length }: Extract<ShareLinkResult, { ok: false }>, { what, save: action }: ShareLinkOptions): void {
   showNotice({
     id: 'link',
     tone: 'warning',
     title: `The ${what} does not fit into a link`,
-    text: `The link would have ${grouped(length)} characters; more than ${grouped(MAX_LINK)} do not pass everywhere. A file has room for any ${what}.`,
+    text: `The link would have ${formatCount(length)} characters; more than ${formatCount(MAX_LINK_LENGTH)} do not pass everywhere. A file has room for any ${what}.`,
     action,
   });
 }
 
-function showLink(address: string): void {
-  useChoices.setState((c) => {
-    c.link = address;
+function showLink(url: string): void {
+  useUiState.setState((c) => {
+    c.link = url;
     c.dialog = 'link';
   });
 }

@@ -1,30 +1,30 @@
 // Runs a job in its own worker, with a watchdog. The worker is terminated when the job ends, fails or times out. Messages from a replaced
 // worker are ignored.
-import type { SideWorker } from './side-workers.ts';
+import type { BackgroundWorker } from './side-workers.ts';
 
 /** Watchdog interval. The timeout counts ticks instead of elapsed time, so that a suspended page does not trigger it. */
-const LOOK_MILLIS = 1000;
+const WATCHDOG_INTERVAL_MS = 1000;
 
-interface Running<To, From> {
-  readonly worker: SideWorker<To, From>;
-  readonly watch: ReturnType<typeof setInterval>;
-  silentLooks: number;
+interface RunningJob<To, From> {
+  readonly worker: BackgroundWorker<To, From>;
+  readonly watchdog: ReturnType<typeof setInterval>;
+  idleTicks: number;
 }
 
-export class SideJob<To, From> {
-  private readonly hear: (message: From) => void;
-  private readonly failed: (why: string) => void;
-  private readonly patience: number;
-  private running: Running<To, From> | null = null;
+export class BackgroundJob<To, From> {
+  private readonly onMessage: (message: From) => void;
+  private readonly onFailure: (reason: string) => void;
+  private readonly timeoutSeconds: number;
+  private running: RunningJob<To, From> | null = null;
 
   /**
    * `onFailure` receives the reason, without a final period, after the job has ended. The job fails after `timeoutSeconds` without a
    * message.
    */
-  constructor(hear: (message: From) => void, failed: (why: string) => void, patience = Infinity) {
-    this.hear = hear;
-    this.failed = failed;
-    this.patience = patience;
+  constructor(onMessage: (message: From) => void, onFailure: (reason: string) => void, timeoutSeconds = Infinity) {
+    this.onMessage = onMessage;
+    this.onFailure = onFailure;
+    this.timeoutSeconds = timeoutSeconds;
   }
 
   get isRunning(): boolean {
@@ -32,15 +32,15 @@ export class SideJob<To, From> {
   }
 
   /** Starts a worker and posts `first` to it. Cancels any job in progress. */
-  begin(make: () => SideWorker<To, From>, first: To): void {
+  start(makeWorker: () => BackgroundWorker<To, From>, first: To): void {
     this.end();
     try {
-      const worker = make();
-      this.running = { worker, watch: setInterval(() => this.look(), LOOK_MILLIS), silentLooks: 0 };
+      const worker = makeWorker();
+      this.running = { worker, watchdog: setInterval(() => this.checkTimeout(), WATCHDOG_INTERVAL_MS), idleTicks: 0 };
       worker.onmessage = ({ data }) => {
         if (this.running?.worker !== worker) return;
-        this.running.silentLooks = 0;
-        this.hear(data);
+        this.running.idleTicks = 0;
+        this.onMessage(data);
       };
       worker.onerror = (event) => {
         event.preventDefault();
@@ -52,7 +52,7 @@ export class SideJob<To, From> {
     }
   }
 
-  say(message: To): void {
+  post(message: To): void {
     this.running?.worker.postMessage(message);
   }
 
@@ -60,18 +60,18 @@ export class SideJob<To, From> {
     const { running } = this;
     this.running = null;
     if (running === null) return;
-    clearInterval(running.watch);
+    clearInterval(running.watchdog);
     running.worker.onmessage = null;
     running.worker.onerror = null;
     running.worker.terminate();
   }
 
-  private look(): void {
-    if (this.running !== null && ++this.running.silentLooks >= this.patience) this.fail('it no longer answered');
+  private checkTimeout(): void {
+    if (this.running !== null && ++this.running.idleTicks >= this.timeoutSeconds) this.fail('it no longer answered');
   }
 
-  private fail(why: string): void {
+  private fail(reason: string): void {
     this.end();
-    this.failed(why.replace(/\.$/, ''));
+    this.onFailure(reason.replace(/\.$/, ''));
   }
 }

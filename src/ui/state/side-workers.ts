@@ -1,30 +1,30 @@
 // Factories for background workers. The entry point registers them, because a standalone page embeds its workers. Part of the initial
 // bundle, so keep it small.
-import type { FromExplore, ToExplore } from '../../features/explore/job/explore-protocol.ts';
-import type { ExportRequest, FromExporter } from '../../features/export/job/export-protocol.ts';
-import type { FromGrading, ToGrading } from '../../features/homework/job/grading-protocol.ts';
-import type { FromMeasure, ToMeasure } from '../../features/sweep/job/measure-protocol.ts';
-import type { FromRescue, ToRescue } from '../../features/runs/job/rescue-protocol.ts';
-import type { FromSearch, ToSearch } from '../../features/search/job/search-protocol.ts';
-import type { FromWhatIf, ToWhatIf } from '../../features/what-if/job/what-if-protocol.ts';
+import type { ExploreWorkerMessage, ExploreWorkerRequest } from '../../features/explore/job/explore-protocol.ts';
+import type { ExportRequest, ExportWorkerMessage } from '../../features/export/job/export-protocol.ts';
+import type { GradingWorkerMessage, GradingRequest } from '../../features/homework/job/grading-protocol.ts';
+import type { MeasureWorkerMessage, MeasureWorkerRequest } from '../../features/sweep/job/measure-protocol.ts';
+import type { RescueWorkerReply, RescueWorkerRequest } from '../../features/runs/job/rescue-protocol.ts';
+import type { SearchWorkerMessage, SearchWorkerRequest } from '../../features/search/job/search-protocol.ts';
+import type { WhatIfWorkerMessage, WhatIfWorkerRequest } from '../../features/what-if/job/what-if-protocol.ts';
 
 /** The subset of `Worker` that background jobs use. */
-export interface SideWorker<To, From> {
+export interface BackgroundWorker<To, From> {
   postMessage(message: To): void;
   terminate(): void;
   onmessage: ((event: MessageEvent<From>) => void) | null;
   onerror: ((event: ErrorEvent) => void) | null;
 }
 
-export type SearchWorker = SideWorker<ToSearch, FromSearch>;
-export type ExportWorker = SideWorker<ExportRequest, FromExporter>;
-export type ExploreWorker = SideWorker<ToExplore, FromExplore>;
-export type MeasureWorker = SideWorker<ToMeasure, FromMeasure>;
-export type GradingWorker = SideWorker<ToGrading, FromGrading>;
-export type RescueWorker = SideWorker<ToRescue, FromRescue>;
-export type WhatIfWorker = SideWorker<ToWhatIf, FromWhatIf>;
+export type SearchWorker = BackgroundWorker<SearchWorkerRequest, SearchWorkerMessage>;
+export type ExportWorker = BackgroundWorker<ExportRequest, ExportWorkerMessage>;
+export type ExploreWorker = BackgroundWorker<ExploreWorkerRequest, ExploreWorkerMessage>;
+export type MeasureWorker = BackgroundWorker<MeasureWorkerRequest, MeasureWorkerMessage>;
+export type GradingWorker = BackgroundWorker<GradingRequest, GradingWorkerMessage>;
+export type RescueWorker = BackgroundWorker<RescueWorkerRequest, RescueWorkerReply>;
+export type WhatIfWorker = BackgroundWorker<WhatIfWorkerRequest, WhatIfWorkerMessage>;
 
-interface Makers {
+interface WorkerFactories {
   readonly search: () => SearchWorker;
   readonly export: () => ExportWorker;
   readonly measure: () => MeasureWorker;
@@ -35,21 +35,21 @@ interface Makers {
   readonly whatIf: () => WhatIfWorker;
 }
 
-const given: { makers: Makers | null } = { makers: null };
+const registry: { factories: WorkerFactories | null } = { factories: null };
 
-export function worksWith(makers: Makers): void {
-  given.makers = makers;
+export function setWorkerFactories(makers: WorkerFactories): void {
+  registry.factories = makers;
 }
 
-function makers(): Makers {
-  if (given.makers === null) throw new Error('This page has no workers.');
-  return given.makers;
+function factories(): WorkerFactories {
+  if (registry.factories === null) throw new Error('This page has no workers.');
+  return registry.factories;
 }
 
-export const makeSearchWorker = (): SearchWorker => makers().search();
-export const makeExportWorker = (): ExportWorker => makers().export();
-export const makeMeasureWorker = (): MeasureWorker => makers().measure();
-export const makeRescueWorker = (): RescueWorker | null => makers().rescue?.() ?? null;
-export const makeExploreWorker = (): ExploreWorker => makers().explore();
-export const makeGradingWorker = (): GradingWorker => makers().grade();
-export const makeWhatIfWorker = (): WhatIfWorker => makers().whatIf();
+export const makeSearchWorker = (): SearchWorker => factories().search();
+export const makeExportWorker = (): ExportWorker => factories().export();
+export const makeMeasureWorker = (): MeasureWorker => factories().measure();
+export const makeRescueWorker = (): RescueWorker | null => factories().rescue?.() ?? null;
+export const makeExploreWorker = (): ExploreWorker => factories().explore();
+export const makeGradingWorker = (): GradingWorker => factories().grade();
+export const makeWhatIfWorker = (): WhatIfWorker => factories().whatIf();

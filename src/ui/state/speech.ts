@@ -3,30 +3,30 @@
 import { create } from 'zustand';
 
 /** Announcement topics, highest priority first. */
-const ORDER = ['leader', 'chosen', 'act', 'notice', 'status', 'moment', 'selection'] as const;
-export type About = (typeof ORDER)[number];
+const TOPIC_PRIORITY = ['leader', 'chosen', 'act', 'notice', 'status', 'moment', 'selection'] as const;
+export type AnnouncementTopic = (typeof TOPIC_PRIORITY)[number];
 
-export interface Sentence {
+export interface Announcement {
   readonly id: number;
   readonly text: string;
 }
 
 /** Recent announcements, oldest first, so that missed ones can be read again. */
-export const useSpeech = create<{ readonly said: readonly Sentence[] }>()(() => ({ said: [] }));
+export const useAnnouncements = create<{ readonly said: readonly Announcement[] }>()(() => ({ said: [] }));
 
 /** Debounce delay that merges rapid steps into one announcement. */
-const SETTLE_MILLIS = 180;
+const DEBOUNCE_MS = 180;
 /** Speaking time per character, at about 180 words per minute. */
-const MILLIS_A_LETTER = 60;
-const PAUSE_MILLIS = 800;
-const KEPT = 12;
+const MS_PER_CHARACTER = 60;
+const PAUSE_MS = 800;
+const MAX_HISTORY = 12;
 
-interface Waiting {
-  readonly about: About;
-  readonly words: () => string;
+interface QueuedAnnouncement {
+  readonly topic: AnnouncementTopic;
+  readonly getText: () => string;
 }
 
-const waiting = new Map<string, Waiting>();
+const queue = new Map<string, QueuedAnnouncement>();
 const voice = {
   timer: undefined as ReturnType<typeof setTimeout> | undefined,
   due: Infinity,
@@ -39,25 +39,29 @@ const voice = {
  * Queues an announcement. `content` is a text or a function called at speaking time; '' is skipped. It replaces a queued announcement with
  * the same `key`. `minGapMs` is the delay after the previous announcement, unless another one is spoken sooner.
  */
-export function say(about: About, words: string | (() => string), { key = about as string, patience = 0 } = {}): void {
-  waiting.set(key, { about, words: typeof words === 'string' ? () => words : words });
-  plan(Math.max(performance.now() + SETTLE_MILLIS, voice.freeAt, voice.saidAt + patience));
+export function queueAnnouncement(
+  topic: AnnouncementTopic,
+  content: string | (() => string),
+  { key = topic as string, patience: minGapMs = 0 } = {},
+): void {
+  queue.set(key, { topic, getText: typeof content === 'string' ? () => content : content });
+  scheduleSpeech(Math.max(performance.now() + DEBOUNCE_MS, voice.freeAt, voice.saidAt + minGapMs));
 }
 
 /** Drops the queued announcement with this key. */
-export function unsay(key: string): void {
-  waiting.delete(key);
+export function cancelAnnouncement(key: string): void {
+  queue.delete(key);
 }
 
 /** Call on a key press. Any key interrupts a screen reader, so the queue need not wait for the previous announcement. */
-export function silenced(): void {
+export function markSpeechInterrupted(): void {
   voice.freeAt = -Infinity;
   if (voice.due === Infinity) return;
   voice.due = Infinity;
-  plan(performance.now() + SETTLE_MILLIS);
+  scheduleSpeech(performance.now() + DEBOUNCE_MS);
 }
 
-function plan(due: number): void {
+function scheduleSpeech(due: number): void {
   if (due >= voice.due) return;
   clearTimeout(voice.timer);
   voice.due = due;
@@ -66,15 +70,15 @@ function plan(due: number): void {
 
 function speak(): void {
   voice.due = Infinity;
-  const inOrder = [...waiting.values()].sort((a, b) => ORDER.indexOf(a.about) - ORDER.indexOf(b.about));
-  waiting.clear();
+  const inOrder = [...queue.values()].sort((a, b) => TOPIC_PRIORITY.indexOf(a.topic) - TOPIC_PRIORITY.indexOf(b.topic));
+  queue.clear();
   const text = inOrder
-    .map((w) => w.words().trim())
-    .filter((words) => words !== '')
+    .map((w) => w.getText().trim())
+    .filter((content) => content !== '')
     .join(' ');
   if (text === '') return;
   voice.saidAt = performance.now();
-  voice.freeAt = voice.saidAt + PAUSE_MILLIS + MILLIS_A_LETTER * text.length;
-  const sentence = { id: ++voice.said, text };
-  useSpeech.setState(({ said }) => ({ said: [...said, sentence].slice(-KEPT) }));
+  voice.freeAt = voice.saidAt + PAUSE_MS + MS_PER_CHARACTER * text.length;
+  const announcement = { id: ++voice.said, text };
+  useAnnouncements.setState(({ said }) => ({ said: [...said, announcement].slice(-MAX_HISTORY) }));
 }

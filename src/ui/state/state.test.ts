@@ -1,28 +1,30 @@
 import { describe, expect, it } from 'vitest';
 import type { RunFrame } from '../../runtime/host/protocol.ts';
-import { checkKept } from './kept.ts';
-import { KEYS, KEY_NAMES, keySpec } from './keys.ts';
-import { makeLatest } from './latest.ts';
-import { rememberSaved, useAsking, wouldLose } from './replacing.ts';
+import { parsePreferences } from './kept.ts';
+import { SHORTCUTS, SHORTCUT_NAMES, getShortcut } from './keys.ts';
+import { coalesceCalls } from './latest.ts';
+import { markRunSaved, useReplacePrompt, describeUnsavedChanges } from './replacing.ts';
 import { useRunState } from './run-state.ts';
 
 describe('stored preferences', () => {
   it('keeps valid fields and drops invalid ones independently', () => {
-    expect(checkKept({ theme: 'dark', presenter: 'yes', closed: ['log', 'nonsense'], layout: { main: { stage: 58 } }, extra: 1 })).toEqual({
+    expect(
+      parsePreferences({ theme: 'dark', presenter: 'yes', closed: ['log', 'nonsense'], layout: { main: { stage: 58 } }, extra: 1 }),
+    ).toEqual({
       theme: 'dark',
       layout: { main: { stage: 58 } },
     });
-    expect(checkKept(null)).toEqual({});
-    expect(checkKept('x')).toEqual({});
+    expect(parsePreferences(null)).toEqual({});
+    expect(parsePreferences('x')).toEqual({});
   });
 });
 
 describe('coalesceCalls', () => {
   it('runs the first call and only the newest of the queued calls', async () => {
-    const made: number[] = [];
+    const calls: number[] = [];
     const finish: (() => void)[] = [];
-    const call = makeLatest((n: number) => {
-      made.push(n);
+    const call = coalesceCalls((n: number) => {
+      calls.push(n);
       return new Promise<void>((resolve) => finish.push(resolve));
     });
     const all = Promise.all([call(1), call(2), call(3)]);
@@ -31,11 +33,11 @@ describe('coalesceCalls', () => {
     await Promise.resolve();
     finish[1]!();
     await all;
-    expect(made).toEqual([1, 3]);
+    expect(calls).toEqual([1, 3]);
   });
 
   it('accepts calls after a failure', async () => {
-    const call = makeLatest((n: number) => (n === 1 ? Promise.reject(new Error('no')) : Promise.resolve()));
+    const call = coalesceCalls((n: number) => (n === 1 ? Promise.reject(new Error('no')) : Promise.resolve()));
     await expect(call(1)).rejects.toThrow('no');
     await expect(call(2)).resolves.toBeUndefined();
   });
@@ -47,38 +49,40 @@ describe('unsaved changes', () => {
   const run = { session: 's', tipEvent: 1561, acts: 0, readOnly: false, branches: [first], ...about } as unknown as RunFrame;
   const saved = (of: RunFrame): string => {
     useRunState.setState({ run: of });
-    rememberSaved();
-    return useAsking.getState().saved;
+    markRunSaved();
+    return useReplacePrompt.getState().saved;
   };
   it('are empty for a run that was only played, and for a saved run that played further', () => {
-    expect(wouldLose(run, '')).toBe('');
+    expect(describeUnsavedChanges(run, '')).toBe('');
     const acted = { ...run, acts: 2 };
-    expect(wouldLose(acted, saved(acted))).toBe('');
-    expect(wouldLose({ ...acted, tipEvent: 9000 }, saved(acted))).toBe('');
-    expect(wouldLose(null, '')).toBe('');
+    expect(describeUnsavedChanges(acted, saved(acted))).toBe('');
+    expect(describeUnsavedChanges({ ...acted, tipEvent: 9000 }, saved(acted))).toBe('');
+    expect(describeUnsavedChanges(null, '')).toBe('');
   });
   it('are described for a modified run', () => {
-    expect(wouldLose({ ...run, acts: 1 }, '')).toBe('1,561 events and what you did in it');
+    expect(describeUnsavedChanges({ ...run, acts: 1 }, '')).toBe('1,561 events and what you did in it');
     const acted = { ...run, acts: 2 };
     for (const since of [{ acts: 3 }, { branches: [{ ...first, name: 'Renamed' }] as never }, { notes: 'Look at slot 7.' }])
-      expect(wouldLose({ ...acted, ...since }, saved(acted))).not.toBe('');
-    expect(wouldLose({ ...run, notes: 'Look at slot 7.' }, '')).toBe('1,561 events and what is written about it');
-    expect(wouldLose({ ...run, acts: 1, branches: [first, { id: 2, name: 'Crash n1' }] as never }, saved(run))).toBe(
+      expect(describeUnsavedChanges({ ...acted, ...since }, saved(acted))).not.toBe('');
+    expect(describeUnsavedChanges({ ...run, notes: 'Look at slot 7.' }, '')).toBe('1,561 events and what is written about it');
+    expect(describeUnsavedChanges({ ...run, acts: 1, branches: [first, { id: 2, name: 'Crash n1' }] as never }, saved(run))).toBe(
       '1,561 events, what you did in it and 2 branches',
     );
   });
   it('are empty for a run just opened from a file', () => {
     const opened = { ...run, session: 't', acts: 4 };
     useRunState.setState({ run: opened });
-    rememberSaved();
-    expect(wouldLose(opened, useAsking.getState().saved)).toBe('');
-    expect(wouldLose({ ...opened, acts: 5 }, useAsking.getState().saved)).not.toBe('');
+    markRunSaved();
+    expect(describeUnsavedChanges(opened, useReplacePrompt.getState().saved)).toBe('');
+    expect(describeUnsavedChanges({ ...opened, acts: 5 }, useReplacePrompt.getState().saved)).not.toBe('');
   });
 });
 
 describe('keyboard shortcuts', () => {
   it('are unique', () => {
-    const pressed = KEY_NAMES.map((n) => [KEYS[n], keySpec(n)] as const).map(([k, s]) => `${s.ctrl ?? false} ${s.shift ?? false} ${k.key}`);
+    const pressed = SHORTCUT_NAMES.map((n) => [SHORTCUTS[n], getShortcut(n)] as const).map(
+      ([k, s]) => `${s.ctrl ?? false} ${s.shift ?? false} ${k.key}`,
+    );
     expect(new Set(pressed).size).toBe(pressed.length);
   });
 });

@@ -16,7 +16,7 @@ class MemoryStorage {
   }
 }
 
-export function resetProfile(): void {
+export function resetBrowserProfile(): void {
   vi.stubGlobal('indexedDB', new IDBFactory());
   vi.stubGlobal('localStorage', new MemoryStorage());
 }

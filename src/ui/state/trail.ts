@@ -1,19 +1,19 @@
 // Records the playhead position before each step, so that one key press undoes a step of any kind. Any other movement (seek, play, user
 // action) clears the history.
 import type { EventNumber, Micros } from '../../base/units.ts';
-import type { Request } from '../../runtime/host/protocol.ts';
+import type { EngineRequest } from '../../runtime/host/protocol.ts';
 import { engine } from './engine.ts';
 
 /** An event and the playhead's exact time, which may lie between two events. */
-export interface Stood {
+export interface PlayheadPosition {
   readonly event: EventNumber;
   readonly at: Micros;
 }
 
-const MOST = 500;
-const trail: Stood[] = [];
+const MAX_STEP_HISTORY = 500;
+const stepHistory: PlayheadPosition[] = [];
 
-const MOVES: ReadonlySet<Request['type']> = new Set([
+const PLAYHEAD_REQUESTS: ReadonlySet<EngineRequest['type']> = new Set([
   'start',
   'play',
   'seek',
@@ -32,28 +32,28 @@ const MOVES: ReadonlySet<Request['type']> = new Set([
   'move-run',
 ]);
 
-engine.asked = (type) => {
-  if (MOVES.has(type)) trail.length = 0;
+engine.onRequest = (type) => {
+  if (PLAYHEAD_REQUESTS.has(type)) stepHistory.length = 0;
 };
 
 /** Records the position from which a step was taken. */
-export function leave(from: Stood | null): void {
-  if (from !== null) trail.push(from);
-  if (trail.length > MOST) trail.shift();
+export function recordStep(from: PlayheadPosition | null): void {
+  if (from !== null) stepHistory.push(from);
+  if (stepHistory.length > MAX_STEP_HISTORY) stepHistory.shift();
 }
 
 /** Clears the history. Used by commands that step backward on their own. */
-export function forgetTrail(): void {
-  trail.length = 0;
+export function clearStepHistory(): void {
+  stepHistory.length = 0;
 }
 
 /** Seeks to the position before the last step. Returns false if the history is empty. */
-export async function takeBack(): Promise<boolean> {
-  const to = trail.pop();
+export async function undoLastStep(): Promise<boolean> {
+  const to = stepHistory.pop();
   if (to === undefined) return false;
-  const before = [...trail];
-  const sought = engine.request('seek', { event: to.event, at: to.at });
-  trail.push(...before);
-  await sought;
+  const before = [...stepHistory];
+  const seeking = engine.request('seek', { event: to.event, at: to.at });
+  stepHistory.push(...before);
+  await seeking;
   return true;
 }

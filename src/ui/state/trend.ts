@@ -2,7 +2,7 @@
 // with the charts.
 import { create } from 'zustand';
 import type { TrendFrame } from '../../runtime/host/protocol.ts';
-import { sentenceOf } from './actions.ts';
+import { errorMessageOf } from './actions.ts';
 import { engine } from './engine.ts';
 import { useRunState } from './run-state.ts';
 
@@ -15,34 +15,34 @@ export interface TrendState {
 export const useTrend = create<TrendState>()(() => ({ trend: null, error: '' }));
 
 /** Minimum real time between fetches, to keep the charts from flickering. */
-const EVERY_MILLIS = 700;
+const REFRESH_INTERVAL_MS = 700;
 
 /** Keeps the metrics up to date. Returns a function that unsubscribes. */
-export function followTrend(): () => void {
-  const following = { ended: false, asking: false, wanted: false, timer: undefined as ReturnType<typeof setTimeout> | undefined };
-  const ask = async (): Promise<void> => {
-    following.asking = true;
-    following.wanted = false;
+export function subscribeToTrend(): () => void {
+  const subscription = { ended: false, busy: false, stale: false, timer: undefined as ReturnType<typeof setTimeout> | undefined };
+  const fetchTrend = async (): Promise<void> => {
+    subscription.busy = true;
+    subscription.stale = false;
     const answer = await engine.request('trend').then(
       (trend) => ({ trend, error: '' }),
-      (error: unknown) => ({ error: sentenceOf(error) }),
+      (error: unknown) => ({ error: errorMessageOf(error) }),
     );
-    if (following.ended) return;
+    if (subscription.ended) return;
     useTrend.setState(answer);
-    following.timer = setTimeout(() => {
-      following.asking = false;
-      if (following.wanted) void ask();
-    }, EVERY_MILLIS);
+    subscription.timer = setTimeout(() => {
+      subscription.busy = false;
+      if (subscription.stale) void fetchTrend();
+    }, REFRESH_INTERVAL_MS);
   };
-  const want = (): void => {
-    following.wanted = true;
-    if (!following.asking) void ask();
+  const requestRefresh = (): void => {
+    subscription.stale = true;
+    if (!subscription.busy) void fetchTrend();
   };
-  const stop = useRunState.subscribe((now, before) => now.run !== before.run && want());
-  want();
+  const stop = useRunState.subscribe((now, before) => now.run !== before.run && requestRefresh());
+  requestRefresh();
   return () => {
-    following.ended = true;
-    clearTimeout(following.timer);
+    subscription.ended = true;
+    clearTimeout(subscription.timer);
     stop();
     useTrend.setState({ trend: null, error: '' });
   };

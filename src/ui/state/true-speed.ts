@@ -2,29 +2,30 @@
 import type { FrameMessage } from './frame-source.ts';
 
 /** Shorter samples are too noisy. */
-const LEAST_MILLIS = 1000;
+const MIN_SAMPLE_MS = 1000;
 /** A longer sample means that the page or the engine was suspended. */
-const MOST_MILLIS = 4000;
+const MAX_SAMPLE_MS = 4000;
 /** Fraction of the selected speed that counts as reaching it. */
-const REACHED = 0.9;
+const REACHED_FRACTION = 0.9;
 const MICROS_PER_MILLI = 1000;
 
-type Told = Pick<FrameMessage, 'shownAt' | 'playing' | 'speed'>;
+type PlaybackSample = Pick<FrameMessage, 'shownAt' | 'playing' | 'speed'>;
 
-export class TrueSpeed {
-  #from: { readonly told: Told; readonly now: number } | null = null;
+export class PlaybackSpeedMeter {
+  #from: { readonly sample: PlaybackSample; readonly now: number } | null = null;
   #speed: number | null = null;
 
   /** Records a frame. Returns the achieved speed if it is below the selected speed, otherwise null. `now` is real time in ms. */
-  hear(told: Told, now: number): number | null {
+  record(sample: PlaybackSample, now: number): number | null {
     const from = this.#from;
-    const goesOn =
-      from !== null && from.told.playing && told.playing && from.told.speed === told.speed && told.shownAt >= from.told.shownAt;
-    const millis = goesOn ? now - from.now : 0;
-    if (goesOn && millis < LEAST_MILLIS) return this.#speed;
-    this.#from = { told, now };
-    const speed = goesOn && millis < MOST_MILLIS ? (told.shownAt - from.told.shownAt) / MICROS_PER_MILLI / millis : told.speed;
-    this.#speed = speed < REACHED * told.speed ? speed : null;
+    const isContinuous =
+      from !== null && from.sample.playing && sample.playing && from.sample.speed === sample.speed && sample.shownAt >= from.sample.shownAt;
+    const elapsedMs = isContinuous ? now - from.now : 0;
+    if (isContinuous && elapsedMs < MIN_SAMPLE_MS) return this.#speed;
+    this.#from = { sample, now };
+    const speed =
+      isContinuous && elapsedMs < MAX_SAMPLE_MS ? (sample.shownAt - from.sample.shownAt) / MICROS_PER_MILLI / elapsedMs : sample.speed;
+    this.#speed = speed < REACHED_FRACTION * sample.speed ? speed : null;
     return this.#speed;
   }
 }

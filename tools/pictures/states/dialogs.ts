@@ -1,9 +1,9 @@
 // Screenshot states of every dialog and its variations.
 import { expect, type Locator } from '@playwright/test';
-import type { States, Tour } from '../tour.ts';
-import { withoutStorage } from './keeping.ts';
+import type { ScreenshotSetups, PageDriver } from '../tour.ts';
+import { openWithoutIndexedDb } from './keeping.ts';
 
-async function exporting(t: Tour, format: string): Promise<Locator> {
+async function openExportDialog(t: PageDriver, format: string): Promise<Locator> {
   await t.world('leader-dies');
   await t.until('filling');
   const dialog = await t.dialog('Shift+S');
@@ -17,10 +17,10 @@ async function exporting(t: Tour, format: string): Promise<Locator> {
   return dialog;
 }
 
-const toEnd = (dialog: Locator): Promise<void> => dialog.locator('.kit-dialog-body').evaluate((e) => e.scrollTo(0, e.scrollHeight));
+const scrollToEnd = (dialog: Locator): Promise<void> => dialog.locator('.kit-dialog-body').evaluate((e) => e.scrollTo(0, e.scrollHeight));
 
 /** Creates a run with four branches, two of which fork from other branches. */
-export async function branched(t: Tour): Promise<void> {
+export async function createBranchedRun(t: PageDriver): Promise<void> {
   await t.world('leader-dies');
   await t.until('acknowledged 12');
   const event = await t.event();
@@ -35,8 +35,8 @@ export async function branched(t: Tour): Promise<void> {
   await t.step(60);
 }
 
-async function compared(t: Tour): Promise<Locator> {
-  await branched(t);
+async function openBranchComparison(t: PageDriver): Promise<Locator> {
+  await createBranchedRun(t);
   const dialog = await t.dialog('a');
   await dialog.getByRole('treeitem', { name: /^First run/ }).click();
   await dialog.getByRole('button', { name: 'Compare', exact: true }).click();
@@ -44,18 +44,18 @@ async function compared(t: Tour): Promise<Locator> {
   return t.page.getByRole('dialog');
 }
 
-async function protocols(t: Tour, tab: string): Promise<void> {
+async function openProtocolComparison(t: PageDriver, tab: string): Promise<void> {
   await t.world('three-regions');
   const dialog = await t.dialog('Shift+R');
   await dialog.getByRole('radio', { name: tab }).click();
   await expect(dialog.getByRole('table').first()).toBeVisible({ timeout: 60_000 });
 }
 
-export const DIALOGS: States = {
-  'dialog-protocols-leader': (t) => protocols(t, 'Leader and regions'),
-  'dialog-protocols-costs': (t) => protocols(t, 'Paxos or Raft'),
-  'dialog-protocols-outages': (t) => protocols(t, 'Partial connectivity'),
-  'dialog-protocols-words': (t) => protocols(t, 'Words and rules'),
+export const DIALOG_STATES: ScreenshotSetups = {
+  'dialog-protocols-leader': (t) => openProtocolComparison(t, 'Leader and regions'),
+  'dialog-protocols-costs': (t) => openProtocolComparison(t, 'Paxos or Raft'),
+  'dialog-protocols-outages': (t) => openProtocolComparison(t, 'Partial connectivity'),
+  'dialog-protocols-words': (t) => openProtocolComparison(t, 'Words and rules'),
   'dialog-keys': async (t) => {
     await t.open();
     await t.dialog('?');
@@ -80,21 +80,21 @@ export const DIALOGS: States = {
     await t.open();
     await t.dialog('Shift+L');
   },
-  'dialog-export-picture': async (t) => void (await exporting(t, 'Picture')),
-  'dialog-export-diagram': async (t) => void (await exporting(t, 'Space–time diagram')),
-  'dialog-export-slides': async (t) => void (await exporting(t, 'Picture for each message')),
-  'dialog-export-film': async (t) => void (await exporting(t, 'Film')),
-  'dialog-export-film-end': async (t) => toEnd(await exporting(t, 'Film')),
-  'dialog-export-page': async (t) => void (await exporting(t, 'Stand-alone page')),
-  'dialog-export-text': async (t) => void (await exporting(t, 'Event lines')),
-  'dialog-export-metrics': async (t) => void (await exporting(t, 'Metrics')),
+  'dialog-export-picture': async (t) => void (await openExportDialog(t, 'Picture')),
+  'dialog-export-diagram': async (t) => void (await openExportDialog(t, 'Space–time diagram')),
+  'dialog-export-slides': async (t) => void (await openExportDialog(t, 'Picture for each message')),
+  'dialog-export-film': async (t) => void (await openExportDialog(t, 'Film')),
+  'dialog-export-film-end': async (t) => scrollToEnd(await openExportDialog(t, 'Film')),
+  'dialog-export-page': async (t) => void (await openExportDialog(t, 'Stand-alone page')),
+  'dialog-export-text': async (t) => void (await openExportDialog(t, 'Event lines')),
+  'dialog-export-metrics': async (t) => void (await openExportDialog(t, 'Metrics')),
   'dialog-export-done': async (t) => {
-    const dialog = await exporting(t, 'Event lines');
+    const dialog = await openExportDialog(t, 'Event lines');
     await dialog.getByRole('button', { name: 'Export', exact: true }).click();
     await expect(dialog.getByRole('status')).toContainText('is in your downloads');
   },
   'dialog-export-refused': async (t) => {
-    const dialog = await exporting(t, 'Picture for each message');
+    const dialog = await openExportDialog(t, 'Picture for each message');
     await t.key('Escape');
     await expect(dialog).toHaveCount(0);
     await t.until('acknowledged 140');
@@ -105,7 +105,7 @@ export const DIALOGS: States = {
     await expect(dialog.getByRole('alert')).toBeVisible();
   },
   'dialog-export-working': async (t) => {
-    const dialog = await exporting(t, 'Film');
+    const dialog = await openExportDialog(t, 'Film');
     await t.key('Escape');
     await expect(dialog).toHaveCount(0);
     await t.until('acknowledged 400');
@@ -115,7 +115,7 @@ export const DIALOGS: States = {
     await expect(dialog.getByRole('progressbar')).toBeVisible();
   },
   'dialog-branches': async (t) => {
-    await branched(t);
+    await createBranchedRun(t);
     const dialog = await t.dialog('a');
     await expect(dialog.getByRole('treeitem').first()).toBeVisible();
   },
@@ -123,11 +123,11 @@ export const DIALOGS: States = {
     await t.world('calm');
     await t.dialog('a');
   },
-  'dialog-compare': async (t) => void (await compared(t)),
+  'dialog-compare': async (t) => void (await openBranchComparison(t)),
   'dialog-compare-end': async (t) => {
-    const dialog = await compared(t);
+    const dialog = await openBranchComparison(t);
     await dialog.getByRole('radio', { name: 'At their ends' }).click();
-    await toEnd(dialog);
+    await scrollToEnd(dialog);
   },
   'dialog-measure': async (t) => {
     await t.world('calm');
@@ -175,7 +175,7 @@ export const DIALOGS: States = {
     await dialog.getByLabel('Text').fill('Which of them may have been chosen? Who can know it?');
   },
   'dialog-replace': async (t) => {
-    await withoutStorage(t);
+    await openWithoutIndexedDb(t);
     await t.act({ kind: 'crash', node: 2 });
     const drawer = await t.drawer(2);
     await drawer.locator('.world-open').first().click();

@@ -1,25 +1,25 @@
 // Screenshot states of every drawer: its top, its sections and its results.
 import { expect, type Locator } from '@playwright/test';
-import type { States, Tour } from '../tour.ts';
+import type { ScreenshotSetups, PageDriver } from '../tour.ts';
 
 /** Expands a drawer section and scrolls its heading to the top. */
-async function part(t: Tour, drawer: Locator, title: string | RegExp): Promise<void> {
+async function showSection(t: PageDriver, drawer: Locator, title: string | RegExp): Promise<void> {
   const heading = drawer.getByRole('heading', { name: title }).first();
   const folded = drawer.locator('details:not([open])').filter({ has: t.page.getByRole('heading', { name: title }) });
   if ((await folded.count()) > 0) await folded.first().locator('summary').click();
-  await t.toTop(heading);
+  await t.scrollToTop(heading);
 }
 
-async function choose(t: Tour, list: Locator, option: RegExp): Promise<void> {
+async function selectOption(t: PageDriver, list: Locator, option: RegExp): Promise<void> {
   await list.click();
   await t.page.getByRole('option', { name: option }).click();
 }
 
-async function search(t: Tour, rule: RegExp, to = ''): Promise<Locator> {
+async function search(t: PageDriver, rule: RegExp, to = ''): Promise<Locator> {
   await t.open();
   await t.key('v');
   const drawer = t.page.locator('#drawer');
-  await choose(t, drawer.getByRole('combobox', { name: 'Rule turned off' }), rule);
+  await selectOption(t, drawer.getByRole('combobox', { name: 'Rule turned off' }), rule);
   if (to !== '') await drawer.getByRole('textbox', { name: 'to seed' }).fill(to);
   await drawer.getByRole('button', { name: 'Find a violation', exact: true }).click();
   return drawer;
@@ -32,7 +32,7 @@ timeout n3
 command x=1 to n1
 command x=2 to n3`;
 
-async function explore(t: Tour, scenario: string): Promise<Locator> {
+async function explore(t: PageDriver, scenario: string): Promise<Locator> {
   await t.scenario(scenario);
   await t.key('Shift+V');
   const drawer = t.page.locator('#drawer');
@@ -41,7 +41,7 @@ async function explore(t: Tour, scenario: string): Promise<Locator> {
   return drawer;
 }
 
-export const DRAWERS: States = {
+export const DRAWER_STATES: ScreenshotSetups = {
   'drawer-lessons': async (t) => {
     await t.open();
     await t.drawer(1);
@@ -66,11 +66,11 @@ export const DRAWERS: States = {
   },
   'drawer-cluster-members': async (t) => {
     await t.world('members-window');
-    await part(t, await t.drawer(3), /^Members/);
+    await showSection(t, await t.drawer(3), /^Members/);
   },
   'drawer-cluster-rules': async (t) => {
     await t.world('early-answers');
-    await part(t, await t.drawer(3), /Break|rules/i);
+    await showSection(t, await t.drawer(3), /Break|rules/i);
   },
   'drawer-cluster-new-world': async (t) => {
     await t.open();
@@ -143,7 +143,7 @@ export const DRAWERS: States = {
     const drawer = await t.drawer(7);
     await drawer.getByRole('button', { name: 'Check the whole history' }).click();
     await expect(drawer.locator('.checks-verdict')).toBeVisible();
-    await t.toTop(drawer.locator('.checks-verdict'));
+    await t.scrollToTop(drawer.locator('.checks-verdict'));
     await drawer.getByRole('button', { name: 'Show it on the time track' }).click();
   },
   'drawer-search': async (t) => {
@@ -183,17 +183,17 @@ export const DRAWERS: States = {
     await expect(drawer.getByText('x=2').first()).toBeVisible();
     await drawer.getByRole('button', { name: 'Stop' }).click();
     await expect(drawer.getByText(/^Not complete/).first()).toBeVisible();
-    await t.toTop(drawer.locator('.explore-found'));
+    await t.scrollToTop(drawer.locator('.explore-found'));
   },
   'drawer-explore-broken': async (t) => {
     const drawer = await explore(t, TWO_CANDIDATES.replace('alpha=1', 'alpha=1 break=small-quorum'));
     await drawer.locator('.explore-leaf summary').last().click();
-    await t.toTop(drawer.locator('.explore-found'));
+    await t.scrollToTop(drawer.locator('.explore-found'));
   },
   'drawer-explore-raft': async (t) => {
     const drawer = await explore(t, TWO_CANDIDATES.replace('alpha=1', 'protocol=raft break=vote-twice'));
     await drawer.locator('.explore-leaf', { hasText: 'R1' }).locator('summary').click();
-    await t.toTop(drawer.locator('.explore-found'));
+    await t.scrollToTop(drawer.locator('.explore-found'));
   },
   'drawer-numbers': async (t) => {
     await t.world('leader-dies');

@@ -2,42 +2,42 @@
 import { expect, type Locator } from '@playwright/test';
 import { dropFiles } from '../../../e2e/drop-files.ts';
 import { LESSONS } from '../../../src/features/lessons/model/index.ts';
-import { READY_ASSIGNMENTS } from '../../../src/features/homework/model/assignments.ts';
-import { writeAnswers } from '../../../src/features/lessons/state/answers.ts';
-import { handInOf } from '../../../src/features/homework/job/hand-in-testing.ts';
-import { assignmentOf } from '../../../src/features/homework/job/assignment-of.ts';
-import type { States, Tour } from '../tour.ts';
+import { BUILT_IN_ASSIGNMENTS } from '../../../src/features/homework/model/assignments.ts';
+import { writeAnswersFile } from '../../../src/features/lessons/state/answers.ts';
+import { makeTestSubmission } from '../../../src/features/homework/job/hand-in-testing.ts';
+import { readGradingAssignment } from '../../../src/features/homework/job/assignment-of.ts';
+import type { ScreenshotSetups, PageDriver } from '../tour.ts';
 
-const READY = READY_ASSIGNMENTS.find((a) => a.id === 'mend-the-gap')!;
-const SOLVED = 'run until no-op 8\nrestart n5\nrun until applied 9 everywhere';
+const SAMPLE_ASSIGNMENT = BUILT_IN_ASSIGNMENTS.find((a) => a.id === 'mend-the-gap')!;
+const SOLUTION = 'run until no-op 8\nrestart n5\nrun until applied 9 everywhere';
 
-const CLASS: readonly (readonly [string, string, string])[] = [
-  ['Ada Lovelace', SOLVED, 'A no-op. None of the nodes in its quorum had voted in slot 8, so no majority can have voted there.'],
+const STUDENTS: readonly (readonly [string, string, string])[] = [
+  ['Ada Lovelace', SOLUTION, 'A no-op. None of the nodes in its quorum had voted in slot 8, so no majority can have voted there.'],
   [
     'Barbara Liskov',
-    SOLVED.replace('restart n5', 'run 20ms\nrestart n5'),
+    SOLUTION.replace('restart n5', 'run 20ms\nrestart n5'),
     'It proposed a no-op, because its promises reported no vote for slot 8.',
   ],
-  ['Cem Kaya', SOLVED, 'A no-op. None of the nodes in its quorum had voted in slot 8, so no majority can have voted there.'],
+  ['Cem Kaya', SOLUTION, 'A no-op. None of the nodes in its quorum had voted in slot 8, so no majority can have voted there.'],
   ['Dana Öz', 'run until no-op 8', 'The old command of n5.'],
   ['Emre Yıldız', '', ''],
 ];
 
-async function atWork(t: Tour): Promise<void> {
+async function startAssignment(t: PageDriver): Promise<void> {
   await t.open();
-  await dropFiles(t.page, [['mend-the-gap.txt', READY.text]]);
+  await dropFiles(t.page, [['mend-the-gap.txt', SAMPLE_ASSIGNMENT.text]]);
   await expect(t.page.locator('.task-goal')).toHaveCount(2);
 }
 
-async function graded(t: Tour): Promise<Locator> {
+async function gradeSampleClass(t: PageDriver): Promise<Locator> {
   await t.open();
-  const judged = assignmentOf('ready', READY.text, (file) => file);
-  const files = CLASS.map(([author, lines, answer], i) => {
+  const assignment = readGradingAssignment('ready', SAMPLE_ASSIGNMENT.text, (file) => file);
+  const files = STUDENTS.map(([author, lines, answer], i) => {
     const name = `${author}_${4711 + i}_assignsubmission_file_${author}.synod.json`;
-    return [name, handInOf(judged, lines, { author, answer })] as const;
+    return [name, makeTestSubmission(assignment, lines, { author, answer })] as const;
   });
   const lesson = LESSONS.find((l) => l.stops.some((s) => s.question !== null))!;
-  const answers = CLASS.map(([author], i) => {
+  const answers = STUDENTS.map(([author], i) => {
     const given = lesson.stops.flatMap(({ question }) =>
       question === null
         ? []
@@ -49,7 +49,7 @@ async function graded(t: Tour): Promise<Locator> {
             },
           ],
     );
-    return [`${author}.synod-answers.json`, writeAnswers({ author, lesson: lesson.title, answers: given })] as const;
+    return [`${author}.synod-answers.json`, writeAnswersFile({ author, lesson: lesson.title, answers: given })] as const;
   });
   await dropFiles(t.page, [...files, ['notes.pdf', '%PDF-1.7'], ...answers]);
   const dialog = t.page.getByRole('dialog', { name: 'Grade hand-ins' });
@@ -58,7 +58,7 @@ async function graded(t: Tour): Promise<Locator> {
   return dialog;
 }
 
-export const HOMEWORK: States = {
+export const HOMEWORK_STATES: ScreenshotSetups = {
   'drawer-assignments': async (t) => {
     await t.open();
     await t.drawer(1);
@@ -74,9 +74,9 @@ export const HOMEWORK: States = {
     await dialog.getByLabel('Command').fill('x=4');
     await dialog.getByRole('button', { name: 'Add', exact: true }).click();
   },
-  'assignment-begun': atWork,
+  'assignment-begun': startAssignment,
   'assignment-solved': async (t) => {
-    await atWork(t);
+    await startAssignment(t);
     await t.until('no-op 8');
     await t.act({ kind: 'restart', node: 5 });
     await t.until('applied 9 everywhere');
@@ -89,13 +89,13 @@ export const HOMEWORK: States = {
     await t.page.getByRole('button', { name: 'Grade hand-ins' }).click();
     await expect(t.page.getByRole('dialog')).toBeVisible();
   },
-  'dialog-grades': async (t) => void (await graded(t)),
+  'dialog-grades': async (t) => void (await gradeSampleClass(t)),
   'dialog-grades-lessons': async (t) => {
-    const dialog = await graded(t);
+    const dialog = await gradeSampleClass(t);
     await dialog.getByRole('radio', { name: /Answers in lessons/ }).click();
   },
   'hand-in-opened': async (t) => {
-    const dialog = await graded(t);
+    const dialog = await gradeSampleClass(t);
     await dialog.getByRole('button', { name: /^Dana Öz.*not reached/ }).click();
     await expect(t.page.getByRole('button', { name: 'Back to the table' })).toBeVisible();
   },

@@ -1,9 +1,9 @@
 // Screenshot states for each kind of selection in the inspector, and for the event list.
 import { expect } from '@playwright/test';
-import type { State, States, Tour } from '../tour.ts';
+import type { ScreenshotSetup, ScreenshotSetups, PageDriver } from '../tour.ts';
 
 const node =
-  (world: string, id: number, condition = ''): State =>
+  (world: string, id: number, condition = ''): ScreenshotSetup =>
   async (t) => {
     await t.world(world);
     if (condition !== '') await t.until(condition);
@@ -11,39 +11,39 @@ const node =
   };
 
 const message =
-  (world: string, kind: string, pattern: string): State =>
+  (world: string, kind: string, pattern: string): ScreenshotSetup =>
   async (t) => {
     await t.world(world);
     await t.until(`in flight 1 ${pattern}`);
     await t.message(kind);
   };
 
-async function scrolled(t: Tour, heading: RegExp): Promise<void> {
-  await t.toTop(t.inspector().getByRole('heading', { name: heading }));
+async function scrollToHeading(t: PageDriver, heading: RegExp): Promise<void> {
+  await t.scrollToTop(t.inspector().getByRole('heading', { name: heading }));
 }
 
 /** Clicks across the space-time diagram until it hits a delivered or lost message. */
-async function pressEnded(t: Tour): Promise<void> {
+async function clickFinishedMessage(t: PageDriver): Promise<void> {
   const diagram = t.page.getByRole('application', { name: 'Space–time diagram' });
-  const said = t.page.locator('.space-time-said');
+  const description = t.page.locator('.space-time-said');
   const { width, height } = (await diagram.boundingBox())!;
   for (let x = 0.8; x > 0.3; x -= 0.03)
     for (let y = 0.25; y < 0.8; y += 0.06) {
       await diagram.click({ position: { x: width * x, y: height * y } });
-      if (/sent at .*(arriv|lost)/.test(await said.innerText())) return;
+      if (/sent at .*(arriv|lost)/.test(await description.innerText())) return;
     }
   throw new Error('No message that has ended is in view.');
 }
 
-async function recovering(t: Tour): Promise<void> {
+async function restartAndSelectNode(t: PageDriver): Promise<void> {
   await t.world('recovery');
   await t.node(2);
   await t.key('r');
   await expect(t.lab.card(2)).toHaveAttribute('data-status', 'up');
-  await t.lab.settled();
+  await t.lab.waitForFrame();
 }
 
-export const INSPECTOR: States = {
+export const INSPECTOR_STATES: ScreenshotSetups = {
   'inspector-leader': node('slow-disk', 1),
   'inspector-follower': node('slow-disk', 2, 'in flight 2 any'),
   'inspector-candidate': async (t) => {
@@ -63,18 +63,18 @@ export const INSPECTOR: States = {
   'inspector-lease': node('lease-drift', 1),
   'inspector-disk': async (t) => {
     await node('slow-disk', 2)(t);
-    await scrolled(t, /^Disk|^Its disk/);
+    await scrollToHeading(t, /^Disk|^Its disk/);
   },
   'inspector-stored-log': async (t) => {
     await node('torn-tail', 3)(t);
-    await scrolled(t, /stored/i);
+    await scrollToHeading(t, /stored/i);
   },
   'inspector-recovered': async (t) => {
-    await recovering(t);
-    await scrolled(t, /recover|back/i);
+    await restartAndSelectNode(t);
+    await scrollToHeading(t, /recover|back/i);
   },
   'inspector-recovery': async (t) => {
-    await recovering(t);
+    await restartAndSelectNode(t);
     await t.inspector().getByRole('button', { name: 'Step through it' }).click();
     await expect(t.page.getByRole('group', { name: /^Recovery, step by step/ })).toBeVisible();
     await t.page.keyboard.press('ArrowDown');
@@ -100,7 +100,7 @@ export const INSPECTOR: States = {
     if (t.phone) await t.tab('Space–time');
     else await t.key('q');
     await expect(t.page.getByRole('list', { name: 'Messages', exact: true })).toContainText('sent at');
-    await pressEnded(t);
+    await clickFinishedMessage(t);
     await t.tab('Selected');
     await expect(t.inspector().getByRole('button', { name: 'Show its end' })).toBeVisible();
   },

@@ -1,9 +1,9 @@
 // Screenshot states for the timeline, branches, bookmarks, storage notices, and the standalone and embedded pages.
 import { expect } from '@playwright/test';
-import type { States, Tour } from '../tour.ts';
-import { branched } from './dialogs.ts';
+import type { ScreenshotSetups, PageDriver } from '../tour.ts';
+import { createBranchedRun } from './dialogs.ts';
 
-async function bookmark(t: Tour, title: string, text: string): Promise<void> {
+async function addBookmark(t: PageDriver, title: string, text: string): Promise<void> {
   const dialog = await t.dialog('b');
   await dialog.getByLabel('Title').fill(title);
   await dialog.getByLabel('Text').fill(text);
@@ -11,45 +11,45 @@ async function bookmark(t: Tour, title: string, text: string): Promise<void> {
   await expect(dialog).toHaveCount(0);
 }
 
-async function written(t: Tour): Promise<void> {
+async function addSampleBookmarks(t: PageDriver): Promise<void> {
   await t.world('leader-dies');
-  await bookmark(t, 'Three slots are open', 'Which of them may have been chosen already? Who can know it?');
+  await addBookmark(t, 'Three slots are open', 'Which of them may have been chosen already? Who can know it?');
   await t.until('candidacy');
-  await bookmark(t, 'An election starts', '');
+  await addBookmark(t, 'An election starts', '');
   await t.until('filling');
-  await bookmark(
+  await addBookmark(
     t,
     'A gap is filled with a no-op',
     'Why may the new leader write here what it likes?\nWhat would have to be on a disk for it to be bound?',
   );
 }
 
-async function past(t: Tour): Promise<void> {
+async function seekIntoPast(t: PageDriver): Promise<void> {
   await t.world('leader-dies');
   await t.until('acknowledged 12');
   await t.seek((await t.event()) - 150);
 }
 
 /** Deletes all IndexedDB databases from another page of the same origin, then reopens the app. */
-async function emptied(t: Tour): Promise<void> {
+async function wipeIndexedDb(t: PageDriver): Promise<void> {
   await t.world('leader-dies');
   await t.until('filling');
-  const beside = '<!doctype html><meta name="viewport" content="width=device-width" /><title>Beside the app</title>';
-  await t.page.route('**/beside.html', (route) => route.fulfill({ contentType: 'text/html', body: beside }));
+  const blankPage = '<!doctype html><meta name="viewport" content="width=device-width" /><title>Beside the app</title>';
+  await t.page.route('**/beside.html', (route) => route.fulfill({ contentType: 'text/html', body: blankPage }));
   await t.page.goto('beside.html');
   await t.page.evaluate(async () => {
     for (const { name } of await indexedDB.databases())
       await new Promise((done, failed) => {
-        const asked = indexedDB.deleteDatabase(name!);
-        asked.onsuccess = done;
-        asked.onerror = failed;
+        const request = indexedDB.deleteDatabase(name!);
+        request.onsuccess = done;
+        request.onerror = failed;
       });
   });
   await t.lab.open();
   await expect(t.lab.notice(/rebuilt/)).toBeVisible();
 }
 
-export async function withoutStorage(t: Tour): Promise<void> {
+export async function openWithoutIndexedDb(t: PageDriver): Promise<void> {
   await t.page.route('**/assets/main-*.js', async (route) => {
     const response = await route.fetch();
     const body = `Object.defineProperty(globalThis, 'indexedDB', { value: undefined });\n${await response.text()}`;
@@ -60,7 +60,7 @@ export async function withoutStorage(t: Tour): Promise<void> {
 }
 
 /** Opens the app in a second, read-only tab. */
-async function secondTab(t: Tour): Promise<void> {
+async function openSecondTab(t: PageDriver): Promise<void> {
   await t.world('leader-dies');
   const page = await t.context.newPage();
   t.lab = new (t.lab.constructor as new (p: typeof page) => typeof t.lab)(page);
@@ -70,8 +70,8 @@ async function secondTab(t: Tour): Promise<void> {
 }
 
 /** Exports a standalone page and opens it in the same browser context. */
-async function alone(t: Tour, embed: boolean): Promise<void> {
-  await written(t);
+async function openStandalonePage(t: PageDriver, embed: boolean): Promise<void> {
+  await addSampleBookmarks(t);
   const html = await t.page.evaluate((e) => window.synod.standAlone({ event: window.synod.frame()!.event, embed: e }), embed);
   const page = await t.context.newPage();
   await page.route('**/alone.html', (route) => route.fulfill({ contentType: 'text/html', body: html }));
@@ -81,13 +81,13 @@ async function alone(t: Tour, embed: boolean): Promise<void> {
   if (t.screen === 'hall') await t.key('f');
 }
 
-const files = (name: string, text: string) => ({ name, mimeType: 'application/json', buffer: Buffer.from(text) });
+const jsonFile = (name: string, text: string) => ({ name, mimeType: 'application/json', buffer: Buffer.from(text) });
 
-export const KEEPING: States = {
-  'time-past': past,
-  'time-branches': branched,
+export const STORAGE_STATES: ScreenshotSetups = {
+  'time-past': seekIntoPast,
+  'time-branches': createBranchedRun,
   'time-rename': async (t) => {
-    await branched(t);
+    await createBranchedRun(t);
     const branches = t.page.getByRole('list', { name: 'Branches' });
     await branches
       .getByRole('button', { name: /^More about/ })
@@ -97,7 +97,7 @@ export const KEEPING: States = {
     await expect(t.page.getByRole('textbox', { name: /^New name of the branch/ })).toBeVisible();
   },
   'time-branch-menu': async (t) => {
-    await branched(t);
+    await createBranchedRun(t);
     await t.page
       .getByRole('list', { name: 'Branches' })
       .getByRole('button', { name: /^More about/ })
@@ -115,15 +115,15 @@ export const KEEPING: States = {
         .first()
         .press('Enter');
   },
-  'notes-bookmark': written,
+  'notes-bookmark': addSampleBookmarks,
   'notes-drawer': async (t) => {
-    await written(t);
+    await addSampleBookmarks(t);
     const drawer = await t.drawer(9);
     await drawer.getByLabel('Author').fill('Ada');
     await drawer.getByLabel('Notes').fill('For the second hour.\nAsk first, then go on.');
   },
   'notice-forked': async (t) => {
-    await past(t);
+    await seekIntoPast(t);
     await t.act({ kind: 'crash', node: 4 });
     await expect(t.lab.notice('A new branch begins here')).toBeVisible();
   },
@@ -136,7 +136,7 @@ export const KEEPING: States = {
   },
   'notice-not-opened': async (t) => {
     await t.open();
-    await t.page.setInputFiles('input[type=file]', files('run.synod.json', '{"format":"something-else","version":1}\n'));
+    await t.page.setInputFiles('input[type=file]', jsonFile('run.synod.json', '{"format":"something-else","version":1}\n'));
     await expect(t.lab.notice(/was not opened/)).toBeVisible();
   },
   'notice-link-copied': async (t) => {
@@ -153,9 +153,9 @@ export const KEEPING: States = {
     await expect(t.lab.notice('The power failed')).toBeVisible();
     await t.key('Escape');
   },
-  'notice-rebuilt': emptied,
-  'notice-memory': withoutStorage,
-  'notice-read-only': secondTab,
+  'notice-rebuilt': wipeIndexedDb,
+  'notice-memory': openWithoutIndexedDb,
+  'notice-read-only': openSecondTab,
   'drop-zone': async (t) => {
     await t.open();
     await t.page.evaluate(() => {
@@ -166,8 +166,8 @@ export const KEEPING: States = {
     });
     await expect(t.page.getByTestId('drop-zone')).toBeVisible();
   },
-  'alone-page': (t) => alone(t, false),
-  'alone-embed': (t) => alone(t, true),
+  'alone-page': (t) => openStandalonePage(t, false),
+  'alone-embed': (t) => openStandalonePage(t, true),
   'embed-served': async (t) => {
     await t.open('#embed');
     await t.until('filling');

@@ -1,37 +1,37 @@
 // Screenshot states for preparing a lecture, presenting it in one or two windows, and exporting it.
 import { expect, type Locator, type Page } from '@playwright/test';
-import { prepare } from '../../../e2e/cues.ts';
-import type { States, Tour } from '../tour.ts';
+import { prepareSampleLecture } from '../../../e2e/cues.ts';
+import type { ScreenshotSetups, PageDriver } from '../tour.ts';
 
-async function prepared(t: Tour): Promise<void> {
+async function openPreparedLecture(t: PageDriver): Promise<void> {
   await t.open();
-  await prepare(t.lab);
+  await prepareSampleLecture(t.lab);
 }
 
 /** Starts the lecture and resolves with the audience window. */
-async function withTwoWindows(t: Tour): Promise<Page> {
-  await prepared(t);
+async function presentInTwoWindows(t: PageDriver): Promise<Page> {
+  await openPreparedLecture(t);
   const opening = t.page.waitForEvent('popup');
   await t.key('Shift+F');
-  const hall = await opening;
+  const audienceWindow = await opening;
   await expect(t.page.getByRole('region', { name: 'Lecture', exact: true })).toContainText('window is open');
-  return hall;
+  return audienceWindow;
 }
 
-async function inOneWindow(t: Tour): Promise<Locator> {
-  await prepared(t);
+async function presentInOneWindow(t: PageDriver): Promise<Locator> {
+  await openPreparedLecture(t);
   await t.page.evaluate(() => {
     window.open = () => null;
   });
   await t.key('Shift+F');
   await t.page.getByRole('button', { name: 'Use this window' }).click();
-  const asked = t.page.getByRole('region', { name: 'Question' });
-  await expect(asked).toBeVisible();
-  return asked;
+  const question = t.page.getByRole('region', { name: 'Question' });
+  await expect(question).toBeVisible();
+  return question;
 }
 
-async function ofCues(t: Tour, format: 'Slides from the cues' | 'Film'): Promise<void> {
-  await prepared(t);
+async function openCueExport(t: PageDriver, format: 'Slides from the cues' | 'Film'): Promise<void> {
+  await openPreparedLecture(t);
   const dialog = await t.dialog('Shift+S');
   if (t.phone) {
     await dialog.getByRole('combobox').first().click();
@@ -39,12 +39,12 @@ async function ofCues(t: Tour, format: 'Slides from the cues' | 'Film'): Promise
   } else await dialog.getByRole('radio', { name: format, exact: true }).click();
 }
 
-export const LECTURE: States = {
+export const LECTURE_STATES: ScreenshotSetups = {
   'dialog-cue': async (t) => {
-    await prepared(t);
+    await openPreparedLecture(t);
     await t.dialog('b');
   },
-  'lecture-desk': async (t) => void (await withTwoWindows(t)),
+  'lecture-desk': async (t) => void (await presentInTwoWindows(t)),
   'lecture-no-cues': async (t) => {
     await t.world('leader-dies');
     await t.page.evaluate(() => {
@@ -53,17 +53,17 @@ export const LECTURE: States = {
     await t.key('Shift+F');
     await expect(t.page.getByRole('region', { name: 'Lecture', exact: true })).toContainText('No cues yet');
   },
-  'lecture-hall-asked': async (t) => void (await inOneWindow(t)),
+  'lecture-hall-asked': async (t) => void (await presentInOneWindow(t)),
   'lecture-hall-revealed': async (t) => {
-    const asked = await inOneWindow(t);
+    const question = await presentInOneWindow(t);
     await t.key('PageDown');
-    await expect(asked.locator('[data-verdict="right"]')).toBeVisible();
+    await expect(question.locator('[data-verdict="right"]')).toBeVisible();
   },
   'lecture-hall-crash': async (t) => {
-    const asked = await inOneWindow(t);
+    const question = await presentInOneWindow(t);
     await t.key('PageDown', 'PageDown');
-    await expect(asked).toHaveCount(0);
+    await expect(question).toHaveCount(0);
   },
-  'dialog-export-cues': (t) => ofCues(t, 'Slides from the cues'),
-  'dialog-export-cue-film': (t) => ofCues(t, 'Film'),
+  'dialog-export-cues': (t) => openCueExport(t, 'Slides from the cues'),
+  'dialog-export-cue-film': (t) => openCueExport(t, 'Film'),
 };

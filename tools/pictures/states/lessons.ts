@@ -1,18 +1,18 @@
 // Screenshot states for each phase of the lesson player, and for the first stop of the first lesson in each course part.
 import { expect, type Locator } from '@playwright/test';
-import { LESSON_PARTS, LESSONS, plainText, shownOrder } from '../../../src/features/lessons/model/index.ts';
-import type { States, Tour } from '../tour.ts';
+import { LESSON_PARTS, LESSONS, inlineToPlainText, optionDisplayOrder } from '../../../src/features/lessons/model/index.ts';
+import type { ScreenshotSetups, PageDriver } from '../tour.ts';
 
 /** A lesson that has both kinds of question and a task. */
-const WHOLE = LESSONS.find((l) => l.id === 'leader-dies')!;
+const SAMPLE_LESSON = LESSONS.find((l) => l.id === 'leader-dies')!;
 
-async function begin(t: Tour, id: string): Promise<Locator> {
+async function beginLesson(t: PageDriver, id: string): Promise<Locator> {
   await t.open();
   const lesson = LESSONS.find((l) => l.id === id)!;
   const drawer = await t.drawer(1);
   await drawer.getByRole('button', { name: `Begin ${lesson.title}`, exact: true }).click();
   const player = t.page.locator('[data-part="lesson"]');
-  await expect(player.getByRole('heading', { name: plainText(lesson.stops[0]!.title) })).toBeVisible();
+  await expect(player.getByRole('heading', { name: inlineToPlainText(lesson.stops[0]!.title) })).toBeVisible();
   await expect(
     player
       .locator('.lesson-option')
@@ -23,18 +23,20 @@ async function begin(t: Tour, id: string): Promise<Locator> {
 }
 
 /** Advances the lesson to the given stop, answering every earlier question correctly. */
-async function at(t: Tour, stop: number, done = false): Promise<Locator> {
+async function goToStop(t: PageDriver, stop: number, done = false): Promise<Locator> {
   const answers = Object.fromEntries(
-    WHOLE.stops.filter((s, i) => s.question !== null && (i < stop || done)).map((s) => [s.id, right(WHOLE.stops.indexOf(s))] as const),
+    SAMPLE_LESSON.stops
+      .filter((s, i) => s.question !== null && (i < stop || done))
+      .map((s) => [s.id, rightOption(SAMPLE_LESSON.stops.indexOf(s))] as const),
   );
-  const player = await begin(t, WHOLE.id);
-  for (let i = 0; i < stop; i++) await onward(player, i, answers[WHOLE.stops[i]!.id]);
+  const player = await beginLesson(t, SAMPLE_LESSON.id);
+  for (let i = 0; i < stop; i++) await goToNextStop(player, i, answers[SAMPLE_LESSON.stops[i]!.id]);
   return player;
 }
 
 /** Moves to the next stop, skipping the playback in between. */
-async function onward(player: Locator, stop: number, option: number | undefined): Promise<void> {
-  const { question } = WHOLE.stops[stop]!;
+async function goToNextStop(player: Locator, stop: number, option: number | undefined): Promise<void> {
+  const { question } = SAMPLE_LESSON.stops[stop]!;
   if (question !== null)
     await player
       .locator('.lesson-option')
@@ -42,66 +44,71 @@ async function onward(player: Locator, stop: number, option: number | undefined)
       .click();
   if (question === null || question.answered === 'at-once') await player.getByRole('button', { name: /^(Go on|Finish)$/ }).click();
   const skip = player.getByRole('button', { name: 'Skip ahead' });
-  const next = WHOLE.stops[stop + 1];
-  const there = next === undefined ? player.locator('.lesson-finish') : player.getByRole('heading', { name: plainText(next.title) });
-  await expect(skip.or(there).first()).toBeVisible();
-  if (await skip.isVisible()) await skip.click({ timeout: 2_000 }).catch(() => there.waitFor());
-  await expect(there).toBeVisible();
+  const next = SAMPLE_LESSON.stops[stop + 1];
+  const destination =
+    next === undefined ? player.locator('.lesson-finish') : player.getByRole('heading', { name: inlineToPlainText(next.title) });
+  await expect(skip.or(destination).first()).toBeVisible();
+  if (await skip.isVisible()) await skip.click({ timeout: 2_000 }).catch(() => destination.waitFor());
+  await expect(destination).toBeVisible();
 }
 
-const askedAt = (answered: 'at-once' | 'as-it-happens'): number => WHOLE.stops.findIndex((s) => s.question?.answered === answered);
+const findQuestionStop = (answered: 'at-once' | 'as-it-happens'): number =>
+  SAMPLE_LESSON.stops.findIndex((s) => s.question?.answered === answered);
 /** Display position of the first option whose correctness equals `isCorrect`. */
-const placeOf = (stop: number, is: boolean): number =>
-  shownOrder(WHOLE, stop).findIndex((option) => WHOLE.stops[stop]!.question!.options[option]!.right === is);
-const wrong = (stop: number): number => placeOf(stop, false);
-const right = (stop: number): number => placeOf(stop, true);
+const optionPosition = (stop: number, isCorrect: boolean): number =>
+  optionDisplayOrder(SAMPLE_LESSON, stop).findIndex((option) => SAMPLE_LESSON.stops[stop]!.question!.options[option]!.right === isCorrect);
+const wrongOption = (stop: number): number => optionPosition(stop, false);
+const rightOption = (stop: number): number => optionPosition(stop, true);
 
-const FIRST_STOPS: States = Object.fromEntries(
-  LESSON_PARTS.flatMap((p) => p.lessons.slice(0, 1)).map((l) => [`lesson-first-${l.id}`, async (t: Tour) => void (await begin(t, l.id))]),
+const FIRST_STOPS: ScreenshotSetups = Object.fromEntries(
+  LESSON_PARTS.flatMap((p) => p.lessons.slice(0, 1)).map((l) => [
+    `lesson-first-${l.id}`,
+    async (t: PageDriver) => void (await beginLesson(t, l.id)),
+  ]),
 );
 
-export const LESSON_STATES: States = {
+export const LESSON_STATES: ScreenshotSetups = {
   ...FIRST_STOPS,
   'lesson-running': async (t) => {
-    const player = await begin(t, WHOLE.id);
+    const player = await beginLesson(t, SAMPLE_LESSON.id);
     await player.locator('.lesson-option').first().click();
     await expect(player.getByRole('button', { name: 'Skip ahead' })).toBeVisible();
   },
   'lesson-wrong': async (t) => {
-    const player = await begin(t, WHOLE.id);
-    await onward(player, 0, wrong(0));
+    const player = await beginLesson(t, SAMPLE_LESSON.id);
+    await goToNextStop(player, 0, wrongOption(0));
   },
-  'lesson-right': async (t) => void (await at(t, 1)),
+  'lesson-right': async (t) => void (await goToStop(t, 1)),
   'lesson-wrong-at-once': async (t) => {
-    const stop = askedAt('at-once');
-    const player = await at(t, stop);
-    await player.locator('.lesson-option').nth(wrong(stop)).click();
+    const stop = findQuestionStop('at-once');
+    const player = await goToStop(t, stop);
+    await player.locator('.lesson-option').nth(wrongOption(stop)).click();
     await expect(player.locator('.lesson-reply')).not.toHaveCount(0);
   },
   'lesson-right-at-once': async (t) => {
-    const stop = askedAt('at-once');
-    const player = await at(t, stop);
-    await player.locator('.lesson-option').nth(right(stop)).click();
+    const stop = findQuestionStop('at-once');
+    const player = await goToStop(t, stop);
+    await player.locator('.lesson-option').nth(rightOption(stop)).click();
     await expect(player.locator('.lesson-reply')).not.toHaveCount(0);
   },
   'lesson-strayed': async (t) => {
-    const player = await begin(t, WHOLE.id);
+    const player = await beginLesson(t, SAMPLE_LESSON.id);
     await t.key('x');
     await expect(player.getByRole('button', { name: 'Back to the stop' })).toBeVisible();
   },
   'lesson-task': async (t) => {
-    const stop = WHOLE.stops.findIndex((s) => s.task !== null);
-    const player = await at(t, stop);
-    await t.toTop(player.locator('.lesson-task'));
+    const stop = SAMPLE_LESSON.stops.findIndex((s) => s.task !== null);
+    const player = await goToStop(t, stop);
+    await t.scrollToTop(player.locator('.lesson-task'));
   },
   'lesson-finish': async (t) => {
-    const last = WHOLE.stops.length - 1;
-    const player = await at(t, last);
-    await onward(player, last, WHOLE.stops[last]!.question === null ? undefined : right(last));
+    const last = SAMPLE_LESSON.stops.length - 1;
+    const player = await goToStop(t, last);
+    await goToNextStop(player, last, SAMPLE_LESSON.stops[last]!.question === null ? undefined : rightOption(last));
     await player.locator('.lesson-finish').scrollIntoViewIfNeeded();
   },
   'lesson-list-after': async (t) => {
-    const player = await at(t, 2);
+    const player = await goToStop(t, 2);
     await player.getByRole('button', { name: 'Leave the lesson' }).click();
     await t.drawer(1);
   },

@@ -1,20 +1,20 @@
 // Screenshot states for the stage's context menus and the page's menus.
 import { expect, type Locator } from '@playwright/test';
-import type { States, Tour } from '../tour.ts';
+import type { ScreenshotSetups, PageDriver } from '../tour.ts';
 
-async function open(t: Tour, name: string | RegExp): Promise<void> {
+async function openMenu(t: PageDriver, name: string | RegExp): Promise<void> {
   await t.page.getByRole('button', { name }).first().click();
   await expect(t.page.getByRole('menu')).toBeVisible();
 }
 
 /** Right-clicks the center of an element to open its context menu. */
-async function atMiddle(t: Tour, what: Locator): Promise<void> {
-  const { x, y, width, height } = (await what.boundingBox())!;
+async function rightClickCenter(t: PageDriver, target: Locator): Promise<void> {
+  const { x, y, width, height } = (await target.boundingBox())!;
   await t.page.mouse.click(x + width / 2, y + height / 2, { button: 'right' });
   await expect(t.page.getByRole('menu')).toBeVisible();
 }
 
-export const MENUS: States = {
+export const MENU_STATES: ScreenshotSetups = {
   'menu-node': async (t) => {
     await t.world('leader-dies');
     await t.menu(t.lab.card(2));
@@ -25,26 +25,26 @@ export const MENUS: States = {
   },
   'menu-message': async (t) => {
     await t.world('nine-nodes');
-    await atMiddle(t, t.page.locator('.stage-flight:not([data-shape=heartbeat]) .stage-flight-sign').first());
+    await rightClickCenter(t, t.page.locator('.stage-flight:not([data-shape=heartbeat]) .stage-flight-sign').first());
   },
   'menu-link': async (t) => {
     await t.world('one-way');
-    await atMiddle(t, t.page.locator('[data-link]').first());
+    await rightClickCenter(t, t.page.locator('[data-link]').first());
   },
   'menu-cluster': async (t) => {
     await t.world('calm');
-    await atMiddle(t, t.page.locator('.stage-body'));
+    await rightClickCenter(t, t.page.locator('.stage-body'));
   },
   'menu-world': async (t) => {
     await t.open();
-    await open(t, /^World: /);
+    await openMenu(t, /^World: /);
   },
   'menu-page': async (t) => {
     await t.open();
-    await open(t, t.phone ? 'More' : 'Panels');
+    await openMenu(t, t.phone ? 'More' : 'Panels');
   },
   'menu-speed': async (t) => {
     await t.open();
-    if (t.phone) await open(t, /^Speed /);
+    if (t.phone) await openMenu(t, /^Speed /);
   },
 };

@@ -1,9 +1,9 @@
 // Screenshot states for the "Be the node" exercises and the class handouts.
 import { expect, type Locator } from '@playwright/test';
-import type { States, Tour } from '../tour.ts';
+import type { ScreenshotSetups, PageDriver } from '../tour.ts';
 
-async function exercise(t: Tour, address: string, steps = 0): Promise<Locator> {
-  await t.open(`#${address}`);
+async function openExercise(t: PageDriver, fragment: string, steps = 0): Promise<Locator> {
+  await t.open(`#${fragment}`);
   const dialog = t.page.getByRole('dialog');
   for (let i = 0; i < steps; i++) {
     await dialog.getByRole('button', { name: 'Show the answer' }).click();
@@ -13,27 +13,27 @@ async function exercise(t: Tour, address: string, steps = 0): Promise<Locator> {
   return dialog;
 }
 
-export const PRACTICE: States = {
+export const PRACTICE_STATES: ScreenshotSetups = {
   'practice-begin': async (t) => {
     await t.open();
     await t.dialog('Shift+N');
   },
   'practice-acceptor': async (t) => {
-    await exercise(t, 'practise=acceptor&seed=7', 3);
+    await openExercise(t, 'practise=acceptor&seed=7', 3);
   },
   'practice-wrong': async (t) => {
-    await exercise(t, 'practise=acceptor&seed=7');
+    await openExercise(t, 'practise=acceptor&seed=7');
     for (const key of ['2', '1', '1', 'Enter']) await t.page.keyboard.press(key);
   },
   'practice-follower': async (t) => {
-    await exercise(t, 'practise=follower&seed=7', 5);
+    await openExercise(t, 'practise=follower&seed=7', 5);
   },
   'practice-leader': async (t) => {
-    const dialog = await exercise(t, 'practise=leader&seed=7', 4);
+    const dialog = await openExercise(t, 'practise=leader&seed=7', 4);
     await dialog.getByRole('button', { name: 'Show the answer' }).click();
   },
   'practice-finish': async (t) => {
-    await exercise(t, 'practise=node&seed=7', 8);
+    await openExercise(t, 'practise=node&seed=7', 8);
   },
   'practice-handouts': async (t) => {
     await t.open('', { drawer: 'lessons' });

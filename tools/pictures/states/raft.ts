@@ -1,11 +1,11 @@
 // Screenshot states for a Raft run and its comparison with Multi-Paxos.
 import { expect } from '@playwright/test';
-import type { States } from '../tour.ts';
+import type { ScreenshotSetups } from '../tour.ts';
 
 const FAILOVER =
   'title A failover in Raft\ncluster 5 protocol=raft clients=2\ntimeout n1\nrun until committed 6\ncrash n1\nrun until leader\nrun 6ms';
 
-export const RAFT_STATES: States = {
+export const RAFT_STATES: ScreenshotSetups = {
   'raft-failover': (t) => t.scenario(FAILOVER),
   'raft-server': async (t) => {
     await t.scenario(FAILOVER);

@@ -1,15 +1,15 @@
 // Screenshot states that cover every visual indicator on the stage.
 import { expect } from '@playwright/test';
-import type { State, States } from '../tour.ts';
+import type { ScreenshotSetup, ScreenshotSetups } from '../tour.ts';
 
 const inWorld =
-  (id: string, ...conditions: readonly string[]): State =>
+  (id: string, ...conditions: readonly string[]): ScreenshotSetup =>
   async (t) => {
     await t.world(id);
     for (const c of conditions) await t.until(c);
   };
 
-export const STAGE: States = {
+export const STAGE_STATES: ScreenshotSetups = {
   'stage-start': (t) => t.open(),
   'stage-no-leader': async (t) => {
     await t.scenario('title Before anything\ncluster 5 seed=3 clients=2');
@@ -108,6 +108,6 @@ export const STAGE: States = {
     await t.until('violation');
     await t.key('Shift+G');
     await t.page.evaluate(() => window.synod.step('message', 1));
-    await t.lab.settled();
+    await t.lab.waitForFrame();
   },
 };

@@ -2,17 +2,23 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Operation, OperationResult } from '../../../protocols/common/entry.ts';
-import type { SwitchName } from '../../../protocols/paxos/algorithm/switches.ts';
+import type { PaxosSwitchName } from '../../../protocols/paxos/algorithm/switches.ts';
 import { DEFAULT_CONFIG } from '../../sim/config.ts';
 import { makeWorld } from '../../sim/world.ts';
-import { checkHistory, checkOperations } from './check.ts';
+import { checkLinearizability, checkOperationsLinearizable } from './check.ts';
 import { linearize } from './linearize.ts';
-import { ABSENT, runOn, type KeyState } from './model.ts';
+import { ABSENT_KEY_STATE, applyToKeyState, type KeyState } from './model.ts';
 import { ClientHistory, type ClientOperation } from './operations.ts';
 
-type Row = readonly [client: number, operation: Operation, invoked: number, answered: number | null, result: OperationResult | null];
+type OperationRow = readonly [
+  client: number,
+  operation: Operation,
+  invoked: number,
+  answered: number | null,
+  result: OperationResult | null,
+];
 
-const rows = (...list: Row[]): ClientOperation[] =>
+const rows = (...list: OperationRow[]): ClientOperation[] =>
   list.map(([client, operation, invoked, answered, result], i) => ({
     client: 100 + client,
     session: (100 + client) * 1000,
@@ -31,12 +37,14 @@ const get: Operation = { op: 'get', key: 'x' };
 
 describe('handwritten histories', () => {
   it('accepts either result for a read that overlaps a write', () => {
-    expect(checkOperations(rows([1, put('1'), 0, 10, { version: 1 }], [2, get, 2, 5, { version: 0 }])).window).toBeNull();
-    expect(checkOperations(rows([1, put('1'), 0, 10, { version: 1 }], [2, get, 2, 5, { version: 1, value: '1' }])).window).toBeNull();
+    expect(checkOperationsLinearizable(rows([1, put('1'), 0, 10, { version: 1 }], [2, get, 2, 5, { version: 0 }])).window).toBeNull();
+    expect(
+      checkOperationsLinearizable(rows([1, put('1'), 0, 10, { version: 1 }], [2, get, 2, 5, { version: 1, value: '1' }])).window,
+    ).toBeNull();
   });
 
   it('rejects a read that misses a write completed before it was sent', () => {
-    const { window } = checkOperations(rows([1, put('1'), 0, 3, { version: 1 }], [2, get, 4, 6, { version: 0 }]));
+    const { window } = checkOperationsLinearizable(rows([1, put('1'), 0, 3, { version: 1 }], [2, get, 4, 6, { version: 0 }]));
     expect(window!.says).toBe('The clients’ history of x is not linearizable: no order of these 2 operations explains c2’s answer.');
     expect(window!.facts).toEqual([
       'c1 sent x=1 at 0.000 and was answered version 1 at 3.000.',
@@ -46,21 +54,25 @@ describe('handwritten histories', () => {
 
   it('rejects reads that see a write appear and then disappear', () => {
     const history = rows([1, put('1'), 0, 20, { version: 1 }], [2, get, 2, 4, { version: 1, value: '1' }], [3, get, 5, 7, { version: 0 }]);
-    expect(checkOperations(history).window!.last.client).toBe(103);
+    expect(checkOperationsLinearizable(history).window!.last.client).toBe(103);
   });
 
   it('lets an operation with an unknown outcome take effect late or never', () => {
-    const lost: Row = [1, put('1'), 0, null, null];
-    expect(checkOperations(rows(lost, [2, get, 5, 6, { version: 0 }])).window).toBeNull();
-    expect(checkOperations(rows(lost, [2, get, 5, 6, { version: 0 }], [2, get, 7, 8, { version: 1, value: '1' }])).window).toBeNull();
-    expect(checkOperations(rows(lost, [2, get, 5, 6, { version: 1, value: '1' }], [2, get, 7, 8, { version: 0 }])).window).not.toBeNull();
+    const lost: OperationRow = [1, put('1'), 0, null, null];
+    expect(checkOperationsLinearizable(rows(lost, [2, get, 5, 6, { version: 0 }])).window).toBeNull();
+    expect(
+      checkOperationsLinearizable(rows(lost, [2, get, 5, 6, { version: 0 }], [2, get, 7, 8, { version: 1, value: '1' }])).window,
+    ).toBeNull();
+    expect(
+      checkOperationsLinearizable(rows(lost, [2, get, 5, 6, { version: 1, value: '1' }], [2, get, 7, 8, { version: 0 }])).window,
+    ).not.toBeNull();
   });
 
   it('reports a minimal counterexample without earlier operations or irrelevant reads', () => {
-    const before = Array.from({ length: 30 }, (_, i): Row => [1, put(String(i)), i * 10, i * 10 + 5, { version: i + 1 }]);
-    const idle = Array.from({ length: 5 }, (_, i): Row => [3, get, 290 + i * 2, 291 + i * 2, { version: 30, value: '29' }]);
+    const before = Array.from({ length: 30 }, (_, i): OperationRow => [1, put(String(i)), i * 10, i * 10 + 5, { version: i + 1 }]);
+    const idle = Array.from({ length: 5 }, (_, i): OperationRow => [3, get, 290 + i * 2, 291 + i * 2, { version: 30, value: '29' }]);
     const history = rows(...before, ...idle, [2, get, 400, 401, { version: 29, value: '28' }]);
-    const { window } = checkOperations(history);
+    const { window } = checkOperationsLinearizable(history);
     expect(window!.operations).toHaveLength(2);
     expect(window!.operations.map((o) => o.result!.value)).toEqual(['29', '28']);
   });
@@ -88,17 +100,17 @@ describe('compared with brute force', () => {
     fc.assert(
       fc.property(fc.array(row, { maxLength: 5 }), (list) => {
         const history = rows(
-          ...list.map(([at, length, o, r, okay], i): Row => [
+          ...list.map(([at, length, o, r, okay], i): OperationRow => [
             i,
             o,
             at,
             r === null ? null : at + length,
-            r === null ? null : fitted(o, r, okay),
+            r === null ? null : shapeResult(o, r, okay),
           ]),
         );
-        const verdict = linearize(history, ABSENT).linearizable;
+        const verdict = linearize(history, ABSENT_KEY_STATE).linearizable;
         seen[verdict ? 'yes' : 'no']++;
-        expect(verdict).toBe(someOrderFits(history, ABSENT));
+        expect(verdict).toBe(bruteForceLinearizable(history, ABSENT_KEY_STATE));
       }),
       { numRuns: 3000, seed: 7 },
     );
@@ -108,23 +120,23 @@ describe('compared with brute force', () => {
 });
 
 // Builds a result with the right shape for the operation, whether or not it is correct.
-function fitted(o: Operation, r: { version: number; value?: string }, okay: boolean): OperationResult {
+function shapeResult(o: Operation, r: { version: number; value?: string }, okay: boolean): OperationResult {
   if (o.op === 'get') return r.version === 0 ? { version: 0 } : { version: r.version, value: r.value ?? '1' };
   if (o.op === 'put') return { version: r.version };
   return o.op === 'delete' ? { version: 0, ok: okay } : { version: r.version, ok: okay };
 }
 
 // Brute-force reference: tries every order of every subset that contains all answered operations.
-function someOrderFits(left: readonly ClientOperation[], state: KeyState): boolean {
-  if (left.every((o) => o.answered === null)) return true;
-  const firstAnswer = Math.min(...left.map((o) => o.answered ?? Infinity));
-  return left.some((o) => {
+function bruteForceLinearizable(remaining: readonly ClientOperation[], state: KeyState): boolean {
+  if (remaining.every((o) => o.answered === null)) return true;
+  const firstAnswer = Math.min(...remaining.map((o) => o.answered ?? Infinity));
+  return remaining.some((o) => {
     if (o.invoked >= firstAnswer) return false; // Another operation completed before this one was sent.
-    const next = runOn(state, o.operation, o.result);
+    const next = applyToKeyState(state, o.operation, o.result);
     return (
       next !== undefined &&
-      someOrderFits(
-        left.filter((x) => x !== o),
+      bruteForceLinearizable(
+        remaining.filter((x) => x !== o),
         next,
       )
     );
@@ -132,16 +144,17 @@ function someOrderFits(left: readonly ClientOperation[], state: KeyState): boole
 }
 
 describe('simulated runs', () => {
-  function run(switches: readonly SwitchName[], seed: number, faults: boolean): ClientHistory {
+  function run(switches: readonly PaxosSwitchName[], seed: number, faults: boolean): ClientHistory {
     const world = makeWorld({
       config: { ...DEFAULT_CONFIG, seed, switches, clients: 6, thinkMicros: 1000, keys: 2, readPercent: 40, lossPpm: faults ? 30_000 : 0 },
     });
     const history = new ClientHistory();
     for (let i = 0; i < 8000; i++) {
       const crash = faults && i % 1500 === 1400 ? world.nodes.find((n) => n.status === 'up' && n.node.role === 'leader') : undefined;
-      const back = world.nodes.find((n) => n.status === 'crashed');
+      const crashedNode = world.nodes.find((n) => n.status === 'crashed');
       if (crash !== undefined) history.observe(world.apply({ kind: 'crash', node: crash.id }, world.now));
-      else if (i % 1500 === 700 && back !== undefined) history.observe(world.apply({ kind: 'restart', node: back.id }, world.now));
+      else if (i % 1500 === 700 && crashedNode !== undefined)
+        history.observe(world.apply({ kind: 'restart', node: crashedNode.id }, world.now));
       else history.observe(world.step()!);
     }
     return history;
@@ -149,14 +162,16 @@ describe('simulated runs', () => {
 
   it('are linearizable with all rules enabled', () => {
     for (let seed = 1; seed <= 6; seed++) {
-      const verdict = checkHistory(run([], seed, true));
+      const verdict = checkLinearizability(run([], seed, true));
       expect(verdict.operations).toBeGreaterThan(100);
       expect(verdict).toMatchObject({ window: null, undecided: [] });
     }
   });
 
   it('are sometimes not linearizable when clients get replies before a quorum has voted', () => {
-    const found = Array.from({ length: 12 }, (_, i) => checkHistory(run(['reply-early'], i + 1, true)).window).filter((w) => w !== null);
+    const found = Array.from({ length: 12 }, (_, i) => checkLinearizability(run(['reply-early'], i + 1, true)).window).filter(
+      (w) => w !== null,
+    );
     expect(found.length).toBeGreaterThan(0);
   });
 
@@ -166,7 +181,7 @@ describe('simulated runs', () => {
     });
     const history = new ClientHistory();
     while (world.sessions.reduce((n, s) => n + s.acknowledged, 0) < 10_000) history.observe(world.step()!);
-    const verdict = checkHistory(history);
+    const verdict = checkLinearizability(history);
     expect(verdict.operations).toBeGreaterThanOrEqual(10_000);
     expect(verdict).toMatchObject({ keys: 10, window: null, undecided: [] });
   });

@@ -1,28 +1,31 @@
 // I10: checks that the client history is linearizable. Keys are independent, so each is checked separately (locality, Herlihy and Wing
 // 1990).
-import { smallestWindow, type Window } from './explain.ts';
+import { findSmallestWindow, type NonLinearizableWindow } from './explain.ts';
 import { linearize } from './linearize.ts';
-import { ABSENT, type KeyState } from './model.ts';
+import { ABSENT_KEY_STATE, type KeyState } from './model.ts';
 import type { ClientHistory, ClientOperation } from './operations.ts';
 
-export interface HistoryVerdict {
+export interface LinearizabilityReport {
   /** Number of operations checked, and how many have an unknown outcome. */
   readonly operations: number;
   readonly unknown: number;
   readonly keys: number;
   /** A counterexample for the first non-linearizable key in sorted order, or null. */
-  readonly window: Window | null;
+  readonly window: NonLinearizableWindow | null;
   /** Keys for which the search exceeded its limit. */
   readonly undecided: readonly string[];
 }
 
 /** Checks the retained history. If older operations were discarded, each key starts in an unknown state. */
-export function checkHistory(history: ClientHistory): HistoryVerdict {
-  return checkOperations(history.operations(), history.forgotten > 0 ? null : ABSENT);
+export function checkLinearizability(history: ClientHistory): LinearizabilityReport {
+  return checkOperationsLinearizable(history.operations(), history.forgotten > 0 ? null : ABSENT_KEY_STATE);
 }
 
 /** Checks these operations, excluding stale reads. `initial` is the starting state of every key. */
-export function checkOperations(operations: readonly ClientOperation[], initial: KeyState = ABSENT): HistoryVerdict {
+export function checkOperationsLinearizable(
+  operations: readonly ClientOperation[],
+  initial: KeyState = ABSENT_KEY_STATE,
+): LinearizabilityReport {
   const byKey = new Map<string, ClientOperation[]>();
   for (const o of operations) {
     if (o.mode === 'stale') continue;
@@ -31,11 +34,11 @@ export function checkOperations(operations: readonly ClientOperation[], initial:
     else list.push(o);
   }
   const undecided: string[] = [];
-  let window: Window | null = null;
+  let window: NonLinearizableWindow | null = null;
   for (const key of [...byKey.keys()].sort()) {
     const verdict = linearize(byKey.get(key)!, initial);
     if (verdict.gaveUp) undecided.push(key);
-    else if (!verdict.linearizable) window ??= smallestWindow(key, byKey.get(key)!, initial);
+    else if (!verdict.linearizable) window ??= findSmallestWindow(key, byKey.get(key)!, initial);
   }
   const unknown = operations.filter((o) => o.answered === null).length;
   return { operations: operations.length, unknown, keys: byKey.size, window, undecided };

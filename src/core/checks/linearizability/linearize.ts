@@ -1,8 +1,8 @@
 // Searches for an order of one key's operations, each placed between its call and its return, in which every result is correct. Uses the
 // algorithm of Wing and Gong (1993) as refined by Lowe (2017): an operation is placed as late as a return allows, and each pair of placed
 // set and resulting state is explored once.
-import { makeStream, nextWord } from '../../../base/prng.ts';
-import { printState, runOn, type KeyState } from './model.ts';
+import { makeRandomStream, nextUint32 } from '../../../base/prng.ts';
+import { serializeKeyState, applyToKeyState, type KeyState } from './model.ts';
 import type { ClientOperation } from './operations.ts';
 
 /** A call or return in a doubly linked list, from which an operation's pair can be removed and restored. */
@@ -15,7 +15,7 @@ interface CallOrReturn {
   after: CallOrReturn | null;
 }
 
-export interface Verdict {
+export interface LinearizationResult {
   readonly linearizable: boolean;
   /** The longest valid order of operations that the search found. */
   readonly placed: readonly ClientOperation[];
@@ -24,20 +24,20 @@ export interface Verdict {
 }
 
 /** Default search limit, which takes a second or two to reach. */
-const LIMIT = 4_000_000;
+const MAX_SEARCH_STEPS = 4_000_000;
 
 /** Requires operations on one key. An operation without a reply may have taken effect at any time after its call, or never. */
-export function linearize(operations: readonly ClientOperation[], initial: KeyState, limit = LIMIT): Verdict {
-  return new Search(operations, initial).run(limit);
+export function linearize(operations: readonly ClientOperation[], initial: KeyState, limit = MAX_SEARCH_STEPS): LinearizationResult {
+  return new LinearizationSearch(operations, initial).run(limit);
 }
 
-class Search {
+class LinearizationSearch {
   private readonly head: CallOrReturn = { op: -1, answer: null, before: null, after: null };
   private readonly hashes: Int32Array;
   private readonly placedBits: Int32Array;
   private hash = 0;
   private state: KeyState;
-  private readonly way: { readonly mark: CallOrReturn; readonly state: KeyState }[] = [];
+  private readonly path: { readonly mark: CallOrReturn; readonly state: KeyState }[] = [];
   private longest: number[] = [];
   private readonly tried = new Map<number, { readonly bits: Int32Array; readonly state: string }[]>();
   private readonly operations: readonly ClientOperation[];
@@ -46,12 +46,12 @@ class Search {
     this.operations = operations;
     this.state = initial;
     this.placedBits = new Int32Array((operations.length + 31) >> 5);
-    const stream = makeStream(1, 'linearizability');
-    this.hashes = Int32Array.from(operations, () => nextWord(stream) | 0);
-    this.lineUp();
+    const stream = makeRandomStream(1, 'linearizability');
+    this.hashes = Int32Array.from(operations, () => nextUint32(stream) | 0);
+    this.buildEventList();
   }
 
-  run(limit: number): Verdict {
+  run(limit: number): LinearizationResult {
     let mark = this.head.after;
     for (let tries = 0; mark !== null; tries++) {
       if (tries > limit) return this.verdict(false, true);
@@ -60,7 +60,7 @@ class Search {
         continue;
       }
       if (this.operations[mark.op]!.answered === null) break; // Only operations with unknown outcomes remain, and they need not have happened.
-      const last = this.takeBack();
+      const last = this.backtrack();
       if (last === null) return this.verdict(false, false);
       mark = last.after;
     }
@@ -68,7 +68,7 @@ class Search {
   }
 
   // Links the calls and returns in event order, with missing returns at the end.
-  private lineUp(): void {
+  private buildEventList(): void {
     const marks: { readonly at: number; readonly mark: CallOrReturn }[] = [];
     this.operations.forEach((o, op) => {
       const answer: CallOrReturn = { op, answer: null, before: null, after: null };
@@ -88,28 +88,28 @@ class Search {
   // Places the operation next if its result is valid and the resulting set and state have not been explored.
   private place(mark: CallOrReturn): boolean {
     const o = this.operations[mark.op]!;
-    const next = runOn(this.state, o.operation, o.result);
+    const next = applyToKeyState(this.state, o.operation, o.result);
     if (next === undefined) return false;
     this.toggle(mark.op);
     if (!this.isNew(next)) {
       this.toggle(mark.op);
       return false;
     }
-    this.way.push({ mark, state: this.state });
+    this.path.push({ mark, state: this.state });
     this.state = next;
-    lift(mark);
-    lift(mark.answer!);
-    if (this.way.length > this.longest.length) this.longest = this.way.map((w) => w.mark.op);
+    unlink(mark);
+    unlink(mark.answer!);
+    if (this.path.length > this.longest.length) this.longest = this.path.map((w) => w.mark.op);
     return true;
   }
 
-  private takeBack(): CallOrReturn | null {
-    const last = this.way.pop();
+  private backtrack(): CallOrReturn | null {
+    const last = this.path.pop();
     if (last === undefined) return null;
     this.state = last.state;
     this.toggle(last.mark.op);
-    putBack(last.mark.answer!);
-    putBack(last.mark);
+    relink(last.mark.answer!);
+    relink(last.mark);
     return last.mark;
   }
 
@@ -119,7 +119,7 @@ class Search {
   }
 
   private isNew(state: KeyState): boolean {
-    const text = printState(state);
+    const text = serializeKeyState(state);
     const known = this.tried.get(this.hash) ?? [];
     if (known.some((k) => k.state === text && sameBits(k.bits, this.placedBits))) return false;
     known.push({ bits: this.placedBits.slice(), state: text });
@@ -127,18 +127,18 @@ class Search {
     return true;
   }
 
-  private verdict(linearizable: boolean, gaveUp: boolean): Verdict {
-    const order = linearizable ? this.way.map((w) => w.mark.op) : this.longest;
+  private verdict(linearizable: boolean, gaveUp: boolean): LinearizationResult {
+    const order = linearizable ? this.path.map((w) => w.mark.op) : this.longest;
     return { linearizable, gaveUp, placed: order.map((op) => this.operations[op]!) };
   }
 }
 
-function lift(mark: CallOrReturn): void {
+function unlink(mark: CallOrReturn): void {
   mark.before!.after = mark.after;
   if (mark.after !== null) mark.after.before = mark.before;
 }
 
-function putBack(mark: CallOrReturn): void {
+function relink(mark: CallOrReturn): void {
   mark.before!.after = mark;
   if (mark.after !== null) mark.after.before = mark;
 }

@@ -4,37 +4,37 @@ import type { Operation, OperationResult } from '../../../protocols/common/entry
 /** A key's value, if present, and its last assigned version. Null means that the state is unknown. */
 export type KeyState = { readonly value: string | undefined; readonly version: number } | null;
 
-export const ABSENT: KeyState = { value: undefined, version: 0 };
+export const ABSENT_KEY_STATE: KeyState = { value: undefined, version: 0 };
 
 /** Serializes a state for equality comparison. */
-export const printState = (s: KeyState): string => (s === null ? '?' : `${s.version}${s.value === undefined ? '' : `=${s.value}`}`);
+export const serializeKeyState = (s: KeyState): string => (s === null ? '?' : `${s.version}${s.value === undefined ? '' : `=${s.value}`}`);
 
 /**
  * Returns the state after the operation, or undefined if it could not have returned `result`. A null `result` is unknown and matches any
  * outcome.
  */
-export function runOn(state: KeyState, o: Operation, result: OperationResult | null): KeyState | undefined {
-  if (state === null) return fromUnknown(o, result);
+export function applyToKeyState(state: KeyState, o: Operation, result: OperationResult | null): KeyState | undefined {
+  if (state === null) return inferKeyState(o, result);
   const present = state.value !== undefined;
-  const shown = present ? state.version : 0;
+  const visibleVersion = present ? state.version : 0;
   switch (o.op) {
     case 'get':
-      return result === null || (result.version === shown && result.value === state.value) ? state : undefined;
+      return result === null || (result.version === visibleVersion && result.value === state.value) ? state : undefined;
     case 'put':
       return result === null || result.version === state.version + 1 ? { value: o.value, version: state.version + 1 } : undefined;
     case 'delete':
       if (result !== null && result.ok !== present) return undefined;
       return present ? { value: undefined, version: state.version + 1 } : state;
     default: {
-      const fits = shown === o.expect;
-      if (result !== null && (result.ok !== fits || result.version !== (fits ? state.version + 1 : shown))) return undefined;
-      return fits ? { value: o.value, version: state.version + 1 } : state;
+      const matches = visibleVersion === o.expect;
+      if (result !== null && (result.ok !== matches || result.version !== (matches ? state.version + 1 : visibleVersion))) return undefined;
+      return matches ? { value: o.value, version: state.version + 1 } : state;
     }
   }
 }
 
 // Infers the state from the result when the previous state is unknown.
-function fromUnknown(o: Operation, result: OperationResult | null): KeyState | undefined {
+function inferKeyState(o: Operation, result: OperationResult | null): KeyState | undefined {
   if (result === null) return null;
   if (o.op === 'get') return result.version === 0 ? null : { value: result.value, version: result.version };
   if (o.op === 'put' || (o.op === 'cas' && result.ok === true)) return { value: o.value, version: result.version };

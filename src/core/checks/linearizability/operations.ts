@@ -25,7 +25,7 @@ export interface ClientOperation {
 }
 
 /** Maximum operations retained. A longer history would be too large for a user to inspect. */
-export const MAX_OPERATIONS = 20_000;
+export const MAX_HISTORY_OPERATIONS = 20_000;
 
 /** Mutable; copy with `clone()`. */
 export class ClientHistory {
@@ -44,7 +44,7 @@ export class ClientHistory {
     for (const { client, id: session, sequence, operation } of world.sessions)
       if (operation !== null)
         history.done.push({
-          ...unanswered({ client, session, sequence, operation, invoked: world.events, invokedAt: world.now } as ClientOperation),
+          ...withoutReply({ client, session, sequence, operation, invoked: world.events, invokedAt: world.now } as ClientOperation),
         });
     return history;
   }
@@ -81,7 +81,7 @@ export class ClientHistory {
     copy.forgotten = this.forgotten;
     for (const o of this.operations()) {
       if (o.invoked >= event) continue;
-      if (o.answered !== null && o.answered >= event) copy.open.set(o.session, unanswered(o));
+      if (o.answered !== null && o.answered >= event) copy.open.set(o.session, withoutReply(o));
       else if (o.answered === null && this.open.get(o.session) === o) copy.open.set(o.session, o);
       else copy.done.push(o);
     }
@@ -102,13 +102,13 @@ export class ClientHistory {
     if (operation === undefined || operation.sequence !== sequence) return;
     this.open.delete(session);
     this.done.push({ ...operation, answered: record.number, answeredAt: record.at, result, mode });
-    if (this.done.length <= MAX_OPERATIONS) return;
-    const half = MAX_OPERATIONS >> 1;
+    if (this.done.length <= MAX_HISTORY_OPERATIONS) return;
+    const half = MAX_HISTORY_OPERATIONS >> 1;
     // Operations that overlap the last discarded reply may have taken effect before or after it, so their outcomes are treated as unknown.
     const since = this.done[half - 1]!.answered ?? 0;
-    this.done = this.done.slice(half).map((o) => (o.invoked < since ? unanswered(o) : o));
+    this.done = this.done.slice(half).map((o) => (o.invoked < since ? withoutReply(o) : o));
     this.forgotten += half;
   }
 }
 
-const unanswered = (o: ClientOperation): ClientOperation => ({ ...o, answered: null, answeredAt: null, result: null, mode: 'log' });
+const withoutReply = (o: ClientOperation): ClientOperation => ({ ...o, answered: null, answeredAt: null, result: null, mode: 'log' });

@@ -1,4 +1,4 @@
-export const BROKEN_ON_PURPOSE_WORLDS = {
+export const UNSAFE_SCENARIOS = {
   // [D5] is disabled: the client gets a reply before any other node has voted.
   phantom: `
 title Phantom write (reply early)

@@ -1,4 +1,4 @@
-export const CHECKPOINTS_AND_RECOVERY_WORLDS = {
+export const CHECKPOINT_SCENARIOS = {
   // [C3] Each node takes checkpoints independently.
   'checkpoints-own': `
 title Checkpoints, each node by itself

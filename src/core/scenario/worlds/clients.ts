@@ -1,4 +1,4 @@
-export const CLIENTS_WORLDS = {
+export const CLIENT_SCENARIOS = {
   // [S2] The command took effect, but the reply was lost.
   'client-retries': `
 title A client retries

@@ -1,4 +1,4 @@
-export const DISKS_WORLDS = {
+export const DISK_SCENARIOS = {
   // [D3] Votes wait for the disk, but a quorum of fast disks is enough.
   'slow-disk': `
 title A slow disk

@@ -1,4 +1,4 @@
-export const FAILURE_STORIES_WORLDS = {
+export const FAILURE_CASE_SCENARIOS = {
   // [D5] The safe counterpart of `phantom`: no reply is sent early, and the retried command takes effect exactly once.
   'phantom-right': `
 title Phantom write, by the rules

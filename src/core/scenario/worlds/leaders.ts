@@ -1,4 +1,4 @@
-export const LEADERS_WORLDS = {
+export const LEADER_SCENARIOS = {
   // The default scenario. The leader has crashed with three open slots: one will be chosen without any live node knowing, one is lost, and
   // one is partly replicated.
   'leader-dies': `

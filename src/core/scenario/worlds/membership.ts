@@ -1,4 +1,4 @@
-export const MEMBERSHIP_WORLDS = {
+export const MEMBERSHIP_SCENARIOS = {
   // [M2] Stop-the-world reconfiguration.
   'members-pause': `
 title Members change: stop the world

@@ -1,4 +1,4 @@
-export const MESSAGES_WORLDS = {
+export const NETWORK_SCENARIOS = {
   // A gap in the log: a later slot is chosen before an earlier one.
   'lost-accept': `
 title A lost Accept leaves a gap

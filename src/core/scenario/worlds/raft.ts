@@ -1,4 +1,4 @@
-export const RAFT_WORLDS = {
+export const RAFT_SCENARIOS = {
   // [RL3, RL4] The logs of figure 7 of the Raft paper, produced by a real run.
   'raft-figure-7': `
 title Raft repairs six different logs

@@ -1,4 +1,4 @@
-export const READS_AND_LEASES_WORLDS = {
+export const READ_AND_LEASE_SCENARIOS = {
   // [Q1-Q5] Compares the five read modes in one cluster.
   'read-modes': `
 title Five ways to read

@@ -1,4 +1,4 @@
-export const START_HERE_WORLDS = {
+export const INTRODUCTORY_SCENARIOS = {
   // Normal operation without failures.
   calm: `
 title Three nodes, calm

@@ -1,4 +1,4 @@
-export const THROUGHPUT_WORLDS = {
+export const THROUGHPUT_SCENARIOS = {
   // [B1, B2] Batching puts many commands in one entry.
   epochs: `
 title Batches: epochs of 10 ms

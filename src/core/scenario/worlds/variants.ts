@@ -1,4 +1,4 @@
-export const VARIANTS_WORLDS = {
+export const PAXOS_VARIANT_SCENARIOS = {
   transfer: `
 title Leadership transfer
 group Variants

@@ -1,23 +1,23 @@
 // Display specs for client messages, which all protocols share.
-import { nameOf } from '../../../base/units.ts';
+import { formatAddress } from '../../../base/units.ts';
 import { plural } from '../../../base/words.ts';
-import { commandName, printOperation, printSession, type OperationResult } from '../../../protocols/common/entry.ts';
-import type { Redirect, Reply, Request, ReadMode } from '../../../protocols/paxos/algorithm/messages.ts';
-import { chosenWords, type MessageTable } from './spec.ts';
+import { formatCommandId, formatOperation, formatSession, type OperationResult } from '../../../protocols/common/entry.ts';
+import type { Redirect, ClientReply, ClientRequest, ReadMode } from '../../../protocols/paxos/algorithm/messages.ts';
+import { describeSlotBound, type MessageTable } from './spec.ts';
 
-export type ClientMessage = Request | Reply | Redirect;
+export type ClientMessage = ClientRequest | ClientReply | Redirect;
 
 export const CLIENT_MESSAGES: MessageTable<ClientMessage> = {
   Request: {
     kind: 'client',
     answers: false,
-    label: (m) => printOperation(m.operation),
-    name: (m) => `Request (${commandName(m.session, m.sequence)})`,
-    line: (m) => `Request ${printSession(m.session)}#${m.sequence} ${printOperation(m.operation)}${modeOf(m.mode)}`,
+    label: (m) => formatOperation(m.operation),
+    name: (m) => `Request (${formatCommandId(m.session, m.sequence)})`,
+    line: (m) => `Request ${formatSession(m.session)}#${m.sequence} ${formatOperation(m.operation)}${modeSuffix(m.mode)}`,
     fields: (m) => [
-      ['Session', printSession(m.session)],
+      ['Session', formatSession(m.session)],
       ['Request', `number ${m.sequence}`],
-      ['Operation', printOperation(m.operation)],
+      ['Operation', formatOperation(m.operation)],
       ...(m.operation.op === 'get' ? ([['Read', READ_MODES[m.mode]]] as const) : []),
     ],
   },
@@ -25,19 +25,19 @@ export const CLIENT_MESSAGES: MessageTable<ClientMessage> = {
     kind: 'client',
     answers: true,
     label: (m) => replyText(m.result),
-    name: (m) => `answer to ${commandName(m.session, m.sequence)}`,
+    name: (m) => `answer to ${formatCommandId(m.session, m.sequence)}`,
     line: (m) =>
-      `Reply ${printSession(m.session)}#${m.sequence} ${printResult(m.result)}${modeOf(m.mode)}${m.behind === 0 ? '' : `, ${m.behind} behind`}`,
+      `Reply ${formatSession(m.session)}#${m.sequence} ${printResult(m.result)}${modeSuffix(m.mode)}${m.behind === 0 ? '' : `, ${m.behind} behind`}`,
     fields: (m) => [
-      ['Session', printSession(m.session)],
+      ['Session', formatSession(m.session)],
       ['Request', `number ${m.sequence}`],
-      ['Result', resultWords(m.result)],
-      ['Applied up to', chosenWords(m.appliedIndex)],
+      ['Result', describeOperationResult(m.result)],
+      ['Applied up to', describeSlotBound(m.appliedIndex)],
       ...(m.mode === 'log'
         ? []
         : ([
             ['Read', READ_MODES[m.mode]],
-            ['Behind', behindWords(m.behind)],
+            ['Behind', describeLag(m.behind)],
           ] as const)),
     ],
   },
@@ -45,10 +45,10 @@ export const CLIENT_MESSAGES: MessageTable<ClientMessage> = {
     kind: 'client',
     answers: true,
     label: (m) => (m.leader === 0 ? 'No leader known' : `Ask n${m.leader}`),
-    name: (m) => `Redirect (${commandName(m.session, m.sequence)})`,
-    line: (m) => `Redirect ${printSession(m.session)}#${m.sequence} to ${m.leader === 0 ? 'nobody' : nameOf(m.leader)}`,
+    name: (m) => `Redirect (${formatCommandId(m.session, m.sequence)})`,
+    line: (m) => `Redirect ${formatSession(m.session)}#${m.sequence} to ${m.leader === 0 ? 'nobody' : formatAddress(m.leader)}`,
     fields: (m) => [
-      ['Session', printSession(m.session)],
+      ['Session', formatSession(m.session)],
       ['Request', `number ${m.sequence}`],
       ['Leader', m.leader === 0 ? 'the node knows none' : `n${m.leader}, as the node believes`],
     ],
@@ -63,9 +63,9 @@ const READ_MODES: Readonly<Record<ReadMode, string>> = {
   stale: 'at once, perhaps stale',
 };
 
-const behindWords = (slots: number): string => (slots === 0 ? 'nothing that it has heard of' : plural(slots, 'slot'));
+const describeLag = (slots: number): string => (slots === 0 ? 'nothing that it has heard of' : plural(slots, 'slot'));
 
-const modeOf = (mode: ReadMode): string => (mode === 'log' ? '' : ` (${mode})`);
+const modeSuffix = (mode: ReadMode): string => (mode === 'log' ? '' : ` (${mode})`);
 
 // Version 0 means that the key is absent. A successful delete also returns version 0.
 function replyText({ value, version, ok }: OperationResult): string {
@@ -75,7 +75,7 @@ function replyText({ value, version, ok }: OperationResult): string {
 }
 
 /** Describes a result when the operation that produced it is not known. */
-export function resultWords(r: OperationResult): string {
+export function describeOperationResult(r: OperationResult): string {
   if (r.ok === false) return r.version === 0 ? 'refused: the key is absent' : `refused: the key is at version ${r.version}`;
   if (r.value !== undefined) return `${r.value}, version ${r.version}`;
   return r.version === 0 ? 'the key is absent' : `done, version ${r.version}`;

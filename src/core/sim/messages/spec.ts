@@ -1,7 +1,7 @@
 // Defines how a message type is classified and displayed, plus shared formatting helpers.
 import type { Slot } from '../../../base/units.ts';
 import type { Ballot } from '../../../protocols/paxos/algorithm/ballot.ts';
-import { printEntry, printSession, type Entry } from '../../../protocols/common/entry.ts';
+import { formatEntry, formatSession, type Entry } from '../../../protocols/common/entry.ts';
 
 /** Message category, used for counting, filtering and the shape in diagrams. `phase1` is leader election and `phase2` is replication. */
 export type MessageKind = 'phase1' | 'phase2' | 'heartbeat' | 'lease' | 'catch-up' | 'checkpoint' | 'membership' | 'client';
@@ -33,14 +33,14 @@ export interface MessageSpec<M> {
 export type MessageTable<M extends { readonly type: string }> = { readonly [T in M['type']]: MessageSpec<Extract<M, { type: T }>> };
 
 /** Maximum number of votes or entries listed before "and N more". */
-export const MAX_LISTED = 6;
+export const MAX_LISTED_ENTRIES = 6;
 
-export const more = (n: number): string => (n > MAX_LISTED ? ` and ${n - MAX_LISTED} more` : '');
-export const chosenWords = (slot: Slot): string => (slot === 0 ? 'nothing yet' : `slot ${slot}`);
+export const formatOverflowSuffix = (n: number): string => (n > MAX_LISTED_ENTRIES ? ` and ${n - MAX_LISTED_ENTRIES} more` : '');
+export const describeSlotBound = (slot: Slot): string => (slot === 0 ? 'nothing yet' : `slot ${slot}`);
 
-export function entryWords(entry: Entry): string {
+export function describeLogEntry(entry: Entry): string {
   if (entry.type === 'noop') return '∅, a no-op';
-  if (entry.type !== 'commands' || entry.commands.length > 1) return printEntry(entry);
+  if (entry.type !== 'commands' || entry.commands.length > 1) return formatEntry(entry);
   const { session, sequence } = entry.commands[0]!;
-  return `${printEntry(entry)}, ${printSession(session)}’s request ${sequence}`;
+  return `${formatEntry(entry)}, ${formatSession(session)}’s request ${sequence}`;
 }

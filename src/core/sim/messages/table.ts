@@ -15,26 +15,26 @@ const TABLE: Readonly<Record<AnyMessageType, MessageSpec<AnyMessage>>> = { ...PA
 
 export const MESSAGE_TYPES = Object.keys(TABLE) as readonly AnyMessageType[];
 
-export const specOf = ({ type }: { readonly type: AnyMessageType }): MessageSpec<AnyMessage> => TABLE[type];
+export const messageSpecOf = ({ type }: { readonly type: AnyMessageType }): MessageSpec<AnyMessage> => TABLE[type];
 
 /** The protocol whose terms describe this message. Client messages use the terms of Multi-Paxos. */
 export const protocolOfMessage = (type: string): ProtocolName => (type in RAFT_MESSAGES ? 'raft' : 'multi-paxos');
 
-export function kindOf(m: AnyMessage): MessageKind {
-  const spec = specOf(m);
+export function messageKindOf(m: AnyMessage): MessageKind {
+  const spec = messageSpecOf(m);
   return spec.isEmpty?.(m) === true ? 'heartbeat' : spec.kind;
 }
 
 /** True for heartbeats and their replies, which are most of the traffic but rarely of interest. */
-export const isHeartbeat = (m: AnyMessage): boolean => kindOf(m) === 'heartbeat';
+export const isHeartbeat = (m: AnyMessage): boolean => messageKindOf(m) === 'heartbeat';
 
 /** Formats a message as one line: `Accept 3 1.n1 x=4`, `Promise 2.n2 [1 1.n1 x=1]`. */
-export const printMessage = (m: AnyMessage): string => specOf(m).line(m);
+export const printMessage = (m: AnyMessage): string => messageSpecOf(m).line(m);
 
 /** Returns the slot that a message refers to, or 0 if there is none. */
-export const slotOf = (m: AnyMessage): Slot => specOf(m).slot?.(m) ?? 0;
+export const messageSlotOf = (m: AnyMessage): Slot => messageSpecOf(m).slot?.(m) ?? 0;
 
-export const entryIn = (m: AnyMessage): Entry | undefined => specOf(m).entry?.(m);
+export const messageEntryOf = (m: AnyMessage): Entry | undefined => messageSpecOf(m).entry?.(m);
 
-export const ballotOf = (m: AnyMessage): Ballot | null =>
-  specOf(m).ballot?.(m) ?? ('ballot' in m ? m.ballot : 'term' in m ? termBallot(m.term) : null);
+export const messageBallotOf = (m: AnyMessage): Ballot | null =>
+  messageSpecOf(m).ballot?.(m) ?? ('ballot' in m ? m.ballot : 'term' in m ? termBallot(m.term) : null);

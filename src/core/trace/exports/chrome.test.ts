@@ -2,9 +2,9 @@
 // arrow binds to the innermost open span; events with the same category and ID form one track, named by its first event.
 import { describe, expect, it } from 'vitest';
 import { runSeed } from '../../search/run-seed.ts';
-import { ChromeTrace } from './chrome.ts';
-import { execute, type Course } from './executed.ts';
-import { written } from './writer.ts';
+import { ChromeTraceWriter } from './chrome.ts';
+import { executeLinearRun, type LinearRun } from './executed.ts';
+import { writeExportLines } from './writer.ts';
 
 interface ChromeEvent {
   readonly name: string;
@@ -32,8 +32,9 @@ const PHASES: Readonly<Record<string, (e: ChromeEvent) => boolean>> = {
   i: (e) => ['g', 'p', 't'].includes(e.s!),
 };
 
-const eventsOf = (run: Course): readonly ChromeEvent[] =>
-  (JSON.parse([...written(new ChromeTrace(), execute(run))].join('\n')) as { traceEvents: ChromeEvent[] }).traceEvents;
+const eventsOf = (run: LinearRun): readonly ChromeEvent[] =>
+  (JSON.parse([...writeExportLines(new ChromeTraceWriter(), executeLinearRun(run))].join('\n')) as { traceEvents: ChromeEvent[] })
+    .traceEvents;
 
 const nanos = (micros: number): number => Math.floor(micros * 1000);
 const lengthOf = (e: ChromeEvent): number => (e.ph === 'X' ? nanos(e.dur!) : -1);

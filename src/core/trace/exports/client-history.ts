@@ -3,12 +3,12 @@
 // sent the incorrect reply.
 import type { EventNumber, Micros } from '../../../base/units.ts';
 import type { Operation, OperationResult } from '../../../protocols/common/entry.ts';
-import type { ReadMode, Reply } from '../../../protocols/paxos/algorithm/messages.ts';
-import type { Told } from './executed.ts';
-import type { Writer } from './writer.ts';
+import type { ReadMode, ClientReply } from '../../../protocols/paxos/algorithm/messages.ts';
+import type { ExportEvent } from './executed.ts';
+import type { ExportWriter } from './writer.ts';
 
 /** One Jepsen history operation. `process` is the session, which has one outstanding operation at a time. */
-export interface HistoryLine {
+export interface JepsenOperation {
   readonly index: number;
   readonly process: number;
   readonly type: 'invoke' | 'ok' | 'info';
@@ -27,21 +27,21 @@ export interface HistoryLine {
   readonly received?: false;
 }
 
-interface Asked {
+interface PendingRequest {
   readonly sequence: number;
   readonly operation: Operation;
   /** The first reply sent by any node. */
-  reply: Reply | null;
+  reply: ClientReply | null;
 }
 
 /** Writes the client history. `print` formats each operation and defaults to JSON. */
-export class ClientHistory implements Writer {
+export class ClientHistoryWriter implements ExportWriter {
   private index = 0;
   private last: { readonly at: Micros; readonly number: EventNumber } = { at: 0, number: 0 };
-  private readonly open = new Map<number, Asked>();
-  private readonly print: (line: HistoryLine) => Iterable<string>;
+  private readonly open = new Map<number, PendingRequest>();
+  private readonly print: (line: JepsenOperation) => Iterable<string>;
 
-  constructor(print: (line: HistoryLine) => Iterable<string> = (line) => [JSON.stringify(line)]) {
+  constructor(print: (line: JepsenOperation) => Iterable<string> = (line) => [JSON.stringify(line)]) {
     this.print = print;
   }
 
@@ -49,28 +49,28 @@ export class ClientHistory implements Writer {
     return [];
   }
 
-  *take({ record }: Told): Generator<string> {
+  *take({ record }: ExportEvent): Generator<string> {
     this.last = record;
     for (const n of record.worldNotes) {
       if (n.kind === 'invoke' && n.attempt === 1 && !this.open.has(n.session)) {
         this.open.set(n.session, { sequence: n.sequence, operation: n.operation, reply: null });
         yield* this.line(n.session, 'invoke', n.operation);
       } else if (n.kind === 'answered' && this.open.delete(n.session))
-        yield* this.line(n.session, 'ok', n.operation, answer(n.result, n.mode));
+        yield* this.line(n.session, 'ok', n.operation, replyFields(n.result, n.mode));
     }
     for (const { message: m } of record.sent) {
-      const asked = m.type === 'Reply' ? this.open.get(m.session) : undefined;
-      if (m.type === 'Reply' && asked?.sequence === m.sequence) asked.reply ??= m;
+      const pending = m.type === 'Reply' ? this.open.get(m.session) : undefined;
+      if (m.type === 'Reply' && pending?.sequence === m.sequence) pending.reply ??= m;
     }
   }
 
   *end(): Generator<string> {
     for (const [session, { operation, reply }] of this.open)
       if (reply === null) yield* this.line(session, 'info', operation);
-      else yield* this.line(session, 'ok', operation, { ...answer(reply.result, reply.mode), received: false });
+      else yield* this.line(session, 'ok', operation, { ...replyFields(reply.result, reply.mode), received: false });
   }
 
-  private line(process: number, type: HistoryLine['type'], o: Operation, more: Partial<HistoryLine> = {}): Iterable<string> {
+  private line(process: number, type: JepsenOperation['type'], o: Operation, more: Partial<JepsenOperation> = {}): Iterable<string> {
     const { at, number: event } = this.last;
     const value = o.op === 'put' || o.op === 'cas' ? o.value : null;
     const expect = o.op === 'cas' ? { expect: o.expect } : {};
@@ -78,7 +78,7 @@ export class ClientHistory implements Writer {
   }
 }
 
-const answer = (result: OperationResult, mode: ReadMode): Partial<HistoryLine> => ({
+const replyFields = (result: OperationResult, mode: ReadMode): Partial<JepsenOperation> => ({
   ...(result.value === undefined ? {} : { value: result.value }),
   version: result.version,
   ...(result.ok === undefined ? {} : { ok: result.ok }),

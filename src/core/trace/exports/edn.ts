@@ -1,6 +1,6 @@
 // Exports the client history in EDN for the `multi-register` model of Knossos and Jepsen. Each operation is a transaction (`:f :txn`) with
 // one read or write. The model has values but no versions.
-import type { HistoryLine } from './client-history.ts';
+import type { JepsenOperation } from './client-history.ts';
 
 /** An EDN keyword, printed as `:name`. */
 class Keyword {
@@ -17,20 +17,20 @@ const WRITE = new Keyword('write');
 const ABSENT = new Keyword('absent');
 
 /** Pseudo process that initializes each key to absent. No session has this ID. */
-const BEFORE = 0;
+const INIT_PROCESS = 0;
 
 /** Formats history operations as EDN lines. Stateful; use one instance per run. */
-export class EdnHistory {
+export class EdnHistoryFormatter {
   private readonly keys = new Set<string>();
   private index = 0;
 
-  *of(line: HistoryLine): Generator<string> {
+  *format(line: JepsenOperation): Generator<string> {
     const { process, type, f: op, key, expect, version, ok, mode, received, time, event } = line;
     if (!this.keys.has(key)) {
       this.keys.add(key);
       const first = { f: TXN, value: [[WRITE, key, ABSENT]], key, time, event };
-      yield this.print({ process: BEFORE, type: new Keyword('invoke'), ...first });
-      yield this.print({ process: BEFORE, type: new Keyword('ok'), ...first });
+      yield this.print({ process: INIT_PROCESS, type: new Keyword('invoke'), ...first });
+      yield this.print({ process: INIT_PROCESS, type: new Keyword('ok'), ...first });
     }
     // Jepsen uses `:fail` for an operation that had no effect, such as a failed compare-and-set.
     const ended = new Keyword(op === 'cas' && ok === false ? 'fail' : type);
@@ -43,7 +43,7 @@ export class EdnHistory {
   }
 }
 
-function transaction({ type, f, key, value, ok, mode }: HistoryLine): readonly unknown[] {
+function transaction({ type, f, key, value, ok, mode }: JepsenOperation): readonly unknown[] {
   if (f === 'put' || f === 'cas') return [WRITE, key, value];
   if (f === 'delete') return [ok === false ? READ : WRITE, key, ABSENT];
   // A stale read guarantees only that the value existed at some time, so it is exported as nil.

@@ -1,25 +1,25 @@
 // Converts an engine event into the facts of the event-lines export (docs/reference/event-lines.md), in causal order: trigger, crashes,
 // in-memory changes, writes, sends. `event-lines.ts` numbers them.
-import { printDigest } from '../../../base/digest.ts';
-import { isClient, nameOf, type Address, type NodeId } from '../../../base/units.ts';
-import { printBallot } from '../../../protocols/paxos/algorithm/ballot.ts';
-import type { Note } from '../../../protocols/paxos/algorithm/effects.ts';
+import { formatDigest } from '../../../base/digest.ts';
+import { isClient, formatAddress, type Address, type NodeId } from '../../../base/units.ts';
+import { formatBallot } from '../../../protocols/paxos/algorithm/ballot.ts';
+import type { NodeNote } from '../../../protocols/paxos/algorithm/effects.ts';
 import type { EventRecord, WorldNote } from '../../sim/events.ts';
-import type { DiskRow, Input } from '../../sim/inputs.ts';
+import type { DiskRow, WorldInput } from '../../sim/inputs.ts';
 import type { World } from '../../sim/world.ts';
-import type { Executed } from './executed.ts';
-import { plain, plainInput } from './plain.ts';
+import type { ExecutedEvent } from './executed.ts';
+import { toExternalJson, inputToExternalJson } from './plain.ts';
 
-export interface Fact {
+export interface EventFact {
   readonly kind: string;
   readonly node: string | null;
   readonly [field: string]: unknown;
 }
 
-const named = (a: Address): string | null => (a === 0 ? null : nameOf(a));
+const nameOrNull = (a: Address): string | null => (a === 0 ? null : formatAddress(a));
 
 /** Returns the event's facts in order, excluding its trigger and messages. A crash caused by a full disk comes after the writes. */
-export function factsOf({ record, world, violation }: Executed): readonly Fact[] {
+export function eventFactsOf({ record, world, violation }: ExecutedEvent): readonly EventFact[] {
   const full = new Set(record.worldNotes.flatMap((n) => (n.kind === 'disk-full' ? [n.node] : [])));
   const before = record.worldNotes.filter((n) => !('node' in n && full.has(n.node)));
   const after = record.worldNotes.filter((n) => 'node' in n && full.has(n.node));
@@ -32,37 +32,38 @@ export function factsOf({ record, world, violation }: Executed): readonly Fact[]
   ];
 }
 
-function violationFact(v: NonNullable<Executed['violation']>): Fact {
+function violationFact(v: NonNullable<ExecutedEvent['violation']>): EventFact {
   const { invariant, slot, says, facts } = v;
-  return { kind: 'violation', node: null, invariant, nodes: v.nodes.map(nameOf), slot, says, facts };
+  return { kind: 'violation', node: null, invariant, nodes: v.nodes.map(formatAddress), slot, says, facts };
 }
 
 // A power failure has no acting node, so the writer is found by searching the disks for the row.
-function writeFact(row: DiskRow, record: EventRecord, world: World): Fact {
-  const writer = record.actor > 0 && !isClient(record.actor) ? record.actor : (world.nodes.find((n) => lies(row, n.disk.rows))?.id ?? 0);
-  return { kind: 'write', node: named(writer), lsn: row.lsn, record: plain(row.record) };
+function writeFact(row: DiskRow, record: EventRecord, world: World): EventFact {
+  const writer =
+    record.actor > 0 && !isClient(record.actor) ? record.actor : (world.nodes.find((n) => containsRow(row, n.disk.rows))?.id ?? 0);
+  return { kind: 'write', node: nameOrNull(writer), lsn: row.lsn, record: toExternalJson(row.record) };
 }
 
-function lies(row: DiskRow, rows: { readonly length: number; get(i: number): DiskRow | undefined }): boolean {
+function containsRow(row: DiskRow, rows: { readonly length: number; get(i: number): DiskRow | undefined }): boolean {
   for (let i = rows.length - 1; i >= 0; i--) if (rows.get(i) === row) return true;
   return false;
 }
 
 /** Converts a world note about a node, disk or client. */
-function worldFact(n: WorldNote, record: EventRecord): readonly Fact[] {
+function worldFact(n: WorldNote, record: EventRecord): readonly EventFact[] {
   switch (n.kind) {
     case 'invoke':
-      return [clientFact('invoke', n, { mode: modeAsked(record, n.session), to: nameOf(n.to), attempt: n.attempt })];
+      return [clientFact('invoke', n, { mode: requestedReadMode(record, n.session), to: formatAddress(n.to), attempt: n.attempt })];
     case 'answered':
       return [clientFact('reply', n, { mode: n.mode, result: n.result, behind: n.behind })];
     case 'crashed':
-      return [{ kind: 'crash', node: nameOf(n.node), lost: n.lost, torn: n.torn }];
+      return [{ kind: 'crash', node: formatAddress(n.node), lost: n.lost, torn: n.torn }];
     case 'cut-tail':
-      return [{ kind: 'fault', node: nameOf(n.node), what: 'torn-tail', lsns: n.lsns }];
+      return [{ kind: 'fault', node: formatAddress(n.node), what: 'torn-tail', lsns: n.lsns }];
     case 'disk-full':
-      return [{ kind: 'fault', node: nameOf(n.node), what: 'disk-full' }];
+      return [{ kind: 'fault', node: formatAddress(n.node), what: 'disk-full' }];
     case 'added':
-      return [{ kind: 'fault', node: nameOf(n.node), what: 'node-added' }];
+      return [{ kind: 'fault', node: formatAddress(n.node), what: 'node-added' }];
     default:
       return [];
   }
@@ -70,81 +71,83 @@ function worldFact(n: WorldNote, record: EventRecord): readonly Fact[] {
 
 type ClientNote = Extract<WorldNote, { kind: 'invoke' | 'answered' }>;
 
-function clientFact(kind: string, n: ClientNote, more: object): Fact {
+function clientFact(kind: string, n: ClientNote, more: object): EventFact {
   const { session, sequence, operation } = n;
-  const client = nameOf(n.client);
+  const client = formatAddress(n.client);
   return { kind, node: client, client, session, sequence, operation, ...more };
 }
 
 /** Returns the read mode of the request that the session sent in this event. */
-function modeAsked(record: EventRecord, session: number): string {
+function requestedReadMode(record: EventRecord, session: number): string {
   for (const { message: m } of record.sent) if (m.type === 'Request' && m.session === session) return m.mode;
   return 'log';
 }
 
 /** Returns the facts for a client timeout, taken from the request that the client resends. */
-export function timeoutFacts(record: EventRecord): readonly Fact[] {
+export function timeoutFacts(record: EventRecord): readonly EventFact[] {
   if (record.happening.kind !== 'client' || record.happening.what !== 'timeout') return [];
-  return record.worldNotes.flatMap((n) => (n.kind === 'invoke' ? [clientFact('timeout', n, { mode: modeAsked(record, n.session) })] : []));
+  return record.worldNotes.flatMap((n) =>
+    n.kind === 'invoke' ? [clientFact('timeout', n, { mode: requestedReadMode(record, n.session) })] : [],
+  );
 }
 
 /** Returns the facts for an input and any disk fault that it causes. */
-export function inputFacts(input: Input, record: EventRecord): readonly Fact[] {
+export function inputFacts(input: WorldInput, record: EventRecord): readonly EventFact[] {
   const refused = record.worldNotes.find((n) => n.kind === 'refused');
   const why = refused?.kind === 'refused' ? { refused: refused.why } : {};
-  const facts: Fact[] = [{ kind: 'input', node: null, input: plainInput(input), ...why }];
+  const facts: EventFact[] = [{ kind: 'input', node: null, input: inputToExternalJson(input), ...why }];
   const what = refused === undefined ? DISK_FAULTS[input.kind] : undefined;
   if (what !== undefined && 'node' in input)
-    facts.push({ kind: 'fault', node: nameOf(input.node), what, ...('lsn' in input ? { lsn: input.lsn } : {}) });
+    facts.push({ kind: 'fault', node: formatAddress(input.node), what, ...('lsn' in input ? { lsn: input.lsn } : {}) });
   return facts;
 }
 
-const DISK_FAULTS: Partial<Record<Input['kind'], string>> = {
+const DISK_FAULTS: Partial<Record<WorldInput['kind'], string>> = {
   'lose-disk': 'disk-lost',
   damage: 'record-damaged',
   'battery-failure': 'battery-failed',
 };
 
 // Converts a protocol note. Notes that external tools do not need produce no facts.
-function noteFact(n: Note, by: NodeId, record: EventRecord, world: World): readonly Fact[] {
-  const node = nameOf(by);
+function noteFact(n: NodeNote, by: NodeId, record: EventRecord, world: World): readonly EventFact[] {
+  const node = formatAddress(by);
   switch (n.kind) {
     case 'recover':
       return [restartFact(n, node, world.node(by).node.checkpoint?.index ?? 0)];
     case 'promise':
-      return [{ kind: 'promise', node, ballot: printBallot(n.ballot) }];
+      return [{ kind: 'promise', node, ballot: formatBallot(n.ballot) }];
     case 'propose':
-      return [{ kind: 'propose', node, ballot: printBallot(n.ballot), slot: n.slot, entry: plain(n.entry), why: n.why }];
+      return [{ kind: 'propose', node, ballot: formatBallot(n.ballot), slot: n.slot, entry: toExternalJson(n.entry), why: n.why }];
     case 'vote':
-      return [{ kind: 'vote', node, ballot: printBallot(n.ballot), slot: n.slot, entry: plain(n.entry), again: n.again }];
+      return [{ kind: 'vote', node, ballot: formatBallot(n.ballot), slot: n.slot, entry: toExternalJson(n.entry), again: n.again }];
     case 'chosen':
-      return [{ kind: 'chosen', node, ballot: printBallot(n.ballot), slot: n.slot, entry: plain(n.entry), how: n.how }];
+      return [{ kind: 'chosen', node, ballot: formatBallot(n.ballot), slot: n.slot, entry: toExternalJson(n.entry), how: n.how }];
     case 'apply':
-      return [{ kind: 'apply', node, slot: n.slot, entry: plain(n.entry), digest: printDigest(n.digest), results: n.results }];
+      return [{ kind: 'apply', node, slot: n.slot, entry: toExternalJson(n.entry), digest: formatDigest(n.digest), results: n.results }];
     case 'lead':
     case 'step-down':
-      return [{ kind: n.kind, node, ballot: printBallot(n.ballot) }];
+      return [{ kind: n.kind, node, ballot: formatBallot(n.ballot) }];
     case 'abdicate':
-      return [{ kind: 'step-down', node, ballot: printBallot(n.ballot) }];
+      return [{ kind: 'step-down', node, ballot: formatBallot(n.ballot) }];
     case 'checkpoint':
-      return [{ kind: 'checkpoint', node, index: n.index, digest: printDigest(n.digest), stage: n.stage }];
+      return [{ kind: 'checkpoint', node, index: n.index, digest: formatDigest(n.digest), stage: n.stage }];
     case 'install':
-      return [{ kind: 'install', node, index: n.index, digest: printDigest(n.digest), from: nameOf(n.from) }];
+      return [{ kind: 'install', node, index: n.index, digest: formatDigest(n.digest), from: formatAddress(n.from) }];
     case 'truncate':
       return [truncateFact(n.index, by, record, world)];
     case 'configuration':
-      return [{ kind: 'configuration', node, slot: n.slot, from: n.from, members: n.members.map(nameOf) }];
+      return [{ kind: 'configuration', node, slot: n.slot, from: n.from, members: n.members.map(formatAddress) }];
     default:
       return [];
   }
 }
 
-function restartFact(n: Extract<Note, { kind: 'recover' }>, node: string, checkpoint: number): Fact {
+function restartFact(n: Extract<NodeNote, { kind: 'recover' }>, node: string, checkpoint: number): EventFact {
   const { replayed, applied, damage } = n;
-  return { kind: 'restart', node, replayed, promised: printBallot(n.promised), applied, checkpoint, damage };
+  return { kind: 'restart', node, replayed, promised: formatBallot(n.promised), applied, checkpoint, damage };
 }
 
-function truncateFact(index: number, by: NodeId, record: EventRecord, world: World): Fact {
+function truncateFact(index: number, by: NodeId, record: EventRecord, world: World): EventFact {
   const lsns = record.worldNotes.flatMap((w) => (w.kind === 'truncated' && w.node === by ? w.lsns : []));
-  return { kind: 'truncate', node: nameOf(by), index, digest: printDigest(world.node(by).node.checkpoint?.digest ?? 0), lsns };
+  return { kind: 'truncate', node: formatAddress(by), index, digest: formatDigest(world.node(by).node.checkpoint?.digest ?? 0), lsns };
 }

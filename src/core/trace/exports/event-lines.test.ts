@@ -1,9 +1,9 @@
 // Checks the event-lines format against docs/reference/event-lines.md.
 import { describe, expect, it } from 'vitest';
 import { runSeed } from '../../search/run-seed.ts';
-import { EventLines } from './event-lines.ts';
-import { execute } from './executed.ts';
-import { written } from './writer.ts';
+import { EventLinesWriter } from './event-lines.ts';
+import { executeLinearRun } from './executed.ts';
+import { writeExportLines } from './writer.ts';
 
 /** Required fields of each kind, besides `event`, `step`, `at`, `node`, `kind` and `cause`. */
 const FIELDS: Readonly<Record<string, readonly string[]>> = {
@@ -45,13 +45,13 @@ interface Line {
 
 const linesOf = (seed: number): readonly Line[] => {
   const run = runSeed(seed);
-  return [...written(new EventLines(run.header), execute(run))].map((l) => JSON.parse(l) as Line);
+  return [...writeExportLines(new EventLinesWriter(run.header), executeLinearRun(run))].map((l) => JSON.parse(l) as Line);
 };
 
 describe('event lines', () => {
   it('begin with a header', () => {
     const run = runSeed(2);
-    const [header] = [...written(new EventLines(run.header), execute({ ...run, events: 0 }))];
+    const [header] = [...writeExportLines(new EventLinesWriter(run.header), executeLinearRun({ ...run, events: 0 }))];
     expect(JSON.parse(header!)).toMatchObject({ format: 'synod-events', version: 1, seed: 2, configuration: run.header.config });
     expect(header).toContain('"members":["n1"');
   });

@@ -1,23 +1,23 @@
 // Exports a run as event lines (docs/reference/event-lines.md) for external tools: a header, then one JSON object per fact. Output is
 // streamed while the run executes.
 import type { EventNumber } from '../../../base/units.ts';
-import { nameOf } from '../../../base/units.ts';
+import { formatAddress } from '../../../base/units.ts';
 import { initialMembers } from '../../sim/config.ts';
 import type { Flight } from '../../sim/events.ts';
 import type { RunHeader } from '../../sim/inputs.ts';
-import { hasFlexibleQuorums, isWitnessIn, quorumIn } from '../../sim/quorums.ts';
-import { causeOf } from '../../narration/cause.ts';
-import { factsOf, inputFacts, timeoutFacts, type Fact } from './event-facts.ts';
-import type { Executed } from './executed.ts';
-import { plain } from './plain.ts';
-import type { Writer } from './writer.ts';
+import { hasFlexibleQuorums, isConfiguredWitness, configuredQuorumSize } from '../../sim/quorums.ts';
+import { causingEventOf } from '../../narration/cause.ts';
+import { eventFactsOf, inputFacts, timeoutFacts, type EventFact } from './event-facts.ts';
+import type { ExecutedEvent } from './executed.ts';
+import { toExternalJson } from './plain.ts';
+import type { ExportWriter } from './writer.ts';
 
 export const EVENTS_FORMAT = 'synod-events';
 export const EVENTS_VERSION = 1;
 
-export class EventLines implements Writer<Executed> {
+export class EventLinesWriter implements ExportWriter<ExecutedEvent> {
   private readonly header: RunHeader;
-  private readonly numbering = new Numbering();
+  private readonly numbering = new FactNumbering();
 
   constructor(header: RunHeader) {
     this.header = header;
@@ -27,7 +27,7 @@ export class EventLines implements Writer<Executed> {
     return [JSON.stringify(headerLine(this.header))];
   }
 
-  take(executed: Executed): readonly string[] {
+  take(executed: ExecutedEvent): readonly string[] {
     return this.numbering.take(executed).map((line) => JSON.stringify(line));
   }
 
@@ -37,19 +37,21 @@ export class EventLines implements Writer<Executed> {
 }
 
 function headerLine({ config, disks }: RunHeader): object {
-  const nodes = initialMembers(Math.max(config.nodes, disks?.length ?? 0)).map(nameOf);
-  const members = initialMembers(config.nodes).map(nameOf);
-  const rows = disks === undefined ? {} : { disks: disks.map((d) => d.map((row) => ({ ...row, record: plain(row.record) }))) };
-  const witnesses = initialMembers(config.nodes).filter((n) => isWitnessIn(config, n));
+  const nodes = initialMembers(Math.max(config.nodes, disks?.length ?? 0)).map(formatAddress);
+  const members = initialMembers(config.nodes).map(formatAddress);
+  const rows = disks === undefined ? {} : { disks: disks.map((d) => d.map((row) => ({ ...row, record: toExternalJson(row.record) }))) };
+  const witnesses = initialMembers(config.nodes).filter((n) => isConfiguredWitness(config, n));
   const variants = {
-    ...(hasFlexibleQuorums(config) && { quorums: { phase1: quorumIn(config, 'phase1'), phase2: quorumIn(config, 'phase2') } }),
-    ...(witnesses.length > 0 && { witnesses: witnesses.map(nameOf) }),
+    ...(hasFlexibleQuorums(config) && {
+      quorums: { phase1: configuredQuorumSize(config, 'phase1'), phase2: configuredQuorumSize(config, 'phase2') },
+    }),
+    ...(witnesses.length > 0 && { witnesses: witnesses.map(formatAddress) }),
   };
   return { format: EVENTS_FORMAT, version: EVENTS_VERSION, seed: config.seed, configuration: config, nodes, members, ...variants, ...rows };
 }
 
 /** Numbers facts and links each to its cause. Stateful; use one instance per run. */
-class Numbering {
+class FactNumbering {
   private next = 1;
   /** For each engine event, the number of its first line, or of its cause's line if it produced none. */
   private readonly lineOf: (number | null)[] = [];
@@ -58,17 +60,17 @@ class Numbering {
   /** IDs of the messages waiting at each paused or busy node. */
   private readonly waiting = new Map<number, Set<number>>();
 
-  take(executed: Executed): readonly object[] {
+  take(executed: ExecutedEvent): readonly object[] {
     const { record } = executed;
     const cause = this.causeLine(executed);
     const first = this.next;
     const lines: object[] = [];
-    const put = (fact: Fact, by: number | null): void => {
+    const put = (fact: EventFact, by: number | null): void => {
       const { kind, node, ...fields } = fact;
       const event = this.next++;
       lines.push({ event, step: record.number, at: record.at, node, kind, cause: lines.length === 0 ? cause : by, ...fields });
     };
-    const [head, ...more] = [...this.happened(executed), ...this.lostWith(executed), ...factsOf(executed)];
+    const [head, ...more] = [...this.triggerFacts(executed), ...this.lostMessageFacts(executed), ...eventFactsOf(executed)];
     if (head !== undefined) put(head, cause);
     for (const fact of more) put(fact, first);
     for (const flight of record.sent) this.launch(flight, record.happening, (fact) => put(fact, first));
@@ -76,26 +78,26 @@ class Numbering {
     return lines;
   }
 
-  private causeLine({ record }: Executed): number | null {
+  private causeLine({ record }: ExecutedEvent): number | null {
     const { happening: h } = record;
     if (h.kind === 'deliver' || h.kind === 'lose') {
       const sent = this.open.get(h.flight.id);
       if (sent !== undefined) return sent.line;
     }
-    const cause: EventNumber | null = causeOf(record);
+    const cause: EventNumber | null = causingEventOf(record);
     return cause === null ? null : (this.lineOf[cause] ?? null);
   }
 
-  private happened(executed: Executed): readonly Fact[] {
+  private triggerFacts(executed: ExecutedEvent): readonly EventFact[] {
     const { record } = executed;
     const { happening: h } = record;
     switch (h.kind) {
       case 'deliver':
         return this.delivered(h.flight, executed);
       case 'lose':
-        return [this.gone(h.flight.id, nameOf(h.flight.to), h.why)];
+        return [this.dropFact(h.flight.id, formatAddress(h.flight.to), h.why)];
       case 'sync':
-        return record.worldNotes.some((n) => n.kind === 'deferred') ? [] : [{ kind: 'sync', node: nameOf(h.node), lsn: h.upTo }];
+        return record.worldNotes.some((n) => n.kind === 'deferred') ? [] : [{ kind: 'sync', node: formatAddress(h.node), lsn: h.upTo }];
       case 'input':
         return inputFacts(h.input, record);
       case 'client':
@@ -106,7 +108,7 @@ class Numbering {
   }
 
   // A message queued at a paused or busy node counts as delivered only when it is handled.
-  private delivered(flight: Flight, { record }: Executed): readonly Fact[] {
+  private delivered(flight: Flight, { record }: ExecutedEvent): readonly EventFact[] {
     const { id, to } = flight;
     const waits = this.waiting.get(to) ?? new Set();
     this.waiting.set(to, waits);
@@ -115,25 +117,26 @@ class Numbering {
       return [];
     }
     waits.delete(id);
-    return [{ kind: 'deliver', node: nameOf(to), ...this.close(id) }];
+    return [{ kind: 'deliver', node: formatAddress(to), ...this.close(id) }];
   }
 
   // Returns drops of messages that the user dropped, that waited at a crashed node, or that a power failure destroyed.
-  private lostWith({ record, world }: Executed): readonly Fact[] {
-    const facts: Fact[] = [];
+  private lostMessageFacts({ record, world }: ExecutedEvent): readonly EventFact[] {
+    const facts: EventFact[] = [];
     const power = record.happening.kind === 'input' && record.happening.input.kind === 'power-failure';
-    const flying = power ? new Set(world.flights().map((f) => f.id)) : null;
-    if (flying !== null) for (const [id, { own }] of [...this.open]) if (!own && !flying.has(id)) facts.push(this.gone(id, null, 'power'));
+    const inFlight = power ? new Set(world.flights().map((f) => f.id)) : null;
+    if (inFlight !== null)
+      for (const [id, { own }] of [...this.open]) if (!own && !inFlight.has(id)) facts.push(this.dropFact(id, null, 'power'));
     for (const n of record.worldNotes) {
-      if (n.kind === 'dropped') facts.push(this.gone(n.flight.id, nameOf(n.flight.to), 'hand'));
+      if (n.kind === 'dropped') facts.push(this.dropFact(n.flight.id, formatAddress(n.flight.to), 'hand'));
       if (n.kind !== 'crashed') continue;
-      for (const id of this.waiting.get(n.node) ?? []) if (this.open.has(id)) facts.push(this.gone(id, nameOf(n.node), 'down'));
+      for (const id of this.waiting.get(n.node) ?? []) if (this.open.has(id)) facts.push(this.dropFact(id, formatAddress(n.node), 'down'));
       this.waiting.delete(n.node);
     }
     return facts;
   }
 
-  private gone(id: number, node: string | null, why: string): Fact {
+  private dropFact(id: number, node: string | null, why: string): EventFact {
     return { kind: 'drop', node, ...this.close(id), why };
   }
 
@@ -144,14 +147,22 @@ class Numbering {
   }
 
   // A manually delayed or duplicated message is requeued with its existing ID and must not be reported as sent again.
-  private launch(flight: Flight, happening: Executed['record']['happening'], put: (fact: Fact) => void): void {
+  private launch(flight: Flight, happening: ExecutedEvent['record']['happening'], put: (fact: EventFact) => void): void {
     const { id, from, to, message } = flight;
     if (this.open.has(id)) return;
     const { copyOf } = flight;
     const line = this.next;
     const sent = copyOf === undefined ? id : (this.open.get(copyOf)?.id ?? copyOf);
-    if (copyOf === undefined) put({ kind: 'send', node: nameOf(from), id, from: nameOf(from), to: nameOf(to), message: plain(message) });
-    else put({ kind: 'duplicate', node: happening.kind === 'input' ? null : nameOf(from), id: sent, copy: id });
+    if (copyOf === undefined)
+      put({
+        kind: 'send',
+        node: formatAddress(from),
+        id,
+        from: formatAddress(from),
+        to: formatAddress(to),
+        message: toExternalJson(message),
+      });
+    else put({ kind: 'duplicate', node: happening.kind === 'input' ? null : formatAddress(from), id: sent, copy: id });
     this.open.set(id, { line, id: sent, own: from === to });
   }
 }

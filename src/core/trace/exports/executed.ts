@@ -2,24 +2,24 @@
 // event.
 import type { EventNumber } from '../../../base/units.ts';
 import type { Run } from '../../history/run.ts';
-import { makeChecks } from '../../checks/any-checks.ts';
-import type { EventRecord, Violation, AnyRecord } from '../../sim/events.ts';
+import { makeInvariantChecks } from '../../checks/any-checks.ts';
+import type { EventRecord, Violation, AnyEventRecord } from '../../sim/events.ts';
 import type { JournalEntry, RunHeader } from '../../sim/inputs.ts';
 import type { MultiPaxos } from '../../../protocols/paxos/simulation/multi-paxos.ts';
 import type { AnyProtocol } from '../../sim/protocol.ts';
 import { makeAnyWorld, type World } from '../../sim/world.ts';
-import { describe } from '../../narration/describe.ts';
+import { describeEvent } from '../../narration/describe.ts';
 import type { DescribedEvent } from '../../narration/described.ts';
 
 /** The event data that every engine version can supply to an exporter. */
-export interface Told {
-  readonly record: AnyRecord;
+export interface ExportEvent {
+  readonly record: AnyEventRecord;
   /** Computes the event's description on demand. */
-  readonly said: () => DescribedEvent;
+  readonly getDescription: () => DescribedEvent;
 }
 
 /** An event from the current engine, with the world state after it. */
-export interface Executed<P extends AnyProtocol = MultiPaxos> extends Told {
+export interface ExecutedEvent<P extends AnyProtocol = MultiPaxos> extends ExportEvent {
   readonly record: EventRecord<P>;
   readonly world: World<P>;
   /** The violation detected at this event. Only the first violation of a run is reported. */
@@ -27,14 +27,14 @@ export interface Executed<P extends AnyProtocol = MultiPaxos> extends Told {
 }
 
 /** A single branch flattened for replay: the header, all inputs and the event count. */
-export interface Course {
+export interface LinearRun {
   readonly header: RunHeader;
   readonly journal: readonly JournalEntry[];
   readonly events: EventNumber;
 }
 
 /** Flattens a branch: its ancestors' inputs before each fork, then its own. */
-export function courseOf(run: Run, branch = run.current): Course {
+export function toLinearRun(run: Run, branch = run.current): LinearRun {
   const last = run.branches.find((b) => b.id === branch);
   const parts: (readonly JournalEntry[])[] = [];
   let below = Infinity;
@@ -50,18 +50,18 @@ export function courseOf(run: Run, branch = run.current): Course {
  * Replays a run to its end, or until nothing is scheduled. `P` must match the header's protocol.
  * @throws AssertionFailure if the journal is inconsistent.
  */
-export function* execute<P extends AnyProtocol = MultiPaxos>(course: Course): Generator<Executed<P>> {
-  const world = makeAnyWorld(course.header) as World<P>;
-  const checks = makeChecks(world);
-  const { journal } = course;
+export function* executeLinearRun<P extends AnyProtocol = MultiPaxos>(linearRun: LinearRun): Generator<ExecutedEvent<P>> {
+  const world = makeAnyWorld(linearRun.header) as World<P>;
+  const checks = makeInvariantChecks(world);
+  const { journal } = linearRun;
   let next = 0;
   let found = false;
-  while (world.events < course.events) {
+  while (world.events < linearRun.events) {
     const entry = journal[next]?.event === world.events ? journal[next++] : undefined;
     const record = entry === undefined ? world.step() : world.apply(entry.input, entry.at);
     if (record === null) return;
     const violation: Violation | null = found ? null : checks.observe(record, world);
     found ||= violation !== null;
-    yield { record, said: () => describe(record, world), world, violation };
+    yield { record, getDescription: () => describeEvent(record, world), world, violation };
   }
 }

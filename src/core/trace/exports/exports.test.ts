@@ -7,17 +7,18 @@ import { parseEDNString } from 'edn-data';
 import { describe, expect, it } from 'vitest';
 import { PAXOS_READER } from '../../../protocols/paxos/simulation/read-paxos.ts';
 import { runSeed } from '../../search/run-seed.ts';
-import { ClientHistory } from './client-history.ts';
-import { EdnHistory } from './edn.ts';
-import { execute, type Course } from './executed.ts';
-import { MermaidSequence } from './mermaid.ts';
-import { MetricsCsv } from './metrics.ts';
-import { ShivizLog } from './shiviz.ts';
-import { written, type Writer } from './writer.ts';
+import { ClientHistoryWriter } from './client-history.ts';
+import { EdnHistoryFormatter } from './edn.ts';
+import { executeLinearRun, type LinearRun } from './executed.ts';
+import { MermaidWriter } from './mermaid.ts';
+import { MetricsCsvWriter } from './metrics.ts';
+import { ShivizLogWriter } from './shiviz.ts';
+import { writeExportLines, type ExportWriter } from './writer.ts';
 
 const RUNS = [1, 3, 8, 13, 21].map((seed) => runSeed(seed));
 
-const textOf = (writer: Writer, run: Course): string => [...written(writer, execute(run))].map((l) => `${l}\n`).join('');
+const textOf = (writer: ExportWriter, run: LinearRun): string =>
+  [...writeExportLines(writer, executeLinearRun(run))].map((l) => `${l}\n`).join('');
 
 /** Loads Mermaid's tiny build, a browser script that defines a global, in a VM context. */
 function mermaid(): { readonly parse: (text: string) => Promise<unknown> } {
@@ -31,7 +32,7 @@ describe('ShiViz', () => {
   // host's own clock counts up from 1 without gaps, and no clock refers to a future event.
   it("matches every event with the file's regex, and all vector clocks are valid", () => {
     for (const run of RUNS) {
-      const [expression, delimiter, ...lines] = textOf(new ShivizLog(), run).trimEnd().split('\n');
+      const [expression, delimiter, ...lines] = textOf(new ShivizLogWriter(), run).trimEnd().split('\n');
       expect(delimiter).toBe('');
       const counted = new Map<string, number>();
       let events = 0;
@@ -54,7 +55,7 @@ describe('Mermaid', () => {
   it('parses every exported diagram within the size limit, and rejects an invalid diagram', { tags: ['slow'] }, async () => {
     const { parse } = mermaid();
     for (const run of RUNS.slice(0, 2)) {
-      const diagram = textOf(new MermaidSequence(run.header), run);
+      const diagram = textOf(new MermaidWriter(run.header), run);
       expect(await parse(diagram)).toMatchObject({ diagramType: 'sequence' });
       expect(diagram.length).toBeLessThan(50_000);
       expect(diagram.split('->>').length).toBeGreaterThan(20);
@@ -67,7 +68,7 @@ describe('client history', () => {
   it('a process has one operation at a time; every operation ends once', () => {
     for (const run of RUNS) {
       const open = new Set<number>();
-      [...written(new ClientHistory(), execute(run))].forEach((text, i) => {
+      [...writeExportLines(new ClientHistoryWriter(), executeLinearRun(run))].forEach((text, i) => {
         const { index, process, type } = JSON.parse(text) as { index: number; process: number; type: string };
         expect(index).toBe(i);
         if (type === 'invoke') expect(open.has(process)).toBe(false);
@@ -88,9 +89,9 @@ interface Op {
   readonly index: number;
 }
 
-const ednOf = (run: Course): readonly Op[] => {
-  const edn = new EdnHistory();
-  const lines = [...written(new ClientHistory((line) => edn.of(line)), execute(run))];
+const ednOf = (run: LinearRun): readonly Op[] => {
+  const edn = new EdnHistoryFormatter();
+  const lines = [...writeExportLines(new ClientHistoryWriter((line) => edn.format(line)), executeLinearRun(run))];
   return lines.map((l) => parseEDNString(l, { mapAs: 'object', keywordAs: 'string' }) as unknown as Op);
 };
 
@@ -107,11 +108,11 @@ describe('client history in EDN', () => {
         else expect(f).toBe('read');
         if (op.process === 0) keys.add(key);
         expect(keys.has(key)).toBe(true);
-        const asked = open.get(op.process);
-        expect(asked === undefined).toBe(op.type === 'invoke');
+        const invocation = open.get(op.process);
+        expect(invocation === undefined).toBe(op.type === 'invoke');
         if (op.type === 'invoke') open.set(op.process, op);
         else expect(open.delete(op.process) && ['ok', 'fail', 'info'].includes(op.type)).toBe(true);
-        if (op.type === 'fail') expect(op.value).toEqual(asked!.value);
+        if (op.type === 'fail') expect(op.value).toEqual(invocation!.value);
       });
       expect(open.size).toBe(0);
     }
@@ -119,7 +120,7 @@ describe('client history in EDN', () => {
 
   it('preserves every character of a value', () => {
     const value = '"q\\" \b\f\n\t é ∅ ; #{}';
-    const lines = [...new EdnHistory().of({ index: 0, process: 1, type: 'ok', f: 'get', key: 'x', value, time: 0, event: 0 })];
+    const lines = [...new EdnHistoryFormatter().format({ index: 0, process: 1, type: 'ok', f: 'get', key: 'x', value, time: 0, event: 0 })];
     expect(lines.at(-1)).toMatch(/^\{:process 1, :type :ok, :f :txn, :value \[\[:read "x" "/);
     const op = parseEDNString(lines.at(-1)!, { mapAs: 'object', keywordAs: 'string' });
     expect(op).toMatchObject({ value: [['read', 'x', value]], index: 2 });
@@ -129,7 +130,7 @@ describe('client history in EDN', () => {
 describe('metrics', () => {
   it('parse as CSV with integer columns whose sums match the run', () => {
     for (const run of RUNS) {
-      const rows = csvParse(textOf(new MetricsCsv(100_000, PAXOS_READER), run));
+      const rows = csvParse(textOf(new MetricsCsvWriter(100_000, PAXOS_READER), run));
       const sum = (column: string): number => rows.reduce((n, r) => n + Number(r[column]), 0);
       rows.forEach((r, i) => {
         for (const column of rows.columns) expect(r[column]).toMatch(/^\d+$/);

@@ -2,20 +2,20 @@
 import type { EventNumber, Micros } from '../../../base/units.ts';
 import type { Run } from '../../history/run.ts';
 import type { RunHeader } from '../../sim/inputs.ts';
-import { readerOf } from '../../sim/reader.ts';
-import { ChromeTrace } from './chrome.ts';
-import { ClientHistory } from './client-history.ts';
-import { EventLines } from './event-lines.ts';
-import { EdnHistory } from './edn.ts';
-import { courseOf, execute, type Course, type Executed, type Told } from './executed.ts';
-import { EXPORTS, type ExportFormat, type ExportId } from './formats.ts';
-import { ItfTrace } from './itf.ts';
-import { MermaidSequence } from './mermaid.ts';
-import { MetricsCsv } from './metrics.ts';
-import { ShivizLog } from './shiviz.ts';
-import type { Writer } from './writer.ts';
+import { protocolReaderOf } from '../../sim/reader.ts';
+import { ChromeTraceWriter } from './chrome.ts';
+import { ClientHistoryWriter } from './client-history.ts';
+import { EventLinesWriter } from './event-lines.ts';
+import { EdnHistoryFormatter } from './edn.ts';
+import { toLinearRun, executeLinearRun, type LinearRun, type ExecutedEvent, type ExportEvent } from './executed.ts';
+import { EXPORT_FORMATS, type ExportFormat, type ExportId } from './formats.ts';
+import { ItfTraceWriter } from './itf.ts';
+import { MermaidWriter } from './mermaid.ts';
+import { MetricsCsvWriter } from './metrics.ts';
+import { ShivizLogWriter } from './shiviz.ts';
+import type { ExportWriter } from './writer.ts';
 
-export { EXPORTS, type ExportFormat, type ExportId } from './formats.ts';
+export { EXPORT_FORMATS, type ExportFormat, type ExportId } from './formats.ts';
 
 export interface ExportOptions {
   /** The branch to export, including its inherited history. Defaults to the current branch. */
@@ -27,83 +27,87 @@ export interface ExportOptions {
 }
 
 /** A chunk of export text, possibly empty, with the number of events processed so far. */
-export interface ExportPart {
+export interface ExportChunk {
   readonly text: string;
   readonly done: EventNumber;
   readonly total: EventNumber;
 }
 
-const EVERY: Micros = 100_000;
+const DEFAULT_INTERVAL_MICROS: Micros = 100_000;
 
 /** A chunk is yielded after this many events or characters. */
-const PART_EVENTS = 200;
-const PART_CHARACTERS = 32_768;
+const CHUNK_EVENTS = 200;
+const CHUNK_CHARACTERS = 32_768;
 
-type Make<E extends Told> = (header: RunHeader, every: Micros, from: EventNumber) => Writer<E>;
+type WriterFactory<E extends ExportEvent> = (header: RunHeader, every: Micros, from: EventNumber) => ExportWriter<E>;
 
 /** Writers that need only event records, and so work with every engine version. */
-const OF_EVENTS = {
-  shiviz: () => new ShivizLog(),
-  chrome: () => new ChromeTrace(),
-  mermaid: (header, _, from) => new MermaidSequence(header, from),
-  history: () => new ClientHistory(),
+const RECORD_WRITERS = {
+  shiviz: () => new ShivizLogWriter(),
+  chrome: () => new ChromeTraceWriter(),
+  mermaid: (header, _, from) => new MermaidWriter(header, from),
+  history: () => new ClientHistoryWriter(),
   edn: () => {
-    const edn = new EdnHistory();
-    return new ClientHistory((line) => edn.of(line));
+    const edn = new EdnHistoryFormatter();
+    return new ClientHistoryWriter((line) => edn.format(line));
   },
-  csv: (header, every) => new MetricsCsv(every, readerOf(header)),
-} satisfies Readonly<Record<string, Make<Told>>>;
+  csv: (header, every) => new MetricsCsvWriter(every, protocolReaderOf(header)),
+} satisfies Readonly<Record<string, WriterFactory<ExportEvent>>>;
 
 /** Writers that inspect node and disk state. They support only Multi-Paxos (see `findExportError`). */
-const OF_WORLDS = {
-  events: (header) => new EventLines(header),
-  itf: (header) => new ItfTrace(header),
-} satisfies Readonly<Record<string, Make<Executed>>>;
+const WORLD_WRITERS = {
+  events: (header) => new EventLinesWriter(header),
+  itf: (header) => new ItfTraceWriter(header),
+} satisfies Readonly<Record<string, WriterFactory<ExecutedEvent>>>;
 
-const WRITERS: Readonly<Record<ExportId, Make<Executed>>> = { ...OF_EVENTS, ...OF_WORLDS };
+const WRITERS: Readonly<Record<ExportId, WriterFactory<ExecutedEvent>>> = { ...RECORD_WRITERS, ...WORLD_WRITERS };
 
 /** True if the format needs only event records, so that legacy engines can export it too. */
-export const isOfEvents = (id: string): id is keyof typeof OF_EVENTS => Object.hasOwn(OF_EVENTS, id);
+export const isRecordOnlyFormat = (id: string): id is keyof typeof RECORD_WRITERS => Object.hasOwn(RECORD_WRITERS, id);
 
-export const exportNamed = (id: string): (ExportFormat & { readonly id: ExportId }) | undefined => EXPORTS.find((e) => e.id === id);
+export const findExportFormat = (id: string): (ExportFormat & { readonly id: ExportId }) | undefined =>
+  EXPORT_FORMATS.find((e) => e.id === id);
 
 /**
  * Exports a run in the given format, in chunks that each take a few milliseconds.
  * @throws AssertionFailure if the journal is inconsistent.
  */
-export const exportTrace = (run: Run, id: ExportId, options: ExportOptions = {}): Generator<ExportPart> =>
-  exportCourse(courseOf(run, options.branch), id, options);
+export const exportTrace = (run: Run, id: ExportId, options: ExportOptions = {}): Generator<ExportChunk> =>
+  exportLinearRun(toLinearRun(run, options.branch), id, options);
 
 /** Like `exportTrace`, but for an already flattened branch. */
-export const exportCourse = (course: Course, id: ExportId, { every = EVERY, from = 0 }: ExportOptions = {}): Generator<ExportPart> =>
-  inParts(WRITERS[id](course.header, every, from), execute(course), course.events);
+export const exportLinearRun = (
+  linearRun: LinearRun,
+  id: ExportId,
+  { every = DEFAULT_INTERVAL_MICROS, from = 0 }: ExportOptions = {},
+): Generator<ExportChunk> => writeInChunks(WRITERS[id](linearRun.header, every, from), executeLinearRun(linearRun), linearRun.events);
 
 /** Like `exportTrace`, but for `total` events supplied by another engine. */
-export const exportTold = (
+export const exportFromEvents = (
   header: RunHeader,
-  told: Iterable<Told>,
+  sourceEvents: Iterable<ExportEvent>,
   total: EventNumber,
-  id: keyof typeof OF_EVENTS,
-  { every = EVERY, from = 0 }: ExportOptions = {},
-): Generator<ExportPart> => inParts((OF_EVENTS[id] as Make<Told>)(header, every, from), told, total);
+  id: keyof typeof RECORD_WRITERS,
+  { every = DEFAULT_INTERVAL_MICROS, from = 0 }: ExportOptions = {},
+): Generator<ExportChunk> => writeInChunks((RECORD_WRITERS[id] as WriterFactory<ExportEvent>)(header, every, from), sourceEvents, total);
 
-function* inParts<E extends Told>(writer: Writer<E>, events: Iterable<E>, total: EventNumber): Generator<ExportPart> {
-  let text = joined(writer.begin());
+function* writeInChunks<E extends ExportEvent>(writer: ExportWriter<E>, events: Iterable<E>, total: EventNumber): Generator<ExportChunk> {
+  let text = joinLines(writer.begin());
   let done = 0;
-  let given = 0;
+  let lastYielded = 0;
   for (const event of events) {
-    text += joined(writer.take(event));
+    text += joinLines(writer.take(event));
     done = event.record.number + 1;
     if (writer.isFull?.() === true) break;
-    if (done - given < PART_EVENTS && text.length < PART_CHARACTERS) continue;
+    if (done - lastYielded < CHUNK_EVENTS && text.length < CHUNK_CHARACTERS) continue;
     yield { text, done, total };
     text = '';
-    given = done;
+    lastYielded = done;
   }
-  yield { text: text + joined(writer.end()), done: total, total };
+  yield { text: text + joinLines(writer.end()), done: total, total };
 }
 
-function joined(lines: Iterable<string>): string {
+function joinLines(lines: Iterable<string>): string {
   let text = '';
   for (const line of lines) text += `${line}\n`;
   return text;

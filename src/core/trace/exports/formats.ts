@@ -1,5 +1,5 @@
 // Metadata of the text export formats. It is separate from the writers so that listing formats does not load the engine.
-import type { Config } from '../../sim/config.ts';
+import type { WorldConfig } from '../../sim/config.ts';
 
 export interface ExportFormat {
   /** Format name on the command line. */
@@ -18,7 +18,7 @@ export interface ExportFormat {
   readonly paxosOnly?: true;
 }
 
-export const EXPORTS = [
+export const EXPORT_FORMATS = [
   {
     id: 'events',
     title: 'Event lines',
@@ -81,11 +81,11 @@ export const EXPORTS = [
   },
 ] as const satisfies readonly ExportFormat[];
 
-export type ExportId = (typeof EXPORTS)[number]['id'];
+export type ExportId = (typeof EXPORT_FORMATS)[number]['id'];
 
 /** Returns an error message if the format does not support the run's protocol, otherwise null. */
-export function whyNotExported(id: string, { protocol }: Config): string | null {
-  const all: readonly ExportFormat[] = EXPORTS;
+export function findExportError(id: string, { protocol }: WorldConfig): string | null {
+  const all: readonly ExportFormat[] = EXPORT_FORMATS;
   if (protocol !== 'raft' || all.find((f) => f.id === id)?.paxosOnly !== true) return null;
   const others = all.filter((f) => f.paxosOnly !== true).map((f) => f.id);
   return `The format “${id}” describes Multi-Paxos, and this run is of Raft; expected one of ${others.join(', ')}.`;

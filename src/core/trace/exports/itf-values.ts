@@ -1,47 +1,51 @@
 // Encodes values in the Informal Trace Format (Apalache ADR-015; see docs/reference/exports.md). Encoders return JSON text rather than
 // objects, so that states can reuse unchanged strings.
-import { nameOf } from '../../../base/units.ts';
+import { formatAddress } from '../../../base/units.ts';
 import type { Ballot } from '../../../protocols/paxos/algorithm/ballot.ts';
-import { printEntry, printOperation, printSession, type Entry } from '../../../protocols/common/entry.ts';
+import { formatEntry, formatOperation, formatSession, type Entry } from '../../../protocols/common/entry.ts';
 import type { Flight } from '../../sim/events.ts';
 
-export const int = (n: number): string => `{"#bigint":"${n}"}`;
-export const str = (s: string): string => JSON.stringify(s);
-export const set = (of: Iterable<string>): string => `{"#set":[${[...new Set(of)].join()}]}`;
-export const tup = (...of: readonly string[]): string => `{"#tup":[${of.join()}]}`;
-export const fun = (pairs: Iterable<readonly [string, string]>): string => `{"#map":[${[...pairs].map(([k, v]) => `[${k},${v}]`).join()}]}`;
+export const itfInt = (n: number): string => `{"#bigint":"${n}"}`;
+export const itfString = (s: string): string => JSON.stringify(s);
+export const itfSet = (items: Iterable<string>): string => `{"#set":[${[...new Set(items)].join()}]}`;
+export const itfTuple = (...items: readonly string[]): string => `{"#tup":[${items.join()}]}`;
+export const itfMap = (pairs: Iterable<readonly [string, string]>): string =>
+  `{"#map":[${[...pairs].map(([k, v]) => `[${k},${v}]`).join()}]}`;
 const record = (fields: Readonly<Record<string, string>>): string =>
   `{${Object.entries(fields)
-    .map(([k, v]) => `${str(k)}:${v}`)
+    .map(([k, v]) => `${itfString(k)}:${v}`)
     .join()}}`;
 
 /** The "no ballot" value, -1, as in Lamport's specification. */
-export const NONE = int(-1);
+export const ITF_NO_BALLOT = itfInt(-1);
 /** Encodes a ballot as the order-preserving integer `100 * round + node`. */
-export const bal = (b: Ballot): string => (b.round === 0 ? NONE : int(100 * b.round + b.node));
+export const itfBallot = (b: Ballot): string => (b.round === 0 ? ITF_NO_BALLOT : itfInt(100 * b.round + b.node));
 
 /** Encodes an entry as a string that identifies it uniquely. */
-export function val(e: Entry): string {
-  if (e.type === 'noop') return str('no-op');
-  if (e.type === 'configuration') return str(printEntry(e));
-  return str(e.commands.map((c) => `${printSession(c.session)}#${c.sequence} ${printOperation(c.operation)}`).join('; '));
+export function itfEntry(e: Entry): string {
+  if (e.type === 'noop') return itfString('no-op');
+  if (e.type === 'configuration') return itfString(formatEntry(e));
+  return itfString(e.commands.map((c) => `${formatSession(c.session)}#${c.sequence} ${formatOperation(c.operation)}`).join('; '));
 }
 
-const link = ({ from, to }: Flight) => ({ from: str(nameOf(from)), to: str(nameOf(to)) });
+const link = ({ from, to }: Flight) => ({ from: itfString(formatAddress(from)), to: itfString(formatAddress(to)) });
 
 /** Encodes a Phase 1 or Phase 2 message. Returns null for other messages. */
-export function msg(f: Flight): string | null {
+export function itfMessage(f: Flight): string | null {
   const { message: m } = f;
   const variant = (fields: Readonly<Record<string, string>>): string => `{"tag":"${m.type}","value":${record({ ...link(f), ...fields })}}`;
   switch (m.type) {
     case 'Prepare':
-      return variant({ bal: bal(m.ballot), slot: int(m.firstSlot) });
+      return variant({ bal: itfBallot(m.ballot), slot: itfInt(m.firstSlot) });
     case 'Promise':
-      return variant({ bal: bal(m.ballot), votes: set(m.votes.map((v) => tup(int(v.slot), bal(v.ballot), val(v.entry)))) });
+      return variant({
+        bal: itfBallot(m.ballot),
+        votes: itfSet(m.votes.map((v) => itfTuple(itfInt(v.slot), itfBallot(v.ballot), itfEntry(v.entry)))),
+      });
     case 'Accept':
-      return variant({ bal: bal(m.ballot), slot: int(m.slot), val: val(m.entry) });
+      return variant({ bal: itfBallot(m.ballot), slot: itfInt(m.slot), val: itfEntry(m.entry) });
     case 'Accepted':
-      return variant({ bal: bal(m.ballot), slot: int(m.slot) });
+      return variant({ bal: itfBallot(m.ballot), slot: itfInt(m.slot) });
     default:
       return null;
   }
@@ -51,7 +55,7 @@ const LINK = 'from: Str, to: Str, bal: Int';
 const VOTES = 'Set(<<Int, Int, Str>>)';
 
 /** The state variables and their Apalache types. */
-export const VARIABLES = {
+export const ITF_VARIABLES = {
   ballots: 'Set(Int)',
   promises: 'Str -> Int',
   votes: `Str -> ${VOTES}`,
@@ -60,4 +64,4 @@ export const VARIABLES = {
   messages: `Set(Prepare({ ${LINK}, slot: Int }) | Promise({ ${LINK}, votes: ${VOTES} }) | Accept({ ${LINK}, slot: Int, val: Str }) | Accepted({ ${LINK}, slot: Int }))`,
   up: 'Set(Str)',
 } as const;
-export type Variable = keyof typeof VARIABLES;
+export type ItfVariable = keyof typeof ITF_VARIABLES;

@@ -2,9 +2,9 @@
 // is disabled.
 import { describe, expect, it } from 'vitest';
 import { runSeed, SEARCH_DEFAULTS } from '../../search/run-seed.ts';
-import { execute, type Course } from './executed.ts';
-import { ItfTrace } from './itf.ts';
-import { written } from './writer.ts';
+import { executeLinearRun, type LinearRun } from './executed.ts';
+import { ItfTraceWriter } from './itf.ts';
+import { writeExportLines } from './writer.ts';
 
 type Value = boolean | string | readonly Value[] | { readonly [field: string]: Value };
 type State = Readonly<Record<string, Value>>;
@@ -14,26 +14,27 @@ interface Trace {
   readonly states: readonly State[];
 }
 
-const traceOf = (run: Course): Trace => JSON.parse([...written(new ItfTrace(run.header), execute(run))].join('\n')) as Trace;
+const traceOf = (run: LinearRun): Trace =>
+  JSON.parse([...writeExportLines(new ItfTraceWriter(run.header), executeLinearRun(run))].join('\n')) as Trace;
 
 // Throws directly, because calling `expect` for thousands of values would dominate the test time.
-function demand(holds: boolean, v: Value, what: string): void {
+function assertValue(holds: boolean, v: Value, what: string): void {
   if (!holds) throw new Error(`${JSON.stringify(v)} is not ${what}`);
 }
-function only(v: Value, key: string): Value {
-  demand(Object.keys(v).join() === key, v, `an object with the one field ${key}`);
+function singleField(v: Value, key: string): Value {
+  assertValue(Object.keys(v).join() === key, v, `an object with the one field ${key}`);
   return (v as Record<string, Value>)[key]!;
 }
 function list(v: Value): readonly Value[] {
-  demand(Array.isArray(v), v, 'a list');
+  assertValue(Array.isArray(v), v, 'a list');
   return v as readonly Value[];
 }
 
-const known = new Map<string, readonly string[]>();
+const splitCache = new Map<string, readonly string[]>();
 
 /** Splits a type expression at top-level occurrences of `at`. Memoized. */
 function split(type: string, at: string): readonly string[] {
-  const before = known.get(type + at);
+  const before = splitCache.get(type + at);
   if (before !== undefined) return before;
   const parts = [''];
   let depth = 0;
@@ -44,41 +45,41 @@ function split(type: string, at: string): readonly string[] {
     else parts[parts.length - 1] += c;
   }
   const trimmed = parts.map((p) => p.trim());
-  known.set(type + at, trimmed);
+  splitCache.set(type + at, trimmed);
   return trimmed;
 }
 
 /** Asserts that the value is a valid ITF expression of the given Apalache type. */
-function fits(v: Value, type: string): void {
+function assertType(v: Value, type: string): void {
   const variants = split(type, '|');
-  if (variants.length > 1) fitsVariant(v, variants);
+  if (variants.length > 1) assertVariant(v, variants);
   else if (type.startsWith('Str -> ')) {
-    for (const pair of list(only(v, '#map'))) {
-      demand(list(pair).length === 2 && typeof list(pair)[0] === 'string', pair, 'a pair of a name and a value');
-      fits(list(pair)[1]!, type.slice('Str -> '.length));
+    for (const pair of list(singleField(v, '#map'))) {
+      assertValue(list(pair).length === 2 && typeof list(pair)[0] === 'string', pair, 'a pair of a name and a value');
+      assertType(list(pair)[1]!, type.slice('Str -> '.length));
     }
   } else if (type.startsWith('Set(')) {
-    const items = list(only(v, '#set'));
-    demand(new Set(items.map((i) => JSON.stringify(i))).size === items.length, v, 'a set: something is in it twice');
-    for (const item of items) fits(item, type.slice('Set('.length, -1));
+    const items = list(singleField(v, '#set'));
+    assertValue(new Set(items.map((i) => JSON.stringify(i))).size === items.length, v, 'a set: something is in it twice');
+    for (const item of items) assertType(item, type.slice('Set('.length, -1));
   } else if (type.startsWith('<<')) {
-    const [items, types] = [list(only(v, '#tup')), split(type.slice(2, -2), ',')];
-    demand(items.length === types.length, v, type);
-    items.forEach((item, i) => fits(item, types[i]!));
+    const [items, types] = [list(singleField(v, '#tup')), split(type.slice(2, -2), ',')];
+    assertValue(items.length === types.length, v, type);
+    items.forEach((item, i) => assertType(item, types[i]!));
   } else if (type.startsWith('{')) {
     const fields = split(type.slice(1, -1), ',').map((f) => [f.slice(0, f.indexOf(':')), f.slice(f.indexOf(':') + 1).trim()] as const);
-    demand(Object.keys(v).join() === fields.map(([name]) => name).join(), v, type);
-    for (const [name, of] of fields) fits((v as Record<string, Value>)[name]!, of);
-  } else if (type === 'Int') demand(/^-?\d+$/.test(only(v, '#bigint') as string), v, 'a whole number');
-  else demand(type === 'Str' && typeof v === 'string', v, type);
+    assertValue(Object.keys(v).join() === fields.map(([name]) => name).join(), v, type);
+    for (const [name, of] of fields) assertType((v as Record<string, Value>)[name]!, of);
+  } else if (type === 'Int') assertValue(/^-?\d+$/.test(singleField(v, '#bigint') as string), v, 'a whole number');
+  else assertValue(type === 'Str' && typeof v === 'string', v, type);
 }
 
-function fitsVariant(v: Value, variants: readonly string[]): void {
-  demand(Object.keys(v).join() === 'tag,value', v, 'a variant');
+function assertVariant(v: Value, variants: readonly string[]): void {
+  assertValue(Object.keys(v).join() === 'tag,value', v, 'a variant');
   const { tag, value } = v as { tag: string; value: Value };
   const variant = variants.find((t) => t.startsWith(`${tag}(`));
-  demand(variant !== undefined, v, variants.join(' or '));
-  fits(value, variant!.slice(variant!.indexOf('(') + 1, -1));
+  assertValue(variant !== undefined, v, variants.join(' or '));
+  assertType(value, variant!.slice(variant!.indexOf('(') + 1, -1));
 }
 
 const num = (v: Value): number => Number((v as { '#bigint': string })['#bigint']);
@@ -87,7 +88,7 @@ const items = (v: Value): readonly Value[] => (v as { '#set': Value[] })['#set']
 const tuple = (v: Value): readonly Value[] => (v as { '#tup': Value[] })['#tup'];
 
 /** Returns the chosen values that conflict with another in the same slot, or lack durable votes from a majority in one ballot. */
-function broken({ states }: Trace): string[] {
+function unsafeChoices({ states }: Trace): string[] {
   const last = states.at(-1)!;
   const disks = pairs(last['votes']!).map(([, votes]) => new Set(items(votes).map((v) => JSON.stringify(tuple(v)))));
   const cast = new Set(disks.flatMap((d) => [...d]));
@@ -110,7 +111,7 @@ describe('ITF', () => {
       trace.states.forEach((state, i) => {
         expect(Object.keys(state)).toEqual(['#meta', ...trace.vars]);
         expect(state['#meta']).toMatchObject({ index: i });
-        for (const v of trace.vars) fits(state[v]!, trace['#meta'].varTypes[v]!);
+        for (const v of trace.vars) assertType(state[v]!, trace['#meta'].varTypes[v]!);
       });
     }
   });
@@ -119,7 +120,7 @@ describe('ITF', () => {
     const steady = { nodes: 3, lossPpm: 20_000, seed: 5, diskKibPerSecond: 0, cardKibPerSecond: 0 };
     const { header } = runSeed(2);
     const trace = traceOf({ header: { config: { ...header.config, ...steady, switches: [] } }, journal: [], events: 1500 });
-    expect(broken(trace)).toEqual([]);
+    expect(unsafeChoices(trace)).toEqual([]);
     expect(items(trace.states.at(-1)!['chosen']!).length).toBeGreaterThan(5);
     const promised = new Map<string, number>();
     for (const state of trace.states)
@@ -132,7 +133,7 @@ describe('ITF', () => {
   it('exposes the effect of a disabled rule', () => {
     for (let seed = 1; seed < 40; seed++) {
       const run = runSeed(seed, { switches: ['small-quorum'], maxEvents: 1500 });
-      if (run.violation !== null && broken(traceOf(run)).length > 0) return;
+      if (run.violation !== null && unsafeChoices(traceOf(run)).length > 0) return;
     }
     expect.unreachable('no run of a small quorum shows a value without a quorum');
   });

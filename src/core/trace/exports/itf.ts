@@ -1,22 +1,33 @@
 // Exports a run in the Informal Trace Format for TLA+ tools, with one state per change of a Paxos variable. Only durable data counts,
 // matching a specification whose acceptors never forget. Heartbeats, reads and clients are omitted.
-import { nameOf, type NodeId } from '../../../base/units.ts';
+import { formatAddress, type NodeId } from '../../../base/units.ts';
 import { compareBallots, NO_BALLOT, type Ballot } from '../../../protocols/paxos/algorithm/ballot.ts';
 import type { EventRecord } from '../../sim/events.ts';
 import type { RunHeader } from '../../sim/inputs.ts';
 
 import type { SimNode } from '../../sim/sim-node.ts';
 import { makeWorld, type World } from '../../sim/world.ts';
-import type { Executed } from './executed.ts';
-import { bal, fun, int, msg, set, str, tup, val, VARIABLES, type Variable } from './itf-values.ts';
-import type { Writer } from './writer.ts';
+import type { ExecutedEvent } from './executed.ts';
+import {
+  itfBallot,
+  itfMap,
+  itfInt,
+  itfMessage,
+  itfSet,
+  itfString,
+  itfTuple,
+  itfEntry,
+  ITF_VARIABLES,
+  type ItfVariable,
+} from './itf-values.ts';
+import type { ExportWriter } from './writer.ts';
 
 /** Each state contains all votes so far, so the size grows quadratically. The trace ends at either limit. */
 const MAX_STATES = 2_000;
 const MAX_CHARACTERS = 8_000_000;
 
 /** The protocol state stored on one disk. */
-interface OnDisk {
+interface DurableState {
   /** The highest LSN read so far. */
   lsn: number;
   promised: Ballot;
@@ -24,12 +35,12 @@ interface OnDisk {
 }
 
 /** Writes an ITF trace as one JSON object, with one state per line. */
-export class ItfTrace implements Writer<Executed> {
+export class ItfTraceWriter implements ExportWriter<ExecutedEvent> {
   private readonly header: RunHeader;
   private readonly ballots = new Set<string>();
   private readonly chosen = new Set<string>();
-  private readonly disks = new Map<NodeId, OnDisk>();
-  private last: Readonly<Record<Variable, string>> | null = null;
+  private readonly disks = new Map<NodeId, DurableState>();
+  private last: Readonly<Record<ItfVariable, string>> | null = null;
   private states = 0;
   private characters = 0;
   private full = false;
@@ -41,10 +52,10 @@ export class ItfTrace implements Writer<Executed> {
   begin(): readonly string[] {
     const world = makeWorld(this.header);
     world.nodes.forEach((n) => this.readDisk(n));
-    return [`{"vars":${JSON.stringify(Object.keys(VARIABLES))},`, '"states":[', ...this.state(world, { index: 0 })];
+    return [`{"vars":${JSON.stringify(Object.keys(ITF_VARIABLES))},`, '"states":[', ...this.state(world, { index: 0 })];
   }
 
-  take({ record, said, world }: Executed): readonly string[] {
+  take({ record, getDescription: said, world }: ExecutedEvent): readonly string[] {
     this.learn(record);
     for (const n of world.nodes) this.readDisk(n);
     const meta = { index: this.states, event: record.number, at: record.at, says: said().text };
@@ -55,7 +66,7 @@ export class ItfTrace implements Writer<Executed> {
     const description = this.full
       ? `The first ${this.states} states of a run of Synod; a trace has at most ${MAX_STATES} states and ${MAX_CHARACTERS} characters.`
       : 'A run of Synod, a state wherever a variable changes.';
-    const meta = { format: 'ITF', 'format-description': ADR, varTypes: VARIABLES, description, source: 'Synod', complete: !this.full };
+    const meta = { format: 'ITF', 'format-description': ADR, varTypes: ITF_VARIABLES, description, source: 'Synod', complete: !this.full };
     return ['],', `"#meta":${JSON.stringify(meta)}}`];
   }
 
@@ -79,27 +90,27 @@ export class ItfTrace implements Writer<Executed> {
     return [text];
   }
 
-  private variables(world: World): Readonly<Record<Variable, string>> {
+  private variables(world: World): Readonly<Record<ItfVariable, string>> {
     const { nodes } = world;
-    const byNode = (of: (n: SimNode) => string): string => fun(nodes.map((n) => [str(nameOf(n.id)), of(n)]));
+    const byNode = (of: (n: SimNode) => string): string => itfMap(nodes.map((n) => [itfString(formatAddress(n.id)), of(n)]));
     const isUp = (n: SimNode): boolean => n.status === 'up' || n.status === 'paused';
     const leads = (n: SimNode): boolean => isUp(n) && n.node.role === 'leader';
-    const messages = world.flights().flatMap((f) => (f.from === f.to ? [] : (msg(f) ?? [])));
+    const messages = world.flights().flatMap((f) => (f.from === f.to ? [] : (itfMessage(f) ?? [])));
     return {
-      ballots: set(this.ballots),
-      promises: byNode((n) => bal(this.disks.get(n.id)!.promised)),
-      votes: byNode((n) => set(this.disks.get(n.id)!.votes)),
-      leaders: byNode((n) => bal(leads(n) ? n.node.ballot : NO_BALLOT)),
-      chosen: set(this.chosen),
-      messages: set(messages.sort()),
-      up: set(nodes.filter(isUp).map((n) => str(nameOf(n.id)))),
+      ballots: itfSet(this.ballots),
+      promises: byNode((n) => itfBallot(this.disks.get(n.id)!.promised)),
+      votes: byNode((n) => itfSet(this.disks.get(n.id)!.votes)),
+      leaders: byNode((n) => itfBallot(leads(n) ? n.node.ballot : NO_BALLOT)),
+      chosen: itfSet(this.chosen),
+      messages: itfSet(messages.sort()),
+      up: itfSet(nodes.filter(isUp).map((n) => itfString(formatAddress(n.id)))),
     };
   }
 
   private learn({ happening: h, notes, worldNotes }: EventRecord): void {
     for (const n of notes) {
-      if (n.kind === 'candidate') this.ballots.add(bal(n.ballot));
-      if (n.kind === 'chosen') this.chosen.add(tup(int(n.slot), val(n.entry)));
+      if (n.kind === 'candidate') this.ballots.add(itfBallot(n.ballot));
+      if (n.kind === 'chosen') this.chosen.add(itfTuple(itfInt(n.slot), itfEntry(n.entry)));
     }
     const refused = worldNotes.some((n) => n.kind === 'refused');
     if (h.kind === 'input' && h.input.kind === 'lose-disk' && !refused) this.disks.delete(h.input.node);
@@ -117,10 +128,10 @@ export class ItfTrace implements Writer<Executed> {
       const { record } = row;
       if (row.flaw !== undefined || record.type === 'identity' || record.type === 'learned') continue;
       if (compareBallots(record.ballot, known.promised) > 0) known.promised = record.ballot;
-      if (record.type === 'vote') known.votes.add(tup(int(record.slot), bal(record.ballot), val(record.entry)));
+      if (record.type === 'vote') known.votes.add(itfTuple(itfInt(record.slot), itfBallot(record.ballot), itfEntry(record.entry)));
     }
   }
 }
 
-const VARIABLE_NAMES = Object.keys(VARIABLES) as readonly Variable[];
+const VARIABLE_NAMES = Object.keys(ITF_VARIABLES) as readonly ItfVariable[];
 const ADR = 'https://apalache-mc.org/docs/adr/015adr-trace.html';

@@ -1,24 +1,24 @@
 // Exports a run as a Mermaid sequence diagram. Delivered and lost messages are arrows; crashes, elections and chosen slots are notes.
 // Heartbeats and self-messages are omitted, and output stops at Mermaid's size limit.
-import { nameOf, type EventNumber } from '../../../base/units.ts';
-import { printBallot } from '../../../protocols/paxos/algorithm/ballot.ts';
-import { printEntry } from '../../../protocols/common/entry.ts';
-import { initialMembers, type Config } from '../../sim/config.ts';
+import { formatAddress, type EventNumber } from '../../../base/units.ts';
+import { formatBallot } from '../../../protocols/paxos/algorithm/ballot.ts';
+import { formatEntry } from '../../../protocols/common/entry.ts';
+import { initialMembers, type WorldConfig } from '../../sim/config.ts';
 import type { AnyFlight } from '../../sim/events.ts';
 import type { RunHeader } from '../../sim/inputs.ts';
 import { isHeartbeat } from '../../sim/messages/table.ts';
-import { readerOf, type CommonRecord } from '../../sim/reader.ts';
-import { termsOf, type Terms } from '../../sim/terms.ts';
-import type { Told } from './executed.ts';
-import { labelOf } from './labels.ts';
-import type { Writer } from './writer.ts';
+import { protocolReaderOf, type NormalizedRecord } from '../../sim/reader.ts';
+import { termTranslatorFor, type TermTranslator } from '../../sim/terms.ts';
+import type { ExportEvent } from './executed.ts';
+import { exportedMessageLabel } from './labels.ts';
+import type { ExportWriter } from './writer.ts';
 
 /** Mermaid's default limit is 50,000 characters. */
 const MAX_CHARACTERS = 48_000;
 
 /** Writes a sequence diagram of the events starting at `from`. */
-export class MermaidSequence implements Writer {
-  private readonly config: Config;
+export class MermaidWriter implements ExportWriter {
+  private readonly config: WorldConfig;
   private readonly from: EventNumber;
   private size = 0;
 
@@ -29,12 +29,12 @@ export class MermaidSequence implements Writer {
 
   begin(): readonly string[] {
     const before = this.from === 0 ? [] : [`  Note over n1: ${this.from} events of the run lie before.`];
-    return ['sequenceDiagram', ...initialMembers(this.config.nodes).map((n) => `  participant ${nameOf(n)}`), ...before];
+    return ['sequenceDiagram', ...initialMembers(this.config.nodes).map((n) => `  participant ${formatAddress(n)}`), ...before];
   }
 
-  *take({ record }: Told): Generator<string> {
+  *take({ record }: ExportEvent): Generator<string> {
     if (record.number < this.from) return;
-    for (const line of linesOf(readerOf({ config: this.config }).common(record), termsOf(this.config))) {
+    for (const line of linesOf(protocolReaderOf({ config: this.config }).common(record), termTranslatorFor(this.config))) {
       this.size += line.length + 3;
       if (this.isFull()) return yield `  Note over n1: The run goes on after event ${record.number}.`;
       yield `  ${line}`;
@@ -50,7 +50,7 @@ export class MermaidSequence implements Writer {
   }
 }
 
-function linesOf(r: CommonRecord, t: Terms): readonly string[] {
+function linesOf(r: NormalizedRecord, t: TermTranslator): readonly string[] {
   const { happening: h } = r;
   const lines: string[] = [];
   const waits = r.worldNotes.some((n) => n.kind === 'deferred' || n.kind === 'busy');
@@ -59,17 +59,19 @@ function linesOf(r: CommonRecord, t: Terms): readonly string[] {
   for (const n of r.worldNotes) if (n.kind === 'crashed') lines.push(note(n.node, `crashes, ${n.lost.length} records lost`));
   r.notes.forEach((n, i) => {
     const by = r.noteActors?.[i] ?? r.actor;
-    if (n.kind === 'recover') lines.push(note(by, t`restarts with promise ${printBallot(n.promised)}`));
-    else if (n.kind === 'lead') lines.push(note(by, t`leads in ${printBallot(n.ballot)}`));
-    else if (n.kind === 'chosen' && n.how === 'quorum') lines.push(note(by, t`slot ${n.slot} chosen: ${printEntry(n.entry)}`));
+    if (n.kind === 'recover') lines.push(note(by, t`restarts with promise ${formatBallot(n.promised)}`));
+    else if (n.kind === 'lead') lines.push(note(by, t`leads in ${formatBallot(n.ballot)}`));
+    else if (n.kind === 'chosen' && n.how === 'quorum') lines.push(note(by, t`slot ${n.slot} chosen: ${formatEntry(n.entry)}`));
   });
   return lines;
 }
 
 const arrow = ({ from, to, message }: AnyFlight, line: '->>' | '-x'): readonly string[] =>
-  from === to || isHeartbeat(message) ? [] : [`${nameOf(from)}${line}${nameOf(to)}: ${text(labelOf(message))}`];
+  from === to || isHeartbeat(message)
+    ? []
+    : [`${formatAddress(from)}${line}${formatAddress(to)}: ${escapeMermaid(exportedMessageLabel(message))}`];
 
-const note = (node: number, says: string): string => `Note over ${nameOf(node)}: ${text(says)}`;
+const note = (node: number, label: string): string => `Note over ${formatAddress(node)}: ${escapeMermaid(label)}`;
 
 // Escapes `;`, which ends a Mermaid line, and `#`, which starts a character entity.
-const text = (s: string): string => s.replaceAll(/[#;]/g, (c) => (c === '#' ? '#35;' : '#59;')).replaceAll(/\s+/g, ' ');
+const escapeMermaid = (s: string): string => s.replaceAll(/[#;]/g, (c) => (c === '#' ? '#35;' : '#59;')).replaceAll(/\s+/g, ' ');

@@ -1,9 +1,9 @@
 // Exports run metrics as CSV (RFC 4180). All values are integers, and latencies are in microseconds.
 import type { Micros } from '../../../base/units.ts';
 import type { AnyProtocol } from '../../sim/protocol.ts';
-import type { CommonRecord, Reader } from '../../sim/reader.ts';
-import type { Told } from './executed.ts';
-import type { Writer } from './writer.ts';
+import type { NormalizedRecord, ProtocolReader } from '../../sim/reader.ts';
+import type { ExportEvent } from './executed.ts';
+import type { ExportWriter } from './writer.ts';
 
 const COLUMNS = [
   'from_micros',
@@ -26,13 +26,13 @@ const COLUMNS = [
 type Row = Record<(typeof COLUMNS)[number] | 'latency', number>;
 
 /** Writes one CSV row per interval of virtual time, including intervals without events. */
-export class MetricsCsv implements Writer {
+export class MetricsCsvWriter implements ExportWriter {
   private readonly every: Micros;
-  private readonly read: Reader<AnyProtocol>;
+  private readonly read: ProtocolReader<AnyProtocol>;
   private row = emptyRow(0);
   private readonly chosen = new Set<number>();
 
-  constructor(every: Micros, read: Reader<AnyProtocol>) {
+  constructor(every: Micros, read: ProtocolReader<AnyProtocol>) {
     this.read = read;
     this.every = every;
   }
@@ -41,7 +41,7 @@ export class MetricsCsv implements Writer {
     return [COLUMNS.join(',')];
   }
 
-  *take({ record }: Told): Generator<string> {
+  *take({ record }: ExportEvent): Generator<string> {
     while (record.at >= this.row.from_micros + this.every) {
       yield print(this.row);
       this.row = emptyRow(this.row.from_micros + this.every);
@@ -61,14 +61,14 @@ function print(row: Row): string {
   return COLUMNS.map((c) => (c === 'mean_latency_micros' ? mean : row[c])).join(',');
 }
 
-function count(row: Row, r: CommonRecord, chosen: Set<number>): void {
+function count(row: Row, r: NormalizedRecord, chosen: Set<number>): void {
   const { happening: h } = r;
   row.events++;
   row.messages_sent += r.sent.filter((f) => f.from !== f.to).length;
   row.records_written += r.written.length;
-  if (h.kind === 'deliver' && h.flight.from !== h.flight.to && !waits(r)) row.messages_delivered++;
+  if (h.kind === 'deliver' && h.flight.from !== h.flight.to && !isDeferred(r)) row.messages_delivered++;
   if (h.kind === 'lose') row.messages_lost++;
-  if (h.kind === 'sync' && !waits(r)) {
+  if (h.kind === 'sync' && !isDeferred(r)) {
     row.syncs++;
     row.records_synced += h.rows;
   }
@@ -80,9 +80,9 @@ function count(row: Row, r: CommonRecord, chosen: Set<number>): void {
   countClients(row, r);
 }
 
-const waits = (r: CommonRecord): boolean => r.worldNotes.some((n) => n.kind === 'deferred' || n.kind === 'busy');
+const isDeferred = (r: NormalizedRecord): boolean => r.worldNotes.some((n) => n.kind === 'deferred' || n.kind === 'busy');
 
-function countClients(row: Row, r: CommonRecord): void {
+function countClients(row: Row, r: NormalizedRecord): void {
   for (const n of r.worldNotes) {
     if (n.kind === 'invoke' && n.attempt === 1) row.requests++;
     if (n.kind !== 'answered') continue;

@@ -1,8 +1,8 @@
 // Converts protocol values to their external form (docs/reference/event-lines.md): ballots as `3.n2`, nodes and clients by name, and
 // digests as 14 digits, as in trace files.
-import { printDigest } from '../../../base/digest.ts';
-import { nameOf } from '../../../base/units.ts';
-import { printBallot, type Ballot } from '../../../protocols/paxos/algorithm/ballot.ts';
+import { formatDigest } from '../../../base/digest.ts';
+import { formatAddress } from '../../../base/units.ts';
+import { formatBallot, type Ballot } from '../../../protocols/paxos/algorithm/ballot.ts';
 
 /** Fields that hold a node or client address, or a list of them. Address 0 becomes null. */
 const ADDRESSES: ReadonlySet<string> = new Set(['node', 'members', 'retired', 'leader']);
@@ -12,19 +12,19 @@ const INPUT_ADDRESSES: ReadonlySet<string> = new Set([...ADDRESSES, 'from', 'to'
 const isBallot = (o: object): o is Ballot => 'round' in o && 'node' in o && Object.keys(o).length === 2;
 
 /** Converts a message, disk record or entry to its external JSON form. */
-export const plain = (value: unknown): unknown => convert(value, '', ADDRESSES);
+export const toExternalJson = (value: unknown): unknown => convert(value, '', ADDRESSES);
 
 /** Converts an input to its external JSON form. */
-export const plainInput = (value: unknown): unknown => convert(value, '', INPUT_ADDRESSES);
+export const inputToExternalJson = (value: unknown): unknown => convert(value, '', INPUT_ADDRESSES);
 
 function convert(value: unknown, field: string, addresses: ReadonlySet<string>): unknown {
   if (Array.isArray(value)) return value.map((v: unknown) => convert(v, field, addresses));
   if (typeof value === 'number') {
-    if (field === 'digest') return printDigest(value);
+    if (field === 'digest') return formatDigest(value);
     if (!addresses.has(field)) return value;
-    return value === 0 ? null : nameOf(value);
+    return value === 0 ? null : formatAddress(value);
   }
   if (typeof value !== 'object' || value === null) return value;
-  if (isBallot(value)) return printBallot(value);
+  if (isBallot(value)) return formatBallot(value);
   return Object.fromEntries(Object.entries(value).map(([k, v]) => [k, convert(v, k, addresses)]));
 }

@@ -1,41 +1,41 @@
 // Exports a run as a ShiViz log: the parsing regex, an empty run delimiter, then two lines per event (description, then host and vector
 // clock). Hosts are nodes and clients. Events without a host, such as power failures and link cuts, are omitted.
-import { nameOf, type Address } from '../../../base/units.ts';
-import type { AnyRecord } from '../../sim/events.ts';
-import type { Told } from './executed.ts';
-import type { Writer } from './writer.ts';
+import { formatAddress, type Address } from '../../../base/units.ts';
+import type { AnyEventRecord } from '../../sim/events.ts';
+import type { ExportEvent } from './executed.ts';
+import type { ExportWriter } from './writer.ts';
 
-type Clock = ReadonlyMap<Address, number>;
+type VectorClock = ReadonlyMap<Address, number>;
 
 /** This is also ShiViz's default regex for pasted logs. */
 const EXPRESSION = String.raw`(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`;
 
-export class ShivizLog implements Writer {
-  private readonly clocks = new Map<Address, Clock>();
+export class ShivizLogWriter implements ExportWriter {
+  private readonly clocks = new Map<Address, VectorClock>();
   /** The vector clock carried by each in-flight message. */
-  private readonly sent = new Map<number, Clock>();
+  private readonly sent = new Map<number, VectorClock>();
 
   begin(): readonly string[] {
     return [EXPRESSION, ''];
   }
 
-  take({ record, said }: Told): readonly string[] {
+  take({ record, getDescription: said }: ExportEvent): readonly string[] {
     const { actor } = record;
-    const told = actor !== 0 && isTold(record);
-    const clock = told ? this.tick(record) : undefined;
+    const logged = actor !== 0 && shouldLog(record);
+    const clock = logged ? this.tick(record) : undefined;
     // A message sent by an unlogged event carries its sender's previous clock.
     for (const f of record.sent) this.sent.set(f.id, this.sent.get(f.copyOf ?? f.id) ?? clock ?? this.clocks.get(f.from) ?? new Map());
     forget(this.sent, record);
     if (clock === undefined) return [];
-    const printed = JSON.stringify(Object.fromEntries([...clock].map(([host, n]) => [nameOf(host), n])));
-    return [said().text.replaceAll(/\s+/g, ' '), `${nameOf(actor)} ${printed}`];
+    const printed = JSON.stringify(Object.fromEntries([...clock].map(([host, n]) => [formatAddress(host), n])));
+    return [said().text.replaceAll(/\s+/g, ' '), `${formatAddress(actor)} ${printed}`];
   }
 
   end(): readonly string[] {
     return [];
   }
 
-  private tick({ actor, happening: h }: AnyRecord): Clock {
+  private tick({ actor, happening: h }: AnyEventRecord): VectorClock {
     const before = this.clocks.get(actor);
     const clock = new Map(before);
     if (h.kind === 'deliver') for (const [host, n] of this.sent.get(h.flight.id) ?? []) clock.set(host, Math.max(n, clock.get(host) ?? 0));
@@ -46,14 +46,14 @@ export class ShivizLog implements Writer {
 }
 
 // True if the event is a delivery or an input, or had any effect. Message losses are not logged.
-const isTold = (r: AnyRecord): boolean =>
+const shouldLog = (r: AnyEventRecord): boolean =>
   r.happening.kind !== 'lose' &&
   (r.happening.kind === 'deliver' ||
     r.sent.length + r.notes.length + r.written.length + r.worldNotes.length > 0 ||
     r.happening.kind === 'input');
 
 // Drops a message's clock, unless a paused or busy node will receive the message again.
-function forget(sent: Map<number, Clock>, r: AnyRecord): void {
+function forget(sent: Map<number, VectorClock>, r: AnyEventRecord): void {
   if (r.happening.kind !== 'deliver' && r.happening.kind !== 'lose') return;
   if (!r.worldNotes.some((n) => n.kind === 'deferred' || n.kind === 'busy')) sent.delete(r.happening.flight.id);
 }

@@ -1,8 +1,8 @@
 // Streaming interface for exports. A writer holds only in-flight state, so memory is bounded and the caller can stop between events.
-import type { Executed, Told } from './executed.ts';
+import type { ExecutedEvent, ExportEvent } from './executed.ts';
 
 /** Produces the lines of one export, without line endings. Use one instance per run. `E` is the event data that it needs. */
-export interface Writer<E extends Told = Told> {
+export interface ExportWriter<E extends ExportEvent = ExportEvent> {
   readonly begin: () => Iterable<string>;
   readonly take: (event: E) => Iterable<string>;
   readonly end: () => Iterable<string>;
@@ -11,7 +11,7 @@ export interface Writer<E extends Told = Told> {
 }
 
 /** Runs a writer over all events and yields its lines. */
-export function* written(writer: Writer<Executed>, run: Iterable<Executed>): Generator<string> {
+export function* writeExportLines(writer: ExportWriter<ExecutedEvent>, run: Iterable<ExecutedEvent>): Generator<string> {
   yield* writer.begin();
   for (const executed of run) {
     yield* writer.take(executed);

@@ -2,35 +2,35 @@
 // (view/node-card.ts, core/view/tags.ts).
 import type { Micros } from '../../../base/units.ts';
 import {
-  CARD_MEASURES,
-  diskShares,
-  HELD_SHOWN,
-  heldAsks,
-  heldShape,
-  heldText,
+  CARD_DIMENSIONS,
+  diskBarSegments,
+  MAX_HELD_MESSAGES_SHOWN,
+  isHeldRequest,
+  heldMessageShape,
+  formatHeldMessages,
   isCutOff,
-  PAUSED_AT,
-  PAUSED_HEIGHT,
-  roleWords,
-  saysApplied,
-  statusWords,
-  TIMEOUT_HEIGHT,
-  type Tone,
+  PAUSED_BAR_Y,
+  PAUSED_BAR_HEIGHT,
+  nodeRoleLabel,
+  showsAppliedIndex,
+  nodeStatusLine,
+  TIMEOUT_BAR_HEIGHT,
+  type StatusTone,
 } from '../card.ts';
 import type { CellFrame, NodeFrame } from '../frame.ts';
-import type { Box, CardDetail } from '../layout.ts';
-import { shareOf } from '../motion.ts';
-import { shapeOutline } from '../palette.ts';
-import { nodeSentence } from '../stage-text.ts';
-import { leaseOf, leaseText, TAG_GAP, TAG_HEIGHT, tagsOf, tagUnit, type Tag } from '../tags.ts';
-import { mix, nodeColour, ownerColour, type Colours } from './colours.ts';
-import { group, line, path, rect, text, textWidth, type Look, type Mark } from './marks.ts';
-import { miniLog } from './cell-marks.ts';
+import type { CenteredBox, CardDetail } from '../layout.ts';
+import { elapsedFraction } from '../motion.ts';
+import { flightShapePath } from '../palette.ts';
+import { describeNodeFrame } from '../stage-text.ts';
+import { findReadLease, formatLeaseTag, TAG_GAP, TAG_HEIGHT, fitNodeTags, tagTextSize, type NodeTag } from '../tags.ts';
+import { mixColors, nodeHexColor, ballotHexColor, type ThemeColors } from './colours.ts';
+import { groupShape, lineShape, pathShape, rectShape, textShape, estimateTextWidth, type ShapeStyle, type ImageShape } from './marks.ts';
+import { drawLogStrip } from './cell-marks.ts';
 
-export interface Card {
+export interface CardDrawOptions {
   readonly node: NodeFrame;
   readonly cells: readonly CellFrame[];
-  readonly box: Box;
+  readonly box: CenteredBox;
   readonly unit: number;
   /** Height of small text. */
   readonly small: number;
@@ -39,94 +39,104 @@ export interface Card {
   /** Offset of held messages below the card, in units. */
   readonly drop: number;
   readonly t: Micros;
-  readonly c: Colours;
+  readonly c: ThemeColors;
 }
 
-export function cardMarks(card: Card): Mark {
+export function drawNodeCard(card: CardDrawOptions): ImageShape {
   const { node, box, unit, detail, t, c } = card;
-  const m = CARD_MEASURES[detail];
+  const m = CARD_DIMENSIONS[detail];
   const inner = box.w - 2 * m.pad * unit;
-  const inside: Mark[] = [...heading(card)];
+  const inside: ImageShape[] = [...heading(card)];
   // Dim the log and disk of a crashed node, but keep the status line readable from a distance.
   const held = node.status === 'crashed' ? { opacity: 0.55 } : {};
-  if (m.cell > 0) inside.push(group(m.pad * unit, m.cells * unit, miniLog(card.cells, inner, m.cell * unit, c), held));
-  inside.push(group(m.pad * unit, m.bar * unit, diskBar(node, inner, m.barHeight * unit, t, c), held));
+  if (m.cell > 0) inside.push(groupShape(m.pad * unit, m.cells * unit, drawLogStrip(card.cells, inner, m.cell * unit, c), held));
+  inside.push(groupShape(m.pad * unit, m.bar * unit, diskBar(node, inner, m.barHeight * unit, t, c), held));
   if (m.cell > 0 && node.status !== 'paused') inside.push(...status(card, inner));
-  const marks: Mark[] = [...ground(card), group(0, 0, inside, node.status === 'paused' ? { opacity: 0.5 } : {})];
+  const marks: ImageShape[] = [...drawBackground(card), groupShape(0, 0, inside, node.status === 'paused' ? { opacity: 0.5 } : {})];
   if (node.timeout !== null) marks.push(...timeout(card));
   if (node.status === 'paused') marks.push(...pausedBar(card));
-  return group(box.x - box.w / 2, box.y - box.h / 2, marks, { says: nodeSentence(node) });
+  return groupShape(box.x - box.w / 2, box.y - box.h / 2, marks, { says: describeNodeFrame(node) });
 }
 
 /** Draws a card's tags and held messages, which are layered above in-flight messages. */
-export function hangingMarks(card: Card): Mark {
+export function drawCardDecorations(card: CardDrawOptions): ImageShape {
   const { node, box } = card;
-  return group(box.x - box.w / 2, box.y - box.h / 2, node.disk.heldCount > 0 ? [...tagMarks(card), held(card)] : tagMarks(card));
+  return groupShape(box.x - box.w / 2, box.y - box.h / 2, node.disk.heldCount > 0 ? [...drawTags(card), held(card)] : drawTags(card));
 }
 
-const leads = (n: NodeFrame): boolean => n.role === 'leader' && n.status !== 'crashed';
+const isLeading = (n: NodeFrame): boolean => n.role === 'leader' && n.status !== 'crashed';
 
-function ground({ node, box, unit, c }: Card): Mark[] {
+function drawBackground({ node, box, unit, c }: CardDrawOptions): ImageShape[] {
   const r = unit * 0.95;
-  const marks: Mark[] = [];
-  const mine = nodeColour(c, node.id);
+  const marks: ImageShape[] = [];
+  const nodeFill = nodeHexColor(c, node.id);
   const halo = unit * 0.45;
-  if (leads(node)) marks.push(rect(-halo, -halo, box.w + 2 * halo, box.h + 2 * halo, r + unit * 0.4, { fill: mine, opacity: 0.16 }));
-  marks.push(rect(0, 0, box.w, box.h, r, groundLook(node, mine, c)));
-  if (node.role === 'candidate' && node.status === 'up') marks.push(rect(0, 0, box.w, box.h, r, { stroke: mine, width: 2, dash: [7, 5] }));
+  if (isLeading(node))
+    marks.push(rectShape(-halo, -halo, box.w + 2 * halo, box.h + 2 * halo, r + unit * 0.4, { fill: nodeFill, opacity: 0.16 }));
+  marks.push(rectShape(0, 0, box.w, box.h, r, backgroundStyle(node, nodeFill, c)));
+  if (node.role === 'candidate' && node.status === 'up')
+    marks.push(rectShape(0, 0, box.w, box.h, r, { stroke: nodeFill, width: 2, dash: [7, 5] }));
   return marks;
 }
 
-function groundLook(n: NodeFrame, mine: string, c: Colours): Look {
-  const quiet = mix(c.lineStrong, 0.6, c.surface);
+function backgroundStyle(n: NodeFrame, nodeFill: string, c: ThemeColors): ShapeStyle {
+  const quiet = mixColors(c.lineStrong, 0.6, c.surface);
   if (n.status === 'damaged') return { fill: c.badSoft, stroke: c.bad, width: 2, dash: [2, 4] };
   if (n.status === 'crashed') return { fill: c.surface, stroke: quiet, width: 1.25, dash: [5, 5] };
   if (n.membership === 'learner' || n.membership === 'removed' || n.unaware === true)
     return { fill: c.sunken, stroke: quiet, width: 1.25, dash: [1.5, 3] };
-  if (n.role === 'leader') return { fill: mix(mine, 0.05, c.raised), stroke: mine, width: 3 };
+  if (n.role === 'leader') return { fill: mixColors(nodeFill, 0.05, c.raised), stroke: nodeFill, width: 3 };
   return n.role === 'candidate' && n.status === 'up' ? { fill: c.raised } : { fill: c.raised, stroke: quiet, width: 1.25 };
 }
 
-function heading({ node, box, unit, detail, c }: Card): Mark[] {
-  const m = CARD_MEASURES[detail];
-  const mine = nodeColour(c, node.id);
-  const first = leads(node);
+function heading({ node, box, unit, detail, c }: CardDrawOptions): ImageShape[] {
+  const m = CARD_DIMENSIONS[detail];
+  const nodeFill = nodeHexColor(c, node.id);
+  const isLeader = isLeading(node);
   const nameWidth = m.big * unit * 1.32;
   const [x, y] = [m.pad * unit, m.name * unit];
-  const marks: Mark[] = [];
-  if (first)
-    marks.push(rect(x - unit * 0.4, y - m.big * unit * 1.02, nameWidth + unit * 0.8, m.big * unit * 1.36, unit * 0.42, { fill: mine }));
-  marks.push(text(x, y, `n${node.id}`, m.big * unit, first ? c.onNode : mine, { weight: 700 }));
+  const marks: ImageShape[] = [];
+  if (isLeader)
+    marks.push(
+      rectShape(x - unit * 0.4, y - m.big * unit * 1.02, nameWidth + unit * 0.8, m.big * unit * 1.36, unit * 0.42, { fill: nodeFill }),
+    );
+  marks.push(textShape(x, y, `n${node.id}`, m.big * unit, isLeader ? c.onNode : nodeFill, { weight: 700 }));
   if (detail === 'full') {
-    const active = first || node.role === 'candidate';
-    const roleX = x + nameWidth + unit * (first ? 0.75 : 0.4);
-    marks.push(text(roleX, y - unit * 0.04, roleWords(node), unit, active ? mine : c.ink2, { weight: first ? 700 : active ? 600 : 400 }));
+    const active = isLeader || node.role === 'candidate';
+    const roleX = x + nameWidth + unit * (isLeader ? 0.75 : 0.4);
+    marks.push(
+      textShape(roleX, y - unit * 0.04, nodeRoleLabel(node), unit, active ? nodeFill : c.ink2, {
+        weight: isLeader ? 700 : active ? 600 : 400,
+      }),
+    );
   }
   if (node.ballot !== null) {
-    const own = nodeColour(c, node.ballot.node);
+    const ballotFill = nodeHexColor(c, node.ballot.node);
     const width = unit * (node.ballot.text.length * 0.6 + 0.95);
     const [left, top] = [box.w - m.pad * unit - width, m.chip * unit];
-    marks.push(rect(left, top, width, unit * 1.72, unit * 0.86, { fill: mix(own, 0.15, c.surface) }));
-    marks.push(text(left + width / 2, top + unit * 1.2, node.ballot.text, unit, own, { weight: 600, anchor: 'middle', mono: true }));
+    marks.push(rectShape(left, top, width, unit * 1.72, unit * 0.86, { fill: mixColors(ballotFill, 0.15, c.surface) }));
+    marks.push(
+      textShape(left + width / 2, top + unit * 1.2, node.ballot.text, unit, ballotFill, { weight: 600, anchor: 'middle', mono: true }),
+    );
   }
   return marks;
 }
 
-function diskBar(n: NodeFrame, width: number, h: number, t: Micros, c: Colours): Mark[] {
-  const { solid, written, covered } = diskShares(n.disk);
+function diskBar(n: NodeFrame, width: number, h: number, t: Micros, c: ThemeColors): ImageShape[] {
+  const { solid, written, covered } = diskBarSegments(n.disk);
   const end = h / 2;
-  const marks: Mark[] = [rect(0, 0, width, h, end, { fill: c.cell })];
+  const marks: ImageShape[] = [rectShape(0, 0, width, h, end, { fill: c.cell })];
   if (written > 0) {
     const [x, w] = [width * solid - end, width * written + end];
     marks.push(
-      rect(x, 0, w, h, end, { fill: mix(c.warn, 0.14, c.surface) }),
-      path(hatch(x + end, w - end * 1.6, h), { stroke: c.warn, width: h * 0.3, opacity: 0.7 }),
+      rectShape(x, 0, w, h, end, { fill: mixColors(c.warn, 0.14, c.surface) }),
+      pathShape(hatch(x + end, w - end * 1.6, h), { stroke: c.warn, width: h * 0.3, opacity: 0.7 }),
     );
   }
   const { sync } = n.disk;
-  const grown = sync === null ? 0 : (width * covered + end) * shareOf(sync.began, sync.dueAt, t);
-  if (grown > 0) marks.push(rect(width * solid - end, 0, grown, h, 0, { fill: c.warn }));
-  marks.push(rect(0, 0, width * solid, h, end, { fill: c.ink2 }));
+  const grown = sync === null ? 0 : (width * covered + end) * elapsedFraction(sync.began, sync.dueAt, t);
+  if (grown > 0) marks.push(rectShape(width * solid - end, 0, grown, h, 0, { fill: c.warn }));
+  marks.push(rectShape(0, 0, width * solid, h, end, { fill: c.ink2 }));
   return marks;
 }
 
@@ -141,38 +151,38 @@ function hatch(x: number, width: number, h: number): string {
   return lines.join('');
 }
 
-const toneColour = (tone: Tone, c: Colours): string => ({ plain: c.ink2, strong: c.ink, warn: c.warn, bad: c.bad })[tone];
+const toneColor = (tone: StatusTone, c: ThemeColors): string => ({ plain: c.ink2, strong: c.ink, warn: c.warn, bad: c.bad })[tone];
 
-function status({ node, unit, detail, nodes, c }: Card, width: number): Mark[] {
-  const m = CARD_MEASURES[detail];
+function status({ node, unit, detail, nodes, c }: CardDrawOptions, width: number): ImageShape[] {
+  const m = CARD_DIMENSIONS[detail];
   const brief = detail === 'medium';
-  const [words, tone] = statusWords(node, isCutOff(node, nodes), brief);
-  const applied = saysApplied(node, tone, brief);
+  const [label, tone] = nodeStatusLine(node, isCutOff(node, nodes), brief);
+  const applied = showsAppliedIndex(node, tone, brief);
   const [x, y] = [m.pad * unit, m.status * unit];
-  const marks: Mark[] = [];
+  const marks: ImageShape[] = [];
   if (!(brief && applied))
-    marks.push(text(x, y, words, unit, toneColour(tone, c), { weight: tone === 'strong' || node.status === 'crashed' ? 600 : 400 }));
+    marks.push(textShape(x, y, label, unit, toneColor(tone, c), { weight: tone === 'strong' || node.status === 'crashed' ? 600 : 400 }));
   if (applied)
-    marks.push(text(brief ? x : x + width, y, `applied ${node.appliedIndex}`, unit, c.ink2, { anchor: brief ? 'start' : 'end' }));
+    marks.push(textShape(brief ? x : x + width, y, `applied ${node.appliedIndex}`, unit, c.ink2, { anchor: brief ? 'start' : 'end' }));
   return marks;
 }
 
 /** Elapsed fraction beyond which the timeout bar is emphasized. */
-const NEARLY = 0.72;
+const TIMEOUT_WARNING_FRACTION = 0.72;
 
-function timeout({ node, box, unit, t, c }: Card): Mark[] {
+function timeout({ node, box, unit, t, c }: CardDrawOptions): ImageShape[] {
   const inset = unit * 1.05;
   const width = box.w - 2 * inset;
-  const over = shareOf(node.timeout!.setAt, node.timeout!.dueAt, t);
-  const h = unit * TIMEOUT_HEIGHT;
-  return [rect(inset, box.h - h / 2, width * (1 - over), h, h / 2, { fill: over > NEARLY ? c.ink : c.ink3 })];
+  const elapsed = elapsedFraction(node.timeout!.setAt, node.timeout!.dueAt, t);
+  const h = unit * TIMEOUT_BAR_HEIGHT;
+  return [rectShape(inset, box.h - h / 2, width * (1 - elapsed), h, h / 2, { fill: elapsed > TIMEOUT_WARNING_FRACTION ? c.ink : c.ink3 })];
 }
 
-function pausedBar({ box, unit, detail, c }: Card): Mark[] {
-  const [y, h] = [unit * PAUSED_AT[detail], unit * PAUSED_HEIGHT];
+function pausedBar({ box, unit, detail, c }: CardDrawOptions): ImageShape[] {
+  const [y, h] = [unit * PAUSED_BAR_Y[detail], unit * PAUSED_BAR_HEIGHT];
   return [
-    rect(-unit * 0.5, y - h / 2, box.w + unit, h, unit * 0.4, { fill: c.ink }),
-    text(box.w / 2, y + unit * 0.36, 'paused', unit, c.surface, { weight: 700, anchor: 'middle' }),
+    rectShape(-unit * 0.5, y - h / 2, box.w + unit, h, unit * 0.4, { fill: c.ink }),
+    textShape(box.w / 2, y + unit * 0.36, 'paused', unit, c.surface, { weight: 700, anchor: 'middle' }),
   ];
 }
 
@@ -180,22 +190,22 @@ function pausedBar({ box, unit, detail, c }: Card): Mark[] {
 const TAGS_LEFT = 0.6;
 const TAGS_ABOVE = 1;
 
-function tagMarks({ node, box, unit, small, detail, t, c }: Card): Mark[] {
-  const u = tagUnit(unit, small);
-  const marks: Mark[] = [];
+function drawTags({ node, box, unit, small, detail, t, c }: CardDrawOptions): ImageShape[] {
+  const u = tagTextSize(unit, small);
+  const marks: ImageShape[] = [];
   let x = TAGS_LEFT;
-  for (const tag of tagsOf(node, detail, box.w / u - 2 * TAGS_LEFT)) {
-    marks.push(group(x * u, -TAGS_ABOVE * u, oneTag(tag, node, u, t, c), { says: tag.says }));
+  for (const tag of fitNodeTags(node, detail, box.w / u - 2 * TAGS_LEFT)) {
+    marks.push(groupShape(x * u, -TAGS_ABOVE * u, drawTag(tag, node, u, t, c), { says: tag.says }));
     x += tag.width + TAG_GAP;
   }
   return marks;
 }
 
-function oneTag(tag: Tag, node: NodeFrame, u: number, t: Micros, c: Colours): Mark[] {
+function drawTag(tag: NodeTag, node: NodeFrame, u: number, t: Micros, c: ThemeColors): ImageShape[] {
   const [w, h] = [tag.width * u, TAG_HEIGHT * u];
   const tone = tag.tone === 'bad' ? c.bad : tag.tone === 'warn' ? c.warn : c.ink2;
-  const marks: Mark[] = [
-    rect(0, 0, w, h, h / 2, {
+  const marks: ImageShape[] = [
+    rectShape(0, 0, w, h, h / 2, {
       fill: tag.tone === 'bad' ? c.badSoft : c.raised,
       stroke: tag.tone === 'quiet' ? c.lineStrong : tone,
       width: 1,
@@ -203,33 +213,37 @@ function oneTag(tag: Tag, node: NodeFrame, u: number, t: Micros, c: Colours): Ma
   ];
   const taking = node.checkpoint?.taking ?? null;
   if (tag.key === 'checkpoint' && taking !== null) {
-    const share = taking.until === null ? 1 : shareOf(taking.setAt, taking.until, t);
-    marks.push(rect(0.6 * u, (TAG_HEIGHT - 0.26) * u, (w - 1.2 * u) * share, 0.2 * u, 0, { fill: c.warn }));
+    const share = taking.until === null ? 1 : elapsedFraction(taking.setAt, taking.until, t);
+    marks.push(rectShape(0.6 * u, (TAG_HEIGHT - 0.26) * u, (w - 1.2 * u) * share, 0.2 * u, 0, { fill: c.warn }));
   }
-  const lease = leaseOf(node);
-  const words = tag.moves === true && lease !== null ? leaseText(lease, t) : tag.text;
-  marks.push(text(w / 2, h * 0.72, words, u, tone, { anchor: 'middle', weight: tag.tone === 'bad' ? 600 : 400 }));
+  const lease = findReadLease(node);
+  const label = tag.moves === true && lease !== null ? formatLeaseTag(lease, t) : tag.text;
+  marks.push(textShape(w / 2, h * 0.72, label, u, tone, { anchor: 'middle', weight: tag.tone === 'bad' ? 600 : 400 }));
   return marks;
 }
 
 /** Width of bold text relative to regular text. */
-const BOLDER = 1.08;
+const BOLD_WIDTH_FACTOR = 1.08;
 
-function held({ node, box, unit, detail, drop, c }: Card): Mark {
+function held({ node, box, unit, detail, drop, c }: CardDrawOptions): ImageShape {
   const { held: waiting, heldCount } = node.disk;
-  const signs = waiting.slice(0, HELD_SHOWN);
-  const words = heldText(waiting, heldCount, detail === 'full');
-  const width = unit * (1 + signs.length * 1.15) + textWidth(words, unit) * BOLDER;
-  const stem: Look = { stroke: c.warn, width: 1.4, dash: [2, 2] };
-  return group(box.w - width - unit * 0.7, box.h + unit * drop, [
-    line(unit, -unit * drop, unit, -unit * 0.95, stem),
-    line(width - unit, -unit * drop, width - unit, -unit * 0.95, stem),
-    rect(0, -unit * 0.95, width, unit * 1.9, unit * 0.95, { fill: c.raised, stroke: c.warn, width: 1.4, dash: [3.5, 2.5] }),
+  const signs = waiting.slice(0, MAX_HELD_MESSAGES_SHOWN);
+  const label = formatHeldMessages(waiting, heldCount, detail === 'full');
+  const width = unit * (1 + signs.length * 1.15) + estimateTextWidth(label, unit) * BOLD_WIDTH_FACTOR;
+  const stem: ShapeStyle = { stroke: c.warn, width: 1.4, dash: [2, 2] };
+  return groupShape(box.w - width - unit * 0.7, box.h + unit * drop, [
+    lineShape(unit, -unit * drop, unit, -unit * 0.95, stem),
+    lineShape(width - unit, -unit * drop, width - unit, -unit * 0.95, stem),
+    rectShape(0, -unit * 0.95, width, unit * 1.9, unit * 0.95, { fill: c.raised, stroke: c.warn, width: 1.4, dash: [3.5, 2.5] }),
     ...signs.map((h, i) => {
-      const own = ownerColour(c, h.ballot);
-      const sign = path(shapeOutline(heldShape(h), unit * 0.42), { fill: heldAsks(h) ? c.surface : own, stroke: own, width: 1.6 });
-      return group(unit * (0.95 + i * 1.15), 0, [sign]);
+      const ballotFill = ballotHexColor(c, h.ballot);
+      const sign = pathShape(flightShapePath(heldMessageShape(h), unit * 0.42), {
+        fill: isHeldRequest(h) ? c.surface : ballotFill,
+        stroke: ballotFill,
+        width: 1.6,
+      });
+      return groupShape(unit * (0.95 + i * 1.15), 0, [sign]);
     }),
-    text(unit * (0.5 + signs.length * 1.15), unit * 0.35, words, unit, c.warn, { weight: 600 }),
+    textShape(unit * (0.5 + signs.length * 1.15), unit * 0.35, label, unit, c.warn, { weight: 600 }),
   ]);
 }

@@ -1,28 +1,28 @@
 // Draws log cells in an exported image: small cells on node cards and labeled cells in the log grid. As on the page, the border and fill
 // show the slot's state and the color shows the ballot's owner.
 import type { CellFrame, CellState } from '../frame.ts';
-import { isConfiguration, shortEntry } from '../log-words.ts';
-import { mix, nodeColour, type Colours } from './colours.ts';
-import { group, line, rect, text, textWidth, type Look, type Mark } from './marks.ts';
+import { isConfigurationText, abbreviateEntry } from '../log-words.ts';
+import { mixColors, nodeHexColor, type ThemeColors } from './colours.ts';
+import { groupShape, lineShape, rectShape, textShape, estimateTextWidth, type ShapeStyle, type ImageShape } from './marks.ts';
 
 const GAP_SHARE = 0.14;
 /** Positions of the fold lines in a checkpointed range, as fractions of its height. */
-const FOLDS = [0.36, 0.64] as const;
+const FOLD_LINE_POSITIONS = [0.36, 0.64] as const;
 
 /** Draws a card's strip of slots around the commit index. */
-export function miniLog(cells: readonly CellFrame[], width: number, h: number, c: Colours): Mark[] {
+export function drawLogStrip(cells: readonly CellFrame[], width: number, h: number, c: ThemeColors): ImageShape[] {
   const pitch = width / Math.max(1, cells.length);
   const w = pitch * (1 - GAP_SHARE);
   const r = Math.min(w, h) * 0.24;
-  const folded = foldedCells(cells);
-  const marks: Mark[] = folded === 0 ? [] : foldedMarks(0, 0, (folded - 1) * pitch + w, h, r, c);
+  const folded = countFoldedCells(cells);
+  const marks: ImageShape[] = folded === 0 ? [] : drawFoldedCells(0, 0, (folded - 1) * pitch + w, h, r, c);
   cells.slice(folded).forEach((cell, i) => {
     const x = (folded + i) * pitch;
-    const mark = markColour(cell, c);
-    marks.push(rect(x, 0, w, h, r, cellLook(cell.state, mark, c, 0.28)));
+    const color = cellColor(cell, c);
+    marks.push(rectShape(x, 0, w, h, r, logCellStyle(cell.state, color, c, 0.28)));
     if (cell.noop)
       marks.push(
-        text(x + w / 2, h * 0.76, '∅', Math.min(w, h) * 0.86, cell.state === 'applied' ? c.onNode : mark, {
+        textShape(x + w / 2, h * 0.76, '∅', Math.min(w, h) * 0.86, cell.state === 'applied' ? c.onNode : color, {
           weight: 600,
           anchor: 'middle',
         }),
@@ -32,42 +32,42 @@ export function miniLog(cells: readonly CellFrame[], width: number, h: number, c
 }
 
 /** Counts the leading cells that are covered by a checkpoint. */
-export function foldedCells(cells: readonly CellFrame[]): number {
+export function countFoldedCells(cells: readonly CellFrame[]): number {
   const first = cells.findIndex((cell) => cell.state !== 'folded');
   return first < 0 ? cells.length : first;
 }
 
-export function foldedMarks(x: number, y: number, w: number, h: number, r: number, c: Colours): Mark[] {
+export function drawFoldedCells(x: number, y: number, w: number, h: number, r: number, c: ThemeColors): ImageShape[] {
   return [
-    rect(x, y, w, h, r, { fill: mix(c.ink3, 0.14, c.surface), stroke: c.ink3, width: 1 }),
-    ...FOLDS.map((at) => line(x + r, y + h * at, x + w - r, y + h * at, { stroke: c.ink3, width: 1, opacity: 0.7 })),
+    rectShape(x, y, w, h, r, { fill: mixColors(c.ink3, 0.14, c.surface), stroke: c.ink3, width: 1 }),
+    ...FOLD_LINE_POSITIONS.map((at) => lineShape(x + r, y + h * at, x + w - r, y + h * at, { stroke: c.ink3, width: 1, opacity: 0.7 })),
   ];
 }
 
-const markColour = (cell: CellFrame, c: Colours): string => (cell.ballot === null ? c.ink3 : nodeColour(c, cell.ballot.node));
+const cellColor = (cell: CellFrame, c: ThemeColors): string => (cell.ballot === null ? c.ink3 : nodeHexColor(c, cell.ballot.node));
 
 /** `tint` is the fraction of the ballot color in a chosen cell's fill. */
-export function cellLook(state: CellState, mark: string, c: Colours, tint: number): Look {
+export function logCellStyle(state: CellState, color: string, c: ThemeColors, tint: number): ShapeStyle {
   switch (state) {
     case 'empty':
       return { fill: c.cell };
     case 'written':
-      return { fill: c.surface, stroke: mark, width: 1.4, dash: [2.5, 2] };
+      return { fill: c.surface, stroke: color, width: 1.4, dash: [2.5, 2] };
     case 'voted':
-      return { fill: c.surface, stroke: mark, width: 1.4 };
+      return { fill: c.surface, stroke: color, width: 1.4 };
     case 'chosen':
-      return { fill: mix(mark, tint, c.surface), stroke: mark, width: 1.4 };
+      return { fill: mixColors(color, tint, c.surface), stroke: color, width: 1.4 };
     case 'applied':
-      return { fill: mark, stroke: mark, width: 1.4 };
+      return { fill: color, stroke: color, width: 1.4 };
     case 'gap':
       return { fill: c.badSoft, stroke: c.bad, width: 1.4, dash: [2.5, 2] };
     case 'folded':
-      return { fill: mix(c.ink3, 0.14, c.surface), stroke: c.ink3, width: 1 };
+      return { fill: mixColors(c.ink3, 0.14, c.surface), stroke: c.ink3, width: 1 };
   }
 }
 
 /** Draws a log grid cell. `faded` is for a node that is down. `showBallot` adds the ballot below the entry. */
-export function gridCell(
+export function drawGridCell(
   cell: CellFrame,
   x: number,
   y: number,
@@ -75,34 +75,34 @@ export function gridCell(
   h: number,
   size: number,
   faded: boolean,
-  c: Colours,
-  names = false,
-): Mark[] {
-  const mark = cell.ballot === null ? c.ink2 : nodeColour(c, cell.ballot.node);
+  c: ThemeColors,
+  showBallot = false,
+): ImageShape[] {
+  const color = cell.ballot === null ? c.ink2 : nodeHexColor(c, cell.ballot.node);
   const r = Math.min(w, h) * 0.18;
-  const look = cellLook(cell.state, mark, c, 0.2);
-  const ground = rect(x, y, w, h, r, faded && cell.state !== 'empty' ? fadedLook(look, mark, c) : look);
-  const words = cell.state === 'gap' ? 'none' : cell.noop ? '∅' : cell.state === 'folded' ? '' : shortEntry(cell.text);
-  if (words === '') return [ground];
-  const fill = faded ? c.ink3 : cell.state === 'applied' ? c.onNode : cell.state === 'gap' ? c.bad : mark;
-  const bold = cell.noop || isConfiguration(cell.text);
-  const fits = Math.min(size, (w * 0.9 * size) / textWidth(words, size));
-  const ballot = names ? cell.ballot?.text : undefined;
-  const middle = y + h / 2 + fits * 0.36;
-  const entry = text(x + w / 2, ballot === undefined ? middle : middle - size * 0.5, words, fits, fill, {
+  const style = logCellStyle(cell.state, color, c, 0.2);
+  const background = rectShape(x, y, w, h, r, faded && cell.state !== 'empty' ? fadedStyle(style, color, c) : style);
+  const label = cell.state === 'gap' ? 'none' : cell.noop ? '∅' : cell.state === 'folded' ? '' : abbreviateEntry(cell.text);
+  if (label === '') return [background];
+  const fill = faded ? c.ink3 : cell.state === 'applied' ? c.onNode : cell.state === 'gap' ? c.bad : color;
+  const bold = cell.noop || isConfigurationText(cell.text);
+  const fontSize = Math.min(size, (w * 0.9 * size) / estimateTextWidth(label, size));
+  const ballot = showBallot ? cell.ballot?.text : undefined;
+  const middle = y + h / 2 + fontSize * 0.36;
+  const entry = textShape(x + w / 2, ballot === undefined ? middle : middle - size * 0.5, label, fontSize, fill, {
     weight: bold ? 700 : 600,
     anchor: 'middle',
   });
-  if (ballot === undefined) return [ground, entry];
-  return [ground, entry, text(x + w / 2, middle + size * 0.55, ballot, size * 0.8, fill, { anchor: 'middle' })];
+  if (ballot === undefined) return [background, entry];
+  return [background, entry, textShape(x + w / 2, middle + size * 0.55, ballot, size * 0.8, fill, { anchor: 'middle' })];
 }
 
-const fadedLook = (look: Look, mark: string, c: Colours): Look => ({
-  ...look,
-  fill: mix(c.cell, 0.55, c.surface),
-  stroke: mix(mark, 0.38, c.surface),
+const fadedStyle = (style: ShapeStyle, color: string, c: ThemeColors): ShapeStyle => ({
+  ...style,
+  fill: mixColors(c.cell, 0.55, c.surface),
+  stroke: mixColors(color, 0.38, c.surface),
 });
 
 /** Draws the legend swatch for a cell state. */
-export const signOf = (state: CellState, size: number, c: Colours): Mark =>
-  group(0, 0, [rect(0, 0, size, size, size * 0.22, cellLook(state, c.ink2, c, 0.22))]);
+export const drawCellSwatch = (state: CellState, size: number, c: ThemeColors): ImageShape =>
+  groupShape(0, 0, [rectShape(0, 0, size, size, size * 0.22, logCellStyle(state, c.ink2, c, 0.22))]);

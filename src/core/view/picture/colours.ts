@@ -3,7 +3,7 @@
 import type { NodeId } from '../../../base/units.ts';
 import type { BallotFrame } from '../frame.ts';
 
-export interface Colours {
+export interface ThemeColors {
   readonly surface: string;
   readonly raised: string;
   readonly sunken: string;
@@ -22,9 +22,9 @@ export interface Colours {
   readonly onNode: string;
 }
 
-export type Theme = 'light' | 'dark';
+export type ImageTheme = 'light' | 'dark';
 
-export const COLOURS: Readonly<Record<Theme, Colours>> = {
+export const THEME_COLORS: Readonly<Record<ImageTheme, ThemeColors>> = {
   light: {
     surface: '#ffffff',
     raised: '#ffffff',
@@ -64,14 +64,14 @@ export const COLOURS: Readonly<Record<Theme, Colours>> = {
 };
 
 /** Returns a node's color. A tenth node would reuse the first color. */
-export const nodeColour = (c: Colours, node: NodeId): string => c.nodes[(node - 1) % c.nodes.length]!;
+export const nodeHexColor = (c: ThemeColors, node: NodeId): string => c.nodes[(node - 1) % c.nodes.length]!;
 
 /** Returns the color of the ballot's owner, or a neutral color if there is no ballot. */
-export const ownerColour = (c: Colours, ballot: Pick<BallotFrame, 'node'> | null): string =>
-  ballot === null ? c.ink2 : nodeColour(c, ballot.node);
+export const ballotHexColor = (c: ThemeColors, ballot: Pick<BallotFrame, 'node'> | null): string =>
+  ballot === null ? c.ink2 : nodeHexColor(c, ballot.node);
 
 /** Blends two hex colors. `share` (0 to 1) is the weight of the first. */
-export function mix(first: string, share: number, second: string): string {
+export function mixColors(first: string, share: number, second: string): string {
   const channel = (hex: string, i: number): number => parseInt(hex.slice(1 + 2 * i, 3 + 2 * i), 16);
   const mixed = [0, 1, 2].map((i) => Math.round(channel(first, i) * share + channel(second, i) * (1 - share)));
   return `#${mixed.map((n) => n.toString(16).padStart(2, '0')).join('')}`;

@@ -4,18 +4,18 @@ import { describe, expect, it } from 'vitest';
 import { formatTime } from '../../../base/units.ts';
 import { Moment } from '../../history/moment.ts';
 import { openScenario } from '../../scenario/open-scenario.ts';
-import { WORLDS } from '../../scenario/worlds.ts';
+import { BUILT_IN_SCENARIOS } from '../../scenario/worlds.ts';
 import type { Frame } from '../frame.ts';
 import { projectFrame } from '../project-frame.ts';
-import { mix } from './colours.ts';
-import { drawPicture, pictureOf } from './draw-picture.ts';
-import { cut, textWidth, wrap, type Mark } from './marks.ts';
+import { mixColors } from './colours.ts';
+import { renderFrameSvg, drawFrameImage } from './draw-picture.ts';
+import { truncateToWidth, estimateTextWidth, wrapToWidth, type ImageShape } from './marks.ts';
 
 const SENTENCE = 'n4 leads 2.n4: n1, n3 and n4 promised it, a quorum.';
-const LOOK = { title: 'A run', theme: 'light', log: true } as const;
+const OPTIONS = { title: 'A run', theme: 'light', log: true } as const;
 
 function frameOf(world: string, more = 40): Frame {
-  const opened = openScenario(WORLDS.find((w) => w.id === world)!.text);
+  const opened = openScenario(BUILT_IN_SCENARIOS.find((w) => w.id === world)!.text);
   if (!opened.ok) throw new Error(opened.error);
   const moment = Moment.first(opened.value.header);
   for (let i = 0; i < opened.value.startEvent + more; i++) moment.step(opened.value.journal);
@@ -35,21 +35,21 @@ function elementsOf(svg: string): string[] {
   return names;
 }
 
-const textsOf = (marks: readonly Mark[]): string[] =>
+const textsOf = (marks: readonly ImageShape[]): string[] =>
   marks.flatMap((m) => (m.kind === 'text' ? [m.text] : m.kind === 'group' ? textsOf(m.marks) : []));
 
 describe('colors', () => {
   it('rounds mixed channels to integers', () => {
-    expect(mix('#000000', 0.5, '#ffffff')).toBe('#808080');
-    expect(mix('#123456', 1, '#ffffff')).toBe('#123456');
-    expect(mix('#123456', 0, '#abcdef')).toBe('#abcdef');
+    expect(mixColors('#000000', 0.5, '#ffffff')).toBe('#808080');
+    expect(mixColors('#123456', 1, '#ffffff')).toBe('#123456');
+    expect(mixColors('#123456', 0, '#abcdef')).toBe('#abcdef');
   });
 });
 
 describe('frame image', () => {
   it('is a well-formed SVG file without external references for every built-in scenario', { tags: ['slow'] }, () => {
-    for (const { id } of WORLDS) {
-      const svg = drawPicture(frameOf(id), { ...LOOK, theme: 'dark' });
+    for (const { id } of BUILT_IN_SCENARIOS) {
+      const svg = renderFrameSvg(frameOf(id), { ...OPTIONS, theme: 'dark' });
       const names = new Set(elementsOf(svg));
       expect([...names].every((n) => ['svg', 'title', 'desc', 'g', 'path', 'text'].includes(n))).toBe(true);
       expect(svg).not.toMatch(/var\(|url\(|href|@import|NaN|undefined|Infinity/);
@@ -59,11 +59,11 @@ describe('frame image', () => {
 
   it('includes the title, time, event count, nodes, ballots, messages, description and legend', () => {
     const frame = frameOf('leader-dies', 60);
-    const { marks, title, says } = pictureOf(frame, { ...LOOK, t: frame.at });
+    const { marks, title, says } = drawFrameImage(frame, { ...OPTIONS, t: frame.at });
     const texts = textsOf(marks);
     for (const n of frame.nodes) expect(texts).toContain(`n${n.id}`);
-    for (const wanted of ['A run', formatTime(frame.at), plural(frame.event, 'event'), SENTENCE, 'Phase 1', 'In fact', 'commit index'])
-      expect(texts).toContain(wanted);
+    for (const expected of ['A run', formatTime(frame.at), plural(frame.event, 'event'), SENTENCE, 'Phase 1', 'In fact', 'commit index'])
+      expect(texts).toContain(expected);
     expect(frame.flights.some((f) => texts.includes(f.label))).toBe(true);
     expect(texts).toContain(frame.leader!.ballot.text);
     expect(title).toBe(
@@ -74,7 +74,7 @@ describe('frame image', () => {
 
   it('depends only on the frame and the time', () => {
     const frame = { ...frameOf('calm', 7), nextAt: null };
-    const at = (t: number): string => drawPicture(frame, { ...LOOK, t });
+    const at = (t: number): string => renderFrameSvg(frame, { ...OPTIONS, t });
     expect(at(frame.at)).toBe(at(frame.at));
     expect(frame.flights.length).toBeGreaterThan(0);
     expect(at(frame.at)).not.toBe(at(frame.at + 900));
@@ -82,7 +82,10 @@ describe('frame image', () => {
   });
 
   it('escapes markup in user text', () => {
-    const svg = drawPicture({ ...frameOf('calm'), sentence: '<script>alert("&")</script>\u0000' }, { ...LOOK, title: '"><img src=x>' });
+    const svg = renderFrameSvg(
+      { ...frameOf('calm'), sentence: '<script>alert("&")</script>\u0000' },
+      { ...OPTIONS, title: '"><img src=x>' },
+    );
     expect(new Set(elementsOf(svg)).has('script')).toBe(false);
     expect(svg).toContain('&lt;script&gt;alert(&quot;&amp;&quot;)&lt;/script&gt;');
     expect(svg).not.toContain('\u0000');
@@ -90,18 +93,18 @@ describe('frame image', () => {
 
   it('draws flows instead of labeled messages when too many are in flight', () => {
     const frame = { ...frameOf('leader-dies'), flightCount: 80 };
-    const texts = textsOf(pictureOf(frame, { ...LOOK, log: false }).marks);
+    const texts = textsOf(drawFrameImage(frame, { ...OPTIONS, log: false }).marks);
     expect(frame.flights.some((f) => f.slot > 0 && texts.includes(f.label))).toBe(false);
   });
 });
 
 describe('image text', () => {
   it('wraps to the width and truncates after the last line', () => {
-    const lines = wrap(SENTENCE.repeat(6), 16, 300, 3);
+    const lines = wrapToWidth(SENTENCE.repeat(6), 16, 300, 3);
     expect(lines.length).toBe(3);
-    for (const l of lines) expect(textWidth(l, 16)).toBeLessThanOrEqual(300);
+    for (const l of lines) expect(estimateTextWidth(l, 16)).toBeLessThanOrEqual(300);
     expect(lines[2]).toMatch(/…$/);
-    expect(wrap('', 16, 300, 2)).toEqual([]);
-    expect(cut('short', 10, 100)).toBe('short');
+    expect(wrapToWidth('', 16, 300, 2)).toEqual([]);
+    expect(truncateToWidth('short', 10, 100)).toBe('short');
   });
 });

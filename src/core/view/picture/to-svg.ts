@@ -1,79 +1,83 @@
 // Serializes shapes to a standalone SVG file with no style sheets, variables or external references. Text stays text. Avoids SVG 2 features
 // so that drawing and presentation programs render the file as browsers do.
-import { short, type GroupMark, type Mark, type PathMark, type TextMark } from './marks.ts';
+import { roundCoordinate, type GroupShape, type ImageShape, type PathShape, type TextShape } from './marks.ts';
 
 /** Line wrapping assumes Inter. `system-ui` is omitted because on Linux it can be a much wider font that overflows the image. */
-export const FONT = "'Inter Variable', Inter, 'Segoe UI', Roboto, 'Helvetica Neue', Arial, 'DejaVu Sans', sans-serif";
-export const MONO = "'JetBrains Mono Variable', 'JetBrains Mono', Consolas, Menlo, 'DejaVu Sans Mono', monospace";
+export const IMAGE_FONT_FAMILY = "'Inter Variable', Inter, 'Segoe UI', Roboto, 'Helvetica Neue', Arial, 'DejaVu Sans', sans-serif";
+export const IMAGE_MONO_FONT_FAMILY = "'JetBrains Mono Variable', 'JetBrains Mono', Consolas, Menlo, 'DejaVu Sans Mono', monospace";
 
-export interface SvgFile {
+export interface VectorImage {
   readonly width: number;
   readonly height: number;
   readonly title: string;
   /** Alt text for the image. */
   readonly says: string;
-  readonly marks: readonly Mark[];
+  readonly marks: readonly ImageShape[];
 }
 
-export function toSvg({ width, height, title, says, marks }: SvgFile): string {
+export function toSvg({ width, height, title, says, marks }: VectorImage): string {
   return [
-    `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img" aria-labelledby="title says" font-family="${escape(FONT)}">`,
-    `<title id="title">${escape(title)}</title>`,
-    `<desc id="says">${escape(says)}</desc>`,
+    `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img" aria-labelledby="title says" font-family="${escapeXml(IMAGE_FONT_FAMILY)}">`,
+    `<title id="title">${escapeXml(title)}</title>`,
+    `<desc id="says">${escapeXml(says)}</desc>`,
     ...marks.map(print),
     '</svg>\n',
   ].join('\n');
 }
 
-function print(mark: Mark): string {
-  if (mark.kind === 'path') return printPath(mark);
-  return mark.kind === 'text' ? printText(mark) : printGroup(mark);
+function print(shape: ImageShape): string {
+  if (shape.kind === 'path') return printPath(shape);
+  return shape.kind === 'text' ? printText(shape) : printGroup(shape);
 }
 
-function printGroup({ x, y, scale = 1, clip, opacity, says, marks }: GroupMark): string {
-  const moves = [x === 0 && y === 0 ? '' : `translate(${short(x)} ${short(y)})`, scale === 1 ? '' : `scale(${scale.toFixed(4)})`];
-  const transform = moves.filter((m) => m !== '').join(' ');
+function printGroup({ x, y, scale = 1, clip, opacity, says, marks }: GroupShape): string {
+  const transforms = [
+    x === 0 && y === 0 ? '' : `translate(${roundCoordinate(x)} ${roundCoordinate(y)})`,
+    scale === 1 ? '' : `scale(${scale.toFixed(4)})`,
+  ];
+  const transform = transforms.filter((m) => m !== '').join(' ');
   const place = transform === '' ? '' : ` transform="${transform}"`;
-  const title = says === undefined ? '' : `<title>${escape(says)}</title>\n`;
-  return `<g${place}${opacity === undefined ? '' : ` opacity="${short(opacity)}"`}>\n${title}${clipped(marks.map(print).join('\n'), clip)}\n</g>`;
+  const title = says === undefined ? '' : `<title>${escapeXml(says)}</title>\n`;
+  return `<g${place}${opacity === undefined ? '' : ` opacity="${roundCoordinate(opacity)}"`}>\n${title}${clipped(marks.map(print).join('\n'), clip)}\n</g>`;
 }
 
 // Clips with a nested `<svg>`, which unlike `<clipPath>` needs no ID.
-function clipped(inner: string, clip: GroupMark['clip']): string {
+function clipped(inner: string, clip: GroupShape['clip']): string {
   if (clip === undefined) return inner;
-  const [x, y, w, h] = [clip.x, clip.y, clip.w, clip.h].map(short);
+  const [x, y, w, h] = [clip.x, clip.y, clip.w, clip.h].map(roundCoordinate);
   return `<svg x="${x}" y="${y}" width="${w}" height="${h}" viewBox="${x} ${y} ${w} ${h}">\n${inner}\n</svg>`;
 }
 
-function printPath(p: PathMark): string {
+function printPath(p: PathShape): string {
   const stroke =
     p.stroke === undefined
       ? ''
-      : ` stroke="${p.stroke}" stroke-width="${short(p.width ?? 1)}"${p.dash === undefined ? '' : ` stroke-dasharray="${p.dash.map(short).join(' ')}"`}${p.round === true ? ' stroke-linecap="round" stroke-linejoin="round"' : ''}`;
-  const opacity = p.opacity === undefined ? '' : ` opacity="${short(p.opacity)}"`;
+      : ` stroke="${p.stroke}" stroke-width="${roundCoordinate(p.width ?? 1)}"${p.dash === undefined ? '' : ` stroke-dasharray="${p.dash.map(roundCoordinate).join(' ')}"`}${p.round === true ? ' stroke-linecap="round" stroke-linejoin="round"' : ''}`;
+  const opacity = p.opacity === undefined ? '' : ` opacity="${roundCoordinate(p.opacity)}"`;
   return `<path d="${p.d}" fill="${p.fill ?? 'none'}"${stroke}${opacity}/>`;
 }
 
 // The halo is a separate text element underneath, because renderers without `paint-order` would draw it over the glyphs.
-function printText(t: TextMark): string {
-  const looks = [
-    `x="${short(t.x)}" y="${short(t.y)}" font-size="${short(t.size)}"`,
+function printText(t: TextShape): string {
+  const attributes = [
+    `x="${roundCoordinate(t.x)}" y="${roundCoordinate(t.y)}" font-size="${roundCoordinate(t.size)}"`,
     t.weight === undefined || t.weight === 400 ? '' : `font-weight="${t.weight}"`,
     t.anchor === undefined || t.anchor === 'start' ? '' : `text-anchor="${t.anchor}"`,
-    t.mono === true ? `font-family="${escape(MONO)}"` : '',
+    t.mono === true ? `font-family="${escapeXml(IMAGE_MONO_FONT_FAMILY)}"` : '',
   ].filter((s) => s !== '');
-  const open = `<text ${looks.join(' ')}`;
+  const open = `<text ${attributes.join(' ')}`;
   const halo =
     t.halo === undefined
       ? ''
-      : `${open} fill="none" stroke="${t.halo}" stroke-width="${short(t.size * 0.36)}" stroke-linejoin="round" aria-hidden="true">${escape(t.text)}</text>\n`;
-  return `${halo}${open} fill="${t.fill}">${escape(t.text)}</text>`;
+      : `${open} fill="none" stroke="${t.halo}" stroke-width="${roundCoordinate(t.size * 0.36)}" stroke-linejoin="round" aria-hidden="true">${escapeXml(t.text)}</text>\n`;
+  return `${halo}${open} fill="${t.fill}">${escapeXml(t.text)}</text>`;
 }
 
 /** Escapes text for an XML element or attribute and removes characters that XML forbids. */
-export const escape = (s: string): string =>
-  [...s].filter(isXml).join('').replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;');
+export const escapeXml = (s: string): string =>
+  [...s].filter(isXmlCharacter).join('').replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;');
 
-const isXml = (c: string): boolean => (c >= ' ' && c !== '\uFFFE' && c !== '\uFFFF' && !isHalf(c)) || c === '\n' || c === '\t';
+const isXmlCharacter = (c: string): boolean =>
+  (c >= ' ' && c !== '\uFFFE' && c !== '\uFFFF' && !isLoneSurrogate(c)) || c === '\n' || c === '\t';
 
-const isHalf = (c: string): boolean => c.length === 1 && c >= '\uD800' && c <= '\uDFFF';
+const isLoneSurrogate = (c: string): boolean => c.length === 1 && c >= '\uD800' && c <= '\uDFFF';

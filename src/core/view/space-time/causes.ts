@@ -1,8 +1,8 @@
 // Computes an event's causal past within a time range, to highlight it in the diagram and describe it in text.
 import type { EventNumber, NodeId, Slot } from '../../../base/units.ts';
-import type { PastEvent, PastFlight, SpaceTime } from './model.ts';
+import type { PastEvent, PastFlight, SpaceTimeData } from './model.ts';
 
-export interface Because {
+export interface CausalPast {
   readonly events: ReadonlySet<EventNumber>;
   readonly flights: ReadonlySet<number>;
   /** Lane segments from a cause to its effect on the same actor, such as a wait or a sync. */
@@ -11,14 +11,17 @@ export interface Because {
   readonly earlier: readonly EventNumber[];
 }
 
-export const NO_PAST: Because = { events: new Set(), flights: new Set(), waits: [], earlier: [] };
+export const EMPTY_CAUSAL_PAST: CausalPast = { events: new Set(), flights: new Set(), waits: [], earlier: [] };
 
 /** Returns the event and all its transitive causes. */
-export function becauseOf({ events, flights, first }: Pick<SpaceTime, 'events' | 'flights' | 'first'>, event: EventNumber): Because {
+export function findCausalPast(
+  { events, flights, first }: Pick<SpaceTimeData, 'events' | 'flights' | 'first'>,
+  event: EventNumber,
+): CausalPast {
   const known = new Map(events.map((e) => [e.event, e]));
   const drawn = new Set(flights.map((f) => f.id));
   const found = new Set<EventNumber>();
-  const ways = new Set<number>();
+  const flightIds = new Set<number>();
   const waits: { from: PastEvent; to: PastEvent }[] = [];
   const earlier = new Set<EventNumber>();
   const open = [event];
@@ -30,19 +33,19 @@ export function becauseOf({ events, flights, first }: Pick<SpaceTime, 'events' |
       continue;
     }
     found.add(next);
-    if (e.flight !== undefined && drawn.has(e.flight)) ways.add(e.flight);
+    if (e.flight !== undefined && drawn.has(e.flight)) flightIds.add(e.flight);
     for (const cause of e.because) {
       open.push(cause);
       const from = known.get(cause);
       if (from !== undefined && from.actor === e.actor) waits.push({ from, to: e });
     }
   }
-  return { events: found, flights: ways, waits, earlier: [...earlier].sort((a, b) => a - b) };
+  return { events: found, flights: flightIds, waits, earlier: [...earlier].sort((a, b) => a - b) };
 }
 
 /** Returns the message and all its transitive causes. A message sent before the time range has no known causes. */
-export function becauseOfFlight(s: Pick<SpaceTime, 'events' | 'flights' | 'first'>, flight: PastFlight): Because {
-  const past = flight.sentBy === null ? NO_PAST : becauseOf(s, flight.sentBy);
+export function findFlightCausalPast(s: Pick<SpaceTimeData, 'events' | 'flights' | 'first'>, flight: PastFlight): CausalPast {
+  const past = flight.sentBy === null ? EMPTY_CAUSAL_PAST : findCausalPast(s, flight.sentBy);
   const end = flight.endedBy === null ? [] : [flight.endedBy];
   return { ...past, events: new Set([...past.events, ...end]), flights: new Set([...past.flights, flight.id]) };
 }
@@ -51,7 +54,7 @@ export function becauseOfFlight(s: Pick<SpaceTime, 'events' | 'flights' | 'first
 // is dimmed.
 
 /** The selection and hover state shared by all views. */
-export interface Chosen {
+export interface DiagramSelection {
   readonly event: EventNumber | null;
   readonly flight: number | null;
   readonly slot: Slot | null;
@@ -60,31 +63,31 @@ export interface Chosen {
   readonly command: string;
 }
 
-export interface Lit {
+export interface DiagramHighlight {
   /** True if anything is highlighted, in which case the rest is dimmed. */
   readonly any: boolean;
   readonly flights: ReadonlySet<number>;
   readonly events: ReadonlySet<EventNumber>;
-  readonly waits: Because['waits'];
-  readonly earlier: Because['earlier'];
+  readonly waits: CausalPast['waits'];
+  readonly earlier: CausalPast['earlier'];
 }
 
-export const NOTHING_LIT: Lit = { any: false, ...NO_PAST };
+export const NO_HIGHLIGHT: DiagramHighlight = { any: false, ...EMPTY_CAUSAL_PAST };
 
-export function litOf(s: SpaceTime, chosen: Chosen): Lit {
-  const past = pastOf(s, chosen);
+export function computeHighlight(s: SpaceTimeData, selection: DiagramSelection): DiagramHighlight {
+  const past = selectionCausalPast(s, selection);
   if (past !== null) return { any: true, ...past };
-  const { command, slot } = chosen;
-  if (command === '' && slot === null) return NOTHING_LIT;
+  const { command, slot } = selection;
+  if (command === '' && slot === null) return NO_HIGHLIGHT;
   const flights = s.flights.filter((f) => (command === '' ? f.slot === slot && f.shape === 'phase2' : f.command === command));
   const events = s.events.filter((e) => (command === '' ? e.learned?.some((l) => l.slot === slot) === true : e.command === command));
-  if (flights.length === 0 && events.length === 0) return NOTHING_LIT;
-  return { any: true, ...NO_PAST, flights: new Set(flights.map((f) => f.id)), events: new Set(events.map((e) => e.event)) };
+  if (flights.length === 0 && events.length === 0) return NO_HIGHLIGHT;
+  return { any: true, ...EMPTY_CAUSAL_PAST, flights: new Set(flights.map((f) => f.id)), events: new Set(events.map((e) => e.event)) };
 }
 
 // A selected event or message takes priority over hover. Returns null if the selection is outside the time range.
-function pastOf(s: SpaceTime, { event, flight }: Chosen): Because | null {
-  if (event !== null && event >= s.first && event < s.end) return becauseOf(s, event);
+function selectionCausalPast(s: SpaceTimeData, { event, flight }: DiagramSelection): CausalPast | null {
+  if (event !== null && event >= s.first && event < s.end) return findCausalPast(s, event);
   const found = flight === null ? undefined : s.flights.find((f) => f.id === flight);
-  return found === undefined ? null : becauseOfFlight(s, found);
+  return found === undefined ? null : findFlightCausalPast(s, found);
 }

@@ -1,12 +1,12 @@
 // Collects disk activity in a time range: each interval from a write until the sync that made it durable or the crash that lost it, and the
 // number of messages that waited for it.
 import type { EventNumber, Micros, NodeId } from '../../../base/units.ts';
-import type { AnyRecord } from '../../sim/events.ts';
+import type { AnyEventRecord } from '../../sim/events.ts';
 import type { AnyWorld } from '../../sim/world.ts';
 import type { PastSync } from './model.ts';
 
 /** A row awaiting a sync, and the number of messages held until then. */
-interface Waiting {
+interface UnsyncedRow {
   readonly lsn: number;
   readonly at: Micros;
   readonly by: EventNumber | null;
@@ -14,24 +14,24 @@ interface Waiting {
 }
 
 interface DiskState {
-  waiting: Waiting[];
+  waiting: UnsyncedRow[];
   sync: PastSync | null;
 }
 
 /** Accumulates disk syncs from event records. Mutable; do not share. */
-export class DiskLog {
+export class DiskSyncCollector {
   private readonly disks = new Map<NodeId, DiskState>();
   private readonly done: PastSync[] = [];
 
   /** `world` is the state before the first event. */
   constructor(world: AnyWorld) {
-    for (const n of world.nodes) this.disks.set(n.id, stateOf(world, n.id));
+    for (const n of world.nodes) this.disks.set(n.id, initialDiskState(world, n.id));
   }
 
-  add({ number, at, actor, happening: h, written, held, worldNotes }: AnyRecord): void {
+  add({ number, at, actor, happening: h, written, held, worldNotes }: AnyEventRecord): void {
     // A power failure record does not attribute its rows to nodes, so its syncs have no preceding write interval.
-    const own = this.disks.get(actor);
-    if (own !== undefined && (written.length > 0 || held > 0)) write(own, { written, held, at, by: number });
+    const actorDisk = this.disks.get(actor);
+    if (actorDisk !== undefined && (written.length > 0 || held > 0)) recordWrites(actorDisk, { written, held, at, by: number });
     if (h.kind === 'sync' && h.rows > 0) this.end(h.node, at, number, 'synced');
     for (const n of worldNotes) {
       if (n.kind === 'sync-begins') this.begin(n.node, n.upTo, at, number);
@@ -56,7 +56,7 @@ export class DiskLog {
     const covered = disk.waiting.filter((w) => w.lsn <= upTo);
     disk.waiting = disk.waiting.filter((w) => w.lsn > upTo);
     disk.sync = {
-      ...(covered.length === 0 ? nothing(node, at) : unsynced(node, covered)),
+      ...(covered.length === 0 ? emptySync(node, at) : unsynced(node, covered)),
       began: at,
       beganBy: by,
       endsAt: at,
@@ -81,9 +81,9 @@ export class DiskLog {
   }
 }
 
-type Pending = Omit<PastSync, 'endsAt' | 'end' | 'endedBy'>;
+type PendingSync = Omit<PastSync, 'endsAt' | 'end' | 'endedBy'>;
 
-const unsynced = (node: NodeId, rows: readonly Waiting[]): Pending => ({
+const unsynced = (node: NodeId, rows: readonly UnsyncedRow[]): PendingSync => ({
   node,
   writtenAt: rows[0]!.at,
   began: null,
@@ -93,7 +93,7 @@ const unsynced = (node: NodeId, rows: readonly Waiting[]): Pending => ({
   beganBy: null,
 });
 
-const nothing = (node: NodeId, at: Micros): Pending => ({
+const emptySync = (node: NodeId, at: Micros): PendingSync => ({
   node,
   writtenAt: at,
   began: at,
@@ -103,21 +103,21 @@ const nothing = (node: NodeId, at: Micros): Pending => ({
   beganBy: null,
 });
 
-function write(
+function recordWrites(
   disk: DiskState,
-  what: { readonly written: AnyRecord['written']; readonly held: number; readonly at: Micros; readonly by: EventNumber },
+  batch: { readonly written: AnyEventRecord['written']; readonly held: number; readonly at: Micros; readonly by: EventNumber },
 ): void {
-  for (const { lsn } of what.written) disk.waiting.push({ lsn, at: what.at, by: what.by, held: 0 });
+  for (const { lsn } of batch.written) disk.waiting.push({ lsn, at: batch.at, by: batch.by, held: 0 });
   const last = disk.waiting.at(-1);
-  if (last !== undefined) last.held += what.held;
-  else if (disk.sync !== null) disk.sync = { ...disk.sync, held: disk.sync.held + what.held };
+  if (last !== undefined) last.held += batch.held;
+  else if (disk.sync !== null) disk.sync = { ...disk.sync, held: disk.sync.held + batch.held };
 }
 
 // Write times before the range are unknown, so unsynced rows are treated as written at its start.
-function stateOf(world: AnyWorld, id: NodeId): DiskState {
+function initialDiskState(world: AnyWorld, id: NodeId): DiskState {
   const { disk } = world.node(id);
   const covers = disk.sync?.covers ?? disk.durable;
-  const waiting: Waiting[] = [];
+  const waiting: UnsyncedRow[] = [];
   for (let i = covers; i < disk.rows.length; i++) waiting.push({ lsn: disk.rows.get(i)!.lsn, at: world.now, by: null, held: 0 });
   const held = (upTo: number, from = 0): number =>
     disk.held.reduce((sum, h) => sum + (h.afterRows <= upTo && h.afterRows > from ? h.sends.length : 0), 0);
@@ -126,7 +126,7 @@ function stateOf(world: AnyWorld, id: NodeId): DiskState {
   if (disk.sync === null) return { waiting, sync: null };
   const { began, cause } = disk.sync;
   const sync: PastSync = {
-    ...nothing(id, began),
+    ...emptySync(id, began),
     rows: covers - disk.durable,
     held: held(covers),
     beganBy: cause,

@@ -2,48 +2,48 @@
 // leader, every counted response is a cause, not only the last.
 import type { EventNumber } from '../../../base/units.ts';
 import type { Ballot } from '../../../protocols/paxos/algorithm/ballot.ts';
-import type { Note } from '../../../protocols/paxos/algorithm/effects.ts';
+import type { NodeNote } from '../../../protocols/paxos/algorithm/effects.ts';
 import type { Moment } from '../../history/moment.ts';
-import { commandName } from '../../../protocols/common/entry.ts';
-import type { AnyRecord } from '../../sim/events.ts';
-import { kindOf } from '../../sim/messages/table.ts';
-import { readerOf } from '../../sim/reader.ts';
-import { causeOf } from '../../narration/cause.ts';
-import { marksOf } from '../../narration/marks.ts';
+import { formatCommandId } from '../../../protocols/common/entry.ts';
+import type { AnyEventRecord } from '../../sim/events.ts';
+import { messageKindOf } from '../../sim/messages/table.ts';
+import { protocolReaderOf } from '../../sim/reader.ts';
+import { causingEventOf } from '../../narration/cause.ts';
+import { timelineMarkersOf } from '../../narration/marks.ts';
 import type { BallotFrame } from '../frame.ts';
-import type { Learned, PastEvent } from './model.ts';
-import { ballotFrame } from '../words.ts';
+import type { LearnedSlot, PastEvent } from './model.ts';
+import { toBallotFrame } from '../words.ts';
 
 /** Maximum number of quorums whose responses are tracked. The oldest is evicted first. */
-const MAX_COUNTED = 2000;
+const MAX_TRACKED_QUORUMS = 2000;
 
 /** Accumulates diagram events from event records. Mutable; do not share. */
-export class EventLog {
+export class DiagramEventCollector {
   private readonly all: PastEvent[] = [];
   /** Events at which a response was counted, keyed by node, ballot and slot. */
   private readonly counted = new Map<string, EventNumber[]>();
 
   /** `moment` is the state just after the event. */
-  add(record: AnyRecord, moment: Moment): void {
-    const { number: event, at, actor, happening: h, notes } = readerOf(moment.world).common(record);
-    const own = record.noteActors === null ? notes : [];
-    this.count(own, record);
-    const learned = learnedOf(own);
-    const marks = allMarks(record, moment);
-    const begins = own.findLast((n) => n.kind === 'candidate' || n.kind === 'lead');
+  add(record: AnyEventRecord, moment: Moment): void {
+    const { number: event, at, actor, happening: h, notes } = protocolReaderOf(moment.world).common(record);
+    const actorNotes = record.noteActors === null ? notes : [];
+    this.count(actorNotes, record);
+    const learned = learnedOf(actorNotes);
+    const marks = collectMarkers(record, moment);
+    const roleNote = actorNotes.findLast((n) => n.kind === 'candidate' || n.kind === 'lead');
     const command = commandAt(record);
-    const quiet = learned.length === 0 && marks.length === 0 && begins === undefined;
+    const quiet = learned.length === 0 && marks.length === 0 && roleNote === undefined;
     this.all.push({
       event,
       at,
       actor,
       kind: h.kind,
-      because: this.because(record, own),
+      because: this.because(record, actorNotes),
       ...((h.kind === 'deliver' || h.kind === 'lose') && h.flight.from !== h.flight.to ? { flight: h.flight.id } : {}),
       ...(quiet && isRoutine(record) ? { faint: true } : {}),
       ...(learned.length === 0 ? {} : { learned }),
       ...(marks.length === 0 ? {} : { marks }),
-      ...(begins === undefined ? {} : becoming(begins)),
+      ...(roleNote === undefined ? {} : roleChangeFields(roleNote)),
       ...(command === '' ? {} : { command }),
     });
   }
@@ -52,19 +52,19 @@ export class EventLog {
     return this.all;
   }
 
-  private count(notes: readonly Note[], { number, actor }: AnyRecord): void {
+  private count(notes: readonly NodeNote[], { number, actor }: AnyEventRecord): void {
     for (const n of notes) {
       if (n.kind !== 'count' && n.kind !== 'promised') continue;
       const key = quorumKey(actor, n.ballot, n.kind === 'count' ? n.slot : 0);
       const events = this.counted.get(key);
       if (events === undefined) this.counted.set(key, [number]);
       else events.push(number);
-      if (this.counted.size > MAX_COUNTED) this.counted.delete(this.counted.keys().next().value!);
+      if (this.counted.size > MAX_TRACKED_QUORUMS) this.counted.delete(this.counted.keys().next().value!);
     }
   }
 
-  private because(record: AnyRecord, notes: readonly Note[]): EventNumber[] {
-    const cause = causeOf(record);
+  private because(record: AnyEventRecord, notes: readonly NodeNote[]): EventNumber[] {
+    const cause = causingEventOf(record);
     const found = new Set<EventNumber>(cause === null ? [] : [cause]);
     for (const n of notes) {
       const slot = n.kind === 'lead' ? 0 : n.kind === 'chosen' && n.how === 'quorum' ? n.slot : -1;
@@ -77,44 +77,44 @@ export class EventLog {
 
 const quorumKey = (actor: number, ballot: Ballot, slot: number): string => `${actor} ${ballot.round}.${ballot.node} ${slot}`;
 
-function learnedOf(notes: readonly Note[]): Learned[] {
-  const found = new Map<number, Learned>();
+function learnedOf(notes: readonly NodeNote[]): LearnedSlot[] {
+  const found = new Map<number, LearnedSlot>();
   for (const n of notes) {
     if (n.kind === 'chosen')
-      found.set(n.slot, { slot: n.slot, ballot: ballotFrame(n.ballot), applied: false, noop: n.entry.type === 'noop' });
+      found.set(n.slot, { slot: n.slot, ballot: toBallotFrame(n.ballot), applied: false, noop: n.entry.type === 'noop' });
     if (n.kind === 'apply')
       found.set(n.slot, { slot: n.slot, ballot: found.get(n.slot)?.ballot ?? null, applied: true, noop: n.entry.type === 'noop' });
   }
   return [...found.values()];
 }
 
-function allMarks(
-  record: AnyRecord,
+function collectMarkers(
+  record: AnyEventRecord,
   { world, violation }: Moment,
 ): { kind: NonNullable<PastEvent['marks']>[number]['kind']; text: string }[] {
-  const marks = marksOf(record, world).map(({ kind, text }) => ({ kind, text }));
+  const marks = timelineMarkersOf(record, world).map(({ kind, text }) => ({ kind, text }));
   if (violation !== null && violation.event === record.number)
     marks.unshift({ kind: 'violation', text: `${violation.invariant}: ${violation.says}` });
   return marks;
 }
 
-function becoming(n: Note): { becomes: 'candidate' | 'leader'; ballot: BallotFrame } | Record<string, never> {
+function roleChangeFields(n: NodeNote): { becomes: 'candidate' | 'leader'; ballot: BallotFrame } | Record<string, never> {
   if (n.kind !== 'candidate' && n.kind !== 'lead') return {};
-  const ballot = ballotFrame(n.ballot);
+  const ballot = toBallotFrame(n.ballot);
   return ballot === null ? {} : { becomes: n.kind === 'lead' ? 'leader' : 'candidate', ballot };
 }
 
-function isRoutine({ happening: h, worldNotes }: AnyRecord): boolean {
+function isRoutine({ happening: h, worldNotes }: AnyEventRecord): boolean {
   if (h.kind === 'timer' || h.kind === 'group') return true;
   if (h.kind !== 'deliver' && h.kind !== 'lose') return false;
   if (worldNotes.some((n) => n.kind === 'sync-begins')) return false;
-  const kind = kindOf(h.flight.message);
+  const kind = messageKindOf(h.flight.message);
   return kind === 'heartbeat' || kind === 'lease';
 }
 
-function commandAt({ happening: h, worldNotes }: AnyRecord): string {
+function commandAt({ happening: h, worldNotes }: AnyEventRecord): string {
   if ((h.kind === 'deliver' || h.kind === 'lose') && 'session' in h.flight.message)
-    return commandName(h.flight.message.session, h.flight.message.sequence);
-  const asked = worldNotes.find((n) => n.kind === 'invoke' || n.kind === 'answered');
-  return asked?.kind === 'invoke' || asked?.kind === 'answered' ? commandName(asked.session, asked.sequence) : '';
+    return formatCommandId(h.flight.message.session, h.flight.message.sequence);
+  const clientNote = worldNotes.find((n) => n.kind === 'invoke' || n.kind === 'answered');
+  return clientNote?.kind === 'invoke' || clientNote?.kind === 'answered' ? formatCommandId(clientNote.session, clientNote.sequence) : '';
 }

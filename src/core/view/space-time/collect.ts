@@ -2,44 +2,51 @@
 // time and marks the range as truncated.
 import type { ClientId, EventNumber, Micros, NodeId } from '../../../base/units.ts';
 import type { Moment } from '../../history/moment.ts';
-import { commandName, printOperation, type Operation } from '../../../protocols/common/entry.ts';
-import type { AnyFlight, AnyRecord } from '../../sim/events.ts';
-import { readerOf } from '../../sim/reader.ts';
-import type { AnyNode } from '../../sim/sim-node.ts';
+import { formatCommandId, formatOperation, type Operation } from '../../../protocols/common/entry.ts';
+import type { AnyFlight, AnyEventRecord } from '../../sim/events.ts';
+import { protocolReaderOf } from '../../sim/reader.ts';
+import type { AnySimNode } from '../../sim/sim-node.ts';
 import type { AnyWorld } from '../../sim/world.ts';
-import { signsOf } from '../project-flight.ts';
-import { ballotFrame } from '../words.ts';
-import { DiskLog } from './collect-disks.ts';
-import { EventLog } from './collect-events.ts';
-import { MAX_PAST_FLIGHTS, type FlightEnd, type PastFlight, type PastOperation, type SpaceTime, type Stretch } from './model.ts';
+import { projectFlightAppearance } from '../project-flight.ts';
+import { toBallotFrame } from '../words.ts';
+import { DiskSyncCollector } from './collect-disks.ts';
+import { DiagramEventCollector } from './collect-events.ts';
+import {
+  MAX_PAST_FLIGHTS,
+  type FlightOutcome,
+  type PastFlight,
+  type PastOperation,
+  type SpaceTimeData,
+  type NodeStateSpan,
+} from './model.ts';
 
 /** Fraction of the retained messages that precede the focus time. */
 const SHARE_BEFORE = 0.6;
 
 /** Accumulates the diagram data for one time range. Mutable; do not share. */
 export class SpaceTimeCollector {
-  private readonly flights: FlightLog;
-  private readonly disks: DiskLog;
-  private readonly events = new EventLog();
-  private readonly nodes: NodeLog;
-  private readonly operations: OperationLog;
+  private readonly flights: FlightCollector;
+  private readonly disks: DiskSyncCollector;
+  private readonly events = new DiagramEventCollector();
+  private readonly nodes: NodeSpanCollector;
+  private readonly operations: OperationCollector;
   private readonly first: number;
   private readonly from: Micros;
   private readonly heartbeats: boolean;
 
   /** Takes the state at the start of the range. */
   constructor({ world, event }: Moment, heartbeats: boolean) {
-    this.flights = new FlightLog(world, heartbeats);
-    this.disks = new DiskLog(world);
-    this.nodes = new NodeLog(world);
-    this.operations = new OperationLog(world);
+    this.flights = new FlightCollector(world, heartbeats);
+    this.disks = new DiskSyncCollector(world);
+    this.nodes = new NodeSpanCollector(world);
+    this.operations = new OperationCollector(world);
     this.first = event;
     this.from = world.now;
     this.heartbeats = heartbeats;
   }
 
   /** `moment` is the state just after the event. */
-  add(record: AnyRecord, moment: Moment): void {
+  add(record: AnyEventRecord, moment: Moment): void {
     this.flights.add(record, moment.world);
     this.disks.add(record);
     this.events.add(record, moment);
@@ -51,12 +58,12 @@ export class SpaceTimeCollector {
    * Takes the state after the last event. `to` is the end of the range. If the data must be truncated, messages nearest to `focusTime` are
    * kept.
    */
-  finish({ world, event }: Moment, to: Micros, about: Micros, leftOut: SpaceTime['leftOut']): SpaceTime {
+  finish({ world, event }: Moment, to: Micros, focusTime: Micros, leftOut: SpaceTimeData['leftOut']): SpaceTimeData {
     const operations = this.operations.finish();
     const events = this.events.finish();
     const flights = this.flights.finish(new Set(events.flatMap((e) => (e.faint === true ? [] : [e.event]))));
     const clients = new Set([...operations.map((o) => o.client), ...flights.flatMap((f) => [f.from, f.to].filter((a) => a >= 100))]);
-    const whole: SpaceTime = {
+    const base: SpaceTimeData = {
       from: this.from,
       to,
       first: this.first,
@@ -71,28 +78,28 @@ export class SpaceTimeCollector {
       leftOut,
       heartbeats: this.heartbeats,
     };
-    return bounded(whole, about, MAX_PAST_FLIGHTS);
+    return truncateSpaceTime(base, focusTime, MAX_PAST_FLIGHTS);
   }
 }
 
 /** Truncates the range to at most `maxFlights` messages around `focusTime`. */
-export function bounded(s: SpaceTime, about: Micros, most: number): SpaceTime {
+export function truncateSpaceTime(s: SpaceTimeData, focusTime: Micros, maxFlights: number): SpaceTimeData {
   const { flights } = s;
-  if (flights.length <= most) return s;
-  const before = flights.findIndex((f) => f.sentAt > about);
-  const here = before === -1 ? flights.length : before;
-  const start = Math.max(0, Math.min(here - Math.floor(most * SHARE_BEFORE), flights.length - most));
-  const kept = flights.slice(start, start + most);
+  if (flights.length <= maxFlights) return s;
+  const before = flights.findIndex((f) => f.sentAt > focusTime);
+  const focusIndex = before === -1 ? flights.length : before;
+  const start = Math.max(0, Math.min(focusIndex - Math.floor(maxFlights * SHARE_BEFORE), flights.length - maxFlights));
+  const retained = flights.slice(start, start + maxFlights);
   const from = start === 0 ? s.from : flights[start - 1]!.sentAt + 1;
-  const next = flights[start + most];
+  const next = flights[start + maxFlights];
   const to = next === undefined ? s.to : Math.max(from, next.sentAt - 1);
-  return within({ ...s, flights: kept }, from, to, {
+  return clipToRange({ ...s, flights: retained }, from, to, {
     earlier: s.leftOut.earlier || start > 0,
     later: s.leftOut.later || next !== undefined,
   });
 }
 
-function within(s: SpaceTime, from: Micros, to: Micros, leftOut: SpaceTime['leftOut']): SpaceTime {
+function clipToRange(s: SpaceTimeData, from: Micros, to: Micros, leftOut: SpaceTimeData['leftOut']): SpaceTimeData {
   const events = s.events.filter((e) => e.at >= from && e.at <= to);
   return {
     ...s,
@@ -101,7 +108,7 @@ function within(s: SpaceTime, from: Micros, to: Micros, leftOut: SpaceTime['left
     first: events[0]?.event ?? s.first,
     end: events.length === 0 ? s.end : events.at(-1)!.event + 1,
     events,
-    flights: s.flights.map((f) => endedWithin(f, to)),
+    flights: s.flights.map((f) => clipFlight(f, to)),
     stretches: s.stretches.filter((x) => x.to >= from && x.from <= to),
     syncs: s.syncs.filter((x) => x.endsAt >= from && x.writtenAt <= to),
     operations: s.operations.filter((o) => (o.to ?? to) >= from && o.from <= to),
@@ -110,16 +117,21 @@ function within(s: SpaceTime, from: Micros, to: Micros, leftOut: SpaceTime['left
 }
 
 /** Marks a message that ends after `to` as still in flight. */
-const endedWithin = (f: PastFlight, to: Micros): PastFlight =>
+const clipFlight = (f: PastFlight, to: Micros): PastFlight =>
   f.end === 'under way' || f.endsAt <= to ? f : { ...f, end: 'under way', endedBy: null };
 
-type Open = { -readonly [K in keyof PastFlight]: PastFlight[K] };
+type MutableFlight = { -readonly [K in keyof PastFlight]: PastFlight[K] };
 
-const LOST: Readonly<Record<'loss' | 'cut' | 'down' | 'hand', FlightEnd>> = { loss: 'lost', cut: 'cut', down: 'down', hand: 'dropped' };
+const END_BY_LOSS_REASON: Readonly<Record<'loss' | 'cut' | 'down' | 'hand', FlightOutcome>> = {
+  loss: 'lost',
+  cut: 'cut',
+  down: 'down',
+  hand: 'dropped',
+};
 
 /** Tracks each message in a time range from send to arrival, loss or drop. Mutable; do not share. */
-export class FlightLog {
-  private readonly all = new Map<number, Open>();
+export class FlightCollector {
+  private readonly all = new Map<number, MutableFlight>();
   /** If false, only heartbeats that had an effect are kept. */
   private readonly heartbeats: boolean;
 
@@ -129,28 +141,29 @@ export class FlightLog {
     for (const f of world.flights()) this.sent(f, world);
   }
 
-  add({ number, at, happening: h, sent, worldNotes }: AnyRecord, world: AnyWorld): void {
+  add({ number, at, happening: h, sent, worldNotes }: AnyEventRecord, world: AnyWorld): void {
     if (h.kind === 'deliver') this.ended(h.flight, at, number, 'arrived');
-    if (h.kind === 'lose') this.ended(h.flight, at, number, LOST[h.why]);
+    if (h.kind === 'lose') this.ended(h.flight, at, number, END_BY_LOSS_REASON[h.why]);
     for (const n of worldNotes) if (n.kind === 'dropped') this.ended(n.flight, at, number, 'dropped');
-    if (h.kind === 'input' && h.input.kind === 'power-failure') this.allGone(at, number);
+    if (h.kind === 'input' && h.input.kind === 'power-failure') this.dropAll(at, number);
     for (const f of sent) this.sent(f, world);
   }
 
   /** Returns the messages in send order. `effectiveEvents` are the events that had a visible effect. */
-  finish(told: ReadonlySet<EventNumber>): PastFlight[] {
-    const wanted = (f: PastFlight): boolean => this.heartbeats || f.shape !== 'heartbeat' || (f.endedBy !== null && told.has(f.endedBy));
-    return [...this.all.values()].filter(wanted);
+  finish(effectiveEvents: ReadonlySet<EventNumber>): PastFlight[] {
+    const shouldKeep = (f: PastFlight): boolean =>
+      this.heartbeats || f.shape !== 'heartbeat' || (f.endedBy !== null && effectiveEvents.has(f.endedBy));
+    return [...this.all.values()].filter(shouldKeep);
   }
 
   private sent(f: AnyFlight, world: AnyWorld): void {
     if (f.from === f.to) return; // Messages to self do not use the network.
-    const signs = signsOf(world, f);
-    this.all.set(f.id, { ...signs, endsAt: f.endsAt, end: 'under way', sentBy: f.sentBy, endedBy: null });
+    const appearance = projectFlightAppearance(world, f);
+    this.all.set(f.id, { ...appearance, endsAt: f.endsAt, end: 'under way', sentBy: f.sentBy, endedBy: null });
   }
 
   // A message queued for a busy processor or a paused node is delivered twice. Only the first delivery counts as its arrival.
-  private ended(f: AnyFlight, at: Micros, by: EventNumber, end: FlightEnd): void {
+  private ended(f: AnyFlight, at: Micros, by: EventNumber, end: FlightOutcome): void {
     const known = this.all.get(f.id);
     if (known === undefined || known.end !== 'under way') return;
     known.end = end;
@@ -159,7 +172,7 @@ export class FlightLog {
     if (end === 'arrived') known.arrivesAt = at;
   }
 
-  private allGone(at: Micros, by: EventNumber): void {
+  private dropAll(at: Micros, by: EventNumber): void {
     for (const f of this.all.values())
       if (f.end === 'under way') {
         f.end = 'dropped';
@@ -170,61 +183,61 @@ export class FlightLog {
 }
 
 /** Tracks each node's status, role, leader and ballot as time spans. Mutable; do not share. */
-export class NodeLog {
-  private readonly now = new Map<NodeId, Stretch>();
-  private readonly done: Stretch[] = [];
+export class NodeSpanCollector {
+  private readonly now = new Map<NodeId, NodeStateSpan>();
+  private readonly done: NodeStateSpan[] = [];
 
   constructor(world: AnyWorld) {
-    for (const n of world.nodes) this.now.set(n.id, stretchOf(world, n, world.now));
+    for (const n of world.nodes) this.now.set(n.id, nodeSpanOf(world, n, world.now));
   }
 
-  add({ at, actor, happening: h, noteActors }: AnyRecord, world: AnyWorld): void {
-    if (h.kind === 'input' || noteActors !== null) for (const n of world.nodes) this.look(world, n, at);
+  add({ at, actor, happening: h, noteActors }: AnyEventRecord, world: AnyWorld): void {
+    if (h.kind === 'input' || noteActors !== null) for (const n of world.nodes) this.observe(world, n, at);
     else {
       const n = world.nodes[actor - 1];
-      if (n !== undefined) this.look(world, n, at);
+      if (n !== undefined) this.observe(world, n, at);
     }
   }
 
-  finish(to: Micros): Stretch[] {
+  finish(to: Micros): NodeStateSpan[] {
     return [...this.done, ...[...this.now.values()].map((s) => ({ ...s, to }))];
   }
 
-  private look(world: AnyWorld, n: AnyNode, at: Micros): void {
+  private observe(world: AnyWorld, n: AnySimNode, at: Micros): void {
     const before = this.now.get(n.id);
-    const after = stretchOf(world, n, at);
-    if (before !== undefined && same(before, after)) return;
+    const after = nodeSpanOf(world, n, at);
+    if (before !== undefined && isSameState(before, after)) return;
     if (before !== undefined && before.from < at) this.done.push({ ...before, to: at });
     this.now.set(n.id, after);
   }
 }
 
-function stretchOf(world: AnyWorld, n: AnyNode, at: Micros): Stretch {
+function nodeSpanOf(world: AnyWorld, n: AnySimNode, at: Micros): NodeStateSpan {
   const { node, status, id } = n;
-  const whole = { node: id, from: at, to: at, status };
-  if (status === 'crashed') return { ...whole, role: 'follower', leader: 0, ballot: null };
-  const ballot = ballotFrame(readerOf(world).ballot(node));
-  return { ...whole, role: node.role, leader: node.leader, ballot };
+  const base = { node: id, from: at, to: at, status };
+  if (status === 'crashed') return { ...base, role: 'follower', leader: 0, ballot: null };
+  const ballot = toBallotFrame(protocolReaderOf(world).ballot(node));
+  return { ...base, role: node.role, leader: node.leader, ballot };
 }
 
-const same = (a: Stretch, b: Stretch): boolean =>
+const isSameState = (a: NodeStateSpan, b: NodeStateSpan): boolean =>
   a.status === b.status && a.role === b.role && a.leader === b.leader && a.ballot?.text === b.ballot?.text;
 
 /** Tracks client operations from request to response. Mutable; do not share. */
-export class OperationLog {
+export class OperationCollector {
   private readonly open = new Map<number, PastOperation>();
   private readonly done: PastOperation[] = [];
 
   constructor(world: AnyWorld) {
     for (const s of world.sessions)
       if (s.operation !== null)
-        this.open.set(s.id, { ...asked(s.client, commandName(s.id, s.sequence), s.operation, s.since), askedBy: null });
+        this.open.set(s.id, { ...startOperation(s.client, formatCommandId(s.id, s.sequence), s.operation, s.since), askedBy: null });
   }
 
-  add({ number, at, worldNotes }: AnyRecord): void {
+  add({ number, at, worldNotes }: AnyEventRecord): void {
     for (const n of worldNotes) {
       if (n.kind === 'invoke' && n.attempt === 1)
-        this.open.set(n.session, { ...asked(n.client, commandName(n.session, n.sequence), n.operation, at), askedBy: number });
+        this.open.set(n.session, { ...startOperation(n.client, formatCommandId(n.session, n.sequence), n.operation, at), askedBy: number });
       if (n.kind !== 'answered') continue;
       const found = this.open.get(n.session);
       if (found === undefined) continue;
@@ -238,10 +251,15 @@ export class OperationLog {
   }
 }
 
-const asked = (client: ClientId, command: string, operation: Operation, from: Micros): PastOperation & { askedBy: EventNumber | null } => ({
+const startOperation = (
+  client: ClientId,
+  command: string,
+  operation: Operation,
+  from: Micros,
+): PastOperation & { askedBy: EventNumber | null } => ({
   client,
   command,
-  label: printOperation(operation),
+  label: formatOperation(operation),
   from,
   to: null,
   askedBy: null,

@@ -1,51 +1,51 @@
 // Draws the lanes of the space-time diagram. A node's band has the color of the leader it follows, and is opaque while it leads. Lanes also
 // show crashes, pauses, syncs and client operations.
 import { isClient } from '../../../base/units.ts';
-import { MARK_SIGNS, type MarkKind, type MarkSign } from '../mark-signs.ts';
-import type { Pen } from '../pen.ts';
-import { nodeColour, type Colours } from '../picture/colours.ts';
-import { textWidth } from '../picture/marks.ts';
-import { candidateWords } from './labels.ts';
-import { COMMAND_BAND, type Lane } from './layout.ts';
-import type { Learned, PastEvent, PastOperation, PastSync, Stretch } from './model.ts';
-import { alphaOf, STEPPED_BACK, type DiagramScene, type Place } from './scene.ts';
+import { MARKER_ICONS, type MarkerKind, type MarkerIcon } from '../mark-signs.ts';
+import type { DrawingPen } from '../pen.ts';
+import { nodeHexColor, type ThemeColors } from '../picture/colours.ts';
+import { estimateTextWidth } from '../picture/marks.ts';
+import { candidateLabel } from './labels.ts';
+import { OPERATION_HALF_HEIGHT, type DiagramLane } from './layout.ts';
+import type { LearnedSlot, PastEvent, PastOperation, PastSync, NodeStateSpan } from './model.ts';
+import { highlightAlpha, DIMMED_ALPHA, type DiagramScene, type DiagramTimeAxis } from './scene.ts';
 
 /** Opacity of a follower's band. */
-const BELIEVED = 0.34;
-const PAUSED = 0.25;
+const FOLLOWER_ALPHA = 0.34;
+const PAUSED_ALPHA = 0.25;
 
-export function drawLanes(pen: Pen, scene: DiagramScene, place: Place): void {
-  drawGround(pen, scene);
-  for (const s of scene.stretch.stretches) {
+export function drawLanes(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis): void {
+  drawLaneBackgrounds(pen, scene);
+  for (const s of scene.data.stretches) {
     const lane = scene.layout.laneOf.get(s.node);
-    if (lane !== undefined && s.from <= place.to) drawStretch(pen, scene, place, lane, s);
+    if (lane !== undefined && s.from <= axis.to) drawNodeSpan(pen, scene, axis, lane, s);
   }
-  for (const s of scene.stretch.syncs) {
+  for (const s of scene.data.syncs) {
     const lane = scene.layout.laneOf.get(s.node);
-    if (lane !== undefined && s.endsAt >= place.from && s.writtenAt <= place.to) drawSync(pen, scene, place, lane, s);
+    if (lane !== undefined && s.endsAt >= axis.from && s.writtenAt <= axis.to) drawSync(pen, scene, axis, lane, s);
   }
-  for (const o of scene.stretch.operations) {
+  for (const o of scene.data.operations) {
     const lane = scene.layout.laneOf.get(o.client);
-    if (lane !== undefined && (o.to ?? scene.stretch.to) >= place.from && o.from <= place.to) drawOperation(pen, scene, place, lane, o);
+    if (lane !== undefined && (o.to ?? scene.data.to) >= axis.from && o.from <= axis.to) drawOperation(pen, scene, axis, lane, o);
   }
 }
 
-function drawGround(pen: Pen, { layout, colours, chosen }: DiagramScene): void {
+function drawLaneBackgrounds(pen: DrawingPen, { layout, colors: colours, selection: chosen }: DiagramScene): void {
   for (const lane of layout.lanes) {
     if (lane.node !== null && lane.node === chosen.node)
       pen.rect(layout.gutter, lane.top, layout.width - layout.gutter, lane.height, 0, {
-        fill: nodeColour(colours, lane.node),
+        fill: nodeHexColor(colours, lane.node),
         alpha: 0.08,
       });
     if (lane.node === null) pen.lines([layout.gutter, lane.y, layout.width, lane.y], { stroke: colours.line, width: 1 });
   }
 }
 
-function drawStretch(pen: Pen, scene: DiagramScene, place: Place, lane: Lane, s: Stretch): void {
-  const { layout, colours } = scene;
+function drawNodeSpan(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, lane: DiagramLane, s: NodeStateSpan): void {
+  const { layout, colors: colours } = scene;
   // Extend the last known state up to the playhead.
-  const to = s.to >= scene.stretch.to ? Math.max(s.to, scene.now) : s.to;
-  const [left, right] = [Math.max(place.x(s.from), layout.gutter), Math.min(place.x(to), layout.width)];
+  const to = s.to >= scene.data.to ? Math.max(s.to, scene.now) : s.to;
+  const [left, right] = [Math.max(axis.x(s.from), layout.gutter), Math.min(axis.x(to), layout.width)];
   if (right <= left) return;
   if (s.status === 'crashed') {
     pen.lines([left, lane.y, right, lane.y], { stroke: colours.bad, width: 1.2, dash: [3, 4], alpha: 0.75 });
@@ -54,43 +54,49 @@ function drawStretch(pen: Pen, scene: DiagramScene, place: Place, lane: Lane, s:
   const h = layout.band;
   const leads = s.role === 'leader';
   const owner = leads || s.role === 'candidate' ? s.node : s.leader;
-  const alpha = s.status === 'paused' ? PAUSED : leads ? 1 : BELIEVED;
-  if (s.role === 'candidate') standsBand(pen, scene, lane, left, right);
+  const alpha = s.status === 'paused' ? PAUSED_ALPHA : leads ? 1 : FOLLOWER_ALPHA;
+  if (s.role === 'candidate') drawCandidateBand(pen, scene, lane, left, right);
   else if (owner === 0) pen.rect(left, lane.y - h / 2, right - left, h, 0, { fill: colours.lineStrong, alpha: 0.4 });
-  else pen.rect(left, lane.y - h, right - left, 2 * h, 0, { fill: nodeColour(colours, owner), alpha });
+  else pen.rect(left, lane.y - h, right - left, 2 * h, 0, { fill: nodeHexColor(colours, owner), alpha });
   if (s.status === 'damaged') pen.lines([left, lane.y, right, lane.y], { stroke: colours.bad, width: 2, dash: [2, 3] });
-  if (s.status === 'paused') pausedBars(pen, scene, lane, left, right);
-  if (leads) ballotWords(pen, scene, lane, left, right, s);
+  if (s.status === 'paused') drawPausedBars(pen, scene, lane, left, right);
+  if (leads) drawBallotLabel(pen, scene, lane, left, right, s);
 }
 
-function standsBand(pen: Pen, { layout, colours }: DiagramScene, lane: Lane, left: number, right: number): void {
-  const colour = nodeColour(colours, lane.node!);
+function drawCandidateBand(
+  pen: DrawingPen,
+  { layout, colors: colours }: DiagramScene,
+  lane: DiagramLane,
+  left: number,
+  right: number,
+): void {
+  const color = nodeHexColor(colours, lane.node!);
   pen.rect(left, lane.y - layout.band, right - left, 2 * layout.band, 0, {
     fill: colours.surface,
-    stroke: colour,
+    stroke: color,
     width: 1.3,
     dash: [3, 2.5],
   });
 }
 
 /** Draws vertical bars across the band of a paused node. */
-function pausedBars(pen: Pen, { layout, colours }: DiagramScene, lane: Lane, left: number, right: number): void {
+function drawPausedBars(pen: DrawingPen, { layout, colors: colours }: DiagramScene, lane: DiagramLane, left: number, right: number): void {
   const points: number[] = [];
   for (let x = left + 3; x < right - 1; x += 7) points.push(x, lane.y - layout.band, x, lane.y + layout.band);
   pen.lines(points, { stroke: colours.ink3, width: 1.6 });
 }
 
 /** Draws the ballot, such as `3.n3`, to the right of the election marker. */
-function ballotWords(pen: Pen, scene: DiagramScene, lane: Lane, left: number, right: number, s: Stretch): void {
-  const { layout, colours, lit } = scene;
+function drawBallotLabel(pen: DrawingPen, scene: DiagramScene, lane: DiagramLane, left: number, right: number, s: NodeStateSpan): void {
+  const { layout, colors: colours, highlight: lit } = scene;
   const size = layout.unit;
-  const words = s.ballot?.text ?? '';
+  const label = s.ballot?.text ?? '';
   // If the node already leads at the left edge, the lane name shows the ballot instead.
-  const begins = scene.stretch.stretches.some((x) => x.node === s.node && x.to === s.from);
-  if (!begins || left <= layout.gutter || right - left < textWidth(words, size) + size) return;
-  pen.text(left + size * 0.8, lane.y - layout.band - size * 0.32, words, {
+  const begins = scene.data.stretches.some((x) => x.node === s.node && x.to === s.from);
+  if (!begins || left <= layout.gutter || right - left < estimateTextWidth(label, size) + size) return;
+  pen.text(left + size * 0.8, lane.y - layout.band - size * 0.32, label, {
     size,
-    fill: nodeColour(colours, s.node),
+    fill: nodeHexColor(colours, s.node),
     weight: 600,
     halo: colours.surface,
     alpha: lit.any ? 0.6 : 1,
@@ -98,13 +104,13 @@ function ballotWords(pen: Pen, scene: DiagramScene, lane: Lane, left: number, ri
 }
 
 /** Draws a sync: outlined while written, solid while syncing, crossed out if lost. Also shows the number of held messages. */
-function drawSync(pen: Pen, scene: DiagramScene, place: Place, lane: Lane, s: PastSync): void {
-  const { layout, colours, lit } = scene;
-  const isLit = [s.writtenBy, s.beganBy, s.endedBy].every((e) => e === null || lit.events.has(e)) && s.endedBy !== null;
-  const alpha = alphaOf(lit, isLit);
+function drawSync(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, lane: DiagramLane, s: PastSync): void {
+  const { layout, colors: colours, highlight: lit } = scene;
+  const isHighlighted = [s.writtenBy, s.beganBy, s.endedBy].every((e) => e === null || lit.events.has(e)) && s.endedBy !== null;
+  const alpha = highlightAlpha(lit, isHighlighted);
   const y = lane.y + layout.band + layout.unit * 0.24;
   const h = layout.unit * 0.34;
-  const [written, began, end] = [place.x(s.writtenAt), place.x(s.began ?? s.endsAt), place.x(s.endsAt)];
+  const [written, began, end] = [axis.x(s.writtenAt), axis.x(s.began ?? s.endsAt), axis.x(s.endsAt)];
   const tone = s.end === 'lost' ? colours.bad : colours.ink3;
   if (began - written >= 1) pen.rect(written, y, began - written, h, 0, { stroke: tone, width: 1, dash: [2, 1.5], alpha: alpha * 0.9 });
   if (s.began !== null)
@@ -114,73 +120,78 @@ function drawSync(pen: Pen, scene: DiagramScene, place: Place, lane: Lane, s: Pa
   if (s.held === 0) return;
   // Held messages are sent when the sync completes.
   if (s.end === 'synced') pen.lines([end, y + h, end, lane.y + layout.band], { stroke: tone, width: 1.2, alpha });
-  heldWords(pen, scene, { x: written, y: y + h, room: end - written }, s.held, alpha);
+  drawHeldLabel(pen, scene, { x: written, y: y + h, room: end - written }, s.held, alpha);
 }
 
-function heldWords(
-  pen: Pen,
-  { layout, colours }: DiagramScene,
+function drawHeldLabel(
+  pen: DrawingPen,
+  { layout, colors: colours }: DiagramScene,
   at: { x: number; y: number; room: number },
   held: number,
   alpha: number,
 ): void {
   const size = layout.unit;
-  const words = `holds ${held}`;
+  const label = `holds ${held}`;
   const lane = layout.lanes.at(-1)!;
-  if (at.room < textWidth(words, size) || lane.height < layout.unit * 3.4 || alpha === STEPPED_BACK) return;
-  pen.text(at.x, at.y + size * 0.95, words, { size, fill: colours.ink3, alpha, halo: colours.surface });
+  if (at.room < estimateTextWidth(label, size) || lane.height < layout.unit * 3.4 || alpha === DIMMED_ALPHA) return;
+  pen.text(at.x, at.y + size * 0.95, label, { size, fill: colours.ink3, alpha, halo: colours.surface });
 }
 
-function drawOperation(pen: Pen, scene: DiagramScene, place: Place, lane: Lane, o: PastOperation): void {
-  const { layout, colours, lit, chosen, stretch } = scene;
-  const isLit = o.command === chosen.command || (o.answeredBy !== null && lit.events.has(o.answeredBy));
-  const [left, right] = [Math.max(place.x(o.from), layout.gutter - 4), place.x(o.to ?? Math.max(stretch.to, scene.now))];
-  const h = layout.unit * COMMAND_BAND;
+function drawOperation(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, lane: DiagramLane, o: PastOperation): void {
+  const { layout, colors: colours, highlight: lit, selection: chosen, data: stretch } = scene;
+  const isHighlighted = o.command === chosen.command || (o.answeredBy !== null && lit.events.has(o.answeredBy));
+  const [left, right] = [Math.max(axis.x(o.from), layout.gutter - 4), axis.x(o.to ?? Math.max(stretch.to, scene.now))];
+  const h = layout.unit * OPERATION_HALF_HEIGHT;
   pen.rect(left, lane.y - h, Math.max(2, right - left), 2 * h, h, {
     fill: colours.cell,
-    stroke: isLit ? colours.ink : colours.lineStrong,
-    width: isLit ? 2 : 1,
-    alpha: alphaOf(lit, isLit),
+    stroke: isHighlighted ? colours.ink : colours.lineStrong,
+    width: isHighlighted ? 2 : 1,
+    alpha: highlightAlpha(lit, isHighlighted),
   });
 }
 
 /** Draws operation labels. Where operations overlap on a lane, the first label counts the others, as on the stage. */
-export function drawOperationWords(pen: Pen, scene: DiagramScene, place: Place): void {
-  const { layout, colours, lit, chosen } = scene;
+export function drawOperationLabels(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis): void {
+  const { layout, colors: colours, highlight: lit, selection: chosen } = scene;
   const size = layout.unit;
-  for (const { of: o, lane, left, right, more } of operationWords(scene, place)) {
-    const words = more === 0 ? o.label : `${o.label} +${more}`;
-    if (right - left < textWidth(words, size) + 2) continue;
-    const isLit = o.command === chosen.command || (o.answeredBy !== null && lit.events.has(o.answeredBy));
-    pen.text(left, lane.y + size * 0.36, words, { size, fill: colours.ink2, halo: colours.cell, alpha: alphaOf(lit, isLit) });
+  for (const { of: o, lane, left, right, more } of layoutOperationLabels(scene, axis)) {
+    const label = more === 0 ? o.label : `${o.label} +${more}`;
+    if (right - left < estimateTextWidth(label, size) + 2) continue;
+    const isHighlighted = o.command === chosen.command || (o.answeredBy !== null && lit.events.has(o.answeredBy));
+    pen.text(left, lane.y + size * 0.36, label, {
+      size,
+      fill: colours.ink2,
+      halo: colours.cell,
+      alpha: highlightAlpha(lit, isHighlighted),
+    });
   }
 }
 
-interface OperationWords {
+interface OperationLabel {
   readonly of: PastOperation;
-  readonly lane: Lane;
+  readonly lane: DiagramLane;
   readonly left: number;
   readonly right: number;
   more: number;
 }
 
-function operationWords({ layout, stretch, now }: DiagramScene, place: Place): readonly OperationWords[] {
+function layoutOperationLabels({ layout, data: stretch, now }: DiagramScene, axis: DiagramTimeAxis): readonly OperationLabel[] {
   const size = layout.unit;
-  const all: OperationWords[] = [];
-  const last = new Map<Lane, OperationWords>();
+  const all: OperationLabel[] = [];
+  const last = new Map<DiagramLane, OperationLabel>();
   for (const o of [...stretch.operations].sort((a, b) => a.from - b.from)) {
     const lane = layout.laneOf.get(o.client);
-    const right = place.x(o.to ?? Math.max(stretch.to, now));
-    const left = Math.max(place.x(o.from), layout.gutter) + size * 0.4;
+    const right = axis.x(o.to ?? Math.max(stretch.to, now));
+    const left = Math.max(axis.x(o.from), layout.gutter) + size * 0.4;
     if (lane === undefined || right < layout.gutter) continue;
     const before = last.get(lane);
-    const end = before === undefined ? -Infinity : before.left + textWidth(before.of.label, size);
+    const end = before === undefined ? -Infinity : before.left + estimateTextWidth(before.of.label, size);
     if (before !== undefined && left < end + 4) {
       if (right > end) before.more++;
-    } else if (right - left >= textWidth(o.label, size) + 2) {
-      const words = { of: o, lane, left, right, more: 0 };
-      all.push(words);
-      last.set(lane, words);
+    } else if (right - left >= estimateTextWidth(o.label, size) + 2) {
+      const label = { of: o, lane, left, right, more: 0 };
+      all.push(label);
+      last.set(lane, label);
     }
   }
   return all;
@@ -189,117 +200,124 @@ function operationWords({ layout, stretch, now }: DiagramScene, place: Place): r
 /** Icon paths in a 14 x 14 box. */
 const OUTLINE = { diamond: 'M7 1 L13 7 L7 13 L1 7 Z' } as const;
 
-export function drawMarks(pen: Pen, scene: DiagramScene, place: Place): void {
-  const ends = new Map<Lane, number>();
-  for (const e of scene.stretch.events) {
-    if (e.at < place.from || e.at > place.to) continue;
+export function drawEventMarkers(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis): void {
+  const ends = new Map<DiagramLane, number>();
+  for (const e of scene.data.events) {
+    if (e.at < axis.from || e.at > axis.to) continue;
     const lane = scene.layout.laneOf.get(e.actor);
-    if (lane !== undefined && e.learned !== undefined) drawLearned(pen, scene, place, lane, e, e.learned, ends);
-    drawTick(pen, scene, place, e, lane);
-    if (lane !== undefined && e.becomes === 'candidate' && e.ballot !== undefined) drawCandidate(pen, scene, place, lane, e);
-    for (const m of e.marks ?? []) drawMark(pen, scene, place, lane, e, m.kind);
+    if (lane !== undefined && e.learned !== undefined) drawLearned(pen, scene, axis, lane, e, e.learned, ends);
+    drawTick(pen, scene, axis, e, lane);
+    if (lane !== undefined && e.becomes === 'candidate' && e.ballot !== undefined) drawCandidate(pen, scene, axis, lane, e);
+    for (const m of e.marks ?? []) drawMarker(pen, scene, axis, lane, e, m.kind);
   }
 }
 
 /** Circles the selected event and its causes on their lanes. */
-function drawTick(pen: Pen, scene: DiagramScene, place: Place, e: PastEvent, lane: Lane | undefined): void {
-  const { lit, layout, colours, chosen } = scene;
+function drawTick(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, e: PastEvent, lane: DiagramLane | undefined): void {
+  const { highlight: lit, layout, colors: colours, selection: chosen } = scene;
   if (lane === undefined || !lit.events.has(e.event)) return;
   const r = layout.unit * (e.event === chosen.event ? 0.52 : 0.26);
-  const own = e.event === chosen.event;
-  pen.sign(`M${-r} 0A${r} ${r} 0 1 1 ${r} 0A${r} ${r} 0 1 1 ${-r} 0Z`, place.x(e.at), lane.y, 1, {
-    fill: own ? colours.surface : colours.ink,
+  const isSelected = e.event === chosen.event;
+  pen.sign(`M${-r} 0A${r} ${r} 0 1 1 ${r} 0A${r} ${r} 0 1 1 ${-r} 0Z`, axis.x(e.at), lane.y, 1, {
+    fill: isSelected ? colours.surface : colours.ink,
     stroke: colours.ink,
-    width: own ? 2.4 : 1,
+    width: isSelected ? 2.4 : 1,
   });
 }
 
 /** Highlights the lane segments from a cause to its effect on the same actor. */
-export function drawWaits(pen: Pen, { lit, layout, colours }: DiagramScene, place: Place): void {
+export function drawCausalWaits(pen: DrawingPen, { highlight: lit, layout, colors: colours }: DiagramScene, axis: DiagramTimeAxis): void {
   const points = lit.waits.flatMap(({ from, to }) => {
     const lane = layout.laneOf.get(from.actor);
-    return lane === undefined ? [] : [place.x(from.at), lane.y, place.x(to.at), lane.y];
+    return lane === undefined ? [] : [axis.x(from.at), lane.y, axis.x(to.at), lane.y];
   });
   if (points.length > 0) pen.lines(points, { stroke: colours.ink, width: Math.max(2, layout.unit * 0.2) });
 }
 
 /** Draws learned slots as a log cell above the band: tinted if chosen, solid if applied. */
 function drawLearned(
-  pen: Pen,
+  pen: DrawingPen,
   scene: DiagramScene,
-  place: Place,
-  lane: Lane,
+  axis: DiagramTimeAxis,
+  lane: DiagramLane,
   e: PastEvent,
-  learned: readonly Learned[],
-  ends: Map<Lane, number>,
+  learned: readonly LearnedSlot[],
+  ends: Map<DiagramLane, number>,
 ): void {
-  const { layout, colours, lit, chosen } = scene;
+  const { layout, colors: colours, highlight: lit, selection: chosen } = scene;
   const first = learned[0]!;
   const last = learned.at(-1)!;
-  const isLit = lit.events.has(e.event) || learned.some((l) => l.slot === chosen.slot);
+  const isHighlighted = lit.events.has(e.event) || learned.some((l) => l.slot === chosen.slot);
   const size = layout.unit;
-  const words = learned.length === 1 ? String(first.slot) : `${first.slot}–${last.slot}`;
-  const x = place.x(e.at);
-  const wide = textWidth(words, size) + 5;
+  const label = learned.length === 1 ? String(first.slot) : `${first.slot}–${last.slot}`;
+  const x = axis.x(e.at);
+  const wide = estimateTextWidth(label, size) + 5;
   const fits = x - wide / 2 > (ends.get(lane) ?? -Infinity);
   const w = fits ? wide : layout.unit * 0.3;
   const h = layout.unit * 1.12;
   const y = lane.y - layout.band - h - 2;
   const owner = learned.find((l) => l.ballot !== null)?.ballot ?? null;
-  const colour = owner === null ? colours.ink3 : nodeColour(colours, owner.node);
-  const alpha = alphaOf(lit, isLit);
+  const color = owner === null ? colours.ink3 : nodeHexColor(colours, owner.node);
+  const alpha = highlightAlpha(lit, isHighlighted);
   const applied = learned.some((l) => l.applied);
   pen.rect(x - w / 2, y, w, h, 2, { fill: colours.surface });
-  pen.rect(x - w / 2, y, w, h, 2, { fill: colour, stroke: colour, width: 1.2, alpha: applied ? alpha : alpha * 0.3 });
+  pen.rect(x - w / 2, y, w, h, 2, { fill: color, stroke: color, width: 1.2, alpha: applied ? alpha : alpha * 0.3 });
   if (!fits) return;
   ends.set(lane, x + w / 2 + 1);
-  pen.text(x, y + h / 2 + size * 0.36, words, { size, fill: applied ? colours.onNode : colours.ink, anchor: 'middle', weight: 600, alpha });
+  pen.text(x, y + h / 2 + size * 0.36, label, { size, fill: applied ? colours.onNode : colours.ink, anchor: 'middle', weight: 600, alpha });
 }
 
-function drawCandidate(pen: Pen, scene: DiagramScene, place: Place, lane: Lane, e: PastEvent): void {
-  const { colours, layout, lit } = scene;
-  const colour = nodeColour(colours, e.ballot!.node);
-  const alpha = alphaOf(lit, lit.events.has(e.event));
-  sign(pen, scene, place.x(e.at), lane.y, { d: OUTLINE.diamond, filled: false }, colour, alpha);
-  const words = candidateWords(layout, lane, e.ballot!);
-  pen.text(place.x(e.at) + words.x, words.y, words.text, {
+function drawCandidate(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, lane: DiagramLane, e: PastEvent): void {
+  const { colors: colours, layout, highlight: lit } = scene;
+  const color = nodeHexColor(colours, e.ballot!.node);
+  const alpha = highlightAlpha(lit, lit.events.has(e.event));
+  drawIcon(pen, scene, axis.x(e.at), lane.y, { d: OUTLINE.diamond, filled: false }, color, alpha);
+  const label = candidateLabel(layout, lane, e.ballot!);
+  pen.text(axis.x(e.at) + label.x, label.y, label.text, {
     size: layout.unit,
-    fill: colour,
+    fill: color,
     weight: 600,
     halo: colours.surface,
     alpha,
   });
 }
 
-function drawMark(pen: Pen, scene: DiagramScene, place: Place, lane: Lane | undefined, e: PastEvent, kind: MarkKind): void {
-  const { colours, layout, lit, scrolled } = scene;
+function drawMarker(
+  pen: DrawingPen,
+  scene: DiagramScene,
+  axis: DiagramTimeAxis,
+  lane: DiagramLane | undefined,
+  e: PastEvent,
+  kind: MarkerKind,
+): void {
+  const { colors: colours, layout, highlight: lit, scrolled } = scene;
   if (kind === 'lost') return; // The message's line already shows the loss.
-  const x = place.x(e.at);
-  const alpha = alphaOf(lit, lit.events.has(e.event));
-  const colour = colourOfMark(colours, MARK_SIGNS[kind], e);
+  const x = axis.x(e.at);
+  const alpha = highlightAlpha(lit, lit.events.has(e.event));
+  const color = markerColor(colours, MARKER_ICONS[kind], e);
   const world = lane === undefined || kind === 'violation';
-  if (world) pen.lines([x, layout.axis + scrolled, x, layout.height], { stroke: colour, width: 1.2, dash: [5, 4], alpha: alpha * 0.8 });
-  if (lane !== undefined && !isClient(e.actor)) sign(pen, scene, x, lane.y, MARK_SIGNS[kind], colour, alpha);
-  if (world) sign(pen, scene, x, layout.axis + scrolled + layout.unit * 0.7, MARK_SIGNS[kind], colour, alpha);
+  if (world) pen.lines([x, layout.axis + scrolled, x, layout.height], { stroke: color, width: 1.2, dash: [5, 4], alpha: alpha * 0.8 });
+  if (lane !== undefined && !isClient(e.actor)) drawIcon(pen, scene, x, lane.y, MARKER_ICONS[kind], color, alpha);
+  if (world) drawIcon(pen, scene, x, layout.axis + scrolled + layout.unit * 0.7, MARKER_ICONS[kind], color, alpha);
 }
 
-function colourOfMark(c: Colours, { colour }: MarkSign, e: PastEvent): string {
-  if (colour === null) return e.actor === 0 || isClient(e.actor) ? c.ink2 : nodeColour(c, e.actor);
-  return colour === 'ink-2' ? c.ink2 : c[colour];
+function markerColor(c: ThemeColors, { colour: color }: MarkerIcon, e: PastEvent): string {
+  if (color === null) return e.actor === 0 || isClient(e.actor) ? c.ink2 : nodeHexColor(c, e.actor);
+  return color === 'ink-2' ? c.ink2 : c[color];
 }
 
 /** Draws an icon on a background disc that masks the lines below it. */
-function sign(
-  pen: Pen,
-  { layout, colours }: DiagramScene,
+function drawIcon(
+  pen: DrawingPen,
+  { layout, colors: colours }: DiagramScene,
   x: number,
   y: number,
-  { d, filled }: Pick<MarkSign, 'd' | 'filled'>,
-  colour: string,
+  { d, filled }: Pick<MarkerIcon, 'd' | 'filled'>,
+  color: string,
   alpha: number,
 ): void {
   const scale = (layout.unit * 1.12) / 14;
   const r = layout.unit * 0.66;
   pen.sign(`M${-r} 0A${r} ${r} 0 1 1 ${r} 0A${r} ${r} 0 1 1 ${-r} 0Z`, x, y, 1, { fill: colours.surface, alpha: Math.min(1, alpha * 1.6) });
-  pen.sign(d, x - 7 * scale, y - 7 * scale, scale, { ...(filled ? { fill: colour } : {}), stroke: colour, width: filled ? 1 : 2.2, alpha });
+  pen.sign(d, x - 7 * scale, y - 7 * scale, scale, { ...(filled ? { fill: color } : {}), stroke: color, width: filled ? 1 : 2.2, alpha });
 }

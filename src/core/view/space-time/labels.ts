@@ -1,11 +1,11 @@
 // Places message labels in the space-time diagram on their lines, between lanes and without overlap. A broadcast gets a single label.
 // Placement depends on the scale but not on the viewport, so labels stay put while panning.
-import { textWidth } from '../picture/marks.ts';
+import { estimateTextWidth } from '../picture/marks.ts';
 import type { BallotFrame } from '../frame.ts';
-import { wayOf, type DiagramLayout, type Lane } from './layout.ts';
-import type { PastFlight, SpaceTime } from './model.ts';
+import { flightSegmentOf, type DiagramLayout, type DiagramLane } from './layout.ts';
+import type { PastFlight, SpaceTimeData } from './model.ts';
 
-export interface PlacedLabel {
+export interface DiagramLabel {
   readonly flight: PastFlight;
   /** `x` is in pixels from time 0, and `y` is the baseline. */
   readonly x: number;
@@ -13,16 +13,16 @@ export interface PlacedLabel {
 }
 
 /** Line height as a multiple of the font size. */
-const LINE = 1.15;
+const LINE_HEIGHT = 1.15;
 /** Lines shorter than this many pixels get no label. */
-const SHORTEST = 14;
+const MIN_LABELED_LENGTH = 14;
 
-export const labelSize = (layout: Pick<DiagramLayout, 'unit'>): number => layout.unit;
+export const diagramLabelSize = (layout: Pick<DiagramLayout, 'unit'>): number => layout.unit;
 
 /** Returns the label of a candidate's icon: `x` is relative to the event and `y` is the baseline above the lane. */
-export const candidateWords = (
+export const candidateLabel = (
   { unit, band }: Pick<DiagramLayout, 'unit' | 'band'>,
-  lane: Lane,
+  lane: DiagramLane,
   ballot: BallotFrame,
 ): { readonly x: number; readonly y: number; readonly text: string } => ({
   x: unit * 0.6,
@@ -31,57 +31,64 @@ export const candidateWords = (
 });
 
 /** Messages in `priorityIds` are placed first and labeled regardless of their kind. */
-export function placeLabels(
-  { flights, events }: Pick<SpaceTime, 'flights' | 'events'>,
+export function placeDiagramLabels(
+  { flights, events }: Pick<SpaceTimeData, 'flights' | 'events'>,
   layout: DiagramLayout,
   scale: number,
-  urgent: ReadonlySet<number>,
-): readonly PlacedLabel[] {
-  const taken = new Places(labelSize(layout) * LINE);
+  priorityIds: ReadonlySet<number>,
+): readonly DiagramLabel[] {
+  const taken = new OccupancyGrid(diagramLabelSize(layout) * LINE_HEIGHT);
   for (const e of events) {
     const lane = layout.laneOf.get(e.actor);
     if (e.becomes !== 'candidate' || e.ballot === undefined || lane === undefined) continue;
-    const { x, y, text } = candidateWords(layout, lane, e.ballot);
-    taken.take((e.at / 1000) * scale + x, y - layout.unit * 0.36, textWidth(text, layout.unit) + 4);
+    const { x, y, text } = candidateLabel(layout, lane, e.ballot);
+    taken.take((e.at / 1000) * scale + x, y - layout.unit * 0.36, estimateTextWidth(text, layout.unit) + 4);
   }
-  const said = new Set<string>();
-  const placed: PlacedLabel[] = [];
+  const labeledKeys = new Set<string>();
+  const placed: DiagramLabel[] = [];
   const zero = { scale, x: -layout.gutter };
-  for (const f of [...flights.filter((x) => urgent.has(x.id)), ...flights.filter((x) => !urgent.has(x.id))]) {
-    const must = urgent.has(f.id);
+  for (const f of [...flights.filter((x) => priorityIds.has(x.id)), ...flights.filter((x) => !priorityIds.has(x.id))]) {
+    const isPriority = priorityIds.has(f.id);
     // A client's operation is already labeled on its lane.
-    if ((f.shape === 'heartbeat' || f.shape === 'client') && !must) continue;
+    if ((f.shape === 'heartbeat' || f.shape === 'client') && !isPriority) continue;
     const key = `${f.sentBy ?? f.id} ${f.from} ${f.label}`;
-    const way = said.has(key) ? null : wayOf(layout, zero, f);
-    if (way === null || Math.abs(way.x1 - way.x0) + Math.abs(way.y1 - way.y0) < SHORTEST) continue;
-    const width = textWidth(f.label, labelSize(layout)) + 4;
-    const spot = spotsOf(f, way, layout).find(({ x, y }) => taken.isFree(x - width / 2, y, width));
+    const segment = labeledKeys.has(key) ? null : flightSegmentOf(layout, zero, f);
+    if (segment === null || Math.abs(segment.x1 - segment.x0) + Math.abs(segment.y1 - segment.y0) < MIN_LABELED_LENGTH) continue;
+    const width = estimateTextWidth(f.label, diagramLabelSize(layout)) + 4;
+    const spot = candidatePositions(f, segment, layout).find(({ x, y }) => taken.isFree(x - width / 2, y, width));
     if (spot === undefined) continue;
     taken.take(spot.x - width / 2, spot.y, width);
-    said.add(key);
-    placed.push({ flight: f, x: spot.x, y: spot.y + labelSize(layout) * 0.36 });
+    labeledKeys.add(key);
+    placed.push({ flight: f, x: spot.x, y: spot.y + diagramLabelSize(layout) * 0.36 });
   }
   return placed;
 }
 
 /** Returns candidate positions between the lanes that the line crosses, or the line's midpoint if it crosses none. */
-function spotsOf(f: PastFlight, way: NonNullable<ReturnType<typeof wayOf>>, { lanes }: DiagramLayout): { x: number; y: number }[] {
-  const [top, foot] = way.y0 < way.y1 ? [way.y0, way.y1] : [way.y1, way.y0];
+function candidatePositions(
+  f: PastFlight,
+  segment: NonNullable<ReturnType<typeof flightSegmentOf>>,
+  { lanes }: DiagramLayout,
+): { x: number; y: number }[] {
+  const [top, bottom] = segment.y0 < segment.y1 ? [segment.y0, segment.y1] : [segment.y1, segment.y0];
   const between = lanes.flatMap((lane, i) => {
     const next = lanes[i + 1];
     if (next === undefined) return [];
     const y = (lane.y + next.y) / 2;
-    return y > top && y < foot ? [y] : [];
+    return y > top && y < bottom ? [y] : [];
   });
-  if (way.y0 > way.y1) between.reverse();
-  const at = (y: number): { x: number; y: number } => ({ x: way.x0 + ((way.x1 - way.x0) * (y - way.y0)) / (way.y1 - way.y0 || 1), y });
-  if (between.length === 0) between.push((way.y0 + way.y1) / 2);
+  if (segment.y0 > segment.y1) between.reverse();
+  const at = (y: number): { x: number; y: number } => ({
+    x: segment.x0 + ((segment.x1 - segment.x0) * (y - segment.y0)) / (segment.y1 - segment.y0 || 1),
+    y,
+  });
+  if (between.length === 0) between.push((segment.y0 + segment.y1) / 2);
   // Prefer the receiver's end for a response and the sender's end for a request.
   return (f.answer ? between.reverse() : between).map(at);
 }
 
 /** Occupied horizontal intervals, bucketed into rows of equal height. */
-class Places {
+class OccupancyGrid {
   private readonly rows = new Map<number, [number, number][]>();
   private readonly height: number;
 
@@ -95,9 +102,9 @@ class Places {
 
   take(x: number, y: number, width: number): void {
     const row = Math.round(y / this.height);
-    const there = this.rows.get(row);
-    if (there === undefined) this.rows.set(row, [[x, x + width]]);
-    else there.push([x, x + width]);
+    const intervals = this.rows.get(row);
+    if (intervals === undefined) this.rows.set(row, [[x, x + width]]);
+    else intervals.push([x, x + width]);
   }
 
   private near(y: number): [number, number][] {

@@ -1,10 +1,10 @@
 // Data model of the space-time diagram. `SpaceTimeCollector` builds it in the worker; the renderer and the text alternative read it.
 import type { Address, ClientId, EventNumber, Micros, NodeId, Slot } from '../../../base/units.ts';
-import type { TimelineMark } from '../../narration/described.ts';
-import type { BallotFrame, FlightFrame, NodeStatus, Role } from '../frame.ts';
+import type { TimelineMarker } from '../../narration/described.ts';
+import type { BallotFrame, FlightFrame, NodeStatus, NodeRole } from '../frame.ts';
 
 /** The messages, events, node states, syncs and client operations between `from` and `to`. */
-export interface SpaceTime {
+export interface SpaceTimeData {
   readonly from: Micros;
   readonly to: Micros;
   /** The range covers events `first` to `end - 1`. */
@@ -15,7 +15,7 @@ export interface SpaceTime {
   readonly clients: readonly ClientId[];
   readonly flights: readonly PastFlight[];
   readonly events: readonly PastEvent[];
-  readonly stretches: readonly Stretch[];
+  readonly stretches: readonly NodeStateSpan[];
   readonly syncs: readonly PastSync[];
   readonly operations: readonly PastOperation[];
   /** Whether the requested range was truncated before `from` or after `to`. */
@@ -24,7 +24,7 @@ export interface SpaceTime {
   readonly heartbeats: boolean;
 }
 
-export type FlightEnd = 'arrived' | 'lost' | 'cut' | 'down' | 'dropped' | 'under way';
+export type FlightOutcome = 'arrived' | 'lost' | 'cut' | 'down' | 'dropped' | 'under way';
 
 /** A message's whole lifetime. Its line runs from (`sentAt`, `from`) toward (`arrivesAt`, `to`) and stops at `endsAt`. */
 export interface PastFlight extends Pick<
@@ -32,7 +32,7 @@ export interface PastFlight extends Pick<
   'id' | 'from' | 'to' | 'type' | 'shape' | 'answer' | 'ballot' | 'label' | 'sentAt' | 'arrivesAt' | 'duplicate' | 'command' | 'slot'
 > {
   readonly endsAt: Micros;
-  readonly end: FlightEnd;
+  readonly end: FlightOutcome;
   /** The event that sent the message, or null if unknown. */
   readonly sentBy: EventNumber | null;
   /** The event at which the message arrived or was lost, or null if it is still in flight. */
@@ -50,8 +50,8 @@ export interface PastEvent {
   readonly flight?: number;
   /** Set for a heartbeat or timer event that had no effect. */
   readonly faint?: true;
-  readonly learned?: readonly Learned[];
-  readonly marks?: readonly Pick<TimelineMark, 'kind' | 'text'>[];
+  readonly learned?: readonly LearnedSlot[];
+  readonly marks?: readonly Pick<TimelineMarker, 'kind' | 'text'>[];
   /** The ballot in which the node becomes a candidate or leader. */
   readonly ballot?: BallotFrame;
   readonly becomes?: 'candidate' | 'leader';
@@ -59,7 +59,7 @@ export interface PastEvent {
 }
 
 /** A slot that a node learned was chosen, or applied. */
-export interface Learned {
+export interface LearnedSlot {
   readonly slot: Slot;
   /** The slot's ballot, or null if the event does not record it. */
   readonly ballot: BallotFrame | null;
@@ -68,12 +68,12 @@ export interface Learned {
 }
 
 /** A time span in which a node's status, role, leader and ballot are constant. */
-export interface Stretch {
+export interface NodeStateSpan {
   readonly node: NodeId;
   readonly from: Micros;
   readonly to: Micros;
   readonly status: NodeStatus;
-  readonly role: Role;
+  readonly role: NodeRole;
   /** The leader according to this node, or 0 if it knows none. */
   readonly leader: NodeId;
   /** The node's own ballot as leader or candidate; otherwise its promised ballot. */

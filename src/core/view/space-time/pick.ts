@@ -1,30 +1,30 @@
 // Hit testing and keyboard navigation for the space-time diagram. The nearest event, message, sync or node name wins; ties go to the more
 // significant event.
 import type { EventNumber, Micros, NodeId } from '../../../base/units.ts';
-import { wayOf, type DiagramLayout, type Way } from './layout.ts';
-import type { PastEvent, PastFlight, SpaceTime } from './model.ts';
-import { placeOf, type DiagramScene } from './scene.ts';
+import { flightSegmentOf, type DiagramLayout, type FlightSegment } from './layout.ts';
+import type { PastEvent, PastFlight, SpaceTimeData } from './model.ts';
+import { makeTimeAxis, type DiagramScene } from './scene.ts';
 
-export type Hit =
+export type DiagramHit =
   | { readonly kind: 'flight'; readonly flight: PastFlight }
   | { readonly kind: 'event'; readonly event: PastEvent }
   | { readonly kind: 'node'; readonly node: NodeId };
 
 /** Hit radius in small-text heights. */
-const NEAR = 0.75;
+const HIT_RADIUS = 0.75;
 /** Distance bonus that favors an event over a message line passing nearby. */
 const EVENT_BONUS = 0.35;
 
-export function hitAt(scene: DiagramScene, x: number, y: number): Hit | null {
+export function hitTestDiagram(scene: DiagramScene, x: number, y: number): DiagramHit | null {
   const { layout } = scene;
   if (x < layout.gutter) {
     const lane = layout.lanes.find((l) => y >= l.top && y < l.top + l.height);
     return lane === undefined || lane.node === null ? null : { kind: 'node', node: lane.node };
   }
   if (y < layout.axis + scene.scrolled) return null;
-  const near = NEAR * layout.unit;
-  const event = nearestEvent(scene, x, y, near);
-  const flight = nearestFlight(scene, x, y, near);
+  const radius = HIT_RADIUS * layout.unit;
+  const event = nearestEvent(scene, x, y, radius);
+  const flight = nearestFlight(scene, x, y, radius);
   if (event !== null && (flight === null || event.distance - EVENT_BONUS * layout.unit <= flight.distance))
     return { kind: 'event', event: event.found };
   return flight === null ? syncAt(scene, x, y) : { kind: 'flight', flight: flight.found };
@@ -32,57 +32,57 @@ export function hitAt(scene: DiagramScene, x: number, y: number): Hit | null {
 
 const distance = (dx: number, dy: number): number => Math.sqrt(dx * dx + dy * dy);
 
-interface Near<T> {
+interface HitCandidate<T> {
   readonly found: T;
   readonly distance: number;
 }
 
-function nearestEvent(scene: DiagramScene, x: number, y: number, near: number): Near<PastEvent> | null {
-  const { layout, stretch, heartbeats, scrolled } = scene;
-  const place = placeOf(scene);
-  let best: Near<PastEvent> | null = null;
+function nearestEvent(scene: DiagramScene, x: number, y: number, radius: number): HitCandidate<PastEvent> | null {
+  const { layout, data: stretch, heartbeats, scrolled } = scene;
+  const axis = makeTimeAxis(scene);
+  let best: HitCandidate<PastEvent> | null = null;
   for (const e of stretch.events) {
     if (e.faint === true && !heartbeats) continue;
-    const dx = Math.abs(place.x(e.at) - x);
-    if (dx > near * 1.6) continue;
+    const dx = Math.abs(axis.x(e.at) - x);
+    if (dx > radius * 1.6) continue;
     const lane = layout.laneOf.get(e.actor);
     const top = lane?.y ?? layout.axis + scrolled + layout.unit * 0.7;
     // A learned slot's cell extends the hit area above the band.
     const dy = e.learned !== undefined && y < top ? Math.max(0, top - y - layout.unit * 1.5) : Math.abs(top - y);
-    const away = distance(dx, dy) - (rank(e) * layout.unit) / 4;
-    if (distance(dx, dy) <= near && (best === null || away <= best.distance)) best = { found: e, distance: away };
+    const score = distance(dx, dy) - (rank(e) * layout.unit) / 4;
+    if (distance(dx, dy) <= radius && (best === null || score <= best.distance)) best = { found: e, distance: score };
   }
   return best;
 }
 
 const rank = (e: PastEvent): number => (e.marks !== undefined || e.becomes !== undefined ? 2 : e.learned !== undefined ? 1 : 0);
 
-function nearestFlight(scene: DiagramScene, x: number, y: number, near: number): Near<PastFlight> | null {
-  let best: Near<PastFlight> | null = null;
-  for (const f of scene.stretch.flights) {
+function nearestFlight(scene: DiagramScene, x: number, y: number, radius: number): HitCandidate<PastFlight> | null {
+  let best: HitCandidate<PastFlight> | null = null;
+  for (const f of scene.data.flights) {
     if (f.shape === 'heartbeat' && !scene.heartbeats) continue;
-    const way = wayOf(scene.layout, scene.view, f);
-    if (way === null || way.x0 > x + near || way.x1 < x - near) continue;
-    const away = distanceTo(way, x, y);
-    if (away <= near && (best === null || away < best.distance)) best = { found: f, distance: away };
+    const segment = flightSegmentOf(scene.layout, scene.view, f);
+    if (segment === null || segment.x0 > x + radius || segment.x1 < x - radius) continue;
+    const score = distanceTo(segment, x, y);
+    if (score <= radius && (best === null || score < best.distance)) best = { found: f, distance: score };
   }
   return best;
 }
 
-function distanceTo({ x0, y0, x1, y1 }: Way, x: number, y: number): number {
+function distanceTo({ x0, y0, x1, y1 }: FlightSegment, x: number, y: number): number {
   const [dx, dy] = [x1 - x0, y1 - y0];
   const share = Math.max(0, Math.min(1, ((x - x0) * dx + (y - y0) * dy) / (dx * dx + dy * dy || 1)));
   return distance(x0 + dx * share - x, y0 + dy * share - y);
 }
 
 /** A hit on a sync selects the event that ended it, or else the event that started it. */
-function syncAt(scene: DiagramScene, x: number, y: number): Hit | null {
-  const { layout, stretch } = scene;
-  const place = placeOf(scene);
+function syncAt(scene: DiagramScene, x: number, y: number): DiagramHit | null {
+  const { layout, data: stretch } = scene;
+  const axis = makeTimeAxis(scene);
   for (const s of stretch.syncs) {
     const lane = layout.laneOf.get(s.node);
     if (lane === undefined || y < lane.y + layout.band || y > lane.y + layout.band + layout.unit) continue;
-    if (x < place.x(s.writtenAt) - 2 || x > place.x(s.endsAt) + 2) continue;
+    if (x < axis.x(s.writtenAt) - 2 || x > axis.x(s.endsAt) + 2) continue;
     const event = eventOf(stretch.events, s.endedBy ?? s.beganBy ?? s.writtenBy);
     if (event !== undefined) return { kind: 'event', event };
   }
@@ -93,24 +93,24 @@ const eventOf = (events: readonly PastEvent[], number: EventNumber | null): Past
   number === null ? undefined : events.find((e) => e.event === number);
 
 /** Returns the visible events in order. Keyboard navigation skips all others. */
-export const stops = (s: Pick<SpaceTime, 'events'>, heartbeats: boolean): readonly PastEvent[] =>
+export const navigableEvents = (s: Pick<SpaceTimeData, 'events'>, heartbeats: boolean): readonly PastEvent[] =>
   heartbeats ? s.events : s.events.filter((e) => e.faint !== true);
 
 /** Returns the next or previous event. Without a selection, returns the last event at or before the playhead. */
-export function stepAlong(events: readonly PastEvent[], from: EventNumber | null, now: Micros, by: 1 | -1): PastEvent | null {
+export function findAdjacentEvent(events: readonly PastEvent[], from: EventNumber | null, now: Micros, by: 1 | -1): PastEvent | null {
   if (from === null) return events.findLast((e) => e.at <= now) ?? events[0] ?? null;
   return (by === 1 ? events.find((e) => e.event > from) : events.findLast((e) => e.event < from)) ?? null;
 }
 
 /** Returns the event closest in time on the next lane above or below that has events. */
-export function stepAcross(
+export function findEventOnAdjacentLane(
   events: readonly PastEvent[],
   { lanes, laneOf }: Pick<DiagramLayout, 'lanes' | 'laneOf'>,
   from: PastEvent,
   by: 1 | -1,
 ): PastEvent | null {
-  const here = laneOf.get(from.actor);
-  const start = here === undefined ? -1 : lanes.indexOf(here);
+  const currentLane = laneOf.get(from.actor);
+  const start = currentLane === undefined ? -1 : lanes.indexOf(currentLane);
   for (let i = start + by; i >= 0 && i < lanes.length; i += by) {
     let best: PastEvent | null = null;
     for (const e of events)

@@ -2,31 +2,34 @@
 // and node states. Its only guess is that a message missing from the frame has arrived.
 import type { EventNumber } from '../../../base/units.ts';
 import type { FlightFrame, Frame, NodeFrame } from '../frame.ts';
-import type { PastFlight, PastSync, SpaceTime, Stretch } from './model.ts';
+import type { PastFlight, PastSync, SpaceTimeData, NodeStateSpan } from './model.ts';
 
 /** Extends the range to the frame's time. Returns it unchanged if it already reaches that far or its end was truncated. */
-export function withPresent(s: SpaceTime, frame: Frame): SpaceTime {
+export function extendToFrame(s: SpaceTimeData, frame: Frame): SpaceTimeData {
   if (frame.event <= s.end || frame.at < s.to || s.leftOut.later) return s;
-  const underWay = new Map(frame.flights.map((f) => [f.id, f]));
+  const inFlight = new Map(frame.flights.map((f) => [f.id, f]));
   const known = new Set(s.flights.map((f) => f.id));
-  const all = frame.flightCount <= frame.flights.length;
-  const flights = s.flights.map((f) => (f.end === 'under way' && all && !underWay.has(f.id) ? arrived(f, frame) : f));
-  for (const f of frame.flights) if (!known.has(f.id) && (s.heartbeats || f.shape !== 'heartbeat')) flights.push(onItsWay(f));
+  const listsAllFlights = frame.flightCount <= frame.flights.length;
+  const flights = s.flights.map((f) => (f.end === 'under way' && listsAllFlights && !inFlight.has(f.id) ? finishFlight(f, frame) : f));
+  for (const f of frame.flights) if (!known.has(f.id) && (s.heartbeats || f.shape !== 'heartbeat')) flights.push(toPastFlight(f));
   return {
     ...s,
     to: frame.at,
     nodes: frame.nodes.map((n) => n.id),
     flights,
-    stretches: [...s.stretches.filter((x) => x.to < s.to), ...s.stretches.filter((x) => x.to >= s.to).flatMap((x) => goesOn(x, frame))],
-    syncs: [...s.syncs.filter((x) => x.end !== 'under way'), ...frame.nodes.flatMap((n) => syncNow(n, s))],
+    stretches: [
+      ...s.stretches.filter((x) => x.to < s.to),
+      ...s.stretches.filter((x) => x.to >= s.to).flatMap((x) => extendNodeSpan(x, frame)),
+    ],
+    syncs: [...s.syncs.filter((x) => x.end !== 'under way'), ...frame.nodes.flatMap((n) => currentSync(n, s))],
   };
 }
 
 // The message may actually have been lost. The next collected range corrects that.
-const arrived = (f: PastFlight, frame: Frame): PastFlight =>
+const finishFlight = (f: PastFlight, frame: Frame): PastFlight =>
   f.endsAt > frame.at ? { ...f, endsAt: frame.at, end: 'dropped' } : { ...f, end: f.endsAt < f.arrivesAt ? 'lost' : 'arrived' };
 
-const onItsWay = (f: FlightFrame): PastFlight => ({
+const toPastFlight = (f: FlightFrame): PastFlight => ({
   ...f,
   endsAt: f.lostAt ?? f.arrivesAt,
   end: 'under way',
@@ -34,7 +37,7 @@ const onItsWay = (f: FlightFrame): PastFlight => ({
   endedBy: null,
 });
 
-function goesOn(x: Stretch, frame: Frame): Stretch[] {
+function extendNodeSpan(x: NodeStateSpan, frame: Frame): NodeStateSpan[] {
   const n = frame.nodes.find((node) => node.id === x.node);
   if (n === undefined) return [x];
   const same = n.status === x.status && n.role === x.role && n.leader === x.leader && n.ballot?.text === x.ballot?.text;
@@ -42,11 +45,11 @@ function goesOn(x: Stretch, frame: Frame): Stretch[] {
   return [x, { node: n.id, from: x.to, to: frame.at, status: n.status, role: n.role, leader: n.leader, ballot: n.ballot }];
 }
 
-function syncNow({ id, disk }: NodeFrame, s: SpaceTime): PastSync[] {
+function currentSync({ id, disk }: NodeFrame, s: SpaceTimeData): PastSync[] {
   if (disk.sync === null) return [];
   const { began, dueAt, covers } = disk.sync;
   const known = s.syncs.find((x) => x.node === id && x.began === began);
-  const now: PastSync = {
+  const inferred: PastSync = {
     node: id,
     writtenAt: began,
     began,
@@ -58,5 +61,5 @@ function syncNow({ id, disk }: NodeFrame, s: SpaceTime): PastSync[] {
     beganBy: null,
     endedBy: null,
   };
-  return [known === undefined ? now : { ...known, endsAt: dueAt }];
+  return [known === undefined ? inferred : { ...known, endsAt: dueAt }];
 }

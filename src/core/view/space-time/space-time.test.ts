@@ -3,23 +3,23 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { Moment } from '../../history/moment.ts';
 import { openScenario } from '../../scenario/open-scenario.ts';
 import { DEFAULT_CONFIG } from '../../sim/config.ts';
-import { termsOf } from '../../sim/terms.ts';
+import { termTranslatorFor } from '../../sim/terms.ts';
 import { makeWorld } from '../../sim/world.ts';
-import type { Pen, TextLook } from '../pen.ts';
-import { COLOURS } from '../picture/colours.ts';
-import { diagramPicture } from '../picture/diagram-picture.ts';
-import { textWidth } from '../picture/marks.ts';
+import type { DrawingPen, PenTextStyle } from '../pen.ts';
+import { THEME_COLORS } from '../picture/colours.ts';
+import { drawDiagramImage } from '../picture/diagram-picture.ts';
+import { estimateTextWidth } from '../picture/marks.ts';
 import { toSvg } from '../picture/to-svg.ts';
 import { projectFrame } from '../project-frame.ts';
-import { becauseOf, litOf, NOTHING_LIT, type Chosen } from './causes.ts';
-import { bounded, SpaceTimeCollector } from './collect.ts';
+import { findCausalPast, computeHighlight, NO_HIGHLIGHT, type DiagramSelection } from './causes.ts';
+import { truncateSpaceTime, SpaceTimeCollector } from './collect.ts';
 import { drawSpaceTime } from './draw.ts';
-import { placeLabels } from './labels.ts';
-import { followed, layoutDiagram, timeAt, wayOf, xOf, zoomed } from './layout.ts';
-import type { SpaceTime } from './model.ts';
-import { hitAt, stepAcross, stepAlong, stops } from './pick.ts';
+import { placeDiagramLabels } from './labels.ts';
+import { followPlayhead, layoutDiagram, xToTime, flightSegmentOf, timeToX, zoomViewport } from './layout.ts';
+import type { SpaceTimeData } from './model.ts';
+import { hitTestDiagram, findEventOnAdjacentLane, findAdjacentEvent, navigableEvents } from './pick.ts';
 import type { DiagramScene } from './scene.ts';
-import { sayBecause, sayFlight, sayStretch } from './text.ts';
+import { describeCausalPast, describePastFlight, describeDiagramRange } from './text.ts';
 
 const GOLDEN = `title Golden
 cluster 3 seed=3 clients=1 jitter=0 sync=2ms
@@ -32,10 +32,10 @@ restart n1
 run until acknowledged 4
 `;
 
-const NOBODY: Chosen = { event: null, flight: null, slot: null, node: null, command: '' };
+const NO_SELECTION: DiagramSelection = { event: null, flight: null, slot: null, node: null, command: '' };
 
 /** Replays the whole scenario and collects its diagram data. */
-function collected(heartbeats = false, scenario = GOLDEN): SpaceTime {
+function collect(heartbeats = false, scenario = GOLDEN): SpaceTimeData {
   const opened = openScenario(scenario);
   if (!opened.ok) throw new Error(opened.error);
   const { header, journal, startEvent } = opened.value;
@@ -45,9 +45,9 @@ function collected(heartbeats = false, scenario = GOLDEN): SpaceTime {
   return collector.finish(moment, moment.at, moment.at, { earlier: false, later: false });
 }
 
-let run: SpaceTime;
+let run: SpaceTimeData;
 beforeAll(() => {
-  run = collected();
+  run = collect();
 });
 
 describe('collection', () => {
@@ -63,11 +63,11 @@ describe('collection', () => {
   });
 
   it('is deterministic and includes idle heartbeats only on request', () => {
-    expect(collected()).toEqual(run);
-    const heartbeats = (s: SpaceTime) => s.flights.filter((f) => f.shape === 'heartbeat');
+    expect(collect()).toEqual(run);
+    const heartbeats = (s: SpaceTimeData) => s.flights.filter((f) => f.shape === 'heartbeat');
     // Heartbeats with an effect are kept, such as those that tell a follower about a chosen slot.
     for (const f of heartbeats(run)) expect(run.events.find((e) => e.event === f.endedBy)!.faint).toBeUndefined();
-    expect(heartbeats(collected(true)).length).toBeGreaterThan(heartbeats(run).length);
+    expect(heartbeats(collect(true)).length).toBeGreaterThan(heartbeats(run).length);
   });
 
   it('marks messages to a crashed node as lost', () => {
@@ -99,14 +99,14 @@ describe('collection', () => {
   });
 
   it('keeps the messages nearest to the focus time and reports truncation', () => {
-    const about = run.flights[20]!.sentAt;
-    const part = bounded(run, about, 10);
+    const focusTime = run.flights[20]!.sentAt;
+    const part = truncateSpaceTime(run, focusTime, 10);
     expect(part.flights).toHaveLength(10);
     expect(part.leftOut).toEqual({ earlier: true, later: true });
-    expect(part.from).toBeLessThanOrEqual(about);
-    expect(part.to).toBeGreaterThanOrEqual(about);
+    expect(part.from).toBeLessThanOrEqual(focusTime);
+    expect(part.to).toBeGreaterThanOrEqual(focusTime);
     expect(part.events.every((e) => e.at >= part.from && e.at <= part.to)).toBe(true);
-    expect(bounded(run, about, 100_000)).toBe(run);
+    expect(truncateSpaceTime(run, focusTime, 100_000)).toBe(run);
   });
 });
 
@@ -114,19 +114,19 @@ describe('causal past', () => {
   it('traces an election to the candidacy and every counted promise', () => {
     const lead = run.events.find((e) => e.becomes === 'leader')!;
     expect(lead.because.length).toBeGreaterThan(1);
-    const past = becauseOf(run, lead.event);
+    const past = findCausalPast(run, lead.event);
     const begins = run.events.find((e) => e.becomes === 'candidate')!;
     expect(past.events.has(begins.event)).toBe(true);
     const types = [...past.flights].map((id) => run.flights.find((f) => f.id === id)!.type);
     expect(types).toContain('Prepare');
     expect(types).toContain('Promise');
-    expect(sayBecause(past)).toMatch(/^It follows from \d+ events and \d+ messages?\.$/);
+    expect(describeCausalPast(past)).toMatch(/^It follows from \d+ events and \d+ messages?\.$/);
   });
 
   it('reports causes that precede the range', () => {
     const lead = run.events.find((e) => e.becomes === 'leader')!;
     const cut = { ...run, first: lead.event, events: run.events.filter((e) => e.event >= lead.event) };
-    expect(becauseOf(cut, lead.event).earlier).toEqual([...lead.because].sort((a, b) => a - b));
+    expect(findCausalPast(cut, lead.event).earlier).toEqual([...lead.because].sort((a, b) => a - b));
   });
 });
 
@@ -135,16 +135,16 @@ const VIEW = { scale: 4, x: 0 };
 
 function scene(change: Partial<DiagramScene> = {}): DiagramScene {
   const at = layout();
-  const labels = placeLabels(run, at, VIEW.scale, new Set());
-  const base = { stretch: run, layout: at, view: VIEW, lit: NOTHING_LIT, chosen: NOBODY, labels, colours: COLOURS.light };
+  const labels = placeDiagramLabels(run, at, VIEW.scale, new Set());
+  const base = { data: run, layout: at, view: VIEW, highlight: NO_HIGHLIGHT, selection: NO_SELECTION, labels, colors: THEME_COLORS.light };
   return { ...base, now: 150_000, scrolled: 0, heartbeats: false, ...change };
 }
 
 /** A pen that logs its drawing calls. */
-class LogPen implements Pen {
+class LogPen implements DrawingPen {
   readonly log: string[] = [];
-  lines(points: readonly number[], look: { dash?: readonly number[]; stroke: string }): void {
-    this.log.push(`lines ${points.length / 4} ${look.stroke} ${look.dash === undefined ? 'solid' : 'dashed'}`);
+  lines(points: readonly number[], style: { dash?: readonly number[]; stroke: string }): void {
+    this.log.push(`lines ${points.length / 4} ${style.stroke} ${style.dash === undefined ? 'solid' : 'dashed'}`);
   }
   rect(): void {
     this.log.push('rect');
@@ -152,8 +152,8 @@ class LogPen implements Pen {
   sign(_: string, x: number, y: number): void {
     this.log.push(`sign ${Math.round(x)} ${Math.round(y)}`);
   }
-  text(_x: number, _y: number, words: string, look: TextLook): void {
-    this.log.push(`text ${words} ${look.size}`);
+  text(_x: number, _y: number, words: string, style: PenTextStyle): void {
+    this.log.push(`text ${words} ${style.size}`);
   }
   within(_x: number, _y: number, _w: number, _h: number, draw: () => void): void {
     draw();
@@ -164,8 +164,8 @@ class LogPen implements Pen {
 function textsOf(at: DiagramScene): { readonly text: string; readonly left: number; readonly right: number }[] {
   const texts: ReturnType<typeof textsOf> = [];
   const pen = new LogPen();
-  pen.text = (x, _, text, { size, anchor = 'start' }: TextLook) => {
-    const width = textWidth(text, size);
+  pen.text = (x, _, text, { size, anchor = 'start' }: PenTextStyle) => {
+    const width = estimateTextWidth(text, size);
     const left = x - width * { start: 0, middle: 0.5, end: 1 }[anchor];
     texts.push({ text, left, right: left + width });
   };
@@ -182,7 +182,7 @@ describe('drawing', () => {
 
   it("draws requests dashed and responses solid, in the ballot's color", () => {
     const log = drawn();
-    const n1 = COLOURS.light.nodes[0]!;
+    const n1 = THEME_COLORS.light.nodes[0]!;
     expect(log.some((l) => l.startsWith('lines') && l.endsWith(`${n1} dashed`))).toBe(true);
     expect(log.some((l) => l.startsWith('lines') && l.endsWith(`${n1} solid`))).toBe(true);
     for (const name of ['n1', 'n2', 'n3']) expect(log.some((l) => l.startsWith(`text ${name} `))).toBe(true);
@@ -193,7 +193,7 @@ describe('drawing', () => {
     for (let now = run.from; now <= run.to; now += 700) {
       const at = scene({ now, view: { scale: 4, x: 400 - (now / 1000) * 4 } });
       const words = textsOf(at);
-      const line = xOf(at.layout, at.view, now);
+      const line = timeToX(at.layout, at.view, now);
       for (const w of words.filter(({ text }) => labels.has(text)))
         expect(w.left < line && line < w.right, `${w.text} at ${now}`).toBe(false);
       for (const w of words.filter(({ text }) => / m?s$/.test(text))) expect(w.right, w.text).toBeLessThanOrEqual(at.layout.width);
@@ -205,7 +205,7 @@ describe('drawing', () => {
     const stretch = { ...run, clients: [101, 102, 103], operations: [wait(101, 100_000), wait(102, 100_500), wait(103, 101_000)] };
     const texts = (unfolded: boolean): string[] => {
       const at = layoutDiagram(stretch, { width: 800, height: 300, unit: 11, unfolded });
-      return textsOf(scene({ stretch, layout: at, labels: [] })).flatMap(({ text }) => (text.startsWith('x=') ? [text] : []));
+      return textsOf(scene({ data: stretch, layout: at, labels: [] })).flatMap(({ text }) => (text.startsWith('x=') ? [text] : []));
     };
     expect(texts(false)).toEqual(['x=101 +2']);
     expect(texts(true)).toEqual(['x=101', 'x=102', 'x=103']);
@@ -221,7 +221,7 @@ describe('drawing', () => {
 
   it('batches 1,500 messages into few drawing calls', () => {
     const many = Array.from({ length: 1500 }, (_, i) => ({ ...run.flights[i % run.flights.length]!, id: i }));
-    const log = drawn({ stretch: { ...run, flights: many }, labels: [] });
+    const log = drawn({ data: { ...run, flights: many }, labels: [] });
     expect(log.filter((l) => l.startsWith('lines')).length).toBeLessThan(run.events.length + 400);
   });
 });
@@ -230,7 +230,7 @@ describe('image export', () => {
   it('contains the clipped diagram and its alt text', () => {
     const frame = projectFrame(makeWorld({ config: DEFAULT_CONFIG }), { firstSlot: null, slots: 12 }, null, '');
     const span = { from: run.from, to: run.to, t: run.to };
-    const picture = diagramPicture(frame, run, { title: 'Golden & more', theme: 'light', ...span, heartbeats: false, unfolded: false });
+    const picture = drawDiagramImage(frame, run, { title: 'Golden & more', theme: 'light', ...span, heartbeats: false, unfolded: false });
     const svg = toSvg(picture);
     expect(svg).toMatch(/<svg x="[\d.]+" y="0" width="[\d.]+" height="[\d.]+" viewBox=/);
     for (const words of ['Golden &amp; more', '>n1<', '>n3<', 'election 1.n1', 'believes so']) expect(svg).toContain(words);
@@ -243,20 +243,20 @@ describe('interaction', () => {
   it('hit-tests message lines and node names', () => {
     const s = scene();
     const f = run.flights.find((x) => x.type === 'Prepare' && x.to === 3)!;
-    const way = wayOf(s.layout, s.view, f)!;
-    const hit = hitAt(s, way.x0 + (way.x1 - way.x0) * 0.7, way.y0 + (way.y1 - way.y0) * 0.7);
+    const segment = flightSegmentOf(s.layout, s.view, f)!;
+    const hit = hitTestDiagram(s, segment.x0 + (segment.x1 - segment.x0) * 0.7, segment.y0 + (segment.y1 - segment.y0) * 0.7);
     expect(hit?.kind === 'flight' && hit.flight.id).toBe(f.id);
-    expect(hitAt(s, 3, s.layout.lanes.at(-1)!.y)).toEqual({ kind: 'node', node: 3 });
-    expect(hitAt(s, 3, 1)).toBeNull();
+    expect(hitTestDiagram(s, 3, s.layout.lanes.at(-1)!.y)).toEqual({ kind: 'node', node: 3 });
+    expect(hitTestDiagram(s, 3, 1)).toBeNull();
   });
 
   it('steps along time and across lanes', () => {
-    const events = stops(run, false);
-    const first = stepAlong(events, null, run.events[30]!.at, 1)!;
+    const events = navigableEvents(run, false);
+    const first = findAdjacentEvent(events, null, run.events[30]!.at, 1)!;
     expect(first.at).toBeLessThanOrEqual(run.events[30]!.at);
-    const next = stepAlong(events, first.event, 0, 1)!;
-    expect(stepAlong(events, next.event, 0, -1)).toEqual(first);
-    const other = stepAcross(
+    const next = findAdjacentEvent(events, first.event, 0, 1)!;
+    expect(findAdjacentEvent(events, next.event, 0, -1)).toEqual(first);
+    const other = findEventOnAdjacentLane(
       events,
       layout(),
       events.find((e) => e.actor === 1)!,
@@ -267,35 +267,35 @@ describe('interaction', () => {
 
   it('zooms around a point and follows the playhead', () => {
     const at = layout();
-    const near = zoomed(at, VIEW, 3, 400);
-    expect(timeAt(at, near, 400)).toBeCloseTo(timeAt(at, VIEW, 400), 6);
-    const moved = followed(at, VIEW, 900_000, true, false);
-    expect(xOf(at, moved, 900_000)).toBeLessThan(at.width);
-    expect(followed(at, VIEW, 100_000, true, false)).toBe(VIEW);
+    const near = zoomViewport(at, VIEW, 3, 400);
+    expect(xToTime(at, near, 400)).toBeCloseTo(xToTime(at, VIEW, 400), 6);
+    const moved = followPlayhead(at, VIEW, 900_000, true, false);
+    expect(timeToX(at, moved, 900_000)).toBeLessThan(at.width);
+    expect(followPlayhead(at, VIEW, 100_000, true, false)).toBe(VIEW);
   });
 });
 
 describe('text alternative', () => {
   it('describes the range, nodes and messages', () => {
-    const words = sayStretch(run, run.from, run.to, false);
+    const words = describeDiagramRange(run, run.from, run.to, false);
     expect(words.summary).toMatch(/^From 0\.000 to [\d.,]+ ms: \d+ messages/);
     expect(words.nodes[0]).toContain('crashed from');
     expect(words.nodes[0]).toContain('leads 1.n1');
-    expect(sayFlight(run.flights.find((f) => f.type === 'Prepare')!)).toMatch(
+    expect(describePastFlight(run.flights.find((f) => f.type === 'Prepare')!)).toMatch(
       /^n1’s Prepare 1\.n1 to n\d: sent at [\d.]+ ms, arrived at [\d.]+ ms, after 10 ms\.$/,
     );
   });
 
   it('uses Raft terminology for a Raft run', () => {
-    const raft = collected(false, GOLDEN.replace('cluster 3', 'cluster 3 protocol=raft'));
-    const said = JSON.stringify(sayStretch(raft, raft.from, raft.to, false, termsOf({ protocol: 'raft' })));
-    expect(said).toContain('index 2 applied');
-    expect(said).not.toMatch(/ballot|slot|promise|chosen/i);
+    const raft = collect(false, GOLDEN.replace('cluster 3', 'cluster 3 protocol=raft'));
+    const description = JSON.stringify(describeDiagramRange(raft, raft.from, raft.to, false, termTranslatorFor({ protocol: 'raft' })));
+    expect(description).toContain('index 2 applied');
+    expect(description).not.toMatch(/ballot|slot|promise|chosen/i);
   });
 
   it('highlights the messages of one command', () => {
     const command = run.flights.find((f) => f.type === 'Accept')!.command;
-    const lit = litOf(run, { ...NOBODY, command });
+    const lit = computeHighlight(run, { ...NO_SELECTION, command });
     const types = new Set([...lit.flights].map((id) => run.flights.find((f) => f.id === id)!.type));
     expect([...types]).toEqual(expect.arrayContaining(['Request', 'Accept', 'Accepted', 'Reply']));
   });

@@ -1,32 +1,32 @@
 // Describes the space-time diagram in text, for screen readers and the hover status line.
-import { formatSpan, joinWords, plural } from '../../../base/words.ts';
-import { formatTime, nameOf, type Micros } from '../../../base/units.ts';
-import { termsOf, type Terms } from '../../sim/terms.ts';
-import type { Because } from './causes.ts';
-import type { PastEvent, PastFlight, PastSync, SpaceTime, Stretch } from './model.ts';
+import { formatDuration, joinWords, plural } from '../../../base/words.ts';
+import { formatTime, formatAddress, type Micros } from '../../../base/units.ts';
+import { termTranslatorFor, type TermTranslator } from '../../sim/terms.ts';
+import type { CausalPast } from './causes.ts';
+import type { PastEvent, PastFlight, PastSync, SpaceTimeData, NodeStateSpan } from './model.ts';
 
 /** Maximum number of messages, syncs or events listed individually. */
-const MAX_TOLD = 40;
+const MAX_LISTED = 40;
 
 /** Describes a message, such as `n1’s Accept 14 x=4 to n2: sent at 402.730 ms, arrived at 412.611 ms, after 9.88 ms.` */
-export function sayFlight(f: PastFlight): string {
-  const what = `${nameOf(f.from)}’s ${f.label}${f.label.startsWith(f.type) ? '' : ` (${f.type})`} to ${nameOf(f.to)}`;
+export function describePastFlight(f: PastFlight): string {
+  const subject = `${formatAddress(f.from)}’s ${f.label}${f.label.startsWith(f.type) ? '' : ` (${f.type})`} to ${formatAddress(f.to)}`;
   const ballot = f.ballot === null || f.label.includes(f.ballot.text) ? '' : ` in ${f.ballot.text}`;
   const copy = f.duplicate ? ', a copy' : '';
-  return `${what}${ballot}${copy}: sent at ${formatTime(f.sentAt)} ms, ${sayEnd(f)}.`;
+  return `${subject}${ballot}${copy}: sent at ${formatTime(f.sentAt)} ms, ${describeOutcome(f)}.`;
 }
 
-function sayEnd(f: PastFlight): string {
+function describeOutcome(f: PastFlight): string {
   const at = `at ${formatTime(f.endsAt)} ms`;
   switch (f.end) {
     case 'arrived':
-      return `arrived ${at}, after ${formatSpan(f.endsAt - f.sentAt)}`;
+      return `arrived ${at}, after ${formatDuration(f.endsAt - f.sentAt)}`;
     case 'lost':
       return `lost ${at}`;
     case 'cut':
       return `lost ${at}: the link was cut`;
     case 'down':
-      return `lost ${at}: ${nameOf(f.to)} was down`;
+      return `lost ${at}: ${formatAddress(f.to)} was down`;
     case 'dropped':
       return `dropped ${at}`;
     case 'under way':
@@ -34,7 +34,7 @@ function sayEnd(f: PastFlight): string {
   }
 }
 
-export const saySync = (s: PastSync): string => {
+export const describePastSync = (s: PastSync): string => {
   const rows = plural(s.rows, 'record');
   const held = s.held === 0 ? '' : `; ${plural(s.held, 'message waited', 'messages waited')} for it`;
   if (s.end === 'lost')
@@ -46,15 +46,15 @@ export const saySync = (s: PastSync): string => {
 };
 
 /** Returns a short placeholder, such as `n2 at 412.611 ms`, shown until the event's full description loads. */
-export function sayEventBriefly(e: PastEvent, t: Terms): string {
+export function summarizePastEvent(e: PastEvent, t: TermTranslator): string {
   const marks = (e.marks ?? []).map((m) => m.text);
   const learned = (e.learned ?? []).map((l) => t(`slot ${l.slot} ${l.applied ? 'applied' : 'known chosen'}`));
-  const who = e.actor === 0 ? 'The world' : nameOf(e.actor);
-  return `${who} at ${formatTime(e.at)} ms${[...marks, ...learned].length === 0 ? '' : `: ${joinWords([...marks, ...learned])}`}.`;
+  const actorName = e.actor === 0 ? 'The world' : formatAddress(e.actor);
+  return `${actorName} at ${formatTime(e.at)} ms${[...marks, ...learned].length === 0 ? '' : `: ${joinWords([...marks, ...learned])}`}.`;
 }
 
 /** Summarizes an event's causal past. Returns '' if it has no causes. */
-export function sayBecause({ events, flights, earlier }: Pick<Because, 'events' | 'flights' | 'earlier'>): string {
+export function describeCausalPast({ events, flights, earlier }: Pick<CausalPast, 'events' | 'flights' | 'earlier'>): string {
   const others = events.size - 1;
   if (others < 1 && earlier.length === 0) return '';
   const through = flights.size === 0 ? '' : ` and ${plural(flights.size, 'message')}`;
@@ -63,13 +63,13 @@ export function sayBecause({ events, flights, earlier }: Pick<Because, 'events' 
 }
 
 /** Explains which part of the range was truncated. Returns '' if none was. */
-export function sayLeftOut({ leftOut, from, to }: Pick<SpaceTime, 'leftOut' | 'from' | 'to'>): string {
+export function describeTruncatedRange({ leftOut, from, to }: Pick<SpaceTimeData, 'leftOut' | 'from' | 'to'>): string {
   if (!leftOut.earlier && !leftOut.later) return '';
   const parts = [...(leftOut.earlier ? [`before ${formatTime(from)}`] : []), ...(leftOut.later ? [`after ${formatTime(to)}`] : [])];
   return `Too much to draw at once: what happened ${joinWords(parts)} ms is left out. Zoom in to see it.`;
 }
 
-export interface StretchInWords {
+export interface DiagramDescription {
   readonly summary: string;
   readonly nodes: readonly string[];
   readonly happenings: readonly string[];
@@ -78,7 +78,13 @@ export interface StretchInWords {
 }
 
 /** Describes the diagram between `from` and `to`. */
-export function sayStretch(s: SpaceTime, from: Micros, to: Micros, heartbeats: boolean, t: Terms = termsOf()): StretchInWords {
+export function describeDiagramRange(
+  s: SpaceTimeData,
+  from: Micros,
+  to: Micros,
+  heartbeats: boolean,
+  t: TermTranslator = termTranslatorFor(),
+): DiagramDescription {
   const flights = s.flights.filter((f) => f.endsAt >= from && f.sentAt <= to && (heartbeats || f.shape !== 'heartbeat'));
   const syncs = s.syncs.filter((x) => x.endsAt >= from && x.writtenAt <= to);
   const events = s.events.filter((e) => e.at >= from && e.at <= to && (e.marks !== undefined || e.learned !== undefined));
@@ -86,35 +92,36 @@ export function sayStretch(s: SpaceTime, from: Micros, to: Micros, heartbeats: b
   const span = `From ${formatTime(Math.max(0, from))} to ${formatTime(Math.max(0, Math.min(to, s.to)))} ms`;
   return {
     summary:
-      `${span}: ${plural(flights.length, 'message')}${lost === 0 ? '' : `, ${lost} of them lost`}, ${plural(syncs.length, 'sync')}. ${sayLeftOut(s)}`.trim(),
+      `${span}: ${plural(flights.length, 'message')}${lost === 0 ? '' : `, ${lost} of them lost`}, ${plural(syncs.length, 'sync')}. ${describeTruncatedRange(s)}`.trim(),
     nodes: s.nodes.map((n) =>
-      sayNode(
+      describeNodeHistory(
         s.stretches.filter((x) => x.node === n && x.to >= from && x.from <= to),
         n,
       ),
     ),
-    happenings: told(events.map((e) => sayEventBriefly(e, t))),
-    messages: told(flights.map(sayFlight)),
-    syncs: told(syncs.map(saySync)),
+    happenings: limitList(events.map((e) => summarizePastEvent(e, t))),
+    messages: limitList(flights.map(describePastFlight)),
+    syncs: limitList(syncs.map(describePastSync)),
   };
 }
 
-function told(sentences: readonly string[]): readonly string[] {
-  const left = sentences.length - MAX_TOLD;
-  return left <= 0 ? sentences : [`${plural(left, 'earlier one')} left out.`, ...sentences.slice(-MAX_TOLD)];
+function limitList(sentences: readonly string[]): readonly string[] {
+  const left = sentences.length - MAX_LISTED;
+  return left <= 0 ? sentences : [`${plural(left, 'earlier one')} left out.`, ...sentences.slice(-MAX_LISTED)];
 }
 
 /** Describes a node's history, such as `n2: follows n1; crashed from 402.000 ms`. */
-function sayNode(stretches: readonly Stretch[], node: number): string {
-  const said: string[] = [];
-  for (const s of stretches) {
-    const words = wordsOf(s);
-    if (said.at(-1)?.startsWith(words) !== true) said.push(said.length === 0 ? words : `${words} from ${formatTime(s.from)} ms`);
+function describeNodeHistory(spans: readonly NodeStateSpan[], node: number): string {
+  const phrases: string[] = [];
+  for (const s of spans) {
+    const stateText = describeNodeSpan(s);
+    if (phrases.at(-1)?.startsWith(stateText) !== true)
+      phrases.push(phrases.length === 0 ? stateText : `${stateText} from ${formatTime(s.from)} ms`);
   }
-  return `n${node}: ${said.length === 0 ? 'nothing known' : said.join('; ')}.`;
+  return `n${node}: ${phrases.length === 0 ? 'nothing known' : phrases.join('; ')}.`;
 }
 
-function wordsOf({ status, role, leader, ballot, node }: Stretch): string {
+function describeNodeSpan({ status, role, leader, ballot, node }: NodeStateSpan): string {
   if (status === 'crashed') return 'crashed';
   const paused = status === 'paused' ? 'paused, ' : status === 'damaged' ? 'damaged, ' : '';
   if (role === 'leader') return `${paused}leads ${ballot?.text ?? ''}`;

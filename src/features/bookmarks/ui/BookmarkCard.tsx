@@ -2,8 +2,8 @@
 import { useState } from 'react';
 import { Bookmark, Check, ChevronLeft, ChevronRight, Eye, Pencil, X } from 'lucide-react';
 import type { BookmarkQuestion } from '../../../core/history/about.ts';
-import { bookmarksOnWay } from '../../../ui/state/bookmarks-on-way.ts';
-import { edit, walkBookmarks } from '../../../ui/state/bookmarks.ts';
+import { bookmarksOnPath } from '../../../ui/state/bookmarks-on-way.ts';
+import { openBookmarkEditor, goToAdjacentBookmark } from '../../../ui/state/bookmarks.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { BookmarkFrame } from '../../../runtime/host/protocol.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
@@ -14,48 +14,55 @@ export function BookmarkCard() {
   const run = useRunState((s) => s.run);
   const event = useRunState((s) => s.frame?.event);
   if (run === null || event === undefined) return null;
-  const way = bookmarksOnWay(run);
-  const place = way.findIndex((b) => b.event === event);
-  return place < 0 ? null : <Card bookmark={way[place]!} place={place} of={way.length} readOnly={run.readOnly} />;
+  const bookmarks = bookmarksOnPath(run);
+  const index = bookmarks.findIndex((b) => b.event === event);
+  return index < 0 ? null : <Card bookmark={bookmarks[index]!} index={index} total={bookmarks.length} readOnly={run.readOnly} />;
 }
 
 interface CardProps {
   readonly bookmark: BookmarkFrame;
   /** Zero-based index among the branch's bookmarks. */
-  readonly place: number;
-  readonly of: number;
+  readonly index: number;
+  readonly total: number;
   readonly readOnly: boolean;
 }
 
-function Card({ bookmark, place, of, readOnly }: CardProps) {
+function Card({ bookmark, index, total, readOnly }: CardProps) {
   return (
     <section className="bookmark-card" aria-label="Bookmark">
       <header className="bookmark-head">
         <Bookmark className="kit-icon" aria-hidden />
         <h3>{bookmark.title}</h3>
         <span className="bookmark-place">
-          {place + 1} of {of}
+          {index + 1} of {total}
         </span>
         <IconButton
           icon={ChevronLeft}
           label="Back to the bookmark before"
           keys="bookmarkBack"
-          look="quiet"
+          variant="quiet"
           size="sm"
-          disabled={place === 0}
-          onClick={() => void walkBookmarks(-1)}
+          disabled={index === 0}
+          onClick={() => void goToAdjacentBookmark(-1)}
         />
         <IconButton
           icon={ChevronRight}
           label="On to the next bookmark"
           keys="bookmarkNext"
-          look="quiet"
+          variant="quiet"
           size="sm"
-          disabled={place === of - 1}
-          onClick={() => void walkBookmarks(1)}
+          disabled={index === total - 1}
+          onClick={() => void goToAdjacentBookmark(1)}
         />
         {!readOnly && (
-          <IconButton icon={Pencil} label="Edit this bookmark" keys="bookmark" look="quiet" size="sm" onClick={() => edit(bookmark)} />
+          <IconButton
+            icon={Pencil}
+            label="Edit this bookmark"
+            keys="bookmark"
+            variant="quiet"
+            size="sm"
+            onClick={() => openBookmarkEditor(bookmark)}
+          />
         )}
       </header>
       {bookmark.text !== '' && (
@@ -71,7 +78,7 @@ function Card({ bookmark, place, of, readOnly }: CardProps) {
 /** Self-study question: choosing an answer, or clicking the button of an open question, reveals the correct answer. */
 function Question({ question: { ask, answers, why } }: { readonly question: BookmarkQuestion }) {
   const [chosen, setChosen] = useState<number | null>(null);
-  const told = chosen !== null;
+  const revealed = chosen !== null;
   return (
     <div className="bookmark-question">
       <p>
@@ -82,21 +89,21 @@ function Question({ question: { ask, answers, why } }: { readonly question: Book
           <Button
             key={i}
             size="sm"
-            disabled={told}
-            data-verdict={told ? (right ? 'right' : i === chosen ? 'wrong' : undefined) : undefined}
-            icon={told && right ? Check : told && i === chosen ? X : undefined}
+            disabled={revealed}
+            data-verdict={revealed ? (right ? 'right' : i === chosen ? 'wrong' : undefined) : undefined}
+            icon={revealed && right ? Check : revealed && i === chosen ? X : undefined}
             onClick={() => setChosen(i)}
           >
             {text}
           </Button>
         ))}
-        {answers.length === 0 && !told && why !== '' && (
+        {answers.length === 0 && !revealed && why !== '' && (
           <Button size="sm" icon={Eye} onClick={() => setChosen(0)}>
             Show the answer
           </Button>
         )}
       </div>
-      {told && why !== '' && <Status>{why}</Status>}
+      {revealed && why !== '' && <Status>{why}</Status>}
     </div>
   );
 }

@@ -3,35 +3,35 @@ import { formatTime } from '../../../base/units.ts';
 import { plural } from '../../../base/words.ts';
 import { useState } from 'react';
 import { ClipboardPen, Trash2 } from 'lucide-react';
-import { keepBookmark, removeBookmark, useEdited, type Words as Typed } from '../../../ui/state/bookmarks.ts';
+import { saveBookmark, removeBookmark, useEditedBookmark, type BookmarkFields as Typed } from '../../../ui/state/bookmarks.ts';
 import { closeDialog, openDialog } from '../../../ui/state/choices.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { BookmarkFrame } from '../../../runtime/host/protocol.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { TextArea, TextField } from '../../../ui/kit/Field.tsx';
-import { QuestionFields } from './QuestionFields.tsx';
-import { useTyped } from './use-typed.ts';
+import { BookmarkQuestionFields } from './QuestionFields.tsx';
+import { useAutosave } from './use-typed.ts';
 
-const find = (branch: number, event: number): BookmarkFrame | undefined =>
+const findBookmark = (branch: number, event: number): BookmarkFrame | undefined =>
   useRunState.getState().run?.bookmarks.find((b) => b.branch === branch && b.event === event);
 
 export function BookmarkDialog() {
-  const place = useEdited((e) => e.place);
-  const there = useRunState((s) => s.run?.bookmarks.find((b) => b.branch === place?.branch && b.event === place.event));
-  return there === undefined ? null : <Words key={`${there.branch} ${there.event}`} bookmark={there} />;
+  const place = useEditedBookmark((e) => e.location);
+  const existing = useRunState((s) => s.run?.bookmarks.find((b) => b.branch === place?.branch && b.event === place.event));
+  return existing === undefined ? null : <BookmarkForm key={`${existing.branch} ${existing.event}`} bookmark={existing} />;
 }
 
-function Words({ bookmark }: { readonly bookmark: BookmarkFrame }) {
+function BookmarkForm({ bookmark }: { readonly bookmark: BookmarkFrame }) {
   const { branch, event, at } = bookmark;
   const [typed, setTyped] = useState<Typed>({ title: bookmark.title, text: bookmark.text, question: bookmark.question ?? null });
-  const earlier = useRunState((s) => s.earlierEngine !== null);
-  const keepNow = useTyped(typed, (words) => {
-    const now = find(branch, event);
-    if (now !== undefined) void keepBookmark(now, words);
+  const isLegacyEngine = useRunState((s) => s.earlierEngine !== null);
+  const saveNow = useAutosave(typed, (fields) => {
+    const now = findBookmark(branch, event);
+    if (now !== undefined) void saveBookmark(now, fields);
   });
   const done = (): void => {
-    keepNow();
+    saveNow();
     closeDialog();
   };
   return (
@@ -42,20 +42,20 @@ function Words({ bookmark }: { readonly bookmark: BookmarkFrame }) {
       text={`At ${formatTime(at)} ms, after ${plural(event, 'event')}. What is written here is shown whenever this moment is, and is saved with the run. In a lecture the class reads the title and the question; the text is for you.`}
       actions={
         <>
-          <Button icon={Trash2} look="danger" onClick={() => void removeBookmark(bookmark)}>
+          <Button icon={Trash2} variant="danger" onClick={() => void removeBookmark(bookmark)}>
             Remove it
           </Button>
           <Button
             icon={ClipboardPen}
             tooltip="This question for students, with goals that Synod checks"
             onClick={() => {
-              keepNow();
+              saveNow();
               openDialog('assign');
             }}
           >
             Make an assignment
           </Button>
-          <Button look="primary" onClick={done}>
+          <Button variant="primary" onClick={done}>
             Done
           </Button>
         </>
@@ -84,7 +84,7 @@ function Words({ bookmark }: { readonly bookmark: BookmarkFrame }) {
           if (e.key === 'Enter' && (e.ctrlKey || e.metaKey)) done();
         }}
       />
-      {!earlier && <QuestionFields question={typed.question} onChange={(question) => setTyped({ ...typed, question })} />}
+      {!isLegacyEngine && <BookmarkQuestionFields question={typed.question} onChange={(question) => setTyped({ ...typed, question })} />}
     </Dialog>
   );
 }

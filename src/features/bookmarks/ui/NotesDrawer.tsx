@@ -2,8 +2,14 @@
 import { formatTime } from '../../../base/units.ts';
 import { plural } from '../../../base/words.ts';
 import { Bookmark, BookmarkPlus, ChevronLeft, ChevronRight, Pencil, Trash2 } from 'lucide-react';
-import { bookmarkAfter, bookmarksElsewhere, bookmarksOnWay } from '../../../ui/state/bookmarks-on-way.ts';
-import { bookmarkHere, edit, goToBookmark, removeBookmark, walkBookmarks } from '../../../ui/state/bookmarks.ts';
+import { findAdjacentBookmark, bookmarksOffPath, bookmarksOnPath } from '../../../ui/state/bookmarks-on-way.ts';
+import {
+  bookmarkCurrentEvent,
+  openBookmarkEditor,
+  goToBookmark,
+  removeBookmark,
+  goToAdjacentBookmark,
+} from '../../../ui/state/bookmarks.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { BookmarkFrame, RunFrame } from '../../../runtime/host/protocol.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
@@ -11,22 +17,22 @@ import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
 import { TextArea, TextField } from '../../../ui/kit/Field.tsx';
 import { Section } from '../../../ui/kit/Panel.tsx';
 import { formatCount } from '../../../ui/kit/format.ts';
-import { MoveToToday } from '../../../ui/panels/start/MoveToToday.tsx';
-import { uncoverStage } from '../../../ui/kit/layout-mode.ts';
-import { useAbout, type AboutFields } from './use-about.ts';
+import { MigrateRunPrompt } from '../../../ui/panels/start/MoveToToday.tsx';
+import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
+import { useRunMetadataForm, type RunMetadataFields } from './use-about.ts';
 import './notes.css';
 
 export function NotesDrawer() {
   const run = useRunState((s) => s.run);
-  const earlier = useRunState((s) => s.earlierEngine);
+  const legacyEngine = useRunState((s) => s.earlierEngine);
   if (run === null) return null;
   return (
     <>
       {/* Keyed by session, so that unsaved text from one run never ends up in another. */}
-      <About key={run.session} run={run} />
-      {earlier !== null && (
+      <MetadataForm key={run.session} run={run} />
+      {legacyEngine !== null && (
         <Section title="An earlier engine">
-          <MoveToToday version={earlier} />
+          <MigrateRunPrompt version={legacyEngine} />
         </Section>
       )}
       <Bookmarks run={run} />
@@ -34,10 +40,10 @@ export function NotesDrawer() {
   );
 }
 
-function About({ run }: { readonly run: RunFrame }) {
-  const { values, change, commit } = useAbout(run);
+function MetadataForm({ run }: { readonly run: RunFrame }) {
+  const { values, change, commit } = useRunMetadataForm(run);
   const { readOnly } = run;
-  const field = (name: keyof AboutFields) => ({
+  const field = (name: keyof RunMetadataFields) => ({
     value: values[name],
     readOnly,
     onBlur: commit,
@@ -56,12 +62,12 @@ function About({ run }: { readonly run: RunFrame }) {
 }
 
 function Bookmarks({ run }: { readonly run: RunFrame }) {
-  const here = bookmarksOnWay(run);
-  const elsewhere = bookmarksElsewhere(run);
+  const here = bookmarksOnPath(run);
+  const elsewhere = bookmarksOffPath(run);
   const names = new Map(run.branches.map((b) => [b.id, b.name]));
   return (
     <Section title="Bookmarks" note={run.bookmarks.length === 0 ? undefined : formatCount(run.bookmarks.length)}>
-      {run.bookmarks.length === 0 ? <NoBookmarks readOnly={run.readOnly} /> : <Walk run={run} />}
+      {run.bookmarks.length === 0 ? <NoBookmarks readOnly={run.readOnly} /> : <BookmarkToolbar run={run} />}
       {here.length > 0 && <BookmarkList bookmarks={here} readOnly={run.readOnly} label="Bookmarks of the branch that is shown" />}
       {elsewhere.length > 0 && (
         <>
@@ -80,7 +86,7 @@ function NoBookmarks({ readOnly }: { readonly readOnly: boolean }) {
       title="No bookmarks yet"
       text="A bookmark names a moment and says what to see there. Whoever opens the run walks from one to the next."
       action={
-        <Button icon={BookmarkPlus} keys="bookmark" disabled={readOnly} onClick={() => void bookmarkHere()}>
+        <Button icon={BookmarkPlus} keys="bookmark" disabled={readOnly} onClick={() => void bookmarkCurrentEvent()}>
           Bookmark this moment
         </Button>
       }
@@ -88,7 +94,7 @@ function NoBookmarks({ readOnly }: { readonly readOnly: boolean }) {
   );
 }
 
-function Walk({ run }: { readonly run: RunFrame }) {
+function BookmarkToolbar({ run }: { readonly run: RunFrame }) {
   const event = useRunState((s) => s.frame?.event ?? 0);
   return (
     <div className="notes-walk">
@@ -97,7 +103,7 @@ function Walk({ run }: { readonly run: RunFrame }) {
         keys="bookmark"
         tooltip="A bookmark at the moment that is shown"
         disabled={run.readOnly}
-        onClick={() => void bookmarkHere()}
+        onClick={() => void bookmarkCurrentEvent()}
       >
         Add
       </Button>
@@ -106,15 +112,15 @@ function Walk({ run }: { readonly run: RunFrame }) {
         icon={ChevronLeft}
         label="Back to the bookmark before"
         keys="bookmarkBack"
-        disabled={bookmarkAfter(run, event, -1) === undefined}
-        onClick={() => void walkBookmarks(-1)}
+        disabled={findAdjacentBookmark(run, event, -1) === undefined}
+        onClick={() => void goToAdjacentBookmark(-1)}
       />
       <IconButton
         icon={ChevronRight}
         label="On to the next bookmark"
         keys="bookmarkNext"
-        disabled={bookmarkAfter(run, event, 1) === undefined}
-        onClick={() => void walkBookmarks(1)}
+        disabled={findAdjacentBookmark(run, event, 1) === undefined}
+        onClick={() => void goToAdjacentBookmark(1)}
       />
     </div>
   );
@@ -138,7 +144,7 @@ function BookmarkList({ bookmarks, readOnly, label, names }: ListProps) {
             type="button"
             className="notes-go"
             aria-current={b.event === event || undefined}
-            onClick={() => void goToBookmark(b).then(uncoverStage)}
+            onClick={() => void goToBookmark(b).then(closeDrawerOnPhone)}
           >
             <span className="notes-title">{b.title}</span>
             <span className="notes-when">
@@ -150,12 +156,19 @@ function BookmarkList({ bookmarks, readOnly, label, names }: ListProps) {
           </button>
           {!readOnly && (
             <span className="notes-acts">
-              <IconButton icon={Pencil} label={`Edit “${b.title}”`} tooltip="Edit" look="quiet" size="sm" onClick={() => edit(b)} />
+              <IconButton
+                icon={Pencil}
+                label={`Edit “${b.title}”`}
+                tooltip="Edit"
+                variant="quiet"
+                size="sm"
+                onClick={() => openBookmarkEditor(b)}
+              />
               <IconButton
                 icon={Trash2}
                 label={`Remove “${b.title}”`}
                 tooltip="Remove"
-                look="quiet"
+                variant="quiet"
                 size="sm"
                 onClick={() => void removeBookmark(b)}
               />

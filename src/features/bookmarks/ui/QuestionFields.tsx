@@ -1,8 +1,8 @@
 // Form fields for a bookmark's question: the prompt, the possible answers, which are correct, and the explanation.
 import { useState } from 'react';
 import { MessageCircleQuestionMark, Plus, X } from 'lucide-react';
-import { ABOUT_LIMITS, type BookmarkAnswer, type BookmarkQuestion } from '../../../core/history/about.ts';
-import { letterOf } from '../../../core/view/words.ts';
+import { ANNOTATION_LIMITS, type BookmarkAnswer, type BookmarkQuestion } from '../../../core/history/about.ts';
+import { answerLetter } from '../../../core/view/words.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { TextField } from '../../../ui/kit/Field.tsx';
 import './notes.css';
@@ -12,20 +12,20 @@ interface QuestionFieldsProps {
   readonly onChange: (question: BookmarkQuestion | null) => void;
 }
 
-const EMPTY: BookmarkAnswer = { text: '', right: false };
-const NEW: BookmarkQuestion = { ask: '', answers: [EMPTY, EMPTY], why: '' };
+const EMPTY_ANSWER: BookmarkAnswer = { text: '', right: false };
+const NEW_QUESTION: BookmarkQuestion = { ask: '', answers: [EMPTY_ANSWER, EMPTY_ANSWER], why: '' };
 
-export function QuestionFields({ question, onChange }: QuestionFieldsProps) {
+export function BookmarkQuestionFields({ question, onChange }: QuestionFieldsProps) {
   // Autofocus only a newly added question.
-  const [began, setBegan] = useState(false);
+  const [justAdded, setJustAdded] = useState(false);
   if (question === null)
     return (
       <div>
         <Button
           icon={MessageCircleQuestionMark}
           onClick={() => {
-            setBegan(true);
-            onChange(NEW);
+            setJustAdded(true);
+            onChange(NEW_QUESTION);
           }}
         >
           Ask a question here
@@ -33,15 +33,15 @@ export function QuestionFields({ question, onChange }: QuestionFieldsProps) {
       </div>
     );
   const { ask, answers, why } = question;
-  const setAnswer = (place: number, change: Partial<BookmarkAnswer>): void =>
-    onChange({ ...question, answers: answers.map((a, i) => (i === place ? { ...a, ...change } : a)) });
+  const setAnswer = (index: number, change: Partial<BookmarkAnswer>): void =>
+    onChange({ ...question, answers: answers.map((a, i) => (i === index ? { ...a, ...change } : a)) });
   return (
     <fieldset className="notes-question">
       <legend>Question</legend>
       <TextField
         label="What you ask"
-        autoFocus={began}
-        maxLength={ABOUT_LIMITS.ask}
+        autoFocus={justAdded}
+        maxLength={ANNOTATION_LIMITS.ask}
         placeholder="Who leads next?"
         value={ask}
         onChange={(e) => onChange({ ...question, ask: e.target.value })}
@@ -52,16 +52,16 @@ export function QuestionFields({ question, onChange }: QuestionFieldsProps) {
             <li key={i}>
               <TextField
                 bare
-                label={`Answer ${letterOf(i)}`}
-                maxLength={ABOUT_LIMITS.answer}
-                placeholder={`Answer ${letterOf(i)}`}
+                label={`Answer ${answerLetter(i)}`}
+                maxLength={ANNOTATION_LIMITS.answer}
+                placeholder={`Answer ${answerLetter(i)}`}
                 value={a.text}
                 onChange={(e) => setAnswer(i, { text: e.target.value })}
               />
               <label className="notes-right">
                 <input
                   type="checkbox"
-                  aria-label={`Answer ${letterOf(i)} is right`}
+                  aria-label={`Answer ${answerLetter(i)} is right`}
                   checked={a.right}
                   onChange={(e) => setAnswer(i, { right: e.target.checked })}
                 />
@@ -70,8 +70,8 @@ export function QuestionFields({ question, onChange }: QuestionFieldsProps) {
               <IconButton
                 icon={X}
                 size="sm"
-                look="quiet"
-                label={`Remove answer ${letterOf(i)}`}
+                variant="quiet"
+                label={`Remove answer ${answerLetter(i)}`}
                 onClick={() => onChange({ ...question, answers: answers.filter((_, k) => k !== i) })}
               />
             </li>
@@ -80,7 +80,7 @@ export function QuestionFields({ question, onChange }: QuestionFieldsProps) {
       )}
       <TextField
         label={answers.length === 0 ? 'The answer' : 'Why'}
-        maxLength={ABOUT_LIMITS.why}
+        maxLength={ANNOTATION_LIMITS.why}
         placeholder="Shown when you reveal the answer"
         value={why}
         onChange={(e) => onChange({ ...question, why: e.target.value })}
@@ -89,12 +89,12 @@ export function QuestionFields({ question, onChange }: QuestionFieldsProps) {
         <Button
           size="sm"
           icon={Plus}
-          disabled={answers.length >= ABOUT_LIMITS.answers}
-          onClick={() => onChange({ ...question, answers: [...answers, EMPTY] })}
+          disabled={answers.length >= ANNOTATION_LIMITS.answers}
+          onClick={() => onChange({ ...question, answers: [...answers, EMPTY_ANSWER] })}
         >
           Add an answer
         </Button>
-        <Button size="sm" look="quiet" onClick={() => onChange(null)}>
+        <Button size="sm" variant="quiet" onClick={() => onChange(null)}>
           Remove the question
         </Button>
       </div>

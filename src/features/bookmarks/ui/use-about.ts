@@ -1,28 +1,28 @@
 // Form state for a run's title, author and notes. Several forms and tabs edit these fields, so a form holds only its own unsaved text.
 import { useState } from 'react';
-import { keepAbout } from '../../../ui/state/bookmarks.ts';
+import { saveRunMetadata } from '../../../ui/state/bookmarks.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { RunFrame } from '../../../runtime/host/protocol.ts';
-import { useTyped } from './use-typed.ts';
+import { useAutosave } from './use-typed.ts';
 
-export type AboutFields = Pick<RunFrame, 'title' | 'author' | 'notes'>;
+export type RunMetadataFields = Pick<RunFrame, 'title' | 'author' | 'notes'>;
 
-interface AboutForm {
-  readonly values: AboutFields;
-  readonly change: (fields: Partial<AboutFields>) => void;
+interface RunMetadataForm {
+  readonly values: RunMetadataFields;
+  readonly change: (fields: Partial<RunMetadataFields>) => void;
   /** Saves at once. Afterwards the form shows the stored values again. */
   readonly commit: () => Promise<void>;
 }
 
-export function useAbout(run: RunFrame): AboutForm {
-  const [typed, setTyped] = useState<Partial<AboutFields>>({});
-  const save = async ({ title, author, notes }: Partial<AboutFields>): Promise<boolean> => {
+export function useRunMetadataForm(run: RunFrame): RunMetadataForm {
+  const [typed, setTyped] = useState<Partial<RunMetadataFields>>({});
+  const save = async ({ title, author, notes }: Partial<RunMetadataFields>): Promise<boolean> => {
     const now = useRunState.getState().run;
     if (now === null || now.session !== run.session || now.readOnly) return false;
-    return keepAbout(now, title ?? now.title, author ?? now.author, notes ?? now.notes);
+    return saveRunMetadata(now, title ?? now.title, author ?? now.author, notes ?? now.notes);
   };
   const isClean = Object.keys(typed).length === 0;
-  useTyped(typed, (fields) => void (isClean || save(fields)));
+  useAutosave(typed, (fields) => void (isClean || save(fields)));
   return {
     values: { title: run.title, author: run.author, notes: run.notes, ...typed },
     change: (fields) => {

@@ -1,36 +1,36 @@
 import { useCallback, useEffect, useRef } from 'react';
 
-const AFTER_LAST_KEY_MILLIS = 400;
+const DEBOUNCE_MS = 400;
 
 /**
  * Saves `typed` with a debounce, and also on unmount and when the page is hidden. Returns a function that saves immediately. `save` must be
  * a no-op if nothing changed.
  */
-export function useTyped<T>(typed: T, keep: (typed: T) => void): () => void {
-  const latest = useRef({ typed, keep });
+export function useAutosave<T>(typed: T, save: (typed: T) => void): () => void {
+  const latest = useRef({ typed, keep: save });
   useEffect(() => {
-    latest.current = { typed, keep };
+    latest.current = { typed, keep: save };
   });
   const saved = useRef(typed);
-  const now = useCallback(() => {
+  const flush = useCallback(() => {
     // Saving a value twice could overwrite a newer value from another tab.
     if (saved.current === latest.current.typed) return;
     saved.current = latest.current.typed;
     latest.current.keep(saved.current);
   }, []);
   useEffect(() => {
-    const timer = setTimeout(now, AFTER_LAST_KEY_MILLIS);
+    const timer = setTimeout(flush, DEBOUNCE_MS);
     return () => clearTimeout(timer);
-  }, [typed, now]);
+  }, [typed, flush]);
   useEffect(() => {
-    window.addEventListener('pagehide', now);
+    window.addEventListener('pagehide', flush);
     // Phones may close a hidden page without another event.
-    document.addEventListener('visibilitychange', now);
+    document.addEventListener('visibilitychange', flush);
     return () => {
-      window.removeEventListener('pagehide', now);
-      document.removeEventListener('visibilitychange', now);
-      now();
+      window.removeEventListener('pagehide', flush);
+      document.removeEventListener('visibilitychange', flush);
+      flush();
     };
-  }, [now]);
-  return now;
+  }, [flush]);
+  return flush;
 }

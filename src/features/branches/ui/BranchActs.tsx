@@ -5,51 +5,53 @@ import { compareBranches } from '../state/comparing.ts';
 import type { BranchFrame } from '../../../runtime/host/protocol.ts';
 import { Button, type ButtonProps } from '../../../ui/kit/Button.tsx';
 import { Select } from '../../../ui/kit/Choose.tsx';
-import type { BranchAct } from './BranchesDialog.tsx';
-import { comparedWith, countWithin } from './tree.ts';
+import type { BranchAction } from './BranchesDialog.tsx';
+import { defaultComparisonBranch, countDescendants } from './tree.ts';
 
-const LOOKS: Readonly<
-  Record<BranchAct['name'], { label: string; icon: LucideIcon; says: string; look: NonNullable<ButtonProps['look']> }>
+const ACTION_BUTTONS: Readonly<
+  Record<BranchAction['name'], { label: string; icon: LucideIcon; description: string; look: NonNullable<ButtonProps['variant']> }>
 > = {
-  go: { label: 'Go to it', icon: CornerDownLeft, says: 'Shows the end of this branch', look: 'primary' },
-  rename: { label: 'Rename', icon: Pencil, says: 'Gives it another name', look: 'plain' },
-  compare: { label: 'Compare', icon: GitCompareArrows, says: 'Finds where the two part, and what came of it', look: 'plain' },
-  remove: { label: 'Remove', icon: Trash2, says: 'It can be had back until another one is removed', look: 'danger' },
+  go: { label: 'Go to it', icon: CornerDownLeft, description: 'Shows the end of this branch', look: 'primary' },
+  rename: { label: 'Rename', icon: Pencil, description: 'Gives it another name', look: 'plain' },
+  compare: { label: 'Compare', icon: GitCompareArrows, description: 'Finds where the two part, and what came of it', look: 'plain' },
+  remove: { label: 'Remove', icon: Trash2, description: 'It can be had back until another one is removed', look: 'danger' },
 };
 
-interface BranchActsProps {
-  readonly chosen: BranchFrame;
+interface BranchActionsProps {
+  readonly selected: BranchFrame;
   readonly branches: readonly BranchFrame[];
-  readonly acts: readonly BranchAct[];
+  readonly actions: readonly BranchAction[];
 }
 
-export function BranchActs({ chosen, branches, acts }: BranchActsProps) {
-  const [other, setOther] = useState(() => comparedWith(branches, chosen.id));
-  const within = countWithin(branches, chosen.id);
-  const [go, rename, compare, remove] = acts as readonly [BranchAct, BranchAct, BranchAct, BranchAct];
-  const comparable = branches.filter((b) => b.id !== chosen.id);
-  const there = comparable.some((b) => b.id === other) ? other : (comparable[0]?.id ?? null);
+export function BranchActions({ selected, branches, actions }: BranchActionsProps) {
+  const [other, setOther] = useState(() => defaultComparisonBranch(branches, selected.id));
+  const descendantCount = countDescendants(branches, selected.id);
+  const [go, rename, compare, remove] = actions as readonly [BranchAction, BranchAction, BranchAction, BranchAction];
+  const comparable = branches.filter((b) => b.id !== selected.id);
+  const compareTarget = comparable.some((b) => b.id === other) ? other : (comparable[0]?.id ?? null);
   return (
-    <div className="tree-acts-row" role="group" aria-label={`What can be done with “${chosen.name}”`}>
-      <ActButton act={go} />
-      <ActButton act={rename} />
-      <ActButton
-        act={remove}
-        {...(within > 0 ? { label: `Remove with ${within === 1 ? 'one' : within} that leave${within === 1 ? 's' : ''} it` } : {})}
+    <div className="tree-acts-row" role="group" aria-label={`What can be done with “${selected.name}”`}>
+      <BranchActionButton action={go} />
+      <BranchActionButton action={rename} />
+      <BranchActionButton
+        action={remove}
+        {...(descendantCount > 0
+          ? { label: `Remove with ${descendantCount === 1 ? 'one' : descendantCount} that leave${descendantCount === 1 ? 's' : ''} it` }
+          : {})}
       />
       <span className="tree-compare">
-        <ActButton
-          act={
-            there === null
+        <BranchActionButton
+          action={
+            compareTarget === null
               ? compare
-              : { ...compare, run: () => void compareBranches(Math.min(chosen.id, there), Math.max(chosen.id, there)) }
+              : { ...compare, run: () => void compareBranches(Math.min(selected.id, compareTarget), Math.max(selected.id, compareTarget)) }
           }
         />
-        {there !== null && (
+        {compareTarget !== null && (
           <Select
             bare
             label="Compare with"
-            value={String(there)}
+            value={String(compareTarget)}
             options={comparable.map((b) => ({ value: String(b.id), label: `with “${b.name}”` }))}
             onChange={(value) => setOther(Number(value))}
           />
@@ -60,16 +62,16 @@ export function BranchActs({ chosen, branches, acts }: BranchActsProps) {
   );
 }
 
-function ActButton({ act, label }: { readonly act: BranchAct; readonly label?: string }) {
-  const { label: name, icon, says, look } = LOOKS[act.name];
+function BranchActionButton({ action, label }: { readonly action: BranchAction; readonly label?: string }) {
+  const { label: name, icon, description, look } = ACTION_BUTTONS[action.name];
   return (
     <Button
       icon={icon}
-      look={look}
+      variant={look}
       size="sm"
-      aria-disabled={act.not !== null || undefined}
-      tooltip={act.not ?? `${says}.`}
-      onClick={() => act.not === null && act.run()}
+      aria-disabled={action.disabledReason !== null || undefined}
+      tooltip={action.disabledReason ?? `${description}.`}
+      onClick={() => action.disabledReason === null && action.run()}
     >
       {label ?? name}
     </Button>

@@ -1,34 +1,34 @@
 // Compares two branches: their common prefix, the action where they diverge, the first differing event, and their outcomes.
 import { ArrowLeft } from 'lucide-react';
 import { formatTime } from '../../../base/units.ts';
-import { showOn } from '../../../ui/state/actions.ts';
+import { showBranchEvent } from '../../../ui/state/actions.ts';
 import { closeDialog } from '../../../ui/state/choices.ts';
-import { stopComparing, type Comparing } from '../state/comparing.ts';
+import { stopComparing, type BranchComparisonState } from '../state/comparing.ts';
 import type { DescribedEvent } from '../../../core/narration/described.ts';
-import type { ComparedSide, Comparison } from '../../../runtime/host/protocol.ts';
+import type { ComparedBranch, BranchComparison } from '../../../runtime/host/protocol.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { formatCount } from '../../../ui/kit/format.ts';
-import { Outcomes } from './Outcomes.tsx';
+import { OutcomeTable } from './Outcomes.tsx';
 
-type Shown = Exclude<Comparing, { state: 'idle' }>;
+type ActiveComparison = Exclude<BranchComparisonState, { state: 'idle' }>;
 
-export function Compared({ comparing }: { readonly comparing: Shown }) {
+export function BranchComparisonView({ comparing }: { readonly comparing: ActiveComparison }) {
   return (
     <>
       <div className="compared-back">
-        <Button icon={ArrowLeft} look="quiet" size="sm" onClick={stopComparing}>
+        <Button icon={ArrowLeft} variant="quiet" size="sm" onClick={stopComparing}>
           {comparing.state === 'working' ? 'Stop, and back to the tree' : 'Back to the tree'}
         </Button>
       </div>
-      {comparing.state === 'working' && <Working done={comparing.done} total={comparing.total} />}
+      {comparing.state === 'working' && <ComparisonProgress done={comparing.done} total={comparing.total} />}
       {comparing.state === 'failed' && <p role="alert">{comparing.why}</p>}
-      {comparing.state === 'done' && <Sides comparison={comparing.comparison} />}
+      {comparing.state === 'done' && <ComparisonResult comparison={comparing.comparison} />}
     </>
   );
 }
 
-function Working({ done, total }: { readonly done: number; readonly total: number }) {
+function ComparisonProgress({ done, total }: { readonly done: number; readonly total: number }) {
   return (
     <Status as="div" progress className="compared-working">
       <p>
@@ -41,11 +41,11 @@ function Working({ done, total }: { readonly done: number; readonly total: numbe
   );
 }
 
-function Sides({ comparison }: { readonly comparison: Comparison }) {
+function ComparisonResult({ comparison }: { readonly comparison: BranchComparison }) {
   const { sides, common } = comparison;
   return (
     <div className="compared">
-      <p className="compared-lead">{sayParting(comparison)}</p>
+      <p className="compared-lead">{describeDivergence(comparison)}</p>
       {common.last.length > 0 && (
         <section className="compared-common" aria-label="The last events that both have">
           {common.last.map((event) => (
@@ -55,24 +55,24 @@ function Sides({ comparison }: { readonly comparison: Comparison }) {
       )}
       <div className="compared-sides">
         {sides.map((side) => (
-          <Side key={side.branch} side={side} parts={comparison.parts} />
+          <BranchColumn key={side.branch} side={side} divergesAt={comparison.parts} />
         ))}
       </div>
-      <Outcomes comparison={comparison} />
+      <OutcomeTable comparison={comparison} />
     </div>
   );
 }
 
-function sayParting({ parts, common, sides: [a, b] }: Comparison): string {
+function describeDivergence({ parts: divergesAt, common, sides: [a, b] }: BranchComparison): string {
   const same = `“${a.name}” and “${b.name}” are the same run for ${formatCount(common.events)} events: executed on both, its digest is ${common.digest}.`;
-  if (parts !== null) return `${same} Event ${formatCount(parts)} is the first that differs.`;
+  if (divergesAt !== null) return `${same} Event ${formatCount(divergesAt)} is the first that differs.`;
   const [shorter, longer] = a.end.event <= b.end.event ? [a, b] : [b, a];
   return shorter.end.event === longer.end.event
     ? `${same} Both end there.`
     : `${same} “${shorter.name}” ends there, and “${longer.name}” goes on.`;
 }
 
-function Side({ side, parts }: { readonly side: ComparedSide; readonly parts: number | null }) {
+function BranchColumn({ side, divergesAt }: { readonly side: ComparedBranch; readonly divergesAt: number | null }) {
   const { name, branch, acts, actCount, events, differs } = side;
   return (
     <section className="compared-side" aria-label={name}>
@@ -84,11 +84,13 @@ function Side({ side, parts }: { readonly side: ComparedSide; readonly parts: nu
       </p>
       {events.length === 0 && <p className="compared-none">It ends where they part.</p>}
       {events.map((event, i) => (
-        <Line key={event.event} event={event} before={events[i - 1]} side={side} parts={parts} />
+        <SideEventLine key={event.event} event={event} before={events[i - 1]} side={side} divergesAt={divergesAt} />
       ))}
-      {differs === null && events.length > 0 && parts !== null && <p className="compared-none">As far as both go, nothing else differs.</p>}
-      {parts !== null && (
-        <Button size="sm" onClick={() => show(branch, parts + 1)}>
+      {differs === null && events.length > 0 && divergesAt !== null && (
+        <p className="compared-none">As far as both go, nothing else differs.</p>
+      )}
+      {divergesAt !== null && (
+        <Button size="sm" onClick={() => jumpToEvent(branch, divergesAt + 1)}>
           Show this side there
         </Button>
       )}
@@ -96,16 +98,16 @@ function Side({ side, parts }: { readonly side: ComparedSide; readonly parts: nu
   );
 }
 
-interface LineProps {
+interface SideEventLineProps {
   readonly event: DescribedEvent;
   readonly before: DescribedEvent | undefined;
-  readonly side: ComparedSide;
-  readonly parts: number | null;
+  readonly side: ComparedBranch;
+  readonly divergesAt: number | null;
 }
 
-function Line({ event, before, side, parts }: LineProps) {
+function SideEventLine({ event, before, side, divergesAt }: SideEventLineProps) {
   const gap = before === undefined ? 0 : event.event - before.event - 1;
-  const mark = event.event === parts ? 'parts' : event.event === side.differs ? 'differs' : undefined;
+  const mark = event.event === divergesAt ? 'parts' : event.event === side.differs ? 'differs' : undefined;
   return (
     <>
       {gap > 0 && <p className="compared-gap">{gap === 1 ? '1 event' : `${formatCount(gap)} events`} as on the other side</p>}
@@ -123,7 +125,7 @@ function EventLine({ event, branch, mark }: { readonly event: DescribedEvent; re
       data-mark={mark}
       data-event={event.event}
       aria-label={`Event ${formatCount(event.event)}: ${event.text} Show it.`}
-      onClick={() => show(branch, event.event + 1)}
+      onClick={() => jumpToEvent(branch, event.event + 1)}
     >
       <span className="mono">{formatTime(event.at)}</span>
       <span>{event.text}</span>
@@ -132,7 +134,7 @@ function EventLine({ event, branch, mark }: { readonly event: DescribedEvent; re
 }
 
 /** Closes the dialog so that the event is visible on the stage. */
-function show(branch: number, event: number): void {
+function jumpToEvent(branch: number, event: number): void {
   closeDialog();
-  void showOn(branch, event);
+  void showBranchEvent(branch, event);
 }

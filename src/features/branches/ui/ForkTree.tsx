@@ -7,45 +7,45 @@ import { switchBranch } from '../../../ui/state/actions.ts';
 import { Chip } from '../../../ui/kit/Chip.tsx';
 import { formatCount } from '../../../ui/kit/format.ts';
 import { RenameField } from '../../../ui/panels/timeline/RenameField.tsx';
-import { sayPlace, stepIn, type TreeRow } from './tree.ts';
+import { describeBranchRange, findRowForKey, type BranchTreeRow } from './tree.ts';
 
-interface ForkTreeProps {
-  readonly rows: readonly TreeRow[];
+interface BranchTreeProps {
+  readonly rows: readonly BranchTreeRow[];
   /** ID of the selected branch. */
-  readonly chosen: number;
+  readonly selected: number;
   readonly renaming: boolean;
-  readonly onChoose: (branch: number) => void;
+  readonly onSelect: (branch: number) => void;
   /** Handles the shortcuts of the action buttons. Returns whether the key was handled. */
   readonly onKey: (key: string) => boolean;
   readonly onRenamed: (name: string | null) => void;
 }
 
-export function ForkTree({ rows, chosen, renaming, onChoose, onKey, onRenamed }: ForkTreeProps) {
+export function BranchTree({ rows, selected, renaming, onSelect, onKey, onRenamed }: BranchTreeProps) {
   const end = Math.max(0, ...rows.map((r) => r.branch.tipAt));
-  const keys = (event: KeyboardEvent): void => {
-    const here = rows.findIndex((r) => r.branch.id === chosen);
-    const next = stepIn(rows, here, event.key);
-    if (next !== null) onChoose(next.branch.id);
+  const handleKeyDown = (event: KeyboardEvent): void => {
+    const selectedIndex = rows.findIndex((r) => r.branch.id === selected);
+    const next = findRowForKey(rows, selectedIndex, event.key);
+    if (next !== null) onSelect(next.branch.id);
     if (next === null && !onKey(event.key) && !event.key.startsWith('Arrow')) return;
     event.preventDefault();
   };
-  const tree = useFocusAtFirst();
+  const tree = useInitialFocus();
   return (
     <div className="tree">
       <div className="tree-times mono" aria-hidden>
         <span>0</span>
         <span>{formatTime(end)} ms</span>
       </div>
-      <div ref={tree} className="tree-rows" role="tree" aria-label="Branches" onKeyDown={keys}>
-        <TreeLines rows={rows} chosen={chosen} />
+      <div ref={tree} className="tree-rows" role="tree" aria-label="Branches" onKeyDown={handleKeyDown}>
+        <TreeLines rows={rows} selected={selected} />
         {rows.map((row) => (
-          <Row
+          <BranchRow
             key={row.branch.id}
             row={row}
             rows={rows}
-            chosen={row.branch.id === chosen}
-            renaming={renaming && row.branch.id === chosen}
-            onChoose={onChoose}
+            selected={row.branch.id === selected}
+            renaming={renaming && row.branch.id === selected}
+            onSelect={onSelect}
             onRenamed={onRenamed}
           />
         ))}
@@ -54,37 +54,37 @@ export function ForkTree({ rows, chosen, renaming, onChoose, onKey, onRenamed }:
   );
 }
 
-interface RowProps extends Pick<ForkTreeProps, 'rows' | 'onChoose' | 'renaming' | 'onRenamed'> {
-  readonly row: TreeRow;
-  readonly chosen: boolean;
+interface BranchRowProps extends Pick<BranchTreeProps, 'rows' | 'onSelect' | 'renaming' | 'onRenamed'> {
+  readonly row: BranchTreeRow;
+  readonly selected: boolean;
 }
 
-function Row({ row, rows, chosen, renaming, onChoose, onRenamed }: RowProps) {
+function BranchRow({ row, rows, selected, renaming, onSelect, onRenamed }: BranchRowProps) {
   const { branch, depth } = row;
-  const element = useFocusWhen(chosen && !renaming);
+  const element = useFocusWhenSelected(selected && !renaming);
   return (
     <div
       ref={element}
       className="tree-row"
       role="treeitem"
       aria-level={depth + 1}
-      aria-selected={chosen}
+      aria-selected={selected}
       aria-current={branch.current || undefined}
-      aria-label={`${branch.name}. ${branch.current ? 'Shown. ' : ''}${branch.did === '' ? '' : `${branch.did}. `}${sayPlace(row, rows)}`}
-      tabIndex={chosen ? 0 : -1}
+      aria-label={`${branch.name}. ${branch.current ? 'Shown. ' : ''}${branch.did === '' ? '' : `${branch.did}. `}${describeBranchRange(row, rows)}`}
+      tabIndex={selected ? 0 : -1}
       data-branch={branch.id}
-      onClick={() => onChoose(branch.id)}
+      onClick={() => onSelect(branch.id)}
       onDoubleClick={() => void switchBranch(branch.id)}
     >
       <span className="tree-words">
-        {renaming ? <RenameField name={branch.name} onDone={onRenamed} /> : <Name row={row} />}
-        <span className="tree-note">{sayPlace(row, rows)}</span>
+        {renaming ? <RenameField name={branch.name} onDone={onRenamed} /> : <BranchLabel row={row} />}
+        <span className="tree-note">{describeBranchRange(row, rows)}</span>
       </span>
     </div>
   );
 }
 
-function Name({ row: { branch } }: { readonly row: TreeRow }) {
+function BranchLabel({ row: { branch } }: { readonly row: BranchTreeRow }) {
   const { name, did, acts, current, stops } = branch;
   return (
     <span className="tree-name">
@@ -102,45 +102,45 @@ function Name({ row: { branch } }: { readonly row: TreeRow }) {
 }
 
 /** Focuses the selected row one frame after mounting, once the dialog has set its own initial focus. */
-function useFocusAtFirst(): RefObject<HTMLDivElement | null> {
+function useInitialFocus(): RefObject<HTMLDivElement | null> {
   const tree = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    const asked = requestAnimationFrame(() => tree.current?.querySelector<HTMLElement>('[tabindex="0"]')?.focus());
-    return () => cancelAnimationFrame(asked);
+    const frameId = requestAnimationFrame(() => tree.current?.querySelector<HTMLElement>('[tabindex="0"]')?.focus());
+    return () => cancelAnimationFrame(frameId);
   }, []);
   return tree;
 }
 
 /** Scrolls the selected row into view, and focuses it only if focus is already inside the tree. */
-function useFocusWhen(chosen: boolean): RefObject<HTMLDivElement | null> {
+function useFocusWhenSelected(selected: boolean): RefObject<HTMLDivElement | null> {
   const element = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const row = element.current;
-    if (!chosen || row === null) return;
+    if (!selected || row === null) return;
     row.scrollIntoView({ block: 'nearest' });
     if (row.parentElement?.contains(document.activeElement) === true) row.focus({ preventScroll: true });
-  }, [chosen]);
+  }, [selected]);
   return element;
 }
 
 /** Positions use percentages and row heights, so no DOM measurement is needed. */
-const across = (part: number): string => `${2 + part * 94}%`;
-const down = (row: number): string => `calc((${row} + 0.5) * var(--tree-row))`;
+const xPosition = (fraction: number): string => `${2 + fraction * 94}%`;
+const yPosition = (row: number): string => `calc((${row} + 0.5) * var(--tree-row))`;
 
-function TreeLines({ rows, chosen }: { readonly rows: readonly TreeRow[]; readonly chosen: number }) {
+function TreeLines({ rows, selected }: { readonly rows: readonly BranchTreeRow[]; readonly selected: number }) {
   return (
     <div className="tree-lines" aria-hidden>
       {rows.map(({ branch, row, parentRow, from, to }) => (
-        <span key={branch.id} data-current={branch.current || undefined} data-chosen={branch.id === chosen || undefined}>
+        <span key={branch.id} data-current={branch.current || undefined} data-chosen={branch.id === selected || undefined}>
           {parentRow !== null && (
             <i
               className="tree-stem"
-              style={{ left: across(from), top: down(parentRow), height: `calc(${row - parentRow} * var(--tree-row))` }}
+              style={{ left: xPosition(from), top: yPosition(parentRow), height: `calc(${row - parentRow} * var(--tree-row))` }}
             />
           )}
-          <i className="tree-line" style={{ left: across(from), top: down(row), width: `${(to - from) * 94}%` }} />
-          {parentRow !== null && <i className="tree-fork" style={{ left: across(from), top: down(row) }} />}
-          <i className="tree-end" data-stops={branch.stops ?? undefined} style={{ left: across(to), top: down(row) }} />
+          <i className="tree-line" style={{ left: xPosition(from), top: yPosition(row), width: `${(to - from) * 94}%` }} />
+          {parentRow !== null && <i className="tree-fork" style={{ left: xPosition(from), top: yPosition(row) }} />}
+          <i className="tree-end" data-stops={branch.stops ?? undefined} style={{ left: xPosition(to), top: yPosition(row) }} />
         </span>
       ))}
     </div>

@@ -2,28 +2,28 @@
 import { formatTime } from '../../../base/units.ts';
 import { plural } from '../../../base/words.ts';
 import { useState } from 'react';
-import { termsOf, type Terms } from '../../../core/sim/terms.ts';
-import { ballotName } from '../../../core/view/words.ts';
-import type { Comparison, Outcome, OutcomeNode } from '../../../runtime/host/protocol.ts';
-import { useTerms } from '../../../ui/kit/InTerms.tsx';
+import { termTranslatorFor, type TermTranslator } from '../../../core/sim/terms.ts';
+import { formatBallotOrTerm } from '../../../core/view/words.ts';
+import type { BranchComparison, RunOutcomeSummary, NodeOutcomeSummary } from '../../../runtime/host/protocol.ts';
+import { useProtocolTerms } from '../../../ui/kit/InTerms.tsx';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
 import { formatCount } from '../../../ui/kit/format.ts';
 
 type Pair = readonly [string, string];
 
 export interface OutcomeRow {
-  readonly what: string;
+  readonly label: string;
   readonly sides: Pair;
 }
 
-export function Outcomes({ comparison }: { readonly comparison: Comparison }) {
-  const t = useTerms();
+export function OutcomeTable({ comparison }: { readonly comparison: BranchComparison }) {
+  const t = useProtocolTerms();
   const { sides, until } = comparison;
   const [when, setWhen] = useState<'meanwhile' | 'end'>('meanwhile');
   const unequal = sides[0].end.at !== sides[1].end.at;
-  const rows = outcomeRows(sides[0][when], sides[1][when], t);
+  const rows = buildOutcomeRows(sides[0][when], sides[1][when], t);
   if (when === 'end' && comparison.slot !== null)
-    rows.push({ what: t`Chosen in slot ${comparison.slot.slot}, the first that differs`, sides: comparison.slot.chosen });
+    rows.push({ label: t`Chosen in slot ${comparison.slot.slot}, the first that differs`, sides: comparison.slot.chosen });
   return (
     <section className="outcomes" aria-label="What has come of each">
       <div className="outcomes-head">
@@ -53,10 +53,10 @@ export function Outcomes({ comparison }: { readonly comparison: Comparison }) {
           </tr>
         </thead>
         <tbody>
-          {rows.map(({ what, sides: [a, b] }) => (
-            <tr key={what} data-differs={a !== b || undefined}>
+          {rows.map(({ label, sides: [a, b] }) => (
+            <tr key={label} data-differs={a !== b || undefined}>
               <th scope="row">
-                {what}
+                {label}
                 {a !== b && <span className="outcomes-mark">differs</span>}
               </th>
               <td>{a}</td>
@@ -70,19 +70,19 @@ export function Outcomes({ comparison }: { readonly comparison: Comparison }) {
 }
 
 /** Builds one table row per outcome field, formatted the same way for both branches. */
-export function outcomeRows(a: Outcome, b: Outcome, t: Terms = termsOf()): OutcomeRow[] {
-  const row = (what: string, of: (o: Outcome) => string): OutcomeRow => ({ what, sides: [of(a), of(b)] });
+export function buildOutcomeRows(a: RunOutcomeSummary, b: RunOutcomeSummary, t: TermTranslator = termTranslatorFor()): OutcomeRow[] {
+  const row = (label: string, format: (o: RunOutcomeSummary) => string): OutcomeRow => ({ label, sides: [format(a), format(b)] });
   const nodes = [...new Set([...a.nodes, ...b.nodes].map((n) => n.node))].sort((x, y) => x - y);
   return [
     row('Last event', (o) => `${formatTime(o.at)} ms, after ${plural(o.event, 'event')}`),
-    row('Leads', (o) => (o.leader === null ? 'nobody' : `n${o.leader.node} in ${ballotName(o.leader.ballot)}`)),
+    row('Leads', (o) => (o.leader === null ? 'nobody' : `n${o.leader.node} in ${formatBallotOrTerm(o.leader.ballot)}`)),
     row(t('Chosen up to'), (o) => (o.chosen === 0 ? 'nothing' : t`slot ${formatCount(o.chosen)}`)),
     row('Answers', (o) => formatCount(o.acknowledged)),
     row('Elections', (o) => formatCount(o.elections)),
     row('Messages', (o) => formatCount(o.messages)),
     ...nodes.map((node) =>
       row(`n${node}`, (o) =>
-        sayNode(
+        describeNode(
           o.nodes.find((n) => n.node === node),
           t,
         ),
@@ -92,7 +92,7 @@ export function outcomeRows(a: Outcome, b: Outcome, t: Terms = termsOf()): Outco
   ];
 }
 
-function sayNode(n: OutcomeNode | undefined, t: Terms): string {
+function describeNode(n: NodeOutcomeSummary | undefined, t: TermTranslator): string {
   if (n === undefined) return 'not there';
   const promised = n.promised === '' ? 'nothing promised' : `promised ${n.promised}`;
   if (n.status === 'crashed') return `crashed; ${promised}`;

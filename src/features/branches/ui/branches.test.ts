@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { BranchFrame, Outcome } from '../../../runtime/host/protocol.ts';
-import { outcomeRows } from './Outcomes.tsx';
-import { comparedWith, countWithin, layoutTree, sayPlace, stepIn } from './tree.ts';
+import type { BranchFrame, RunOutcomeSummary } from '../../../runtime/host/protocol.ts';
+import { buildOutcomeRows } from './Outcomes.tsx';
+import { defaultComparisonBranch, countDescendants, layoutBranchTree, describeBranchRange, findRowForKey } from './tree.ts';
 
 const branch = (id: number, parent: number | null, forkAt: number, tipAt: number, current = false): BranchFrame => ({
   ...{ id, name: `b${id}`, parent, forkAt, tipAt, current, did: '', acts: 0, stops: null },
@@ -17,7 +17,7 @@ const BRANCHES = [
 ];
 
 describe('branch tree', () => {
-  const rows = layoutTree(BRANCHES);
+  const rows = layoutBranchTree(BRANCHES);
   it('puts parents above children, with the latest fork first', () => {
     expect(rows.map((r) => [r.branch.id, r.depth, r.parentRow])).toEqual([
       [1, 0, null],
@@ -37,28 +37,36 @@ describe('branch tree', () => {
       for (const between of rows.slice((parentRow ?? row) + 1, row)) expect(between.from).toBeGreaterThanOrEqual(from);
   });
   it('supports arrow key navigation', () => {
-    const led = (from: number, key: string): number | undefined => stepIn(rows, from, key)?.branch.id;
-    expect([led(0, 'ArrowDown'), led(1, 'ArrowUp'), led(0, 'ArrowRight'), led(3, 'ArrowLeft')]).toEqual([3, 1, 3, 2]);
-    expect([led(0, 'ArrowUp'), led(0, 'ArrowLeft'), led(3, 'ArrowRight'), led(3, 'ArrowDown'), led(1, 'x')]).toEqual(
-      Array(5).fill(undefined),
-    );
-    expect([led(1, 'Home'), led(1, 'End')]).toEqual([1, 4]);
+    const targetId = (from: number, key: string): number | undefined => findRowForKey(rows, from, key)?.branch.id;
+    expect([targetId(0, 'ArrowDown'), targetId(1, 'ArrowUp'), targetId(0, 'ArrowRight'), targetId(3, 'ArrowLeft')]).toEqual([3, 1, 3, 2]);
+    expect([
+      targetId(0, 'ArrowUp'),
+      targetId(0, 'ArrowLeft'),
+      targetId(3, 'ArrowRight'),
+      targetId(3, 'ArrowDown'),
+      targetId(1, 'x'),
+    ]).toEqual(Array(5).fill(undefined));
+    expect([targetId(1, 'Home'), targetId(1, 'End')]).toEqual([1, 4]);
   });
   it("gives a branch's range, descendant count and default comparison target", () => {
-    expect(sayPlace(rows[2]!, rows)).toBe('From event 20 of “b1” to 50: 20.000 to 50.000 ms.');
-    expect(sayPlace(rows[0]!, rows)).toBe('From the beginning to 100.000 ms: 100 events.');
-    expect([countWithin(BRANCHES, 1), countWithin(BRANCHES, 2), countWithin(BRANCHES, 4)]).toEqual([3, 1, 0]);
-    expect([comparedWith(BRANCHES, 2), comparedWith(BRANCHES, 3), comparedWith([BRANCHES[0]!], 1)]).toEqual([3, 1, null]);
+    expect(describeBranchRange(rows[2]!, rows)).toBe('From event 20 of “b1” to 50: 20.000 to 50.000 ms.');
+    expect(describeBranchRange(rows[0]!, rows)).toBe('From the beginning to 100.000 ms: 100 events.');
+    expect([countDescendants(BRANCHES, 1), countDescendants(BRANCHES, 2), countDescendants(BRANCHES, 4)]).toEqual([3, 1, 0]);
+    expect([
+      defaultComparisonBranch(BRANCHES, 2),
+      defaultComparisonBranch(BRANCHES, 3),
+      defaultComparisonBranch([BRANCHES[0]!], 1),
+    ]).toEqual([3, 1, null]);
   });
 });
 
 describe('outcomes', () => {
-  const outcome: Outcome = {
+  const outcome: RunOutcomeSummary = {
     ...{ event: 10, at: 1000, leader: null, chosen: 0, acknowledged: 2, elections: 1, messages: 9, violation: '' },
     nodes: [{ node: 1, status: 'up', promised: '1.n1', applied: 4, digest: '00ab' }],
   };
   it('are formatted the same way for both branches', () => {
-    const other: Outcome = {
+    const other: RunOutcomeSummary = {
       ...outcome,
       leader: { node: 2, ballot: '2.n2' },
       violation: 'I1: two entries.',
@@ -67,7 +75,7 @@ describe('outcomes', () => {
         { node: 2, status: 'paused', promised: '2.n2', applied: 0, digest: '00' },
       ],
     };
-    const rows = new Map(outcomeRows(outcome, other).map((r) => [r.what, r.sides]));
+    const rows = new Map(buildOutcomeRows(outcome, other).map((r) => [r.label, r.sides]));
     expect(rows.get('Leads')).toEqual(['nobody', 'n2 in ballot 2.n2']);
     expect(rows.get('n1')).toEqual(['promised 1.n1; applied up to slot 4, digest 00ab', 'crashed; nothing promised']);
     expect(rows.get('n2')).toEqual(['not there', 'paused; promised 2.n2; nothing applied']);

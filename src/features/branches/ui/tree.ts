@@ -4,7 +4,7 @@ import { plural } from '../../../base/words.ts';
 import type { BranchFrame } from '../../../runtime/host/protocol.ts';
 import { formatCount } from '../../../ui/kit/format.ts';
 
-export interface TreeRow {
+export interface BranchTreeRow {
   readonly branch: BranchFrame;
   readonly depth: number;
   readonly row: number;
@@ -15,9 +15,9 @@ export interface TreeRow {
   readonly to: number;
 }
 
-export function layoutTree(branches: readonly BranchFrame[]): readonly TreeRow[] {
+export function layoutBranchTree(branches: readonly BranchFrame[]): readonly BranchTreeRow[] {
   const end = Math.max(1, ...branches.map((b) => b.tipAt));
-  const rows: TreeRow[] = [];
+  const rows: BranchTreeRow[] = [];
   const add = (branch: BranchFrame, depth: number, parentRow: number | null): void => {
     const row = rows.length;
     rows.push({ branch, depth, row, parentRow, from: branch.forkAt / end, to: branch.tipAt / end });
@@ -29,12 +29,12 @@ export function layoutTree(branches: readonly BranchFrame[]): readonly TreeRow[]
 }
 
 /** Returns the row that a navigation key moves to, or null. Left moves to the parent and Right to the first child. */
-export function stepIn(rows: readonly TreeRow[], from: number, key: string): TreeRow | null {
-  const here = rows[from];
-  if (here === undefined) return rows[0] ?? null;
+export function findRowForKey(rows: readonly BranchTreeRow[], from: number, key: string): BranchTreeRow | null {
+  const currentRow = rows[from];
+  if (currentRow === undefined) return rows[0] ?? null;
   if (key === 'ArrowUp') return rows[from - 1] ?? null;
   if (key === 'ArrowDown') return rows[from + 1] ?? null;
-  if (key === 'ArrowLeft') return here.parentRow === null ? null : rows[here.parentRow]!;
+  if (key === 'ArrowLeft') return currentRow.parentRow === null ? null : rows[currentRow.parentRow]!;
   if (key === 'ArrowRight') return rows.find((r) => r.parentRow === from) ?? null;
   if (key === 'Home') return rows[0]!;
   if (key === 'End') return rows.at(-1)!;
@@ -42,7 +42,7 @@ export function stepIn(rows: readonly TreeRow[], from: number, key: string): Tre
 }
 
 /** Example: `From event 75 of "First run" to 190: 181.564 to 767.815 ms.` */
-export function sayPlace({ branch, parentRow }: TreeRow, rows: readonly TreeRow[]): string {
+export function describeBranchRange({ branch, parentRow }: BranchTreeRow, rows: readonly BranchTreeRow[]): string {
   const { forkEvent, forkAt, tipEvent, tipAt } = branch;
   if (parentRow === null) return `From the beginning to ${formatTime(tipAt)} ms: ${plural(tipEvent, 'event')}.`;
   const from = `From event ${formatCount(forkEvent)} of “${rows[parentRow]!.branch.name}”`;
@@ -50,12 +50,12 @@ export function sayPlace({ branch, parentRow }: TreeRow, rows: readonly TreeRow[
 }
 
 /** Counts the descendants of a branch, which are deleted with it. */
-export function countWithin(branches: readonly BranchFrame[], id: number): number {
-  return branches.filter((b) => b.parent === id).reduce((sum, b) => sum + 1 + countWithin(branches, b.id), 0);
+export function countDescendants(branches: readonly BranchFrame[], id: number): number {
+  return branches.filter((b) => b.parent === id).reduce((sum, b) => sum + 1 + countDescendants(branches, b.id), 0);
 }
 
 /** Returns the default branch to compare with: the current branch, else the parent, else any other branch. */
-export function comparedWith(branches: readonly BranchFrame[], id: number): number | null {
+export function defaultComparisonBranch(branches: readonly BranchFrame[], id: number): number | null {
   const shown = branches.find((b) => b.current);
   if (shown !== undefined && shown.id !== id) return shown.id;
   const parent = branches.find((b) => b.id === id)?.parent ?? null;

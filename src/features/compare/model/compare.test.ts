@@ -1,24 +1,26 @@
 // Checks the comparisons against hand-calculated values and the Omni-Paxos paper.
 import { describe, expect, it } from 'vitest';
-import { drain } from '../../../core/history/searching.ts';
+import { drainGenerator } from '../../../core/history/searching.ts';
 import { Timeline } from '../../../core/history/timeline.ts';
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
-import { DEFAULT_CONFIG, type Config } from '../../../core/sim/config.ts';
-import { compare } from './compare.ts';
-import { clusterOf, CONTENDERS, standardComparison, type Report, type Topic } from './comparison.ts';
+import { DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
+import { measureComparison } from './compare.ts';
+import { toComparisonCluster, COMPARED_PROTOCOLS, defaultComparison, type ComparisonReport, type ComparisonTopic } from './comparison.ts';
 import { measureFailover } from './failover.ts';
-import { measureSteady } from './steady.ts';
-import { Trial } from './trial.ts';
+import { measureSteadyState } from './steady.ts';
+import { MeasurementTrial } from './trial.ts';
 
-function reportOf(topic: Topic, change: Partial<Config> = {}): Report {
-  const report = drain(compare({ topic, seeds: 1, cluster: clusterOf({ ...standardComparison(topic).cluster, ...change }) }));
+function reportOf(topic: ComparisonTopic, change: Partial<WorldConfig> = {}): ComparisonReport {
+  const report = drainGenerator(
+    measureComparison({ topic, seeds: 1, cluster: toComparisonCluster({ ...defaultComparison(topic).cluster, ...change }) }),
+  );
   if (!report.ok) throw new Error(report.error);
   return report.value;
 }
 
-describe.each(CONTENDERS)('$name', ({ settings }) => {
+describe.each(COMPARED_PROTOCOLS)('$name', ({ settings }) => {
   it('commits with 2(n − 1) messages, in a round trip to the nearest majority and a sync', () => {
-    const steady = measureSteady({ ...standardComparison('leader').cluster, ...settings, jitterMicros: 0 }, 3, '');
+    const steady = measureSteadyState({ ...defaultComparison('leader').cluster, ...settings, jitterMicros: 0 }, 3, '');
     expect(steady.messages).toBeCloseTo(4, 0);
     expect(steady.roundTrips).toBeCloseTo(1, 1);
     expect(steady.commitMicros / 1000).toBeCloseTo(86 + 1, 0);
@@ -26,7 +28,7 @@ describe.each(CONTENDERS)('$name', ({ settings }) => {
   });
 
   it('the scenario of a measured run reproduces that run', () => {
-    const trial = new Trial({ ...standardComparison('leader').cluster, ...settings });
+    const trial = new MeasurementTrial({ ...defaultComparison('leader').cluster, ...settings });
     trial.apply({ kind: 'crash', node: trial.warmUp() });
     trial.run(5);
     const opened = openScenario(trial.asRun('A crash').scenario);
@@ -47,7 +49,7 @@ describe.each(CONTENDERS)('$name', ({ settings }) => {
 describe('leader placement', () => {
   const line = { regions: 'site-a,site-b,site-c', roundTrips: 'site-a:site-b:40ms,site-b:site-c:40ms,site-a:site-c:80ms' };
 
-  it.each<[Partial<Config>, RegExp]>([
+  it.each<[Partial<WorldConfig>, RegExp]>([
     [{}, /^Partly\..*faster than in West Europe.*the same as in West US.*least with the leader in East US/],
     [line, /^No\..*the same as in Site A .* and Site C.*least with the leader in Site B/],
     [

@@ -1,17 +1,17 @@
 // Request and report types for protocol comparisons. The page and `npm run measure` show the same reports.
 import type { Micros } from '../../../base/units.ts';
-import { DEFAULT_CONFIG, type Config, type FieldName } from '../../../core/sim/config.ts';
-import { deployedIn, DEPLOYMENTS, longerTimeouts } from '../../../core/sim/deployments.ts';
+import { DEFAULT_CONFIG, type WorldConfig, type ConfigFieldName } from '../../../core/sim/config.ts';
+import { settingsForRegions, DEPLOYMENT_PRESETS, suggestLongerTimeouts } from '../../../core/sim/deployments.ts';
 
-export const TOPICS = ['leader', 'costs', 'outages'] as const;
-export type Topic = (typeof TOPICS)[number];
+export const COMPARISON_TOPICS = ['leader', 'costs', 'outages'] as const;
+export type ComparisonTopic = (typeof COMPARISON_TOPICS)[number];
 
-export const DEFAULT_SEEDS = 10;
-export const MAX_SEEDS = 100;
+export const DEFAULT_COMPARISON_SEEDS = 10;
+export const MAX_COMPARISON_SEEDS = 100;
 
-export interface Comparison {
-  readonly topic: Topic;
-  readonly cluster: Config;
+export interface ProtocolComparison {
+  readonly topic: ComparisonTopic;
+  readonly cluster: WorldConfig;
   /** Each case runs with seeds 1 through this number. */
   readonly seeds: number;
 }
@@ -29,29 +29,32 @@ const CLUSTER_FIELDS = [
   'heartbeatMicros',
   'resendMicros',
   'clientTimeoutMicros',
-] as const satisfies readonly FieldName[];
+] as const satisfies readonly ConfigFieldName[];
 
 /** Builds the comparison's cluster from a run, with timeouts long enough for a stable leader. */
-export function clusterOf(run: Partial<Config>): Config {
+export function toComparisonCluster(run: Partial<WorldConfig>): WorldConfig {
   const cluster = { ...DEFAULT_CONFIG, ...Object.fromEntries(CLUSTER_FIELDS.map((f) => [f, run[f] ?? DEFAULT_CONFIG[f]])) };
-  return { ...cluster, ...longerTimeouts(cluster) };
+  return { ...cluster, ...suggestLongerTimeouts(cluster) };
 }
 
-export const standardComparison = (topic: Topic): Comparison => ({
+export const defaultComparison = (topic: ComparisonTopic): ProtocolComparison => ({
   topic,
-  cluster: clusterOf(topic === 'leader' ? { nodes: 3, ...deployedIn(DEPLOYMENTS[0].regions) } : {}),
-  seeds: DEFAULT_SEEDS,
+  cluster: toComparisonCluster(topic === 'leader' ? { nodes: 3, ...settingsForRegions(DEPLOYMENT_PRESETS[0].regions) } : {}),
+  seeds: DEFAULT_COMPARISON_SEEDS,
 });
 
-export interface Contender {
+export interface ComparedProtocol {
   readonly name: string;
-  readonly settings: Partial<Config>;
+  readonly settings: Partial<WorldConfig>;
 }
 
-export const MULTI_PAXOS: Contender = { name: 'Multi-Paxos', settings: { protocol: 'multi-paxos' } };
-export const BLE: Contender = { name: 'Multi-Paxos with BLE', settings: { protocol: 'multi-paxos', election: 'ble' } };
-export const RAFT: Contender = { name: 'Raft', settings: { protocol: 'raft' } };
-export const CONTENDERS: readonly Contender[] = [MULTI_PAXOS, BLE, RAFT];
+export const COMPARED_MULTI_PAXOS: ComparedProtocol = { name: 'Multi-Paxos', settings: { protocol: 'multi-paxos' } };
+export const COMPARED_PAXOS_BLE: ComparedProtocol = {
+  name: 'Multi-Paxos with BLE',
+  settings: { protocol: 'multi-paxos', election: 'ble' },
+};
+export const COMPARED_RAFT: ComparedProtocol = { name: 'Raft', settings: { protocol: 'raft' } };
+export const COMPARED_PROTOCOLS: readonly ComparedProtocol[] = [COMPARED_MULTI_PAXOS, COMPARED_PAXOS_BLE, COMPARED_RAFT];
 
 /** One of the runs behind a measurement, as a scenario. `at` is the time at which measuring began. */
 export interface MeasuredRun {
@@ -60,7 +63,7 @@ export interface MeasuredRun {
   readonly at: Micros;
 }
 
-export interface Cell {
+export interface ReportCell {
   readonly text: string;
   /** Secondary lines shown below the text. */
   readonly details?: readonly string[];
@@ -68,18 +71,18 @@ export interface Cell {
   readonly run?: MeasuredRun;
 }
 
-export interface Table {
+export interface ComparisonTable {
   readonly title: string;
   readonly head: readonly string[];
   /** The first cell of each row is its label. */
-  readonly rows: readonly (readonly Cell[])[];
+  readonly rows: readonly (readonly ReportCell[])[];
 }
 
-export interface Report {
+export interface ComparisonReport {
   readonly question: string;
   /** A conclusion generated from the measurements. */
   readonly answer: string;
-  readonly tables: readonly Table[];
+  readonly tables: readonly ComparisonTable[];
   /** Notes on the method and on how to read the results. */
   readonly notes: readonly string[];
 }

@@ -1,10 +1,10 @@
 // Measures recovery from a leader crash under load.
 import type { Micros, Slot } from '../../../base/units.ts';
-import type { Config } from '../../../core/sim/config.ts';
+import type { WorldConfig } from '../../../core/sim/config.ts';
 import type { MeasuredRun } from './comparison.ts';
-import { noStableLeader, Trial } from './trial.ts';
+import { noStableLeaderError, MeasurementTrial } from './trial.ts';
 
-export interface Failover {
+export interface FailoverMeasurement {
   /** Time from the crash until a new leader is elected (`electionMicros`), and until the first client reply after that (`downMicros`). */
   readonly electionMicros: Micros;
   readonly downMicros: Micros;
@@ -18,15 +18,15 @@ export interface Failover {
 export const FAILOVER_CLIENTS = 8;
 const MAX_TIMEOUTS = 200;
 
-export function measureFailover(cluster: Config, title: string): Failover {
-  const trial = new Trial({ ...cluster, clients: FAILOVER_CLIENTS });
+export function measureFailover(cluster: WorldConfig, title: string): FailoverMeasurement {
+  const trial = new MeasurementTrial({ ...cluster, clients: FAILOVER_CLIENTS });
   trial.apply({ kind: 'crash', node: trial.warmUp() });
   const crashedAt = trial.now;
   const repaired = new Set<Slot>();
   const seen = { electionMicros: 0, downMicros: 0, noOps: 0 };
   let newTerm = Infinity;
   for (let waited = 0; seen.downMicros === 0; waited += 5) {
-    if (waited >= MAX_TIMEOUTS) throw noStableLeader();
+    if (waited >= MAX_TIMEOUTS) throw noStableLeaderError();
     trial.run(5, (r) => {
       if (r.notes.some((n) => n.kind === 'lead')) seen.electionMicros ||= r.at - crashedAt;
       if (seen.electionMicros === 0) return;

@@ -1,14 +1,14 @@
 // The results that the Omni-Paxos paper reports for each protocol and scenario. None of these are measured by Synod.
-import { BLE, MULTI_PAXOS, RAFT, type Contender } from './comparison.ts';
-import type { Scenario } from './outage.ts';
+import { COMPARED_PAXOS_BLE, COMPARED_MULTI_PAXOS, COMPARED_RAFT, type ComparedProtocol } from './comparison.ts';
+import type { OutageScenario } from './outage.ts';
 
-export const PAPER_SOURCE =
+export const OMNI_PAXOS_CITATION =
   'The paper: Ng, Haridi and Carbone, “Omni-Paxos: Breaking the Barriers of Partial Connectivity”, EuroSys 2023. Its Table 1 is taken from the authors’ site, omnipaxos.com. Its down-times are from their plot data (haraldng/omnipaxos-artifacts on GitHub; T = 500 ms, one minute).';
 
 /** The election timeout at which the authors measured `downMillis`. */
-export const PAPER_TIMEOUT_MILLIS = 500;
+export const OMNI_PAXOS_TIMEOUT_MS = 500;
 
-export interface Claim {
+export interface OmniPaxosClaim {
   /** From Table 1: true for stable progress, false for unavailable. */
   readonly stable: boolean;
   readonly downMillis?: number;
@@ -16,17 +16,17 @@ export interface Claim {
   readonly whyOther?: string;
 }
 
-export interface Variant {
-  readonly contender: Contender;
+export interface OutageProtocolVariant {
+  readonly contender: ComparedProtocol;
   /** Whether pre-vote and check-quorum are enabled. */
   readonly guards: boolean;
   /** Null if the paper does not cover this variant. */
-  readonly claims: Readonly<Record<Scenario, Claim>> | null;
+  readonly claims: Readonly<Record<OutageScenario, OmniPaxosClaim>> | null;
 }
 
-export const VARIANTS: readonly Variant[] = [
+export const OUTAGE_PROTOCOL_VARIANTS: readonly OutageProtocolVariant[] = [
   {
-    contender: MULTI_PAXOS,
+    contender: COMPARED_MULTI_PAXOS,
     guards: false,
     claims: {
       'Quorum loss': {
@@ -38,9 +38,9 @@ export const VARIANTS: readonly Variant[] = [
       Chain: { stable: false },
     },
   },
-  { contender: MULTI_PAXOS, guards: true, claims: null },
+  { contender: COMPARED_MULTI_PAXOS, guards: true, claims: null },
   {
-    contender: BLE,
+    contender: COMPARED_PAXOS_BLE,
     guards: false,
     claims: {
       'Quorum loss': { stable: true, downMillis: 2047 },
@@ -48,9 +48,9 @@ export const VARIANTS: readonly Variant[] = [
       Chain: { stable: true },
     },
   },
-  { contender: BLE, guards: true, claims: null },
+  { contender: COMPARED_PAXOS_BLE, guards: true, claims: null },
   {
-    contender: RAFT,
+    contender: COMPARED_RAFT,
     guards: false,
     claims: {
       'Quorum loss': {
@@ -68,7 +68,7 @@ export const VARIANTS: readonly Variant[] = [
     },
   },
   {
-    contender: RAFT,
+    contender: COMPARED_RAFT,
     guards: true,
     claims: { 'Quorum loss': { stable: true, downMillis: 1548 }, 'Constrained election': { stable: false }, Chain: { stable: true } },
   },

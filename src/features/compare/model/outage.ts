@@ -1,41 +1,42 @@
 // The three partial-connectivity scenarios of the Omni-Paxos paper. In each, at least one node still reaches a majority.
 import type { NodeId } from '../../../base/units.ts';
-import { initialMembers, type Config } from '../../../core/sim/config.ts';
-import type { Input } from '../../../core/sim/inputs.ts';
+import { initialMembers, type WorldConfig } from '../../../core/sim/config.ts';
+import type { WorldInput } from '../../../core/sim/inputs.ts';
 import type { MeasuredRun } from './comparison.ts';
-import { Trial } from './trial.ts';
+import { MeasurementTrial } from './trial.ts';
 
-export const SCENARIOS = ['Quorum loss', 'Constrained election', 'Chain'] as const;
-export type Scenario = (typeof SCENARIOS)[number];
+export const OUTAGE_SCENARIOS = ['Quorum loss', 'Constrained election', 'Chain'] as const;
+export type OutageScenario = (typeof OUTAGE_SCENARIOS)[number];
 
 /**
  * Outcome in the second half of the outage. `stable`: replies under one leader. `unstable`: replies, but also leader changes.
  * `unavailable`: no replies.
  */
-export const OUTCOMES = ['stable', 'unstable', 'unavailable'] as const;
-export type Outcome = (typeof OUTCOMES)[number];
+export const OUTAGE_OUTCOMES = ['stable', 'unstable', 'unavailable'] as const;
+export type OutageOutcome = (typeof OUTAGE_OUTCOMES)[number];
 
-export interface Outage {
-  readonly outcome: Outcome;
+export interface OutageMeasurement {
+  readonly outcome: OutageOutcome;
   /** The longest time without a reply, in election timeouts. */
   readonly downTimeouts: number;
   readonly leaders: number;
   readonly run: MeasuredRun;
 }
 
-export const OUTAGE_TIMEOUTS = 60;
+export const OUTAGE_LENGTH_IN_TIMEOUTS = 60;
 
-const cutBoth = (a: NodeId, b: NodeId): readonly Input[] => [
+const cutBoth = (a: NodeId, b: NodeId): readonly WorldInput[] => [
   { kind: 'cut', from: a, to: b },
   { kind: 'cut', from: b, to: a },
 ];
-const cutAmong = (nodes: readonly NodeId[]): readonly Input[] => nodes.flatMap((a, i) => nodes.slice(i + 1).flatMap((b) => cutBoth(a, b)));
+const cutAmong = (nodes: readonly NodeId[]): readonly WorldInput[] =>
+  nodes.flatMap((a, i) => nodes.slice(i + 1).flatMap((b) => cutBoth(a, b)));
 
-export function measureOutage(cluster: Config, scenario: Scenario, title: string): Outage {
+export function measureOutage(cluster: WorldConfig, scenario: OutageScenario, title: string): OutageMeasurement {
   const nodes = scenario === 'Chain' ? 3 : 5;
   const timeout = cluster.electionTimeoutMicros;
   // Use a short client timeout so that the result reflects the protocol's recovery time and not the clients'.
-  const trial = new Trial({ ...cluster, nodes, clients: 2, clientTimeoutMicros: timeout >> 1 });
+  const trial = new MeasurementTrial({ ...cluster, nodes, clients: 2, clientTimeoutMicros: timeout >> 1 });
   const leader = trial.warmUp();
   const followers = initialMembers(nodes).filter((n) => n !== leader);
   // Node IDs break ties between ballots, so rotate the hub with the seed.
@@ -47,9 +48,9 @@ export function measureOutage(cluster: Config, scenario: Scenario, title: string
   }
   trial.apply(...cutAmong(initialMembers(nodes).filter((n) => n !== hub)));
 
-  const half = trial.now + (OUTAGE_TIMEOUTS * timeout) / 2;
+  const half = trial.now + (OUTAGE_LENGTH_IN_TIMEOUTS * timeout) / 2;
   let [answeredAt, electedAt, down, leaders] = [trial.now, 0, 0, 0];
-  trial.run(OUTAGE_TIMEOUTS, (r) => {
+  trial.run(OUTAGE_LENGTH_IN_TIMEOUTS, (r) => {
     if (r.notes.some((n) => n.kind === 'lead')) {
       leaders++;
       electedAt = r.at;

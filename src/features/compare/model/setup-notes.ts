@@ -1,19 +1,19 @@
 // Report text that describes a comparison's setup.
-import { formatSpan, joinWords } from '../../../base/words.ts';
-import { initialMembers, type Config } from '../../../core/sim/config.ts';
+import { formatDuration, joinWords } from '../../../base/words.ts';
+import { initialMembers, type WorldConfig } from '../../../core/sim/config.ts';
 import { hasRegions, regionLabel, regionOf } from '../../../core/sim/regions.ts';
 
 export const BLE_NOTE = 'BLE is ballot leader election, the election of Omni-Paxos.';
 
-export const saySeeds = (seeds: number): string =>
+export const describeSeeds = (seeds: number): string =>
   seeds === 1 ? 'Figures are from seed 1, in virtual time.' : `Figures are means over seeds 1 to ${seeds}, in virtual time.`;
 
-export function sayCluster(c: Config): string {
-  const delay = `${formatSpan(c.delayMicros)} one way`;
+export function describeComparisonCluster(c: WorldConfig): string {
+  const delay = `${formatDuration(c.delayMicros)} one way`;
   const where = hasRegions(c)
     ? `${joinWords(initialMembers(c.nodes).map((n) => `n${n} in ${regionLabel(regionOf(c, n))}`))}; ${delay} within a region`
     : `${c.nodes} nodes, ${delay}`;
-  return `The cluster: ${where}, jitter ${formatSpan(c.jitterMicros)}, sync ${formatSpan(c.syncMicros)}, election time-out ${formatSpan(c.electionTimeoutMicros)}.`;
+  return `The cluster: ${where}, jitter ${formatDuration(c.jitterMicros)}, sync ${formatDuration(c.syncMicros)}, election time-out ${formatDuration(c.electionTimeoutMicros)}.`;
 }
 
-export const latencyHead = (region: string): string => (region === '' ? 'Client latency' : `Client in ${regionLabel(region)}`);
+export const latencyColumnHeader = (region: string): string => (region === '' ? 'Client latency' : `Client in ${regionLabel(region)}`);

@@ -1,13 +1,13 @@
 // Measures the cost of a command under a stable leader, with one client per client region.
 import type { Micros, NodeId, Slot } from '../../../base/units.ts';
-import { initialMembers, type Config } from '../../../core/sim/config.ts';
-import { classOf } from '../../../core/metrics/message-class.ts';
-import { hasRegions, linkDelay, placementOf, regionOf } from '../../../core/sim/regions.ts';
+import { initialMembers, type WorldConfig } from '../../../core/sim/config.ts';
+import { classifyFlight } from '../../../core/metrics/message-class.ts';
+import { hasRegions, linkDelay, regionPlacementOf, regionOf } from '../../../core/sim/regions.ts';
 import type { MeasuredRun } from './comparison.ts';
-import { meanOf, noStableLeader, Trial } from './trial.ts';
+import { meanOf, noStableLeaderError, MeasurementTrial } from './trial.ts';
 
 /** Mean values over one run with a stable leader. */
-export interface Steady {
+export interface SteadyStateMeasurement {
   /** Messages between nodes per command: entries and their acknowledgments. */
   readonly messages: number;
   /** Rate of all other messages between nodes. */
@@ -24,10 +24,10 @@ export interface Steady {
 const MEASURED_TIMEOUTS = 20;
 
 /** The distinct client regions. A cluster without regions has one unnamed region. */
-export const clientRegionsOf = (cluster: Config): readonly string[] =>
-  hasRegions(cluster) ? [...new Set(placementOf(cluster).clients)] : [''];
+export const clientRegionsOf = (cluster: WorldConfig): readonly string[] =>
+  hasRegions(cluster) ? [...new Set(regionPlacementOf(cluster).clients)] : [''];
 
-export function measureSteady(cluster: Config, leader: NodeId, title: string): Steady {
+export function measureSteadyState(cluster: WorldConfig, leader: NodeId, title: string): SteadyStateMeasurement {
   const regions = clientRegionsOf(cluster);
   const config = {
     ...cluster,
@@ -35,7 +35,7 @@ export function measureSteady(cluster: Config, leader: NodeId, title: string): S
     clients: regions.length,
     ...(hasRegions(cluster) && { clientRegions: regions.join() }),
   };
-  const trial = new Trial(config);
+  const trial = new MeasurementTrial(config);
   trial.apply({ kind: 'campaign', node: leader });
   trial.warmUp();
   const from = trial.now;
@@ -45,11 +45,11 @@ export function measureSteady(cluster: Config, leader: NodeId, title: string): S
   const sent = { commands: 0, others: 0 };
   trial.run(MEASURED_TIMEOUTS, (r) => {
     for (const flight of r.sent) {
-      const kind = classOf(flight, r);
+      const kind = classifyFlight(flight, r);
       if (kind !== null && kind !== 'client') sent[kind === 'phase2' ? 'commands' : 'others']++;
     }
     for (const n of r.notes) {
-      if (n.kind === 'lead') throw noStableLeader();
+      if (n.kind === 'lead') throw noStableLeaderError();
       if (r.actor !== leader) continue;
       if (n.kind === 'propose') proposedAt.set(n.slot, r.at);
       if (n.kind === 'append') proposedAt.set(n.index, r.at);
@@ -58,7 +58,7 @@ export function measureSteady(cluster: Config, leader: NodeId, title: string): S
     for (const n of r.worldNotes)
       if (n.kind === 'answered') latencies[hasRegions(config) ? regions.indexOf(regionOf(config, n.client)) : 0]!.push(n.afterMicros);
   });
-  if ([commits, ...latencies].some((times) => times.length === 0)) throw noStableLeader();
+  if ([commits, ...latencies].some((times) => times.length === 0)) throw noStableLeaderError();
   const commitMicros = meanOf(commits, Number);
   return {
     messages: sent.commands / proposedAt.size,
@@ -70,7 +70,7 @@ export function measureSteady(cluster: Config, leader: NodeId, title: string): S
   };
 }
 
-function majorityRoundTrip(config: Config, leader: NodeId): Micros {
+function majorityRoundTrip(config: WorldConfig, leader: NodeId): Micros {
   const delays = initialMembers(config.nodes).map((node) => (node === leader ? 0 : linkDelay(config, leader, node)));
   return 2 * delays.sort((a, b) => a - b)[config.nodes >> 1]!;
 }

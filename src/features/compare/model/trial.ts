@@ -2,22 +2,22 @@
 import type { Micros, NodeId } from '../../../base/units.ts';
 import { printCluster, printInput } from '../../../core/scenario/print-directive.ts';
 import { printMicros } from '../../../core/scenario/words.ts';
-import type { Config } from '../../../core/sim/config.ts';
-import type { AnyRecord } from '../../../core/sim/events.ts';
-import type { Input } from '../../../core/sim/inputs.ts';
+import type { WorldConfig } from '../../../core/sim/config.ts';
+import type { AnyEventRecord } from '../../../core/sim/events.ts';
+import type { WorldInput } from '../../../core/sim/inputs.ts';
 import { makeAnyWorld, type AnyWorld } from '../../../core/sim/world.ts';
 import type { MeasuredRun } from './comparison.ts';
 
 /** Thrown when the settings make a measurement impossible. The message is shown to the user. */
-export class Unmeasurable extends Error {}
+export class UnmeasurableError extends Error {}
 
 /** A measurement that yields after each run. */
-export type Measuring<T> = Generator<void, T>;
+export type MeasurementTask<T> = Generator<void, T>;
 
 const MAX_EVENTS = 300_000;
 const WARM_UP_TIMEOUTS = 8;
 
-export class Trial {
+export class MeasurementTrial {
   readonly world: AnyWorld;
   /** Current virtual time, which may be later than the world's last event. */
   now: Micros = 0;
@@ -25,26 +25,26 @@ export class Trial {
   private measuredFrom: Micros = 0;
 
   /** Clients only write. Their think time scales with the election timeout, so that a fast network does not inflate the event count. */
-  constructor(cluster: Config) {
+  constructor(cluster: WorldConfig) {
     const config = { ...cluster, checkpointEvery: 0, readPercent: 0, thinkMicros: Math.round(cluster.electionTimeoutMicros / 10) };
     this.world = makeAnyWorld({ config });
     this.lines = [printCluster(config)];
   }
 
   /** Runs for the given number of election timeouts. */
-  run(timeouts: number, see?: (record: AnyRecord) => void): void {
+  run(timeouts: number, onEvent?: (record: AnyEventRecord) => void): void {
     const { world } = this;
     const span = Math.round(timeouts * world.config.electionTimeoutMicros);
     this.now += span;
     this.lines.push(`run ${printMicros(span)}`);
     while ((world.nextAt() ?? Infinity) <= this.now) {
-      if (world.events > MAX_EVENTS) throw new Unmeasurable('These settings make too many events. Try fewer heartbeats.');
+      if (world.events > MAX_EVENTS) throw new UnmeasurableError('These settings make too many events. Try fewer heartbeats.');
       const record = world.step()!;
-      see?.(record);
+      onEvent?.(record);
     }
   }
 
-  apply(...inputs: readonly Input[]): void {
+  apply(...inputs: readonly WorldInput[]): void {
     for (const input of inputs) {
       this.world.apply(input, this.now);
       this.lines.push(printInput(input)!);
@@ -57,13 +57,13 @@ export class Trial {
     this.run(WARM_UP_TIMEOUTS + ((this.world.config.seed * 61) % 100) / 100);
     if (this.leader() === null) this.run(2 * WARM_UP_TIMEOUTS);
     const leader = this.leader();
-    if (leader === null) throw noStableLeader();
+    if (leader === null) throw noStableLeaderError();
     this.measuredFrom = this.now;
     return leader;
   }
 
-  asRun(what: string): MeasuredRun {
-    const title = `${what}, seed ${this.world.config.seed}`;
+  asRun(label: string): MeasuredRun {
+    const title = `${label}, seed ${this.world.config.seed}`;
     return { title, scenario: [`title ${title}`, ...this.lines, ''].join('\n'), at: this.measuredFrom };
   }
 
@@ -75,10 +75,14 @@ export class Trial {
   }
 }
 
-export const noStableLeader = (): Unmeasurable =>
-  new Unmeasurable('With these settings no leader stays long enough. Try a longer election time-out, or shorter delays.');
+export const noStableLeaderError = (): UnmeasurableError =>
+  new UnmeasurableError('With these settings no leader stays long enough. Try a longer election time-out, or shorter delays.');
 
-export function* forSeeds<T>(config: Config, seeds: number, measure: (config: Config) => T): Measuring<readonly T[]> {
+export function* measureEachSeed<T>(
+  config: WorldConfig,
+  seeds: number,
+  measure: (config: WorldConfig) => T,
+): MeasurementTask<readonly T[]> {
   const results: T[] = [];
   for (let seed = 1; seed <= seeds; seed++) {
     results.push(measure({ ...config, seed }));
@@ -87,5 +91,5 @@ export function* forSeeds<T>(config: Config, seeds: number, measure: (config: Co
   return results;
 }
 
-export const meanOf = <T>(items: readonly T[], of: (item: T) => number): number =>
-  items.reduce((sum, item) => sum + of(item), 0) / items.length;
+export const meanOf = <T>(items: readonly T[], select: (item: T) => number): number =>
+  items.reduce((sum, item) => sum + select(item), 0) / items.length;

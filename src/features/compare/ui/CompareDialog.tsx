@@ -1,26 +1,26 @@
 // Dialog that compares the protocols by live measurement, with one tab per question and a terminology tab.
 import { useLayoutEffect } from 'react';
 import { Download, GitCompareArrows, Link } from 'lucide-react';
-import type { Comparison, Report, Topic } from '../model/comparison.ts';
+import type { ProtocolComparison, ComparisonReport, ComparisonTopic } from '../model/comparison.ts';
 import { comparisonFragment } from '../model/links.ts';
 import { reportAsMarkdown } from '../model/markdown.ts';
 import { closeDialog } from '../../../ui/state/choices.ts';
-import { download } from '../../../ui/state/files.ts';
+import { downloadText } from '../../../ui/state/files.ts';
 import { copyMeasurementLink } from '../state/measurement-links.ts';
-import { showTab, useComparison, type CompareTab } from '../state/protocol-comparison.ts';
+import { showComparisonTab, useComparison, type CompareTab } from '../state/protocol-comparison.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import { openSideBySide } from '../../what-if/state/side-by-side.ts';
+import { openProtocolWhatIf } from '../../what-if/state/side-by-side.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
-import { Segmented, type Option } from '../../../ui/kit/Segmented.tsx';
+import { Segmented, type ChoiceOption } from '../../../ui/kit/Segmented.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
-import { RuleTable } from './RuleTable.tsx';
+import { RuleComparisonTable } from './RuleTable.tsx';
 import { CompareForm } from './CompareForm.tsx';
 import { ReportTable } from './ReportTable.tsx';
-import { WORDS } from './words.ts';
+import { TERMINOLOGY_TABLE } from './words.ts';
 import './compare.css';
 
-const TABS: readonly Option<CompareTab>[] = [
+const TABS: readonly ChoiceOption<CompareTab>[] = [
   { value: 'leader', label: 'Leader and regions' },
   { value: 'costs', label: 'Paxos or Raft' },
   { value: 'outages', label: 'Partial connectivity' },
@@ -31,8 +31,8 @@ const TABS: readonly Option<CompareTab>[] = [
 export function CompareDialog({ first }: { readonly first?: CompareTab }) {
   const { tab, topics } = useComparison();
   const isRaft = useRunState((s) => s.frame?.config.protocol === 'raft');
-  useLayoutEffect(() => showTab(first ?? useComparison.getState().tab), [first]);
-  const asked = tab === 'words' ? undefined : topics[tab];
+  useLayoutEffect(() => showComparisonTab(first ?? useComparison.getState().tab), [first]);
+  const topicState = tab === 'words' ? undefined : topics[tab];
   return (
     <Dialog
       open
@@ -41,33 +41,35 @@ export function CompareDialog({ first }: { readonly first?: CompareTab }) {
       width="full"
       actions={
         <>
-          <Button icon={GitCompareArrows} onClick={openSideBySide}>
+          <Button icon={GitCompareArrows} onClick={openProtocolWhatIf}>
             What if this run used {isRaft ? 'Multi-Paxos' : 'Raft'}?
           </Button>
-          {asked !== undefined && <Share comparison={asked.comparison} report={asked.report?.ok === true ? asked.report.value : null} />}
+          {topicState !== undefined && (
+            <ShareButtons comparison={topicState.comparison} report={topicState.report?.ok === true ? topicState.report.value : null} />
+          )}
         </>
       }
     >
       <div className="protocols">
-        <Segmented label="What to compare" bare value={tab} options={TABS} onChange={showTab} />
+        <Segmented label="What to compare" bare value={tab} options={TABS} onChange={showComparisonTab} />
         {tab === 'words' ? (
           <div className="protocols-report">
-            <ReportTable table={WORDS} />
-            <RuleTable />
+            <ReportTable table={TERMINOLOGY_TABLE} />
+            <RuleComparisonTable />
           </div>
         ) : (
-          <Measured key={tab} topic={tab} />
+          <TopicPanel key={tab} topic={tab} />
         )}
       </div>
     </Dialog>
   );
 }
 
-function Measured({ topic }: { readonly topic: Topic }) {
+function TopicPanel({ topic }: { readonly topic: ComparisonTopic }) {
   const { topics, runs } = useComparison();
-  const asked = topics[topic];
-  if (asked === undefined) return null;
-  const { comparison, report } = asked;
+  const topicState = topics[topic];
+  if (topicState === undefined) return null;
+  const { comparison, report } = topicState;
   return (
     <div className="protocols-topic" data-topic={topic}>
       {/* Collapsed in the single-column layout so that the result is visible. */}
@@ -78,13 +80,13 @@ function Measured({ topic }: { readonly topic: Topic }) {
       <div className="protocols-report">
         {report === null && <Status progress>Measuring. Runs done: {runs}.</Status>}
         {report?.ok === false && <p role="alert">{report.error}</p>}
-        {report?.ok === true && <Answer report={report.value} />}
+        {report?.ok === true && <ReportView report={report.value} />}
       </div>
     </div>
   );
 }
 
-function Answer({ report: { question, answer, tables, notes } }: { readonly report: Report }) {
+function ReportView({ report: { question, answer, tables, notes } }: { readonly report: ComparisonReport }) {
   return (
     <>
       <h3>{question}</h3>
@@ -101,8 +103,8 @@ function Answer({ report: { question, answer, tables, notes } }: { readonly repo
   );
 }
 
-function Share({ comparison, report }: { readonly comparison: Comparison; readonly report: Report | null }) {
-  const save = (): void => download(`comparison-${comparison.topic}.md`, reportAsMarkdown(comparison, report!), 'text/markdown');
+function ShareButtons({ comparison, report }: { readonly comparison: ProtocolComparison; readonly report: ComparisonReport | null }) {
+  const save = (): void => downloadText(`comparison-${comparison.topic}.md`, reportAsMarkdown(comparison, report!), 'text/markdown');
   return (
     <>
       <Button icon={Download} disabled={report === null} onClick={save}>

@@ -1,10 +1,10 @@
 // A table of a comparison report. A cell with an associated run has a button that opens it.
 import { Play } from 'lucide-react';
-import type { Cell, Table } from '../model/comparison.ts';
-import { openBefore } from '../../../ui/state/files.ts';
+import type { ReportCell, ComparisonTable } from '../model/comparison.ts';
+import { openScenarioAtTime } from '../../../ui/state/files.ts';
 import { IconButton } from '../../../ui/kit/Button.tsx';
 
-export function ReportTable({ table: { title, head, rows } }: { readonly table: Table }) {
+export function ReportTable({ table: { title, head, rows } }: { readonly table: ComparisonTable }) {
   // The roles are explicit because on phones the rows are styled as cards.
   return (
     <table className="protocols-table" role="table" data-wordy={head.length <= 4 || undefined}>
@@ -22,11 +22,11 @@ export function ReportTable({ table: { title, head, rows } }: { readonly table: 
         {rows.map(([first, ...cells]) => (
           <tr key={first!.text} role="row">
             <th scope="row" role="rowheader">
-              <Content cell={first!} />
+              <CellContent cell={first!} />
             </th>
             {cells.map((cell, i) => (
               <td key={i} role="cell" data-column={head[i + 1]}>
-                <Content cell={cell} />
+                <CellContent cell={cell} />
               </td>
             ))}
           </tr>
@@ -36,7 +36,7 @@ export function ReportTable({ table: { title, head, rows } }: { readonly table: 
   );
 }
 
-function Content({ cell: { text, details = [], tone, run } }: { readonly cell: Cell }) {
+function CellContent({ cell: { text, details = [], tone, run } }: { readonly cell: ReportCell }) {
   return (
     <>
       <span className="protocols-cell" data-tone={tone}>
@@ -45,9 +45,9 @@ function Content({ cell: { text, details = [], tone, run } }: { readonly cell: C
           <IconButton
             icon={Play}
             size="sm"
-            look="quiet"
+            variant="quiet"
             label={`Open the run “${run.title}”`}
-            onClick={() => void openBefore(run.title, run.scenario, run.at)}
+            onClick={() => void openScenarioAtTime(run.title, run.scenario, run.at)}
           />
         )}
       </span>

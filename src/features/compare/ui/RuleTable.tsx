@@ -3,11 +3,11 @@
 import { formatTime } from '../../../base/units.ts';
 import { plural } from '../../../base/words.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import { measuredOf, type Measured } from './measured.ts';
-import { TOPICS, type Topic } from './paper.ts';
+import { measureRuleTopics, type TopicMeasurement } from './measured.ts';
+import { COMPARISON_TOPICS, type ComparisonTopic } from './paper.ts';
 import './raft.css';
 
-export function RuleTable() {
+export function RuleComparisonTable() {
   const frame = useRunState((s) => s.frame);
   const paxos = frame?.config.protocol === 'raft' ? null : frame;
   return (
@@ -18,7 +18,7 @@ export function RuleTable() {
           The figures are from this run, up to the moment shown: {formatTime(paxos.at)} ms, {plural(paxos.event, 'event')}.
         </p>
       )}
-      <Table measured={paxos === null ? null : measuredOf(paxos)} />
+      <Table measured={paxos === null ? null : measureRuleTopics(paxos)} />
       <p className="raft-source">
         Raft by Ongaro and Ousterhout, <cite>In Search of an Understandable Consensus Algorithm</cite>, 2014, extended version. Rules such
         as L3 are those of this laboratory’s own list.
@@ -27,7 +27,7 @@ export function RuleTable() {
   );
 }
 
-function Table({ measured }: { readonly measured: ReturnType<typeof measuredOf> | null }) {
+function Table({ measured }: { readonly measured: ReturnType<typeof measureRuleTopics> | null }) {
   return (
     <table className="raft" role="table">
       <caption className="unseen">Rules that differ</caption>
@@ -45,7 +45,7 @@ function Table({ measured }: { readonly measured: ReturnType<typeof measuredOf> 
         </tr>
       </thead>
       <tbody role="rowgroup">
-        {TOPICS.map((topic) => (
+        {COMPARISON_TOPICS.map((topic) => (
           <Row key={topic.name} topic={topic} measured={measured?.[topic.name]} />
         ))}
       </tbody>
@@ -53,18 +53,18 @@ function Table({ measured }: { readonly measured: ReturnType<typeof measuredOf> 
   );
 }
 
-function Row({ topic, measured }: { readonly topic: Topic; readonly measured: Measured | undefined }) {
+function Row({ topic, measured }: { readonly topic: ComparisonTopic; readonly measured: TopicMeasurement | undefined }) {
   return (
     <tr role="row" data-topic={topic.name}>
       <th scope="row" role="rowheader">
         {topic.title}
       </th>
       <td role="cell" data-column="Multi-Paxos">
-        <p>{topic.here}</p>
+        <p>{topic.paxos}</p>
         {measured !== undefined && (
           <p className="raft-figure" data-seen={measured.figure !== null || undefined}>
             <b>{measured.figure ?? 'Not seen yet.'} </b>
-            <span>{measured.says}</span>
+            <span>{measured.explanation}</span>
           </p>
         )}
       </td>

@@ -1,26 +1,26 @@
 // Measurements for the "Rules that differ" table, taken from the current run up to the playhead. A topic that has not occurred yet gets a
 // hint on how to trigger it.
-import { formatSpan, plural } from '../../../base/words.ts';
+import { formatDuration, plural } from '../../../base/words.ts';
 import type { ReadMode } from '../../../protocols/paxos/algorithm/messages.ts';
-import type { TakeOver } from '../../../core/metrics/take-over.ts';
-import { answersEarly } from '../../../core/sim/config.ts';
+import type { TakeoverStats } from '../../../core/metrics/take-over.ts';
+import { repliesBeforeSync } from '../../../core/sim/config.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { formatCount } from '../../../ui/kit/format.ts';
 import { formatRate } from '../../../ui/panels/numbers/beside-model.ts';
-import type { TopicName } from './paper.ts';
+import type { ComparisonTopicName } from './paper.ts';
 
-export interface Measured {
+export interface TopicMeasurement {
   /** Null if the topic has not occurred in this run so far. */
   readonly figure: string | null;
   /** Explains the figure, or how to produce one. */
-  readonly says: string;
+  readonly explanation: string;
 }
 
-type Seen = Pick<Frame, 'config' | 'counters' | 'nodes'>;
+type MeasuredFrame = Pick<Frame, 'config' | 'counters' | 'nodes'>;
 
-const seen = (figure: string, says = ''): Measured => ({ figure, says });
-const notYet = (says: string): Measured => ({ figure: null, says });
-const named = (nodes: readonly number[]): string =>
+const observed = (figure: string, explanation = ''): TopicMeasurement => ({ figure, explanation });
+const notObserved = (explanation: string): TopicMeasurement => ({ figure: null, explanation });
+const formatNodeList = (nodes: readonly number[]): string =>
   nodes
     .map((n) => `n${n}`)
     .join(', ')
@@ -28,108 +28,108 @@ const named = (nodes: readonly number[]): string =>
 
 const NO_ELECTION = 'Nobody has led yet: play until somebody does.';
 
-export function measuredOf(frame: Seen): Readonly<Record<TopicName, Measured>> {
+export function measureRuleTopics(frame: MeasuredFrame): Readonly<Record<ComparisonTopicName, TopicMeasurement>> {
   const { counters: c } = frame;
   const t = c.beside?.takeOver ?? null;
-  const election = (of: (t: TakeOver) => Measured): Measured => (t === null ? notYet(NO_ELECTION) : of(t));
+  const election = (of: (t: TakeoverStats) => TopicMeasurement): TopicMeasurement => (t === null ? notObserved(NO_ELECTION) : of(t));
   return {
-    command: command(c),
-    election: election((last) => sayElection(last, c)),
-    who: election(sayWho),
-    carries: election(sayCarried),
-    repair: election(sayRepair),
-    holes: holes(c),
-    chosen: again(c),
-    'no-op': c.elections === 0 ? notYet(NO_ELECTION) : seen(plural(c.noops, 'no-op'), `in ${plural(c.elections, 'election')}.`),
-    follower: follower(c),
-    snapshots: checkpoints(frame),
+    command: measureCommand(c),
+    election: election((last) => measureElection(last, c)),
+    who: election(measureEligibility),
+    carries: election(measurePromises),
+    repair: election(measureRepair),
+    holes: measureHoles(c),
+    chosen: measureReproposals(c),
+    'no-op': c.elections === 0 ? notObserved(NO_ELECTION) : observed(plural(c.noops, 'no-op'), `in ${plural(c.elections, 'election')}.`),
+    follower: measureCatchUp(c),
+    snapshots: measureCheckpoints(frame),
     members:
       typeof c.pauseMicros === 'number'
-        ? seen(c.pauseMicros === 0 ? 'no pause' : `${formatSpan(c.pauseMicros)} pause`, 'for commands, at the last change.')
-        : notYet('The members have not changed: add a node, or remove one (Cluster).'),
-    reads: reads(c),
-    disk: disk(frame),
+        ? observed(c.pauseMicros === 0 ? 'no pause' : `${formatDuration(c.pauseMicros)} pause`, 'for commands, at the last change.')
+        : notObserved('The members have not changed: add a node, or remove one (Cluster).'),
+    reads: measureReads(c),
+    disk: measureDisk(frame),
   };
 }
 
 // Uses recent replies under the current settings, like the Numbers panel. Falls back to the whole run if there are too few.
-function command(c: Frame['counters']): Measured {
+function measureCommand(c: Frame['counters']): TopicMeasurement {
   const recent = c.recent ?? null;
   const { commands = 0, phase1, phase2, phase1Rounds = 0, phase2Rounds = 0 } = recent ?? c;
-  if (commands === 0) return notYet('No command has been chosen: send one (N), or let clients send.');
+  if (commands === 0) return notObserved('No command has been chosen: send one (N), or let clients send.');
   const each = (n: number): string => formatRate(n / commands);
-  return seen(
-    `${each(phase2)} messages, ${tripsOf(each(phase2Rounds))}`,
-    `of Phase 2 a command, over ${recent === null ? `the ${plural(commands, 'command')} of this run` : `the last ${plural(recent.answers, 'answer')}`}, with all that was proposed twice; of Phase 1 ${each(phase1)} messages, ${tripsOf(each(phase1Rounds))}.`,
+  return observed(
+    `${each(phase2)} messages, ${formatRoundTrips(each(phase2Rounds))}`,
+    `of Phase 2 a command, over ${recent === null ? `the ${plural(commands, 'command')} of this run` : `the last ${plural(recent.answers, 'answer')}`}, with all that was proposed twice; of Phase 1 ${each(phase1)} messages, ${formatRoundTrips(each(phase1Rounds))}.`,
   );
 }
 
-const tripsOf = (n: string): string => `${n} round ${n === '1' ? 'trip' : 'trips'}`;
+const formatRoundTrips = (n: string): string => `${n} round ${n === '1' ? 'trip' : 'trips'}`;
 
-function sayElection(t: TakeOver, { phase1Rounds = 0, elections }: Frame['counters']): Measured {
-  return seen(
-    `${plural(t.asked, 'round trip')}, ${formatSpan(t.micros)}, ${plural(t.messages, 'message')}`,
+function measureElection(t: TakeoverStats, { phase1Rounds = 0, elections }: Frame['counters']): TopicMeasurement {
+  return observed(
+    `${plural(t.asked, 'round trip')}, ${formatDuration(t.micros)}, ${plural(t.messages, 'message')}`,
     `for n${t.node}’s ballot ${t.ballot}, the last to lead. Of ${plural(phase1Rounds, 'election')} in the whole run, ${formatCount(elections)} made a leader.`,
   );
 }
 
-function sayWho(t: TakeOver): Measured {
+function measureEligibility(t: TakeoverStats): TopicMeasurement {
   const others = t.quorum.filter((n) => n !== t.node);
   if (t.ahead.length === 0)
-    return seen(
+    return observed(
       `none of ${others.length} ahead`,
       `Nobody in n${t.node}’s quorum had a later last vote: by Raft’s comparison too it would have had them.`,
     );
-  return seen(
+  return observed(
     `${t.ahead.length} of ${others.length} ahead`,
-    `In n${t.node}’s quorum, ${named(t.ahead)} had a later last vote: by Raft’s comparison refused, here promised.`,
+    `In n${t.node}’s quorum, ${formatNodeList(t.ahead)} had a later last vote: by Raft’s comparison refused, here promised.`,
   );
 }
 
-const sayCarried = (t: TakeOver): Measured =>
-  seen(
+const measurePromises = (t: TakeoverStats): TopicMeasurement =>
+  observed(
     `${plural(t.votes, 'vote')}, about ${formatCount(t.bytes)} bytes`,
     `reported to n${t.node} by its quorum; in ${plural(t.learned, 'slot')} of them it had no vote itself.`,
   );
 
-const sayRepair = (t: TakeOver): Measured =>
-  seen(
+const measureRepair = (t: TakeoverStats): TopicMeasurement =>
+  observed(
     `${plural(t.adopted, 'slot')} again, ${plural(t.filled, 'no-op')}`,
     `proposed by n${t.node} when it took over; ${plural(t.fetched, 'entry', 'entries')} fetched.`,
   );
 
-function holes({ beside }: Frame['counters']): Measured {
+function measureHoles({ beside }: Frame['counters']): TopicMeasurement {
   const above = beside?.aboveHole ?? 0;
-  if (above > 0) return seen(plural(above, 'slot'), 'known chosen by their leader while one below was not.');
-  return notYet('Send two commands at once, pause, and drop the Accepts of the first (D).');
+  if (above > 0) return observed(plural(above, 'slot'), 'known chosen by their leader while one below was not.');
+  return notObserved('Send two commands at once, pause, and drop the Accepts of the first (D).');
 }
 
-function again({ beside }: Frame['counters']): Measured {
+function measureReproposals({ beside }: Frame['counters']): TopicMeasurement {
   const adopted = beside?.adopted ?? 0;
-  if (adopted > 0) return seen(plural(adopted, 'slot'), 'proposed again in a later leader’s ballot.');
-  return notYet('No leader has taken over with slots open: crash one while commands are under way (X).');
+  if (adopted > 0) return observed(plural(adopted, 'slot'), 'proposed again in a later leader’s ballot.');
+  return notObserved('No leader has taken over with slots open: crash one while commands are under way (X).');
 }
 
-function follower({ beside }: Frame['counters']): Measured {
+function measureCatchUp({ beside }: Frame['counters']): TopicMeasurement {
   const { copied = 0, copiedBytes = 0, checkpointsSent = 0, checkpointsSentBytes = 0 } = beside ?? {};
-  if (copied + checkpointsSent === 0) return notYet('Nobody has lagged: crash a follower (K), wait for commands, restart it (R).');
-  return seen(
+  if (copied + checkpointsSent === 0) return notObserved('Nobody has lagged: crash a follower (K), wait for commands, restart it (R).');
+  return observed(
     `${plural(copied, 'entry', 'entries')}, ${plural(checkpointsSent, 'checkpoint')}`,
     `sent to nodes that lacked them: about ${formatCount(copiedBytes)} and ${formatCount(checkpointsSentBytes)} bytes.`,
   );
 }
 
-function checkpoints({ config, counters: { beside } }: Seen): Measured {
+function measureCheckpoints({ config, counters: { beside } }: MeasuredFrame): TopicMeasurement {
   const taken = beside?.checkpoints ?? 0;
-  if (taken > 0) return seen(plural(taken, 'checkpoint'), 'saved on the nodes’ disks.');
-  return notYet(
+  if (taken > 0) return observed(plural(taken, 'checkpoint'), 'saved on the nodes’ disks.');
+  return notObserved(
     config.checkpointEvery === 0
       ? 'Checkpoints are turned off in this world (Cluster).'
       : `Each node saves one after ${formatCount(config.checkpointEvery)} applied slots.`,
   );
 }
 
-const WAYS: readonly (readonly [ReadMode, string])[] = [
+const READ_MODE_LABELS: readonly (readonly [ReadMode, string])[] = [
   ['log', 'through the log'],
   ['quorum', 'by a round of heartbeats'],
   ['leader-lease', 'by the leader’s lease'],
@@ -137,26 +137,26 @@ const WAYS: readonly (readonly [ReadMode, string])[] = [
   ['stale', 'stale'],
 ];
 
-function reads({ beside }: Frame['counters']): Measured {
-  const ways = WAYS.flatMap(([mode, how]) => {
+function measureReads({ beside }: Frame['counters']): TopicMeasurement {
+  const usedModes = READ_MODE_LABELS.flatMap(([mode, how]) => {
     const n = beside?.reads[mode] ?? 0;
     return n === 0 ? [] : [{ n, text: `${formatCount(n)} ${how}` }];
   });
-  if (ways.length === 0) return notYet('Nothing has been read: let clients read, and choose how (Clients).');
-  return seen(
+  if (usedModes.length === 0) return notObserved('Nothing has been read: let clients read, and choose how (Clients).');
+  return observed(
     plural(
-      ways.reduce((sum, w) => sum + w.n, 0),
+      usedModes.reduce((sum, w) => sum + w.n, 0),
       'read',
     ),
-    `${ways.map((w) => w.text).join(', ')}.`,
+    `${usedModes.map((w) => w.text).join(', ')}.`,
   );
 }
 
-function disk({ config, nodes }: Seen): Measured {
+function measureDisk({ config, nodes }: MeasuredFrame): TopicMeasurement {
   const synced = nodes.reduce((sum, n) => sum + n.disk.synced, 0);
-  const early = answersEarly(config) || config.switches.some((s) => s === 'promise-before-sync' || s === 'vote-before-sync');
-  if (early) return seen(plural(synced, 'record'), 'on the disks; but in this world answers leave before their sync: a rule is off.');
+  const early = repliesBeforeSync(config) || config.switches.some((s) => s === 'promise-before-sync' || s === 'vote-before-sync');
+  if (early) return observed(plural(synced, 'record'), 'on the disks; but in this world answers leave before their sync: a rule is off.');
   return synced === 0
-    ? notYet('Nothing is on a disk yet: play.')
-    : seen(plural(synced, 'record'), 'on the disks; no answer left before its own.');
+    ? notObserved('Nothing is on a disk yet: play.')
+    : observed(plural(synced, 'record'), 'on the disks; no answer left before its own.');
 }

@@ -1,28 +1,30 @@
 // Checks the "Rules that differ" measurements against hand-counted runs of the real engine.
 import { describe, expect, it } from 'vitest';
-import { count, makeCounters } from '../../../core/metrics/counters.ts';
-import { figuresOf } from '../../../core/metrics/figures.ts';
+import { countEvent, makeCounters } from '../../../core/metrics/counters.ts';
+import { computeRecentMetrics } from '../../../core/metrics/figures.ts';
 import { LESSONS } from '../../lessons/model/index.ts';
-import { runTo } from '../../lessons/model/testing.ts';
+import { runLessonToStop } from '../../lessons/model/testing.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import type { EventRecord } from '../../../core/sim/events.ts';
 import { makeWorld, type World } from '../../../core/sim/world.ts';
 import { projectFrame } from '../../../core/view/project-frame.ts';
-import { measuredOf } from './measured.ts';
-import { TOPICS } from './paper.ts';
+import { measureRuleTopics } from './measured.ts';
+import { COMPARISON_TOPICS } from './paper.ts';
 
 function measured(world: World, records: readonly EventRecord[]) {
   const counters = makeCounters();
-  for (const r of records) count(counters, r);
+  for (const r of records) countEvent(counters, r);
   const { answers, before: _before, ...counted } = counters;
-  return measuredOf(
-    projectFrame(world, { firstSlot: null, slots: 8 }, null, '', { counters: { ...counted, recent: figuresOf({ answers }, world.now) } }),
+  return measureRuleTopics(
+    projectFrame(world, { firstSlot: null, slots: 8 }, null, '', {
+      counters: { ...counted, recent: computeRecentMetrics({ answers }, world.now) },
+    }),
   );
 }
 
 const atEnd = (id: string, stop = -1) => {
   const lesson = LESSONS.find((l) => l.id === id)!;
-  const { world, records } = runTo(lesson, stop < 0 ? lesson.stops.length - 1 : stop);
+  const { world, records } = runLessonToStop(lesson, stop < 0 ? lesson.stops.length - 1 : stop);
   return measured(world, records);
 };
 
@@ -32,22 +34,22 @@ describe('Rules that differ', () => {
     // Prepare goes to four nodes, one of them down, and three promises arrive before it leads. Two syncs and a round trip take 22 ms.
     expect(m.election).toEqual({
       figure: '1 round trip, 22 ms, 7 messages',
-      says: 'for n5’s ballot 2.n5, the last to lead. Of 2 elections in the whole run, 2 made a leader.',
+      explanation: 'for n5’s ballot 2.n5, the last to lead. Of 2 elections in the whole run, 2 made a leader.',
     });
     expect(m.who.figure).toBe('2 of 2 ahead');
-    expect(m.who.says).toContain('In n5’s quorum, n2 and n3 had a later last vote');
+    expect(m.who.explanation).toContain('In n5’s quorum, n2 and n3 had a later last vote');
     // n2 and n3 each reported one vote in the same slot: 64 bytes of framing plus 64 bytes per vote.
-    expect([m.carries.figure, m.carries.says]).toEqual([
+    expect([m.carries.figure, m.carries.explanation]).toEqual([
       '2 votes, about 256 bytes',
       'reported to n5 by its quorum; in 1 slot of them it had no vote itself.',
     ]);
     expect(m.repair.figure).toBe('1 slot again, 1 no-op');
     expect(m.holes.figure).toBe('1 slot');
     expect(m.chosen.figure).toBe('1 slot');
-    expect(m['no-op']).toEqual({ figure: '1 no-op', says: 'in 2 elections.' });
+    expect(m['no-op']).toEqual({ figure: '1 no-op', explanation: 'in 2 elections.' });
     expect(m.follower).toEqual({
       figure: '2 entries, 0 checkpoints',
-      says: 'sent to nodes that lacked them: about 192 and 0 bytes.',
+      explanation: 'sent to nodes that lacked them: about 192 and 0 bytes.',
     });
     expect(m.members.figure).toBeNull();
     expect(m.reads.figure).toBeNull();
@@ -56,14 +58,14 @@ describe('Rules that differ', () => {
   it('counts the ballots of dueling candidates', () => {
     const m = atEnd('elections', 5);
     expect(m.election.figure).toMatch(/^1 round trip, 22 ms/);
-    expect(m.election.says).toBe('for n5’s ballot 4.n5, the last to lead. Of 5 elections in the whole run, 4 made a leader.');
+    expect(m.election.explanation).toBe('for n5’s ballot 4.n5, the last to lead. Of 5 elections in the whole run, 4 made a leader.');
     // n2 started an election with 3.n2 before n5 won with 2.n5. Each election is still measured separately.
     expect(atEnd('elections', 4).election.figure).toMatch(/^1 round trip, 22 ms/);
   });
 
   it('measures a command under a stable leader, and in churn', () => {
     expect(atEnd('stability', 0).command.figure).toBe('8 messages, 1 round trip');
-    expect(atEnd('stability', 3).command.says).toBe(
+    expect(atEnd('stability', 3).command.explanation).toBe(
       'of Phase 2 a command, over the last 60 answers, with all that was proposed twice; of Phase 1 6.24 messages, 0.78 round trips.',
     );
   });
@@ -72,12 +74,12 @@ describe('Rules that differ', () => {
     const world = makeWorld({ config: DEFAULT_CONFIG });
     const m = measured(world, []);
     // Each disk has its identity record.
-    for (const { name } of TOPICS) expect([name, m[name].figure]).toEqual([name, name === 'disk' ? '5 records' : null]);
-    for (const { name } of TOPICS) expect(m[name].says).toMatch(/[.]$/);
+    for (const { name } of COMPARISON_TOPICS) expect([name, m[name].figure]).toEqual([name, name === 'disk' ? '5 records' : null]);
+    for (const { name } of COMPARISON_TOPICS) expect(m[name].explanation).toMatch(/[.]$/);
   });
 
   it('has a source for every row', () => {
-    expect(new Set(TOPICS.map((t) => t.name)).size).toBe(TOPICS.length);
-    for (const t of TOPICS) expect(t.source).toMatch(/^(§\d|figure 2)/);
+    expect(new Set(COMPARISON_TOPICS.map((t) => t.name)).size).toBe(COMPARISON_TOPICS.length);
+    for (const t of COMPARISON_TOPICS) expect(t.source).toMatch(/^(§\d|figure 2)/);
   });
 });

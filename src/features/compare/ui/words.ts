@@ -1,5 +1,5 @@
 // Corresponding Multi-Paxos and Raft terms, and how they differ.
-import type { Table } from '../model/comparison.ts';
+import type { ComparisonTable } from '../model/comparison.ts';
 
 const ROWS = [
   ['ballot', 'term', 'A ballot belongs to one node. Several candidates can share a term; at most one wins it.'],
@@ -15,7 +15,7 @@ const ROWS = [
   ['node, acceptor', 'server', 'Paxos names the roles of a node: proposer, acceptor and learner.'],
 ];
 
-export const WORDS: Table = {
+export const TERMINOLOGY_TABLE: ComparisonTable = {
   title: 'Words that correspond',
   head: ['Multi-Paxos', 'Raft', 'The difference'],
   rows: ROWS.map((row) => row.map((text) => ({ text }))),

@@ -1,5 +1,5 @@
 // Entry point of the model checker worker.
-import { makeExplore } from './explore.ts';
-import { serveBeside } from '../../../runtime/jobs/serve-beside.ts';
+import { makeExploreHandler } from './explore.ts';
+import { serveBackgroundJob } from '../../../runtime/jobs/serve-beside.ts';
 
-serveBeside(makeExplore);
+serveBackgroundJob(makeExploreHandler);

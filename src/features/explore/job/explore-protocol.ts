@@ -1,25 +1,25 @@
 // Messages between the page and the model checker worker. One exploration runs at a time, and each update carries the full result so far.
 // The page imports only the types in this file from the worker.
 import type { EventNumber, Micros, Slot } from '../../../base/units.ts';
-import type { Bounds } from '../../../core/search/bounds.ts';
+import type { ExplorationBounds } from '../../../core/search/bounds.ts';
 import type { ProtocolName } from '../../../core/sim/config.ts';
 import type { JournalEntry } from '../../../core/sim/inputs.ts';
 
-export type ToExplore =
+export type ExploreWorkerRequest =
   | {
       readonly type: 'explore';
       /** The run as trace text. `branch` and `event` select the starting state. */
       readonly trace: string;
       readonly branch: number;
       readonly event: EventNumber;
-      readonly bounds: Omit<Bounds, 'slots'> & { readonly slots: Slot | null };
+      readonly bounds: Omit<ExplorationBounds, 'slots'> & { readonly slots: Slot | null };
       readonly condition: string | null;
     }
   /** Stops the exploration and returns the results found so far. */
   | { readonly type: 'stop' };
 
 /** A reachable outcome and a shortest history that leads to it. */
-export interface HistoryFrame {
+export interface ExploredHistoryFrame {
   readonly kind: 'chosen' | 'violation' | 'condition';
   /** For `chosen`, the slot and its possible entry. Otherwise `slot` is 0 and `text` is the violation message, if any. */
   readonly slot: Slot;
@@ -34,7 +34,7 @@ export interface HistoryFrame {
   readonly at: Micros;
 }
 
-export interface ExploringFrame {
+export interface ExplorationFrame {
   readonly protocol: ProtocolName;
   /** Why the exploration ended (see features/explore/model/explore.ts), or null while it is running. */
   readonly end: 'every' | 'states' | 'violation' | 'asked' | null;
@@ -45,13 +45,13 @@ export interface ExploringFrame {
   readonly lastSlot: Slot;
   /** The requested condition, as parsed. */
   readonly condition: string | null;
-  readonly histories: readonly HistoryFrame[];
+  readonly histories: readonly ExploredHistoryFrame[];
   readonly unconfirmed: number;
 }
 
-export type FromExplore =
+export type ExploreWorkerMessage =
   /** Progress of replaying the run up to the starting state. */
   | { readonly type: 'going'; readonly done: EventNumber; readonly total: EventNumber }
-  | { readonly type: 'progress'; readonly frame: ExploringFrame }
-  | { readonly type: 'done'; readonly frame: ExploringFrame }
+  | { readonly type: 'progress'; readonly frame: ExplorationFrame }
+  | { readonly type: 'done'; readonly frame: ExplorationFrame }
   | { readonly type: 'refused'; readonly error: string };

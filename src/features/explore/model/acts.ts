@@ -4,15 +4,15 @@ import type { Address, NodeId, SessionId } from '../../../base/units.ts';
 import type { AnyProtocol } from '../../../core/sim/protocol.ts';
 
 /** An in-flight message without timing information. */
-export interface Letter {
+export interface ExplorerMessage {
   readonly from: Address;
   readonly to: Address;
   readonly message: AnyProtocol['message'];
 }
 
-export type Act =
+export type ExplorerAction =
   /** If `again` is true, a duplicate of the message stays in flight. */
-  | { readonly kind: 'deliver'; readonly letter: Letter; readonly again: boolean }
+  | { readonly kind: 'deliver'; readonly letter: ExplorerMessage; readonly again: boolean }
   /** The node's pending disk sync completes. */
   | { readonly kind: 'sync'; readonly node: NodeId }
   | { readonly kind: 'campaign'; readonly node: NodeId }
@@ -27,5 +27,5 @@ export type Act =
   /** Half of the lease duration passes. */
   | { readonly kind: 'wait' };
 
-export type NodeAct = Extract<Act, { kind: 'deliver' | 'sync' | 'campaign' | 'timer' | 'crash' | 'restart' }>;
-export type ClientAct = Extract<Act, { kind: 'deliver' | 'command' | 'retry' }>;
+export type ExplorerNodeAction = Extract<ExplorerAction, { kind: 'deliver' | 'sync' | 'campaign' | 'timer' | 'crash' | 'restart' }>;
+export type ExplorerClientAction = Extract<ExplorerAction, { kind: 'deliver' | 'command' | 'retry' }>;

@@ -1,9 +1,9 @@
 // Canonical serialization: equal states produce equal strings, regardless of map insertion order or object identity. It traverses values
 // generically, so new node fields are included automatically.
-import { Chunked } from '../../../base/chunked.ts';
+import { ChunkedArray } from '../../../base/chunked.ts';
 
 /** `skip` lists the fields that do not affect future behavior. */
-export function canonical(value: unknown, skip: ReadonlySet<string>): string {
+export function canonicalize(value: unknown, skip: ReadonlySet<string>): string {
   switch (typeof value) {
     case 'string':
       return JSON.stringify(value);
@@ -17,26 +17,26 @@ export function canonical(value: unknown, skip: ReadonlySet<string>): string {
 }
 
 function canonicalObject(value: object, skip: ReadonlySet<string>): string {
-  if (Array.isArray(value)) return `[${value.map((item) => canonical(item, skip)).join()}]`;
-  if (value instanceof Map) return `{${sorted([...value].map(([k, v]) => `${canonical(k, skip)}:${canonical(v, skip)}`))}}`;
-  if (value instanceof Set) return `<${sorted([...value].map((item) => canonical(item, skip)))}>`;
-  if (value instanceof Chunked) return canonicalChunked(value, skip);
+  if (Array.isArray(value)) return `[${value.map((item) => canonicalize(item, skip)).join()}]`;
+  if (value instanceof Map) return `{${sorted([...value].map(([k, v]) => `${canonicalize(k, skip)}:${canonicalize(v, skip)}`))}}`;
+  if (value instanceof Set) return `<${sorted([...value].map((item) => canonicalize(item, skip)))}>`;
+  if (value instanceof ChunkedArray) return canonicalChunked(value, skip);
   let text = '(';
   for (const name of Object.keys(value).sort()) {
     if (skip.has(name)) continue;
     const field = (value as Readonly<Record<string, unknown>>)[name];
-    if (field !== undefined) text += `${name}=${canonical(field, skip)};`;
+    if (field !== undefined) text += `${name}=${canonicalize(field, skip)};`;
   }
   return `${text})`;
 }
 
 const sorted = (texts: string[]): string => texts.sort().join();
 
-function canonicalChunked(list: Chunked<unknown>, skip: ReadonlySet<string>): string {
+function canonicalChunked(list: ChunkedArray<unknown>, skip: ReadonlySet<string>): string {
   let text = '';
   for (let i = 0; i < list.length; i++) {
     const item = list.get(i);
-    if (item !== undefined) text += `${i}:${canonical(item, skip)};`;
+    if (item !== undefined) text += `${i}:${canonicalize(item, skip)};`;
   }
   return `[${text}${list.length}]`;
 }

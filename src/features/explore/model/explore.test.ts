@@ -1,13 +1,13 @@
 // These clusters are small enough that the answer is known or can be computed without reductions.
 import { describe, expect, it } from 'vitest';
-import { SWITCH_NAMES } from '../../../protocols/paxos/algorithm/switches.ts';
+import { PAXOS_SWITCH_NAMES } from '../../../protocols/paxos/algorithm/switches.ts';
 import { Moment } from '../../../core/history/moment.ts';
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
-import { explore, type Explored } from './explore.ts';
+import { exploreStates, type ExplorationResult } from './explore.ts';
 import { NO_FAULTS } from '../../../core/search/bounds.ts';
-import { BROKEN, DUEL, exploreAll } from './testing.ts';
+import { RULE_SWITCH_CASES, DUELING_CANDIDATES_SCENARIO, exploreScenario } from './testing.ts';
 
-const found = ({ shown }: Explored): string[] =>
+const summarizeFindings = ({ shown }: ExplorationResult): string[] =>
   shown
     .map(({ what }) =>
       what.kind === 'chosen' ? `${what.slot} ${what.entry}` : what.kind === 'violation' ? what.violation.invariant : 'yes',
@@ -16,7 +16,7 @@ const found = ({ shown }: Explored): string[] =>
 
 describe('state space exploration', () => {
   it('finds that either command can be chosen with two candidates, on paths of equal length', () => {
-    const { shown, end } = exploreAll(DUEL, { states: 20_000 }, 'leader n3');
+    const { shown, end } = exploreScenario(DUELING_CANDIDATES_SCENARIO, { states: 20_000 }, 'leader n3');
     expect(end).toBe('states');
     expect(shown.map(({ what, acts }) => [what.kind === 'chosen' ? what.entry : what.kind, acts.length])).toEqual([
       ['condition', 4],
@@ -32,15 +32,15 @@ run until leader n1
 command x=1 to n1
 run until voted 1 on n2
 command x=2 to n1`;
-    const explored = exploreAll(settled, { candidacies: 1 }, 'no-op 1');
-    expect([explored.end, found(explored)]).toEqual(['every', ['1 x=1']]);
+    const explored = exploreScenario(settled, { candidacies: 1 }, 'no-op 1');
+    expect([explored.end, summarizeFindings(explored)]).toEqual(['every', ['1 x=1']]);
   });
 
   it("replaying a finding's journal reproduces the finding", () => {
-    const opened = openScenario(DUEL);
+    const opened = openScenario(DUELING_CANDIDATES_SCENARIO);
     if (!opened.ok) throw new Error(opened.error);
     const { header, journal, startEvent } = opened.value;
-    for (const { what, replayed } of exploreAll(DUEL, { states: 5_000 }).shown) {
+    for (const { what, replayed } of exploreScenario(DUELING_CANDIDATES_SCENARIO, { states: 5_000 }).shown) {
       const moment = Moment.first(header);
       const all = [...journal.filter((e) => e.event < startEvent), ...replayed.journal];
       while (moment.event < replayed.events) moment.step(all);
@@ -53,33 +53,40 @@ command x=2 to n1`;
   it.each([
     ['a leader and a command', `cluster 3 clients=0 window=1 alpha=1\ntimeout n1\nrun until leader n1\ncommand x=1 to n1`, { crashes: 0 }],
     ['a candidate that may crash', `cluster 3 clients=0\ntimeout n1\nrun until promised 1.n1 on n2`, { crashes: 1 }],
-    ['a vote, and another candidate', BROKEN['own-value']!.scenario, { candidacies: 1 }],
-    ['the same with rule L3 off', BROKEN['own-value']!.scenario.replace('clients=0', 'clients=0 break=own-value'), { candidacies: 1 }],
+    ['a vote, and another candidate', RULE_SWITCH_CASES['own-value']!.scenario, { candidacies: 1 }],
+    [
+      'the same with rule L3 off',
+      RULE_SWITCH_CASES['own-value']!.scenario.replace('clients=0', 'clients=0 break=own-value'),
+      { candidacies: 1 },
+    ],
   ])('gives the same result without reductions: %s', { tags: ['soak'] }, (_, scenario, bounds) => {
     const opened = openScenario(scenario);
     if (!opened.ok) throw new Error(opened.error);
     const { header, journal, startEvent } = opened.value;
     const moment = Moment.first(header);
     while (moment.event < startEvent) moment.step(journal);
-    const answer = (on: boolean): readonly [Explored['end'], readonly string[], readonly number[]] => {
+    const exploreWith = (on: boolean): readonly [ExplorationResult['end'], readonly string[], readonly number[]] => {
       const all = { ...NO_FAULTS, slots: 1, states: 400_000, ...bounds };
-      const work = explore(moment.world, moment.checks, all, null, { order: on, spent: on });
-      let piece = work.next();
-      while (piece.done !== true) piece = work.next();
-      const explored = piece.value as Explored;
-      return [explored.end, found(explored), explored.shown.map((s) => s.acts.length).sort()];
+      const work = exploreStates(moment.world, moment.checks, all, null, { order: on, spent: on });
+      let step = work.next();
+      while (step.done !== true) step = work.next();
+      const explored = step.value as ExplorationResult;
+      return [explored.end, summarizeFindings(explored), explored.shown.map((s) => s.acts.length).sort()];
     };
-    const reduced = answer(true);
-    expect(reduced).toEqual(answer(false));
+    const reduced = exploreWith(true);
+    expect(reduced).toEqual(exploreWith(false));
     expect(reduced[0]).not.toBe('states');
   });
 });
 
 describe('with a rule disabled', () => {
-  it.each(SWITCH_NAMES.filter((name) => BROKEN[name] !== undefined))('%s: finds a violation that the simulator confirms', (name) => {
-    const { scenario, bounds } = BROKEN[name]!;
-    const broken = exploreAll(scenario.replace('clients=0', `clients=0 break=${name}`), bounds);
-    const violation = broken.shown.find((s) => s.what.kind === 'violation');
-    expect([broken.end, violation?.replayed.violation?.invariant]).toEqual(['violation', expect.stringMatching(/^I\d+$/)]);
-  });
+  it.each(PAXOS_SWITCH_NAMES.filter((name) => RULE_SWITCH_CASES[name] !== undefined))(
+    '%s: finds a violation that the simulator confirms',
+    (name) => {
+      const { scenario, bounds } = RULE_SWITCH_CASES[name]!;
+      const broken = exploreScenario(scenario.replace('clients=0', `clients=0 break=${name}`), bounds);
+      const violation = broken.shown.find((s) => s.what.kind === 'violation');
+      expect([broken.end, violation?.replayed.violation?.invariant]).toEqual(['violation', expect.stringMatching(/^I\d+$/)]);
+    },
+  );
 });

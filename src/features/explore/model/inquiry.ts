@@ -1,20 +1,20 @@
 // Replays a run up to a given event and starts an exploration from that state.
-import { refuse, ok, type Result } from '../../../base/result.ts';
+import { errorResult, ok, type Result } from '../../../base/result.ts';
 import type { EventNumber, Slot } from '../../../base/units.ts';
 import { Moment } from '../../../core/history/moment.ts';
 import { parseCondition, printCondition } from '../../../core/scenario/condition.ts';
-import type { AnyChecks } from '../../../core/checks/any-checks.ts';
-import { explorableOf } from '../../../core/search/explorable.ts';
+import type { InvariantChecks } from '../../../core/checks/any-checks.ts';
+import { explorerAdapterFor } from '../../../core/search/explorable.ts';
 import type { ProtocolName } from '../../../core/sim/config.ts';
 import type { JournalEntry, RunHeader } from '../../../core/sim/inputs.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
-import { checkBounds, type Bounds } from '../../../core/search/bounds.ts';
-import { explore, type Explored } from './explore.ts';
-import { Question } from './question.ts';
-import { firstOpen } from './space.ts';
-import { whyUnsupported } from './unsupported.ts';
+import { checkBounds, type ExplorationBounds } from '../../../core/search/bounds.ts';
+import { exploreStates, type ExplorationResult } from './explore.ts';
+import { ReachabilityQuery } from './question.ts';
+import { firstUnchosenSlot } from './space.ts';
+import { explainUnexplorable } from './unsupported.ts';
 
-export interface Inquiry {
+export interface ExplorationRequest {
   readonly header: RunHeader;
   readonly journal: readonly JournalEntry[];
   /** The number of events to replay before exploring. */
@@ -22,55 +22,61 @@ export interface Inquiry {
   /**
    * If `slots` is null, it defaults to the last used slot or the first unchosen slot, whichever is higher. Raft adds one slot per election.
    */
-  readonly bounds: Omit<Bounds, 'slots'> & { readonly slots: Slot | null };
+  readonly bounds: Omit<ExplorationBounds, 'slots'> & { readonly slots: Slot | null };
   /** An optional condition to search for, in the scenario language. */
   readonly condition: string | null;
 }
 
 /** A prepared exploration and its resolved parameters. */
-export interface Begun {
+export interface PreparedExploration {
   readonly protocol: ProtocolName;
   readonly nodes: number;
   readonly firstSlot: Slot;
-  readonly bounds: Bounds;
+  readonly bounds: ExplorationBounds;
   /** The condition in canonical form. */
   readonly condition: string | null;
-  readonly work: Generator<Explored, Explored, boolean | undefined>;
+  readonly work: Generator<ExplorationResult, ExplorationResult, boolean | undefined>;
 }
 
-const PIECE = 1000;
+const EVENTS_PER_YIELD = 1000;
 
 /**
  * Replays to the requested event, yielding progress, then returns the prepared exploration. Fails if the bounds or the condition are
  * invalid.
  */
-export function* begin({ header, journal, event, bounds, condition }: Inquiry): Generator<EventNumber, Result<Begun>> {
-  const asked = condition === null ? null : parseCondition(condition);
-  if (asked !== null && !asked.ok) return asked;
+export function* prepareExploration({
+  header,
+  journal,
+  event,
+  bounds,
+  condition,
+}: ExplorationRequest): Generator<EventNumber, Result<PreparedExploration>> {
+  const parsedCondition = condition === null ? null : parseCondition(condition);
+  if (parsedCondition !== null && !parsedCondition.ok) return parsedCondition;
   const moment = Moment.first(header);
   while (moment.event < event) {
-    if (moment.step(journal) === null) return refuse(`The run ends at event ${moment.event}; expected ${event}.`);
-    if (moment.event % PIECE === 0) yield moment.event;
+    if (moment.step(journal) === null) return errorResult(`The run ends at event ${moment.event}; expected ${event}.`);
+    if (moment.event % EVENTS_PER_YIELD === 0) yield moment.event;
   }
   if (moment.violation !== null && !moment.wentOn)
-    return refuse('A check has failed here: nothing can happen any more. Step back before it.');
+    return errorResult('A check has failed here: nothing can happen any more. Step back before it.');
   const { world, checks } = moment;
-  const unsupported = whyUnsupported(world);
-  if (unsupported !== null) return refuse(unsupported);
+  const unsupported = explainUnexplorable(world);
+  if (unsupported !== null) return errorResult(unsupported);
   const checked = checkBounds({
     ...bounds,
-    slots: bounds.slots ?? lastSlot(world, checks) + (explorableOf(world).slotsForElections?.(world, bounds) ?? 0),
+    slots: bounds.slots ?? defaultSlotBound(world, checks) + (explorerAdapterFor(world).slotsForElections?.(world, bounds) ?? 0),
   });
   if (!checked.ok) return checked;
   return ok({
     protocol: header.config.protocol,
     nodes: world.nodes.length,
-    firstSlot: firstOpen(world, checks),
+    firstSlot: firstUnchosenSlot(world, checks),
     bounds: checked.value,
-    condition: asked === null ? null : printCondition(asked.value),
-    work: explore(world, checks, checked.value, asked === null ? null : new Question(asked.value)),
+    condition: parsedCondition === null ? null : printCondition(parsedCondition.value),
+    work: exploreStates(world, checks, checked.value, parsedCondition === null ? null : new ReachabilityQuery(parsedCondition.value)),
   });
 }
 
-const lastSlot = (world: AnyWorld, checks: AnyChecks): Slot =>
-  Math.max(firstOpen(world, checks), ...world.nodes.map((n) => n.node.log.last()));
+const defaultSlotBound = (world: AnyWorld, checks: InvariantChecks): Slot =>
+  Math.max(firstUnchosenSlot(world, checks), ...world.nodes.map((n) => n.node.log.last()));

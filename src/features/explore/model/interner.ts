@@ -10,7 +10,7 @@ export class Interner<T> {
   }
 
   /** Returns the value's ID. `key` must be equal for equal values and distinct otherwise. */
-  numberOf(key: string, value: T): number {
+  intern(key: string, value: T): number {
     const known = this.numbers.get(key);
     if (known !== undefined) return known;
     this.numbers.set(key, this.values.length);
@@ -23,14 +23,14 @@ export class Interner<T> {
 }
 
 /** Memoizes a function of up to four integers. Mutable; do not share. */
-export class Memo {
+export class IntegerMemo {
   private readonly keys = new StateTable(4);
   private readonly results: number[] = [];
   private readonly key = new Int32Array(4);
-  private readonly work: (a: number, b: number, c: number, d: number) => number;
+  private readonly compute: (a: number, b: number, c: number, d: number) => number;
 
-  constructor(work: (a: number, b: number, c: number, d: number) => number) {
-    this.work = work;
+  constructor(compute: (a: number, b: number, c: number, d: number) => number) {
+    this.compute = compute;
   }
 
   get(a: number, b: number, c = 0, d = 0): number {
@@ -41,7 +41,7 @@ export class Memo {
     key[3] = d;
     const found = this.keys.find(key);
     if (found >= 0) return this.results[found]!;
-    const result = this.work(a, b, c, d);
+    const result = this.compute(a, b, c, d);
     key[0] = a; // A reentrant call may have overwritten `key`.
     key[1] = b;
     key[2] = c;

@@ -1,22 +1,22 @@
 // Replays an explorer path in the real simulator using ordinary inputs: holding and delivering messages and stalling disks at valid times.
 // A finding is reported only if the replay reproduces it.
 import type { EventNumber, Micros, NodeId } from '../../../base/units.ts';
-import { printEntry } from '../../../protocols/common/entry.ts';
-import { holds, type Condition } from '../../../core/scenario/condition.ts';
-import type { AnyChecks } from '../../../core/checks/any-checks.ts';
-import { explorableOf } from '../../../core/search/explorable.ts';
-import type { AnyRecord, AnyFlight, Violation } from '../../../core/sim/events.ts';
-import type { Input, JournalEntry } from '../../../core/sim/inputs.ts';
+import { formatEntry } from '../../../protocols/common/entry.ts';
+import { conditionHolds, type Condition } from '../../../core/scenario/condition.ts';
+import type { InvariantChecks } from '../../../core/checks/any-checks.ts';
+import { explorerAdapterFor } from '../../../core/search/explorable.ts';
+import type { AnyEventRecord, AnyFlight, Violation } from '../../../core/sim/events.ts';
+import type { WorldInput, JournalEntry } from '../../../core/sim/inputs.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
-import type { Act, Letter } from './acts.ts';
-import { canonical } from './canonical.ts';
-import type { Shown } from './explore.ts';
+import type { ExplorerAction, ExplorerMessage } from './acts.ts';
+import { canonicalize } from './canonical.ts';
+import type { ExplorerFinding } from './explore.ts';
 
-import { halfLease, isToItself, newCommand } from './rig.ts';
+import { halfLeaseMicros, hasPendingSelfMessage, nthExplorerCommand } from './rig.ts';
 
-type What = Shown['what'];
+type Outcome = ExplorerFinding['what'];
 
-export interface Replayed {
+export interface ConfirmedReplay {
   /** The inputs to apply from the starting state onward. */
   readonly journal: readonly JournalEntry[];
   /** The run's event count after the replay, and the time of the last event. */
@@ -30,12 +30,12 @@ export interface Replayed {
  * `alive` keeps delivering heartbeats, for long paths. `sleep` pauses a node whose timeout would interfere until its next action, so that a
  * delivered message can reset the timeout first.
  */
-interface Pace {
+interface ReplayPace {
   readonly gap: Micros | 'as messages travel';
   readonly alive: boolean;
   readonly sleep: boolean;
 }
-const PACES: readonly Pace[] = [
+const PACES: readonly ReplayPace[] = [
   { gap: 'as messages travel', alive: false, sleep: false },
   { gap: 2_000, alive: false, sleep: false },
   { gap: 1, alive: false, sleep: false },
@@ -48,44 +48,50 @@ const PACES: readonly Pace[] = [
  * Returns null if the simulator does not reproduce the outcome. `world` and `checks` are the starting state and are not modified.
  * `condition` is the queried condition, if any.
  */
-export function replay(world: AnyWorld, checks: AnyChecks, what: What, acts: readonly Act[], condition: Condition | null): Replayed | null {
+export function replayFinding(
+  world: AnyWorld,
+  checks: InvariantChecks,
+  outcome: Outcome,
+  acts: readonly ExplorerAction[],
+  condition: Condition | null,
+): ConfirmedReplay | null {
   for (const pace of PACES) {
-    const player = new Player(world.clone(), checks.clone(), acts, pace);
-    if (player.play() && player.shows(what, condition)) return player.replayed(what);
+    const player = new PathReplayer(world.clone(), checks.clone(), acts, pace);
+    if (player.play() && player.reproduces(outcome, condition)) return player.replayed(outcome);
   }
   return null;
 }
 
 /** Ignored when matching messages, because timestamps and heartbeat numbers differ once time advances. */
-const DIFFERS: ReadonlySet<string> = new Set(['sentAt', 'round']);
-const textOf = ({ from, to, message }: Letter): string => {
+const TIME_DEPENDENT_FIELDS: ReadonlySet<string> = new Set(['sentAt', 'round']);
+const messageKey = ({ from, to, message }: ExplorerMessage): string => {
   const { ballot, ...rest } = message as { readonly ballot?: unknown };
-  return `${from} ${to} ${canonical(ballot, new Set())} ${canonical(rest, DIFFERS)}`;
+  return `${from} ${to} ${canonicalize(ballot, new Set())} ${canonicalize(rest, TIME_DEPENDENT_FIELDS)}`;
 };
 
 /** Maximum events per replay. Some replays wait for an event that never happens. */
-const MOST_EVENTS = 5_000;
+const MAX_REPLAY_EVENTS = 5_000;
 
 /** Performs one replay attempt. Single use. */
-class Player {
+class PathReplayer {
   private readonly world: AnyWorld;
-  private readonly checks: AnyChecks;
-  private readonly acts: readonly Act[];
-  private readonly pace: Pace;
+  private readonly checks: InvariantChecks;
+  private readonly acts: readonly ExplorerAction[];
+  private readonly pace: ReplayPace;
   /** Heartbeats and replies waiting to be delivered. A leader that gets no replies steps down [E6]. */
-  private beats: AnyFlight[] = [];
+  private pendingHeartbeats: AnyFlight[] = [];
   private readonly alive = new Set<number>();
   private readonly journal: JournalEntry[] = [];
   private readonly wasByHand: boolean;
   private violation: Violation | null = null;
-  private last: AnyRecord | null = null;
+  private last: AnyEventRecord | null = null;
   private steps = 0;
   /** Virtual time, at or after the last event. */
   private now: Micros;
   /** Index of the next action. */
   private next = 0;
 
-  constructor(world: AnyWorld, checks: AnyChecks, acts: readonly Act[], pace: Pace) {
+  constructor(world: AnyWorld, checks: InvariantChecks, acts: readonly ExplorerAction[], pace: ReplayPace) {
     this.world = world;
     this.checks = checks;
     this.acts = acts;
@@ -96,7 +102,7 @@ class Player {
 
   /** Returns false if an unplanned event interfered. */
   play(): boolean {
-    if (!this.atOnce()) return false;
+    if (!this.deliverSelfMessages()) return false;
     if (!this.wasByHand) this.input({ kind: 'set', field: 'byHand', value: true });
     for (const f of this.world.flights()) this.hold(f);
     for (const n of this.world.nodes) if (n.status === 'paused') this.input({ kind: 'resume', node: n.id });
@@ -104,17 +110,17 @@ class Player {
     return true;
   }
 
-  shows(what: What, condition: Condition | null): boolean {
-    if (what.kind === 'violation') return this.violation?.invariant === what.violation.invariant;
-    if (what.kind === 'condition') return condition !== null && holds(condition, this.last, this.world, this.violation);
-    const choice = this.checks.chosen(what.slot);
-    return choice !== undefined && printEntry(choice.entry) === what.entry;
+  reproduces(outcome: Outcome, condition: Condition | null): boolean {
+    if (outcome.kind === 'violation') return this.violation?.invariant === outcome.violation.invariant;
+    if (outcome.kind === 'condition') return condition !== null && conditionHolds(condition, this.last, this.world, this.violation);
+    const choice = this.checks.chosen(outcome.slot);
+    return choice !== undefined && formatEntry(choice.entry) === outcome.entry;
   }
 
-  replayed(what: What): Replayed {
+  replayed(outcome: Outcome): ConfirmedReplay {
     // Restore normal operation so that the run can continue.
-    if (what.kind !== 'violation') for (const n of this.world.nodes) this.wake(n.id);
-    if (what.kind !== 'violation' && !this.wasByHand) this.input({ kind: 'set', field: 'byHand', value: false });
+    if (outcome.kind !== 'violation') for (const n of this.world.nodes) this.wake(n.id);
+    if (outcome.kind !== 'violation' && !this.wasByHand) this.input({ kind: 'set', field: 'byHand', value: false });
     return { journal: this.journal, events: this.world.events, at: this.world.now, violation: this.violation };
   }
 
@@ -123,7 +129,7 @@ class Player {
     if (this.world.nodes[node - 1]?.status === 'paused') this.input({ kind: 'resume', node });
   }
 
-  private act(act: Act): boolean {
+  private act(act: ExplorerAction): boolean {
     if ('node' in act && act.kind !== 'campaign') this.wake(act.node);
     switch (act.kind) {
       case 'deliver':
@@ -133,20 +139,20 @@ class Player {
       case 'timer':
         return this.untilTimer(act) && (!this.isTooEarly(act) || this.untilTimer(act));
       case 'wait':
-        return this.pass(this.now + halfLease(this.world.header.config));
+        return this.advanceTo(this.now + halfLeaseMicros(this.world.header.config));
       case 'retry':
         return this.untilRetry(act.session);
       case 'command':
-        return this.doNow({ kind: 'command', operation: newCommand(act.nth), to: act.to });
+        return this.applyAfterGap({ kind: 'command', operation: nthExplorerCommand(act.nth), to: act.to });
       case 'crash':
       case 'restart':
       case 'campaign':
-        return this.doNow(act);
+        return this.applyAfterGap(act);
     }
   }
 
-  private doNow(input: Input): boolean {
-    if (!this.pass(this.now + this.gap())) return false;
+  private applyAfterGap(input: WorldInput): boolean {
+    if (!this.advanceTo(this.now + this.gap())) return false;
     if (input.kind === 'campaign') this.wake(input.node);
     return this.input(input);
   }
@@ -155,12 +161,12 @@ class Player {
     return this.pace.gap === 'as messages travel' ? 1_000 : this.pace.gap;
   }
 
-  private deliver(letter: Letter, again: boolean): boolean {
-    const text = textOf(letter);
-    const flight = this.world.flights().find((f) => textOf(f) === text);
+  private deliver(letter: ExplorerMessage, again: boolean): boolean {
+    const text = messageKey(letter);
+    const flight = this.world.flights().find((f) => messageKey(f) === text);
     if (flight === undefined) return false;
     const soon = this.now + this.gap();
-    if (!this.pass(this.pace.gap === 'as messages travel' ? Math.max(soon, flight.arrivesAt) : soon)) return false;
+    if (!this.advanceTo(this.pace.gap === 'as messages travel' ? Math.max(soon, flight.arrivesAt) : soon)) return false;
     if (again) this.input({ kind: 'duplicate', flight: flight.id });
     this.wake(letter.to);
     return this.arrive(flight.id);
@@ -168,36 +174,36 @@ class Player {
 
   private arrive(flight: number): boolean {
     if (!this.input({ kind: 'deliver', flight })) return false;
-    const came = (r: AnyRecord | null): boolean => r?.happening.kind === 'deliver' && r.happening.flight.id === flight;
-    for (let n = 0; n < 10 && this.violation === null && !came(this.last); n++) this.step();
-    return this.atOnce();
+    const isDelivered = (r: AnyEventRecord | null): boolean => r?.happening.kind === 'deliver' && r.happening.flight.id === flight;
+    for (let n = 0; n < 10 && this.violation === null && !isDelivered(this.last); n++) this.step();
+    return this.deliverSelfMessages();
   }
 
   // Self-addressed messages released by a sync belong to the same action.
-  private atOnce(): boolean {
-    while (this.violation === null && isToItself(this.world)) if (!this.step()) return false;
+  private deliverSelfMessages(): boolean {
+    while (this.violation === null && hasPendingSelfMessage(this.world)) if (!this.step()) return false;
     return true;
   }
 
   private sync(node: NodeId): boolean {
     const { sync } = this.world.node(node).disk;
-    if (sync === null || !this.pass(sync.dueAt - 1)) return false;
-    for (const n of this.world.nodes) if (n.id !== node && n.disk.sync?.dueAt === sync.dueAt) this.holdUp(n.id, sync.dueAt);
+    if (sync === null || !this.advanceTo(sync.dueAt - 1)) return false;
+    for (const n of this.world.nodes) if (n.id !== node && n.disk.sync?.dueAt === sync.dueAt) this.stallDisk(n.id, sync.dueAt);
     while (this.violation === null && this.world.node(node).disk.sync === sync) if (!this.step()) return false;
-    return this.atOnce();
+    return this.deliverSelfMessages();
   }
 
-  private untilTimer({ node, timer }: Extract<Act, { kind: 'timer' }>): boolean {
+  private untilTimer({ node, timer }: Extract<ExplorerAction, { kind: 'timer' }>): boolean {
     const due = (): Micros | undefined => this.world.node(node).timers.get(timer)?.dueAt;
     const at = due();
-    if (at === undefined || !this.pass(at - 1)) return false;
+    if (at === undefined || !this.advanceTo(at - 1)) return false;
     while (this.violation === null && due() === at) if (!this.step()) return false;
     return true;
   }
 
   // A node that tracks elapsed time may not resend until the next tick.
-  private isTooEarly({ timer }: Extract<Act, { kind: 'timer' }>): boolean {
-    return timer === 'resend' && explorableOf(this.world).age !== undefined && this.last?.sent.length === 0;
+  private isTooEarly({ timer }: Extract<ExplorerAction, { kind: 'timer' }>): boolean {
+    return timer === 'resend' && explorerAdapterFor(this.world).age !== undefined && this.last?.sent.length === 0;
   }
 
   private untilRetry(session: number): boolean {
@@ -205,24 +211,24 @@ class Player {
     const before = attempt();
     while (this.violation === null && attempt() === before) {
       const next = this.world.nextAt();
-      if (next === null || !this.pass(Math.max(next, this.now + 1_000))) return false;
+      if (next === null || !this.advanceTo(Math.max(next, this.now + 1_000))) return false;
     }
     return true;
   }
 
   // Advances time. Stalls syncs that must not finish yet and holds the messages that nodes and clients send meanwhile. Fails if a node
   // would start an unplanned election.
-  private pass(until: Micros): boolean {
+  private advanceTo(until: Micros): boolean {
     for (let next = this.world.agenda.peek(); next !== undefined && next.at <= until; next = this.world.agenda.peek()) {
       if (this.violation !== null) return true;
-      if (++this.steps > MOST_EVENTS) return false;
-      const { what } = next;
-      if (what.kind === 'timer' && (what.timer === 'election' || what.timer === 'candidacy')) {
-        if (!this.pace.sleep || !this.input({ kind: 'pause', node: what.node })) return false;
+      if (++this.steps > MAX_REPLAY_EVENTS) return false;
+      const { what: outcome } = next;
+      if (outcome.kind === 'timer' && (outcome.timer === 'election' || outcome.timer === 'candidacy')) {
+        if (!this.pace.sleep || !this.input({ kind: 'pause', node: outcome.node })) return false;
         if (!this.step()) return false;
-      } else if (what.kind === 'sync') this.holdUp(what.node, until);
+      } else if (outcome.kind === 'sync') this.stallDisk(outcome.node, until);
       else if (!this.step()) return false;
-      for (let beat = this.beats.shift(); beat !== undefined; beat = this.beats.shift()) {
+      for (let beat = this.pendingHeartbeats.shift(); beat !== undefined; beat = this.pendingHeartbeats.shift()) {
         this.alive.add(beat.id);
         this.arrive(beat.id);
       }
@@ -232,7 +238,7 @@ class Player {
   }
 
   // Stalls the disk until about the time of its planned sync.
-  private holdUp(node: NodeId, until: Micros): void {
+  private stallDisk(node: NodeId, until: Micros): void {
     const { sync } = this.world.node(node).disk;
     const acts = this.acts.slice(this.next + 1);
     const ends = acts.findIndex((a) => a.kind === 'sync' && a.node === node);
@@ -240,23 +246,23 @@ class Player {
     this.input({ kind: 'stall', node, micros: Math.max(1, until - sync!.dueAt + 1 + later) });
   }
 
-  private input(input: Input): boolean {
+  private input(input: WorldInput): boolean {
     const { world } = this;
     const at = Math.min(this.now, world.nextAt() ?? Infinity);
     this.journal.push({ event: world.events, at, input });
     const record = world.apply(input, at);
-    this.saw(record);
+    this.observe(record);
     return !record.worldNotes.some((n) => n.kind === 'refused');
   }
 
   private step(): boolean {
-    if (++this.steps > MOST_EVENTS) return false;
+    if (++this.steps > MAX_REPLAY_EVENTS) return false;
     const record = this.world.step();
-    if (record !== null) this.saw(record);
+    if (record !== null) this.observe(record);
     return record !== null;
   }
 
-  private saw(record: AnyRecord): void {
+  private observe(record: AnyEventRecord): void {
     if (record.happening.kind !== 'input' || !('flight' in record.happening.input)) this.last = record;
     this.now = Math.max(this.now, this.world.now);
     this.violation ??= this.checks.observe(record, this.world);
@@ -264,7 +270,7 @@ class Player {
     if (this.violation !== null || (happening.kind === 'input' && 'flight' in happening.input)) return;
     for (const f of record.sent) this.hold(f);
     if ((this.pace.alive && happening.kind === 'timer') || (happening.kind === 'deliver' && this.alive.has(happening.flight.id)))
-      this.beats.push(...record.sent.filter((f) => explorableOf(this.world).keepsAlive(f.message)));
+      this.pendingHeartbeats.push(...record.sent.filter((f) => explorerAdapterFor(this.world).keepsAlive(f.message)));
   }
 
   // Client messages and messages that were already in flight are held like all others.

@@ -2,30 +2,30 @@
 // messages and the events for the checks. Time does not advance, so the result depends only on the state and the action.
 import { assert } from '../../../base/assert.ts';
 import type { EventNumber, Micros } from '../../../base/units.ts';
-import { Agenda, RANK } from '../../../core/sim/agenda.ts';
+import { EventQueue, EVENT_RANK } from '../../../core/sim/agenda.ts';
 import { cloneSession, type SimSession } from '../../../core/sim/clients.ts';
-import type { Config } from '../../../core/sim/config.ts';
-import type { AnyRecord, AnyFlight } from '../../../core/sim/events.ts';
-import { cloneSimNode, type AnyNode } from '../../../core/sim/sim-node.ts';
+import type { WorldConfig } from '../../../core/sim/config.ts';
+import type { AnyEventRecord, AnyFlight } from '../../../core/sim/events.ts';
+import { cloneSimNode, type AnySimNode } from '../../../core/sim/sim-node.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
 import type { AnyProtocol } from '../../../core/sim/protocol.ts';
-import type { ClientAct, Letter, NodeAct } from './acts.ts';
-import { explorableOf } from '../../../core/search/explorable.ts';
+import type { ExplorerClientAction, ExplorerMessage, ExplorerNodeAction } from './acts.ts';
+import { explorerAdapterFor } from '../../../core/search/explorable.ts';
 
 /** An event, and the acting node's state right after it. `after` is null for a client event. */
-export interface Seen {
-  readonly record: AnyRecord;
-  readonly after: AnyNode | null;
+export interface ObservedEvent {
+  readonly record: AnyEventRecord;
+  readonly after: AnySimNode | null;
 }
 
-export interface Done<T> {
+export interface ActionOutcome<T> {
   readonly after: T;
-  readonly sent: readonly Letter[];
-  readonly seen: readonly Seen[];
+  readonly sent: readonly ExplorerMessage[];
+  readonly seen: readonly ObservedEvent[];
 }
 
 /** Disables timing costs and randomness, because the explorer decides when things happen. */
-const CALM: Partial<Config> = {
+const TIMELESS_CONFIG: Partial<WorldConfig> = {
   lossPpm: 0,
   duplicatePpm: 0,
   byHand: false,
@@ -41,7 +41,7 @@ const CALM: Partial<Config> = {
 };
 
 /** Mutable; do not share. */
-export class Rig {
+export class ActionExecutor {
   readonly world: AnyWorld;
   private readonly event: EventNumber;
   private readonly start: Micros;
@@ -50,64 +50,64 @@ export class Rig {
 
   constructor(start: AnyWorld) {
     this.world = start.clone();
-    this.world.config = { ...start.config, ...CALM };
+    this.world.config = { ...start.config, ...TIMELESS_CONFIG };
     this.event = start.events;
     this.start = start.now;
-    this.step = halfLease(start.header.config);
+    this.step = halfLeaseMicros(start.header.config);
   }
 
-  onNode(before: AnyNode, act: NodeAct, waits: number): Done<AnyNode> {
+  onNode(before: AnySimNode, act: ExplorerNodeAction, waits: number): ActionOutcome<AnySimNode> {
     const { world } = this;
     const n = cloneSimNode(world.rules, before);
-    explorableOf(world).age?.(n.node, act.kind === 'timer' ? act.timer : null);
+    explorerAdapterFor(world).age?.(n.node, act.kind === 'timer' ? act.timer : null);
     this.begin(waits);
     world.nodes = world.nodes.map((other) => (other.id === n.id ? n : other));
-    const seen: Seen[] = [];
-    const saw = (record: AnyRecord | null): void => {
+    const seen: ObservedEvent[] = [];
+    const recordEvent = (record: AnyEventRecord | null): void => {
       assert(record !== null, 'an act is an event', { act: act.kind });
-      seen.push({ record, after: settled(cloneSimNode(world.rules, n)) });
+      seen.push({ record, after: clearNodeTiming(cloneSimNode(world.rules, n)) });
       world.events = this.event;
     };
     if (act.kind === 'deliver') this.arrive(act.letter);
-    else if (act.kind === 'sync') n.syncTag = this.schedule(RANK.sync, { kind: 'sync', node: n.id });
+    else if (act.kind === 'sync') n.syncTag = this.schedule(EVENT_RANK.sync, { kind: 'sync', node: n.id });
     else if (act.kind === 'timer') this.fire(n, act.timer);
-    else saw(world.apply(act, world.now));
-    if (seen.length === 0) saw(world.step());
-    while (this.goesOnAtOnce()) saw(world.step());
-    explorableOf(world).age?.(n.node, null); // Normalize so that equivalent states compare equal.
-    return { after: settled(n), sent: lettersIn(seen), seen };
+    else recordEvent(world.apply(act, world.now));
+    if (seen.length === 0) recordEvent(world.step());
+    while (this.hasImmediateEvent()) recordEvent(world.step());
+    explorerAdapterFor(world).age?.(n.node, null); // Normalize so that equivalent states compare equal.
+    return { after: clearNodeTiming(n), sent: sentMessages(seen), seen };
   }
 
-  onClients(before: readonly SimSession[], act: ClientAct, waits: number): Done<readonly SimSession[]> {
+  onClients(before: readonly SimSession[], act: ExplorerClientAction, waits: number): ActionOutcome<readonly SimSession[]> {
     const { world } = this;
     this.begin(waits);
     world.sessions = before.map(cloneSession);
-    const record = this.clientsAct(act);
+    const record = this.applyClientAction(act);
     assert(record !== null, 'an act is an event', { act: act.kind });
     const seen = [{ record, after: null }];
-    return { after: world.sessions.map(settledSession), sent: lettersIn(seen), seen };
+    return { after: world.sessions.map(clearSessionTiming), sent: sentMessages(seen), seen };
   }
 
-  private clientsAct(act: ClientAct): AnyRecord | null {
+  private applyClientAction(act: ExplorerClientAction): AnyEventRecord | null {
     const { world } = this;
-    if (act.kind === 'command') return world.apply({ kind: 'command', operation: newCommand(act.nth), to: act.to }, world.now);
+    if (act.kind === 'command') return world.apply({ kind: 'command', operation: nthExplorerCommand(act.nth), to: act.to }, world.now);
     if (act.kind === 'deliver') this.arrive(act.letter);
-    else world.session(act.session)!.timer = this.schedule(RANK.other, { kind: 'client', session: act.session, what: 'timeout' });
+    else world.session(act.session)!.timer = this.schedule(EVENT_RANK.other, { kind: 'client', session: act.session, what: 'timeout' });
     return world.step();
   }
 
   private begin(waits: number): void {
-    this.world.agenda = new Agenda<AnyProtocol>();
+    this.world.agenda = new EventQueue<AnyProtocol>();
     this.world.events = this.event;
     this.world.now = this.start + waits * this.step;
   }
 
-  private schedule(rank: number, what: Parameters<Agenda<AnyProtocol>['schedule']>[3]): number {
+  private schedule(rank: number, what: Parameters<EventQueue<AnyProtocol>['schedule']>[3]): number {
     const { agenda, now, events } = this.world;
     return agenda.schedule(now, rank, events, what);
   }
 
-  private arrive({ from, to, message }: Letter): void {
+  private arrive({ from, to, message }: ExplorerMessage): void {
     const { now, events } = this.world;
     const flight: AnyFlight = {
       id: 0,
@@ -120,43 +120,43 @@ export class Rig {
       fate: 'arrive',
       sentBy: events,
     };
-    this.schedule(RANK.other, { kind: 'deliver', flight });
+    this.schedule(EVENT_RANK.other, { kind: 'deliver', flight });
   }
 
-  private fire(n: AnyNode, timer: AnyProtocol['timer']): void {
+  private fire(n: AnySimNode, timer: AnyProtocol['timer']): void {
     const { now, events } = this.world;
-    const tag = this.schedule(RANK.other, { kind: 'timer', node: n.id, timer });
+    const tag = this.schedule(EVENT_RANK.other, { kind: 'timer', node: n.id, timer });
     n.timers.set(timer, { setAt: now, dueAt: now, cause: events, tag, queuedAt: now });
   }
 
   // Self-addressed messages released by a sync precede all other events at that instant.
-  private goesOnAtOnce(): boolean {
-    return isToItself(this.world);
+  private hasImmediateEvent(): boolean {
+    return hasPendingSelfMessage(this.world);
   }
 }
 
 /** Whether the next event is a self-addressed message that a sync released at the current instant. */
-export function isToItself(world: AnyWorld): boolean {
+export function hasPendingSelfMessage(world: AnyWorld): boolean {
   const next = world.agenda.peek();
   return next !== undefined && next.at === world.now && next.what.kind === 'deliver' && next.what.flight.from === next.what.flight.to;
 }
 
 /** The nth new command. Each writes a distinct value. */
-export const newCommand = (nth: number) => ({ op: 'put', key: 'x', value: `new${nth}` }) as const;
+export const nthExplorerCommand = (nth: number) => ({ op: 'put', key: 'x', value: `new${nth}` }) as const;
 
 /** Half of the longest lease duration, or 1 µs if leases are disabled. */
-export const halfLease = (c: Config): Micros => Math.max(1, Math.ceil(Math.max(c.leaseMicros, c.followerLeaseMicros) / 2));
+export const halfLeaseMicros = (c: WorldConfig): Micros => Math.max(1, Math.ceil(Math.max(c.leaseMicros, c.followerLeaseMicros) / 2));
 
-const lettersIn = (seen: readonly Seen[]): Letter[] =>
+const sentMessages = (seen: readonly ObservedEvent[]): ExplorerMessage[] =>
   seen.flatMap(({ record }) =>
     record.sent.filter((f) => f.from !== f.to && f.fate === 'arrive').map(({ from, to, message }) => ({ from, to, message })),
   );
 
-const SET = { setAt: 0, dueAt: 0, cause: 0, tag: -1, queuedAt: 0 };
+const NORMALIZED_TIMER = { setAt: 0, dueAt: 0, cause: 0, tag: -1, queuedAt: 0 };
 
 /** Clears a node's timing state in place. Keeps which timers are set, but not their deadlines. */
-export function settled(n: AnyNode): AnyNode {
-  for (const name of n.timers.keys()) n.timers.set(name, SET);
+export function clearNodeTiming(n: AnySimNode): AnySimNode {
+  for (const name of n.timers.keys()) n.timers.set(name, NORMALIZED_TIMER);
   if (n.disk.sync !== null) n.disk.sync = { ...n.disk.sync, began: 0, dueAt: 0, cause: 0 };
   n.disk.groupDueAt = null;
   n.disk.stall = 0;
@@ -166,4 +166,9 @@ export function settled(n: AnyNode): AnyNode {
   return n;
 }
 
-export const settledSession = (s: SimSession): SimSession => ({ ...s, since: 0, timer: -1, last: s.last && { ...s.last, afterMicros: 0 } });
+export const clearSessionTiming = (s: SimSession): SimSession => ({
+  ...s,
+  since: 0,
+  timer: -1,
+  last: s.last && { ...s.last, afterMicros: 0 },
+});

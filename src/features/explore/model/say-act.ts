@@ -1,29 +1,29 @@
-import { nameOf } from '../../../base/units.ts';
-import { printOperation } from '../../../protocols/common/entry.ts';
-import { messageNamed } from '../../../core/narration/say-message.ts';
-import type { Act } from './acts.ts';
-import { newCommand } from './rig.ts';
+import { formatAddress } from '../../../base/units.ts';
+import { formatOperation } from '../../../protocols/common/entry.ts';
+import { formatMessageName } from '../../../core/narration/say-message.ts';
+import type { ExplorerAction } from './acts.ts';
+import { nthExplorerCommand } from './rig.ts';
 
-export function sayAct(act: Act): string {
-  switch (act.kind) {
+export function describeExplorerAction(action: ExplorerAction): string {
+  switch (action.kind) {
     case 'deliver': {
-      const { from, to, message } = act.letter;
-      return `${messageNamed(message, from)} reaches ${nameOf(to)}${act.again ? ', and a copy of it is still under way' : ''}.`;
+      const { from, to, message } = action.letter;
+      return `${formatMessageName(message, from)} reaches ${formatAddress(to)}${action.again ? ', and a copy of it is still under way' : ''}.`;
     }
     case 'sync':
-      return `What n${act.node} wrote is synced.`;
+      return `What n${action.node} wrote is synced.`;
     case 'campaign':
-      return `n${act.node} starts an election.`;
+      return `n${action.node} starts an election.`;
     case 'timer':
-      return `n${act.node}’s timer “${act.timer}” fires.`;
+      return `n${action.node}’s timer “${action.timer}” fires.`;
     case 'crash':
-      return act.keeps === 0
-        ? `n${act.node} crashes, without what was not synced.`
-        : `n${act.node} crashes, and ${act.keeps} ${act.keeps === 1 ? 'record' : 'records'} more than were synced are on its disk.`;
+      return action.keeps === 0
+        ? `n${action.node} crashes, without what was not synced.`
+        : `n${action.node} crashes, and ${action.keeps} ${action.keeps === 1 ? 'record' : 'records'} more than were synced are on its disk.`;
     case 'restart':
-      return `n${act.node} comes back.`;
+      return `n${action.node} comes back.`;
     case 'command':
-      return `You send ${printOperation(newCommand(act.nth))} to n${act.to}.`;
+      return `You send ${formatOperation(nthExplorerCommand(action.nth))} to n${action.to}.`;
     case 'retry':
       return 'A client waits no longer, and asks the next node.';
     case 'wait':

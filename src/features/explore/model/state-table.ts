@@ -12,7 +12,7 @@ export class StateTable {
   private readonly width: number;
   private readonly chunks: Int32Array[] = [];
   /** Hash buckets with linear probing. Each holds a row index + 1, or 0 if empty. */
-  private places = new Int32Array(1 << 12);
+  private buckets = new Int32Array(1 << 12);
 
   constructor(width: number) {
     this.width = width;
@@ -26,15 +26,15 @@ export class StateTable {
 
   /** Returns the row's index if it is new, or -1 - index if it already exists. */
   add(row: Int32Array): number {
-    if (this.size * 2 >= this.places.length) this.grow();
-    const mask = this.places.length - 1;
-    let place = hashOf(row) & mask;
-    for (let found = this.places[place]!; found !== 0; found = this.places[place]!) {
-      if (this.isAt(found - 1, row)) return -found;
-      place = (place + 1) & mask;
+    if (this.size * 2 >= this.buckets.length) this.grow();
+    const mask = this.buckets.length - 1;
+    let bucket = hashOf(row) & mask;
+    for (let found = this.buckets[bucket]!; found !== 0; found = this.buckets[bucket]!) {
+      if (this.rowEquals(found - 1, row)) return -found;
+      bucket = (bucket + 1) & mask;
     }
     const number = this.size++;
-    this.places[place] = number + 1;
+    this.buckets[bucket] = number + 1;
     if (number >> CHUNK_SHIFT === this.chunks.length) this.chunks.push(new Int32Array(CHUNK * this.width));
     this.chunks[number >> CHUNK_SHIFT]!.set(row, (number & MASK) * this.width);
     return number;
@@ -42,16 +42,16 @@ export class StateTable {
 
   /** Returns the row's index, or -1 if it is absent. */
   find(row: Int32Array): number {
-    const mask = this.places.length - 1;
-    let place = hashOf(row) & mask;
-    for (let found = this.places[place]!; found !== 0; found = this.places[place]!) {
-      if (this.isAt(found - 1, row)) return found - 1;
-      place = (place + 1) & mask;
+    const mask = this.buckets.length - 1;
+    let bucket = hashOf(row) & mask;
+    for (let found = this.buckets[bucket]!; found !== 0; found = this.buckets[bucket]!) {
+      if (this.rowEquals(found - 1, row)) return found - 1;
+      bucket = (bucket + 1) & mask;
     }
     return -1;
   }
 
-  private isAt(number: number, row: Int32Array): boolean {
+  private rowEquals(number: number, row: Int32Array): boolean {
     const chunk = this.chunks[number >> CHUNK_SHIFT]!;
     const at = (number & MASK) * this.width;
     for (let i = 0; i < this.width; i++) if (chunk[at + i] !== row[i]) return false;
@@ -59,14 +59,14 @@ export class StateTable {
   }
 
   private grow(): void {
-    this.places = new Int32Array(this.places.length * 2);
-    const mask = this.places.length - 1;
+    this.buckets = new Int32Array(this.buckets.length * 2);
+    const mask = this.buckets.length - 1;
     const row = new Int32Array(this.width);
     for (let number = 0; number < this.size; number++) {
       this.read(number, row);
-      let place = hashOf(row) & mask;
-      while (this.places[place] !== 0) place = (place + 1) & mask;
-      this.places[place] = number + 1;
+      let bucket = hashOf(row) & mask;
+      while (this.buckets[bucket] !== 0) bucket = (bucket + 1) & mask;
+      this.buckets[bucket] = number + 1;
     }
   }
 }

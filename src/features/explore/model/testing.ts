@@ -1,22 +1,32 @@
 // Small clusters and helpers for the explorer's tests and benchmark command.
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
-import type { SwitchName } from '../../../protocols/paxos/algorithm/switches.ts';
-import { NO_FAULTS, type Bounds } from '../../../core/search/bounds.ts';
-import type { Explored } from './explore.ts';
-import { begin, type Begun } from './inquiry.ts';
+import type { PaxosSwitchName } from '../../../protocols/paxos/algorithm/switches.ts';
+import { NO_FAULTS, type ExplorationBounds } from '../../../core/search/bounds.ts';
+import type { ExplorationResult } from './explore.ts';
+import { prepareExploration, type PreparedExploration } from './inquiry.ts';
 
-export interface Case {
+export interface ExplorerTestCase {
   readonly name: string;
   readonly scenario: string;
-  readonly bounds: Partial<Bounds>;
+  readonly bounds: Partial<ExplorationBounds>;
 }
 
 /** Prepares an exploration from the scenario's opening state. */
-export function beginAt(scenario: string, bounds: Partial<Bounds>, condition: string | null = null): Begun {
+export function prepareFromScenario(
+  scenario: string,
+  bounds: Partial<ExplorationBounds>,
+  condition: string | null = null,
+): PreparedExploration {
   const opened = openScenario(scenario);
   if (!opened.ok) throw new Error(opened.error);
   const { header, journal, startEvent: event } = opened.value;
-  const work = begin({ header, journal, event, bounds: { ...NO_FAULTS, slots: null, states: 1_000_000, ...bounds }, condition });
+  const work = prepareExploration({
+    header,
+    journal,
+    event,
+    bounds: { ...NO_FAULTS, slots: null, states: 1_000_000, ...bounds },
+    condition,
+  });
   for (;;) {
     const { done, value } = work.next();
     if (done !== true) continue;
@@ -25,8 +35,8 @@ export function beginAt(scenario: string, bounds: Partial<Bounds>, condition: st
   }
 }
 
-export function exploreAll(scenario: string, bounds: Partial<Bounds>, condition: string | null = null): Explored {
-  const { work } = beginAt(scenario, bounds, condition);
+export function exploreScenario(scenario: string, bounds: Partial<ExplorationBounds>, condition: string | null = null): ExplorationResult {
+  const { work } = prepareFromScenario(scenario, bounds, condition);
   for (;;) {
     const { done, value } = work.next();
     if (done === true) return value;
@@ -34,48 +44,48 @@ export function exploreAll(scenario: string, bounds: Partial<Bounds>, condition:
 }
 
 /** Two candidates, two commands, one slot. */
-export const DUEL = `cluster 3 clients=0 window=1 alpha=1
+export const DUELING_CANDIDATES_SCENARIO = `cluster 3 clients=0 window=1 alpha=1
 timeout n1
 timeout n3
 command x=1 to n1
 command x=2 to n3`;
 
-const LEADER = `timeout n1
+const ELECT_N1 = `timeout n1
 run until leader n1`;
 
 /** A small cluster for each rule switch, set up shortly before disabling the rule can cause a violation. */
-export const BROKEN: Readonly<Partial<Record<SwitchName, Omit<Case, 'name'>>>> = {
+export const RULE_SWITCH_CASES: Readonly<Partial<Record<PaxosSwitchName, Omit<ExplorerTestCase, 'name'>>>> = {
   'promise-before-sync': { scenario: 'cluster 3 clients=0', bounds: { candidacies: 1, crashes: 1 } },
-  'vote-before-sync': { scenario: `cluster 3 clients=0\n${LEADER}\ncommand x=1 to n1`, bounds: { crashes: 1 } },
+  'vote-before-sync': { scenario: `cluster 3 clients=0\n${ELECT_N1}\ncommand x=1 to n1`, bounds: { crashes: 1 } },
   'own-value': {
-    scenario: `cluster 3 clients=0\n${LEADER}\ncommand x=1 to n1\nrun until voted 1 on n2`,
+    scenario: `cluster 3 clients=0\n${ELECT_N1}\ncommand x=1 to n1\nrun until voted 1 on n2`,
     bounds: { candidacies: 1 },
   },
   'skip-phase-1': { scenario: 'cluster 3 clients=0\ntimeout n1\ntimeout n3\ncommand x=1 to n1\ncommand x=2 to n3', bounds: {} },
-  'small-quorum': { scenario: `cluster 3 clients=0\n${LEADER}\ncommand x=1 to n1`, bounds: {} },
+  'small-quorum': { scenario: `cluster 3 clients=0\n${ELECT_N1}\ncommand x=1 to n1`, bounds: {} },
   'reuse-ballot': { scenario: 'cluster 3 clients=0', bounds: { candidacies: 2, crashes: 1 } },
-  'ignore-promise': { scenario: `cluster 3 clients=0\n${LEADER}\ncommand x=1 to n1`, bounds: { candidacies: 1 } },
-  'reply-early': { scenario: `cluster 3 clients=0\n${LEADER}\ncommand x=1 to n1`, bounds: {} },
+  'ignore-promise': { scenario: `cluster 3 clients=0\n${ELECT_N1}\ncommand x=1 to n1`, bounds: { candidacies: 1 } },
+  'reply-early': { scenario: `cluster 3 clients=0\n${ELECT_N1}\ncommand x=1 to n1`, bounds: {} },
   'checkpoint-past-chosen': {
-    scenario: `cluster 3 clients=0 checkpoint=1\n${LEADER}\ncommand x=1 to n1\ncommand x=2 to n1`,
+    scenario: `cluster 3 clients=0 checkpoint=1\n${ELECT_N1}\ncommand x=1 to n1\ncommand x=2 to n1`,
     bounds: { timers: 1, slots: 2 },
   },
-  'truncate-early': { scenario: `cluster 3 clients=0 checkpoint=1\n${LEADER}\ncommand x=1 to n1`, bounds: { timers: 1 } },
+  'truncate-early': { scenario: `cluster 3 clients=0 checkpoint=1\n${ELECT_N1}\ncommand x=1 to n1`, bounds: { timers: 1 } },
   'forget-sessions': {
-    scenario: `cluster 3 clients=0 checkpoint=1\n${LEADER}\ncommand x=1 to n1\nrun until checkpoint n1 1\ncrash n1`,
+    scenario: `cluster 3 clients=0 checkpoint=1\n${ELECT_N1}\ncommand x=1 to n1\nrun until checkpoint n1 1\ncrash n1`,
     bounds: { candidacies: 1, retries: 1, slots: 2 },
   },
   'no-drift-bound': {
-    scenario: `cluster 3 clients=0 lease=100ms drift=10% seed=4 delay=1ms jitter=0\n${LEADER}\nrun until lease n1\ncommand get x leader-lease to n1`,
+    scenario: `cluster 3 clients=0 lease=100ms drift=10% seed=4 delay=1ms jitter=0\n${ELECT_N1}\nrun until lease n1\ncommand get x leader-lease to n1`,
     bounds: { candidacies: 1, waits: 2 },
   },
   'two-memberships': {
-    scenario: `cluster 3 clients=0\n${LEADER}\nreconfigure n1 by stop-the-world\nrun until voted 1 on n2\nrun until applied 1 on n1 within 50ms\ncommand x=1 to n1\nrun until chosen 2 in fact\ntimeout n3\ncommand x=2 to n3`,
+    scenario: `cluster 3 clients=0\n${ELECT_N1}\nreconfigure n1 by stop-the-world\nrun until voted 1 on n2\nrun until applied 1 on n1 within 50ms\ncommand x=1 to n1\nrun until chosen 2 in fact\ntimeout n3\ncommand x=2 to n3`,
     bounds: { slots: 2 },
   },
   'lease-below-gap': {
     scenario: `cluster 3 clients=0 jitter=0 timeout=2s lease=2s follower-lease=1s resend=1s
-${LEADER}
+${ELECT_N1}
 command y=1 to n1
 run until applied 1 everywhere
 run 120ms
@@ -95,7 +105,7 @@ command y? follower-lease to n3`,
   },
   'forget-lease-holders': {
     scenario: `cluster 3 clients=0 jitter=0 timeout=100ms lease=2s follower-lease=1500ms pre-vote=no
-${LEADER}
+${ELECT_N1}
 command x=1 to n1
 run until applied 1 everywhere
 run 100ms
@@ -112,7 +122,7 @@ command x? follower-lease to n2`,
   },
   'follow-old-leader': {
     scenario: `cluster 3 clients=0 jitter=0 timeout=10s lease=400ms pre-vote=no check-quorum=no
-${LEADER}
+${ELECT_N1}
 hold next Heartbeat n1 -> n3
 run 60ms
 crash n1
@@ -128,12 +138,12 @@ command get x leader-lease to n2`,
     bounds: { candidacies: 1 },
   },
   'read-without-quorum': {
-    scenario: `cluster 3 clients=0\n${LEADER}\ncut n1 -> n2\ncut n2 -> n1\ntimeout n2\nrun until leader n2\ncommand x=1 to n2\nrun until acknowledged 1\ncommand get x quorum to n1`,
+    scenario: `cluster 3 clients=0\n${ELECT_N1}\ncut n1 -> n2\ncut n2 -> n1\ntimeout n2\nrun until leader n2\ncommand x=1 to n2\nrun until acknowledged 1\ncommand get x quorum to n1`,
     bounds: {},
   },
-  'apply-past-gap': { scenario: `cluster 3 clients=0\n${LEADER}\ncommand x=1 to n1\ncommand x=2 to n1`, bounds: { slots: 2 } },
-  'no-dedup': { scenario: `cluster 3 clients=0\n${LEADER}\ncommand x=1 to n1`, bounds: { retries: 1, slots: 2 } },
-  amnesia: { scenario: `cluster 3 clients=0\n${LEADER}\ncommand x=1 to n1\ncrash n2\nlose-disk n2`, bounds: {} },
+  'apply-past-gap': { scenario: `cluster 3 clients=0\n${ELECT_N1}\ncommand x=1 to n1\ncommand x=2 to n1`, bounds: { slots: 2 } },
+  'no-dedup': { scenario: `cluster 3 clients=0\n${ELECT_N1}\ncommand x=1 to n1`, bounds: { retries: 1, slots: 2 } },
+  amnesia: { scenario: `cluster 3 clients=0\n${ELECT_N1}\ncommand x=1 to n1\ncrash n2\nlose-disk n2`, bounds: {} },
   'believe-commit-index': {
     scenario: `cluster 3 clients=0\ntimeout n3\nrun until leader n3\ncommand x=1 to n3\ndrop next Accept n3 -> n1\ndrop Accept n3 -> n2\ntimeout n1\ndrop next Prepare n1 -> n3\nrun until leader n1\ncommand x=2 to n1`,
     bounds: { timers: 1 },

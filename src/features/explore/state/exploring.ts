@@ -2,41 +2,41 @@
 // closed. Loaded with the drawer.
 import { create } from 'zustand';
 import type { EventNumber, Micros } from '../../../base/units.ts';
-import type { Fault } from '../../../core/search/bounds.ts';
-import type { ExploringFrame, FromExplore, HistoryFrame, ToExplore } from '../job/explore-protocol.ts';
-import { attempt, play, sentenceOf } from '../../../ui/state/actions.ts';
-import { useChoices } from '../../../ui/state/choices.ts';
+import type { ExplorerFault } from '../../../core/search/bounds.ts';
+import type { ExplorationFrame, ExploreWorkerMessage, ExploredHistoryFrame, ExploreWorkerRequest } from '../job/explore-protocol.ts';
+import { tryWithNotice, play, errorMessageOf } from '../../../ui/state/actions.ts';
+import { useUiState } from '../../../ui/state/choices.ts';
 import { engine } from '../../../ui/state/engine.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
-import { SideJob } from '../../../ui/state/side-job.ts';
+import { BackgroundJob } from '../../../ui/state/side-job.ts';
 import { makeExploreWorker } from '../../../ui/state/side-workers.ts';
 
-export interface ExploreAsk {
-  readonly faults: Readonly<Record<Fault, number>>;
+export interface ExplorationOptions {
+  readonly faults: Readonly<Record<ExplorerFault, number>>;
   /** The condition to search for, or ''. */
   readonly condition: string;
 }
 
 /** The point in the run at which an exploration starts. */
-export interface From {
+export interface ExplorationStart {
   readonly branch: number;
   readonly event: EventNumber;
   readonly at: Micros;
 }
 
 /** The data that a link needs to repeat an exploration. The run and the form may have changed since. */
-export interface Explored {
+export interface ExplorationLinkData {
   readonly trace: string;
   readonly event: EventNumber;
-  readonly ask: ExploreAsk;
+  readonly options: ExplorationOptions;
 }
 
-export interface ExploringState {
-  readonly explored: Explored | null;
-  readonly ask: ExploreAsk;
+export interface ExplorationState {
+  readonly explored: ExplorationLinkData | null;
+  readonly options: ExplorationOptions;
   readonly stage: 'idle' | 'going' | 'exploring' | 'done' | 'failed';
-  readonly from: From | null;
-  readonly frame: ExploringFrame | null;
+  readonly from: ExplorationStart | null;
+  readonly frame: ExplorationFrame | null;
   /** Error message if the exploration failed. */
   readonly error: string;
   /** True while a stop request is pending. */
@@ -44,74 +44,82 @@ export interface ExploringState {
 }
 
 /** Maximum states per exploration in a browser, about 0.5 GB. */
-const STATES = 1_500_000;
+const MAX_STATES = 1_500_000;
 
-const FIRST_ASK: ExploreAsk = {
+const DEFAULT_OPTIONS: ExplorationOptions = {
   faults: { candidacies: 1, crashes: 0, copies: 0, commands: 0, retries: 0, timers: 0, waits: 0 },
   condition: '',
 };
 const IDLE = { stage: 'idle', explored: null, from: null, frame: null, error: '', stopping: false } as const;
 
-export const useExploring = create<ExploringState>()(() => ({ ask: FIRST_ASK, ...IDLE }));
+export const useExploration = create<ExplorationState>()(() => ({ options: DEFAULT_OPTIONS, ...IDLE }));
 
-export const isExploring = ({ stage }: Pick<ExploringState, 'stage'>): boolean => stage === 'going' || stage === 'exploring';
+export const isExploring = ({ stage }: Pick<ExplorationState, 'stage'>): boolean => stage === 'going' || stage === 'exploring';
 
-export const askFault = (fault: Fault, times: number): void =>
-  useExploring.setState(({ ask }) => ({ ask: { ...ask, faults: { ...ask.faults, [fault]: times } } }));
+export const setExplorationFault = (fault: ExplorerFault, times: number): void =>
+  useExploration.setState(({ options }) => ({ options: { ...options, faults: { ...options.faults, [fault]: times } } }));
 
-export const askCondition = (condition: string): void => useExploring.setState(({ ask }) => ({ ask: { ...ask, condition } }));
+export const setExplorationCondition = (condition: string): void =>
+  useExploration.setState(({ options }) => ({ options: { ...options, condition } }));
 
 /** The worker is considered dead after this long without a message. */
-const PATIENCE = 60;
+const TIMEOUT_SECONDS = 60;
 
-const job = new SideJob<ToExplore, FromExplore>(hear, fail, PATIENCE);
+const job = new BackgroundJob<ExploreWorkerRequest, ExploreWorkerMessage>(handleMessage, fail, TIMEOUT_SECONDS);
 /** Incremented when an exploration starts or is canceled during setup, to detect stale async work. */
-const at = { number: 0 };
+const latest = { generation: 0 };
 
 /** Pauses the run and explores from the displayed state. */
-export async function startExploring(make = makeExploreWorker): Promise<void> {
+export async function startExploring(makeWorker = makeExploreWorker): Promise<void> {
   job.end();
-  const number = ++at.number;
-  useExploring.setState({ ...IDLE, stage: 'going' });
+  const generation = ++latest.generation;
+  useExploration.setState({ ...IDLE, stage: 'going' });
   try {
     await engine.request('pause');
     const { text: trace } = await engine.request('link');
     const { frame, run } = useRunState.getState();
     const branch = run?.branches.find((b) => b.current)?.id;
-    if (number !== at.number) return; // Superseded or canceled.
+    if (generation !== latest.generation) return; // Superseded or canceled.
     if (frame === null || branch === undefined) return fail('No run is open yet');
-    const { ask } = useExploring.getState();
+    const { options } = useExploration.getState();
     const { event } = frame;
-    useExploring.setState({ from: { branch, event, at: frame.at }, explored: { trace, event, ask } });
-    const condition = ask.condition.trim() === '' ? null : ask.condition;
-    job.begin(make, { type: 'explore', trace, branch, event, bounds: { ...ask.faults, slots: null, states: STATES }, condition });
+    useExploration.setState({ from: { branch, event, at: frame.at }, explored: { trace, event, options } });
+    const condition = options.condition.trim() === '' ? null : options.condition;
+    job.start(makeWorker, {
+      type: 'explore',
+      trace,
+      branch,
+      event,
+      bounds: { ...options.faults, slots: null, states: MAX_STATES },
+      condition,
+    });
   } catch (error) {
-    if (number === at.number) fail(sentenceOf(error));
+    if (generation === latest.generation) fail(errorMessageOf(error));
   }
 }
 
 /** Stops the exploration and keeps the results found so far. */
 export function stopExploring(): void {
-  if (!job.isRunning || useExploring.getState().stage === 'going') {
+  if (!job.isRunning || useExploration.getState().stage === 'going') {
     job.end();
-    at.number++;
-    useExploring.setState(IDLE);
+    latest.generation++;
+    useExploration.setState(IDLE);
     return;
   }
-  useExploring.setState({ stopping: true });
-  job.say({ type: 'stop' });
+  useExploration.setState({ stopping: true });
+  job.post({ type: 'stop' });
 }
 
-function hear(message: FromExplore): void {
+function handleMessage(message: ExploreWorkerMessage): void {
   switch (message.type) {
     case 'going':
       return;
     case 'progress':
-      return useExploring.setState({ stage: 'exploring', frame: message.frame });
+      return useExploration.setState({ stage: 'exploring', frame: message.frame });
     case 'done':
       job.end();
-      useExploring.setState({ stage: 'done', frame: message.frame, stopping: false });
-      return tellWhoeverIsElsewhere(message.frame);
+      useExploration.setState({ stage: 'done', frame: message.frame, stopping: false });
+      return notifyIfDrawerClosed(message.frame);
     case 'refused':
       job.end();
       return fail(message.error);
@@ -119,11 +127,11 @@ function hear(message: FromExplore): void {
 }
 
 function fail(why: string): void {
-  useExploring.setState({ stage: 'failed', error: `${why.replace(/\.$/, '')}.`, stopping: false });
+  useExploration.setState({ stage: 'failed', error: `${why.replace(/\.$/, '')}.`, stopping: false });
 }
 
-function tellWhoeverIsElsewhere({ histories }: ExploringFrame): void {
-  if (useChoices.getState().drawer === 'explore') return;
+function notifyIfDrawerClosed({ histories }: ExplorationFrame): void {
+  if (useUiState.getState().drawer === 'explore') return;
   showNotice({
     id: 'explored',
     tone: 'info',
@@ -132,7 +140,7 @@ function tellWhoeverIsElsewhere({ histories }: ExploringFrame): void {
     action: {
       label: 'Show them',
       run: () =>
-        useChoices.setState((c) => {
+        useUiState.setState((c) => {
           c.drawer = 'explore';
         }),
     },
@@ -140,12 +148,12 @@ function tellWhoeverIsElsewhere({ histories }: ExploringFrame): void {
 }
 
 /** Adds the history as a branch and plays it from the fork. Resolves to whether it succeeded. */
-export async function playHistory(history: HistoryFrame, name: string): Promise<boolean> {
-  const { from } = useExploring.getState();
+export async function playExploredHistory(history: ExploredHistoryFrame, name: string): Promise<boolean> {
+  const { from } = useExploration.getState();
   if (from === null) return false;
   const { branch, event } = from;
   const { journal, events: tip } = history;
-  const made = await attempt('The history is not played', () => engine.request('add-branch', { branch, event, name, journal, tip }));
-  if (made !== null) await play();
-  return made !== null;
+  const reply = await tryWithNotice('The history is not played', () => engine.request('add-branch', { branch, event, name, journal, tip }));
+  if (reply !== null) await play();
+  return reply !== null;
 }

@@ -1,33 +1,33 @@
 // Drawer for the model checker, which explores the states reachable from the playhead. The exploration runs in a worker
 // (features/explore/state/exploring.ts).
 import { Link } from 'lucide-react';
-import { useExploring } from '../state/exploring.ts';
+import { useExploration } from '../state/exploring.ts';
 import { copyExplorationLink } from '../../compare/state/measurement-links.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import { MoveToToday } from '../../../ui/panels/start/MoveToToday.tsx';
+import { MigrateRunPrompt } from '../../../ui/panels/start/MoveToToday.tsx';
 import { ExploreForm } from './ExploreForm.tsx';
-import { Futures } from './Futures.tsx';
-import { sayStage } from './explore-words.ts';
+import { ExplorationResults } from './Futures.tsx';
+import { describeExplorationStage } from './explore-words.ts';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { Button } from '../../../ui/kit/Button.tsx';
 import './explore.css';
 
 export function ExploreDrawer() {
-  const exploring = useExploring();
-  const earlier = useRunState((s) => s.earlierEngine);
+  const exploring = useExploration();
+  const legacyEngine = useRunState((s) => s.earlierEngine);
   // Exploration requires the current engine.
-  if (earlier !== null) return <MoveToToday version={earlier} />;
+  if (legacyEngine !== null) return <MigrateRunPrompt version={legacyEngine} />;
   return (
     <div className="explore">
       <ExploreForm exploring={exploring} />
-      <Status className="unseen">{sayStage(exploring)}</Status>
+      <Status className="unseen">{describeExplorationStage(exploring)}</Status>
       {exploring.stage === 'failed' && (
         <p className="explore-failed" role="alert">
           {exploring.error}
         </p>
       )}
       {exploring.from !== null && exploring.frame !== null && (
-        <Futures from={exploring.from} frame={exploring.frame} asked={exploring.ask} />
+        <ExplorationResults from={exploring.from} frame={exploring.frame} request={exploring.options} />
       )}
       {exploring.stage === 'done' && (
         <Button icon={Link} onClick={() => void copyExplorationLink(exploring.explored!)}>

@@ -1,27 +1,34 @@
 // Form for an exploration's fault budgets and optional condition.
 import { Split, Square } from 'lucide-react';
-import { FAULT_WORDS, type Fault } from '../../../core/search/bounds.ts';
-import { askCondition, askFault, isExploring, startExploring, stopExploring, type ExploringState } from '../state/exploring.ts';
+import { FAULT_LABELS, type ExplorerFault } from '../../../core/search/bounds.ts';
+import {
+  setExplorationCondition,
+  setExplorationFault,
+  isExploring,
+  startExploring,
+  stopExploring,
+  type ExplorationState,
+} from '../state/exploring.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { TextField } from '../../../ui/kit/Field.tsx';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
 
-const FIRST: readonly Fault[] = ['candidacies', 'crashes', 'commands'];
-const MORE: readonly Fault[] = ['copies', 'retries', 'timers', 'waits'];
-const TIMES = ['0', '1', '2', '3'] as const;
+const BASIC_FAULTS: readonly ExplorerFault[] = ['candidacies', 'crashes', 'commands'];
+const ADVANCED_FAULTS: readonly ExplorerFault[] = ['copies', 'retries', 'timers', 'waits'];
+const BUDGET_OPTIONS = ['0', '1', '2', '3'] as const;
 
-export function ExploreForm({ exploring }: { readonly exploring: ExploringState }) {
-  const { ask, stopping } = exploring;
+export function ExploreForm({ exploring }: { readonly exploring: ExplorationState }) {
+  const { options: ask, stopping } = exploring;
   const busy = isExploring(exploring);
-  const times = (fault: Fault) => (
+  const renderBudget = (fault: ExplorerFault) => (
     <Segmented
       key={fault}
-      label={FAULT_WORDS[fault].label}
-      sentence={FAULT_WORDS[fault].does}
+      label={FAULT_LABELS[fault].label}
+      sentence={FAULT_LABELS[fault].description}
       value={String(ask.faults[fault])}
-      options={TIMES.map((value) => ({ value, label: value }))}
+      options={BUDGET_OPTIONS.map((value) => ({ value, label: value }))}
       disabled={busy}
-      onChange={(value) => askFault(fault, Number(value))}
+      onChange={(value) => setExplorationFault(fault, Number(value))}
     />
   );
   return (
@@ -35,10 +42,10 @@ export function ExploreForm({ exploring }: { readonly exploring: ExploringState 
       <p className="kit-sentence">
         From the moment shown, messages arrive in every order: soon, late or never. What else may happen, and how often?
       </p>
-      <div className="explore-faults">{FIRST.map(times)}</div>
+      <div className="explore-faults">{BASIC_FAULTS.map(renderBudget)}</div>
       <details className="explore-more">
         <summary>More that may happen</summary>
-        <div className="explore-faults">{MORE.map(times)}</div>
+        <div className="explore-faults">{ADVANCED_FAULTS.map(renderBudget)}</div>
       </details>
       <TextField
         label="Can this still come? (if you want to ask)"
@@ -47,14 +54,14 @@ export function ExploreForm({ exploring }: { readonly exploring: ExploringState 
         spellCheck={false}
         value={ask.condition}
         disabled={busy}
-        onChange={(e) => askCondition(e.target.value)}
+        onChange={(e) => setExplorationCondition(e.target.value)}
       />
       {busy ? (
         <Button icon={Square} disabled={stopping} data-key-target="explore" onClick={stopExploring}>
           {stopping ? 'Stopping' : 'Stop'}
         </Button>
       ) : (
-        <Button type="submit" look="primary" icon={Split} data-key-target="explore">
+        <Button type="submit" variant="primary" icon={Split} data-key-target="explore">
           Try every order
         </Button>
       )}

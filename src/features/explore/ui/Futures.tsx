@@ -2,20 +2,29 @@
 // as a branch.
 import { OctagonAlert, Play } from 'lucide-react';
 import { useEffect, useRef, useState, type ReactNode } from 'react';
-import { playHistory, type ExploreAsk, type From } from '../state/exploring.ts';
-import type { ExploringFrame, HistoryFrame } from '../job/explore-protocol.ts';
+import { playExploredHistory, type ExplorationOptions, type ExplorationStart } from '../state/exploring.ts';
+import type { ExplorationFrame, ExploredHistoryFrame } from '../job/explore-protocol.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { formatCount } from '../../../ui/kit/format.ts';
-import { uncoverStage } from '../../../ui/kit/layout-mode.ts';
-import { branchName, sayChecks, sayCondition, sayEnd, sayFrom, saySlot, saySteps, sayUnconfirmed } from './explore-words.ts';
+import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
+import {
+  exploredBranchName,
+  describeCheckOutcome,
+  describeConditionOutcome,
+  describeExplorationEnd,
+  describeExplorationStart,
+  describeSlotOutcomes,
+  describeStepCount,
+  describeUnconfirmed,
+} from './explore-words.ts';
 
-interface FuturesProps {
-  readonly from: From;
-  readonly frame: ExploringFrame;
-  readonly asked: ExploreAsk;
+interface ExplorationResultsProps {
+  readonly from: ExplorationStart;
+  readonly frame: ExplorationFrame;
+  readonly request: ExplorationOptions;
 }
 
-export function Futures({ from, frame, asked }: FuturesProps) {
+export function ExplorationResults({ from, frame, request }: ExplorationResultsProps) {
   const { histories, firstSlot, lastSlot } = frame;
   const slots = Array.from({ length: lastSlot - firstSlot + 1 }, (_, i) => firstSlot + i);
   const violation = histories.find((h) => h.kind === 'violation');
@@ -28,64 +37,72 @@ export function Futures({ from, frame, asked }: FuturesProps) {
   return (
     <section ref={top} className="explore-found" aria-label="What can still happen">
       <p className="explore-end" data-end={frame.end ?? 'busy'}>
-        <b>{sayEnd(frame)}</b> {formatCount(frame.states)} states
+        <b>{describeExplorationEnd(frame)}</b> {formatCount(frame.states)} states
       </p>
-      <p className="explore-root">{sayFrom(from)}</p>
+      <p className="explore-root">{describeExplorationStart(from)}</p>
       <ul className="explore-tree">
         {slots.map((slot) => {
           const entries = histories.filter((h) => h.kind === 'chosen' && h.slot === slot);
           return (
-            <Twig key={slot} says={saySlot(slot, entries.length, frame)}>
+            <ResultGroup key={slot} label={describeSlotOutcomes(slot, entries.length, frame)}>
               {entries.map((h) => (
-                <Leaf key={h.text} history={h} name={branchName(h, frame)}>
+                <ResultItem key={h.text} history={h} name={exploredBranchName(h, frame)}>
                   <span className="explore-entry mono">{h.text}</span>
-                </Leaf>
+                </ResultItem>
               ))}
-            </Twig>
+            </ResultGroup>
           );
         })}
         {frame.condition !== null && (
-          <Twig says={sayCondition(frame.condition, answer !== undefined, frame.end)}>
+          <ResultGroup label={describeConditionOutcome(frame.condition, answer !== undefined, frame.end)}>
             {answer !== undefined && (
-              <Leaf history={answer} name={frame.condition}>
+              <ResultItem history={answer} name={frame.condition}>
                 Yes
-              </Leaf>
+              </ResultItem>
             )}
-          </Twig>
+          </ResultGroup>
         )}
-        <Twig says={sayChecks(violation !== undefined, frame.end)}>
+        <ResultGroup label={describeCheckOutcome(violation !== undefined, frame.end)}>
           {violation !== undefined && (
-            <Leaf history={violation} name={branchName(violation, frame)}>
+            <ResultItem history={violation} name={exploredBranchName(violation, frame)}>
               <span className="explore-broken">
                 <OctagonAlert className="kit-icon" aria-hidden />
                 {violation.invariant}: {violation.text}
               </span>
-            </Leaf>
+            </ResultItem>
           )}
-        </Twig>
+        </ResultGroup>
       </ul>
-      {frame.unconfirmed > 0 && <p className="kit-sentence">{sayUnconfirmed(frame.unconfirmed)}</p>}
-      {frame.end === 'every' && Object.values(asked.faults).every((n) => n === 0) && (
+      {frame.unconfirmed > 0 && <p className="kit-sentence">{describeUnconfirmed(frame.unconfirmed)}</p>}
+      {frame.end === 'every' && Object.values(request.faults).every((n) => n === 0) && (
         <p className="kit-sentence">Time-outs and crashes were left out: with one of them, more may be possible.</p>
       )}
     </section>
   );
 }
 
-function Twig({ says, children }: { readonly says: string; readonly children: ReactNode }) {
+function ResultGroup({ label, children }: { readonly label: string; readonly children: ReactNode }) {
   return (
     <li>
-      <p>{says}</p>
+      <p>{label}</p>
       <ul>{children}</ul>
     </li>
   );
 }
 
-function Leaf({ history, name, children }: { readonly history: HistoryFrame; readonly name: string; readonly children: ReactNode }) {
+function ResultItem({
+  history,
+  name,
+  children,
+}: {
+  readonly history: ExploredHistoryFrame;
+  readonly name: string;
+  readonly children: ReactNode;
+}) {
   const [busy, setBusy] = useState(false);
-  const show = async (): Promise<void> => {
+  const playAsBranch = async (): Promise<void> => {
     setBusy(true);
-    if (await playHistory(history, name)) uncoverStage();
+    if (await playExploredHistory(history, name)) closeDrawerOnPhone();
     setBusy(false);
   };
   return (
@@ -98,13 +115,13 @@ function Leaf({ history, name, children }: { readonly history: HistoryFrame; rea
           disabled={busy}
           aria-label={`Play: ${name}`}
           tooltip="Plays a shortest history as a new branch. What had happened stays."
-          onClick={() => void show()}
+          onClick={() => void playAsBranch()}
         >
           Play
         </Button>
       </div>
       <details>
-        <summary>{saySteps(history.steps.length)}</summary>
+        <summary>{describeStepCount(history.steps.length)}</summary>
         <ol className="explore-steps">
           {history.steps.map((step, i) => (
             <li key={i}>{step}</li>

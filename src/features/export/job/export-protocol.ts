@@ -3,18 +3,18 @@
 import type { EventNumber, Micros } from '../../../base/units.ts';
 import type { ExportId } from '../../../core/trace/exports/formats.ts';
 import type { Bookmark } from '../../../core/history/about.ts';
-import type { FilmKind } from '../model/film.ts';
+import type { VideoFormat } from '../model/film.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import type { SvgFile } from '../../../core/view/picture/to-svg.ts';
+import type { VectorImage } from '../../../core/view/picture/to-svg.ts';
 
-export interface PictureLook {
+export interface ExportImageStyle {
   readonly theme: 'light' | 'dark';
   /** Whether to draw the log grid next to the stage. */
   readonly log: boolean;
 }
 
 /** Exports the displayed state as an image. */
-export interface PictureJob extends PictureLook {
+export interface ImageExportJob extends ExportImageStyle {
   readonly kind: 'picture';
   readonly as: 'svg' | 'png';
   /** PNG only: pixels per drawing unit. */
@@ -26,17 +26,17 @@ export interface PictureJob extends PictureLook {
 }
 
 /** Converts an image that the page has already drawn to a file. */
-export interface DrawnJob {
+export interface PrerenderedImageJob {
   readonly kind: 'drawn';
   readonly as: 'svg' | 'png';
   readonly scale: number;
-  readonly picture: SvgFile;
+  readonly picture: VectorImage;
   /** File name suffix, appended to the run's name. */
   readonly name: string;
 }
 
 /** Exports a ZIP with one image per message. */
-export interface SlidesJob extends PictureLook {
+export interface MessageSlidesJob extends ExportImageStyle {
   readonly kind: 'slides';
   readonly as: 'svg' | 'png';
   readonly scale: number;
@@ -48,16 +48,16 @@ export interface SlidesJob extends PictureLook {
 }
 
 /** Exports one slide per lecture cue, plus one per answer to a question, as a PDF or a ZIP of images. */
-export interface CuesJob {
+export interface LectureSlidesJob {
   readonly kind: 'cues';
   readonly as: 'pdf' | 'svg' | 'png';
   readonly theme: 'light' | 'dark';
   readonly cues: readonly Bookmark[];
 }
 
-export interface FilmJob extends PictureLook {
+export interface VideoExportJob extends ExportImageStyle {
   readonly kind: 'film';
-  readonly as: FilmKind;
+  readonly as: VideoFormat;
   /** If set, the video moves from cue to cue, pausing at each for reading time. Otherwise it covers `from` to `to`. */
   readonly cues?: readonly Bookmark[];
   readonly from: EventNumber;
@@ -70,7 +70,7 @@ export interface FilmJob extends PictureLook {
 }
 
 /** Exports the run up to `to` in another tool's text format, starting at `from` if the format allows. */
-export interface TextJob {
+export interface TextExportJob {
   readonly kind: 'text';
   readonly format: ExportId;
   readonly from: EventNumber;
@@ -80,11 +80,18 @@ export interface TextJob {
 }
 
 /** Exports the run and its bookmarks as lesson text. */
-export interface LessonJob {
+export interface LessonExportJob {
   readonly kind: 'lesson';
 }
 
-export type Job = PictureJob | DrawnJob | SlidesJob | CuesJob | FilmJob | TextJob | LessonJob;
+export type ExportJob =
+  | ImageExportJob
+  | PrerenderedImageJob
+  | MessageSlidesJob
+  | LectureSlidesJob
+  | VideoExportJob
+  | TextExportJob
+  | LessonExportJob;
 
 /** A font loaded by the page, needed for raster images. */
 export interface FontSource {
@@ -97,11 +104,11 @@ export interface ExportRequest {
   readonly title: string;
   /** The run as trace text, or '' if the job does not need it. */
   readonly trace: string;
-  readonly job: Job;
+  readonly job: ExportJob;
   readonly fonts: readonly FontSource[];
 }
 
-export type FromExporter =
+export type ExportWorkerMessage =
   | { readonly type: 'progress'; readonly says: string; readonly done: number; readonly total: number }
   | { readonly type: 'done'; readonly name: string; readonly file: Blob; readonly note: string }
   | { readonly type: 'refused'; readonly error: string };

@@ -2,27 +2,27 @@
 import { strFromU8, strToU8, unzipSync, unzlibSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
-import { WORLDS } from '../../../core/scenario/worlds.ts';
-import { EXPORTS } from '../../../core/trace/exports/exports.ts';
-import type { Say, Source } from '../../../runtime/engines/engine.ts';
+import { BUILT_IN_SCENARIOS } from '../../../core/scenario/worlds.ts';
+import { EXPORT_FORMATS } from '../../../core/trace/exports/exports.ts';
+import type { ProgressReporter, TraceSource } from '../../../runtime/engines/engine.ts';
 import { writeTrace } from '../../../core/trace/trace-file.ts';
-import { momentOf, movingPictures } from '../model/film.ts';
-import { COLOURS } from '../../../core/view/picture/colours.ts';
-import type { TextJob } from './export-protocol.ts';
-import { write } from '../../../runtime/traces/write.ts';
-import { walk as walkOf } from '../../../runtime/traces/walk.ts';
-import { framesOf } from './film-job.ts';
-import { paletteOf } from './gif.ts';
-import { indexHtml, indexMarkdown } from './index-pages.ts';
+import { videoFrameTime, countAnimatedFrames } from '../model/film.ts';
+import { THEME_COLORS } from '../../../core/view/picture/colours.ts';
+import type { TextExportJob } from './export-protocol.ts';
+import { writeRunExport } from '../../../runtime/traces/write.ts';
+import { makeRunWalker as walkOf } from '../../../runtime/traces/walk.ts';
+import { generateVideoFrames } from './film-job.ts';
+import { buildGifPalette } from './gif.ts';
+import { renderHtmlIndex, renderMarkdownIndex } from './index-pages.ts';
 import { PdfFile } from './pdf.ts';
-import { slidesJob } from './slides-job.ts';
-import { textJob, type Made } from './text-job.ts';
+import { exportMessageSlides } from './slides-job.ts';
+import { exportTextFile, type ExportedFile } from './text-job.ts';
 
 const quiet = (): void => undefined;
-const LOOK = { theme: 'light', log: true } as const;
+const STYLE = { theme: 'light', log: true } as const;
 
-function traceOf(world: string): Source {
-  const opened = openScenario(WORLDS.find((w) => w.id === world)!.text);
+function traceOf(world: string): TraceSource {
+  const opened = openScenario(BUILT_IN_SCENARIOS.find((w) => w.id === world)!.text);
   if (!opened.ok) throw new Error(opened.error);
   const { title, header, journal, startEvent } = opened.value;
   const branch = { id: 0, name: 'First run', parent: null, forkEvent: 0, tip: startEvent };
@@ -38,10 +38,10 @@ describe('video export', () => {
     const ahead = walk.fork();
     ahead.to(120, quiet);
     const plan = { from: walk.at, to: ahead.at, speed: 0.05, fps: 24 };
-    const frames = [...framesOf(walk, plan)];
-    expect(frames.length).toBe(movingPictures(plan));
+    const frames = [...generateVideoFrames(walk, plan)];
+    expect(frames.length).toBe(countAnimatedFrames(plan));
     frames.forEach(({ frame, t }, k) => {
-      expect(t).toBe(momentOf(plan, k));
+      expect(t).toBe(videoFrameTime(plan, k));
       expect(frame.at).toBeLessThanOrEqual(t);
       expect(frame.nextAt ?? Infinity).toBeGreaterThan(t);
     });
@@ -69,9 +69,9 @@ describe('PDF export', () => {
     expect(text).toContain('/Title <FEFF004600fc');
     expect(text).not.toContain('hrung');
     const list = text.slice(Number(/startxref\n(\d+)\n%%EOF\n$/.exec(text)![1]));
-    const begins = [...list.matchAll(/^(\d{10}) 00000 n $/gm)].map((m) => Number(m[1]));
-    expect(begins).toHaveLength(9);
-    begins.forEach((at, i) => expect(text.slice(at)).toMatch(new RegExp(`^${i + 1} 0 obj\\n`)));
+    const offsets = [...list.matchAll(/^(\d{10}) 00000 n $/gm)].map((m) => Number(m[1]));
+    expect(offsets).toHaveLength(9);
+    offsets.forEach((at, i) => expect(text.slice(at)).toMatch(new RegExp(`^${i + 1} 0 obj\\n`)));
     const [, length, after] = /\/Width 6 .*?\/Length (\d+) >>\nstream\n([^]*)/.exec(text)!;
     expect(unzlibSync(strToU8(after!.slice(0, Number(length)), true))).toEqual(
       new Uint8Array([...picture(6, 3).data].filter((_, i) => i % 4 !== 3)),
@@ -80,12 +80,12 @@ describe('PDF export', () => {
 });
 
 describe('message slides', () => {
-  const job = { kind: 'slides', as: 'svg', scale: 1, from: 30, to: 90, messages: 'arrive', ...LOOK } as const;
+  const job = { kind: 'slides', as: 'svg', scale: 1, from: 30, to: 90, messages: 'arrive', ...STYLE } as const;
 
   it('produces a reproducible ZIP of numbered images and two index files', { tags: ['slow'] }, async () => {
     const trace = traceOf('leader-dies');
     const make = async (): Promise<Uint8Array> =>
-      new Uint8Array(await (await slidesJob(job, 'A <run>', walkOf(trace), quiet)).file.arrayBuffer());
+      new Uint8Array(await (await exportMessageSlides(job, 'A <run>', walkOf(trace), quiet)).file.arrayBuffer());
     const first = await make();
     expect(await make()).toEqual(first);
     const files = unzipSync(first);
@@ -99,9 +99,9 @@ describe('message slides', () => {
   it('produces more slides when sends count, and rejects a range with no deliveries', async () => {
     const trace = traceOf('leader-dies');
     const noteOf = async (messages: 'arrive' | 'all'): Promise<number> =>
-      Number.parseInt((await slidesJob({ ...job, messages }, '', walkOf(trace), quiet)).note, 10);
+      Number.parseInt((await exportMessageSlides({ ...job, messages }, '', walkOf(trace), quiet)).note, 10);
     expect(await noteOf('all')).toBeGreaterThan(await noteOf('arrive'));
-    await expect(slidesJob({ ...job, from: 30, to: 30 }, '', walkOf(trace), quiet)).rejects.toThrow(
+    await expect(exportMessageSlides({ ...job, from: 30, to: 30 }, '', walkOf(trace), quiet)).rejects.toThrow(
       'No message arrives from event 30 to event 30.',
     );
   });
@@ -111,21 +111,22 @@ describe('slide index pages', () => {
   const slide = { name: '1-event-7.svg', event: 7, at: 1500, sentence: 'n1 <b> proposes x=*1* | "y"' };
 
   it('escapes user-written text', () => {
-    expect(indexHtml('t', 'dark', [slide])).toContain('n1 &lt;b&gt; proposes x=*1* | &quot;y&quot;');
-    expect(indexMarkdown('t', [slide])).toContain('n1 \\<b\\> proposes x=\\*1\\* \\| "y"');
-    expect(indexMarkdown('t', [slide])).toContain('## 1.500 ms, event 7');
+    expect(renderHtmlIndex('t', 'dark', [slide])).toContain('n1 &lt;b&gt; proposes x=*1* | &quot;y&quot;');
+    expect(renderMarkdownIndex('t', [slide])).toContain('n1 \\<b\\> proposes x=\\*1\\* \\| "y"');
+    expect(renderMarkdownIndex('t', [slide])).toContain('## 1.500 ms, event 7');
   });
 });
 
 describe('text export', () => {
-  const written = (job: TextJob, source: Source, say: Say = quiet): Made => textJob(job, write(source, job), say);
+  const written = (job: TextExportJob, source: TraceSource, report: ProgressReporter = quiet): ExportedFile =>
+    exportTextFile(job, writeRunExport(source, job), report);
 
   it('ends at the requested event in every format', async () => {
     const trace = traceOf('leader-dies');
-    for (const { id, extension } of EXPORTS) {
-      const said: number[] = [];
-      const made = written({ kind: 'text', format: id, from: 0, to: 80, every: 100_000 }, trace, (_, done) => said.push(done));
-      expect([id, made.extension, made.file.size > 50, said.at(-1)]).toEqual([id, extension, true, 80]);
+    for (const { id, extension } of EXPORT_FORMATS) {
+      const progress: number[] = [];
+      const exported = written({ kind: 'text', format: id, from: 0, to: 80, every: 100_000 }, trace, (_, done) => progress.push(done));
+      expect([id, exported.extension, exported.file.size > 50, progress.at(-1)]).toEqual([id, extension, true, 80]);
     }
   });
 
@@ -133,10 +134,10 @@ describe('text export', () => {
     const trace = traceOf('leader-dies');
     const diagram = async (from: number): Promise<string[]> =>
       (await written({ kind: 'text', format: 'mermaid', from, to: 120, every: 1 }, trace).file.text()).split('\n');
-    const [whole, part] = [await diagram(0), await diagram(80)];
+    const [full, part] = [await diagram(0), await diagram(80)];
     expect(part.find((l) => l.includes('Note'))).toBe('  Note over n1: 80 events of the run lie before.');
-    expect(whole.slice(-3)).toEqual(part.slice(-3));
-    expect(part.length).toBeLessThan(whole.length);
+    expect(full.slice(-3)).toEqual(part.slice(-3));
+    expect(part.length).toBeLessThan(full.length);
   });
 
   it("rejects an unreadable trace with the parser's error message", () => {
@@ -150,10 +151,10 @@ describe('text export', () => {
 describe('GIF palette', () => {
   it("contains the theme's exact colors and has 256 entries", () => {
     for (const theme of ['light', 'dark'] as const) {
-      const palette = paletteOf(theme);
+      const palette = buildGifPalette(theme);
       expect(palette.length).toBe(256);
       const has = new Set(palette.slice(0, 255).map((c) => c.join()));
-      const { surface, ink, nodes } = COLOURS[theme];
+      const { surface, ink, nodes } = THEME_COLORS[theme];
       for (const hex of [surface, ink, ...nodes]) expect(has).toContain([1, 3, 5].map((i) => parseInt(hex.slice(i, i + 2), 16)).join());
     }
   });

@@ -1,88 +1,105 @@
 // Renders an event range as a video. The run is replayed to each frame's virtual time, so the result does not depend on rendering speed.
-import { grouped, formatTime } from '../../../base/units.ts';
-import type { Say, Walker } from '../../../runtime/engines/engine.ts';
-import { Captions, FILM_PICTURES, momentOf, movingPictures, picturesOf, type FilmPlan } from '../model/film.ts';
+import { formatInteger, formatTime } from '../../../base/units.ts';
+import type { ProgressReporter, RunCursor } from '../../../runtime/engines/engine.ts';
+import {
+  CaptionScheduler,
+  MAX_VIDEO_FRAMES,
+  videoFrameTime,
+  countAnimatedFrames,
+  countVideoFrames,
+  type VideoPlan,
+} from '../model/film.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { pictureOf } from '../../../core/view/picture/draw-picture.ts';
-import type { SvgFile } from '../../../core/view/picture/to-svg.ts';
-import type { FilmJob } from './export-protocol.ts';
-import { Refused } from '../../../runtime/host/refused.ts';
-import { makeCanvas, paintPicture, type Canvas } from './paint-marks.ts';
-import type { Made } from './text-job.ts';
+import { drawFrameImage } from '../../../core/view/picture/draw-picture.ts';
+import type { VectorImage } from '../../../core/view/picture/to-svg.ts';
+import type { VideoExportJob } from './export-protocol.ts';
+import { RejectedError } from '../../../runtime/host/refused.ts';
+import { makeCanvas, paintImage, type ExportCanvas } from './paint-marks.ts';
+import type { ExportedFile } from './text-job.ts';
 
 /** Encodes video frames in order. */
-export interface Encoder {
+export interface FrameEncoder {
   /** Appends the current canvas contents, shown for `seconds`. */
   add(seconds: number): Promise<void>;
   end(): Promise<Blob>;
 }
 
-export type MakeEncoder = (canvas: Canvas, job: FilmJob) => Promise<Encoder>;
+export type FrameEncoderFactory = (canvas: ExportCanvas, job: VideoExportJob) => Promise<FrameEncoder>;
 
 /** Narrower videos are drawn at this width and scaled down. */
-const LEAST_DRAWN = 960;
-const MOST_DRAWN = 1280;
-const SHAPE = 9 / 16;
+const MIN_DRAWING_WIDTH = 960;
+const MAX_DRAWING_WIDTH = 1280;
+const HEIGHT_RATIO = 9 / 16;
 
-export async function filmJob(job: FilmJob, title: string, walk: Walker, say: Say, makeEncoder: MakeEncoder): Promise<Made> {
-  walk.to(job.from, say);
-  const plan = planOf(walk, job, say);
-  const height = 2 * Math.round((job.width * SHAPE) / 2);
-  const drawn = Math.min(MOST_DRAWN, Math.max(LEAST_DRAWN, job.width));
+export async function exportVideo(
+  job: VideoExportJob,
+  title: string,
+  walk: RunCursor,
+  report: ProgressReporter,
+  makeEncoder: FrameEncoderFactory,
+): Promise<ExportedFile> {
+  walk.to(job.from, report);
+  const plan = planVideo(walk, job, report);
+  const height = 2 * Math.round((job.width * HEIGHT_RATIO) / 2);
+  const drawingWidth = Math.min(MAX_DRAWING_WIDTH, Math.max(MIN_DRAWING_WIDTH, job.width));
   const { canvas, context } = makeCanvas(job.width, height);
   const encoder = await makeEncoder(canvas, job);
-  const moving = movingPictures(plan);
+  const moving = countAnimatedFrames(plan);
   let k = 0;
-  for (const frame of framesOf(walk, plan)) {
-    const picture: SvgFile = pictureOf(frame.frame, {
+  for (const frame of generateVideoFrames(walk, plan)) {
+    const picture: VectorImage = drawFrameImage(frame.frame, {
       title,
       theme: job.theme,
       log: job.log,
       t: frame.t,
-      width: drawn,
-      height: Math.round(drawn * SHAPE),
+      width: drawingWidth,
+      height: Math.round(drawingWidth * HEIGHT_RATIO),
       progress: moving < 2 ? 1 : k / (moving - 1),
     });
-    paintPicture(context, picture, job.width / drawn);
+    paintImage(context, picture, job.width / drawingWidth);
     k++;
-    const held = k < moving ? 0 : picturesOf(plan) - moving;
+    const held = k < moving ? 0 : countVideoFrames(plan) - moving;
     await encoder.add((1 + held) / plan.fps);
-    say('Drawing and encoding', k + held, picturesOf(plan));
+    report('Drawing and encoding', k + held, countVideoFrames(plan));
   }
   return {
     file: await encoder.end(),
     extension: `.${job.as}`,
-    note: `${(picturesOf(plan) / plan.fps).toFixed(1)} seconds, ${grouped(picturesOf(plan))} pictures.`,
+    note: `${(countVideoFrames(plan) / plan.fps).toFixed(1)} seconds, ${formatInteger(countVideoFrames(plan))} pictures.`,
   };
 }
 
 /** Computes the video's time range. Throws if it would exceed the frame limit. */
-function planOf(walk: Walker, job: FilmJob, say: Say): FilmPlan {
+function planVideo(walk: RunCursor, job: VideoExportJob, report: ProgressReporter): VideoPlan {
   const ahead = walk.fork();
-  ahead.to(job.to, say);
-  const plan: FilmPlan = { from: walk.at, to: ahead.at, speed: job.speed, fps: job.fps };
-  const count = picturesOf(plan);
-  const most = FILM_PICTURES[job.as];
-  if (count > most)
-    throw new Refused(
-      `The film would have ${grouped(count)} pictures (${Math.round(count / job.fps)} seconds); expected at most ${grouped(most)}. Choose fewer events, or a higher speed.`,
+  ahead.to(job.to, report);
+  const plan: VideoPlan = { from: walk.at, to: ahead.at, speed: job.speed, fps: job.fps };
+  const count = countVideoFrames(plan);
+  const maxFrames = MAX_VIDEO_FRAMES[job.as];
+  if (count > maxFrames)
+    throw new RejectedError(
+      `The film would have ${formatInteger(count)} pictures (${Math.round(count / job.fps)} seconds); expected at most ${formatInteger(maxFrames)}. Choose fewer events, or a higher speed.`,
     );
   return plan;
 }
 
 /** Yields the video's frames in order, each with its virtual time and caption. No event after `end` is shown. */
-export function* framesOf(walk: Walker, plan: FilmPlan, end = Infinity): Generator<{ readonly frame: Frame; readonly t: number }> {
-  const captions = new Captions();
-  const moving = movingPictures(plan);
+export function* generateVideoFrames(
+  walk: RunCursor,
+  plan: VideoPlan,
+  end = Infinity,
+): Generator<{ readonly frame: Frame; readonly t: number }> {
+  const captions = new CaptionScheduler();
+  const moving = countAnimatedFrames(plan);
   let frame = walk.frame();
-  captions.say({ at: frame.at, text: frame.sentence, interest: 'routine' });
+  captions.add({ at: frame.at, text: frame.sentence, interest: 'routine' });
   for (let k = 0; k < moving; k++) {
-    const t = momentOf(plan, k);
+    const t = videoFrameTime(plan, k);
     const before = walk.event;
     for (let next = walk.nextAt(); next !== null && next <= t; next = walk.nextAt()) {
       if (walk.event >= end || walk.on() === null) break;
       const { text, interest, at } = walk.said()!;
-      captions.say({ at, text, interest });
+      captions.add({ at, text, interest });
     }
     if (walk.event !== before) frame = walk.frame();
     const caption = captions.at(k / plan.fps);

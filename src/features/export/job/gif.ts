@@ -1,57 +1,58 @@
 // GIF encoder. All frames share one palette derived from the theme, which avoids flicker. Only changed pixels are written for each frame.
 import { applyPalette, GIFEncoder } from 'gifenc';
-import { COLOURS, mix, type Theme } from '../../../core/view/picture/colours.ts';
-import type { Encoder, MakeEncoder } from './film-job.ts';
+import { THEME_COLORS, mixColors, type ImageTheme } from '../../../core/view/picture/colours.ts';
+import type { FrameEncoder, FrameEncoderFactory } from './film-job.ts';
 
 type Rgb = [number, number, number];
 
-const STEPS = [1, 0.8, 0.6, 0.42, 0.28, 0.16, 0.08] as const;
-const MOST_COLOURS = 255;
-const CLEAR = MOST_COLOURS;
+const BLEND_STEPS = [1, 0.8, 0.6, 0.42, 0.28, 0.16, 0.08] as const;
+const MAX_COLORS = 255;
+const TRANSPARENT_INDEX = MAX_COLORS;
 
 /** Returns the theme's colors and their blends with the background. The last entry is the transparent index, used for unchanged pixels. */
-export function paletteOf(theme: Theme): Rgb[] {
-  const c = COLOURS[theme];
-  const inks = [c.ink, c.ink2, c.ink3, c.lineStrong, ...c.nodes, c.warn, c.bad, c.ok];
-  const colours = new Set([c.surface, c.raised, c.sunken, c.line, c.lineSoft, c.cell, c.badSoft, c.onNode]);
-  for (const step of STEPS) for (const ink of inks) if (colours.size < MOST_COLOURS) colours.add(mix(ink, step, c.surface));
-  for (const node of c.nodes) for (const step of [0.5, 0.25]) if (colours.size < MOST_COLOURS) colours.add(mix(c.onNode, step, node));
-  for (let i = 1; colours.size < MOST_COLOURS; i++) colours.add(mix(c.ink, i / 160, c.surface));
-  return [...colours, '#000000'].map((hex) => [1, 3, 5].map((i) => parseInt(hex.slice(i, i + 2), 16)) as Rgb);
+export function buildGifPalette(theme: ImageTheme): Rgb[] {
+  const c = THEME_COLORS[theme];
+  const foregrounds = [c.ink, c.ink2, c.ink3, c.lineStrong, ...c.nodes, c.warn, c.bad, c.ok];
+  const colors = new Set([c.surface, c.raised, c.sunken, c.line, c.lineSoft, c.cell, c.badSoft, c.onNode]);
+  for (const step of BLEND_STEPS)
+    for (const foreground of foregrounds) if (colors.size < MAX_COLORS) colors.add(mixColors(foreground, step, c.surface));
+  for (const node of c.nodes) for (const step of [0.5, 0.25]) if (colors.size < MAX_COLORS) colors.add(mixColors(c.onNode, step, node));
+  for (let i = 1; colors.size < MAX_COLORS; i++) colors.add(mixColors(c.ink, i / 160, c.surface));
+  return [...colors, '#000000'].map((hex) => [1, 3, 5].map((i) => parseInt(hex.slice(i, i + 2), 16)) as Rgb);
 }
 
-export const makeGif: MakeEncoder = (canvas, job): Promise<Encoder> => {
+export const makeGifEncoder: FrameEncoderFactory = (canvas, job): Promise<FrameEncoder> => {
   const { width, height } = canvas;
   const context = canvas.getContext('2d')!;
-  const palette = paletteOf(job.theme);
-  const solid = palette.slice(0, CLEAR);
+  const palette = buildGifPalette(job.theme);
+  const solid = palette.slice(0, TRANSPARENT_INDEX);
   const gif = GIFEncoder();
   let last: Uint8Array | null = null;
   let waiting: { readonly index: Uint8Array; readonly first: boolean; delay: number } | null = null;
-  let shown = 0;
-  let told = 0;
+  let elapsedSeconds = 0;
+  let encodedMs = 0;
   const write = (): void => {
     if (waiting === null) return;
     const { index, first, delay } = waiting;
     gif.writeFrame(index, width, height, {
       delay,
       dispose: 1,
-      ...(first ? { palette, repeat: 0 } : { transparent: true, transparentIndex: CLEAR }),
+      ...(first ? { palette, repeat: 0 } : { transparent: true, transparentIndex: TRANSPARENT_INDEX }),
     });
     waiting = null;
   };
   return Promise.resolve({
     add(seconds) {
       const now = applyPalette(context.getImageData(0, 0, width, height).data, solid);
-      const index = last === null ? now : changed(last, now);
+      const index = last === null ? now : diffFrames(last, now);
       // GIF delays are in hundredths of a second, so carry the rounding error to the next frame.
-      shown += seconds;
-      const delay = Math.round(shown * 100) * 10 - told;
-      told += delay;
+      elapsedSeconds += seconds;
+      const delay = Math.round(elapsedSeconds * 100) * 10 - encodedMs;
+      encodedMs += delay;
       if (index === null && waiting !== null) waiting.delay += delay;
       else {
         write();
-        waiting = { index: index ?? new Uint8Array(now.length).fill(CLEAR), first: last === null, delay };
+        waiting = { index: index ?? new Uint8Array(now.length).fill(TRANSPARENT_INDEX), first: last === null, delay };
       }
       last = now;
       return Promise.resolve();
@@ -65,12 +66,12 @@ export const makeGif: MakeEncoder = (canvas, job): Promise<Encoder> => {
 };
 
 /** Returns the frame with unchanged pixels made transparent, or null if nothing changed. */
-function changed(last: Uint8Array, now: Uint8Array): Uint8Array | null {
+function diffFrames(last: Uint8Array, now: Uint8Array): Uint8Array | null {
   const index = new Uint8Array(now.length);
   let any = false;
   for (let i = 0; i < now.length; i++) {
     const same = last[i] === now[i];
-    index[i] = same ? CLEAR : now[i]!;
+    index[i] = same ? TRANSPARENT_INDEX : now[i]!;
     any ||= !same;
   }
   return any ? index : null;

@@ -1,9 +1,9 @@
 // Markdown and HTML index pages for a ZIP of slides. All user-written text is escaped.
 import { formatTime, type EventNumber, type Micros } from '../../../base/units.ts';
-import { COLOURS, type Theme } from '../../../core/view/picture/colours.ts';
-import { escape } from '../../../core/view/picture/to-svg.ts';
+import { THEME_COLORS, type ImageTheme } from '../../../core/view/picture/colours.ts';
+import { escapeXml } from '../../../core/view/picture/to-svg.ts';
 
-export interface Slide {
+export interface SlideIndexEntry {
   readonly name: string;
   readonly event: EventNumber;
   readonly at: Micros;
@@ -12,21 +12,24 @@ export interface Slide {
 
 const nameOf = (title: string): string => (title === '' ? 'A run of Synod' : title);
 
-export function indexMarkdown(title: string, slides: readonly Slide[]): string {
-  const heads = `# ${markdown(nameOf(title))}\n\n${slides.length} pictures, one for each message.\n`;
+export function renderMarkdownIndex(title: string, slides: readonly SlideIndexEntry[]): string {
+  const header = `# ${escapeMarkdown(nameOf(title))}\n\n${slides.length} pictures, one for each message.\n`;
   return (
-    heads +
+    header +
     slides
-      .map((s) => `\n## ${formatTime(s.at)} ms, event ${s.event}\n\n![${markdown(s.sentence)}](${s.name})\n\n${markdown(s.sentence)}\n`)
+      .map(
+        (s) =>
+          `\n## ${formatTime(s.at)} ms, event ${s.event}\n\n![${escapeMarkdown(s.sentence)}](${s.name})\n\n${escapeMarkdown(s.sentence)}\n`,
+      )
       .join('')
   );
 }
 
-const markdown = (text: string): string => text.replaceAll(/[\\`*_[\]<>#|!]/g, (c) => `\\${c}`).replaceAll(/\s+/g, ' ');
+const escapeMarkdown = (text: string): string => text.replaceAll(/[\\`*_[\]<>#|!]/g, (c) => `\\${c}`).replaceAll(/\s+/g, ' ');
 
-export function indexHtml(title: string, theme: Theme, slides: readonly Slide[]): string {
-  const c = COLOURS[theme];
-  const name = escape(nameOf(title));
+export function renderHtmlIndex(title: string, theme: ImageTheme, slides: readonly SlideIndexEntry[]): string {
+  const c = THEME_COLORS[theme];
+  const name = escapeXml(nameOf(title));
   return `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
@@ -46,5 +49,5 @@ ${slides.map(figure).join('\n')}
 `;
 }
 
-const figure = (s: Slide): string =>
-  `<figure id="event-${s.event}"><img src="${s.name}" loading="lazy" width="1280" height="720" alt="${escape(s.sentence)}"><figcaption>${escape(s.sentence)}<br><small>${formatTime(s.at)} ms, event ${s.event}</small></figcaption></figure>`;
+const figure = (s: SlideIndexEntry): string =>
+  `<figure id="event-${s.event}"><img src="${s.name}" loading="lazy" width="1280" height="720" alt="${escapeXml(s.sentence)}"><figcaption>${escapeXml(s.sentence)}<br><small>${formatTime(s.at)} ms, event ${s.event}</small></figcaption></figure>`;

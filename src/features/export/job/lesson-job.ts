@@ -1,9 +1,9 @@
 // Exports the run as lesson text, with one stop per bookmark.
-import type { Source } from '../../../runtime/engines/engine.ts';
-import { lessonText } from './lesson.ts';
-import type { Made } from './text-job.ts';
+import type { TraceSource } from '../../../runtime/engines/engine.ts';
+import { traceToLessonText } from './lesson.ts';
+import type { ExportedFile } from './text-job.ts';
 
-export function lessonJob(source: Source): Made {
-  const file = new Blob([lessonText(source)], { type: 'text/markdown' });
+export function exportLessonFile(source: TraceSource): ExportedFile {
+  const file = new Blob([traceToLessonText(source)], { type: 'text/markdown' });
   return { file, extension: '.md', note: 'Each bookmark is a stop. Open the file here to take the lesson, and to add questions.' };
 }

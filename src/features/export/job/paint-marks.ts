@@ -1,12 +1,12 @@
 // Draws shapes on a canvas for raster exports, matching the SVG output. Fonts must be loaded first.
-import type { GroupMark, Mark, PathMark, TextMark } from '../../../core/view/picture/marks.ts';
-import { FONT, MONO, type SvgFile } from '../../../core/view/picture/to-svg.ts';
+import type { GroupShape, ImageShape, PathShape, TextShape } from '../../../core/view/picture/marks.ts';
+import { IMAGE_FONT_FAMILY, IMAGE_MONO_FONT_FAMILY, type VectorImage } from '../../../core/view/picture/to-svg.ts';
 
-export type Canvas = OffscreenCanvas;
+export type ExportCanvas = OffscreenCanvas;
 type Context = OffscreenCanvasRenderingContext2D;
 
 /** Creates an offscreen canvas and its 2D context. Throws if the browser does not support them. */
-export function makeCanvas(width: number, height: number): { readonly canvas: Canvas; readonly context: Context } {
+export function makeCanvas(width: number, height: number): { readonly canvas: ExportCanvas; readonly context: Context } {
   if (typeof OffscreenCanvas === 'undefined')
     throw new Error('This browser cannot draw outside the page (OffscreenCanvas); export the picture as SVG, or use another browser.');
   const canvas = new OffscreenCanvas(width, height);
@@ -15,18 +15,18 @@ export function makeCanvas(width: number, height: number): { readonly canvas: Ca
   return { canvas, context };
 }
 
-export function paintPicture(context: Context, { marks }: SvgFile, scale: number): void {
+export function paintImage(context: Context, { marks }: VectorImage, scale: number): void {
   context.setTransform(scale, 0, 0, scale, 0, 0);
-  for (const mark of marks) paint(context, mark);
+  for (const shape of marks) paint(context, shape);
 }
 
-function paint(context: Context, mark: Mark): void {
-  if (mark.kind === 'path') paintPath(context, mark);
-  else if (mark.kind === 'text') paintText(context, mark);
-  else paintGroup(context, mark);
+function paint(context: Context, shape: ImageShape): void {
+  if (shape.kind === 'path') paintPath(context, shape);
+  else if (shape.kind === 'text') paintText(context, shape);
+  else paintGroup(context, shape);
 }
 
-function paintGroup(context: Context, { x, y, scale = 1, clip, opacity, marks }: GroupMark): void {
+function paintGroup(context: Context, { x, y, scale = 1, clip, opacity, marks }: GroupShape): void {
   context.save();
   context.translate(x, y);
   context.scale(scale, scale);
@@ -36,11 +36,11 @@ function paintGroup(context: Context, { x, y, scale = 1, clip, opacity, marks }:
     context.clip();
   }
   if (opacity !== undefined) context.globalAlpha *= opacity;
-  for (const mark of marks) paint(context, mark);
+  for (const shape of marks) paint(context, shape);
   context.restore();
 }
 
-function paintPath(context: Context, p: PathMark): void {
+function paintPath(context: Context, p: PathShape): void {
   const path = new Path2D(p.d);
   const alpha = context.globalAlpha;
   if (p.opacity !== undefined) context.globalAlpha = alpha * p.opacity;
@@ -59,8 +59,8 @@ function paintPath(context: Context, p: PathMark): void {
   context.globalAlpha = alpha;
 }
 
-function paintText(context: Context, t: TextMark): void {
-  context.font = `${t.weight ?? 400} ${t.size}px ${t.mono === true ? MONO : FONT}`;
+function paintText(context: Context, t: TextShape): void {
+  context.font = `${t.weight ?? 400} ${t.size}px ${t.mono === true ? IMAGE_MONO_FONT_FAMILY : IMAGE_FONT_FAMILY}`;
   context.textAlign = t.anchor === 'middle' ? 'center' : t.anchor === 'end' ? 'right' : 'left';
   if (t.halo !== undefined) {
     context.strokeStyle = t.halo;

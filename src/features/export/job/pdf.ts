@@ -3,14 +3,14 @@
 import { strToU8, zlibSync } from 'fflate';
 
 /** Reserved numbers for the objects that are written last because they refer to the others. */
-const [PAGES, CATALOGUE, INFO] = [1, 2, 3];
+const [PAGES, CATALOG, INFO] = [1, 2, 3];
 
 export class PdfFile {
   private readonly title: string;
-  private readonly pieces: Uint8Array<ArrayBuffer>[] = [];
+  private readonly chunks: Uint8Array<ArrayBuffer>[] = [];
   private length = 0;
   /** Byte offset of each object, indexed by object number. */
-  private readonly begins: number[] = [0, 0, 0, 0];
+  private readonly offsets: number[] = [0, 0, 0, 0];
   private readonly pages: number[] = [];
 
   constructor(title: string) {
@@ -28,7 +28,7 @@ export class PdfFile {
       withoutAlpha(picture.data),
     );
     const drawing = this.stream('', strToU8(`${width} 0 0 ${height} 0 0 cm /Picture Do`));
-    const page = this.begins.length;
+    const page = this.offsets.length;
     const resources = `/Resources << /XObject << /Picture ${image} 0 R >> >>`;
     this.object(page, `<< /Type /Page /Parent ${PAGES} 0 R /MediaBox [0 0 ${width} ${height}] ${resources} /Contents ${drawing} 0 R >>`);
     this.pages.push(page);
@@ -36,20 +36,20 @@ export class PdfFile {
 
   end(): Blob {
     this.object(PAGES, `<< /Type /Pages /Count ${this.pages.length} /Kids [${this.pages.map((n) => `${n} 0 R`).join(' ')}] >>`);
-    this.object(CATALOGUE, `<< /Type /Catalog /Pages ${PAGES} 0 R /ViewerPreferences << /DisplayDocTitle true >> >>`);
-    this.object(INFO, `<< /Title ${textOf(this.title)} /Producer (Synod) >>`);
-    const { length, begins } = this;
+    this.object(CATALOG, `<< /Type /Catalog /Pages ${PAGES} 0 R /ViewerPreferences << /DisplayDocTitle true >> >>`);
+    this.object(INFO, `<< /Title ${toPdfString(this.title)} /Producer (Synod) >>`);
+    const { length, offsets: begins } = this;
     const entries = begins.slice(1).map((at) => `${String(at).padStart(10, '0')} 00000 n \n`);
     this.write(`xref\n0 ${begins.length}\n0000000000 65535 f \n${entries.join('')}`);
-    this.write(`trailer\n<< /Size ${begins.length} /Root ${CATALOGUE} 0 R /Info ${INFO} 0 R >>\nstartxref\n${length}\n%%EOF\n`);
-    return new Blob(this.pieces, { type: 'application/pdf' });
+    this.write(`trailer\n<< /Size ${begins.length} /Root ${CATALOG} 0 R /Info ${INFO} 0 R >>\nstartxref\n${length}\n%%EOF\n`);
+    return new Blob(this.chunks, { type: 'application/pdf' });
   }
 
   /** Writes a compressed stream object and returns its object number. */
   private stream(entries: string, bytes: Uint8Array): number {
     const packed = zlibSync(bytes, { level: 6 });
-    const number = this.begins.length;
-    this.begins[number] = this.length;
+    const number = this.offsets.length;
+    this.offsets[number] = this.length;
     this.write(`${number} 0 obj\n<< ${entries} /Filter /FlateDecode /Length ${packed.length} >>\nstream\n`);
     this.writeBytes(packed);
     this.write('\nendstream\nendobj\n');
@@ -57,7 +57,7 @@ export class PdfFile {
   }
 
   private object(number: number, content: string): void {
-    this.begins[number] = this.length;
+    this.offsets[number] = this.length;
     this.write(`${number} 0 obj\n${content}\nendobj\n`);
   }
 
@@ -66,7 +66,7 @@ export class PdfFile {
   }
 
   private writeBytes(bytes: Uint8Array): void {
-    this.pieces.push(bytes as Uint8Array<ArrayBuffer>);
+    this.chunks.push(bytes as Uint8Array<ArrayBuffer>);
     this.length += bytes.length;
   }
 }
@@ -82,5 +82,5 @@ function withoutAlpha(rgba: Uint8ClampedArray): Uint8Array {
 }
 
 /** Encodes text as a hexadecimal UTF-16 string with a byte order mark, so it cannot be parsed as PDF syntax. */
-const textOf = (text: string): string =>
+const toPdfString = (text: string): string =>
   `<FEFF${Array.from({ length: text.length }, (_, i) => text.charCodeAt(i).toString(16).padStart(4, '0')).join('')}>`;

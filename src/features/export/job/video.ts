@@ -1,11 +1,11 @@
 // Encodes MP4 or WebM with WebCodecs and muxes the output with a library. Timestamps are in video time.
-import type { Encoder, MakeEncoder } from './film-job.ts';
-import { Refused } from '../../../runtime/host/refused.ts';
+import type { FrameEncoder, FrameEncoderFactory } from './film-job.ts';
+import { RejectedError } from '../../../runtime/host/refused.ts';
 
 /** MP4 uses only H.264, which presentation software and players support everywhere. */
 const CODECS = { mp4: ['avc'], webm: ['vp9', 'vp8', 'av1'] } as const;
 const MIME = { mp4: 'video/mp4', webm: 'video/webm' } as const;
-const REFUSALS = {
+const UNSUPPORTED_MESSAGES = {
   mp4: 'This browser cannot write MP4 (it has no encoder for H.264); export the film as WebM, or use another browser.',
   webm: 'This browser has no encoder for WebM (VP9, VP8 or AV1); export the film as GIF, or use another browser.',
 } as const;
@@ -13,15 +13,15 @@ const REFUSALS = {
 const BITS_PER_PIXEL = 4;
 const KEYFRAME_SECONDS = 2;
 
-export const makeVideo: MakeEncoder = async (canvas, job): Promise<Encoder> => {
+export const makeVideoEncoder: FrameEncoderFactory = async (canvas, job): Promise<FrameEncoder> => {
   const { BufferTarget, canEncodeVideo, CanvasSource, Mp4OutputFormat, Output, WebMOutputFormat } = await import('mediabunny');
   const as = job.as === 'mp4' ? 'mp4' : 'webm';
   const bitrate = Math.round(canvas.width * canvas.height * BITS_PER_PIXEL);
-  const fits = await Promise.all(
+  const supported = await Promise.all(
     CODECS[as].map((codec) => canEncodeVideo(codec, { width: canvas.width, height: canvas.height, bitrate }).catch(() => false)),
   );
-  const codec = CODECS[as].find((_, i) => fits[i] === true);
-  if (codec === undefined) throw new Refused(REFUSALS[as]);
+  const codec = CODECS[as].find((_, i) => supported[i] === true);
+  if (codec === undefined) throw new RejectedError(UNSUPPORTED_MESSAGES[as]);
   const target = new BufferTarget();
   // Put the index first so that the file can play while downloading.
   const format = as === 'mp4' ? new Mp4OutputFormat({ fastStart: 'in-memory' }) : new WebMOutputFormat();

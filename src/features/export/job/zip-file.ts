@@ -2,14 +2,14 @@
 import { Zip, ZipDeflate, ZipPassThrough } from 'fflate';
 
 export class ZipFile {
-  private readonly pieces: Blob[] = [];
+  private readonly chunks: Blob[] = [];
   private readonly zip = new Zip((error, data) => {
     if (error !== null) throw error;
-    this.pieces.push(new Blob([data as Uint8Array<ArrayBuffer>]));
+    this.chunks.push(new Blob([data as Uint8Array<ArrayBuffer>]));
   });
 
-  add(name: string, bytes: Uint8Array, packs: boolean): void {
-    const entry = packs ? new ZipDeflate(name, { level: 6 }) : new ZipPassThrough(name);
+  add(name: string, bytes: Uint8Array, compress: boolean): void {
+    const entry = compress ? new ZipDeflate(name, { level: 6 }) : new ZipPassThrough(name);
     // A fixed timestamp makes the archive reproducible.
     entry.mtime = '1980-01-01T12:00:00';
     this.zip.add(entry);
@@ -18,6 +18,6 @@ export class ZipFile {
 
   end(): Blob {
     this.zip.end();
-    return new Blob(this.pieces, { type: 'application/zip' });
+    return new Blob(this.chunks, { type: 'application/zip' });
   }
 }

@@ -1,6 +1,14 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { Captions, HOLD_SECONDS, momentOf, movingPictures, picturesOf, secondsOf, type Caption } from './film.ts';
+import {
+  CaptionScheduler,
+  FINAL_HOLD_SECONDS,
+  videoFrameTime,
+  countAnimatedFrames,
+  countVideoFrames,
+  videoDurationSeconds,
+  type VideoCaption,
+} from './film.ts';
 
 const plan = fc.record({
   from: fc.integer({ min: 0, max: 10_000_000 }),
@@ -14,52 +22,52 @@ describe('video timing', () => {
     fc.assert(
       fc.property(plan, ({ from, length, speed, fps }) => {
         const p = { from, to: from + length, speed, fps };
-        const last = movingPictures(p) - 1;
-        expect(momentOf(p, 0)).toBe(from);
-        expect(momentOf(p, last)).toBe(from + length);
+        const last = countAnimatedFrames(p) - 1;
+        expect(videoFrameTime(p, 0)).toBe(from);
+        expect(videoFrameTime(p, last)).toBe(from + length);
         for (const k of [1, 2, last >> 1, last].filter((n) => n > 0 && n <= last))
-          expect(momentOf(p, k)).toBeGreaterThanOrEqual(momentOf(p, k - 1));
-        expect(secondsOf(p)).toBeGreaterThanOrEqual(length / 1e6 / speed);
+          expect(videoFrameTime(p, k)).toBeGreaterThanOrEqual(videoFrameTime(p, k - 1));
+        expect(videoDurationSeconds(p)).toBeGreaterThanOrEqual(length / 1e6 / speed);
       }),
     );
   });
 
   it('plays 200 ms in four seconds at 1/20 speed and holds the last frame', () => {
     const p = { from: 1_000_000, to: 1_200_000, speed: 0.05, fps: 30 };
-    expect(movingPictures(p)).toBe(121);
-    expect(picturesOf(p)).toBe(121 + HOLD_SECONDS * 30);
-    expect(momentOf(p, 60)).toBe(1_100_000);
+    expect(countAnimatedFrames(p)).toBe(121);
+    expect(countVideoFrames(p)).toBe(121 + FINAL_HOLD_SECONDS * 30);
+    expect(videoFrameTime(p, 60)).toBe(1_100_000);
   });
 });
 
 describe('video captions', () => {
-  const say = (text: string, interest: Caption['interest'] = 'notable'): Caption => ({ at: 0, text, interest });
-  const shownAt = (c: Captions, seconds: number): string | undefined => c.at(seconds)?.text;
+  const makeCaption = (text: string, interest: VideoCaption['interest'] = 'notable'): VideoCaption => ({ at: 0, text, interest });
+  const shownAt = (c: CaptionScheduler, seconds: number): string | undefined => c.at(seconds)?.text;
 
   it('keeps a caption long enough to read, then shows the newest pending caption', () => {
-    const c = new Captions();
-    c.say(say('first'));
+    const c = new CaptionScheduler();
+    c.add(makeCaption('first'));
     expect(shownAt(c, 0)).toBe('first');
-    c.say(say('second'));
-    c.say(say('third'));
+    c.add(makeCaption('second'));
+    c.add(makeCaption('third'));
     expect(shownAt(c, 1)).toBe('first');
     expect(shownAt(c, 2)).toBe('third');
   });
 
   it('shows a landmark immediately and does not replace it with a notable caption', () => {
-    const c = new Captions();
-    c.say(say('first'));
+    const c = new CaptionScheduler();
+    c.add(makeCaption('first'));
     expect(shownAt(c, 0)).toBe('first');
-    c.say(say('n1 crashes', 'landmark'));
-    c.say(say('something else'));
+    c.add(makeCaption('n1 crashes', 'landmark'));
+    c.add(makeCaption('something else'));
     expect(shownAt(c, 0.1)).toBe('n1 crashes');
   });
 
   it('shows a routine caption only after the current caption is stale', () => {
-    const c = new Captions();
-    c.say(say('first'));
+    const c = new CaptionScheduler();
+    c.add(makeCaption('first'));
     expect(shownAt(c, 0)).toBe('first');
-    c.say(say('a heartbeat', 'routine'));
+    c.add(makeCaption('a heartbeat', 'routine'));
     expect(shownAt(c, 2)).toBe('first');
     expect(shownAt(c, 3.1)).toBe('a heartbeat');
   });

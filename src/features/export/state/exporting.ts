@@ -3,24 +3,24 @@
 import { create } from 'zustand';
 import type { Micros } from '../../../base/units.ts';
 import type { ExportId } from '../../../core/trace/exports/formats.ts';
-import type { FilmKind } from '../model/film.ts';
-import type { FromExporter, Job } from '../job/export-protocol.ts';
-import { sentenceOf } from '../../../ui/state/actions.ts';
-import { useChoices } from '../../../ui/state/choices.ts';
+import type { VideoFormat } from '../model/film.ts';
+import type { ExportWorkerMessage, ExportJob } from '../job/export-protocol.ts';
+import { errorMessageOf } from '../../../ui/state/actions.ts';
+import { useUiState } from '../../../ui/state/choices.ts';
 import { engine } from '../../../ui/state/engine.ts';
 import { makeExportWorker, type ExportWorker } from '../../../ui/state/side-workers.ts';
 import { downloadFile } from '../../../ui/state/files.ts';
-import { pageFonts } from './page-fonts.ts';
+import { listPageFonts } from './page-fonts.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
 
-export type FormatId = 'picture' | 'diagram' | 'cues' | 'slides' | 'film' | 'page' | 'lesson' | ExportId;
+export type ExportFormatId = 'picture' | 'diagram' | 'cues' | 'slides' | 'film' | 'page' | 'lesson' | ExportId;
 
 /** Options chosen in the export dialog, retained while the page is open. */
-export interface ExportAsk {
-  readonly format: FormatId;
+export interface ExportDialogOptions {
+  readonly format: ExportFormatId;
   readonly pictureAs: 'svg' | 'png';
   readonly cuesAs: 'pdf' | 'svg' | 'png';
-  readonly filmAs: FilmKind;
+  readonly filmAs: VideoFormat;
   /** Whether a video follows the lecture cues, if there are any, or an event range. */
   readonly filmFrom: 'cues' | 'events';
   readonly scale: 1 | 2 | 3;
@@ -32,8 +32,8 @@ export interface ExportAsk {
   readonly messages: 'arrive' | 'all';
   /** Null uses the page's playback speed. */
   readonly speed: number | null;
-  readonly fps: Readonly<Record<FilmKind, number>>;
-  readonly width: Readonly<Record<FilmKind, number>>;
+  readonly fps: Readonly<Record<VideoFormat, number>>;
+  readonly width: Readonly<Record<VideoFormat, number>>;
   /** Time covered by one row of metrics, in microseconds. */
   readonly every: number;
   readonly opensAt: 'shown' | 'start';
@@ -47,11 +47,11 @@ export type ExportStage =
   | { readonly stage: 'failed'; readonly error: string };
 
 export interface ExportState {
-  readonly ask: ExportAsk;
+  readonly options: ExportDialogOptions;
   readonly now: ExportStage;
 }
 
-const FIRST_ASK: ExportAsk = {
+const DEFAULT_OPTIONS: ExportDialogOptions = {
   format: 'picture',
   pictureAs: 'svg',
   cuesAs: 'pdf',
@@ -70,82 +70,82 @@ const FIRST_ASK: ExportAsk = {
   embed: false,
 };
 
-export const useExporting = create<ExportState>()(() => ({ ask: FIRST_ASK, now: { stage: 'idle' } }));
+export const useExportState = create<ExportState>()(() => ({ options: DEFAULT_OPTIONS, now: { stage: 'idle' } }));
 
-export function changeExport(change: Partial<ExportAsk>): void {
-  useExporting.setState((s) => ({ ask: { ...s.ask, ...change }, now: s.now.stage === 'working' ? s.now : { stage: 'idle' } }));
+export function updateExportOptions(change: Partial<ExportDialogOptions>): void {
+  useExportState.setState((s) => ({ options: { ...s.options, ...change }, now: s.now.stage === 'working' ? s.now : { stage: 'idle' } }));
 }
 
 /** The running worker, and a counter that stops a canceled export from resuming after an `await`. */
-const under = { way: null as ExportWorker | null, number: 0 };
+const active = { worker: null as ExportWorker | null, generation: 0 };
 
 /** Starts the job in a new worker. Errors are shown in the dialog, or in a notice if it is closed. */
-export async function startExport(job: Job, make: () => ExportWorker = makeExportWorker): Promise<void> {
-  if (useExporting.getState().now.stage === 'working') return;
-  const number = ++under.number;
-  say({ stage: 'working', says: 'Asking the engine for the run', done: 0, total: 0 });
+export async function startExport(job: ExportJob, make: () => ExportWorker = makeExportWorker): Promise<void> {
+  if (useExportState.getState().now.stage === 'working') return;
+  const generation = ++active.generation;
+  setStage({ stage: 'working', says: 'Asking the engine for the run', done: 0, total: 0 });
   try {
     const { text: trace } = job.kind === 'picture' || job.kind === 'drawn' ? { text: '' } : await engine.request('save');
-    if (number !== under.number) return; // Canceled while waiting.
+    if (generation !== active.generation) return; // Canceled while waiting.
     const worker = make();
-    under.way = worker;
-    worker.onmessage = ({ data }) => hear(worker, data);
+    active.worker = worker;
+    worker.onmessage = ({ data }) => handleMessage(worker, data);
     worker.onerror = (event) => {
       event.preventDefault();
-      end(worker, { stage: 'failed', error: `The export stopped: ${event.message || 'its script could not be loaded'}.` });
+      finishWorker(worker, { stage: 'failed', error: `The export stopped: ${event.message || 'its script could not be loaded'}.` });
     };
-    worker.postMessage({ title: useRunState.getState().run?.title ?? '', trace, job, fonts: pageFonts() });
+    worker.postMessage({ title: useRunState.getState().run?.title ?? '', trace, job, fonts: listPageFonts() });
   } catch (error) {
-    if (number === under.number) say({ stage: 'failed', error: sentenceOf(error) });
+    if (generation === active.generation) setStage({ stage: 'failed', error: errorMessageOf(error) });
   }
 }
 
 /** Runs an export on the main thread, such as a standalone page. */
-export async function startOnPage(
+export async function startMainThreadExport(
   make: () => Promise<{ readonly name: string; readonly file: Blob; readonly note: string }>,
 ): Promise<void> {
-  if (useExporting.getState().now.stage === 'working') return;
-  const number = ++under.number;
-  say({ stage: 'working', says: 'Putting the run into the page', done: 0, total: 0 });
+  if (useExportState.getState().now.stage === 'working') return;
+  const generation = ++active.generation;
+  setStage({ stage: 'working', says: 'Putting the run into the page', done: 0, total: 0 });
   try {
-    const made = await make();
-    if (number === under.number) arrive(made);
+    const result = await make();
+    if (generation === active.generation) completeExport(result);
   } catch (error) {
-    if (number === under.number) say({ stage: 'failed', error: sentenceOf(error) });
+    if (generation === active.generation) setStage({ stage: 'failed', error: errorMessageOf(error) });
   }
 }
 
 /** Cancels the export without writing a file. */
 export function cancelExport(): void {
-  under.way?.terminate();
-  under.way = null;
-  under.number++;
-  say({ stage: 'idle' });
+  active.worker?.terminate();
+  active.worker = null;
+  active.generation++;
+  setStage({ stage: 'idle' });
 }
 
-function hear(worker: ExportWorker, message: FromExporter): void {
-  if (under.way !== worker) return;
-  if (message.type === 'progress') say({ stage: 'working', says: message.says, done: message.done, total: message.total });
-  else if (message.type === 'refused') end(worker, { stage: 'failed', error: message.error });
+function handleMessage(worker: ExportWorker, message: ExportWorkerMessage): void {
+  if (active.worker !== worker) return;
+  if (message.type === 'progress') setStage({ stage: 'working', says: message.says, done: message.done, total: message.total });
+  else if (message.type === 'refused') finishWorker(worker, { stage: 'failed', error: message.error });
   else {
-    arrive(message);
-    end(worker, useExporting.getState().now);
+    completeExport(message);
+    finishWorker(worker, useExportState.getState().now);
   }
 }
 
-function arrive({ name, file, note }: { readonly name: string; readonly file: Blob; readonly note: string }): void {
+function completeExport({ name, file, note }: { readonly name: string; readonly file: Blob; readonly note: string }): void {
   downloadFile(name, file);
-  say({ stage: 'done', name, bytes: file.size, note });
-  if (useChoices.getState().dialog !== 'export') showNotice({ id: 'exported', tone: 'info', title: `Exported as ${name}`, text: note });
+  setStage({ stage: 'done', name, bytes: file.size, note });
+  if (useUiState.getState().dialog !== 'export') showNotice({ id: 'exported', tone: 'info', title: `Exported as ${name}`, text: note });
 }
 
-function end(worker: ExportWorker, now: ExportStage): void {
-  if (under.way !== worker) return;
+function finishWorker(worker: ExportWorker, now: ExportStage): void {
+  if (active.worker !== worker) return;
   worker.terminate();
-  under.way = null;
-  say(now);
-  if (now.stage === 'failed' && useChoices.getState().dialog !== 'export')
+  active.worker = null;
+  setStage(now);
+  if (now.stage === 'failed' && useUiState.getState().dialog !== 'export')
     showNotice({ id: 'exported', tone: 'error', title: 'Nothing was exported', text: now.error });
 }
 
-const say = (now: ExportStage): void => useExporting.setState({ now });
+const setStage = (now: ExportStage): void => useExportState.setState({ now });

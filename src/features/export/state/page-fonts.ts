@@ -3,10 +3,10 @@
 import type { FontSource } from '../job/export-protocol.ts';
 
 /** Matches the `unicode-range` of the first 256 code points, in any notation that a build may produce. */
-const LATIN = /U\+(0{1,4}-0{0,2}FF|\?\?)/i;
-const SOURCE = /url\((["']?)(.*?)\1\)/;
+const LATIN_RANGE = /U\+(0{1,4}-0{0,2}FF|\?\?)/i;
+const CSS_URL = /url\((["']?)(.*?)\1\)/;
 
-export function pageFonts(): FontSource[] {
+export function listPageFonts(): FontSource[] {
   return [...document.styleSheets].flatMap((sheet) => rulesOf(sheet).flatMap((rule) => fontOf(rule, sheet.href ?? document.baseURI)));
 }
 
@@ -23,13 +23,13 @@ function fontOf(rule: CSSRule, base: string): FontSource[] {
   if (!(rule instanceof CSSFontFaceRule)) return [];
   const { style } = rule;
   const range = style.getPropertyValue('unicode-range');
-  const address = SOURCE.exec(style.getPropertyValue('src'))?.[2];
-  if (address === undefined || (range !== '' && !LATIN.test(range))) return [];
+  const url = CSS_URL.exec(style.getPropertyValue('src'))?.[2];
+  if (url === undefined || (range !== '' && !LATIN_RANGE.test(range))) return [];
   return [
     {
       family: style.getPropertyValue('font-family').replaceAll(/["']/g, ''),
       weight: style.getPropertyValue('font-weight') || '400',
-      address: new URL(address, base).href,
+      address: new URL(url, base).href,
     },
   ];
 }

@@ -1,16 +1,16 @@
 // Export options and preview for slides and videos made from a lecture's cues.
 import { useMemo } from 'react';
 import type { Bookmark } from '../../../core/history/about.ts';
-import { changeExport, useExporting } from '../state/exporting.ts';
+import { updateExportOptions, useExportState } from '../state/exporting.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import { FILM_PICTURES, stillsOf } from '../model/film.ts';
+import { MAX_VIDEO_FRAMES, makeCueStills } from '../model/film.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { cuePicture } from '../../../core/view/picture/cue-picture.ts';
+import { drawCueSlide } from '../../../core/view/picture/cue-picture.ts';
 import { plural } from '../../../base/words.ts';
 import { formatCount } from '../../../ui/kit/format.ts';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
-import { FilmLook } from './FilmFields.tsx';
-import { PicturePreview } from './PicturePreview.tsx';
+import { VideoSettingsFields } from './FilmFields.tsx';
+import { ImagePreview } from './PicturePreview.tsx';
 
 const SIZE = { width: 1280, height: 720 } as const;
 
@@ -18,15 +18,15 @@ interface CuesProps {
   readonly cues: readonly Bookmark[];
 }
 
-export function CuesFields({ cues }: CuesProps) {
-  const as = useExporting((s) => s.ask.cuesAs);
+export function CueSlideFields({ cues }: CuesProps) {
+  const as = useExportState((s) => s.options.cuesAs);
   if (cues.length === 0)
     return (
       <p className="export-sentence">
         This run has no cues yet. Close this, go to a moment, and press B: it gets a sentence, and a question if you like.
       </p>
     );
-  const slides = cues.flatMap(stillsOf).length;
+  const slides = cues.flatMap(makeCueStills).length;
   return (
     <Segmented
       label="File"
@@ -37,13 +37,13 @@ export function CuesFields({ cues }: CuesProps) {
         { value: 'svg', label: 'SVG' },
       ]}
       sentence={`${plural(slides, 'slide')} from ${plural(cues.length, 'cue')}${as === 'pdf' ? '.' : ', numbered, in a ZIP.'}`}
-      onChange={(next) => changeExport({ cuesAs: next })}
+      onChange={(next) => updateExportOptions({ cuesAs: next })}
     />
   );
 }
 
-export function FilmFrom() {
-  const from = useExporting((s) => s.ask.filmFrom);
+export function VideoSourceField() {
+  const from = useExportState((s) => s.options.filmFrom);
   return (
     <Segmented
       label="It shows"
@@ -52,38 +52,38 @@ export function FilmFrom() {
         { value: 'cues', label: 'the lecture, from cue to cue' },
         { value: 'events', label: 'what happens between two events' },
       ]}
-      onChange={(next) => changeExport({ filmFrom: next })}
+      onChange={(next) => updateExportOptions({ filmFrom: next })}
     />
   );
 }
 
-export function CueFilmFields({ speed, cues }: CuesProps & { readonly speed: number }) {
+export function CueVideoFields({ speed, cues }: CuesProps & { readonly speed: number }) {
   return (
     <>
-      <FilmFrom />
-      <FilmLook speed={speed} length={useLength(cues, speed)} />
+      <VideoSourceField />
+      <VideoSettingsFields speed={speed} length={useDurationText(cues, speed)} />
     </>
   );
 }
 
 /** Describes the estimated length of a video that pauses at each cue and plays to the next. */
-function useLength(cues: readonly Bookmark[], speed: number): string {
-  const { filmAs: as, fps } = useExporting((s) => s.ask);
+function useDurationText(cues: readonly Bookmark[], speed: number): string {
+  const { filmAs: as, fps } = useExportState((s) => s.options);
   const placed = useRunState((s) => s.run?.bookmarks ?? []);
   const times = cues.map((c) => placed.find((b) => b.branch === c.branch && b.event === c.event)?.at ?? 0);
-  const reading = cues.flatMap(stillsOf).reduce((sum, s) => sum + s.seconds, 0);
-  const seconds = reading + ((times.at(-1) ?? 0) - (times[0] ?? 0)) / 1_000_000 / speed;
-  const most = FILM_PICTURES[as] / fps[as];
+  const readingSeconds = cues.flatMap(makeCueStills).reduce((sum, s) => sum + s.seconds, 0);
+  const seconds = readingSeconds + ((times.at(-1) ?? 0) - (times[0] ?? 0)) / 1_000_000 / speed;
+  const maxSeconds = MAX_VIDEO_FRAMES[as] / fps[as];
   const length = `From ${plural(cues.length, 'cue')}: a film of about ${formatCount(Math.round(seconds))} seconds.`;
-  return seconds <= most ? length : `${length} At most ${formatCount(Math.floor(most))} are made: choose a higher speed.`;
+  return seconds <= maxSeconds ? length : `${length} At most ${formatCount(Math.floor(maxSeconds))} are made: choose a higher speed.`;
 }
 
 /** Previews the slide of the cue at the playhead, if there is one. */
 export function CuePreview({ cues, frame, theme }: CuesProps & { readonly frame: Frame; readonly theme: 'light' | 'dark' }) {
   const cue = cues.find((c) => c.event === frame.event);
   const picture = useMemo(
-    () => (cue === undefined ? null : cuePicture(frame, stillsOf(cue)[0]!.shown, { ...SIZE, theme })),
+    () => (cue === undefined ? null : drawCueSlide(frame, makeCueStills(cue)[0]!.shown, { ...SIZE, theme })),
     [cue, frame, theme],
   );
-  return picture === null ? null : <PicturePreview picture={picture} />;
+  return picture === null ? null : <ImagePreview picture={picture} />;
 }

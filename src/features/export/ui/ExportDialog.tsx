@@ -1,34 +1,34 @@
 // Dialog that exports the run as images, a video, a standalone page or text for other tools.
 import { useDeferredValue, useMemo, useState } from 'react';
-import { bookmarkOf } from '../../../core/history/about.ts';
-import { bookmarksOnWay } from '../../../ui/state/bookmarks-on-way.ts';
-import { closeDialog, useChoices } from '../../../ui/state/choices.ts';
-import { changeExport, startExport, startOnPage, useExporting } from '../state/exporting.ts';
+import { pickBookmarkFields } from '../../../core/history/about.ts';
+import { bookmarksOnPath } from '../../../ui/state/bookmarks-on-way.ts';
+import { closeDialog, useUiState } from '../../../ui/state/choices.ts';
+import { updateExportOptions, startExport, startMainThreadExport, useExportState } from '../state/exporting.ts';
 import { latestFrame, virtualNow } from '../../../ui/state/frame-source.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { pictureOf } from '../../../core/view/picture/draw-picture.ts';
+import { drawFrameImage } from '../../../core/view/picture/draw-picture.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Switch } from '../../../ui/kit/Choose.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { NumberField } from '../../../ui/kit/Field.tsx';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
 import { useLayoutMode } from '../../../ui/kit/layout-mode.ts';
-import { isOfCues, jobOf, makePage, type Chosen } from './ask-job.ts';
-import { CueFilmFields, CuePreview, CuesFields, FilmFrom } from './CueFields.tsx';
-import { FilmFields } from './FilmFields.tsx';
-import { FormatList, FormatSelect } from './FormatList.tsx';
-import { ALL_FORMATS, FILM_SPEEDS, FROM_THE_START, nearestOf, PICTURES } from './formats.ts';
-import { Theme, ThemeAndLog, VectorOrPixels } from './LookFields.tsx';
-import { PicturePreview } from './PicturePreview.tsx';
-import { CancelButton, Progress } from './Progress.tsx';
-import { rangeBefore, wholeRun, type EventRange } from './range.ts';
-import { RangeFields, useTimes } from './RangeFields.tsx';
-import { useDiagramPicture } from './use-diagram-picture.ts';
+import { isCueVideo, buildExportJob, buildPageExport, type ExportSettings } from './ask-job.ts';
+import { CueVideoFields, CuePreview, CueSlideFields, VideoSourceField } from './CueFields.tsx';
+import { VideoFields } from './FilmFields.tsx';
+import { ExportFormatList, ExportFormatSelect } from './FormatList.tsx';
+import { ALL_EXPORT_FORMATS, VIDEO_SPEEDS, FORMATS_FROM_FIRST_EVENT, nearestByRatio, VISUAL_FORMATS } from './formats.ts';
+import { ExportThemeField, ThemeAndLogFields, ImageFormatFields } from './LookFields.tsx';
+import { ImagePreview } from './PicturePreview.tsx';
+import { CancelExportButton, ExportStatus } from './Progress.tsx';
+import { eventRangeEndingAt, fullEventRange, type EventRange } from './range.ts';
+import { EventRangeFields, useEventRangeTimes } from './RangeFields.tsx';
+import { useDiagramImage } from './use-diagram-picture.ts';
 import './export.css';
 
 export function ExportDialog() {
-  const [shown] = useState(() => ({ frame: latestFrame(), t: virtualNow(), logFromStart: useChoices.getState().logFirst !== null }));
+  const [shown] = useState(() => ({ frame: latestFrame(), t: virtualNow(), logFromStart: useUiState.getState().logFirst !== null }));
   if (shown.frame === null)
     return (
       <Dialog
@@ -38,37 +38,37 @@ export function ExportDialog() {
         text="There is no run yet. The cluster is starting; open this again when it is there."
       />
     );
-  return <Whole {...shown} frame={shown.frame} />;
+  return <ExportForm {...shown} frame={shown.frame} />;
 }
 
 const pageTheme = (): 'light' | 'dark' => (document.documentElement.dataset['theme'] === 'dark' ? 'dark' : 'light');
 
-function Whole({ frame, t, logFromStart }: Pick<Chosen, 't' | 'logFromStart'> & { readonly frame: Frame }) {
-  const ask = useExporting((s) => s.ask);
-  const working = useExporting((s) => s.now.stage === 'working');
+function ExportForm({ frame, t, logFromStart }: Pick<ExportSettings, 't' | 'logFromStart'> & { readonly frame: Frame }) {
+  const request = useExportState((s) => s.options);
+  const working = useExportState((s) => s.now.stage === 'working');
   const title = useRunState((s) => s.run?.title ?? '');
   const tip = useRunState((s) => s.run?.tipEvent ?? frame.event);
   const speed = useRunState((s) => s.speed);
   const run = useRunState((s) => s.run);
-  const cues = useMemo(() => (run === null ? [] : bookmarksOnWay(run).map(bookmarkOf)), [run]);
-  const [stretch, setStretch] = useState<EventRange>(() => rangeBefore(frame.event));
-  const [all, setAll] = useState<EventRange>(() => wholeRun(tip));
-  const fromStart = FROM_THE_START.has(ask.format);
-  const theme = ask.theme ?? pageTheme();
-  const chosen: Chosen = {
-    ask,
-    range: fromStart ? all : stretch,
+  const cues = useMemo(() => (run === null ? [] : bookmarksOnPath(run).map(pickBookmarkFields)), [run]);
+  const [partialRange, setPartialRange] = useState<EventRange>(() => eventRangeEndingAt(frame.event));
+  const [fullRange, setFullRange] = useState<EventRange>(() => fullEventRange(tip));
+  const fromStart = FORMATS_FROM_FIRST_EVENT.has(request.format);
+  const theme = request.theme ?? pageTheme();
+  const settings: ExportSettings = {
+    ask: request,
+    range: fromStart ? fullRange : partialRange,
     theme,
-    speed: ask.speed ?? nearestOf(FILM_SPEEDS, speed),
+    speed: request.speed ?? nearestByRatio(VIDEO_SPEEDS, speed),
     frame,
     t,
     logFromStart,
-    diagram: useDiagramPicture({ ask, frame, t, theme, title }),
+    diagram: useDiagramImage({ ask: request, frame, t, theme, title }),
     cues,
   };
   const phone = useLayoutMode() === 'phone';
-  const job = jobOf(chosen);
-  const start = (): void => void (job === null ? startOnPage(() => makePage(chosen, title)) : startExport(job));
+  const job = buildExportJob(settings);
+  const start = (): void => void (job === null ? startMainThreadExport(() => buildPageExport(settings, title)) : startExport(job));
   return (
     <Dialog
       open
@@ -77,13 +77,13 @@ function Whole({ frame, t, logFromStart }: Pick<Chosen, 't' | 'logFromStart'> & 
       width="wide"
       actions={
         <>
-          <Progress />
+          <ExportStatus />
           {working ? (
-            <CancelButton />
+            <CancelExportButton />
           ) : (
             <Button
-              look="primary"
-              disabled={(ask.format === 'diagram' && chosen.diagram === null) || (ask.format === 'cues' && cues.length === 0)}
+              variant="primary"
+              disabled={(request.format === 'diagram' && settings.diagram === null) || (request.format === 'cues' && cues.length === 0)}
               onClick={start}
             >
               Export
@@ -93,77 +93,91 @@ function Whole({ frame, t, logFromStart }: Pick<Chosen, 't' | 'logFromStart'> & 
       }
     >
       <div className="export" data-phone={phone || undefined}>
-        {phone ? <FormatSelect /> : <FormatList />}
+        {phone ? <ExportFormatSelect /> : <ExportFormatList />}
         <section className="export-options" aria-label="How">
-          <p className="export-sentence">{ALL_FORMATS.find((f) => f.id === ask.format)?.sentence}</p>
-          <Options chosen={chosen} title={title} tip={tip} fromStart={fromStart} onRange={fromStart ? setAll : setStretch} />
+          <p className="export-sentence">{ALL_EXPORT_FORMATS.find((f) => f.id === request.format)?.sentence}</p>
+          <FormatOptions
+            settings={settings}
+            title={title}
+            tip={tip}
+            fromStart={fromStart}
+            onRange={fromStart ? setFullRange : setPartialRange}
+          />
         </section>
       </div>
     </Dialog>
   );
 }
 
-interface OptionsProps {
-  readonly chosen: Chosen;
+interface FormatOptionsProps {
+  readonly settings: ExportSettings;
   readonly title: string;
   readonly tip: number;
   readonly fromStart: boolean;
   readonly onRange: (range: EventRange) => void;
 }
 
-function Options({ chosen, title, tip, fromStart, onRange }: OptionsProps) {
-  const { ask, range, frame, theme, cues } = chosen;
-  const fields = <RangeFields range={range} shown={frame.event} tip={tip} both={!fromStart} onChange={onRange} />;
-  if (ask.format === 'page') return <PageFields />;
-  if (ask.format === 'lesson') return null;
-  if (!PICTURES.has(ask.format))
+function FormatOptions({ settings, title, tip, fromStart, onRange }: FormatOptionsProps) {
+  const { ask: request, range, frame, theme, cues } = settings;
+  const fields = <EventRangeFields range={range} shown={frame.event} tip={tip} canEditStart={!fromStart} onChange={onRange} />;
+  if (request.format === 'page') return <PageFields />;
+  if (request.format === 'lesson') return null;
+  if (!VISUAL_FORMATS.has(request.format))
     return (
       <>
         {fields}
-        {ask.format === 'csv' && <StretchField />}
+        {request.format === 'csv' && <CsvIntervalField />}
       </>
     );
-  if (ask.format === 'diagram')
+  if (request.format === 'diagram')
     return (
       <>
-        <VectorOrPixels {...(chosen.diagram === null ? {} : { size: chosen.diagram })} />
-        <Theme theme={theme} />
-        {chosen.diagram === null ? <div className="export-preview" /> : <PicturePreview picture={chosen.diagram} />}
+        <ImageFormatFields {...(settings.diagram === null ? {} : { size: settings.diagram })} />
+        <ExportThemeField theme={theme} />
+        {settings.diagram === null ? <div className="export-preview" /> : <ImagePreview picture={settings.diagram} />}
       </>
     );
-  const film = ask.format === 'film';
-  if (ask.format === 'cues' || (film && isOfCues(ask, cues)))
+  const isVideo = request.format === 'film';
+  if (request.format === 'cues' || (isVideo && isCueVideo(request, cues)))
     return (
       <>
-        {film ? <CueFilmFields speed={chosen.speed} cues={cues} /> : <CuesFields cues={cues} />}
-        <Theme theme={theme} />
+        {isVideo ? <CueVideoFields speed={settings.speed} cues={cues} /> : <CueSlideFields cues={cues} />}
+        <ExportThemeField theme={theme} />
         <CuePreview cues={cues} frame={frame} theme={theme} />
       </>
     );
   return (
     <>
-      {film && cues.length > 0 && <FilmFrom />}
-      {ask.format !== 'picture' && fields}
-      {ask.format === 'slides' && <MessagesField />}
-      {film ? <Film chosen={chosen} /> : <VectorOrPixels />}
-      <ThemeAndLog theme={theme} />
-      <Preview chosen={chosen} title={title} />
+      {isVideo && cues.length > 0 && <VideoSourceField />}
+      {request.format !== 'picture' && fields}
+      {request.format === 'slides' && <MessagesField />}
+      {isVideo ? <RangeVideoFields settings={settings} /> : <ImageFormatFields />}
+      <ThemeAndLogFields theme={theme} />
+      <Preview settings={settings} title={title} />
     </>
   );
 }
 
-const Film = ({ chosen }: { readonly chosen: Chosen }) => <FilmFields speed={chosen.speed} times={useTimes(chosen.range)} />;
+const RangeVideoFields = ({ settings }: { readonly settings: ExportSettings }) => (
+  <VideoFields speed={settings.speed} times={useEventRangeTimes(settings.range)} />
+);
 
 /** The preview is deferred so that it does not slow down the controls. */
-function Preview({ chosen: { ask, theme, frame, t, logFromStart }, title }: { readonly chosen: Chosen; readonly title: string }) {
-  const look = useMemo(() => ({ title, theme, log: ask.log, t, logFromStart }), [title, theme, ask.log, t, logFromStart]);
-  const later = useDeferredValue<typeof look | null>(look, null);
-  const picture = useMemo(() => (later === null ? null : pictureOf(frame, later)), [frame, later]);
-  return picture === null ? <div className="export-preview" /> : <PicturePreview picture={picture} />;
+function Preview({
+  settings: { ask: request, theme, frame, t, logFromStart },
+  title,
+}: {
+  readonly settings: ExportSettings;
+  readonly title: string;
+}) {
+  const drawOptions = useMemo(() => ({ title, theme, log: request.log, t, logFromStart }), [title, theme, request.log, t, logFromStart]);
+  const deferredOptions = useDeferredValue<typeof drawOptions | null>(drawOptions, null);
+  const picture = useMemo(() => (deferredOptions === null ? null : drawFrameImage(frame, deferredOptions)), [frame, deferredOptions]);
+  return picture === null ? <div className="export-preview" /> : <ImagePreview picture={picture} />;
 }
 
 function MessagesField() {
-  const messages = useExporting((s) => s.ask.messages);
+  const messages = useExportState((s) => s.options.messages);
   return (
     <Segmented
       label="A picture for"
@@ -173,13 +187,13 @@ function MessagesField() {
         { value: 'all', label: 'each sent, arrived or lost' },
       ]}
       sentence="Heartbeats are left out. The pictures are counted first: at most 1,000 as SVG, 300 as PNG."
-      onChange={(m) => changeExport({ messages: m })}
+      onChange={(m) => updateExportOptions({ messages: m })}
     />
   );
 }
 
-function StretchField() {
-  const every = useExporting((s) => s.ask.every);
+function CsvIntervalField() {
+  const every = useExportState((s) => s.options.every);
   return (
     <NumberField
       label="A row for every"
@@ -188,13 +202,13 @@ function StretchField() {
       max={60_000}
       unit="ms"
       sentence="Of virtual time."
-      onCommit={(millis) => changeExport({ every: millis * 1000 })}
+      onCommit={(millis) => updateExportOptions({ every: millis * 1000 })}
     />
   );
 }
 
 function PageFields() {
-  const { opensAt, embed } = useExporting((s) => s.ask);
+  const { opensAt, embed } = useExportState((s) => s.options);
   return (
     <>
       <Segmented
@@ -204,13 +218,13 @@ function PageFields() {
           { value: 'shown', label: 'at the moment shown' },
           { value: 'start', label: 'at the start, playing' },
         ]}
-        onChange={(at) => changeExport({ opensAt: at })}
+        onChange={(at) => updateExportOptions({ opensAt: at })}
       />
       <Switch
         label="Stage and time only"
         checked={embed}
         sentence="For a slide or a frame in another page: no panels, no menus."
-        onChange={(on) => changeExport({ embed: on })}
+        onChange={(on) => updateExportOptions({ embed: on })}
       />
     </>
   );

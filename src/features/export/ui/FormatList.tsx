@@ -1,20 +1,20 @@
 // Export format pickers: a radio list, or a select for narrow screens.
 import { RadioGroup } from 'radix-ui';
-import { changeExport, useExporting, type FormatId } from '../state/exporting.ts';
+import { updateExportOptions, useExportState, type ExportFormatId } from '../state/exporting.ts';
 import { Select } from '../../../ui/kit/Choose.tsx';
 import { Tooltip } from '../../../ui/kit/Tooltip.tsx';
-import { ALL_FORMATS, FORMATS } from './formats.ts';
+import { ALL_EXPORT_FORMATS, EXPORT_FORMAT_GROUPS } from './formats.ts';
 
-export function FormatList() {
-  const format = useExporting((s) => s.ask.format);
+export function ExportFormatList() {
+  const format = useExportState((s) => s.options.format);
   return (
     <RadioGroup.Root
       className="export-formats"
       aria-label="What to export"
       value={format}
-      onValueChange={(f) => changeExport({ format: f as FormatId })}
+      onValueChange={(f) => updateExportOptions({ format: f as ExportFormatId })}
     >
-      {FORMATS.map((group) => (
+      {EXPORT_FORMAT_GROUPS.map((group) => (
         <div key={group.title} role="group" aria-label={group.title}>
           <p className="export-group">{group.title}</p>
           {group.formats.map((f) => (
@@ -30,14 +30,14 @@ export function FormatList() {
   );
 }
 
-export function FormatSelect() {
-  const format = useExporting((s) => s.ask.format);
+export function ExportFormatSelect() {
+  const format = useExportState((s) => s.options.format);
   return (
     <Select
       label="What to export"
       value={format}
-      options={ALL_FORMATS.map(({ id, title }) => ({ value: id, label: title }))}
-      onChange={(f) => changeExport({ format: f })}
+      options={ALL_EXPORT_FORMATS.map(({ id, title }) => ({ value: id, label: title }))}
+      onChange={(f) => updateExportOptions({ format: f })}
     />
   );
 }

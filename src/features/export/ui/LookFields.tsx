@@ -1,12 +1,12 @@
 // Image export options: format, scale, theme and whether to include the log.
-import { changeExport, useExporting } from '../state/exporting.ts';
-import { SLIDE } from '../../../core/view/picture/draw-picture.ts';
+import { updateExportOptions, useExportState } from '../state/exporting.ts';
+import { SLIDE_SIZE } from '../../../core/view/picture/draw-picture.ts';
 import { formatCount } from '../../../ui/kit/format.ts';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
 
 /** `size` is the image size before scaling. */
-export function VectorOrPixels({ size = SLIDE }: { readonly size?: { readonly width: number; readonly height: number } }) {
-  const { pictureAs, scale } = useExporting((s) => s.ask);
+export function ImageFormatFields({ size = SLIDE_SIZE }: { readonly size?: { readonly width: number; readonly height: number } }) {
+  const { pictureAs, scale } = useExportState((s) => s.options);
   return (
     <div className="export-pair">
       <Segmented
@@ -21,7 +21,7 @@ export function VectorOrPixels({ size = SLIDE }: { readonly size?: { readonly wi
             ? 'Sharp at every size, and its text can be edited: for slides, print and drawing programs.'
             : 'Pixels: for whatever takes no SVG.'
         }
-        onChange={(as) => changeExport({ pictureAs: as })}
+        onChange={(as) => updateExportOptions({ pictureAs: as })}
       />
       {pictureAs === 'png' && (
         <Segmented
@@ -29,14 +29,14 @@ export function VectorOrPixels({ size = SLIDE }: { readonly size?: { readonly wi
           value={String(scale) as '1' | '2' | '3'}
           options={([1, 2, 3] as const).map((n) => ({ value: String(n) as '1' | '2' | '3', label: `${n}×` }))}
           sentence={`${formatCount(Math.round(size.width * scale))} × ${formatCount(Math.round(size.height * scale))} pixels${scale === 3 ? ': enough for print' : ''}.`}
-          onChange={(n) => changeExport({ scale: Number(n) as 1 | 2 | 3 })}
+          onChange={(n) => updateExportOptions({ scale: Number(n) as 1 | 2 | 3 })}
         />
       )}
     </div>
   );
 }
 
-export const Theme = ({ theme }: { readonly theme: 'light' | 'dark' }) => (
+export const ExportThemeField = ({ theme }: { readonly theme: 'light' | 'dark' }) => (
   <Segmented
     label="Colours"
     value={theme}
@@ -44,15 +44,15 @@ export const Theme = ({ theme }: { readonly theme: 'light' | 'dark' }) => (
       { value: 'light', label: 'Light' },
       { value: 'dark', label: 'Dark' },
     ]}
-    onChange={(t) => changeExport({ theme: t })}
+    onChange={(t) => updateExportOptions({ theme: t })}
   />
 );
 
-export function ThemeAndLog({ theme }: { readonly theme: 'light' | 'dark' }) {
-  const log = useExporting((s) => s.ask.log);
+export function ThemeAndLogFields({ theme }: { readonly theme: 'light' | 'dark' }) {
+  const log = useExportState((s) => s.options.log);
   return (
     <div className="export-pair">
-      <Theme theme={theme} />
+      <ExportThemeField theme={theme} />
       <Segmented
         label="Shown"
         value={log ? 'both' : 'stage'}
@@ -60,7 +60,7 @@ export function ThemeAndLog({ theme }: { readonly theme: 'light' | 'dark' }) {
           { value: 'both', label: 'Cluster and log' },
           { value: 'stage', label: 'Cluster' },
         ]}
-        onChange={(shown) => changeExport({ log: shown === 'both' })}
+        onChange={(shown) => updateExportOptions({ log: shown === 'both' })}
       />
     </div>
   );

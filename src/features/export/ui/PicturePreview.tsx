@@ -1,45 +1,51 @@
 // Previews an image from the same shapes as the exported file.
 import { useId } from 'react';
-import type { Mark, PathMark, TextMark } from '../../../core/view/picture/marks.ts';
-import { FONT, MONO, type SvgFile } from '../../../core/view/picture/to-svg.ts';
+import type { ImageShape, PathShape, TextShape } from '../../../core/view/picture/marks.ts';
+import { IMAGE_FONT_FAMILY, IMAGE_MONO_FONT_FAMILY, type VectorImage } from '../../../core/view/picture/to-svg.ts';
 
-interface Shown {
-  readonly picture: SvgFile;
+interface ImagePreviewProps {
+  readonly picture: VectorImage;
   /** CSS class that sets the preview's size. */
-  readonly look?: string;
+  readonly className?: string;
 }
 
-export function PicturePreview({ picture, look = 'export-preview' }: Shown) {
+export function ImagePreview({ picture, className = 'export-preview' }: ImagePreviewProps) {
   const id = useId();
   return (
-    <svg className={look} viewBox={`0 0 ${picture.width} ${picture.height}`} role="img" aria-labelledby={id} fontFamily={FONT}>
+    <svg
+      className={className}
+      viewBox={`0 0 ${picture.width} ${picture.height}`}
+      role="img"
+      aria-labelledby={id}
+      fontFamily={IMAGE_FONT_FAMILY}
+    >
       <title id={id}>{picture.title}</title>
-      <Marks marks={picture.marks} />
+      <Shapes marks={picture.marks} />
     </svg>
   );
 }
 
 // Shapes have no IDs, so they are keyed by index. Any change redraws the whole image.
-const Marks = ({ marks }: { readonly marks: readonly Mark[] }) => marks.map((mark, i) => <OneMark key={i} mark={mark} />);
+const Shapes = ({ marks }: { readonly marks: readonly ImageShape[] }) => marks.map((mark, i) => <SvgShape key={i} mark={mark} />);
 
-function OneMark({ mark }: { readonly mark: Mark }) {
+function SvgShape({ mark }: { readonly mark: ImageShape }) {
   if (mark.kind === 'path') return <Path mark={mark} />;
-  if (mark.kind === 'text') return <Words mark={mark} />;
+  if (mark.kind === 'text') return <SvgText mark={mark} />;
   const { clip, scale = 1 } = mark;
   return (
     <g transform={`translate(${mark.x} ${mark.y}) scale(${scale})`} opacity={mark.opacity}>
       {clip === undefined ? (
-        <Marks marks={mark.marks} />
+        <Shapes marks={mark.marks} />
       ) : (
         <svg x={clip.x} y={clip.y} width={clip.w} height={clip.h} viewBox={`${clip.x} ${clip.y} ${clip.w} ${clip.h}`}>
-          <Marks marks={mark.marks} />
+          <Shapes marks={mark.marks} />
         </svg>
       )}
     </g>
   );
 }
 
-const Path = ({ mark }: { readonly mark: PathMark }) => (
+const Path = ({ mark }: { readonly mark: PathShape }) => (
   <path
     d={mark.d}
     fill={mark.fill ?? 'none'}
@@ -52,13 +58,13 @@ const Path = ({ mark }: { readonly mark: PathMark }) => (
   />
 );
 
-const Words = ({ mark }: { readonly mark: TextMark }) => (
+const SvgText = ({ mark }: { readonly mark: TextShape }) => (
   <text
     x={mark.x}
     y={mark.y}
     fontSize={mark.size}
     fontWeight={mark.weight ?? 400}
-    fontFamily={mark.mono === true ? MONO : undefined}
+    fontFamily={mark.mono === true ? IMAGE_MONO_FONT_FAMILY : undefined}
     textAnchor={mark.anchor}
     fill={mark.fill}
     stroke={mark.halo}

@@ -1,11 +1,11 @@
 // Export progress and result, shown in the dialog footer and announced to screen readers.
-import { cancelExport, useExporting, type ExportStage } from '../state/exporting.ts';
+import { cancelExport, useExportState, type ExportStage } from '../state/exporting.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { formatBytes, formatCount } from '../../../ui/kit/format.ts';
 
-export function Progress() {
-  const now = useExporting((s) => s.now);
+export function ExportStatus() {
+  const now = useExportState((s) => s.now);
   return (
     <div className="export-state" data-stage={now.stage}>
       {now.stage === 'failed' ? (
@@ -14,7 +14,7 @@ export function Progress() {
         </p>
       ) : (
         <Status progress={now.stage === 'working'} className="export-says">
-          {sayStage(now)}
+          {describeStage(now)}
         </Status>
       )}
       {now.stage === 'working' && (
@@ -24,9 +24,9 @@ export function Progress() {
   );
 }
 
-export const CancelButton = () => <Button onClick={cancelExport}>Cancel the export</Button>;
+export const CancelExportButton = () => <Button onClick={cancelExport}>Cancel the export</Button>;
 
-function sayStage(now: Exclude<ExportStage, { stage: 'failed' }>): string {
+function describeStage(now: Exclude<ExportStage, { stage: 'failed' }>): string {
   switch (now.stage) {
     case 'idle':
       return '';

@@ -5,32 +5,32 @@ import { formatTime, type Micros } from '../../../base/units.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { NumberField } from '../../../ui/kit/Field.tsx';
 import { formatCount } from '../../../ui/kit/format.ts';
-import { changeRange, rangeBefore, wholeRun, type EventRange } from './range.ts';
+import { updateEventRange, eventRangeEndingAt, fullEventRange, type EventRange } from './range.ts';
 
-interface RangeFieldsProps {
+interface EventRangeFieldsProps {
   readonly range: EventRange;
   readonly shown: number;
   readonly tip: number;
   /** Whether the start of the range is editable. */
-  readonly both: boolean;
+  readonly canEditStart: boolean;
   readonly onChange: (range: EventRange) => void;
 }
 
-export function RangeFields({ range, shown, tip, both, onChange }: RangeFieldsProps) {
-  const set = (change: Partial<EventRange>): void => onChange(changeRange(range, change, tip));
+export function EventRangeFields({ range, shown, tip, canEditStart, onChange }: EventRangeFieldsProps) {
+  const set = (change: Partial<EventRange>): void => onChange(updateEventRange(range, change, tip));
   return (
     <fieldset className="export-range">
       <legend className="unseen">Events</legend>
       <div className="export-range-fields">
-        {both && <NumberField label="From event" value={range.from} min={0} max={tip} onCommit={(from) => set({ from })} />}
-        <NumberField label={both ? 'To event' : 'Up to event'} value={range.to} min={0} max={tip} onCommit={(to) => set({ to })} />
+        {canEditStart && <NumberField label="From event" value={range.from} min={0} max={tip} onCommit={(from) => set({ from })} />}
+        <NumberField label={canEditStart ? 'To event' : 'Up to event'} value={range.to} min={0} max={tip} onCommit={(to) => set({ to })} />
       </div>
       <div className="export-range-ways">
-        <Button size="sm" onClick={() => onChange(wholeRun(tip))}>
+        <Button size="sm" onClick={() => onChange(fullEventRange(tip))}>
           Whole run
         </Button>
-        {both && (
-          <Button size="sm" onClick={() => onChange(rangeBefore(shown))}>
+        {canEditStart && (
+          <Button size="sm" onClick={() => onChange(eventRangeEndingAt(shown))}>
             What led to the moment shown
           </Button>
         )}
@@ -39,7 +39,7 @@ export function RangeFields({ range, shown, tip, both, onChange }: RangeFieldsPr
         </Button>
       </div>
       <p className="kit-sentence">
-        {both
+        {canEditStart
           ? `The current branch has ${formatCount(tip)} events; shown is the moment after event ${formatCount(shown)}.`
           : `It always begins with the run: the tools that read it need that. The current branch has ${formatCount(tip)} events.`}
       </p>
@@ -48,19 +48,19 @@ export function RangeFields({ range, shown, tip, both, onChange }: RangeFieldsPr
 }
 
 /** Returns the virtual times of the range's ends, or null while they are loading. */
-export function useTimes({ from, to }: EventRange): { readonly from: Micros; readonly to: Micros } | null {
+export function useEventRangeTimes({ from, to }: EventRange): { readonly from: Micros; readonly to: Micros } | null {
   const [times, setTimes] = useState<{ readonly range: string; readonly from: Micros; readonly to: Micros } | null>(null);
   const range = `${from} ${to}`;
   useEffect(() => {
-    const state = { gone: false };
+    const state = { canceled: false };
     Promise.all([timeOf(from), timeOf(to)])
       .then(([a, b]) => {
-        if (!state.gone) setTimes({ range: `${from} ${to}`, from: a, to: b });
+        if (!state.canceled) setTimes({ range: `${from} ${to}`, from: a, to: b });
       })
       // On failure there is no estimate. The export itself will report the error.
       .catch(() => undefined);
     return () => {
-      state.gone = true;
+      state.canceled = true;
     };
   }, [from, to]);
   return times?.range === range ? times : null;
@@ -74,5 +74,5 @@ async function timeOf(event: number): Promise<Micros> {
 }
 
 /** Example: `402.730 to 745.918 ms`. */
-export const timesText = (times: { readonly from: Micros; readonly to: Micros }): string =>
+export const formatExportTimeRange = (times: { readonly from: Micros; readonly to: Micros }): string =>
   `${formatTime(times.from)} to ${formatTime(times.to)} ms`;

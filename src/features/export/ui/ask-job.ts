@@ -1,15 +1,15 @@
 // Converts the export dialog's settings into a worker job or a standalone page.
 import { engine } from '../../../ui/state/engine.ts';
-import type { ExportAsk } from '../state/exporting.ts';
+import type { ExportDialogOptions } from '../state/exporting.ts';
 import type { Micros } from '../../../base/units.ts';
 import type { Bookmark } from '../../../core/history/about.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import type { SvgFile } from '../../../core/view/picture/to-svg.ts';
-import type { Job } from '../job/export-protocol.ts';
+import type { VectorImage } from '../../../core/view/picture/to-svg.ts';
+import type { ExportJob } from '../job/export-protocol.ts';
 import type { EventRange } from './range.ts';
 
-export interface Chosen {
-  readonly ask: ExportAsk;
+export interface ExportSettings {
+  readonly ask: ExportDialogOptions;
   readonly range: EventRange;
   readonly theme: 'light' | 'dark';
   readonly speed: number;
@@ -19,22 +19,22 @@ export interface Chosen {
   /** True if the user had scrolled the log grid, so that the image keeps that position. */
   readonly logFromStart: boolean;
   /** Space-time diagram. Null unless that format is selected and its data has loaded. */
-  readonly diagram: SvgFile | null;
+  readonly diagram: VectorImage | null;
   /** Cues of the current branch. */
   readonly cues: readonly Bookmark[];
 }
 
 /** Returns null if the format does not use the worker, or its data is not ready. */
-export function jobOf({ ask, range, theme, speed, frame, t, logFromStart, diagram, cues }: Chosen): Job | null {
-  const look = { theme, log: ask.log };
+export function buildExportJob({ ask, range, theme, speed, frame, t, logFromStart, diagram, cues }: ExportSettings): ExportJob | null {
+  const style = { theme, log: ask.log };
   const { pictureAs, scale, filmAs } = ask;
   switch (ask.format) {
     case 'picture':
-      return { kind: 'picture', as: pictureAs, scale, frame, t, logFromStart, ...look };
+      return { kind: 'picture', as: pictureAs, scale, frame, t, logFromStart, ...style };
     case 'diagram':
       return diagram === null ? null : { kind: 'drawn', as: pictureAs, scale, picture: diagram, name: 'space-time' };
     case 'slides':
-      return { kind: 'slides', as: pictureAs, scale, messages: ask.messages, ...range, ...look };
+      return { kind: 'slides', as: pictureAs, scale, messages: ask.messages, ...range, ...style };
     case 'cues':
       return { kind: 'cues', as: ask.cuesAs, theme, cues };
     case 'film':
@@ -45,8 +45,8 @@ export function jobOf({ ask, range, theme, speed, frame, t, logFromStart, diagra
         fps: ask.fps[filmAs],
         width: ask.width[filmAs],
         ...range,
-        ...look,
-        ...(isOfCues(ask, cues) ? { cues } : {}),
+        ...style,
+        ...(isCueVideo(ask, cues) ? { cues } : {}),
       };
     case 'page':
       return null;
@@ -58,16 +58,16 @@ export function jobOf({ ask, range, theme, speed, frame, t, logFromStart, diagra
 }
 
 /** Whether the video is built from cues rather than from an event range. */
-export const isOfCues = ({ filmFrom }: ExportAsk, cues: readonly Bookmark[]): boolean => filmFrom === 'cues' && cues.length > 0;
+export const isCueVideo = ({ filmFrom }: ExportDialogOptions, cues: readonly Bookmark[]): boolean => filmFrom === 'cues' && cues.length > 0;
 
 /** Builds a standalone HTML file of the open run. */
-export async function makePage(
-  { ask, frame }: Chosen,
+export async function buildPageExport(
+  { ask, frame }: ExportSettings,
   title: string,
 ): Promise<{ readonly name: string; readonly file: Blob; readonly note: string }> {
-  const { makeStandAlone } = await import('../state/stand-alone.ts');
+  const { makeStandalonePage } = await import('../state/stand-alone.ts');
   const { name, text } = await engine.request('save');
   const event = ask.opensAt === 'shown' ? frame.event : null;
-  const file = await makeStandAlone(text, title, { event, embed: ask.embed });
+  const file = await makeStandalonePage(text, title, { event, embed: ask.embed });
   return { name: name.replace(/\.synod\.json$/, '.html'), file, note: 'It needs nothing else: send it, or open it from where it lies.' };
 }

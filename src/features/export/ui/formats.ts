@@ -1,19 +1,19 @@
 // Export formats in dialog order, each with a one-sentence description.
-import type { FormatId } from '../state/exporting.ts';
-import { EXPORTS } from '../../../core/trace/exports/formats.ts';
+import type { ExportFormatId } from '../state/exporting.ts';
+import { EXPORT_FORMATS } from '../../../core/trace/exports/formats.ts';
 
-export interface OfferedFormat {
-  readonly id: FormatId;
+export interface ExportFormatOption {
+  readonly id: ExportFormatId;
   readonly title: string;
   readonly sentence: string;
 }
 
-export interface FormatGroup {
+export interface ExportFormatGroup {
   readonly title: string;
-  readonly formats: readonly OfferedFormat[];
+  readonly formats: readonly ExportFormatOption[];
 }
 
-export const FORMATS: readonly FormatGroup[] = [
+export const EXPORT_FORMAT_GROUPS: readonly ExportFormatGroup[] = [
   {
     title: 'To show',
     formats: [
@@ -55,23 +55,23 @@ export const FORMATS: readonly FormatGroup[] = [
       },
     ],
   },
-  { title: 'For other tools', formats: EXPORTS.map(({ id, title, sentence }) => ({ id, title, sentence })) },
+  { title: 'For other tools', formats: EXPORT_FORMATS.map(({ id, title, sentence }) => ({ id, title, sentence })) },
 ];
 
-export const PICTURES: ReadonlySet<string> = new Set(['picture', 'diagram', 'cues', 'slides', 'film']);
+export const VISUAL_FORMATS: ReadonlySet<string> = new Set(['picture', 'diagram', 'cues', 'slides', 'film']);
 
 /** Formats that must start at the first event, because the tools that read them need the whole prefix. */
-export const FROM_THE_START: ReadonlySet<string> = new Set(EXPORTS.flatMap((e) => ('startsAnywhere' in e ? [] : [e.id])));
+export const FORMATS_FROM_FIRST_EVENT: ReadonlySet<string> = new Set(EXPORT_FORMATS.flatMap((e) => ('startsAnywhere' in e ? [] : [e.id])));
 
-export const ALL_FORMATS: readonly OfferedFormat[] = FORMATS.flatMap((g) => g.formats);
+export const ALL_EXPORT_FORMATS: readonly ExportFormatOption[] = EXPORT_FORMAT_GROUPS.flatMap((g) => g.formats);
 
 /** Video speeds, in virtual seconds per second. */
-export const FILM_SPEEDS = [0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 100] as const;
+export const VIDEO_SPEEDS = [0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 100] as const;
 
-export const FILM_FPS = { mp4: [24, 30, 60], webm: [24, 30, 60], gif: [5, 10, 20] } as const;
+export const VIDEO_FRAME_RATES = { mp4: [24, 30, 60], webm: [24, 30, 60], gif: [5, 10, 20] } as const;
 /** Video widths in pixels, at 16:9. */
-export const FILM_WIDTHS = { mp4: [1280, 1920, 2560], webm: [1280, 1920, 2560], gif: [640, 800, 1280] } as const;
+export const VIDEO_WIDTHS = { mp4: [1280, 1920, 2560], webm: [1280, 1920, 2560], gif: [640, 800, 1280] } as const;
 
 /** Returns the value closest to `target` on a logarithmic scale. */
-export const nearestOf = (values: readonly number[], wanted: number): number =>
-  values.reduce((best, v) => (Math.abs(Math.log(v / wanted)) < Math.abs(Math.log(best / wanted)) ? v : best));
+export const nearestByRatio = (values: readonly number[], target: number): number =>
+  values.reduce((best, v) => (Math.abs(Math.log(v / target)) < Math.abs(Math.log(best / target)) ? v : best));

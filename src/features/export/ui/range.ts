@@ -6,15 +6,15 @@ export interface EventRange {
 }
 
 /** Default range length, short enough to review by hand. */
-const A_WHILE = 120;
+const DEFAULT_RANGE_EVENTS = 120;
 
 /** Returns the default range, which ends at the playhead. */
-export const rangeBefore = (shown: EventNumber): EventRange => ({ from: Math.max(0, shown - A_WHILE), to: shown });
+export const eventRangeEndingAt = (shown: EventNumber): EventRange => ({ from: Math.max(0, shown - DEFAULT_RANGE_EVENTS), to: shown });
 
-export const wholeRun = (tip: EventNumber): EventRange => ({ from: 0, to: tip });
+export const fullEventRange = (tip: EventNumber): EventRange => ({ from: 0, to: tip });
 
 /** Applies a change, clamped to the branch. If the ends cross, the unchanged end moves to match. */
-export function changeRange(range: EventRange, change: Partial<EventRange>, tip: EventNumber): EventRange {
+export function updateEventRange(range: EventRange, change: Partial<EventRange>, tip: EventNumber): EventRange {
   const from = Math.max(0, Math.min(change.from ?? range.from, tip));
   const to = Math.max(0, Math.min(change.to ?? range.to, tip));
   if (from <= to) return { from, to };

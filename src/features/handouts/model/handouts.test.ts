@@ -1,41 +1,41 @@
 import { expect, it } from 'vitest';
 import { LESSONS } from '../../lessons/model/index.ts';
-import { rightOf } from '../../lessons/model/right-answer.ts';
-import { runTo } from '../../lessons/model/testing.ts';
-import { framesOf } from './frames.ts';
-import { HANDOUTS } from './handouts.ts';
-import { htmlOf, toBase64 } from './markup.ts';
+import { rightAnswerOf } from '../../lessons/model/right-answer.ts';
+import { runLessonToStop } from '../../lessons/model/testing.ts';
+import { lessonStopFrames } from './frames.ts';
+import { HANDOUT_FORMATS } from './handouts.ts';
+import { renderInlineHtml, toBase64 } from './markup.ts';
 
 const lesson = LESSONS.find((l) => l.id === 'gaps') ?? LESSONS[0]!;
-const make = (id: string): string => [...HANDOUTS.find((h) => h.id === id)!.make([lesson])].join('');
+const renderHandout = (id: string): string => [...HANDOUT_FORMATS.find((h) => h.id === id)!.make([lesson])].join('');
 const questions = lesson.stops.flatMap((s) => (s.question === null ? [] : [s.question]));
 
 it('captures a frame at each stop of the lesson', () => {
-  const frames = [...framesOf(lesson)];
+  const frames = [...lessonStopFrames(lesson)];
   expect(frames.length).toBe(lesson.stops.length);
   frames.forEach((frame, stop) => {
-    const { runner } = runTo(lesson, stop);
+    const { runner } = runLessonToStop(lesson, stop);
     expect([frame.event, frame.at]).toEqual([runner.events, runner.world.now]);
   });
 });
 
 it('puts every question on the worksheet with its image and without answers', () => {
-  const sheet = make('worksheet');
+  const sheet = renderHandout('worksheet');
   expect(sheet.match(/<img /g)?.length).toBeGreaterThanOrEqual(questions.length);
   for (const q of questions) {
-    expect(sheet).toContain(htmlOf(q.ask));
+    expect(sheet).toContain(renderInlineHtml(q.ask));
     for (const o of q.options) {
-      expect(sheet).toContain(htmlOf(o.text));
-      expect(sheet).not.toContain(htmlOf(o.reply));
+      expect(sheet).toContain(renderInlineHtml(o.text));
+      expect(sheet).not.toContain(renderInlineHtml(o.reply));
     }
   }
 });
 
 it('explains the correct and the wrong answers in the teacher notes', () => {
-  const notes = make('notes');
+  const notes = renderHandout('notes');
   for (const q of questions) {
-    expect(notes).toContain(htmlOf(rightOf(q).reason));
-    for (const o of q.options) if (!o.right) expect(notes).toContain(htmlOf(o.reply));
+    expect(notes).toContain(renderInlineHtml(rightAnswerOf(q).reason));
+    for (const o of q.options) if (!o.right) expect(notes).toContain(renderInlineHtml(o.reply));
   }
 });
 

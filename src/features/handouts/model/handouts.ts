@@ -1,11 +1,11 @@
 // Lesson export formats for printing and for other tools.
 import type { Lesson } from '../../lessons/model/lesson.ts';
-import type { framesOf } from './frames.ts';
-import { moodleOf } from './moodle.ts';
-import { teacherNotesOf } from './teacher-notes.ts';
-import { worksheetOf } from './worksheet.ts';
+import type { lessonStopFrames } from './frames.ts';
+import { generateMoodleXml } from './moodle.ts';
+import { generateTeacherNotes } from './teacher-notes.ts';
+import { generateWorksheet } from './worksheet.ts';
 
-export interface Handout {
+export interface HandoutFormat {
   readonly id: 'moodle' | 'worksheet' | 'notes';
   readonly title: string;
   readonly sentence: string;
@@ -15,17 +15,17 @@ export interface Handout {
    * Yields the file in chunks, one per lesson stop, because simulating a stop can be slow. Pass `frames` to use an engine other than the
    * current engine.
    */
-  readonly make: (lessons: readonly Lesson[], frames?: typeof framesOf) => Generator<string>;
+  readonly make: (lessons: readonly Lesson[], frames?: typeof lessonStopFrames) => Generator<string>;
 }
 
-export const HANDOUTS: readonly Handout[] = [
+export const HANDOUT_FORMATS: readonly HandoutFormat[] = [
   {
     id: 'moodle',
     title: 'Questions for Moodle',
     sentence: 'Every question with its picture, for the question bank of Moodle: Import, Moodle XML format.',
     type: 'application/xml',
     extension: 'xml',
-    make: moodleOf,
+    make: generateMoodleXml,
   },
   {
     id: 'worksheet',
@@ -33,7 +33,7 @@ export const HANDOUTS: readonly Handout[] = [
     sentence: 'The questions for paper, each on a page of its own with its picture, and room for the reason.',
     type: 'text/html',
     extension: 'html',
-    make: worksheetOf,
+    make: generateWorksheet,
   },
   {
     id: 'notes',
@@ -41,6 +41,6 @@ export const HANDOUTS: readonly Handout[] = [
     sentence: 'Aim, time, what to show at each stop, the right answers, and what students get wrong.',
     type: 'text/html',
     extension: 'html',
-    make: teacherNotesOf,
+    make: generateTeacherNotes,
   },
 ];

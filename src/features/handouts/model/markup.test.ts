@@ -2,9 +2,9 @@
 import { expect, it } from 'vitest';
 import type { Lesson } from '../../lessons/model/lesson.ts';
 import { parseLesson } from '../../lessons/model/parse-lesson.ts';
-import { HANDOUTS } from './handouts.ts';
-import { paragraphs } from './markup.ts';
-import { moodleOf } from './moodle.ts';
+import { HANDOUT_FORMATS } from './handouts.ts';
+import { renderBlocksHtml } from './markup.ts';
+import { generateMoodleXml } from './moodle.ts';
 
 function lessonOf(text: string): Lesson {
   const { lesson, mistakes } = parseLesson(text);
@@ -31,12 +31,12 @@ it.each([
   ['!["a"](data:image/png;base64,AA==)', '<p><img src="data:image/png;base64,AA==" alt="&quot;a&quot;" /></p>'],
 ])('renders %j', (markdown, html) => {
   const { prose } = lessonOf(`# Title\n\n## Stop\n\n${markdown}`).stops[0]!;
-  expect(paragraphs(prose).replace(/ (style|target|rel)="[^"]*"/g, '')).toBe(html);
+  expect(renderBlocksHtml(prose).replace(/ (style|target|rel)="[^"]*"/g, '')).toBe(html);
 });
 
 const QUESTION = '### Question: Is it **chosen**?\n- [ ] No\n- [x] See [paper] <!-- the right one -->\n  > Right. Because.\n';
 
-it.each(HANDOUTS)('$id has formatted text and no comments', ({ id, make }) => {
+it.each(HANDOUT_FORMATS)('$id has formatted text and no comments', ({ id, make }) => {
   const file = [...make([lessonOf(`# Title\n## Stop\n${QUESTION}\n[paper]: https://a.org`)])].join('');
   const html = id === 'moodle' ? file.replaceAll('&lt;', '<').replaceAll('&gt;', '>').replaceAll('&quot;', '"') : file;
   expect(html).toContain('Is it <strong>chosen</strong>?');
@@ -51,7 +51,7 @@ it('keeps Moodle idnumbers unique, stable and within 100 characters', () => {
     const lesson = lessonOf(
       `# ${title}\n${names.map((name) => `## ${name}\n${QUESTION}`).join('')}${QUESTION.replace('Question', 'Recall')}`,
     );
-    return Array.from([...moodleOf([lesson])].join('').matchAll(/<idnumber>(.*)<\/idnumber>/g), (match) => match[1]!);
+    return Array.from([...generateMoodleXml([lesson])].join('').matchAll(/<idnumber>(.*)<\/idnumber>/g), (match) => match[1]!);
   };
   const ids = idsOf(stops);
   expect(Math.max(...ids.map((id) => id.length))).toBe(100);

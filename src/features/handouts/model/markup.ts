@@ -1,10 +1,16 @@
 // HTML and SVG rendering shared by the Moodle export and the printed handouts.
 import { strToU8 } from 'fflate';
-import { isVoidElement, parseBlocks, parseInline, type MarkupElement, type MarkupNode } from '../../../core/markdown/markup.ts';
+import {
+  isVoidElement,
+  parseBlockMarkdown,
+  parseInlineMarkdown,
+  type MarkupElement,
+  type MarkupNode,
+} from '../../../core/markdown/markup.ts';
 import { toBase64url } from '../../../core/trace/packed.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { pictureOf } from '../../../core/view/picture/draw-picture.ts';
-import { escape, toSvg } from '../../../core/view/picture/to-svg.ts';
+import { drawFrameImage } from '../../../core/view/picture/draw-picture.ts';
+import { escapeXml, toSvg } from '../../../core/view/picture/to-svg.ts';
 
 const CELL_STYLE = 'border:1px solid #8b94a2;padding:0.2em 0.6em';
 /** Inline styles, because a Moodle question has no style sheet of its own. */
@@ -18,9 +24,9 @@ const STYLES: Readonly<Partial<Record<MarkupElement['tag'], string>>> = {
 };
 
 function render(node: MarkupNode): string {
-  if (typeof node === 'string') return escape(node);
+  if (typeof node === 'string') return escapeXml(node);
   const attributes = Object.entries({ ...node.attributes, style: STYLES[node.tag] })
-    .map(([name, value]) => (value === undefined ? '' : ` ${name}="${escape(value)}"`))
+    .map(([name, value]) => (value === undefined ? '' : ` ${name}="${escapeXml(value)}"`))
     .join('');
   return isVoidElement(node)
     ? `<${node.tag}${attributes} />`
@@ -28,28 +34,28 @@ function render(node: MarkupNode): string {
 }
 
 /** Renders inline Markdown as HTML. */
-export const htmlOf = (markdown: string): string => parseInline(markdown).map(render).join('');
+export const renderInlineHtml = (markdown: string): string => parseInlineMarkdown(markdown).map(render).join('');
 
 /** Renders Markdown blocks as HTML. */
-export const paragraphs = (blocks: readonly string[]): string => blocks.flatMap(parseBlocks).map(render).join('\n');
+export const renderBlocksHtml = (blocks: readonly string[]): string => blocks.flatMap(parseBlockMarkdown).map(render).join('\n');
 
 /** Like `renderBlocksHtml`, but the first paragraph has no `<p>`, so it continues the preceding line. */
-export const runInParagraphs = (blocks: readonly string[]): string =>
+export const renderRunInHtml = (blocks: readonly string[]): string =>
   blocks
-    .flatMap(parseBlocks)
+    .flatMap(parseBlockMarkdown)
     .flatMap((node, i) => (i === 0 && typeof node !== 'string' && node.tag === 'p' ? node.children : node))
     .map(render)
     .join('');
 
-export interface Picture {
+export interface HandoutImage {
   /** Base64-encoded SVG file. */
   readonly data: string;
   /** Alt text for the image. */
   readonly says: string;
 }
 
-export function pictureAt(frame: Frame, title: string): Picture {
-  const picture = pictureOf(frame, { title, theme: 'light', log: true });
+export function renderHandoutImage(frame: Frame, title: string): HandoutImage {
+  const picture = drawFrameImage(frame, { title, theme: 'light', log: true });
   return { data: toBase64(toSvg(picture)), says: picture.says };
 }
 

@@ -1,5 +1,5 @@
 // Page template for printed handouts: a self-contained HTML file laid out for A4 and Letter.
-import { escape } from '../../../core/view/picture/to-svg.ts';
+import { escapeXml } from '../../../core/view/picture/to-svg.ts';
 
 const STYLE = `
 @page { margin: 16mm; }
@@ -29,8 +29,8 @@ img { display: block; width: 100%; height: auto; margin: 3mm 0; border: 0.3mm so
 @media screen { .page, .lesson + .lesson { margin-top: 12mm; padding-top: 8mm; border-top: 0.3mm solid #d8dde4; } }
 `;
 
-export function* pageOf(title: string, body: Iterable<string>): Generator<string> {
-  yield `<!doctype html>\n<html lang="en">\n<head>\n<meta charset="utf-8">\n<meta name="viewport" content="width=device-width, initial-scale=1">\n<title>${escape(title)}</title>\n<style>${STYLE}</style>\n</head>\n<body>\n`;
+export function* generateHandoutPage(title: string, body: Iterable<string>): Generator<string> {
+  yield `<!doctype html>\n<html lang="en">\n<head>\n<meta charset="utf-8">\n<meta name="viewport" content="width=device-width, initial-scale=1">\n<title>${escapeXml(title)}</title>\n<style>${STYLE}</style>\n</head>\n<body>\n`;
   yield* body;
   yield '</body>\n</html>\n';
 }

@@ -1,20 +1,20 @@
 // Printable worksheet. Each question gets its own page, because later text reveals the answers to earlier questions.
-import { shownOrder } from '../../lessons/model/order.ts';
-import type { Lesson, LessonStop, Question } from '../../lessons/model/lesson.ts';
-import { escape } from '../../../core/view/picture/to-svg.ts';
-import { framesOf } from './frames.ts';
-import { htmlOf, paragraphs, pictureAt } from './markup.ts';
-import { pageOf } from './page.ts';
+import { optionDisplayOrder } from '../../lessons/model/order.ts';
+import type { Lesson, LessonStop, LessonQuestion } from '../../lessons/model/lesson.ts';
+import { escapeXml } from '../../../core/view/picture/to-svg.ts';
+import { lessonStopFrames } from './frames.ts';
+import { renderInlineHtml, renderBlocksHtml, renderHandoutImage } from './markup.ts';
+import { generateHandoutPage } from './page.ts';
 
-export const worksheetOf = (lessons: readonly Lesson[], frames = framesOf): Generator<string> =>
-  pageOf(lessons.length === 1 ? `${lessons[0]!.title}: worksheet` : 'Synod: worksheets', sheets(lessons, frames));
+export const generateWorksheet = (lessons: readonly Lesson[], frames = lessonStopFrames): Generator<string> =>
+  generateHandoutPage(lessons.length === 1 ? `${lessons[0]!.title}: worksheet` : 'Synod: worksheets', sheets(lessons, frames));
 
-function* sheets(lessons: readonly Lesson[], frames: typeof framesOf): Generator<string> {
+function* sheets(lessons: readonly Lesson[], frames: typeof lessonStopFrames): Generator<string> {
   for (const lesson of lessons) {
     yield `<section class="lesson">
-<h1>${escape(lesson.title)}</h1>
+<h1>${escapeXml(lesson.title)}</h1>
 <p class="who">Name <span></span> Date <span></span></p>
-${paragraphs(lesson.intro)}
+${renderBlocksHtml(lesson.intro)}
 <p class="note">Each question has a page of its own. Answer it, and say why, before you turn the page: the next one tells what happened.</p>
 `;
     yield* questions(lesson, frames);
@@ -22,32 +22,32 @@ ${paragraphs(lesson.intro)}
   }
 }
 
-function* questions(lesson: Lesson, frames: typeof framesOf): Generator<string> {
+function* questions(lesson: Lesson, frames: typeof lessonStopFrames): Generator<string> {
   let stop = 0;
   let number = 0;
   const before: string[] = [];
   for (const frame of frames(lesson)) {
     const at = lesson.stops[stop]!;
-    before.push(`<h2>${escape(at.title)}</h2>`, paragraphs(at.prose));
+    before.push(`<h2>${escapeXml(at.title)}</h2>`, renderBlocksHtml(at.prose));
     if (at.question !== null || at.task !== null) {
-      const { data, says } = pictureAt(frame, lesson.title);
-      const picture = `<img src="data:image/svg+xml;base64,${data}" alt="${escape(says)}">`;
+      const { data, says } = renderHandoutImage(frame, lesson.title);
+      const picture = `<img src="data:image/svg+xml;base64,${data}" alt="${escapeXml(says)}">`;
       yield `<div${number === 0 ? '' : ' class="page"'}>\n${before.splice(0).join('\n')}\n${picture}\n`;
-      if (at.question !== null) yield ask(at.question, shownOrder(lesson, stop), ++number);
-      yield `${taskOf(at)}</div>\n`;
+      if (at.question !== null) yield ask(at.question, optionDisplayOrder(lesson, stop), ++number);
+      yield `${renderTask(at)}</div>\n`;
     } else yield '';
     stop++;
   }
   if (before.length > 0) yield `<div class="page">\n${before.join('\n')}\n</div>\n`;
 }
 
-const ask = ({ ask: asked, options }: Question, order: readonly number[], number: number): string =>
-  `<p class="ask">${number}. ${htmlOf(asked)}</p>
+const ask = ({ ask: asked, options }: LessonQuestion, order: readonly number[], number: number): string =>
+  `<p class="ask">${number}. ${renderInlineHtml(asked)}</p>
 <ul class="options">
-${order.map((i) => `<li><span>${htmlOf(options[i]!.text)}</span></li>`).join('\n')}
+${order.map((i) => `<li><span>${renderInlineHtml(options[i]!.text)}</span></li>`).join('\n')}
 </ul>
 <p class="why">Why?</p>
 `;
 
-const taskOf = ({ task }: LessonStop): string =>
-  task === null ? '' : `<p class="ask">At the computer: ${htmlOf(task.ask)}</p>\n<p class="why">What did you see?</p>\n`;
+const renderTask = ({ task }: LessonStop): string =>
+  task === null ? '' : `<p class="ask">At the computer: ${renderInlineHtml(task.ask)}</p>\n<p class="why">What did you see?</p>\n`;

@@ -1,9 +1,9 @@
 // Strict parser for the XML subset that Synod writes: elements, attributes and escaped text. For tests only.
 
-export interface Element {
+export interface XmlElement {
   readonly name: string;
   readonly attributes: Readonly<Record<string, string>>;
-  readonly children: Element[];
+  readonly children: XmlElement[];
   text: string;
 }
 
@@ -18,20 +18,20 @@ const unescape = (text: string): string =>
   });
 
 /** Returns the root element. Throws if the text is not well-formed XML. */
-export function readXml(text: string): Element {
-  const top: Element = { name: '', attributes: {}, children: [], text: '' };
+export function parseXml(text: string): XmlElement {
+  const top: XmlElement = { name: '', attributes: {}, children: [], text: '' };
   const open = [top];
   let end = 0;
   for (const m of text.matchAll(TOKEN)) {
     end = m.index + m[0].length;
-    const [, closed, name, attributes = '', empty, said] = m;
+    const [, closed, name, attributes = '', empty, characters] = m;
     const inner = open.at(-1)!;
-    if (said !== undefined) inner.text += unescape(said);
+    if (characters !== undefined) inner.text += unescape(characters);
     else if (closed !== undefined) {
       if (open.pop()!.name !== closed) throw new Error(`</${closed}> closes <${inner.name}>.`);
     } else if (name !== undefined) {
       const found = [...attributes.matchAll(/([\w:-]+)="([^"]*)"/g)].map(([, key, value]) => [key!, unescape(value!)] as const);
-      const element: Element = { name, attributes: Object.fromEntries(found), children: [], text: '' };
+      const element: XmlElement = { name, attributes: Object.fromEntries(found), children: [], text: '' };
       inner.children.push(element);
       if (empty === undefined) open.push(element);
     }

@@ -1,10 +1,10 @@
 // Dialog for saving or printing class handouts: Moodle questions, worksheets and teacher notes.
 import { useEffect, useRef, useState } from 'react';
 import { Download, Printer } from 'lucide-react';
-import { HANDOUTS, type Handout } from '../model/handouts.ts';
+import { HANDOUT_FORMATS, type HandoutFormat } from '../model/handouts.ts';
 import { LESSONS } from '../../lessons/model/index.ts';
-import { closeDialog, useChoices } from '../../../ui/state/choices.ts';
-import { download } from '../../../ui/state/files.ts';
+import { closeDialog, useUiState } from '../../../ui/state/choices.ts';
+import { downloadText } from '../../../ui/state/files.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Select } from '../../../ui/kit/Choose.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
@@ -15,21 +15,21 @@ import { makeHandout, printPage } from './make-handout.ts';
 const ALL = 'all';
 
 export function HandoutsDialog() {
-  const open = useChoices((c) => c.lesson);
-  const [id, setId] = useState<Handout['id']>('worksheet');
-  const [chosen, setChosen] = useState(LESSONS.some((l) => l.id === open) ? open : ALL);
+  const open = useUiState((c) => c.lesson);
+  const [id, setId] = useState<HandoutFormat['id']>('worksheet');
+  const [lessonId, setLessonId] = useState(LESSONS.some((l) => l.id === open) ? open : ALL);
   const [stops, setStops] = useState<number | null>(null);
   const [error, setError] = useState('');
-  const stop = useStopOnClose();
-  const handout = HANDOUTS.find((h) => h.id === id)!;
-  const lessons = chosen === ALL ? LESSONS : LESSONS.filter((l) => l.id === chosen);
+  const signal = useAbortOnClose();
+  const handout = HANDOUT_FORMATS.find((h) => h.id === id)!;
+  const lessons = lessonId === ALL ? LESSONS : LESSONS.filter((l) => l.id === lessonId);
   const total = lessons.reduce((sum, l) => sum + l.stops.length, 0);
-  const make = async (handOver: (text: string) => void): Promise<void> => {
+  const generate = async (deliver: (text: string) => void): Promise<void> => {
     setError('');
     setStops(0);
     try {
-      const text = await makeHandout(handout, lessons, setStops, stop);
-      if (text !== null) handOver(text);
+      const text = await makeHandout(handout, lessons, setStops, signal);
+      if (text !== null) deliver(text);
     } catch (failure) {
       setError(`It was not made: ${failure instanceof Error ? failure.message : String(failure)}`);
     }
@@ -45,15 +45,17 @@ export function HandoutsDialog() {
       actions={
         <>
           {handout.extension === 'html' && (
-            <Button icon={Printer} disabled={working} onClick={() => void make(printPage)}>
+            <Button icon={Printer} disabled={working} onClick={() => void generate(printPage)}>
               Print
             </Button>
           )}
           <Button
-            look="primary"
+            variant="primary"
             icon={Download}
             disabled={working}
-            onClick={() => void make((text) => download(`synod-${chosen}-${handout.id}.${handout.extension}`, text, handout.type))}
+            onClick={() =>
+              void generate((text) => downloadText(`synod-${lessonId}-${handout.id}.${handout.extension}`, text, handout.type))
+            }
           >
             Save as a file
           </Button>
@@ -63,15 +65,15 @@ export function HandoutsDialog() {
       <Segmented
         label="What"
         value={id}
-        options={HANDOUTS.map((h) => ({ value: h.id, label: h.title }))}
+        options={HANDOUT_FORMATS.map((h) => ({ value: h.id, label: h.title }))}
         sentence={handout.sentence}
         onChange={setId}
       />
       <Select
         label="Of which lesson"
-        value={chosen}
+        value={lessonId}
         options={[{ value: ALL, label: 'All lessons' }, ...LESSONS.map((l) => ({ value: l.id, label: l.title }))]}
-        onChange={setChosen}
+        onChange={setLessonId}
       />
       <Status progress={working}>{working ? `Running the lessons: ${Math.min(stops, total)} of ${total} stops.` : ''}</Status>
       {error !== '' && <p role="alert">{error}</p>}
@@ -80,7 +82,7 @@ export function HandoutsDialog() {
 }
 
 /** Returns a signal that aborts when the dialog closes. */
-function useStopOnClose(): AbortSignal {
+function useAbortOnClose(): AbortSignal {
   const [control] = useState(() => new AbortController());
   const closing = useRef<ReturnType<typeof setTimeout>>(undefined);
   useEffect(() => {

@@ -2,19 +2,19 @@
 import { cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
 import { LESSONS } from '../../lessons/model/index.ts';
-import { useChoices } from '../../../ui/state/choices.ts';
+import { useUiState } from '../../../ui/state/choices.ts';
 import { HandoutsDialog } from './HandoutsDialog.tsx';
 import { makeHandout } from './make-handout.ts';
 
 vi.mock('./make-handout.ts', () => ({ makeHandout: vi.fn(() => Promise.resolve(null)), printPage: vi.fn() }));
-vi.mock('../model/handouts.ts', () => ({ HANDOUTS: [{ id: 'worksheet', title: 'Worksheet' }] }));
+vi.mock('../model/handouts.ts', () => ({ HANDOUT_FORMATS: [{ id: 'worksheet', title: 'Worksheet' }] }));
 afterEach(cleanup);
 
 it.each([
   ['gaps', 1],
   ['own-1', LESSONS.length],
 ])('with the lesson “%s” open, makes a handout of %i lessons', (lesson, count) => {
-  useChoices.setState({ lesson });
+  useUiState.setState({ lesson });
   render(<HandoutsDialog />);
   fireEvent.click(screen.getByText('Save as a file'));
   expect(vi.mocked(makeHandout).mock.lastCall![1]).toHaveLength(count);

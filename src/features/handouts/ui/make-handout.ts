@@ -1,4 +1,4 @@
-import type { Handout } from '../model/handouts.ts';
+import type { HandoutFormat } from '../model/handouts.ts';
 import type { Lesson } from '../../lessons/model/lesson.ts';
 
 /**
@@ -6,19 +6,19 @@ import type { Lesson } from '../../lessons/model/lesson.ts';
  * aborted.
  */
 export async function makeHandout(
-  { make }: Handout,
+  { make }: HandoutFormat,
   lessons: readonly Lesson[],
-  tell: (stops: number) => void,
-  stop: AbortSignal,
+  onProgress: (stops: number) => void,
+  signal: AbortSignal,
 ): Promise<string | null> {
-  const pieces: string[] = [];
-  for (const piece of make(lessons)) {
-    pieces.push(piece);
-    tell(pieces.length);
-    await new Promise((go) => setTimeout(go));
-    if (stop.aborted) return null;
+  const chunks: string[] = [];
+  for (const chunk of make(lessons)) {
+    chunks.push(chunk);
+    onProgress(chunks.length);
+    await new Promise((resolve) => setTimeout(resolve));
+    if (signal.aborted) return null;
   }
-  return pieces.join('');
+  return chunks.join('');
 }
 
 /** Prints HTML from a hidden iframe. The iframe stays until the next call, because some browsers read it while printing. */

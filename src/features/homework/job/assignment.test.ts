@@ -1,56 +1,56 @@
 // Tests an assignment's life cycle: creation from a run, solving with live goal indicators, submission and grading.
 import { describe, expect, it } from 'vitest';
-import type { FromGrading, GradedHandIn } from './grading-protocol.ts';
+import type { GradingWorkerMessage, GradedSubmission } from './grading-protocol.ts';
 import { gradeClass } from './grading.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';
-import { Page } from '../../../runtime/host/testing.ts';
+import { TestPage } from '../../../runtime/host/testing.ts';
 
 const WORLD = 'title A world\ncluster 3 exact election=lazy\ntimeout n1\nrun until leader n1\nrun 50ms\n';
 const TEXT = 'Who may lead?\n\ngoal leader n3\ngoal applied 1 everywhere\nby 2s';
 
 /** Creates an assignment from a teacher's run that has later events and notes, which students must not see. */
-async function made(): Promise<{ readonly text: string; readonly event: number }> {
-  const page = await Page.open();
-  await page.ask('open-scenario', { title: 'A world', scenario: WORLD });
-  const { event } = await page.ask('digest');
-  await page.ask('about', { title: 'A world', author: 'A. Teacher', notes: 'The answer is: by promises.' });
-  await page.ask('input', { input: { kind: 'crash', node: 1 } });
-  await page.ask('run-until', { condition: 'crashed n1', speed: null });
-  await page.ask('seek', { event });
-  return page.ask('assignment', { title: 'Elect n3', text: TEXT });
+async function createAssignment(): Promise<{ readonly text: string; readonly event: number }> {
+  const page = await TestPage.open();
+  await page.request('open-scenario', { title: 'A world', scenario: WORLD });
+  const { event } = await page.request('digest');
+  await page.request('about', { title: 'A world', author: 'A. Teacher', notes: 'The answer is: by promises.' });
+  await page.request('input', { input: { kind: 'crash', node: 1 } });
+  await page.request('run-until', { condition: 'crashed n1', speed: null });
+  await page.request('seek', { event });
+  return page.request('assignment', { title: 'Elect n3', text: TEXT });
 }
 
-async function student(text: string, author: string, acts: (page: Page) => Promise<unknown>): Promise<string> {
-  const page = await Page.open();
-  await page.ask('open-trace', { name: 'task', text });
-  await page.ask('about', { title: 'Elect n3', author, notes: `${author} thinks that promises decide.` });
-  await acts(page);
-  return (await page.ask('save')).text;
+async function makeSubmission(text: string, author: string, actions: (page: TestPage) => Promise<unknown>): Promise<string> {
+  const page = await TestPage.open();
+  await page.request('open-trace', { name: 'task', text });
+  await page.request('about', { title: 'Elect n3', author, notes: `${author} thinks that promises decide.` });
+  await actions(page);
+  return (await page.request('save')).text;
 }
 
 const goals = { goals: ['leader n3', 'applied 1 everywhere'], by: 2_000_000 };
 
-async function solve(page: Page): Promise<void> {
-  const { event: from } = await page.ask('digest');
-  expect((await page.ask('goals', { ...goals, from })).goals.map((g) => g.event)).toEqual([null, null]);
-  await page.ask('input', { input: { kind: 'campaign', node: 3 } });
-  await page.ask('run-until', { condition: 'leader n3', speed: null });
-  expect((await page.ask('goals', { ...goals, from })).goals.map((g) => g.event !== null)).toEqual([true, false]);
-  await page.ask('input', { input: { kind: 'command', operation: { op: 'put', key: 'x', value: '1' }, to: 3 } });
-  await page.ask('run-until', { condition: 'applied 1 everywhere', speed: null });
-  const { goals: all } = await page.ask('goals', { ...goals, from });
+async function solve(page: TestPage): Promise<void> {
+  const { event: from } = await page.request('digest');
+  expect((await page.request('goals', { ...goals, from })).goals.map((g) => g.event)).toEqual([null, null]);
+  await page.request('input', { input: { kind: 'campaign', node: 3 } });
+  await page.request('run-until', { condition: 'leader n3', speed: null });
+  expect((await page.request('goals', { ...goals, from })).goals.map((g) => g.event !== null)).toEqual([true, false]);
+  await page.request('input', { input: { kind: 'command', operation: { op: 'put', key: 'x', value: '1' }, to: 3 } });
+  await page.request('run-until', { condition: 'applied 1 everywhere', speed: null });
+  const { goals: all } = await page.request('goals', { ...goals, from });
   expect(all.every((g) => g.event !== null)).toBe(true);
   // Evaluating the goals again from the start gives the same result.
-  await page.ask('seek', { event: from });
-  expect((await page.ask('goals', { ...goals, from })).goals).toEqual(all);
+  await page.request('seek', { event: from });
+  expect((await page.request('goals', { ...goals, from })).goals).toEqual(all);
 }
 
-async function graded(
+async function gradeAll(
   assignment: string | null,
   texts: readonly string[],
-): Promise<{ readonly said: FromGrading[]; readonly rows: GradedHandIn[] }> {
-  const said: FromGrading[] = [];
-  const deps = { post: (m: FromGrading) => void said.push(m), now: () => 0, sleep: () => Promise.resolve() };
+): Promise<{ readonly said: GradingWorkerMessage[]; readonly rows: GradedSubmission[] }> {
+  const said: GradingWorkerMessage[] = [];
+  const deps = { post: (m: GradingWorkerMessage) => void said.push(m), now: () => 0, sleep: () => Promise.resolve() };
   const handIns = texts.map((text, id) => ({ id, name: `${id}.synod`, text, student: `s${id}` }));
   await gradeClass(deps, { assignment, handIns });
   return { said, rows: said.flatMap((m) => (m.type === 'graded' ? [m.graded] : [])) };
@@ -58,7 +58,7 @@ async function graded(
 
 describe('an assignment', () => {
   it('contains the run up to its start event and nothing that reveals the solution', async () => {
-    const { text, event } = await made();
+    const { text, event } = await createAssignment();
     for (const hidden of ['crash', 'Teacher', 'by promises']) expect(text).not.toContain(hidden);
     const file = readTrace(text);
     expect(file).toMatchObject({
@@ -68,12 +68,14 @@ describe('an assignment', () => {
   });
 
   it('gets the same result from the live goal indicators and from the grader', async () => {
-    const { text } = await made();
-    const right = await student(text, 'Ada', solve);
-    const wrong = await student(text, 'Ben', (page) => page.ask('run-until', { condition: 'leader n2', speed: null }).catch(() => null));
+    const { text } = await createAssignment();
+    const right = await makeSubmission(text, 'Ada', solve);
+    const wrong = await makeSubmission(text, 'Ben', (page) =>
+      page.request('run-until', { condition: 'leader n2', speed: null }).catch(() => null),
+    );
     const forged = wrong.replace(/"notes":"[^"]*"/, '"notes":"I did it"').replace('"event":', '"event": ');
     const copied = right.replace('"author":"Ada"', '"author":"Cem"');
-    const { said, rows } = await graded(text, [right, wrong, copied, forged, 'My homework']);
+    const { said, rows } = await gradeAll(text, [right, wrong, copied, forged, 'My homework']);
     expect(said[0]).toMatchObject({ type: 'assignment', assignment: { title: 'Elect n3', question: 'Who may lead?', goals: goals.goals } });
     expect(rows.map((r) => [r.grade.verdict, r.grade.author])).toEqual([
       ['passed', 'Ada'],
@@ -89,28 +91,28 @@ describe('an assignment', () => {
   });
 
   it('is inferred from the majority of submissions, so one student cannot change the goals', async () => {
-    const { text } = await made();
-    const wrong = await student(text, 'Ben', () => Promise.resolve());
+    const { text } = await createAssignment();
+    const wrong = await makeSubmission(text, 'Ben', () => Promise.resolve());
     const easier = wrong.replace('goal leader n3\\ngoal applied 1 everywhere', 'goal up n1');
-    const { said, rows } = await graded(null, [easier, wrong, wrong]);
+    const { said, rows } = await gradeAll(null, [easier, wrong, wrong]);
     expect(said[0]).toMatchObject({ assignment: { goals: goals.goals } });
     expect(rows.map((r) => [r.grade.verdict, r.altered])).toEqual([
       ['failed', true],
       ['failed', false],
       ['failed', false],
     ]);
-    expect((await graded(null, ['{}'])).said).toMatchObject([{ type: 'refused', error: expect.stringMatching(/None of these files/) }]);
+    expect((await gradeAll(null, ['{}'])).said).toMatchObject([{ type: 'refused', error: expect.stringMatching(/None of these files/) }]);
   });
 
   it('can be a handwritten challenge', async () => {
-    const page = await Page.open();
+    const page = await TestPage.open();
     const challenge = `title By hand\nquestion Why?\ngoal leader n2\nfrom below\n${WORLD.replace('title A world\n', '')}`;
-    await page.ask('open-trace', { name: 'challenge.txt', text: challenge });
+    await page.request('open-trace', { name: 'challenge.txt', text: challenge });
     expect(page.run).toMatchObject({ title: 'By hand', bookmarks: [{ title: 'By hand', text: 'Why?\n\ngoal leader n2' }] });
-    await page.ask('input', { input: { kind: 'campaign', node: 2 } });
-    await page.ask('run-until', { condition: 'leader n2', speed: null });
-    const { text } = await page.ask('save');
-    expect((await graded(challenge, [text])).rows).toMatchObject([{ grade: { verdict: 'passed', acts: 1 } }]);
-    await expect(page.ask('open-trace', { name: 'c.txt', text: 'from other.txt\ngoal leader n2\n' })).rejects.toThrow(/other\.txt/);
+    await page.request('input', { input: { kind: 'campaign', node: 2 } });
+    await page.request('run-until', { condition: 'leader n2', speed: null });
+    const { text } = await page.request('save');
+    expect((await gradeAll(challenge, [text])).rows).toMatchObject([{ grade: { verdict: 'passed', acts: 1 } }]);
+    await expect(page.request('open-trace', { name: 'c.txt', text: 'from other.txt\ngoal leader n2\n' })).rejects.toThrow(/other\.txt/);
   });
 });

@@ -3,13 +3,13 @@ import { canonicalJson } from '../../../base/json.ts';
 import { isUntouchedAssignment } from '../../../core/scenario/assignment.ts';
 import { isChallenge } from '../../../core/scenario/challenge.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';
-import type { ClassFile, ToGrading } from './grading-protocol.ts';
-import { isRefused, Refused } from '../../../runtime/host/refused.ts';
-import { assignmentInFile, assignmentOf, loadAssignment, type Judged } from './assignment-of.ts';
-import { startOf } from '../../../runtime/traces/grade.ts';
+import type { UploadedClassFile, GradingRequest } from './grading-protocol.ts';
+import { isRejectedError, RejectedError } from '../../../runtime/host/refused.ts';
+import { findAssignmentInTrace, readGradingAssignment, loadAssignment, type GradingAssignment } from './assignment-of.ts';
+import { readChallengeStart } from '../../../runtime/traces/grade.ts';
 
 export interface ChosenAssignment {
-  readonly assignment: Judged;
+  readonly assignment: GradingAssignment;
   /** IDs of uploaded files that are part of the assignment and are not graded. */
   readonly assignmentIds: readonly number[];
   /** ID of the uploaded file that defined the assignment. Null if the teacher supplied it or it came from the submissions. */
@@ -19,28 +19,28 @@ export interface ChosenAssignment {
 const ADD_YOUR_FILE = 'Add your assignment file.';
 
 /** Returns a key that is equal for two copies of an assignment, even if they run on different engines. */
-export const wordingOf = (a: Judged): string => JSON.stringify([a.title, a.question, a.goals, a.by]);
+export const assignmentTextKey = (a: GradingAssignment): string => JSON.stringify([a.title, a.question, a.goals, a.by]);
 
 /** @throws Refused if the assignment is invalid or cannot be determined */
-export async function chooseAssignment({ assignment: given, handIns }: ToGrading): Promise<ChosenAssignment> {
+export async function chooseAssignment({ assignment: given, handIns }: GradingRequest): Promise<ChosenAssignment> {
   const unowned = handIns.filter(({ student }) => student === '');
   const assignmentIds: number[] = [];
   const readSibling = (path: string): string => {
-    const [file, namesake] = unowned.filter(({ name }) => name === path.split(/[/\\]/).at(-1));
-    if (file === undefined || namesake !== undefined)
-      throw new Refused(`The challenge starts from another file, ${path}. Add exactly one file of that name.`);
+    const [file, duplicate] = unowned.filter(({ name }) => name === path.split(/[/\\]/).at(-1));
+    if (file === undefined || duplicate !== undefined)
+      throw new RejectedError(`The challenge starts from another file, ${path}. Add exactly one file of that name.`);
     assignmentIds.push(file.id);
     return file.text;
   };
-  const load = (text: string): Promise<Judged> => loadAssignment('The assignment', text, readSibling);
+  const load = (text: string): Promise<GradingAssignment> => loadAssignment('The assignment', text, readSibling);
   if (given !== null) return { assignment: await load(given), assignmentIds, sourceId: null };
 
   // An assignment file among loose submissions may be the teacher's or a student's, so the copies inside the submissions take precedence.
   const candidates = unowned.filter(({ text, inArchive }) => inArchive !== true && (isChallenge(text) || isUntouched(text)));
   const candidate = candidates.length === 1 ? candidates[0] : undefined;
-  const majority = majorityOf(handIns.filter(({ text }) => !isChallenge(text)));
+  const majority = findMajorityAssignment(handIns.filter(({ text }) => !isChallenge(text)));
   if (majority === null && candidate === undefined)
-    throw new Refused(`None of these files says which assignment it belongs to. ${ADD_YOUR_FILE}`);
+    throw new RejectedError(`None of these files says which assignment it belongs to. ${ADD_YOUR_FILE}`);
   if (majority === null) {
     const assignment = await load(candidate!.text);
     return { assignment, assignmentIds: [...assignmentIds, candidate!.id], sourceId: candidate!.id };
@@ -54,25 +54,25 @@ function isUntouched(text: string): boolean {
   return file.ok && isUntouchedAssignment(file.value);
 }
 
-function hasSameGoals({ name, text }: ClassFile, other: Judged, readSibling: (path: string) => string): boolean {
+function hasSameGoals({ name, text }: UploadedClassFile, other: GradingAssignment, readSibling: (path: string) => string): boolean {
   try {
-    return wordingOf({ ...assignmentOf(name, text, readSibling), title: other.title }) === wordingOf(other);
+    return assignmentTextKey({ ...readGradingAssignment(name, text, readSibling), title: other.title }) === assignmentTextKey(other);
   } catch (error) {
-    if (!isRefused(error)) throw error;
+    if (!isRejectedError(error)) throw error;
     return false;
   }
 }
 
 /** Each student has one vote, for the goals and the start together. Returns null if no run contains an assignment. */
-function majorityOf(files: readonly ClassFile[]): Judged | null {
-  const votes = new Map<string, { readonly assignment: Judged; readonly voters: Set<string | number> }>();
+function findMajorityAssignment(files: readonly UploadedClassFile[]): GradingAssignment | null {
+  const votes = new Map<string, { readonly assignment: GradingAssignment; readonly voters: Set<string | number> }>();
   const students = new Set<string | number>();
   for (const { id, student, text } of files) {
     const file = readTrace(text);
     if (!file.ok) continue;
     students.add(student || id);
-    const assignment = assignmentInFile(file.value);
-    const key = assignment === null ? null : voteFor(assignment);
+    const assignment = findAssignmentInTrace(file.value);
+    const key = assignment === null ? null : voteKeyOf(assignment);
     if (assignment === null || key === null) continue;
     const vote = votes.get(key) ?? { assignment, voters: new Set() };
     vote.voters.add(student || id);
@@ -81,16 +81,16 @@ function majorityOf(files: readonly ClassFile[]): Judged | null {
   const [first, second] = [...votes.values()].sort((a, b) => b.voters.size - a.voters.size);
   if (first === undefined) return null;
   if (first.voters.size === second?.voters.size || (first.voters.size === 1 && students.size > 1))
-    throw new Refused(`The hand-ins do not agree on the assignment. ${ADD_YOUR_FILE}`);
+    throw new RejectedError(`The hand-ins do not agree on the assignment. ${ADD_YOUR_FILE}`);
   return first.assignment;
 }
 
 /** Returns null if the start of the assignment cannot be read. */
-function voteFor(assignment: Judged): string | null {
+function voteKeyOf(assignment: GradingAssignment): string | null {
   try {
-    return canonicalJson([wordingOf(assignment), startOf(assignment.scenario)]);
+    return canonicalJson([assignmentTextKey(assignment), readChallengeStart(assignment.scenario)]);
   } catch (error) {
-    if (!isRefused(error)) throw error;
+    if (!isRejectedError(error)) throw error;
     return null;
   }
 }

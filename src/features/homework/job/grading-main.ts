@@ -1,5 +1,5 @@
 // Entry point of the grading worker.
-import { makeGrading } from './grading.ts';
-import { serveBeside } from '../../../runtime/jobs/serve-beside.ts';
+import { makeGradingHandler } from './grading.ts';
+import { serveBackgroundJob } from '../../../runtime/jobs/serve-beside.ts';
 
-serveBeside(makeGrading);
+serveBackgroundJob(makeGradingHandler);

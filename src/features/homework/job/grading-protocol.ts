@@ -2,16 +2,16 @@
 // terminating the worker, and imports only the types in this file from it.
 import type { EventNumber, Micros } from '../../../base/units.ts';
 import type { ProtocolName } from '../../../core/sim/config.ts';
-import type { Grade } from '../../../runtime/engines/engine.ts';
+import type { TraceGrade } from '../../../runtime/engines/engine.ts';
 
-export interface ToGrading {
+export interface GradingRequest {
   /** Text of the assignment file. If null, the assignment found in most submissions is used. */
   readonly assignment: string | null;
-  readonly handIns: readonly ClassFile[];
+  readonly handIns: readonly UploadedClassFile[];
 }
 
 /** A run to grade, or a challenge, which is only a candidate for the assignment. */
-export interface ClassFile {
+export interface UploadedClassFile {
   readonly id: number;
   readonly name: string;
   readonly text: string;
@@ -21,7 +21,7 @@ export interface ClassFile {
 }
 
 /** The question and goals that submissions are graded against. */
-export interface JudgedBy {
+export interface GradingCriteria {
   readonly title: string;
   readonly question: string;
   readonly goals: readonly string[];
@@ -30,9 +30,9 @@ export interface JudgedBy {
   readonly notice?: string | null;
 }
 
-export interface GradedHandIn {
+export interface GradedSubmission {
   readonly id: number;
-  readonly grade: Grade;
+  readonly grade: TraceGrade;
   /** Absent if the file cannot be read. */
   readonly protocol?: ProtocolName;
   /** The student's written answer. */
@@ -49,15 +49,15 @@ export interface GradedHandIn {
   readonly tip: EventNumber;
 }
 
-export type FromGrading =
+export type GradingWorkerMessage =
   /** `assignmentIds` are files that belong to the assignment and are not graded. `sourceId` is the one that defined it, if any. */
   | {
       readonly type: 'assignment';
-      readonly assignment: JudgedBy;
+      readonly assignment: GradingCriteria;
       readonly assignmentIds: readonly number[];
       readonly sourceId: number | null;
     }
-  | { readonly type: 'graded'; readonly graded: GradedHandIn }
+  | { readonly type: 'graded'; readonly graded: GradedSubmission }
   /** Events replayed so far for the current submission. */
   | { readonly type: 'progress'; readonly done: EventNumber; readonly total: EventNumber }
   | { readonly type: 'done' }

@@ -1,93 +1,99 @@
 // Grades a class in a worker: reports the assignment, then each submission's grade.
 import * as v from 'valibot';
 import { canonicalJson } from '../../../base/json.ts';
-import type { Part } from '../../../runtime/engines/engine.ts';
+import type { OutputChunk } from '../../../runtime/engines/engine.ts';
 import { isChallenge } from '../../../core/scenario/challenge.ts';
-import { check } from '../../../core/trace/schema.ts';
+import { validateWithSchema } from '../../../core/trace/schema.ts';
 import { describeInput } from '../../../core/narration/say-input.ts';
-import { courseOf } from '../../../core/trace/exports/executed.ts';
+import { toLinearRun } from '../../../core/trace/exports/executed.ts';
 import { readTrace, type TraceFile } from '../../../core/trace/trace-file.ts';
-import { chooseAssignment, wordingOf, type ChosenAssignment } from './grading-assignment.ts';
-import type { FromGrading, GradedHandIn, JudgedBy, ToGrading } from './grading-protocol.ts';
-import { isRefused } from '../../../runtime/host/refused.ts';
+import { chooseAssignment, assignmentTextKey, type ChosenAssignment } from './grading-assignment.ts';
+import type { GradingWorkerMessage, GradedSubmission, GradingCriteria, GradingRequest } from './grading-protocol.ts';
+import { isRejectedError } from '../../../runtime/host/refused.ts';
 import { SerialQueue } from '../../../runtime/host/serial-queue.ts';
-import { assignmentInFile, type Judged } from './assignment-of.ts';
-import { Judge } from './judge.ts';
-import type { Beside, BesideDeps } from '../../../runtime/jobs/serve-beside.ts';
+import { findAssignmentInTrace, type GradingAssignment } from './assignment-of.ts';
+import { SubmissionGrader } from './judge.ts';
+import type { BackgroundJobHandler, BackgroundJobDeps } from '../../../runtime/jobs/serve-beside.ts';
 
-const TELL_EVERY_MILLIS = 150;
-const MOST_ACTS = 12;
+const PROGRESS_INTERVAL_MS = 150;
+const MAX_DESCRIBED_ACTIONS = 12;
 /**
  * Number of actions compared to detect copying. Students who act at the same named point share a timestamp, but rarely this many times in a
  * row.
  */
-const FIRST_ACTS = 4;
+const FINGERPRINT_ACTIONS = 4;
 
-const toGradingSchema = v.object({
+const gradingRequestSchema = v.object({
   assignment: v.nullable(v.string()),
   handIns: v.array(
     v.object({ id: v.number(), name: v.string(), text: v.string(), student: v.string(), inArchive: v.exactOptional(v.boolean()) }),
   ),
-}) as v.GenericSchema<unknown, ToGrading>;
+}) as v.GenericSchema<unknown, GradingRequest>;
 
-export const makeGrading = (deps: BesideDeps<FromGrading>): Beside => ({
+export const makeGradingHandler = (deps: BackgroundJobDeps<GradingWorkerMessage>): BackgroundJobHandler => ({
   receive: (message) => void gradeClass(deps, message).catch(deps.failed),
 });
 
 /** Grades all submissions and posts the results. Rejects only on an internal error. */
-export async function gradeClass(deps: Omit<BesideDeps<FromGrading>, 'failed'>, message: unknown): Promise<void> {
-  const asked = check(toGradingSchema, 'The hand-ins', message);
-  if (!asked.ok) return deps.post({ type: 'refused', error: asked.error });
+export async function gradeClass(deps: Omit<BackgroundJobDeps<GradingWorkerMessage>, 'failed'>, message: unknown): Promise<void> {
+  const request = validateWithSchema(gradingRequestSchema, 'The hand-ins', message);
+  if (!request.ok) return deps.post({ type: 'refused', error: request.error });
   let chosen: ChosenAssignment;
   try {
-    chosen = await chooseAssignment(asked.value);
+    chosen = await chooseAssignment(request.value);
   } catch (error) {
-    if (!isRefused(error)) throw error;
+    if (!isRejectedError(error)) throw error;
     return deps.post({ type: 'refused', error: error.message });
   }
   const { assignment, assignmentIds } = chosen;
-  deps.post({ type: 'assignment', ...chosen, assignment: judgedBy(assignment) });
-  const judge = new Judge(assignment);
+  deps.post({ type: 'assignment', ...chosen, assignment: toCriteria(assignment) });
+  const grader = new SubmissionGrader(assignment);
   const queue = new SerialQueue(deps);
-  const tell = makeTell(deps);
-  for (const { id, name, text } of asked.value.handIns) {
+  const reportProgress = makeProgressReporter(deps);
+  for (const { id, name, text } of request.value.handIns) {
     if (assignmentIds.includes(id) || isChallenge(text)) continue;
-    const grade = await judge.grade({ name, text }, (work) => queue.drive(work, tell));
+    const grade = await grader.grade({ name, text }, (work) => queue.drive(work, reportProgress));
     const file = readTrace(text);
-    const told = file.ok ? tellOf(file.value, assignment) : NOTHING;
-    deps.post({ type: 'graded', graded: { id, grade, ...told } });
+    const summary = file.ok ? summarizeSubmission(file.value, assignment) : EMPTY_SUMMARY;
+    deps.post({ type: 'graded', graded: { id, grade, ...summary } });
     await deps.sleep(0);
   }
   deps.post({ type: 'done' });
 }
 
-const judgedBy = ({ title, question, goals, by, notice = null }: Judged): JudgedBy => ({ title, question, goals, by, notice });
+const toCriteria = ({ title, question, goals, by, notice = null }: GradingAssignment): GradingCriteria => ({
+  title,
+  question,
+  goals,
+  by,
+  notice,
+});
 
-const NOTHING: Omit<GradedHandIn, 'id' | 'grade'> = { answer: '', did: [], acts: '', firstActs: '', altered: false, tip: 0 };
+const EMPTY_SUMMARY: Omit<GradedSubmission, 'id' | 'grade'> = { answer: '', did: [], acts: '', firstActs: '', altered: false, tip: 0 };
 
-function tellOf(file: TraceFile, assignment: Judged): typeof NOTHING {
+function summarizeSubmission(file: TraceFile, assignment: GradingAssignment): typeof EMPTY_SUMMARY {
   const { run } = file;
-  const own = assignmentInFile(file);
-  const { journal, events } = courseOf(run);
+  const own = findAssignmentInTrace(file);
+  const { journal, events } = toLinearRun(run);
   // Skip the scripted inputs, which are not the student's actions.
   const acts = journal.slice(run.header.scripted ?? 0);
   return {
     protocol: run.header.config.protocol,
     answer: run.notes,
-    did: acts.slice(0, MOST_ACTS).map((e) => describeInput(e.input)),
+    did: acts.slice(0, MAX_DESCRIBED_ACTIONS).map((e) => describeInput(e.input)),
     acts: acts.length === 0 ? '' : canonicalJson(acts),
-    firstActs: acts.length <= FIRST_ACTS ? '' : canonicalJson(acts.slice(0, FIRST_ACTS)),
-    altered: own !== null && wordingOf(own) !== wordingOf(assignment),
+    firstActs: acts.length <= FINGERPRINT_ACTIONS ? '' : canonicalJson(acts.slice(0, FINGERPRINT_ACTIONS)),
+    altered: own !== null && assignmentTextKey(own) !== assignmentTextKey(assignment),
     tip: events,
   };
 }
 
-function makeTell(deps: Pick<BesideDeps<FromGrading>, 'now' | 'post'>): (part: Part) => void {
-  let toldAt = deps.now();
+function makeProgressReporter(deps: Pick<BackgroundJobDeps<GradingWorkerMessage>, 'now' | 'post'>): (part: OutputChunk) => void {
+  let lastReportAt = deps.now();
   return ({ done, total }) => {
     const now = deps.now();
-    if (now - toldAt < TELL_EVERY_MILLIS) return;
-    toldAt = now;
+    if (now - lastReportAt < PROGRESS_INTERVAL_MS) return;
+    lastReportAt = now;
     deps.post({ type: 'progress', done, total });
   };
 }

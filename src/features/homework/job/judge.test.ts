@@ -1,22 +1,22 @@
 // Each submission is graded on its own engine, whichever engine the challenge names.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import type { Grade, Work } from '../../../runtime/engines/engine.ts';
+import type { TraceGrade, ChunkedTask } from '../../../runtime/engines/engine.ts';
 import { loadEngine } from '../../../runtime/engines/load.ts';
 import { STALE_READ } from '../../../runtime/engines/testing.ts';
-import { onlyTitle } from '../../../core/history/about.ts';
+import { titleOnlyAnnotations } from '../../../core/history/about.ts';
 import { writeTrace } from '../../../core/trace/trace-file.ts';
-import { assignmentOf, loadAssignment } from './assignment-of.ts';
-import { Judge } from './judge.ts';
+import { readGradingAssignment, loadAssignment } from './assignment-of.ts';
+import { SubmissionGrader } from './judge.ts';
 
 const released = (path: string): string => readFileSync(new URL(`../../../../tools/released/${path}`, import.meta.url), 'utf8');
 
-function drive<T>(work: Work<T>): Promise<T> {
+function drive<T>(work: ChunkedTask<T>): Promise<T> {
   for (let step = work.next(); ; step = work.next()) if (step.done === true) return Promise.resolve(step.value);
 }
 
-async function grade(challenge: string, text: string): Promise<Grade> {
-  return new Judge(await loadAssignment('c', challenge, released)).grade({ name: 'run', text }, drive);
+async function grade(challenge: string, text: string): Promise<TraceGrade> {
+  return new SubmissionGrader(await loadAssignment('c', challenge, released)).grade({ name: 'run', text }, drive);
 }
 
 /** The scenario's run on engine 3, as a saved trace. `assignment` is a bookmark's text at the end of the run. */
@@ -26,7 +26,7 @@ async function onEngine3(scenario: string, assignment?: string): Promise<string>
   const { header, journal, events: event } = walker.course;
   const bookmarks = assignment === undefined ? [] : [{ branch: 1, event, title: 'Task', text: assignment }];
   const branches = [{ id: 1, name: 'main', parent: null, forkEvent: 0, tip: event }];
-  const run = { ...onlyTitle(''), header, bookmarks, branches, journal: new Map([[1, journal]]), current: 1 };
+  const run = { ...titleOnlyAnnotations(''), header, bookmarks, branches, journal: new Map([[1, journal]]), current: 1 };
   return writeTrace(run, new Map([[1, [{ event, digest: walker.moment.world.digest() }]]]), 3);
 }
 
@@ -88,7 +88,9 @@ it.each([
   ['engine 4\nengine 4\nfrom world:calm', /second engine line/],
   ['engine 99\nfrom world:calm', /Engine 99 is unknown/],
   ['engine 4\nfrom below\nengine 3', /names engine 3/],
-])('rejects the challenge %j', (lines, error) => expect(() => assignmentOf('c', `goal leader\n${lines}`, released)).toThrow(error));
+])('rejects the challenge %j', (lines, error) =>
+  expect(() => readGradingAssignment('c', `goal leader\n${lines}`, released)).toThrow(error),
+);
 
 it.each([3, 4])('keeps the scenario’s line numbers in errors when the challenge names engine %i', (engine) =>
   expect(loadAssignment('c', `engine ${engine}\ngoal leader\nfrom s`, () => 'cluster 3\nexpect chosen 9')).rejects.toThrow(

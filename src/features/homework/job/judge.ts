@@ -1,69 +1,76 @@
 // Grades a submission on the engine that created it, for the page and the CLI.
 import { chooseEngine, isSafeFallback } from '../../../runtime/engines/choose-engine.ts';
-import { engineOf, isTrace } from '../../../runtime/engines/engine-of.ts';
-import type { Challenge, Grade, Part, Source, Traces, Work } from '../../../runtime/engines/engine.ts';
-import { engineFor } from '../../../runtime/engines/load.ts';
+import { detectTraceEngine, isTrace } from '../../../runtime/engines/engine-of.ts';
+import type {
+  GradingChallenge,
+  TraceGrade,
+  OutputChunk,
+  TraceSource,
+  TraceOperations,
+  ChunkedTask,
+} from '../../../runtime/engines/engine.ts';
+import { resolveEngineVersion } from '../../../runtime/engines/load.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';
 import { ENGINE_VERSION } from '../../../core/trace/version.ts';
-import { isRefused, Refused } from '../../../runtime/host/refused.ts';
-import type { Judged } from './assignment-of.ts';
-import { engine3Grader } from '../../../runtime/traces/grade-engine-3.ts';
+import { isRejectedError, RejectedError } from '../../../runtime/host/refused.ts';
+import type { GradingAssignment } from './assignment-of.ts';
+import { makeEngine3Grader } from '../../../runtime/traces/grade-engine-3.ts';
 import type { Grader } from '../../../runtime/traces/grade.ts';
-import { openSource } from '../../../runtime/traces/opened.ts';
-import { tracesOf } from '../../../runtime/traces/traces-of.ts';
+import { openRunSource } from '../../../runtime/traces/opened.ts';
+import { loadTraceOperations } from '../../../runtime/traces/traces-of.ts';
 
-export function refusedGrade({ goals }: Challenge, why: string, author = ''): Grade {
+export function makeRejectedGrade({ goals }: GradingChallenge, why: string, author = ''): TraceGrade {
   return { author, verdict: 'refused', acts: 0, goals: goals.map((goal) => ({ goal, event: null, at: null })), why };
 }
 
 /** Grades submissions against one assignment, caching a grader per engine. */
-export class Judge {
-  private readonly challenge: Judged;
+export class SubmissionGrader {
+  private readonly challenge: GradingAssignment;
   private readonly graders = new Map<number, Grader>();
 
-  constructor(challenge: Judged) {
+  constructor(challenge: GradingAssignment) {
     this.challenge = challenge;
   }
 
   /** A submission that cannot be graded gets the verdict `refused` with a reason. `drive` runs work at the caller's pace. */
-  async grade(submitted: Source, drive: <T>(work: Work<T>) => Promise<T>): Promise<Grade> {
+  async grade(submitted: TraceSource, drive: <T>(work: ChunkedTask<T>) => Promise<T>): Promise<TraceGrade> {
     try {
       const source = await withOwnEngine(submitted);
       const { engine } = source;
-      const traces = await tracesOf(source);
+      const traces = await loadTraceOperations(source);
       if (!this.graders.has(engine)) this.graders.set(engine, graderFor(engine, traces, this.challenge));
       const graded = await drive(this.graders.get(engine)!(source));
       if (graded.verdict !== 'passed') return graded;
-      if (isTrace(source.text)) await drive(confirm(graded, source, traces));
+      if (isTrace(source.text)) await drive(verifySubmission(graded, source, traces));
       // Only the teacher, by naming a legacy engine, can make its bugs part of the task.
       if (engine !== ENGINE_VERSION && engine !== this.challenge.engine && !isSafeFallback(traces.walk(source)))
-        throw new Refused(
+        throw new RejectedError(
           `The run violates an invariant with all rules on, which is a bug of engine ${engine}. Redo it on the current engine.`,
         );
       return graded;
     } catch (error) {
-      if (!isRefused(error)) throw error;
+      if (!isRejectedError(error)) throw error;
       const file = readTrace(submitted.text);
-      return refusedGrade(this.challenge, error.message, file.ok ? file.value.run.author : '');
+      return makeRejectedGrade(this.challenge, error.message, file.ok ? file.value.run.author : '');
     }
   }
 }
 
-async function withOwnEngine(source: Source): Promise<Source & { readonly engine: number }> {
-  if (isTrace(source.text)) return { ...source, engine: engineFor(engineOf(source.text)) };
+async function withOwnEngine(source: TraceSource): Promise<TraceSource & { readonly engine: number }> {
+  if (isTrace(source.text)) return { ...source, engine: resolveEngineVersion(detectTraceEngine(source.text)) };
   const choice = await chooseEngine([source.text]);
-  if (!choice.ok) throw new Refused(`${source.name}: ${choice.error}`);
+  if (!choice.ok) throw new RejectedError(`${source.name}: ${choice.error}`);
   return { ...source, text: choice.value.runs[0]!.text, engine: choice.value.engine };
 }
 
 /** If the engine cannot run the challenge, the grader rejects every submission from that engine. */
-function graderFor(engine: number, traces: Traces, challenge: Challenge): Grader {
+function graderFor(engine: number, traces: TraceOperations, challenge: GradingChallenge): Grader {
   try {
-    return engine === 3 ? engine3Grader(traces, challenge) : traces.grader(challenge);
+    return engine === 3 ? makeEngine3Grader(traces, challenge) : traces.grader(challenge);
   } catch (error) {
-    if (!isRefused(error)) throw error;
+    if (!isRejectedError(error)) throw error;
     return () => {
-      throw new Refused(`The run uses engine ${engine}, which cannot run this assignment. ${error.message}`);
+      throw new RejectedError(`The run uses engine ${engine}, which cannot run this assignment. ${error.message}`);
     };
   }
 }
@@ -72,10 +79,10 @@ function graderFor(engine: number, traces: Traces, challenge: Challenge): Grader
  * Verifies the whole trace, because grading may stop before the first digest. Throws on a mismatch, or if a goal is reached after the last
  * digest.
  */
-function* confirm({ goals }: Grade, source: Source, traces: Traces): Generator<Part, void> {
+function* verifySubmission({ goals }: TraceGrade, source: TraceSource, traces: TraceOperations): Generator<OutputChunk, void> {
   const { equal, says } = yield* traces.verify(source);
-  if (!equal) throw new Refused(`What it says is not what happens: ${says.replace(/\.$/, '')}.`);
-  const last = [...openSource(source).digests.keys()].reduce((a, b) => Math.max(a, b), 0);
+  if (!equal) throw new RejectedError(`What it says is not what happens: ${says.replace(/\.$/, '')}.`);
+  const last = [...openRunSource(source).digests.keys()].reduce((a, b) => Math.max(a, b), 0);
   if (goals.some((g) => g.event !== null && g.event >= last))
-    throw new Refused(`It has no digest after event ${last}, and a goal is reached later. Open it in Synod and save it again.`);
+    throw new RejectedError(`It has no digest after event ${last}, and a goal is reached later. Open it in Synod and save it again.`);
 }

@@ -2,48 +2,48 @@
 // cheap pattern and loads the parser only on a match.
 import { useEffect, useState } from 'react';
 import type { BookmarkFrame, RunFrame } from '../../../runtime/host/protocol.ts';
-import { readOnPhone, useChoices } from '../../../ui/state/choices.ts';
+import { showGuideOnPhone, useUiState } from '../../../ui/state/choices.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 
-const MAY_BE = /^goal +\S/m;
+const GOAL_LINE = /^goal +\S/m;
 
-const assignedBookmark = (run: RunFrame | null): BookmarkFrame | undefined => run?.bookmarks.find((b) => MAY_BE.test(b.text));
+const assignedBookmark = (run: RunFrame | null): BookmarkFrame | undefined => run?.bookmarks.find((b) => GOAL_LINE.test(b.text));
 
 /** Returns the bookmark that holds the open run's assignment, or null. */
-export function useAssigned(): BookmarkFrame | null {
+export function useAssignmentBookmark(): BookmarkFrame | null {
   const bookmark = useRunState((s) => assignedBookmark(s.run));
   const text = bookmark?.text ?? '';
-  const [read, setRead] = useState('');
+  const [parsedText, setParsedText] = useState('');
   useEffect(() => {
     if (text === '') return undefined;
-    let wanted = true;
-    void import('../../../core/scenario/assignment.ts').then(({ assignmentIn }) => {
-      if (wanted && assignmentIn(text) !== null) setRead(text);
+    let active = true;
+    void import('../../../core/scenario/assignment.ts').then(({ parseAssignment }) => {
+      if (active && parseAssignment(text) !== null) setParsedText(text);
     });
     return () => {
-      wanted = false;
+      active = false;
     };
   }, [text]);
-  return bookmark === undefined || read !== text ? null : bookmark;
+  return bookmark === undefined || parsedText !== text ? null : bookmark;
 }
 
 /** The guide shown next to the cluster: lecture notes, an assignment sheet, a lesson or nothing. */
-export type Guide = 'lecture' | 'assignment' | 'lesson' | null;
+export type GuideKind = 'lecture' | 'assignment' | 'lesson' | null;
 
-export function useGuide(): Guide {
-  const lecture = useChoices((c) => c.lecture !== 'off');
-  const lesson = useChoices((c) => c.lesson !== '');
-  const hidden = useChoices((c) => c.hiddenSheet);
+export function useGuideKind(): GuideKind {
+  const lecture = useUiState((c) => c.lecture !== 'off');
+  const lesson = useUiState((c) => c.lesson !== '');
+  const hidden = useUiState((c) => c.hiddenSheet);
   const session = useRunState((s) => s.run?.session ?? '');
-  const assigned = useAssigned() !== null && hidden !== session;
+  const assigned = useAssignmentBookmark() !== null && hidden !== session;
   return lecture ? 'lecture' : assigned ? 'assignment' : lesson ? 'lesson' : null;
 }
 
 /** Shows or hides the open run's assignment sheet. */
-export function showSheet(shown: boolean): void {
+export function setAssignmentSheetShown(shown: boolean): void {
   const session = useRunState.getState().run?.session ?? '';
-  useChoices.setState((c) => {
+  useUiState.setState((c) => {
     c.hiddenSheet = shown ? '' : session;
   });
-  if (shown) readOnPhone();
+  if (shown) showGuideOnPhone();
 }

@@ -1,88 +1,88 @@
 // Page state for grading a class. Submissions are graded in a worker and can be opened one at a time. The state exists only in this tab.
 import { create } from 'zustand';
 import { fingerprint } from '../../../base/fingerprint.ts';
-import { bookmarkOf } from '../../../core/history/about.ts';
-import type { FromGrading, GradedHandIn, JudgedBy, ToGrading } from '../job/grading-protocol.ts';
+import { pickBookmarkFields } from '../../../core/history/about.ts';
+import type { GradingWorkerMessage, GradedSubmission, GradingCriteria, GradingRequest } from '../job/grading-protocol.ts';
 import type { RunFrame } from '../../../runtime/host/protocol.ts';
 import { seek } from '../../../ui/state/actions.ts';
-import { readAnswers, type Answers } from '../../lessons/state/answers.ts';
+import { readAnswersFile, type LessonAnswersFile } from '../../lessons/state/answers.ts';
 import { closeDialog, openDialog } from '../../../ui/state/choices.ts';
 import { engine } from '../../../ui/state/engine.ts';
 import { openTraceFile } from '../../../ui/state/files.ts';
-import { buildRoster, fileNameOf, mergeHandIns, withDistinctNames } from '../submissions/hand-in-roster.ts';
-import type { HandIn } from '../submissions/hand-ins.ts';
+import { buildRoster, fileNameOf, mergeSubmissions, withDistinctNames } from '../submissions/hand-in-roster.ts';
+import type { SubmissionFile } from '../submissions/hand-ins.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import { SideJob } from '../../../ui/state/side-job.ts';
+import { BackgroundJob } from '../../../ui/state/side-job.ts';
 import { makeGradingWorker } from '../../../ui/state/side-workers.ts';
 
 export interface GradingState {
   readonly stage: 'idle' | 'reading' | 'working' | 'done' | 'failed';
   /** Null until the worker has determined the assignment. */
-  readonly assignment: JudgedBy | null;
+  readonly assignment: GradingCriteria | null;
   /** The assignment file that the teacher chose. */
-  readonly given: HandIn | null;
+  readonly teacherFile: SubmissionFile | null;
   /** The name of the file that defines the assignment; null if the submissions define it. */
   readonly assignmentFile: string | null;
   /** IDs of the files that belong to the assignment and are not graded. */
   readonly assignmentIds: readonly number[];
   /** Every file of the class. A file's ID is its index. */
-  readonly handIns: readonly HandIn[];
-  readonly graded: ReadonlyMap<number, GradedHandIn>;
-  readonly answers: readonly Answers[];
+  readonly handIns: readonly SubmissionFile[];
+  readonly graded: ReadonlyMap<number, GradedSubmission>;
+  readonly answers: readonly LessonAnswersFile[];
   /** Fraction of the current submission that has been replayed, from 0 to 1. */
-  readonly part: number;
+  readonly progress: number;
   readonly error: string;
   /** The open submission, the ID of its run, and a fingerprint of that run when it was opened. */
   readonly open: { readonly id: number; readonly run: string; readonly contents: string } | null;
 }
 
-const NOTHING: GradingState = {
+const INITIAL_STATE: GradingState = {
   stage: 'idle',
   assignment: null,
-  given: null,
+  teacherFile: null,
   assignmentFile: null,
   assignmentIds: [],
   handIns: [],
   graded: new Map(),
   answers: [],
-  part: 0,
+  progress: 0,
   error: '',
   open: null,
 };
 
-export const useGrading = create<GradingState>()(() => NOTHING);
+export const useGrading = create<GradingState>()(() => INITIAL_STATE);
 
 /** Counts the calls of `clearSubmissions`, which also discards files that are still being read. */
 let clearCount = 0;
 
 /** Returns null if the teacher cleared the table meanwhile, or if the reader could not be loaded. */
-async function read(files: readonly File[]): Promise<readonly HandIn[] | null> {
+async function read(files: readonly File[]): Promise<readonly SubmissionFile[] | null> {
   const startedAt = clearCount;
   useGrading.setState({ stage: 'reading', error: '' });
   const reader = await import('../submissions/dropped.ts').catch(() =>
     fail('The file reader could not be loaded. Check the network connection.'),
   );
-  const handIns = (await reader?.readFiles(files)) ?? null;
+  const handIns = (await reader?.readSubmissionFiles(files)) ?? null;
   return startedAt === clearCount ? handIns : null;
 }
 
-export async function takeHandIns(files: readonly File[]): Promise<void> {
+export async function importSubmissionFiles(files: readonly File[]): Promise<void> {
   openDialog('grades');
   const added = await read(files);
-  if (added !== null) await addHandIns(added);
+  if (added !== null) await addSubmissions(added);
 }
 
 /** Adds files to the class and grades it again. */
-export async function addHandIns(added: readonly HandIn[]): Promise<void> {
+export async function addSubmissions(added: readonly SubmissionFile[]): Promise<void> {
   const { findTeacherFile } = await import('../submissions/dropped.ts');
   openDialog('grades');
   const found = findTeacherFile(added);
   // Once the teacher has chosen an assignment, an untouched copy is more likely a student's.
-  add(added, found?.kind === 'trace' && useGrading.getState().given !== null ? undefined : found);
+  add(added, found?.kind === 'trace' && useGrading.getState().teacherFile !== null ? undefined : found);
 }
 
 /** Grades against the file given to students, or against a challenge and the scenario file that it names. */
-export async function takeAssignment(files: readonly File[]): Promise<void> {
+export async function importAssignmentFiles(files: readonly File[]): Promise<void> {
   const added = await read(files);
   if (added === null) return;
   const given = added.find(({ kind }) => kind === 'challenge') ?? added.find(({ text }) => text !== null);
@@ -95,29 +95,29 @@ export function chooseAsAssignment(id: number): void {
   add([], useGrading.getState().handIns[id]);
 }
 
-function add(added: readonly HandIn[], given: HandIn | undefined): void {
+function add(added: readonly SubmissionFile[], given: SubmissionFile | undefined): void {
   const before = useGrading.getState();
-  const handIns = mergeHandIns(
+  const handIns = mergeSubmissions(
     before.handIns,
     added.filter((file) => file !== given),
   );
   const openId = before.open === null ? -1 : handIns.indexOf(before.handIns[before.open.id]!);
   const open = openId < 0 ? null : { ...before.open!, id: openId };
-  useGrading.setState({ given: given ?? before.given, handIns, answers: answersIn(handIns), open });
+  useGrading.setState({ teacherFile: given ?? before.teacherFile, handIns, answers: answersIn(handIns), open });
   grade();
 }
 
-export function forgetHandIns(): void {
+export function clearSubmissions(): void {
   clearCount++;
   stop();
-  useGrading.setState(NOTHING);
+  useGrading.setState(INITIAL_STATE);
 }
 
 /** A student's last file for a lesson counts. */
-function answersIn(handIns: readonly HandIn[]): readonly Answers[] {
-  const latest = new Map<string, Answers>();
+function answersIn(handIns: readonly SubmissionFile[]): readonly LessonAnswersFile[] {
+  const latest = new Map<string, LessonAnswersFile>();
   for (const [id, { kind, text, path, student, studentKey }] of withDistinctNames(handIns).entries()) {
-    const answers = kind === 'answers' ? readAnswers(text!, path) : null;
+    const answers = kind === 'answers' ? readAnswersFile(text!, path) : null;
     if (answers?.ok !== true) continue;
     const { author, lesson } = answers.value;
     latest.set(JSON.stringify([studentKey || id, author, lesson]), { ...answers.value, author: author || student || path });
@@ -125,18 +125,18 @@ function answersIn(handIns: readonly HandIn[]): readonly Answers[] {
   return [...latest.values()];
 }
 
-const job = new SideJob<ToGrading, FromGrading>(hear, (why) => fail(`The grading stopped: ${why}.`));
+const job = new BackgroundJob<GradingRequest, GradingWorkerMessage>(handleMessage, (why) => fail(`The grading stopped: ${why}.`));
 
 /** Grades reach the store in batches, because each update recomputes the whole table. */
 const BATCH_MS = 500;
-const batch: GradedHandIn[] = [];
+const batch: GradedSubmission[] = [];
 let batchTimer: ReturnType<typeof setTimeout> | undefined;
 
 function flushBatch(): void {
   clearTimeout(batchTimer);
   batchTimer = undefined;
   const added = batch.splice(0).map((result) => [result.id, result] as const);
-  useGrading.setState(({ graded }) => ({ part: 0, graded: new Map([...graded, ...added]) }));
+  useGrading.setState(({ graded }) => ({ progress: 0, graded: new Map([...graded, ...added]) }));
 }
 
 function stop(): void {
@@ -146,7 +146,7 @@ function stop(): void {
 
 function grade(): void {
   stop();
-  const { handIns, given } = useGrading.getState();
+  const { handIns, teacherFile: given } = useGrading.getState();
   const assignmentIds = handIns.flatMap((file, id) => (file === given ? [id] : []));
   const assignmentFile = given === null ? null : fileNameOf(given.path);
   useGrading.setState({ stage: 'working', assignment: null, assignmentFile, assignmentIds, graded: new Map(), error: '' });
@@ -155,10 +155,10 @@ function grade(): void {
     text === null || kind === 'answers' ? [] : [{ id, name: fileNameOf(path), text, student: studentKey, inArchive }],
   );
   if (files.length === 0 && given === null) return useGrading.setState({ stage: 'done' });
-  job.begin(makeGradingWorker, { assignment: given?.text ?? null, handIns: files });
+  job.start(makeGradingWorker, { assignment: given?.text ?? null, handIns: files });
 }
 
-function hear(message: FromGrading): void {
+function handleMessage(message: GradingWorkerMessage): void {
   switch (message.type) {
     case 'assignment':
       return useGrading.setState(({ assignmentIds, assignmentFile, handIns }) => ({
@@ -167,7 +167,7 @@ function hear(message: FromGrading): void {
         assignmentFile: message.sourceId === null ? assignmentFile : fileNameOf(handIns[message.sourceId]!.path),
       }));
     case 'progress':
-      if (batch.length === 0) useGrading.setState({ part: message.done / Math.max(1, message.total) });
+      if (batch.length === 0) useGrading.setState({ progress: message.done / Math.max(1, message.total) });
       return;
     case 'graded':
       batch.push(message.graded);
@@ -188,14 +188,14 @@ function fail(error: string): void {
 
 /** Changes when the user acts in the run, renames it or a branch, or edits its notes or bookmarks. */
 const fingerprintContents = ({ acts, title, author, notes, bookmarks, branches }: RunFrame): string =>
-  fingerprint([acts, title, author, notes, bookmarks.map(bookmarkOf), branches.map(({ id, name }) => [id, name])]);
+  fingerprint([acts, title, author, notes, bookmarks.map(pickBookmarkFields), branches.map(({ id, name }) => [id, name])]);
 
 /** Opens a submission at `event`, or at its end if null. Deletes the previous submission's run unless the user changed that run. */
-export async function openHandIn(id: number, event: number | null): Promise<void> {
+export async function openSubmission(id: number, event: number | null): Promise<void> {
   const { handIns, open: before } = useGrading.getState();
   const { text, path } = handIns[id]!;
   if (text === null) return;
-  const left = useRunState.getState().run;
+  const previousRun = useRunState.getState().run;
   if (!(await openTraceFile({ name: fileNameOf(path), text })).ok) return;
   // Once this request is answered, the page has received the new run.
   const { event: tip } = await engine.request('digest');
@@ -203,6 +203,6 @@ export async function openHandIn(id: number, event: number | null): Promise<void
   const now = useRunState.getState().run;
   useGrading.setState({ open: now === null ? null : { id, run: now.id, contents: fingerprintContents(now) } });
   closeDialog();
-  if (before !== null && left?.id === before.run && fingerprintContents(left) === before.contents)
+  if (before !== null && previousRun?.id === before.run && fingerprintContents(previousRun) === before.contents)
     engine.request('remove-run', { run: before.run }).catch(() => undefined);
 }

@@ -1,8 +1,8 @@
 import { expect, it, vi } from 'vitest';
 import type { RunFrame } from '../../../runtime/host/protocol.ts';
 import { engine } from '../../../ui/state/engine.ts';
-import { openHandIn, useGrading } from './grading.ts';
-import type { HandIn } from '../submissions/hand-ins.ts';
+import { openSubmission, useGrading } from './grading.ts';
+import type { SubmissionFile } from '../submissions/hand-ins.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 
 const MAIN = { id: 1, name: 'main' };
@@ -22,10 +22,10 @@ it.each([
 ])('after the change %j, opening the next submission deletes the previous run: %s', async (change, deleted) => {
   const request = vi.spyOn(engine, 'request').mockResolvedValue({ event: 0 } as never);
   request.mockClear();
-  useGrading.setState({ handIns: [{ path: 'a.synod', text: '' } as HandIn], open: null });
+  useGrading.setState({ handIns: [{ path: 'a.synod', text: '' } as SubmissionFile], open: null });
   showRun({});
-  await openHandIn(0, null);
+  await openSubmission(0, null);
   showRun(change);
-  await openHandIn(0, null);
+  await openSubmission(0, null);
   expect(request.mock.calls.some(([type]) => type === 'remove-run')).toBe(deleted);
 });

@@ -1,11 +1,11 @@
 // Collects dropped files, including those in folders, and detects class submissions.
 import { isUntouchedAssignment } from '../../../core/scenario/assignment.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';
-import { readHandIns, splitPath, type HandIn } from './hand-ins.ts';
+import { readSubmissions, splitPath, type SubmissionFile } from './hand-ins.ts';
 import { blobSource } from './zip-reader.ts';
-import { pathOf, rememberPath } from './file-paths.ts';
+import { filePathOf, rememberFilePath } from './file-paths.ts';
 
-export async function filesOf(files: readonly File[], folders: readonly FileSystemDirectoryEntry[]): Promise<readonly File[]> {
+export async function collectDroppedFiles(files: readonly File[], folders: readonly FileSystemDirectoryEntry[]): Promise<readonly File[]> {
   const inside = await Promise.all(folders.map(filesIn));
   return [...files, ...inside.flat()];
 }
@@ -22,27 +22,27 @@ async function filesIn(folder: FileSystemDirectoryEntry): Promise<readonly File[
 async function entriesIn(reader: FileSystemDirectoryReader): Promise<readonly FileSystemEntry[]> {
   const all: FileSystemEntry[] = [];
   for (;;) {
-    const some = await new Promise<FileSystemEntry[]>((resolve, reject) => reader.readEntries(resolve, reject));
-    if (some.length === 0) return all;
-    all.push(...some);
+    const batch = await new Promise<FileSystemEntry[]>((resolve, reject) => reader.readEntries(resolve, reject));
+    if (batch.length === 0) return all;
+    all.push(...batch);
   }
 }
 
 async function fileOf(entry: FileSystemFileEntry): Promise<readonly File[]> {
   const file = await new Promise<File>((resolve, reject) => entry.file(resolve, reject));
-  rememberPath(file, entry.fullPath.replace(/^\//, ''));
+  rememberFilePath(file, entry.fullPath.replace(/^\//, ''));
   return [file];
 }
 
-export const readFiles = (files: readonly File[]): Promise<readonly HandIn[]> =>
-  readHandIns(files.map((file) => ({ path: pathOf(file), source: blobSource(file) })));
+export const readSubmissionFiles = (files: readonly File[]): Promise<readonly SubmissionFile[]> =>
+  readSubmissions(files.map((file) => ({ path: filePathOf(file), source: blobSource(file) })));
 
 /** Whether the files include a platform's download, a challenge, lesson answers or a run with an assignment. */
-export const holdHandIns = (files: readonly HandIn[]): boolean =>
+export const containsSubmissions = (files: readonly SubmissionFile[]): boolean =>
   files.some(({ kind, text, studentId }) => studentId !== '' || kind === 'answers' || kind === 'challenge' || HAS_GOALS.test(text ?? ''));
 
 /** Finds an assignment file that the teacher dropped alone, or beside the class's archive or folder. No student can put a file there. */
-export function findTeacherFile(files: readonly HandIn[]): HandIn | undefined {
+export function findTeacherFile(files: readonly SubmissionFile[]): SubmissionFile | undefined {
   const [file, another] = files.filter(
     ({ path, studentKey, kind }) => splitPath(path).length === 1 && studentKey === '' && ['challenge', 'trace', 'embedded'].includes(kind),
   );

@@ -2,6 +2,6 @@
 
 const folders = new WeakMap<File, string>();
 
-export const rememberPath = (file: File, path: string): void => void folders.set(file, path);
+export const rememberFilePath = (file: File, path: string): void => void folders.set(file, path);
 
-export const pathOf = (file: File): string => folders.get(file) ?? (file.webkitRelativePath || file.name);
+export const filePathOf = (file: File): string => folders.get(file) ?? (file.webkitRelativePath || file.name);

@@ -3,11 +3,11 @@ import { isTrace } from '../../../runtime/engines/engine-of.ts';
 import { isChallenge } from '../../../core/scenario/challenge.ts';
 import { looksLikeScenario } from '../../../core/scenario/looks-like.ts';
 import { fromBase64url, inflateText } from '../../../core/trace/packed.ts';
-import { RUN_ELEMENT } from '../../../core/trace/stand-alone.ts';
-import { readAnswers } from '../../lessons/state/answers.ts';
-import { encodingOf, textFrom, textOfFile } from '../../../ui/state/file-text.ts';
+import { EMBEDDED_RUN_ELEMENT_ID } from '../../../core/trace/stand-alone.ts';
+import { readAnswersFile } from '../../lessons/state/answers.ts';
+import { detectEncoding, cleanImportedText, decodeTextFile } from '../../../ui/state/file-text.ts';
 
-export interface Content {
+export interface SubmissionContent {
   /** `embedded` is a trace found in a text or link submission. `system` files are added by an operating system or a platform. */
   readonly kind: 'trace' | 'embedded' | 'scenario' | 'challenge' | 'answers' | 'system' | 'unusable';
   /** Null for system and unusable files. */
@@ -16,70 +16,72 @@ export interface Content {
   readonly refusal: string;
 }
 
-export const EXPECTED_RUN = 'expected the file that “Hand in” saves.';
+export const EXPECTED_RUN_MESSAGE = 'expected the file that “Hand in” saves.';
 const MAX_LINKS = 10;
 /** Synod's links have at most 8,000 characters, which cannot inflate to more than this. */
 const MAX_LINKED_BYTES = 8_000_000;
 const EXCERPT_LENGTH = 200;
 
-export const unusable = (refusal: string): Content => ({ kind: 'unusable', text: null, refusal });
+export const unusableContent = (refusal: string): SubmissionContent => ({ kind: 'unusable', text: null, refusal });
 
 /** Whether the text is a file of lesson answers. Its fields may be in any order. */
-export const isAnswers = (text: string): boolean => !isTrace(text) && /^\s*\{[^]*"format"\s*:\s*"synod-answers"/.test(text);
+export const isAnswersFile = (text: string): boolean => !isTrace(text) && /^\s*\{[^]*"format"\s*:\s*"synod-answers"/.test(text);
 
 /** Returns one result, or one per run if the file has links to several runs. */
-export function readContent(bytes: Uint8Array, name: string): readonly Content[] {
-  const read = textOfFile(bytes, name);
+export function readSubmissionContent(bytes: Uint8Array, name: string): readonly SubmissionContent[] {
+  const read = decodeTextFile(bytes, name);
   const known = read.ok ? classify(read.value, name) : null;
   if (known !== null) return [known];
-  const raw = new TextDecoder(encodingOf(bytes)).decode(bytes);
-  const embedded = raw.includes(`id="${RUN_ELEMENT}"`) ? [] : readEmbedded(raw, name);
-  return embedded.length > 0 ? embedded : [unusable(read.ok ? `${name} is not a Synod run; ${EXPECTED_RUN}` : read.error)];
+  const raw = new TextDecoder(detectEncoding(bytes)).decode(bytes);
+  const embedded = raw.includes(`id="${EMBEDDED_RUN_ELEMENT_ID}"`) ? [] : readEmbedded(raw, name);
+  return embedded.length > 0 ? embedded : [unusableContent(read.ok ? `${name} is not a Synod run; ${EXPECTED_RUN_MESSAGE}` : read.error)];
 }
 
-function classify(text: string, name: string): Content | null {
+function classify(text: string, name: string): SubmissionContent | null {
   if (isTrace(text)) return { kind: 'trace', text, refusal: '' };
-  if (isChallenge(text)) return { kind: 'challenge', text, refusal: `${name} is a challenge, not a run; ${EXPECTED_RUN}` };
+  if (isChallenge(text)) return { kind: 'challenge', text, refusal: `${name} is a challenge, not a run; ${EXPECTED_RUN_MESSAGE}` };
   if (looksLikeScenario(text)) return { kind: 'scenario', text, refusal: '' };
-  if (!isAnswers(text)) return null;
-  const answers = readAnswers(text, name);
-  return answers.ok ? { kind: 'answers', text, refusal: `${name} contains lesson answers, not a run.` } : unusable(answers.error);
+  if (!isAnswersFile(text)) return null;
+  const answers = readAnswersFile(text, name);
+  return answers.ok ? { kind: 'answers', text, refusal: `${name} contains lesson answers, not a run.` } : unusableContent(answers.error);
 }
 
-function readEmbedded(raw: string, name: string): readonly Content[] {
+function readEmbedded(raw: string, name: string): readonly SubmissionContent[] {
   const isHtml = /\.html?$/i.test(name);
   const text = isHtml ? htmlToText(raw) : raw;
   const jsonLines = text.split(/[\r\n]/).filter((line) => /^\s*\{.*\}\s*$/.test(line));
-  const pasted = textFrom(jsonLines.map((line) => `${line.trim()}\n`).join(''), name);
+  const pasted = cleanImportedText(jsonLines.map((line) => `${line.trim()}\n`).join(''), name);
   if (pasted.ok && isTrace(pasted.value)) return [{ kind: 'embedded', text: pasted.value, refusal: '' }];
   const linked = readLinks(`${raw}\n${text}`, name);
   if (linked.length > 0 || !isHtml) return linked;
   if (/_link\.html$/.test(name)) {
-    const address = decodeEntities(/(?:url=|href=")([^"\s>]+)/i.exec(raw)?.[1] ?? '');
-    return [unusable(`${name} is a link that does not contain a run${excerpt(address)}. Synod does not download links.`)];
+    const url = decodeEntities(/(?:url=|href=")([^"\s>]+)/i.exec(raw)?.[1] ?? '');
+    return [unusableContent(`${name} is a link that does not contain a run${excerpt(url)}. Synod does not download links.`)];
   }
-  return [unusable(`${name} is a text submission without a run${excerpt(text)}.`)];
+  return [unusableContent(`${name} is a text submission without a run${excerpt(text)}.`)];
 }
 
-function readLinks(text: string, name: string): readonly Content[] {
+function readLinks(text: string, name: string): readonly SubmissionContent[] {
   // Mail scanners percent-encode the links that they wrap.
   const payloads = new Set(Array.from(text.matchAll(/(?:[#&;]|%23)trace(?:=|%3D)([\w-]+)/gi), (match) => match[1]!));
-  if (payloads.size > MAX_LINKS) return [unusable(`${name} has links to ${payloads.size} runs; expected at most ${MAX_LINKS}.`)];
+  if (payloads.size > MAX_LINKS) return [unusableContent(`${name} has links to ${payloads.size} runs; expected at most ${MAX_LINKS}.`)];
   const results = [...payloads].map((payload) => decodeLink(payload, `The link in ${name}`));
   // The visible text of a link is often a shortened copy of its URL.
   const runs = results.filter(({ kind }) => kind === 'embedded');
   return runs.length > 0 ? runs : results.slice(0, 1);
 }
 
-function decodeLink(payload: string, subject: string): Content {
+function decodeLink(payload: string, subject: string): SubmissionContent {
   const bytes = fromBase64url(payload);
-  if (bytes === null) return unusable(`${subject} cannot be unpacked: a part of it is missing.`);
+  if (bytes === null) return unusableContent(`${subject} cannot be unpacked: a part of it is missing.`);
   const inflating = inflateText(bytes, subject, MAX_LINKED_BYTES);
   let step = inflating.next();
   while (step.done !== true) step = inflating.next();
   const result = step.value;
-  if (!result.ok) return unusable(result.error);
-  return isTrace(result.value) ? { kind: 'embedded', text: result.value, refusal: '' } : unusable(`${subject} does not contain a run.`);
+  if (!result.ok) return unusableContent(result.error);
+  return isTrace(result.value)
+    ? { kind: 'embedded', text: result.value, refusal: '' }
+    : unusableContent(`${subject} does not contain a run.`);
 }
 
 /** Extracts the text of a rich-text editor's output. The result is only searched and quoted, never rendered as HTML. */
@@ -101,7 +103,7 @@ function excerpt(text: string): string {
 }
 
 /** The name that the student typed into a trace or into lesson answers. Null for other files. */
-export function authorOf({ kind, text }: Content): string | null {
+export function submissionAuthorOf({ kind, text }: SubmissionContent): string | null {
   if (text === null || kind === 'challenge' || kind === 'scenario') return null;
   try {
     const { author } = JSON.parse(kind === 'answers' ? text : text.split('\n', 1)[0]!) as { readonly author?: unknown };

@@ -1,6 +1,6 @@
 // Parses the names that learning platforms give to files and folders when a teacher downloads all submissions.
 
-export interface PlatformName {
+export interface ParsedSubmissionName {
   readonly name: string;
   /** The platform's ID for the student or group. Moodle's default group has none. */
   readonly id: string;
@@ -33,7 +33,7 @@ const CANVAS_PATTERNS: readonly RegExp[] = [
 /** File systems allow 255 characters. The limit keeps the patterns fast on longer names in an archive. */
 const MAX_NAME_LENGTH = 500;
 
-function parse(patterns: readonly RegExp[], fileName: string): PlatformName | null {
+function parse(patterns: readonly RegExp[], fileName: string): ParsedSubmissionName | null {
   for (const pattern of patterns) {
     const { name, id = '', late, prefix, title = '' } = pattern.exec(fileName.slice(0, MAX_NAME_LENGTH).normalize())?.groups ?? {};
     if (name !== undefined) return { name: name.trim(), id, late: late !== undefined, key: prefix ?? `${name}_${id}`, title };
@@ -42,16 +42,16 @@ function parse(patterns: readonly RegExp[], fileName: string): PlatformName | nu
 }
 
 /** Parses a Moodle, Blackboard or Brightspace name. */
-export const parsePlatformName = (fileName: string): PlatformName | null => parse(DISTINCTIVE_PATTERNS, fileName);
+export const parsePlatformName = (fileName: string): ParsedSubmissionName | null => parse(DISTINCTIVE_PATTERNS, fileName);
 
 /**
  * Blackboard puts an underscore between the title and the user name, and both may contain more. The shortest title that another
  * file of the download has shows where the user name starts.
  */
-export function withFullUserName(parsed: PlatformName, titles: ReadonlySet<string>): PlatformName {
+export function withFullUserName(parsed: ParsedSubmissionName, titles: ReadonlySet<string>): ParsedSubmissionName {
   const end = Array.from(parsed.title.matchAll(/_/g), ({ index }) => index).find((index) => titles.has(parsed.title.slice(0, index)));
   return end === undefined ? parsed : { ...parsed, name: parsed.key.slice(end + 1), id: parsed.key.slice(end + 1) };
 }
 
 /** Ordinary names such as `cs_451_2026_fall.zip` match too, so the caller must check the context. */
-export const parseCanvasName = (fileName: string): PlatformName | null => parse(CANVAS_PATTERNS, fileName);
+export const parseCanvasName = (fileName: string): ParsedSubmissionName | null => parse(CANVAS_PATTERNS, fileName);

@@ -1,6 +1,6 @@
 // Decides which student each file belongs to: by the platform's ID, or else by a folder that holds one student's work.
 // When in doubt a file gets no owner, because a file without an owner has its own row and cannot be merged with another student's.
-import { parseCanvasName, parsePlatformName, withFullUserName, type PlatformName } from './hand-in-names.ts';
+import { parseCanvasName, parsePlatformName, withFullUserName, type ParsedSubmissionName } from './hand-in-names.ts';
 
 export interface PathPart {
   readonly name: string;
@@ -15,7 +15,7 @@ export interface LocatedFile {
   readonly isSystem: boolean;
 }
 
-export interface Owner {
+export interface SubmissionOwner {
   /** The student's name, or '' if the path does not identify a student. */
   readonly student: string;
   /** The platform's ID, or ''. */
@@ -25,7 +25,7 @@ export interface Owner {
   readonly late: boolean;
 }
 
-export const NO_OWNER: Owner = { student: '', studentId: '', studentKey: '', late: false };
+export const NO_OWNER: SubmissionOwner = { student: '', studentId: '', studentKey: '', late: false };
 
 interface TreeNode extends PathPart {
   readonly path: string;
@@ -41,8 +41,8 @@ const GENERIC_NAME =
   /^(?!submission_\d{3})(late|on.?time|(re)?submissions?|hand.?ins?|homework|hw|assignment|section|class|tutorial|seminar|lab|src|code|docs?|reports?|runs?|files|images|screenshots|solutions?)([ _-]*\d+|[ _-]+[a-z])?$/i;
 
 /** Returns the owner of each file, in the order of `files`. */
-export function findOwners(files: readonly LocatedFile[]): readonly Owner[] {
-  const owners = new Map<LocatedFile, Owner>();
+export function findSubmissionOwners(files: readonly LocatedFile[]): readonly SubmissionOwner[] {
+  const owners = new Map<LocatedFile, SubmissionOwner>();
   const visit = (folder: TreeNode, isSelection: boolean): void => {
     const context = contextOf(folder, isSelection);
     for (const node of folder.children.values()) {
@@ -91,7 +91,7 @@ function markSharedNames(root: TreeNode): void {
 }
 
 /** Facts about a folder that help to interpret the names of its entries. */
-interface Context {
+interface FolderContext {
   readonly path: string;
   /** The entries are the files and folders that the teacher selected. */
   readonly isSelection: boolean;
@@ -106,10 +106,10 @@ interface Context {
   readonly canvasFilesHaveSeveralAuthors: boolean;
 }
 
-function contextOf(folder: TreeNode, isSelection: boolean): Context {
+function contextOf(folder: TreeNode, isSelection: boolean): FolderContext {
   const canvasFiles = entriesOf(folder).filter((entry) => entry.kind === 'file' && canvasNameOf(entry) !== null);
   const subfolders = entriesOf(folder).filter(mayNameStudent);
-  const sections = subfolders.filter((entry) => !isNamedAfterAuthor(entry) && holdsClass(entry));
+  const sections = subfolders.filter((entry) => !isNamedAfterAuthor(entry) && containsClass(entry));
   // An assignment file or a README beside the class's folder must not turn that folder into a student.
   const mayBeSubmission = ({ kind, files }: TreeNode): boolean =>
     isSelection ? kind === 'folder' : kind !== 'file' || files.some(({ author }) => author !== null);
@@ -126,21 +126,21 @@ function contextOf(folder: TreeNode, isSelection: boolean): Context {
   };
 }
 
-const ownerFrom = ({ name, id, key, late }: PlatformName, scope = ''): Owner => ({
+const ownerFrom = ({ name, id, key, late }: ParsedSubmissionName, scope = ''): SubmissionOwner => ({
   student: name,
   studentId: id,
   studentKey: scope + key,
   late,
 });
 
-function platformOwner(node: TreeNode, { blackboardTitles }: Context): Owner | null {
+function platformOwner(node: TreeNode, { blackboardTitles }: FolderContext): SubmissionOwner | null {
   const parsed = parsePlatformName(node.name);
   // A course folder such as `451 - Distributed Systems - 2026-03-01` has the form of a Brightspace name.
-  const isCourse = /^\d+ - /.test(node.name) && (node.kind === 'parent' || holdsClass(node));
+  const isCourse = /^\d+ - /.test(node.name) && (node.kind === 'parent' || containsClass(node));
   return parsed === null || isCourse ? null : ownerFrom(withFullUserName(parsed, blackboardTitles));
 }
 
-function canvasOwner(node: TreeNode, context: Context): Owner | null {
+function canvasOwner(node: TreeNode, context: FolderContext): SubmissionOwner | null {
   const parsed = canvasNameOf(node);
   if (parsed === null) return null;
   const { hasSeveralCanvasIds, hasSeveralCanvasNames, hasCanvasFile, canvasFilesHaveSeveralAuthors, isSelection, path } = context;
@@ -149,19 +149,19 @@ function canvasOwner(node: TreeNode, context: Context): Owner | null {
   const isStudent =
     node.kind === 'file'
       ? hasSeveralCanvasIds || (!canvasFilesHaveSeveralAuthors && !/^\p{Lu}/u.test(parsed.name))
-      : (isInDownload && !holdsDownload(node)) || ((hasSeveralCanvasIds || hasCanvasFile) && !holdsClass(node));
+      : (isInDownload && !containsDownload(node)) || ((hasSeveralCanvasIds || hasCanvasFile) && !containsClass(node));
   return isStudent ? ownerFrom(parsed, `${path}/`) : null;
 }
 
-function folderOwner(node: TreeNode, { isSelection, hasSeveralEntries, hasSections }: Context): Owner | null {
+function folderOwner(node: TreeNode, { isSelection, hasSeveralEntries, hasSections }: FolderContext): SubmissionOwner | null {
   if (!mayNameStudent(node) || (node.kind === 'archive' && isSelection) || entriesOf(node).length === 0) return null;
   const isStudent = isNamedAfterAuthor(node)
-    ? hasSeveralEntries || !holdsClass(node)
+    ? hasSeveralEntries || !containsClass(node)
     : hasSeveralEntries &&
       !hasSections &&
-      !holdsClass(node) &&
+      !containsClass(node) &&
       !entriesOf(node).some((entry) => entry.kind === 'folder' && isNamedAfterAuthor(entry));
-  return isStudent && !holdsDownload(node) ? { ...NO_OWNER, student: displayName(node), studentKey: node.path } : null;
+  return isStudent && !containsDownload(node) ? { ...NO_OWNER, student: displayName(node), studentKey: node.path } : null;
 }
 
 const entriesOf = (node: TreeNode): readonly TreeNode[] =>
@@ -173,7 +173,7 @@ const mayNameStudent = (node: TreeNode): boolean =>
   (node.kind === 'folder' || node.kind === 'archive') && node.hasSharedName !== true && !GENERIC_NAME.test(displayName(node));
 
 /** Canvas names files, never folders. `hw_1_2026_ada.json` only resembles a Canvas name. */
-function canvasNameOf({ kind, name }: TreeNode): PlatformName | null {
+function canvasNameOf({ kind, name }: TreeNode): ParsedSubmissionName | null {
   const parsed = kind === 'file' || kind === 'archive' ? parseCanvasName(name) : null;
   return parsed === null || GENERIC_NAME.test(parsed.name) ? null : parsed;
 }
@@ -187,13 +187,13 @@ function isCanvasDownload(node: TreeNode): boolean {
 const hasCanvasRun = (node: TreeNode): boolean =>
   entriesOf(node).some((entry) => canvasNameOf(entry) !== null && entry.files.some(({ author }) => author !== null));
 
-const holdsDownload = (node: TreeNode): boolean =>
+const containsDownload = (node: TreeNode): boolean =>
   (isCanvasDownload(node) && hasCanvasRun(node)) ||
-  entriesOf(node).some((entry) => parsePlatformName(entry.name) !== null || holdsDownload(entry));
+  entriesOf(node).some((entry) => parsePlatformName(entry.name) !== null || containsDownload(entry));
 
-function holdsClass(node: TreeNode): boolean {
+function containsClass(node: TreeNode): boolean {
   const branches = (folder: TreeNode): boolean => entriesOf(folder).filter(mayNameStudent).length > 1 || entriesOf(folder).some(branches);
-  return hasSeveralAuthors(node.files) || branches(node) || holdsDownload(node);
+  return hasSeveralAuthors(node.files) || branches(node) || containsDownload(node);
 }
 
 /** Each run without a name counts as another author. */

@@ -3,9 +3,9 @@ import fc from 'fast-check';
 import { deflateSync, strToU8, zipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { toBase64url } from '../../../core/trace/packed.ts';
-import { writeAnswers } from '../../lessons/state/answers.ts';
-import { buildRoster, mergeHandIns } from './hand-in-roster.ts';
-import { HAND_IN_LIMITS, readHandIns, type BroughtFile, type HandIn } from './hand-ins.ts';
+import { writeAnswersFile } from '../../lessons/state/answers.ts';
+import { buildRoster, mergeSubmissions } from './hand-in-roster.ts';
+import { SUBMISSION_LIMITS, readSubmissions, type SubmissionInputFile, type SubmissionFile } from './hand-ins.ts';
 import { blobSource } from './zip-reader.ts';
 
 type Files = Readonly<Record<string, string | Uint8Array>>;
@@ -13,7 +13,7 @@ type Files = Readonly<Record<string, string | Uint8Array>>;
 const run = (author = ''): string => `{"format":"synod-trace","version":4,"author":"${author}"}\n{"type":"end"}\n`;
 const RUN = run();
 const PDF = '%PDF-1.7';
-const ANSWERS = writeAnswers({
+const ANSWERS = writeAnswersFile({
   author: 'Ada',
   lesson: 'Quorums',
   answers: [{ question: 'Why?', options: [{ text: 'So', right: true }], chosen: 0 }],
@@ -23,9 +23,9 @@ const linkTo = (text: string): string => `https://example.org/#trace=${toBase64u
 const bytesOf = (content: string | Uint8Array): Uint8Array => (typeof content === 'string' ? strToU8(content) : content);
 const zip = (files: Files, level: 0 | 1 = 1): Uint8Array =>
   zipSync(Object.fromEntries(Object.entries(files).map(([path, content]) => [path, bytesOf(content)])), { level, mtime: '2026-01-01' });
-const bring = (files: Files): BroughtFile[] =>
+const toInputFiles = (files: Files): SubmissionInputFile[] =>
   Object.entries(files).map(([path, content]) => ({ path, source: blobSource(new Blob([new Uint8Array(bytesOf(content))])) }));
-const read = (files: Files): Promise<readonly HandIn[]> => readHandIns(bring(files));
+const read = (files: Files): Promise<readonly SubmissionFile[]> => readSubmissions(toInputFiles(files));
 const students = async (files: Files): Promise<readonly string[]> => buildRoster(await read(files)).submissions.map((h) => h.student);
 const replaceBytes = (archive: Uint8Array, from: string, to: Buffer): Uint8Array =>
   Buffer.from(Buffer.from(archive).toString('latin1').replaceAll(from, to.toString('latin1')), 'latin1');
@@ -99,7 +99,7 @@ describe('identifying students', () => {
 
   it('keeps two students’ files of the same name, but not the same file twice', async () => {
     const [ada, ben] = await Promise.all([read({ 'run.json': run('Ada') }), read({ 'run.json': run('Ben') })]);
-    expect(mergeHandIns(mergeHandIns(ada, ben), ben)).toEqual([...ada, ...ben]);
+    expect(mergeSubmissions(mergeSubmissions(ada, ben), ben)).toEqual([...ada, ...ben]);
   });
 });
 
@@ -158,8 +158,8 @@ describe('archives', () => {
   });
 
   it('gives a reason for a truncated or empty archive, and for one damaged entry', async () => {
-    const whole = zip({ a: RUN, b: RUN });
-    const files = await read({ 'cut.zip': whole.subarray(0, -30), 'empty.zip': zip({}), 'one.zip': whole.with(31, 0xff) });
+    const intact = zip({ a: RUN, b: RUN });
+    const files = await read({ 'cut.zip': intact.subarray(0, -30), 'empty.zip': zip({}), 'one.zip': intact.with(31, 0xff) });
     expect(files.map((h) => h.refusal.split(/[:;]/)[0])).toEqual([
       'cut.zip cannot be unpacked',
       'empty.zip is an empty archive',
@@ -169,7 +169,7 @@ describe('archives', () => {
   });
 
   it.each([{ files: 1 }, { fileBytes: 10 }, { textBytes: 10 }, { readBytes: 10 }])('reports an exceeded limit: %o', async (limit) => {
-    const [first] = await readHandIns(bring({ 'a.zip': zip({ a: RUN, b: RUN }) }), { ...HAND_IN_LIMITS, ...limit });
+    const [first] = await readSubmissions(toInputFiles({ 'a.zip': zip({ a: RUN, b: RUN }) }), { ...SUBMISSION_LIMITS, ...limit });
     expect(first).toMatchObject({ text: null, refusal: expect.stringContaining('the limit of') });
   });
 
@@ -205,7 +205,9 @@ describe('text and link submissions', () => {
     ['ada_1_link.html', '<a href="https://example.org/run.json">', /“https:\/\/example.org\/run.json”\. Synod does not download/],
     ['ada_1_link.html', `<a href="${link.slice(0, 50)}">`, /cannot be unpacked/],
     ['ada_1_text.html', '<p>n3 &gt; n1</p>', /without a run: “n3 > n1”/],
-  ])('explains why %s has no run', async (path, text, why) => expect((await read({ [path]: text }))[0]!.refusal).toMatch(why));
+  ])('explains why %s has no run', async (path, text, expectedError) =>
+    expect((await read({ [path]: text }))[0]!.refusal).toMatch(expectedError),
+  );
 });
 
 describe('properties', () => {
@@ -258,7 +260,7 @@ describe('properties', () => {
           : files((path) => `${root}/${path}`);
         const { submissions, otherFiles } = buildRoster(await read(given));
         const all = [...submissions, ...otherFiles];
-        const sourceOf = ({ path }: HandIn) => submitted.find((file) => `${path}/`.startsWith(`${root}/${file.path}/`))!;
+        const sourceOf = ({ path }: SubmissionFile) => submitted.find((file) => `${path}/`.startsWith(`${root}/${file.path}/`))!;
 
         expect(all.map((file) => sourceOf(file).path).sort()).toEqual(submitted.map(({ path }) => path).sort());
         expect(all.filter((file) => file.refusal === '' && (file.text === null || otherFiles.includes(file)))).toEqual([]);

@@ -1,12 +1,18 @@
 // Reads student submissions from files, folders and archives, for the page and the CLI. Every file yields either its text or an error
 // message.
-import { grouped } from '../../../base/units.ts';
-import { binaryKindOf } from '../../../ui/state/file-text.ts';
-import { authorOf, EXPECTED_RUN, readContent, unusable, type Content } from './hand-in-content.ts';
-import { findOwners, type Owner, type PathPart } from './hand-in-owners.ts';
-import { HEAD_BYTES, isZip, openZip, type ByteSource } from './zip-reader.ts';
+import { formatInteger } from '../../../base/units.ts';
+import { detectBinaryFormat } from '../../../ui/state/file-text.ts';
+import {
+  submissionAuthorOf,
+  EXPECTED_RUN_MESSAGE,
+  readSubmissionContent,
+  unusableContent,
+  type SubmissionContent,
+} from './hand-in-content.ts';
+import { findSubmissionOwners, type SubmissionOwner, type PathPart } from './hand-in-owners.ts';
+import { FILE_HEADER_BYTES, isZip, openZip, type ByteSource } from './zip-reader.ts';
 
-export interface BroughtFile {
+export interface SubmissionInputFile {
   /** File path, including folders. */
   readonly path: string;
   readonly source: ByteSource;
@@ -14,7 +20,7 @@ export interface BroughtFile {
   readonly parentFolders?: number;
 }
 
-export interface HandIn extends Content, Owner {
+export interface SubmissionFile extends SubmissionContent, SubmissionOwner {
   /** File path. An archive appears in the path like a folder. */
   readonly path: string;
   readonly size: number;
@@ -24,7 +30,7 @@ export interface HandIn extends Content, Owner {
 }
 
 const MB = 1_000_000;
-export const HAND_IN_LIMITS = {
+export const SUBMISSION_LIMITS = {
   files: 50_000,
   archiveDepth: 3,
   fileBytes: 64 * MB,
@@ -46,16 +52,23 @@ const SYSTEM_FILE = /(^|[/\\])(__MACOSX[/\\].*|\.[^/\\]*|~\$[^/\\]*|Thumbs\.db|d
 export const splitPath = (path: string): readonly string[] => path.split(/[/\\]/).filter((name) => name !== '' && name !== '.');
 
 /** Returns the files sorted by path. */
-export async function readHandIns(brought: readonly BroughtFile[], limits = HAND_IN_LIMITS): Promise<readonly HandIn[]> {
-  const reader = new ClassReader(limits);
-  for (const [inputIndex, { path, source, parentFolders }] of brought.entries())
+export async function readSubmissions(
+  inputFiles: readonly SubmissionInputFile[],
+  limits = SUBMISSION_LIMITS,
+): Promise<readonly SubmissionFile[]> {
+  const reader = new SubmissionReader(limits);
+  for (const [inputIndex, { path, source, parentFolders }] of inputFiles.entries())
     await reader.read({ path, parts: partsOf(path, parentFolders), inputIndex, depth: 0 }, source);
   const { found } = reader;
-  const owners = findOwners(
-    found.map((file) => ({ parts: file.parts, author: authorOf(file), isSystem: file.kind === 'system' && SYSTEM_FILE.test(file.path) })),
+  const owners = findSubmissionOwners(
+    found.map((file) => ({
+      parts: file.parts,
+      author: submissionAuthorOf(file),
+      isSystem: file.kind === 'system' && SYSTEM_FILE.test(file.path),
+    })),
   );
   return found
-    .map(({ parts: _, depth, ...file }, i): HandIn => ({ ...file, ...owners[i]!, inArchive: depth > 0 }))
+    .map(({ parts: _, depth, ...file }, i): SubmissionFile => ({ ...file, ...owners[i]!, inArchive: depth > 0 }))
     .sort((a, b) => (a.path < b.path ? -1 : a.path > b.path ? 1 : 0));
 }
 
@@ -65,7 +78,7 @@ function partsOf(path: string, parentFolders = 0): readonly PathPart[] {
   return [...folders.slice(0, MAX_PATH_PARTS), { name: names.at(-1) ?? path, kind: 'file' }];
 }
 
-interface Location {
+interface FileLocation {
   readonly path: string;
   readonly parts: readonly PathPart[];
   readonly inputIndex: number;
@@ -73,52 +86,58 @@ interface Location {
   readonly depth: number;
 }
 
-class ClassReader {
-  readonly found: (Location & Content & { readonly size: number })[] = [];
-  private readonly limits: typeof HAND_IN_LIMITS;
+class SubmissionReader {
+  readonly found: (FileLocation & SubmissionContent & { readonly size: number })[] = [];
+  private readonly limits: typeof SUBMISSION_LIMITS;
   private readonly used = { files: 0, textBytes: 0, readBytes: 0 };
 
-  constructor(limits: typeof HAND_IN_LIMITS) {
+  constructor(limits: typeof SUBMISSION_LIMITS) {
     this.limits = limits;
   }
 
-  async read(location: Location, source: ByteSource): Promise<void> {
+  async read(location: FileLocation, source: ByteSource): Promise<void> {
     const { name } = location.parts.at(-1)!;
     const contents = await this.contentsOf(location, name, source).catch((error: unknown) => {
       const message = error instanceof Error ? error.message : String(error);
-      return [location.depth > 0 ? damaged(name) : unusable(`${name} cannot be read: ${message.replace(/\.$/, '')}.`)];
+      return [location.depth > 0 ? damagedFileError(name) : unusableContent(`${name} cannot be read: ${message.replace(/\.$/, '')}.`)];
     });
     for (const content of contents) {
       const isSystem = content.kind === 'unusable' && (name === 'index.html' || SYSTEM_FILE.test(location.path));
-      const system: Content = { kind: 'system', text: null, refusal: `${name} is a system or index file, not a run.` };
+      const system: SubmissionContent = { kind: 'system', text: null, refusal: `${name} is a system or index file, not a run.` };
       this.found.push({ ...location, size: source.size, ...(isSystem ? system : content) });
     }
   }
 
-  private async contentsOf(location: Location, name: string, source: ByteSource): Promise<readonly Content[]> {
-    const head = await source.read(0, HEAD_BYTES);
+  private async contentsOf(location: FileLocation, name: string, source: ByteSource): Promise<readonly SubmissionContent[]> {
+    const head = await source.read(0, FILE_HEADER_BYTES);
     if (isZip(head)) return this.readArchive(location, name, source);
-    const binaryKind = binaryKindOf(head);
-    if (binaryKind !== null) return [unusable(`${name} is ${binaryKind}; ${EXPECTED_RUN}`)];
-    const refusal = this.checkSize(name, source.size, this.limits.fileBytes);
-    if (refusal !== null) return [refusal];
-    const contents = readContent(source.size <= HEAD_BYTES ? head : await source.read(0, source.size), name);
+    const binaryKind = detectBinaryFormat(head);
+    if (binaryKind !== null) return [unusableContent(`${name} is ${binaryKind}; ${EXPECTED_RUN_MESSAGE}`)];
+    const sizeError = this.checkSize(name, source.size, this.limits.fileBytes);
+    if (sizeError !== null) return [sizeError];
+    const contents = readSubmissionContent(source.size <= FILE_HEADER_BYTES ? head : await source.read(0, source.size), name);
     return contents.map((content) =>
-      this.reserve('textBytes', content.text?.length ?? 0) ? content : overLimit(name, `${megabytes(this.limits.textBytes)} of runs`),
+      this.reserve('textBytes', content.text?.length ?? 0)
+        ? content
+        : overLimitError(name, `${formatMegabytes(this.limits.textBytes)} of runs`),
     );
   }
 
   /** Adds the archive's files to `found`, or returns an error if the archive cannot be opened. */
-  private async readArchive({ path, parts, inputIndex, depth }: Location, name: string, source: ByteSource): Promise<readonly Content[]> {
-    if (depth === this.limits.archiveDepth) return [unusable(`${name} is nested inside ${depth} other archives. Unpack it first.`)];
-    const refusal = depth === 0 ? null : this.checkSize(name, source.size, this.limits.innerArchiveBytes);
-    if (refusal !== null) return [refusal];
+  private async readArchive(
+    { path, parts, inputIndex, depth }: FileLocation,
+    name: string,
+    source: ByteSource,
+  ): Promise<readonly SubmissionContent[]> {
+    if (depth === this.limits.archiveDepth) return [unusableContent(`${name} is nested inside ${depth} other archives. Unpack it first.`)];
+    const sizeError = depth === 0 ? null : this.checkSize(name, source.size, this.limits.innerArchiveBytes);
+    if (sizeError !== null) return [sizeError];
     const archive = await openZip(source).catch(() => null);
-    if (archive === null) return [damaged(name)];
+    if (archive === null) return [damagedFileError(name)];
     const { paths } = archive;
-    if (paths.length === 0) return [unusable(`${name} is an empty archive; expected hand-ins in it.`)];
-    if (isOfficeDocument(name, paths)) return [unusable(`${name} is an Office document; ${EXPECTED_RUN}`)];
-    if (!this.reserve('files', paths.length)) return [overLimit(name, `${grouped(this.limits.files)} files`)];
+    if (paths.length === 0) return [unusableContent(`${name} is an empty archive; expected hand-ins in it.`)];
+    if (isOfficeDocument(name, paths)) return [unusableContent(`${name} is an Office document; ${EXPECTED_RUN_MESSAGE}`)];
+    if (!this.reserve('files', paths.length)) return [overLimitError(name, `${formatInteger(this.limits.files)} files`)];
     const outer = parts.with(-1, { name, kind: 'archive' });
     for (const file of archive.files())
       await this.read(
@@ -128,12 +147,12 @@ class ClassReader {
     return [];
   }
 
-  private checkSize(name: string, size: number, maxBytes: number): Content | null {
-    if (size > maxBytes) return unusable(`${name} is larger than the limit of ${megabytes(maxBytes)}.`);
-    return this.reserve('readBytes', size) ? null : overLimit(name, `${megabytes(this.limits.readBytes)} of unpacked files`);
+  private checkSize(name: string, size: number, maxBytes: number): SubmissionContent | null {
+    if (size > maxBytes) return unusableContent(`${name} is larger than the limit of ${formatMegabytes(maxBytes)}.`);
+    return this.reserve('readBytes', size) ? null : overLimitError(name, `${formatMegabytes(this.limits.readBytes)} of unpacked files`);
   }
 
-  private reserve(budget: keyof ClassReader['used'], amount: number): boolean {
+  private reserve(budget: keyof SubmissionReader['used'], amount: number): boolean {
     if (this.used[budget] + amount > this.limits[budget]) return false;
     this.used[budget] += amount;
     return true;
@@ -144,8 +163,8 @@ class ClassReader {
 const isOfficeDocument = (name: string, paths: readonly string[]): boolean =>
   !/\.zip$/i.test(name) && (paths.includes('[Content_Types].xml') || paths.includes('mimetype'));
 
-const megabytes = (bytes: number): string => `${grouped(bytes / MB)} MB`;
-const damaged = (name: string): Content =>
-  unusable(`${name} cannot be unpacked: it is damaged, incomplete, password-protected or compressed with an unsupported method.`);
-const overLimit = (name: string, limit: string): Content =>
-  unusable(`${name} exceeds the limit of ${limit} per class. Grade it separately.`);
+const formatMegabytes = (bytes: number): string => `${formatInteger(bytes / MB)} MB`;
+const damagedFileError = (name: string): SubmissionContent =>
+  unusableContent(`${name} cannot be unpacked: it is damaged, incomplete, password-protected or compressed with an unsupported method.`);
+const overLimitError = (name: string, limit: string): SubmissionContent =>
+  unusableContent(`${name} exceeds the limit of ${limit} per class. Grade it separately.`);

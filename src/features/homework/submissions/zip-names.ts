@@ -31,7 +31,7 @@ const ENCODINGS: Readonly<Record<string, RegExp>> = {
 };
 
 /** Returns null if the bytes are not valid in the encoding. */
-export function decodeName(bytes: Uint8Array, encoding: string): string | null {
+export function decodeZipName(bytes: Uint8Array, encoding: string): string | null {
   const upperHalf = DOS_CODE_PAGES[encoding];
   if (upperHalf !== undefined) return Array.from(bytes, (byte) => upperHalf[byte - 0x80] ?? String.fromCharCode(byte)).join('');
   try {
@@ -42,10 +42,10 @@ export function decodeName(bytes: Uint8Array, encoding: string): string | null {
 }
 
 /** Returns an encoding that decodes every name. `hints` is text from the files, which often spells out the students' names. */
-export function guessEncoding(names: readonly Uint8Array[], hints: string): string {
+export function guessZipNameEncoding(names: readonly Uint8Array[], hints: string): string {
   const knownWords = new Set(nonAsciiWords(hints.toLowerCase()));
   const scored = Object.entries(ENCODINGS).flatMap(([encoding, plausibleWord]) => {
-    const decoded = names.map((name) => decodeName(name, encoding));
+    const decoded = names.map((name) => decodeZipName(name, encoding));
     if (decoded.includes(null)) return [];
     const words = nonAsciiWords(decoded.join('/'));
     const known = words.filter((word) => knownWords.has(word.toLowerCase())).length;

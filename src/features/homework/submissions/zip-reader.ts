@@ -1,6 +1,6 @@
 // Reads a ZIP archive one entry at a time, so that memory use does not depend on the size of the archive.
 import { unzipRaw, type ZipEntry } from 'unzipit';
-import { decodeName, guessEncoding } from './zip-names.ts';
+import { decodeZipName, guessZipNameEncoding } from './zip-names.ts';
 
 /** Random access to a file's bytes. A read past the end returns fewer bytes. */
 export interface ByteSource {
@@ -20,7 +20,7 @@ export interface ZipFile {
 }
 
 /** Reading up to this many bytes from the start of a large entry does not decompress the rest. */
-export const HEAD_BYTES = 4_096;
+export const FILE_HEADER_BYTES = 4_096;
 const SMALL_ENTRY_BYTES = 65_536;
 const MAX_HINT_FILES = 40;
 
@@ -62,15 +62,15 @@ async function lengthWithoutPadding({ size, read }: ByteSource): Promise<number>
 }
 
 async function decodeNames(entries: readonly ZipEntry[]): Promise<readonly string[]> {
-  const names = entries.map((entry) => unicodePath(entry) ?? decodeName(entry.nameBytes, 'utf-8'));
+  const names = entries.map((entry) => unicodePath(entry) ?? decodeZipName(entry.nameBytes, 'utf-8'));
   const legacy = entries.filter((_, i) => names[i] === null);
   const heads = await Promise.all(legacy.slice(0, MAX_HINT_FILES).map((entry) => readHead(entry).catch(() => new Uint8Array())));
   const hints = heads.map((head) => new TextDecoder().decode(head)).filter((text) => text.startsWith('{'));
-  const encoding = guessEncoding(
+  const encoding = guessZipNameEncoding(
     legacy.map((entry) => entry.nameBytes),
     hints.join('\n'),
   );
-  return entries.map((entry, i) => names[i] ?? decodeName(entry.nameBytes, encoding)!);
+  return entries.map((entry, i) => names[i] ?? decodeZipName(entry.nameBytes, encoding)!);
 }
 
 /** The Unicode Path extra field (0x7075). unzipit parses the field but has no public accessor for it. */
@@ -81,7 +81,7 @@ function entrySource(entry: ZipEntry): ByteSource {
   return {
     size: entry.size,
     async read(offset, length) {
-      const headOnly = content === undefined && entry.size > SMALL_ENTRY_BYTES && offset + length <= HEAD_BYTES;
+      const headOnly = content === undefined && entry.size > SMALL_ENTRY_BYTES && offset + length <= FILE_HEADER_BYTES;
       const bytes = headOnly ? await readHead(entry) : new Uint8Array(await (content ??= entry.arrayBuffer()));
       return bytes.subarray(offset, offset + length);
     },
@@ -89,7 +89,7 @@ function entrySource(entry: ZipEntry): ByteSource {
 }
 
 async function readHead(entry: ZipEntry): Promise<Uint8Array<ArrayBuffer>> {
-  const reader = (await entry.stream({ chunkSize: HEAD_BYTES })).getReader();
+  const reader = (await entry.stream({ chunkSize: FILE_HEADER_BYTES })).getReader();
   const { value } = await reader.read();
   await reader.cancel();
   return new Uint8Array(value ?? []);

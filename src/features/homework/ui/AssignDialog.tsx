@@ -2,37 +2,44 @@
 import { useEffect, useState } from 'react';
 import { Download, Eye, Link, Trash2 } from 'lucide-react';
 import { formatTime } from '../../../base/units.ts';
-import { copyAssignmentLink, draftHere, giveAsFile, tryIt, useDraft, type Draft } from '../state/assigning.ts';
+import {
+  copyAssignmentLink,
+  startAssignmentDraft,
+  downloadAssignment,
+  previewAssignment,
+  useAssignmentDraft,
+  type AssignmentDraft,
+} from '../state/assigning.ts';
 import { closeDialog } from '../../../ui/state/choices.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import { askWhether } from '../../../ui/state/until.ts';
+import { queryCondition } from '../../../ui/state/until.ts';
 import { plural } from '../../../base/words.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { TextArea, TextField } from '../../../ui/kit/Field.tsx';
-import { useTerms } from '../../../ui/kit/InTerms.tsx';
-import { goalInWords } from './goal-words.ts';
+import { useProtocolTerms } from '../../../ui/kit/InTerms.tsx';
+import { describeGoal } from './goal-words.ts';
 import { GoalPicker } from './GoalPicker.tsx';
 import './homework.css';
 
 /** Limited because the question and goals are stored in a bookmark's text. */
-const MOST_CHARACTERS = 1_500;
+const MAX_QUESTION_LENGTH = 1_500;
 
-export function AssignDialog() {
-  const draft = useDraft();
+export function CreateAssignmentDialog() {
+  const draft = useAssignmentDraft();
   const event = useRunState((s) => s.frame?.event ?? 0);
   const at = useRunState((s) => s.frame?.at ?? 0);
-  const earlier = useRunState((s) => s.earlierEngine);
-  useEffect(() => void draftHere(), []);
-  const change = (part: Partial<Draft>): void => useDraft.setState(part);
+  const legacyEngine = useRunState((s) => s.earlierEngine);
+  useEffect(() => void startAssignmentDraft(), []);
+  const change = (part: Partial<AssignmentDraft>): void => useAssignmentDraft.setState(part);
   const ready = draft.goals.length > 0;
-  if (earlier !== null)
+  if (legacyEngine !== null)
     return (
       <Dialog
         open
         onClose={closeDialog}
         title="Make an assignment"
-        text={`This run goes by engine ${earlier}. Move it to today’s engine first: This run, in the rail, has the button.`}
+        text={`This run goes by engine ${legacyEngine}. Move it to today’s engine first: This run, in the rail, has the button.`}
       />
     );
   return (
@@ -49,14 +56,14 @@ export function AssignDialog() {
             icon={Eye}
             disabled={!ready}
             tooltip="Opens it as your students will see it; your run stays among My runs"
-            onClick={() => void tryIt(draft).then((ok) => ok && closeDialog())}
+            onClick={() => void previewAssignment(draft).then((ok) => ok && closeDialog())}
           >
             Try it
           </Button>
           <Button icon={Link} disabled={!ready} onClick={() => void copyAssignmentLink(draft)}>
             Copy a link
           </Button>
-          <Button look="primary" icon={Download} disabled={!ready} onClick={() => void giveAsFile(draft)}>
+          <Button variant="primary" icon={Download} disabled={!ready} onClick={() => void downloadAssignment(draft)}>
             Save as a file
           </Button>
         </>
@@ -66,7 +73,7 @@ export function AssignDialog() {
       <TextArea
         label="Question"
         rows={4}
-        maxLength={MOST_CHARACTERS}
+        maxLength={MAX_QUESTION_LENGTH}
         dir="auto"
         placeholder="What are they to do, and what are they to explain?"
         value={draft.question}
@@ -101,20 +108,20 @@ export function AssignDialog() {
 function GoalRow({ goal, onRemove }: { readonly goal: string; readonly onRemove: () => void }) {
   const [holds, setHolds] = useState(false);
   useEffect(() => {
-    let wanted = true;
-    void askWhether(goal).then((reply) => wanted && setHolds(reply.holds));
+    let isCurrent = true;
+    void queryCondition(goal).then((reply) => isCurrent && setHolds(reply.holds));
     return () => {
-      wanted = false;
+      isCurrent = false;
     };
   }, [goal]);
-  const says = goalInWords(goal, useTerms());
+  const description = describeGoal(goal, useProtocolTerms());
   return (
     <li>
       <span>
-        {says} <code>{goal}</code>
+        {description} <code>{goal}</code>
         {holds && <small>This holds already: it would be reached without doing anything.</small>}
       </span>
-      <IconButton icon={Trash2} label={`Remove the goal “${says}”`} tooltip="Remove" look="quiet" size="sm" onClick={onRemove} />
+      <IconButton icon={Trash2} label={`Remove the goal “${description}”`} tooltip="Remove" variant="quiet" size="sm" onClick={onRemove} />
     </li>
   );
 }

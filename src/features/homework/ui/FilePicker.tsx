@@ -6,19 +6,19 @@ import { Button } from '../../../ui/kit/Button.tsx';
 interface FilePickerProps {
   readonly label: string;
   readonly icon: LucideIcon;
-  readonly what: 'files' | 'folder';
+  readonly mode: 'files' | 'folder';
   readonly onFiles: (files: readonly File[]) => void;
 }
 
-export function FilePicker({ label, icon, what, onFiles }: FilePickerProps) {
+export function FilePicker({ label, icon, mode, onFiles }: FilePickerProps) {
   const input = useRef<HTMLInputElement>(null);
-  const take = (event: ChangeEvent<HTMLInputElement>): void => {
+  const handleChange = (event: ChangeEvent<HTMLInputElement>): void => {
     const files = [...(event.currentTarget.files ?? [])];
     event.currentTarget.value = '';
     if (files.length > 0) onFiles(files);
   };
   return (
-    <span className="grades-pick" data-what={what}>
+    <span className="grades-pick" data-what={mode}>
       <Button icon={icon} onClick={() => input.current?.click()}>
         {label}
       </Button>
@@ -28,9 +28,9 @@ export function FilePicker({ label, icon, what, onFiles }: FilePickerProps) {
         className="unseen"
         tabIndex={-1}
         aria-hidden
-        multiple={what === 'files'}
-        {...(what === 'folder' ? { webkitdirectory: '' } : {})}
-        onChange={take}
+        multiple={mode === 'files'}
+        {...(mode === 'folder' ? { webkitdirectory: '' } : {})}
+        onChange={handleChange}
       />
     </span>
   );

@@ -2,28 +2,35 @@
 import { useState } from 'react';
 import { Plus } from 'lucide-react';
 import { parseCondition } from '../../../core/scenario/condition.ts';
-import { sayCondition } from '../../../core/scenario/say-condition.ts';
+import { describeCondition } from '../../../core/scenario/say-condition.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Select } from '../../../ui/kit/Choose.tsx';
 import { TextField } from '../../../ui/kit/Field.tsx';
-import { useTerms } from '../../../ui/kit/InTerms.tsx';
-import { conditionOf, FIELDS, GOAL_KINDS, kindOf, type GoalKindId, type Typed } from './goal-kinds.ts';
+import { useProtocolTerms } from '../../../ui/kit/InTerms.tsx';
+import {
+  buildGoalCondition,
+  GOAL_FIELDS,
+  GOAL_TEMPLATES,
+  getGoalTemplate,
+  type GoalTemplateId,
+  type GoalFieldValues,
+} from './goal-kinds.ts';
 
 export function GoalPicker({ onAdd }: { readonly onAdd: (goal: string) => void }) {
   const next = useRunState((s) => (s.frame?.log.commitIndex ?? 0) + 1);
   const raft = useRunState((s) => s.frame?.config.protocol === 'raft');
-  const t = useTerms();
-  const [kind, setKind] = useState<GoalKindId>('chosen');
-  const [typed, setTyped] = useState<Typed>({ slot: String(next), node: 'n1', command: '', ballot: '', text: '' });
-  const [asked, setAsked] = useState(false);
-  const condition = conditionOf(kind, typed);
-  const read = parseCondition(condition);
+  const t = useProtocolTerms();
+  const [kind, setKind] = useState<GoalTemplateId>('chosen');
+  const [fields, setFields] = useState<GoalFieldValues>({ slot: String(next), node: 'n1', command: '', ballot: '', text: '' });
+  const [showError, setShowError] = useState(false);
+  const condition = buildGoalCondition(kind, fields);
+  const parsed = parseCondition(condition);
   const add = (): void => {
-    setAsked(!read.ok);
-    if (!read.ok) return;
+    setShowError(!parsed.ok);
+    if (!parsed.ok) return;
     onAdd(condition);
-    setTyped({ ...typed, command: '', text: '' });
+    setFields({ ...fields, command: '', text: '' });
   };
   return (
     <div
@@ -36,23 +43,23 @@ export function GoalPicker({ onAdd }: { readonly onAdd: (goal: string) => void }
         add();
       }}
     >
-      <Select<GoalKindId>
+      <Select<GoalTemplateId>
         label="What must happen"
         value={kind}
-        options={GOAL_KINDS.filter(({ id }) => !raft || id !== 'gap').map(({ id, label }) => ({ value: id, label: t(label) }))}
+        options={GOAL_TEMPLATES.filter(({ id }) => !raft || id !== 'gap').map(({ id, label }) => ({ value: id, label: t(label) }))}
         onChange={(k) => {
-          setAsked(false);
+          setShowError(false);
           setKind(k);
         }}
       />
-      {kindOf(kind).fields.map((field) => (
+      {getGoalTemplate(kind).fields.map((field) => (
         <TextField
           key={field}
-          label={t(FIELDS[field].label)}
+          label={t(GOAL_FIELDS[field].label)}
           className={field === 'text' ? 'assign-wide' : 'assign-short'}
-          placeholder={raft && field === 'ballot' ? 't3' : FIELDS[field].example}
-          value={typed[field]}
-          onChange={(e) => setTyped({ ...typed, [field]: e.target.value })}
+          placeholder={raft && field === 'ballot' ? 't3' : GOAL_FIELDS[field].example}
+          value={fields[field]}
+          onChange={(e) => setFields({ ...fields, [field]: e.target.value })}
         />
       ))}
       <Button icon={Plus} onClick={add}>
@@ -60,10 +67,10 @@ export function GoalPicker({ onAdd }: { readonly onAdd: (goal: string) => void }
       </Button>
       <p
         className="kit-sentence assign-says"
-        data-tone={asked && !read.ok ? 'bad' : undefined}
-        role={asked && !read.ok ? 'alert' : undefined}
+        data-tone={showError && !parsed.ok ? 'bad' : undefined}
+        role={showError && !parsed.ok ? 'alert' : undefined}
       >
-        {read.ok ? `${sayCondition(read.value, t)}.` : asked ? read.error : ' '}
+        {parsed.ok ? `${describeCondition(parsed.value, t)}.` : showError ? parsed.error : ' '}
       </p>
     </div>
   );

@@ -5,15 +5,15 @@ import { plural } from '../../../base/words.ts';
 import { closeDialog } from '../../../ui/state/choices.ts';
 import { useGrading } from '../state/grading.ts';
 import { buildRoster } from '../submissions/hand-in-roster.ts';
-import type { JudgedBy } from '../job/grading-protocol.ts';
+import type { GradingCriteria } from '../job/grading-protocol.ts';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
-import { ChooseHandIns, GradesFoot } from './GradesFoot.tsx';
+import { SubmissionPickers, GradesFooter } from './GradesFoot.tsx';
 import { GradesTable } from './GradesTable.tsx';
-import { LessonTallies } from './LessonTallies.tsx';
-import { OtherFiles } from './OtherFiles.tsx';
-import { refusalOf, rowsOf, type Row } from './rows.ts';
+import { LessonAnswerTotals } from './LessonTallies.tsx';
+import { IgnoredFilesTable } from './OtherFiles.tsx';
+import { gradingErrorOf, buildGradeRows, type GradeRow } from './rows.ts';
 import { WrittenAnswers } from './WrittenAnswers.tsx';
 import './homework.css';
 import './grades.css';
@@ -23,38 +23,38 @@ type View = 'table' | 'answers' | 'lessons' | 'files';
 interface ViewOption {
   readonly value: View;
   readonly label: string;
-  readonly there: boolean;
+  readonly available: boolean;
 }
 
 export function GradesDialog() {
   const grading = useGrading();
-  const rows = rowsOf(grading);
+  const rows = buildGradeRows(grading);
   const { otherFiles } = buildRoster(grading.handIns, grading.assignmentIds);
   const written = rows.filter((r) => (r.graded?.answer ?? '') !== '');
-  const [chosen, setView] = useState<View>('table');
+  const [selectedView, setView] = useState<View>('table');
   const views: readonly ViewOption[] = [
-    { value: 'table', label: `Students and goals (${rows.length})`, there: rows.length > 0 },
-    { value: 'answers', label: `Written answers (${written.length})`, there: written.length > 0 },
-    { value: 'lessons', label: `Answers in lessons (${grading.answers.length})`, there: grading.answers.length > 0 },
-    { value: 'files', label: `Ignored files (${otherFiles.length})`, there: otherFiles.length > 0 },
+    { value: 'table', label: `Students and goals (${rows.length})`, available: rows.length > 0 },
+    { value: 'answers', label: `Written answers (${written.length})`, available: written.length > 0 },
+    { value: 'lessons', label: `Answers in lessons (${grading.answers.length})`, available: grading.answers.length > 0 },
+    { value: 'files', label: `Ignored files (${otherFiles.length})`, available: otherFiles.length > 0 },
   ];
-  const there = views.filter((v) => v.there);
-  const view = (there.find((v) => v.value === chosen) ?? there[0])?.value ?? null;
+  const available = views.filter((v) => v.available);
+  const view = (available.find((v) => v.value === selectedView) ?? available[0])?.value ?? null;
   return (
     <Dialog
       open
       onClose={closeDialog}
       title="Grade hand-ins"
       width="full"
-      actions={grading.stage === 'idle' ? undefined : <GradesFoot grading={grading} rows={rows} lessons={view === 'lessons'} />}
+      actions={grading.stage === 'idle' ? undefined : <GradesFooter grading={grading} rows={rows} lessons={view === 'lessons'} />}
     >
       {grading.stage === 'idle' || view === null ? (
-        <Nothing />
+        <NoSubmissions />
       ) : (
         <div className="grades">
           <div className="grades-head">
-            {view !== 'lessons' && grading.assignment !== null && <About assignment={grading.assignment} rows={rows} />}
-            {there.length > 1 && <Segmented<View> label="What is shown" bare value={view} onChange={setView} options={there} />}
+            {view !== 'lessons' && grading.assignment !== null && <AssignmentSummary assignment={grading.assignment} rows={rows} />}
+            {available.length > 1 && <Segmented<View> label="What is shown" bare value={view} onChange={setView} options={available} />}
           </div>
           {grading.error !== '' && (
             <p className="grades-error" role="alert">
@@ -63,15 +63,15 @@ export function GradesDialog() {
           )}
           {view === 'table' && <GradesTable rows={rows} goals={grading.assignment?.goals ?? []} open={grading.open?.id ?? null} />}
           {view === 'answers' && <WrittenAnswers rows={written} question={grading.assignment?.question ?? ''} />}
-          {view === 'files' && <OtherFiles files={otherFiles} />}
-          {view === 'lessons' && <LessonTallies answers={grading.answers} />}
+          {view === 'files' && <IgnoredFilesTable files={otherFiles} />}
+          {view === 'lessons' && <LessonAnswerTotals answers={grading.answers} />}
         </div>
       )}
     </Dialog>
   );
 }
 
-function Nothing() {
+function NoSubmissions() {
   const error = useGrading((g) => g.error);
   return (
     <EmptyState
@@ -84,23 +84,23 @@ function Nothing() {
       }
       action={
         <span className="grades-choose">
-          <ChooseHandIns />
+          <SubmissionPickers />
         </span>
       }
     />
   );
 }
 
-function About({ assignment, rows }: { readonly assignment: JudgedBy; readonly rows: readonly Row[] }) {
+function AssignmentSummary({ assignment, rows }: { readonly assignment: GradingCriteria; readonly rows: readonly GradeRow[] }) {
   const file = useGrading((g) => g.assignmentFile);
   const passed = rows.filter((r) => r.graded?.grade.verdict === 'passed').length;
-  const refused = rows.filter((r) => refusalOf(r) !== '').length;
+  const ungradable = rows.filter((r) => gradingErrorOf(r) !== '').length;
   return (
     <div className="grades-about">
       <h3>{assignment.title}</h3>
       <p>
-        {plural(rows.length, 'hand-in')}: {passed} reached every goal, {rows.length - refused - passed} did not
-        {refused > 0 && `, ${refused} cannot be graded`}.{' '}
+        {plural(rows.length, 'hand-in')}: {passed} reached every goal, {rows.length - ungradable - passed} did not
+        {ungradable > 0 && `, ${ungradable} cannot be graded`}.{' '}
         <span className="kit-sentence">
           {file === null
             ? 'These goals come from the students’ files. Load your assignment file to verify them.'

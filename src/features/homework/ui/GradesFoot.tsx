@@ -1,39 +1,39 @@
 // Footer of the grading dialog: progress, file pickers and CSV export.
 import { ClipboardCheck, Download, FileUp, FolderUp, Trash2 } from 'lucide-react';
-import { download } from '../../../ui/state/files.ts';
-import { forgetHandIns, takeAssignment, takeHandIns, type GradingState } from '../state/grading.ts';
+import { downloadText } from '../../../ui/state/files.ts';
+import { clearSubmissions, importAssignmentFiles, importSubmissionFiles, type GradingState } from '../state/grading.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
-import type { Decimals } from '../../../ui/kit/csv.ts';
+import type { CsvDecimalStyle } from '../../../ui/kit/csv.ts';
 import { FilePicker } from './FilePicker.tsx';
-import { gradesCsv, MAX_CSV_NAMES, talliesCsv } from './grades-csv.ts';
-import { rowsOf, type Row } from './rows.ts';
+import { formatGradesCsv, MAX_CSV_NAMES, formatLessonAnswersCsv } from './grades-csv.ts';
+import { buildGradeRows, type GradeRow } from './rows.ts';
 
-interface GradesFootProps {
+interface GradesFooterProps {
   readonly grading: GradingState;
-  readonly rows: readonly Row[];
+  readonly rows: readonly GradeRow[];
   /** True if the lesson answers view is active. */
   readonly lessons: boolean;
 }
 
-export function GradesFoot({ grading, rows, lessons }: GradesFootProps) {
+export function GradesFooter({ grading, rows, lessons }: GradesFooterProps) {
   const { stage, assignment, answers } = grading;
   const busy = stage === 'reading' || stage === 'working';
-  const save = (decimals: Decimals): void =>
+  const save = (decimals: CsvDecimalStyle): void =>
     lessons
-      ? download('answers.csv', talliesCsv(answers, decimals), 'text/csv')
-      : download('grades.csv', gradesCsv(rowsOf(grading, MAX_CSV_NAMES), assignment!, decimals), 'text/csv');
+      ? downloadText('answers.csv', formatLessonAnswersCsv(answers, decimals), 'text/csv')
+      : downloadText('grades.csv', formatGradesCsv(buildGradeRows(grading, MAX_CSV_NAMES), assignment!, decimals), 'text/csv');
   return (
     <>
-      <Progress grading={grading} rows={rows} />
-      <Button icon={Trash2} look="quiet" tooltip="Forget these hand-ins; your files stay as they are" onClick={forgetHandIns}>
+      <GradingProgress grading={grading} rows={rows} />
+      <Button icon={Trash2} variant="quiet" tooltip="Forget these hand-ins; your files stay as they are" onClick={clearSubmissions}>
         Clear
       </Button>
-      <ChooseHandIns />
-      <FilePicker label="Load assignment file" icon={ClipboardCheck} what="files" onFiles={(files) => void takeAssignment(files)} />
+      <SubmissionPickers />
+      <FilePicker label="Load assignment file" icon={ClipboardCheck} mode="files" onFiles={(files) => void importAssignmentFiles(files)} />
       {(lessons || (assignment !== null && rows.length > 0)) && (
         <>
-          <Button icon={Download} look="primary" disabled={busy} onClick={() => save('1.5')}>
+          <Button icon={Download} variant="primary" disabled={busy} onClick={() => save('1.5')}>
             Save as CSV
           </Button>
           <Button icon={Download} disabled={busy} tooltip="For spreadsheets that write one and a half as 1,5" onClick={() => save('1,5')}>
@@ -45,7 +45,7 @@ export function GradesFoot({ grading, rows, lessons }: GradesFootProps) {
   );
 }
 
-function Progress({ grading: { stage, graded, part }, rows }: Pick<GradesFootProps, 'grading' | 'rows'>) {
+function GradingProgress({ grading: { stage, graded, progress: part }, rows }: Pick<GradesFooterProps, 'grading' | 'rows'>) {
   if (stage === 'reading') return <Status className="grades-state">Reading the files.</Status>;
   if (stage !== 'working') return null;
   const total = rows.filter(({ refusal }) => refusal === '').length;
@@ -59,9 +59,9 @@ function Progress({ grading: { stage, graded, part }, rows }: Pick<GradesFootPro
   );
 }
 
-export const ChooseHandIns = () => (
+export const SubmissionPickers = () => (
   <>
-    <FilePicker label="Choose files" icon={FileUp} what="files" onFiles={(files) => void takeHandIns(files)} />
-    <FilePicker label="Choose a folder" icon={FolderUp} what="folder" onFiles={(files) => void takeHandIns(files)} />
+    <FilePicker label="Choose files" icon={FileUp} mode="files" onFiles={(files) => void importSubmissionFiles(files)} />
+    <FilePicker label="Choose a folder" icon={FolderUp} mode="folder" onFiles={(files) => void importSubmissionFiles(files)} />
   </>
 );

@@ -3,23 +3,23 @@ import { memo } from 'react';
 import { Check, Copy, Minus, X } from 'lucide-react';
 import { formatTime } from '../../../base/units.ts';
 import { plural } from '../../../base/words.ts';
-import { chooseAsAssignment, openHandIn } from '../state/grading.ts';
+import { chooseAsAssignment, openSubmission } from '../state/grading.ts';
 import { fileNameOf } from '../submissions/hand-in-roster.ts';
-import type { GradedHandIn } from '../job/grading-protocol.ts';
+import type { GradedSubmission } from '../job/grading-protocol.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Tooltip } from '../../../ui/kit/Tooltip.tsx';
-import { goalsOfClass } from './goal-words.ts';
-import { refusalOf, type Row } from './rows.ts';
+import { describeClassGoals } from './goal-words.ts';
+import { gradingErrorOf, type GradeRow } from './rows.ts';
 
 interface TableProps {
-  readonly rows: readonly Row[];
+  readonly rows: readonly GradeRow[];
   readonly goals: readonly string[];
   /** ID of the most recently opened submission. */
   readonly open: number | null;
 }
 
 export function GradesTable({ rows, goals, open }: TableProps) {
-  const said = goalsOfClass(goals, rows);
+  const goalLabels = describeClassGoals(goals, rows);
   return (
     <div className="grades-table" tabIndex={0} role="group" aria-label="Students and goals, table">
       <table>
@@ -27,19 +27,19 @@ export function GradesTable({ rows, goals, open }: TableProps) {
         <thead>
           <tr>
             <th scope="col">Student</th>
-            {said.map((goal, i) => (
+            {goalLabels.map((goal, i) => (
               <th key={i} scope="col">
                 {goal}
               </th>
             ))}
-            {said.length === 0 && <th scope="col">Result</th>}
+            {goalLabels.length === 0 && <th scope="col">Result</th>}
             <th scope="col">Actions</th>
             <th scope="col">Notes</th>
           </tr>
         </thead>
         <tbody>
           {rows.map((row) => (
-            <TableRow key={row.id} row={row} goals={said} isOpen={row.id === open} />
+            <TableRow key={row.id} row={row} goals={goalLabels} isOpen={row.id === open} />
           ))}
         </tbody>
       </table>
@@ -48,7 +48,7 @@ export function GradesTable({ rows, goals, open }: TableProps) {
 }
 
 interface RowProps {
-  readonly row: Row;
+  readonly row: GradeRow;
   readonly goals: readonly string[];
   readonly isOpen: boolean;
 }
@@ -66,8 +66,8 @@ const TableRow = memo(function TableRow({ row, goals, isOpen }: RowProps) {
         {row.name}
         {row.author !== '' && <small>the file says {row.author}</small>}
       </th>
-      <Cells row={row} goals={goals} />
-      <td>{row.graded === null ? '' : <Acts graded={row.graded} />}</td>
+      <GoalCells row={row} goals={goals} />
+      <td>{row.graded === null ? '' : <ActionCount graded={row.graded} />}</td>
       <td className="grades-note">
         <Notes row={row} />
       </td>
@@ -75,40 +75,40 @@ const TableRow = memo(function TableRow({ row, goals, isOpen }: RowProps) {
   );
 }, sameProps);
 
-function Cells({ row, goals }: { readonly row: Row; readonly goals: readonly string[] }) {
+function GoalCells({ row, goals }: { readonly row: GradeRow; readonly goals: readonly string[] }) {
   const { graded } = row;
-  const why = refusalOf(row);
-  if (why !== '')
+  const error = gradingErrorOf(row);
+  if (error !== '')
     return (
       <td colSpan={Math.max(1, goals.length)} className="grades-refused">
-        {why}
+        {error}
       </td>
     );
   if (goals.length === 0) return <td>Not graded yet</td>;
   return goals.map((goal, i) => {
     const reached = graded?.grade.goals[i];
     return (
-      <td key={i}>{graded === null ? '…' : <Cell row={row} goal={goal} event={reached?.event ?? null} at={reached?.at ?? null} />}</td>
+      <td key={i}>{graded === null ? '…' : <GoalCell row={row} goal={goal} event={reached?.event ?? null} at={reached?.at ?? null} />}</td>
     );
   });
 }
 
 interface CellProps {
-  readonly row: Row;
+  readonly row: GradeRow;
   readonly goal: string;
   readonly event: number | null;
   readonly at: number | null;
 }
 
-function Cell({ row, goal, event, at }: CellProps) {
-  const says = `${row.name}: ${goal}`;
+function GoalCell({ row, goal, event, at }: CellProps) {
+  const label = `${row.name}: ${goal}`;
   return (
     <button
       type="button"
       className="grades-cell"
       data-reached={event !== null}
-      aria-label={event === null ? `${says}: not reached. Open the end of the run` : `${says}: reached. Open the moment`}
-      onClick={() => void openHandIn(row.id, event === null ? null : event + 1)}
+      aria-label={event === null ? `${label}: not reached. Open the end of the run` : `${label}: reached. Open the moment`}
+      onClick={() => void openSubmission(row.id, event === null ? null : event + 1)}
     >
       {event === null ? <X className="kit-icon" aria-hidden /> : <Check className="kit-icon" aria-hidden />}
       {event === null ? 'not reached' : `${formatTime(at!)} ms`}
@@ -116,7 +116,7 @@ function Cell({ row, goal, event, at }: CellProps) {
   );
 }
 
-function Acts({ graded: { did, grade } }: { readonly graded: GradedHandIn }) {
+function ActionCount({ graded: { did, grade } }: { readonly graded: GradedSubmission }) {
   if (grade.acts === 0) return <Minus className="kit-icon" aria-label="none" />;
   const more = grade.acts - did.length;
   return (
@@ -128,7 +128,7 @@ function Acts({ graded: { did, grade } }: { readonly graded: GradedHandIn }) {
   );
 }
 
-function Notes({ row }: { readonly row: Row }) {
+function Notes({ row }: { readonly row: GradeRow }) {
   const { sameRun, sameStart, sameAnswer, late, graded, otherFiles } = row;
   return (
     <>

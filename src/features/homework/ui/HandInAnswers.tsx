@@ -2,15 +2,15 @@
 import { useState } from 'react';
 import { FileCheck } from 'lucide-react';
 import type { Lesson } from '../../lessons/model/lesson.ts';
-import { plainText } from '../../../core/markdown/markup.ts';
-import { writeAnswers } from '../../lessons/state/answers.ts';
-import { download } from '../../../ui/state/files.ts';
+import { inlineToPlainText } from '../../../core/markdown/markup.ts';
+import { writeAnswersFile } from '../../lessons/state/answers.ts';
+import { downloadText } from '../../../ui/state/files.ts';
 import type { LessonProgress } from '../../lessons/state/content-items.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { TextField } from '../../../ui/kit/Field.tsx';
 import './homework.css';
 
-export function HandInAnswers({ lesson, progress }: { readonly lesson: Lesson; readonly progress: LessonProgress }) {
+export function SubmitLessonAnswers({ lesson, progress }: { readonly lesson: Lesson; readonly progress: LessonProgress }) {
   const [open, setOpen] = useState(false);
   const [name, setName] = useState('');
   if (!open)
@@ -26,9 +26,9 @@ export function HandInAnswers({ lesson, progress }: { readonly lesson: Lesson; r
       onSubmit={(e) => {
         e.preventDefault();
         if (author !== '')
-          download(
+          downloadText(
             `${author.replace(/[^\p{L}\p{M}\p{N} .-]+/gu, ' ')} - ${lesson.id}.synod-answers.json`,
-            answersOf(lesson, progress, author),
+            serializeAnswers(lesson, progress, author),
           );
       }}
     >
@@ -40,13 +40,17 @@ export function HandInAnswers({ lesson, progress }: { readonly lesson: Lesson; r
   );
 }
 
-function answersOf(lesson: Lesson, { answers }: LessonProgress, author: string): string {
+function serializeAnswers(lesson: Lesson, { answers }: LessonProgress, author: string): string {
   const answered = lesson.stops.flatMap(({ question }, stop) => {
     const chosen = answers[String(stop)];
     if (question === null || chosen === undefined || chosen >= question.options.length) return [];
     return [
-      { question: plainText(question.ask), options: question.options.map((o) => ({ text: plainText(o.text), right: o.right })), chosen },
+      {
+        question: inlineToPlainText(question.ask),
+        options: question.options.map((o) => ({ text: inlineToPlainText(o.text), right: o.right })),
+        chosen,
+      },
     ];
   });
-  return writeAnswers({ author, lesson: lesson.title, answers: answered });
+  return writeAnswersFile({ author, lesson: lesson.title, answers: answered });
 }

@@ -1,11 +1,11 @@
 // Totals of a class's lesson answers. The most missed questions come first, and wrong options precede the right one.
 import { Check, X } from 'lucide-react';
-import { tallyOf, type Answers } from '../../lessons/state/answers.ts';
+import { tallyClassAnswers, type LessonAnswersFile } from '../../lessons/state/answers.ts';
 
-export function LessonTallies({ answers }: { readonly answers: readonly Answers[] }) {
+export function LessonAnswerTotals({ answers }: { readonly answers: readonly LessonAnswersFile[] }) {
   return (
     <ul className="grades-tallies">
-      {tallyOf(answers).map(({ lesson, question, students, options }) => (
+      {tallyClassAnswers(answers).map(({ lesson, question, students, options }) => (
         <li key={`${lesson} ${question}`}>
           <p className="kit-sentence">{lesson}</p>
           <h3>{question}</h3>

@@ -1,7 +1,7 @@
 // Lists the submitted files that do not affect a grade, each with the reason.
 import { fileNameOf, type RosterEntry } from '../submissions/hand-in-roster.ts';
 
-export function OtherFiles({ files }: { readonly files: readonly RosterEntry[] }) {
+export function IgnoredFilesTable({ files }: { readonly files: readonly RosterEntry[] }) {
   return (
     <div className="grades-table" tabIndex={0} role="group" aria-label="Ignored files, table">
       <table>

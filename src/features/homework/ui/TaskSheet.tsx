@@ -2,10 +2,10 @@
 // grading. The answer and name are saved with the run as they are typed.
 import { useEffect, useRef, useState } from 'react';
 import { ClipboardList, FileCheck, RotateCcw, X } from 'lucide-react';
-import { assignmentIn, type Assignment } from '../../../core/scenario/assignment.ts';
-import { showSheet, useAssigned } from '../state/assigned.ts';
-import { handIn } from '../state/assigning.ts';
-import { isOnWay } from '../../../ui/state/bookmarks-on-way.ts';
+import { parseAssignment, type Assignment } from '../../../core/scenario/assignment.ts';
+import { setAssignmentSheetShown, useAssignmentBookmark } from '../state/assigned.ts';
+import { downloadSubmission } from '../state/assigning.ts';
+import { isOnCurrentPath } from '../../../ui/state/bookmarks-on-way.ts';
 import { goToBookmark } from '../../../ui/state/bookmarks.ts';
 import { useGrading } from '../state/grading.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
@@ -14,18 +14,18 @@ import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { TextArea, TextField } from '../../../ui/kit/Field.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { focusIfFree } from '../../lessons/ui/focus.ts';
-import { useAbout } from '../../bookmarks/ui/use-about.ts';
-import { GoalLights } from './GoalLights.tsx';
-import { HandInBar } from './HandInBar.tsx';
+import { useRunMetadataForm } from '../../bookmarks/ui/use-about.ts';
+import { GoalChecklist } from './GoalLights.tsx';
+import { SubmissionNavBar } from './HandInBar.tsx';
 import './homework.css';
 
-export function TaskSheet() {
-  const bookmark = useAssigned();
+export function AssignmentPanel() {
+  const bookmark = useAssignmentBookmark();
   const run = useRunState((s) => s.run);
   const heading = useRef<HTMLHeadingElement>(null);
   const shown = bookmark === null ? '' : run?.session;
   useEffect(() => focusIfFree(heading.current), [shown]);
-  const assignment = bookmark === null ? null : assignmentIn(bookmark.text);
+  const assignment = bookmark === null ? null : parseAssignment(bookmark.text);
   if (bookmark === null || run === null || assignment === null) return null;
   return (
     <section className="kit-panel task" aria-labelledby="task-title" data-part="lesson">
@@ -38,7 +38,7 @@ export function TaskSheet() {
           icon={RotateCcw}
           label="Back to where the assignment begins"
           tooltip="Back to where it begins; what you did stays as a branch"
-          look="quiet"
+          variant="quiet"
           size="sm"
           onClick={() => void goToBookmark(bookmark)}
         />
@@ -46,42 +46,42 @@ export function TaskSheet() {
           icon={X}
           label="Close the assignment"
           tooltip="Close the assignment; Assignments, behind Lessons, brings it back"
-          look="quiet"
+          variant="quiet"
           size="sm"
-          onClick={() => showSheet(false)}
+          onClick={() => setAssignmentSheetShown(false)}
         />
       </header>
-      <HandInBar />
+      <SubmissionNavBar />
       {/* Keyed by session, so that text typed for one run is never saved to another. */}
-      <Sheet key={run.session} run={run} bookmark={bookmark} assignment={assignment} />
+      <AssignmentForm key={run.session} run={run} bookmark={bookmark} assignment={assignment} />
     </section>
   );
 }
 
-interface SheetProps {
+interface AssignmentFormProps {
   readonly run: RunFrame;
   readonly bookmark: BookmarkFrame;
   readonly assignment: Assignment;
 }
 
-function Sheet({ run, bookmark, assignment }: SheetProps) {
-  const { values, change, commit } = useAbout(run);
-  const [refusal, setRefusal] = useState('');
-  const graded = useGrading((g) => g.open?.run === run.id);
+function AssignmentForm({ run, bookmark, assignment }: AssignmentFormProps) {
+  const { values, change, commit } = useRunMetadataForm(run);
+  const [nameError, setNameError] = useState('');
+  const isReviewing = useGrading((g) => g.open?.run === run.id);
   const { author, notes } = values;
-  const readOnly = run.readOnly || graded;
-  const astray = !isOnWay(run, bookmark);
-  const give = async (): Promise<void> => {
-    if (author.trim() === '') return setRefusal('Write your name first: the file bears it.');
+  const readOnly = run.readOnly || isReviewing;
+  const isOffBranch = !isOnCurrentPath(run, bookmark);
+  const submit = async (): Promise<void> => {
+    if (author.trim() === '') return setNameError('Write your name first: the file bears it.');
     await commit();
-    await handIn(bookmark, author);
+    await downloadSubmission(bookmark, author);
   };
   return (
     <form
       className="task-form"
       onSubmit={(e) => {
         e.preventDefault();
-        void give();
+        void submit();
       }}
     >
       <div className="task-body" tabIndex={0} role="group" aria-label="The assignment">
@@ -90,10 +90,10 @@ function Sheet({ run, bookmark, assignment }: SheetProps) {
             {assignment.question}
           </p>
         )}
-        {astray && <Astray bookmark={bookmark} />}
-        <GoalLights assignment={assignment} from={bookmark.event} />
+        {isOffBranch && <InvalidBranchWarning bookmark={bookmark} />}
+        <GoalChecklist assignment={assignment} from={bookmark.event} />
         <TextArea
-          label={graded ? 'The answer' : 'Your answer'}
+          label={isReviewing ? 'The answer' : 'Your answer'}
           rows={4}
           maxLength={20_000}
           dir="auto"
@@ -103,25 +103,25 @@ function Sheet({ run, bookmark, assignment }: SheetProps) {
           onChange={(e) => change({ notes: e.target.value })}
         />
       </div>
-      {!graded && (
+      {!isReviewing && (
         <footer className="task-foot">
           <TextField
             label="Your name"
             maxLength={200}
             readOnly={readOnly}
             value={author}
-            refusal={refusal}
+            error={nameError}
             onBlur={commit}
             onChange={(e) => {
-              setRefusal('');
+              setNameError('');
               change({ author: e.target.value });
             }}
           />
           <Button
             type="submit"
-            look="primary"
+            variant="primary"
             icon={FileCheck}
-            disabled={astray}
+            disabled={isOffBranch}
             tooltip="Saves your run, your answer and your name as one file"
           >
             Hand in
@@ -134,7 +134,7 @@ function Sheet({ run, bookmark, assignment }: SheetProps) {
 }
 
 /** Warns that the branch forked before the assignment's start and cannot be submitted. */
-function Astray({ bookmark }: { readonly bookmark: BookmarkFrame }) {
+function InvalidBranchWarning({ bookmark }: { readonly bookmark: BookmarkFrame }) {
   return (
     <Status className="task-astray">
       You acted before the assignment begins. This branch cannot be handed in.{' '}

@@ -1,10 +1,10 @@
 // Lists the students' written answers for the teacher to read.
 import { Play } from 'lucide-react';
-import { openHandIn } from '../state/grading.ts';
+import { openSubmission } from '../state/grading.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
-import type { Row } from './rows.ts';
+import type { GradeRow } from './rows.ts';
 
-export function WrittenAnswers({ rows, question }: { readonly rows: readonly Row[]; readonly question: string }) {
+export function WrittenAnswers({ rows, question }: { readonly rows: readonly GradeRow[]; readonly question: string }) {
   return (
     <div className="grades-written">
       {question !== '' && (
@@ -20,10 +20,10 @@ export function WrittenAnswers({ rows, question }: { readonly rows: readonly Row
               {row.sameAnswer.length > 0 && <span className="grades-same">Same answer as {row.sameAnswer.join(', ')}</span>}
               <Button
                 size="sm"
-                look="quiet"
+                variant="quiet"
                 icon={Play}
                 aria-label={`Open the run of ${row.name}`}
-                onClick={() => void openHandIn(row.id, null)}
+                onClick={() => void openSubmission(row.id, null)}
               >
                 Open
               </Button>

@@ -1,18 +1,18 @@
 // Goal templates, which build scenario-language conditions from a slot, node or command.
 
-export type FieldName = 'slot' | 'node' | 'command' | 'ballot' | 'text';
+export type GoalFieldName = 'slot' | 'node' | 'command' | 'ballot' | 'text';
 
 /** Raw text of the goal form's fields. */
-export type Typed = Readonly<Record<FieldName, string>>;
+export type GoalFieldValues = Readonly<Record<GoalFieldName, string>>;
 
-interface GoalKind {
+interface GoalTemplate {
   readonly id: string;
   readonly label: string;
-  readonly fields: readonly FieldName[];
-  readonly condition: (typed: Typed) => string;
+  readonly fields: readonly GoalFieldName[];
+  readonly condition: (values: GoalFieldValues) => string;
 }
 
-export const GOAL_KINDS = [
+export const GOAL_TEMPLATES = [
   {
     id: 'chosen',
     label: 'A command is chosen in a slot',
@@ -34,11 +34,11 @@ export const GOAL_KINDS = [
   { id: 'unknown', label: 'A client does not know the outcome', fields: [], condition: () => 'unknown' },
   { id: 'violation', label: 'A check fails (with a rule turned off)', fields: [], condition: () => 'violation' },
   { id: 'own', label: 'A condition of your own', fields: ['text'], condition: (t) => t.text },
-] as const satisfies readonly GoalKind[];
+] as const satisfies readonly GoalTemplate[];
 
-export type GoalKindId = (typeof GOAL_KINDS)[number]['id'];
+export type GoalTemplateId = (typeof GOAL_TEMPLATES)[number]['id'];
 
-export const FIELDS: Readonly<Record<FieldName, { readonly label: string; readonly example: string }>> = {
+export const GOAL_FIELDS: Readonly<Record<GoalFieldName, { readonly label: string; readonly example: string }>> = {
   slot: { label: 'Slot', example: '8' },
   node: { label: 'Node', example: 'n3' },
   command: { label: 'Command', example: 'x=4' },
@@ -46,7 +46,8 @@ export const FIELDS: Readonly<Record<FieldName, { readonly label: string; readon
   text: { label: 'Condition', example: 'leader n3 and applied 9 everywhere' },
 };
 
-export const kindOf = (id: GoalKindId): GoalKind => GOAL_KINDS.find((k) => k.id === id)!;
+export const getGoalTemplate = (id: GoalTemplateId): GoalTemplate => GOAL_TEMPLATES.find((k) => k.id === id)!;
 
 /** Builds the condition from a template, collapsing the whitespace that empty fields leave. */
-export const conditionOf = (id: GoalKindId, typed: Typed): string => kindOf(id).condition(typed).replace(/\s+/g, ' ').trim();
+export const buildGoalCondition = (id: GoalTemplateId, values: GoalFieldValues): string =>
+  getGoalTemplate(id).condition(values).replace(/\s+/g, ' ').trim();

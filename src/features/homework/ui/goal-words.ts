@@ -1,15 +1,15 @@
 import { parseCondition } from '../../../core/scenario/condition.ts';
-import { sayCondition } from '../../../core/scenario/say-condition.ts';
-import { termsOf, type Terms } from '../../../core/sim/terms.ts';
-import type { Row } from './rows.ts';
+import { describeCondition } from '../../../core/scenario/say-condition.ts';
+import { termTranslatorFor, type TermTranslator } from '../../../core/sim/terms.ts';
+import type { GradeRow } from './rows.ts';
 
-export function goalInWords(goal: string, t: Terms): string {
-  const read = parseCondition(goal);
-  return read.ok ? sayCondition(read.value, t) : goal;
+export function describeGoal(goal: string, t: TermTranslator): string {
+  const parsed = parseCondition(goal);
+  return parsed.ok ? describeCondition(parsed.value, t) : goal;
 }
 
 /** Describes the goals in the terminology of the protocol that the submissions use. */
-export function goalsOfClass(goals: readonly string[], rows: readonly Row[]): readonly string[] {
-  const judged = rows.find((r) => r.graded !== null && r.graded.grade.verdict !== 'refused');
-  return goals.map((goal) => goalInWords(goal, termsOf(judged?.graded ?? undefined)));
+export function describeClassGoals(goals: readonly string[], rows: readonly GradeRow[]): readonly string[] {
+  const gradedRow = rows.find((r) => r.graded !== null && r.graded.grade.verdict !== 'refused');
+  return goals.map((goal) => describeGoal(goal, termTranslatorFor(gradedRow?.graded ?? undefined)));
 }

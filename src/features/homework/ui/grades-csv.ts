@@ -1,17 +1,17 @@
 // CSV exports for teachers: one row per submission with the virtual time of each goal, or one row per lesson answer option with the
 // students who chose it.
-import { tallyOf, type Answers } from '../../lessons/state/answers.ts';
-import { csvText, type Decimals } from '../../../ui/kit/csv.ts';
-import type { JudgedBy } from '../job/grading-protocol.ts';
-import { goalsOfClass } from './goal-words.ts';
-import type { Row } from './rows.ts';
+import { tallyClassAnswers, type LessonAnswersFile } from '../../lessons/state/answers.ts';
+import { formatCsv, type CsvDecimalStyle } from '../../../ui/kit/csv.ts';
+import type { GradingCriteria } from '../job/grading-protocol.ts';
+import { describeClassGoals } from './goal-words.ts';
+import type { GradeRow } from './rows.ts';
 
 const VERDICTS = { passed: 'passed', failed: 'not all goals', refused: 'cannot be judged' } as const;
 
 /** Keeps a list of similar submissions small enough for a spreadsheet cell. */
 export const MAX_CSV_NAMES = 300;
 
-export function gradesCsv(rows: readonly Row[], { goals }: JudgedBy, decimals: Decimals): string {
+export function formatGradesCsv(rows: readonly GradeRow[], { goals }: GradingCriteria, decimals: CsvDecimalStyle): string {
   const head = ['student', 'name in the file', 'file', 'late', 'verdict', 'goals reached', 'goals'];
   const tail = [
     'acts',
@@ -47,13 +47,13 @@ export function gradesCsv(rows: readonly Row[], { goals }: JudgedBy, decimals: D
       r.otherFiles.join(', '),
     ];
   });
-  return csvText([[...head, ...goalsOfClass(goals, rows).map((g) => `${g} (ms)`), ...tail], ...lines], decimals);
+  return formatCsv([[...head, ...describeClassGoals(goals, rows).map((g) => `${g} (ms)`), ...tail], ...lines], decimals);
 }
 
-export function talliesCsv(answers: readonly Answers[], decimals: Decimals): string {
+export function formatLessonAnswersCsv(answers: readonly LessonAnswersFile[], decimals: CsvDecimalStyle): string {
   const head = ['lesson', 'question', 'answer', 'right', 'chosen by', 'of', 'students'];
-  const lines = tallyOf(answers).flatMap(({ lesson, question, students, options }) =>
+  const lines = tallyClassAnswers(answers).flatMap(({ lesson, question, students, options }) =>
     options.map((o) => [lesson, question, o.text, o.right ? 'right' : 'wrong', o.chosenBy.length, students, o.chosenBy.join(', ')]),
   );
-  return csvText([head, ...lines], decimals);
+  return formatCsv([head, ...lines], decimals);
 }

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import type { HandIn } from '../submissions/hand-ins.ts';
-import type { GradedHandIn } from '../job/grading-protocol.ts';
-import { gradesCsv, talliesCsv } from './grades-csv.ts';
-import { refusalOf, rowsOf, type Row } from './rows.ts';
+import type { SubmissionFile } from '../submissions/hand-ins.ts';
+import type { GradedSubmission } from '../job/grading-protocol.ts';
+import { formatGradesCsv, formatLessonAnswersCsv } from './grades-csv.ts';
+import { gradingErrorOf, buildGradeRows, type GradeRow } from './rows.ts';
 
 const ANSWER = 'A no-op, because nobody in its quorum had voted there.';
-const JUDGED_BY = { title: 'Mend the gap', question: '', goals: ['no-op 8'], by: null };
+const ASSIGNMENT = { title: 'Mend the gap', question: '', goals: ['no-op 8'], by: null };
 
-const graded = (id: number, author: string, acts: string, firstActs: string, answer = ''): GradedHandIn => ({
+const graded = (id: number, author: string, acts: string, firstActs: string, answer = ''): GradedSubmission => ({
   id,
   grade: { author, verdict: 'passed', acts: 5, goals: [{ goal: 'no-op 8', event: 300, at: 1_500 }], why: 'Every goal is reached.' },
   answer,
@@ -17,7 +17,7 @@ const graded = (id: number, author: string, acts: string, firstActs: string, ans
   altered: false,
   tip: 400,
 });
-const file = (path: string, student = ''): HandIn => ({
+const file = (path: string, student = ''): SubmissionFile => ({
   path,
   student,
   studentKey: student,
@@ -31,7 +31,7 @@ const file = (path: string, student = ''): HandIn => ({
   refusal: '',
 });
 
-const rows = rowsOf({
+const rows = buildGradeRows({
   handIns: [
     file('a.synod.json', 'lovelaceada'),
     file('b.synod.json'),
@@ -46,14 +46,14 @@ const rows = rowsOf({
   ]),
   assignmentIds: [4],
 });
-const row = (name: string): Row => rows.find((r) => r.name === name)!;
+const row = (name: string): GradeRow => rows.find((r) => r.name === name)!;
 
 describe('grade rows', () => {
   it('have one row per student, named by the platform or the file, and none for the assignment', () => {
     expect(rows.map((r) => r.name)).toEqual(['Ben Müller', 'Cem Kaya', 'Dana Öz', 'lovelaceada']);
     expect(row('Cem Kaya').author).toBe('Ada Lovelace');
     expect(row('lovelaceada').author).toBe('');
-    expect(refusalOf(row('Dana Öz'))).toBe('d.pdf is a PDF.');
+    expect(gradingErrorOf(row('Dana Öz'))).toBe('d.pdf is a PDF.');
   });
 
   it('list students with the same run, the same first actions or the same answer', () => {
@@ -64,18 +64,22 @@ describe('grade rows', () => {
 
   it('shorten long lists of identical runs, and never name the student’s own second file', () => {
     const handIns = Array.from({ length: 9 }, (_, i) => file(`${i}.json`, `S${i % 8}`));
-    const [first] = rowsOf({ handIns, graded: new Map(handIns.map((_, i) => [i, graded(i, '', 'abcde', 'abcd')])), assignmentIds: [] });
+    const [first] = buildGradeRows({
+      handIns,
+      graded: new Map(handIns.map((_, i) => [i, graded(i, '', 'abcde', 'abcd')])),
+      assignmentIds: [],
+    });
     expect(first).toMatchObject({ sameRun: ['S1', 'S2', 'S3', 'S4', 'S5', 'and 2 more'], sameStart: [], sharesName: true });
   });
 
   it('keep the released CSV columns in place', () =>
-    expect(gradesCsv(rows, JUDGED_BY, '1.5').split('\n')[0]).toBe(
+    expect(formatGradesCsv(rows, ASSIGNMENT, '1.5').split('\n')[0]).toBe(
       '\uFEFFstudent,name in the file,file,late,verdict,goals reached,goals,Slot 8 is filled with a no-op (ms),' +
         'acts,same run as,same first acts as,same answer as,assignment changed,written answer,why,student ID,other files',
     ));
 
   it('export to CSV with a decimal comma', () => {
-    const lines = gradesCsv(rows, JUDGED_BY, '1,5').split('\n');
+    const lines = formatGradesCsv(rows, ASSIGNMENT, '1,5').split('\n');
     expect(lines[0]).toContain('goals;Slot 8 is filled with a no-op (ms);acts');
     expect(lines[1]).toMatch(/^Ben Müller;Ben Müller;b\.synod\.json;;passed;1;1;1,5;5;lovelaceada;Cem Kaya;/);
     expect(lines[3]).toContain('cannot be judged');
@@ -95,7 +99,7 @@ it('exports lesson answers with wrong options first and formulas escaped', () =>
     answers: [{ question: 'May it, or not?', options, chosen }],
   });
   expect(
-    talliesCsv([answers('Ada', 1), answers('Ben', 0), answers('Cem', 1)], '1.5')
+    formatLessonAnswersCsv([answers('Ada', 1), answers('Ben', 0), answers('Cem', 1)], '1.5')
       .split('\n')
       .slice(1, 3),
   ).toEqual([`Quorums,"May it, or not?",'=1+1,wrong,2,3,"Ada, Cem"`, 'Quorums,"May it, or not?",Yes,right,1,3,Ben']);

@@ -1,9 +1,9 @@
 // Builds the grade table: one row per submission, sorted by name, with its grade and any similar submissions.
 import type { GradingState } from '../state/grading.ts';
 import { buildRoster, fileNameOf } from '../submissions/hand-in-roster.ts';
-import type { GradedHandIn } from '../job/grading-protocol.ts';
+import type { GradedSubmission } from '../job/grading-protocol.ts';
 
-export interface Row {
+export interface GradeRow {
   readonly id: number;
   /** Student name from the learning platform, else the author in the file, else the file name. */
   readonly name: string;
@@ -19,7 +19,7 @@ export interface Row {
   readonly mayBeAssignment: boolean;
   readonly late: boolean;
   /** Null if the submission is not graded yet, or is unreadable (see `refusal`). */
-  readonly graded: GradedHandIn | null;
+  readonly graded: GradedSubmission | null;
   readonly refusal: string;
   /** Students whose runs have identical actions at identical times. */
   readonly sameRun: readonly string[];
@@ -30,10 +30,10 @@ export interface Row {
 }
 
 /** Lists of similar submissions are truncated to `maxNames`, because a whole class may find the same short solution. */
-export function rowsOf(
+export function buildGradeRows(
   { handIns, graded, assignmentIds }: Pick<GradingState, 'handIns' | 'graded' | 'assignmentIds'>,
   maxNames = 5,
-): readonly Row[] {
+): readonly GradeRow[] {
   const { submissions, otherFiles } = buildRoster(handIns, assignmentIds);
   const named = submissions.map((file) => {
     const result = graded.get(file.id) ?? null;
@@ -43,15 +43,15 @@ export function rowsOf(
   const otherFilesByStudent = groupBy(otherFiles, ({ studentKey }) => studentKey);
   const sameRun = studentsBy(named, (g) => g.acts);
   const sameStart = studentsBy(named, (g) => g.firstActs);
-  const sameAnswer = studentsBy(named, (g) => squeezed(g.answer));
+  const sameAnswer = studentsBy(named, (g) => normalizeAnswer(g.answer));
   return named
-    .map((file): Row => {
+    .map((file): GradeRow => {
       const { id, name, studentId, studentKey, path, late, graded: result, refusal } = file;
       const self: Students = new Map([[file.owner, name]]);
       return {
         id,
         name,
-        author: isOther(handIns[id]!.student || name, result?.grade.author ?? '') ? result!.grade.author : '',
+        author: isDifferentName(handIns[id]!.student || name, result?.grade.author ?? '') ? result!.grade.author : '',
         studentId,
         path,
         sharesName: (byName.get(name)?.length ?? 0) > 1,
@@ -70,15 +70,15 @@ export function rowsOf(
 
 const COLLATOR = new Intl.Collator(undefined, { numeric: true });
 
-interface Named {
+interface NamedSubmission {
   /** The student's key, or the file's ID if the student is unknown. */
   readonly owner: string | number;
   readonly name: string;
-  readonly graded: GradedHandIn | null;
+  readonly graded: GradedSubmission | null;
 }
 
 /** Student names, keyed by owner. */
-type Students = ReadonlyMap<Named['owner'], string>;
+type Students = ReadonlyMap<NamedSubmission['owner'], string>;
 
 /** Items with the key '' are left out. */
 function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): ReadonlyMap<string, readonly T[]> {
@@ -92,8 +92,8 @@ function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): ReadonlyMa
 }
 
 /** Returns a lookup of the students whose submissions have the same key as a given submission. */
-function studentsBy(all: readonly Named[], keyOf: (graded: GradedHandIn) => string): (file: Named) => Students {
-  const lookup = new Map<Named, Students>();
+function studentsBy(all: readonly NamedSubmission[], keyOf: (graded: GradedSubmission) => string): (file: NamedSubmission) => Students {
+  const lookup = new Map<NamedSubmission, Students>();
   for (const group of groupBy(all, ({ graded }) => (graded === null ? '' : keyOf(graded))).values()) {
     const students = new Map(group.map(({ owner, name }) => [owner, name]));
     for (const file of group) lookup.set(file, students);
@@ -113,20 +113,20 @@ function namesExcept(students: Students, excluded: Students, maxNames: number): 
 }
 
 /** Returns the reason that a submission cannot be graded, or '' if there is none. */
-export const refusalOf = ({ graded, refusal }: Row): string => (graded?.grade.verdict === 'refused' ? graded.grade.why : refusal);
+export const gradingErrorOf = ({ graded, refusal }: GradeRow): string => (graded?.grade.verdict === 'refused' ? graded.grade.why : refusal);
 
 const nameOf = (h: { readonly student: string; readonly path: string }, author: string): string =>
   h.student || author || fileNameOf(h.path).replace(/\.synod(\.json)?$/, '');
 
 /** Shorter answers are not compared, because they may match by chance. */
-const SHORT = 40;
-const squeezed = (text: string): string => {
+const MIN_COMPARED_ANSWER_LENGTH = 40;
+const normalizeAnswer = (text: string): string => {
   const plain = text.toLowerCase().replace(/\s+/g, ' ').trim();
-  return plain.length < SHORT ? '' : plain;
+  return plain.length < MIN_COMPARED_ANSWER_LENGTH ? '' : plain;
 };
 
 /** Whether two names belong to different people. Names with the same letters, such as `lovelaceada` and `Ada Lovelace`, match. */
-function isOther(name: string, author: string): boolean {
+function isDifferentName(name: string, author: string): boolean {
   const letters = (text: string): string =>
     [
       ...text

@@ -1,59 +1,73 @@
 // Draws an external program's log as a space-time diagram: one vertical line per host, time running downward, an arrow per message, and
 // each event's description at the right.
-import type { OtherEvent, OtherLog } from '../../../core/trace/other-log.ts';
-import { COLOURS, type Colours, type Theme } from '../../../core/view/picture/colours.ts';
-import { line, path, short, text, type Mark } from '../../../core/view/picture/marks.ts';
-import type { SvgFile } from '../../../core/view/picture/to-svg.ts';
+import type { ExternalLogEvent, ExternalLog } from '../../../core/trace/other-log.ts';
+import { THEME_COLORS, type ThemeColors, type ImageTheme } from '../../../core/view/picture/colours.ts';
+import { lineShape, pathShape, roundCoordinate, textShape, type ImageShape } from '../../../core/view/picture/marks.ts';
+import type { VectorImage } from '../../../core/view/picture/to-svg.ts';
 
-const ROW = 24;
-const TOP = 48;
-const EDGE = 24;
-const DOT = 5;
-const WORDS = 520;
-const MAX_WORDS = 90;
-const MAX_HOST = 14;
+const ROW_HEIGHT = 24;
+const HEADER_HEIGHT = 48;
+const MARGIN = 24;
+const DOT_RADIUS = 5;
+const DESCRIPTION_WIDTH = 520;
+const MAX_DESCRIPTION_LENGTH = 90;
+const MAX_HOST_LENGTH = 14;
 
-export function otherLogPicture({ hosts, events }: OtherLog, title: string, theme: Theme): SvgFile {
-  const colours = COLOURS[theme];
+export function drawExternalLogImage({ hosts, events }: ExternalLog, title: string, theme: ImageTheme): VectorImage {
+  const colors = THEME_COLORS[theme];
   const lane = Math.max(48, Math.min(96, 640 / hosts.length));
-  const x = (host: string): number => EDGE + lane * (hosts.indexOf(host) + 0.5);
-  const y = (row: number): number => TOP + ROW * (row + 0.5);
-  const height = TOP + ROW * events.length + EDGE;
-  const right = EDGE + lane * hosts.length;
-  const colour = (host: string): string => colours.nodes[hosts.indexOf(host) % colours.nodes.length]!;
-  const marks: Mark[] = [path(`M0 0H${right + WORDS}V${height}H0Z`, { fill: colours.surface })];
+  const x = (host: string): number => MARGIN + lane * (hosts.indexOf(host) + 0.5);
+  const y = (row: number): number => HEADER_HEIGHT + ROW_HEIGHT * (row + 0.5);
+  const height = HEADER_HEIGHT + ROW_HEIGHT * events.length + MARGIN;
+  const right = MARGIN + lane * hosts.length;
+  const color = (host: string): string => colors.nodes[hosts.indexOf(host) % colors.nodes.length]!;
+  const marks: ImageShape[] = [pathShape(`M0 0H${right + DESCRIPTION_WIDTH}V${height}H0Z`, { fill: colors.surface })];
   for (const host of hosts) {
-    marks.push(text(x(host), 28, cut(host, MAX_HOST), 13, colour(host), { anchor: 'middle', weight: 600 }));
-    marks.push(line(x(host), 36, x(host), height - 12, { stroke: colours.line, width: 1 }));
+    marks.push(textShape(x(host), 28, truncate(host, MAX_HOST_LENGTH), 13, color(host), { anchor: 'middle', weight: 600 }));
+    marks.push(lineShape(x(host), 36, x(host), height - 12, { stroke: colors.line, width: 1 }));
   }
   events.forEach((e, row) =>
-    marks.push(...e.from.map((from) => arrow(x(events[from]!.host), y(from), x(e.host), y(row), colour(events[from]!.host)))),
+    marks.push(...e.from.map((from) => arrow(x(events[from]!.host), y(from), x(e.host), y(row), color(events[from]!.host)))),
   );
-  events.forEach((e, row) => marks.push(...eventMarks(e, x(e.host), y(row), right, colour(e.host), colours)));
+  events.forEach((e, row) => marks.push(...drawEvent(e, x(e.host), y(row), right, color(e.host), colors)));
   const says = events.map((e) => `${e.host}: ${e.says}`).join('\n');
-  return { width: right + WORDS, height, title, says, marks };
+  return { width: right + DESCRIPTION_WIDTH, height, title, says, marks };
 }
 
-function eventMarks({ says }: OtherEvent, x: number, y: number, right: number, colour: string, colours: Colours): readonly Mark[] {
+function drawEvent(
+  { says }: ExternalLogEvent,
+  x: number,
+  y: number,
+  right: number,
+  color: string,
+  colors: ThemeColors,
+): readonly ImageShape[] {
   return [
-    line(x + DOT, y, right, y, { stroke: colours.lineSoft, width: 1 }),
-    path(`M${short(x - DOT)} ${y}a${DOT} ${DOT} 0 1 0 ${2 * DOT} 0a${DOT} ${DOT} 0 1 0 ${-2 * DOT} 0`, { fill: colour }),
-    text(right + 8, y + 4, cut(says, MAX_WORDS), 12, colours.ink),
+    lineShape(x + DOT_RADIUS, y, right, y, { stroke: colors.lineSoft, width: 1 }),
+    pathShape(
+      `M${roundCoordinate(x - DOT_RADIUS)} ${y}a${DOT_RADIUS} ${DOT_RADIUS} 0 1 0 ${2 * DOT_RADIUS} 0a${DOT_RADIUS} ${DOT_RADIUS} 0 1 0 ${-2 * DOT_RADIUS} 0`,
+      { fill: color },
+    ),
+    textShape(right + 8, y + 4, truncate(says, MAX_DESCRIPTION_LENGTH), 12, colors.ink),
   ];
 }
 
 /** Draws an arrow from one event's dot to the edge of another's. */
-function arrow(x0: number, y0: number, x1: number, y1: number, stroke: string): Mark {
+function arrow(x0: number, y0: number, x1: number, y1: number, stroke: string): ImageShape {
   const [width, height] = [x1 - x0, y1 - y0];
   const length = Math.sqrt(width * width + height * height);
   const [dx, dy] = [width / length, height / length];
-  const [ex, ey] = [x1 - dx * (DOT + 1), y1 - dy * (DOT + 1)];
-  const wing = (side: number): string => `${short(ex - 7 * dx + side * 3 * dy)} ${short(ey - 7 * dy - side * 3 * dx)}`;
-  return path(`M${short(x0)} ${short(y0)}L${short(ex)} ${short(ey)}M${wing(1)}L${short(ex)} ${short(ey)}L${wing(-1)}`, {
-    stroke,
-    width: 1.5,
-    round: true,
-  });
+  const [ex, ey] = [x1 - dx * (DOT_RADIUS + 1), y1 - dy * (DOT_RADIUS + 1)];
+  const wing = (side: number): string => `${roundCoordinate(ex - 7 * dx + side * 3 * dy)} ${roundCoordinate(ey - 7 * dy - side * 3 * dx)}`;
+  return pathShape(
+    `M${roundCoordinate(x0)} ${roundCoordinate(y0)}L${roundCoordinate(ex)} ${roundCoordinate(ey)}M${wing(1)}L${roundCoordinate(ex)} ${roundCoordinate(ey)}L${wing(-1)}`,
+    {
+      stroke,
+      width: 1.5,
+      round: true,
+    },
+  );
 }
 
-const cut = (words: string, most: number): string => (words.length > most ? `${words.slice(0, most - 1)}…` : words);
+const truncate = (content: string, maxLength: number): string =>
+  content.length > maxLength ? `${content.slice(0, maxLength - 1)}…` : content;

@@ -3,25 +3,25 @@ import { useMemo } from 'react';
 import { Download } from 'lucide-react';
 import { plural } from '../../../base/words.ts';
 import { closeDialog } from '../../../ui/state/choices.ts';
-import { download } from '../../../ui/state/files.ts';
-import { useOtherLog } from '../state/other-log.ts';
-import type { OtherLog } from '../../../core/trace/other-log.ts';
-import { otherLogPicture } from '../model/other-log-picture.ts';
+import { downloadText } from '../../../ui/state/files.ts';
+import { useExternalLog } from '../state/other-log.ts';
+import type { ExternalLog } from '../../../core/trace/other-log.ts';
+import { drawExternalLogImage } from '../model/other-log-picture.ts';
 import { toSvg } from '../../../core/view/picture/to-svg.ts';
-import { PicturePreview } from '../../export/ui/PicturePreview.tsx';
+import { ImagePreview } from '../../export/ui/PicturePreview.tsx';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import './other-log.css';
 
 const pageTheme = (): 'light' | 'dark' => (document.documentElement.dataset['theme'] === 'dark' ? 'dark' : 'light');
 
-export function OtherLogDialog() {
-  const { name, log } = useOtherLog();
-  return log === null ? null : <Drawn name={name} log={log} />;
+export function ExternalLogDialog() {
+  const { name, log } = useExternalLog();
+  return log === null ? null : <DiagramDialog name={name} log={log} />;
 }
 
-function Drawn({ name, log }: { readonly name: string; readonly log: OtherLog }) {
-  const picture = useMemo(() => otherLogPicture(log, name, pageTheme()), [log, name]);
+function DiagramDialog({ name, log }: { readonly name: string; readonly log: ExternalLog }) {
+  const picture = useMemo(() => drawExternalLogImage(log, name, pageTheme()), [log, name]);
   return (
     <Dialog
       open
@@ -30,14 +30,14 @@ function Drawn({ name, log }: { readonly name: string; readonly log: OtherLog })
       width="full"
       text={`The log of another program: ${plural(log.events.length, 'event')} of ${plural(log.hosts.length, 'host')}. Time runs downwards; an arrow goes to the first event that knows of another host’s.`}
       actions={
-        <Button icon={Download} onClick={() => download(`${name.replace(/\.\w+$/, '')}.svg`, toSvg(picture), 'image/svg+xml')}>
+        <Button icon={Download} onClick={() => downloadText(`${name.replace(/\.\w+$/, '')}.svg`, toSvg(picture), 'image/svg+xml')}>
           Save as SVG
         </Button>
       }
     >
       <div className="other-log" tabIndex={0} role="region" aria-label="Diagram">
         <div style={{ width: picture.width }}>
-          <PicturePreview picture={picture} look="other-log-picture" />
+          <ImagePreview picture={picture} className="other-log-picture" />
         </div>
         <ol className="unseen">
           {log.events.map((e, i) => (

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { RunFrame } from '../../../runtime/host/protocol.ts';
-import { classView, cueAfter, cueAt, NOTHING_ASKED } from './cues.ts';
+import { buildAudienceContent, cueAfter, cueAt, EMPTY_AUDIENCE_CONTENT } from './cues.ts';
 
 const branch = (id: number, parent: number | null, forkEvent: number, current = false) => ({ id, parent, forkEvent, current });
 const question = {
@@ -11,12 +11,19 @@ const question = {
   ],
   why: 'Its time-out ends first.',
 };
-const cue = (of: number, event: number) => ({ branch: of, event, at: event * 10, title: `${of}/${event}`, text: 'notes', question });
+const cue = (branchId: number, event: number) => ({
+  branch: branchId,
+  event,
+  at: event * 10,
+  title: `${branchId}/${event}`,
+  text: 'notes',
+  question,
+});
 const bookmarks = [cue(1, 40), cue(1, 100), cue(1, 160)];
 const run = (branches: object[]) => ({ branches, bookmarks }) as unknown as RunFrame;
 const planned = run([branch(1, null, 0, true)]);
 /** The lecturer crashed a node at the second cue and continued on the new branch. */
-const strayed = run([branch(1, null, 0), branch(2, 1, 100, true)]);
+const forked = run([branch(1, null, 0), branch(2, 1, 100, true)]);
 
 describe('cues', () => {
   it('a cue stays active until the next one', () => {
@@ -26,15 +33,15 @@ describe('cues', () => {
     expect([0, 40, 130, 160].map((e) => cueAfter(planned, e, 1)?.title)).toEqual(['1/40', '1/100', '1/160', undefined]);
   });
   it('continue along the planned branch after a fork that has no cues', () => {
-    expect(cueAfter(strayed, 140, 1)?.title).toBe('1/160');
-    expect(cueAfter(strayed, 140, null)).toBeUndefined();
+    expect(cueAfter(forked, 140, 1)?.title).toBe('1/160');
+    expect(cueAfter(forked, 140, null)).toBeUndefined();
   });
 });
 
 describe('the audience view', () => {
   it('hides the answer until it is revealed, and never shows the notes', () => {
-    const asked = classView(planned, 100, []);
-    expect(asked).toEqual({
+    const unrevealed = buildAudienceContent(planned, 100, []);
+    expect(unrevealed).toEqual({
       sentence: '1/100',
       question: {
         ask: question.ask,
@@ -47,8 +54,13 @@ describe('the audience view', () => {
       length: 43,
       revealed: false,
     });
-    expect(classView(planned, 100, ['1 100'])).toEqual({ sentence: '1/100', question, length: asked.length, revealed: true });
-    expect(classView(planned, 120, [])).toMatchObject({ sentence: null, question: { ask: question.ask } });
-    expect(classView(planned, 10, [])).toEqual(NOTHING_ASKED);
+    expect(buildAudienceContent(planned, 100, ['1 100'])).toEqual({
+      sentence: '1/100',
+      question,
+      length: unrevealed.length,
+      revealed: true,
+    });
+    expect(buildAudienceContent(planned, 120, [])).toMatchObject({ sentence: null, question: { ask: question.ask } });
+    expect(buildAudienceContent(planned, 10, [])).toEqual(EMPTY_AUDIENCE_CONTENT);
   });
 });

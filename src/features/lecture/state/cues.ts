@@ -2,30 +2,30 @@
 import type { BookmarkQuestion } from '../../../core/history/about.ts';
 import type { EventNumber } from '../../../base/units.ts';
 import type { BookmarkFrame, RunFrame } from '../../../runtime/host/protocol.ts';
-import { bookmarksOnWay } from '../../../ui/state/bookmarks-on-way.ts';
+import { bookmarksOnPath } from '../../../ui/state/bookmarks-on-way.ts';
 
 type Run = Pick<RunFrame, 'bookmarks' | 'branches'>;
 
-export const keyOf = ({ branch, event }: Pick<BookmarkFrame, 'branch' | 'event'>): string => `${branch} ${event}`;
+export const cueKeyOf = ({ branch, event }: Pick<BookmarkFrame, 'branch' | 'event'>): string => `${branch} ${event}`;
 
 /** Returns the latest cue at or before `event` on the current path. Its question stays visible until the next cue. */
-export const cueAt = (run: Run, event: EventNumber): BookmarkFrame | undefined => bookmarksOnWay(run).findLast((b) => b.event <= event);
+export const cueAt = (run: Run, event: EventNumber): BookmarkFrame | undefined => bookmarksOnPath(run).findLast((b) => b.event <= event);
 
 /**
  * Returns the next cue. If the lecturer has forked to a branch with no further cues, continues with those on `planned`, the branch that the
  * lecture follows.
  */
 export function cueAfter(run: Run, event: EventNumber, planned: number | null): BookmarkFrame | undefined {
-  const next = bookmarksOnWay(run).find((b) => b.event > event);
+  const next = bookmarksOnPath(run).find((b) => b.event > event);
   const last = cueAt(run, event);
   if (next !== undefined || last === undefined) return next;
-  const way = bookmarksOnWay({ ...run, branches: run.branches.map((b) => ({ ...b, current: b.id === planned })) });
-  const place = way.findIndex((b) => keyOf(b) === keyOf(last));
-  return place < 0 ? undefined : way[place + 1];
+  const plannedCues = bookmarksOnPath({ ...run, branches: run.branches.map((b) => ({ ...b, current: b.id === planned })) });
+  const index = plannedCues.findIndex((b) => cueKeyOf(b) === cueKeyOf(last));
+  return index < 0 ? undefined : plannedCues[index + 1];
 }
 
 /** The text that the audience sees next to the cluster. */
-export interface ClassView {
+export interface AudienceContent {
   /** The cue's title, when exactly at the cue. Otherwise null, and the event description is shown. */
   readonly sentence: string | null;
   readonly question: BookmarkQuestion | null;
@@ -36,14 +36,14 @@ export interface ClassView {
   readonly blank?: true;
 }
 
-export const NOTHING_ASKED: ClassView = { sentence: null, question: null, length: 0, revealed: false };
-export const BETWEEN_RUNS: ClassView = { ...NOTHING_ASKED, sentence: 'The cluster is starting.', blank: true };
+export const EMPTY_AUDIENCE_CONTENT: AudienceContent = { sentence: null, question: null, length: 0, revealed: false };
+export const LOADING_AUDIENCE_CONTENT: AudienceContent = { ...EMPTY_AUDIENCE_CONTENT, sentence: 'The cluster is starting.', blank: true };
 
 /** Builds the audience content. The answer is omitted until it is revealed. */
-export function classView(run: Run, event: EventNumber, revealed: readonly string[]): ClassView {
+export function buildAudienceContent(run: Run, event: EventNumber, revealed: readonly string[]): AudienceContent {
   const cue = cueAt(run, event);
-  if (cue === undefined) return NOTHING_ASKED;
-  const shown = revealed.includes(keyOf(cue));
+  if (cue === undefined) return EMPTY_AUDIENCE_CONTENT;
+  const shown = revealed.includes(cueKeyOf(cue));
   const { question = null } = cue;
   return {
     sentence: cue.event === event ? cue.title : null,

@@ -2,10 +2,11 @@
 // so keep it small.
 
 /** Handshake message that the projector window repeats until it gets a reply. */
-export const HELLO = 'synod projector';
+export const PROJECTOR_HELLO = 'synod projector';
 
-export function hearProjector(): void {
+export function listenForProjector(): void {
   window.addEventListener('message', ({ data, source, origin }) => {
-    if (data === HELLO && origin === location.origin) void import('./lecture.ts').then(({ meet }) => meet(source as Window));
+    if (data === PROJECTOR_HELLO && origin === location.origin)
+      void import('./lecture.ts').then(({ attachProjectorWindow }) => attachProjectorWindow(source as Window));
   });
 }

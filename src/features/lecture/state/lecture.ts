@@ -3,18 +3,26 @@
 import { create } from 'zustand';
 import type { EventNumber, Micros } from '../../../base/units.ts';
 import type { BookmarkFrame } from '../../../runtime/host/protocol.ts';
-import { attempt, pause } from '../../../ui/state/actions.ts';
+import { tryWithNotice, pause } from '../../../ui/state/actions.ts';
 import { goToBookmark } from '../../../ui/state/bookmarks.ts';
-import { readOnPhone, useChoices, type Choices } from '../../../ui/state/choices.ts';
-import { BETWEEN_RUNS, classView, cueAfter, cueAt, keyOf, NOTHING_ASKED, type ClassView } from './cues.ts';
+import { showGuideOnPhone, useUiState, type UiState } from '../../../ui/state/choices.ts';
+import {
+  LOADING_AUDIENCE_CONTENT,
+  buildAudienceContent,
+  cueAfter,
+  cueAt,
+  cueKeyOf,
+  EMPTY_AUDIENCE_CONTENT,
+  type AudienceContent,
+} from './cues.ts';
 import { engine } from '../../../ui/state/engine.ts';
-import type { Further } from './lesson-lecture.ts';
+import type { LessonContinuation } from './lesson-lecture.ts';
 import { frameSource, latestFrame, virtualNow } from '../../../ui/state/frame-source.ts';
-import { closeProjector, connect, expect } from './projector.ts';
+import { closeProjector, connectProjector, markProjectorOpening } from './projector.ts';
 import { dismissNotice, showNotice, useRunState } from '../../../ui/state/run-state.ts';
 
 /** Snapshot of the view before a forward step, used to go back. */
-interface View extends Pick<Choices, 'selection' | 'logFirst'>, Pick<LectureState, 'revealed' | 'planned' | 'further'> {
+interface LectureSnapshot extends Pick<UiState, 'selection' | 'logFirst'>, Pick<LectureState, 'revealed' | 'cueBranch' | 'continuation'> {
   readonly run: string;
   readonly branch: number;
   readonly event: EventNumber;
@@ -23,49 +31,56 @@ interface View extends Pick<Choices, 'selection' | 'logFirst'>, Pick<LectureStat
 
 export interface LectureState {
   /** Start time in ms since the Unix epoch. */
-  readonly began: number;
+  readonly startedAt: number;
   /** Branch whose cues are presented, even if an action in the past has since forked another branch. */
-  readonly planned: number | null;
+  readonly cueBranch: number | null;
   /** Keys of the cues whose answers have been revealed. */
   readonly revealed: readonly string[];
-  readonly left: readonly View[];
+  readonly history: readonly LectureSnapshot[];
   /** Where the presented lesson continues in another run, or null. */
-  readonly further: Further | null;
+  readonly continuation: LessonContinuation | null;
   /** True while another run of the lesson is being opened. */
   readonly opening: boolean;
 }
 
-const NOT_BEGUN: LectureState = { began: 0, planned: null, revealed: [], left: [], further: null, opening: false };
+const INITIAL_LECTURE_STATE: LectureState = {
+  startedAt: 0,
+  cueBranch: null,
+  revealed: [],
+  history: [],
+  continuation: null,
+  opening: false,
+};
 
-export const useLecture = create<LectureState>()(() => NOT_BEGUN);
+export const useLecture = create<LectureState>()(() => INITIAL_LECTURE_STATE);
 
 /** Content shown to the audience, computed from this window's lecture or received from the presenter window. */
-export const useClassView = create<ClassView>()(() => NOTHING_ASKED);
+export const useAudienceView = create<AudienceContent>()(() => EMPTY_AUDIENCE_CONTENT);
 
 const watch = { stop: (): void => undefined };
 
 /** `opened` is the projector window, or null if there is none or the browser blocked it. */
-export async function begin(where: 'two' | 'one', opened: Window | null): Promise<void> {
-  const { lecture } = useChoices.getState();
-  if (where === 'two') expect(opened);
+export async function startLecture(where: 'two' | 'one', opened: Window | null): Promise<void> {
+  const { lecture } = useUiState.getState();
+  if (where === 'two') markProjectorOpening(opened);
   else closeProjector();
-  if (lecture === 'off') start();
-  useChoices.setState((c) => {
+  if (lecture === 'off') initLecture();
+  useUiState.setState((c) => {
     c.lecture = where === 'two' ? 'desk' : 'hall';
     c.drawer = null;
   });
-  readOnPhone();
-  if (lecture === 'off') await inTurn(showFirstCue);
+  showGuideOnPhone();
+  if (lecture === 'off') await enqueueStep(showFirstCue);
 }
 
 async function showFirstCue(): Promise<void> {
   await pause();
-  if (useChoices.getState().lesson !== '' && useRunState.getState().run?.bookmarks.length === 0) {
-    const open = (await import('./lesson-lecture.ts')).openLesson();
-    if (open !== null) return give(open);
+  if (useUiState.getState().lesson !== '' && useRunState.getState().run?.bookmarks.length === 0) {
+    const open = (await import('./lesson-lecture.ts')).getActiveLessonStop();
+    if (open !== null) return presentLessonRun(open);
   }
   const first = firstCue();
-  if (first !== undefined) await show(first);
+  if (first !== undefined) await showCue(first);
 }
 
 function firstCue(): BookmarkFrame | undefined {
@@ -74,107 +89,112 @@ function firstCue(): BookmarkFrame | undefined {
 }
 
 /** Opens one run of a lesson with its stops as cues, and goes to the first cue. */
-const give = (lesson: Further, left: readonly View[] = []): Promise<void> =>
-  unseen(async () => {
-    const given = await (await import('./lesson-lecture.ts')).giveLesson(lesson);
+const presentLessonRun = (lesson: LessonContinuation, left: readonly LectureSnapshot[] = []): Promise<void> =>
+  withAudienceHidden(async () => {
+    const given = await (await import('./lesson-lecture.ts')).openLessonWithCues(lesson);
     if (given === null) return;
-    useLecture.setState({ further: given.further, revealed: [], left });
+    useLecture.setState({ continuation: given.further, revealed: [], history: left });
     // The run opens at its end, so that position is not added to the history.
     const first = firstCue();
     if (first !== undefined) await goToBookmark(first);
   });
 
 /** Hides the cluster from the audience while a run opens. A run opens at its end, which would reveal the answers. */
-async function unseen(open: () => Promise<void>): Promise<void> {
+async function withAudienceHidden(open: () => Promise<void>): Promise<void> {
   useLecture.setState({ opening: true });
   await open().finally(() => useLecture.setState({ opening: false }));
 }
 
 /** Connects to a projector window, either newly opened or left open across a reload of this page. */
-export function meet(window: Window): void {
-  if (useChoices.getState().lecture === 'off') start();
-  useChoices.setState((c) => {
+export function attachProjectorWindow(window: Window): void {
+  if (useUiState.getState().lecture === 'off') initLecture();
+  useUiState.setState((c) => {
     c.lecture = 'desk';
   });
-  connect(window, useClassView.getState, (changed) => useClassView.subscribe(changed));
+  connectProjector(window, useAudienceView.getState, (changed) => useAudienceView.subscribe(changed));
 }
 
 /** Continues the lecture in the projector window, with its own engine, after the presenter window has closed. */
-export function carryOn(revealed: boolean): void {
-  start();
+export function takeOverLecture(revealed: boolean): void {
+  initLecture();
   const { run, frame } = useRunState.getState();
   const cue = run === null || frame === null ? undefined : cueAt(run, frame.event);
-  if (revealed && cue !== undefined) useLecture.setState({ revealed: [keyOf(cue)] });
+  if (revealed && cue !== undefined) useLecture.setState({ revealed: [cueKeyOf(cue)] });
 }
 
-export function end(): void {
+export function endLecture(): void {
   closeProjector();
   watch.stop();
-  useLecture.setState(NOT_BEGUN);
-  useChoices.setState((c) => {
+  useLecture.setState(INITIAL_LECTURE_STATE);
+  useUiState.setState((c) => {
     c.lecture = 'off';
   });
 }
 
-function start(): void {
+function initLecture(): void {
   const branch = useRunState.getState().run?.branches.find((b) => b.current)?.id ?? null;
-  useLecture.setState({ ...NOT_BEGUN, began: Date.now(), planned: branch });
+  useLecture.setState({ ...INITIAL_LECTURE_STATE, startedAt: Date.now(), cueBranch: branch });
   watch.stop();
-  const look = (): void => {
+  const updateAudienceView = (): void => {
     const { run } = useRunState.getState();
     const frame = latestFrame();
     const { opening, revealed } = useLecture.getState();
-    const view = opening ? BETWEEN_RUNS : run === null || frame === null ? NOTHING_ASKED : classView(run, frame.event, revealed);
-    if (JSON.stringify(view) !== JSON.stringify(useClassView.getState())) useClassView.setState(view, true);
+    const view = opening
+      ? LOADING_AUDIENCE_CONTENT
+      : run === null || frame === null
+        ? EMPTY_AUDIENCE_CONTENT
+        : buildAudienceContent(run, frame.event, revealed);
+    if (JSON.stringify(view) !== JSON.stringify(useAudienceView.getState())) useAudienceView.setState(view, true);
   };
-  const stops = [
-    frameSource.onFrame(look),
-    useLecture.subscribe(look),
-    useRunState.subscribe((now, before) => now.run !== before.run && look()),
+  const unsubscribers = [
+    frameSource.onFrame(updateAudienceView),
+    useLecture.subscribe(updateAudienceView),
+    useRunState.subscribe((now, before) => now.run !== before.run && updateAudienceView()),
     useRunState.subscribe(({ run }, before) => {
       if (run?.session === before.run?.session) return;
       // Reset progress if the cues differ. Identical cues mean that the same run was taken over by another window's engine.
       const same = JSON.stringify(run?.bookmarks) === JSON.stringify(before.run?.bookmarks);
       useLecture.setState({
-        planned: run?.branches.find((b) => b.current)?.id ?? null,
-        ...(same ? {} : { revealed: [], left: [], further: null }),
+        cueBranch: run?.branches.find((b) => b.current)?.id ?? null,
+        ...(same ? {} : { revealed: [], history: [], continuation: null }),
       });
-      void findFurther();
+      void restoreContinuation();
     }),
   ];
-  watch.stop = () => stops.forEach((stop) => stop());
-  look();
-  void findFurther();
+  watch.stop = () => unsubscribers.forEach((stop) => stop());
+  updateAudienceView();
+  void restoreContinuation();
 }
 
 /** Restores the lesson continuation if the open run is a lesson run from an earlier lecture. */
-async function findFurther(): Promise<void> {
+async function restoreContinuation(): Promise<void> {
   const { run } = useRunState.getState();
   if (run === null || run.bookmarks.length === 0 || useLecture.getState().opening) return;
-  const further = (await import('./lesson-lecture.ts')).furtherOf(run);
-  if (useRunState.getState().run?.session === run.session && useLecture.getState().further === null) useLecture.setState({ further });
+  const further = (await import('./lesson-lecture.ts')).findLessonContinuation(run);
+  if (useRunState.getState().run?.session === run.session && useLecture.getState().continuation === null)
+    useLecture.setState({ continuation: further });
 }
 
-const presses = { last: Promise.resolve(), waiting: 0 };
+const stepQueue = { last: Promise.resolve(), waiting: 0 };
 /** Maximum queued navigation steps. Further key presses are dropped. */
-const MOST_WAITING = 3;
+const MAX_QUEUED_STEPS = 3;
 
 /** Serializes navigation steps, so that each starts after the previous one has finished. */
-function inTurn(act: () => Promise<void>): Promise<void> {
-  if (presses.waiting >= MOST_WAITING) return presses.last;
-  presses.waiting++;
-  presses.last = presses.last.then(act).finally(() => presses.waiting--);
-  return presses.last;
+function enqueueStep(step: () => Promise<void>): Promise<void> {
+  if (stepQueue.waiting >= MAX_QUEUED_STEPS) return stepQueue.last;
+  stepQueue.waiting++;
+  stepQueue.last = stepQueue.last.then(step).finally(() => stepQueue.waiting--);
+  return stepQueue.last;
 }
 
 /** Reveals the pending answer, or shows the next cue. */
-export const goOn = (): Promise<void> =>
-  inTurn(async () => {
-    const { due, next } = stands();
+export const advanceLecture = (): Promise<void> =>
+  enqueueStep(async () => {
+    const { due, next } = getCueStatus();
     if (due !== undefined) return revealNow(due);
-    if (next !== undefined) return show(next);
-    const { further } = useLecture.getState();
-    if (further !== null) return give(further, withViewShown());
+    if (next !== undefined) return showCue(next);
+    const { continuation: further } = useLecture.getState();
+    if (further !== null) return presentLessonRun(further, historyWithCurrentView());
     const { run } = useRunState.getState();
     const none = run === null || run.bookmarks.length === 0;
     showNotice({
@@ -186,23 +206,23 @@ export const goOn = (): Promise<void> =>
   });
 
 /** Shows the next cue, even if an answer is pending. */
-export const skip = (): Promise<void> =>
-  inTurn(async () => {
-    const { next } = stands();
-    if (next !== undefined) await show(next);
+export const skipToNextCue = (): Promise<void> =>
+  enqueueStep(async () => {
+    const { next } = getCueStatus();
+    if (next !== undefined) await showCue(next);
   });
 
-export const reveal = (): Promise<void> =>
-  inTurn(async () => {
-    const { due } = stands();
+export const revealCueAnswer = (): Promise<void> =>
+  enqueueStep(async () => {
+    const { due } = getCueStatus();
     if (due !== undefined) revealNow(due);
   });
 
 /** Undoes the last forward step, or goes to the previous cue if the history is empty. */
-export const goBack = (): Promise<void> =>
-  inTurn(async () => {
+export const stepLectureBack = (): Promise<void> =>
+  enqueueStep(async () => {
     dismissNotice('key');
-    const { left, further } = useLecture.getState();
+    const { history: left, continuation: further } = useLecture.getState();
     const view = left.at(-1);
     if (view === undefined) {
       const { run } = useRunState.getState();
@@ -211,67 +231,77 @@ export const goBack = (): Promise<void> =>
       if (before !== undefined) await goToBookmark(before);
       return;
     }
-    const { further: after } = view;
-    if (after === null || after === further) return backTo(view, left.slice(0, -1));
+    const { continuation: after } = view;
+    if (after === null || after === further) return restoreSnapshot(view, left.slice(0, -1));
     // The view belongs to the lesson's previous run.
-    await unseen(async () => {
-      const { reopenRunBefore } = await import('./lesson-lecture.ts');
-      if (await reopenRunBefore(after, view.run)) await backTo(view, left.slice(0, -1));
+    await withAudienceHidden(async () => {
+      const { reopenPreviousLessonRun } = await import('./lesson-lecture.ts');
+      if (await reopenPreviousLessonRun(after, view.run)) await restoreSnapshot(view, left.slice(0, -1));
     });
   });
 
-async function backTo(view: View, left: readonly View[]): Promise<void> {
-  useLecture.setState({ left, revealed: view.revealed, planned: view.planned, further: view.further });
-  await restore(view);
-  useChoices.setState((c) => {
+async function restoreSnapshot(view: LectureSnapshot, left: readonly LectureSnapshot[]): Promise<void> {
+  useLecture.setState({ history: left, revealed: view.revealed, cueBranch: view.cueBranch, continuation: view.continuation });
+  await seekToSnapshot(view);
+  useUiState.setState((c) => {
     c.selection = view.selection;
     c.logFirst = view.logFirst;
   });
 }
 
-interface Stands {
+interface CueStatus {
   /** The current cue, if its answer has not been revealed yet. */
   readonly due: BookmarkFrame | undefined;
   readonly next: BookmarkFrame | undefined;
 }
 
 /** Returns the unanswered cue and the next cue at the playhead. */
-export function stands(event = latestFrame()?.event, { revealed, planned } = useLecture.getState()): Stands {
+export function getCueStatus(event = latestFrame()?.event, { revealed, cueBranch: planned } = useLecture.getState()): CueStatus {
   const { run } = useRunState.getState();
   if (run === null || event === undefined) return { due: undefined, next: undefined };
   const cue = cueAt(run, event);
-  const due = cue?.question !== undefined && !revealed.includes(keyOf(cue)) ? cue : undefined;
+  const due = cue?.question !== undefined && !revealed.includes(cueKeyOf(cue)) ? cue : undefined;
   return { due, next: cueAfter(run, event, planned) };
 }
 
 function revealNow(cue: BookmarkFrame): void {
-  remember();
-  useLecture.setState(({ revealed }) => ({ revealed: [...revealed, keyOf(cue)] }));
+  pushHistory();
+  useLecture.setState(({ revealed }) => ({ revealed: [...revealed, cueKeyOf(cue)] }));
 }
 
-async function show(cue: BookmarkFrame): Promise<void> {
-  remember();
+async function showCue(cue: BookmarkFrame): Promise<void> {
+  pushHistory();
   await goToBookmark(cue);
 }
 
-const remember = (): void => useLecture.setState({ left: withViewShown() });
+const pushHistory = (): void => useLecture.setState({ history: historyWithCurrentView() });
 
 /** Returns the view history with the current view appended. */
-function withViewShown(): readonly View[] {
-  const { left, revealed, planned, further } = useLecture.getState();
+function historyWithCurrentView(): readonly LectureSnapshot[] {
+  const { history: left, revealed, cueBranch: planned, continuation: further } = useLecture.getState();
   const frame = latestFrame();
   const { run } = useRunState.getState();
   if (frame === null || run === null) return left;
   const branch = run.branches.find((b) => b.current)!.id;
-  const { selection, logFirst } = useChoices.getState();
+  const { selection, logFirst } = useUiState.getState();
   return [
     ...left,
-    { run: run.id, branch, event: frame.event, at: Math.floor(virtualNow()), revealed, planned, further, selection, logFirst },
+    {
+      run: run.id,
+      branch,
+      event: frame.event,
+      at: Math.floor(virtualNow()),
+      revealed,
+      cueBranch: planned,
+      continuation: further,
+      selection,
+      logFirst,
+    },
   ];
 }
 
-async function restore({ branch, event, at }: View): Promise<void> {
-  await attempt('That view cannot be shown again', async () => {
+async function seekToSnapshot({ branch, event, at }: LectureSnapshot): Promise<void> {
+  await tryWithNotice('That view cannot be shown again', async () => {
     if (useRunState.getState().run?.branches.find((b) => b.current)?.id !== branch) await engine.request('switch-branch', { branch });
     await engine.request('seek', { event, at });
   });

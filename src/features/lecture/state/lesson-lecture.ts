@@ -1,65 +1,69 @@
 // Presents the open lesson as a lecture: each run is played to its last stop, with a cue at every stop. Loaded on demand.
-import { cuesOfLesson, withQuestionInNotes } from '../../lessons/model/cues-of-lesson.ts';
+import { lessonToCues, withQuestionInNotes } from '../../lessons/model/cues-of-lesson.ts';
 import { LESSONS } from '../../lessons/model/index.ts';
 import type { Lesson } from '../../lessons/model/lesson.ts';
-import { lastStops } from '../../lessons/model/script.ts';
+import { lastStopOfEachRun } from '../../lessons/model/script.ts';
 import type { RunFrame } from '../../../runtime/host/protocol.ts';
-import { attempt } from '../../../ui/state/actions.ts';
-import { useChoices } from '../../../ui/state/choices.ts';
+import { tryWithNotice } from '../../../ui/state/actions.ts';
+import { useUiState } from '../../../ui/state/choices.ts';
 import { engine } from '../../../ui/state/engine.ts';
-import { openKept } from '../../../ui/state/files.ts';
-import { eventsOnEarlierEngine, openLessonRun } from '../../lessons/state/lesson-engine.ts';
-import { useOwnLessons } from '../../lessons/state/own-lessons.ts';
-import { readOwn } from '../../lessons/state/read-own.ts';
+import { openStoredRun } from '../../../ui/state/files.ts';
+import { countLegacyStopEvents, openLessonRun } from '../../lessons/state/lesson-engine.ts';
+import { useUserLessons } from '../../lessons/state/own-lessons.ts';
+import { parseUserLesson } from '../../lessons/state/read-own.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 
 /** The stop at which a lesson continues in another run. */
-export interface Further {
+export interface LessonContinuation {
   readonly lesson: Lesson;
   readonly stop: number;
 }
 
-export function openLesson(): Further | null {
-  const { lesson: id, lessonAt, lessons } = useChoices.getState();
-  const lesson = LESSONS.find((l) => l.id === id) ?? readOwn(id)?.lesson ?? null;
+export function getActiveLessonStop(): LessonContinuation | null {
+  const { lesson: id, lessonAt, lessons } = useUiState.getState();
+  const lesson = LESSONS.find((l) => l.id === id) ?? parseUserLesson(id)?.lesson ?? null;
   return lesson === null ? null : { lesson, stop: Math.min(lessonAt?.stop ?? lessons[id]?.stop ?? 0, lesson.stops.length - 1) };
 }
 
 /** Finds the continuation of a run presented before a page reload, by matching its title to a lesson and its cues to stops. */
-export function furtherOf({ title, bookmarks }: RunFrame): Further | null {
-  const own = useOwnLessons.getState().lessons.flatMap(({ id }) => readOwn(id)?.lesson ?? []);
+export function findLessonContinuation({ title, bookmarks }: RunFrame): LessonContinuation | null {
+  const own = useUserLessons.getState().lessons.flatMap(({ id }) => parseUserLesson(id)?.lesson ?? []);
   const lesson = [...LESSONS, ...own].find((l) => l.title === title);
   if (lesson === undefined) return null;
   const shown = lesson.stops.findLastIndex((s) => bookmarks.some((b) => b.title === s.title));
   return shown < 0
     ? null
-    : after(
+    : continuationAfter(
         lesson,
-        lastStops(lesson).find((s) => s >= shown)!,
+        lastStopOfEachRun(lesson).find((s) => s >= shown)!,
       );
 }
 
-const after = (lesson: Lesson, last: number): Further | null => (last + 1 < lesson.stops.length ? { lesson, stop: last + 1 } : null);
+const continuationAfter = (lesson: Lesson, last: number): LessonContinuation | null =>
+  last + 1 < lesson.stops.length ? { lesson, stop: last + 1 } : null;
 
 /** Opens the run that contains the stop and adds its cues. Returns the lesson's continuation, or null if the run did not open. */
-export async function giveLesson({ lesson, stop }: Further): Promise<{ readonly further: Further | null } | null> {
-  const last = lastStops(lesson).find((s) => s >= stop)!;
+export async function openLessonWithCues({
+  lesson,
+  stop,
+}: LessonContinuation): Promise<{ readonly further: LessonContinuation | null } | null> {
+  const last = lastStopOfEachRun(lesson).find((s) => s >= stop)!;
   const opened = await openLessonRun(lesson, last);
   if (!opened.ok) return null;
-  await attempt('The lesson has no cues', async () => {
-    const { cues } = cuesOfLesson(lesson, stop, await eventsOnEarlierEngine(lesson));
+  await tryWithNotice('The lesson has no cues', async () => {
+    const { cues } = lessonToCues(lesson, stop, await countLegacyStopEvents(lesson));
     const supported = useRunState.getState().earlierEngine === 3 ? cues.map(withQuestionInNotes) : cues;
     for (const cue of supported) await engine.request('put-bookmark', { bookmark: { branch: FIRST_BRANCH, ...cue } });
   });
-  return { further: after(lesson, last) };
+  return { further: continuationAfter(lesson, last) };
 }
 
 /** Reopens the stored run that precedes this stop, including the user's actions. Recreates the run if it is not stored. */
-export async function reopenRunBefore({ lesson, stop }: Further, id: string): Promise<boolean> {
+export async function reopenPreviousLessonRun({ lesson, stop }: LessonContinuation, id: string): Promise<boolean> {
   const stored = useRunState.getState().run?.storage.kind === 'indexeddb';
   const runs = stored ? await engine.request('runs').catch(() => []) : [];
-  if (!runs.some((r) => r.id === id)) return (await giveLesson({ lesson, stop: stop - 1 })) !== null;
-  return (await openKept(id, lesson.title, { forLesson: true })).ok;
+  if (!runs.some((r) => r.id === id)) return (await openLessonWithCues({ lesson, stop: stop - 1 })) !== null;
+  return (await openStoredRun(id, lesson.title, { forLesson: true })).ok;
 }
 
 const FIRST_BRANCH = 1;

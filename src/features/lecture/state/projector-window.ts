@@ -1,20 +1,20 @@
 // Opens the projector window. Browsers allow popups only during a user gesture, so this happens before any code is loaded. The windows
 // connect through `opener`, which works in every browser, over plain HTTP and from a file. The message protocol is in projector.ts.
 import { PROJECTOR_HASH } from '../../../ui/state/alone.ts';
-import { home } from '../../../ui/state/tab.ts';
+import { appBasePath } from '../../../ui/state/tab.ts';
 
 /** Returns null if the browser blocks the popup. An existing projector window is reused. */
 export function openProjector(): Window | null {
-  const address = new URL(location.href);
-  address.hash = PROJECTOR_HASH;
-  const opened = window.open(address, `synod ${home()} projector`, 'popup,width=1280,height=720');
+  const url = new URL(location.href);
+  url.hash = PROJECTOR_HASH;
+  const opened = window.open(url, `synod ${appBasePath()} projector`, 'popup,width=1280,height=720');
   return opened === null || opened.closed ? null : opened;
 }
 
 /** Starts a lecture, either with a separate projector window ('two') or in this window ('one'). */
-export function present(where: 'two' | 'one'): void {
+export function startPresenting(where: 'two' | 'one'): void {
   const opened = where === 'two' ? openProjector() : null;
-  void import('./lecture.ts').then(({ begin }) => begin(where, opened));
+  void import('./lecture.ts').then(({ startLecture }) => startLecture(where, opened));
 }
 
 /** Toggles full screen for the current window. Some phone browsers lack the Fullscreen API. */

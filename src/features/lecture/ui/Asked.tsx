@@ -1,13 +1,13 @@
 // Shows a cue's question to the audience in large type, and its answer once revealed.
 import { Check } from 'lucide-react';
 import type { BookmarkQuestion } from '../../../core/history/about.ts';
-import { letterOf } from '../../../core/view/words.ts';
+import { answerLetter } from '../../../core/view/words.ts';
 
 /** Character limits, for a question plus its answers, of the large and medium font sizes. */
-const FEW = 150;
-const MANY = 420;
+const MAX_LARGE_CHARS = 150;
+const MAX_MEDIUM_CHARS = 420;
 
-interface AskedProps {
+interface AudienceQuestionProps {
   readonly question: BookmarkQuestion;
   /** Length of the question and its answer, in characters. */
   readonly length: number;
@@ -15,16 +15,20 @@ interface AskedProps {
 }
 
 /** Revealing the answer does not shift the existing layout. */
-export function Asked({ question: { ask, answers, why }, length, revealed }: AskedProps) {
+export function AudienceQuestion({ question: { ask, answers, why }, length, revealed }: AudienceQuestionProps) {
   return (
-    <section className="asked" aria-label="Question" data-size={length <= FEW ? 'large' : length <= MANY ? 'medium' : 'small'}>
+    <section
+      className="asked"
+      aria-label="Question"
+      data-size={length <= MAX_LARGE_CHARS ? 'large' : length <= MAX_MEDIUM_CHARS ? 'medium' : 'small'}
+    >
       <h2>{ask}</h2>
       {answers.length > 0 && (
         <ol>
           {answers.map(({ text, right }, i) => (
             <li key={i} data-verdict={revealed ? (right ? 'right' : 'other') : undefined}>
               <span className="asked-letter" aria-hidden>
-                {letterOf(i)}
+                {answerLetter(i)}
               </span>
               <span>
                 {text}

@@ -2,11 +2,20 @@
 import { useEffect, useState } from 'react';
 import { ArrowLeft, ArrowRight, BookmarkPlus, Check, Eye, MonitorUp, Pencil, Presentation, SkipForward, X } from 'lucide-react';
 import { formatTime } from '../../../base/units.ts';
-import { bookmarkHere, edit } from '../../../ui/state/bookmarks.ts';
+import { bookmarkCurrentEvent, openBookmarkEditor } from '../../../ui/state/bookmarks.ts';
 import { cueAt } from '../state/cues.ts';
-import { end, goBack, goOn, reveal, skip, stands, useLecture, type LectureState } from '../state/lecture.ts';
+import {
+  endLecture,
+  stepLectureBack,
+  advanceLecture,
+  revealCueAnswer,
+  skipToNextCue,
+  getCueStatus,
+  useLecture,
+  type LectureState,
+} from '../state/lecture.ts';
 import { useProjector } from '../state/projector.ts';
-import { present } from '../state/projector-window.ts';
+import { startPresenting } from '../state/projector-window.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { BookmarkFrame } from '../../../runtime/host/protocol.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
@@ -15,22 +24,22 @@ import { KeyHint } from '../../../ui/kit/KeyHint.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import './lecture.css';
 
-export function Desk() {
+export function PresenterView() {
   const run = useRunState((s) => s.run);
   const event = useRunState((s) => s.frame?.event);
   const lecture = useLecture();
   if (run === null || event === undefined) return null;
   const cue = cueAt(run, event);
-  const { due, next } = stands(event, lecture);
+  const { due, next } = getCueStatus(event, lecture);
   return (
     <section className="kit-panel desk" aria-label="Lecture" data-part="lecture">
       <header className="desk-head">
         <Presentation className="kit-icon" aria-hidden />
         <b>Lecture</b>
-        <Minutes since={lecture.began} />
-        <IconButton icon={X} label="End the lecture" look="quiet" size="sm" onClick={end} />
+        <ElapsedMinutes since={lecture.startedAt} />
+        <IconButton icon={X} label="End the lecture" variant="quiet" size="sm" onClick={endLecture} />
       </header>
-      <Window />
+      <ProjectorStatus />
       <div className="desk-body" tabIndex={0} role="group" aria-label="Notes and next cue">
         {lecture.opening ? (
           <p className="desk-note">The lesson’s run is being opened.</p>
@@ -41,27 +50,32 @@ export function Desk() {
             <p className="desk-note">Before the first cue. The class sees the cluster, and a sentence on what happens.</p>
           )
         ) : (
-          <Now cue={cue} here={cue.event === event} answered={due === undefined} readOnly={run.readOnly} />
+          <CurrentCue cue={cue} atCue={cue.event === event} answered={due === undefined} readOnly={run.readOnly} />
         )}
-        {!lecture.opening && <Next next={next} lesson={lecture.further} any={run.bookmarks.length > 0} />}
+        {!lecture.opening && <NextCue next={next} lesson={lecture.continuation} hasCues={run.bookmarks.length > 0} />}
       </div>
       <footer className="desk-foot">
-        <Button icon={ArrowLeft} keys="cueBack" tooltip="Exactly to what was shown before the last press" onClick={() => void goBack()}>
+        <Button
+          icon={ArrowLeft}
+          keys="cueBack"
+          tooltip="Exactly to what was shown before the last press"
+          onClick={() => void stepLectureBack()}
+        >
           Back
-          <KeyHint of="cueBack" />
+          <KeyHint shortcut="cueBack" />
         </Button>
         {due !== undefined && next !== undefined && (
-          <IconButton icon={SkipForward} label="To the next cue without the answer" look="quiet" onClick={() => void skip()} />
+          <IconButton icon={SkipForward} label="To the next cue without the answer" variant="quiet" onClick={() => void skipToNextCue()} />
         )}
         <Button
-          look="primary"
+          variant="primary"
           icon={due === undefined ? ArrowRight : Eye}
           keys="cueNext"
-          disabled={due === undefined && next === undefined && lecture.further === null}
-          onClick={() => void (due === undefined ? goOn() : reveal())}
+          disabled={due === undefined && next === undefined && lecture.continuation === null}
+          onClick={() => void (due === undefined ? advanceLecture() : revealCueAnswer())}
         >
           {due === undefined ? 'Next cue' : 'Reveal'}
-          <KeyHint of="cueNext" />
+          <KeyHint shortcut="cueNext" />
         </Button>
       </footer>
     </section>
@@ -69,7 +83,7 @@ export function Desk() {
 }
 
 /** Shows the projector window's status and what to do next. */
-function Window() {
+function ProjectorStatus() {
   const { state } = useProjector();
   if (state === 'open')
     return (
@@ -85,33 +99,33 @@ function Window() {
           ? 'The browser has blocked the window for the projector. Allow pop-ups for this page at the address bar, and press again.'
           : 'The projector’s window is closed. Nothing here has changed.'}
       </p>
-      <Button size="sm" icon={MonitorUp} onClick={() => present('two')}>
+      <Button size="sm" icon={MonitorUp} onClick={() => startPresenting('two')}>
         Open it
       </Button>
-      <Button size="sm" icon={Presentation} onClick={() => present('one')}>
+      <Button size="sm" icon={Presentation} onClick={() => startPresenting('one')}>
         Use this window
       </Button>
     </Status>
   );
 }
 
-interface NowProps {
+interface CurrentCueProps {
   readonly cue: BookmarkFrame;
   /** True if the playhead is at the cue's event. */
-  readonly here: boolean;
+  readonly atCue: boolean;
   readonly answered: boolean;
   readonly readOnly: boolean;
 }
 
-function Now({ cue, here, answered, readOnly }: NowProps) {
+function CurrentCue({ cue, atCue, answered, readOnly }: CurrentCueProps) {
   const { title, text, question } = cue;
   return (
     <section aria-label="Now">
       <h2 className="desk-sentence">
         {title}
-        {!readOnly && <IconButton icon={Pencil} label="Edit this cue" look="quiet" size="sm" onClick={() => edit(cue)} />}
+        {!readOnly && <IconButton icon={Pencil} label="Edit this cue" variant="quiet" size="sm" onClick={() => openBookmarkEditor(cue)} />}
       </h2>
-      {!here && (
+      {!atCue && (
         <p className="desk-note">
           The run has gone on since. The class reads what happens{question === undefined ? '' : ', and the question'}.
         </p>
@@ -138,14 +152,14 @@ function Now({ cue, here, answered, readOnly }: NowProps) {
   );
 }
 
-interface NextProps {
+interface NextCueProps {
   readonly next: BookmarkFrame | undefined;
   /** Where the lesson continues after the last cue of this run. */
-  readonly lesson: LectureState['further'];
-  readonly any: boolean;
+  readonly lesson: LectureState['continuation'];
+  readonly hasCues: boolean;
 }
 
-function Next({ next, lesson, any }: NextProps) {
+function NextCue({ next, lesson, hasCues }: NextCueProps) {
   if (next === undefined && lesson !== null)
     return (
       <section className="desk-next" aria-label="Next">
@@ -153,7 +167,7 @@ function Next({ next, lesson, any }: NextProps) {
         <p>{lesson.lesson.stops[lesson.stop]!.title}</p>
       </section>
     );
-  if (next === undefined) return any ? <p className="desk-next desk-note">No cue comes after this one.</p> : null;
+  if (next === undefined) return hasCues ? <p className="desk-next desk-note">No cue comes after this one.</p> : null;
   return (
     <section className="desk-next" aria-label="Next">
       <h3>Next, at {formatTime(next.at)} ms</h3>
@@ -169,20 +183,20 @@ const NoCues = ({ readOnly }: { readonly readOnly: boolean }) => (
     title="No cues yet"
     text="A cue is a bookmark: a moment, a sentence for the class, and a question if you like. Or begin a lesson and press Present there: its stops are cues."
     action={
-      <Button icon={BookmarkPlus} keys="bookmark" disabled={readOnly} onClick={() => void bookmarkHere()}>
+      <Button icon={BookmarkPlus} keys="bookmark" disabled={readOnly} onClick={() => void bookmarkCurrentEvent()}>
         Make one of this moment
       </Button>
     }
   />
 );
 
-const MINUTE_MILLIS = 60_000;
+const MS_PER_MINUTE = 60_000;
 
 /** Shows the elapsed lecture time in minutes. */
-function Minutes({ since }: { readonly since: number }) {
+function ElapsedMinutes({ since }: { readonly since: number }) {
   const [minutes, setMinutes] = useState(0);
   useEffect(() => {
-    const count = (): void => setMinutes(Math.floor((Date.now() - since) / MINUTE_MILLIS));
+    const count = (): void => setMinutes(Math.floor((Date.now() - since) / MS_PER_MINUTE));
     count();
     const timer = setInterval(count, 5_000);
     return () => clearInterval(timer);

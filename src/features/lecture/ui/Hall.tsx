@@ -2,42 +2,42 @@
 // 1080.
 import { ChevronLeft, ChevronRight, Expand, MonitorUp, Pause, Play, X } from 'lucide-react';
 import { togglePlay } from '../../../ui/state/actions.ts';
-import { useChoices } from '../../../ui/state/choices.ts';
-import { end, goBack, goOn, useClassView } from '../state/lecture.ts';
-import { present, toggleFullScreen } from '../state/projector-window.ts';
+import { useUiState } from '../../../ui/state/choices.ts';
+import { endLecture, stepLectureBack, advanceLecture, useAudienceView } from '../state/lecture.ts';
+import { startPresenting, toggleFullScreen } from '../state/projector-window.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { IconButton } from '../../../ui/kit/Button.tsx';
 import { StageBody } from '../../../ui/panels/stage/Stage.tsx';
-import { sayNow } from '../../../ui/panels/start/say-now.ts';
-import { Asked } from './Asked.tsx';
+import { describeCurrentFrame } from '../../../ui/panels/start/say-now.ts';
+import { AudienceQuestion } from './Asked.tsx';
 import './lecture.css';
 
-export function Hall() {
+export function AudienceView() {
   const frame = useRunState((s) => s.frame);
   const playing = useRunState((s) => s.playing);
-  const projects = useChoices((c) => c.lecture === 'projector');
-  const { sentence, question, length, revealed, blank } = useClassView();
+  const isProjector = useUiState((c) => c.lecture === 'projector');
+  const { sentence, question, length, revealed, blank } = useAudienceView();
   return (
-    <main className="hall" data-asks={question !== null || undefined} data-projects={projects || undefined}>
-      <Sentence text={sentence ?? (frame === null ? 'The cluster is starting.' : sayNow(frame, playing))} />
+    <main className="hall" data-asks={question !== null || undefined} data-projects={isProjector || undefined}>
+      <Caption text={sentence ?? (frame === null ? 'The cluster is starting.' : describeCurrentFrame(frame, playing))} />
       <div className="hall-stage">{frame !== null && !blank && <StageBody frame={frame} />}</div>
-      {question !== null && <Asked question={question} length={length} revealed={revealed} />}
-      {projects ? <FullScreen /> : <Acts />}
+      {question !== null && <AudienceQuestion question={question} length={length} revealed={revealed} />}
+      {isProjector ? <FullScreenButton /> : <LectureControls />}
     </main>
   );
 }
 
 /** Number of characters that fit in two lines at the large font size. */
-const SHORT = 110;
+const MAX_SHORT_CAPTION_LENGTH = 110;
 
-const Sentence = ({ text }: { readonly text: string }) => (
-  <p className="hall-sentence" data-long={text.length > SHORT || undefined}>
+const Caption = ({ text }: { readonly text: string }) => (
+  <p className="hall-sentence" data-long={text.length > MAX_SHORT_CAPTION_LENGTH || undefined}>
     <span>{text}</span>
   </p>
 );
 
 /** Visible only while the pointer is in the projector window. */
-const FullScreen = () => (
+const FullScreenButton = () => (
   <button type="button" className="hall-full" onClick={() => void toggleFullScreen()}>
     <Expand aria-hidden />
     Full screen: F
@@ -45,23 +45,29 @@ const FullScreen = () => (
 );
 
 /** Controls for single-window mode. Icons only, because the audience sees them too. */
-function Acts() {
+function LectureControls() {
   const playing = useRunState((s) => s.playing);
   return (
     <div className="hall-acts" role="group" aria-label="Lecture">
-      <IconButton icon={ChevronLeft} label="Back" keys="cueBack" look="quiet" onClick={() => void goBack()} />
+      <IconButton icon={ChevronLeft} label="Back" keys="cueBack" variant="quiet" onClick={() => void stepLectureBack()} />
       <IconButton
         icon={playing ? Pause : Play}
         label={playing ? 'Pause' : 'Play up to the next cue'}
         keys="play"
-        look="quiet"
+        variant="quiet"
         onClick={() => void togglePlay()}
       />
-      <IconButton icon={ChevronRight} label="On: the answer, or the next cue" keys="cueNext" look="quiet" onClick={() => void goOn()} />
+      <IconButton
+        icon={ChevronRight}
+        label="On: the answer, or the next cue"
+        keys="cueNext"
+        variant="quiet"
+        onClick={() => void advanceLecture()}
+      />
       <span className="hall-space" />
-      <IconButton icon={Expand} label="Full screen" keys="present" look="quiet" onClick={() => void toggleFullScreen()} />
-      <IconButton icon={MonitorUp} label="A second window, with your notes here" look="quiet" onClick={() => present('two')} />
-      <IconButton icon={X} label="End the lecture" keys="clear" look="quiet" onClick={end} />
+      <IconButton icon={Expand} label="Full screen" keys="present" variant="quiet" onClick={() => void toggleFullScreen()} />
+      <IconButton icon={MonitorUp} label="A second window, with your notes here" variant="quiet" onClick={() => startPresenting('two')} />
+      <IconButton icon={X} label="End the lecture" keys="clear" variant="quiet" onClick={endLecture} />
     </div>
   );
 }

@@ -1,12 +1,12 @@
 // Menu of presentation modes: two screens, one screen, or large text.
 import { ALargeSmall, MonitorUp, Presentation } from 'lucide-react';
-import { togglePresenter, useChoices } from '../../../ui/state/choices.ts';
-import { present } from '../state/projector-window.ts';
+import { togglePresenter, useUiState } from '../../../ui/state/choices.ts';
+import { startPresenting } from '../state/projector-window.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Menu } from '../../../ui/kit/Menu.tsx';
 
 export function PresentMenu() {
-  const presenter = useChoices((c) => c.presenter);
+  const presenter = useUiState((c) => c.presenter);
   return (
     <Menu
       align="end"
@@ -16,13 +16,13 @@ export function PresentMenu() {
           sentence: 'Opens a window for the projector. Your notes, the next cue and the time track stay in this one.',
           icon: MonitorUp,
           keys: 'lecture',
-          run: () => present('two'),
+          run: () => startPresenting('two'),
         },
         {
           label: 'One screen',
           sentence: 'This window shows what the class sees: the cluster, a sentence, the question. Esc ends it.',
           icon: Presentation,
-          run: () => present('one'),
+          run: () => startPresenting('one'),
         },
         'line',
         {

@@ -1,22 +1,22 @@
 // Validates a lesson by running it: every stop must be reachable, and no task's goal may already hold. Takes as long as the lesson's runs.
 import type { Result } from '../../../base/result.ts';
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
-import { mistakeOf } from './lesson-scenarios.ts';
-import type { Mistake, ReadLesson } from './parse-lesson.ts';
-import { lastStops } from './script.ts';
+import { errorToDiagnostic } from './lesson-scenarios.ts';
+import type { LessonDiagnostic, LessonParseResult } from './parse-lesson.ts';
+import { lastStopOfEachRun } from './script.ts';
 
 /** Returns the parse errors or, if there are none, the errors found by running the scenarios with `open`. */
 export function checkLesson(
-  { lesson, mistakes, scenarios, stopLines }: ReadLesson,
+  { lesson, mistakes, scenarios, stopLines }: LessonParseResult,
   open: (scenario: string) => Result<unknown> = openScenario,
-): readonly Mistake[] {
+): readonly LessonDiagnostic[] {
   if (lesson === null || mistakes.length > 0) return mistakes;
-  const found = lastStops(lesson).flatMap((last): Mistake[] => {
+  const found = lastStopOfEachRun(lesson).flatMap((last): LessonDiagnostic[] => {
     const opened = open(scenarios[last]!);
-    return opened.ok ? [] : [mistakeOf(opened.error)];
+    return opened.ok ? [] : [errorToDiagnostic(opened.error)];
   });
   if (found.length > 0) return found;
-  return lesson.stops.flatMap(({ task }, stop): Mistake[] => {
+  return lesson.stops.flatMap(({ task }, stop): LessonDiagnostic[] => {
     if (task === null || !open(`${scenarios[stop]!}\nexpect ${task.goal}`).ok) return [];
     return [
       { line: stopLines[stop]!, says: `The goal “${task.goal}” holds as soon as this stop is shown; expected something to bring about.` },

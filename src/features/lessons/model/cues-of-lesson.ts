@@ -1,12 +1,12 @@
 // Converts a lesson to a lecture with one cue per stop. The stop's title is shown to the class, its text becomes the presenter notes, and
 // its question becomes the cue's question.
-import { ABOUT_LIMITS, type Bookmark, type BookmarkQuestion } from '../../../core/history/about.ts';
+import { ANNOTATION_LIMITS, type Bookmark, type BookmarkQuestion } from '../../../core/history/about.ts';
 import type { Lesson } from './lesson.ts';
-import { plainBlocks, plainText } from '../../../core/markdown/markup.ts';
-import { shownOrder } from './order.ts';
-import { rightOf } from './right-answer.ts';
-import { firstOfRun, lastStops } from './script.ts';
-import { visitStops } from './visit-stops.ts';
+import { blocksToPlainText, inlineToPlainText } from '../../../core/markdown/markup.ts';
+import { optionDisplayOrder } from './order.ts';
+import { rightAnswerOf } from './right-answer.ts';
+import { firstStopOfRun, lastStopOfEachRun } from './script.ts';
+import { visitLessonStops } from './visit-stops.ts';
 
 export interface LessonCues {
   readonly cues: readonly Omit<Bookmark, 'branch'>[];
@@ -17,12 +17,12 @@ export interface LessonCues {
 type Cue = Omit<Bookmark, 'branch'>;
 
 /** The cues of the run that contains the stop. `eventsAtStops` has an entry for each stop of the lesson; without it, the current engine is run. */
-export function cuesOfLesson(lesson: Lesson, stop: number, eventsAtStops?: readonly number[]): LessonCues {
-  const first = firstOfRun(lesson, stop);
-  const last = lastStops(lesson).find((s) => s >= stop)!;
+export function lessonToCues(lesson: Lesson, stop: number, eventsAtStops?: readonly number[]): LessonCues {
+  const first = firstStopOfRun(lesson, stop);
+  const last = lastStopOfEachRun(lesson).find((s) => s >= stop)!;
   const cues: Cue[] = [];
   let at = first;
-  const events = eventsAtStops?.slice(first, last + 1) ?? Array.from(visitStops(lesson, first, last), ({ runner }) => runner.events);
+  const events = eventsAtStops?.slice(first, last + 1) ?? Array.from(visitLessonStops(lesson, first, last), ({ runner }) => runner.events);
   for (const event of events) {
     const cue = cueAt(lesson, at++, event);
     const before = cues.at(-1);
@@ -36,62 +36,64 @@ export function cuesOfLesson(lesson: Lesson, stop: number, eventsAtStops?: reado
 function withNotes(cue: Cue, { title, text, question }: Cue): Cue {
   return {
     ...cue,
-    text: wholeSentences([cue.text, `${title}.`, text, ...questionNotes(question)].join('\n\n'), ABOUT_LIMITS.bookmarkText),
+    text: firstSentences([cue.text, `${title}.`, text, ...questionNotes(question)].join('\n\n'), ANNOTATION_LIMITS.bookmarkText),
   };
 }
 
 /** Moves the question into the lecturer's notes, for engine 3, whose bookmarks have no questions. */
 export function withQuestionInNotes({ question, ...cue }: Cue): Cue {
-  return { ...cue, text: wholeSentences([cue.text, ...questionNotes(question)].join('\n\n'), ABOUT_LIMITS.bookmarkText) };
+  return { ...cue, text: firstSentences([cue.text, ...questionNotes(question)].join('\n\n'), ANNOTATION_LIMITS.bookmarkText) };
 }
 
 const questionNotes = (question: BookmarkQuestion | undefined): string[] =>
   question === undefined ? [] : [`Ask: ${question.ask} ${question.answers.find((a) => a.right)!.text}. ${question.why}`];
 
 function cueAt(lesson: Lesson, stop: number, event: number): Cue {
-  const { title, prose, look, question: asked } = lesson.stops[stop]!;
-  const question = askedAt(lesson, stop);
+  const { title, prose, look, question: stopQuestion } = lesson.stops[stop]!;
+  const question = cueQuestionAt(lesson, stop);
   const show = look.map((l) => l.label).filter((l) => l !== '');
-  const whole = asked === null ? '' : plainText(asked.ask);
+  const fullQuestionText = stopQuestion === null ? '' : inlineToPlainText(stopQuestion.ask);
   const notes = [
-    ...prose.map(plainBlocks),
-    ...(show.length === 0 ? [] : [`Show: ${show.map(plainText).join('; ')}.`]),
-    ...(question === null || whole === question.ask ? [] : [`Before you ask: ${whole.slice(0, -question.ask.length).trim()}`]),
+    ...prose.map(blocksToPlainText),
+    ...(show.length === 0 ? [] : [`Show: ${show.map(inlineToPlainText).join('; ')}.`]),
+    ...(question === null || fullQuestionText === question.ask
+      ? []
+      : [`Before you ask: ${fullQuestionText.slice(0, -question.ask.length).trim()}`]),
   ];
   return {
     event,
-    title: truncate(title, ABOUT_LIMITS.bookmarkTitle),
-    text: wholeSentences(notes.join('\n\n'), ABOUT_LIMITS.bookmarkText),
+    title: truncate(title, ANNOTATION_LIMITS.bookmarkTitle),
+    text: firstSentences(notes.join('\n\n'), ANNOTATION_LIMITS.bookmarkText),
     ...(question === null ? {} : { question }),
   };
 }
 
-function askedAt(lesson: Lesson, stop: number): BookmarkQuestion | null {
+function cueQuestionAt(lesson: Lesson, stop: number): BookmarkQuestion | null {
   const { question } = lesson.stops[stop]!;
   if (question === null) return null;
-  const answers = shownOrder(lesson, stop).map((i) => question.options[i]!);
+  const answers = optionDisplayOrder(lesson, stop).map((i) => question.options[i]!);
   return {
-    ask: lastSentences(plainText(question.ask), ABOUT_LIMITS.ask),
-    answers: answers.map(({ text, right }) => ({ text: truncate(plainText(text), ABOUT_LIMITS.answer), right })),
-    why: wholeSentences(plainBlocks(rightOf(question).reason).replace(/\s+/g, ' '), ABOUT_LIMITS.why),
+    ask: lastSentences(inlineToPlainText(question.ask), ANNOTATION_LIMITS.ask),
+    answers: answers.map(({ text, right }) => ({ text: truncate(inlineToPlainText(text), ANNOTATION_LIMITS.answer), right })),
+    why: firstSentences(blocksToPlainText(rightAnswerOf(question).reason).replace(/\s+/g, ' '), ANNOTATION_LIMITS.why),
   };
 }
 
-const truncate = (text: string, room: number): string => (text.length <= room ? text : `${text.slice(0, room - 1)}…`);
+const truncate = (text: string, maxLength: number): string => (text.length <= maxLength ? text : `${text.slice(0, maxLength - 1)}…`);
 
 /** Keeps as many leading sentences as fit. */
-function wholeSentences(text: string, room: number): string {
-  if (text.length <= room) return text;
-  const head = text.slice(0, room);
+function firstSentences(text: string, maxLength: number): string {
+  if (text.length <= maxLength) return text;
+  const head = text.slice(0, maxLength);
   // List items and table rows end with a line break instead of a full stop.
   const end = Math.max(head.search(/(?<!^\d+)[.?!]\s[^.?!]*(?![^])/m) + 1, head.lastIndexOf('\n'));
-  return end > 0 ? head.slice(0, end).trimEnd() : truncate(text, room);
+  return end > 0 ? head.slice(0, end).trimEnd() : truncate(text, maxLength);
 }
 
 /** Keeps as many trailing sentences as fit. */
-function lastSentences(text: string, room: number): string {
-  if (text.length <= room) return text;
-  const cut = text.length - room;
+function lastSentences(text: string, maxLength: number): string {
+  if (text.length <= maxLength) return text;
+  const cut = text.length - maxLength;
   const start = text.slice(cut).search(/(?<=[.?!]\s)/);
   return text.slice(cut + (start >= 0 ? start : text.slice(cut).indexOf(' ') + 1));
 }

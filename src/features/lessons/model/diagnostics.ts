@@ -1,6 +1,6 @@
 // Collects the errors and warnings found while parsing a lesson.
 
-export interface Mistake {
+export interface LessonDiagnostic {
   /** One-based line number. */
   readonly line: number;
   readonly says: string;
@@ -8,9 +8,9 @@ export interface Mistake {
 
 export const MAX_DIAGNOSTICS = 50;
 
-export class Diagnostics {
-  readonly mistakes: Mistake[] = [];
-  readonly warnings: Mistake[] = [];
+export class DiagnosticCollector {
+  readonly mistakes: LessonDiagnostic[] = [];
+  readonly warnings: LessonDiagnostic[] = [];
 
   error(line: number, says: string): void {
     this.mistakes.push({ line, says });
@@ -22,8 +22,9 @@ export class Diagnostics {
   }
 
   /** Returns the first errors and warnings, sorted by line. */
-  result(): { readonly mistakes: readonly Mistake[]; readonly warnings: readonly Mistake[] } {
-    const first = (all: readonly Mistake[]): Mistake[] => [...all].sort((a, b) => a.line - b.line).slice(0, MAX_DIAGNOSTICS);
+  result(): { readonly mistakes: readonly LessonDiagnostic[]; readonly warnings: readonly LessonDiagnostic[] } {
+    const first = (all: readonly LessonDiagnostic[]): LessonDiagnostic[] =>
+      [...all].sort((a, b) => a.line - b.line).slice(0, MAX_DIAGNOSTICS);
     return { mistakes: first(this.mistakes), warnings: first(this.warnings) };
   }
 }

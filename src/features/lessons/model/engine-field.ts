@@ -1,20 +1,20 @@
 // Adds the `Engine` field to a lesson that is saved or shared, and leaves the rest of its text unchanged.
-import { LINE_ENDS } from '../../../core/scenario/clean-text.ts';
+import { NON_LF_LINE_ENDINGS } from '../../../core/scenario/clean-text.ts';
 import { ENGINE_VERSION } from '../../../core/trace/version.ts';
-import { Diagnostics } from './diagnostics.ts';
-import { readBlocks, type LessonBlock } from './lesson-blocks.ts';
-import { MAX_LESSON } from './parse-lesson.ts';
+import { DiagnosticCollector } from './diagnostics.ts';
+import { readLessonBlocks, type LessonBlock } from './lesson-blocks.ts';
+import { MAX_LESSON_LENGTH } from './parse-lesson.ts';
 
 /** Returns the text unchanged if it already has the field, has no stop yet, or would become too long to open. */
 export function withEngineField(text: string, engine: number = ENGINE_VERSION): string {
   const newline = /\r\n?|\n/.exec(text)?.[0] ?? '\n';
   const field = `- Engine: ${engine}${newline}`;
-  if (text.length + field.length + newline.length > MAX_LESSON) return text;
+  if (text.length + field.length + newline.length > MAX_LESSON_LENGTH) return text;
   const blocks = blocksOf(text);
   const stop = blocks.find((b) => b.kind === 'stop');
   if (stop === undefined || blocks.some(isEngineField)) return text;
   // Even entries are lines; odd entries are their line endings.
-  const parts = text.split(new RegExp(`(${LINE_ENDS.source}|\n)`));
+  const parts = text.split(new RegExp(`(${NON_LF_LINE_ENDINGS.source}|\n)`));
   const indexOf = (line: number): number => 2 * (line - 1);
   const insert = (line: number, added: string): string => parts.map((part, i) => (i === indexOf(line) ? added + part : part)).join('');
   const firstField = blocks.find((b) => b.kind === 'field' && b.line < stop.line && parts[indexOf(b.line)]!.startsWith('- '));
@@ -26,5 +26,5 @@ export function withEngineField(text: string, engine: number = ENGINE_VERSION): 
   return candidates.find((candidate) => blocksOf(candidate).some(isEngineField)) ?? text;
 }
 
-const blocksOf = (text: string): readonly LessonBlock[] => readBlocks(text, new Diagnostics());
+const blocksOf = (text: string): readonly LessonBlock[] => readLessonBlocks(text, new DiagnosticCollector());
 const isEngineField = (block: LessonBlock): boolean => block.kind === 'field' && block.field === 'engine';

@@ -1,5 +1,5 @@
 import { FAILSAFE_SCHEMA, loadAll, YAMLException } from 'js-yaml';
-import type { Diagnostics } from './diagnostics.ts';
+import type { DiagnosticCollector } from './diagnostics.ts';
 import type { SourceLine } from './lesson-lines.ts';
 
 export interface FrontMatter {
@@ -12,7 +12,7 @@ export interface FrontMatter {
 const normalizeKey = (key: string): string => key.toLowerCase().replace(/[-_]/g, ' ').replace(/["']/g, '').trimEnd();
 
 /** Returns only the given keys. Other keys belong to other tools. */
-export function readFrontMatter(lines: readonly string[], keys: readonly string[], diagnostics: Diagnostics): FrontMatter {
+export function readFrontMatter(lines: readonly string[], keys: readonly string[], diagnostics: DiagnosticCollector): FrontMatter {
   const values = new Map<string, SourceLine>();
   const start = lines.findIndex((line) => line.trim() !== '');
   if (lines[start]?.trim() !== '---') return { length: 0, values };
@@ -42,15 +42,15 @@ export function readFrontMatter(lines: readonly string[], keys: readonly string[
   return { length: end + 1, values };
 }
 
-function parseEntries(yaml: string, firstLine: number, diagnostics: Diagnostics): [string, unknown][] {
+function parseEntries(yaml: string, firstLine: number, diagnostics: DiagnosticCollector): [string, unknown][] {
   try {
     const [data] = loadAll(yaml, { schema: FAILSAFE_SCHEMA });
     return typeof data === 'object' && data !== null ? Object.entries(data) : [];
   } catch (error) {
-    const known = error instanceof YAMLException ? error : null;
+    const yamlError = error instanceof YAMLException ? error : null;
     diagnostics.warn(
-      firstLine + (known?.mark?.line ?? 0),
-      `The front matter is ignored because it is not valid YAML: ${known?.reason ?? String(error)}.`,
+      firstLine + (yamlError?.mark?.line ?? 0),
+      `The front matter is ignored because it is not valid YAML: ${yamlError?.reason ?? String(error)}.`,
     );
     return [];
   }

@@ -1,4 +1,5 @@
 // Extracts the example lesson from the text of docs/reference/lessons.md, which has CRLF line endings in a Windows checkout.
-import { LINE_ENDS } from '../../../core/scenario/clean-text.ts';
+import { NON_LF_LINE_ENDINGS } from '../../../core/scenario/clean-text.ts';
 
-export const exampleIn = (guide: string): string => /````markdown\n([^]*?)````/.exec(guide.replace(LINE_ENDS, '\n'))![1]!;
+export const extractExampleLesson = (guide: string): string =>
+  /````markdown\n([^]*?)````/.exec(guide.replace(NON_LF_LINE_ENDINGS, '\n'))![1]!;

@@ -4,25 +4,25 @@ import type { Lesson } from './lesson.ts';
 import { parseLesson } from './parse-lesson.ts';
 import { LESSON_TEXTS } from './texts.ts';
 
-export type { Lesson, LessonAct, LessonStop, Look, Option, Question, Task } from './lesson.ts';
-export { minutesOf } from './minutes.ts';
-export { plainText } from '../../../core/markdown/markup.ts';
-export { shownOrder } from './order.ts';
-export { answersTo, QUESTIONS } from './questions.ts';
-export { lastStops, scenarioAt } from './script.ts';
+export type { Lesson, LessonAction, LessonStop, LessonHighlight, LessonOption, LessonQuestion, LessonTask } from './lesson.ts';
+export { estimateLessonMinutes } from './minutes.ts';
+export { inlineToPlainText } from '../../../core/markdown/markup.ts';
+export { optionDisplayOrder } from './order.ts';
+export { lessonsAnswering, COURSE_QUESTIONS } from './questions.ts';
+export { lastStopOfEachRun, scenarioForStop } from './script.ts';
 
 export interface LessonPart {
   readonly title: string;
   readonly lessons: readonly Lesson[];
 }
 
-function read(id: string): Lesson {
+function loadLesson(id: string): Lesson {
   const { lesson } = parseLesson(LESSON_TEXTS[id] ?? '');
   assert(lesson?.id === id, 'a lesson of the course is a text of that name', { id });
   return lesson;
 }
 
-const part = (title: string, ids: readonly string[]): LessonPart => ({ title, lessons: ids.map(read) });
+const part = (title: string, ids: readonly string[]): LessonPart => ({ title, lessons: ids.map(loadLesson) });
 
 export const LESSON_PARTS: readonly LessonPart[] = [
   part('From zero', ['one-log', 'majority', 'one-value', 'ballots']),

@@ -1,27 +1,36 @@
 // Classifies the Markdown blocks of a lesson as titles, fields, scenarios, questions, options, replies or prose.
-import { cleanText, LINE_ENDS } from '../../../core/scenario/clean-text.ts';
-import type { Diagnostics } from './diagnostics.ts';
+import { normalizeImportedText, NON_LF_LINE_ENDINGS } from '../../../core/scenario/clean-text.ts';
+import type { DiagnosticCollector } from './diagnostics.ts';
 import { readFrontMatter } from './front-matter.ts';
-import { cut, fieldNames, HEADER_FIELDS, isFieldOf, readField, readSpeed, type Field, type Section } from './lesson-fields.ts';
-import { idOf, optionOf, questionOf, splitHeading, type QuestionKind, type SourceLine } from './lesson-lines.ts';
+import {
+  shortenForMessage,
+  listAllowedFields,
+  LESSON_HEADER_FIELDS,
+  isFieldAllowedIn,
+  parseLessonField,
+  parseLessonSpeed,
+  type LessonField,
+  type LessonSection,
+} from './lesson-fields.ts';
+import { slugifyTitle, parseOptionItem, parseQuestionHeading, splitHeading, type QuestionKind, type SourceLine } from './lesson-lines.ts';
 import { isScenarioCode } from './lesson-scenarios.ts';
-import { indentOf, outdent, prepareSource } from './lesson-source.ts';
+import { indentOf, outdent, prepareLessonSource } from './lesson-source.ts';
 import {
   MarkdownLimitError,
   parseBlockTokens,
-  withDefinitions,
+  appendLinkDefinitions,
   type LinkDefinitions,
   type TokenNode,
 } from '../../../core/markdown/markdown-parser.ts';
 import { warnAboutMarkup } from './markup-warnings.ts';
-import { plainText } from '../../../core/markdown/markup.ts';
+import { inlineToPlainText } from '../../../core/markdown/markup.ts';
 
 export type LessonBlock = SourceLine &
   (
     | { readonly kind: 'title' | 'stop'; readonly id: string }
     | { readonly kind: 'question'; readonly type: QuestionKind }
     | { readonly kind: 'option'; readonly right: boolean }
-    | { readonly kind: 'field'; readonly field: Field }
+    | { readonly kind: 'field'; readonly field: LessonField }
     /** `example` is a code block that contains scenario lines but is only shown. */
     | { readonly kind: 'scenario' | 'reply' | 'prose' | 'subheading' | 'example' }
   );
@@ -30,14 +39,14 @@ export type LessonBlock = SourceLine &
 const MAX_DEFINITION_CHARACTERS = 2_000_000;
 
 /** Returns no blocks if the text exceeds a limit of the Markdown parser. */
-export function readBlocks(text: string, diagnostics: Diagnostics): readonly LessonBlock[] {
+export function readLessonBlocks(text: string, diagnostics: DiagnosticCollector): readonly LessonBlock[] {
   const lines = text
     .replace(/^\ufeff/, '')
-    .replace(LINE_ENDS, '\n')
+    .replace(NON_LF_LINE_ENDINGS, '\n')
     .replaceAll('\u00a0', ' ')
     .split('\n');
-  const { length, values } = readFrontMatter(lines, ['title', 'lang', ...HEADER_FIELDS], diagnostics);
-  const source = prepareSource(lines, length, diagnostics);
+  const { length, values } = readFrontMatter(lines, ['title', 'lang', ...LESSON_HEADER_FIELDS], diagnostics);
+  const source = prepareLessonSource(lines, length, diagnostics);
   try {
     return withFrontMatter(new Classifier(diagnostics).classify(source), values);
   } catch (error) {
@@ -50,8 +59,9 @@ export function readBlocks(text: string, diagnostics: Diagnostics): readonly Les
 function withFrontMatter(body: readonly LessonBlock[], values: ReadonlyMap<string, SourceLine>): readonly LessonBlock[] {
   const title = values.get('title');
   const blocks = [...body];
-  if (title !== undefined && !body.some((b) => b.kind === 'title')) blocks.unshift({ kind: 'title', ...title, id: idOf(title.text) });
-  const fields = HEADER_FIELDS.flatMap((field): LessonBlock[] => {
+  if (title !== undefined && !body.some((b) => b.kind === 'title'))
+    blocks.unshift({ kind: 'title', ...title, id: slugifyTitle(title.text) });
+  const fields = LESSON_HEADER_FIELDS.flatMap((field): LessonBlock[] => {
     const value = values.get(field) ?? (field === 'language' ? values.get('lang') : undefined);
     return value === undefined ? [] : [{ kind: 'field', field, ...value }];
   });
@@ -82,19 +92,20 @@ function blockSource(node: TokenNode, lines: Lines): string {
 
 /** Whether the node is a task list with a reply, which only makes sense under a question. */
 const hasReplies = (list: TokenNode | undefined): boolean =>
-  isList(list) && list!.children.some((item) => optionOf(itemText(item)) !== null && item.children[1]?.token.type === 'blockquote_open');
+  isList(list) &&
+  list!.children.some((item) => parseOptionItem(itemText(item)) !== null && item.children[1]?.token.type === 'blockquote_open');
 
 class Classifier {
-  private readonly diagnostics: Diagnostics;
+  private readonly diagnostics: DiagnosticCollector;
   private readonly blocks: LessonBlock[] = [];
   private readonly references: LinkDefinitions = {};
   private definitionCharacters = 0;
-  private section: Section = 'header';
+  private section: LessonSection = 'header';
   private question: 'none' | 'heading' | 'options' = 'none';
   /** The title and a stop are written with `#`. An underlined line in such a lesson is not a stop. */
   private usesHashHeadings = false;
 
-  constructor(diagnostics: Diagnostics) {
+  constructor(diagnostics: DiagnosticCollector) {
     this.diagnostics = diagnostics;
   }
 
@@ -111,7 +122,7 @@ class Classifier {
   }
 
   private fragment(markdown: string): string {
-    const complete = withDefinitions(markdown, this.references);
+    const complete = appendLinkDefinitions(markdown, this.references);
     this.definitionCharacters += complete.length - markdown.length;
     if (this.definitionCharacters > MAX_DEFINITION_CHARACTERS)
       throw new MarkdownLimitError(
@@ -130,7 +141,7 @@ class Classifier {
       else if (type === 'blockquote_open' && this.question === 'options') this.addReply(linesOf(node, lines));
       else if (type === 'fence' && info === 'scenario') {
         this.question = 'none';
-        this.blocks.push({ kind: 'scenario', line: line + 1, text: cleanText(content.replace(/\n$/, '')) });
+        this.blocks.push({ kind: 'scenario', line: line + 1, text: normalizeImportedText(content.replace(/\n$/, '')) });
       } else if (type !== 'hr' || this.question === 'none') {
         const kind = type === 'fence' && isScenarioCode(content.split('\n')) ? 'example' : 'prose';
         this.blocks.push({ kind, line, text: this.fragment(blockSource(node, lines)) });
@@ -143,16 +154,21 @@ class Classifier {
     const { line } = lines[map![0]]!;
     const { text, id } = splitHeading(inlineSource(node));
     const strayUnderline = this.usesHashHeadings && !markup.startsWith('#');
-    const question = questionOf(text);
+    const question = parseQuestionHeading(text);
     this.question = 'none';
     if (tag <= 'h2' && !strayUnderline) {
       this.section = tag === 'h1' ? 'header' : 'stop';
-      this.blocks.push({ kind: tag === 'h1' ? 'title' : 'stop', line, id, text: plainText(this.fragment(text)).replace(LINE_ENDS, ' ') });
+      this.blocks.push({
+        kind: tag === 'h1' ? 'title' : 'stop',
+        line,
+        id,
+        text: inlineToPlainText(this.fragment(text)).replace(NON_LF_LINE_ENDINGS, ' '),
+      });
     } else if (!strayUnderline && (question !== null || hasReplies(next))) {
       if (question === null || question.text === '')
         this.diagnostics.error(
           line,
-          `Found “${cut(text)}”; expected “### Predict: …”, “### Question: …” or “### Recall: …”, followed by the question.`,
+          `Found “${shortenForMessage(text)}”; expected “### Predict: …”, “### Question: …” or “### Recall: …”, followed by the question.`,
         );
       this.question = 'heading';
       this.blocks.push({ kind: 'question', line, type: question?.type ?? 'question', text: this.fragment(question?.text ?? text) });
@@ -174,7 +190,7 @@ class Classifier {
 
   /** Markdown merges adjacent lists, so one list can hold both prose and fields. */
   private addList(list: TokenNode, lines: Lines): void {
-    const hasGoal = list.children.some((item) => readField(itemText(item))?.field === 'goal');
+    const hasGoal = list.children.some((item) => parseLessonField(itemText(item))?.field === 'goal');
     const classified = list.children.map((item) => this.classifyItem(item, lines[item.token.map![0]]!.line, hasGoal));
     const hasFields = classified.some((block) => block?.kind === 'field');
     if (this.question === 'none' && hasReplies(list))
@@ -207,26 +223,29 @@ class Classifier {
   /** Returns null for an ordinary list item. */
   private classifyItem(item: TokenNode, line: number, hasGoal: boolean): LessonBlock | null {
     const text = itemText(item);
-    const option = this.question === 'none' ? null : optionOf(text);
+    const option = this.question === 'none' ? null : parseOptionItem(text);
     if (option !== null) return { kind: 'option', line, right: option.right, text: this.fragment(option.text) };
-    const found = /[-*+]/.test(item.token.markup) ? readField(text) : null;
-    if (found === null || !isFieldOf(this.section, found.field)) return null;
+    const found = /[-*+]/.test(item.token.markup) ? parseLessonField(text) : null;
+    if (found === null || !isFieldAllowedIn(this.section, found.field)) return null;
     const { field, exact } = found;
     const isTaskText = field === 'try' || field === 'done';
     // “Try this: …” is part of a task only next to a goal.
     if (isTaskText && !exact && !hasGoal) return null;
-    return { kind: 'field', line, field, text: isTaskText || field === 'look at' ? this.fragment(found.text) : literal(found.text) };
+    return { kind: 'field', line, field, text: isTaskText || field === 'look at' ? this.fragment(found.text) : literalValue(found.text) };
   }
 
   /** A misspelled field or a misplaced option is a valid list item, so it would otherwise go unnoticed. */
   private warnAboutItem(text: string, line: number, nextToFields: boolean): void {
     const value = /^\p{L}[\p{L}\d ]{0,30}:(?!\/)(.*)$/u.exec(text)?.[1];
-    if (this.question === 'none' && optionOf(text)?.right === true)
+    if (this.question === 'none' && parseOptionItem(text)?.right === true)
       this.diagnostics.warn(line, 'Students will see this item as checked. If it is an option, put “### Question: …” above the list.');
-    else if (readField(text)?.exact === true || (value !== undefined && (nextToFields || readSpeed(value) !== null)))
-      this.diagnostics.warn(line, `“${cut(text)}” is shown as a list item. The fields allowed here are ${fieldNames(this.section)}.`);
+    else if (parseLessonField(text)?.exact === true || (value !== undefined && (nextToFields || parseLessonSpeed(value) !== null)))
+      this.diagnostics.warn(
+        line,
+        `“${shortenForMessage(text)}” is shown as a list item. The fields allowed here are ${listAllowedFields(this.section)}.`,
+      );
   }
 }
 
 /** The value of a field that is not Markdown, without enclosing backticks or the escapes that formatters add. */
-const literal = (value: string): string => /^`([^`]+)`$/.exec(value)?.[1] ?? value.replace(/\\([*_])/g, '$1').replaceAll('\n', ' ');
+const literalValue = (value: string): string => /^`([^`]+)`$/.exec(value)?.[1] ?? value.replace(/\\([*_])/g, '$1').replaceAll('\n', ' ');

@@ -9,25 +9,25 @@ export interface SourceLine {
 /** Splits `Title {#name}`. */
 export function splitHeading(heading: string): { readonly text: string; readonly id: string } {
   const match = /(?<!\\)\{#([A-Za-z0-9-]{1,50})\}$/.exec(heading);
-  return match === null ? { text: heading, id: idOf(heading) } : { text: heading.slice(0, match.index).trimEnd(), id: match[1]! };
+  return match === null ? { text: heading, id: slugifyTitle(heading) } : { text: heading.slice(0, match.index).trimEnd(), id: match[1]! };
 }
 
 export type QuestionKind = 'predict' | 'question' | 'recall';
 
 /** Parses `Predict: Is x chosen?`. The keyword may be in bold. */
-export function questionOf(heading: string): { readonly type: QuestionKind; readonly text: string } | null {
+export function parseQuestionHeading(heading: string): { readonly type: QuestionKind; readonly text: string } | null {
   const match = /^([*_]{0,2})(predict|question|recall)(?:\s*:\1|\1\s*:)\s*(.*)$/is.exec(heading);
   return match === null ? null : { type: match[2]!.toLowerCase() as QuestionKind, text: match[3]! };
 }
 
 /** Parses the list item `[x] On three nodes`. */
-export function optionOf(item: string): { readonly text: string; readonly right: boolean } | null {
+export function parseOptionItem(item: string): { readonly text: string; readonly right: boolean } | null {
   const match = /^\[\s*(?:([xX✓✔])\s*)?\]\s*(.*)$/s.exec(item);
   return match === null ? null : { text: match[2]!, right: match[1] !== undefined };
 }
 
 /** Derives an ID such as `the-leader-dies` from a title that has no explicit ID. */
-export const idOf = (title: string): string =>
+export const slugifyTitle = (title: string): string =>
   title
     .toLowerCase()
     .normalize('NFKD')

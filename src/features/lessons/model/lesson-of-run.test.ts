@@ -2,20 +2,20 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Run } from '../../../core/history/run.ts';
-import { printBallot } from '../../../protocols/paxos/algorithm/ballot.ts';
+import { formatBallot } from '../../../protocols/paxos/algorithm/ballot.ts';
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
 import { runSeed } from '../../../core/search/run-seed.ts';
 import { makeWorld } from '../../../core/sim/world.ts';
 import type { JournalEntry, RunHeader } from '../../../core/sim/inputs.ts';
 import { ENGINE_VERSION } from '../../../core/trace/version.ts';
-import { lessonOfRun } from './lesson-of-run.ts';
-import { plainBlocks, plainText } from '../../../core/markdown/markup.ts';
+import { runToLesson } from './lesson-of-run.ts';
+import { blocksToPlainText, inlineToPlainText } from '../../../core/markdown/markup.ts';
 import { parseLesson } from './parse-lesson.ts';
-import { rightOf } from './right-answer.ts';
-import { scenarioAt } from './script.ts';
+import { rightAnswerOf } from './right-answer.ts';
+import { scenarioForStop } from './script.ts';
 
 /** Builds a run with a bookmark at each of these events. */
-function marked(header: RunHeader, journal: readonly JournalEntry[], events: readonly number[]): Run {
+function runWithBookmarks(header: RunHeader, journal: readonly JournalEntry[], events: readonly number[]): Run {
   const tip = events.at(-1)!;
   const bookmarks = events.map((event, i) => ({ branch: 0, event, title: `Moment ${i % 2}`, text: '# See\n- this\n\nand that' }));
   const branches = [{ id: 0, name: 'First run', parent: null, forkEvent: 0, tip }];
@@ -36,7 +36,7 @@ function stateAt(header: RunHeader, journal: readonly JournalEntry[], events: nu
   return [
     `${world.now}`,
     ...world.nodes.map(
-      ({ id, status, node }) => `n${id} ${status} ${node.role} ${printBallot(node.promised)} ${node.appliedIndex} ${node.commitIndex}`,
+      ({ id, status, node }) => `n${id} ${status} ${node.role} ${formatBallot(node.promised)} ${node.appliedIndex} ${node.commitIndex}`,
     ),
     ...world.flights().map((f) => `${f.from} > ${f.to} ${f.message.type}`),
   ];
@@ -45,16 +45,16 @@ function stateAt(header: RunHeader, journal: readonly JournalEntry[], events: nu
 describe('exporting a run as a lesson', () => {
   it('converts bookmark questions to lesson questions', () => {
     const { header, journal } = runSeed(1);
-    const run = marked(header, journal, [10, 20, 30]);
+    const run = runWithBookmarks(header, journal, [10, 20, 30]);
     const answers = [
       { text: '- [x] n2', right: true },
       { text: 'n3', right: false },
     ];
-    const asking = run.bookmarks.map((b, i) => ({
+    const withQuestions = run.bookmarks.map((b, i) => ({
       ...b,
       question: { ask: `Who *leads* next, ${i}?`, answers: i === 1 ? [] : answers, why: i === 0 ? '' : 'Its time-out ends first.' },
     }));
-    const text = lessonOfRun({ ...run, bookmarks: asking });
+    const text = runToLesson({ ...run, bookmarks: withQuestions });
     const { lesson, mistakes } = parseLesson(text.ok ? text.value : text.error);
     expect(mistakes).toEqual([]);
     const [first, second, third] = lesson!.stops;
@@ -73,17 +73,17 @@ describe('exporting a run as a lesson', () => {
   it.each([1, 2, 3, 5, 8, 13, 21, 34])('reaches the same states as the run: seed %i', (seed) => {
     const { header, journal, events } = runSeed(seed);
     const cues = [0.1, 0.3, 0.7, 1].map((part) => Math.floor(Math.min(events, 4_000) * part));
-    const text = lessonOfRun(marked(header, journal, cues));
+    const text = runToLesson(runWithBookmarks(header, journal, cues));
     if (!text.ok) throw new Error(text.error);
     const { lesson, mistakes } = parseLesson(text.value);
     expect(mistakes).toEqual([]);
-    expect(lesson!.stops.map((s) => s.prose.map(plainBlocks))).toEqual(cues.map(() => ['# See', '- this', 'and that']));
+    expect(lesson!.stops.map((s) => s.prose.map(blocksToPlainText))).toEqual(cues.map(() => ['# See', '- this', 'and that']));
     expect(new Set(lesson!.stops.map((s) => s.id)).size).toBe(4);
     cues.forEach((event, i) => {
-      const opened = openScenario(scenarioAt(lesson!, i));
+      const opened = openScenario(scenarioForStop(lesson!, i));
       if (!opened.ok) throw new Error(opened.error);
-      const { startEvent, ...there } = opened.value;
-      expect(stateAt(there.header, there.journal, startEvent)).toEqual(stateAt(header, journal, event));
+      const { startEvent, ...lessonRun } = opened.value;
+      expect(stateAt(lessonRun.header, lessonRun.journal, startEvent)).toEqual(stateAt(header, journal, event));
     });
   });
 
@@ -110,11 +110,11 @@ describe('exporting a run as a lesson', () => {
       .array(fc.constantFrom(...pieces), { maxLength: 8 })
       .map((parts) => parts.join('').replace(/ +/g, ' ').trim())
       .filter((text) => text !== '');
-    const run = marked(header, journal, [1, 2]);
+    const run = runWithBookmarks(header, journal, [1, 2]);
     fc.assert(
       fc.property(texts, (text) => {
         const question = { ask: text, answers: [true, false].map((right) => ({ text, right })), why: text };
-        const written = lessonOfRun({
+        const written = runToLesson({
           ...run,
           title: text,
           notes: text,
@@ -124,13 +124,13 @@ describe('exporting a run as a lesson', () => {
         expect(mistakes).toEqual([]);
         expect(lesson).toMatchObject({ title: text, about: text, engine: ENGINE_VERSION });
         const stop = lesson!.stops[1]!;
-        const right = rightOf(stop.question!);
+        const right = rightAnswerOf(stop.question!);
         expect([
           stop.title,
-          ...stop.prose.map(plainBlocks),
-          plainText(stop.question!.ask),
-          plainText(right.text),
-          plainBlocks(right.reason),
+          ...stop.prose.map(blocksToPlainText),
+          inlineToPlainText(stop.question!.ask),
+          inlineToPlainText(right.text),
+          blocksToPlainText(right.reason),
         ]).toEqual(Array(5).fill(text));
       }),
       { numRuns: 200 },
@@ -139,7 +139,7 @@ describe('exporting a run as a lesson', () => {
 
   it('fails with an error message if the run has no bookmarks', () => {
     const { header, journal } = runSeed(1);
-    expect(lessonOfRun({ ...marked(header, journal, [10]), bookmarks: [] })).toMatchObject({
+    expect(runToLesson({ ...runWithBookmarks(header, journal, [10]), bookmarks: [] })).toMatchObject({
       ok: false,
       error: expect.stringMatching(/no bookmarks/),
     });

@@ -1,67 +1,67 @@
 // Exports a run with bookmarks as lesson text. Each bookmark becomes a stop with the bookmark's text and question, and the inputs between
 // bookmarks become the scenario lines between stops.
-import { ok, refuse, type Result } from '../../../base/result.ts';
+import { ok, errorResult, type Result } from '../../../base/result.ts';
 import type { Bookmark, BookmarkQuestion } from '../../../core/history/about.ts';
 import type { Micros } from '../../../base/units.ts';
 import type { Run } from '../../../core/history/run.ts';
-import { printHeader } from '../../../core/scenario/print-directive.ts';
-import { Retelling } from '../../../core/scenario/retelling.ts';
-import { attempt } from '../../../core/scenario/words.ts';
-import { courseOf, type Course } from '../../../core/trace/exports/executed.ts';
+import { printRunHeader } from '../../../core/scenario/print-directive.ts';
+import { ScenarioTranscriber } from '../../../core/scenario/retelling.ts';
+import { tryParse } from '../../../core/scenario/words.ts';
+import { toLinearRun, type LinearRun } from '../../../core/trace/exports/executed.ts';
 import { escapeInline, escapeParagraph } from './escape-markdown.ts';
-import { idOf } from './lesson-lines.ts';
-import type { Lesson, LessonStop, Question } from './lesson.ts';
+import { slugifyTitle } from './lesson-lines.ts';
+import type { Lesson, LessonStop, LessonQuestion } from './lesson.ts';
 import { writeLesson } from './write-lesson.ts';
 
 /** Virtual seconds per real second. At this speed a round trip on the default network takes two seconds. */
-const PACE = 0.01;
+const DEFAULT_PACE = 0.01;
 /** Maximum real playback time between two stops. */
-const LONGEST = 10;
+const MAX_SEGMENT_SECONDS = 10;
 
 /** Fails if the run has no bookmarks or contains something that the scenario language cannot express. */
-export function lessonOfRun(run: Run): Result<string> {
+export function runToLesson(run: Run): Result<string> {
   const cues = bookmarksOf(run);
   if (cues.length === 0)
-    return refuse('The run has no bookmarks; expected one for each stop of the lesson. B puts one at the moment that is shown.');
-  const written = attempt('The run', () => waysTo(courseOf(run), cues));
+    return errorResult('The run has no bookmarks; expected one for each stop of the lesson. B puts one at the moment that is shown.');
+  const written = tryParse('The run', () => segmentsTo(toLinearRun(run), cues));
   if (!written.ok) return written;
-  const ways = written.value;
+  const segments = written.value;
   const stops = cues.map((cue, i) => ({
     ...stopOf(cue, i === cues.length - 1),
-    ...(i === 0 ? {} : { script: ways[i]!.lines.join('\n'), ...paceOver(ways[i]!.micros) }),
+    ...(i === 0 ? {} : { script: segments[i]!.lines.join('\n'), ...paceFor(segments[i]!.micros) }),
   }));
   const lesson: Lesson = {
-    ...titled(run.title, 'Untitled lesson'),
+    ...idAndTitle(run.title, 'Untitled lesson'),
     intro: paragraphs(run.notes.split('\n')),
     about: oneLine(run.notes),
     teaches: [],
-    scenario: ways[0]!.lines.join('\n'),
-    pace: PACE,
-    stops: distinct(stops),
+    scenario: segments[0]!.lines.join('\n'),
+    pace: DEFAULT_PACE,
+    stops: withUniqueIds(stops),
   };
   return ok(writeLesson(lesson));
 }
 
 /** Returns the bookmarks of the current branch, and those of its ancestors up to each fork point. */
 function bookmarksOf({ bookmarks, branches, current }: Run): readonly Bookmark[] {
-  const way: Bookmark[] = [];
+  const collected: Bookmark[] = [];
   let limit = Infinity;
   for (let b = branches.find((x) => x.id === current); b !== undefined; b = branches.find((x) => x.id === b!.parent)) {
     const { id } = b;
-    way.push(...bookmarks.filter((m) => m.branch === id && m.event <= limit));
+    collected.push(...bookmarks.filter((m) => m.branch === id && m.event <= limit));
     limit = Math.min(limit, b.forkEvent);
   }
-  return way.sort((a, b) => a.event - b.event);
+  return collected.sort((a, b) => a.event - b.event);
 }
 
-interface Way {
+interface Segment {
   readonly lines: readonly string[];
   readonly micros: Micros;
 }
 
 /** For each bookmark, returns the scenario lines that lead to it from the previous one. The first segment includes the cluster line. */
-function waysTo({ header, journal }: Course, cues: readonly Bookmark[]): readonly Way[] {
-  const run = new Retelling(header);
+function segmentsTo({ header, journal }: LinearRun, cues: readonly Bookmark[]): readonly Segment[] {
+  const run = new ScenarioTranscriber(header);
   let next = 0;
   return cues.map(({ event }, i) => {
     const { now: from } = run.world;
@@ -70,27 +70,27 @@ function waysTo({ header, journal }: Course, cues: readonly Bookmark[]): readonl
       run.input(entry);
     }
     run.to(event);
-    const lines = [...(i === 0 ? printHeader(header) : []), ...run.take()];
+    const lines = [...(i === 0 ? printRunHeader(header) : []), ...run.take()];
     return { lines, micros: run.world.now - from };
   });
 }
 
 /** Speeds up long segments, in steps of 10 ms per second. */
-const paceOver = (micros: Micros): Pick<LessonStop, 'pace'> => {
-  const pace = Math.ceil(micros / LONGEST / 10_000) / 100;
-  return pace > PACE ? { pace } : {};
+const paceFor = (micros: Micros): Pick<LessonStop, 'pace'> => {
+  const pace = Math.ceil(micros / MAX_SEGMENT_SECONDS / 10_000) / 100;
+  return pace > DEFAULT_PACE ? { pace } : {};
 };
 
 function stopOf({ title, text, question }: Bookmark, last: boolean): LessonStop {
-  const asked = question === undefined ? null : askedOf(question, last);
-  const words = [...text.split('\n'), ...(question === undefined || asked !== null ? [] : openQuestion(question))];
+  const lessonQuestion = question === undefined ? null : toLessonQuestion(question, last);
+  const proseLines = [...text.split('\n'), ...(question === undefined || lessonQuestion !== null ? [] : openQuestion(question))];
   return {
-    ...titled(title, 'Untitled stop'),
+    ...idAndTitle(title, 'Untitled stop'),
     acts: [],
     until: null,
-    prose: paragraphs(words),
+    prose: paragraphs(proseLines),
     look: [],
-    question: asked,
+    question: lessonQuestion,
     task: null,
   };
 }
@@ -98,7 +98,7 @@ function stopOf({ title, text, question }: Bookmark, last: boolean): LessonStop 
 /**
  * The next stop, if any, reveals the answer. Returns null unless there are several answers and exactly one is right, as lessons require.
  */
-function askedOf({ ask, answers, why }: BookmarkQuestion, last: boolean): Question | null {
+function toLessonQuestion({ ask, answers, why }: BookmarkQuestion, last: boolean): LessonQuestion | null {
   if (answers.length < 2 || answers.filter((a) => a.right).length !== 1) return null;
   const options = answers.map(({ text, right }) => ({ text: inline(text), right, reply: right ? `Right. ${inline(why)}`.trim() : '' }));
   return { ask: inline(ask), answered: last ? 'at-once' : 'as-it-happens', options };
@@ -117,13 +117,13 @@ const inline = (text: string): string => escapeInline(oneLine(text));
 const paragraphs = (lines: readonly string[]): readonly string[] =>
   lines.map((line) => escapeParagraph(oneLine(line))).filter((p) => p !== '');
 
-function titled(text: string, fallback: string): Pick<Lesson, 'id' | 'title'> {
+function idAndTitle(text: string, fallback: string): Pick<Lesson, 'id' | 'title'> {
   const title = oneLine(text) || fallback;
-  return { id: idOf(title), title };
+  return { id: slugifyTitle(title), title };
 }
 
 /** Bookmarks may share a title, but stops need distinct names. An explicit name must be ASCII. */
-function distinct(stops: readonly LessonStop[]): readonly LessonStop[] {
+function withUniqueIds(stops: readonly LessonStop[]): readonly LessonStop[] {
   const used = new Set<string>();
   return stops.map((stop, i) => {
     const base = /^[a-z0-9-]+$/.test(stop.id) ? stop.id : 'stop';

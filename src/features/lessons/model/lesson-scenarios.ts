@@ -1,34 +1,34 @@
 // Parses a lesson's scenario blocks. A block with a `cluster` line starts a new run; any other block continues from the previous stop. A
 // block of inputs with at most one final `run until` becomes `acts` and `until`; anything more complex is kept verbatim as `script`.
-import { cleanText } from '../../../core/scenario/clean-text.ts';
-import { takeDirective, type Directive } from '../../../core/scenario/directive.ts';
-import { namedEngine } from '../../../core/scenario/engine-line.ts';
+import { normalizeImportedText } from '../../../core/scenario/clean-text.ts';
+import { parseDirective, type Directive } from '../../../core/scenario/directive.ts';
+import { declaredEngineVersion } from '../../../core/scenario/engine-line.ts';
 import { parseScenario } from '../../../core/scenario/parse-scenario.ts';
-import { attempt, Words } from '../../../core/scenario/words.ts';
+import { tryParse, TokenReader } from '../../../core/scenario/words.ts';
 import type { SourceLine } from './lesson-lines.ts';
-import type { Lesson, LessonAct, LessonStop } from './lesson.ts';
+import type { Lesson, LessonAction, LessonStop } from './lesson.ts';
 
-export type Way = Pick<LessonStop, 'acts' | 'until' | 'scenario' | 'script'>;
+export type StopTransition = Pick<LessonStop, 'acts' | 'until' | 'scenario' | 'script'>;
 
 const beginsRun = (lines: readonly SourceLine[]): boolean => lines.some((l) => /^\s*cluster\b/.test(l.text));
 
 /** Parses the scenario lines that lead to a stop. */
-export function readWay(lines: readonly SourceLine[], first: boolean): Way {
+export function parseStopTransition(lines: readonly SourceLine[], first: boolean): StopTransition {
   const text = lines
     .map((l) => l.text.trimEnd())
     .join('\n')
     .trim();
   if (first || beginsRun(lines)) return { acts: [], until: null, scenario: text };
-  const told = text.split('\n').filter((l) => l.trim() !== '' && !l.trim().startsWith('#'));
-  const directives = told.flatMap(directiveOf);
+  const directiveLines = text.split('\n').filter((l) => l.trim() !== '' && !l.trim().startsWith('#'));
+  const directives = directiveLines.flatMap(directiveOf);
   const last = directives.at(-1);
-  const waits = last?.kind === 'run-until' && last.within === null;
-  const before = waits ? directives.slice(0, -1) : directives;
+  const endsWithWait = last?.kind === 'run-until' && last.within === null;
+  const before = endsWithWait ? directives.slice(0, -1) : directives;
   if (before.some((d) => d.kind !== 'input')) return { acts: [], until: null, script: text };
   return {
-    acts: before.flatMap(actsOf),
-    until: waits
-      ? told
+    acts: before.flatMap(toLessonActions),
+    until: endsWithWait
+      ? directiveLines
           .at(-1)!
           .trim()
           .replace(/^run\s+until\s+/, '')
@@ -38,11 +38,11 @@ export function readWay(lines: readonly SourceLine[], first: boolean): Way {
 
 // Parse errors are reported later, when the complete scenario is parsed.
 function directiveOf(line: string): Directive[] {
-  const read = attempt('', () => takeDirective(new Words(line), ANY_NODES));
+  const read = tryParse('', () => parseDirective(new TokenReader(line), MAX_NODES));
   return read.ok ? [read.value] : [];
 }
 
-const ANY_NODES = 99;
+const MAX_NODES = 99;
 const SAMPLE_LINES = 20;
 
 /**
@@ -51,15 +51,15 @@ const SAMPLE_LINES = 20;
  */
 export function isScenarioCode(lines: readonly string[]): boolean {
   const sample = lines.filter((line) => /^\s*[^\s#]/.test(line)).slice(0, SAMPLE_LINES);
-  const directives = sample.flatMap((line) => directiveOf(cleanText(line)));
+  const directives = sample.flatMap((line) => directiveOf(normalizeImportedText(line)));
   return directives.length === sample.length || directives.some(({ kind }) => kind !== 'head');
 }
 
-const actsOf = (d: Directive): LessonAct[] =>
-  d.kind === 'input' && !('flight' in d.input) ? Array.from({ length: d.times ?? 1 }, () => d.input as LessonAct) : [];
+const toLessonActions = (d: Directive): LessonAction[] =>
+  d.kind === 'input' && !('flight' in d.input) ? Array.from({ length: d.times ?? 1 }, () => d.input as LessonAction) : [];
 
 /** For each stop, returns all scenario lines from the start of its run up to that stop. */
-export const runLines = (stops: readonly (readonly SourceLine[])[]): readonly (readonly SourceLine[])[] =>
+export const scenarioLinesByStop = (stops: readonly (readonly SourceLine[])[]): readonly (readonly SourceLine[])[] =>
   stops.map((_, stop) => {
     const first = Math.max(
       0,
@@ -69,28 +69,34 @@ export const runLines = (stops: readonly (readonly SourceLine[])[]): readonly (r
   });
 
 /** Builds a scenario whose lines have the same numbers as in the lesson's file, so that its errors name the right line. */
-export function inPlace(lines: readonly SourceLine[], { title, about, engine }: Lesson, titleLine: number, engineLine: number): string {
+export function buildAlignedScenario(
+  lines: readonly SourceLine[],
+  { title, about, engine }: Lesson,
+  titleLine: number,
+  engineLine: number,
+): string {
   const text = new Array<string>(lines.at(-1)?.line ?? 0).fill('');
-  for (const { line, text: words } of lines) text[line - 1] = words;
-  const putAtOrAfter = (line: number, words: string): void => {
+  for (const { line, text: content } of lines) text[line - 1] = content;
+  const putAtOrAfter = (line: number, content: string): void => {
     let index = line - 1;
     while (text[index]) index++;
-    text[index] = words;
+    text[index] = content;
   };
-  if (engine !== undefined && namedEngine(lines.map((l) => l.text).join('\n')) === null) putAtOrAfter(engineLine, `engine ${engine}`);
+  if (engine !== undefined && declaredEngineVersion(lines.map((l) => l.text).join('\n')) === null)
+    putAtOrAfter(engineLine, `engine ${engine}`);
   putAtOrAfter(titleLine, `title ${title}`);
   putAtOrAfter(titleLine, `about ${about}`);
   return text.join('\n');
 }
 
 /** Collects a scenario's parse errors: at most one per line and `maxCount` in total. */
-export function scenarioMistakes(text: string, most: number): { readonly line: number; readonly says: string }[] {
+export function findScenarioErrors(text: string, maxCount: number): { readonly line: number; readonly says: string }[] {
   const lines = text.split('\n');
   const found: { readonly line: number; readonly says: string }[] = [];
-  while (found.length < most) {
+  while (found.length < maxCount) {
     const read = parseScenario(lines.join('\n'));
     if (read.ok) break;
-    const mistake = mistakeOf(read.error);
+    const mistake = errorToDiagnostic(read.error);
     found.push(mistake);
     // Stop at an error that applies to the whole scenario or was already reported.
     if (mistake.line === 1 || lines[mistake.line - 1] === '') break;
@@ -100,8 +106,8 @@ export function scenarioMistakes(text: string, most: number): { readonly line: n
 }
 
 /** Converts an error such as `Line 12: found …` to a diagnostic. An error without a line number is assigned to line 1. */
-export function mistakeOf(error: string): { readonly line: number; readonly says: string } {
+export function errorToDiagnostic(error: string): { readonly line: number; readonly says: string } {
   const [, line, says] = /^Line (\d+): (.*)$/s.exec(error) ?? [];
-  const sentence = says ?? error;
-  return { line: Number(line ?? 1), says: sentence.charAt(0).toUpperCase() + sentence.slice(1) };
+  const message = says ?? error;
+  return { line: Number(line ?? 1), says: message.charAt(0).toUpperCase() + message.slice(1) };
 }

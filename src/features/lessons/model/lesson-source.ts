@@ -1,8 +1,8 @@
 // Prepares a lesson's lines for the Markdown parser: removes comments, so that no output can contain them, and rewrites the
 // lenient forms that lessons allow (docs/reference/lessons.md, "Differences from CommonMark") as CommonMark. Every line keeps its number.
-import type { Diagnostics } from './diagnostics.ts';
-import { readField } from './lesson-fields.ts';
-import { optionOf, questionOf, type SourceLine } from './lesson-lines.ts';
+import type { DiagnosticCollector } from './diagnostics.ts';
+import { parseLessonField } from './lesson-fields.ts';
+import { parseOptionItem, parseQuestionHeading, type SourceLine } from './lesson-lines.ts';
 import { isScenarioCode } from './lesson-scenarios.ts';
 
 interface ScannedLine extends SourceLine {
@@ -11,7 +11,7 @@ interface ScannedLine extends SourceLine {
 }
 
 /** `start` is the index of the first line after the front matter. */
-export const prepareSource = (lines: readonly string[], start: number, diagnostics: Diagnostics): readonly SourceLine[] =>
+export const prepareLessonSource = (lines: readonly string[], start: number, diagnostics: DiagnosticCollector): readonly SourceLine[] =>
   normalize(new Scanner(lines, diagnostics).scan(start));
 
 const FENCE = /^([\s>]*(?:(?:[-*+]|\d+[.)])\s+)?)(`{3,}(?=[^`]*$)|~{3,})(.*)$/;
@@ -28,14 +28,14 @@ interface Position {
 /** Finds comments outside code. The Markdown parser cannot do this, because it gives no source positions for inline tokens. */
 class Scanner {
   private readonly lines: readonly string[];
-  private readonly diagnostics: Diagnostics;
+  private readonly diagnostics: DiagnosticCollector;
   private readonly output: ScannedLine[] = [];
   /** The end of the latest code span. */
   private codeEnd: Position = { index: -1, column: 0 };
   /** The index at which the latest search for `-->` gave up. Remembering it keeps the scan linear. */
   private unclosedUntil = -1;
 
-  constructor(lines: readonly string[], diagnostics: Diagnostics) {
+  constructor(lines: readonly string[], diagnostics: DiagnosticCollector) {
     this.lines = lines;
     this.diagnostics = diagnostics;
   }
@@ -164,12 +164,12 @@ function normalize(lines: readonly ScannedLine[]): readonly SourceLine[] {
     if (/^\S/.test(text)) inProseList = false;
     const [, hashes, heading = ''] = /^(#{2,6})\s+(.*)$/.exec(trimmed) ?? [];
     if (hashes !== undefined) {
-      inQuestion = hashes.length > 2 && questionOf(heading) !== null;
+      inQuestion = hashes.length > 2 && parseQuestionHeading(heading) !== null;
       return `${hashes} ${heading}`;
     }
     const item = /^[-*+•–—]\s+(.*)$/.exec(trimmed)?.[1];
     if (item !== undefined) {
-      if ((inQuestion && optionOf(item) !== null) || (!inProseList && readField(item) !== null)) return `- ${item}`;
+      if ((inQuestion && parseOptionItem(item) !== null) || (!inProseList && parseLessonField(item) !== null)) return `- ${item}`;
       inProseList = true;
       return text.replace(/^(\s*)•/, '$1-');
     }

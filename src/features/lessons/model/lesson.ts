@@ -2,10 +2,10 @@
 // condition that lead to it, text to read, things to look at, and an optional question and task. Conditions and scenario lines use the
 // scenario language (src/core/scenario).
 import type { ClientId, NodeId, Slot } from '../../../base/units.ts';
-import type { FlightInput, Input } from '../../../core/sim/inputs.ts';
+import type { FlightInput, WorldInput } from '../../../core/sim/inputs.ts';
 
 /** An input that a lesson can apply: any input that does not target a specific in-flight message. */
-export type LessonAct = Exclude<Input, FlightInput>;
+export type LessonAction = Exclude<WorldInput, FlightInput>;
 
 export interface Lesson {
   /** The ID used in URLs, such as `leader-dies`. */
@@ -28,7 +28,7 @@ export interface Lesson {
   /** IDs of the prerequisite lessons. */
   readonly buildsOn?: readonly string[];
   /** Review questions that need no cluster. They are asked at the end of later lessons. */
-  readonly recall?: readonly Question[];
+  readonly recall?: readonly LessonQuestion[];
   /** The language code of the text, such as `de`, if it is not English. */
   readonly language?: string;
 }
@@ -41,7 +41,7 @@ export interface LessonStop {
    * The transition from the previous stop: apply `acts` immediately, then play until the condition `until` holds (if it is not null). Both
    * are empty for a stop that starts a run.
    */
-  readonly acts: readonly LessonAct[];
+  readonly acts: readonly LessonAction[];
   readonly until: string | null;
   /**
    * Starts a new run with this scenario; later stops continue from it. This lets a lesson show the same situation with and without a rule.
@@ -54,16 +54,16 @@ export interface LessonStop {
   readonly pace?: number;
   /** Markdown blocks. Replies are block Markdown too; questions, options, tasks and labels are inline Markdown (markup.ts). */
   readonly prose: readonly string[];
-  readonly look: readonly Look[];
-  readonly question: Question | null;
-  readonly task: Task | null;
+  readonly look: readonly LessonHighlight[];
+  readonly question: LessonQuestion | null;
+  readonly task: LessonTask | null;
 }
 
 /**
  * A panel to look at, and the items to highlight in it. `roles` is a table in the lesson that shows who proposes, votes and learns in a
  * slot.
  */
-export interface Look {
+export interface LessonHighlight {
   readonly panel:
     | 'stage'
     | 'log'
@@ -84,7 +84,7 @@ export interface Look {
   readonly label: string;
 }
 
-export interface Question {
+export interface LessonQuestion {
   readonly ask: string;
   /**
    * When the feedback is shown. `as-it-happens`: above the next stop's text, after the lesson has played on. `at-once`: as soon as the
@@ -92,10 +92,10 @@ export interface Question {
    */
   readonly answered: 'as-it-happens' | 'at-once';
   /** Options are shuffled for display (option-order.ts), so their text must not refer to another option's position. */
-  readonly options: readonly Option[];
+  readonly options: readonly LessonOption[];
 }
 
-export interface Option {
+export interface LessonOption {
   readonly text: string;
   readonly right: boolean;
   /**
@@ -106,7 +106,7 @@ export interface Option {
 }
 
 /** An optional goal that the student reaches by acting on the cluster. */
-export interface Task {
+export interface LessonTask {
   readonly ask: string;
   /** A state condition (not an occurrence). The task is complete once it holds. */
   readonly goal: string;

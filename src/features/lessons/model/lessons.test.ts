@@ -1,11 +1,20 @@
 // Checks that every lesson is well formed, that its stops are reachable, and that playing from stop to stop matches its scenario.
 import { describe, expect, it } from 'vitest';
-import { holds, parseCondition, type Condition } from '../../../core/scenario/condition.ts';
-import type { Runner } from '../../../core/scenario/runner.ts';
-import { recallOrder } from './order.ts';
-import { answersTo, LESSONS, minutesOf, QUESTIONS, plainText, shownOrder, type Lesson, type LessonStop } from './index.ts';
-import { answersEarly } from '../../../core/sim/config.ts';
-import { runTo, type AtStop } from './testing.ts';
+import { conditionHolds, parseCondition, type Condition } from '../../../core/scenario/condition.ts';
+import type { ScenarioRunner } from '../../../core/scenario/runner.ts';
+import { recallOptionOrder } from './order.ts';
+import {
+  lessonsAnswering,
+  LESSONS,
+  estimateLessonMinutes,
+  COURSE_QUESTIONS,
+  inlineToPlainText,
+  optionDisplayOrder,
+  type Lesson,
+  type LessonStop,
+} from './index.ts';
+import { repliesBeforeSync } from '../../../core/sim/config.ts';
+import { runLessonToStop, type RunAtStop } from './testing.ts';
 
 const condition = (text: string): Condition => {
   const parsed = parseCondition(text, 9);
@@ -14,7 +23,7 @@ const condition = (text: string): Condition => {
 };
 
 /** Mirrors the player: applies the actions, then executes events until the condition holds. */
-function goOn(runner: Runner, stop: LessonStop): void {
+function playToStop(runner: ScenarioRunner, stop: LessonStop): void {
   for (const act of stop.acts) expect(runner.input(act)).toBeNull();
   if (stop.until !== null) expect(runner.runUntil(condition(stop.until), null)).toBeNull();
 }
@@ -46,18 +55,18 @@ describe.each(LESSONS.map((l) => [l.title, l] as const))('%s', (_title, lesson: 
   });
 
   // The run at each stop, memoized.
-  const there = (
-    (known) =>
-    (i: number): AtStop =>
-      (known[i] ??= runTo(lesson, i))
-  )([] as AtStop[]);
+  const runAtStop = (
+    (cache) =>
+    (i: number): RunAtStop =>
+      (cache[i] ??= runLessonToStop(lesson, i))
+  )([] as RunAtStop[]);
 
   it('halts at a violation only if a rule is disabled and the stop waits for the violation', () => {
     lesson.stops.forEach((stop, i) => {
-      const { runner, world, records } = there(i);
+      const { runner, world, records } = runAtStop(i);
       const stops = runner.violation?.event === records.at(-1)?.number;
       expect([stop.id, stops]).toEqual([stop.id, /^violation/.test(stop.until ?? '')]);
-      if (runner.violation !== null) expect(world.config.switches.length > 0 || answersEarly(world.config)).toBe(true);
+      if (runner.violation !== null) expect(world.config.switches.length > 0 || repliesBeforeSync(world.config)).toBe(true);
     });
   });
 
@@ -66,8 +75,8 @@ describe.each(LESSONS.map((l) => [l.title, l] as const))('%s', (_title, lesson: 
       if (stop.task === null) return;
       const goal = condition(stop.task.goal);
       expect(lesson.stops[i + 1]!.scenario).toBeUndefined();
-      expect(holds(goal, null, there(i).world)).toBe(false);
-      expect(holds(goal, null, there(i + 1).world)).toBe(true);
+      expect(conditionHolds(goal, null, runAtStop(i).world)).toBe(false);
+      expect(conditionHolds(goal, null, runAtStop(i + 1).world)).toBe(true);
     });
   });
 
@@ -76,9 +85,9 @@ describe.each(LESSONS.map((l) => [l.title, l] as const))('%s', (_title, lesson: 
     lesson.stops.forEach((stop, i) => {
       // A script is executed as a unit.
       if (i === 0 || stop.scenario !== undefined || stop.script !== undefined) return;
-      const { runner, world } = there(i - 1);
-      goOn(runner, stop);
-      expect([world.events, world.digest()]).toEqual([there(i).world.events, there(i).world.digest()]);
+      const { runner, world } = runAtStop(i - 1);
+      playToStop(runner, stop);
+      expect([world.events, world.digest()]).toEqual([runAtStop(i).world.events, runAtStop(i).world.digest()]);
     });
   });
 
@@ -90,7 +99,7 @@ describe.each(LESSONS.map((l) => [l.title, l] as const))('%s', (_title, lesson: 
     ]);
     for (const text of texts) {
       expect(text).not.toMatch(/'|!/);
-      expect(plainText(text)).not.toMatch(/[`*]/);
+      expect(inlineToPlainText(text)).not.toMatch(/[`*]/);
     }
   });
 });
@@ -99,34 +108,39 @@ describe('the course', () => {
   const taught = new Set(LESSONS.flatMap((l) => l.teaches));
 
   it('answers each of its twenty questions', () => {
-    expect(QUESTIONS).toHaveLength(20);
-    expect(QUESTIONS.filter((q) => answersTo(q, LESSONS).length === 0)).toEqual([]);
+    expect(COURSE_QUESTIONS).toHaveLength(20);
+    expect(COURSE_QUESTIONS.filter((q) => lessonsAnswering(q, LESSONS).length === 0)).toEqual([]);
   });
 
   it('covers every required topic and failure case', () => {
-    const asked = [...'P2 P3 P4 P5 P6 P8 P10 P11 P12 P13 P14 P15 D1 D4 D6 S1 S2 S3 S4 S5 S6'.split(' ')];
-    expect(asked.filter((t) => !taught.has(t))).toEqual([]);
+    const requiredTopics = [...'P2 P3 P4 P5 P6 P8 P10 P11 P12 P13 P14 P15 D1 D4 D6 S1 S2 S3 S4 S5 S6'.split(' ')];
+    expect(requiredTopics.filter((t) => !taught.has(t))).toEqual([]);
   });
 
   it('distributes the right option evenly over the positions in each lesson', () => {
     for (const lesson of LESSONS) {
-      const places = lesson.stops.flatMap(({ question }, i) =>
-        question === null ? [] : [shownOrder(lesson, i).findIndex((option) => question.options[option]!.right)],
+      const positions = lesson.stops.flatMap(({ question }, i) =>
+        question === null ? [] : [optionDisplayOrder(lesson, i).findIndex((option) => question.options[option]!.right)],
       );
-      for (const place of [0, 1, 2]) {
-        const often = places.filter((p) => p === place).length;
-        expect([lesson.id, place, often, Math.abs(often - places.length / 3) < 1.5]).toEqual([lesson.id, place, often, true]);
+      for (const position of [0, 1, 2]) {
+        const occurrences = positions.filter((p) => p === position).length;
+        expect([lesson.id, position, occurrences, Math.abs(occurrences - positions.length / 3) < 1.5]).toEqual([
+          lesson.id,
+          position,
+          occurrences,
+          true,
+        ]);
       }
     }
   });
 
   it('distributes the right option evenly in the recall questions', () => {
-    const places = LESSONS.flatMap((lesson) =>
-      (lesson.recall ?? []).map(({ options }, i) => recallOrder(lesson, i).findIndex((option) => options[option]!.right)),
+    const positions = LESSONS.flatMap((lesson) =>
+      (lesson.recall ?? []).map(({ options }, i) => recallOptionOrder(lesson, i).findIndex((option) => options[option]!.right)),
     );
-    for (const place of [0, 1, 2]) {
-      const often = places.filter((p) => p === place).length;
-      expect([place, often, Math.abs(often - places.length / 3) < 4]).toEqual([place, often, true]);
+    for (const position of [0, 1, 2]) {
+      const occurrences = positions.filter((p) => p === position).length;
+      expect([position, occurrences, Math.abs(occurrences - positions.length / 3) < 4]).toEqual([position, occurrences, true]);
     }
   });
 
@@ -141,19 +155,19 @@ describe('the course', () => {
   it('shows each option once, in a stable order', () => {
     for (const lesson of LESSONS)
       lesson.stops.forEach(({ question }, i) => {
-        const order = shownOrder(lesson, i);
+        const order = optionDisplayOrder(lesson, i);
         expect([...order].sort()).toEqual((question?.options ?? []).map((_, option) => option));
-        expect(shownOrder(lesson, i)).toEqual(order);
+        expect(optionDisplayOrder(lesson, i)).toEqual(order);
       });
   });
 
   it("estimates a lesson's duration from its text", () => {
     const { stops, ...rest } = LESSONS[0]!;
-    expect(minutesOf(LESSONS[0]!)).toBeGreaterThan(stops.length / 2);
-    expect(minutesOf({ ...rest, stops: [...stops, ...stops] })).toBeGreaterThan(1.8 * minutesOf(LESSONS[0]!));
+    expect(estimateLessonMinutes(LESSONS[0]!)).toBeGreaterThan(stops.length / 2);
+    expect(estimateLessonMinutes({ ...rest, stops: [...stops, ...stops] })).toBeGreaterThan(1.8 * estimateLessonMinutes(LESSONS[0]!));
   });
 
   it('refers only to existing course questions', () => {
-    expect([...taught].filter((t) => t.startsWith('Q') && !QUESTIONS.some((q) => q.id === t))).toEqual([]);
+    expect([...taught].filter((t) => t.startsWith('Q') && !COURSE_QUESTIONS.some((q) => q.id === t))).toEqual([]);
   });
 });

@@ -3,17 +3,17 @@ import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { is } from 'valibot';
-import { namedEngine } from '../../../core/scenario/engine-line.ts';
+import { declaredEngineVersion } from '../../../core/scenario/engine-line.ts';
 import { looksLikeLesson } from '../../../core/scenario/looks-like.ts';
 import { bookmarkSchema } from '../../../core/trace/schema.ts';
-import { cuesOfLesson } from './cues-of-lesson.ts';
+import { lessonToCues } from './cues-of-lesson.ts';
 import { withEngineField } from './engine-field.ts';
-import { exampleIn } from './guide.ts';
+import { extractExampleLesson } from './guide.ts';
 import type { Lesson } from './lesson.ts';
-import { plainBlocks, plainText } from '../../../core/markdown/markup.ts';
+import { blocksToPlainText, inlineToPlainText } from '../../../core/markdown/markup.ts';
 import { parseLesson } from './parse-lesson.ts';
-import { rightOf } from './right-answer.ts';
-import { scenarioAt } from './script.ts';
+import { rightAnswerOf } from './right-answer.ts';
+import { scenarioForStop } from './script.ts';
 
 /** Text appended to this starts in line 9. */
 const START = '# Title\n\n## Stop\n\n```scenario\ncluster 3\n```\n\n';
@@ -27,7 +27,7 @@ function lessonOf(text: string): Lesson {
 
 const proseOf = (body: string): string =>
   lessonOf(START + body)
-    .stops[0]!.prose.map(plainBlocks)
+    .stops[0]!.prose.map(blocksToPlainText)
     .join('\n');
 
 describe('structure', () => {
@@ -62,7 +62,7 @@ describe('structure', () => {
     const body =
       '### Predict: Which?\n\n> Hint\n\n1. [ ] One\n2. [x] Two\n   > **Right.** See:\n   > - a\n   > ```text\n   > b\n   > ```\n\n---\n';
     expect(proseOf(body)).toBe('Hint');
-    expect(plainBlocks(rightOf(lessonOf(START + body).stops[0]!.question!).reason)).toBe('See:\n• a\nb');
+    expect(blocksToPlainText(rightAnswerOf(lessonOf(START + body).stops[0]!.question!).reason)).toBe('See:\n• a\nb');
   });
 
   it('does not show the options of a mistyped question as prose', () => {
@@ -74,7 +74,7 @@ describe('structure', () => {
 
   it('gives a lecture plain text that fits its bookmarks', () => {
     const body = `**Bold** <!-- note -->\n\n| a | b |\n|-|-|\n| 1 | 2 |\n\n${'1. item\n'.repeat(300)}\n${QUESTION.replace('One', 'long '.repeat(30))}  > - more`;
-    const [cue] = cuesOfLesson(lessonOf(START + body), 0).cues;
+    const [cue] = lessonToCues(lessonOf(START + body), 0).cues;
     expect(cue!.text).toMatch(/^Bold\n\na \| b\n1 \| 2\n\n1\. item\n2\. item[^]*item$/);
     expect(is(bookmarkSchema, { branch: 1, ...cue })).toBe(true);
   });
@@ -151,8 +151,8 @@ describe('the header', () => {
 
   it('names the engine of every run that does not name its own', () => {
     const text = '# T\n- Engine: 3\n## A\n## B\n```scenario\ncluster 5\n```\n## C\n```scenario\nengine 4\ncluster 3\n```';
-    expect(parseLesson(text).scenarios.map(namedEngine)).toEqual([3, 3, 4]);
-    expect([0, 1, 2].map((stop) => namedEngine(scenarioAt(lessonOf(text), stop)))).toEqual([3, 3, 4]);
+    expect(parseLesson(text).scenarios.map(declaredEngineVersion)).toEqual([3, 3, 4]);
+    expect([0, 1, 2].map((stop) => declaredEngineVersion(scenarioForStop(lessonOf(text), stop)))).toEqual([3, 3, 4]);
   });
 
   it.each([
@@ -171,7 +171,7 @@ describe('the header', () => {
 
 it.each(['\n', '\r\n'])('finds the example in a guide with %j line endings', (ending) => {
   const guide = readFileSync(new URL('../../../../docs/reference/lessons.md', import.meta.url), 'utf8').replace(/\r?\n/g, ending);
-  expect(parseLesson(exampleIn(guide))).toMatchObject({ lesson: { title: 'One crash of three' }, mistakes: [], warnings: [] });
+  expect(parseLesson(extractExampleLesson(guide))).toMatchObject({ lesson: { title: 'One crash of three' }, mistakes: [], warnings: [] });
 });
 
 describe('any input', () => {
@@ -222,8 +222,8 @@ describe('any input', () => {
           expect([...mistakes, ...warnings].filter(({ line }) => !(line >= 1 && line <= text.split('\n').length))).toEqual([]);
           if (mistakes.length > 0) return;
           for (const { prose, question } of lesson!.stops) {
-            prose.forEach(plainBlocks);
-            for (const option of question?.options ?? []) expect(plainText(option.text)).not.toContain('\n');
+            prose.forEach(blocksToPlainText);
+            for (const option of question?.options ?? []) expect(inlineToPlainText(option.text)).not.toContain('\n');
           }
           expect(lessonOf(withEngineField(text, 4))).toEqual({ engine: 4, ...lesson });
         },

@@ -1,6 +1,6 @@
 // Warns about valid Markdown that will probably not look as its author expects.
-import type { Diagnostics } from './diagnostics.ts';
-import { cut } from './lesson-fields.ts';
+import type { DiagnosticCollector } from './diagnostics.ts';
+import { shortenForMessage } from './lesson-fields.ts';
 import type { SourceLine } from './lesson-lines.ts';
 import { visitTokens, type TokenNode } from '../../../core/markdown/markdown-parser.ts';
 import { isEmbeddedImage, isSafeLink } from '../../../core/markdown/markup.ts';
@@ -13,18 +13,21 @@ const TEXT_WARNINGS: readonly (readonly [pattern: RegExp, warning: string])[] = 
 ];
 
 /** Each warning names the first line of its paragraph, heading or table row. */
-export function warnAboutMarkup(nodes: readonly TokenNode[], lines: readonly SourceLine[], diagnostics: Diagnostics): void {
+export function warnAboutMarkup(nodes: readonly TokenNode[], lines: readonly SourceLine[], diagnostics: DiagnosticCollector): void {
   let line = 1;
   let previous = '';
   visitTokens(nodes, (token) => {
     if (token.map !== null) line = lines[token.map[0]]?.line ?? line;
     const url = String(token.attrGet('href') ?? token.attrGet('src') ?? '');
     if (token.type === 'link_open' && !isSafeLink(url))
-      diagnostics.warn(line, `The link to “${cut(url)}” is shown as text. Links must start with https://, http:// or mailto:.`);
+      diagnostics.warn(
+        line,
+        `The link to “${shortenForMessage(url)}” is shown as text. Links must start with https://, http:// or mailto:.`,
+      );
     if (token.type === 'image' && !isEmbeddedImage(url))
       diagnostics.warn(
         line,
-        `The image “${cut(url)}” is replaced by its description. Only PNG, JPEG, GIF and WebP images in a data: URL are shown.`,
+        `The image “${shortenForMessage(url)}” is replaced by its description. Only PNG, JPEG, GIF and WebP images in a data: URL are shown.`,
       );
     if (token.type === 'em_open' && /\d/.test(previous))
       diagnostics.warn(line, 'An asterisk after a number starts emphasis here. For multiplication, write “\\*” or use backticks.');

@@ -4,7 +4,7 @@ import { ENGINE_VERSION } from '../../../core/trace/version.ts';
 import { checkLesson } from './check-lesson.ts';
 import { LESSONS } from './index.ts';
 import { parseLesson } from './parse-lesson.ts';
-import { scenarioAt } from './script.ts';
+import { scenarioForStop } from './script.ts';
 import { LESSON_TEXTS } from './texts.ts';
 import { writeLesson } from './write-lesson.ts';
 
@@ -56,7 +56,7 @@ run until leader
 `;
 
 /** Returns the errors of the small lesson after an edit, as `line: message`. */
-const after = (from: string | RegExp, to: string): string[] => {
+const errorsAfterEdit = (from: string | RegExp, to: string): string[] => {
   const text = SMALL.replace(from, to);
   expect(text).not.toBe(SMALL);
   return parseLesson(text).mistakes.map((m) => `${m.line}: ${m.says}`);
@@ -100,28 +100,34 @@ describe('parseLesson', () => {
     const { lesson, mistakes } = parseLesson(SMALL.replace('crash n1\nrun until leader', 'drop Accept n1 -> n2\nrun 5ms'));
     expect(mistakes).toEqual([]);
     expect(lesson!.stops[1]).toMatchObject({ acts: [], until: null, script: 'drop Accept n1 -> n2\nrun 5ms' });
-    expect(scenarioAt(lesson!, 1)).toContain('run until sent Accept\n\ndrop Accept n1 -> n2\nrun 5ms');
+    expect(scenarioForStop(lesson!, 1)).toContain('run until sent Accept\n\ndrop Accept n1 -> n2\nrun 5ms');
   });
 
   it('reports each error with its line and the found and expected text', () => {
-    expect(after('# One vote is not enough', 'One vote')).toEqual([
+    expect(errorsAfterEdit('# One vote is not enough', 'One vote')).toEqual([
       expect.stringMatching(/^1: Found “One vote”; expected the lesson’s title first/),
       ...parseLesson(SMALL.replace('# One vote is not enough', 'One vote'))
         .mistakes.slice(1)
         .map(() => expect.any(String)),
     ]);
-    expect(after('run until leader n1', 'run untl leader n1')).toEqual(['12: Found “untl”; expected a time, as 150us, 3ms or 2s.']);
-    expect(after('crash n1\nrun', 'crash n7\nrun')).toEqual(['36: Found “n7”; expected a node, n1 to n3.']);
-    expect(after('- [x] No', '- [ ] No')).toEqual([expect.stringMatching(/^25: No option is marked as right/)]);
-    expect(after('- [ ] Yes', '- [x] Yes')).toEqual([expect.stringMatching(/^25: 2 options are marked as right/)]);
-    expect(after('  > Right. It needs two votes.\n', '')).toEqual([expect.stringMatching(/^30: The right option has no reply/)]);
-    expect(after('Look at log', 'Look at lag')).toEqual([expect.stringMatching(/^20: Found “lag”; expected what to look at: stage, log/)]);
-    expect(after('- Goal: crashed n1\n', '')).toEqual([expect.stringMatching(/^21: Something to try has three lines/)]);
-    expect(after('crashed n1', 'broken n1')).toEqual([expect.stringMatching(/^22: /)]);
-    expect(after('10 ms a second', 'fast')).toEqual([expect.stringMatching(/^5: Found “fast”; expected how much/)]);
-    expect(after(/```\n\n### Recall/, '\n\n### Recall')).toEqual([expect.stringMatching(/^35: This block is not closed/)]);
-    expect(after('### Predict: ', '### ')).toEqual([expect.stringMatching(/^25: Found “Is x=1 chosen\?”; expected “### Predict/)]);
-    expect(after('## After the crash', '## The leader proposes')).toEqual([
+    expect(errorsAfterEdit('run until leader n1', 'run untl leader n1')).toEqual([
+      '12: Found “untl”; expected a time, as 150us, 3ms or 2s.',
+    ]);
+    expect(errorsAfterEdit('crash n1\nrun', 'crash n7\nrun')).toEqual(['36: Found “n7”; expected a node, n1 to n3.']);
+    expect(errorsAfterEdit('- [x] No', '- [ ] No')).toEqual([expect.stringMatching(/^25: No option is marked as right/)]);
+    expect(errorsAfterEdit('- [ ] Yes', '- [x] Yes')).toEqual([expect.stringMatching(/^25: 2 options are marked as right/)]);
+    expect(errorsAfterEdit('  > Right. It needs two votes.\n', '')).toEqual([expect.stringMatching(/^30: The right option has no reply/)]);
+    expect(errorsAfterEdit('Look at log', 'Look at lag')).toEqual([
+      expect.stringMatching(/^20: Found “lag”; expected what to look at: stage, log/),
+    ]);
+    expect(errorsAfterEdit('- Goal: crashed n1\n', '')).toEqual([expect.stringMatching(/^21: Something to try has three lines/)]);
+    expect(errorsAfterEdit('crashed n1', 'broken n1')).toEqual([expect.stringMatching(/^22: /)]);
+    expect(errorsAfterEdit('10 ms a second', 'fast')).toEqual([expect.stringMatching(/^5: Found “fast”; expected how much/)]);
+    expect(errorsAfterEdit(/```\n\n### Recall/, '\n\n### Recall')).toEqual([expect.stringMatching(/^35: This block is not closed/)]);
+    expect(errorsAfterEdit('### Predict: ', '### ')).toEqual([
+      expect.stringMatching(/^25: Found “Is x=1 chosen\?”; expected “### Predict/),
+    ]);
+    expect(errorsAfterEdit('## After the crash', '## The leader proposes')).toEqual([
       expect.stringMatching(/^33: Found the name “the-leader-proposes” again/),
     ]);
   });
@@ -151,7 +157,7 @@ describe('every lesson of the course', () => {
 
 describe('arbitrary text', () => {
   const lines = SMALL.split('\n');
-  const some = fc.oneof(
+  const anyLine = fc.oneof(
     fc.constantFrom(...lines),
     fc.string({ maxLength: 30 }),
     fc.constantFrom('# ', '## ', '### Predict: ', '- [x]', '- [ ] ', '> ', '```', '- Look at ', '- Goal: ', '<!--'),
@@ -159,7 +165,7 @@ describe('arbitrary text', () => {
 
   it('parses without throwing, and every error refers to an existing line', () => {
     fc.assert(
-      fc.property(fc.array(fc.tuple(fc.nat(lines.length), some), { maxLength: 6 }), fc.boolean(), (changes, removes) => {
+      fc.property(fc.array(fc.tuple(fc.nat(lines.length), anyLine), { maxLength: 6 }), fc.boolean(), (changes, removes) => {
         const text = [...lines];
         for (const [at, line] of changes) text.splice(at, removes ? 1 : 0, line);
         const { mistakes, lesson } = parseLesson(text.join('\n'));

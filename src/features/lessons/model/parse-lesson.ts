@@ -2,24 +2,24 @@
 // that the author can preview it while writing. Scenarios are not executed here; see check-lesson.ts.
 import { parseCondition } from '../../../core/scenario/condition-words.ts';
 import { parseEngineVersion } from '../../../core/scenario/engine-line.ts';
-import { Diagnostics, MAX_DIAGNOSTICS, type Mistake } from './diagnostics.ts';
-import { readBlocks, type LessonBlock } from './lesson-blocks.ts';
-import { cut, FIELD_NAMES, readLook, readSpeed, type Field } from './lesson-fields.ts';
+import { DiagnosticCollector, MAX_DIAGNOSTICS, type LessonDiagnostic } from './diagnostics.ts';
+import { readLessonBlocks, type LessonBlock } from './lesson-blocks.ts';
+import { shortenForMessage, LESSON_FIELD_LABELS, parseLookAtField, parseLessonSpeed, type LessonField } from './lesson-fields.ts';
 import type { QuestionKind, SourceLine } from './lesson-lines.ts';
-import { inPlace, readWay, runLines, scenarioMistakes } from './lesson-scenarios.ts';
-import type { Lesson, LessonStop, Look, Option, Question } from './lesson.ts';
-import { plainBlocks } from '../../../core/markdown/markup.ts';
-import { lastStops } from './script.ts';
+import { buildAlignedScenario, parseStopTransition, scenarioLinesByStop, findScenarioErrors } from './lesson-scenarios.ts';
+import type { Lesson, LessonStop, LessonHighlight, LessonOption, LessonQuestion } from './lesson.ts';
+import { blocksToPlainText } from '../../../core/markdown/markup.ts';
+import { lastStopOfEachRun } from './script.ts';
 
-export type { Mistake };
+export type { LessonDiagnostic };
 
-export interface ReadLesson {
+export interface LessonParseResult {
   /** Null if there is no stop to show. */
   readonly lesson: Lesson | null;
   /** Errors, sorted by line. */
-  readonly mistakes: readonly Mistake[];
+  readonly mistakes: readonly LessonDiagnostic[];
   /** Text that may not appear as intended. Warnings do not keep the lesson from running. */
-  readonly warnings: readonly Mistake[];
+  readonly warnings: readonly LessonDiagnostic[];
   /** The line number of each stop's heading. */
   readonly stopLines: readonly number[];
   /**
@@ -29,68 +29,70 @@ export interface ReadLesson {
 }
 
 /** Longer texts are rejected without parsing. */
-export const MAX_LESSON = 200_000;
-const MOST_STOPS = 100;
-const MOST_OPTIONS = 9;
+export const MAX_LESSON_LENGTH = 200_000;
+const MAX_STOPS = 100;
+const MAX_OPTIONS = 9;
 /** Virtual seconds per real second, if the lesson specifies no speed. */
-const USUAL_PACE = 0.01;
+const DEFAULT_PACE = 0.01;
 
-export function parseLesson(text: string): ReadLesson {
-  if (text.length > MAX_LESSON) {
-    const says = `The lesson has ${text.length} characters; expected at most ${MAX_LESSON}.`;
+export function parseLesson(text: string): LessonParseResult {
+  if (text.length > MAX_LESSON_LENGTH) {
+    const says = `The lesson has ${text.length} characters; expected at most ${MAX_LESSON_LENGTH}.`;
     return { lesson: null, mistakes: [{ line: 1, says }], warnings: [], stopLines: [], scenarios: [] };
   }
-  return new Reader().read(text);
+  return new LessonParser().read(text);
 }
 
 /** A question that is being parsed. Options are added line by line. */
-interface Asked {
+interface QuestionDraft {
   readonly line: number;
   readonly kind: QuestionKind;
   readonly ask: string;
   readonly options: { readonly line: number; text: string; readonly right: boolean; reply: string }[];
 }
 
-interface Part {
+interface SectionDraft {
   readonly line: number;
   readonly title: string;
   readonly id: string;
   readonly prose: string[];
-  readonly look: Look[];
-  readonly fields: Map<Field, SourceLine>;
+  readonly look: LessonHighlight[];
+  readonly fields: Map<LessonField, SourceLine>;
   readonly scenario: SourceLine[];
   /** The first code block that contains scenario lines but is only shown. */
   exampleLine?: number;
-  asked: Asked | null;
+  questionDraft: QuestionDraft | null;
 }
 
 /** Parses one text. Single use. */
-class Reader {
-  private readonly diagnostics = new Diagnostics();
-  private head: Part | null = null;
-  private readonly stops: Part[] = [];
-  private readonly recalls: Asked[] = [];
+class LessonParser {
+  private readonly diagnostics = new DiagnosticCollector();
+  private head: SectionDraft | null = null;
+  private readonly stops: SectionDraft[] = [];
+  private readonly recalls: QuestionDraft[] = [];
   /** The section that subsequent blocks belong to. */
-  private part: Part | null = null;
-  private asked: Asked | null = null;
+  private part: SectionDraft | null = null;
+  private questionDraft: QuestionDraft | null = null;
 
-  read(text: string): ReadLesson {
-    for (const block of readBlocks(text, this.diagnostics)) this.take(block);
+  read(text: string): LessonParseResult {
+    for (const block of readLessonBlocks(text, this.diagnostics)) this.take(block);
     const lesson = this.lesson();
     const scenarios = lesson === null ? [] : this.scenarios(lesson, this.head!);
     return { lesson, ...this.diagnostics.result(), stopLines: this.stops.map((s) => s.line), scenarios };
   }
 
-  private scenarios(lesson: Lesson, head: Part): readonly string[] {
+  private scenarios(lesson: Lesson, head: SectionDraft): readonly string[] {
     const engineLine = (head.fields.get('engine') ?? head).line;
-    const scenarios = runLines(this.stops.map((s) => s.scenario)).map((run) => inPlace(run, lesson, head.line, engineLine));
-    const found: Mistake[] = [];
-    for (const last of lastStops(lesson)) found.push(...scenarioMistakes(scenarios[last]!, MAX_DIAGNOSTICS - found.length));
-    for (const { line, says } of found) this.wrong(line, says);
+    const scenarios = scenarioLinesByStop(this.stops.map((s) => s.scenario)).map((run) =>
+      buildAlignedScenario(run, lesson, head.line, engineLine),
+    );
+    const found: LessonDiagnostic[] = [];
+    for (const last of lastStopOfEachRun(lesson)) found.push(...findScenarioErrors(scenarios[last]!, MAX_DIAGNOSTICS - found.length));
+    for (const { line, says } of found) this.reportError(line, says);
     return scenarios;
   }
 
-  private wrong(line: number, says: string): void {
+  private reportError(line: number, says: string): void {
     this.diagnostics.error(line, says);
   }
 
@@ -98,101 +100,104 @@ class Reader {
     const { kind, line, text } = block;
     if (kind === 'scenario') return this.takeScenario(block);
     if (kind === 'title' || kind === 'stop') return this.takeHeading(block, kind, block.id);
-    if (kind === 'question') return this.takeAsk({ line, kind: block.type, ask: text, options: [] });
-    if (this.part === null) return this.wrong(line, `Found ${quoted(text)}; expected the lesson’s title first, as “# The leader dies”.`);
+    if (kind === 'question') return this.takeQuestion({ line, kind: block.type, ask: text, options: [] });
+    if (this.part === null)
+      return this.reportError(line, `Found ${quoted(text)}; expected the lesson’s title first, as “# The leader dies”.`);
     if (kind === 'field') return this.takeField(block, block.field, this.part);
-    if (kind === 'subheading' && this.asked !== null) {
+    if (kind === 'subheading' && this.questionDraft !== null) {
       this.diagnostics.warn(
         line,
         'This section is part of the stop’s text, so students see it before they answer. “## …” starts a new stop.',
       );
-      this.asked = null;
+      this.questionDraft = null;
     }
     // Text between a question and its options belongs to the stop. A recall question is asked without its stop.
-    if (this.asked !== null && (kind === 'option' || this.asked.options.length > 0 || this.asked.kind === 'recall'))
-      return this.takeAnswer(block, this.asked);
+    if (this.questionDraft !== null && (kind === 'option' || this.questionDraft.options.length > 0 || this.questionDraft.kind === 'recall'))
+      return this.takeAnswer(block, this.questionDraft);
     if (kind === 'example') this.part.exampleLine ??= line;
     this.part.prose.push(text);
   }
 
   private takeScenario({ line, text }: SourceLine): void {
     if (this.part === null || this.part === this.head)
-      return this.wrong(line, 'Found a scenario before the first stop; expected it under a heading, as “## Nobody leads”.');
-    this.asked = null;
+      return this.reportError(line, 'Found a scenario before the first stop; expected it under a heading, as “## Nobody leads”.');
+    this.questionDraft = null;
     text.split('\n').forEach((l, i) => this.part!.scenario.push({ line: line + i, text: l }));
   }
 
   private takeHeading({ line, text }: SourceLine, kind: 'title' | 'stop', id: string): void {
-    this.asked = null;
-    if (text === '') return this.wrong(line, `Found a heading without words; expected a title.`);
-    const part: Part = { line, title: text, id, prose: [], look: [], fields: new Map(), scenario: [], asked: null };
+    this.questionDraft = null;
+    if (text === '') return this.reportError(line, `Found a heading without words; expected a title.`);
+    const part: SectionDraft = { line, title: text, id, prose: [], look: [], fields: new Map(), scenario: [], questionDraft: null };
     this.part = part;
     if (kind === 'title') {
-      if (this.head !== null) this.wrong(line, 'Found a second title; expected one line that begins with “# ”, and “## ” for each stop.');
+      if (this.head !== null)
+        this.reportError(line, 'Found a second title; expected one line that begins with “# ”, and “## ” for each stop.');
       else this.head = part;
       return;
     }
-    if (this.head === null) this.wrong(line, 'Found a stop; expected the lesson’s title before it, as “# The leader dies”.');
-    const same = this.stops.find((s) => s.id === part.id);
-    if (same !== undefined) this.wrong(line, `Found the name “${part.id}” again, of the stop in line ${same.line}; expected another.`);
-    if (this.stops.length === MOST_STOPS) this.wrong(line, `Found more than ${MOST_STOPS} stops; expected at most so many.`);
-    if (this.stops.length < MOST_STOPS) this.stops.push(part);
+    if (this.head === null) this.reportError(line, 'Found a stop; expected the lesson’s title before it, as “# The leader dies”.');
+    const duplicate = this.stops.find((s) => s.id === part.id);
+    if (duplicate !== undefined)
+      this.reportError(line, `Found the name “${part.id}” again, of the stop in line ${duplicate.line}; expected another.`);
+    if (this.stops.length === MAX_STOPS) this.reportError(line, `Found more than ${MAX_STOPS} stops; expected at most so many.`);
+    if (this.stops.length < MAX_STOPS) this.stops.push(part);
   }
 
-  private takeAsk(asked: Asked): void {
-    const { line } = asked;
-    this.asked = asked;
-    if (asked.kind === 'recall') return void this.recalls.push(asked);
+  private takeQuestion(draft: QuestionDraft): void {
+    const { line } = draft;
+    this.questionDraft = draft;
+    if (draft.kind === 'recall') return void this.recalls.push(draft);
     if (this.part === null || this.part === this.head)
-      return this.wrong(line, 'Found a question before the first stop; expected it in a stop, after “## …”.');
-    if (this.part.asked !== null)
-      return this.wrong(line, 'Found a second question in this stop; expected one. Begin another stop with “## …”.');
-    this.part.asked = asked;
+      return this.reportError(line, 'Found a question before the first stop; expected it in a stop, after “## …”.');
+    if (this.part.questionDraft !== null)
+      return this.reportError(line, 'Found a second question in this stop; expected one. Begin another stop with “## …”.');
+    this.part.questionDraft = draft;
   }
 
   // A question is followed by its options, and each option by its feedback.
-  private takeAnswer(block: LessonBlock, asked: Asked): void {
+  private takeAnswer(block: LessonBlock, draft: QuestionDraft): void {
     const { kind, line, text } = block;
-    const last = asked.options.at(-1);
+    const last = draft.options.at(-1);
     if (kind === 'option') {
-      asked.options.push({ line, text, right: block.right, reply: '' });
-      if (text === '') this.wrong(line, 'Found an option without words.');
+      draft.options.push({ line, text, right: block.right, reply: '' });
+      if (text === '') this.reportError(line, 'Found an option without words.');
     } else if (kind === 'reply' && last !== undefined) last.reply += last.reply === '' || text === '' ? text : `\n\n${text}`;
-    else this.wrong(line, `Found ${quoted(text)}; expected an option, as “- [ ] On three nodes”, or its reply, as “> Because …”.`);
+    else this.reportError(line, `Found ${quoted(text)}; expected an option, as “- [ ] On three nodes”, or its reply, as “> Because …”.`);
   }
 
-  private takeField({ line, text }: SourceLine, field: Field, part: Part): void {
+  private takeField({ line, text }: SourceLine, field: LessonField, part: SectionDraft): void {
     if (field === 'look at') {
-      const look = readLook(text);
-      if (typeof look === 'string') this.wrong(line, look);
+      const look = parseLookAtField(text);
+      if (typeof look === 'string') this.reportError(line, look);
       else part.look.push(look);
-    } else if (part.fields.has(field)) this.wrong(line, `Found a second “${FIELD_NAMES[field]}” here; expected one.`);
-    else if (text === '') this.wrong(line, `Found nothing after “${FIELD_NAMES[field]}:”.`);
+    } else if (part.fields.has(field)) this.reportError(line, `Found a second “${LESSON_FIELD_LABELS[field]}” here; expected one.`);
+    else if (text === '') this.reportError(line, `Found nothing after “${LESSON_FIELD_LABELS[field]}:”.`);
     else part.fields.set(field, { line, text });
   }
 
   private lesson(): Lesson | null {
     const { head } = this;
     if (head === null && this.diagnostics.mistakes.length === 0)
-      this.wrong(1, 'Found no lesson; expected its title first, as “# The leader dies”.');
+      this.reportError(1, 'Found no lesson; expected its title first, as “# The leader dies”.');
     if (head === null) return null;
     if (this.stops.length === 0)
-      this.wrong(head.line, 'The lesson has no stops; expected at least one, which begins as “## Nobody leads”.');
+      this.reportError(head.line, 'The lesson has no stops; expected at least one, which begins as “## Nobody leads”.');
     if (this.stops.length === 0) return null;
     const stops = this.stops.map((s, i) => this.stop(s, i));
-    const field = (name: Field): string | undefined => head.fields.get(name)?.text;
-    const list = (name: Field): string[] => (field(name) ?? '').split(/[\s,]+/).filter((w) => w !== '');
+    const field = (name: LessonField): string | undefined => head.fields.get(name)?.text;
+    const list = (name: LessonField): string[] => (field(name) ?? '').split(/[\s,]+/).filter((w) => w !== '');
     const recall = this.recalls.map((r) => this.question(r));
     const { scenario = '', ...first } = stops[0]!;
     return {
       id: head.id,
       title: head.title,
       intro: head.prose,
-      about: head.prose.map(plainBlocks).join(' ').replace(/\s+/g, ' ').trim(),
+      about: head.prose.map(blocksToPlainText).join(' ').replace(/\s+/g, ' ').trim(),
       ...this.engine(head),
       teaches: list('teaches'),
       scenario,
-      pace: this.pace(head) ?? USUAL_PACE,
+      pace: this.pace(head) ?? DEFAULT_PACE,
       stops: [first, ...stops.slice(1)],
       ...(head.fields.has('builds on') ? { buildsOn: list('builds on') } : {}),
       ...(recall.length > 0 ? { recall } : {}),
@@ -200,84 +205,84 @@ class Reader {
     };
   }
 
-  private engine({ fields }: Part): Pick<Lesson, 'engine'> {
+  private engine({ fields }: SectionDraft): Pick<Lesson, 'engine'> {
     const field = fields.get('engine');
     if (field === undefined) return {};
     const engine = parseEngineVersion(field.text);
-    if (engine === null) this.wrong(field.line, `Found ${quoted(field.text)}; expected an engine version, as “Engine: 4”.`);
+    if (engine === null) this.reportError(field.line, `Found ${quoted(field.text)}; expected an engine version, as “Engine: 4”.`);
     return engine === null ? {} : { engine };
   }
 
-  private stop(part: Part, index: number): LessonStop {
+  private stop(part: SectionDraft, index: number): LessonStop {
     if (part.exampleLine !== undefined && part.scenario.length === 0)
       this.diagnostics.warn(
         part.exampleLine,
         'This code block is only shown, and the stop has no scenario. To run the block, start it with ```scenario.',
       );
-    const way = readWay(part.scenario, index === 0);
+    const transition = parseStopTransition(part.scenario, index === 0);
     const pace = this.pace(part);
     return {
       id: part.id,
       title: part.title,
-      ...way,
+      ...transition,
       ...(pace === null ? {} : { pace }),
       prose: part.prose,
       look: part.look,
-      question: part.asked === null ? null : this.question(part.asked),
+      question: part.questionDraft === null ? null : this.question(part.questionDraft),
       task: this.task(part),
     };
   }
 
-  private pace({ fields }: Part): number | null {
+  private pace({ fields }: SectionDraft): number | null {
     const speed = fields.get('speed');
     if (speed === undefined) return null;
-    const pace = readSpeed(speed.text);
+    const pace = parseLessonSpeed(speed.text);
     if (pace === null)
-      this.wrong(
+      this.reportError(
         speed.line,
         `Found ${quoted(speed.text)}; expected how much of the cluster’s time passes in a second, as “10 ms a second”.`,
       );
     return pace;
   }
 
-  private question({ line, kind, ask, options }: Asked): Question {
+  private question({ line, kind, ask, options }: QuestionDraft): LessonQuestion {
     const right = options.filter((o) => o.right);
-    if (options.length < 2 || options.length > MOST_OPTIONS)
-      this.wrong(
+    if (options.length < 2 || options.length > MAX_OPTIONS)
+      this.reportError(
         line,
-        `The question has ${options.length === 0 ? 'no' : options.length} options; expected 2 to ${MOST_OPTIONS}, as “- [ ] On three nodes”.`,
+        `The question has ${options.length === 0 ? 'no' : options.length} options; expected 2 to ${MAX_OPTIONS}, as “- [ ] On three nodes”.`,
       );
     else if (right.length !== 1)
-      this.wrong(
+      this.reportError(
         line,
         `${right.length === 0 ? 'No option is' : `${right.length} options are`} marked as right; expected one, as “- [x] On three nodes”.`,
       );
     for (const o of right)
       if (o.reply === '')
-        this.wrong(o.line, 'The right option has no reply; expected a line under it that says why, as “> Right. Because …”.');
+        this.reportError(o.line, 'The right option has no reply; expected a line under it that says why, as “> Right. Because …”.');
     return {
       ask,
       answered: kind === 'predict' ? 'as-it-happens' : 'at-once',
-      options: options.map(({ text, right, reply }): Option => ({ text, right, reply })),
+      options: options.map(({ text, right, reply }): LessonOption => ({ text, right, reply })),
     };
   }
 
-  private task({ fields, line }: Part): LessonStop['task'] {
+  private task({ fields, line }: SectionDraft): LessonStop['task'] {
     const [ask, goal, done] = (['try', 'goal', 'done'] as const).map((f) => fields.get(f));
     if (ask === undefined && goal === undefined && done === undefined) return null;
     if (ask === undefined || goal === undefined || done === undefined) {
-      this.wrong(
+      this.reportError(
         (ask ?? goal ?? done)?.line ?? line,
         'Something to try has three lines: “- Try: …”, “- Goal: …” and “- Done: …”; found not all of them.',
       );
       return null;
     }
     const condition = parseCondition(goal.text);
-    if (!condition.ok) this.wrong(goal.line, condition.error);
+    if (!condition.ok) this.reportError(goal.line, condition.error);
     else if (condition.value.kind === 'moment')
-      this.wrong(goal.line, `Found ${quoted(goal.text)}, which passes; expected what stays, as “leader n3”.`);
+      this.reportError(goal.line, `Found ${quoted(goal.text)}, which passes; expected what stays, as “leader n3”.`);
     return condition.ok ? { ask: ask.text, goal: goal.text, done: done.text } : null;
   }
 }
 
-const quoted = (text: string): string => `“${cut(text)}”`;
+const quoted = (text: string): string => `“${shortenForMessage(text)}”`;

@@ -7,7 +7,7 @@ export interface CourseQuestion {
   readonly ask: string;
 }
 
-const ASKED = [
+const QUESTION_TEXTS = [
   'What does Multi-Paxos solve that Basic Paxos does not?',
   'What is saved by paying Phase 1 once, and what makes that right?',
   'What happens to a command when its leader crashes half-way?',
@@ -30,8 +30,8 @@ const ASKED = [
   'What does batching gain, and what does it risk?',
 ] as const;
 
-export const QUESTIONS: readonly CourseQuestion[] = ASKED.map((ask, i) => ({ id: `Q${i + 1}`, ask }));
+export const COURSE_QUESTIONS: readonly CourseQuestion[] = QUESTION_TEXTS.map((ask, i) => ({ id: `Q${i + 1}`, ask }));
 
 /** Returns the lessons that answer a question, in list order. */
-export const answersTo = (question: CourseQuestion, lessons: readonly Lesson[]): readonly Lesson[] =>
+export const lessonsAnswering = (question: CourseQuestion, lessons: readonly Lesson[]): readonly Lesson[] =>
   lessons.filter((l) => l.teaches.includes(question.id));

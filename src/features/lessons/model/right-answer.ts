@@ -1,11 +1,11 @@
 // Extracts a question's right option and its feedback, without the leading "Right.".
 import { escapeBlockStart } from './escape-markdown.ts';
-import type { Question } from './lesson.ts';
+import type { LessonQuestion } from './lesson.ts';
 
 /** Matches one word followed by a period or exclamation mark, optionally in bold or italics. */
 const VERDICT = /^([*_]{0,3})\p{L}+(?:[.!]\1|\1[.!]) */u;
 
-export function rightOf({ options }: Question): { readonly text: string; readonly reason: string } {
+export function rightAnswerOf({ options }: LessonQuestion): { readonly text: string; readonly reason: string } {
   const { text, reply } = options.find((o) => o.right)!;
   return { text, reason: VERDICT.test(reply) ? escapeBlockStart(reply.replace(VERDICT, '')).replace(/^\\?\n+/, '') : reply };
 }

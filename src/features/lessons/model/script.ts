@@ -1,29 +1,29 @@
 // Converts a lesson to scenario text. Opening that text replays the lesson's run up to a stop, regardless of what the student did in
 // between.
-import { withEngine } from '../../../core/scenario/engine-line.ts';
+import { insertEngineLine } from '../../../core/scenario/engine-line.ts';
 import { printDirective } from '../../../core/scenario/print-directive.ts';
-import type { Lesson, LessonAct } from './lesson.ts';
+import type { Lesson, LessonAction } from './lesson.ts';
 
 /** Returns the scenario from the start of the stop's run up to the stop. */
-export function scenarioAt(lesson: Lesson, stop: number): string {
-  const first = firstOfRun(lesson, stop);
+export function scenarioForStop(lesson: Lesson, stop: number): string {
+  const first = firstStopOfRun(lesson, stop);
   const parts = lesson.stops
     .slice(first + 1, stop + 1)
-    .map((s) => s.script ?? [...s.acts.map(actLine), ...(s.until === null ? [] : [`run until ${s.until}`])].join('\n'));
-  const begins = lesson.stops[first]!.scenario ?? lesson.scenario;
-  const text = [`title ${lesson.title}`, `about ${lesson.about}`, begins.trim(), ...parts].filter((p) => p !== '').join('\n\n') + '\n';
-  return lesson.engine === undefined ? text : withEngine(text, lesson.engine);
+    .map((s) => s.script ?? [...s.acts.map(printLessonAction), ...(s.until === null ? [] : [`run until ${s.until}`])].join('\n'));
+  const opening = lesson.stops[first]!.scenario ?? lesson.scenario;
+  const text = [`title ${lesson.title}`, `about ${lesson.about}`, opening.trim(), ...parts].filter((p) => p !== '').join('\n\n') + '\n';
+  return lesson.engine === undefined ? text : insertEngineLine(text, lesson.engine);
 }
 
 /** Returns the index of the stop that starts this stop's run. */
-export const firstOfRun = (lesson: Lesson, stop: number): number =>
+export const firstStopOfRun = (lesson: Lesson, stop: number): number =>
   Math.max(
     0,
     lesson.stops.findLastIndex((s, i) => i <= stop && s.scenario !== undefined),
   );
 
 /** Returns the index of the last stop of each run in the lesson. */
-export const lastStops = (lesson: Lesson): readonly number[] =>
+export const lastStopOfEachRun = (lesson: Lesson): readonly number[] =>
   lesson.stops.flatMap((_, i) => (i + 1 === lesson.stops.length || lesson.stops[i + 1]!.scenario !== undefined ? [i] : []));
 
-export const actLine = (input: LessonAct): string => printDirective({ kind: 'input', input });
+export const printLessonAction = (input: LessonAction): string => printDirective({ kind: 'input', input });

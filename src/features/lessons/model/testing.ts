@@ -1,38 +1,38 @@
 // Helpers that verify a lesson's text against the simulator. A sentence that mentions a node, slot, ballot, command or time is a claim, and
 // a claim without a check fails the test.
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
-import { Runner } from '../../../core/scenario/runner.ts';
+import { ScenarioRunner } from '../../../core/scenario/runner.ts';
 import type { EventRecord } from '../../../core/sim/events.ts';
 import type { World } from '../../../core/sim/world.ts';
-import { describe } from '../../../core/narration/describe.ts';
+import { describeEvent } from '../../../core/narration/describe.ts';
 import type { Lesson, LessonStop } from './lesson.ts';
-import { plainText } from '../../../core/markdown/markup.ts';
-import { scenarioAt } from './script.ts';
+import { inlineToPlainText } from '../../../core/markdown/markup.ts';
+import { scenarioForStop } from './script.ts';
 
 /** The state of a lesson's run at a stop. */
-export interface AtStop {
+export interface RunAtStop {
   /** Typed for Multi-Paxos, which most lessons use. `runner.world` is the same object, typed for any protocol. */
   readonly world: World;
   /** The runner, which also holds the results of the invariant checks. */
-  readonly runner: Runner;
+  readonly runner: ScenarioRunner;
   readonly records: readonly EventRecord[];
   /** The event list's description of each event. */
-  readonly told: readonly string[];
+  readonly eventTexts: readonly string[];
 }
 
 /** Verifies a claim against the run. `reasoning` marks a hypothetical, an explanation or a question, which cannot be checked. */
-export type Proof = ((at: AtStop) => boolean) | 'reasoning';
+export type ClaimCheck = ((at: RunAtStop) => boolean) | 'reasoning';
 
 /** Opens the lesson's scenario up to the stop, as the page does, and replays the resulting run. */
-export function runTo(lesson: Lesson, stop: number): AtStop {
-  const opened = openScenario(scenarioAt(lesson, stop));
+export function runLessonToStop(lesson: Lesson, stop: number): RunAtStop {
+  const opened = openScenario(scenarioForStop(lesson, stop));
   if (!opened.ok) throw new Error(opened.error);
   const { header, journal, startEvent, startAt } = opened.value;
   const records: EventRecord[] = [];
-  const told: string[] = [];
-  const runner = new Runner(header, (record, world) => {
+  const eventTexts: string[] = [];
+  const runner = new ScenarioRunner(header, (record, world) => {
     records.push(record as EventRecord);
-    told.push(describe(record, world).text);
+    eventTexts.push(describeEvent(record, world).text);
   });
   const inputs = new Map(journal.map((e) => [e.event, e]));
   while (runner.events < startEvent) {
@@ -42,30 +42,30 @@ export function runTo(lesson: Lesson, stop: number): AtStop {
     else runner.input(entry.input);
   }
   runner.clock = startAt;
-  return { world: runner.world as World, runner, records, told };
+  return { world: runner.world as World, runner, records, eventTexts };
 }
 
 /** Matches quantities such as `125 a second` or `54 records`. */
-const COUNTED = /\d (a second|answers|commands|messages|records|slots|syncs|votes)\b/;
+const QUANTITY_PATTERN = /\d (a second|answers|commands|messages|records|slots|syncs|votes)\b/;
 
 /** Returns the sentences in a stop's prose and question that make checkable claims about the run. */
-export function claimsOf(stop: LessonStop): string[] {
-  const texts = [...stop.prose, ...(stop.question === null ? [] : [stop.question.ask])].map(plainText);
+export function extractClaims(stop: LessonStop): string[] {
+  const texts = [...stop.prose, ...(stop.question === null ? [] : [stop.question.ask])].map(inlineToPlainText);
   return texts
     .flatMap((t) => t.split(/(?<=[.?]) (?=[A-Z]|n\d|[a-z]=)/))
-    .filter((s) => /\bn\d\b|[Ss]lots?( from)? \d|\d\.n\d|\b[a-z]=\d|\d ms\b/.test(s) || COUNTED.test(s));
+    .filter((s) => /\bn\d\b|[Ss]lots?( from)? \d|\d\.n\d|\b[a-z]=\d|\d ms\b/.test(s) || QUANTITY_PATTERN.test(s));
 }
 
 /** Lists a stop's problems: claims without a check, checks without a claim, and false claims. */
-export function unproved(stop: LessonStop, at: AtStop, proofs: Readonly<Record<string, Proof>>): string[] {
-  const claims = claimsOf(stop);
+export function findClaimFailures(stop: LessonStop, at: RunAtStop, proofs: Readonly<Record<string, ClaimCheck>>): string[] {
+  const claims = extractClaims(stop);
   const missing = claims.filter((c) => !Object.hasOwn(proofs, c)).map((c) => `no proof: ${c}`);
-  const idle = Object.keys(proofs)
+  const unused = Object.keys(proofs)
     .filter((p) => !claims.includes(p))
     .map((p) => `proof of nothing: ${p}`);
   const wrong = claims.filter((c) => {
     const proof = proofs[c];
     return typeof proof === 'function' && !proof(at);
   });
-  return [...missing, ...idle, ...wrong.map((c) => `not so: ${c}`)];
+  return [...missing, ...unused, ...wrong.map((c) => `not so: ${c}`)];
 }

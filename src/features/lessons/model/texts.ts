@@ -7,7 +7,7 @@ type Texts = Readonly<Record<string, string>>;
 /** Declares only the Node.js APIs used here, because this folder is platform-independent. */
 declare const process: {
   getBuiltinModule(name: 'node:fs'): { readdirSync(folder: string): string[]; readFileSync(file: string, encoding: 'utf8'): string };
-  getBuiltinModule(name: 'node:url'): { fileURLToPath(address: string): string };
+  getBuiltinModule(name: 'node:url'): { fileURLToPath(url: string): string };
 };
 
 /** `./course/gaps.md` → `gaps`. */

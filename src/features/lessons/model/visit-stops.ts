@@ -1,27 +1,27 @@
 import { assert } from '../../../base/assert.ts';
 import { parseScenario, type Scenario } from '../../../core/scenario/parse-scenario.ts';
-import { headerOf, runBlock } from '../../../core/scenario/run-scenario.ts';
-import { Script } from '../../../core/scenario/script.ts';
+import { scenarioToHeader, runScenarioBlock } from '../../../core/scenario/run-scenario.ts';
+import { ScenarioInterpreter } from '../../../core/scenario/script.ts';
 import type { Lesson } from './lesson.ts';
-import { scenarioAt } from './script.ts';
+import { scenarioForStop } from './script.ts';
 
 /** Executes a lesson's run once, yielding at each stop from `first` (the start of the run) to `last`. */
-export function* visitStops(lesson: Lesson, first: number, last: number): Generator<Script> {
-  const scenario = read(lesson, last);
+export function* visitLessonStops(lesson: Lesson, first: number, last: number): Generator<ScenarioInterpreter> {
+  const scenario = parseStopScenario(lesson, last);
   const { blocks } = scenario;
-  const script = new Script(headerOf(scenario), 'nothing', false);
-  let done = 0;
+  const script = new ScenarioInterpreter(scenarioToHeader(scenario), 'nothing', false);
+  let blockIndex = 0;
   for (let stop = first; stop <= last; stop++) {
-    for (const end = read(lesson, stop).blocks.length; done < end; done++) {
-      const stuck = runBlock(script, blocks[done]!);
+    for (const end = parseStopScenario(lesson, stop).blocks.length; blockIndex < end; blockIndex++) {
+      const stuck = runScenarioBlock(script, blocks[blockIndex]!);
       assert(stuck === null, 'a lesson’s run comes to each of its stops', { lesson: lesson.id, stop, stuck });
     }
     yield script;
   }
 }
 
-function read(lesson: Lesson, stop: number): Scenario {
-  const scenario = parseScenario(scenarioAt(lesson, stop));
+function parseStopScenario(lesson: Lesson, stop: number): Scenario {
+  const scenario = parseScenario(scenarioForStop(lesson, stop));
   assert(scenario.ok, 'a lesson is a scenario', { lesson: lesson.id, stop });
   return scenario.value;
 }

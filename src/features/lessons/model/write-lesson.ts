@@ -1,14 +1,14 @@
 // Serializes a lesson to Markdown. Inverse of `parseLesson`.
-import { nameOf } from '../../../base/units.ts';
+import { formatAddress } from '../../../base/units.ts';
 import { printMicros } from '../../../core/scenario/words.ts';
 import { ENGINE_VERSION } from '../../../core/trace/version.ts';
 import { escapeInline } from './escape-markdown.ts';
-import type { Lesson, LessonStop, Look, Question } from './lesson.ts';
-import { idOf } from './lesson-lines.ts';
-import { actLine } from './script.ts';
+import type { Lesson, LessonStop, LessonHighlight, LessonQuestion } from './lesson.ts';
+import { slugifyTitle } from './lesson-lines.ts';
+import { printLessonAction } from './script.ts';
 
 /** Target line width in characters. Words are never split. */
-const WIDTH = 120;
+const LINE_WIDTH = 120;
 
 export function writeLesson(lesson: Lesson): string {
   const { buildsOn = [], teaches, language, recall = [] } = lesson;
@@ -23,19 +23,19 @@ export function writeLesson(lesson: Lesson): string {
     heading('#', lesson),
     ...lesson.intro.map((block) => wrap(block)),
     fields.join('\n'),
-    ...lesson.stops.map((stop, i) => writeStop(stop, i === 0 ? lesson.scenario : (stop.scenario ?? way(stop)))),
+    ...lesson.stops.map((stop, i) => writeStop(stop, i === 0 ? lesson.scenario : (stop.scenario ?? stopScript(stop)))),
     ...recall.map((q) => writeQuestion('Recall', q)),
   ];
   return `${parts.filter((p) => p !== '').join('\n\n')}\n`;
 }
 
 const heading = (marks: string, { title, id }: { readonly title: string; readonly id: string }): string =>
-  `${marks} ${escapeInline(title)}${id === idOf(title) ? '' : ` {#${id}}`}`;
+  `${marks} ${escapeInline(title)}${id === slugifyTitle(title) ? '' : ` {#${id}}`}`;
 
 const printPace = (pace: number): string => `${printMicros(Math.round(pace * 1_000_000)).replace(/(?<=\d)(?=[a-z])/, ' ')} a second`;
 
-const way = ({ script, acts, until }: LessonStop): string =>
-  script ?? [...acts.map(actLine), ...(until === null ? [] : [`run until ${until}`])].join('\n');
+const stopScript = ({ script, acts, until }: LessonStop): string =>
+  script ?? [...acts.map(printLessonAction), ...(until === null ? [] : [`run until ${until}`])].join('\n');
 
 function writeStop(stop: LessonStop, scenario: string): string {
   const { pace, prose, look, task, question } = stop;
@@ -53,12 +53,12 @@ function writeStop(stop: LessonStop, scenario: string): string {
   ].join('\n\n');
 }
 
-function printLook({ panel, nodes = [], slots = [], clients = [], label }: Look): string {
+function printLook({ panel, nodes = [], slots = [], clients = [], label }: LessonHighlight): string {
   const slot = slots.length === 0 ? [] : [slots.length === 1 ? 'slot' : 'slots', ...slots.map(String)];
-  return `Look at ${[panel, ...nodes.map(nameOf), ...slot, ...clients.map(nameOf)].join(' ')}: ${label}`;
+  return `Look at ${[panel, ...nodes.map(formatAddress), ...slot, ...clients.map(formatAddress)].join(' ')}: ${label}`;
 }
 
-function writeQuestion(kind: string, { ask, options }: Question): string {
+function writeQuestion(kind: string, { ask, options }: LessonQuestion): string {
   const lines = options.flatMap(({ text, right, reply }) => [
     wrap(`- [${right ? 'x' : ' '}] ${text}`, '  '),
     ...(reply === '' ? [] : [`  > ${wrap(reply, '  > ')}`]),
@@ -73,7 +73,7 @@ function wrap(text: string, indent = ''): string {
   for (const word of text.split(' ')) {
     const last = lines.at(-1);
     if (last === undefined) lines.push(word);
-    else if (last.length + 1 + word.length <= WIDTH || !/^\p{L}/u.test(word) || /[\\\]]$/.test(last))
+    else if (last.length + 1 + word.length <= LINE_WIDTH || !/^\p{L}/u.test(word) || /[\\\]]$/.test(last))
       lines[lines.length - 1] = `${last} ${word}`;
     else lines.push(`${indent}${word}`);
   }

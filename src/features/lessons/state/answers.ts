@@ -1,7 +1,7 @@
 // File format for a student's lesson answers, saved at the end of a lesson and read during grading. It includes the questions, so it can be
 // read without the lesson.
 import * as v from 'valibot';
-import { refuse, ok, type Result } from '../../../base/result.ts';
+import { errorResult, ok, type Result } from '../../../base/result.ts';
 
 const text = (max: number) => v.pipe(v.string(), v.maxLength(max));
 /** A name, with whitespace and control characters normalized. */
@@ -26,23 +26,23 @@ const AnswersSchema = v.object({
     v.maxLength(500),
   ),
 });
-export type Answers = v.InferOutput<typeof AnswersSchema>;
-export type Answered = Answers['answers'][number];
+export type LessonAnswersFile = v.InferOutput<typeof AnswersSchema>;
+export type AnsweredQuestion = LessonAnswersFile['answers'][number];
 
-export const writeAnswers = (answers: Omit<Answers, 'format' | 'version'>): string =>
+export const writeAnswersFile = (answers: Omit<LessonAnswersFile, 'format' | 'version'>): string =>
   `${JSON.stringify({ format: 'synod-answers', version: 1, ...answers }, null, 1)}\n`;
 
-export function readAnswers(found: string, name: string): Result<Answers> {
-  const wrong = `${name} is no file of answers that Synod saved; it may have been changed.`;
+export function readAnswersFile(json: string, name: string): Result<LessonAnswersFile> {
+  const errorMessage = `${name} is no file of answers that Synod saved; it may have been changed.`;
   try {
-    const read = v.safeParse(AnswersSchema, JSON.parse(found));
-    return read.success && read.output.answers.every((a) => a.chosen < a.options.length) ? ok(read.output) : refuse(wrong);
+    const read = v.safeParse(AnswersSchema, JSON.parse(json));
+    return read.success && read.output.answers.every((a) => a.chosen < a.options.length) ? ok(read.output) : errorResult(errorMessage);
   } catch {
-    return refuse(wrong);
+    return errorResult(errorMessage);
   }
 }
 
-export interface Tally {
+export interface QuestionTally {
   readonly lesson: string;
   readonly question: string;
   readonly students: number;
@@ -51,7 +51,7 @@ export interface Tally {
 }
 
 /** Tallies a class's answers per question, with the most often missed questions first. */
-export function tallyOf(all: readonly Answers[]): readonly Tally[] {
+export function tallyClassAnswers(all: readonly LessonAnswersFile[]): readonly QuestionTally[] {
   const questions = new Map<string, { lesson: string; question: string; options: Map<string, { right: boolean; chosenBy: string[] }> }>();
   for (const { author, lesson, answers } of all)
     for (const { question, options, chosen } of answers) {
@@ -64,7 +64,7 @@ export function tallyOf(all: readonly Answers[]): readonly Tally[] {
         known.options.set(option.text, counted);
       }
     }
-  const tallies = [...questions.values()].map(({ lesson, question, options }): Tally => {
+  const tallies = [...questions.values()].map(({ lesson, question, options }): QuestionTally => {
     const listed = [...options].map(([text, { right, chosenBy }]) => ({ text, right, chosenBy }));
     listed.sort((a, b) => Number(a.right) - Number(b.right) || b.chosenBy.length - a.chosenBy.length);
     return { lesson, question, students: listed.reduce((n, o) => n + o.chosenBy.length, 0), options: listed };
@@ -72,5 +72,5 @@ export function tallyOf(all: readonly Answers[]): readonly Tally[] {
   return tallies.sort((a, b) => wrongShare(b) - wrongShare(a));
 }
 
-const wrongShare = ({ options, students }: Tally): number =>
+const wrongShare = ({ options, students }: QuestionTally): number =>
   options.reduce((n, o) => n + (o.right ? 0 : o.chosenBy.length), 0) / Math.max(1, students);

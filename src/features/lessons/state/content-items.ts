@@ -1,7 +1,7 @@
 // User content other than runs, as items under keys such as `lesson/own-3`, and the rules that merge concurrent changes to an item.
 import * as v from 'valibot';
 import { equalJson, fingerprint } from '../../../base/fingerprint.ts';
-import { Count, LessonAt } from '../../../ui/state/kept.ts';
+import { CountSchema, LessonPosition } from '../../../ui/state/kept.ts';
 
 /** Item schemas by kind. The kind is the part of a key before the first slash. */
 const SCHEMAS = {
@@ -17,52 +17,52 @@ const SCHEMAS = {
     created: v.optional(v.number()),
   }),
   /** By lesson: the furthest stop reached, and the option chosen at each stop. */
-  progress: v.object({ stop: Count, answers: v.record(v.string(), Count), done: v.boolean() }),
+  progress: v.object({ stop: CountSchema, answers: v.record(v.string(), CountSchema), done: v.boolean() }),
   /** By lesson: the stored run in which the user left the lesson. */
-  position: v.object({ run: v.string(), at: LessonAt }),
+  position: v.object({ run: v.string(), at: LessonPosition }),
   /** By question (`phantom/0`): the latest result and its sequence number. */
-  recall: v.object({ right: v.boolean(), at: Count }),
+  recall: v.object({ right: v.boolean(), at: CountSchema }),
   /** By rule: first attempts in exercises. */
-  practice: v.object({ right: Count, wrong: Count }),
+  practice: v.object({ right: CountSchema, wrong: CountSchema }),
 };
 
-export type ItemKind = keyof typeof SCHEMAS;
-export type Item<Kind extends ItemKind> = v.InferOutput<(typeof SCHEMAS)[Kind]>;
-export type LessonProgress = Item<'progress'>;
-export type Recalled = Record<string, Item<'recall'>>;
-export type Items = ReadonlyMap<string, unknown>;
+export type ContentItemKind = keyof typeof SCHEMAS;
+export type ContentItem<Kind extends ContentItemKind> = v.InferOutput<(typeof SCHEMAS)[Kind]>;
+export type LessonProgress = ContentItem<'progress'>;
+export type RecallResults = Record<string, ContentItem<'recall'>>;
+export type ContentItemMap = ReadonlyMap<string, unknown>;
 
 /** The UI state field that holds each kind of item. */
-export const CHOICE_FIELDS = [
+export const CONTENT_STATE_FIELDS = [
   ['progress', 'lessons'],
   ['position', 'lessonRuns'],
   ['recall', 'recalled'],
   ['practice', 'practised'],
 ] as const;
 
-export const kindOf = (key: string): string => key.slice(0, key.indexOf('/'));
-export const idOf = (key: string): string => key.slice(key.indexOf('/') + 1);
+export const itemKindOf = (key: string): string => key.slice(0, key.indexOf('/'));
+export const itemIdOf = (key: string): string => key.slice(key.indexOf('/') + 1);
 
 export function isValidItem(key: string, value: unknown): boolean {
-  const kind = kindOf(key);
+  const kind = itemKindOf(key);
   const idPattern = kind === 'lesson' ? /^own-\w{1,40}$/ : /^(?!__proto__$)./;
-  return Object.hasOwn(SCHEMAS, kind) && idPattern.test(idOf(key)) && v.is(SCHEMAS[kind as ItemKind], value);
+  return Object.hasOwn(SCHEMAS, kind) && idPattern.test(itemIdOf(key)) && v.is(SCHEMAS[kind as ContentItemKind], value);
 }
 
 /** The valid items of one kind, with their IDs. */
-export const itemsOfKind = <Kind extends ItemKind>(items: Items, kind: Kind): [string, Item<Kind>][] =>
+export const itemsOfKind = <Kind extends ContentItemKind>(items: ContentItemMap, kind: Kind): [string, ContentItem<Kind>][] =>
   [...items]
-    .filter(([key, value]) => kindOf(key) === kind && isValidItem(key, value))
-    .map(([key, value]) => [idOf(key), value as Item<Kind>]);
+    .filter(([key, value]) => itemKindOf(key) === kind && isValidItem(key, value))
+    .map(([key, value]) => [itemIdOf(key), value as ContentItem<Kind>]);
 
-function itemAt<Kind extends ItemKind>(items: Items, key: string): Item<Kind> | null {
-  return isValidItem(key, items.get(key)) ? (items.get(key) as Item<Kind>) : null;
+function itemAt<Kind extends ContentItemKind>(items: ContentItemMap, key: string): ContentItem<Kind> | null {
+  return isValidItem(key, items.get(key)) ? (items.get(key) as ContentItem<Kind>) : null;
 }
 
 /** Applies an edit by a tab that saw the value `before`. Another tab may have changed the item since. Null means "no item". */
 export function applyEdit(items: Map<string, unknown>, key: string, before: unknown, after: unknown): void {
   const current = itemAt(items, key);
-  const kind = kindOf(key);
+  const kind = itemKindOf(key);
   if (current === null || equalJson(current, before)) return void items.set(key, after);
   // The user did not see the current version, so it is not deleted.
   if (after === null) return;
@@ -70,16 +70,16 @@ export function applyEdit(items: Map<string, unknown>, key: string, before: unkn
   else if (kind === 'practice') items.set(key, mergeCounts(...([current, before ?? NO_ATTEMPTS, after] as Versions<'practice'>)));
   else items.set(key, after);
   if (kind !== 'lesson') return;
-  const displaced = current as Item<'lesson'>;
-  if (displaced.text !== (before as Item<'lesson'> | null)?.text) addLesson(items, key, displaced, 'conflict');
+  const displaced = current as ContentItem<'lesson'>;
+  if (displaced.text !== (before as ContentItem<'lesson'> | null)?.text) addLesson(items, key, displaced, 'conflict');
 }
 
-type Versions<Kind extends ItemKind> = [current: Item<Kind>, before: Item<Kind>, after: Item<Kind>];
+type Versions<Kind extends ContentItemKind> = [current: ContentItem<Kind>, before: ContentItem<Kind>, after: ContentItem<Kind>];
 
-const NO_PROGRESS: Item<'progress'> = { stop: 0, answers: {}, done: false };
-const NO_ATTEMPTS: Item<'practice'> = { right: 0, wrong: 0 };
+const NO_PROGRESS: ContentItem<'progress'> = { stop: 0, answers: {}, done: false };
+const NO_ATTEMPTS: ContentItem<'practice'> = { right: 0, wrong: 0 };
 
-function mergeProgress(...[current, before, after]: Versions<'progress'>): Item<'progress'> {
+function mergeProgress(...[current, before, after]: Versions<'progress'>): ContentItem<'progress'> {
   const kept = Object.entries(current.answers).filter(([stop, option]) => stop in after.answers || before.answers[stop] !== option);
   const given = Object.entries(after.answers).filter(([stop, option]) => before.answers[stop] !== option);
   return {
@@ -89,7 +89,7 @@ function mergeProgress(...[current, before, after]: Versions<'progress'>): Item<
   };
 }
 
-const mergeCounts = (...[current, before, after]: Versions<'practice'>): Item<'practice'> => ({
+const mergeCounts = (...[current, before, after]: Versions<'practice'>): ContentItem<'practice'> => ({
   right: Math.max(0, current.right + after.right - before.right),
   wrong: Math.max(0, current.wrong + after.wrong - before.wrong),
 });
@@ -97,26 +97,26 @@ const mergeCounts = (...[current, before, after]: Versions<'practice'>): Item<'p
 /** Merges an item from a backup or from an earlier release. Existing work wins, and importing the item again changes nothing. */
 export function applyImport(items: Map<string, unknown>, key: string, value: unknown): void {
   const current = itemAt(items, key);
-  const kind = kindOf(key);
+  const kind = itemKindOf(key);
   if (current === null) items.set(key, value);
-  else if (kind === 'lesson') addLesson(items, key, value as Item<'lesson'>, 'backup');
+  else if (kind === 'lesson') addLesson(items, key, value as ContentItem<'lesson'>, 'backup');
   else if (kind === 'progress') {
-    const [ours, theirs] = [current as Item<'progress'>, value as Item<'progress'>];
+    const [ours, theirs] = [current as ContentItem<'progress'>, value as ContentItem<'progress'>];
     const answers = { ...theirs.answers, ...ours.answers };
     items.set(key, { stop: Math.max(ours.stop, theirs.stop), answers, done: ours.done || theirs.done });
   } else if (kind === 'practice') {
-    const [ours, theirs] = [current as Item<'practice'>, value as Item<'practice'>];
+    const [ours, theirs] = [current as ContentItem<'practice'>, value as ContentItem<'practice'>];
     items.set(key, { right: Math.max(ours.right, theirs.right), wrong: Math.max(ours.wrong, theirs.wrong) });
   }
 }
 
 /** The key under which `text` is stored without replacing another text: `key` itself, or a key that every tab derives from it. */
-export function keyForLesson(items: Items, key: string, text: string): string {
+export function keyForLesson(items: ContentItemMap, key: string, text: string): string {
   const current = itemAt<'lesson'>(items, key);
   return current === null || current.text === text ? key : keyForLesson(items, `lesson/own-${fingerprint([key, text])}`, text);
 }
 
-function addLesson(items: Map<string, unknown>, key: string, lesson: Item<'lesson'>, copy: Item<'lesson'>['copy']): void {
+function addLesson(items: Map<string, unknown>, key: string, lesson: ContentItem<'lesson'>, copy: ContentItem<'lesson'>['copy']): void {
   const target = keyForLesson(items, key, lesson.text);
   if (itemAt(items, target) === null) items.set(target, { ...lesson, copy });
 }

@@ -1,6 +1,6 @@
 // A backup copy of the content rows in localStorage. Chromium may discard a site's IndexedDB after a crash, and this copy then refills it.
 import * as v from 'valibot';
-import { localKeys, localLength, readLocal, writeLocal } from '../../../ui/state/local-storage.ts';
+import { listLocalKeys, localItemLength, readLocalJson, writeLocalJson } from '../../../ui/state/local-storage.ts';
 
 const PREFIX = 'synod.mirror.';
 /** Leaves room in localStorage for preferences and the write-ahead log. Rows beyond this limit are only in IndexedDB. */
@@ -8,23 +8,23 @@ const MAX_CHARACTERS = 1_500_000;
 
 const RowSchema = v.object({ key: v.string(), value: v.unknown(), revision: v.number() });
 /** A deleted item keeps a row with the value null, so that other tabs see the deletion. */
-export type Row = v.InferOutput<typeof RowSchema>;
+export type ContentRow = v.InferOutput<typeof RowSchema>;
 
-export const readMirror = (): readonly Row[] =>
-  localKeys(PREFIX)
-    .map(readLocal)
+export const readContentMirror = (): readonly ContentRow[] =>
+  listLocalKeys(PREFIX)
+    .map(readLocalJson)
     .filter((row) => v.is(RowSchema, row));
 
 /** Copies the rows that are newer than their copies. Returns whether all of them fit. */
-export function writeMirror(rows: readonly Row[]): boolean {
+export function writeContentMirror(rows: readonly ContentRow[]): boolean {
   if (rows.length === 0) return true;
-  let used = localKeys(PREFIX).reduce((sum, key) => sum + localLength(key), 0);
+  let used = listLocalKeys(PREFIX).reduce((sum, key) => sum + localItemLength(key), 0);
   let complete = true;
   for (const row of rows) {
-    const copy = readLocal(PREFIX + row.key);
+    const copy = readLocalJson(PREFIX + row.key);
     if (v.is(RowSchema, copy) && copy.revision >= row.revision) continue;
-    const growth = JSON.stringify(row).length - localLength(PREFIX + row.key);
-    if (used + growth <= MAX_CHARACTERS && writeLocal(PREFIX + row.key, row)) used += growth;
+    const growth = JSON.stringify(row).length - localItemLength(PREFIX + row.key);
+    if (used + growth <= MAX_CHARACTERS && writeLocalJson(PREFIX + row.key, row)) used += growth;
     else complete = false;
   }
   return complete;

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { itemsOfKind } from './content-items.ts';
 import { ContentStore } from './content-store.ts';
-import { resetProfile } from '../../../ui/state/storage-testing.ts';
+import { resetBrowserProfile } from '../../../ui/state/storage-testing.ts';
 
-beforeEach(resetProfile);
+beforeEach(resetBrowserProfile);
 afterEach(() => void vi.restoreAllMocks());
 
 const synced = vi.fn();

@@ -5,10 +5,10 @@
 import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
 import * as v from 'valibot';
 import { fingerprint } from '../../../base/fingerprint.ts';
-import { applyEdit, applyImport, isValidItem, type Items } from './content-items.ts';
+import { applyEdit, applyImport, isValidItem, type ContentItemMap } from './content-items.ts';
 import { readLegacyItems } from './content-legacy.ts';
-import { readMirror, writeMirror, type Row } from './content-mirror.ts';
-import { localKeys, readLocal, removeLocal, writeLocal } from '../../../ui/state/local-storage.ts';
+import { readContentMirror, writeContentMirror, type ContentRow } from './content-mirror.ts';
+import { listLocalKeys, readLocalJson, removeLocalItem, writeLocalJson } from '../../../ui/state/local-storage.ts';
 
 const DATABASE = 'synod.content';
 const LOG_PREFIX = 'synod.pending.';
@@ -27,11 +27,11 @@ const ChangeSchema = v.object({
 type Change = v.InferOutput<typeof ChangeSchema>;
 
 interface Tables extends DBSchema {
-  items: { key: string; value: Row; indexes: { revision: number } };
+  items: { key: string; value: ContentRow; indexes: { revision: number } };
 }
 
 export interface ContentListener {
-  readonly changed: (items: Items) => void;
+  readonly changed: (items: ContentItemMap) => void;
   /** Called after each attempt to reach the database, with null on success. */
   readonly synced: (error: Error | null) => void;
 }
@@ -40,8 +40,8 @@ export const randomId = (): string => fingerprint([...crypto.getRandomValues(new
 
 export class ContentStore {
   /** The stored items with the pending changes applied. */
-  items: Items = new Map();
-  private stored: Items = new Map();
+  items: ContentItemMap = new Map();
+  private stored: ContentItemMap = new Map();
   /** The highest revision in `stored`. */
   private revision = 0;
   /** Changes that may not be in the database yet, by log key. */
@@ -78,7 +78,7 @@ export class ContentStore {
     const change: Change = { type: 'edit', writer: this.writer, sequence: this.nextSequence(), key, before, after };
     const logKey = this.enqueue(change);
     // The log must have no gaps: applying a later edit would mark the missing edit as applied.
-    if (this.hasUnsavedEdits || !writeLocal(logKey, change)) this.unlogged.add(logKey);
+    if (this.hasUnsavedEdits || !writeLocalJson(logKey, change)) this.unlogged.add(logKey);
     this.publish();
     void this.sync();
   }
@@ -108,8 +108,8 @@ export class ContentStore {
   }
 
   private async flush(): Promise<void> {
-    for (const logKey of localKeys(LOG_PREFIX)) {
-      const change = this.pending.has(logKey) ? null : readLocal(logKey);
+    for (const logKey of listLocalKeys(LOG_PREFIX)) {
+      const change = this.pending.has(logKey) ? null : readLocalJson(logKey);
       if (isChange(change)) this.enqueue(change);
     }
     const batch = new Map(this.pending);
@@ -123,14 +123,14 @@ export class ContentStore {
     for (const logKey of batch.keys()) {
       this.pending.delete(logKey);
       this.unlogged.delete(logKey);
-      removeLocal(logKey);
+      removeLocalItem(logKey);
     }
   }
 
   private async commit(db: IDBPDatabase<Tables>, batch: ReadonlyMap<string, Change>): Promise<void> {
-    const mirrored = this.mirrorChecked ? [] : readMirror();
+    const mirrored = this.mirrorChecked ? [] : readContentMirror();
     const tx = db.transaction('items', batch.size + mirrored.length === 0 ? 'readonly' : 'readwrite', { durability: 'strict' });
-    const exchange = async (): Promise<readonly Row[]> => {
+    const exchange = async (): Promise<readonly ContentRow[]> => {
       const read = await tx.store.index('revision').getAll(IDBKeyRange.lowerBound(this.revision, true));
       // The rows stay readable if the write fails, as it does on a full disk.
       this.remember(read);
@@ -150,12 +150,12 @@ export class ContentStore {
     this.remember(rows);
     this.mirrorChecked = true;
     // An item counts as migrated in the mirror only if the mirror has the item too.
-    if (writeMirror(rows.filter(({ key }) => !key.startsWith('applied/'))))
-      writeMirror(rows.filter(({ key }) => key.startsWith('applied/legacy-')));
+    if (writeContentMirror(rows.filter(({ key }) => !key.startsWith('applied/'))))
+      writeContentMirror(rows.filter(({ key }) => key.startsWith('applied/legacy-')));
   }
 
   /** `rows` are in order of revision. */
-  private remember(rows: readonly Row[]): void {
+  private remember(rows: readonly ContentRow[]): void {
     this.stored = new Map([...this.stored, ...rows.map(toEntry)]);
     this.revision = rows.at(-1)?.revision ?? this.revision;
   }
@@ -177,12 +177,12 @@ export class ContentStore {
   }
 }
 
-const toEntry = ({ key, value }: Row): readonly [string, unknown] => [key, value];
+const toEntry = ({ key, value }: ContentRow): readonly [string, unknown] => [key, value];
 
 const isChange = (found: unknown): found is Change =>
   v.is(ChangeSchema, found) && [found.before, found.after].every((value) => value === null || isValidItem(found.key, value));
 
-function applyChanges(items: Items, changes: ReadonlyMap<string, Change>): Items {
+function applyChanges(items: ContentItemMap, changes: ReadonlyMap<string, Change>): ContentItemMap {
   const next = new Map(items);
   for (const { type, writer, sequence, key, before, after } of [...changes.values()].sort((a, b) => a.sequence - b.sequence)) {
     if (sequence <= Number(next.get(`applied/${writer}`) ?? 0)) continue;

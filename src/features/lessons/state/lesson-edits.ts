@@ -1,64 +1,64 @@
-import { leaveLesson, useChoices } from '../../../ui/state/choices.ts';
-import type { Item } from './content-items.ts';
+import { leaveLesson, useUiState } from '../../../ui/state/choices.ts';
+import type { ContentItem } from './content-items.ts';
 import { randomId } from './content-store.ts';
-import { content } from './content.ts';
-import { ownLesson, useOwnLessons, type OwnLesson } from './own-lessons.ts';
+import { contentStore } from './content.ts';
+import { findUserLesson, useUserLessons, type UserLesson } from './own-lessons.ts';
 import { showNotice } from '../../../ui/state/run-state.ts';
 
 /** Returns the new lesson's ID. */
-export function addOwnLesson(lesson: Item<'lesson'>): string {
+export function addUserLesson(lesson: ContentItem<'lesson'>): string {
   const id = `own-${randomId()}`;
-  content.edit(`lesson/${id}`, null, { ...lesson, created: Date.now() });
+  contentStore.edit(`lesson/${id}`, null, { ...lesson, created: Date.now() });
   return id;
 }
 
 /** The first argument is the version that the user edited. If another tab has saved a different version since, both are kept. */
-export function editOwnLesson({ id, ...base }: OwnLesson, name: string, text: string): void {
+export function editUserLesson({ id, ...base }: UserLesson, name: string, text: string): void {
   if (text === base.text) return;
-  content.edit(`lesson/${id}`, base, { name, text, created: base.created, copy: name === base.name ? base.copy : undefined });
+  contentStore.edit(`lesson/${id}`, base, { name, text, created: base.created, copy: name === base.name ? base.copy : undefined });
 }
 
-export function deleteOwnLesson(lessonId: string, title: string): void {
-  const own = ownLesson(lessonId);
+export function deleteUserLesson(lessonId: string, title: string): void {
+  const own = findUserLesson(lessonId);
   if (own === undefined) return;
   const { id, ...lesson } = own;
-  if (useChoices.getState().lesson === id) leaveLesson();
-  content.edit(`lesson/${id}`, lesson, null);
+  if (useUiState.getState().lesson === id) leaveLesson();
+  contentStore.edit(`lesson/${id}`, lesson, null);
   showNotice({
     id: `deleted:${id}`,
     tone: 'info',
     title: 'The lesson was deleted',
     text: `“${title}”.`,
-    action: { label: 'Undo', run: () => content.edit(`lesson/${id}`, null, lesson) },
+    action: { label: 'Undo', run: () => contentStore.edit(`lesson/${id}`, null, lesson) },
   });
 }
 
 /** Replaces a lesson with the text of the file or link named `source`. Returns the lesson's ID. */
-export function replaceOwnLesson({ id, ...before }: OwnLesson, text: string, source: string): string {
+export function replaceUserLesson({ id, ...before }: UserLesson, text: string, source: string): string {
   const after = { ...before, text, imported: true };
-  content.edit(`lesson/${id}`, before, after);
+  contentStore.edit(`lesson/${id}`, before, after);
   showNotice({
     id: `replaced:${randomId()}`,
     tone: 'info',
     title: 'The lesson was replaced',
     text: `${source} replaced the stored version.`,
-    action: { label: 'Undo', run: () => content.edit(`lesson/${id}`, after, before) },
+    action: { label: 'Undo', run: () => contentStore.edit(`lesson/${id}`, after, before) },
   });
   return id;
 }
 
 /** Name given to a lesson without a readable title. Lessons with this name are never treated as versions of each other. */
-export const UNTITLED = 'without-a-title';
+export const UNTITLED_LESSON_NAME = 'without-a-title';
 
-export type LessonImport = { readonly action: 'add' } | { readonly action: 'open' | 'replace' | 'ask'; readonly stored: OwnLesson };
+export type LessonImport = { readonly action: 'add' } | { readonly action: 'open' | 'replace' | 'ask'; readonly stored: UserLesson };
 
 /** Decides what to do with a lesson from a file or link. Only a lesson that was never edited here is replaced without asking. */
 export function planLessonImport(name: string, text: string): LessonImport {
-  const versions = useOwnLessons.getState().lessons.filter((lesson) => lesson.name === name);
+  const versions = useUserLessons.getState().lessons.filter((lesson) => lesson.name === name);
   const same = versions.find((lesson) => normalize(lesson.text) === normalize(text));
   if (same !== undefined) return { action: 'open', stored: same };
-  const stored = versions.find((lesson) => lesson.id === useChoices.getState().writing) ?? versions.at(-1);
-  if (stored === undefined || name === UNTITLED) return { action: 'add' };
+  const stored = versions.find((lesson) => lesson.id === useUiState.getState().writing) ?? versions.at(-1);
+  if (stored === undefined || name === UNTITLED_LESSON_NAME) return { action: 'add' };
   // Names are shortened titles, so two different lessons can share a name.
   return { action: stored.imported === true && headingOf(stored.text) === headingOf(text) ? 'replace' : 'ask', stored };
 }

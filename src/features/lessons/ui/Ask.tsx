@@ -1,57 +1,57 @@
 // A lesson's multiple-choice prediction and its feedback. After a wrong answer, the feedback also gives the right answer and its reason.
 import { useLayoutEffect } from 'react';
 import { Check, X } from 'lucide-react';
-import type { Option, Question } from '../model/lesson.ts';
-import { rightOf } from '../model/right-answer.ts';
-import { useChoices } from '../../../ui/state/choices.ts';
-import { Blocks, Spans } from './Prose.tsx';
+import type { LessonOption, LessonQuestion } from '../model/lesson.ts';
+import { rightAnswerOf } from '../model/right-answer.ts';
+import { useUiState } from '../../../ui/state/choices.ts';
+import { BlockMarkdown, InlineMarkdown } from './Prose.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 
-interface AskProps {
-  readonly question: Question;
+interface PredictionQuestionProps {
+  readonly question: LessonQuestion;
   /** Option indexes in display order. */
   readonly order: readonly number[];
   /** The selected option, or null. */
-  readonly chosen: Option | null;
+  readonly chosen: LessonOption | null;
   /** True once the correct answer may be shown. */
-  readonly shown: boolean;
+  readonly revealed: boolean;
   readonly disabled: boolean;
   readonly onChoose: (option: number) => void;
 }
 
-export function Ask({ question, order, chosen, shown, disabled, onChoose }: AskProps) {
-  useNumberKeys(disabled || chosen !== null ? null : (place) => order[place] !== undefined && onChoose(order[place]));
+export function PredictionQuestion({ question, order, chosen, revealed, disabled, onChoose }: PredictionQuestionProps) {
+  useNumberKeys(disabled || chosen !== null ? null : (position) => order[position] !== undefined && onChoose(order[position]));
   return (
     <section className="lesson-ask" aria-label="Prediction">
       <h3 tabIndex={-1}>
-        <Spans of={question.ask} />
+        <InlineMarkdown source={question.ask} />
       </h3>
       <ol className="lesson-options">
-        {order.map((index, place) => {
+        {order.map((index, position) => {
           const option = question.options[index]!;
           return (
             <li key={option.text}>
               <button
                 type="button"
                 className="lesson-option"
-                data-verdict={shown ? verdictOf(option, chosen) : undefined}
+                data-verdict={revealed ? verdictOf(option, chosen) : undefined}
                 aria-pressed={option === chosen}
-                aria-keyshortcuts={String(place + 1)}
+                aria-keyshortcuts={String(position + 1)}
                 disabled={disabled || chosen !== null}
                 onClick={() => onChoose(index)}
               >
                 <span className="lesson-number" aria-hidden>
-                  {shown && option.right ? (
+                  {revealed && option.right ? (
                     <Check className="kit-icon" />
-                  ) : shown && option === chosen ? (
+                  ) : revealed && option === chosen ? (
                     <X className="kit-icon" />
                   ) : (
-                    place + 1
+                    position + 1
                   )}
                 </span>
                 <span>
-                  <Spans of={option.text} inButton />
-                  {shown && option.right && <span className="unseen"> (this is what happens)</span>}
+                  <InlineMarkdown source={option.text} inButton />
+                  {revealed && option.right && <span className="unseen"> (this is what happens)</span>}
                 </span>
               </button>
             </li>
@@ -63,17 +63,17 @@ export function Ask({ question, order, chosen, shown, disabled, onChoose }: AskP
 }
 
 /** Elements that handle digit keys themselves. */
-const TAKES_DIGITS = 'input, textarea, select, [contenteditable], [role=dialog], [role=alertdialog], [role=menu], [role=listbox]';
+const CONSUMES_DIGITS = 'input, textarea, select, [contenteditable], [role=dialog], [role=alertdialog], [role=menu], [role=listbox]';
 
 /** While a question is open, keys 1 to 9 choose an option instead of selecting a node, regardless of focus. */
-function useNumberKeys(choose: ((place: number) => unknown) | null): void {
+function useNumberKeys(choose: ((position: number) => unknown) | null): void {
   // Use a layout effect so that the keys work as soon as the question is visible.
   useLayoutEffect(() => {
     if (choose === null) return undefined;
     const onKey = (event: KeyboardEvent): void => {
       if (!/^[1-9]$/.test(event.key) || event.ctrlKey || event.metaKey || event.altKey || event.repeat) return;
-      if (event.target instanceof Element && event.target.closest(TAKES_DIGITS) !== null) return;
-      const { dialog, letterKeys } = useChoices.getState();
+      if (event.target instanceof Element && event.target.closest(CONSUMES_DIGITS) !== null) return;
+      const { dialog, letterKeys } = useUiState.getState();
       if (!letterKeys && !(event.target instanceof Element && event.target.closest('[data-part="lesson"]') !== null)) return;
       if (dialog !== null || choose(Number(event.key) - 1) === false) return;
       event.preventDefault();
@@ -84,27 +84,35 @@ function useNumberKeys(choose: ((place: number) => unknown) | null): void {
   }, [choose]);
 }
 
-function verdictOf(option: Option, chosen: Option | null): 'right' | 'wrong' | 'other' {
+function verdictOf(option: LessonOption, chosen: LessonOption | null): 'right' | 'wrong' | 'other' {
   if (option.right) return 'right';
   return option === chosen ? 'wrong' : 'other';
 }
 
 /** Feedback on a prediction, announced to screen readers when it appears. */
-export function Reply({ question, option, said }: { readonly question: Question; readonly option: Option; readonly said: boolean }) {
-  const right = rightOf(question);
+export function PredictionFeedback({
+  question,
+  option,
+  showAnswer,
+}: {
+  readonly question: LessonQuestion;
+  readonly option: LessonOption;
+  readonly showAnswer: boolean;
+}) {
+  const right = rightAnswerOf(question);
   return (
     <Status as="div" className="lesson-reply" data-right={option.right}>
       {option.right ? <Check className="kit-icon" aria-hidden /> : <X className="kit-icon" aria-hidden />}
       <div>
-        {said && (
+        {showAnswer && (
           <p className="lesson-said">
-            You said: “<Spans of={option.text.replace(/\.$/, '')} />
+            You said: “<InlineMarkdown source={option.text.replace(/\.$/, '')} />
             ”.
           </p>
         )}
         {option.reply !== '' && (
           <div className="lesson-markdown">
-            <Blocks of={option.reply} />
+            <BlockMarkdown source={option.reply} />
           </div>
         )}
         {!option.right && (
@@ -113,10 +121,10 @@ export function Reply({ question, option, said }: { readonly question: Question;
             <div className="lesson-markdown">
               <p>
                 The right answer: “
-                <Spans of={right.text} />
+                <InlineMarkdown source={right.text} />
                 ”.{' '}
               </p>
-              <Blocks of={right.reason} />
+              <BlockMarkdown source={right.reason} />
             </div>
           </div>
         )}

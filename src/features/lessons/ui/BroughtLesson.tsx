@@ -3,38 +3,38 @@ import { useEffect, useState, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';
 import { plural } from '../../../base/words.ts';
 import { LESSONS } from '../model/index.ts';
-import { MAX_LESSON, parseLesson } from '../model/parse-lesson.ts';
-import { closeDrawer, useChoices } from '../../../ui/state/choices.ts';
-import { addOwnLesson, planLessonImport, replaceOwnLesson, UNTITLED } from '../state/lesson-edits.ts';
-import { useBrought, useOwnLessons, type BroughtLesson as Lesson } from '../state/own-lessons.ts';
+import { MAX_LESSON_LENGTH, parseLesson } from '../model/parse-lesson.ts';
+import { closeDrawer, useUiState } from '../../../ui/state/choices.ts';
+import { addUserLesson, planLessonImport, replaceUserLesson, UNTITLED_LESSON_NAME } from '../state/lesson-edits.ts';
+import { usePendingLesson, useUserLessons, type PendingLesson as Lesson } from '../state/own-lessons.ts';
 import { showNotice } from '../../../ui/state/run-state.ts';
-import { readOwn } from '../state/read-own.ts';
+import { parseUserLesson } from '../state/read-own.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
-import { openStop } from './player.ts';
-import { openWriting } from './writing.ts';
+import { openLessonStop } from './player.ts';
+import { openLessonEditor } from './writing.ts';
 
-type Choice = 'cancel' | 'replace' | 'keep-both';
+type ConflictChoice = 'cancel' | 'replace' | 'keep-both';
 
-interface Question {
+interface ConflictPrompt {
   readonly source: string;
   readonly title: string;
-  readonly answer: (choice: Choice) => void;
+  readonly answer: (choice: ConflictChoice) => void;
 }
 
-type Ask = (source: string, title: string) => Promise<Choice>;
+type ResolveConflict = (source: string, title: string) => Promise<ConflictChoice>;
 
-export function BroughtLesson(): ReactNode {
-  const lesson = useBrought((b) => b.lesson);
-  const loaded = useOwnLessons((own) => own.loaded);
-  const [question, setQuestion] = useState<Question | null>(null);
+export function LessonImporter(): ReactNode {
+  const lesson = usePendingLesson((b) => b.lesson);
+  const loaded = useUserLessons((own) => own.loaded);
+  const [question, setQuestion] = useState<ConflictPrompt | null>(null);
   useEffect(() => {
     if (lesson === null || !loaded) return undefined;
-    const ask: Ask = (source, title) =>
-      new Promise<Choice>((answer) => setQuestion({ source, title, answer })).finally(() => setQuestion(null));
-    const done = (): void => useBrought.setState((now) => (now.lesson === lesson ? { lesson: null } : now));
+    const resolveConflict: ResolveConflict = (source, title) =>
+      new Promise<ConflictChoice>((answer) => setQuestion({ source, title, answer })).finally(() => setQuestion(null));
+    const done = (): void => usePendingLesson.setState((now) => (now.lesson === lesson ? { lesson: null } : now));
     // `importLesson` renders synchronously, which React does not allow inside an effect.
-    const timer = setTimeout(() => void take(lesson, ask).finally(done));
+    const timer = setTimeout(() => void importLesson(lesson, resolveConflict).finally(done));
     return () => clearTimeout(timer);
   }, [lesson, loaded]);
   if (question === null) return null;
@@ -48,10 +48,10 @@ export function BroughtLesson(): ReactNode {
       actions={
         <>
           <Button onClick={() => answer('cancel')}>Cancel</Button>
-          <Button look="danger" onClick={() => answer('replace')}>
+          <Button variant="danger" onClick={() => answer('replace')}>
             Replace
           </Button>
-          <Button look="primary" onClick={() => answer('keep-both')}>
+          <Button variant="primary" onClick={() => answer('keep-both')}>
             Keep both
           </Button>
         </>
@@ -61,51 +61,51 @@ export function BroughtLesson(): ReactNode {
 }
 
 /** Stores the lesson and returns its ID, or null if the user canceled. */
-async function store(source: string, name: string, text: string, ask: Ask): Promise<string | null> {
+async function store(source: string, name: string, text: string, resolveConflict: ResolveConflict): Promise<string | null> {
   const plan = planLessonImport(name, text);
-  if (plan.action === 'add') return addOwnLesson({ name, text, imported: true });
+  if (plan.action === 'add') return addUserLesson({ name, text, imported: true });
   if (plan.action === 'open') return plan.stored.id;
-  const choice = plan.action === 'ask' ? await ask(source, readOwn(plan.stored.id)?.lesson?.title ?? name) : 'replace';
+  const choice = plan.action === 'ask' ? await resolveConflict(source, parseUserLesson(plan.stored.id)?.lesson?.title ?? name) : 'replace';
   if (choice === 'cancel') return null;
-  return choice === 'replace' ? replaceOwnLesson(plan.stored, text, source) : addOwnLesson({ name, text, imported: true, copy: 'file' });
+  return choice === 'replace' ? replaceUserLesson(plan.stored, text, source) : addUserLesson({ name, text, imported: true, copy: 'file' });
 }
 
-async function take(brought: Lesson, ask: Ask): Promise<void> {
-  const { drawer } = useChoices.getState();
+async function importLesson(pending: Lesson, resolveConflict: ResolveConflict): Promise<void> {
+  const { drawer } = useUiState.getState();
   // Closing the editor saves its last keystrokes and stops its preview.
   flushSync(closeDrawer);
-  if (brought.kind === 'course') {
-    const lesson = LESSONS.find((l) => l.id === brought.id);
-    if (lesson !== undefined) return void (await openStop(lesson, 0));
-    return refuse('There is no such lesson', `The link names “${brought.id.slice(0, 60)}”. Open Lessons to see all of them.`);
+  if (pending.kind === 'course') {
+    const lesson = LESSONS.find((l) => l.id === pending.id);
+    if (lesson !== undefined) return void (await openLessonStop(lesson, 0));
+    return showImportError('There is no such lesson', `The link names “${pending.id.slice(0, 60)}”. Open Lessons to see all of them.`);
   }
-  const { name, text } = brought;
+  const { name, text } = pending;
   const { lesson, mistakes, warnings } = parseLesson(text);
-  if (text.length > MAX_LESSON) return refuse(`${name} was not opened`, mistakes[0]!.says);
-  const before = useOwnLessons.getState().lessons;
-  const id = await store(name, lesson?.id ?? UNTITLED, text, ask);
-  if (id === null) return useChoices.setState({ drawer });
-  const isNewText = before.find((own) => own.id === id)?.text !== readOwn(id)?.text;
+  if (text.length > MAX_LESSON_LENGTH) return showImportError(`${name} was not opened`, mistakes[0]!.says);
+  const before = useUserLessons.getState().lessons;
+  const id = await store(name, lesson?.id ?? UNTITLED_LESSON_NAME, text, resolveConflict);
+  if (id === null) return useUiState.setState({ drawer });
+  const isNewText = before.find((own) => own.id === id)?.text !== parseUserLesson(id)?.text;
   if (mistakes.length > 0) {
-    openWriting(id);
+    openLessonEditor(id);
     const [{ line, says }] = mistakes as [(typeof mistakes)[number]];
-    return refuse(
+    return showImportError(
       `${name} has ${mistakes.length === 1 ? 'a mistake' : `${mistakes.length} mistakes`}`,
       `Line ${line}: ${says} Its text is open beside the cluster.`,
     );
   }
-  await openStop(readOwn(id)!.lesson!, 0);
-  if (drawer === 'writing' && isNewText && !brought.linked) openWriting(id);
+  await openLessonStop(parseUserLesson(id)!.lesson!, 0);
+  if (drawer === 'writing' && isNewText && !pending.linked) openLessonEditor(id);
   // Warnings are for the author, and links are mostly opened by students.
-  const [warning] = brought.linked ? [] : warnings;
+  const [warning] = pending.linked ? [] : warnings;
   if (warning !== undefined)
     showNotice({
       id: 'opened',
       tone: 'warning',
       title: `${name} has ${plural(warnings.length, 'warning')}`,
       text: `Line ${warning.line}: ${warning.says}`,
-      action: { label: 'Edit the lesson', run: () => openWriting(id) },
+      action: { label: 'Edit the lesson', run: () => openLessonEditor(id) },
     });
 }
 
-const refuse = (title: string, text: string): void => showNotice({ id: 'open', tone: 'error', title, text });
+const showImportError = (title: string, text: string): void => showNotice({ id: 'open', tone: 'error', title, text });

@@ -1,11 +1,11 @@
 // Progress dots for a lesson's stops. Stops that were reached are clickable.
 import type { Lesson } from '../model/lesson.ts';
-import { useChoices } from '../../../ui/state/choices.ts';
+import { useUiState } from '../../../ui/state/choices.ts';
 import { Tooltip } from '../../../ui/kit/Tooltip.tsx';
-import { openStop, useLesson } from './player.ts';
+import { openLessonStop, useLesson } from './player.ts';
 
-export function Dots({ lesson }: { readonly lesson: Lesson }) {
-  const reached = useChoices((c) => c.lessons[lesson.id]?.stop ?? 0);
+export function LessonStopDots({ lesson }: { readonly lesson: Lesson }) {
+  const reached = useUiState((c) => c.lessons[lesson.id]?.stop ?? 0);
   const stop = useLesson((l) => l.stop);
   const busy = useLesson((l) => l.phase === 'opening' || l.phase === 'running');
   return (
@@ -20,7 +20,7 @@ export function Dots({ lesson }: { readonly lesson: Lesson }) {
               aria-current={i === stop ? 'step' : undefined}
               data-reached={i <= reached || undefined}
               aria-disabled={i > reached || busy}
-              onClick={() => i <= reached && !busy && i !== stop && void openStop(lesson, i)}
+              onClick={() => i <= reached && !busy && i !== stop && void openLessonStop(lesson, i)}
             />
           </Tooltip>
         </li>

@@ -3,28 +3,28 @@ import { useEffect, useRef, useState } from 'react';
 import { ArrowRight, Award } from 'lucide-react';
 import { LESSONS } from '../model/index.ts';
 import type { Lesson } from '../model/lesson.ts';
-import { leaveLesson, toggleDrawer, useChoices } from '../../../ui/state/choices.ts';
+import { leaveLesson, toggleDrawer, useUiState } from '../../../ui/state/choices.ts';
 import type { LessonProgress } from '../state/content-items.ts';
-import { HandInAnswers } from '../../homework/ui/HandInAnswers.tsx';
+import { SubmitLessonAnswers } from '../../homework/ui/HandInAnswers.tsx';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { focusIfFree } from './focus.ts';
-import { takeAgain } from './player.ts';
-import { score } from './progress.ts';
-import { dueCards } from './recall.ts';
-import { Recall } from './Recall.tsx';
+import { restartLesson } from './player.ts';
+import { scoreLesson } from './progress.ts';
+import { selectRecallCards } from './recall.ts';
+import { ReviewQuestions } from './Recall.tsx';
 
-const MOST_RECALLED = 2;
+const MAX_REVIEW_QUESTIONS = 2;
 
-interface FinishProps {
+interface LessonSummaryProps {
   readonly lesson: Lesson;
   readonly progress: LessonProgress;
 }
 
-export function Finish({ lesson, progress }: FinishProps) {
-  const { right, of } = score(lesson, progress);
-  const [cards] = useState(() => dueCards(LESSONS, useChoices.getState(), lesson, MOST_RECALLED));
-  const [recalls, setRecalls] = useState(cards.length > 0);
+export function LessonSummary({ lesson, progress }: LessonSummaryProps) {
+  const { right, of } = scoreLesson(lesson, progress);
+  const [cards] = useState(() => selectRecallCards(LESSONS, useUiState.getState(), lesson, MAX_REVIEW_QUESTIONS));
+  const [reviewing, setReviewing] = useState(cards.length > 0);
   const section = useRef<HTMLElement>(null);
   useEffect(() => focusIfFree(section.current), []);
   return (
@@ -33,28 +33,32 @@ export function Finish({ lesson, progress }: FinishProps) {
       <div>
         <Status>
           <b>That was “{lesson.title}”.</b> {of > 0 && `${right} of your ${of} predictions came true.`}{' '}
-          {recalls ? 'Do you remember this?' : 'The cluster stays as it is and is yours.'}
+          {reviewing ? 'Do you remember this?' : 'The cluster stays as it is and is yours.'}
         </Status>
-        {recalls ? <Recall cards={cards} onDone={() => setRecalls(false)} /> : <Onward lesson={lesson} progress={progress} />}
+        {reviewing ? (
+          <ReviewQuestions cards={cards} onDone={() => setReviewing(false)} />
+        ) : (
+          <NextSteps lesson={lesson} progress={progress} />
+        )}
       </div>
     </section>
   );
 }
 
-function Onward({ lesson, progress }: FinishProps) {
-  const place = LESSONS.indexOf(lesson);
-  const next = place < 0 ? undefined : LESSONS[place + 1];
+function NextSteps({ lesson, progress }: LessonSummaryProps) {
+  const index = LESSONS.indexOf(lesson);
+  const next = index < 0 ? undefined : LESSONS[index + 1];
   return (
     <div className="lesson-finish-acts">
       {next !== undefined && (
-        <Button look="primary" icon={ArrowRight} onClick={() => void takeAgain(next)}>
+        <Button variant="primary" icon={ArrowRight} onClick={() => void restartLesson(next)}>
           Next: {next.title}
         </Button>
       )}
       <Button onClick={leaveLesson}>Go on with this cluster</Button>
-      <Button onClick={() => void takeAgain(lesson)}>Take it again</Button>
+      <Button onClick={() => void restartLesson(lesson)}>Take it again</Button>
       <Button onClick={() => toggleDrawer('lessons')}>Lessons</Button>
-      {Object.keys(progress.answers).length > 0 && <HandInAnswers lesson={lesson} progress={progress} />}
+      {Object.keys(progress.answers).length > 0 && <SubmitLessonAnswers lesson={lesson} progress={progress} />}
     </div>
   );
 }

@@ -2,38 +2,38 @@
 import { useEffect, useRef } from 'react';
 import { GraduationCap, X } from 'lucide-react';
 import type { Lesson } from '../model/lesson.ts';
-import { shownOrder } from '../model/order.ts';
-import { leaveLesson, useChoices } from '../../../ui/state/choices.ts';
-import { useOwnLessons } from '../state/own-lessons.ts';
+import { optionDisplayOrder } from '../model/order.ts';
+import { leaveLesson, useUiState } from '../../../ui/state/choices.ts';
+import { useUserLessons } from '../state/own-lessons.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
-import { Ask, Reply } from './Ask.tsx';
-import { Dots } from './Dots.tsx';
-import { Finish } from './Finish.tsx';
+import { PredictionQuestion, PredictionFeedback } from './Ask.tsx';
+import { LessonStopDots } from './Dots.tsx';
+import { LessonSummary } from './Finish.tsx';
 import { focusIfFree } from './focus.ts';
-import { Foot } from './Foot.tsx';
-import { LitStyle } from './LitStyle.tsx';
-import { Looks } from './Looks.tsx';
-import { Next } from './Next.tsx';
-import { answer, lessonNamed, useLesson } from './player.ts';
-import { answerAt, NOTHING_YET, replyDue } from './progress.ts';
-import { Prose } from './Prose.tsx';
-import { Roles } from './Roles.tsx';
-import { Found, Rules } from './RunNotes.tsx';
-import { TaskLine } from './TaskLine.tsx';
+import { LessonFooter } from './Foot.tsx';
+import { LessonHighlightStyle } from './LitStyle.tsx';
+import { HighlightButtons } from './Looks.tsx';
+import { LessonNextStep } from './Next.tsx';
+import { answerLessonQuestion, findLessonById, useLesson } from './player.ts';
+import { answerAtStop, EMPTY_LESSON_PROGRESS, findPredictionReply } from './progress.ts';
+import { LessonProse } from './Prose.tsx';
+import { PaxosRolesTable } from './Roles.tsx';
+import { LessonViolationNote, RulesRestoredNote } from './RunNotes.tsx';
+import { LessonTaskLine } from './TaskLine.tsx';
 import './lesson.css';
 
 export function LessonPlayer() {
-  const id = useChoices((c) => c.lesson);
+  const id = useUiState((c) => c.lesson);
   // Subscribe to the text, because a user's lesson can be edited while it is shown.
-  useOwnLessons((own) => own.lessons.find((l) => l.id === id)?.text);
-  const loaded = useOwnLessons((own) => own.loaded);
+  useUserLessons((own) => own.lessons.find((l) => l.id === id)?.text);
+  const loaded = useUserLessons((own) => own.loaded);
   if (!loaded) return null;
-  const lesson = lessonNamed(id);
-  return lesson === null ? <Gone /> : <Player lesson={lesson} />;
+  const lesson = findLessonById(id);
+  return lesson === null ? <LessonNotFound /> : <Player lesson={lesson} />;
 }
 
 /** Shown if the lesson ID is unknown, or its text does not parse. */
-function Gone() {
+function LessonNotFound() {
   return (
     <section className="kit-panel lesson" aria-label="Lesson">
       <p className="lesson-body">
@@ -60,75 +60,79 @@ function Player({ lesson }: { readonly lesson: Lesson }) {
             stop {stop + 1} of {lesson.stops.length}
           </span>
         </p>
-        <Dots lesson={lesson} />
+        <LessonStopDots lesson={lesson} />
         <IconButton
           icon={X}
           label="Leave the lesson"
           tooltip="Leave the lesson; how far you came is kept"
-          look="quiet"
+          variant="quiet"
           size="sm"
           onClick={leaveLesson}
         />
       </header>
       {/* Keyed by stop, to reset the scroll position. */}
       <div key={stop} className="lesson-body" tabIndex={-1}>
-        {phase === 'opening' ? <p className="lesson-note">The run of the lesson is being made.</p> : <Stop lesson={lesson} stop={stop} />}
+        {phase === 'opening' ? (
+          <p className="lesson-note">The run of the lesson is being made.</p>
+        ) : (
+          <StopContent lesson={lesson} stop={stop} />
+        )}
       </div>
-      <Foot lesson={lesson} />
-      <LitStyle />
+      <LessonFooter lesson={lesson} />
+      <LessonHighlightStyle />
     </section>
   );
 }
 
-function Stop({ lesson, stop }: { readonly lesson: Lesson; readonly stop: number }) {
-  const progress = useChoices((c) => c.lessons[lesson.id]) ?? NOTHING_YET;
+function StopContent({ lesson, stop }: { readonly lesson: Lesson; readonly stop: number }) {
+  const progress = useUiState((c) => c.lessons[lesson.id]) ?? EMPTY_LESSON_PROGRESS;
   const { title, until, prose, look, question, task } = lesson.stops[stop]!;
-  const due = replyDue(lesson, progress, stop);
-  const given = answerAt(lesson, progress, stop);
+  const pendingFeedback = findPredictionReply(lesson, progress, stop);
+  const givenAnswer = answerAtStop(lesson, progress, stop);
   const ended = progress.done && stop === lesson.stops.length - 1;
   const heading = useFocusOnArrival(stop);
-  const asked = question !== null && <Predict lesson={lesson} stop={stop} />;
-  const replied = given !== null && question?.answered === 'at-once';
+  const prediction = question !== null && <StopPrediction lesson={lesson} stop={stop} />;
+  const replied = givenAnswer !== null && question?.answered === 'at-once';
   return (
     <>
-      {due !== null && <Reply {...due} said />}
+      {pendingFeedback !== null && <PredictionFeedback {...pendingFeedback} showAnswer />}
       <h2 id="lesson-title" ref={heading} tabIndex={-1}>
         {title}
       </h2>
-      <Rules lesson={lesson} stop={stop} />
-      <Prose paragraphs={prose} />
-      {until?.startsWith('violation') === true && <Found />}
-      {look.some((l) => l.panel === 'roles') && <Roles slot={look.find((l) => l.panel === 'roles')!.slots?.[0] ?? 1} />}
-      <Looks looks={look} />
-      {task !== null && <TaskLine key={stop} task={task} />}
-      {ended && asked}
+      <RulesRestoredNote lesson={lesson} stop={stop} />
+      <LessonProse paragraphs={prose} />
+      {until?.startsWith('violation') === true && <LessonViolationNote />}
+      {look.some((l) => l.panel === 'roles') && <PaxosRolesTable slot={look.find((l) => l.panel === 'roles')!.slots?.[0] ?? 1} />}
+      <HighlightButtons targets={look} />
+      {task !== null && <LessonTaskLine key={stop} task={task} />}
+      {ended && prediction}
       {(ended || question !== null) && (
-        <Next follows={`${ended ? 'ended' : ''} ${replied ? 'replied' : ''}`}>
-          {ended ? <Finish lesson={lesson} progress={progress} /> : asked}
-        </Next>
+        <LessonNextStep scrollKey={`${ended ? 'ended' : ''} ${replied ? 'replied' : ''}`}>
+          {ended ? <LessonSummary lesson={lesson} progress={progress} /> : prediction}
+        </LessonNextStep>
       )}
     </>
   );
 }
 
 /** The stop's question, with feedback if it is answered immediately. */
-function Predict({ lesson, stop }: { readonly lesson: Lesson; readonly stop: number }) {
-  const progress = useChoices((c) => c.lessons[lesson.id]) ?? NOTHING_YET;
+function StopPrediction({ lesson, stop }: { readonly lesson: Lesson; readonly stop: number }) {
+  const progress = useUiState((c) => c.lessons[lesson.id]) ?? EMPTY_LESSON_PROGRESS;
   const moving = useLesson((l) => l.phase !== 'there');
   const question = lesson.stops[stop]!.question!;
-  const given = answerAt(lesson, progress, stop);
-  const shown = given !== null && question.answered === 'at-once';
+  const givenAnswer = answerAtStop(lesson, progress, stop);
+  const shown = givenAnswer !== null && question.answered === 'at-once';
   return (
     <>
-      <Ask
+      <PredictionQuestion
         question={question}
-        order={shownOrder(lesson, stop)}
-        chosen={given?.option ?? null}
-        shown={shown}
+        order={optionDisplayOrder(lesson, stop)}
+        chosen={givenAnswer?.option ?? null}
+        revealed={shown}
         disabled={moving}
-        onChoose={(option) => answer(lesson, option)}
+        onChoose={(option) => answerLessonQuestion(lesson, option)}
       />
-      {shown && <Reply {...given} said={false} />}
+      {shown && <PredictionFeedback {...givenAnswer} showAnswer={false} />}
     </>
   );
 }

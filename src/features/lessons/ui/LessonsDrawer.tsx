@@ -3,27 +3,27 @@ import { useState } from 'react';
 import { CircleCheck, Cpu, FolderOpen, PencilLine, Play, Printer, RotateCcw, Trash2 } from 'lucide-react';
 import { joinWords, plural } from '../../../base/words.ts';
 import type { Lesson } from '../model/lesson.ts';
-import { answersTo, LESSON_PARTS, LESSONS, minutesOf, QUESTIONS } from '../model/index.ts';
-import { openDialog, useChoices } from '../../../ui/state/choices.ts';
-import { deleteOwnLesson } from '../state/lesson-edits.ts';
-import { isOwn, useOwnLessons } from '../state/own-lessons.ts';
+import { lessonsAnswering, LESSON_PARTS, LESSONS, estimateLessonMinutes, COURSE_QUESTIONS } from '../model/index.ts';
+import { openDialog, useUiState } from '../../../ui/state/choices.ts';
+import { deleteUserLesson } from '../state/lesson-edits.ts';
+import { isUserLessonId, useUserLessons } from '../state/own-lessons.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Segmented } from '../../../ui/kit/Choose.tsx';
-import { chooseFile } from '../../../ui/kit/OpenFile.tsx';
-import { readOwn } from '../state/read-own.ts';
-import { comeBack, takeAgain } from './player.ts';
-import { sayProgress } from './progress.ts';
-import { Blocks } from './Prose.tsx';
-import { missedCards, type Card } from './recall.ts';
-import { Recall } from './Recall.tsx';
-import { openWriting } from './writing.ts';
+import { openFilePicker } from '../../../ui/kit/OpenFile.tsx';
+import { parseUserLesson } from '../state/read-own.ts';
+import { resumeLesson, restartLesson } from './player.ts';
+import { formatLessonProgress } from './progress.ts';
+import { BlockMarkdown } from './Prose.tsx';
+import { findMissedRecallCards, type RecallCard } from './recall.ts';
+import { ReviewQuestions } from './Recall.tsx';
+import { openLessonEditor } from './writing.ts';
 import './lesson.css';
 
 type Order = 'topics' | 'questions';
 
 export function LessonsDrawer() {
   const [order, setOrder] = useState<Order>('topics');
-  const done = useChoices((c) => LESSONS.filter((l) => c.lessons[l.id]?.done === true).length);
+  const done = useUiState((c) => LESSONS.filter((l) => c.lessons[l.id]?.done === true).length);
   return (
     <>
       <p className="lesson-intro">
@@ -64,19 +64,19 @@ export function LessonsDrawer() {
           {done} of {LESSONS.length} done
         </p>
       </div>
-      <Missed />
-      {order === 'topics' ? <Topics /> : <Questions />}
-      <OwnLessons />
+      <MissedQuestions />
+      {order === 'topics' ? <LessonsByTopic /> : <LessonsByQuestion />}
+      <UserLessons />
     </>
   );
 }
 
 /** Offers to retry missed review questions. */
-function Missed() {
-  const recalled = useChoices((c) => c.recalled);
-  const [cards, setCards] = useState<readonly Card[]>([]);
-  const missed = missedCards(LESSONS, recalled);
-  if (cards.length > 0) return <Recall cards={cards} onDone={() => setCards([])} />;
+function MissedQuestions() {
+  const recalled = useUiState((c) => c.recalled);
+  const [cards, setCards] = useState<readonly RecallCard[]>([]);
+  const missed = findMissedRecallCards(LESSONS, recalled);
+  if (cards.length > 0) return <ReviewQuestions cards={cards} onDone={() => setCards([])} />;
   if (missed.length === 0) return null;
   return (
     <p className="lesson-missed">
@@ -88,7 +88,7 @@ function Missed() {
   );
 }
 
-function Topics() {
+function LessonsByTopic() {
   return LESSON_PARTS.map(({ title, lessons }) => (
     <section key={title} className="lesson-part" aria-label={title}>
       <h3>{title}</h3>
@@ -102,23 +102,23 @@ function Topics() {
 }
 
 /** Lessons that the user has written or imported. */
-function OwnLessons() {
-  const own = useOwnLessons((o) => o.lessons);
+function UserLessons() {
+  const own = useUserLessons((o) => o.lessons);
   return (
     <section className="lesson-part" aria-label="Your own">
       <h3>Your own</h3>
       {own.length === 0 && <p className="lesson-intro">A lesson is a text that you can write, or open from a file.</p>}
       <ul className="lesson-cards">
         {own.map(({ id }) => {
-          const lesson = readOwn(id)?.lesson ?? null;
-          return lesson === null ? <Unreadable key={id} id={id} /> : <LessonCard key={id} lesson={lesson} />;
+          const lesson = parseUserLesson(id)?.lesson ?? null;
+          return lesson === null ? <InvalidLessonCard key={id} id={id} /> : <LessonCard key={id} lesson={lesson} />;
         })}
       </ul>
       <p className="lesson-own-acts">
-        <Button size="sm" icon={PencilLine} onClick={() => openWriting('')}>
+        <Button size="sm" icon={PencilLine} onClick={() => openLessonEditor('')}>
           Write a lesson
         </Button>
-        <Button size="sm" icon={FolderOpen} onClick={chooseFile}>
+        <Button size="sm" icon={FolderOpen} onClick={openFilePicker}>
           Open a file
         </Button>
       </p>
@@ -127,22 +127,22 @@ function OwnLessons() {
 }
 
 /** Card for a lesson whose text does not parse. */
-function Unreadable({ id }: { readonly id: string }) {
+function InvalidLessonCard({ id }: { readonly id: string }) {
   return (
     <li className="lesson-card">
       <h4>A text with mistakes</h4>
       <CopyLabel id={id} />
-      <OwnActs id={id} />
+      <UserLessonActions id={id} />
     </li>
   );
 }
 
-function OwnActs({ id }: { readonly id: string }) {
-  const title = readOwn(id)?.lesson?.title ?? 'A text with mistakes';
+function UserLessonActions({ id }: { readonly id: string }) {
+  const title = parseUserLesson(id)?.lesson?.title ?? 'A text with mistakes';
   return (
     <>
-      <Button size="sm" icon={PencilLine} aria-label={`Write on: ${title}`} onClick={() => openWriting(id)} />
-      <Button size="sm" icon={Trash2} aria-label={`Delete: ${title}`} onClick={() => deleteOwnLesson(id, title)} />
+      <Button size="sm" icon={PencilLine} aria-label={`Write on: ${title}`} onClick={() => openLessonEditor(id)} />
+      <Button size="sm" icon={Trash2} aria-label={`Delete: ${title}`} onClick={() => deleteUserLesson(id, title)} />
     </>
   );
 }
@@ -155,13 +155,13 @@ const COPY_LABELS = {
 
 /** Label that distinguishes two versions of a lesson. */
 function CopyLabel({ id }: { readonly id: string }) {
-  const copy = useOwnLessons((own) => own.lessons.find((lesson) => lesson.id === id)?.copy);
+  const copy = useUserLessons((own) => own.lessons.find((lesson) => lesson.id === id)?.copy);
   return copy === undefined ? null : <p className="lesson-facts">{COPY_LABELS[copy]}</p>;
 }
 
 function LessonCard({ lesson }: { readonly lesson: Lesson }) {
-  const progress = useChoices((c) => c.lessons[lesson.id]);
-  const open = useChoices((c) => c.lesson === lesson.id);
+  const progress = useUiState((c) => c.lessons[lesson.id]);
+  const open = useUiState((c) => c.lesson === lesson.id);
   const begun = progress !== undefined && !progress.done && progress.stop > 0;
   return (
     <li className="lesson-card" data-current={open || undefined}>
@@ -171,11 +171,11 @@ function LessonCard({ lesson }: { readonly lesson: Lesson }) {
       </h4>
       <div className="lesson-markdown">
         {lesson.intro.map((block, i) => (
-          <Blocks key={i} of={block} />
+          <BlockMarkdown key={i} source={block} />
         ))}
       </div>
       <CopyLabel id={lesson.id} />
-      <BuildsOn lesson={lesson} />
+      <Prerequisites lesson={lesson} />
       {begun && (
         <div className="lesson-bar" aria-hidden>
           <span style={{ width: `${Math.round((progress.stop / lesson.stops.length) * 100)}%` }} />
@@ -183,13 +183,13 @@ function LessonCard({ lesson }: { readonly lesson: Lesson }) {
       )}
       <div className="lesson-card-acts">
         <p className="lesson-facts">
-          about {plural(minutesOf(lesson), 'minute')} · {open ? 'open now, ' : ''}
-          {sayProgress(lesson, progress)}
+          about {plural(estimateLessonMinutes(lesson), 'minute')} · {open ? 'open now, ' : ''}
+          {formatLessonProgress(lesson, progress)}
         </p>
         {begun && (
-          <Button size="sm" icon={RotateCcw} aria-label={`From the start: ${lesson.title}`} onClick={() => void takeAgain(lesson)} />
+          <Button size="sm" icon={RotateCcw} aria-label={`From the start: ${lesson.title}`} onClick={() => void restartLesson(lesson)} />
         )}
-        {isOwn(lesson.id) && <OwnActs id={lesson.id} />}
+        {isUserLessonId(lesson.id) && <UserLessonActions id={lesson.id} />}
         <BeginButton lesson={lesson} />
       </div>
     </li>
@@ -197,40 +197,44 @@ function LessonCard({ lesson }: { readonly lesson: Lesson }) {
 }
 
 /** Lists the prerequisite lessons that are not finished yet. */
-function BuildsOn({ lesson: { buildsOn = [] } }: { readonly lesson: Lesson }) {
-  const kept = useChoices((c) => c.lessons);
-  const before = LESSONS.filter((l) => buildsOn.includes(l.id) && kept[l.id]?.done !== true);
+function Prerequisites({ lesson: { buildsOn = [] } }: { readonly lesson: Lesson }) {
+  const progressById = useUiState((c) => c.lessons);
+  const before = LESSONS.filter((l) => buildsOn.includes(l.id) && progressById[l.id]?.done !== true);
   return before.length === 0 ? null : <p className="lesson-facts">Builds on {joinWords(before.map((l) => `“${l.title}”`))}</p>;
 }
 
 /** Starts, resumes or restarts a lesson. */
 function BeginButton({ lesson }: { readonly lesson: Lesson }) {
-  const progress = useChoices((c) => c.lessons[lesson.id]);
-  const left = useChoices((c) => c.lessonRuns[lesson.id] !== undefined);
-  const begun = progress !== undefined && !progress.done && (progress.stop > 0 || left);
+  const progress = useUiState((c) => c.lessons[lesson.id]);
+  const hasStoredRun = useUiState((c) => c.lessonRuns[lesson.id] !== undefined);
+  const begun = progress !== undefined && !progress.done && (progress.stop > 0 || hasStoredRun);
   return (
-    <Button size="sm" icon={progress?.done === true ? RotateCcw : Play} onClick={() => void (begun ? comeBack(lesson) : takeAgain(lesson))}>
+    <Button
+      size="sm"
+      icon={progress?.done === true ? RotateCcw : Play}
+      onClick={() => void (begun ? resumeLesson(lesson) : restartLesson(lesson))}
+    >
       {begun ? 'Go on' : progress?.done === true ? 'Take it again' : 'Begin'}
       <span className="unseen"> {lesson.title}</span>
     </Button>
   );
 }
 
-const BEYOND = LESSONS.filter((lesson) => !QUESTIONS.some((question) => lesson.teaches.includes(question.id)));
+const OTHER_LESSONS = LESSONS.filter((lesson) => !COURSE_QUESTIONS.some((question) => lesson.teaches.includes(question.id)));
 
-function Questions() {
+function LessonsByQuestion() {
   return (
     <ol className="lesson-questions">
-      {QUESTIONS.map((question) => (
-        <QuestionRow key={question.id} ask={question.ask} lessons={answersTo(question, LESSONS)} />
+      {COURSE_QUESTIONS.map((question) => (
+        <QuestionRow key={question.id} ask={question.ask} lessons={lessonsAnswering(question, LESSONS)} />
       ))}
-      {BEYOND.length > 0 && <QuestionRow ask="What else do the lessons teach?" lessons={BEYOND} />}
+      {OTHER_LESSONS.length > 0 && <QuestionRow ask="What else do the lessons teach?" lessons={OTHER_LESSONS} />}
     </ol>
   );
 }
 
 function QuestionRow({ ask, lessons }: { readonly ask: string; readonly lessons: readonly Lesson[] }) {
-  const kept = useChoices((c) => c.lessons);
+  const progressById = useUiState((c) => c.lessons);
   return (
     <li className="lesson-question">
       <p>{ask}</p>
@@ -238,7 +242,7 @@ function QuestionRow({ ask, lessons }: { readonly ask: string; readonly lessons:
         {lessons.map((lesson) => (
           <li key={lesson.id}>
             <span>
-              {kept[lesson.id]?.done === true && <CircleCheck className="kit-icon" aria-label="Done" />}
+              {progressById[lesson.id]?.done === true && <CircleCheck className="kit-icon" aria-label="Done" />}
               {lesson.title}
             </span>
             <BeginButton lesson={lesson} />

@@ -1,7 +1,7 @@
 // Textarea with line numbers and error highlighting. The numbers are drawn in a copy of the text behind the field, which wraps identically.
 import { memo, useEffect, type KeyboardEvent, type RefObject } from 'react';
 
-interface LinedTextProps {
+interface LineNumberedEditorProps {
   readonly label: string;
   readonly text: string;
   /** One-based numbers of the lines with errors. */
@@ -9,19 +9,19 @@ interface LinedTextProps {
   readonly field: RefObject<HTMLTextAreaElement | null>;
   readonly onChange: (text: string) => void;
   /** Called with the cursor's line number. */
-  readonly onLine: (line: number) => void;
+  readonly onCursorLine: (line: number) => void;
 }
 
-export function LinedText({ label, text, bad, field, onChange, onLine }: LinedTextProps) {
+export function LineNumberedEditor({ label, text, bad, field, onChange, onCursorLine }: LineNumberedEditorProps) {
   const marked = new Set(bad);
   // React's onSelect misses a cursor that moves without a key or the mouse.
   useEffect(() => {
     const moved = (): void => {
-      if (field.current !== null && document.activeElement === field.current) onLine(cursorLine(field.current));
+      if (field.current !== null && document.activeElement === field.current) onCursorLine(cursorLine(field.current));
     };
     document.addEventListener('selectionchange', moved);
     return () => document.removeEventListener('selectionchange', moved);
-  }, [field, onLine]);
+  }, [field, onCursorLine]);
   return (
     <div className="lined">
       <div className="lined-sheet">
@@ -38,9 +38,9 @@ export function LinedText({ label, text, bad, field, onChange, onLine }: LinedTe
           value={text}
           onChange={(e) => {
             onChange(e.currentTarget.value);
-            onLine(cursorLine(e.currentTarget));
+            onCursorLine(cursorLine(e.currentTarget));
           }}
-          onKeyDown={leave}
+          onKeyDown={blurOnEscape}
         />
       </div>
     </div>
@@ -50,7 +50,7 @@ export function LinedText({ label, text, bad, field, onChange, onLine }: LinedTe
 const cursorLine = ({ value, selectionStart }: HTMLTextAreaElement): number => value.slice(0, selectionStart).split('\n').length;
 
 /** Escape blurs the field, so that keyboard navigation can continue from there. */
-function leave(event: KeyboardEvent<HTMLTextAreaElement>): void {
+function blurOnEscape(event: KeyboardEvent<HTMLTextAreaElement>): void {
   if (event.key !== 'Escape') return;
   event.stopPropagation();
   event.currentTarget.blur();

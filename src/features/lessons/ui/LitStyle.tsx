@@ -1,13 +1,13 @@
 // Highlights a lesson's targets with a generated style sheet, which survives panel re-renders. Selectors use existing attributes:
 // `data-part`, `data-card`, `data-client`, `data-slot` and a drawer's `aria-label`.
-import { useChoices, type Lit } from '../../../ui/state/choices.ts';
+import { useUiState, type ActiveHighlight } from '../../../ui/state/choices.ts';
 
-export function LitStyle() {
-  const lit = useChoices((c) => c.lit);
-  return lit === null ? null : <style>{styleOf(lit)}</style>;
+export function LessonHighlightStyle() {
+  const highlight = useUiState((c) => c.lit);
+  return highlight === null ? null : <style>{buildHighlightCss(highlight)}</style>;
 }
 
-export function styleOf({ panel, nodes, slots, clients }: Lit): string {
+export function buildHighlightCss({ panel, nodes, slots, clients }: ActiveHighlight): string {
   if (panel === 'numbers') return `[aria-label='Numbers'] { box-shadow: inset 0 0 0 2px var(--ink); }`;
   const part = `[data-part='${panel}']`;
   const ring = 'stroke: var(--ink); stroke-dasharray: none;';

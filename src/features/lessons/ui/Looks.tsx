@@ -1,14 +1,14 @@
 // A stop's "look at" buttons. Hovering, focusing or clicking one highlights its target. The first is highlighted on arrival.
 import { useEffect } from 'react';
 import { Eye } from 'lucide-react';
-import type { Look } from '../model/lesson.ts';
-import { openDialog, setPanelOpen, showBeside, showOnPhone, useChoices, type Lit } from '../../../ui/state/choices.ts';
-import { openSideBySide } from '../../what-if/state/side-by-side.ts';
+import type { LessonHighlight } from '../model/lesson.ts';
+import { openDialog, setPanelOpen, showSideView, showOnPhone, useUiState, type ActiveHighlight } from '../../../ui/state/choices.ts';
+import { openProtocolWhatIf } from '../../what-if/state/side-by-side.ts';
 import { useLesson } from './player.ts';
-import { Spans } from './Prose.tsx';
+import { InlineMarkdown } from './Prose.tsx';
 
 /** Maps a lesson's panel names to `data-part` values. */
-const PARTS: Readonly<Record<Look['panel'], string>> = {
+const PART_BY_PANEL: Readonly<Record<LessonHighlight['panel'], string>> = {
   stage: 'stage',
   clients: 'stage',
   disks: 'stage',
@@ -23,32 +23,32 @@ const PARTS: Readonly<Record<Look['panel'], string>> = {
   roles: 'roles',
 };
 
-export function Looks({ looks }: { readonly looks: readonly Look[] }) {
+export function HighlightButtons({ targets }: { readonly targets: readonly LessonHighlight[] }) {
   const running = useLesson((l) => l.phase === 'running');
   useEffect(() => {
-    light(looks[0] ?? null);
-    return () => light(null);
-  }, [looks]);
+    setHighlight(targets[0] ?? null);
+    return () => setHighlight(null);
+  }, [targets]);
   // Phones show one panel above the text: the first target, or the cluster during playback.
   useEffect(() => {
-    const panel = looks[0]?.panel;
+    const panel = targets[0]?.panel;
     showOnPhone(!running && (panel === 'log' || panel === 'events') ? panel : 'stage');
-  }, [looks, running]);
-  if (looks.length === 0) return null;
+  }, [targets, running]);
+  if (targets.length === 0) return null;
   return (
     <ul className="lesson-looks" aria-label="Look at">
-      {looks.map((look) => (
-        <li key={look.label}>
+      {targets.map((target) => (
+        <li key={target.label}>
           <button
             type="button"
             className="lesson-look"
-            onPointerEnter={() => light(look)}
-            onFocus={() => light(look)}
-            onClick={() => bringForward(look)}
+            onPointerEnter={() => setHighlight(target)}
+            onFocus={() => setHighlight(target)}
+            onClick={() => revealTarget(target)}
           >
             <Eye className="kit-icon" aria-hidden />
             <span>
-              <Spans of={look.label} inButton />
+              <InlineMarkdown source={target.label} inButton />
             </span>
           </button>
         </li>
@@ -57,27 +57,32 @@ export function Looks({ looks }: { readonly looks: readonly Look[] }) {
   );
 }
 
-function light(look: Look | null): void {
-  const lit: Lit | null =
-    look === null ? null : { panel: PARTS[look.panel], nodes: look.nodes ?? [], slots: look.slots ?? [], clients: look.clients ?? [] };
-  useChoices.setState((c) => {
-    c.lit = lit === null ? null : { ...lit, nodes: [...lit.nodes], slots: [...lit.slots], clients: [...lit.clients] };
+function setHighlight(target: LessonHighlight | null): void {
+  const highlight: ActiveHighlight | null =
+    target === null
+      ? null
+      : { panel: PART_BY_PANEL[target.panel], nodes: target.nodes ?? [], slots: target.slots ?? [], clients: target.clients ?? [] };
+  useUiState.setState((c) => {
+    c.lit =
+      highlight === null
+        ? null
+        : { ...highlight, nodes: [...highlight.nodes], slots: [...highlight.slots], clients: [...highlight.clients] };
   });
 }
 
 /** Opens the target's panel, drawer or dialog. On phones, shows it above the text. */
-function bringForward(look: Look): void {
-  light(look);
-  if (look.panel === 'raft') openDialog('raft');
-  if (look.panel === 'both') openSideBySide();
-  if (look.panel === 'numbers')
-    useChoices.setState((c) => {
+function revealTarget(target: LessonHighlight): void {
+  setHighlight(target);
+  if (target.panel === 'raft') openDialog('raft');
+  if (target.panel === 'both') openProtocolWhatIf();
+  if (target.panel === 'numbers')
+    useUiState.setState((c) => {
       c.drawer = 'numbers';
     });
-  if (look.panel === 'timeline') document.getElementById('time')?.scrollIntoView({ block: 'nearest' });
-  if (PARTS[look.panel] === 'stage') showOnPhone('stage');
-  if (look.panel !== 'log' && look.panel !== 'events') return;
-  setPanelOpen(look.panel, true);
-  if (look.panel === 'log') showBeside('log');
+  if (target.panel === 'timeline') document.getElementById('time')?.scrollIntoView({ block: 'nearest' });
+  if (PART_BY_PANEL[target.panel] === 'stage') showOnPhone('stage');
+  if (target.panel !== 'log' && target.panel !== 'events') return;
+  setPanelOpen(target.panel, true);
+  if (target.panel === 'log') showSideView('log');
   else showOnPhone('events');
 }

@@ -1,36 +1,36 @@
 // Asks review questions from earlier lessons, one at a time. Missed questions return after a later lesson.
 import { useEffect, useRef, useState } from 'react';
 import { ArrowRight } from 'lucide-react';
-import { useChoices } from '../../../ui/state/choices.ts';
+import { useUiState } from '../../../ui/state/choices.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
-import { Ask, Reply } from './Ask.tsx';
+import { PredictionQuestion, PredictionFeedback } from './Ask.tsx';
 import { focusIfFree } from './focus.ts';
-import { withRecalled, type Card } from './recall.ts';
+import { withRecallAnswer, type RecallCard } from './recall.ts';
 
-interface RecallProps {
+interface ReviewQuestionsProps {
   /** Must be fixed at mount, because answering changes which cards are due. */
-  readonly cards: readonly Card[];
+  readonly cards: readonly RecallCard[];
   readonly onDone: () => void;
 }
 
-export function Recall({ cards, onDone }: RecallProps) {
+export function ReviewQuestions({ cards, onDone }: ReviewQuestionsProps) {
   const [at, setAt] = useState(0);
   const [chosen, setChosen] = useState<number | null>(null);
   const card = cards[at]!;
   const { lesson, question, order, key } = card;
   const option = chosen === null ? null : question.options[chosen]!;
   const last = at === cards.length - 1;
-  const onward = useRef<HTMLButtonElement>(null);
+  const continueButton = useRef<HTMLButtonElement>(null);
   useEffect(() => {
-    if (chosen !== null) focusIfFree(onward.current);
+    if (chosen !== null) focusIfFree(continueButton.current);
   }, [chosen]);
   const choose = (index: number): void => {
     setChosen(index);
-    useChoices.setState((c) => {
-      c.recalled = withRecalled(c.recalled, card, question.options[index]!.right);
+    useUiState.setState((c) => {
+      c.recalled = withRecallAnswer(c.recalled, card, question.options[index]!.right);
     });
   };
-  const goOn = (): void => {
+  const advance = (): void => {
     setChosen(null);
     if (last) onDone();
     else setAt(at + 1);
@@ -40,11 +40,19 @@ export function Recall({ cards, onDone }: RecallProps) {
       <p className="lesson-facts">
         From “{lesson.title}”{cards.length > 1 && ` · question ${at + 1} of ${cards.length}`}
       </p>
-      <Ask key={key} question={question} order={order} chosen={option} shown={option !== null} disabled={false} onChoose={choose} />
+      <PredictionQuestion
+        key={key}
+        question={question}
+        order={order}
+        chosen={option}
+        revealed={option !== null}
+        disabled={false}
+        onChoose={choose}
+      />
       {option !== null && (
         <>
-          <Reply question={question} option={option} said={false} />
-          <Button ref={onward} look="primary" icon={ArrowRight} onClick={goOn}>
+          <PredictionFeedback question={question} option={option} showAnswer={false} />
+          <Button ref={continueButton} variant="primary" icon={ArrowRight} onClick={advance}>
             {last ? 'Done' : 'Next question'}
           </Button>
         </>

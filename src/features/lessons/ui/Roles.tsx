@@ -2,7 +2,7 @@
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { CellFrame, Frame, NodeFrame } from '../../../core/view/frame.ts';
 
-export function Roles({ slot }: { readonly slot: number }) {
+export function PaxosRolesTable({ slot }: { readonly slot: number }) {
   const frame = useRunState((s) => s.frame);
   if (frame === null) return null;
   return (
@@ -17,7 +17,7 @@ export function Roles({ slot }: { readonly slot: number }) {
       </thead>
       <tbody>
         {frame.nodes.map((node) => {
-          const { proposer, acceptor, learner } = rolesOf(node, cellOf(frame, node, slot));
+          const { proposer, acceptor, learner } = describePaxosRoles(node, cellOf(frame, node, slot));
           return (
             <tr key={node.id} data-down={node.status === 'up' ? undefined : true}>
               <th scope="row">n{node.id}</th>
@@ -36,13 +36,13 @@ function cellOf({ log }: Frame, { id }: NodeFrame, slot: number): CellFrame | un
   return log.rows.find((r) => r.node === id)?.cells[slot - log.first];
 }
 
-interface InRoles {
+interface RoleDescriptions {
   readonly proposer: string;
   readonly acceptor: string;
   readonly learner: string;
 }
 
-export function rolesOf({ status, role, ballot, promised }: NodeFrame, cell: CellFrame | undefined): InRoles {
+export function describePaxosRoles({ status, role, ballot, promised }: NodeFrame, cell: CellFrame | undefined): RoleDescriptions {
   if (status === 'crashed') return { proposer: '', acceptor: 'down', learner: '' };
   const vote = cell === undefined || cell.ballot === null || cell.text === '' ? '' : `voted ${cell.text} in ${cell.ballot.text}`;
   const promise = promised === null ? '' : `promised ${promised.text}`;

@@ -2,20 +2,20 @@
 import { useEffect } from 'react';
 import { OctagonAlert, ShieldCheck } from 'lucide-react';
 import type { Lesson } from '../model/lesson.ts';
-import { isBroken } from '../../../core/sim/config.ts';
-import { useChoices } from '../../../ui/state/choices.ts';
+import { isUnsafeConfig } from '../../../core/sim/config.ts';
+import { useUiState } from '../../../ui/state/choices.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 
 /** Matches a scenario setting that disables a rule. */
-const BREAKS = /\bbreak=|\bsync-policy=(early|background)/;
+const BROKEN_RULE_PATTERN = /\bbreak=|\bsync-policy=(early|background)/;
 
 /** Notes that all rules are enabled when a new run follows a deliberately broken one. */
-export function Rules({ lesson, stop }: { readonly lesson: Lesson; readonly stop: number }) {
+export function RulesRestoredNote({ lesson, stop }: { readonly lesson: Lesson; readonly stop: number }) {
   const config = useRunState((s) => s.frame?.config);
   const before = [lesson.scenario, ...lesson.stops.slice(0, stop).flatMap((s) => s.scenario ?? [])];
-  const begins = lesson.stops[stop]!.scenario !== undefined;
-  if (config === undefined || !begins || !before.some((text) => BREAKS.test(text))) return null;
-  if (isBroken(config)) return null;
+  const startsNewRun = lesson.stops[stop]!.scenario !== undefined;
+  if (config === undefined || !startsNewRun || !before.some((text) => BROKEN_RULE_PATTERN.test(text))) return null;
+  if (isUnsafeConfig(config)) return null;
   return (
     <p className="lesson-rules">
       <ShieldCheck className="kit-icon" aria-hidden />
@@ -25,13 +25,13 @@ export function Rules({ lesson, stop }: { readonly lesson: Lesson; readonly stop
 }
 
 /** Shows the violation at this stop, with its two conflicting facts. */
-export function Found() {
+export function LessonViolationNote() {
   const violation = useRunState((s) => (s.frame?.wentOn === true ? null : (s.frame?.violation ?? null)));
   const shown = violation !== null;
   useEffect(() => {
     if (!shown) return undefined;
-    tell(true);
-    return () => tell(false);
+    setViolationShown(true);
+    return () => setViolationShown(false);
   }, [shown]);
   if (violation === null) return null;
   const { invariant, says, facts } = violation;
@@ -52,8 +52,8 @@ export function Found() {
   );
 }
 
-function tell(told: boolean): void {
-  useChoices.setState((c) => {
-    c.told = told;
+function setViolationShown(isShown: boolean): void {
+  useUiState.setState((c) => {
+    c.told = isShown;
   });
 }

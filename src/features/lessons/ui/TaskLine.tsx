@@ -1,34 +1,34 @@
 // A hands-on task in a lesson. Its goal is checked whenever the playhead moves.
 import { useEffect, useState } from 'react';
 import { CircleCheck, Target } from 'lucide-react';
-import type { Task } from '../model/lesson.ts';
+import type { LessonTask } from '../model/lesson.ts';
 import { engine } from '../../../ui/state/engine.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import { Spans } from './Prose.tsx';
+import { InlineMarkdown } from './Prose.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 
-const ASK_EVERY_MILLIS = 400;
+const CHECK_INTERVAL_MS = 400;
 
-export function TaskLine({ task }: { readonly task: Task }) {
-  const done = useHasHeld(task.goal);
+export function LessonTaskLine({ task }: { readonly task: LessonTask }) {
+  const done = useGoalAchieved(task.goal);
   return (
     <div className="lesson-task" data-done={done || undefined}>
       {done ? <CircleCheck className="kit-icon" aria-hidden /> : <Target className="kit-icon" aria-hidden />}
-      <Status later>
+      <Status skipInitial>
         <b>{done ? 'Done. ' : 'To try. '}</b>
-        <Spans of={done ? task.done : task.ask} />
+        <InlineMarkdown source={done ? task.done : task.ask} />
       </Status>
     </div>
   );
 }
 
 /** Returns true once the goal has held at any point since mounting. */
-function useHasHeld(goal: string): boolean {
+function useGoalAchieved(goal: string): boolean {
   const [held, setHeld] = useState(false);
   useEffect(() => {
     if (held) return undefined;
     let timer: ReturnType<typeof setTimeout> | null = null;
-    const ask = (): void => {
+    const checkGoal = (): void => {
       timer = null;
       engine.request('holds', { condition: goal }).then(
         (reply) => reply.holds && setHeld(true),
@@ -37,7 +37,7 @@ function useHasHeld(goal: string): boolean {
       );
     };
     const stop = useRunState.subscribe((now, before) => {
-      if (now.frame?.event !== before.frame?.event) timer ??= setTimeout(ask, ASK_EVERY_MILLIS);
+      if (now.frame?.event !== before.frame?.event) timer ??= setTimeout(checkGoal, CHECK_INTERVAL_MS);
     });
     return () => {
       stop();

@@ -1,34 +1,44 @@
 // Lesson editor with a live preview. Reruns the scenario up to the stop at the cursor and lists errors by line.
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { Download, FileText, Link, PencilLine, Play, TriangleAlert } from 'lucide-react';
-import { minutesOf } from '../model/index.ts';
-import type { Mistake, ReadLesson } from '../model/parse-lesson.ts';
-import { closeDrawer, useChoices } from '../../../ui/state/choices.ts';
-import { editOwnLesson } from '../state/lesson-edits.ts';
-import { useOwnLessons, type OwnLesson } from '../state/own-lessons.ts';
+import { estimateLessonMinutes } from '../model/index.ts';
+import type { LessonDiagnostic, LessonParseResult } from '../model/parse-lesson.ts';
+import { closeDrawer, useUiState } from '../../../ui/state/choices.ts';
+import { editUserLesson } from '../state/lesson-edits.ts';
+import { useUserLessons, type UserLesson } from '../state/own-lessons.ts';
 import { copyLessonLink } from '../../../ui/state/share.ts';
 import { plural } from '../../../base/words.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
-import { useTyped } from '../../bookmarks/ui/use-typed.ts';
+import { useAutosave } from '../../bookmarks/ui/use-typed.ts';
 import { useLayoutMode } from '../../../ui/kit/layout-mode.ts';
-import { chooseFile } from '../../../ui/kit/OpenFile.tsx';
-import { LinedText } from './LinedText.tsx';
-import { readOwn } from '../state/read-own.ts';
+import { openFilePicker } from '../../../ui/kit/OpenFile.tsx';
+import { LineNumberedEditor } from './LinedText.tsx';
+import { parseUserLesson } from '../state/read-own.ts';
 import { useLesson } from './player.ts';
-import { beginWriting, HOW_TO_WRITE, isOpening, isShown, nameOf, saveLesson, showStop, stopAt, withLessonEngine } from './writing.ts';
+import {
+  createLessonFromExample,
+  HOW_TO_WRITE,
+  isLessonOpening,
+  isStopPreviewed,
+  lessonNameFromText,
+  downloadLesson,
+  previewStop,
+  findStopAtLine,
+  withLessonEngine,
+} from './writing.ts';
 import './writing.css';
 
-export function WritingDrawer() {
-  const id = useChoices((c) => c.writing);
-  const { lessons, loaded } = useOwnLessons();
+export function LessonEditorDrawer() {
+  const id = useUiState((c) => c.writing);
+  const { lessons, loaded } = useUserLessons();
   const stored = lessons.find((lesson) => lesson.id === id);
   if (!loaded) return null;
-  return stored === undefined ? <NothingYet /> : <Writing key={id} stored={stored} />;
+  return stored === undefined ? <EmptyEditor /> : <LessonEditor key={id} stored={stored} />;
 }
 
-function NothingYet() {
+function EmptyEditor() {
   return (
     <EmptyState
       icon={PencilLine}
@@ -36,10 +46,10 @@ function NothingYet() {
       text="A lesson is a text: what to read, what the cluster does, and what to predict. It is shown beside the text while you write."
       action={
         <span className="writing-begin">
-          <Button look="primary" onClick={() => void showStop(beginWriting(), 0)}>
+          <Button variant="primary" onClick={() => void previewStop(createLessonFromExample(), 0)}>
             Begin with an example
           </Button>
-          <Button onClick={chooseFile}>Open a file</Button>
+          <Button onClick={openFilePicker}>Open a file</Button>
         </span>
       }
     />
@@ -47,67 +57,67 @@ function NothingYet() {
 }
 
 /** Returns the line of the current stop if this lesson is open, so that opening the editor does not change the stop. */
-function lineShown(id: string): number {
-  return useChoices.getState().lesson === id ? (readOwn(id)!.stopLines[useLesson.getState().stop] ?? 1) : 1;
+function currentStopLine(id: string): number {
+  return useUiState.getState().lesson === id ? (parseUserLesson(id)!.stopLines[useLesson.getState().stop] ?? 1) : 1;
 }
 
 /** Debounce delay for the preview, after typing or moving the cursor to another stop. */
-const SHOW_AFTER_MILLIS = 700;
+const PREVIEW_DEBOUNCE_MS = 700;
 
 /** Text that is not saved yet, with the stored version from which the user started typing. */
 interface Draft {
-  readonly base: OwnLesson;
+  readonly base: UserLesson;
   readonly text: string;
 }
 
-function Writing({ stored }: { readonly stored: OwnLesson }) {
+function LessonEditor({ stored }: { readonly stored: UserLesson }) {
   const { id } = stored;
   const [draft, setDraft] = useState<Draft | null>(null);
-  const [line, setLine] = useState(() => lineShown(id));
+  const [line, setLine] = useState(() => currentStopLine(id));
   // Without a draft, the editor follows the stored text, which a dropped file or another tab may change.
   const { text } = draft ?? stored;
   const setText = (typed: string): void => setDraft((before) => ({ base: before?.base ?? stored, text: typed }));
-  const keepNow = useTyped(draft, (unsaved) => {
+  const saveNow = useAutosave(draft, (unsaved) => {
     if (unsaved === null) return;
-    editOwnLesson(unsaved.base, nameOf(unsaved.text), unsaved.text);
+    editUserLesson(unsaved.base, lessonNameFromText(unsaved.text), unsaved.text);
     setDraft(null);
   });
-  const read = readOwn(id)!;
-  const stop = stopAt(read, line);
-  const ran = useLivePreview(id, read, stop);
-  const mistakes = ran === null ? read.mistakes : [...read.mistakes, ran];
+  const parsed = parseUserLesson(id)!;
+  const stop = findStopAtLine(parsed, line);
+  const runResult = useLivePreview(id, parsed, stop);
+  const mistakes = runResult === null ? parsed.mistakes : [...parsed.mistakes, runResult];
   const phone = useLayoutMode() === 'phone';
   const field = useRef<HTMLTextAreaElement>(null);
   return (
     <div className="writing">
       <div className="writing-acts">
-        <Button size="sm" icon={Download} onClick={() => (keepNow(), saveLesson(id))}>
+        <Button size="sm" icon={Download} onClick={() => (saveNow(), downloadLesson(id))}>
           Save as a file
         </Button>
-        <Button size="sm" icon={Link} onClick={() => void copyLessonLink(withLessonEngine(id, text), () => saveLesson(id))}>
+        <Button size="sm" icon={Link} onClick={() => void copyLessonLink(withLessonEngine(id, text), () => downloadLesson(id))}>
           Copy a link
         </Button>
         {phone && (
-          <Button size="sm" icon={Play} onClick={() => (keepNow(), void showStop(id, stop).then(closeDrawer))}>
+          <Button size="sm" icon={Play} onClick={() => (saveNow(), void previewStop(id, stop).then(closeDrawer))}>
             Show it
           </Button>
         )}
       </div>
-      <LinedText
+      <LineNumberedEditor
         label="The lesson’s text"
         text={text}
         bad={mistakes.map((m) => m.line)}
         field={field}
         onChange={setText}
-        onLine={setLine}
+        onCursorLine={setLine}
       />
-      <Mistakes mistakes={mistakes} warnings={read.warnings} onGo={(to) => goToLine(field.current!, to)}>
-        {read.lesson !== null && (
+      <ProblemList mistakes={mistakes} warnings={parsed.warnings} onSelectLine={(to) => goToLine(field.current!, to)}>
+        {parsed.lesson !== null && (
           <>
-            No mistakes. {plural(read.lesson.stops.length, 'stop')}, about {plural(minutesOf(read.lesson), 'minute')}.
+            No mistakes. {plural(parsed.lesson.stops.length, 'stop')}, about {plural(estimateLessonMinutes(parsed.lesson), 'minute')}.
           </>
         )}
-      </Mistakes>
+      </ProblemList>
       <details className="writing-help">
         <summary>
           <FileText className="kit-icon" aria-hidden />
@@ -120,34 +130,34 @@ function Writing({ stored }: { readonly stored: OwnLesson }) {
 }
 
 /** Previews the stop at the cursor and reruns it when its scenario changes. Returns any error from running it. */
-function useLivePreview(id: string, read: ReadLesson, stop: number): Mistake | null {
-  const [ran, setRan] = useState<{ readonly of: string; readonly mistake: Mistake | null }>({ of: '', mistake: null });
-  const scenario = read.scenarios[stop] ?? '';
+function useLivePreview(id: string, parsed: LessonParseResult, stop: number): LessonDiagnostic | null {
+  const [runResult, setRunResult] = useState<{ readonly of: string; readonly mistake: LessonDiagnostic | null }>({ of: '', mistake: null });
+  const scenario = parsed.scenarios[stop] ?? '';
   const lines = scenario.split('\n');
-  const readable = read.lesson !== null && !read.mistakes.some((m) => (lines[m.line - 1] ?? '') !== '' || m.line === 1);
+  const readable = parsed.lesson !== null && !parsed.mistakes.some((m) => (lines[m.line - 1] ?? '') !== '' || m.line === 1);
   const phone = useLayoutMode() === 'phone';
   useEffect(() => {
     if (!readable || phone) return undefined;
     const show = (): void => {
       // Wait if a run is still opening, because it may be from an older text.
-      if (isOpening(id)) timer = setTimeout(show, SHOW_AFTER_MILLIS);
-      else if (!isShown(id, stop)) void showStop(id, stop).then((mistake) => setRan({ of: scenario, mistake }));
+      if (isLessonOpening(id)) timer = setTimeout(show, PREVIEW_DEBOUNCE_MS);
+      else if (!isStopPreviewed(id, stop)) void previewStop(id, stop).then((mistake) => setRunResult({ of: scenario, mistake }));
     };
-    let timer = setTimeout(show, SHOW_AFTER_MILLIS);
+    let timer = setTimeout(show, PREVIEW_DEBOUNCE_MS);
     return () => clearTimeout(timer);
   }, [id, stop, scenario, readable, phone]);
-  return ran.of === scenario ? ran.mistake : null;
+  return runResult.of === scenario ? runResult.mistake : null;
 }
 
-interface MistakesProps {
-  readonly mistakes: readonly Mistake[];
-  readonly warnings: readonly Mistake[];
-  readonly onGo: (line: number) => void;
+interface ProblemListProps {
+  readonly mistakes: readonly LessonDiagnostic[];
+  readonly warnings: readonly LessonDiagnostic[];
+  readonly onSelectLine: (line: number) => void;
   /** Shown if there are no errors or warnings. */
   readonly children: ReactNode;
 }
 
-function Mistakes({ mistakes, warnings, onGo, children }: MistakesProps) {
+function ProblemList({ mistakes, warnings, onSelectLine, children }: ProblemListProps) {
   const items = [...mistakes, ...warnings.map(({ line, says }) => ({ line, says: `Warning: ${says}` }))];
   if (items.length === 0) return <Status className="writing-fine">{children}</Status>;
   return (
@@ -165,7 +175,7 @@ function Mistakes({ mistakes, warnings, onGo, children }: MistakesProps) {
       <ol>
         {items.map(({ line, says }, i) => (
           <li key={i}>
-            <button type="button" onClick={() => onGo(line)}>
+            <button type="button" onClick={() => onSelectLine(line)}>
               <b>Line {line}.</b> {says}
             </button>
           </li>

@@ -1,33 +1,33 @@
 // Pure functions over a lesson and the progress stored on this device.
-import type { Lesson, Option, Question } from '../model/lesson.ts';
+import type { Lesson, LessonOption, LessonQuestion } from '../model/lesson.ts';
 import type { LessonProgress } from '../state/content-items.ts';
 
-export const NOTHING_YET: LessonProgress = { stop: 0, answers: {}, done: false };
+export const EMPTY_LESSON_PROGRESS: LessonProgress = { stop: 0, answers: {}, done: false };
 
 /** The answer given at a stop. Null if there is none, or if the lesson was edited and the option is gone. */
-export function answerAt(
+export function answerAtStop(
   lesson: Lesson,
   progress: LessonProgress,
   stop: number,
-): { readonly question: Question; readonly option: Option } | null {
+): { readonly question: LessonQuestion; readonly option: LessonOption } | null {
   const question = lesson.stops[stop]?.question ?? null;
   const option = question?.options[progress.answers[String(stop)] ?? -1];
   return question === null || option === undefined ? null : { question, option };
 }
 
 /** The prediction made at the previous stop, whose reply is shown at this stop because the run has revealed the outcome. */
-export function replyDue(lesson: Lesson, progress: LessonProgress, stop: number): ReturnType<typeof answerAt> {
-  const before = stop === 0 ? null : answerAt(lesson, progress, stop - 1);
+export function findPredictionReply(lesson: Lesson, progress: LessonProgress, stop: number): ReturnType<typeof answerAtStop> {
+  const before = stop === 0 ? null : answerAtStop(lesson, progress, stop - 1);
   return before?.question.answered === 'as-it-happens' ? before : null;
 }
 
 /** Whether the stop's question must still be answered before the lesson can continue. */
-export const isAsking = (lesson: Lesson, progress: LessonProgress, stop: number): boolean =>
-  (lesson.stops[stop]?.question ?? null) !== null && answerAt(lesson, progress, stop) === null;
+export const isAwaitingAnswer = (lesson: Lesson, progress: LessonProgress, stop: number): boolean =>
+  (lesson.stops[stop]?.question ?? null) !== null && answerAtStop(lesson, progress, stop) === null;
 
 /** Counts the correct answers (`right`) among all answers given (`of`). */
-export function score(lesson: Lesson, progress: LessonProgress): { readonly right: number; readonly of: number } {
-  const answers = lesson.stops.map((_, i) => answerAt(lesson, progress, i)).filter((a) => a !== null);
+export function scoreLesson(lesson: Lesson, progress: LessonProgress): { readonly right: number; readonly of: number } {
+  const answers = lesson.stops.map((_, i) => answerAtStop(lesson, progress, i)).filter((a) => a !== null);
   return { right: answers.filter((a) => a.option.right).length, of: answers.length };
 }
 
@@ -36,13 +36,13 @@ export function withAnswer(progress: LessonProgress, stop: number, option: numbe
 }
 
 /** Records that a stop was reached. The furthest stop never decreases, and a completed lesson stays completed. */
-export function withStop(lesson: Lesson, progress: LessonProgress, stop: number): LessonProgress {
+export function withStopReached(lesson: Lesson, progress: LessonProgress, stop: number): LessonProgress {
   const last = lesson.stops.length - 1;
   return { ...progress, stop: Math.min(last, Math.max(progress.stop, stop)) };
 }
 
 /** Returns `not begun`, `stop 4 of 9` or `done`. */
-export function sayProgress(lesson: Lesson, progress: LessonProgress | undefined): string {
+export function formatLessonProgress(lesson: Lesson, progress: LessonProgress | undefined): string {
   if (progress === undefined) return 'not begun';
   if (progress.done) return 'done';
   return `stop ${Math.min(progress.stop, lesson.stops.length - 1) + 1} of ${lesson.stops.length}`;

@@ -1,25 +1,25 @@
 import { describe, expect, it } from 'vitest';
 import { courseLesson, LESSONS } from '../model/index.ts';
 import type { Lesson } from '../model/lesson.ts';
-import type { LessonProgress, Recalled } from '../state/content-items.ts';
-import { dueCards, missedCards, withRecalled, type Card } from './recall.ts';
+import type { LessonProgress, RecallResults } from '../state/content-items.ts';
+import { selectRecallCards, findMissedRecallCards, withRecallAnswer, type RecallCard } from './recall.ts';
 
-const MOST = 2;
+const MAX_CARDS = 2;
 
 /** Completes the lessons in order. `answer` decides whether each recall question is answered correctly. */
-function take(lessons: readonly Lesson[], answer: (card: Card) => boolean) {
+function completeLessons(lessons: readonly Lesson[], answer: (card: RecallCard) => boolean) {
   const done: Record<string, LessonProgress> = {};
-  let recalled: Recalled = {};
+  let recalled: RecallResults = {};
   return lessons.map((lesson) => {
     const answers = Object.fromEntries(lesson.stops.map(({ question }, i) => [i, question?.options.findIndex((o) => o.right) ?? 0]));
     done[lesson.id] = { stop: lesson.stops.length - 1, answers, done: true };
-    const cards = dueCards(LESSONS, { lessons: done, recalled }, lesson, MOST);
-    for (const card of cards) recalled = withRecalled(recalled, card, answer(card));
+    const cards = selectRecallCards(LESSONS, { lessons: done, recalled }, lesson, MAX_CARDS);
+    for (const card of cards) recalled = withRecallAnswer(recalled, card, answer(card));
     return { lesson, cards, recalled };
   });
 }
 
-const keys = (cards: readonly Card[]): string[] => cards.map((c) => c.key);
+const keys = (cards: readonly RecallCard[]): string[] => cards.map((c) => c.key);
 
 function buildsOn(lesson: Lesson, id: string): boolean {
   return (lesson.buildsOn ?? []).some((before) => before === id || buildsOn(courseLesson(before), id));
@@ -27,15 +27,15 @@ function buildsOn(lesson: Lesson, id: string): boolean {
 
 describe('recall questions at the end of a lesson', () => {
   it('include one about a prerequisite of the lesson', () => {
-    for (const { lesson, cards } of take(LESSONS, () => true).slice(1)) {
-      expect([lesson.id, cards.length]).toEqual([lesson.id, MOST]);
+    for (const { lesson, cards } of completeLessons(LESSONS, () => true).slice(1)) {
+      expect([lesson.id, cards.length]).toEqual([lesson.id, MAX_CARDS]);
       expect([lesson.id, cards.some((c) => buildsOn(lesson, c.lesson.id))]).toEqual([lesson.id, true]);
     }
   });
 
   it('repeat after each lesson until answered correctly', () => {
     let tries = 0;
-    const taken = take(LESSONS.slice(0, 5), ({ key }) => key !== 'one-log/0' || ++tries === 3);
+    const taken = completeLessons(LESSONS.slice(0, 5), ({ key }) => key !== 'one-log/0' || ++tries === 3);
     expect(taken.map(({ cards }) => keys(cards)[0])).toEqual([
       undefined,
       'one-log/0',
@@ -43,17 +43,23 @@ describe('recall questions at the end of a lesson', () => {
       'one-log/0',
       expect.not.stringMatching('one-log/0'),
     ]);
-    expect(taken.map(({ recalled }) => keys(missedCards(LESSONS, recalled)))).toEqual([[], ['one-log/0'], ['one-log/0'], [], []]);
+    expect(taken.map(({ recalled }) => keys(findMissedRecallCards(LESSONS, recalled)))).toEqual([[], ['one-log/0'], ['one-log/0'], [], []]);
   });
 
   it('start with a lesson that had wrong predictions', () => {
     const [one, two, three] = ['race', 'persist-first', 'membership'].map(courseLesson);
     const wrong = { stop: 0, answers: { 0: two!.stops[0]!.question!.options.findIndex((o) => !o.right) }, done: true };
     const lessons = { [one!.id]: { ...wrong, answers: {} }, [two!.id]: wrong };
-    expect(dueCards(LESSONS, { lessons, recalled: {} }, three!, MOST).map((c) => c.lesson.id)).toEqual([two!.id, 'checkpoints']);
+    expect(selectRecallCards(LESSONS, { lessons, recalled: {} }, three!, MAX_CARDS).map((c) => c.lesson.id)).toEqual([
+      two!.id,
+      'checkpoints',
+    ]);
   });
 
   it('are also asked when the user starts in the middle of the course', () => {
-    expect(keys(dueCards(LESSONS, { lessons: {}, recalled: {} }, courseLesson('gaps'), MOST))).toEqual(['leader-dies/0', 'leader-dies/1']);
+    expect(keys(selectRecallCards(LESSONS, { lessons: {}, recalled: {} }, courseLesson('gaps'), MAX_CARDS))).toEqual([
+      'leader-dies/0',
+      'leader-dies/1',
+    ]);
   });
 });

@@ -1,57 +1,64 @@
 // Spaced repetition of questions about earlier lessons: missed questions first, then unasked ones, then those answered correctly long ago.
-import type { Lesson, Question } from '../model/lesson.ts';
-import { recallOrder } from '../model/order.ts';
-import type { LessonProgress, Recalled } from '../state/content-items.ts';
-import { NOTHING_YET, score } from './progress.ts';
+import type { Lesson, LessonQuestion } from '../model/lesson.ts';
+import { recallOptionOrder } from '../model/order.ts';
+import type { LessonProgress, RecallResults } from '../state/content-items.ts';
+import { EMPTY_LESSON_PROGRESS, scoreLesson } from './progress.ts';
 
-export interface Card {
+export interface RecallCard {
   /** Storage key of the answer, such as `phantom/0`. */
   readonly key: string;
   readonly lesson: Lesson;
-  readonly question: Question;
+  readonly question: LessonQuestion;
   /** Option indexes in display order. */
   readonly order: readonly number[];
 }
 
 /** Number of other questions asked before a correctly answered question is repeated. */
-const REST = 10;
+const REPEAT_INTERVAL = 10;
 
-interface Learnt {
+interface LearningHistory {
   readonly lessons: Readonly<Record<string, LessonProgress>>;
-  readonly recalled: Recalled;
+  readonly recalled: RecallResults;
 }
 
-const cardsOf = (lesson: Lesson): readonly Card[] =>
-  (lesson.recall ?? []).map((question, i) => ({ key: `${lesson.id}/${i}`, lesson, question, order: recallOrder(lesson, i) }));
+const cardsOf = (lesson: Lesson): readonly RecallCard[] =>
+  (lesson.recall ?? []).map((question, i) => ({ key: `${lesson.id}/${i}`, lesson, question, order: recallOptionOrder(lesson, i) }));
 
 /**
  * Picks up to `maxCards` questions for the end of lesson `after`, from completed lessons and from all prerequisites of `after`. A missed
  * question, or one about a lesson with wrong predictions, is first; a question about a prerequisite is second.
  */
-export function dueCards(all: readonly Lesson[], { lessons, recalled }: Learnt, after: Lesson, most: number): readonly Card[] {
+export function selectRecallCards(
+  all: readonly Lesson[],
+  { lessons, recalled }: LearningHistory,
+  after: Lesson,
+  maxCards: number,
+): readonly RecallCard[] {
   const next = nextNumber(recalled);
-  const base = baseOf(all, after);
+  const prerequisites = findPrerequisites(all, after);
   const isDone = ({ id }: Lesson): boolean => lessons[id]?.done === true;
-  const wrong = ({ lesson }: Card): number => {
-    const { right, of } = score(lesson, lessons[lesson.id] ?? NOTHING_YET);
+  const wrong = ({ lesson }: RecallCard): number => {
+    const { right, of } = scoreLesson(lesson, lessons[lesson.id] ?? EMPTY_LESSON_PROGRESS);
     return of - right;
   };
-  const lastAt = ({ key }: Card): number => recalled[key]?.at ?? 0;
-  const distance = ({ lesson }: Card): number => base.get(lesson.id) ?? all.length;
+  const lastAt = ({ key }: RecallCard): number => recalled[key]?.at ?? 0;
+  const distance = ({ lesson }: RecallCard): number => prerequisites.get(lesson.id) ?? all.length;
   const due = all
-    .filter((lesson) => lesson !== after && (base.has(lesson.id) || isDone(lesson)))
+    .filter((lesson) => lesson !== after && (prerequisites.has(lesson.id) || isDone(lesson)))
     .flatMap(cardsOf)
-    .filter(({ key }) => recalled[key]?.right !== true || next - recalled[key].at > REST)
+    .filter(({ key }) => recalled[key]?.right !== true || next - recalled[key].at > REPEAT_INTERVAL)
     .sort((a, b) => lastAt(a) - lastAt(b) || wrong(b) - wrong(a) || distance(a) - distance(b));
   const missed = due.filter(({ key }) => recalled[key]?.right === false);
   const weak = due.filter((card) => lastAt(card) === 0 && wrong(card) > 0);
   const [first, ...others] = [...missed, ...weak];
-  const built = due.filter((card) => card !== first && base.has(card.lesson.id));
-  return [...new Set([...(first === undefined ? [] : [first]), ...built.slice(0, 1), ...others, ...built, ...due])].slice(0, most);
+  const prerequisiteCards = due.filter((card) => card !== first && prerequisites.has(card.lesson.id));
+  return [
+    ...new Set([...(first === undefined ? [] : [first]), ...prerequisiteCards.slice(0, 1), ...others, ...prerequisiteCards, ...due]),
+  ].slice(0, maxCards);
 }
 
 /** Maps the ID of each direct or transitive prerequisite to its distance from the lesson. */
-function baseOf(all: readonly Lesson[], lesson: Lesson): ReadonlyMap<string, number> {
+function findPrerequisites(all: readonly Lesson[], lesson: Lesson): ReadonlyMap<string, number> {
   const found = new Map<string, number>();
   let layer: readonly Lesson[] = [lesson];
   for (let steps = 1; layer.length > 0; steps++) {
@@ -63,12 +70,12 @@ function baseOf(all: readonly Lesson[], lesson: Lesson): ReadonlyMap<string, num
 }
 
 /** Questions whose most recent answer was wrong. */
-export const missedCards = (all: readonly Lesson[], recalled: Recalled): readonly Card[] =>
+export const findMissedRecallCards = (all: readonly Lesson[], recalled: RecallResults): readonly RecallCard[] =>
   all.flatMap(cardsOf).filter(({ key }) => recalled[key]?.right === false);
 
-const nextNumber = (recalled: Recalled): number => 1 + Math.max(0, ...Object.values(recalled).map((r) => r.at));
+const nextNumber = (recalled: RecallResults): number => 1 + Math.max(0, ...Object.values(recalled).map((r) => r.at));
 
-export const withRecalled = (recalled: Recalled, { key }: Card, right: boolean): Recalled => ({
+export const withRecallAnswer = (recalled: RecallResults, { key }: RecallCard, right: boolean): RecallResults => ({
   ...recalled,
   [key]: { right, at: nextNumber(recalled) },
 });

@@ -1,81 +1,91 @@
 // Exercise questions for an acceptor that receives a Prepare, an Accept or a heartbeat: its reply, what it must persist first, which votes
 // it reports and which slots it may treat as chosen (A1-A5, D2-D4, R2).
 import type { Slot } from '../../../base/units.ts';
-import { compareBallots, printBallot, sameBallot, type Ballot } from '../../../protocols/paxos/algorithm/ballot.ts';
-import { printEntry } from '../../../protocols/common/entry.ts';
+import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../../protocols/paxos/algorithm/ballot.ts';
+import { formatEntry } from '../../../protocols/common/entry.ts';
 import type { MessageType } from '../../../protocols/paxos/algorithm/messages.ts';
-import type { Node } from '../../../protocols/paxos/algorithm/node.ts';
+import type { PaxosNode } from '../../../protocols/paxos/algorithm/node.ts';
 import type { DiskRecord } from '../../../protocols/paxos/algorithm/records.ts';
-import { beginReplay, replayRecord } from '../../../protocols/paxos/algorithm/recovery.ts';
-import { NONE, type Choice, type Decision, type Part } from './decision.ts';
-import { effectsOf, incoming, leaving, recordIn, senderOf, type Leaving, type Situation } from './situation.ts';
+import { beginDiskReplay, replayRecord } from '../../../protocols/paxos/algorithm/recovery.ts';
+import { NONE_CHOICE, type PracticeChoice, type PracticeDecision, type PracticeQuestion } from './decision.ts';
+import {
+  engineEffects,
+  incomingMessage,
+  plannedSends,
+  firstWrittenRecord,
+  incomingSender,
+  type PlannedSend,
+  type PracticeSituation,
+} from './situation.ts';
 
 /** Questions with more slots than this are omitted. */
-const MOST_SLOTS = 7;
+const MAX_SLOTS = 7;
 /** Also offer this many slots below the first slot that the Prepare requests. */
 const SLOTS_BELOW = 2;
 
-const ANSWERS: readonly MessageType[] = ['Promise', 'Accepted', 'Reject', 'HeartbeatAck'];
+const REPLY_TYPES: readonly MessageType[] = ['Promise', 'Accepted', 'Reject', 'HeartbeatAck'];
 
 /** Handling a Prepare [A1, A2, D2]. */
-export const prepare: Decision = {
+export const PREPARE_DECISION: PracticeDecision = {
   id: 'prepare',
   parts: (s) => {
-    const m = incoming(s, 'Prepare');
+    const m = incomingMessage(s, 'Prepare');
     if (m === null) return null;
     const record: DiskRecord = { type: 'promise', ballot: m.ballot, commitIndex: s.node.commitIndex };
     const slots = votedFrom(s.node, m.firstSlot - SLOTS_BELOW);
     return [
-      answer(s, ['Promise', 'Accepted', 'Reject'], 'A1'),
-      writes(s, { promise: record }),
-      leaves(s),
-      ...(slots.length > 0 && slots.length <= MOST_SLOTS ? [reports(s, slots)] : []),
+      replyQuestion(s, ['Promise', 'Accepted', 'Reject'], 'A1'),
+      writeQuestion(s, { promise: record }),
+      sendTimingQuestion(s),
+      ...(slots.length > 0 && slots.length <= MAX_SLOTS ? [reportedVotesQuestion(s, slots)] : []),
     ];
   },
 };
 
 /** Handling an Accept [A3, D3]. */
-export const accept: Decision = {
+export const ACCEPT_DECISION: PracticeDecision = {
   id: 'accept',
   parts: (s) => {
-    const m = incoming(s, 'Accept');
+    const m = incomingMessage(s, 'Accept');
     if (m === null) return null;
     const { ballot, slot, entry } = m;
     const { commitIndex } = s.node;
     return [
-      answer(s, ['Promise', 'Accepted', 'Reject'], 'A3'),
-      writes(s, { promise: { type: 'promise', ballot, commitIndex }, vote: { type: 'vote', ballot, slot, entry, commitIndex } }),
-      leaves(s),
+      replyQuestion(s, ['Promise', 'Accepted', 'Reject'], 'A3'),
+      writeQuestion(s, { promise: { type: 'promise', ballot, commitIndex }, vote: { type: 'vote', ballot, slot, entry, commitIndex } }),
+      sendTimingQuestion(s),
     ];
   },
 };
 
 /** Handling a heartbeat [A5, R2]. Asked only if the node has something to learn or must reject the heartbeat. */
-export const heartbeat: Decision = {
+export const HEARTBEAT_DECISION: PracticeDecision = {
   id: 'heartbeat',
   parts: (s) => {
-    const m = incoming(s, 'Heartbeat');
+    const m = incomingMessage(s, 'Heartbeat');
     if (m === null) return null;
     const { node } = s;
-    const slots = range(node.commitIndex + 1, Math.max(m.commitIndex, node.log.last())).filter((n) => node.log.chosen(n) === undefined);
-    const learns = m.commitIndex > node.commitIndex && slots.length > 0 && slots.length <= MOST_SLOTS;
-    if (!learns && !isOld(node, m.ballot)) return null;
-    return [answer(s, ['HeartbeatAck', 'Reject'], 'A5'), ...(learns ? [takesAsChosen(s, slots, m.commitIndex)] : [])];
+    const slots = slotsBetween(node.commitIndex + 1, Math.max(m.commitIndex, node.log.last())).filter(
+      (n) => node.log.chosen(n) === undefined,
+    );
+    const learns = m.commitIndex > node.commitIndex && slots.length > 0 && slots.length <= MAX_SLOTS;
+    if (!learns && !isStaleBallot(node, m.ballot)) return null;
+    return [replyQuestion(s, ['HeartbeatAck', 'Reject'], 'A5'), ...(learns ? [chosenSlotsQuestion(s, slots, m.commitIndex)] : [])];
   },
 };
 
-const isOld = (node: Node, ballot: Ballot): boolean =>
+const isStaleBallot = (node: PaxosNode, ballot: Ballot): boolean =>
   compareBallots(ballot, node.promised) < 0 || compareBallots(ballot, node.leaderBallot) < 0;
 
-const isAnswer = ({ message }: Leaving): boolean => ANSWERS.includes(message.type);
+const isReply = ({ message }: PlannedSend): boolean => REPLY_TYPES.includes(message.type);
 
-function answer(s: Situation, among: readonly MessageType[], rule: string): Part {
+function replyQuestion(s: PracticeSituation, replyTypes: readonly MessageType[], rule: string): PracticeQuestion {
   return {
     id: 'answer',
-    ask: `What does n${s.node.id} answer?`,
-    choices: among.map((id) => ({ id, text: id })),
+    prompt: `What does n${s.node.id} answer?`,
+    choices: replyTypes.map((id) => ({ id, text: id })),
     decided: (effects) => {
-      const sent = leaving(effects).find((l) => l.to === senderOf(s) && isAnswer(l));
+      const sent = plannedSends(effects).find((l) => l.to === incomingSender(s) && isReply(l));
       return sent === undefined ? [] : [sent.message.type];
     },
     rule: () => rule,
@@ -83,101 +93,103 @@ function answer(s: Situation, among: readonly MessageType[], rule: string): Part
 }
 
 /** Returns the rule that determines what must be on disk before the reply is sent. */
-const beforeLeaving = (answered: readonly string[] | undefined): string =>
+const durabilityRule = (answered: readonly string[] | undefined): string =>
   answered?.includes('Promise') === true ? 'D2' : answered?.includes('Accepted') === true ? 'D3' : 'D4';
 
-function writes(s: Situation, records: Readonly<Partial<Record<'promise' | 'vote', DiskRecord>>>): Part {
-  const choices: readonly Choice[] = [
+function writeQuestion(s: PracticeSituation, records: Readonly<Partial<Record<'promise' | 'vote', DiskRecord>>>): PracticeQuestion {
+  const choices: readonly PracticeChoice[] = [
     { id: 'nothing', text: 'Nothing' },
     ...Object.entries(records).map(([id, record]) => ({ id, text: recordText(record) })),
   ];
   return {
     id: 'write',
-    ask: 'What does it write to its disk first?',
+    prompt: 'What does it write to its disk first?',
     choices,
-    decided: (effects) => [recordIn(effects)?.type ?? 'nothing'],
-    rule: (_, move) => beforeLeaving(move['answer']),
+    decided: (effects) => [firstWrittenRecord(effects)?.type ?? 'nothing'],
+    rule: (_, move) => durabilityRule(move['answer']),
     // Rewriting what the disk already holds is allowed, but a rejection must not write a promise [D4].
     allows: ([chosen], move) =>
       move['answer']?.includes('Reject') !== true &&
-      givesBack(s.node, records[chosen as 'promise' | 'vote'] ?? null) === givesBack(s.node, recordIn(effectsOf(s))),
+      recoveredState(s.node, records[chosen as 'promise' | 'vote'] ?? null) ===
+        recoveredState(s.node, firstWrittenRecord(engineEffects(s))),
   };
 }
 
 function recordText(r: DiskRecord): string {
-  if (r.type === 'vote') return `Its vote: slot ${r.slot}, ${printBallot(r.ballot)}, ${printEntry(r.entry)}`;
-  return r.type === 'promise' ? `Its promise of ${printBallot(r.ballot)}` : r.type;
+  if (r.type === 'vote') return `Its vote: slot ${r.slot}, ${formatBallot(r.ballot)}, ${formatEntry(r.entry)}`;
+  return r.type === 'promise' ? `Its promise of ${formatBallot(r.ballot)}` : r.type;
 }
 
 /** [D7] Summarizes the state that recovery would produce if this record were appended. */
-function givesBack(node: Node, record: DiskRecord | null): string {
-  const found = { ...beginReplay(), promised: node.promised, log: node.log.clone() };
+function recoveredState(node: PaxosNode, record: DiskRecord | null): string {
+  const found = { ...beginDiskReplay(), promised: node.promised, log: node.log.clone() };
   if (record !== null) replayRecord(found, record);
-  const slots = range(found.log.floor + 1, found.log.lastVote());
-  return [printBallot(found.promised), ...slots.map((n) => printBallot(found.log.vote(n)?.ballot ?? { round: 0, node: 0 }))].join();
+  const slots = slotsBetween(found.log.floor + 1, found.log.lastVote());
+  return [formatBallot(found.promised), ...slots.map((n) => formatBallot(found.log.vote(n)?.ballot ?? { round: 0, node: 0 }))].join();
 }
 
-function leaves(s: Situation): Part {
+function sendTimingQuestion(s: PracticeSituation): PracticeQuestion {
   return {
     id: 'leave',
-    ask: 'When does the answer leave?',
+    prompt: 'When does the answer leave?',
     choices: [
       { id: 'now', text: 'At once' },
       { id: 'synced', text: 'After the sync' },
     ],
     decided: (effects) =>
-      leaving(effects)
-        .filter((l) => l.to === senderOf(s) && isAnswer(l))
-        .map((l) => (l.waits ? 'synced' : 'now')),
-    rule: (_, move) => beforeLeaving(move['answer']),
+      plannedSends(effects)
+        .filter((l) => l.to === incomingSender(s) && isReply(l))
+        .map((l) => (l.waitsForSync ? 'synced' : 'now')),
+    rule: (_, move) => durabilityRule(move['answer']),
     // Replying at once is allowed if the promise or vote is already synced.
     allows: ([chosen]) => chosen === 'now' && isSynced(s),
   };
 }
 
 /** [D2, D3] Whether the requested promise or vote is already synced. */
-function isSynced(s: Situation): boolean {
-  const asked = incoming(s, 'Prepare');
-  if (asked !== null) return compareBallots(s.syncedPromise, asked.ballot) >= 0;
-  const { slot, ballot } = incoming(s, 'Accept')!;
+function isSynced(s: PracticeSituation): boolean {
+  const prepareMessage = incomingMessage(s, 'Prepare');
+  if (prepareMessage !== null) return compareBallots(s.syncedPromise, prepareMessage.ballot) >= 0;
+  const { slot, ballot } = incomingMessage(s, 'Accept')!;
   const vote = s.node.log.vote(slot);
   return vote !== undefined && sameBallot(vote.ballot, ballot) && !s.unsynced.some((r) => r.type === 'vote' && r.slot === slot);
 }
 
-function reports(s: Situation, slots: readonly Slot[]): Part {
+function reportedVotesQuestion(s: PracticeSituation, slots: readonly Slot[]): PracticeQuestion {
   return {
     id: 'reports',
-    ask: 'Which of its votes does the Promise report?',
-    choices: [...slots.map(slotChoice), NONE],
-    many: true,
+    prompt: 'Which of its votes does the Promise report?',
+    choices: [...slots.map(slotChoice), NONE_CHOICE],
+    multiple: true,
     after: { part: 'answer', choice: 'Promise' },
     decided: (effects) => {
-      for (const { to, message } of leaving(effects))
-        if (message.type === 'Promise' && to === senderOf(s)) return orNone(message.votes.map((v) => v.slot));
+      for (const { to, message } of plannedSends(effects))
+        if (message.type === 'Promise' && to === incomingSender(s)) return toSlotChoiceIds(message.votes.map((v) => v.slot));
       return [];
     },
     rule: () => 'A2',
   };
 }
 
-function takesAsChosen(s: Situation, slots: readonly Slot[], upTo: Slot): Part {
+function chosenSlotsQuestion(s: PracticeSituation, slots: readonly Slot[], upTo: Slot): PracticeQuestion {
   return {
     id: 'chosen',
-    ask: `The leader says: chosen up to slot ${upTo}. In which slots may n${s.node.id} take its own vote for the chosen entry?`,
-    choices: [...slots.map(slotChoice), NONE],
-    many: true,
+    prompt: `The leader says: chosen up to slot ${upTo}. In which slots may n${s.node.id} take its own vote for the chosen entry?`,
+    choices: [...slots.map(slotChoice), NONE_CHOICE],
+    multiple: true,
     after: { part: 'answer', choice: 'HeartbeatAck' },
-    decided: (effects) => orNone(effects.flatMap((e) => (e.kind === 'chosen' ? [e.slot] : []))),
+    decided: (effects) => toSlotChoiceIds(effects.flatMap((e) => (e.kind === 'chosen' ? [e.slot] : []))),
     rule: () => 'R2',
   };
 }
 
-const votedFrom = (node: Node, from: Slot): readonly Slot[] =>
-  range(Math.max(from, node.log.floor + 1), node.log.lastVote()).filter((n) => node.log.vote(n) !== undefined);
+const votedFrom = (node: PaxosNode, from: Slot): readonly Slot[] =>
+  slotsBetween(Math.max(from, node.log.floor + 1), node.log.lastVote()).filter((n) => node.log.vote(n) !== undefined);
 
 /** Lists the slots from `from` to `to`, inclusive. */
-export const range = (from: Slot, to: Slot): readonly Slot[] => Array.from({ length: Math.max(0, to - from + 1) }, (_, i) => from + i);
+export const slotsBetween = (from: Slot, to: Slot): readonly Slot[] =>
+  Array.from({ length: Math.max(0, to - from + 1) }, (_, i) => from + i);
 
-export const slotChoice = (slot: Slot): Choice => ({ id: String(slot), text: `Slot ${slot}` });
+export const slotChoice = (slot: Slot): PracticeChoice => ({ id: String(slot), text: `Slot ${slot}` });
 
-export const orNone = (slots: readonly Slot[]): readonly string[] => (slots.length === 0 ? [NONE.id] : slots.map(String));
+export const toSlotChoiceIds = (slots: readonly Slot[]): readonly string[] => (slots.length === 0 ? [NONE_CHOICE.id] : slots.map(String));

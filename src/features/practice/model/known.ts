@@ -1,12 +1,12 @@
 // Formats a node's local state (memory and disk only) at a decision point, for display.
-import { nameOf, type Slot } from '../../../base/units.ts';
-import { printBallot } from '../../../protocols/paxos/algorithm/ballot.ts';
-import { bitOf, membersInForce } from '../../../protocols/paxos/algorithm/configuration.ts';
-import { printEntry } from '../../../protocols/common/entry.ts';
-import type { Node } from '../../../protocols/paxos/algorithm/node.ts';
-import { incoming, type Situation } from './situation.ts';
+import { formatAddress, type Slot } from '../../../base/units.ts';
+import { formatBallot } from '../../../protocols/paxos/algorithm/ballot.ts';
+import { nodeBit, activeMembers } from '../../../protocols/paxos/algorithm/configuration.ts';
+import { formatEntry } from '../../../protocols/common/entry.ts';
+import type { PaxosNode } from '../../../protocols/paxos/algorithm/node.ts';
+import { incomingMessage, type PracticeSituation } from './situation.ts';
 
-export interface KnownSlot {
+export interface SlotKnowledge {
   readonly slot: Slot;
   /** Empty if the node has not voted in this slot. */
   readonly entry: string;
@@ -19,18 +19,18 @@ export interface KnownSlot {
   readonly votes: readonly string[] | null;
 }
 
-export interface Known {
+export interface NodeKnowledge {
   readonly facts: readonly (readonly [string, string])[];
-  readonly slots: readonly KnownSlot[];
+  readonly slots: readonly SlotKnowledge[];
   /** [L1] The promises received for the node's ballot, with their reported votes. */
   readonly promises: readonly { readonly from: string; readonly votes: string; readonly chosenUpTo: Slot }[] | null;
 }
 
 /** Number of slots shown below the first relevant slot. */
-const BEHIND = 2;
-const MOST_SLOTS = 12;
+const CONTEXT_SLOTS = 2;
+const MAX_SLOTS = 12;
 
-export function knownIn(s: Situation): Known {
+export function describeNodeKnowledge(s: PracticeSituation): NodeKnowledge {
   const { node } = s;
   const { candidacy } = node;
   return {
@@ -40,21 +40,21 @@ export function knownIn(s: Situation): Known {
       candidacy === null
         ? null
         : [...candidacy.promises].map(([from, p]) => ({
-            from: nameOf(from),
-            votes: p.votes.map((v) => `slot ${v.slot}: ${printEntry(v.entry)} in ${printBallot(v.ballot)}`).join('; '),
+            from: formatAddress(from),
+            votes: p.votes.map((v) => `slot ${v.slot}: ${formatEntry(v.entry)} in ${formatBallot(v.ballot)}`).join('; '),
             chosenUpTo: p.chosenUpTo,
           })),
   };
 }
 
-function factsOf(node: Node): readonly (readonly [string, string])[] {
+function factsOf(node: PaxosNode): readonly (readonly [string, string])[] {
   const { leadership: l } = node;
   return [
     ['Role', roleOf(node)],
-    ['Promised', node.promised.round === 0 ? 'nothing yet' : printBallot(node.promised)],
+    ['Promised', node.promised.round === 0 ? 'nothing yet' : formatBallot(node.promised)],
     ['Highest round met', String(node.roundSeen)],
     ['Chosen up to', node.commitIndex === 0 ? 'nothing known' : `slot ${node.commitIndex}`],
-    ['Members', `${membersInForce(node).map(nameOf).join(', ')}`],
+    ['Members', `${activeMembers(node).map(formatAddress).join(', ')}`],
     ...(l === null
       ? []
       : ([
@@ -64,32 +64,32 @@ function factsOf(node: Node): readonly (readonly [string, string])[] {
   ];
 }
 
-function roleOf({ role, ballot, leader, leaderBallot }: Node): string {
-  if (role === 'leader') return `leads ${printBallot(ballot)}`;
-  if (role === 'candidate') return `candidate with ballot ${printBallot(ballot)}`;
-  return leader === 0 ? 'follower; knows no leader' : `follows ${nameOf(leader)} in ${printBallot(leaderBallot)}`;
+function roleOf({ role, ballot, leader, leaderBallot }: PaxosNode): string {
+  if (role === 'leader') return `leads ${formatBallot(ballot)}`;
+  if (role === 'candidate') return `candidate with ballot ${formatBallot(ballot)}`;
+  return leader === 0 ? 'follower; knows no leader' : `follows ${formatAddress(leader)} in ${formatBallot(leaderBallot)}`;
 }
 
 /** Selects the slots to show, starting shortly before the first unapplied slot or the first slot that a Prepare requests. */
-function shownSlots(s: Situation): readonly Slot[] {
+function shownSlots(s: PracticeSituation): readonly Slot[] {
   const { node } = s;
   const last = node.log.last();
-  const asked = incoming(s, 'Prepare')?.firstSlot ?? node.commitIndex + 1;
-  const first = Math.max(node.log.floor + 1, Math.min(asked, node.appliedIndex + 1) - BEHIND, last - MOST_SLOTS + 1);
+  const firstRequested = incomingMessage(s, 'Prepare')?.firstSlot ?? node.commitIndex + 1;
+  const first = Math.max(node.log.floor + 1, Math.min(firstRequested, node.appliedIndex + 1) - CONTEXT_SLOTS, last - MAX_SLOTS + 1);
   return Array.from({ length: Math.max(0, last - first + 1) }, (_, i) => first + i);
 }
 
-function slotOf({ node, unsynced }: Situation, slot: Slot): KnownSlot {
+function slotOf({ node, unsynced }: PracticeSituation, slot: Slot): SlotKnowledge {
   const vote = node.log.vote(slot);
   const chosen = node.log.chosen(slot);
   const open = node.leadership?.proposals.get(slot);
   return {
     slot,
-    entry: vote === undefined ? '' : printEntry(vote.entry),
-    ballot: vote === undefined ? '' : printBallot(vote.ballot),
+    entry: vote === undefined ? '' : formatEntry(vote.entry),
+    ballot: vote === undefined ? '' : formatBallot(vote.ballot),
     synced: !unsynced.some((r) => r.type === 'vote' && r.slot === slot),
-    chosen: chosen === undefined ? '' : printEntry(chosen),
+    chosen: chosen === undefined ? '' : formatEntry(chosen),
     applied: slot <= node.appliedIndex,
-    votes: open === undefined ? null : membersInForce(node).flatMap((m) => ((open.votes & bitOf(m)) === 0 ? [] : [nameOf(m)])),
+    votes: open === undefined ? null : activeMembers(node).flatMap((m) => ((open.votes & nodeBit(m)) === 0 ? [] : [formatAddress(m)])),
   };
 }

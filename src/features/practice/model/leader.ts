@@ -1,31 +1,31 @@
 // Exercise questions for a leader that receives a vote or a request: whether the slot is chosen, which slots it may apply and what it does
 // with a command (R1, R3, L4, L5, S2).
 import type { Slot } from '../../../base/units.ts';
-import { bitOf } from '../../../protocols/paxos/algorithm/configuration.ts';
+import { nodeBit } from '../../../protocols/paxos/algorithm/configuration.ts';
 import { sameBallot } from '../../../protocols/paxos/algorithm/ballot.ts';
-import { printEntry, printOperation } from '../../../protocols/common/entry.ts';
-import type { Request } from '../../../protocols/paxos/algorithm/messages.ts';
-import type { Leadership } from '../../../protocols/paxos/algorithm/node.ts';
-import { orNone, range, slotChoice } from './acceptor.ts';
-import { NONE, type Choice, type Decision, type Part } from './decision.ts';
-import { incoming, leaving, senderOf, type Situation } from './situation.ts';
+import { formatEntry, formatOperation } from '../../../protocols/common/entry.ts';
+import type { ClientRequest } from '../../../protocols/paxos/algorithm/messages.ts';
+import type { LeaderState } from '../../../protocols/paxos/algorithm/node.ts';
+import { toSlotChoiceIds, slotsBetween, slotChoice } from './acceptor.ts';
+import { NONE_CHOICE, type PracticeChoice, type PracticeDecision, type PracticeQuestion } from './decision.ts';
+import { incomingMessage, plannedSends, incomingSender, type PracticeSituation } from './situation.ts';
 
-const MOST_SLOTS = 6;
+const MAX_SLOTS = 6;
 
 /** Handling an Accepted message [R1, R3]. */
-export const accepted: Decision = {
+export const ACCEPTED_DECISION: PracticeDecision = {
   id: 'accepted',
   parts: (s) => {
-    const m = incoming(s, 'Accepted');
+    const m = incomingMessage(s, 'Accepted');
     const { leadership: l, log, appliedIndex } = s.node;
     if (m === null || l === null || !sameBallot(m.ballot, l.ballot)) return null;
     const open = l.proposals.get(m.slot);
-    if (open === undefined || (open.votes & bitOf(senderOf(s))) !== 0) return null;
-    const slots = range(appliedIndex + 1, Math.max(m.slot, log.last()));
+    if (open === undefined || (open.votes & nodeBit(incomingSender(s))) !== 0) return null;
+    const slots = slotsBetween(appliedIndex + 1, Math.max(m.slot, log.last()));
     return [
       {
         id: 'chosen',
-        ask: `Does n${s.node.id} know now that ${printEntry(open.entry)} is chosen in slot ${m.slot}?`,
+        prompt: `Does n${s.node.id} know now that ${formatEntry(open.entry)} is chosen in slot ${m.slot}?`,
         choices: [
           { id: 'yes', text: 'Yes' },
           { id: 'no', text: 'Not yet' },
@@ -33,40 +33,40 @@ export const accepted: Decision = {
         decided: (effects) => [effects.some((e) => e.kind === 'chosen' && e.slot === m.slot) ? 'yes' : 'no'],
         rule: () => 'R1',
       },
-      ...(slots.length > MOST_SLOTS ? [] : [applies(slots)]),
+      ...(slots.length > MAX_SLOTS ? [] : [appliedSlotsQuestion(slots)]),
     ];
   },
 };
 
-function applies(slots: readonly Slot[]): Part {
+function appliedSlotsQuestion(slots: readonly Slot[]): PracticeQuestion {
   return {
     id: 'applied',
-    ask: 'Which slots can it apply now?',
-    choices: [...slots.map(slotChoice), NONE],
-    many: true,
+    prompt: 'Which slots can it apply now?',
+    choices: [...slots.map(slotChoice), NONE_CHOICE],
+    multiple: true,
     after: { part: 'chosen', choice: 'yes' },
-    decided: (effects) => orNone(effects.flatMap((e) => (e.kind === 'apply' ? [e.slot] : []))),
+    decided: (effects) => toSlotChoiceIds(effects.flatMap((e) => (e.kind === 'apply' ? [e.slot] : []))),
     rule: () => 'R3',
   };
 }
 
 /** Handling a client request [L4, L5, S2]. */
-export const request: Decision = {
+export const REQUEST_DECISION: PracticeDecision = {
   id: 'request',
   parts: (s) => {
-    const m = incoming(s, 'Request');
+    const m = incomingMessage(s, 'Request');
     const { leadership: l } = s.node;
     if (m === null || l === null || l.nextSlot <= l.recoverTo) return null;
     const last = s.node.machine.session(m.session)?.sequence ?? 0;
     return [
       {
         id: 'place',
-        ask: `What does n${s.node.id} do with ${printOperation(m.operation)}?`,
-        choices: placesFor(l),
+        prompt: `What does n${s.node.id} do with ${formatOperation(m.operation)}?`,
+        choices: requestChoices(l),
         decided: (effects) => {
           const proposed = effects.find((e) => e.kind === 'propose');
           if (proposed !== undefined) return [String(proposed.slot)];
-          if (leaving(effects).some((o) => o.message.type === 'Reply')) return ['answer'];
+          if (plannedSends(effects).some((o) => o.message.type === 'Reply')) return ['answer'];
           return [effects.some((e) => e.kind === 'known') ? 'known' : 'wait'];
         },
         rule: ([chosen]) => {
@@ -78,7 +78,7 @@ export const request: Decision = {
         allows: ([chosen]) => {
           if (m.sequence <= last) return chosen === 'answer';
           const hasRoom = l.nextSlot <= s.node.commitIndex + s.node.settings.window;
-          return holds(s, m) && (chosen === 'known' || chosen === (hasRoom ? String(l.nextSlot) : 'wait'));
+          return isPendingCommand(s, m) && (chosen === 'known' || chosen === (hasRoom ? String(l.nextSlot) : 'wait'));
         },
       },
     ];
@@ -86,13 +86,13 @@ export const request: Decision = {
 };
 
 /** Whether the command is queued, or is in the log but not yet applied. */
-function holds({ node }: Situation, m: Request): boolean {
-  const isIt = (c: Pick<Request, 'session' | 'sequence'>): boolean => c.session === m.session && c.sequence === m.sequence;
-  const open = range(node.appliedIndex + 1, node.log.last()).map((slot) => node.log.chosen(slot) ?? node.log.vote(slot)?.entry);
-  return node.queue.some(isIt) || open.some((entry) => entry?.type === 'commands' && entry.commands.some(isIt));
+function isPendingCommand({ node }: PracticeSituation, m: ClientRequest): boolean {
+  const isSameCommand = (c: Pick<ClientRequest, 'session' | 'sequence'>): boolean => c.session === m.session && c.sequence === m.sequence;
+  const open = slotsBetween(node.appliedIndex + 1, node.log.last()).map((slot) => node.log.chosen(slot) ?? node.log.vote(slot)?.entry);
+  return node.queue.some(isSameCommand) || open.some((entry) => entry?.type === 'commands' && entry.commands.some(isSameCommand));
 }
 
-function placesFor(l: Leadership): readonly Choice[] {
+function requestChoices(l: LeaderState): readonly PracticeChoice[] {
   const open = Math.min(l.nextSlot, ...l.proposals.keys());
   const slots: readonly Slot[] = open < l.nextSlot ? [open, l.nextSlot] : [l.nextSlot, l.nextSlot + 1];
   return [

@@ -2,18 +2,26 @@
 // rule.
 import { describe as group, expect, it } from 'vitest';
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
-import { Runner } from '../../../core/scenario/runner.ts';
-import type { SwitchName } from '../../../protocols/paxos/algorithm/switches.ts';
-import { asked, engineMove, isWhole, judge, moveOf, NONE, type Move } from './decision.ts';
-import { LEVELS, makeExercise, type Step } from './exercise.ts';
-import { knownIn } from './known.ts';
-import { count, toPractise } from './score.ts';
-import { effectsOf, recordIn } from './situation.ts';
+import { ScenarioRunner } from '../../../core/scenario/runner.ts';
+import type { PaxosSwitchName } from '../../../protocols/paxos/algorithm/switches.ts';
+import {
+  applicableQuestions,
+  engineAnswers,
+  isFullyAnswered,
+  gradePracticeAnswers,
+  answersFromEffects,
+  NONE_CHOICE,
+  type PracticeAnswers,
+} from './decision.ts';
+import { PRACTICE_LEVELS, makeExercise, type ExerciseStep } from './exercise.ts';
+import { describeNodeKnowledge } from './known.ts';
+import { recordFirstAttempt, rulesToPractice } from './score.ts';
+import { engineEffects, firstWrittenRecord } from './situation.ts';
 
 const SEEDS = Array.from({ length: 12 }, (_, i) => i + 1);
-const exercises = LEVELS.flatMap((level) => SEEDS.map((seed) => makeExercise(level, seed)));
-const steps: readonly Step[] = exercises.flatMap((e) => e.steps);
-const of = (decision: string): readonly Step[] => steps.filter((s) => s.decision === decision);
+const exercises = PRACTICE_LEVELS.flatMap((level) => SEEDS.map((seed) => makeExercise(level, seed)));
+const steps: readonly ExerciseStep[] = exercises.flatMap((e) => e.steps);
+const stepsFor = (decision: string): readonly ExerciseStep[] => steps.filter((s) => s.decision === decision);
 
 group('exercises', () => {
   it('have enough steps and are deterministic', () => {
@@ -24,9 +32,9 @@ group('exercises', () => {
 
   it('have varied correct answers', () => {
     for (const decision of ['prepare', 'accept', 'promise', 'accepted']) {
-      const rights = of(decision).map((s) => engineMove(s.situation, s.parts)[s.parts[0]!.id]!.join());
-      const most = Math.max(...[...new Set(rights)].map((r) => rights.filter((x) => x === r).length));
-      expect(most / rights.length, decision).toBeLessThan(0.8);
+      const correctAnswers = stepsFor(decision).map((s) => engineAnswers(s.situation, s.parts)[s.parts[0]!.id]!.join());
+      const maxCount = Math.max(...[...new Set(correctAnswers)].map((r) => correctAnswers.filter((x) => x === r).length));
+      expect(maxCount / correctAnswers.length, decision).toBeLessThan(0.8);
     }
   });
 
@@ -36,7 +44,7 @@ group('exercises', () => {
     if (!opened.ok) throw new Error(opened.error);
     const { header, journal, startEvent } = opened.value;
     const inputs = new Map(journal.map((e) => [e.event, e]));
-    const runner = new Runner(header, null);
+    const runner = new ScenarioRunner(header, null);
     const last = told.at(-1)!.situation;
     expect(last.event).toBeLessThan(startEvent);
     while (runner.events <= last.event) {
@@ -50,7 +58,7 @@ group('exercises', () => {
 
   it("show the node's local state", () => {
     for (const { situation } of steps) {
-      const { facts, slots } = knownIn(situation);
+      const { facts, slots } = describeNodeKnowledge(situation);
       expect(facts.find(([name]) => name === 'Promised')).toBeDefined();
       for (const s of slots) expect(s.entry !== '').toBe(situation.node.log.vote(s.slot) !== undefined);
     }
@@ -60,14 +68,15 @@ group('exercises', () => {
 group('the judge', () => {
   it("accepts the engine's answers, which are always among the choices", () => {
     for (const { situation, parts } of steps) {
-      const move = engineMove(situation, parts);
-      expect(judge(situation, parts, move)).toBeNull();
-      expect(isWhole(parts, move)).toBe(true);
-      for (const p of asked(parts, move)) expect(p.choices.map((c) => c.id)).toEqual(expect.arrayContaining([...move[p.id]!]));
+      const move = engineAnswers(situation, parts);
+      expect(gradePracticeAnswers(situation, parts, move)).toBeNull();
+      expect(isFullyAnswered(parts, move)).toBe(true);
+      for (const p of applicableQuestions(parts, move))
+        expect(p.choices.map((c) => c.id)).toEqual(expect.arrayContaining([...move[p.id]!]));
     }
   });
 
-  it.each<[SwitchName, string, string]>([
+  it.each<[PaxosSwitchName, string, string]>([
     ['promise-before-sync', 'prepare', 'D2'],
     ['vote-before-sync', 'accept', 'D3'],
     ['ignore-promise', 'accept', 'A3'],
@@ -80,26 +89,26 @@ group('the judge', () => {
     ['believe-commit-index', 'heartbeat', 'R2'],
     ['no-dedup', 'request', 'S2'],
   ])('rejects the answers of an engine with %s at %s under rule %s', (name, decision, rule) => {
-    let refused = 0;
-    for (const { situation, parts } of of(decision)) {
-      const move = moveOf(parts, effectsOf(situation, [name]));
-      const fault = judge(situation, parts, move);
+    let rejected = 0;
+    for (const { situation, parts } of stepsFor(decision)) {
+      const move = answersFromEffects(parts, engineEffects(situation, [name]));
+      const fault = gradePracticeAnswers(situation, parts, move);
       if (fault !== null) expect(fault.rule).toBe(rule);
-      else expect(effectsOf(situation).filter((e) => e.kind === 'send').length).toBeGreaterThanOrEqual(0);
-      refused += fault === null ? 0 : 1;
+      else expect(engineEffects(situation).filter((e) => e.kind === 'send').length).toBeGreaterThanOrEqual(0);
+      rejected += fault === null ? 0 : 1;
     }
-    expect(refused).toBeGreaterThan(0);
+    expect(rejected).toBeGreaterThan(0);
   });
 
   it('names a rule for every other choice, unless the choice is equivalent', () => {
     const accepted = new Set<string>();
     for (const { situation, parts, decision } of steps) {
-      const right = engineMove(situation, parts);
-      for (const part of asked(parts, right))
+      const right = engineAnswers(situation, parts);
+      for (const part of applicableQuestions(parts, right))
         for (const { id } of part.choices) {
-          const chosen = part.many === true ? toggled(right[part.id]!, id) : [id];
+          const chosen = part.multiple === true ? toggled(right[part.id]!, id) : [id];
           if (chosen.join() === right[part.id]!.join()) continue;
-          const fault = judge(situation, parts, { ...right, [part.id]: chosen });
+          const fault = gradePracticeAnswers(situation, parts, { ...right, [part.id]: chosen });
           if (fault === null) accepted.add(`${decision}: ${part.id} ${id}`);
           else expect(fault).toEqual({ part: part.id, rule: expect.stringMatching(/^[ADELRS]\d$/) });
         }
@@ -117,27 +126,27 @@ group('the judge', () => {
   });
 
   it('allows a redundant write, but not a write or sync before a Reject', () => {
-    const again = of('accept').filter((s) => recordIn(effectsOf(s.situation)) === null);
+    const again = stepsFor('accept').filter((s) => firstWrittenRecord(engineEffects(s.situation)) === null);
     for (const { situation, parts } of again) {
-      const right = engineMove(situation, parts);
+      const right = engineAnswers(situation, parts);
       const refuses = right['answer']!.includes('Reject');
-      expect(judge(situation, parts, { ...right, write: ['vote'] })).toEqual(refuses ? { part: 'write', rule: 'D4' } : null);
-      if (refuses) expect(judge(situation, parts, { ...right, leave: ['synced'] })).toEqual({ part: 'leave', rule: 'D4' });
+      expect(gradePracticeAnswers(situation, parts, { ...right, write: ['vote'] })).toEqual(refuses ? { part: 'write', rule: 'D4' } : null);
+      if (refuses) expect(gradePracticeAnswers(situation, parts, { ...right, leave: ['synced'] })).toEqual({ part: 'leave', rule: 'D4' });
     }
     expect(again.length).toBeGreaterThan(5);
   });
 });
 
 const toggled = (chosen: readonly string[], id: string): readonly string[] => {
-  const others = chosen.filter((c) => c !== id && c !== NONE.id);
-  const now = id === NONE.id || chosen.includes(id) ? others : [...others, id];
-  return id === NONE.id || now.length === 0 ? [NONE.id] : now;
+  const others = chosen.filter((c) => c !== id && c !== NONE_CHOICE.id);
+  const now = id === NONE_CHOICE.id || chosen.includes(id) ? others : [...others, id];
+  return id === NONE_CHOICE.id || now.length === 0 ? [NONE_CHOICE.id] : now;
 };
 
 it('counts first attempts per rule, up to the first wrong answer', () => {
-  const { situation, parts } = of('accept').find((s) => engineMove(s.situation, s.parts)['answer']!.includes('Accepted'))!;
-  const move: Move = { ...engineMove(situation, parts), write: ['nothing'] };
-  const wrong = count({}, parts, move, { part: 'write', rule: 'D3' });
+  const { situation, parts } = stepsFor('accept').find((s) => engineAnswers(s.situation, s.parts)['answer']!.includes('Accepted'))!;
+  const move: PracticeAnswers = { ...engineAnswers(situation, parts), write: ['nothing'] };
+  const wrong = recordFirstAttempt({}, parts, move, { part: 'write', rule: 'D3' });
   expect(wrong).toEqual({ A3: { right: 1, wrong: 0 }, D3: { right: 0, wrong: 1 } });
-  expect(toPractise(wrong)).toEqual(['D3']);
+  expect(rulesToPractice(wrong)).toEqual(['D3']);
 });

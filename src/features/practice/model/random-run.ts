@@ -1,20 +1,20 @@
 // Generates a seeded run for exercises. Links fail and recover while the leader proposes, so votes are scattered when another node takes
 // over. The run is recorded as a scenario so that the user can inspect it afterward.
-import { below, between, chance, makeStream, pick, type Stream } from '../../../base/prng.ts';
+import { randomBelow, randomBetween, randomChance, makeRandomStream, pickRandom, type RandomStream } from '../../../base/prng.ts';
 import { ms, type Micros, type NodeId } from '../../../base/units.ts';
 import { printCluster, printInput } from '../../../core/scenario/print-directive.ts';
-import { Runner, type Listener } from '../../../core/scenario/runner.ts';
+import { ScenarioRunner, type EventRecordListener } from '../../../core/scenario/runner.ts';
 import { printMicros } from '../../../core/scenario/words.ts';
-import { DEFAULT_CONFIG, type Config } from '../../../core/sim/config.ts';
-import type { Input } from '../../../core/sim/inputs.ts';
-import { paxosWorld } from '../../../core/sim/world.ts';
+import { DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
+import type { WorldInput } from '../../../core/sim/inputs.ts';
+import { asPaxosWorld } from '../../../core/sim/world.ts';
 
 const EPISODES = 8;
 /** Maximum number of polls while waiting for a new leader. */
-const MOST_LOOKS = 20;
-const LOOK_MICROS = ms(6);
+const MAX_POLLS = 20;
+const POLL_INTERVAL_MICROS = ms(6);
 
-function configOf(seed: number, nodes: number): Config {
+function configOf(seed: number, nodes: number): WorldConfig {
   return {
     ...DEFAULT_CONFIG,
     seed,
@@ -41,26 +41,26 @@ function configOf(seed: number, nodes: number): Config {
 }
 
 /** Executes the run, passing every event to `listen`, and returns it as scenario text. */
-export function makeRun(title: string, seed: number, nodes: number, listen: Listener): string {
-  const story = new Story(title, configOf(seed, nodes), listen);
-  story.pass(ms(220)); // Long enough for the first election.
-  for (let n = 0; n < EPISODES; n++) story.episode();
-  return `${story.lines.join('\n')}\n`;
+export function generatePracticeRun(title: string, seed: number, nodes: number, listen: EventRecordListener): string {
+  const generator = new RunGenerator(title, configOf(seed, nodes), listen);
+  generator.runFor(ms(220)); // Long enough for the first election.
+  for (let n = 0; n < EPISODES; n++) generator.episode();
+  return `${generator.lines.join('\n')}\n`;
 }
 
 /** Generates one run. Single use. */
-class Story {
+class RunGenerator {
   readonly lines: string[];
-  private readonly runner: Runner;
-  private readonly stream: Stream;
+  private readonly runner: ScenarioRunner;
+  private readonly stream: RandomStream;
 
-  constructor(title: string, config: Config, listen: Listener) {
-    this.runner = new Runner({ config }, listen);
-    this.stream = makeStream(config.seed, 'practice');
+  constructor(title: string, config: WorldConfig, listen: EventRecordListener) {
+    this.runner = new ScenarioRunner({ config }, listen);
+    this.stream = makeRandomStream(config.seed, 'practice');
     this.lines = [`title ${title}`, printCluster(config)];
   }
 
-  pass(micros: Micros): void {
+  runFor(micros: Micros): void {
     this.runner.runFor(micros);
     this.lines.push(`run ${printMicros(micros)}`);
   }
@@ -69,37 +69,37 @@ class Story {
   episode(): void {
     const s = this.stream;
     const leader = this.leader();
-    if (leader !== 0) this.scatter(leader);
-    if (leader !== 0 && this.up().length > this.quorum() && chance(s, 400_000)) this.do({ kind: 'crash', node: leader });
+    if (leader !== 0) this.scatterVotes(leader);
+    if (leader !== 0 && this.up().length > this.quorum() && randomChance(s, 400_000)) this.do({ kind: 'crash', node: leader });
     const others = this.up().filter((n) => n !== leader);
-    const candidate = pick(s, others);
+    const candidate = pickRandom(s, others);
     // Sometimes cut the new leader's link to the old one, so that the old leader gets rejections from the others.
-    if (leader !== 0 && chance(s, 500_000) && !this.runner.world.isCut(candidate, leader))
+    if (leader !== 0 && randomChance(s, 500_000) && !this.runner.world.isCut(candidate, leader))
       this.do({ kind: 'cut', from: candidate, to: leader });
     this.do({ kind: 'campaign', node: candidate });
-    for (let n = 0; n < MOST_LOOKS && (this.leader() === leader || this.leader() === 0); n++) this.pass(LOOK_MICROS);
-    if (chance(s, 500_000)) this.mend();
+    for (let n = 0; n < MAX_POLLS && (this.leader() === leader || this.leader() === 0); n++) this.runFor(POLL_INTERVAL_MICROS);
+    if (randomChance(s, 500_000)) this.healAll();
   }
 
   /** Varies the leader's links so that each slot's Accepts reach different nodes, or none. */
-  private scatter(leader: NodeId): void {
+  private scatterVotes(leader: NodeId): void {
     const s = this.stream;
     const others = this.runner.world.nodes.map((n) => n.id).filter((n) => n !== leader);
-    for (let n = 1 + below(s, 3); n > 0; n--) {
+    for (let n = 1 + randomBelow(s, 3); n > 0; n--) {
       for (const to of others) if (!this.runner.world.isCut(leader, to)) this.do({ kind: 'cut', from: leader, to });
-      this.pass(ms(between(s, 2, 14)));
-      this.do({ kind: 'mend', from: leader, to: pick(s, others) });
-      this.pass(ms(between(s, 4, 14)));
+      this.runFor(ms(randomBetween(s, 2, 14)));
+      this.do({ kind: 'mend', from: leader, to: pickRandom(s, others) });
+      this.runFor(ms(randomBetween(s, 4, 14)));
     }
   }
 
-  private mend(): void {
+  private healAll(): void {
     this.do({ kind: 'heal' });
     for (const { id, status } of this.runner.world.nodes) if (status === 'crashed') this.do({ kind: 'restart', node: id });
-    this.pass(ms(between(this.stream, 40, 160)));
+    this.runFor(ms(randomBetween(this.stream, 40, 160)));
   }
 
-  private do(input: Input): void {
+  private do(input: WorldInput): void {
     this.runner.input(input);
     this.lines.push(printInput(input)!);
   }
@@ -109,7 +109,7 @@ class Story {
 
   /** Returns the leader with the highest ballot, or 0 if there is none. */
   private leader(): NodeId {
-    const leaders = paxosWorld(this.runner.world).nodes.filter((n) => n.status === 'up' && n.node.role === 'leader');
+    const leaders = asPaxosWorld(this.runner.world).nodes.filter((n) => n.status === 'up' && n.node.role === 'leader');
     return leaders.sort((a, b) => b.node.ballot.round - a.node.ballot.round)[0]?.id ?? 0;
   }
 }

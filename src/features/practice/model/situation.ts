@@ -3,17 +3,17 @@ import type { Address, EventNumber, Micros } from '../../../base/units.ts';
 import type { Ballot } from '../../../protocols/paxos/algorithm/ballot.ts';
 import type { Effect, NodeInput } from '../../../protocols/paxos/algorithm/effects.ts';
 import type { Message, MessageType } from '../../../protocols/paxos/algorithm/messages.ts';
-import { cloneNode, type Node } from '../../../protocols/paxos/algorithm/node.ts';
+import { cloneNode, type PaxosNode } from '../../../protocols/paxos/algorithm/node.ts';
 import type { DiskRecord } from '../../../protocols/paxos/algorithm/records.ts';
 import { step } from '../../../protocols/paxos/algorithm/step.ts';
-import type { SwitchName } from '../../../protocols/paxos/algorithm/switches.ts';
+import type { PaxosSwitchName } from '../../../protocols/paxos/algorithm/switches.ts';
 
-export interface Situation {
+export interface PracticeSituation {
   /** The event number in the run. */
   readonly event: EventNumber;
   readonly at: Micros;
   /** The node's state just before the event. Never mutated. */
-  readonly node: Node;
+  readonly node: PaxosNode;
   /** Records that are written but not yet synced. */
   readonly unsynced: readonly DiskRecord[];
   /** [D7] The highest ballot in the synced records, which is the promise that would survive a crash. */
@@ -22,35 +22,35 @@ export interface Situation {
 }
 
 /** Runs the engine on a copy of the node and returns its effects. Tests can disable rules with `broken`. */
-export function effectsOf({ node, input, at }: Situation, broken: readonly SwitchName[] = []): readonly Effect[] {
+export function engineEffects({ node, input, at }: PracticeSituation, broken: readonly PaxosSwitchName[] = []): readonly Effect[] {
   const copy = cloneNode(node);
   copy.settings = { ...copy.settings, broken: new Set(broken) };
   return step(copy, input, at);
 }
 
 /** Returns the incoming message if it has the given type, otherwise null. */
-export function incoming<T extends MessageType>(s: Situation, type: T): Extract<Message, { type: T }> | null {
+export function incomingMessage<T extends MessageType>(s: PracticeSituation, type: T): Extract<Message, { type: T }> | null {
   return s.input.kind === 'message' && s.input.message.type === type ? (s.input.message as Extract<Message, { type: T }>) : null;
 }
 
 /** The sender of the incoming message, or 0 if the input is not a message. */
-export const senderOf = ({ input }: Situation): Address => (input.kind === 'message' ? input.from : 0);
+export const incomingSender = ({ input }: PracticeSituation): Address => (input.kind === 'message' ? input.from : 0);
 
-export interface Leaving {
+export interface PlannedSend {
   readonly to: Address;
   readonly message: Message;
   /** True if the message is held until the disk has synced. */
-  readonly waits: boolean;
+  readonly waitsForSync: boolean;
 }
 
-export const leaving = (effects: readonly Effect[]): readonly Leaving[] =>
-  effects.flatMap((e): Leaving[] => {
-    if (e.kind === 'send') return [{ to: e.to, message: e.message, waits: false }];
-    return e.kind === 'write' ? e.then.map(({ to, message }) => ({ to, message, waits: true })) : [];
+export const plannedSends = (effects: readonly Effect[]): readonly PlannedSend[] =>
+  effects.flatMap((e): PlannedSend[] => {
+    if (e.kind === 'send') return [{ to: e.to, message: e.message, waitsForSync: false }];
+    return e.kind === 'write' ? e.then.map(({ to, message }) => ({ to, message, waitsForSync: true })) : [];
   });
 
 /** Returns the first record that the effects write, ignoring lazy writes. */
-export function recordIn(effects: readonly Effect[]): DiskRecord | null {
+export function firstWrittenRecord(effects: readonly Effect[]): DiskRecord | null {
   for (const e of effects) if (e.kind === 'write' && e.record !== null && e.lazy !== true) return e.record;
   return null;
 }

@@ -1,40 +1,48 @@
 // An independent implementation of SPEC.md, used as an oracle in the grading tests. It uses neither the engine nor the questions' own
 // logic.
 import type { Slot } from '../../../base/units.ts';
-import { compareBallots, printBallot, sameBallot, type Ballot } from '../../../protocols/paxos/algorithm/ballot.ts';
-import { printEntry } from '../../../protocols/common/entry.ts';
-import type { Accept, Accepted, Heartbeat, Prepare, PromiseMessage, Reject, Request } from '../../../protocols/paxos/algorithm/messages.ts';
-import type { Move } from './decision.ts';
-import { senderOf, type Situation } from './situation.ts';
+import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../../protocols/paxos/algorithm/ballot.ts';
+import { formatEntry } from '../../../protocols/common/entry.ts';
+import type {
+  Accept,
+  Accepted,
+  Heartbeat,
+  Prepare,
+  PromiseMessage,
+  Reject,
+  ClientRequest,
+} from '../../../protocols/paxos/algorithm/messages.ts';
+import type { PracticeAnswers } from './decision.ts';
+import { incomingSender, type PracticeSituation } from './situation.ts';
 
 const atLeast = (a: Ballot, b: Ballot): boolean => compareBallots(a, b) >= 0;
-const isQuorum = (s: Situation, votes: number): boolean => votes > s.node.settings.members.length / 2;
+const isQuorum = (s: PracticeSituation, votes: number): boolean => votes > s.node.settings.members.length / 2;
 const slotsOf = (chosen: readonly string[] | undefined): string =>
   (chosen ?? [])
     .filter((c) => c !== 'none')
     .sort()
     .join();
 const from = (first: Slot, last: Slot): readonly Slot[] => Array.from({ length: Math.max(0, last - first + 1) }, (_, i) => first + i);
-const listed = (slots: readonly Slot[]): string => slots.map(String).sort().join();
+const slotListKey = (slots: readonly Slot[]): string => slots.map(String).sort().join();
 
 /** Returns the IDs of the rules that the answers violate. */
-export function brokenBy(s: Situation, move: Move): readonly string[] {
+export function rulesViolatedBy(s: PracticeSituation, answers: PracticeAnswers): readonly string[] {
   const { input } = s;
   const found: Readonly<Record<string, boolean>> =
-    input.kind !== 'message' ? onTimeOut(s, move) : input.message.type in BY_MESSAGE ? BY_MESSAGE[input.message.type]!(s, move) : {};
+    input.kind !== 'message' ? onTimeOut(s, answers) : input.message.type in BY_MESSAGE ? BY_MESSAGE[input.message.type]!(s, answers) : {};
   return Object.keys(found).filter((rule) => found[rule]);
 }
 
-const messageOf = <T>({ input }: Situation): T => (input as unknown as { readonly message: T }).message;
+const messageOf = <T>({ input }: PracticeSituation): T => (input as unknown as { readonly message: T }).message;
 
-const BY_MESSAGE: Readonly<Record<string, (s: Situation, move: Move) => Readonly<Record<string, boolean>>>> = {
+const BY_MESSAGE: Readonly<Record<string, (s: PracticeSituation, answers: PracticeAnswers) => Readonly<Record<string, boolean>>>> = {
   Prepare: (s, { answer, write, leave, reports }) => {
     const { ballot, firstSlot } = messageOf<Prepare>(s);
     const promises = answer![0] === 'Promise';
     const votes = from(firstSlot, s.node.log.last()).filter((n) => s.node.log.vote(n) !== undefined);
     return {
       A1: answer![0] !== (atLeast(ballot, s.node.promised) ? 'Promise' : 'Reject'),
-      A2: promises && reports !== undefined && slotsOf(reports) !== listed(votes),
+      A2: promises && reports !== undefined && slotsOf(reports) !== slotListKey(votes),
       D2:
         promises &&
         ((write![0] === 'nothing' && !sameBallot(ballot, s.node.promised)) || (leave![0] === 'now' && !atLeast(s.syncedPromise, ballot))),
@@ -44,11 +52,11 @@ const BY_MESSAGE: Readonly<Record<string, (s: Situation, move: Move) => Readonly
   Accept: (s, { answer, write, leave }) => {
     const { ballot, slot } = messageOf<Accept>(s);
     const before = s.node.log.vote(slot);
-    const stands = before !== undefined && sameBallot(before.ballot, ballot);
-    const isSynced = stands && !s.unsynced.some((r) => r.type === 'vote' && r.slot === slot && sameBallot(r.ballot, ballot));
+    const alreadyVoted = before !== undefined && sameBallot(before.ballot, ballot);
+    const isSynced = alreadyVoted && !s.unsynced.some((r) => r.type === 'vote' && r.slot === slot && sameBallot(r.ballot, ballot));
     return {
       A3: answer![0] !== (atLeast(ballot, s.node.promised) ? 'Accepted' : 'Reject'),
-      D3: answer![0] === 'Accepted' && ((write![0] !== 'vote' && !stands) || (leave![0] === 'now' && !isSynced)),
+      D3: answer![0] === 'Accepted' && ((write![0] !== 'vote' && !alreadyVoted) || (leave![0] === 'now' && !isSynced)),
       D4: answer![0] === 'Reject' && (write![0] !== 'nothing' || leave![0] !== 'now'),
     };
   },
@@ -63,19 +71,19 @@ const BY_MESSAGE: Readonly<Record<string, (s: Situation, move: Move) => Readonly
       R2:
         answer![0] === 'HeartbeatAck' &&
         chosen !== undefined &&
-        slotsOf(chosen) !== listed(own.filter((n) => node.log.chosen(n) === undefined)),
+        slotsOf(chosen) !== slotListKey(own.filter((n) => node.log.chosen(n) === undefined)),
     };
   },
-  Promise: (s, move) => {
+  Promise: (s, answers) => {
     const promises: readonly PromiseMessage[] = [...s.node.candidacy!.promises.values(), messageOf<PromiseMessage>(s)];
     const elected = isQuorum(s, promises.length);
-    const wrong = Object.entries(move).some(([part, [proposed]]) => {
+    const wrong = Object.entries(answers).some(([part, [proposed]]) => {
       if (!part.startsWith('slot-')) return false;
       const votes = promises.flatMap((p) => p.votes).filter((v) => `slot-${v.slot}` === part);
       const [highest] = votes.sort((a, b) => compareBallots(b.ballot, a.ballot));
-      return proposed !== (highest === undefined ? '∅' : printEntry(highest.entry));
+      return proposed !== (highest === undefined ? '∅' : formatEntry(highest.entry));
     });
-    return { L1: (move['lead']![0] === 'yes') !== elected, L3: elected && wrong };
+    return { L1: (answers['lead']![0] === 'yes') !== elected, L3: elected && wrong };
   },
   Reject: ({ node, ...s }, { stay }) => {
     const isWrong = (stay![0] === 'no') !== compareBallots(messageOf<Reject>({ node, ...s }).promised, node.ballot) > 0;
@@ -85,31 +93,37 @@ const BY_MESSAGE: Readonly<Record<string, (s: Situation, move: Move) => Readonly
     const { slot } = messageOf<Accepted>(s);
     const { log, appliedIndex, leadership } = s.node;
     const votes =
-      s.node.settings.members.filter((m) => ((leadership!.proposals.get(slot)!.votes >> m) & 1) === 1 && m !== senderOf(s)).length + 1;
+      s.node.settings.members.filter((m) => ((leadership!.proposals.get(slot)!.votes >> m) & 1) === 1 && m !== incomingSender(s)).length +
+      1;
     const isChosen = isQuorum(s, votes);
     const knows = (n: Slot): boolean => log.chosen(n) !== undefined || (n === slot && isChosen);
     let last = appliedIndex;
     while (knows(last + 1)) last++;
     return {
       R1: (chosen![0] === 'yes') !== isChosen,
-      R3: isChosen && applied !== undefined && slotsOf(applied) !== listed(from(appliedIndex + 1, last)),
+      R3: isChosen && applied !== undefined && slotsOf(applied) !== slotListKey(from(appliedIndex + 1, last)),
     };
   },
   Request: ({ node, ...s }, { place }) => {
-    const { session, sequence } = messageOf<Request>({ node, ...s });
+    const { session, sequence } = messageOf<ClientRequest>({ node, ...s });
     const { nextSlot, proposals } = node.leadership!;
-    const does = place![0]!;
-    const isIt = (c: { readonly session: number; readonly sequence: number }): boolean => c.session === session && c.sequence === sequence;
+    const action = place![0]!;
+    const isSameCommand = (c: { readonly session: number; readonly sequence: number }): boolean =>
+      c.session === session && c.sequence === sequence;
     const last = node.machine.session(session)?.sequence ?? 0;
     const entries = from(node.appliedIndex + 1, node.log.last()).map((n) => node.log.chosen(n) ?? node.log.vote(n)?.entry);
-    const hasIt = node.queue.some(isIt) || entries.some((e) => e?.type === 'commands' && e.commands.some(isIt));
+    const isPending = node.queue.some(isSameCommand) || entries.some((e) => e?.type === 'commands' && e.commands.some(isSameCommand));
     const hasRoom = nextSlot <= node.commitIndex + node.settings.window;
-    if (sequence <= last) return { S2: does !== 'answer' && (sequence === last || does !== 'known') };
-    const isPlaced = does === (hasRoom ? String(nextSlot) : 'wait') || (hasIt && does === 'known');
-    return { D5: does === 'answer', L5: proposals.has(Number(does)), L4: !isPlaced && does !== 'answer' && !proposals.has(Number(does)) };
+    if (sequence <= last) return { S2: action !== 'answer' && (sequence === last || action !== 'known') };
+    const isPlaced = action === (hasRoom ? String(nextSlot) : 'wait') || (isPending && action === 'known');
+    return {
+      D5: action === 'answer',
+      L5: proposals.has(Number(action)),
+      L4: !isPlaced && action !== 'answer' && !proposals.has(Number(action)),
+    };
   },
 };
 
-function onTimeOut({ node }: Situation, { ballot, leave }: Move): Readonly<Record<string, boolean>> {
-  return { E1: ballot![0] !== printBallot({ round: node.roundSeen + 1, node: node.id }), D1: leave![0] === 'now' };
+function onTimeOut({ node }: PracticeSituation, { ballot, leave }: PracticeAnswers): Readonly<Record<string, boolean>> {
+  return { E1: ballot![0] !== formatBallot({ round: node.roundSeen + 1, node: node.id }), D1: leave![0] === 'now' };
 }

@@ -1,19 +1,19 @@
 // End screen of a practice exercise: the first-try score, the rules to practice, and follow-up actions.
 import { useState } from 'react';
 import { ArrowRight, Eye, Link, RotateCcw } from 'lucide-react';
-import type { Exercise } from '../model/exercise.ts';
-import { toPractise } from '../model/score.ts';
+import type { PracticeExercise } from '../model/exercise.ts';
+import { rulesToPractice } from '../model/score.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
-import { Rule } from '../../../ui/panels/rules/Rule.tsx';
-import { again, anySeed, begin, leave, usePractising } from './practising.ts';
-import { ABOUT } from './words.ts';
+import { RuleText } from '../../../ui/panels/rules/Rule.tsx';
+import { restartExercise, randomExerciseSeed, startExercise, exitExercise, usePracticeStore } from './practising.ts';
+import { PRACTICE_RULE_LABELS } from './words.ts';
 
-const RULES_SHOWN = 3;
+const MAX_RULES_SHOWN = 3;
 
-export function Finish({ exercise }: { readonly exercise: Exercise }) {
-  const { firstTries, tallies, solving } = usePractising();
-  const wrong = toPractise(tallies);
+export function ExerciseSummary({ exercise }: { readonly exercise: PracticeExercise }) {
+  const { firstTries, tallies, showingSolution: solving } = usePracticeStore();
+  const wrong = rulesToPractice(tallies);
   return (
     <div className="practice-finish">
       {!solving && (
@@ -28,28 +28,28 @@ export function Finish({ exercise }: { readonly exercise: Exercise }) {
         <>
           <h3>What to practise</h3>
           <ul className="practice-rules">
-            {wrong.slice(0, RULES_SHOWN).map((code) => (
+            {wrong.slice(0, MAX_RULES_SHOWN).map((code) => (
               <li key={code}>
                 <p>
-                  <b>{ABOUT[code]}</b>: {tallies[code]!.right} of {tallies[code]!.right + tallies[code]!.wrong} right
+                  <b>{PRACTICE_RULE_LABELS[code]}</b>: {tallies[code]!.right} of {tallies[code]!.right + tallies[code]!.wrong} right
                 </p>
-                <Rule code={code} />
+                <RuleText code={code} />
               </li>
             ))}
           </ul>
         </>
       )}
       <p className="practice-acts">
-        <Button look="primary" icon={ArrowRight} onClick={() => begin(exercise.level, anySeed())}>
+        <Button variant="primary" icon={ArrowRight} onClick={() => startExercise(exercise.level, randomExerciseSeed())}>
           Another one
         </Button>
-        <Button icon={RotateCcw} onClick={() => again(false)}>
+        <Button icon={RotateCcw} onClick={() => restartExercise(false)}>
           The same again
         </Button>
-        <Button icon={Eye} onClick={() => again(true)}>
+        <Button icon={Eye} onClick={() => restartExercise(true)}>
           Go through the solution
         </Button>
-        <Button onClick={leave}>Another level</Button>
+        <Button onClick={exitExercise}>Another level</Button>
       </p>
       <ShareLink exercise={exercise} />
     </div>
@@ -57,12 +57,12 @@ export function Finish({ exercise }: { readonly exercise: Exercise }) {
 }
 
 /** A link that gives a whole class the same exercise. */
-function ShareLink({ exercise }: { readonly exercise: Exercise }) {
+function ShareLink({ exercise }: { readonly exercise: PracticeExercise }) {
   const [copied, setCopied] = useState(false);
-  const address = `${location.href.replace(/#.*/s, '')}#practise=${exercise.level.id}&seed=${exercise.seed}`;
+  const url = `${location.href.replace(/#.*/s, '')}#practise=${exercise.level.id}&seed=${exercise.seed}`;
   const copy = async (): Promise<void> => {
     try {
-      await navigator.clipboard.writeText(address);
+      await navigator.clipboard.writeText(url);
       setCopied(true);
     } catch {
       // Permission denied or no HTTPS. The URL is displayed and can be copied manually.
@@ -71,7 +71,7 @@ function ShareLink({ exercise }: { readonly exercise: Exercise }) {
   return (
     <div className="practice-link">
       <label htmlFor="practice-address">A link to this exercise, for a class</label>
-      <input id="practice-address" className="kit-input" readOnly value={address} onFocus={(e) => e.target.select()} />
+      <input id="practice-address" className="kit-input" readOnly value={url} onFocus={(e) => e.target.select()} />
       <Button icon={Link} onClick={() => void copy()}>
         {copied ? 'Copied' : 'Copy'}
       </Button>

@@ -1,10 +1,10 @@
 // Shows the message or timeout that the node must handle, and the node's events since the previous step.
-import { isClient, nameOf } from '../../../base/units.ts';
-import type { Step } from '../model/exercise.ts';
+import { isClient, formatAddress } from '../../../base/units.ts';
+import type { ExerciseStep } from '../model/exercise.ts';
 import { plural } from '../../../base/words.ts';
-import { specOf } from '../../../core/sim/messages/table.ts';
+import { messageSpecOf } from '../../../core/sim/messages/table.ts';
 
-export function Incoming({ step }: { readonly step: Step }) {
+export function IncomingEvent({ step }: { readonly step: ExerciseStep }) {
   const { input, node } = step.situation;
   return (
     <>
@@ -24,10 +24,10 @@ export function Incoming({ step }: { readonly step: Step }) {
         {input.kind === 'message' ? (
           <>
             <h3>
-              {input.message.type} <span>{input.from === node.id ? 'its own, now synced' : `from ${nameOf(input.from)}`}</span>
+              {input.message.type} <span>{input.from === node.id ? 'its own, now synced' : `from ${formatAddress(input.from)}`}</span>
             </h3>
             <dl>
-              {specOf(input.message)
+              {messageSpecOf(input.message)
                 .fields(input.message)
                 .filter(([name]) => !isClient(input.from) || name !== 'Session')
                 .map(([name, value]) => (

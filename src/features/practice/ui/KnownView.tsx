@@ -1,11 +1,11 @@
 // Shows the node's local state and log, and nothing that only other nodes know.
 import { useMemo } from 'react';
 import { HardDrive } from 'lucide-react';
-import { knownIn, type Known, type KnownSlot } from '../model/known.ts';
-import type { Situation } from '../model/situation.ts';
+import { describeNodeKnowledge, type NodeKnowledge, type SlotKnowledge } from '../model/known.ts';
+import type { PracticeSituation } from '../model/situation.ts';
 
-export function KnownView({ situation }: { readonly situation: Situation }) {
-  const known = useMemo(() => knownIn(situation), [situation]);
+export function NodeKnowledgeView({ situation }: { readonly situation: PracticeSituation }) {
+  const known = useMemo(() => describeNodeKnowledge(situation), [situation]);
   const { id } = situation.node;
   return (
     <section className="practice-known" aria-label={`What n${id} knows`}>
@@ -24,7 +24,7 @@ export function KnownView({ situation }: { readonly situation: Situation }) {
   );
 }
 
-function Log({ slots }: { readonly slots: readonly KnownSlot[] }) {
+function Log({ slots }: { readonly slots: readonly SlotKnowledge[] }) {
   const leads = slots.some((s) => s.votes !== null);
   return (
     <table className="practice-log">
@@ -63,7 +63,7 @@ function Log({ slots }: { readonly slots: readonly KnownSlot[] }) {
   );
 }
 
-function Promises({ promises }: { readonly promises: NonNullable<Known['promises']> }) {
+function Promises({ promises }: { readonly promises: NonNullable<NodeKnowledge['promises']> }) {
   if (promises.length === 0) return <p>It has not counted any promise for its ballot yet.</p>;
   return (
     <>

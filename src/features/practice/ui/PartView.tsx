@@ -1,22 +1,22 @@
 // One decision within an exercise move, with its choices.
-import type { Part } from '../model/decision.ts';
-import { choose } from './practising.ts';
+import type { PracticeQuestion } from '../model/decision.ts';
+import { selectMoveChoice } from './practising.ts';
 
-interface PartProps {
-  readonly part: Part;
+interface MovePartFieldProps {
+  readonly part: PracticeQuestion;
   readonly chosen: readonly string[];
   /** Whether the number keys select this part's choices. */
-  readonly inTurn: boolean;
-  readonly over: boolean;
+  readonly active: boolean;
+  readonly finished: boolean;
   readonly wrong: boolean;
 }
 
-export function PartView({ part, chosen, inTurn, over, wrong }: PartProps) {
+export function MovePartField({ part, chosen, active, finished, wrong }: MovePartFieldProps) {
   return (
     <fieldset className="practice-part" data-wrong={wrong || undefined}>
       <legend>
-        {part.ask}
-        {part.many === true && <span className="practice-many"> Choose all that fit.</span>}
+        {part.prompt}
+        {part.multiple === true && <span className="practice-many"> Choose all that fit.</span>}
       </legend>
       <div className="practice-choices">
         {part.choices.map((choice, i) => (
@@ -25,10 +25,10 @@ export function PartView({ part, chosen, inTurn, over, wrong }: PartProps) {
             type="button"
             className="practice-choice"
             aria-pressed={chosen.includes(choice.id)}
-            aria-disabled={over}
-            onClick={() => choose(part, choice.id)}
+            aria-disabled={finished}
+            onClick={() => selectMoveChoice(part, choice.id)}
           >
-            {inTurn && i < 9 && (
+            {active && i < 9 && (
               <kbd className="practice-key" aria-hidden>
                 {i + 1}
               </kbd>

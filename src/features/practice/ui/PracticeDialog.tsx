@@ -2,17 +2,17 @@
 // propose.
 import { closeDialog } from '../../../ui/state/choices.ts';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
-import { Begin } from './Begin.tsx';
-import { Finish } from './Finish.tsx';
-import { Foot } from './Foot.tsx';
-import { stepAt, usePractising } from './practising.ts';
-import { StepView } from './StepView.tsx';
+import { ExercisePicker } from './Begin.tsx';
+import { ExerciseSummary } from './Finish.tsx';
+import { PracticeFooter } from './Foot.tsx';
+import { currentExerciseStep, usePracticeStore } from './practising.ts';
+import { ExerciseStepView } from './StepView.tsx';
 import './practice.css';
 
 export function PracticeDialog() {
-  const state = usePractising();
+  const state = usePracticeStore();
   const { exercise, at } = state;
-  const step = stepAt(state);
+  const step = currentExerciseStep(state);
   if (exercise === null)
     return (
       <Dialog
@@ -22,19 +22,19 @@ export function PracticeDialog() {
         width="wide"
         text="You are one node of a cluster. A message comes, and you decide what the node does. You see what it knows, and nothing else."
       >
-        <Begin />
+        <ExercisePicker />
       </Dialog>
     );
   const title = `You are n${exercise.node}`;
   if (step === null)
     return (
       <Dialog open onClose={closeDialog} title="Be the node" width="wide">
-        <Finish exercise={exercise} />
+        <ExerciseSummary exercise={exercise} />
       </Dialog>
     );
   return (
-    <Dialog open onClose={closeDialog} title={title} width="wide" actions={<Foot step={step} />}>
-      <StepView key={at} exercise={exercise} step={step} at={at} />
+    <Dialog open onClose={closeDialog} title={title} width="wide" actions={<PracticeFooter step={step} />}>
+      <ExerciseStepView key={at} exercise={exercise} step={step} at={at} />
     </Dialog>
   );
 }

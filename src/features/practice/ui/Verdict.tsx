@@ -1,31 +1,32 @@
 // Feedback on a move: the rule that it breaks, or what the engine did and why.
 import { useEffect, useRef } from 'react';
 import { Check, Eye, X } from 'lucide-react';
-import { engineMove, type Move } from '../model/decision.ts';
-import type { Step } from '../model/exercise.ts';
-import { Rule } from '../../../ui/panels/rules/Rule.tsx';
-import { usePractising } from './practising.ts';
+import { engineAnswers, type PracticeAnswers } from '../model/decision.ts';
+import type { ExerciseStep } from '../model/exercise.ts';
+import { RuleText } from '../../../ui/panels/rules/Rule.tsx';
+import { usePracticeStore } from './practising.ts';
 import { Status } from '../../../ui/kit/Status.tsx';
 
-export function Verdict({ step }: { readonly step: Step }) {
-  const { stage, fault, move } = usePractising();
-  const said = useRef<HTMLDivElement>(null);
+export function MoveFeedback({ step }: { readonly step: ExerciseStep }) {
+  const { stage, fault, move } = usePracticeStore();
+  const statusRef = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    if (stage !== 'choosing') said.current?.scrollIntoView({ block: 'nearest' });
+    if (stage !== 'choosing') statusRef.current?.scrollIntoView({ block: 'nearest' });
   }, [stage]);
   return (
-    <Status as="div" ref={said} className="practice-verdict" data-stage={stage}>
+    <Status as="div" ref={statusRef} className="practice-verdict" data-stage={stage}>
       {stage === 'wrong' && fault !== null && (
         <>
           <p>
             <X className="kit-icon" aria-hidden /> <b>This breaks rule {fault.rule}.</b> Choose again, or ask for the answer.
           </p>
-          <Rule code={fault.rule} />
+          <RuleText code={fault.rule} />
         </>
       )}
       {stage === 'right' && (
         <p>
-          <Check className="kit-icon" aria-hidden /> <b>Right.</b> {isOther(move, step) && 'The rules allow this. The engine does it so: '}
+          <Check className="kit-icon" aria-hidden /> <b>Right.</b>{' '}
+          {differsFromEngine(move, step) && 'The rules allow this. The engine does it so: '}
           {step.told}
         </p>
       )}
@@ -38,7 +39,7 @@ export function Verdict({ step }: { readonly step: Step }) {
   );
 }
 
-const isOther = (move: Move, { situation, parts }: Step): boolean =>
-  Object.entries(engineMove(situation, parts)).some(
+const differsFromEngine = (move: PracticeAnswers, { situation, parts }: ExerciseStep): boolean =>
+  Object.entries(engineAnswers(situation, parts)).some(
     ([part, chosen]) => [...chosen].sort().join() !== [...(move[part] ?? [])].sort().join(),
   );

@@ -1,7 +1,7 @@
 // Short labels for the rules that exercises cover, by rule code.
 import { joinWords } from '../../../base/words.ts';
 
-export const ABOUT: Readonly<Record<string, string>> = {
+export const PRACTICE_RULE_LABELS: Readonly<Record<string, string>> = {
   A1: 'when to promise',
   A2: 'what a promise reports',
   A3: 'when to vote',
@@ -24,5 +24,5 @@ export const ABOUT: Readonly<Record<string, string>> = {
   S2: 'commands that come twice',
 };
 
-export const sayRule = (code: string): string => `${ABOUT[code] ?? 'a rule'} (${code})`;
-export const sayRules = (codes: readonly string[]): string => joinWords(codes.map(sayRule));
+export const formatRuleLabel = (code: string): string => `${PRACTICE_RULE_LABELS[code] ?? 'a rule'} (${code})`;
+export const formatRuleLabels = (codes: readonly string[]): string => joinWords(codes.map(formatRuleLabel));

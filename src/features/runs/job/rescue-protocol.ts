@@ -15,6 +15,6 @@ export interface RescueReplies {
 }
 
 /** `home` is the path of the page's folder. */
-export type ToRescue = RescueRequest & { readonly home: string };
+export type RescueWorkerRequest = RescueRequest & { readonly home: string };
 
-export type FromRescue<Type extends keyof RescueReplies = keyof RescueReplies> = RescueReplies[Type] | { readonly error: string };
+export type RescueWorkerReply<Type extends keyof RescueReplies = keyof RescueReplies> = RescueReplies[Type] | { readonly error: string };

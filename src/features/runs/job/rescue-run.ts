@@ -1,36 +1,36 @@
 // Exports a stored run as a trace without executing it, from the database or the backup journal. Includes any digests already stored.
 import type { Run } from '../../../core/history/run.ts';
-import { aboutOf } from '../../../core/history/about.ts';
+import { pickAnnotations } from '../../../core/history/about.ts';
 import type { StoredRun } from '../../../runtime/storage/durable.ts';
-import { toFailure } from '../../../runtime/storage/failure.ts';
-import type { Platform } from '../../../runtime/storage/open.ts';
-import { Past } from '../../../runtime/storage/past.ts';
-import { openSecondCopy } from '../../../runtime/storage/second-copy.ts';
-import { writeTrace, type DigestAt } from '../../../core/trace/trace-file.ts';
-import { fileName } from '../../../runtime/host/file-name.ts';
-import type { FromRescue } from './rescue-protocol.ts';
+import { toStorageFailure } from '../../../runtime/storage/failure.ts';
+import type { StoragePlatform } from '../../../runtime/storage/open.ts';
+import { KeyframeStore } from '../../../runtime/storage/past.ts';
+import { openBackupJournal } from '../../../runtime/storage/second-copy.ts';
+import { writeTrace, type TraceDigest } from '../../../core/trace/trace-file.ts';
+import { titleToFileName } from '../../../runtime/host/file-name.ts';
+import type { RescueWorkerReply } from './rescue-protocol.ts';
 
-type Stored = Pick<
+type RescuedRun = Pick<
   StoredRun,
   'session' | 'title' | 'author' | 'notes' | 'bookmarks' | 'header' | 'branches' | 'journal' | 'cut' | 'engine'
 >;
 
-const PATIENCE_MS = 6_000;
+const STORE_TIMEOUT_MS = 6_000;
 
-export async function rescued(platform: Platform): Promise<FromRescue<'trace'>> {
-  const whys: string[] = [];
-  for (const read of [firstCopy, secondCopy]) {
+export async function rescueRunAsTrace(platform: StoragePlatform): Promise<RescueWorkerReply<'trace'>> {
+  const errors: string[] = [];
+  for (const read of [readDatabase, readBackupJournal]) {
     try {
-      const found = await inTime(read(platform));
+      const found = await withTimeout(read(platform));
       if (found !== null) return fileOf(found, await digestsOf(platform, found));
     } catch (thrown) {
-      whys.push(toFailure(thrown).message);
+      errors.push(toStorageFailure(thrown).message);
     }
   }
-  return { error: whys.length === 0 ? 'Nothing is stored of this run.' : whys.join(' ') };
+  return { error: errors.length === 0 ? 'Nothing is stored of this run.' : errors.join(' ') };
 }
 
-async function firstCopy({ durable }: Platform): Promise<Stored | null> {
+async function readDatabase({ durable }: StoragePlatform): Promise<RescuedRun | null> {
   const store = await durable();
   try {
     const loaded = await store.load();
@@ -41,21 +41,21 @@ async function firstCopy({ durable }: Platform): Promise<Stored | null> {
   }
 }
 
-async function secondCopy({ files }: Platform): Promise<Stored | null> {
+async function readBackupJournal({ files }: StoragePlatform): Promise<RescuedRun | null> {
   const opened = await files();
   if (opened === null) return null;
-  const second = await openSecondCopy(opened);
-  second.close();
-  if (second.found === null) return null;
-  const { copy, cut } = second.found;
+  const backup = await openBackupJournal(opened);
+  backup.close();
+  if (backup.found === null) return null;
+  const { copy, cut } = backup.found;
   const { head, branches, journal, about } = copy;
   return { session: head.session, engine: head.engine, header: head.header, ...about, branches, journal, cut };
 }
 
 /** Returns no digests if no keyframes were persisted. The trace then cannot be verified when opened. */
-async function digestsOf({ moments }: Platform, run: Stored): Promise<ReadonlyMap<number, readonly DigestAt[]>> {
-  const table = await inTime(moments()).catch(() => null);
-  const past = new Past(table, false);
+async function digestsOf({ moments }: StoragePlatform, run: RescuedRun): Promise<ReadonlyMap<number, readonly TraceDigest[]>> {
+  const table = await withTimeout(moments()).catch(() => null);
+  const past = new KeyframeStore(table, false);
   try {
     await past.open(run.session);
     const known = past.known(traceOf(run));
@@ -67,21 +67,21 @@ async function digestsOf({ moments }: Platform, run: Stored): Promise<ReadonlyMa
   }
 }
 
-function fileOf(stored: Stored, digests: ReadonlyMap<number, readonly DigestAt[]>): FromRescue<'trace'> {
-  return { name: `${fileName(stored.title)}.synod.json`, text: writeTrace(traceOf(stored), digests, stored.engine) };
+function fileOf(stored: RescuedRun, digests: ReadonlyMap<number, readonly TraceDigest[]>): RescueWorkerReply<'trace'> {
+  return { name: `${titleToFileName(stored.title)}.synod.json`, text: writeTrace(traceOf(stored), digests, stored.engine) };
 }
 
 /** Truncates the run at the cut, because later inputs had not taken effect. */
-function traceOf({ header, branches, journal, cut, ...about }: Stored): Run {
+function traceOf({ header, branches, journal, cut, ...about }: RescuedRun): Run {
   const tips = branches.map((b) => (b.id === cut.branch ? { ...b, tip: cut.event } : b));
   const own = new Map(tips.map(({ id, tip }) => [id, (journal.get(id) ?? []).filter((e) => e.event < tip)]));
-  return { ...aboutOf(about), header, branches: tips, journal: own, current: cut.branch };
+  return { ...pickAnnotations(about), header, branches: tips, journal: own, current: cut.branch };
 }
 
-async function inTime<T>(work: Promise<T>): Promise<T> {
+async function withTimeout<T>(work: Promise<T>): Promise<T> {
   let timer: ReturnType<typeof setTimeout> | undefined;
-  const late = new Promise<never>((_, reject) => {
-    timer = setTimeout(() => reject(new Error('The browser did not answer in time.')), PATIENCE_MS);
+  const timeout = new Promise<never>((_, reject) => {
+    timer = setTimeout(() => reject(new Error('The browser did not answer in time.')), STORE_TIMEOUT_MS);
   });
-  return Promise.race([work, late]).finally(() => clearTimeout(timer));
+  return Promise.race([work, timeout]).finally(() => clearTimeout(timer));
 }

@@ -1,10 +1,10 @@
 // The backup file: one JSON document with a checksum for each entry. docs/guide/runs.md describes the format.
 import * as v from 'valibot';
 import { fingerprint } from '../../../base/fingerprint.ts';
-import { ok, refuse, type Result } from '../../../base/result.ts';
+import { ok, errorResult, type Result } from '../../../base/result.ts';
 import { isValidItem } from '../../lessons/state/content-items.ts';
-import { encodingOf } from '../../../ui/state/file-text.ts';
-import { checkKept, sharedPreferences, type Kept } from '../../../ui/state/kept.ts';
+import { detectEncoding } from '../../../ui/state/file-text.ts';
+import { parsePreferences, sharedPreferences, type StoredPreferences } from '../../../ui/state/kept.ts';
 
 const FORMAT = 'synod-backup';
 const VERSION = 1;
@@ -16,7 +16,7 @@ export interface Backup {
   /** Records of runtime/storage/run-backup.ts, which validates them. */
   readonly runs: readonly unknown[];
   readonly items: readonly (readonly [key: string, value: unknown])[];
-  readonly preferences: Partial<Kept>;
+  readonly preferences: Partial<StoredPreferences>;
 }
 
 export interface ParsedBackup extends Backup {
@@ -37,7 +37,7 @@ const asciiJson = (value: unknown): string =>
 
 async function decode(file: Blob): Promise<string> {
   const bytes = new Uint8Array(await file.arrayBuffer());
-  return new TextDecoder(encodingOf(bytes)).decode(bytes);
+  return new TextDecoder(detectEncoding(bytes)).decode(bytes);
 }
 
 /** Reads only both ends of the file. The format's name is at the end if a tool has reordered the keys. */
@@ -46,27 +46,29 @@ export async function isBackup(file: Blob): Promise<boolean> {
   return /^\s*\{[^]*"format"\s*:\s*"synod-backup"/.test(ends);
 }
 
-const Head = v.object({ format: v.literal(FORMAT), version: v.number() });
-const Body = v.object({ items: v.array(v.unknown()), runs: v.array(v.unknown()), preferences: v.optional(v.unknown()) });
-const Entry = v.object({ sum: v.string(), data: v.unknown() });
-const Pair = v.tuple([v.string(), v.unknown()]);
+const HeaderSchema = v.object({ format: v.literal(FORMAT), version: v.number() });
+const BodySchema = v.object({ items: v.array(v.unknown()), runs: v.array(v.unknown()), preferences: v.optional(v.unknown()) });
+const EntrySchema = v.object({ sum: v.string(), data: v.unknown() });
+const ItemSchema = v.tuple([v.string(), v.unknown()]);
 const DAMAGED = 'The backup is incomplete or damaged. Copy or download it again.';
 
 export async function readBackup(file: Blob): Promise<Result<ParsedBackup>> {
-  if (file.size > MAX_BACKUP_BYTES) return refuse(`The backup is larger than the limit of ${MAX_BACKUP_BYTES / 1e6} MB.`);
+  if (file.size > MAX_BACKUP_BYTES) return errorResult(`The backup is larger than the limit of ${MAX_BACKUP_BYTES / 1e6} MB.`);
   try {
     const found: unknown = JSON.parse(await decode(file));
-    if (!v.is(Head, found)) return refuse(DAMAGED);
-    if (found.version > VERSION) return refuse('The backup was made by a newer version of Synod. Update Synod and try again.');
-    if (!v.is(Body, found)) return refuse(DAMAGED);
+    if (!v.is(HeaderSchema, found)) return errorResult(DAMAGED);
+    if (found.version > VERSION) return errorResult('The backup was made by a newer version of Synod. Update Synod and try again.');
+    if (!v.is(BodySchema, found)) return errorResult(DAMAGED);
     const runs = intactData(found.runs);
-    const items = intactData(found.items).filter((item): item is [string, unknown] => v.is(Pair, item) && isValidItem(item[0], item[1]));
+    const items = intactData(found.items).filter(
+      (item): item is [string, unknown] => v.is(ItemSchema, item) && isValidItem(item[0], item[1]),
+    );
     const damaged = found.runs.length + found.items.length - runs.length - items.length;
-    return ok({ runs, items, preferences: sharedPreferences(checkKept(found.preferences)), damaged });
+    return ok({ runs, items, preferences: sharedPreferences(parsePreferences(found.preferences)), damaged });
   } catch {
-    return refuse(DAMAGED);
+    return errorResult(DAMAGED);
   }
 }
 
 const intactData = (entries: readonly unknown[]): unknown[] =>
-  entries.flatMap((entry) => (v.is(Entry, entry) && entry.sum === fingerprint(entry.data) ? [entry.data] : []));
+  entries.flatMap((entry) => (v.is(EntrySchema, entry) && entry.sum === fingerprint(entry.data) ? [entry.data] : []));

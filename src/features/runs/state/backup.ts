@@ -3,13 +3,13 @@ import { create } from 'zustand';
 import { equalJson } from '../../../base/fingerprint.ts';
 import { joinWords, plural } from '../../../base/words.ts';
 import { MAX_BACKUP_BYTES, readBackup, writeBackup, type Backup } from './backup-file.ts';
-import { useChoices } from '../../../ui/state/choices.ts';
-import { idOf, isValidItem, keyForLesson, kindOf, type Item } from '../../lessons/state/content-items.ts';
-import { content } from '../../lessons/state/content.ts';
+import { useUiState } from '../../../ui/state/choices.ts';
+import { itemIdOf, isValidItem, keyForLesson, itemKindOf, type ContentItem } from '../../lessons/state/content-items.ts';
+import { contentStore } from '../../lessons/state/content.ts';
 import { downloadFile } from '../../../ui/state/download.ts';
 import { engine } from '../../../ui/state/engine.ts';
 import { readPreferences, sharedPreferences } from '../../../ui/state/kept.ts';
-import { askRunStorage } from './run-storage.ts';
+import { requestRunStorage } from './run-storage.ts';
 import { dismissNotice, showNotice, useRunState } from '../../../ui/state/run-state.ts';
 
 export const useBackup = create<{ readonly busy: boolean }>()(() => ({ busy: false }));
@@ -31,10 +31,10 @@ export const backUpEverything = (): Promise<void> =>
   whileBusy('Backing up', async () => {
     // The reply comes after the engine has stored all earlier requests.
     await engine.request('digest').catch(() => null);
-    const [exported, synced] = await Promise.all([askRunStorage({ type: 'export', run: null }), content.load()]);
+    const [exported, synced] = await Promise.all([requestRunStorage({ type: 'export', run: null }), contentStore.load()]);
     const runs = 'error' in exported ? [] : exported.records;
-    const items = [...content.items].filter(([key, value]) => isValidItem(key, value));
-    const file = writeBackup({ runs, items, preferences: sharedPreferences(useChoices.getState()) });
+    const items = [...contentStore.items].filter(([key, value]) => isValidItem(key, value));
+    const file = writeBackup({ runs, items, preferences: sharedPreferences(useUiState.getState()) });
     if (file.size > MAX_BACKUP_BYTES) {
       const text = `It would exceed ${MAX_BACKUP_BYTES / 1e6} MB. Save the largest runs as files, delete them, and try again.`;
       return showNotice({ id: 'backup', tone: 'error', title: 'The backup was not saved', text });
@@ -45,8 +45,8 @@ export const backUpEverything = (): Promise<void> =>
     if (!synced) problems.unshift('The storage failed, so the backup has only the lessons and answers that this tab shows.');
     const name = `synod-backup-${new Date().toLocaleDateString('sv')}.json`;
     downloadFile(name, file);
-    const holds = describe(runs.length, items) || 'only your preferences';
-    report(problems.length === 0 ? `Saved as ${name}` : `${name} may be incomplete`, `The backup holds ${holds}.`, problems);
+    const contents = describe(runs.length, items) || 'only your preferences';
+    report(problems.length === 0 ? `Saved as ${name}` : `${name} may be incomplete`, `The backup holds ${contents}.`, problems);
   });
 
 /** Merges a backup into this browser's data. Resolves to an error message if the file was rejected, otherwise to null. */
@@ -59,12 +59,13 @@ export const restoreBackup = (file: Blob, name: string): Promise<string | null> 
     }
     const { runs, items, preferences, damaged } = read.value;
     const problems = damaged === 0 ? [] : [`Skipped ${plural(damaged, 'damaged item')}.`];
-    await content.sync();
-    const before = content.items;
-    if (!(await content.import(followLessons(items)))) problems.push('The lessons and answers could not be stored. Keep the backup file.');
-    const changed = [...content.items].filter(([key, value]) => isValidItem(key, value) && !equalJson(before.get(key), value));
-    useChoices.setState({ ...preferences, ...sharedPreferences(readPreferences()) });
-    const imported = runs.length === 0 ? { added: 0, problems: [] } : await askRunStorage({ type: 'import', records: runs });
+    await contentStore.sync();
+    const before = contentStore.items;
+    if (!(await contentStore.import(remapLessonIds(items))))
+      problems.push('The lessons and answers could not be stored. Keep the backup file.');
+    const changed = [...contentStore.items].filter(([key, value]) => isValidItem(key, value) && !equalJson(before.get(key), value));
+    useUiState.setState({ ...preferences, ...sharedPreferences(readPreferences()) });
+    const imported = runs.length === 0 ? { added: 0, problems: [] } : await requestRunStorage({ type: 'import', records: runs });
     problems.push(...('error' in imported ? [imported.error] : imported.problems));
     const added = describe('error' in imported ? 0 : imported.added, changed);
     const nothing = problems.length === 0 ? 'This browser already has everything in the backup.' : 'Nothing was added.';
@@ -74,15 +75,16 @@ export const restoreBackup = (file: Blob, name: string): Promise<string | null> 
   });
 
 /** A lesson whose ID is taken by another text is restored under a new ID. This moves its answers to that ID. */
-function followLessons(items: Backup['items']): Backup['items'] {
+function remapLessonIds(items: Backup['items']): Backup['items'] {
   const ids = new Map<string, string>();
   for (const [key, value] of items)
-    if (kindOf(key) === 'lesson') ids.set(idOf(key), idOf(keyForLesson(content.items, key, (value as Item<'lesson'>).text)));
-  return items.map(([key, value]) => [kindOf(key) === 'lesson' ? key : key.replace(/own-\w+/, (id) => ids.get(id) ?? id), value]);
+    if (itemKindOf(key) === 'lesson')
+      ids.set(itemIdOf(key), itemIdOf(keyForLesson(contentStore.items, key, (value as ContentItem<'lesson'>).text)));
+  return items.map(([key, value]) => [itemKindOf(key) === 'lesson' ? key : key.replace(/own-\w+/, (id) => ids.get(id) ?? id), value]);
 }
 
 function describe(runs: number, items: Backup['items']): string {
-  const lessons = items.filter(([key]) => kindOf(key) === 'lesson').length;
+  const lessons = items.filter(([key]) => itemKindOf(key) === 'lesson').length;
   const parts = [runs > 0 && plural(runs, 'run'), lessons > 0 && plural(lessons, 'lesson'), items.length > lessons && 'your progress'];
   return parts.some(Boolean) ? joinWords(parts.filter((part) => part !== false)) : '';
 }

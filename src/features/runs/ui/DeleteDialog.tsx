@@ -1,32 +1,32 @@
 // Confirms the deletion of a run and offers to save the run first.
-import { removeRun, saveRun } from '../state/runs.ts';
-import type { KeptRun } from '../../../runtime/host/protocol.ts';
+import { deleteRunWithUndo, downloadListedRun } from '../state/runs.ts';
+import type { StoredRunSummary } from '../../../runtime/host/protocol.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
-import { titleOf } from './run-words.ts';
+import { runDisplayTitle } from './run-words.ts';
 
-export function DeleteDialog({ run, onDone }: { readonly run: KeptRun; readonly onDone: () => void }) {
+export function DeleteRunDialog({ run, onDone }: { readonly run: StoredRunSummary; readonly onDone: () => void }) {
   const remove = (): void => {
     onDone();
-    void removeRun(run);
+    void deleteRunWithUndo(run);
   };
   const saveFirst = async (): Promise<void> => {
     onDone();
-    if (await saveRun(run)) await removeRun(run);
+    if (await downloadListedRun(run)) await deleteRunWithUndo(run);
   };
   return (
     <Dialog
       open
       onClose={onDone}
-      title={`Delete “${titleOf(run)}”?`}
+      title={`Delete “${runDisplayTitle(run)}”?`}
       text={`${run.touched ? 'Your changes are deleted with the run. ' : ''}The notice that follows offers Undo. To open the run again later, save it as a file.`}
       actions={
         <>
           <Button onClick={onDone}>Cancel</Button>
-          <Button look="danger" onClick={remove}>
+          <Button variant="danger" onClick={remove}>
             Delete
           </Button>
-          <Button look="primary" onClick={() => void saveFirst()}>
+          <Button variant="primary" onClick={() => void saveFirst()}>
             Save, then delete
           </Button>
         </>

@@ -1,75 +1,79 @@
 // An entry in the list of runs. Clicking opens the run, and its title can be edited in place.
 import { useState } from 'react';
 import { Download, Pencil, Trash2 } from 'lucide-react';
-import { useOthers } from '../../../ui/state/others.ts';
-import { openRun, renameRun, saveRun, useRuns } from '../state/runs.ts';
-import type { KeptRun } from '../../../runtime/host/protocol.ts';
+import { useOtherTabs } from '../../../ui/state/others.ts';
+import { openListedRun, renameStoredRun, downloadListedRun, useStoredRuns } from '../state/runs.ts';
+import type { StoredRunSummary } from '../../../runtime/host/protocol.ts';
 import { IconButton } from '../../../ui/kit/Button.tsx';
-import { uncoverStage } from '../../../ui/kit/layout-mode.ts';
+import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
 import { RenameField } from '../../../ui/panels/timeline/RenameField.tsx';
-import { describeUse, sayLength, sayWhen, titleOf } from './run-words.ts';
+import { describeRunRetention, describeRunSize, describeRunDates, runDisplayTitle } from './run-words.ts';
 
 interface RunCardProps {
-  readonly run: KeptRun;
+  readonly run: StoredRunSummary;
   /** Whether this run is open in this tab. */
   readonly open: boolean;
   readonly onDelete: () => void;
 }
 
 export function RunCard({ run, open, onDelete }: RunCardProps) {
-  const elsewhere = useOthers((o) => o.open.includes(run.id));
-  const busy = useRuns((r) => r.busy === run.id);
-  const now = useRuns((r) => r.asked);
+  const openInOtherTab = useOtherTabs((o) => o.open.includes(run.id));
+  const busy = useStoredRuns((r) => r.busy === run.id);
+  const now = useStoredRuns((r) => r.fetchedAt);
   const [renaming, setRenaming] = useState(false);
-  const title = titleOf(run);
-  const go = async (): Promise<void> => {
-    if (open || (await openRun(run))) uncoverStage();
+  const title = runDisplayTitle(run);
+  const handleOpen = async (): Promise<void> => {
+    if (open || (await openListedRun(run))) closeDrawerOnPhone();
   };
   const rename = (name: string | null): void => {
     setRenaming(false);
-    if (name !== null) void renameRun(run, name);
+    if (name !== null) void renameStoredRun(run, name);
   };
-  const kept = open ? 'This run is open. Open another one first, then delete it.' : elsewhere ? 'This run is open in another tab.' : null;
+  const deleteBlockedReason = open
+    ? 'This run is open. Open another one first, then delete it.'
+    : openInOtherTab
+      ? 'This run is open in another tab.'
+      : null;
   return (
     <li className="run" data-current={open || undefined} aria-busy={busy || undefined}>
-      <button type="button" className="run-open" aria-current={open || undefined} disabled={busy} onClick={() => void go()}>
+      <button type="button" className="run-open" aria-current={open || undefined} disabled={busy} onClick={() => void handleOpen()}>
         <span className="run-title">
           <span className="run-name">{title}</span>
-          {(open || elsewhere) && <span className="run-here">{open ? 'here' : 'in another tab'}</span>}
+          {(open || openInOtherTab) && <span className="run-here">{open ? 'here' : 'in another tab'}</span>}
         </span>
-        <span className="run-when">{sayWhen(run, open || elsewhere, now)}</span>
-        <span className="run-when">{sayLength(run)}</span>
-        <span className="run-when">{busy ? 'One moment' : describeUse(run)}</span>
+        <span className="run-when">{describeRunDates(run, open || openInOtherTab, now)}</span>
+        <span className="run-when">{describeRunSize(run)}</span>
+        <span className="run-when">{busy ? 'One moment' : describeRunRetention(run)}</span>
       </button>
-      {renaming && <RenameField name={run.title} of="run" onDone={rename} />}
+      {renaming && <RenameField name={run.title} subject="run" onDone={rename} />}
       <span className="run-acts">
         <IconButton
           icon={Pencil}
           label={`Rename “${title}”`}
           tooltip="Rename"
-          look="quiet"
+          variant="quiet"
           size="sm"
-          disabled={busy || (elsewhere && !open)}
+          disabled={busy || (openInOtherTab && !open)}
           onClick={() => setRenaming(true)}
         />
         <IconButton
           icon={Download}
           label={`Save “${title}” as a file`}
           tooltip="Save as a file"
-          look="quiet"
+          variant="quiet"
           size="sm"
           disabled={busy}
-          onClick={() => void saveRun(run)}
+          onClick={() => void downloadListedRun(run)}
         />
         <IconButton
           icon={Trash2}
           label={`Delete “${title}”`}
-          tooltip={kept ?? 'Delete'}
-          look="quiet"
+          tooltip={deleteBlockedReason ?? 'Delete'}
+          variant="quiet"
           size="sm"
           disabled={busy}
-          aria-disabled={kept !== null || undefined}
-          onClick={() => kept === null && onDelete()}
+          aria-disabled={deleteBlockedReason !== null || undefined}
+          onClick={() => deleteBlockedReason === null && onDelete()}
         />
       </span>
     </li>

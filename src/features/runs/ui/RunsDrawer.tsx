@@ -2,37 +2,37 @@
 import { useEffect, useState } from 'react';
 import { Archive, ArchiveRestore, FolderClock, FolderOpen, Globe } from 'lucide-react';
 import { backUpEverything, useBackup } from '../state/backup.ts';
-import { useChoices } from '../../../ui/state/choices.ts';
-import { sayPromise, usePromise } from '../../../ui/state/promise.ts';
-import { lookAtRuns, useRuns } from '../state/runs.ts';
+import { useUiState } from '../../../ui/state/choices.ts';
+import { describeStoragePersistence, useStoragePersistence } from '../../../ui/state/promise.ts';
+import { refreshStoredRuns, useStoredRuns } from '../state/runs.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import type { KeptRun } from '../../../runtime/host/protocol.ts';
+import type { StoredRunSummary } from '../../../runtime/host/protocol.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
 import { TextField } from '../../../ui/kit/Field.tsx';
-import { chooseFile } from '../../../ui/kit/OpenFile.tsx';
-import { DeleteDialog } from './DeleteDialog.tsx';
+import { openFilePicker } from '../../../ui/kit/OpenFile.tsx';
+import { DeleteRunDialog } from './DeleteDialog.tsx';
 import { RunCard } from './RunCard.tsx';
-import { findRuns } from './run-words.ts';
+import { filterRunsByTitle } from './run-words.ts';
 import './runs.css';
 
 /** The search field appears above this number of runs. */
-const FEW = 8;
+const SEARCH_THRESHOLD = 8;
 
 export function RunsDrawer() {
-  const kept = useRuns((r) => r.runs);
+  const storedRuns = useStoredRuns((r) => r.runs);
   const open = useRunState((s) => s.run);
   const ready = useRunState((s) => s.engine === 'ready');
-  const promised = usePromise((p) => p.promised);
+  const persistence = useStoragePersistence((p) => p.persisted);
   const busy = useBackup((b) => b.busy);
   const [search, setSearch] = useState('');
-  const [deleting, setDeleting] = useState<KeptRun | null>(null);
+  const [deleting, setDeleting] = useState<StoredRunSummary | null>(null);
   useEffect(() => {
-    if (ready && !busy) void lookAtRuns();
+    if (ready && !busy) void refreshStoredRuns();
   }, [ready, busy, open?.id, open?.title]);
   // The open run's live state is newer than its entry in the stored list.
-  const runs = (kept ?? []).map((r) => (r.id === open?.id ? { ...r, title: open.title, events: open.tipEvent, at: open.tipAt } : r));
-  const found = findRuns(runs, search);
+  const runs = (storedRuns ?? []).map((r) => (r.id === open?.id ? { ...r, title: open.title, events: open.tipEvent, at: open.tipAt } : r));
+  const found = filterRunsByTitle(runs, search);
   return (
     <div className="runs">
       <p className="runs-intro">Every world, lesson and file that you open becomes a run of its own. This browser keeps them here.</p>
@@ -40,7 +40,7 @@ export function RunsDrawer() {
         <Button icon={Globe} onClick={openWorlds}>
           New run
         </Button>
-        <Button icon={FolderOpen} keys="open" tooltip="Open a run that was saved as a file" onClick={chooseFile}>
+        <Button icon={FolderOpen} keys="open" tooltip="Open a run that was saved as a file" onClick={openFilePicker}>
           Open a run file
         </Button>
       </div>
@@ -53,11 +53,11 @@ export function RunsDrawer() {
         >
           Back up everything
         </Button>
-        <Button icon={ArchiveRestore} tooltip="Add the contents of a backup file. Nothing is overwritten." onClick={chooseFile}>
+        <Button icon={ArchiveRestore} tooltip="Add the contents of a backup file. Nothing is overwritten." onClick={openFilePicker}>
           Restore
         </Button>
       </div>
-      {runs.length > FEW && (
+      {runs.length > SEARCH_THRESHOLD && (
         <TextField
           label="Search my runs"
           bare
@@ -66,24 +66,26 @@ export function RunsDrawer() {
           onChange={(e) => setSearch(e.target.value)}
         />
       )}
-      {kept !== null && found.length === 0 && <Nothing searched={runs.length > 0} onAll={() => setSearch('')} />}
+      {storedRuns !== null && found.length === 0 && <NoRuns searched={runs.length > 0} onShowAll={() => setSearch('')} />}
       <ul className="runs-list" aria-label="My runs">
         {found.map((run) => (
           <RunCard key={run.id} run={run} open={run.id === open?.id} onDelete={() => setDeleting(run)} />
         ))}
       </ul>
-      {runs.length > 0 && <p className="runs-intro">Synod removes older, unmodified runs of built-in worlds. {sayPromise(promised)}</p>}
-      {deleting !== null && <DeleteDialog run={deleting} onDone={() => setDeleting(null)} />}
+      {runs.length > 0 && (
+        <p className="runs-intro">Synod removes older, unmodified runs of built-in worlds. {describeStoragePersistence(persistence)}</p>
+      )}
+      {deleting !== null && <DeleteRunDialog run={deleting} onDone={() => setDeleting(null)} />}
     </div>
   );
 }
 
-function Nothing({ searched, onAll }: { readonly searched: boolean; readonly onAll: () => void }) {
+function NoRuns({ searched, onShowAll }: { readonly searched: boolean; readonly onShowAll: () => void }) {
   return searched ? (
     <EmptyState
       title="No run has these words in its title"
       action={
-        <Button size="sm" onClick={onAll}>
+        <Button size="sm" onClick={onShowAll}>
           Show all runs
         </Button>
       }
@@ -94,7 +96,7 @@ function Nothing({ searched, onAll }: { readonly searched: boolean; readonly onA
 }
 
 function openWorlds(): void {
-  useChoices.setState((c) => {
+  useUiState.setState((c) => {
     c.drawer = 'worlds';
   });
 }

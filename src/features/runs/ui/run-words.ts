@@ -1,6 +1,6 @@
 // Text for the cards in the list of runs: last use, length and storage size.
-import { formatSpan, plural } from '../../../base/words.ts';
-import type { KeptRun } from '../../../runtime/host/protocol.ts';
+import { formatDuration, plural } from '../../../base/words.ts';
+import type { StoredRunSummary } from '../../../runtime/host/protocol.ts';
 import { formatBytes } from '../../../ui/kit/format.ts';
 
 const DAY = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'long' });
@@ -8,7 +8,7 @@ const DAY_AND_YEAR = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: '
 const CLOCK = new Intl.DateTimeFormat('en-GB', { hour: '2-digit', minute: '2-digit' });
 
 /** Formats a date relative to `now`: `today, 14:05`, `yesterday, 9:30`, `3 December` or `3 December 2025`. */
-export function sayDay(millis: number, now: number): string {
+export function formatRelativeDay(millis: number, now: number): string {
   const [then, today] = [new Date(millis), new Date(now)];
   const yesterday = new Date(now);
   yesterday.setDate(today.getDate() - 1);
@@ -17,28 +17,28 @@ export function sayDay(millis: number, now: number): string {
   return (then.getFullYear() === today.getFullYear() ? DAY : DAY_AND_YEAR).format(then);
 }
 
-export const titleOf = ({ title }: Pick<KeptRun, 'title'>): string => (title === '' ? 'A run without a title' : title);
+export const runDisplayTitle = ({ title }: Pick<StoredRunSummary, 'title'>): string => (title === '' ? 'A run without a title' : title);
 
 /** Describes when a run was last open and when it was created. `open` means that it is open at present. */
-export function sayWhen({ begun, used }: KeptRun, open: boolean, now: number): string {
+export function describeRunDates({ begun, used }: StoredRunSummary, open: boolean, now: number): string {
   if (begun === 0) return 'Open it to see more.';
-  const last = open ? 'Open now' : `Last open ${sayDay(used, now)}`;
+  const last = open ? 'Open now' : `Last open ${formatRelativeDay(used, now)}`;
   const sameDay = new Date(begun).toDateString() === new Date(used).toDateString();
-  return sameDay ? last : `${last} · begun ${sayDay(begun, now).replace(/,.*/, '')}`;
+  return sameDay ? last : `${last} · begun ${formatRelativeDay(begun, now).replace(/,.*/, '')}`;
 }
 
-export function sayLength({ begun, events, at, bytes }: KeptRun): string {
+export function describeRunSize({ begun, events, at, bytes }: StoredRunSummary): string {
   if (begun === 0) return '';
-  return `${plural(events, 'event')}, ${formatSpan(at)} · ${formatBytes(bytes)}`;
+  return `${plural(events, 'event')}, ${formatDuration(at)} · ${formatBytes(bytes)}`;
 }
 
-export function describeUse({ touched, custom }: KeptRun): string {
+export function describeRunRetention({ touched, custom }: StoredRunSummary): string {
   if (touched) return 'Modified, kept';
   return custom === true ? 'Kept until you delete it' : 'Unmodified built-in world';
 }
 
 /** Filters runs to those whose title contains every search word. */
-export function findRuns(runs: readonly KeptRun[], search: string): readonly KeptRun[] {
+export function filterRunsByTitle(runs: readonly StoredRunSummary[], search: string): readonly StoredRunSummary[] {
   const words = search.toLowerCase().split(/\s+/).filter(Boolean);
-  return runs.filter((run) => words.every((word) => titleOf(run).toLowerCase().includes(word)));
+  return runs.filter((run) => words.every((word) => runDisplayTitle(run).toLowerCase().includes(word)));
 }

@@ -1,5 +1,5 @@
 // Entry point of the violation search worker.
-import { makeSearch } from './search.ts';
-import { serveBeside } from '../../../runtime/jobs/serve-beside.ts';
+import { makeSearchHandler } from './search.ts';
+import { serveBackgroundJob } from '../../../runtime/jobs/serve-beside.ts';
 
-serveBeside(makeSearch);
+serveBackgroundJob(makeSearchHandler);

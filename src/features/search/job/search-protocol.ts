@@ -4,7 +4,7 @@ import type { EventNumber, Micros } from '../../../base/units.ts';
 import type { ProtocolName } from '../../../core/sim/config.ts';
 import type { AnySwitch } from '../../../core/sim/switches.ts';
 
-export type ToSearch =
+export type SearchWorkerRequest =
   /** Runs the seeds in order until one has a finding. `switchName` is the rule to disable, or null to keep all rules. */
   | {
       readonly type: 'search';
@@ -38,7 +38,7 @@ export interface HistorySize {
 }
 
 /** A problem that the search found in one seed. */
-export interface FoundFrame {
+export interface SearchFindingFrame {
   readonly seed: number;
   /**
    * `violation`: an invariant check failed. `stuck`: requests stay unanswered without faults. `failed`: the engine reached an impossible
@@ -54,7 +54,7 @@ export interface FoundFrame {
 }
 
 /** A finding in a form that the page can open: a scenario or, if none can be written, a trace. */
-export interface Playable {
+export interface ReplayableRun {
   readonly title: string;
   readonly scenario: string | null;
   readonly trace: string | null;
@@ -70,16 +70,16 @@ export interface SearchResult {
   /** True if the search was stopped before all seeds ran or shrinking finished. */
   readonly stopped: boolean;
   readonly progress: SearchProgress;
-  readonly found: FoundFrame | null;
+  readonly found: SearchFindingFrame | null;
   /** The finding after shrinking, or null if there was nothing to shrink. */
-  readonly small: FoundFrame | null;
-  readonly play: Playable | null;
+  readonly small: SearchFindingFrame | null;
+  readonly play: ReplayableRun | null;
 }
 
-export type FromSearch =
+export type SearchWorkerMessage =
   | { readonly type: 'progress'; readonly progress: SearchProgress }
   /** A problem was found. Shrinking starts next. */
-  | { readonly type: 'found'; readonly progress: SearchProgress; readonly found: FoundFrame }
+  | { readonly type: 'found'; readonly progress: SearchProgress; readonly found: SearchFindingFrame }
   | { readonly type: 'smaller'; readonly attempts: number; readonly most: number; readonly size: HistorySize }
   | { readonly type: 'done'; readonly result: SearchResult }
   | { readonly type: 'refused'; readonly error: string };

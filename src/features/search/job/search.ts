@@ -2,22 +2,22 @@
 // the seeds; the clock only throttles progress reports.
 import * as v from 'valibot';
 import type { ProtocolName } from '../../../core/sim/config.ts';
-import { runSeed, SEARCH_DEFAULTS, type Outcome } from '../../../core/search/run-seed.ts';
-import { shrinking, type Found, type Shrinking } from '../../../core/search/shrink.ts';
-import { countOutcome, emptyTally, marksByCount, type Tally } from '../../../core/search/tally.ts';
+import { runSeed, SEARCH_DEFAULTS, type SeedOutcome } from '../../../core/search/run-seed.ts';
+import { shrinkIncrementally, type FailingRun, type ShrinkProgress } from '../../../core/search/shrink.ts';
+import { addSeedOutcome, emptySearchTotals, coverageByCount, type SearchTotals } from '../../../core/search/tally.ts';
 import { ALL_SWITCHES, PROTOCOLS, switchesOf, type AnySwitch } from '../../../core/sim/switches.ts';
-import { check } from '../../../core/trace/schema.ts';
-import { describeFound, sizeOf, toPlay } from './found.ts';
+import { validateWithSchema } from '../../../core/trace/schema.ts';
+import { describeFinding, historySizeOf, toPlayableFinding } from './found.ts';
 import { SerialQueue } from '../../../runtime/host/serial-queue.ts';
-import type { FromSearch, SearchProgress, ToSearch } from './search-protocol.ts';
-import type { Beside, BesideDeps } from '../../../runtime/jobs/serve-beside.ts';
+import type { SearchWorkerMessage, SearchProgress, SearchWorkerRequest } from './search-protocol.ts';
+import type { BackgroundJobHandler, BackgroundJobDeps } from '../../../runtime/jobs/serve-beside.ts';
 
 /** Maximum number of seeds in one search. */
-const MOST_SEEDS = 1_000_000;
-const HIGHEST_SEED = 4_294_967_295;
-const TELL_EVERY_MILLIS = 120;
+const MAX_SEARCH_SEEDS = 1_000_000;
+const MAX_SEED_VALUE = 4_294_967_295;
+const PROGRESS_INTERVAL_MS = 120;
 
-const seed = v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(HIGHEST_SEED));
+const seed = v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(MAX_SEED_VALUE));
 const requestSchema = v.variant('type', [
   v.pipe(
     v.object({
@@ -32,22 +32,22 @@ const requestSchema = v.variant('type', [
       'found a switch of another protocol; expected one of its own',
     ),
     v.check((r) => r.first <= r.last, 'found a first seed above the last; expected one at or below it'),
-    v.check((r) => r.last - r.first < MOST_SEEDS, `found more than ${MOST_SEEDS} seeds; expected at most that many`),
+    v.check((r) => r.last - r.first < MAX_SEARCH_SEEDS, `found more than ${MAX_SEARCH_SEEDS} seeds; expected at most that many`),
   ),
   v.object({ type: v.literal('stop') }),
-]) as v.GenericSchema<unknown, ToSearch>;
+]) as v.GenericSchema<unknown, SearchWorkerRequest>;
 
-export function makeSearch(deps: BesideDeps<FromSearch>): Beside {
-  let running: Search | null = null;
+export function makeSearchHandler(deps: BackgroundJobDeps<SearchWorkerMessage>): BackgroundJobHandler {
+  let running: SearchJob | null = null;
   return {
     receive: (message) => {
-      const request = check(requestSchema, 'The search', message);
+      const request = validateWithSchema(requestSchema, 'The search', message);
       if (!request.ok) return deps.post({ type: 'refused', error: request.error });
       if (request.value.type === 'stop') return running?.stop();
       if (running !== null)
         return deps.post({ type: 'refused', error: 'A search is under way; expected it to end, or to be stopped, first.' });
       const { protocol, switchName, first, last } = request.value;
-      running = new Search(deps, protocol, switchName === null ? [] : [switchName]);
+      running = new SearchJob(deps, protocol, switchName === null ? [] : [switchName]);
       void running
         .run(first, last)
         .catch(deps.failed)
@@ -57,20 +57,20 @@ export function makeSearch(deps: BesideDeps<FromSearch>): Beside {
 }
 
 /** A single search. Not reusable. */
-class Search {
-  private readonly deps: BesideDeps<FromSearch>;
+class SearchJob {
+  private readonly deps: BackgroundJobDeps<SearchWorkerMessage>;
   private readonly protocol: ProtocolName;
   private readonly switches: readonly AnySwitch[];
-  private readonly tally: Tally = emptyTally();
-  private readonly began: number;
-  private toldAt = Number.NEGATIVE_INFINITY;
+  private readonly tally: SearchTotals = emptySearchTotals();
+  private readonly startedAt: number;
+  private lastReportAt = Number.NEGATIVE_INFINITY;
   private stopped = false;
 
-  constructor(deps: BesideDeps<FromSearch>, protocol: ProtocolName, switches: readonly AnySwitch[]) {
+  constructor(deps: BackgroundJobDeps<SearchWorkerMessage>, protocol: ProtocolName, switches: readonly AnySwitch[]) {
     this.protocol = protocol;
     this.deps = deps;
     this.switches = switches;
-    this.began = deps.now();
+    this.startedAt = deps.now();
   }
 
   stop(): void {
@@ -87,48 +87,48 @@ class Search {
       return;
     }
     this.stopped = false;
-    const found = describeFound(worst);
+    const found = describeFinding(worst);
     this.deps.post({ type: 'found', progress, found });
-    const made = toPlay(worst, await this.makeSmaller(worst));
-    this.deps.post({ type: 'done', result: { stopped: this.stopped, progress, found, ...made } });
+    const playable = toPlayableFinding(worst, await this.shrink(worst));
+    this.deps.post({ type: 'done', result: { stopped: this.stopped, progress, found, ...playable } });
   }
 
   private async seeds(first: number, last: number): Promise<void> {
     const broken = this.switches.length > 0;
     const slice = new SerialQueue(this.deps).slice();
     for (let seed = first; seed <= last && !this.stopped && this.tally.worst === null; seed++) {
-      countOutcome(this.tally, runSeed(seed, { ...SEARCH_DEFAULTS, protocol: this.protocol, switches: this.switches }), broken);
-      if (this.mayTell()) this.deps.post({ type: 'progress', progress: this.progress() });
+      addSeedOutcome(this.tally, runSeed(seed, { ...SEARCH_DEFAULTS, protocol: this.protocol, switches: this.switches }), broken);
+      if (this.shouldReport()) this.deps.post({ type: 'progress', progress: this.progress() });
       if (slice.over()) await slice.pause();
     }
   }
 
   // Shrinks the history. Returns null if there is no violation to preserve.
-  private async makeSmaller({ header, journal, violation }: Outcome): Promise<Found | null> {
+  private async shrink({ header, journal, violation }: SeedOutcome): Promise<FailingRun | null> {
     if (violation === null) return null;
     const slice = new SerialQueue(this.deps).slice();
-    const work = shrinking({ header, journal, violation });
-    let last: Shrinking | null = null;
+    const work = shrinkIncrementally({ header, journal, violation });
+    let last: ShrinkProgress | null = null;
     for (;;) {
-      const piece = work.next();
-      if (piece.done === true) return piece.value;
-      last = piece.value;
+      const step = work.next();
+      if (step.done === true) return step.value;
+      last = step.value;
       const { attempts, most, best } = last;
-      if (this.mayTell()) this.deps.post({ type: 'smaller', attempts, most, size: sizeOf(best) });
+      if (this.shouldReport()) this.deps.post({ type: 'smaller', attempts, most, size: historySizeOf(best) });
       if (slice.over()) await slice.pause();
       if (this.stopped) return best;
     }
   }
 
-  private mayTell(): boolean {
+  private shouldReport(): boolean {
     const now = this.deps.now();
-    if (now - this.toldAt < TELL_EVERY_MILLIS) return false;
-    this.toldAt = now;
+    if (now - this.lastReportAt < PROGRESS_INTERVAL_MS) return false;
+    this.lastReportAt = now;
     return true;
   }
 
   private progress(): SearchProgress {
     const { seeds, events, inputs, chosen } = this.tally;
-    return { seeds, events, inputs, chosen, millis: this.deps.now() - this.began, marks: marksByCount(this.tally, this.protocol) };
+    return { seeds, events, inputs, chosen, millis: this.deps.now() - this.startedAt, marks: coverageByCount(this.tally, this.protocol) };
   }
 }

@@ -2,15 +2,22 @@
 import { create } from 'zustand';
 import type { ProtocolName } from '../../../core/sim/config.ts';
 import { PROTOCOLS, switchesOf, type AnySwitch } from '../../../core/sim/switches.ts';
-import type { FoundFrame, FromSearch, HistorySize, SearchProgress, SearchResult, ToSearch } from '../job/search-protocol.ts';
-import { useChoices } from '../../../ui/state/choices.ts';
-import { download, openBefore, openTraceFile, type Opened } from '../../../ui/state/files.ts';
+import type {
+  SearchFindingFrame,
+  SearchWorkerMessage,
+  HistorySize,
+  SearchProgress,
+  SearchResult,
+  SearchWorkerRequest,
+} from '../job/search-protocol.ts';
+import { useUiState } from '../../../ui/state/choices.ts';
+import { downloadText, openScenarioAtTime, openTraceFile, type OpenRunResult } from '../../../ui/state/files.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
-import { SideJob } from '../../../ui/state/side-job.ts';
+import { BackgroundJob } from '../../../ui/state/side-job.ts';
 import { makeSearchWorker } from '../../../ui/state/side-workers.ts';
 
 /** Protocol, rule switch and seed range to search. */
-export interface Ask {
+export interface ViolationSearchRequest {
   readonly protocol: ProtocolName;
   /** Rule to disable, or null to keep all rules enabled. */
   readonly switchName: AnySwitch | null;
@@ -19,12 +26,12 @@ export interface Ask {
 }
 
 export interface SearchState {
-  readonly ask: Ask;
+  readonly request: ViolationSearchRequest;
   readonly stage: 'idle' | 'seeds' | 'smaller' | 'done' | 'failed';
   /** Request of the current or most recent search. */
-  readonly asked: Ask | null;
+  readonly activeRequest: ViolationSearchRequest | null;
   readonly progress: SearchProgress | null;
-  readonly found: FoundFrame | null;
+  readonly found: SearchFindingFrame | null;
   readonly smaller: { readonly attempts: number; readonly most: number; readonly size: HistorySize } | null;
   readonly result: SearchResult | null;
   /** Error message if the search failed. */
@@ -33,9 +40,9 @@ export interface SearchState {
   readonly stopping: boolean;
 }
 
-const IDLE: Omit<SearchState, 'ask'> = {
+const IDLE: Omit<SearchState, 'request'> = {
   stage: 'idle',
-  asked: null,
+  activeRequest: null,
   progress: null,
   found: null,
   smaller: null,
@@ -44,12 +51,17 @@ const IDLE: Omit<SearchState, 'ask'> = {
   stopping: false,
 };
 
-export const FIRST_ASK: Ask = { protocol: 'multi-paxos', switchName: 'promise-before-sync', first: 1, last: 500 };
+export const DEFAULT_SEARCH_REQUEST: ViolationSearchRequest = {
+  protocol: 'multi-paxos',
+  switchName: 'promise-before-sync',
+  first: 1,
+  last: 500,
+};
 /** Seed limits enforced by the search worker. */
-export const HIGHEST_SEED = 4_294_967_295;
-export const MOST_SEEDS = 1_000_000;
+export const MAX_SEARCH_SEED = 4_294_967_295;
+export const MAX_SEARCH_SEED_COUNT = 1_000_000;
 
-export const useSearch = create<SearchState>()(() => ({ ask: FIRST_ASK, ...IDLE }));
+export const useSearch = create<SearchState>()(() => ({ request: DEFAULT_SEARCH_REQUEST, ...IDLE }));
 
 export const isSearching = (s: Pick<SearchState, 'stage'>): boolean => s.stage === 'seeds' || s.stage === 'smaller';
 
@@ -57,43 +69,44 @@ export const isSearching = (s: Pick<SearchState, 'stage'>): boolean => s.stage =
  * Updates the request and keeps it consistent: selecting a rule switches to its protocol, and selecting a protocol switches to its first
  * rule if needed.
  */
-export function changeAsk(change: Partial<Ask>): void {
-  const ask = { ...useSearch.getState().ask, ...change };
-  const fits = (protocol: ProtocolName): boolean => ask.switchName === null || switchesOf(protocol).includes(ask.switchName);
-  if (!fits(ask.protocol)) {
-    if (change.switchName === undefined) ask.switchName = switchesOf(ask.protocol)[0]!;
-    else ask.protocol = PROTOCOLS.find(fits)!;
+export function updateSearchRequest(change: Partial<ViolationSearchRequest>): void {
+  const request = { ...useSearch.getState().request, ...change };
+  const supportsSwitch = (protocol: ProtocolName): boolean =>
+    request.switchName === null || switchesOf(protocol).includes(request.switchName);
+  if (!supportsSwitch(request.protocol)) {
+    if (change.switchName === undefined) request.switchName = switchesOf(request.protocol)[0]!;
+    else request.protocol = PROTOCOLS.find(supportsSwitch)!;
   }
-  useSearch.setState({ ask });
+  useSearch.setState({ request });
 }
 
 // The search defaults to the protocol of the open run.
 function followRun(protocol: ProtocolName | undefined, before?: ProtocolName): void {
-  if (protocol !== undefined && protocol !== before && !isSearching(useSearch.getState())) changeAsk({ protocol });
+  if (protocol !== undefined && protocol !== before && !isSearching(useSearch.getState())) updateSearchRequest({ protocol });
 }
 followRun(useRunState.getState().frame?.config.protocol);
 useRunState.subscribe((now, before) => followRun(now.frame?.config.protocol, before.frame?.config.protocol));
 
 /** The worker is considered dead after this many seconds without a message. */
-const PATIENCE = 40;
+const WORKER_TIMEOUT_SECONDS = 40;
 
-const job = new SideJob<ToSearch, FromSearch>(hear, fail, PATIENCE);
+const job = new BackgroundJob<SearchWorkerRequest, SearchWorkerMessage>(handleWorkerMessage, fail, WORKER_TIMEOUT_SECONDS);
 
 /** Starts a search with the current request and cancels any search in progress. */
-export function startSearch(make = makeSearchWorker): void {
-  const { ask } = useSearch.getState();
-  useSearch.setState({ ...IDLE, asked: ask, stage: 'seeds' });
-  job.begin(make, { type: 'search', ...ask });
+export function startSearch(makeWorker = makeSearchWorker): void {
+  const { request } = useSearch.getState();
+  useSearch.setState({ ...IDLE, activeRequest: request, stage: 'seeds' });
+  job.start(makeWorker, { type: 'search', ...request });
 }
 
 /** Stops the search early. The result has the counts so far, or the smallest counterexample so far. */
 export function stopSearch(): void {
   if (!job.isRunning) return;
   useSearch.setState({ stopping: true });
-  job.say({ type: 'stop' });
+  job.post({ type: 'stop' });
 }
 
-function hear(message: FromSearch): void {
+function handleWorkerMessage(message: SearchWorkerMessage): void {
   switch (message.type) {
     case 'progress':
       return useSearch.setState({ progress: message.progress });
@@ -104,19 +117,19 @@ function hear(message: FromSearch): void {
     case 'done':
       job.end();
       useSearch.setState({ stage: 'done', result: message.result, progress: message.result.progress, stopping: false });
-      return tellWhoeverIsElsewhere(message.result);
+      return notifyIfDrawerClosed(message.result);
     case 'refused':
       job.end();
       return fail(message.error);
   }
 }
 
-function fail(why: string): void {
-  useSearch.setState({ stage: 'failed', error: `${why.replace(/\.$/, '')}.`, stopping: false });
+function fail(reason: string): void {
+  useSearch.setState({ stage: 'failed', error: `${reason.replace(/\.$/, '')}.`, stopping: false });
 }
 
-function tellWhoeverIsElsewhere({ found, small }: SearchResult): void {
-  if (useChoices.getState().drawer === 'search') return;
+function notifyIfDrawerClosed({ found, small }: SearchResult): void {
+  if (useUiState.getState().drawer === 'search') return;
   showNotice({
     id: 'search',
     tone: 'info',
@@ -125,7 +138,7 @@ function tellWhoeverIsElsewhere({ found, small }: SearchResult): void {
     action: {
       label: 'Show it',
       run: () =>
-        useChoices.setState((c) => {
+        useUiState.setState((c) => {
           c.drawer = 'search';
         }),
     },
@@ -133,29 +146,29 @@ function tellWhoeverIsElsewhere({ found, small }: SearchResult): void {
 }
 
 /** Real seconds of playback before the violation, at the selected speed. */
-const WATCH_SECONDS = 3;
+const LEAD_IN_SECONDS = 3;
 const MICROS_PER_SECOND = 1_000_000;
 
 /** Opens the counterexample and plays it from shortly before the violation, or from the start. */
-export async function playFound(from: 'before' | 'start'): Promise<Opened> {
+export async function playCounterexample(from: 'before' | 'start'): Promise<OpenRunResult> {
   const play = useSearch.getState().result?.play ?? null;
   if (play === null) return { ok: false, error: 'Nothing was found.' };
   if (play.scenario === null) return openTraceFile({ name: play.title, text: play.trace ?? '' });
-  const lead = WATCH_SECONDS * MICROS_PER_SECOND * useRunState.getState().speed;
-  return openBefore(play.title, play.scenario, from === 'start' ? 0 : Math.max(0, Math.floor((play.at ?? 0) - lead)));
+  const lead = LEAD_IN_SECONDS * MICROS_PER_SECOND * useRunState.getState().speed;
+  return openScenarioAtTime(play.title, play.scenario, from === 'start' ? 0 : Math.max(0, Math.floor((play.at ?? 0) - lead)));
 }
 
 /** Downloads the counterexample as a scenario, or as a trace if it has no scenario. */
-export function saveFound(): void {
+export function downloadCounterexample(): void {
   const { result } = useSearch.getState();
   const { play, found } = result ?? {};
   if (play === null || play === undefined || !found) return;
   const name = `seed-${found.seed}${found.invariant === '' ? '' : `-${found.invariant}`}`;
-  if (play.scenario !== null) download(`${name}.scenario.txt`, play.scenario, 'text/plain');
-  else download(`${name}.synod.json`, play.trace ?? '');
+  if (play.scenario !== null) downloadText(`${name}.scenario.txt`, play.scenario, 'text/plain');
+  else downloadText(`${name}.synod.json`, play.trace ?? '');
 }
 
-export async function copyFound(): Promise<void> {
+export async function copyCounterexample(): Promise<void> {
   const text = useSearch.getState().result?.play?.scenario ?? '';
   try {
     await navigator.clipboard.writeText(text);

@@ -1,14 +1,22 @@
 // Result cards of a violation search: the violation with its facts, minimized size and actions, or a report that nothing was found.
 import { CircleCheck, Copy, Download, OctagonAlert, Play, SkipBack } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
-import { changeAsk, copyFound, HIGHEST_SEED, playFound, saveFound, startSearch, type Ask } from '../state/search.ts';
-import type { FoundFrame, Playable, SearchResult } from '../job/search-protocol.ts';
+import {
+  updateSearchRequest,
+  copyCounterexample,
+  MAX_SEARCH_SEED,
+  playCounterexample,
+  downloadCounterexample,
+  startSearch,
+  type ViolationSearchRequest,
+} from '../state/search.ts';
+import type { SearchFindingFrame, ReplayableRun, SearchResult } from '../job/search-protocol.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { formatCount } from '../../../ui/kit/format.ts';
-import { uncoverStage } from '../../../ui/kit/layout-mode.ts';
-import { commandOf, sayNext, sayNothing, sayFound, sizeRows } from './search-words.ts';
+import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
+import { toFuzzCommand, describeSearchCaveat, describeEmptySearch, describeSearchFinding, historySizeRows } from './search-words.ts';
 
-export function FoundCard({ result }: { readonly result: SearchResult }) {
+export function ViolationCard({ result }: { readonly result: SearchResult }) {
   const found = result.found!;
   const shown = result.small ?? found;
   const card = useRef<HTMLElement>(null);
@@ -17,10 +25,10 @@ export function FoundCard({ result }: { readonly result: SearchResult }) {
     card.current?.scrollIntoView({ block: 'nearest' });
   }, []);
   return (
-    <section ref={card} className="search-found" aria-label={sayFound(found)}>
+    <section ref={card} className="search-found" aria-label={describeSearchFinding(found)}>
       <h3>
         <OctagonAlert className="kit-icon" aria-hidden />
-        {sayFound(found)}
+        {describeSearchFinding(found)}
       </h3>
       <p>{shown.says}</p>
       {shown.facts.length > 0 && (
@@ -30,13 +38,21 @@ export function FoundCard({ result }: { readonly result: SearchResult }) {
           ))}
         </ol>
       )}
-      <Sizes found={found} small={result.small} stopped={result.stopped} />
-      {result.play !== null && <Acts play={result.play} found={found} />}
+      <SizeTable found={found} small={result.small} stopped={result.stopped} />
+      {result.play !== null && <ViolationActions play={result.play} found={found} />}
     </section>
   );
 }
 
-function Sizes({ found, small, stopped }: { readonly found: FoundFrame; readonly small: FoundFrame | null; readonly stopped: boolean }) {
+function SizeTable({
+  found,
+  small,
+  stopped,
+}: {
+  readonly found: SearchFindingFrame;
+  readonly small: SearchFindingFrame | null;
+  readonly stopped: boolean;
+}) {
   return (
     <table className="search-sizes">
       <thead>
@@ -47,7 +63,7 @@ function Sizes({ found, small, stopped }: { readonly found: FoundFrame; readonly
         </tr>
       </thead>
       <tbody>
-        {sizeRows(found.size, small?.size ?? null).map(([name, before, after]) => (
+        {historySizeRows(found.size, small?.size ?? null).map(([name, before, after]) => (
           <tr key={name}>
             <th scope="row">{name}</th>
             <td>{before}</td>
@@ -59,19 +75,19 @@ function Sizes({ found, small, stopped }: { readonly found: FoundFrame; readonly
   );
 }
 
-function Acts({ play, found }: { readonly play: Playable; readonly found: FoundFrame }) {
-  const [refusal, setRefusal] = useState('');
+function ViolationActions({ play, found }: { readonly play: ReplayableRun; readonly found: SearchFindingFrame }) {
+  const [errorMessage, setErrorMessage] = useState('');
   const open = async (from: 'before' | 'start'): Promise<void> => {
-    const opened = await playFound(from);
-    setRefusal(opened.ok ? '' : opened.error);
-    if (opened.ok) uncoverStage();
+    const opened = await playCounterexample(from);
+    setErrorMessage(opened.ok ? '' : opened.error);
+    if (opened.ok) closeDrawerOnPhone();
   };
   return (
     <>
-      {note(play, found) !== '' && <p className="kit-sentence">{note(play, found)}</p>}
+      {describeCaveat(play, found) !== '' && <p className="kit-sentence">{describeCaveat(play, found)}</p>}
       <div className="search-acts">
         <Button
-          look="primary"
+          variant="primary"
           icon={Play}
           data-key-target="found"
           tooltip={
@@ -88,18 +104,18 @@ function Acts({ play, found }: { readonly play: Playable; readonly found: FoundF
             From the start
           </Button>
         )}
-        <Button icon={Download} tooltip="A text that a person can read, and that gives the same again." onClick={saveFound}>
+        <Button icon={Download} tooltip="A text that a person can read, and that gives the same again." onClick={downloadCounterexample}>
           Save
         </Button>
         {play.scenario !== null && (
-          <Button icon={Copy} onClick={() => void copyFound()}>
+          <Button icon={Copy} onClick={() => void copyCounterexample()}>
             Copy
           </Button>
         )}
       </div>
-      {refusal !== '' && (
+      {errorMessage !== '' && (
         <p className="kit-sentence" role="alert">
-          {refusal}
+          {errorMessage}
         </p>
       )}
       {play.scenario !== null && (
@@ -115,7 +131,7 @@ function Acts({ play, found }: { readonly play: Playable; readonly found: FoundF
 }
 
 /** A caveat to show before the result is opened. Usually ''. */
-function note({ stops, scenario, whyNot }: Playable, { kind }: FoundFrame): string {
+function describeCaveat({ stops, scenario, whyNot }: ReplayableRun, { kind }: SearchFindingFrame): string {
   if (kind === 'stuck') return 'No check is broken: the world is calm, and goes on without an answer.';
   if (kind === 'failed') return 'The engine halts there, and says why.';
   if (scenario === null) return `It cannot be written as a scenario${whyNot === '' ? '' : `: ${whyNot}`} The run itself can be opened.`;
@@ -124,12 +140,12 @@ function note({ stops, scenario, whyNot }: Playable, { kind }: FoundFrame): stri
     : 'No check stops this run: what the clients saw, taken together, is what no order explains. Under Checks, the whole history shows it.';
 }
 
-export function Nothing({ result, asked }: { readonly result: SearchResult; readonly asked: Ask }) {
+export function NoViolationCard({ result, query }: { readonly result: SearchResult; readonly query: ViolationSearchRequest }) {
   const { progress, stopped } = result;
-  const from = stopped ? asked.first + progress.seeds : asked.last + 1;
-  const to = Math.min(HIGHEST_SEED, stopped ? asked.last : from + asked.last - asked.first);
-  const goOn = (): void => {
-    changeAsk({ ...asked, first: from, last: to });
+  const from = stopped ? query.first + progress.seeds : query.last + 1;
+  const to = Math.min(MAX_SEARCH_SEED, stopped ? query.last : from + query.last - query.first);
+  const searchNextRange = (): void => {
+    updateSearchRequest({ ...query, first: from, last: to });
     startSearch();
   };
   return (
@@ -138,17 +154,17 @@ export function Nothing({ result, asked }: { readonly result: SearchResult; read
         <CircleCheck className="kit-icon" aria-hidden />
         Nothing was found
       </h3>
-      <p>{sayNothing(progress, stopped)}</p>
-      <p className="kit-sentence">{sayNext(asked, stopped)}</p>
+      <p>{describeEmptySearch(progress, stopped)}</p>
+      <p className="kit-sentence">{describeSearchCaveat(query, stopped)}</p>
       {from <= to && (
-        <Button size="sm" onClick={goOn}>
+        <Button size="sm" onClick={searchNextRange}>
           Go on: seeds {formatCount(from)} to {formatCount(to)}
         </Button>
       )}
       <p className="kit-sentence">
         The same from the command line:{' '}
         <code>
-          {commandOf(asked)
+          {toFuzzCommand(query)
             .split(' ')
             .flatMap((word, i) => [' ', <span key={i}>{word}</span>])}
         </code>

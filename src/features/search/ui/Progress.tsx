@@ -1,35 +1,35 @@
 // Number of least-reached coverage points to list.
 import { useEffect, useRef } from 'react';
-import { termsOf } from '../../../core/sim/terms.ts';
+import { termTranslatorFor } from '../../../core/sim/terms.ts';
 import { isSearching, type SearchState } from '../state/search.ts';
 import type { SearchProgress } from '../job/search-protocol.ts';
 import { formatCount } from '../../../ui/kit/format.ts';
 import { Section } from '../../../ui/kit/Panel.tsx';
-import { coverageOf, sayFound, sayRate, saySize, sayTimes } from './search-words.ts';
+import { summarizeSearchCoverage, describeSearchFinding, formatSearchRate, formatHistorySize, formatOccurrences } from './search-words.ts';
 
-const SELDOM = 12;
+const MAX_RARE_CASES = 12;
 
-export function Progress({ search, progress }: { readonly search: SearchState; readonly progress: SearchProgress }) {
-  const { asked, stage, found, smaller } = search;
+export function SearchProgressView({ search, progress }: { readonly search: SearchState; readonly progress: SearchProgress }) {
+  const { activeRequest: asked, stage, found, smaller } = search;
   const total = asked!.last - asked!.first + 1;
   const top = useRef<HTMLDivElement>(null);
   // Scroll into view, since the form above can fill a small drawer.
   useEffect(() => {
     if (stage === 'seeds') top.current?.scrollIntoView({ block: 'nearest' });
   }, [stage]);
-  const rate = isSearching(search) && stage === 'seeds' ? sayRate(progress) : '';
+  const rate = isSearching(search) && stage === 'seeds' ? formatSearchRate(progress) : '';
   return (
     <div ref={top} className="search-progress">
       {stage === 'smaller' && found !== null && (
         <Section title="Making it smaller">
           <p>
-            <b>{sayFound(found)}</b> {found.says}
+            <b>{describeSearchFinding(found)}</b> {found.says}
           </p>
           <Bar label="Made smaller" value={smaller?.attempts ?? 0} of={smaller?.most ?? 1} />
           <p className="kit-sentence">
             {smaller === null
-              ? `It has ${saySize(found.size)}.`
-              : `Attempt ${formatCount(smaller.attempts)} of ${formatCount(smaller.most)} at most: from ${saySize(found.size)} to ${saySize(smaller.size)}.`}
+              ? `It has ${formatHistorySize(found.size)}.`
+              : `Attempt ${formatCount(smaller.attempts)} of ${formatCount(smaller.most)} at most: from ${formatHistorySize(found.size)} to ${formatHistorySize(smaller.size)}.`}
           </p>
         </Section>
       )}
@@ -39,9 +39,9 @@ export function Progress({ search, progress }: { readonly search: SearchState; r
           <Figure name="Seeds" value={`${formatCount(progress.seeds)} of ${formatCount(total)}`} />
           <Figure name="Events" value={formatCount(progress.events)} />
           <Figure name="Faults and other inputs" value={formatCount(progress.inputs)} />
-          <Figure name={termsOf(asked!)('Slots chosen')} value={formatCount(progress.chosen)} />
+          <Figure name={termTranslatorFor(asked!)('Slots chosen')} value={formatCount(progress.chosen)} />
         </dl>
-        <Corners progress={progress} />
+        <CoverageDetails progress={progress} />
       </Section>
     </div>
   );
@@ -65,8 +65,8 @@ function Bar({ label, value, of }: { readonly label: string; readonly value: num
 }
 
 /** Coverage of the rules' corner cases. The search proves nothing about a case that it never reached. */
-function Corners({ progress }: { readonly progress: SearchProgress }) {
-  const { reached, seldom } = coverageOf(progress, SELDOM);
+function CoverageDetails({ progress }: { readonly progress: SearchProgress }) {
+  const { reached, seldom } = summarizeSearchCoverage(progress, MAX_RARE_CASES);
   return (
     <details className="search-corners">
       <summary>
@@ -77,7 +77,7 @@ function Corners({ progress }: { readonly progress: SearchProgress }) {
         {seldom.map(([mark, n]) => (
           <li key={mark}>
             <span>{mark}</span>
-            <b data-never={n === 0 || undefined}>{sayTimes(n)}</b>
+            <b data-never={n === 0 || undefined}>{formatOccurrences(n)}</b>
           </li>
         ))}
       </ul>

@@ -1,9 +1,9 @@
 // "Find a violation" drawer: the search form, progress and result. The search runs in a worker (features/search/state/search.ts).
 import { useSearch } from '../state/search.ts';
-import { FoundCard, Nothing } from './FoundCard.tsx';
-import { Progress } from './Progress.tsx';
+import { ViolationCard, NoViolationCard } from './FoundCard.tsx';
+import { SearchProgressView } from './Progress.tsx';
 import { SearchForm } from './SearchForm.tsx';
-import { sayStage } from './search-words.ts';
+import { describeSearchStage } from './search-words.ts';
 import { Status } from '../../../ui/kit/Status.tsx';
 import './search.css';
 
@@ -13,15 +13,15 @@ export function SearchDrawer() {
   return (
     <div className="search">
       <SearchForm search={search} />
-      <Status className="unseen">{sayStage(search)}</Status>
+      <Status className="unseen">{describeSearchStage(search)}</Status>
       {stage === 'failed' && (
         <p className="search-failed" role="alert">
           <b>The search failed:</b> {error} What had been counted is shown below. It can be begun again.
         </p>
       )}
-      {stage === 'done' && result!.found !== null && <FoundCard result={result!} />}
-      {stage === 'done' && result!.found === null && <Nothing result={result!} asked={search.asked!} />}
-      {progress !== null && <Progress search={search} progress={progress} />}
+      {stage === 'done' && result!.found !== null && <ViolationCard result={result!} />}
+      {stage === 'done' && result!.found === null && <NoViolationCard result={result!} query={search.activeRequest!} />}
+      {progress !== null && <SearchProgressView search={search} progress={progress} />}
     </div>
   );
 }

@@ -1,27 +1,36 @@
 // Form that starts and stops a violation search, given a protocol, an optional rule to disable, and a seed range.
 import { useState } from 'react';
 import { Hammer, Search, Square } from 'lucide-react';
-import { SHIPPED } from '../../../protocols/paxos/algorithm/shipped.ts';
-import type { SwitchName } from '../../../protocols/paxos/algorithm/switches.ts';
+import { PAXOS_REAL_WORLD_BUGS } from '../../../protocols/paxos/algorithm/shipped.ts';
+import type { PaxosSwitchName } from '../../../protocols/paxos/algorithm/switches.ts';
 import type { ProtocolName } from '../../../core/sim/config.ts';
 import { describeSwitch, PROTOCOLS, switchesOf, type AnySwitch } from '../../../core/sim/switches.ts';
 import { PROTOCOL_TITLES } from '../../../core/sim/terms.ts';
-import { changeAsk, HIGHEST_SEED, isSearching, MOST_SEEDS, startSearch, stopSearch, type Ask, type SearchState } from '../state/search.ts';
-import { ruleWords } from '../../../ui/panels/controls/rule-words.ts';
+import {
+  updateSearchRequest,
+  MAX_SEARCH_SEED,
+  isSearching,
+  MAX_SEARCH_SEED_COUNT,
+  startSearch,
+  stopSearch,
+  type ViolationSearchRequest,
+  type SearchState,
+} from '../state/search.ts';
+import { formatRuleName } from '../../../ui/panels/controls/rule-words.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Select } from '../../../ui/kit/Choose.tsx';
-import { refuseNumber, TextField } from '../../../ui/kit/Field.tsx';
+import { validateIntegerInput, TextField } from '../../../ui/kit/Field.tsx';
 import { formatCount } from '../../../ui/kit/format.ts';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
 
 const NONE = 'none';
-const rulesOf = (protocol: ProtocolName) => [
+const ruleOptionsOf = (protocol: ProtocolName) => [
   { value: NONE, label: 'None: every rule is on', sentence: 'Nothing should ever be found.' },
-  ...switchesOf(protocol).map((name) => ({ value: name as string, label: ruleWords(name), sentence: describeSwitch(protocol, name) })),
+  ...switchesOf(protocol).map((name) => ({ value: name as string, label: formatRuleName(name), sentence: describeSwitch(protocol, name) })),
 ];
 
 export function SearchForm({ search }: { readonly search: SearchState }) {
-  const { ask, stage, stopping } = search;
+  const { request: ask, stage, stopping } = search;
   const [first, setFirst] = useState(String(ask.first));
   const [last, setLast] = useState(String(ask.last));
   const [shown, setShown] = useState(ask);
@@ -31,11 +40,11 @@ export function SearchForm({ search }: { readonly search: SearchState }) {
     setFirst(String(ask.first));
     setLast(String(ask.last));
   }
-  const refusals = refuse(first, last);
+  const errors = validateSeedRange(first, last);
   const busy = isSearching(search);
   const begin = (): void => {
-    if (busy || refusals.any) return;
-    changeAsk({ first: Number(first), last: Number(last) });
+    if (busy || errors.any) return;
+    updateSearchRequest({ first: Number(first), last: Number(last) });
     startSearch();
   };
   return (
@@ -55,16 +64,16 @@ export function SearchForm({ search }: { readonly search: SearchState }) {
         value={ask.protocol}
         options={PROTOCOLS.map((value) => ({ value, label: PROTOCOL_TITLES[value] }))}
         disabled={busy}
-        onChange={(protocol) => changeAsk({ protocol })}
+        onChange={(protocol) => updateSearchRequest({ protocol })}
       />
       <Select
         label="Rule turned off"
         value={ask.switchName ?? NONE}
-        options={rulesOf(ask.protocol)}
+        options={ruleOptionsOf(ask.protocol)}
         disabled={busy}
-        onChange={(value) => changeAsk({ switchName: value === NONE ? null : (value as AnySwitch) })}
+        onChange={(value) => updateSearchRequest({ switchName: value === NONE ? null : (value as AnySwitch) })}
       />
-      <About ask={ask} />
+      <RuleSwitchDescription ask={ask} />
       <div className="search-seeds">
         <TextField
           label="From seed"
@@ -72,7 +81,7 @@ export function SearchForm({ search }: { readonly search: SearchState }) {
           inputMode="numeric"
           value={first}
           disabled={busy}
-          refusal={refusals.first}
+          error={errors.first}
           onChange={(e) => setFirst(e.target.value)}
         />
         <TextField
@@ -81,7 +90,7 @@ export function SearchForm({ search }: { readonly search: SearchState }) {
           inputMode="numeric"
           value={last}
           disabled={busy}
-          refusal={refusals.last}
+          error={errors.last}
           onChange={(e) => setLast(e.target.value)}
         />
       </div>
@@ -90,7 +99,7 @@ export function SearchForm({ search }: { readonly search: SearchState }) {
           {stopping ? 'Stopping' : stage === 'smaller' ? 'Enough: take it as it is' : 'Stop'}
         </Button>
       ) : (
-        <Button type="submit" look="primary" icon={Search} disabled={refusals.any} data-key-target="search">
+        <Button type="submit" variant="primary" icon={Search} disabled={errors.any} data-key-target="search">
           Find a violation
         </Button>
       )}
@@ -98,7 +107,7 @@ export function SearchForm({ search }: { readonly search: SearchState }) {
   );
 }
 
-function About({ ask: { protocol, switchName } }: { readonly ask: Ask }) {
+function RuleSwitchDescription({ ask: { protocol, switchName } }: { readonly ask: ViolationSearchRequest }) {
   if (switchName === null)
     return (
       <p className="kit-sentence">
@@ -111,23 +120,23 @@ function About({ ask: { protocol, switchName } }: { readonly ask: Ask }) {
         <Hammer className="kit-icon" aria-hidden />
         {describeSwitch(protocol, switchName)}
       </p>
-      {protocol === 'multi-paxos' && <p className="kit-sentence">{SHIPPED[switchName as SwitchName]}</p>}
+      {protocol === 'multi-paxos' && <p className="kit-sentence">{PAXOS_REAL_WORLD_BUGS[switchName as PaxosSwitchName]}</p>}
     </div>
   );
 }
 
 /** Returns an error message for each field, or '' where the field is valid. */
-function refuse(first: string, last: string): { readonly first: string; readonly last: string; readonly any: boolean } {
-  const one = refuseNumber(first, 1, HIGHEST_SEED, '');
-  const two = refuseNumber(last, 1, HIGHEST_SEED, '');
+function validateSeedRange(first: string, last: string): { readonly first: string; readonly last: string; readonly any: boolean } {
+  const firstError = validateIntegerInput(first, 1, MAX_SEARCH_SEED, '');
+  const lastError = validateIntegerInput(last, 1, MAX_SEARCH_SEED, '');
   const span = Number(last) - Number(first) + 1;
-  const both =
-    one !== '' || two !== ''
+  const rangeError =
+    firstError !== '' || lastError !== ''
       ? ''
       : span < 1
         ? `Found ${last}; expected a seed not below ${first}.`
-        : span > MOST_SEEDS
-          ? `Found ${formatCount(span)} seeds; expected at most ${formatCount(MOST_SEEDS)}.`
+        : span > MAX_SEARCH_SEED_COUNT
+          ? `Found ${formatCount(span)} seeds; expected at most ${formatCount(MAX_SEARCH_SEED_COUNT)}.`
           : '';
-  return { first: one, last: two || both, any: one !== '' || two !== '' || both !== '' };
+  return { first: firstError, last: lastError || rangeError, any: firstError !== '' || lastError !== '' || rangeError !== '' };
 }

@@ -1,5 +1,5 @@
 // Entry point of the measurement worker.
-import { makeMeasure } from './measure.ts';
-import { serveBeside } from '../../../runtime/jobs/serve-beside.ts';
+import { makeMeasureHandler } from './measure.ts';
+import { serveBackgroundJob } from '../../../runtime/jobs/serve-beside.ts';
 
-serveBeside(makeMeasure);
+serveBackgroundJob(makeMeasureHandler);

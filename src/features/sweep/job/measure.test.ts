@@ -1,12 +1,12 @@
 // Tests the measurement worker through its message interface.
 import { describe, expect, it } from 'vitest';
-import { printDigest } from '../../../base/digest.ts';
+import { formatDigest } from '../../../base/digest.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
-import { measureValue, type Sweep } from '../model/sweep.ts';
+import { measureSweepPoint, type Sweep } from '../model/sweep.ts';
 import { makeWorld } from '../../../core/sim/world.ts';
-import type { FromMeasure } from './measure-protocol.ts';
-import { measure } from './measure.ts';
-import { Page } from '../../../runtime/host/testing.ts';
+import type { MeasureWorkerMessage } from './measure-protocol.ts';
+import { runMeasurement } from './measure.ts';
+import { TestPage } from '../../../runtime/host/testing.ts';
 
 const SWEEP: Sweep = {
   base: { ...DEFAULT_CONFIG, clients: 4 },
@@ -17,23 +17,23 @@ const SWEEP: Sweep = {
 };
 
 /** Collects the worker's messages. The fake clock advances 50 ms on each read. */
-async function said(message: unknown): Promise<readonly FromMeasure[]> {
-  const all: FromMeasure[] = [];
+async function collectMessages(message: unknown): Promise<readonly MeasureWorkerMessage[]> {
+  const all: MeasureWorkerMessage[] = [];
   let clock = 0;
-  await measure({ post: (m) => all.push(m), now: () => (clock += 50), sleep: () => Promise.resolve() }, message);
+  await runMeasurement({ post: (m) => all.push(m), now: () => (clock += 50), sleep: () => Promise.resolve() }, message);
   return all;
 }
 
 describe('a sweep', () => {
   it('reports one point per value, equal to a direct measurement', async () => {
-    const all = await said(SWEEP);
+    const all = await collectMessages(SWEEP);
     const points = all.flatMap((m) => (m.type === 'point' ? [m.point] : []));
     expect(points.map((p) => p.value)).toEqual([30_000, 200_000]);
     for (const point of points) {
-      const work = measureValue(SWEEP, point.value);
-      let piece = work.next();
-      while (piece.done !== true) piece = work.next();
-      expect(point).toEqual(piece.value);
+      const work = measureSweepPoint(SWEEP, point.value);
+      let step = work.next();
+      while (step.done !== true) step = work.next();
+      expect(point).toEqual(step.value);
     }
     const progress = all.filter((m) => m.type === 'progress');
     expect(progress.length).toBeGreaterThan(1);
@@ -42,7 +42,7 @@ describe('a sweep', () => {
   });
 
   it('rejects an invalid request with an error message', async () => {
-    for (const wrong of [
+    for (const invalid of [
       null,
       { ...SWEEP, field: 'seed' },
       { ...SWEEP, values: [] },
@@ -50,7 +50,7 @@ describe('a sweep', () => {
       { ...SWEEP, spanMicros: 1e12 },
       { ...SWEEP, base: { ...SWEEP.base, nodes: 99 } },
     ]) {
-      const all = await said(wrong);
+      const all = await collectMessages(invalid);
       expect(all).toHaveLength(1);
       expect(all[0]).toMatchObject({ type: 'refused', error: expect.stringMatching(/^The sweep.*expected.*\.$/is) as string });
     }
@@ -59,15 +59,15 @@ describe('a sweep', () => {
 
 describe('the run for one sweep value', () => {
   it('opens where measurement began and continues identically', async () => {
-    const page = await Page.open();
+    const page = await TestPage.open();
     const config = { ...SWEEP.base, electionTimeoutMicros: 30_000 };
-    await page.ask('open-config', { title: 'Churn', config, at: 500_000 });
-    await page.ask('run-until', { condition: 'acknowledged 3', speed: null });
-    const { event, digest } = await page.ask('digest');
+    await page.request('open-config', { title: 'Churn', config, at: 500_000 });
+    await page.request('run-until', { condition: 'acknowledged 3', speed: null });
+    const { event, digest } = await page.request('digest');
     const world = makeWorld({ config });
     while ((world.nextAt() ?? Infinity) <= 500_000) world.step();
     expect(event).toBeGreaterThanOrEqual(world.events);
     while (world.events < event) world.step();
-    expect(printDigest(world.digest())).toBe(digest);
+    expect(formatDigest(world.digest())).toBe(digest);
   });
 });

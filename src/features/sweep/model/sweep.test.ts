@@ -1,43 +1,43 @@
 import { describe, expect, test } from 'vitest';
-import { DEFAULT_CONFIG, type Config } from '../../../core/sim/config.ts';
-import { FIELDS } from '../../../core/sim/fields.ts';
+import { DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
+import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import { makeWorld } from '../../../core/sim/world.ts';
-import { configAt, measureValue, type SettingValue, type Sweep, type SweepPoint } from './sweep.ts';
-import { BUSY, checkValues, QUESTIONS, usualValues, VARIED } from './varied.ts';
+import { configWithSetting, measureSweepPoint, type SettingValue, type Sweep, type SweepPoint } from './sweep.ts';
+import { SATURATING_WORKLOAD, checkSweepValues, SWEEP_PRESETS, defaultSweepValues, SWEEPABLE_FIELDS } from './varied.ts';
 
-const sweep = (field: Sweep['field'], change: Partial<Config> = {}, spanMicros = 4_000_000): Sweep => ({
-  base: { ...DEFAULT_CONFIG, ...change },
+const sweep = (field: Sweep['field'], overrides: Partial<WorldConfig> = {}, spanMicros = 4_000_000): Sweep => ({
+  base: { ...DEFAULT_CONFIG, ...overrides },
   field,
   values: [],
   warmUpMicros: 1_000_000,
   spanMicros,
 });
 
-function measured(of: Sweep, value: SettingValue): SweepPoint {
-  const work = measureValue(of, value);
+function measure(spec: Sweep, value: SettingValue): SweepPoint {
+  const work = measureSweepPoint(spec, value);
   for (;;) {
-    const piece = work.next();
-    if (piece.done === true) return piece.value;
+    const chunk = work.next();
+    if (chunk.done === true) return chunk.value;
   }
 }
 
 describe('one value of a sweep', () => {
   test('is deterministic and matches a world built from the same configuration', () => {
-    const of = sweep('syncMicros', BUSY, 1_000_000);
-    const point = measured(of, 5_000);
-    expect(measured(of, 5_000)).toEqual(point);
-    const world = makeWorld({ config: configAt(of.base, 'syncMicros', 5_000) });
+    const spec = sweep('syncMicros', SATURATING_WORKLOAD, 1_000_000);
+    const point = measure(spec, 5_000);
+    expect(measure(spec, 5_000)).toEqual(point);
+    const world = makeWorld({ config: configWithSetting(spec.base, 'syncMicros', 5_000) });
     while (world.events < point.events) world.step();
     expect(world.digest()).toBe(point.digest);
     expect(world.now).toBeLessThanOrEqual(point.warmUpMicros + point.spanMicros);
   });
 
   test('warms up for three election timeouts before measuring', () => {
-    expect(measured(sweep('electionTimeoutMicros', {}, 500_000), 800_000)).toMatchObject({ warmUpMicros: 2_400_000, elections: 0 });
+    expect(measure(sweep('electionTimeoutMicros', {}, 500_000), 800_000)).toMatchObject({ warmUpMicros: 2_400_000, elections: 0 });
   });
 
   test('reports null metrics when no command was answered', () => {
-    const { perSecond, p50Micros, phase1, phase2, phase1Share } = measured(sweep('clients', {}, 500_000), 0);
+    const { perSecond, p50Micros, phase1, phase2, phase1Share } = measure(sweep('clients', {}, 500_000), 0);
     expect({ perSecond, p50Micros, phase1, phase2, phase1Share }).toEqual({
       perSecond: 0,
       p50Micros: null,
@@ -48,15 +48,15 @@ describe('one value of a sweep', () => {
   });
 
   test('raises α to match a larger window', () => {
-    expect(configAt(DEFAULT_CONFIG, 'window', 32)).toMatchObject({ window: 32, alpha: 32 });
-    expect(configAt(DEFAULT_CONFIG, 'window', 2)).toMatchObject({ window: 2, alpha: 8 });
+    expect(configWithSetting(DEFAULT_CONFIG, 'window', 32)).toMatchObject({ window: 32, alpha: 32 });
+    expect(configWithSetting(DEFAULT_CONFIG, 'window', 2)).toMatchObject({ window: 2, alpha: 8 });
   });
 });
 
 describe('a sweep', () => {
   test('of timeouts shows leader churn: lower throughput, at least Basic Paxos message cost, and a large Phase 1 share', () => {
-    const of = sweep('electionTimeoutMicros', { preVote: false });
-    const [short, long] = [measured(of, 30_000), measured(of, 200_000)];
+    const spec = sweep('electionTimeoutMicros', { preVote: false });
+    const [short, long] = [measure(spec, 30_000), measure(spec, 200_000)];
     expect(long.elections).toBe(0);
     expect(long.perSecond / long.model.perSecond!).toBeCloseTo(1, 1);
     expect(long.phase1! + long.phase2!).toBeCloseTo(8, 0);
@@ -68,15 +68,15 @@ describe('a sweep', () => {
 
   test('of nodes costs 2(n − 1) messages, as the model predicts', () => {
     for (const nodes of [3, 5, 7]) {
-      const { phase2, model } = measured(sweep('nodes', BUSY, 2_000_000), nodes);
+      const { phase2, model } = measure(sweep('nodes', SATURATING_WORKLOAD, 2_000_000), nodes);
       expect(phase2).toBeCloseTo(2 * (nodes - 1), 0);
       expect(model.phase2).toBe(2 * (nodes - 1));
     }
   });
 
   test('of sync policies reports the commands that a crash would lose', () => {
-    const of = sweep('syncPolicy', { ...BUSY, syncMicros: 8_000, delayMicros: 1_000, jitterMicros: 0 }, 500_000);
-    const [each, group, early] = [measured(of, 'each'), measured(of, 'group'), measured(of, 'early')];
+    const spec = sweep('syncPolicy', { ...SATURATING_WORKLOAD, syncMicros: 8_000, delayMicros: 1_000, jitterMicros: 0 }, 500_000);
+    const [each, group, early] = [measure(spec, 'each'), measure(spec, 'group'), measure(spec, 'early')];
     expect(group.perSecond).toBeGreaterThan(2 * each.perSecond);
     expect(early.perSecond).toBeGreaterThan(group.perSecond);
     expect([each.gone, group.gone]).toEqual([0, 0]);
@@ -87,30 +87,30 @@ describe('a sweep', () => {
 describe('sweepable fields', () => {
   test('have valid default values for the default world and for a slow world', () => {
     for (const config of [DEFAULT_CONFIG, { ...DEFAULT_CONFIG, delayMicros: 400_000, electionTimeoutMicros: 4_000_000 }])
-      for (const field of VARIED) {
-        const values = usualValues(field, config);
-        expect(checkValues(field, values)).toMatchObject({ ok: true });
+      for (const field of SWEEPABLE_FIELDS) {
+        const values = defaultSweepValues(field, config);
+        expect(checkSweepValues(field, values)).toMatchObject({ ok: true });
         expect(values.length, field).toBeGreaterThan(2);
       }
-    for (const q of QUESTIONS) expect(VARIED).toContain(q.field);
+    for (const q of SWEEP_PRESETS) expect(SWEEPABLE_FIELDS).toContain(q.field);
   });
 
   test('sort and deduplicate their values, and reject invalid values with a message', () => {
-    expect(checkValues('window', [8, 2, 8])).toEqual({ ok: true, value: [2, 8] });
-    expect(checkValues('syncPolicy', ['group', 'each'])).toEqual({ ok: true, value: ['group', 'each'] });
+    expect(checkSweepValues('window', [8, 2, 8])).toEqual({ ok: true, value: [2, 8] });
+    expect(checkSweepValues('syncPolicy', ['group', 'each'])).toEqual({ ok: true, value: ['group', 'each'] });
     for (const values of [[], [0], [1.5], ['many'], Array.from({ length: 17 }, (_, i) => i + 1)]) {
-      const found = checkValues('window', values);
+      const found = checkSweepValues('window', values);
       expect(found.ok || found.error).toMatch(/expected .*\.$/);
     }
-    expect(checkValues('seed', [1])).toMatchObject({ ok: false });
-    expect(Object.keys(FIELDS)).toEqual(expect.arrayContaining([...VARIED]));
+    expect(checkSweepValues('seed', [1])).toMatchObject({ ok: false });
+    expect(Object.keys(CONFIG_FIELDS)).toEqual(expect.arrayContaining([...SWEEPABLE_FIELDS]));
   });
 });
 
 test('a sweep of a Raft world counts Raft’s messages and elections', () => {
-  const base: Config = { ...DEFAULT_CONFIG, protocol: 'raft', preVote: false, checkQuorum: false, jitterMicros: 0 };
-  const of = sweep('electionTimeoutMicros', base, 1_000_000);
-  const [calm, churned] = [measured(of, 200_000), measured(of, 20_000)];
+  const base: WorldConfig = { ...DEFAULT_CONFIG, protocol: 'raft', preVote: false, checkQuorum: false, jitterMicros: 0 };
+  const spec = sweep('electionTimeoutMicros', base, 1_000_000);
+  const [calm, churned] = [measure(spec, 200_000), measure(spec, 20_000)];
   expect(calm).toMatchObject({ phase1: 0, candidacies: 0, gone: 0 });
   expect(calm.phase2).toBeCloseTo(8, 0);
   expect(churned.elections).toBeGreaterThan(0);

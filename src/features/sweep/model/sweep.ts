@@ -1,19 +1,19 @@
 // Parameter sweep: measures configurations that differ in one setting. Each runs in a fresh cluster, with a warm-up before the measured
 // period. Only virtual time is used, so results are identical on every machine. Existing runs are not affected.
 import type { Micros } from '../../../base/units.ts';
-import type { Config, FieldName } from '../../../core/sim/config.ts';
-import type { AnyRecord } from '../../../core/sim/events.ts';
+import type { WorldConfig, ConfigFieldName } from '../../../core/sim/config.ts';
+import type { AnyEventRecord } from '../../../core/sim/events.ts';
 import { makeAnyWorld, type AnyWorld } from '../../../core/sim/world.ts';
-import { crashCost } from '../../../core/metrics/crash-cost.ts';
-import { Meter } from '../../../core/metrics/meter.ts';
-import { foresee, type Foreseen } from '../../../core/metrics/model.ts';
+import { estimateCrashCost } from '../../../core/metrics/crash-cost.ts';
+import { RunMeter } from '../../../core/metrics/meter.ts';
+import { predictSteadyLoad, type SteadyLoadPrediction } from '../../../core/metrics/model.ts';
 
 export type SettingValue = number | string;
 
 /** A parameter sweep: the base configuration, the setting to vary, and the duration of each measurement. */
 export interface Sweep {
-  readonly base: Config;
-  readonly field: FieldName;
+  readonly base: WorldConfig;
+  readonly field: ConfigFieldName;
   readonly values: readonly SettingValue[];
   /** Minimum warm-up, excluded from the results. The actual warm-up is at least three election timeouts. */
   readonly warmUpMicros: Micros;
@@ -46,58 +46,66 @@ export interface SweepPoint {
   readonly unsynced: number;
   /** Acknowledged commands that a power failure would lose, in the worst sample. */
   readonly gone: number;
-  readonly model: Foreseen;
+  readonly model: SteadyLoadPrediction;
 }
 
 /** Event limit for one sweep point: about ten seconds at 300,000 events per second. */
-export const MOST_EVENTS = 3_000_000;
+export const MAX_SWEEP_EVENTS = 3_000_000;
 /** Number of times the cost of a crash is sampled during the measured period. */
-const LOOKS = 20;
-const PIECE = 500;
+const CRASH_SAMPLES = 20;
+const EVENTS_PER_YIELD = 500;
 
 /** Returns `base` with one setting changed. A larger `window` also raises `alpha`, which would otherwise cap it (M3). */
-export function configAt(base: Config, field: FieldName, value: SettingValue): Config {
+export function configWithSetting(base: WorldConfig, field: ConfigFieldName, value: SettingValue): WorldConfig {
   const config = { ...base, [field]: value };
   return field === 'window' ? { ...config, alpha: Math.max(config.alpha, config.window) } : config;
 }
 
-export const warmUpOf = (asked: Micros, { electionTimeoutMicros }: Config): Micros => Math.max(asked, 3 * electionTimeoutMicros);
+export const effectiveWarmUp = (requested: Micros, { electionTimeoutMicros }: WorldConfig): Micros =>
+  Math.max(requested, 3 * electionTimeoutMicros);
 
 /** Measures one value of the swept setting. Yields the virtual time reached, for progress reporting. */
-export function* measureValue(sweep: Sweep, value: SettingValue): Generator<Micros, SweepPoint> {
-  const config = configAt(sweep.base, sweep.field, value);
+export function* measureSweepPoint(sweep: Sweep, value: SettingValue): Generator<Micros, SweepPoint> {
+  const config = configWithSetting(sweep.base, sweep.field, value);
   const world = makeAnyWorld({ config });
-  const warmUpMicros = warmUpOf(sweep.warmUpMicros, config);
-  const meter = new Meter();
+  const warmUpMicros = effectiveWarmUp(sweep.warmUpMicros, config);
+  const meter = new RunMeter();
   yield* runUntil(world, warmUpMicros, (record) => meter.observe(record));
   meter.reset();
   const crash = { records: 0, gone: 0 };
   const from = world.now;
-  for (let look = 1; look <= LOOKS && world.events < MOST_EVENTS; look++) {
-    yield* runUntil(world, warmUpMicros + Math.round((sweep.spanMicros * look) / LOOKS), (record) => meter.observe(record));
-    for (const n of world.nodes) crash.records += (n.disk.rows.length - n.disk.durable) / (world.nodes.length * LOOKS);
-    crash.gone = Math.max(crash.gone, crashCost(world).acknowledged);
+  for (let sample = 1; sample <= CRASH_SAMPLES && world.events < MAX_SWEEP_EVENTS; sample++) {
+    yield* runUntil(world, warmUpMicros + Math.round((sweep.spanMicros * sample) / CRASH_SAMPLES), (record) => meter.observe(record));
+    for (const n of world.nodes) crash.records += (n.disk.rows.length - n.disk.durable) / (world.nodes.length * CRASH_SAMPLES);
+    crash.gone = Math.max(crash.gone, estimateCrashCost(world).acknowledged);
   }
-  const spanMicros = world.events < MOST_EVENTS ? sweep.spanMicros : world.now - from;
-  return { value, warmUpMicros, ...figures(world, meter, spanMicros), unsynced: crash.records, gone: crash.gone, model: foresee(config) };
+  const spanMicros = world.events < MAX_SWEEP_EVENTS ? sweep.spanMicros : world.now - from;
+  return {
+    value,
+    warmUpMicros,
+    ...computeMetrics(world, meter, spanMicros),
+    unsynced: crash.records,
+    gone: crash.gone,
+    model: predictSteadyLoad(config),
+  };
 }
 
-function* runUntil(world: AnyWorld, at: Micros, see: (record: AnyRecord) => void): Generator<Micros, void> {
-  while (world.events < MOST_EVENTS && (world.nextAt() ?? Infinity) <= at) {
-    see(world.step()!);
-    if (world.events % PIECE === 0) yield world.now;
+function* runUntil(world: AnyWorld, at: Micros, onRecord: (record: AnyEventRecord) => void): Generator<Micros, void> {
+  while (world.events < MAX_SWEEP_EVENTS && (world.nextAt() ?? Infinity) <= at) {
+    onRecord(world.step()!);
+    if (world.events % EVENTS_PER_YIELD === 0) yield world.now;
   }
 }
 
-function figures(
+function computeMetrics(
   world: AnyWorld,
-  meter: Meter,
+  meter: RunMeter,
   spanMicros: Micros,
 ): Omit<SweepPoint, 'value' | 'warmUpMicros' | 'unsynced' | 'gone' | 'model'> {
   const { answered, candidacies, commands, elections, messages } = meter;
   const [p50Micros, p99Micros] = meter.latencyAt(50, 99) as [Micros | null, Micros | null];
-  const each = (n: number): number | null => (commands === 0 ? null : n / commands);
-  const both = messages.phase1 + messages.phase2;
+  const perCommand = (n: number): number | null => (commands === 0 ? null : n / commands);
+  const phaseMessages = messages.phase1 + messages.phase2;
   return {
     spanMicros,
     events: world.events,
@@ -106,10 +114,10 @@ function figures(
     perSecond: spanMicros === 0 ? 0 : (answered * 1_000_000) / spanMicros,
     p50Micros,
     p99Micros,
-    phase1: each(messages.phase1),
-    phase2: each(messages.phase2),
-    others: each(messages.heartbeat + messages.learning),
-    phase1Share: both === 0 ? null : messages.phase1 / both,
+    phase1: perCommand(messages.phase1),
+    phase2: perCommand(messages.phase2),
+    others: perCommand(messages.heartbeat + messages.learning),
+    phase1Share: phaseMessages === 0 ? null : messages.phase1 / phaseMessages,
     candidacies,
     elections,
   };

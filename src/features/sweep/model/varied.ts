@@ -1,26 +1,26 @@
 // Sweepable settings, their default values and bounds, and preset sweeps. Setting labels come from `fields.ts`.
-import { refuse, ok, type Result } from '../../../base/result.ts';
-import { checkField, type Config, type FieldName } from '../../../core/sim/config.ts';
-import { FIELDS } from '../../../core/sim/fields.ts';
+import { errorResult, ok, type Result } from '../../../base/result.ts';
+import { validateConfigField, type WorldConfig, type ConfigFieldName } from '../../../core/sim/config.ts';
+import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import type { SettingValue } from './sweep.ts';
-import { longestDelay } from '../../../core/sim/regions.ts';
+import { maxLinkDelay } from '../../../core/sim/regions.ts';
 
-export const MOST_VALUES = 16;
+export const MAX_SWEEP_VALUES = 16;
 /** Allowed duration of the measured period, in microseconds. */
-export const SPAN_BOUNDS = { min: 100_000, max: 120_000_000 } as const;
+export const SWEEP_DURATION_BOUNDS = { min: 100_000, max: 120_000_000 } as const;
 export const WARM_UP_BOUNDS = { min: 0, max: 60_000_000 } as const;
 
-type Usual = readonly SettingValue[] | ((c: Config) => readonly SettingValue[]);
+type DefaultValues = readonly SettingValue[] | ((c: WorldConfig) => readonly SettingValue[]);
 
 const millis = (...values: readonly number[]): readonly number[] => values.map((v) => v * 1000);
 const percents = (...values: readonly number[]): readonly number[] => values.map((v) => v * 10_000);
 
 /** Minimum workable election timeout: the heartbeat interval or a round trip plus a sync, whichever is longer. */
-const needed = (c: Config): number => Math.max(c.heartbeatMicros, 2 * (longestDelay(c) + c.jitterMicros) + c.syncMicros);
+const minElectionTimeout = (c: WorldConfig): number => Math.max(c.heartbeatMicros, 2 * (maxLinkDelay(c) + c.jitterMicros) + c.syncMicros);
 
-const USUAL: Readonly<Partial<Record<FieldName, Usual>>> = {
-  electionTimeoutMicros: (c) => parts(needed(c), [40, 50, 60, 70, 80, 100, 150, 200, 400], 5_000, 10_000_000),
-  heartbeatMicros: (c) => parts(c.electionTimeoutMicros, [5, 10, 25, 50, 75, 100, 125, 150], 1_000, 5_000_000),
+const DEFAULT_SWEEP_VALUES: Readonly<Partial<Record<ConfigFieldName, DefaultValues>>> = {
+  electionTimeoutMicros: (c) => percentagesOf(minElectionTimeout(c), [40, 50, 60, 70, 80, 100, 150, 200, 400], 5_000, 10_000_000),
+  heartbeatMicros: (c) => percentagesOf(c.electionTimeoutMicros, [5, 10, 25, 50, 75, 100, 125, 150], 1_000, 5_000_000),
   syncMicros: millis(0.1, 0.5, 1, 2, 5, 10, 20),
   syncPolicy: ['each', 'group', 'early', 'background'],
   groupSize: [1, 2, 4, 8, 16, 32],
@@ -43,50 +43,50 @@ const USUAL: Readonly<Partial<Record<FieldName, Usual>>> = {
   readPercent: [0, 20, 50, 80, 100],
 };
 
-export const VARIED = Object.keys(USUAL) as readonly FieldName[];
+export const SWEEPABLE_FIELDS = Object.keys(DEFAULT_SWEEP_VALUES) as readonly ConfigFieldName[];
 
-export function usualValues(field: FieldName, config: Config): readonly SettingValue[] {
-  const usual = USUAL[field] ?? [];
-  return typeof usual === 'function' ? usual(config) : usual;
+export function defaultSweepValues(field: ConfigFieldName, config: WorldConfig): readonly SettingValue[] {
+  const defaults = DEFAULT_SWEEP_VALUES[field] ?? [];
+  return typeof defaults === 'function' ? defaults(config) : defaults;
 }
 
 /** Returns the given percentages of `base`, rounded to two significant digits, clamped and deduplicated. */
-function parts(whole: number, percents: readonly number[], min: number, max: number): readonly number[] {
-  const rounded = percents.map((p) => Math.min(max, Math.max(min, Number(((whole * p) / 100).toPrecision(2)))));
+function percentagesOf(base: number, percents: readonly number[], min: number, max: number): readonly number[] {
+  const rounded = percents.map((p) => Math.min(max, Math.max(min, Number(((base * p) / 100).toPrecision(2)))));
   return [...new Set(rounded)];
 }
 
 /** Validates and deduplicates the values of a sweep, and sorts numeric values. */
-export function checkValues(field: FieldName, values: readonly unknown[]): Result<readonly SettingValue[]> {
-  if (!VARIED.includes(field)) return refuse(`${field} cannot be varied; expected one of ${VARIED.join(', ')}.`);
-  if (values.length === 0 || values.length > MOST_VALUES)
-    return refuse(`Found ${values.length} values for ${field}; expected 1 to ${MOST_VALUES}.`);
+export function checkSweepValues(field: ConfigFieldName, values: readonly unknown[]): Result<readonly SettingValue[]> {
+  if (!SWEEPABLE_FIELDS.includes(field)) return errorResult(`${field} cannot be varied; expected one of ${SWEEPABLE_FIELDS.join(', ')}.`);
+  if (values.length === 0 || values.length > MAX_SWEEP_VALUES)
+    return errorResult(`Found ${values.length} values for ${field}; expected 1 to ${MAX_SWEEP_VALUES}.`);
   for (const value of values) {
-    const checked = checkField(field, value);
+    const checked = validateConfigField(field, value);
     if (!checked.ok) return checked;
   }
-  const each = [...new Set(values as readonly SettingValue[])];
-  return ok(FIELDS[field].type === 'number' ? (each as number[]).sort((a, b) => a - b) : each);
+  const unique = [...new Set(values as readonly SettingValue[])];
+  return ok(CONFIG_FIELDS[field].type === 'number' ? (unique as number[]).sort((a, b) => a - b) : unique);
 }
 
 /** Client workload that saturates the cluster, to measure peak throughput. */
-export const BUSY: Partial<Config> = { clients: 16, thinkMicros: 0, load: 'closed' };
+export const SATURATING_WORKLOAD: Partial<WorldConfig> = { clients: 16, thinkMicros: 0, load: 'closed' };
 
 /** A predefined sweep that answers one performance question. */
-export interface Question {
+export interface SweepPreset {
   readonly id: 'churn' | 'sync' | 'window' | 'nodes' | 'group';
   readonly title: string;
   /** Short subtitle. */
   readonly asks: string;
   /** One-sentence description of the expected result. */
   readonly says: string;
-  readonly field: FieldName;
+  readonly field: ConfigFieldName;
   readonly busy: boolean;
   /** Settings that override the current run's configuration. */
-  readonly also: Partial<Config>;
+  readonly also: Partial<WorldConfig>;
 }
 
-export const QUESTIONS: readonly Question[] = [
+export const SWEEP_PRESETS: readonly SweepPreset[] = [
   {
     id: 'churn',
     title: 'Time-out against churn',

@@ -1,50 +1,50 @@
 // State of a parameter sweep. Each sweep runs in its own worker and continues when the dialog is closed. Loaded with the dialog.
 import { create } from 'zustand';
 import type { Micros } from '../../../base/units.ts';
-import type { Config, FieldName } from '../../../core/sim/config.ts';
-import { configAt, type SettingValue, type Sweep, type SweepPoint } from '../model/sweep.ts';
-import { BUSY, usualValues, type Question } from '../model/varied.ts';
-import type { FromMeasure, ToMeasure } from '../job/measure-protocol.ts';
-import { openDialog, useChoices } from '../../../ui/state/choices.ts';
-import { openConfig, type Opened } from '../../../ui/state/files.ts';
+import type { WorldConfig, ConfigFieldName } from '../../../core/sim/config.ts';
+import { configWithSetting, type SettingValue, type Sweep, type SweepPoint } from '../model/sweep.ts';
+import { SATURATING_WORKLOAD, defaultSweepValues, type SweepPreset } from '../model/varied.ts';
+import type { MeasureWorkerMessage, MeasureWorkerRequest } from '../job/measure-protocol.ts';
+import { openDialog, useUiState } from '../../../ui/state/choices.ts';
+import { openNewCluster, type OpenRunResult } from '../../../ui/state/files.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
-import { SideJob } from '../../../ui/state/side-job.ts';
+import { BackgroundJob } from '../../../ui/state/side-job.ts';
 import { makeMeasureWorker } from '../../../ui/state/side-workers.ts';
 
 /** Sweep options, applied on top of the open run's settings. */
-export interface MeasureAsk {
-  readonly field: FieldName;
+export interface SweepRequest {
+  readonly field: ConfigFieldName;
   /** Values to measure. Null selects the defaults, which may depend on the run's settings. */
   readonly values: readonly SettingValue[] | null;
   /** Whether to replace the run's clients with a workload that keeps the cluster busy. */
   readonly busy: boolean;
   /** Overrides of the run's other settings. */
-  readonly also: Partial<Config>;
+  readonly also: Partial<WorldConfig>;
   readonly warmUpMicros: Micros;
   readonly spanMicros: Micros;
 }
 
 /** A sweep and the points measured so far, in the order of its values. */
-export interface Measured {
+export interface SweepResult {
   readonly sweep: Sweep;
   readonly points: readonly SweepPoint[];
 }
 
-export interface MeasureState {
-  readonly ask: MeasureAsk;
+export interface SweepState {
+  readonly request: SweepRequest;
   readonly stage: 'idle' | 'working' | 'done' | 'stopped' | 'failed';
-  readonly now: Measured | null;
+  readonly now: SweepResult | null;
   /** Previous sweep of the same setting, shown for comparison. */
-  readonly before: Measured | null;
+  readonly before: SweepResult | null;
   /** Progress of the value being measured. */
   readonly progress: { readonly value: SettingValue; readonly at: Micros; readonly end: Micros } | null;
   /** Error message if the sweep failed. */
   readonly error: string;
   /** Value highlighted in all charts. */
-  readonly looked: SettingValue | null;
+  readonly highlighted: SettingValue | null;
 }
 
-export const FIRST_ASK: MeasureAsk = {
+export const DEFAULT_SWEEP_REQUEST: SweepRequest = {
   field: 'electionTimeoutMicros',
   values: null,
   busy: false,
@@ -53,90 +53,90 @@ export const FIRST_ASK: MeasureAsk = {
   spanMicros: 10_000_000,
 };
 
-export const useMeasuring = create<MeasureState>()(() => ({
-  ask: FIRST_ASK,
+export const useSweepStore = create<SweepState>()(() => ({
+  request: DEFAULT_SWEEP_REQUEST,
   stage: 'idle',
   now: null,
   before: null,
   progress: null,
   error: '',
-  looked: null,
+  highlighted: null,
 }));
 
-export function changeMeasure(change: Partial<MeasureAsk>): void {
-  useMeasuring.setState(({ ask }) => ({ ask: { ...ask, ...change } }));
+export function updateSweepRequest(change: Partial<SweepRequest>): void {
+  useSweepStore.setState(({ request: ask }) => ({ request: { ...ask, ...change } }));
 }
 
 /** Applies a preset question to the request, keeping the durations. */
-export const askQuestion = ({ field, busy, also }: Question): void => changeMeasure({ field, values: null, busy, also });
+export const applySweepQuestion = ({ field, busy, also }: SweepPreset): void => updateSweepRequest({ field, values: null, busy, also });
 
-export const lookAt = (looked: SettingValue | null): void => useMeasuring.setState({ looked });
+export const highlightSweepValue = (looked: SettingValue | null): void => useSweepStore.setState({ highlighted: looked });
 
 /** Builds the sweep for a request and the run's settings. */
-export function sweepOf({ field, values, busy, also, warmUpMicros, spanMicros }: MeasureAsk, run: Config): Sweep {
-  const base = { ...run, ...(busy ? BUSY : {}), ...also };
-  return { base, field, values: values ?? usualValues(field, base), warmUpMicros, spanMicros };
+export function buildSweep({ field, values, busy, also, warmUpMicros, spanMicros }: SweepRequest, run: WorldConfig): Sweep {
+  const base = { ...run, ...(busy ? SATURATING_WORKLOAD : {}), ...also };
+  return { base, field, values: values ?? defaultSweepValues(field, base), warmUpMicros, spanMicros };
 }
 
 /** The worker is considered dead after this many seconds without a message. */
-const PATIENCE = 40;
+const WORKER_TIMEOUT_SECONDS = 40;
 
-const job = new SideJob<ToMeasure, FromMeasure>(hear, fail, PATIENCE);
+const job = new BackgroundJob<MeasureWorkerRequest, MeasureWorkerMessage>(handleWorkerMessage, fail, WORKER_TIMEOUT_SECONDS);
 
 /** Starts a sweep and cancels any sweep in progress. The previous result is kept if it varied the same setting. */
-export function startMeasure(sweep: Sweep, make = makeMeasureWorker): void {
-  useMeasuring.setState(({ now, before }) => ({
+export function startSweep(sweep: Sweep, makeWorker = makeMeasureWorker): void {
+  useSweepStore.setState(({ now, before }) => ({
     stage: 'working',
     now: { sweep, points: [] },
     before: [now, before].find((m) => m !== null && m.points.length > 1 && m.sweep.field === sweep.field) ?? null,
     progress: null,
     error: '',
-    looked: null,
+    highlighted: null,
   }));
-  job.begin(make, sweep);
+  job.start(makeWorker, sweep);
 }
 
 /** Stops the sweep and keeps the points measured so far. */
-export function stopMeasure(): void {
+export function stopSweep(): void {
   if (!job.isRunning) return;
   job.end();
-  useMeasuring.setState({ stage: 'stopped', progress: null });
+  useSweepStore.setState({ stage: 'stopped', progress: null });
 }
 
 /** Opens a measured point as a run, positioned at the end of the warm-up. */
-export function openMeasured({ base, field }: Sweep, point: SweepPoint, title: string): Promise<Opened> {
-  return openConfig(title, configAt(base, field, point.value), point.warmUpMicros);
+export function openSweepPoint({ base, field }: Sweep, point: SweepPoint, title: string): Promise<OpenRunResult> {
+  return openNewCluster(title, configWithSetting(base, field, point.value), point.warmUpMicros);
 }
 
-export const forgetBefore = (): void => useMeasuring.setState({ before: null });
+export const clearPreviousSweep = (): void => useSweepStore.setState({ before: null });
 
-function hear(message: FromMeasure): void {
+function handleWorkerMessage(message: MeasureWorkerMessage): void {
   switch (message.type) {
     case 'progress':
-      return useMeasuring.setState({ progress: message });
+      return useSweepStore.setState({ progress: message });
     case 'point':
-      return useMeasuring.setState(({ now }) => ({ now: { ...now!, points: [...now!.points, message.point] } }));
+      return useSweepStore.setState(({ now }) => ({ now: { ...now!, points: [...now!.points, message.point] } }));
     case 'done':
       job.end();
-      useMeasuring.setState({ stage: 'done', progress: null });
-      return tell('info', 'The sweep is measured', 'Its figures are in Measure.');
+      useSweepStore.setState({ stage: 'done', progress: null });
+      return notifyIfDialogClosed('info', 'The sweep is measured', 'Its figures are in Measure.');
     case 'refused':
       job.end();
       return fail(message.error);
   }
 }
 
-function fail(why: string): void {
-  const error = `${why.charAt(0).toUpperCase()}${why.slice(1)}${why.endsWith('.') ? '' : '.'}`;
-  useMeasuring.setState({ stage: 'failed', progress: null, error });
-  tell('error', 'The sweep failed', error);
+function fail(reason: string): void {
+  const error = `${reason.charAt(0).toUpperCase()}${reason.slice(1)}${reason.endsWith('.') ? '' : '.'}`;
+  useSweepStore.setState({ stage: 'failed', progress: null, error });
+  notifyIfDialogClosed('error', 'The sweep failed', error);
 }
 
 /** Shows a notice unless the sweep dialog is open. */
-function tell(tone: 'info' | 'error', title: string, text: string): void {
-  if (useChoices.getState().dialog === 'measure') return;
+function notifyIfDialogClosed(tone: 'info' | 'error', title: string, text: string): void {
+  if (useUiState.getState().dialog === 'measure') return;
   showNotice({ id: 'measured', tone, title, text, action: { label: 'Show', run: () => openDialog('measure') } });
 }
 
 /** Returns the settings of the open run, on which sweeps are based. */
-export const useRunConfig = (): Config | null => useRunState((s) => s.frame?.config ?? null);
+export const useRunConfig = (): WorldConfig | null => useRunState((s) => s.frame?.config ?? null);

@@ -1,53 +1,54 @@
 // Sweep results as a table, for screen readers and export as well as reading. Each row can open its world.
-import { formatSpan } from '../../../base/words.ts';
+import { formatDuration } from '../../../base/words.ts';
 import { ClipboardCopy, Download, Link, Play } from 'lucide-react';
-import { sayHowToRepeat, sweepFragment } from '../../compare/model/links.ts';
+import { describeHowToRepeat, sweepFragment } from '../../compare/model/links.ts';
 import { copyMeasurementLink } from '../../compare/state/measurement-links.ts';
-import { download } from '../../../ui/state/files.ts';
-import type { Measured } from '../state/measuring.ts';
-import { lookAt } from '../state/measuring.ts';
+import { downloadText } from '../../../ui/state/files.ts';
+import type { SweepResult } from '../state/measuring.ts';
+import { highlightSweepValue } from '../state/measuring.ts';
 import { showNotice } from '../../../ui/state/run-state.ts';
-import { FIELDS } from '../../../core/sim/fields.ts';
+import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import type { SettingValue, SweepPoint } from '../model/sweep.ts';
-import { termsOf } from '../../../core/sim/terms.ts';
+import { termTranslatorFor } from '../../../core/sim/terms.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { formatCount } from '../../../ui/kit/format.ts';
 import { formatRate } from '../../../ui/panels/numbers/beside-model.ts';
-import { csvOf } from './csv.ts';
-import { sayValue } from './values.ts';
+import { sweepToCsv } from './csv.ts';
+import { formatSweepValue } from './values.ts';
 
-interface FiguresProps {
-  readonly measured: Measured;
-  readonly looked: SettingValue | null;
+interface SweepTableProps {
+  readonly measured: SweepResult;
+  readonly highlightedValue: SettingValue | null;
   readonly onOpen: (value: SettingValue) => void;
 }
 
 const rate = (n: number | null): string => (n === null ? '–' : formatRate(n));
-const span = (n: number | null): string => (n === null ? '–' : formatSpan(n));
+const span = (n: number | null): string => (n === null ? '–' : formatDuration(n));
 
-const COLUMNS: readonly { readonly head: string; readonly model?: true; readonly of: (p: SweepPoint) => string }[] = [
-  { head: 'Answers per second', of: (p) => rate(p.perSecond) },
-  { head: 'model', model: true, of: (p) => rate(p.model.perSecond) },
-  { head: 'Half within', of: (p) => span(p.p50Micros) },
-  { head: 'model', model: true, of: (p) => span(p.model.latencyMicros) },
-  { head: '99 % within', of: (p) => span(p.p99Micros) },
-  { head: 'Phase 1 messages', of: (p) => rate(p.phase1) },
-  { head: 'Phase 2 messages', of: (p) => rate(p.phase2) },
-  { head: 'model', model: true, of: (p) => rate(p.model.phase2) },
-  { head: 'Other messages', of: (p) => rate(p.others) },
-  { head: 'Phase 1 share', of: (p) => (p.phase1Share === null ? '–' : `${rate(p.phase1Share * 100)} %`) },
-  { head: 'Elections started', of: (p) => formatCount(p.candidacies) },
-  { head: 'Elected', of: (p) => formatCount(p.elections) },
-  { head: 'A crash takes, records', of: (p) => rate(p.unsynced) },
-  { head: 'Answered, and gone', of: (p) => formatCount(p.gone) },
+const COLUMNS: readonly { readonly header: string; readonly model?: true; readonly of: (p: SweepPoint) => string }[] = [
+  { header: 'Answers per second', of: (p) => rate(p.perSecond) },
+  { header: 'model', model: true, of: (p) => rate(p.model.perSecond) },
+  { header: 'Half within', of: (p) => span(p.p50Micros) },
+  { header: 'model', model: true, of: (p) => span(p.model.latencyMicros) },
+  { header: '99 % within', of: (p) => span(p.p99Micros) },
+  { header: 'Phase 1 messages', of: (p) => rate(p.phase1) },
+  { header: 'Phase 2 messages', of: (p) => rate(p.phase2) },
+  { header: 'model', model: true, of: (p) => rate(p.model.phase2) },
+  { header: 'Other messages', of: (p) => rate(p.others) },
+  { header: 'Phase 1 share', of: (p) => (p.phase1Share === null ? '–' : `${rate(p.phase1Share * 100)} %`) },
+  { header: 'Elections started', of: (p) => formatCount(p.candidacies) },
+  { header: 'Elected', of: (p) => formatCount(p.elections) },
+  { header: 'A crash takes, records', of: (p) => rate(p.unsynced) },
+  { header: 'Answered, and gone', of: (p) => formatCount(p.gone) },
 ];
 
-export function Figures({ measured, looked, onOpen }: FiguresProps) {
+export function SweepTable({ measured, highlightedValue: looked, onOpen }: SweepTableProps) {
   const { sweep, points } = measured;
-  const { label } = FIELDS[sweep.field];
+  const { label } = CONFIG_FIELDS[sweep.field];
   const short = points.filter((p) => p.spanMicros < sweep.spanMicros);
   const fragment = sweepFragment(sweep);
-  const saveWithLink = (): void => download('measured.txt', `${csvOf(measured)}\n${sayHowToRepeat(fragment)}\n`, 'text/plain');
+  const saveWithLink = (): void =>
+    downloadText('measured.txt', `${sweepToCsv(measured)}\n${describeHowToRepeat(fragment)}\n`, 'text/plain');
   return (
     <section className="measure-figures" aria-label="Figures">
       <div className="measure-figures-head">
@@ -58,10 +59,10 @@ export function Figures({ measured, looked, onOpen }: FiguresProps) {
         <Button size="sm" icon={ClipboardCopy} onClick={() => void copyCsv(measured)}>
           Copy as CSV
         </Button>
-        <Button size="sm" icon={Download} onClick={() => download('measured.csv', csvOf(measured), 'text/csv')}>
+        <Button size="sm" icon={Download} onClick={() => downloadText('measured.csv', sweepToCsv(measured), 'text/csv')}>
           Save as CSV
         </Button>
-        <Button size="sm" icon={Download} onClick={() => download('measured.csv', csvOf(measured, '1,5'), 'text/csv')}>
+        <Button size="sm" icon={Download} onClick={() => downloadText('measured.csv', sweepToCsv(measured, '1,5'), 'text/csv')}>
           CSV, decimal comma
         </Button>
       </div>
@@ -71,9 +72,9 @@ export function Figures({ measured, looked, onOpen }: FiguresProps) {
           <thead>
             <tr>
               <th scope="col">{label}</th>
-              {COLUMNS.map(({ head, model }, i) => (
+              {COLUMNS.map(({ header: head, model }, i) => (
                 <th key={i} scope="col" data-model={model}>
-                  {termsOf(sweep.base)(head)}
+                  {termTranslatorFor(sweep.base)(head)}
                 </th>
               ))}
             </tr>
@@ -83,19 +84,19 @@ export function Figures({ measured, looked, onOpen }: FiguresProps) {
               <tr
                 key={p.value}
                 data-looked={p.value === looked || undefined}
-                onPointerEnter={() => lookAt(p.value)}
-                onPointerLeave={() => lookAt(null)}
-                onFocus={() => lookAt(p.value)}
+                onPointerEnter={() => highlightSweepValue(p.value)}
+                onPointerLeave={() => highlightSweepValue(null)}
+                onFocus={() => highlightSweepValue(p.value)}
               >
                 <th scope="row">
                   <Button
                     size="sm"
-                    look="quiet"
+                    variant="quiet"
                     icon={Play}
-                    aria-label={`Open the world with ${sayValue(sweep.field, p.value)}`}
+                    aria-label={`Open the world with ${formatSweepValue(sweep.field, p.value)}`}
                     onClick={() => onOpen(p.value)}
                   >
-                    {sayValue(sweep.field, p.value)}
+                    {formatSweepValue(sweep.field, p.value)}
                   </Button>
                 </th>
                 {COLUMNS.map(({ of, model }, i) => (
@@ -110,16 +111,17 @@ export function Figures({ measured, looked, onOpen }: FiguresProps) {
       </div>
       {short.map((p) => (
         <p key={p.value} className="kit-sentence">
-          {sayValue(sweep.field, p.value)} was measured for {formatSpan(p.spanMicros)} only: so much happened that it was enough.
+          {formatSweepValue(sweep.field, p.value)} was measured for {formatDuration(p.spanMicros)} only: so much happened that it was
+          enough.
         </p>
       ))}
     </section>
   );
 }
 
-async function copyCsv(measured: Measured): Promise<void> {
+async function copyCsv(measured: SweepResult): Promise<void> {
   try {
-    await navigator.clipboard.writeText(csvOf(measured));
+    await navigator.clipboard.writeText(sweepToCsv(measured));
     showNotice({ id: 'copied', tone: 'info', title: 'The figures are copied', text: 'One row a value, as CSV: a spreadsheet takes them.' });
   } catch {
     // Clipboard permission was denied, or the page is not in a secure context.

@@ -1,36 +1,36 @@
 // Sweep dialog: varies one setting, simulates a separate cluster for each value, and compares the results with the model in charts and a
 // table.
-import { formatSpan } from '../../../base/words.ts';
+import { formatDuration } from '../../../base/words.ts';
 import { useRef, useState } from 'react';
 import { ChartSpline, Square } from 'lucide-react';
-import type { Config, FieldName } from '../../../core/sim/config.ts';
-import { FIELDS } from '../../../core/sim/fields.ts';
+import type { WorldConfig, ConfigFieldName } from '../../../core/sim/config.ts';
+import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import type { SettingValue } from '../model/sweep.ts';
-import { QUESTIONS, type Question } from '../model/varied.ts';
+import { SWEEP_PRESETS, type SweepPreset } from '../model/varied.ts';
 import { closeDialog } from '../../../ui/state/choices.ts';
 import {
-  askQuestion,
-  forgetBefore,
-  lookAt,
-  openMeasured,
-  startMeasure,
-  stopMeasure,
-  sweepOf,
-  useMeasuring,
+  applySweepQuestion,
+  clearPreviousSweep,
+  highlightSweepValue,
+  openSweepPoint,
+  startSweep,
+  stopSweep,
+  buildSweep,
+  useSweepStore,
   useRunConfig,
-  type Measured,
-  type MeasureState,
+  type SweepResult,
+  type SweepState,
 } from '../state/measuring.ts';
-import { formatValue } from '../../../ui/panels/controls/field-values.ts';
+import { formatFieldValue } from '../../../ui/panels/controls/field-values.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
-import { chartsOf, sayFindings } from './charts-of.ts';
-import { Figures } from './Figures.tsx';
+import { buildSweepCharts, summarizeSweep } from './charts-of.ts';
+import { SweepTable } from './Figures.tsx';
 import { MeasureForm } from './MeasureForm.tsx';
 import { SweepChart } from './SweepChart.tsx';
-import { sayValue } from './values.ts';
+import { formatSweepValue } from './values.ts';
 import './measure.css';
 
 export function MeasureDialog() {
@@ -44,24 +44,24 @@ export function MeasureDialog() {
         text="There is no run yet. The cluster is starting; open this again when it is there."
       />
     );
-  return <Whole run={run} />;
+  return <MeasureDialogContent run={run} />;
 }
 
-function Whole({ run }: { readonly run: Config }) {
-  const state = useMeasuring();
-  const [fit, setFit] = useState(true);
-  const { ask, stage } = state;
-  const sweep = sweepOf(ask, run);
+function MeasureDialogContent({ run }: { readonly run: WorldConfig }) {
+  const state = useSweepStore();
+  const [valid, setValid] = useState(true);
+  const { request: ask, stage } = state;
+  const sweep = buildSweep(ask, run);
   const working = stage === 'working';
   const results = useRef<HTMLDivElement>(null);
   const start = (): void => {
-    startMeasure(sweepOf(useMeasuring.getState().ask, run));
+    startSweep(buildSweep(useSweepStore.getState().request, run));
     // In the single-column layout, the results are below the form.
     if (matchMedia('(max-width: 60rem)').matches) results.current?.scrollIntoView({ block: 'start' });
   };
-  const question = (q: Question): void => {
-    askQuestion(q);
-    setFit(true);
+  const question = (q: SweepPreset): void => {
+    applySweepQuestion(q);
+    setValid(true);
     start();
   };
   return (
@@ -72,13 +72,13 @@ function Whole({ run }: { readonly run: Config }) {
       width="full"
       actions={
         <>
-          <Progress state={state} />
+          <SweepProgressBar state={state} />
           {/* A single button both starts and stops, so that it keeps focus. */}
           <Button
-            look={working ? 'plain' : 'primary'}
+            variant={working ? 'plain' : 'primary'}
             icon={working ? Square : ChartSpline}
-            disabled={!working && !fit}
-            onClick={working ? stopMeasure : start}
+            disabled={!working && !valid}
+            onClick={working ? stopSweep : start}
           >
             {working ? 'Stop' : 'Measure'}
           </Button>
@@ -86,16 +86,16 @@ function Whole({ run }: { readonly run: Config }) {
       }
     >
       <div className="measure">
-        <MeasureForm ask={ask} run={run} sweep={sweep} busy={working} onQuestion={question} onFit={setFit} />
+        <MeasureForm ask={ask} run={run} sweep={sweep} busy={working} onQuestion={question} onValidityChange={setValid} />
         <div ref={results} className="measure-results">
-          {state.now === null ? <Nothing /> : <Results state={state} now={state.now} />}
+          {state.now === null ? <NoResults /> : <Results state={state} now={state.now} />}
         </div>
       </div>
     </Dialog>
   );
 }
 
-const Nothing = () => (
+const NoResults = () => (
   <EmptyState
     icon={ChartSpline}
     title="Nothing has been measured yet"
@@ -103,43 +103,51 @@ const Nothing = () => (
   />
 );
 
-function Results({ state, now }: { readonly state: MeasureState; readonly now: Measured }) {
-  const { before, looked } = state;
+function Results({ state, now }: { readonly state: SweepState; readonly now: SweepResult }) {
+  const { before, highlighted: looked } = state;
   const { field } = now.sweep;
-  const say = (value: SettingValue): string => sayValue(field, value);
+  const formatSweptValue = (value: SettingValue): string => formatSweepValue(field, value);
   const open = (value: SettingValue): void => {
     const point = now.points.find((p) => p.value === value);
-    if (point !== undefined) void openMeasured(now.sweep, point, `${FIELDS[field].label} ${say(value)}`);
+    if (point !== undefined) void openSweepPoint(now.sweep, point, `${CONFIG_FIELDS[field].label} ${formatSweptValue(value)}`);
   };
   const values = [...now.sweep.values, ...(before?.points.map((p) => p.value) ?? [])];
   return (
     <>
-      <Lead now={now} before={before} />
+      <ResultsSummary now={now} before={before} />
       <div className="measure-charts">
-        {chartsOf(now, before).map((chart) => (
-          <SweepChart key={chart.id} chart={chart} field={field} values={values} looked={looked} onLook={lookAt} onOpen={open} />
+        {buildSweepCharts(now, before).map((chart) => (
+          <SweepChart
+            key={chart.id}
+            chart={chart}
+            field={field}
+            values={values}
+            highlightedValue={looked}
+            onHighlight={highlightSweepValue}
+            onOpen={open}
+          />
         ))}
       </div>
-      {now.points.length > 0 && <Figures measured={now} looked={looked} onOpen={open} />}
+      {now.points.length > 0 && <SweepTable measured={now} highlightedValue={looked} onOpen={open} />}
     </>
   );
 }
 
-function Lead({ now, before }: { readonly now: Measured; readonly before: Measured | null }) {
+function ResultsSummary({ now, before }: { readonly now: SweepResult; readonly before: SweepResult | null }) {
   const { field, base, spanMicros } = now.sweep;
-  const question = QUESTIONS.find((q) => q.field === field);
-  const findings = sayFindings(now, (value) => sayValue(field, value));
+  const question = SWEEP_PRESETS.find((q) => q.field === field);
+  const findings = summarizeSweep(now, (value) => formatSweepValue(field, value));
   return (
     <div className="measure-lead">
-      <h3>{FIELDS[field].label}</h3>
-      <p>{findings === '' ? (question?.says ?? FIELDS[field].does) : findings}</p>
+      <h3>{CONFIG_FIELDS[field].label}</h3>
+      <p>{findings === '' ? (question?.says ?? CONFIG_FIELDS[field].does) : findings}</p>
       <p className="kit-sentence">
-        {saySettings(base, field)} {formatSpan(spanMicros)} each. Press a point to open its world.
+        {describeSettings(base, field)} {formatDuration(spanMicros)} each. Press a point to open its world.
       </p>
       {before !== null && (
         <p className="kit-sentence">
-          Faint, the sweep before{sayDifference(before.sweep.base, base, field)}.{' '}
-          <button type="button" className="measure-forget" onClick={forgetBefore}>
+          Faint, the sweep before{describeDifference(before.sweep.base, base, field)}.{' '}
+          <button type="button" className="measure-forget" onClick={clearPreviousSweep}>
             Leave it out
           </button>
         </p>
@@ -148,24 +156,33 @@ function Lead({ now, before }: { readonly now: Measured; readonly before: Measur
   );
 }
 
-const TOLD_IF_SET: readonly FieldName[] = ['protocol', 'regions'];
-const TOLD: readonly FieldName[] = ['nodes', 'delayMicros', 'syncMicros', 'syncPolicy', 'clients', 'thinkMicros', 'window', 'lossPpm'];
+const SUMMARY_FIELDS_IF_SET: readonly ConfigFieldName[] = ['protocol', 'regions'];
+const SUMMARY_FIELDS: readonly ConfigFieldName[] = [
+  'nodes',
+  'delayMicros',
+  'syncMicros',
+  'syncPolicy',
+  'clients',
+  'thinkMicros',
+  'window',
+  'lossPpm',
+];
 
 /** Lists the most important settings, except the swept one. */
-const saySettings = (base: Config, varied: FieldName): string =>
-  `${[...TOLD_IF_SET.filter((f) => (base[f] ?? FIELDS[f].initial) !== FIELDS[f].initial), ...TOLD]
+const describeSettings = (base: WorldConfig, varied: ConfigFieldName): string =>
+  `${[...SUMMARY_FIELDS_IF_SET.filter((f) => (base[f] ?? CONFIG_FIELDS[f].initial) !== CONFIG_FIELDS[f].initial), ...SUMMARY_FIELDS]
     .filter((f) => f !== varied)
-    .map((f) => `${FIELDS[f].label.replace(/, all nodes$/, '')} ${formatValue(f, base[f])}`)
+    .map((f) => `${CONFIG_FIELDS[f].label.replace(/, all nodes$/, '')} ${formatFieldValue(f, base[f])}`)
     .join(' · ')}.`;
 
 /** Lists the previous sweep's differing settings, as in `, with Delay 10 ms, Clients 2`. Returns '' if none differ. */
-function sayDifference(then: Config, now: Config, varied: FieldName): string {
-  const other = (Object.keys(FIELDS) as FieldName[]).filter((f) => f !== varied && f !== 'alpha' && then[f] !== now[f]);
-  return other.length === 0 ? '' : `, with ${other.map((f) => `${FIELDS[f].label} ${formatValue(f, then[f])}`).join(', ')}`;
+function describeDifference(then: WorldConfig, now: WorldConfig, varied: ConfigFieldName): string {
+  const other = (Object.keys(CONFIG_FIELDS) as ConfigFieldName[]).filter((f) => f !== varied && f !== 'alpha' && then[f] !== now[f]);
+  return other.length === 0 ? '' : `, with ${other.map((f) => `${CONFIG_FIELDS[f].label} ${formatFieldValue(f, then[f])}`).join(', ')}`;
 }
 
 /** The progress bar updates continuously; screen readers get one announcement per value. */
-function Progress({ state: { stage, now, progress, error } }: { readonly state: MeasureState }) {
+function SweepProgressBar({ state: { stage, now, progress, error } }: { readonly state: SweepState }) {
   if (stage === 'idle' || now === null) return <div className="measure-state" />;
   const total = now.sweep.values.length;
   const ready = now.points.length;

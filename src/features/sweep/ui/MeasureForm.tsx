@@ -1,36 +1,36 @@
 // Sweep form: one-click preset questions, or a setting with its values, client load and durations.
 import { useState } from 'react';
 import { X } from 'lucide-react';
-import type { Config, FieldName } from '../../../core/sim/config.ts';
-import { FIELDS } from '../../../core/sim/fields.ts';
+import type { WorldConfig, ConfigFieldName } from '../../../core/sim/config.ts';
+import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import type { SettingValue, Sweep } from '../model/sweep.ts';
-import { QUESTIONS, SPAN_BOUNDS, VARIED, WARM_UP_BOUNDS, type Question } from '../model/varied.ts';
-import { changeMeasure, type MeasureAsk } from '../state/measuring.ts';
+import { SWEEP_PRESETS, SWEEP_DURATION_BOUNDS, SWEEPABLE_FIELDS, WARM_UP_BOUNDS, type SweepPreset } from '../model/varied.ts';
+import { updateSweepRequest, type SweepRequest } from '../state/measuring.ts';
 import { changedFields } from '../../what-if/model/change.ts';
-import { formatValue, isReadBy } from '../../../ui/panels/controls/field-values.ts';
+import { formatFieldValue, isFieldUsedBy } from '../../../ui/panels/controls/field-values.ts';
 import { Select } from '../../../ui/kit/Choose.tsx';
 import { NumberField, TextField } from '../../../ui/kit/Field.tsx';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
-import { readValues, sayExpected, unitOf, writeValues } from './values.ts';
+import { parseSweepValues, sweepValuesHint, displayUnitOf, serializeSweepValues } from './values.ts';
 
 interface MeasureFormProps {
-  readonly ask: MeasureAsk;
-  readonly run: Config;
+  readonly ask: SweepRequest;
+  readonly run: WorldConfig;
   readonly sweep: Sweep;
   readonly busy: boolean;
-  readonly onQuestion: (question: Question) => void;
+  readonly onQuestion: (question: SweepPreset) => void;
   /** Reports whether the text in the values field is valid. */
-  readonly onFit: (fit: boolean) => void;
+  readonly onValidityChange: (valid: boolean) => void;
 }
 
-const OPTIONS = VARIED.map((field) => ({ value: field, label: FIELDS[field].label, sentence: FIELDS[field].does }));
+const OPTIONS = SWEEPABLE_FIELDS.map((field) => ({ value: field, label: CONFIG_FIELDS[field].label, sentence: CONFIG_FIELDS[field].does }));
 
-export function MeasureForm({ ask, run, sweep, busy, onQuestion, onFit }: MeasureFormProps) {
+export function MeasureForm({ ask, run, sweep, busy, onQuestion, onValidityChange }: MeasureFormProps) {
   return (
     <div className="measure-form">
       <section aria-label="Questions">
         <ul className="measure-questions">
-          {QUESTIONS.map((q) => (
+          {SWEEP_PRESETS.map((q) => (
             <li key={q.id}>
               <button type="button" className="measure-question" onClick={() => onQuestion(q)}>
                 <b>{q.title}</b>
@@ -43,16 +43,16 @@ export function MeasureForm({ ask, run, sweep, busy, onQuestion, onFit }: Measur
       <Select
         label="Setting varied"
         value={ask.field}
-        options={OPTIONS.filter(({ value }) => value === ask.field || isReadBy(value, sweep.base.protocol ?? 'multi-paxos'))}
+        options={OPTIONS.filter(({ value }) => value === ask.field || isFieldUsedBy(value, sweep.base.protocol ?? 'multi-paxos'))}
         disabled={busy}
-        onChange={(field) => changeMeasure({ field: field, values: null, also: {} })}
+        onChange={(field) => updateSweepRequest({ field, values: null, also: {} })}
       />
       <ValuesField
-        key={`${ask.field} ${writeValues(ask.field, sweep.values)}`}
+        key={`${ask.field} ${serializeSweepValues(ask.field, sweep.values)}`}
         field={ask.field}
         values={sweep.values}
         disabled={busy}
-        onFit={onFit}
+        onValidityChange={onValidityChange}
       />
       <Segmented
         label="Clients"
@@ -62,23 +62,23 @@ export function MeasureForm({ ask, run, sweep, busy, onQuestion, onFit }: Measur
           { value: 'run', label: 'as in the run' },
           { value: 'busy', label: '16, never idle' },
         ]}
-        onChange={(of) => changeMeasure({ busy: of === 'busy' })}
+        onChange={(of) => updateSweepRequest({ busy: of === 'busy' })}
       />
-      <Also also={ask.also} run={run} busy={busy} />
+      <SettingOverrides also={ask.also} run={run} busy={busy} />
       <div className="measure-times">
-        <Seconds
+        <DurationField
           label="Measured"
           value={ask.spanMicros}
-          bounds={SPAN_BOUNDS}
+          bounds={SWEEP_DURATION_BOUNDS}
           disabled={busy}
-          onCommit={(spanMicros) => changeMeasure({ spanMicros })}
+          onCommit={(spanMicros) => updateSweepRequest({ spanMicros })}
         />
-        <Seconds
+        <DurationField
           label="Left out before"
           value={ask.warmUpMicros}
           bounds={WARM_UP_BOUNDS}
           disabled={busy}
-          onCommit={(warmUpMicros) => changeMeasure({ warmUpMicros })}
+          onCommit={(warmUpMicros) => updateSweepRequest({ warmUpMicros })}
         />
       </div>
       <p className="kit-sentence">
@@ -90,19 +90,19 @@ export function MeasureForm({ ask, run, sweep, busy, onQuestion, onFit }: Measur
 }
 
 interface ValuesFieldProps {
-  readonly field: FieldName;
+  readonly field: ConfigFieldName;
   readonly values: readonly SettingValue[];
   readonly disabled: boolean;
-  readonly onFit: (fit: boolean) => void;
+  readonly onValidityChange: (valid: boolean) => void;
 }
 
-function ValuesField({ field, values, disabled, onFit }: ValuesFieldProps) {
-  const [text, setText] = useState(() => writeValues(field, values));
-  const [refusal, setRefusal] = useState('');
-  const { unit } = unitOf(field);
+function ValuesField({ field, values, disabled, onValidityChange }: ValuesFieldProps) {
+  const [text, setText] = useState(() => serializeSweepValues(field, values));
+  const [errorMessage, setErrorMessage] = useState('');
+  const { unit } = displayUnitOf(field);
   const commit = (): void => {
-    const read = readValues(field, text);
-    if (read.ok && read.value.join() !== values.join()) changeMeasure({ values: read.value });
+    const read = parseSweepValues(field, text);
+    if (read.ok && read.value.join() !== values.join()) updateSweepRequest({ values: read.value });
   };
   return (
     <div className="measure-values">
@@ -111,49 +111,49 @@ function ValuesField({ field, values, disabled, onFit }: ValuesFieldProps) {
         className="measure-values-field"
         value={text}
         disabled={disabled}
-        refusal={refusal}
+        error={errorMessage}
         onChange={(e) => {
-          const read = readValues(field, e.target.value);
+          const read = parseSweepValues(field, e.target.value);
           setText(e.target.value);
-          setRefusal(read.ok ? '' : read.error);
-          onFit(read.ok);
+          setErrorMessage(read.ok ? '' : read.error);
+          onValidityChange(read.ok);
         }}
         onBlur={commit}
         onKeyDown={(e) => {
           if (e.key === 'Enter') commit();
         }}
       />
-      {refusal === '' && <p className="kit-sentence">{sayExpected(field)}</p>}
+      {errorMessage === '' && <p className="kit-sentence">{sweepValuesHint(field)}</p>}
     </div>
   );
 }
 
-const labelOf = (name: keyof Config): string =>
-  name === 'switches' ? 'Rules off' : name === 'nodeSyncMicros' ? 'Nodes with their own sync latency' : FIELDS[name].label;
+const labelOf = (name: keyof WorldConfig): string =>
+  name === 'switches' ? 'Rules off' : name === 'nodeSyncMicros' ? 'Nodes with their own sync latency' : CONFIG_FIELDS[name].label;
 
-function valueIn(config: Config, name: keyof Config): string {
+function formatSetting(config: WorldConfig, name: keyof WorldConfig): string {
   if (name === 'switches') return config.switches.join(', ') || 'none';
   if (name === 'nodeSyncMicros') return String(config.nodeSyncMicros.filter((micros) => micros !== null).length);
-  return formatValue(name, config[name] ?? FIELDS[name].initial);
+  return formatFieldValue(name, config[name] ?? CONFIG_FIELDS[name].initial);
 }
 
 /** Lists settings that a preset question or link overrides, where they differ from the run. */
-function Also({ also, run, busy }: { readonly also: Partial<Config>; readonly run: Config; readonly busy: boolean }) {
-  const other = changedFields(run, also);
-  const asked = { ...run, ...also };
-  if (other.length === 0) return null;
+function SettingOverrides({ also, run, busy }: { readonly also: Partial<WorldConfig>; readonly run: WorldConfig; readonly busy: boolean }) {
+  const overridden = changedFields(run, also);
+  const merged = { ...run, ...also };
+  if (overridden.length === 0) return null;
   return (
     <ul className="measure-also" aria-label="Otherwise than in the run">
-      {other.map((name) => (
+      {overridden.map((name) => (
         <li key={name}>
           <button
             type="button"
             className="kit-chip"
             disabled={busy}
-            aria-label={`${labelOf(name)}: ${valueIn(asked, name)}. Leave it as in the run, ${valueIn(run, name)}`}
-            onClick={() => changeMeasure({ also: Object.fromEntries(Object.entries(also).filter(([n]) => n !== name)) })}
+            aria-label={`${labelOf(name)}: ${formatSetting(merged, name)}. Leave it as in the run, ${formatSetting(run, name)}`}
+            onClick={() => updateSweepRequest({ also: Object.fromEntries(Object.entries(also).filter(([n]) => n !== name)) })}
           >
-            {labelOf(name)}: {valueIn(asked, name)}
+            {labelOf(name)}: {formatSetting(merged, name)}
             <X className="kit-icon" aria-hidden />
           </button>
         </li>
@@ -162,7 +162,7 @@ function Also({ also, run, busy }: { readonly also: Partial<Config>; readonly ru
   );
 }
 
-interface SecondsProps {
+interface DurationFieldProps {
   readonly label: string;
   readonly value: number;
   readonly bounds: { readonly min: number; readonly max: number };
@@ -170,7 +170,7 @@ interface SecondsProps {
   readonly onCommit: (micros: number) => void;
 }
 
-const Seconds = ({ label, value, bounds, disabled, onCommit }: SecondsProps) => (
+const DurationField = ({ label, value, bounds, disabled, onCommit }: DurationFieldProps) => (
   <NumberField
     label={label}
     value={value / 1000}

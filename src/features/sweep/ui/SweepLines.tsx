@@ -1,27 +1,33 @@
 // Lines, points and line labels of a sweep chart. A value above the axis cap is drawn as an arrow, with its number if there is room.
 import { line } from 'd3-shape';
 import type { SettingValue } from '../model/sweep.ts';
-import type { Frame, XAxis, YAxis } from '../../../ui/kit/axis.ts';
+import type { ChartDimensions, ChartXAxis, ChartYAxis } from '../../../ui/kit/axis.ts';
 import { formatCount } from '../../../ui/kit/format.ts';
-import type { Chart, Place } from './charts-of.ts';
-import { placeLabels } from './line-labels.ts';
+import type { SweepChartData, SweepChartPoint } from './charts-of.ts';
+import { placeLineLabels } from './line-labels.ts';
 
-export interface Scaled {
-  readonly chart: Chart;
-  readonly xAxis: XAxis;
-  readonly yAxis: YAxis;
+export interface ScaledChartProps {
+  readonly chart: SweepChartData;
+  readonly xAxis: ChartXAxis;
+  readonly yAxis: ChartYAxis;
   /** Font size of the chart, in pixels. */
   readonly em: number;
 }
 
-export function Lines({ chart, xAxis, yAxis, em, looked }: Scaled & { readonly looked: SettingValue | null }) {
+export function SweepLines({
+  chart,
+  xAxis,
+  yAxis,
+  em,
+  highlightedValue,
+}: ScaledChartProps & { readonly highlightedValue: SettingValue | null }) {
   const { x, kind } = xAxis;
   const { measured, model, before, reference } = chart;
-  const path = line<Place>()
+  const path = line<SweepChartPoint>()
     .defined(([, v]) => v !== null)
     .x(([value]) => x(value))
-    .y(([, v]) => within(yAxis, v!));
-  const d = (places: readonly Place[] | null | undefined): string => (places ? (path([...places]) ?? '') : '');
+    .y(([, v]) => clampedY(yAxis, v!));
+  const d = (places: readonly SweepChartPoint[] | null | undefined): string => (places ? (path([...places]) ?? '') : '');
   return (
     <g data-names={kind === 'names' || undefined}>
       <path className="sweep-line" data-of="reference" d={d(reference?.places)} />
@@ -29,33 +35,41 @@ export function Lines({ chart, xAxis, yAxis, em, looked }: Scaled & { readonly l
       <path className="sweep-line" data-of="model" d={d(model)} />
       <path className="sweep-line" data-of="measured" d={d(measured)} />
       {kind === 'names' && <path className="sweep-dash" d={dashes(model ?? [], x, yAxis, em)} />}
-      <Points chart={chart} xAxis={xAxis} yAxis={yAxis} em={em} looked={looked} />
+      <Points chart={chart} xAxis={xAxis} yAxis={yAxis} em={em} highlightedValue={highlightedValue} />
     </g>
   );
 }
 
-const within = ({ y, cap }: YAxis, value: number): number => y(cap === null ? value : Math.min(cap, value));
+const clampedY = ({ y, cap }: ChartYAxis, value: number): number => y(cap === null ? value : Math.min(cap, value));
 
 /** Half the length, in em, of the dash that marks the model's prediction for a categorical value. */
-const DASH = 1.4;
-const dashes = (places: readonly Place[], x: XAxis['x'], yAxis: YAxis, em: number): string =>
-  places.map(([value, v]) => (v === null ? '' : `M${x(value) - DASH * em} ${within(yAxis, v)}h${2 * DASH * em}`)).join('');
+const DASH_HALF_LENGTH = 1.4;
+const dashes = (places: readonly SweepChartPoint[], x: ChartXAxis['x'], yAxis: ChartYAxis, em: number): string =>
+  places
+    .map(([value, v]) => (v === null ? '' : `M${x(value) - DASH_HALF_LENGTH * em} ${clampedY(yAxis, v)}h${2 * DASH_HALF_LENGTH * em}`))
+    .join('');
 
 /** In em: the radius of a point, the radius of the highlighted point, and the width of an arrow's label. */
 const RADIUS = 0.32;
-const LOOKED = 0.5;
-const NUMBER_ROOM = 3;
+const HIGHLIGHT_RADIUS = 0.5;
+const ARROW_LABEL_WIDTH = 3;
 
-function Points({ chart, xAxis: { x }, yAxis, em, looked }: Scaled & { readonly looked: SettingValue | null }) {
-  let toldAt = Number.NEGATIVE_INFINITY;
+function Points({
+  chart,
+  xAxis: { x },
+  yAxis,
+  em,
+  highlightedValue,
+}: ScaledChartProps & { readonly highlightedValue: SettingValue | null }) {
+  let lastLabelX = Number.NEGATIVE_INFINITY;
   return chart.measured.map(([value, v]) => {
     if (v === null) return null;
-    const r = (value === looked ? LOOKED : RADIUS) * em;
-    const place = { x: x(value), y: within(yAxis, v), r };
+    const r = (value === highlightedValue ? HIGHLIGHT_RADIUS : RADIUS) * em;
+    const place = { x: x(value), y: clampedY(yAxis, v), r };
     if (yAxis.cap === null || v <= yAxis.cap) return <circle key={value} className="sweep-point" cx={place.x} cy={place.y} r={r} />;
-    const tells = place.x - toldAt >= NUMBER_ROOM * em;
-    if (tells) toldAt = place.x;
-    return <Arrow key={value} {...place} text={tells ? formatCount(Math.round(v)) : ''} em={em} />;
+    const showLabel = place.x - lastLabelX >= ARROW_LABEL_WIDTH * em;
+    if (showLabel) lastLabelX = place.x;
+    return <Arrow key={value} {...place} text={showLabel ? formatCount(Math.round(v)) : ''} em={em} />;
   });
 }
 
@@ -78,10 +92,10 @@ function Arrow({ x, y, r, text, em }: ArrowProps) {
   );
 }
 
-export function Labels({ chart, xAxis, yAxis, frame, em }: Scaled & { readonly frame: Frame }) {
+export function SweepLineLabels({ chart, xAxis, yAxis, frame, em }: ScaledChartProps & { readonly frame: ChartDimensions }) {
   return (
     <g aria-hidden>
-      {placeLabels(chart, xAxis, yAxis, frame, em).map(({ of, text, x, y, anchor }) => (
+      {placeLineLabels(chart, xAxis, yAxis, frame, em).map(({ of, text, x, y, anchor }) => (
         <text key={of} className="sweep-label" data-of={of} x={x} y={y} textAnchor={anchor}>
           {text}
         </text>

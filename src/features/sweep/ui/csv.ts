@@ -1,8 +1,8 @@
 // Exports sweep results as CSV: one row per value, with plain numbers in the units named in the header.
-import { FIELDS } from '../../../core/sim/fields.ts';
+import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import type { SweepPoint } from '../model/sweep.ts';
-import type { Measured } from '../state/measuring.ts';
-import { csvText, type Decimals } from '../../../ui/kit/csv.ts';
+import type { SweepResult } from '../state/measuring.ts';
+import { formatCsv, type CsvDecimalStyle } from '../../../ui/kit/csv.ts';
 
 type Column = readonly [head: string, of: (p: SweepPoint) => number | string | null];
 
@@ -29,10 +29,10 @@ const COLUMNS: readonly Column[] = [
   ['digest', (p) => p.digest],
 ];
 
-export function csvOf({ sweep: { field }, points }: Measured, decimals: Decimals = '1.5'): string {
-  const spec = FIELDS[field];
+export function sweepToCsv({ sweep: { field }, points }: SweepResult, decimals: CsvDecimalStyle = '1.5'): string {
+  const spec = CONFIG_FIELDS[field];
   const unit = spec.type === 'number' && spec.unit !== '' ? ` (${spec.unit})` : '';
-  const head = [`${spec.label}${unit}`, ...COLUMNS.map(([name]) => name)];
+  const header = [`${spec.label}${unit}`, ...COLUMNS.map(([name]) => name)];
   const rows = points.map((p) => [p.value, ...COLUMNS.map(([, of]) => of(p))]);
-  return csvText([head, ...rows], decimals, decimals === '1,5');
+  return formatCsv([header, ...rows], decimals, decimals === '1,5');
 }

@@ -1,6 +1,6 @@
 // Places each line's label above or below one of the line's ends, without overlapping other labels.
-import type { Frame, XAxis, YAxis } from '../../../ui/kit/axis.ts';
-import type { Chart, Place } from './charts-of.ts';
+import type { ChartDimensions, ChartXAxis, ChartYAxis } from '../../../ui/kit/axis.ts';
+import type { SweepChartData, SweepChartPoint } from './charts-of.ts';
 
 export interface LineLabel {
   readonly of: 'measured' | 'model' | 'before' | 'reference';
@@ -13,7 +13,7 @@ export interface LineLabel {
 /** In em: a label's offset above its line, its offset below, and the width of a character. */
 const ABOVE = 0.6;
 const BELOW = 1.4;
-const LETTER = 0.56;
+const CHAR_WIDTH = 0.56;
 
 interface Box {
   readonly left: number;
@@ -23,8 +23,14 @@ interface Box {
 }
 type Point = readonly [x: number, y: number];
 
-export function placeLabels(chart: Chart, xAxis: XAxis, yAxis: YAxis, frame: Frame, em: number): readonly LineLabel[] {
-  const pointsOf = (places: readonly Place[] | null | undefined): readonly Point[] =>
+export function placeLineLabels(
+  chart: SweepChartData,
+  xAxis: ChartXAxis,
+  yAxis: ChartYAxis,
+  frame: ChartDimensions,
+  em: number,
+): readonly LineLabel[] {
+  const pointsOf = (places: readonly SweepChartPoint[] | null | undefined): readonly Point[] =>
     (places ?? []).flatMap(([value, y]) => (y === null ? [] : [[xAxis.x(value), yAxis.y(Math.min(y, yAxis.cap ?? Infinity))] as const]));
   const lines = [chart.measured, chart.model, chart.before, chart.reference?.places].map(pointsOf);
   const taken: (LineLabel & { readonly box: Box })[] = [];
@@ -36,9 +42,9 @@ export function placeLabels(chart: Chart, xAxis: XAxis, yAxis: YAxis, frame: Fra
       const x = anchor === 'start' ? Math.max(frame.left, px - 0.25 * em) : Math.min(frame.width - 0.125 * em, px + 0.5 * em);
       return [py - ABOVE * em, py + BELOW * em].map((y) => ({ of, text, x, y, anchor, box: boxOf(text, x, y, anchor, em) }));
     });
-    const free = places.filter((l) => isInside(l.box, frame, em) && taken.every((t) => !meet(t.box, l.box)));
+    const free = places.filter((l) => isInside(l.box, frame, em) && taken.every((t) => !overlaps(t.box, l.box)));
     // Prefer a position that no line crosses, then one at the label's preferred end.
-    const best = free.find((l) => lines.every((points) => !runsThrough(points, l.box))) ?? free.find((l) => l.anchor === places[0]!.anchor);
+    const best = free.find((l) => lines.every((points) => !crossesBox(points, l.box))) ?? free.find((l) => l.anchor === places[0]!.anchor);
     if (best !== undefined) taken.push(best);
   };
   add('measured', 'measured', lines[0]!, 'last');
@@ -49,17 +55,18 @@ export function placeLabels(chart: Chart, xAxis: XAxis, yAxis: YAxis, frame: Fra
 }
 
 function boxOf(text: string, x: number, y: number, anchor: LineLabel['anchor'], em: number): Box {
-  const width = text.length * LETTER * em;
+  const width = text.length * CHAR_WIDTH * em;
   const left = anchor === 'start' ? x : x - width;
   return { left, right: left + width, top: y - 0.9 * em, bottom: y + 0.2 * em };
 }
 
-const isInside = ({ top, bottom }: Box, frame: Frame, em: number): boolean => top >= 0 && bottom <= frame.height - frame.bottom + 0.1 * em;
+const isInside = ({ top, bottom }: Box, frame: ChartDimensions, em: number): boolean =>
+  top >= 0 && bottom <= frame.height - frame.bottom + 0.1 * em;
 
-const meet = (a: Box, b: Box): boolean => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+const overlaps = (a: Box, b: Box): boolean => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 
 /** Tests whether a polyline crosses a box, using each segment's height at the left and right edges of the box. */
-function runsThrough(points: readonly Point[], { left, right, top, bottom }: Box): boolean {
+function crossesBox(points: readonly Point[], { left, right, top, bottom }: Box): boolean {
   return points.slice(1).some(([x2, y2], i) => {
     const [x1, y1] = points[i]!;
     if (x2 <= left || x1 >= right || x1 === x2) return false;

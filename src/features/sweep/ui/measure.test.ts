@@ -2,12 +2,12 @@ import { csvParseRows, dsvFormat } from 'd3-dsv';
 import { describe, expect, test } from 'vitest';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import type { SweepPoint } from '../model/sweep.ts';
-import type { Measured } from '../state/measuring.ts';
-import { nearest, valueAxis, yAxis, type Frame } from '../../../ui/kit/axis.ts';
-import { chartsOf, sayChart, sayFindings } from './charts-of.ts';
-import { csvOf } from './csv.ts';
-import { placeLabels } from './line-labels.ts';
-import { readValues, sayExpected, sayValue, writeValues } from './values.ts';
+import type { SweepResult } from '../state/measuring.ts';
+import { findNearestValue, makeSettingAxis, makeYAxis, type ChartDimensions } from '../../../ui/kit/axis.ts';
+import { buildSweepCharts, describeSweepChart, summarizeSweep } from './charts-of.ts';
+import { sweepToCsv } from './csv.ts';
+import { placeLineLabels } from './line-labels.ts';
+import { parseSweepValues, sweepValuesHint, formatSweepValue, serializeSweepValues } from './values.ts';
 
 const POINT: SweepPoint = {
   value: 10_000,
@@ -32,7 +32,7 @@ const POINT: SweepPoint = {
 const CHURNED: SweepPoint = { ...POINT, value: 5_000, perSecond: 1.5, phase1: 180, phase2: 120, phase1Share: 0.6, elections: 210 };
 const SILENT: SweepPoint = { ...POINT, value: 2_000, perSecond: 0, p50Micros: null, phase1: null, phase2: null, phase1Share: null };
 
-const measured = (...points: readonly SweepPoint[]): Measured => ({
+const measured = (...points: readonly SweepPoint[]): SweepResult => ({
   sweep: {
     base: DEFAULT_CONFIG,
     field: 'electionTimeoutMicros',
@@ -42,7 +42,7 @@ const measured = (...points: readonly SweepPoint[]): Measured => ({
   },
   points,
 });
-const FRAME: Frame = { width: 300, height: 136, left: 44, right: 12, top: 12, bottom: 20 };
+const FRAME: ChartDimensions = { width: 300, height: 136, left: 44, right: 12, top: 12, bottom: 20 };
 
 describe('values', () => {
   test('round-trip through text in the unit of their setting', () => {
@@ -52,11 +52,11 @@ describe('values', () => {
       ['nodes', '1, 3', [1, 3]],
       ['syncPolicy', 'each, early', ['each', 'early']],
     ] as const) {
-      expect(readValues(field, text)).toEqual({ ok: true, value: values });
-      expect(writeValues(field, values)).toBe(text);
+      expect(parseSweepValues(field, text)).toEqual({ ok: true, value: values });
+      expect(serializeSweepValues(field, values)).toBe(text);
     }
-    expect(readValues('nodes', ' 5;3  3,')).toEqual({ ok: true, value: [3, 5] });
-    expect(sayValue('checkpointEvery', 0)).toBe('never');
+    expect(parseSweepValues('nodes', ' 5;3  3,')).toEqual({ ok: true, value: [3, 5] });
+    expect(formatSweepValue('checkpointEvery', 0)).toBe('never');
   });
 
   test.each([
@@ -69,40 +69,41 @@ describe('values', () => {
     ['syncPolicy', 'never', 'Found “never”; expected some of group, each, early, background, with commas between them.'],
     ['window', Array.from({ length: 17 }, (_, i) => i + 1).join(), 'Found 17 values; expected at most 16.'],
   ] as const)('%s: rejects %s', (field, text, error) => {
-    expect(readValues(field, text)).toEqual({ ok: false, error });
+    expect(parseSweepValues(field, text)).toEqual({ ok: false, error });
   });
 
-  test('have a hint that describes valid input', () => expect(sayExpected('lossPpm')).toBe('Numbers from 0 to 90 %, at most 16 of them.'));
+  test('have a hint that describes valid input', () =>
+    expect(sweepValuesHint('lossPpm')).toBe('Numbers from 0 to 90 %, at most 16 of them.'));
 });
 
 describe('axes', () => {
   test('start at zero and end at a round number above the maximum', () => {
-    const { y, ticks, cap } = yAxis([3, null, 37], FRAME);
+    const { y, ticks, cap } = makeYAxis([3, null, 37], FRAME);
     expect(ticks[0]).toBe(0);
     expect(y(0)).toBe(FRAME.height - FRAME.bottom);
     expect(y(37)).toBeGreaterThanOrEqual(FRAME.top);
     expect(cap).toBeNull();
-    expect(yAxis([null], FRAME).y(0)).toBe(FRAME.height - FRAME.bottom);
+    expect(makeYAxis([null], FRAME).y(0)).toBe(FRAME.height - FRAME.bottom);
   });
   test('end at the cap when an outlier would flatten the other values', () => {
-    const { cap, y } = yAxis([8, 300], FRAME, 48);
+    const { cap, y } = makeYAxis([8, 300], FRAME, 48);
     expect(cap).toBeGreaterThanOrEqual(48);
     expect(y(cap!)).toBe(FRAME.top);
   });
   test('are logarithmic for wide ranges without zero, and categorical for names', () => {
     const room = (): number => 30;
-    expect(valueAxis([1, 32], FRAME, room).kind).toBe('log');
-    expect(valueAxis([0, 32], FRAME, room).kind).toBe('linear');
-    expect(valueAxis(['each', 'group'], FRAME, room).kind).toBe('names');
-    expect(valueAxis([5], FRAME, room).x(5)).toBeGreaterThan(FRAME.left);
-    const many = valueAxis([0, 1, 2, 3, 100], FRAME, room);
+    expect(makeSettingAxis([1, 32], FRAME, room).kind).toBe('log');
+    expect(makeSettingAxis([0, 32], FRAME, room).kind).toBe('linear');
+    expect(makeSettingAxis(['each', 'group'], FRAME, room).kind).toBe('names');
+    expect(makeSettingAxis([5], FRAME, room).x(5)).toBeGreaterThan(FRAME.left);
+    const many = makeSettingAxis([0, 1, 2, 3, 100], FRAME, room);
     expect(many.labels).toEqual([0, 100]);
-    expect(nearest([0, 1, 100], many.x, FRAME.width)).toBe(100);
+    expect(findNearestValue([0, 1, 100], many.x, FRAME.width)).toBe(100);
   });
 });
 
 describe('the charts of a sweep', () => {
-  const charts = chartsOf(measured(CHURNED, POINT), measured(POINT));
+  const charts = buildSweepCharts(measured(CHURNED, POINT), measured(POINT));
   const chart = (id: string) => charts.find((c) => c.id === id)!;
 
   test('include the measurements, the available model predictions and the previous sweep', () => {
@@ -126,14 +127,14 @@ describe('the charts of a sweep', () => {
   });
   test('label their lines without overlap', () => {
     for (const c of charts) {
-      const y = yAxis(
+      const y = makeYAxis(
         [...c.measured, ...(c.model ?? []), ...(c.reference?.places ?? [])].map(([, v]) => v),
         FRAME,
         c.cap,
       );
-      const labels = placeLabels(
+      const labels = placeLineLabels(
         c,
-        valueAxis([5_000, 10_000], FRAME, () => 20),
+        makeSettingAxis([5_000, 10_000], FRAME, () => 20),
         y,
         FRAME,
         11,
@@ -143,24 +144,24 @@ describe('the charts of a sweep', () => {
     }
   });
   test('have a text description', () => {
-    expect(sayChart(chartsOf(measured(SILENT, POINT), null)[2]!, (v) => `${v} µs`)).toBe(
+    expect(describeSweepChart(buildSweepCharts(measured(SILENT, POINT), null)[2]!, (v) => `${v} µs`)).toBe(
       'Latency, half within: 2000 µs nothing; 10000 µs 40 ms.',
     );
   });
   test('are summarized in sentences', () => {
-    const say = (v: number | string): string => `${Number(v) / 1000} ms`;
-    expect(sayFindings(measured(CHURNED, POINT), say)).toBe(
+    const formatMs = (v: number | string): string => `${Number(v) / 1000} ms`;
+    expect(summarizeSweep(measured(CHURNED, POINT), formatMs)).toBe(
       'Most answers at 10 ms: 33 a second; fewest at 5 ms: 1.5. At 5 ms elections cost as much as commands, or more: Phase 1 is paid again and again, as in Basic Paxos.',
     );
-    expect(sayFindings(measured({ ...POINT, value: 9_000, gone: 3 }, POINT), say)).toBe(
+    expect(summarizeSweep(measured({ ...POINT, value: 9_000, gone: 3 }, POINT), formatMs)).toBe(
       'Throughput hardly changes: 33 to 33 answers a second. At 9 ms a power failure would have taken back what clients had been told.',
     );
-    expect(sayFindings(measured(POINT), say)).toBe('');
+    expect(summarizeSweep(measured(POINT), formatMs)).toBe('');
   });
 });
 
 test('CSV has one row per value and a header with units', () => {
-  const lines = csvOf(measured(SILENT, POINT)).split('\n');
+  const lines = sweepToCsv(measured(SILENT, POINT)).split('\n');
   expect(lines[0]).toMatch(/^Election time-out \(µs\),answers per second,/);
   expect(lines[1]).toMatch(/^2000,0,32.8,,41000,45000,,0,,8,/);
   expect(lines).toHaveLength(4);
@@ -168,10 +169,10 @@ test('CSV has one row per value and a header with units', () => {
 
 test('decimal-comma CSV has the same cells, separated by semicolons', () => {
   const figures = measured(CHURNED, POINT);
-  const german = csvOf(figures, '1,5');
+  const german = sweepToCsv(figures, '1,5');
   expect(german).toMatch(/^\uFEFFElection time-out \(µs\);answers per second;"answers per second, model";/);
   const rows = dsvFormat(';').parseRows(german.slice(1));
-  const [head, ...points] = csvParseRows(csvOf(figures));
+  const [head, ...points] = csvParseRows(sweepToCsv(figures));
   expect(rows).toEqual([head, ...points.map((row) => row.map((text) => text.replace('.', ',')))]);
   expect(rows[1]!.slice(0, 3)).toEqual(['5000', '1,5', '32,8']);
 });

@@ -1,33 +1,34 @@
 // Converts what-if results to frames for the page.
-import { timeOf } from '../model/difference.ts';
-import { NOTHING_DIFFERS, sayClause, sayDifference } from '../model/say-verdict.ts';
-import { sayWhen } from '../model/say-when.ts';
-import { sayAct, whenText, type Story } from '../model/story.ts';
-import type { Answer } from '../model/what-if.ts';
-import type { Track } from '../../../runtime/host/track.ts';
-import type { ActFrame, ActThereFrame, SideFrame, WhatIfFrame } from './what-if-protocol.ts';
+import { differenceTime } from '../model/difference.ts';
+import { NO_DIFFERENCE_TEXT, describeWhatIfFinding, describeRunDifference } from '../model/say-verdict.ts';
+import { describeStepTrigger } from '../model/say-when.ts';
+import { describeStepAction, printTriggerCondition, type WhatIfScript } from '../model/story.ts';
+import type { WhatIfResult } from '../model/what-if.ts';
+import type { TimeTrackBuilder } from '../../../runtime/host/track.ts';
+import type { ScriptActionFrame, ReplayedActionFrame, WhatIfTrackFrame, WhatIfFrame } from './what-if-protocol.ts';
 
-export const storyFrame = (story: Story): readonly ActFrame[] =>
-  story.map((s) => ({ act: sayAct(s), says: sayWhen(s), when: whenText(s), at: s.at }));
+export const toScriptFrames = (story: WhatIfScript): readonly ScriptActionFrame[] =>
+  story.map((s) => ({ act: describeStepAction(s), says: describeStepTrigger(s), when: printTriggerCondition(s), at: s.at }));
 
 /** Builds the frame for a what-if comparison. Both runs are identical up to event `from`. */
-export function whatIfFrame(answer: Answer, from: number, tracks: readonly [Track, Track]): WhatIfFrame {
+export function toWhatIfFrame(answer: WhatIfResult, from: number, tracks: readonly [TimeTrackBuilder, TimeTrackBuilder]): WhatIfFrame {
   const { story, sides, until, difference, verdict } = answer;
-  const side = (i: 0 | 1): SideFrame => {
+  const side = (i: 0 | 1): WhatIfTrackFrame => {
     const { timeline } = sides[i];
     const { marks, leaderSpans } = tracks[i].frameOf(timeline.current);
     return { marks, leaderSpans, endsAt: timeline.stopped() === null ? until : timeline.live.at };
   };
   return {
-    acts: story.map((_, i) => actThere(answer, i, from)),
+    acts: story.map((_, i) => toReplayedAction(answer, i, from)),
     sides: [side(0), side(1)],
     until,
-    difference: difference === null ? null : { at: timeOf(difference), each: difference.at, says: sayDifference(difference) },
-    verdict: verdict.length === 0 ? [NOTHING_DIFFERS] : verdict.map((clause) => sayClause(clause, story)),
+    difference:
+      difference === null ? null : { at: differenceTime(difference), each: difference.at, says: describeRunDifference(difference) },
+    verdict: verdict.length === 0 ? [NO_DIFFERENCE_TEXT] : verdict.map((clause) => describeWhatIfFinding(clause, story)),
   };
 }
 
-function actThere({ story, leftOut, retold }: Answer, i: number, from: number): ActThereFrame {
+function toReplayedAction({ story, leftOut, retold }: WhatIfResult, i: number, from: number): ReplayedActionFrame {
   const { event, at } = story[i]!;
   if (event < from) return { at, not: '' };
   const not = leftOut.includes(i)

@@ -1,5 +1,5 @@
 // Entry point of the what-if worker.
-import { serveBeside } from '../../../runtime/jobs/serve-beside.ts';
-import { makeWhatIf } from './what-if.ts';
+import { serveBackgroundJob } from '../../../runtime/jobs/serve-beside.ts';
+import { makeWhatIfHandler } from './what-if.ts';
 
-serveBeside(makeWhatIf);
+serveBackgroundJob(makeWhatIfHandler);

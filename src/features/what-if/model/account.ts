@@ -1,23 +1,30 @@
 // Collects the results by which two runs are compared: elections, the outcome of each write, the longest outage and message counts. The
 // invariant checks determine which entries are chosen.
-import { YOU, type EventNumber, type Micros, type NodeId, type SessionId, type Slot } from '../../../base/units.ts';
+import { USER_CLIENT_ID, type EventNumber, type Micros, type NodeId, type SessionId, type Slot } from '../../../base/units.ts';
 import type { Moment } from '../../../core/history/moment.ts';
-import type { Note } from '../../../protocols/paxos/algorithm/effects.ts';
-import { clientOfSession, commandName, printEntry, type Command, type Entry, type Operation } from '../../../protocols/common/entry.ts';
+import type { NodeNote } from '../../../protocols/paxos/algorithm/effects.ts';
+import {
+  clientOfSession,
+  formatCommandId,
+  formatEntry,
+  type Command,
+  type Entry,
+  type Operation,
+} from '../../../protocols/common/entry.ts';
 import type { ProtocolName } from '../../../core/sim/config.ts';
-import type { AnyRecord } from '../../../core/sim/events.ts';
-import { Meter } from '../../../core/metrics/meter.ts';
-import { readerOf } from '../../../core/sim/reader.ts';
+import type { AnyEventRecord } from '../../../core/sim/events.ts';
+import { RunMeter } from '../../../core/metrics/meter.ts';
+import { protocolReaderOf } from '../../../core/sim/reader.ts';
 
 /** A successful election. */
-export interface Elected {
+export interface ElectionRecord {
   readonly event: EventNumber;
   readonly at: Micros;
   readonly node: NodeId;
 }
 
 /** A slot for which a quorum has voted on one entry. */
-export interface Choice {
+export interface ChosenSlotRecord {
   readonly event: EventNumber;
   readonly at: Micros;
   readonly entry: string;
@@ -25,7 +32,7 @@ export interface Choice {
 }
 
 /** A client write and its outcome. */
-export interface Fate {
+export interface WriteOutcome {
   readonly name: string;
   readonly operation: Operation;
   /** True if the user sent the write. */
@@ -40,14 +47,14 @@ export interface Fate {
 }
 
 /** Only the most recent writes are tracked. */
-const MOST_WRITES = 50_000;
+const MAX_TRACKED_WRITES = 50_000;
 
 /** Accumulates the results of one run, event by event. Mutable; do not share. */
-export class Account {
-  readonly elected: Elected[] = [];
-  readonly choices = new Map<Slot, Choice>();
-  readonly meter = new Meter();
-  readonly writes = new Map<string, Fate>();
+export class RunOutcomeTracker {
+  readonly elected: ElectionRecord[] = [];
+  readonly choices = new Map<Slot, ChosenSlotRecord>();
+  readonly meter = new RunMeter();
+  readonly writes = new Map<string, WriteOutcome>();
   /** The longest period since the first election in which a client was waiting and no client got a reply. */
   silence: Micros = 0;
   /** The time of the first violation. */
@@ -57,8 +64,8 @@ export class Account {
   private quietSince: Micros | null = null;
   private readonly open = new Map<Slot, Set<string>>();
 
-  observe(event: AnyRecord, moment: Moment): void {
-    const record = readerOf(moment.world).common(event);
+  observe(event: AnyEventRecord, moment: Moment): void {
+    const record = protocolReaderOf(moment.world).common(event);
     this.meter.observe(record);
     if (moment.violation !== null) this.violatedAt ??= record.at;
     for (const n of record.notes) this.note(n, record);
@@ -66,37 +73,38 @@ export class Account {
       if (n.kind === 'invoke') {
         this.waiting.add(n.session);
         this.quietSince ??= record.at;
-        if (n.attempt === 1 && n.operation.op !== 'get') this.learn(n);
+        if (n.attempt === 1 && n.operation.op !== 'get') this.trackWrite(n);
       } else if (n.kind === 'answered') {
         this.waiting.delete(n.session);
-        this.heard(record.at);
-        const write = this.writes.get(commandName(n.session, n.sequence));
+        this.closeSilentPeriod(record.at);
+        const write = this.writes.get(formatCommandId(n.session, n.sequence));
         if (write !== undefined) write.answeredAt = record.at;
       }
     }
     if (record.sent.some((f) => f.message.type === 'Accepted') || record.notes.some((n) => n.kind === 'chosen'))
-      this.settle(record, moment);
+      this.resolveOpenSlots(record, moment);
   }
 
   /** Call when the run ends, to close the current period without replies. */
   end(at: Micros): void {
-    this.heard(at);
+    this.closeSilentPeriod(at);
   }
 
-  private heard(at: Micros): void {
-    const led = this.elected[0]?.at;
-    if (this.quietSince !== null && led !== undefined) this.silence = Math.max(this.silence, at - Math.max(led, this.quietSince));
+  private closeSilentPeriod(at: Micros): void {
+    const firstElectionAt = this.elected[0]?.at;
+    if (this.quietSince !== null && firstElectionAt !== undefined)
+      this.silence = Math.max(this.silence, at - Math.max(firstElectionAt, this.quietSince));
     this.quietSince = this.waiting.size === 0 ? null : at;
   }
 
-  private learn({ session, sequence, operation }: Command): void {
-    const name = commandName(session, sequence);
-    const own = clientOfSession(session) === YOU;
+  private trackWrite({ session, sequence, operation }: Command): void {
+    const name = formatCommandId(session, sequence);
+    const own = clientOfSession(session) === USER_CLIENT_ID;
     this.writes.set(name, { name, operation, own, answeredAt: null, slot: null, rescue: null, end: 'open' });
-    if (this.writes.size > MOST_WRITES) this.writes.delete(this.writes.keys().next().value!);
+    if (this.writes.size > MAX_TRACKED_WRITES) this.writes.delete(this.writes.keys().next().value!);
   }
 
-  private note(n: Note, { number: event, at, actor: node }: AnyRecord): void {
+  private note(n: NodeNote, { number: event, at, actor: node }: AnyEventRecord): void {
     if (n.kind === 'lead') this.elected.push({ event, at, node });
     if (n.kind !== 'propose') return;
     const proposed = this.open.get(n.slot) ?? new Set();
@@ -109,12 +117,12 @@ export class Account {
   }
 
   // Called after votes are sent, because they may complete a quorum.
-  private settle({ number: event, at }: AnyRecord, { checks, world }: Moment): void {
+  private resolveOpenSlots({ number: event, at }: AnyEventRecord, { checks, world }: Moment): void {
     for (const [slot, proposed] of this.open) {
       const entry = checks.chosen(slot)?.entry;
       if (entry === undefined) continue;
       this.open.delete(slot);
-      this.choices.set(slot, { event, at, entry: printEntry(entry), protocol: world.config.protocol });
+      this.choices.set(slot, { event, at, entry: formatEntry(entry), protocol: world.config.protocol });
       for (const name of proposed) {
         const write = this.writes.get(name);
         if (write?.end === 'open') write.end = 'lost';
@@ -123,8 +131,8 @@ export class Account {
     }
   }
 
-  private writesIn(entry: Entry): Fate[] {
+  private writesIn(entry: Entry): WriteOutcome[] {
     if (entry.type !== 'commands') return [];
-    return entry.commands.flatMap((c) => this.writes.get(commandName(c.session, c.sequence)) ?? []);
+    return entry.commands.flatMap((c) => this.writes.get(formatCommandId(c.session, c.sequence)) ?? []);
   }
 }

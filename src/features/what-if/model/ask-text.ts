@@ -1,12 +1,12 @@
 // Serializes a comparison as one line for URLs: the configuration change, the start and end events, and the trigger conditions that the
 // user edited. Example: `sync=20ms window=1; from 120; to 900; act 2: in flight 1 Accept`.
-import { ok, refuse, type Result } from '../../../base/result.ts';
+import { ok, errorResult, type Result } from '../../../base/result.ts';
 import type { EventNumber } from '../../../base/units.ts';
 import { parseCondition, printCondition, type Condition } from '../../../core/scenario/condition.ts';
-import { printChange, readChange, type Change } from './change.ts';
+import { printConfigChange, parseConfigChange, type WhatIfConfigChange } from './change.ts';
 
-export interface Wanted {
-  readonly change: Change;
+export interface ComparisonSpec {
+  readonly change: WhatIfConfigChange;
   /** The event from which the change applies. 0 means from the start. */
   readonly from: EventNumber;
   /** The number of events of the run to compare, or null for all. */
@@ -15,10 +15,10 @@ export interface Wanted {
   readonly whens: ReadonlyMap<number, Condition>;
 }
 
-const MOST_TEXT = 4_000;
+const MAX_TEXT_LENGTH = 4_000;
 
-export function printWanted({ change, from, to, whens }: Wanted): string {
-  const parts = [printChange(change)];
+export function printComparisonSpec({ change, from, to, whens }: ComparisonSpec): string {
+  const parts = [printConfigChange(change)];
   if (from > 0) parts.push(`from ${from}`);
   if (to !== null) parts.push(`to ${to}`);
   for (const [step, when] of whens) parts.push(`act ${step + 1}: ${printCondition(when)}`);
@@ -26,24 +26,25 @@ export function printWanted({ change, from, to, whens }: Wanted): string {
 }
 
 /** Parses untrusted text from a URL. The error message gives the found and the expected text. */
-export function readWanted(text: string): Result<Wanted> {
-  if (text.length > MOST_TEXT) return refuse(`The comparison has ${text.length} characters; expected at most ${MOST_TEXT}.`);
+export function parseComparisonSpec(text: string): Result<ComparisonSpec> {
+  if (text.length > MAX_TEXT_LENGTH)
+    return errorResult(`The comparison has ${text.length} characters; expected at most ${MAX_TEXT_LENGTH}.`);
   const [first = '', ...rest] = text.split(';').map((part) => part.trim());
-  const change = readChange(first);
+  const change = parseConfigChange(first);
   if (!change.ok) return change;
   let from = 0;
   let to: EventNumber | null = null;
   const whens = new Map<number, Condition>();
   for (const part of rest) {
     const bound = /^(from|to) (\d{1,9})$/.exec(part);
-    const act = /^act (\d{1,4}): (.+)$/.exec(part);
+    const actionMatch = /^act (\d{1,4}): (.+)$/.exec(part);
     if (bound?.[1] === 'from') from = Number(bound[2]);
     else if (bound !== null) to = Number(bound[2]);
-    else if (act !== null) {
-      const when = parseCondition(act[2]!);
+    else if (actionMatch !== null) {
+      const when = parseCondition(actionMatch[2]!);
       if (!when.ok) return when;
-      whens.set(Number(act[1]) - 1, when.value);
-    } else return refuse(`The comparison has “${part}”; expected “from” or “to” and an event, or “act”, its number and a condition.`);
+      whens.set(Number(actionMatch[1]) - 1, when.value);
+    } else return errorResult(`The comparison has “${part}”; expected “from” or “to” and an event, or “act”, its number and a condition.`);
   }
   return ok({ change: change.value, from, to, whens });
 }

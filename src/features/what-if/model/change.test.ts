@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
-import { printWanted, readWanted } from './ask-text.ts';
-import { canChangeLive, inputsOf, takesBack, withChange, type Change } from './change.ts';
+import { printComparisonSpec, parseComparisonSpec } from './ask-text.ts';
+import { canChangeLive, configChangeToInputs, undoesConfigChange, applyConfigChange, type WhatIfConfigChange } from './change.ts';
 
-const CHANGES: readonly Change[] = [
+const CHANGES: readonly WhatIfConfigChange[] = [
   { syncMicros: 20_000, window: 1 },
   { nodes: 5, switches: ['own-value', 'reply-early'] },
   { switches: [] },
@@ -13,17 +13,17 @@ const CHANGES: readonly Change[] = [
 describe('configuration changes', () => {
   it('round-trips through the URL text', () => {
     for (const change of CHANGES) {
-      const wanted = { change, from: 0, to: null, whens: new Map() };
-      expect(readWanted(printWanted(wanted))).toEqual({ ok: true, value: wanted });
+      const spec = { change, from: 0, to: null, whens: new Map() };
+      expect(parseComparisonSpec(printComparisonSpec(spec))).toEqual({ ok: true, value: spec });
     }
     const text = 'window=1; from 120; to 900; act 2: in flight 1 Accept 14';
-    const read = readWanted(text);
-    expect(read.ok && printWanted(read.value)).toBe(text);
+    const read = parseComparisonSpec(text);
+    expect(read.ok && printComparisonSpec(read.value)).toBe(text);
   });
 
   it('rejects invalid text and says what was expected', () => {
     for (const text of ['', 'window=0', 'nodes=12', 'sync', 'window=1; act 1: nonsense', 'window=1; until 3', 'x'.repeat(5_000)]) {
-      const read = readWanted(text);
+      const read = parseComparisonSpec(text);
       expect(read.ok ? 'read' : read.error, text.slice(0, 40)).toMatch(/expected .*\.$/);
     }
   });
@@ -33,8 +33,8 @@ describe('configuration changes', () => {
     expect(canChangeLive(DEFAULT_CONFIG, { nodes: 3 })).toBe(false);
     expect(canChangeLive(DEFAULT_CONFIG, { switches: ['own-value'] })).toBe(false);
     expect(canChangeLive(DEFAULT_CONFIG, { window: 32 })).toBe(false);
-    expect(inputsOf(DEFAULT_CONFIG, { syncMicros: 5_000 })).toEqual([{ kind: 'set', field: 'syncMicros', value: 5_000 }]);
-    expect(withChange(DEFAULT_CONFIG, { window: 32 })).toMatchObject({ window: 32, alpha: 32 });
-    expect(takesBack({ kind: 'set', field: 'syncMicros', value: 1 }, { syncMicros: 5_000 })).toBe(true);
+    expect(configChangeToInputs(DEFAULT_CONFIG, { syncMicros: 5_000 })).toEqual([{ kind: 'set', field: 'syncMicros', value: 5_000 }]);
+    expect(applyConfigChange(DEFAULT_CONFIG, { window: 32 })).toMatchObject({ window: 32, alpha: 32 });
+    expect(undoesConfigChange({ kind: 'set', field: 'syncMicros', value: 1 }, { syncMicros: 5_000 })).toBe(true);
   });
 });

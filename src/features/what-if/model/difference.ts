@@ -1,10 +1,10 @@
 // Finds where two runs first differ. A difference in outcome takes priority over a difference in timing. Leaders are compared in election
 // order, and chosen entries slot by slot.
-import { nameOf, type Micros, type Slot } from '../../../base/units.ts';
-import { termsOf } from '../../../core/sim/terms.ts';
-import type { Account, Choice } from './account.ts';
+import { formatAddress, type Micros, type Slot } from '../../../base/units.ts';
+import { termTranslatorFor } from '../../../core/sim/terms.ts';
+import type { RunOutcomeTracker, ChosenSlotRecord } from './account.ts';
 
-export interface Difference {
+export interface RunDifference {
   /** `what` if the outcomes differ, `when` if only the timing differs. */
   readonly in: 'what' | 'when';
   /** The time of the difference in each run, or null if the event does not occur in that run. */
@@ -14,28 +14,28 @@ export interface Difference {
 }
 
 /** Returns the first difference, ordered by the earlier of its two times, or null. */
-export function firstDifference(a: Account, b: Account): Difference | null {
-  const found = [...ofChecks(a, b), ...ofLeaders(a, b), ...ofSlots(a, b)];
-  const earliest = (kind: Difference['in']): Difference | null =>
-    found
+export function firstDifference(a: RunOutcomeTracker, b: RunOutcomeTracker): RunDifference | null {
+  const differences = [...checkDifferences(a, b), ...leaderDifferences(a, b), ...slotDifferences(a, b)];
+  const earliest = (kind: RunDifference['in']): RunDifference | null =>
+    differences
       .filter((d) => d.in === kind)
-      .reduce<Difference | null>((first, d) => (first === null || timeOf(d) < timeOf(first) ? d : first), null);
+      .reduce<RunDifference | null>((first, d) => (first === null || differenceTime(d) < differenceTime(first) ? d : first), null);
   return earliest('what') ?? earliest('when');
 }
 
 /** The earlier of the difference's two times. */
-export const timeOf = ({ at: [a, b] }: Difference): Micros => Math.min(a ?? Infinity, b ?? Infinity);
+export const differenceTime = ({ at: [a, b] }: RunDifference): Micros => Math.min(a ?? Infinity, b ?? Infinity);
 
-function* ofChecks(a: Account, b: Account): Generator<Difference> {
+function* checkDifferences(a: RunOutcomeTracker, b: RunOutcomeTracker): Generator<RunDifference> {
   const [x, y] = [a.violatedAt, b.violatedAt];
   const says = (at: Micros | null): string => (at === null ? 'every check holds' : 'a check fails');
   if ((x === null) !== (y === null)) yield { in: 'what', at: [x, y], says: [says(x), says(y)] };
 }
 
-function* ofLeaders(a: Account, b: Account): Generator<Difference> {
+function* leaderDifferences(a: RunOutcomeTracker, b: RunOutcomeTracker): Generator<RunDifference> {
   for (let i = 0; i < Math.max(a.elected.length, b.elected.length); i++) {
     const [x, y] = [a.elected[i], b.elected[i]];
-    const says = [x, y].map((r) => (r === undefined ? 'no other node comes to lead' : `${nameOf(r.node)} comes to lead`)) as [
+    const says = [x, y].map((r) => (r === undefined ? 'no other node comes to lead' : `${formatAddress(r.node)} comes to lead`)) as [
       string,
       string,
     ];
@@ -45,15 +45,15 @@ function* ofLeaders(a: Account, b: Account): Generator<Difference> {
 }
 
 // A slot that is chosen in only one run so far is not a difference.
-function* ofSlots(a: Account, b: Account): Generator<Difference> {
+function* slotDifferences(a: RunOutcomeTracker, b: RunOutcomeTracker): Generator<RunDifference> {
   for (const [slot, x] of a.choices) {
     const y = b.choices.get(slot);
     if (y === undefined) continue;
-    const says: readonly [string, string] = [holds(slot, x), holds(slot, y)];
+    const says: readonly [string, string] = [describeChoice(slot, x), describeChoice(slot, y)];
     if (x.entry !== y.entry) yield { in: 'what', at: [x.at, y.at], says };
     else if (x.at !== y.at) yield { in: 'when', at: [x.at, y.at], says };
   }
 }
 
-const holds = (slot: Slot, { entry, protocol }: Choice): string =>
-  termsOf({ protocol })`${entry === '∅' ? 'a no-op' : entry} is chosen in slot ${slot}`;
+const describeChoice = (slot: Slot, { entry, protocol }: ChosenSlotRecord): string =>
+  termTranslatorFor({ protocol })`${entry === '∅' ? 'a no-op' : entry} is chosen in slot ${slot}`;

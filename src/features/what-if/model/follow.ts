@@ -1,39 +1,40 @@
 // One of the two runs in a comparison: its seekable timeline and its collected results.
 import type { EventNumber, Micros } from '../../../base/units.ts';
-import { Timeline, type Observer } from '../../../core/history/timeline.ts';
+import { Timeline, type TimelineObserver } from '../../../core/history/timeline.ts';
 import type { JournalEntry, RunHeader } from '../../../core/sim/inputs.ts';
-import { Account } from './account.ts';
+import { RunOutcomeTracker } from './account.ts';
 
-const PIECE = 500;
+const EVENTS_PER_YIELD = 500;
 
-export class Side {
+export class ComparedRun {
   readonly timeline: Timeline;
-  readonly account = new Account();
+  readonly account = new RunOutcomeTracker();
 
   /** `observer` also receives every event of the run. */
-  constructor(header: RunHeader, journal: readonly JournalEntry[], observer?: Pick<Observer, 'onEvent'>) {
-    const onEvent: Observer['onEvent'] = (branch, record, moment) => {
+  constructor(header: RunHeader, journal: readonly JournalEntry[], observer?: Pick<TimelineObserver, 'onEvent'>) {
+    const onEvent: TimelineObserver['onEvent'] = (branch, record, moment) => {
       this.account.observe(record, moment);
       observer?.onEvent(branch, record, moment);
     };
-    this.timeline = new Timeline(header, journal, { observer: { onEvent, onFork: () => undefined, onGone: () => undefined } });
+    this.timeline = new Timeline(header, journal, { observer: { onEvent, onFork: () => undefined, onBranchDeleted: () => undefined } });
   }
 
   /** Executes the run up to time `at`, or until it ends. Optionally continues past a violation. Yields the event count. */
-  *until(at: Micros, past: boolean): Generator<EventNumber, void> {
+  *until(at: Micros, continuePastViolation: boolean): Generator<EventNumber, void> {
     const { timeline } = this;
-    const on = (): boolean => (timeline.nextAt() ?? Infinity) <= at;
-    yield* this.go(on);
-    if (past && timeline.violation !== null && timeline.act({ kind: 'go-on' }, timeline.live.at).ok) yield* this.go(on);
+    const shouldContinue = (): boolean => (timeline.nextAt() ?? Infinity) <= at;
+    yield* this.runWhile(shouldContinue);
+    if (continuePastViolation && timeline.violation !== null && timeline.act({ kind: 'go-on' }, timeline.live.at).ok)
+      yield* this.runWhile(shouldContinue);
   }
 
   /** Executes the run up to the given event. */
   *upTo(event: EventNumber): Generator<EventNumber, void> {
-    yield* this.go(() => this.timeline.tipEvent < event);
+    yield* this.runWhile(() => this.timeline.tipEvent < event);
   }
 
-  private *go(on: () => boolean): Generator<EventNumber, void> {
+  private *runWhile(shouldContinue: () => boolean): Generator<EventNumber, void> {
     const { timeline } = this;
-    while (on() && timeline.forward() !== null) if (timeline.tipEvent % PIECE === 0) yield timeline.tipEvent;
+    while (shouldContinue() && timeline.forward() !== null) if (timeline.tipEvent % EVENTS_PER_YIELD === 0) yield timeline.tipEvent;
   }
 }

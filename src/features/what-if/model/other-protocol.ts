@@ -1,10 +1,10 @@
 // Adapts a what-if script to the other protocol. Conditions such as "an Accept for slot 8 is in flight" have no meaning there, so each
 // action runs at the same virtual time instead. An action on a message waits for the equivalent message type.
-import type { Pattern } from '../../../core/scenario/pattern.ts';
+import type { MessagePattern } from '../../../core/scenario/pattern.ts';
 import type { AnyMessageType } from '../../../core/sim/messages/table.ts';
-import type { Step } from './story.ts';
+import type { WhatIfStep } from './story.ts';
 
-const SAME_JOB: readonly (readonly [AnyMessageType, AnyMessageType])[] = [
+const EQUIVALENT_MESSAGE_TYPES: readonly (readonly [AnyMessageType, AnyMessageType])[] = [
   ['Prepare', 'RequestVote'],
   ['Promise', 'Vote'],
   ['Accept', 'AppendEntries'],
@@ -16,12 +16,12 @@ const SAME_JOB: readonly (readonly [AnyMessageType, AnyMessageType])[] = [
 /** Requiring a slot excludes heartbeats. */
 const ANY_SLOT = { slot: 1, lastSlot: Number.MAX_SAFE_INTEGER };
 
-function counterpart({ type, slot, from, to, content }: Pattern): Pattern {
-  const other = SAME_JOB.find((pair) => pair.some((t) => t === type))?.find((t) => t !== type) ?? type;
+function counterpart({ type, slot, from, to, content }: MessagePattern): MessagePattern {
+  const other = EQUIVALENT_MESSAGE_TYPES.find((pair) => pair.some((t) => t === type))?.find((t) => t !== type) ?? type;
   return { type: other, ballot: null, content, from, to, ...(slot === null ? { slot } : ANY_SLOT) };
 }
 
-export function forOtherProtocol(step: Step): Step {
+export function adaptStepToOtherProtocol(step: WhatIfStep): WhatIfStep {
   const { act, leader } = step;
   const timed = { ...step, sameTime: true, after: 0, then: 0 } as const;
   if (act.kind === 'message') {

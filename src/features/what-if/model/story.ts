@@ -1,22 +1,22 @@
 // A what-if script lists the actions of a run, each with a trigger condition, so that they can be replayed in another run. An action is
 // triggered when its condition first holds after the previous action.
 import type { EventNumber, Micros, NodeId, Slot } from '../../../base/units.ts';
-import { formatSpan } from '../../../base/words.ts';
+import { formatDuration } from '../../../base/words.ts';
 import { printCondition, type Condition } from '../../../core/scenario/condition.ts';
-import type { ActDirective } from '../../../core/scenario/name-flight.ts';
-import { ordinal } from '../../../core/scenario/print-directive.ts';
-import type { Input } from '../../../core/sim/inputs.ts';
+import type { ActionDirective } from '../../../core/scenario/name-flight.ts';
+import { formatOrdinal } from '../../../core/scenario/print-directive.ts';
+import type { WorldInput } from '../../../core/sim/inputs.ts';
 import { describeInput } from '../../../core/narration/say-input.ts';
-import { sayWhich } from './say-when.ts';
+import { describePatternFields } from './say-when.ts';
 
-export interface Step {
+export interface WhatIfStep {
   /** The trigger condition, or null if the step only waits for time to pass. */
   readonly when: Condition | null;
   /** Delay after the trigger. It ends early if the condition stops holding. */
   readonly after: Micros;
   /** Number of events at the same instant that precede the action. */
   readonly then: number;
-  readonly act: ActDirective;
+  readonly act: ActionDirective;
   /** The action's event number and time in the original run, and the time since the previous action. */
   readonly event: EventNumber;
   readonly at: Micros;
@@ -34,22 +34,22 @@ export interface Step {
   readonly scripted: boolean;
 }
 
-export type Story = readonly Step[];
+export type WhatIfScript = readonly WhatIfStep[];
 
 /** When these inputs target the leader, they apply to the leader of the alternative run. */
-const ON_LEADERS: readonly Input['kind'][] = ['crash', 'pause', 'isolate'];
+const LEADER_TARGETED_INPUTS: readonly WorldInput['kind'][] = ['crash', 'pause', 'isolate'];
 
 /** Describes an action, such as "Crash n5, the leader" or "Drop the Accept for slot 8 from n5 to n1". */
-export function sayAct({ act, leader }: Pick<Step, 'act' | 'leader'>): string {
+export function describeStepAction({ act, leader }: Pick<WhatIfStep, 'act' | 'leader'>): string {
   if (act.kind === 'input') {
     const { input } = act;
-    const onLeader = ON_LEADERS.includes(input.kind) && 'node' in input && input.node === leader;
+    const onLeader = LEADER_TARGETED_INPUTS.includes(input.kind) && 'node' in input && input.node === leader;
     return `${describeInput(input)}${onLeader ? ', the leader' : ''}`;
   }
-  const which = act.which === 'all' ? 'every' : typeof act.which === 'number' ? `the ${ordinal(act.which)}` : 'the';
-  const by = act.act === 'delay' ? ` by ${formatSpan(act.byMicros)}` : '';
-  return `${act.act[0]!.toUpperCase()}${act.act.slice(1)} ${which} ${act.pattern.type}${sayWhich(act.pattern)}${by}`;
+  const which = act.which === 'all' ? 'every' : typeof act.which === 'number' ? `the ${formatOrdinal(act.which)}` : 'the';
+  const by = act.act === 'delay' ? ` by ${formatDuration(act.byMicros)}` : '';
+  return `${act.act[0]!.toUpperCase()}${act.act.slice(1)} ${which} ${act.pattern.type}${describePatternFields(act.pattern)}${by}`;
 }
 
 /** Prints the trigger in the scenario language, for the user to edit. Returns an empty string if the step has none. */
-export const whenText = ({ when }: Pick<Step, 'when'>): string => (when === null ? '' : printCondition(when));
+export const printTriggerCondition = ({ when }: Pick<WhatIfStep, 'when'>): string => (when === null ? '' : printCondition(when));

@@ -1,28 +1,28 @@
 // Exports a what-if script as a scenario: the cluster, then each action with its trigger. The scenario is executed first, and gets a
 // comment if its timing differs from the original run.
 import { sameJson } from '../../../base/json.ts';
-import { refuse, type Result } from '../../../base/result.ts';
-import { withEngine } from '../../../core/scenario/engine-line.ts';
+import { errorResult, type Result } from '../../../base/result.ts';
+import { insertEngineLine } from '../../../core/scenario/engine-line.ts';
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
-import { printDirective, printHeader } from '../../../core/scenario/print-directive.ts';
-import { attempt, printMicros } from '../../../core/scenario/words.ts';
-import type { Course } from '../../../core/trace/exports/executed.ts';
-import { whenText, type Step, type Story } from './story.ts';
+import { printDirective, printRunHeader } from '../../../core/scenario/print-directive.ts';
+import { tryParse, printMicros } from '../../../core/scenario/words.ts';
+import type { LinearRun } from '../../../core/trace/exports/executed.ts';
+import { printTriggerCondition, type WhatIfStep, type WhatIfScript } from './story.ts';
 
 /** Fails if the scenario language cannot express the run. */
-export function toScenario({ header, journal, events }: Course, story: Story, title: string): Result<string> {
-  const written = attempt('The run', () => [`title ${title}`, ...printHeader(header), '', ...story.flatMap(linesOf), '']);
+export function whatIfScriptToScenario({ header, journal, events }: LinearRun, script: WhatIfScript, title: string): Result<string> {
+  const written = tryParse('The run', () => [`title ${title}`, ...printRunHeader(header), '', ...script.flatMap(linesOf), '']);
   if (!written.ok) return written;
   const opened = openScenario(written.value.join('\n'));
-  if (!opened.ok) return refuse(`What was done does not run as a scenario. ${opened.error}`);
-  const done = journal.filter((e) => e.event < events && story.some((s) => s.event === e.event));
-  const same = sameJson(opened.value.journal, done);
+  if (!opened.ok) return errorResult(`What was done does not run as a scenario. ${opened.error}`);
+  const scriptedEntries = journal.filter((e) => e.event < events && script.some((s) => s.event === e.event));
+  const same = sameJson(opened.value.journal, scriptedEntries);
   const note = same ? [] : ['# Some of this comes at a slightly different time than in the run.'];
-  return { ok: true, value: withEngine([...note, ...written.value].join('\n')) };
+  return { ok: true, value: insertEngineLine([...note, ...written.value].join('\n')) };
 }
 
-function linesOf(step: Step): readonly string[] {
-  const when = whenText(step);
+function linesOf(step: WhatIfStep): readonly string[] {
+  const when = printTriggerCondition(step);
   const lines = when === '' ? [] : [`run until ${when}`];
   if (step.after > 0) lines.push(`run ${printMicros(step.after)}`);
   else if (step.then > 0) lines.push(step.then === 1 ? 'step' : `step ${step.then}`);

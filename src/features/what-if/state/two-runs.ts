@@ -5,20 +5,20 @@ import type { Micros } from '../../../base/units.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { FrameSource } from '../../../ui/state/frame-source.ts';
 import { reportDisplayError } from '../../../ui/state/run-state.ts';
-import { browserFrames, pacedFrames } from '../../../ui/state/paced-frames.ts';
+import { makeBrowserFrameHost, makeFrameScheduler } from '../../../ui/state/paced-frames.ts';
 
 /** Frames of both runs at time `at`. `nextAt` is the time of the next event in either run, or null at the end. */
-export interface TwoMoments {
+export interface FramePair {
   readonly at: Micros;
   readonly nextAt: Micros | null;
   readonly frames: readonly [Frame, Frame];
 }
 
-export type MomentQuestion =
+export type FramePairRequest =
   | { readonly type: 'show'; readonly at: Micros }
   | { readonly type: 'step'; readonly from: Micros; readonly direction: 1 | -1 };
 
-interface TwoRunsState {
+interface DualPlaybackState {
   /** Frames for React, updated less often than they are painted. Null until loaded. */
   readonly frames: readonly [Frame | null, Frame | null];
   /** Virtual time of `frames`. */
@@ -28,16 +28,21 @@ interface TwoRunsState {
   readonly until: Micros;
 }
 
-const NOTHING: Omit<TwoRunsState, 'speed'> = { frames: [null, null], at: 0, playing: false, until: 0 };
-export const useTwoRuns = create<TwoRunsState>()(() => ({ ...NOTHING, speed: 0.05 }));
+const INITIAL_STATE: Omit<DualPlaybackState, 'speed'> = { frames: [null, null], at: 0, playing: false, until: 0 };
+export const useDualPlayback = create<DualPlaybackState>()(() => ({ ...INITIAL_STATE, speed: 0.05 }));
 
-export const sources: readonly [FrameSource, FrameSource] = [new FrameSource(), new FrameSource()];
+export const dualFrameSources: readonly [FrameSource, FrameSource] = [new FrameSource(), new FrameSource()];
 
 const MICROS_PER_MILLI = 1000;
 
 /** Playhead position `at`. During playback, `since` is the real time in ms at which the playhead was there. */
-const head = { at: 0, since: 0 };
-const talk: { ask: ((question: MomentQuestion) => void) | null; waits: boolean; next: MomentQuestion | null; last: TwoMoments | null } = {
+const playhead = { at: 0, since: 0 };
+const provider: {
+  ask: ((question: FramePairRequest) => void) | null;
+  waits: boolean;
+  next: FramePairRequest | null;
+  last: FramePair | null;
+} = {
   ask: null,
   waits: false,
   next: null,
@@ -45,107 +50,107 @@ const talk: { ask: ((question: MomentQuestion) => void) | null; waits: boolean; 
 };
 
 /** Shows two runs from time `at`. The caller answers each `fetchFrames` call by calling `receiveFramePair`. */
-export function beginTwoRuns(until: Micros, at: Micros, speed: number, ask: (question: MomentQuestion) => void): void {
-  sources.forEach((source, i) =>
+export function startDualPlayback(until: Micros, at: Micros, speed: number, fetchFrames: (question: FramePairRequest) => void): void {
+  dualFrameSources.forEach((source, i) =>
     source.connect({
-      schedule: pacedFrames(browserFrames()),
+      schedule: makeFrameScheduler(makeBrowserFrameHost()),
       now: () => performance.now(),
-      publish: ({ frame }) => useTwoRuns.setState(({ frames: [a, b] }) => ({ frames: i === 0 ? [frame, b] : [a, frame] })),
+      publish: ({ frame }) => useDualPlayback.setState(({ frames: [a, b] }) => ({ frames: i === 0 ? [frame, b] : [a, frame] })),
       painted: () => undefined,
       onPaintError: reportDisplayError,
     }),
   );
-  Object.assign(talk, { ask, waits: false, next: null, last: null });
-  Object.assign(head, { at, since: 0 });
-  useTwoRuns.setState({ ...NOTHING, until, speed });
-  question({ type: 'show', at });
+  Object.assign(provider, { ask: fetchFrames, waits: false, next: null, last: null });
+  Object.assign(playhead, { at, since: 0 });
+  useDualPlayback.setState({ ...INITIAL_STATE, until, speed });
+  requestFrames({ type: 'show', at });
 }
 
-export function endTwoRuns(): void {
-  Object.assign(talk, { ask: null, waits: false, next: null, last: null });
-  useTwoRuns.setState(NOTHING);
+export function endDualPlayback(): void {
+  Object.assign(provider, { ask: null, waits: false, next: null, last: null });
+  useDualPlayback.setState(INITIAL_STATE);
 }
 
 /** Delivers the reply to the pending frame request. */
-export function showMoments(moments: TwoMoments): void {
-  if (talk.ask === null) return;
-  talk.waits = false;
-  talk.last = moments;
-  if (!useTwoRuns.getState().playing) head.at = moments.at;
-  useTwoRuns.setState({ at: moments.at });
+export function receiveFramePair(pair: FramePair): void {
+  if (provider.ask === null) return;
+  provider.waits = false;
+  provider.last = pair;
+  if (!useDualPlayback.getState().playing) playhead.at = pair.at;
+  useDualPlayback.setState({ at: pair.at });
   paint();
-  const { next } = talk;
-  talk.next = null;
-  if (next !== null) question(next);
+  const { next } = provider;
+  provider.next = null;
+  if (next !== null) requestFrames(next);
 }
 
-export function headNow(): Micros {
-  const { playing, speed, until } = useTwoRuns.getState();
-  return playing ? Math.min(until, head.at + (performance.now() - head.since) * MICROS_PER_MILLI * speed) : head.at;
+export function dualPlayheadTime(): Micros {
+  const { playing, speed, until } = useDualPlayback.getState();
+  return playing ? Math.min(until, playhead.at + (performance.now() - playhead.since) * MICROS_PER_MILLI * speed) : playhead.at;
 }
 
-export function playBoth(): void {
-  const { until, playing } = useTwoRuns.getState();
-  if (playing || talk.last === null) return;
+export function playBothRuns(): void {
+  const { until, playing } = useDualPlayback.getState();
+  if (playing || provider.last === null) return;
   // Restart from the beginning when at the end.
-  if (head.at >= until) head.at = 0;
-  head.since = performance.now();
-  useTwoRuns.setState({ playing: true });
-  question({ type: 'show', at: head.at });
-  requestAnimationFrame(goOn);
+  if (playhead.at >= until) playhead.at = 0;
+  playhead.since = performance.now();
+  useDualPlayback.setState({ playing: true });
+  requestFrames({ type: 'show', at: playhead.at });
+  requestAnimationFrame(onAnimationFrame);
 }
 
-export function pauseBoth(): void {
-  head.at = headNow();
-  useTwoRuns.setState({ playing: false });
+export function pauseBothRuns(): void {
+  playhead.at = dualPlayheadTime();
+  useDualPlayback.setState({ playing: false });
   paint();
 }
 
-export const toggleBoth = (): void => (useTwoRuns.getState().playing ? pauseBoth() : playBoth());
+export const toggleDualPlayback = (): void => (useDualPlayback.getState().playing ? pauseBothRuns() : playBothRuns());
 
-export function seekBoth(at: Micros): void {
-  const within = Math.max(0, Math.min(useTwoRuns.getState().until, Math.round(at)));
-  Object.assign(head, { at: within, since: performance.now() });
-  question({ type: 'show', at: within });
+export function seekBothRuns(at: Micros): void {
+  const clamped = Math.max(0, Math.min(useDualPlayback.getState().until, Math.round(at)));
+  Object.assign(playhead, { at: clamped, since: performance.now() });
+  requestFrames({ type: 'show', at: clamped });
 }
 
 /** Steps to the next or previous event in either run. */
-export function stepBoth(direction: 1 | -1): void {
-  if (useTwoRuns.getState().playing) pauseBoth();
-  question({ type: 'step', from: Math.round(head.at), direction });
+export function stepBothRuns(direction: 1 | -1): void {
+  if (useDualPlayback.getState().playing) pauseBothRuns();
+  requestFrames({ type: 'step', from: Math.round(playhead.at), direction });
 }
 
-export function setBothSpeed(speed: number): void {
-  Object.assign(head, { at: headNow(), since: performance.now() });
-  useTwoRuns.setState({ speed });
+export function setDualPlaybackSpeed(speed: number): void {
+  Object.assign(playhead, { at: dualPlayheadTime(), since: performance.now() });
+  useDualPlayback.setState({ speed });
   paint();
 }
 
 /** Keeps one request in flight and queues only the newest of the others. */
-function question(q: MomentQuestion): void {
-  if (talk.waits) talk.next = q;
-  else if (talk.ask !== null) {
-    talk.waits = true;
-    talk.ask(q);
+function requestFrames(q: FramePairRequest): void {
+  if (provider.waits) provider.next = q;
+  else if (provider.ask !== null) {
+    provider.waits = true;
+    provider.ask(q);
   }
 }
 
-function goOn(): void {
-  const { playing, until } = useTwoRuns.getState();
-  if (!playing || talk.last === null) return;
-  const at = headNow();
+function onAnimationFrame(): void {
+  const { playing, until } = useDualPlayback.getState();
+  if (!playing || provider.last === null) return;
+  const at = dualPlayheadTime();
   if (at >= until) {
-    pauseBoth();
-    return question({ type: 'show', at: until });
+    pauseBothRuns();
+    return requestFrames({ type: 'show', at: until });
   }
-  if (!talk.waits && at >= (talk.last.nextAt ?? until)) question({ type: 'show', at: Math.floor(at) });
-  requestAnimationFrame(goOn);
+  if (!provider.waits && at >= (provider.last.nextAt ?? until)) requestFrames({ type: 'show', at: Math.floor(at) });
+  requestAnimationFrame(onAnimationFrame);
 }
 
 function paint(): void {
-  const { last } = talk;
+  const { last } = provider;
   if (last === null) return;
-  const { playing, speed } = useTwoRuns.getState();
-  const shownAt = Math.max(last.at, Math.min(headNow(), last.nextAt ?? last.at));
-  last.frames.forEach((frame, i) => sources[i]!.accept({ type: 'frame', frame, shownAt, playing, speed, live: false }));
+  const { playing, speed } = useDualPlayback.getState();
+  const shownAt = Math.max(last.at, Math.min(dualPlayheadTime(), last.nextAt ?? last.at));
+  last.frames.forEach((frame, i) => dualFrameSources[i]!.accept({ type: 'frame', frame, shownAt, playing, speed, live: false }));
 }

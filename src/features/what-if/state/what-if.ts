@@ -3,27 +3,27 @@
 import { create } from 'zustand';
 import type { EventNumber } from '../../../base/units.ts';
 import { printCondition } from '../../../core/scenario/condition.ts';
-import { printChange, type Change } from '../model/change.ts';
-import { readWanted } from '../model/ask-text.ts';
-import type { ActFrame, FromWhatIf, ToWhatIf, WhatIfFrame } from '../job/what-if-protocol.ts';
-import { sentenceOf } from '../../../ui/state/actions.ts';
-import { closeDialog, useChoices } from '../../../ui/state/choices.ts';
+import { printConfigChange, type WhatIfConfigChange } from '../model/change.ts';
+import { parseComparisonSpec } from '../model/ask-text.ts';
+import type { ScriptActionFrame, WhatIfWorkerMessage, WhatIfWorkerRequest, WhatIfFrame } from '../job/what-if-protocol.ts';
+import { errorMessageOf } from '../../../ui/state/actions.ts';
+import { closeDialog, useUiState } from '../../../ui/state/choices.ts';
 import { engine } from '../../../ui/state/engine.ts';
 import { downloadFile, openTraceFile } from '../../../ui/state/files.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
-import { SideJob } from '../../../ui/state/side-job.ts';
+import { BackgroundJob } from '../../../ui/state/side-job.ts';
 import { makeWhatIfWorker } from '../../../ui/state/side-workers.ts';
-import { beginTwoRuns, endTwoRuns, showMoments } from './two-runs.ts';
+import { startDualPlayback, endDualPlayback, receiveFramePair } from './two-runs.ts';
 
 export interface WhatIfState {
-  readonly change: Change;
+  readonly change: WhatIfConfigChange;
   /** Event at which the change takes effect. Null means the start of the run. */
   readonly from: EventNumber | null;
   /** Last event of the run when the comparison was requested. */
   readonly to: EventNumber | null;
   /** Trigger conditions edited by the user, as typed, keyed by the action's index in the script. */
-  readonly whens: Readonly<Record<number, string>>;
-  readonly story: readonly ActFrame[] | null;
+  readonly conditionOverrides: Readonly<Record<number, string>>;
+  readonly story: readonly ScriptActionFrame[] | null;
   /** 'telling' means that the script of actions is being extracted from the run. */
   readonly stage: 'telling' | 'choosing' | 'comparing' | 'ready';
   /** Description of the current phase, and the number of events processed. */
@@ -33,11 +33,11 @@ export interface WhatIfState {
   readonly error: string;
 }
 
-const FIRST: WhatIfState = {
+const INITIAL_STATE: WhatIfState = {
   change: {},
   from: null,
   to: null,
-  whens: {},
+  conditionOverrides: {},
   story: null,
   stage: 'telling',
   progress: null,
@@ -45,17 +45,19 @@ const FIRST: WhatIfState = {
   error: '',
 };
 
-export const useWhatIf = create<WhatIfState>()(() => FIRST);
+export const useWhatIf = create<WhatIfState>()(() => INITIAL_STATE);
 
-const job = new SideJob<ToWhatIf, FromWhatIf>(hear, (why) => fail(`The comparison stopped: ${why}.`));
+const job = new BackgroundJob<WhatIfWorkerRequest, WhatIfWorkerMessage>(handleWorkerMessage, (reason) =>
+  fail(`The comparison stopped: ${reason}.`),
+);
 /** Incremented whenever the dialog opens or closes, to discard stale async results. */
 const at = { turn: 0 };
 
 /** Pauses the run and extracts its script of actions. Also starts the comparison if the URL specifies one. */
-export async function openWhatIf(make = makeWhatIfWorker): Promise<void> {
+export async function openWhatIf(makeWorker = makeWhatIfWorker): Promise<void> {
   const turn = ++at.turn;
-  const { whatIf: wanted } = useChoices.getState();
-  useWhatIf.setState({ ...FIRST, ...(wanted === '' ? {} : choicesIn(wanted)) });
+  const { whatIf: requestText } = useUiState.getState();
+  useWhatIf.setState({ ...INITIAL_STATE, ...(requestText === '' ? {} : parseRequestOptions(requestText)) });
   try {
     await engine.request('pause');
     const { text: trace } = await engine.request('save');
@@ -63,69 +65,71 @@ export async function openWhatIf(make = makeWhatIfWorker): Promise<void> {
     if (turn !== at.turn) return; // The dialog was closed in the meantime.
     if (branch === undefined) return fail('No run is open yet.');
     useWhatIf.setState(({ to }) => ({ to: to ?? useRunState.getState().run!.tipEvent }));
-    job.begin(make, { type: 'tell', trace, branch });
+    job.start(makeWorker, { type: 'tell', trace, branch });
   } catch (error) {
-    if (turn === at.turn) fail(sentenceOf(error));
+    if (turn === at.turn) fail(errorMessageOf(error));
   }
 }
 
 /** Stops the worker and playback when the dialog closes. */
-export function closeWhatIf(): void {
+export function disposeWhatIf(): void {
   at.turn++;
   job.end();
-  endTwoRuns();
+  endDualPlayback();
 }
 
-export function leaveWhatIf(): void {
-  setAddress('');
+export function dismissWhatIfDialog(): void {
+  setUrlParam('');
   closeDialog();
 }
 
-export function changeWhatIf(change: Partial<Pick<WhatIfState, 'change' | 'from' | 'whens'>>): void {
+export function updateWhatIfOptions(change: Partial<Pick<WhatIfState, 'change' | 'from' | 'conditionOverrides'>>): void {
   useWhatIf.setState({ ...change, error: '' });
 }
 
 /** Discards the comparison and returns to the settings form. */
-export function chooseAgain(): void {
-  endTwoRuns();
-  setAddress('');
+export function returnToWhatIfForm(): void {
+  endDualPlayback();
+  setUrlParam('');
   useWhatIf.setState({ stage: 'choosing', frame: null, error: '' });
 }
 
-export function compare(): void {
-  const wanted = wantedText(useWhatIf.getState());
-  const read = readWanted(wanted);
+export function startWhatIfComparison(): void {
+  const requestText = serializeRequest(useWhatIf.getState());
+  const read = parseComparisonSpec(requestText);
   if (!read.ok) return useWhatIf.setState({ error: read.error });
   useWhatIf.setState({ stage: 'comparing', progress: null, error: '' });
-  setAddress(wanted);
-  job.say({ type: 'compare', wanted });
+  setUrlParam(requestText);
+  job.post({ type: 'compare', wanted: requestText });
 }
 
 /** Serializes the comparison for the URL. Empty or unchanged conditions are omitted and use the derived default. */
-function wantedText({ change, from, to, whens, story }: WhatIfState): string {
-  const own = Object.entries(whens).filter(([step, text]) => text.trim() !== '' && text.trim() !== story?.[Number(step)]?.when);
-  const acts = own.map(([step, text]) => `act ${Number(step) + 1}: ${text}`);
-  return [printChange(change), ...(from === null ? [] : [`from ${from}`]), ...(to === null ? [] : [`to ${to}`]), ...acts].join('; ');
+function serializeRequest({ change, from, to, conditionOverrides: whens, story }: WhatIfState): string {
+  const edited = Object.entries(whens).filter(([step, text]) => text.trim() !== '' && text.trim() !== story?.[Number(step)]?.when);
+  const actionLines = edited.map(([step, text]) => `act ${Number(step) + 1}: ${text}`);
+  return [printConfigChange(change), ...(from === null ? [] : [`from ${from}`]), ...(to === null ? [] : [`to ${to}`]), ...actionLines].join(
+    '; ',
+  );
 }
 
 /** Exports the script as a scenario (to the clipboard or a file), or opens the alternative run as a separate run. */
-export const write = (what: 'trace' | 'scenario'): void => job.say({ type: 'write', what });
+export const exportWhatIf = (what: 'trace' | 'scenario'): void => job.post({ type: 'write', what });
 
-function hear(message: FromWhatIf): void {
+function handleWorkerMessage(message: WhatIfWorkerMessage): void {
   switch (message.type) {
     case 'progress':
       return useWhatIf.setState({ progress: message });
     case 'story': {
       useWhatIf.setState({ story: message.story, stage: 'choosing', progress: null });
-      if (useChoices.getState().whatIf !== '' && useWhatIf.getState().error === '') compare();
+      if (useUiState.getState().whatIf !== '' && useWhatIf.getState().error === '') startWhatIfComparison();
       return;
     }
     case 'ready':
-      return show(message.frame);
+      return showComparison(message.frame);
     case 'moment':
-      return showMoments(message);
+      return receiveFramePair(message);
     case 'written':
-      return void (message.what === 'trace' ? openOther(message) : copyScenario(message));
+      return void (message.what === 'trace' ? openAlternativeRun(message) : copyScenario(message));
     case 'refused':
       if (message.about !== 'write') return fail(message.error);
       return showNotice({ id: 'what-if', tone: 'error', title: 'It could not be written', text: message.error });
@@ -133,22 +137,22 @@ function hear(message: FromWhatIf): void {
 }
 
 /** Shows the comparison at the first difference, or at the page's playhead if the runs do not differ. */
-function show(frame: WhatIfFrame): void {
+function showComparison(frame: WhatIfFrame): void {
   const { frame: shown, speed } = useRunState.getState();
   useWhatIf.setState({ frame, stage: 'ready', progress: null });
-  beginTwoRuns(frame.until, frame.difference?.at ?? shown?.at ?? 0, speed, (message) => job.say(message));
+  startDualPlayback(frame.until, frame.difference?.at ?? shown?.at ?? 0, speed, (message) => job.post(message));
 }
 
 function fail(error: string): void {
   useWhatIf.setState(({ story }) => ({ stage: story === null ? 'telling' : 'choosing', progress: null, error }));
 }
 
-async function openOther({ name, text }: Extract<FromWhatIf, { type: 'written' }>): Promise<void> {
-  leaveWhatIf();
+async function openAlternativeRun({ name, text }: Extract<WhatIfWorkerMessage, { type: 'written' }>): Promise<void> {
+  dismissWhatIfDialog();
   await openTraceFile({ name, text });
 }
 
-async function copyScenario({ name, text }: Extract<FromWhatIf, { type: 'written' }>): Promise<void> {
+async function copyScenario({ name, text }: Extract<WhatIfWorkerMessage, { type: 'written' }>): Promise<void> {
   try {
     await navigator.clipboard.writeText(text);
     showNotice({
@@ -163,20 +167,20 @@ async function copyScenario({ name, text }: Extract<FromWhatIf, { type: 'written
   }
 }
 
-function choicesIn(wanted: string): Partial<WhatIfState> {
-  const read = readWanted(wanted);
+function parseRequestOptions(requestText: string): Partial<WhatIfState> {
+  const read = parseComparisonSpec(requestText);
   if (!read.ok) return { error: read.error };
   const { change, from, to, whens } = read.value;
   return {
     change,
     from: from === 0 ? null : from,
     to,
-    whens: Object.fromEntries([...whens].map(([i, when]) => [i, printCondition(when)])),
+    conditionOverrides: Object.fromEntries([...whens].map(([i, when]) => [i, printCondition(when)])),
   };
 }
 
-function setAddress(whatIf: string): void {
-  useChoices.setState((c) => {
+function setUrlParam(whatIf: string): void {
+  useUiState.setState((c) => {
     c.whatIf = whatIf;
   });
 }

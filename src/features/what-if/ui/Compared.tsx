@@ -3,17 +3,17 @@ import { formatTime } from '../../../base/units.ts';
 import { PROTOCOL_TITLES } from '../../../core/sim/terms.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { WhatIfFrame } from '../job/what-if-protocol.ts';
-import type { Config, FieldName } from '../../../core/sim/config.ts';
-import { FIELDS } from '../../../core/sim/fields.ts';
+import type { WorldConfig, ConfigFieldName } from '../../../core/sim/config.ts';
+import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import { useWhatIf } from '../state/what-if.ts';
-import type { Change } from '../model/change.ts';
-import { formatValue } from '../../../ui/panels/controls/field-values.ts';
-import { ruleWords } from '../../../ui/panels/controls/rule-words.ts';
-import { TwoClusters } from './TwoClusters.tsx';
-import { TwoTracks } from './TwoTracks.tsx';
+import type { WhatIfConfigChange } from '../model/change.ts';
+import { formatFieldValue } from '../../../ui/panels/controls/field-values.ts';
+import { formatRuleName } from '../../../ui/panels/controls/rule-words.ts';
+import { SideBySideClusters } from './TwoClusters.tsx';
+import { ComparisonTimeline } from './TwoTracks.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 
-export function Compared({ frame, change }: { readonly frame: WhatIfFrame; readonly change: Change }) {
+export function WhatIfComparison({ frame, change }: { readonly frame: WhatIfFrame; readonly change: WhatIfConfigChange }) {
   const protocol = useRunState((s) => s.frame?.config.protocol ?? 'multi-paxos');
   const [first, ...rest] = frame.verdict;
   return (
@@ -28,35 +28,38 @@ export function Compared({ frame, change }: { readonly frame: WhatIfFrame; reado
           </ul>
         )}
       </Status>
-      <TwoClusters
-        names={[change.protocol === undefined ? 'This run' : `This run: ${PROTOCOL_TITLES[protocol]}`, `What if: ${sayChange(change)}`]}
+      <SideBySideClusters
+        names={[
+          change.protocol === undefined ? 'This run' : `This run: ${PROTOCOL_TITLES[protocol]}`,
+          `What if: ${describeChange(change)}`,
+        ]}
       />
-      <TwoTracks sides={frame.sides} until={frame.until} difference={frame.difference} />
+      <ComparisonTimeline sides={frame.sides} until={frame.until} difference={frame.difference} />
       {change.protocol !== undefined && (
         <p className="kit-sentence">
           Pauses also depend on a choice that Synod made: its Multi-Paxos candidate keeps requests until it leads, while its Raft candidate
           tells clients to try again.
         </p>
       )}
-      <ActsCompared frame={frame} />
+      <ActionTimesTable frame={frame} />
     </>
   );
 }
 
 /** Formats a change, as in `sync latency 20 ms, window 1`. */
-function sayChange(change: Change): string {
-  return (Object.entries(change) as [keyof Config, unknown][])
+function describeChange(change: WhatIfConfigChange): string {
+  return (Object.entries(change) as [keyof WorldConfig, unknown][])
     .map(([name, value]) => {
       if (name === 'switches')
-        return change.switches!.length === 0 ? 'every rule holds' : `without “${change.switches!.map(ruleWords).join('”, “')}”`;
+        return change.switches!.length === 0 ? 'every rule holds' : `without “${change.switches!.map(formatRuleName).join('”, “')}”`;
       if (name === 'protocol') return PROTOCOL_TITLES[change.protocol!];
       if (name === 'nodeSyncMicros') return 'other disks';
-      return `${FIELDS[name].label.toLowerCase()} ${formatValue(name as FieldName, value as string)}`;
+      return `${CONFIG_FIELDS[name].label.toLowerCase()} ${formatFieldValue(name as ConfigFieldName, value as string)}`;
     })
     .join(', ');
 }
 
-function ActsCompared({ frame }: { readonly frame: WhatIfFrame }) {
+function ActionTimesTable({ frame }: { readonly frame: WhatIfFrame }) {
   const story = useWhatIf((s) => s.story) ?? [];
   if (story.length === 0) return null;
   return (
@@ -72,13 +75,13 @@ function ActsCompared({ frame }: { readonly frame: WhatIfFrame }) {
         </thead>
         <tbody>
           {story.map((act, i) => {
-            const there = frame.acts[i];
+            const replayed = frame.acts[i];
             return (
               <tr key={i}>
                 <th scope="row">{act.act}</th>
                 <td className="mono">{formatTime(act.at)} ms</td>
-                <td className={(there?.at ?? null) === null ? undefined : 'mono'}>
-                  {there === undefined || there.at === null ? there?.not || 'not any more' : `${formatTime(there.at)} ms`}
+                <td className={(replayed?.at ?? null) === null ? undefined : 'mono'}>
+                  {replayed === undefined || replayed.at === null ? replayed?.not || 'not any more' : `${formatTime(replayed.at)} ms`}
                 </td>
               </tr>
             );

@@ -3,23 +3,23 @@ import { useState } from 'react';
 import { Pencil, Undo2 } from 'lucide-react';
 import { formatTime } from '../../../base/units.ts';
 import { parseCondition } from '../../../core/scenario/condition.ts';
-import { changeWhatIf, useWhatIf } from '../state/what-if.ts';
-import type { ActFrame } from '../job/what-if-protocol.ts';
+import { updateWhatIfOptions, useWhatIf } from '../state/what-if.ts';
+import type { ScriptActionFrame } from '../job/what-if-protocol.ts';
 import { IconButton } from '../../../ui/kit/Button.tsx';
 import { TextField } from '../../../ui/kit/Field.tsx';
 
-export function Story({ busy }: { readonly busy: boolean }) {
+export function WhatIfScriptEditor({ busy }: { readonly busy: boolean }) {
   const { story } = useWhatIf();
   return (
     <section className="what-if-story" aria-label="What was done">
       <h3>What was done</h3>
-      {story === null ? <p className="kit-sentence">The run is executed again, to see when.</p> : <Acts story={story} busy={busy} />}
+      {story === null ? <p className="kit-sentence">The run is executed again, to see when.</p> : <ActionList story={story} busy={busy} />}
     </section>
   );
 }
 
-function Acts({ story, busy }: { readonly story: readonly ActFrame[]; readonly busy: boolean }) {
-  const across = useWhatIf((s) => s.change.protocol !== undefined);
+function ActionList({ story, busy }: { readonly story: readonly ScriptActionFrame[]; readonly busy: boolean }) {
+  const changesProtocol = useWhatIf((s) => s.change.protocol !== undefined);
   if (story.length === 0)
     return (
       <p className="kit-sentence">
@@ -30,45 +30,45 @@ function Acts({ story, busy }: { readonly story: readonly ActFrame[]; readonly b
     <>
       <p className="kit-sentence">
         It happens in the other run too:{' '}
-        {across ? 'each act at the same time' : 'each act after the one before it, as soon as the same is the case there'}. What is done to
-        the leader is done to whoever leads there.
+        {changesProtocol ? 'each act at the same time' : 'each act after the one before it, as soon as the same is the case there'}. What is
+        done to the leader is done to whoever leads there.
       </p>
       <ol className="what-if-acts">
         {story.map((act, i) => (
-          <Act key={i} act={act} place={i} busy={busy} />
+          <ActionItem key={i} act={act} index={i} busy={busy} />
         ))}
       </ol>
     </>
   );
 }
 
-interface ActProps {
-  readonly act: ActFrame;
-  readonly place: number;
+interface ActionItemProps {
+  readonly act: ScriptActionFrame;
+  readonly index: number;
   readonly busy: boolean;
 }
 
-function Act({ act, place, busy }: ActProps) {
-  const own = useWhatIf((s) => s.whens[place] !== undefined);
-  const across = useWhatIf((s) => s.change.protocol !== undefined);
+function ActionItem({ act, index, busy }: ActionItemProps) {
+  const isCustom = useWhatIf((s) => s.conditionOverrides[index] !== undefined);
+  const changesProtocol = useWhatIf((s) => s.change.protocol !== undefined);
   return (
     <li>
       <span className="what-if-act">
         <b>{act.act}</b>
         <span className="mono">{formatTime(act.at)} ms</span>
       </span>
-      {own ? (
-        <OwnCondition act={act} place={place} busy={busy} />
+      {isCustom ? (
+        <CustomCondition act={act} index={index} busy={busy} />
       ) : (
         <span className="what-if-when">
-          {across ? 'At the same time' : act.says}
+          {changesProtocol ? 'At the same time' : act.says}
           <IconButton
             icon={Pencil}
-            look="quiet"
+            variant="quiet"
             size="sm"
             label={`Change when “${act.act}” comes`}
             disabled={busy}
-            onClick={() => setWhen(place, act.when)}
+            onClick={() => setCondition(index, act.when)}
           />
         </span>
       )}
@@ -76,8 +76,8 @@ function Act({ act, place, busy }: ActProps) {
   );
 }
 
-function OwnCondition({ act, place, busy }: ActProps) {
-  const text = useWhatIf((s) => s.whens[place]) ?? '';
+function CustomCondition({ act, index, busy }: ActionItemProps) {
+  const text = useWhatIf((s) => s.conditionOverrides[index]) ?? '';
   const [first] = useState(text);
   const read = text.trim() === '' ? null : parseCondition(text);
   return (
@@ -89,16 +89,16 @@ function OwnCondition({ act, place, busy }: ActProps) {
         placeholder="acknowledged 3"
         value={text}
         disabled={busy}
-        refusal={read === null || read.ok ? undefined : read.error}
-        onChange={(e) => setWhen(place, e.target.value)}
+        error={read === null || read.ok ? undefined : read.error}
+        onChange={(e) => setCondition(index, e.target.value)}
       />
-      <IconButton icon={Undo2} look="quiet" size="sm" label="As it was" disabled={busy} onClick={() => setWhen(place, null)} />
+      <IconButton icon={Undo2} variant="quiet" size="sm" label="As it was" disabled={busy} onClick={() => setCondition(index, null)} />
     </span>
   );
 }
 
 /** Overrides an action's condition. Null restores the condition derived from the run. */
-function setWhen(place: number, when: string | null): void {
-  const { [place]: _, ...rest } = useWhatIf.getState().whens;
-  changeWhatIf({ whens: when === null ? rest : { ...rest, [place]: when } });
+function setCondition(index: number, when: string | null): void {
+  const { [index]: _, ...rest } = useWhatIf.getState().conditionOverrides;
+  updateWhatIfOptions({ conditionOverrides: when === null ? rest : { ...rest, [index]: when } });
 }

@@ -1,21 +1,21 @@
 // Shows two clusters side by side, or one at a time on phones, each painted from its own frames at a shared time. Protocol-independent.
 import { useRef, useState } from 'react';
-import { sources, useTwoRuns } from '../state/two-runs.ts';
+import { dualFrameSources, useDualPlayback } from '../state/two-runs.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { leaderSentence, stageText } from '../../../core/view/stage-text.ts';
+import { describeLeadership, describeStage } from '../../../core/view/stage-text.ts';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
-import { crowding, useLayoutMode } from '../../../ui/kit/layout-mode.ts';
-import { flowsReason } from '../../../ui/panels/stage/Flows.tsx';
-import { StagePicture } from '../../../ui/panels/stage/StagePicture.tsx';
+import { classifyNodeCount, useLayoutMode } from '../../../ui/kit/layout-mode.ts';
+import { explainFlowMode } from '../../../ui/panels/stage/Flows.tsx';
+import { StageSvg } from '../../../ui/panels/stage/StagePicture.tsx';
 import { useStageSize } from '../../../ui/panels/stage/use-size.ts';
 import '../../../ui/panels/stage/stage.css';
 import '../../../ui/panels/stage/flights.css';
 
 type Side = 0 | 1;
 
-export function TwoClusters({ names }: { readonly names: readonly [string, string] }) {
+export function SideBySideClusters({ names }: { readonly names: readonly [string, string] }) {
   const phone = useLayoutMode() === 'phone';
-  const nodes = useTwoRuns((s) => Math.max(...s.frames.map((f) => f?.nodes.length ?? 0)));
+  const nodes = useDualPlayback((s) => Math.max(...s.frames.map((f) => f?.nodes.length ?? 0)));
   const [shown, setShown] = useState<Side>(1);
   const sides: readonly Side[] = phone ? [shown] : [0, 1];
   return (
@@ -32,7 +32,7 @@ export function TwoClusters({ names }: { readonly names: readonly [string, strin
           onChange={(value) => setShown(value === '0' ? 0 : 1)}
         />
       )}
-      <div className="two-clusters" data-nodes={crowding(nodes)}>
+      <div className="two-clusters" data-nodes={classifyNodeCount(nodes)}>
         {sides.map((side) => (
           <Cluster key={side} side={side} name={names[side]} />
         ))}
@@ -42,29 +42,29 @@ export function TwoClusters({ names }: { readonly names: readonly [string, strin
 }
 
 function Cluster({ side, name }: { readonly side: Side; readonly name: string }) {
-  const frame = useTwoRuns((s) => s.frames[side]);
+  const frame = useDualPlayback((s) => s.frames[side]);
   return (
     <section className="two-clusters-one" aria-label={name}>
       <header>
         <h3>{name}</h3>
-        {frame !== null && <span>{leaderSentence(frame)}</span>}
+        {frame !== null && <span>{describeLeadership(frame)}</span>}
       </header>
-      {frame !== null && <Picture frame={frame} side={side} />}
+      {frame !== null && <ClusterStage frame={frame} side={side} />}
     </section>
   );
 }
 
-function Picture({ frame, side }: { readonly frame: Frame; readonly side: Side }) {
+function ClusterStage({ frame, side }: { readonly frame: Frame; readonly side: Side }) {
   const ref = useRef<HTMLDivElement>(null);
   const size = useStageSize(ref);
-  const flows = useTwoRuns((s) => flowsReason(frame, s.playing, s.speed) !== '');
+  const flows = useDualPlayback((s) => explainFlowMode(frame, s.playing, s.speed) !== '');
   return (
     <div ref={ref} className="stage-body">
       {size !== null && size.width > 0 && size.height > 0 && (
-        <StagePicture frame={frame} size={size} flows={flows} source={sources[side]} />
+        <StageSvg frame={frame} size={size} flows={flows} source={dualFrameSources[side]} />
       )}
       <ul className="unseen">
-        {stageText(frame).map((sentence, i) => (
+        {describeStage(frame).map((sentence, i) => (
           <li key={i}>{sentence}</li>
         ))}
       </ul>

@@ -2,23 +2,30 @@
 import { useEffect, useLayoutEffect, useRef, type PointerEvent } from 'react';
 import { Flag, Pause, Play, SkipBack, StepBack, StepForward } from 'lucide-react';
 import { formatTime, type Micros } from '../../../base/units.ts';
-import { seekBoth, setBothSpeed, sources, stepBoth, toggleBoth, useTwoRuns } from '../state/two-runs.ts';
-import type { SideFrame, WhatIfFrame } from '../job/what-if-protocol.ts';
+import {
+  seekBothRuns,
+  setDualPlaybackSpeed,
+  dualFrameSources,
+  stepBothRuns,
+  toggleDualPlayback,
+  useDualPlayback,
+} from '../state/two-runs.ts';
+import type { WhatIfTrackFrame, WhatIfFrame } from '../job/what-if-protocol.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { formatSpeed } from '../../../ui/kit/format.ts';
 import { Menu } from '../../../ui/kit/Menu.tsx';
 import { Tooltip } from '../../../ui/kit/Tooltip.tsx';
-import { useWidth } from '../../../ui/kit/use-width.ts';
+import { useElementMetrics } from '../../../ui/kit/use-width.ts';
 import { useLayoutMode } from '../../../ui/kit/layout-mode.ts';
-import { layoutMarks, layoutLeaderSpans, sayMarks, type X } from '../../../ui/panels/timeline/layout.ts';
-import { MarkShape } from '../../../ui/panels/timeline/mark-shapes.tsx';
-import { describeSpeed, SPEEDS } from '../../../ui/panels/transport/Speed.tsx';
+import { layoutMarkers, layoutLeaderSpans, describeMarkerGroup, type TimeToPixels } from '../../../ui/panels/timeline/layout.ts';
+import { MarkerIcon } from '../../../ui/panels/timeline/mark-shapes.tsx';
+import { describeSpeed, PLAYBACK_SPEEDS } from '../../../ui/panels/transport/Speed.tsx';
 import '../../../ui/panels/timeline/timeline.css';
 import '../../../ui/panels/transport/transport.css';
 
 type Difference = WhatIfFrame['difference'];
 
-export function TwoTracks({ sides, until, difference }: Pick<WhatIfFrame, 'sides' | 'until' | 'difference'>) {
+export function ComparisonTimeline({ sides, until, difference }: Pick<WhatIfFrame, 'sides' | 'until' | 'difference'>) {
   return (
     <>
       <section className="two-tracks" aria-label="Time of both runs">
@@ -36,21 +43,21 @@ export function TwoTracks({ sides, until, difference }: Pick<WhatIfFrame, 'sides
 }
 
 function Controls({ difference }: { readonly difference: Difference }) {
-  const playing = useTwoRuns((s) => s.playing);
-  const speed = useTwoRuns((s) => s.speed);
+  const playing = useDualPlayback((s) => s.playing);
+  const speed = useDualPlayback((s) => s.speed);
   return (
     <div className="transport" role="group" aria-label="Time of both runs">
-      <IconButton icon={SkipBack} label="Both to the start" onClick={() => seekBoth(0)} />
-      <IconButton icon={StepBack} label="Both one event back" onClick={() => stepBoth(-1)} />
-      <button type="button" className="transport-play" aria-label={playing ? 'Pause both' : 'Play both'} onClick={toggleBoth}>
+      <IconButton icon={SkipBack} label="Both to the start" onClick={() => seekBothRuns(0)} />
+      <IconButton icon={StepBack} label="Both one event back" onClick={() => stepBothRuns(-1)} />
+      <button type="button" className="transport-play" aria-label={playing ? 'Pause both' : 'Play both'} onClick={toggleDualPlayback}>
         {playing ? <Pause aria-hidden /> : <Play aria-hidden />}
       </button>
-      <IconButton icon={StepForward} label="Both one event on" onClick={() => stepBoth(1)} />
-      {difference !== null && <ToDifference at={difference.at} />}
+      <IconButton icon={StepForward} label="Both one event on" onClick={() => stepBothRuns(1)} />
+      {difference !== null && <SeekDifferenceButton at={difference.at} />}
       <Menu
         items={[
           { heading: 'What one second shows of the clusters’ time' },
-          ...SPEEDS.map((s) => ({ label: formatSpeed(s), checked: s === speed, run: () => setBothSpeed(s) })),
+          ...PLAYBACK_SPEEDS.map((s) => ({ label: formatSpeed(s), checked: s === speed, run: () => setDualPlaybackSpeed(s) })),
         ]}
       >
         <Button className="mono" aria-label={`Speed ${formatSpeed(speed)}. ${describeSpeed(speed)}`}>
@@ -65,9 +72,9 @@ function Controls({ difference }: { readonly difference: Difference }) {
   );
 }
 
-function ToDifference({ at }: { readonly at: Micros }) {
+function SeekDifferenceButton({ at }: { readonly at: Micros }) {
   const phone = useLayoutMode() === 'phone';
-  const go = (): void => seekBoth(at);
+  const go = (): void => seekBothRuns(at);
   if (phone) return <IconButton icon={Flag} label="First difference" onClick={go} />;
   return (
     <Button icon={Flag} onClick={go}>
@@ -81,7 +88,7 @@ function Time() {
   const ref = useRef<HTMLSpanElement>(null);
   useLayoutEffect(
     () =>
-      sources[0].onPaint((_, t) => {
+      dualFrameSources[0].onPaint((_, t) => {
         if (ref.current !== null) ref.current.textContent = formatTime(t);
       }),
     [],
@@ -91,25 +98,25 @@ function Time() {
 
 function Tracks({ sides, until, difference }: Pick<WhatIfFrame, 'sides' | 'until' | 'difference'>) {
   const box = useRef<HTMLDivElement>(null);
-  const head = useRef<HTMLDivElement>(null);
-  const { width, rem } = useWidth(box);
+  const playhead = useRef<HTMLDivElement>(null);
+  const { width, rem } = useElementMetrics(box);
   useEffect(() => {
     // The focused "Compare" button has just unmounted. Take focus so that the playback keys control both runs.
     if (document.activeElement === document.body || document.activeElement?.role === 'dialog') box.current?.focus({ preventScroll: true });
   }, []);
   // Frozen during playback, because a screen reader would announce every change.
-  const at = useTwoRuns((s) => (s.playing ? null : s.at));
-  const x: X = (time) => (time / Math.max(1, until)) * width;
+  const at = useDualPlayback((s) => (s.playing ? null : s.at));
+  const x: TimeToPixels = (time) => (time / Math.max(1, until)) * width;
   useLayoutEffect(
     () =>
-      sources[0].onPaint((_, t) => {
-        if (head.current !== null) head.current.style.transform = `translateX(${Math.round((t / Math.max(1, until)) * width)}px)`;
+      dualFrameSources[0].onPaint((_, t) => {
+        if (playhead.current !== null) playhead.current.style.transform = `translateX(${Math.round((t / Math.max(1, until)) * width)}px)`;
       }),
     [until, width],
   );
   const scrub = (event: PointerEvent<HTMLDivElement>): void => {
     const { left } = event.currentTarget.getBoundingClientRect();
-    seekBoth(((event.clientX - left) / Math.max(1, width)) * until);
+    seekBothRuns(((event.clientX - left) / Math.max(1, width)) * until);
   };
   return (
     <div className="two-tracks-named">
@@ -135,17 +142,17 @@ function Tracks({ sides, until, difference }: Pick<WhatIfFrame, 'sides' | 'until
         {sides.map((side, i) => (
           <Lane key={i} side={side} differsAt={difference?.each[i] ?? null} x={x} width={width} scale={rem / 16} />
         ))}
-        <div ref={head} className="two-tracks-head" />
+        <div ref={playhead} className="two-tracks-head" />
       </div>
     </div>
   );
 }
 
 interface LaneProps {
-  readonly side: SideFrame;
+  readonly side: WhatIfTrackFrame;
   /** Time of the first difference in this run. */
   readonly differsAt: Micros | null;
-  readonly x: X;
+  readonly x: TimeToPixels;
   readonly width: number;
   readonly scale: number;
 }
@@ -155,10 +162,10 @@ function Lane({ side, differsAt, x, width, scale }: LaneProps) {
     <div className="two-tracks-lane">
       {differsAt !== null && <div className="two-tracks-mark" style={{ left: x(differsAt) }} />}
       <div className="two-tracks-marks">
-        {layoutMarks(side.marks, x, width, scale).map((group) => (
-          <Tooltip key={group.mark.event} text={`${formatTime(group.mark.at)} ms · ${sayMarks(group).join('; ')}`}>
+        {layoutMarkers(side.marks, x, width, scale).map((group) => (
+          <Tooltip key={group.mark.event} text={`${formatTime(group.mark.at)} ms · ${describeMarkerGroup(group).join('; ')}`}>
             <span className="mark" style={{ left: `max(0.5625rem, ${group.x}px)` }}>
-              <MarkShape kind={group.mark.kind} node={group.mark.actor} />
+              <MarkerIcon kind={group.mark.kind} node={group.mark.actor} />
               {group.marks.length > 1 && <span className="mark-count">+{group.marks.length - 1}</span>}
             </span>
           </Tooltip>

@@ -4,32 +4,32 @@ import { compareBallots, sameBallot, type Ballot } from './ballot.ts';
 import { isRemoved, newestConfiguration } from './configuration.ts';
 import type { Effect } from './effects.ts';
 import { learnCommitIndex } from './learner.ts';
-import { grantLease, isBound, leaseGranted, releaseLease } from './leases.ts';
+import { grantLease, isBoundByLease, blockingLease, releaseLease } from './leases.ts';
 import type { Accept, Heartbeat, Message, Prepare, PromiseMessage, ReportedVote } from './messages.ts';
-import type { Node } from './node.ts';
+import type { PaxosNode } from './node.ts';
 import type { DiskRecord } from './records.ts';
-import { hearLeader, resetElectionTimer, stepDown } from './role.ts';
+import { onLeaderContact, resetElectionTimer, stepDown } from './role.ts';
 
 /** Tracks the highest round seen, so that the next candidacy starts above it (E1). */
-export function noteRound(node: Node, ballot: Ballot): void {
+export function trackHighestRound(node: PaxosNode, ballot: Ballot): void {
   if (ballot.round > node.roundSeen) node.roundSeen = ballot.round;
 }
 
 /** A1, A2, D2: promises the ballot and reports all votes from `firstSlot` onward, or rejects it with the current promise. */
-export function onPrepare(node: Node, from: Address, m: Prepare, now: Micros, out: Effect[]): void {
+export function onPrepare(node: PaxosNode, from: Address, m: Prepare, now: Micros, out: Effect[]): void {
   if (isRemoved(node, from)) {
-    return answerRemoved(node, from, 'Prepare', out);
+    return replyToRemovedNode(node, from, 'Prepare', out);
   }
   if (m.resigned !== undefined) releaseLease(node, m.resigned);
-  if (isBound(node, from, now)) {
-    const { to, until } = leaseGranted(node, now);
+  if (isBoundByLease(node, from, now)) {
+    const { to, until } = blockingLease(node, now);
     out.push({ kind: 'lease', what: 'refused', whose: 'leader', node: to, until });
     out.push({ kind: 'send', to: from, message: { type: 'Reject', refused: m.ballot, promised: node.promised } });
     return;
   }
-  noteRound(node, m.ballot);
+  trackHighestRound(node, m.ballot);
   const order = compareBallots(m.ballot, node.promised);
-  if (order < 0) return refuse(node, from, 'Prepare', m.ballot, out);
+  if (order < 0) return sendReject(node, from, 'Prepare', m.ballot, out);
   const promise = makePromise(node, m);
   out.push({ kind: 'promise', ballot: m.ballot, previous: node.promised, votes: promise.votes.length });
   if (order > 0) {
@@ -45,14 +45,14 @@ export function onPrepare(node: Node, from: Address, m: Prepare, now: Micros, ou
 }
 
 /** A4: replies to a removed node with the current membership. */
-export function answerRemoved(node: Node, to: Address, what: 'Prepare' | 'PreVote' | 'Probe', out: Effect[]): void {
+export function replyToRemovedNode(node: PaxosNode, to: Address, what: 'Prepare' | 'PreVote' | 'Probe', out: Effect[]): void {
   const { slot, members } = newestConfiguration(node);
   out.push({ kind: 'ignore', what, why: 'removed' });
   out.push({ kind: 'send', to, message: { type: 'Members', slot, members } });
 }
 
 /** A2: builds a Promise message. Also used for a candidate's promise to itself. */
-export function makePromise(node: Node, m: Prepare): PromiseMessage {
+export function makePromise(node: PaxosNode, m: Prepare): PromiseMessage {
   const votes: ReportedVote[] = [];
   for (let slot = Math.max(m.firstSlot, node.log.floor + 1); slot <= node.log.lastVote(); slot++) {
     const vote = node.log.vote(slot);
@@ -71,13 +71,13 @@ export function makePromise(node: Node, m: Prepare): PromiseMessage {
 /**
  * A3, D3: votes unless the node has promised a higher ballot. A duplicate Accept is acknowledged again once the existing vote is synced.
  */
-export function onAccept(node: Node, from: Address, m: Accept, now: Micros, out: Effect[]): void {
-  noteRound(node, m.ballot);
+export function onAccept(node: PaxosNode, from: Address, m: Accept, now: Micros, out: Effect[]): void {
+  trackHighestRound(node, m.ballot);
   const order = compareBallots(m.ballot, node.promised);
-  if (order < 0 && !node.settings.broken.has('ignore-promise')) return refuse(node, from, 'Accept', m.ballot, out, m.slot);
+  if (order < 0 && !node.settings.broken.has('ignore-promise')) return sendReject(node, from, 'Accept', m.ballot, out, m.slot);
   if (order > 0) raisePromise(node, m.ballot, out);
-  if (order >= 0) hearLeader(node, from, m.ballot, now, out);
-  if (m.slot <= node.log.floor) return answerCovered(node, from, m, order > 0, out);
+  if (order >= 0) onLeaderContact(node, from, m.ballot, now, out);
+  if (m.slot <= node.log.floor) return acceptCheckpointedSlot(node, from, m, order > 0, out);
   const before = node.log.vote(m.slot);
   const again = before !== undefined && sameBallot(before.ballot, m.ballot);
   out.push({ kind: 'vote', slot: m.slot, ballot: m.ballot, entry: m.entry, again });
@@ -87,14 +87,14 @@ export function onAccept(node: Node, from: Address, m: Accept, now: Micros, out:
 }
 
 // D6: a durable checkpoint covers this chosen slot and substitutes for the vote. A newly raised promise must still be synced.
-function answerCovered(node: Node, from: Address, m: Accept, raised: boolean, out: Effect[]): void {
+function acceptCheckpointedSlot(node: PaxosNode, from: Address, m: Accept, raised: boolean, out: Effect[]): void {
   const record: DiskRecord | null = raised ? { type: 'promise', ballot: m.ballot, commitIndex: node.commitIndex } : null;
   out.push({ kind: 'vote', slot: m.slot, ballot: m.ballot, entry: m.entry, again: true });
   writeThenSend(node, record, from, { type: 'Accepted', ballot: m.ballot, slot: m.slot }, 'vote-before-sync', out);
 }
 
 /** Adds the vote to the in-memory log and returns the record that must be synced before the vote is acknowledged. */
-export function writeVote(node: Node, m: Accept): DiskRecord {
+export function writeVote(node: PaxosNode, m: Accept): DiskRecord {
   const record = { type: 'vote', ballot: m.ballot, slot: m.slot, entry: m.entry, commitIndex: node.commitIndex } as const;
   node.log.setVote(m.slot, record);
   return record;
@@ -102,22 +102,22 @@ export function writeVote(node: Node, m: Accept): DiskRecord {
 
 // A5: a quorum promised the ballot of any leader that this node has followed. Leaders with lower ballots are therefore obsolete, even if
 // this node did not promise that ballot.
-const highestHeard = ({ promised, leaderBallot, settings }: Node): Ballot =>
+const highestKnownBallot = ({ promised, leaderBallot, settings }: PaxosNode): Ballot =>
   compareBallots(leaderBallot, promised) > 0 && !settings.broken.has('follow-old-leader') ? leaderBallot : promised;
 
 /** A5: records the leader and learns its commit index. A heartbeat never raises the promise. */
-export function onHeartbeat(node: Node, from: Address, m: Heartbeat, now: Micros, out: Effect[]): void {
-  noteRound(node, m.ballot);
-  if (compareBallots(m.ballot, highestHeard(node)) < 0) return refuse(node, from, 'Heartbeat', m.ballot, out);
+export function onHeartbeat(node: PaxosNode, from: Address, m: Heartbeat, now: Micros, out: Effect[]): void {
+  trackHighestRound(node, m.ballot);
+  if (compareBallots(m.ballot, highestKnownBallot(node)) < 0) return sendReject(node, from, 'Heartbeat', m.ballot, out);
   if (node.role !== 'follower' && compareBallots(m.ballot, node.ballot) > 0) stepDown(node, m.ballot, 'higher-ballot', out);
-  hearLeader(node, from, m.ballot, now, out);
+  onLeaderContact(node, from, m.ballot, now, out);
   learnCommitIndex(node, m.commitIndex, m.ballot, from, out);
   node.checkpointAt = Math.max(node.checkpointAt, m.checkpointAt); // C4: heartbeats repeat the index for nodes that were down or missed CheckpointAt.
   grantLease(node, from, now);
 }
 
 /** A5: acknowledges a heartbeat unless it was rejected. Called last, because the reply reports the current applied index. */
-export function acknowledge(node: Node, from: Address, m: Heartbeat, readyToLead: boolean, out: Effect[]): void {
+export function acknowledgeHeartbeat(node: PaxosNode, from: Address, m: Heartbeat, readyToLead: boolean, out: Effect[]): void {
   if (node.leader !== from || !sameBallot(node.leaderBallot, m.ballot)) return;
   const { ballot, sentAt, round } = m;
   const { appliedIndex, checkpoint } = node;
@@ -126,20 +126,27 @@ export function acknowledge(node: Node, from: Address, m: Heartbeat, readyToLead
 }
 
 // D4: a Reject does not wait for a sync.
-function refuse(node: Node, to: Address, what: 'Prepare' | 'Accept' | 'Heartbeat', ballot: Ballot, out: Effect[], slot?: Slot): void {
-  const promised = what === 'Heartbeat' ? highestHeard(node) : node.promised;
+function sendReject(
+  node: PaxosNode,
+  to: Address,
+  what: 'Prepare' | 'Accept' | 'Heartbeat',
+  ballot: Ballot,
+  out: Effect[],
+  slot?: Slot,
+): void {
+  const promised = what === 'Heartbeat' ? highestKnownBallot(node) : node.promised;
   out.push({ kind: 'refuse', what, ballot, promised, ...(slot === undefined ? {} : { slot }) });
   out.push({ kind: 'send', to, message: { type: 'Reject', refused: ballot, promised } });
 }
 
-function raisePromise(node: Node, ballot: Ballot, out: Effect[]): void {
+function raisePromise(node: PaxosNode, ballot: Ballot, out: Effect[]): void {
   node.promised = ballot;
   if (node.role !== 'follower') stepDown(node, ballot, 'higher-ballot', out);
 }
 
 /** D2, D3: holds the message until the record is synced, unless a rule switch disables that rule. */
 export function writeThenSend(
-  node: Node,
+  node: PaxosNode,
   record: DiskRecord | null,
   to: Address,
   message: Message,

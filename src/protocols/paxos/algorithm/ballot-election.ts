@@ -1,14 +1,14 @@
 // Ballot leader election from Omni-Paxos (E7–E9). In each round, every node probes which peers it can reach. Among the nodes that reach a
 // quorum, the node with the highest ballot runs Phase 1. This only decides who tries to lead; safety does not depend on it.
 import type { Address, Micros, NodeId } from '../../../base/units.ts';
-import { answerRemoved } from './acceptor.ts';
+import { replyToRemovedNode } from './acceptor.ts';
 import { compareBallots, higherBallot, NO_BALLOT, type Ballot } from './ballot.ts';
-import { campaign } from './candidate.ts';
-import { bitOf, bitsOf, isMember, isQuorumOfAll, isRemoved, mayLead, membersInForce } from './configuration.ts';
+import { startCampaign } from './candidate.ts';
+import { nodeBit, nodeBitmask, isMember, isQuorumOfAll, isRemoved, mayLead, activeMembers } from './configuration.ts';
 import type { Effect } from './effects.ts';
-import { isBound } from './leases.ts';
+import { isBoundByLease } from './leases.ts';
 import type { ProbeReply } from './messages.ts';
-import type { BallotElection, Node } from './node.ts';
+import type { BallotElection, PaxosNode } from './node.ts';
 
 /** E9: leaderless rounds to wait before retrying. Replies from two rounds may predate the news of another leader. */
 const ROUNDS_BEFORE_RETRY = 3;
@@ -16,54 +16,55 @@ const ROUNDS_BEFORE_RETRY = 3;
 const firstBallot = (node: NodeId): Ballot => ({ round: 1, node });
 
 /** The election state is not persisted, so a restarted node begins with its lowest ballot. */
-export function startBallotElection(node: Node, out: Effect[]): void {
-  node.ble = { ballot: firstBallot(node.id), elected: NO_BALLOT, connected: bitOf(node.id), leaderless: 0, replies: new Map() };
+export function startBallotElection(node: PaxosNode, out: Effect[]): void {
+  node.ble = { ballot: firstBallot(node.id), elected: NO_BALLOT, connected: nodeBit(node.id), leaderless: 0, replies: new Map() };
   startRound(node, out);
 }
 
-function startRound(node: Node, out: Effect[]): void {
+function startRound(node: PaxosNode, out: Effect[]): void {
   const T = node.settings.electionTimeoutMicros;
   if (isMember(node)) sendProbes(node, out);
   out.push({ kind: 'timer', timer: 'probe', min: T, max: T });
 }
 
-export function sendProbes(node: Node, out: Effect[]): void {
-  for (const to of membersInForce(node)) if (to !== node.id) out.push({ kind: 'send', to, message: { type: 'Probe' } });
+export function sendProbes(node: PaxosNode, out: Effect[]): void {
+  for (const to of activeMembers(node)) if (to !== node.id) out.push({ kind: 'send', to, message: { type: 'Probe' } });
 }
 
 /** E7: replies with this node's own ballot, never the leader's. In other election modes, the reply only shows reachability (H3). */
-export function onProbe(node: Node, from: Address, out: Effect[]): void {
-  if (isRemoved(node, from)) return answerRemoved(node, from, 'Probe', out);
-  out.push({ kind: 'send', to: from, message: replyTo(node, from) });
+export function onProbe(node: PaxosNode, from: Address, out: Effect[]): void {
+  if (isRemoved(node, from)) return replyToRemovedNode(node, from, 'Probe', out);
+  out.push({ kind: 'send', to: from, message: makeProbeReply(node, from) });
 }
 
-function replyTo(node: Node, asker: Address): ProbeReply {
-  const isConnected = (n: NodeId): boolean => ((node.ble?.connected ?? 0) & bitOf(n)) !== 0;
+function makeProbeReply(node: PaxosNode, requester: Address): ProbeReply {
+  const isConnected = (n: NodeId): boolean => ((node.ble?.connected ?? 0) & nodeBit(n)) !== 0;
   return {
     type: 'ProbeReply',
     ballot: node.ble === null ? NO_BALLOT : higherBallot(node.ble.ballot, node.ballot),
     connected: isConnected(node.id) && mayLead(node),
-    hasLeader: node.leader !== asker && isConnected(node.leader),
+    hasLeader: node.leader !== requester && isConnected(node.leader),
   };
 }
 
 /** E7: ends the current probe round. A leader needs only a Phase 2 quorum (F2). */
-export function onProbeTimer(node: Node, now: Micros, out: Effect[]): void {
+export function onProbeTimer(node: PaxosNode, now: Micros, out: Effect[]): void {
   const ble = node.ble!;
-  const was = (ble.connected & bitOf(node.id)) !== 0;
-  const is = isQuorumOfAll(node, bitsOf([node.id, ...ble.replies.keys()]), node.role === 'leader' ? 'phase2' : 'both');
-  ble.connected = is ? bitOf(node.id) : 0;
-  for (const [n, reply] of ble.replies) if (reply.connected) ble.connected |= bitOf(n);
+  const wasQuorumConnected = (ble.connected & nodeBit(node.id)) !== 0;
+  const isQuorumConnected = isQuorumOfAll(node, nodeBitmask([node.id, ...ble.replies.keys()]), node.role === 'leader' ? 'phase2' : 'both');
+  ble.connected = isQuorumConnected ? nodeBit(node.id) : 0;
+  for (const [n, reply] of ble.replies) if (reply.connected) ble.connected |= nodeBit(n);
   ble.ballot = higherBallot(ble.ballot, node.ballot);
-  if (is !== was && mayLead(node)) out.push({ kind: 'ble', stage: is ? 'connected' : 'disconnected', ballot: ble.ballot });
-  if (is && mayLead(node)) elect(node, ble, now, out);
+  if (isQuorumConnected !== wasQuorumConnected && mayLead(node))
+    out.push({ kind: 'ble', stage: isQuorumConnected ? 'connected' : 'disconnected', ballot: ble.ballot });
+  if (isQuorumConnected && mayLead(node)) elect(node, ble, now, out);
   ble.replies.clear();
   startRound(node, out);
 }
 
 // E8: the highest ballot among quorum-connected nodes wins. If it is lower than the last elected ballot, the last winner is gone.
-function elect(node: Node, ble: BallotElection, now: Micros, out: Effect[]): void {
-  const replies = [replyTo(node, node.id), ...ble.replies.values()];
+function elect(node: PaxosNode, ble: BallotElection, now: Micros, out: Effect[]): void {
+  const replies = [makeProbeReply(node, node.id), ...ble.replies.values()];
   const top = replies.reduce((high, r) => (r.connected ? higherBallot(high, r.ballot) : high), NO_BALLOT);
   ble.leaderless = node.role !== 'follower' || replies.some((r) => r.hasLeader) ? 0 : ble.leaderless + 1;
   const order = compareBallots(top, ble.elected);
@@ -74,10 +75,10 @@ function elect(node: Node, ble: BallotElection, now: Micros, out: Effect[]): voi
   }
   if (order > 0) out.push({ kind: 'ble', stage: 'elected', ballot: top });
   ble.elected = top;
-  if (top.node !== node.id || node.role !== 'follower' || isBound(node, node.id, now)) return;
+  if (top.node !== node.id || node.role !== 'follower' || isBoundByLease(node, node.id, now)) return;
   // E9: replace a used or superseded ballot only when no neighbor has a leader.
   if (compareBallots(top, higherBallot(node.promised, node.leaderBallot)) <= 0 && ble.leaderless < ROUNDS_BEFORE_RETRY) return;
   node.roundSeen = Math.max(node.roundSeen, top.round - 1);
   ble.leaderless = 0;
-  campaign(node, 'elected', now, out);
+  startCampaign(node, 'elected', now, out);
 }

@@ -20,4 +20,4 @@ export const sameBallot = (a: Ballot, b: Ballot): boolean => a.round === b.round
 export const termBallot = (term: number): Ballot => ({ round: term, node: 0 });
 
 /** Formats a ballot as `3.n2`, a Raft term as `t3`, and `NO_BALLOT` as `none`. */
-export const printBallot = (b: Ballot): string => (b.round === 0 ? 'none' : b.node === 0 ? `t${b.round}` : `${b.round}.n${b.node}`);
+export const formatBallot = (b: Ballot): string => (b.round === 0 ? 'none' : b.node === 0 ? `t${b.round}` : `${b.round}.n${b.node}`);

@@ -1,43 +1,55 @@
 import { describe, expect, it } from 'vitest';
 import type { Effect, TimerName } from './effects.ts';
-import { ballot, broken, fire, leader, notes, request, say, sends, up, waits, put } from './testing.ts';
+import {
+  makeBallot,
+  withDisabledRules,
+  fireTimer,
+  makeTestLeader,
+  notesOfKind,
+  makePutRequest,
+  deliverMessage,
+  sentMessages,
+  startTestNode,
+  heldMessages,
+  makePutEntry,
+} from './testing.ts';
 
 const timer = (out: readonly Effect[], name: TimerName): { min: number; max: number } | undefined => {
   const found = out.find((e) => e.kind === 'timer' && e.timer === name);
   return found?.kind === 'timer' ? { min: found.min, max: found.max } : undefined;
 };
-const reject = (round: number) => ({ type: 'Reject', refused: ballot(round, 1), promised: ballot(round + 1, 3) }) as const;
+const reject = (round: number) => ({ type: 'Reject', refused: makeBallot(round, 1), promised: makeBallot(round + 1, 3) }) as const;
 
 describe('an election', () => {
   it('[D1] sends no Prepare before the candidate’s own promise is synced', () => {
-    const out = fire(up(1), 'election');
-    expect(sends(out, 'Prepare')).toEqual([]);
-    expect(waits(out, 'Prepare').map((w) => [w.to, w.record?.type])).toEqual([
+    const out = fireTimer(startTestNode(1), 'election');
+    expect(sentMessages(out, 'Prepare')).toEqual([]);
+    expect(heldMessages(out, 'Prepare').map((w) => [w.to, w.record?.type])).toEqual([
       [2, 'promise'],
       [3, 'promise'],
     ]);
-    expect(sends(fire(up(1, broken('reuse-ballot')), 'election'), 'Prepare')).toHaveLength(2);
+    expect(sentMessages(fireTimer(startTestNode(1, withDisabledRules('reuse-ballot')), 'election'), 'Prepare')).toHaveLength(2);
   });
 
   it('[D1] never reuses a ballot after a restart', () => {
-    const record = { type: 'promise', ballot: ballot(3, 1), commitIndex: 0 } as const;
-    expect(notes(fire(up(1, {}, [record]), 'election'), 'candidate')[0]!.ballot).toEqual(ballot(4, 1));
+    const record = { type: 'promise', ballot: makeBallot(3, 1), commitIndex: 0 } as const;
+    expect(notesOfKind(fireTimer(startTestNode(1, {}, [record]), 'election'), 'candidate')[0]!.ballot).toEqual(makeBallot(4, 1));
   });
 
   it('[E1] uses a timeout in [T, 2T) that a promise restarts, and a round one above the highest seen', () => {
-    const n1 = up(1);
-    const out = say(n1, 3, { type: 'Prepare', ballot: ballot(7, 3), firstSlot: 1 });
+    const n1 = startTestNode(1);
+    const out = deliverMessage(n1, 3, { type: 'Prepare', ballot: makeBallot(7, 3), firstSlot: 1 });
     expect(timer(out, 'election')).toEqual({ min: 200_000, max: 399_999 });
-    expect(notes(fire(n1, 'election'), 'candidate')[0]).toMatchObject({ ballot: ballot(8, 1), why: 'timeout' });
+    expect(notesOfKind(fireTimer(n1, 'election'), 'candidate')[0]).toMatchObject({ ballot: makeBallot(8, 1), why: 'timeout' });
   });
 
   it('[E2] a rejected candidate backs off for an increasing but bounded time', () => {
-    const n1 = up(1);
+    const n1 = startTestNode(1);
     const ranges: number[] = [];
     for (let i = 0; i < 7; i++) {
-      fire(n1, 'election');
-      const out = say(n1, 3, reject(n1.ballot.round));
-      expect(notes(out, 'back-off')).toHaveLength(1);
+      fireTimer(n1, 'election');
+      const out = deliverMessage(n1, 3, reject(n1.ballot.round));
+      expect(notesOfKind(out, 'back-off')).toHaveLength(1);
       ranges.push(timer(out, 'election')!.max);
     }
     expect(ranges[1]).toBeGreaterThan(ranges[0]!);
@@ -45,93 +57,111 @@ describe('an election', () => {
   });
 
   it('[E2] a candidate that times out without a quorum also backs off', () => {
-    const n1 = up(1);
-    fire(n1, 'election');
-    expect(notes(fire(n1, 'candidacy'), 'back-off')).toHaveLength(1);
+    const n1 = startTestNode(1);
+    fireTimer(n1, 'election');
+    expect(notesOfKind(fireTimer(n1, 'candidacy'), 'back-off')).toHaveLength(1);
     expect(n1.role).toBe('follower');
-    expect(notes(fire(n1, 'election'), 'candidate')[0]!.why).toBe('retry');
+    expect(notesOfKind(fireTimer(n1, 'election'), 'candidate')[0]!.why).toBe('retry');
   });
 
   it('[E3] in lazy mode starts on a request, not on a timeout', () => {
-    const n1 = up(1, { election: 'lazy' });
-    expect(notes(fire(n1, 'election'), 'candidate')).toEqual([]);
-    expect(notes(say(n1, 101, request('v')), 'candidate')[0]!.why).toBe('request');
+    const n1 = startTestNode(1, { election: 'lazy' });
+    expect(notesOfKind(fireTimer(n1, 'election'), 'candidate')).toEqual([]);
+    expect(notesOfKind(deliverMessage(n1, 101, makePutRequest('v')), 'candidate')[0]!.why).toBe('request');
   });
 
   it('[E3] in lazy mode a node that has promised waits one timeout for the candidate, then campaigns to serve the request', () => {
-    const n1 = up(1, { election: 'lazy' });
-    say(n1, 2, { type: 'Prepare', ballot: ballot(3, 2), firstSlot: 1 });
-    expect(notes(say(n1, 101, request('v')), 'queue')).toMatchObject([{ why: 'no-leader' }]);
+    const n1 = startTestNode(1, { election: 'lazy' });
+    deliverMessage(n1, 2, { type: 'Prepare', ballot: makeBallot(3, 2), firstSlot: 1 });
+    expect(notesOfKind(deliverMessage(n1, 101, makePutRequest('v')), 'queue')).toMatchObject([{ why: 'no-leader' }]);
     expect(n1.role).toBe('follower');
-    expect(notes(fire(n1, 'election'), 'candidate')).toMatchObject([{ ballot: ballot(4, 1) }]);
+    expect(notesOfKind(fireTimer(n1, 'election'), 'candidate')).toMatchObject([{ ballot: makeBallot(4, 1) }]);
   });
 
   it('[E3] queued requests are redirected once the candidate becomes leader', () => {
-    const n1 = up(1, { election: 'lazy' });
-    say(n1, 2, { type: 'Prepare', ballot: ballot(3, 2), firstSlot: 1 });
-    say(n1, 101, request('v'));
-    const out = say(n1, 2, { type: 'Heartbeat', ballot: ballot(3, 2), commitIndex: 0, sentAt: 0, round: 1, checkpointAt: 0 });
-    expect(sends(out, 'Redirect')).toMatchObject([{ to: 101, message: { leader: 2 } }]);
+    const n1 = startTestNode(1, { election: 'lazy' });
+    deliverMessage(n1, 2, { type: 'Prepare', ballot: makeBallot(3, 2), firstSlot: 1 });
+    deliverMessage(n1, 101, makePutRequest('v'));
+    const out = deliverMessage(n1, 2, {
+      type: 'Heartbeat',
+      ballot: makeBallot(3, 2),
+      commitIndex: 0,
+      sentAt: 0,
+      round: 1,
+      checkpointAt: 0,
+    });
+    expect(sentMessages(out, 'Redirect')).toMatchObject([{ to: 101, message: { leader: 2 } }]);
   });
 
   it('[E2] a request during backoff is queued until the backoff ends', () => {
     for (const election of ['lazy', 'basic'] as const) {
-      const n1 = up(1, { election });
-      say(n1, 101, request('v'));
-      say(n1, 2, { type: 'Reject', refused: ballot(1, 1), promised: ballot(7, 2) });
-      expect(notes(say(n1, 102, request('w', 102_000)), 'queue')).toMatchObject([{ why: 'no-leader', length: 2 }]);
+      const n1 = startTestNode(1, { election });
+      deliverMessage(n1, 101, makePutRequest('v'));
+      deliverMessage(n1, 2, { type: 'Reject', refused: makeBallot(1, 1), promised: makeBallot(7, 2) });
+      expect(notesOfKind(deliverMessage(n1, 102, makePutRequest('w', 102_000)), 'queue')).toMatchObject([{ why: 'no-leader', length: 2 }]);
       expect(n1.role).toBe('follower');
-      expect(notes(fire(n1, 'election'), 'candidate')).toMatchObject([{ ballot: ballot(8, 1) }]);
+      expect(notesOfKind(fireTimer(n1, 'election'), 'candidate')).toMatchObject([{ ballot: makeBallot(8, 1) }]);
     }
   });
 
   it('[E4] a Basic leader keeps leading until it has learned the chosen entries below its command', () => {
-    const n1 = up(1, { election: 'basic' });
-    const own = waits(say(n1, 101, request('v')), 'Promise')[0]!.message;
-    say(n1, 1, own);
-    say(n1, 2, { ...own, chosenUpTo: 1, votes: [{ slot: 1, ballot: ballot(0, 2), entry: put('x', '0', 102_000) }] });
-    say(n1, 1, { type: 'Accepted', ballot: n1.ballot, slot: 2 });
-    say(n1, 2, { type: 'Accepted', ballot: n1.ballot, slot: 2 });
+    const n1 = startTestNode(1, { election: 'basic' });
+    const own = heldMessages(deliverMessage(n1, 101, makePutRequest('v')), 'Promise')[0]!.message;
+    deliverMessage(n1, 1, own);
+    deliverMessage(n1, 2, {
+      ...own,
+      chosenUpTo: 1,
+      votes: [{ slot: 1, ballot: makeBallot(0, 2), entry: makePutEntry('x', '0', 102_000) }],
+    });
+    deliverMessage(n1, 1, { type: 'Accepted', ballot: n1.ballot, slot: 2 });
+    deliverMessage(n1, 2, { type: 'Accepted', ballot: n1.ballot, slot: 2 });
     expect(n1.role).toBe('leader');
-    const out = say(n1, 2, { type: 'CatchUpReply', fromSlot: 1, entries: [put('x', '0', 102_000)], commitIndex: 1 });
-    expect(notes(out, 'abdicate')).toHaveLength(1);
-    expect(sends(out, 'Heartbeat')[0]!.message.commitIndex).toBe(2);
+    const out = deliverMessage(n1, 2, { type: 'CatchUpReply', fromSlot: 1, entries: [makePutEntry('x', '0', 102_000)], commitIndex: 1 });
+    expect(notesOfKind(out, 'abdicate')).toHaveLength(1);
+    expect(sentMessages(out, 'Heartbeat')[0]!.message.commitIndex).toBe(2);
   });
 
   it('[E4] in Basic mode a leader steps down after one command', () => {
-    const n1 = up(1, { election: 'basic' });
-    const own = waits(say(n1, 101, request('v')), 'Promise')[0]!.message;
-    say(n1, 1, own);
-    say(n1, 2, { ...own, votes: [] });
+    const n1 = startTestNode(1, { election: 'basic' });
+    const own = heldMessages(deliverMessage(n1, 101, makePutRequest('v')), 'Promise')[0]!.message;
+    deliverMessage(n1, 1, own);
+    deliverMessage(n1, 2, { ...own, votes: [] });
     expect(n1.role).toBe('leader');
-    say(n1, 1, { type: 'Accepted', ballot: n1.ballot, slot: 1 });
-    const out = say(n1, 2, { type: 'Accepted', ballot: n1.ballot, slot: 1 });
-    expect(notes(out, 'abdicate')).toHaveLength(1);
+    deliverMessage(n1, 1, { type: 'Accepted', ballot: n1.ballot, slot: 1 });
+    const out = deliverMessage(n1, 2, { type: 'Accepted', ballot: n1.ballot, slot: 1 });
+    expect(notesOfKind(out, 'abdicate')).toHaveLength(1);
     expect(n1.role).toBe('follower');
-    expect(notes(say(n1, 102, request('w', 102_000)), 'candidate')[0]!.ballot.round).toBe(2);
+    expect(notesOfKind(deliverMessage(n1, 102, makePutRequest('w', 102_000)), 'candidate')[0]!.ballot.round).toBe(2);
   });
 
   it('[L6] resends Prepare to nodes that have not promised, after the ballot is synced', () => {
-    const n1 = up(1);
-    fire(n1, 'election');
-    expect(waits(fire(n1, 'resend'), 'Prepare').map((w) => [w.to, w.record])).toEqual([
+    const n1 = startTestNode(1);
+    fireTimer(n1, 'election');
+    expect(heldMessages(fireTimer(n1, 'resend'), 'Prepare').map((w) => [w.to, w.record])).toEqual([
       [2, null],
       [3, null],
     ]);
   });
 
   it('[L7] a candidate redirects queued requests when it learns of a leader', () => {
-    const n1 = up(1);
-    fire(n1, 'election');
-    say(n1, 101, request('v'));
-    const out = say(n1, 3, { type: 'Heartbeat', ballot: ballot(9, 3), commitIndex: 0, sentAt: 0, round: 1, checkpointAt: 0 });
-    expect(sends(out, 'Redirect')[0]!.message.leader).toBe(3);
+    const n1 = startTestNode(1);
+    fireTimer(n1, 'election');
+    deliverMessage(n1, 101, makePutRequest('v'));
+    const out = deliverMessage(n1, 3, {
+      type: 'Heartbeat',
+      ballot: makeBallot(9, 3),
+      commitIndex: 0,
+      sentAt: 0,
+      round: 1,
+      checkpointAt: 0,
+    });
+    expect(sentMessages(out, 'Redirect')[0]!.message.leader).toBe(3);
   });
 
   it('small-quorum requires one vote fewer than a majority', () => {
-    const n1 = up(1, broken('small-quorum'));
-    const own = waits(fire(n1, 'election'), 'Promise')[0]!.message;
-    expect(notes(say(n1, 1, own), 'lead')).toHaveLength(1);
-    expect(leader().role).toBe('leader');
+    const n1 = startTestNode(1, withDisabledRules('small-quorum'));
+    const own = heldMessages(fireTimer(n1, 'election'), 'Promise')[0]!.message;
+    expect(notesOfKind(deliverMessage(n1, 1, own), 'lead')).toHaveLength(1);
+    expect(makeTestLeader().role).toBe('leader');
   });
 });

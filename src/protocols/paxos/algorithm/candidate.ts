@@ -1,26 +1,26 @@
 // The candidate role: runs Phase 1 until a quorum promises or the candidacy fails (D1, L1, E2). An elected candidate continues in
 // `leader.ts`.
 import type { Address, Micros } from '../../../base/units.ts';
-import { makePromise, noteRound } from './acceptor.ts';
+import { makePromise, trackHighestRound } from './acceptor.ts';
 import { compareBallots, sameBallot, type Ballot } from './ballot.ts';
-import { bitsOf, countMembers, inForce, isQuorumOfAll, membersInForce, neededOf } from './configuration.ts';
-import type { Effect, WhyCandidate } from './effects.ts';
-import { isBound, leaseGranted } from './leases.ts';
-import type { Message, Outgoing, Prepare, PromiseMessage, Reject } from './messages.ts';
-import type { Node } from './node.ts';
-import { backOff, becomeFollower, growth, stepDown } from './role.ts';
+import { nodeBitmask, countMembers, activeConfigurations, isQuorumOfAll, activeMembers, requiredVotes } from './configuration.ts';
+import type { Effect, CandidacyReason } from './effects.ts';
+import { isBoundByLease, blockingLease } from './leases.ts';
+import type { Message, OutgoingMessage, Prepare, PromiseMessage, Reject } from './messages.ts';
+import type { PaxosNode } from './node.ts';
+import { backOff, becomeFollower, backoffFactor, stepDown } from './role.ts';
 
 /** Q3: postpones the election until the lease granted by acknowledging another node's heartbeat expires. */
-export function waitOutLease(node: Node, now: Micros, out: Effect[]): void {
-  const { to, until } = leaseGranted(node, now);
+export function waitForLeaseExpiry(node: PaxosNode, now: Micros, out: Effect[]): void {
+  const { to, until } = blockingLease(node, now);
   const wait = until - now;
   out.push({ kind: 'lease', what: 'refused', whose: 'leader', node: to, until });
   out.push({ kind: 'timer', timer: 'election', min: wait, max: wait });
 }
 
 /** Starts Phase 1 with a ballot higher than any the node has seen. D1: no Prepare is sent before that ballot is synced. */
-export function campaign(node: Node, why: WhyCandidate, now: Micros, out: Effect[], resigned?: Ballot): void {
-  if (isBound(node, node.id, now)) return waitOutLease(node, now, out);
+export function startCampaign(node: PaxosNode, why: CandidacyReason, now: Micros, out: Effect[], resigned?: Ballot): void {
+  if (isBoundByLease(node, node.id, now)) return waitForLeaseExpiry(node, now, out);
   if (node.role === 'leader') becomeFollower(node, out);
   const ballot: Ballot = { round: node.roundSeen + 1, node: node.id };
   const previous = node.promised;
@@ -40,15 +40,15 @@ export function campaign(node: Node, why: WhyCandidate, now: Micros, out: Effect
   out.push({ kind: 'promise', ballot, previous, votes: own.votes.length });
   writeOwnPromise(node, prepare, own, out);
   if (node.settings.broken.has('skip-phase-1')) return;
-  const timeout = node.settings.electionTimeoutMicros * growth(node);
+  const timeout = node.settings.electionTimeoutMicros * backoffFactor(node);
   out.push({ kind: 'timer', timer: 'candidacy', min: timeout, max: 2 * timeout - 1 });
   out.push({ kind: 'timer', timer: 'resend', min: node.settings.resendMicros, max: node.settings.resendMicros });
 }
 
-function writeOwnPromise(node: Node, prepare: Prepare, own: PromiseMessage, out: Effect[]): void {
+function writeOwnPromise(node: PaxosNode, prepare: Prepare, own: PromiseMessage, out: Effect[]): void {
   const prepares = toOthers(node, prepare);
   // E10: the promise of a non-acceptor does not count.
-  const toSelf: Outgoing[] = membersInForce(node).includes(node.id) ? [{ to: node.id, message: own }] : [];
+  const toSelf: OutgoingMessage[] = activeMembers(node).includes(node.id) ? [{ to: node.id, message: own }] : [];
   const record = { type: 'promise', ballot: prepare.ballot, commitIndex: node.commitIndex } as const;
   const { broken } = node.settings;
   if (broken.has('skip-phase-1')) {
@@ -61,58 +61,58 @@ function writeOwnPromise(node: Node, prepare: Prepare, own: PromiseMessage, out:
 }
 
 /** Addresses the message to every other member, without sending it. */
-const toOthers = (node: Node, message: Message): Outgoing[] =>
-  membersInForce(node)
+const toOthers = (node: PaxosNode, message: Message): OutgoingMessage[] =>
+  activeMembers(node)
     .filter((m) => m !== node.id)
     .map((to) => ({ to, message }));
 
 /** L6: resends Prepare to nodes that have not promised, after the candidate's own promise is synced (D1). */
-export function resendPrepare(node: Node, out: Effect[]): void {
+export function resendPrepare(node: PaxosNode, out: Effect[]): void {
   const c = node.candidacy!;
   const message: Prepare = { type: 'Prepare', ballot: c.ballot, firstSlot: c.firstSlot, ...(c.resigned && { resigned: c.resigned }) };
-  const silent = toOthers(node, message).filter((o) => !c.promises.has(o.to));
-  if (silent.length === 0) return;
-  out.push({ kind: 'resend', what: 'Prepare', slots: [], to: silent.map((o) => o.to) });
-  out.push({ kind: 'write', record: null, then: silent });
+  const unanswered = toOthers(node, message).filter((o) => !c.promises.has(o.to));
+  if (unanswered.length === 0) return;
+  out.push({ kind: 'resend', what: 'Prepare', slots: [], to: unanswered.map((o) => o.to) });
+  out.push({ kind: 'write', record: null, then: unanswered });
 }
 
 /** L1: counts a promise for this node's current candidacy. */
-export function onPromise(node: Node, from: Address, m: PromiseMessage, out: Effect[]): void {
+export function onPromise(node: PaxosNode, from: Address, m: PromiseMessage, out: Effect[]): void {
   const c = node.candidacy;
   if (c === null || !sameBallot(c.ballot, m.ballot)) return ignore(m, 'stale', out);
   if (c.promises.has(from)) return ignore(m, 'repeated', out);
-  if (!membersInForce(node).includes(from)) return ignore(m, 'stale', out);
+  if (!activeMembers(node).includes(from)) return ignore(m, 'stale', out);
   c.promises.set(from, m);
-  const next = inForce(node)[0]!;
-  const count = countMembers(next.members, bitsOf(c.promises.keys()));
-  out.push({ kind: 'promised', ballot: c.ballot, by: from, count, needed: neededOf(node, next, 'phase1') });
+  const next = activeConfigurations(node)[0]!;
+  const count = countMembers(next.members, nodeBitmask(c.promises.keys()));
+  out.push({ kind: 'promised', ballot: c.ballot, by: from, count, needed: requiredVotes(node, next, 'phase1') });
 }
 
 /** L1: whether a quorum of every active configuration has promised the candidate's ballot. */
-export const isElected = (node: Node): boolean =>
+export const isElected = (node: PaxosNode): boolean =>
   node.candidacy !== null &&
-  (node.settings.broken.has('skip-phase-1') || isQuorumOfAll(node, bitsOf(node.candidacy.promises.keys()), 'phase1'));
+  (node.settings.broken.has('skip-phase-1') || isQuorumOfAll(node, nodeBitmask(node.candidacy.promises.keys()), 'phase1'));
 
 function ignore(m: Message, why: 'stale' | 'repeated', out: Effect[]): void {
   out.push({ kind: 'ignore', what: m.type, why });
 }
 
 /** E2, L7: steps down if an acceptor has promised a higher ballot. */
-export function onReject(node: Node, m: Reject, out: Effect[]): void {
-  noteRound(node, m.promised);
+export function onReject(node: PaxosNode, m: Reject, out: Effect[]): void {
+  trackHighestRound(node, m.promised);
   const current = node.role !== 'follower' && sameBallot(node.ballot, m.refused);
   if (!current || compareBallots(m.promised, node.ballot) <= 0) return ignore(m, 'stale', out);
   stepDown(node, m.promised, 'higher-ballot', out);
 }
 
 /** E2: backs off after failing to reach a quorum in time. */
-export function onCandidacyTimeout(node: Node, out: Effect[]): void {
+export function onCandidacyTimeout(node: PaxosNode, out: Effect[]): void {
   if (node.role !== 'candidate') return;
   becomeFollower(node, out);
   backOff(node, out);
 }
 
 /** E4: starts a new ballot if requests are queued while there is no leader. */
-export function campaignForQueue(node: Node, now: Micros, out: Effect[]): void {
-  if (node.queue.length > 0) campaign(node, 'request', now, out);
+export function campaignForQueue(node: PaxosNode, now: Micros, out: Effect[]): void {
+  if (node.queue.length > 0) startCampaign(node, 'request', now, out);
 }

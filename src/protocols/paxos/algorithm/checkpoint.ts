@@ -3,28 +3,28 @@
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
 import { compareBallots } from './ballot.ts';
 import {
-  bitOf,
-  bitsOf,
-  governing,
+  nodeBit,
+  nodeBitmask,
+  configurationForSlot,
   isQuorum,
-  membersInForce,
+  activeMembers,
   newestConfiguration,
-  replicasInForce,
+  activeReplicas,
   type Configuration,
 } from './configuration.ts';
 import type { Effect } from './effects.ts';
-import { Machine, type MachineDump } from '../../common/machine.ts';
+import { StateMachine, type StateMachineDump } from '../../common/machine.ts';
 import type { CheckpointAt, InstallCheckpoint, Truncate } from './messages.ts';
-import type { Node } from './node.ts';
+import type { PaxosNode } from './node.ts';
 import { isWitness } from './quorums.ts';
-import { answerInstalled } from './replies.ts';
-import { isCoordinated } from './settings.ts';
+import { replyAfterInstall } from './replies.ts';
+import { usesCoordinatedCheckpoints } from './settings.ts';
 
 /** C2: a snapshot of the applied state. Immutable; shared by disk, memory and messages. */
 export interface Checkpoint {
   /** The last slot included in the checkpoint. */
   readonly index: Slot;
-  readonly state: MachineDump;
+  readonly state: StateMachineDump;
   /** The state's digest at `index`. */
   readonly digest: number;
   /** The configuration for the next slot, followed by those not yet in effect. */
@@ -35,41 +35,41 @@ export interface Checkpoint {
 }
 
 /** Fixed overhead per checkpoint and per row (excluding key and value), in bytes. */
-const FRAME_BYTES = 256;
+const HEADER_BYTES = 256;
 const ROW_BYTES = 24;
 /** Number of resend intervals for which a sent checkpoint is assumed to be in flight. */
 const OFFER_TICKS = 10;
 
 /** Captures the node's applied state as a checkpoint (C1, C2). */
-export function freeze(node: Node): Checkpoint {
+export function captureCheckpoint(node: PaxosNode): Checkpoint {
   const { broken } = node.settings;
   const machine = broken.has('checkpoint-past-chosen') ? node.machine.clone() : node.machine;
-  const index = broken.has('checkpoint-past-chosen') ? runAhead(node, machine) : node.appliedIndex;
+  const index = broken.has('checkpoint-past-chosen') ? applyUnchosenVotes(node, machine) : node.appliedIndex;
   const state = machine.dump(!broken.has('forget-sessions'));
-  const next = governing(node, index + 1);
+  const next = configurationForSlot(node, index + 1);
   const configurations = node.configurations.filter((c) => c.from >= next.from);
   return { index, state, digest: machine.digest(), configurations, retired: node.retired, bytes: checkpointBytes(state) };
 }
 
 /** W2: a witness stores only the index and the members of a checkpoint. */
 function withoutState(checkpoint: Checkpoint): Checkpoint {
-  const empty = new Machine();
+  const empty = new StateMachine();
   const state = empty.dump(true);
   return { ...checkpoint, state, digest: empty.digest(), bytes: checkpointBytes(state) };
 }
 
 // W2: a witness truncates its log only up to an index that every replica has checkpointed. It knows the members at that index only if no
 // configuration was applied later.
-function takeWitnessCheckpoint(node: Node, out: Effect[]): void {
-  const index = Math.min(...replicasInForce(node).map((m) => node.replicaCheckpoints[m] ?? 0));
+function takeWitnessCheckpoint(node: PaxosNode, out: Effect[]): void {
+  const index = Math.min(...activeReplicas(node).map((m) => node.replicaCheckpoints[m] ?? 0));
   if (index <= (node.checkpoint?.index ?? 0) || index > node.appliedIndex || index < newestConfiguration(node).slot) return;
-  begin(node, out, { ...freeze(node), index, configurations: node.configurations });
+  beginCheckpoint(node, out, { ...captureCheckpoint(node), index, configurations: node.configurations });
 }
 
-const witnessesInForce = (node: Node): readonly NodeId[] => membersInForce(node).filter((m) => isWitness(node.settings, m));
+const activeWitnesses = (node: PaxosNode): readonly NodeId[] => activeMembers(node).filter((m) => isWitness(node.settings, m));
 
 // Implements `checkpoint-past-chosen`: applies entries that are only voted for as if they were chosen.
-function runAhead(node: Node, machine: Node['machine']): Slot {
+function applyUnchosenVotes(node: PaxosNode, machine: PaxosNode['machine']): Slot {
   let slot = node.appliedIndex;
   for (let vote = node.log.vote(slot + 1); vote !== undefined; vote = node.log.vote(slot + 1)) {
     if (vote.entry.type === 'commands') for (const c of vote.entry.commands) machine.apply(c, true);
@@ -78,8 +78,8 @@ function runAhead(node: Node, machine: Node['machine']): Slot {
   return slot;
 }
 
-export function checkpointBytes(state: MachineDump): number {
-  let bytes = FRAME_BYTES;
+export function checkpointBytes(state: StateMachineDump): number {
+  let bytes = HEADER_BYTES;
   for (const [key, value] of state.items) bytes += ROW_BYTES + key.length + (value?.length ?? 0);
   return bytes + state.sessions.length * ROW_BYTES;
 }
@@ -88,37 +88,37 @@ export function checkpointBytes(state: MachineDump): number {
  * C3, C4: starts a checkpoint if the leader has requested an index or enough slots have been applied. `applied` is true if this step
  * applied an entry.
  */
-export function takeDueCheckpoint(node: Node, applied: boolean, out: Effect[]): void {
+export function takeDueCheckpoint(node: PaxosNode, applied: boolean, out: Effect[]): void {
   const { checkpointEvery, checkpointMode, checkpointWaitMicros } = node.settings;
   if (checkpointEvery === 0 || node.taking !== null || node.installing !== null) return;
   if (isWitness(node.settings, node.id)) return takeWitnessCheckpoint(node, out);
   const last = node.checkpoint?.index ?? 0;
-  const coordinated = isCoordinated(node.settings);
-  if (coordinated && node.checkpointAt > last && node.appliedIndex >= node.checkpointAt) return begin(node, out);
+  const coordinated = usesCoordinatedCheckpoints(node.settings);
+  if (coordinated && node.checkpointAt > last && node.appliedIndex >= node.checkpointAt) return beginCheckpoint(node, out);
   if (!applied || node.appliedIndex - last < checkpointEvery) return;
-  if (coordinated) return nameIndex(node, out);
-  if (checkpointMode !== 'idle') return begin(node, out);
+  if (coordinated) return announceCheckpointIndex(node, out);
+  if (checkpointMode !== 'idle') return beginCheckpoint(node, out);
   // C5: wait until the node has been idle for a while, but no longer than `checkpointWaitMicros`.
-  const quiet = Math.max(1, checkpointWaitMicros >> 3);
-  out.push({ kind: 'timer', timer: 'checkpoint-idle', min: quiet, max: quiet });
+  const idleMicros = Math.max(1, checkpointWaitMicros >> 3);
+  out.push({ kind: 'timer', timer: 'checkpoint-idle', min: idleMicros, max: idleMicros });
   if (node.checkpointPutOff) return;
   node.checkpointPutOff = true;
   out.push({ kind: 'timer', timer: 'checkpoint-bound', min: checkpointWaitMicros, max: checkpointWaitMicros });
 }
 
 /** C5: starts a deferred checkpoint once the node is idle or the deadline has passed. */
-export function onCheckpointDue(node: Node, out: Effect[]): void {
-  if (node.taking === null && node.appliedIndex > (node.checkpoint?.index ?? 0)) begin(node, out);
+export function onCheckpointDue(node: PaxosNode, out: Effect[]): void {
+  if (node.taking === null && node.appliedIndex > (node.checkpoint?.index ?? 0)) beginCheckpoint(node, out);
 }
 
 // C5, C6: time to serialize or install a checkpoint, proportional to its size.
-const costOf = ({ settings }: Node, { bytes }: Checkpoint): Micros =>
+const checkpointCostMicros = ({ settings }: PaxosNode, { bytes }: Checkpoint): Micros =>
   Math.max(1, Math.ceil((bytes * settings.serialiseMicrosPerKib) / 1024));
 
 // C5: in blocking mode, the node does nothing else while it serializes.
-function begin(node: Node, out: Effect[], checkpoint: Checkpoint = freeze(node)): void {
+function beginCheckpoint(node: PaxosNode, out: Effect[], checkpoint: Checkpoint = captureCheckpoint(node)): void {
   const { checkpointMode } = node.settings;
-  const cost = costOf(node, checkpoint);
+  const cost = checkpointCostMicros(node, checkpoint);
   node.taking = checkpoint;
   node.checkpointPutOff = false;
   out.push({ kind: 'cancel', timer: 'checkpoint-idle' });
@@ -129,7 +129,7 @@ function begin(node: Node, out: Effect[], checkpoint: Checkpoint = freeze(node))
 }
 
 /** Writes the checkpoint to disk once serialization has finished. */
-export function onCheckpointTimer(node: Node, out: Effect[]): void {
+export function onCheckpointTimer(node: PaxosNode, out: Effect[]): void {
   const checkpoint = node.taking;
   if (checkpoint === null) return;
   writeCheckpoint(node, checkpoint, out);
@@ -137,7 +137,7 @@ export function onCheckpointTimer(node: Node, out: Effect[]): void {
 }
 
 // D6: the log is truncated only after the sync, unless `truncate-early` is set.
-function writeCheckpoint(node: Node, checkpoint: Checkpoint, out: Effect[]): void {
+function writeCheckpoint(node: PaxosNode, checkpoint: Checkpoint, out: Effect[]): void {
   const record = { type: 'checkpoint', checkpoint, ballot: node.promised, commitIndex: node.commitIndex } as const;
   out.push({ kind: 'write', record, then: [{ to: node.id, message: { type: 'CheckpointSaved', checkpoint } }] });
   if (!node.settings.broken.has('truncate-early')) return;
@@ -146,11 +146,11 @@ function writeCheckpoint(node: Node, checkpoint: Checkpoint, out: Effect[]): voi
 }
 
 /** Handles a checkpoint becoming durable: truncates the log (C3), or notifies the leader (C4) or the sender (C6). */
-export function onCheckpointSaved(node: Node, checkpoint: Checkpoint, out: Effect[]): void {
+export function onCheckpointSaved(node: PaxosNode, checkpoint: Checkpoint, out: Effect[]): void {
   if (node.taking?.index === checkpoint.index) node.taking = null;
   if (checkpoint.index <= (node.checkpoint?.index ?? 0) && !node.settings.broken.has('truncate-early')) return;
   // F4: nodes that a thrifty leader skips always lag slightly, so the leader keeps one more checkpoint interval of its log.
-  const cutAt =
+  const truncateAt =
     node.settings.thrifty && node.role === 'leader' && node.installing === null ? (node.checkpoint?.index ?? 0) : checkpoint.index;
   node.checkpoint = checkpoint;
   out.push({ kind: 'checkpoint', index: checkpoint.index, digest: checkpoint.digest, bytes: checkpoint.bytes, stage: 'saved' });
@@ -160,86 +160,86 @@ export function onCheckpointSaved(node: Node, checkpoint: Checkpoint, out: Effec
     node.installing = null;
   }
   if (isWitness(node.settings, node.id)) return truncate(node, checkpoint.index, out);
-  for (const to of witnessesInForce(node)) out.push({ kind: 'send', to, message: { type: 'CheckpointDone', index: checkpoint.index } });
-  if (!isCoordinated(node.settings) || installed) truncate(node, cutAt, out);
-  else if (node.role === 'leader') noteDone(node, node.id, checkpoint.index, out);
+  for (const to of activeWitnesses(node)) out.push({ kind: 'send', to, message: { type: 'CheckpointDone', index: checkpoint.index } });
+  if (!usesCoordinatedCheckpoints(node.settings) || installed) truncate(node, truncateAt, out);
+  else if (node.role === 'leader') recordMemberCheckpoint(node, node.id, checkpoint.index, out);
   else if (node.leader !== 0) out.push({ kind: 'send', to: node.leader, message: { type: 'CheckpointDone', index: checkpoint.index } });
   takeDueCheckpoint(node, true, out); // Entries applied in the meantime may make the next checkpoint due.
 }
 
 /** D6: requires a durable checkpoint that covers `index`. */
-function truncate(node: Node, index: Slot, out: Effect[]): void {
+function truncate(node: PaxosNode, index: Slot, out: Effect[]): void {
   if (index <= node.log.floor) return;
   node.log.truncate(index);
   out.push({ kind: 'truncate', index });
 }
 
 // C4: the leader announces the index at which all nodes take a checkpoint.
-function nameIndex(node: Node, out: Effect[]): void {
+function announceCheckpointIndex(node: PaxosNode, out: Effect[]): void {
   const l = node.leadership;
   if (l === null || l.checkpointRound !== null) return;
   const index = node.appliedIndex;
-  l.checkpointRound = { index, done: bitsOf(witnessesInForce(node)) }; // W2: the round does not wait for witnesses.
+  l.checkpointRound = { index, done: nodeBitmask(activeWitnesses(node)) }; // W2: the round does not wait for witnesses.
   node.checkpointAt = index;
   const { checkpointWaitMicros } = node.settings;
   out.push({ kind: 'name-checkpoint', index });
-  for (const to of governing(node, index + 1).members)
+  for (const to of configurationForSlot(node, index + 1).members)
     if (to !== node.id && !isWitness(node.settings, to))
       out.push({ kind: 'send', to, message: { type: 'CheckpointAt', ballot: l.ballot, index } });
   out.push({ kind: 'timer', timer: 'checkpoint-bound', min: checkpointWaitMicros, max: checkpointWaitMicros });
-  begin(node, out);
+  beginCheckpoint(node, out);
 }
 
 /** C4: records the index announced by the leader. The checkpoint is taken once that index is applied. */
-export function onCheckpointAt(node: Node, m: CheckpointAt): void {
+export function onCheckpointAt(node: PaxosNode, m: CheckpointAt): void {
   if (compareBallots(m.ballot, node.promised) >= 0) node.checkpointAt = Math.max(node.checkpointAt, m.index);
 }
 
 /** Handles CheckpointDone on the leader (C4) or on a witness (W2). */
-export function onCheckpointDone(node: Node, from: Address, index: Slot, out: Effect[]): void {
-  if (!isWitness(node.settings, node.id)) return noteDone(node, from, index, out);
+export function onCheckpointDone(node: PaxosNode, from: Address, index: Slot, out: Effect[]): void {
+  if (!isWitness(node.settings, node.id)) return recordMemberCheckpoint(node, from, index, out);
   node.replicaCheckpoints = { ...node.replicaCheckpoints, [from]: Math.max(index, node.replicaCheckpoints[from] ?? 0) };
 }
 
 /**
  * C4: records a member's checkpoint, reported by CheckpointDone or HeartbeatAck. Truncates the log as soon as all members have reported.
  */
-export function noteDone(node: Node, from: Address, index: Slot, out: Effect[]): void {
+export function recordMemberCheckpoint(node: PaxosNode, from: Address, index: Slot, out: Effect[]): void {
   const round = node.leadership?.checkpointRound;
   if (round === undefined || round === null || index < round.index) return;
-  round.done |= bitOf(from);
-  const { members } = governing(node, round.index + 1);
-  if (members.every((m) => (round.done & bitOf(m)) !== 0)) endRound(node, out);
+  round.done |= nodeBit(from);
+  const { members } = configurationForSlot(node, round.index + 1);
+  if (members.every((m) => (round.done & nodeBit(m)) !== 0)) endRound(node, out);
 }
 
 /** C4: after the deadline, a quorum is enough to truncate. Without a quorum, the leader keeps waiting. */
-export function onCheckpointBound(node: Node, out: Effect[]): void {
+export function onCheckpointDeadline(node: PaxosNode, out: Effect[]): void {
   const round = node.leadership?.checkpointRound;
   if (round === undefined || round === null) return onCheckpointDue(node, out);
-  if (isQuorum(node, governing(node, round.index + 1), round.done, 'phase2')) return endRound(node, out);
+  if (isQuorum(node, configurationForSlot(node, round.index + 1), round.done, 'phase2')) return endRound(node, out);
   const { checkpointWaitMicros } = node.settings;
   out.push({ kind: 'timer', timer: 'checkpoint-bound', min: checkpointWaitMicros, max: checkpointWaitMicros });
 }
 
-function endRound(node: Node, out: Effect[]): void {
+function endRound(node: PaxosNode, out: Effect[]): void {
   const l = node.leadership!;
   const { index } = l.checkpointRound!;
   l.checkpointRound = null;
   out.push({ kind: 'cancel', timer: 'checkpoint-bound' });
-  for (const to of governing(node, index + 1).members)
+  for (const to of configurationForSlot(node, index + 1).members)
     if (to !== node.id) out.push({ kind: 'send', to, message: { type: 'Truncate', ballot: l.ballot, index } });
   truncate(node, Math.min(index, node.checkpoint?.index ?? 0), out);
   takeDueCheckpoint(node, true, out);
 }
 
 /** C4, D6: truncates the log, but never beyond this node's own checkpoint. */
-export function onTruncate(node: Node, m: Truncate, out: Effect[]): void {
+export function onTruncate(node: PaxosNode, m: Truncate, out: Effect[]): void {
   if (compareBallots(m.ballot, node.promised) < 0) return;
   truncate(node, Math.min(m.index, node.checkpoint?.index ?? 0), out);
 }
 
 /** R5: sends the checkpoint in place of a truncated slot, unless the same checkpoint is probably still in flight. */
-export function offerCheckpoint(node: Node, to: Address, now: Micros, out: Effect[]): void {
+export function offerCheckpoint(node: PaxosNode, to: Address, now: Micros, out: Effect[]): void {
   if (isWitness(node.settings, node.id)) {
     out.push({ kind: 'ignore', what: 'CatchUpRequest', why: 'witness' });
     return;
@@ -259,26 +259,26 @@ export function offerCheckpoint(node: Node, to: Address, now: Micros, out: Effec
  * C6: replaces the state, sessions, configuration and log prefix, immediately in memory and as one record on disk. Votes above the
  * checkpoint's index are kept.
  */
-export function installCheckpoint(node: Node, from: Address, m: InstallCheckpoint, out: Effect[]): boolean {
+export function installCheckpoint(node: PaxosNode, from: Address, m: InstallCheckpoint, out: Effect[]): boolean {
   const { checkpoint } = m;
   if (checkpoint.index <= node.appliedIndex) {
     out.push({ kind: 'ignore', what: 'InstallCheckpoint', why: 'stale' });
     out.push({ kind: 'send', to: from, message: { type: 'Installed', index: node.appliedIndex } });
     return false;
   }
-  restore(node, checkpoint);
+  restoreCheckpoint(node, checkpoint);
   node.installing = { from, index: checkpoint.index };
   node.taking = null;
   out.push({ kind: 'cancel', timer: 'checkpoint' });
   out.push({ kind: 'install', index: checkpoint.index, digest: checkpoint.digest, from, members: node.configurations.at(-1)!.members });
-  out.push({ kind: 'busy', micros: costOf(node, checkpoint) });
+  out.push({ kind: 'busy', micros: checkpointCostMicros(node, checkpoint) });
   writeCheckpoint(node, checkpoint, out);
-  answerInstalled(node, out);
+  replyAfterInstall(node, out);
   return true;
 }
 
 /** Loads a checkpoint into the node, on installation and on recovery (D7). */
-export function restore(node: Node, checkpoint: Checkpoint): void {
+export function restoreCheckpoint(node: PaxosNode, checkpoint: Checkpoint): void {
   node.machine.load(checkpoint.state);
   node.appliedIndex = checkpoint.index;
   node.commitIndex = Math.max(node.commitIndex, checkpoint.index);

@@ -1,7 +1,7 @@
 // Cluster membership (M1–M7). Configurations are immutable, are chosen through the log, and each take effect from a given slot.
 import type { NodeId, Slot } from '../../../base/units.ts';
-import type { Node } from './node.ts';
-import { isWitness, quorumSize, type Phase } from './quorums.ts';
+import type { PaxosNode } from './node.ts';
+import { isWitness, quorumSize, type QuorumPhase } from './quorums.ts';
 
 export interface Configuration {
   /** The first slot that uses this configuration. */
@@ -12,7 +12,7 @@ export interface Configuration {
 }
 
 /** Returns the last configuration known to this node that starts at or before `slot`. */
-export function governing(node: Pick<Node, 'configurations'>, slot: Slot): Configuration {
+export function configurationForSlot(node: Pick<PaxosNode, 'configurations'>, slot: Slot): Configuration {
   const { configurations } = node;
   let i = configurations.length - 1;
   while (i > 0 && configurations[i]!.from > slot) i--;
@@ -20,63 +20,63 @@ export function governing(node: Pick<Node, 'configurations'>, slot: Slot): Confi
 }
 
 /** Returns the configurations for the next unchosen slot and all later slots. A leader needs a quorum of each (L1). */
-export function inForce(node: Node): readonly Configuration[] {
+export function activeConfigurations(node: PaxosNode): readonly Configuration[] {
   const { configurations } = node;
-  const first = governing(node, node.commitIndex + 1);
+  const first = configurationForSlot(node, node.commitIndex + 1);
   return first === configurations[0] ? configurations : configurations.slice(configurations.indexOf(first));
 }
 
 /** Returns the union of the members of all active configurations. */
-export function membersInForce(node: Node): readonly NodeId[] {
-  const all = inForce(node);
+export function activeMembers(node: PaxosNode): readonly NodeId[] {
+  const all = activeConfigurations(node);
   if (all.length === 1) return all[0]!.members;
   return [...new Set(all.flatMap((c) => c.members))].sort((a, b) => a - b);
 }
 
-export const bitOf = (node: NodeId): number => 1 << node;
+export const nodeBit = (node: NodeId): number => 1 << node;
 
-export function bitsOf(nodes: Iterable<NodeId>): number {
+export function nodeBitmask(nodes: Iterable<NodeId>): number {
   let bits = 0;
-  for (const n of nodes) bits |= bitOf(n);
+  for (const n of nodes) bits |= nodeBit(n);
   return bits;
 }
 
 /** Counts the members whose bit is set. */
 export function countMembers(members: readonly NodeId[], bits: number): number {
   let n = 0;
-  for (const m of members) if ((bits & bitOf(m)) !== 0) n++;
+  for (const m of members) if ((bits & nodeBit(m)) !== 0) n++;
   return n;
 }
 
 /** Returns the quorum size, reduced by one if `small-quorum` is set. */
-export const neededOf = ({ settings }: Node, c: Pick<Configuration, 'members'>, phase: Phase): number =>
+export const requiredVotes = ({ settings }: PaxosNode, c: Pick<Configuration, 'members'>, phase: QuorumPhase): number =>
   Math.max(1, quorumSize(settings, c.members.length, phase) - (settings.broken.has('small-quorum') ? 1 : 0));
 
 /** Whether the nodes in `bits` form a quorum of the configuration. */
-export const isQuorum = (node: Node, c: Pick<Configuration, 'members'>, bits: number, phase: Phase): boolean =>
-  countMembers(c.members, bits) >= neededOf(node, c, phase);
+export const isQuorum = (node: PaxosNode, c: Pick<Configuration, 'members'>, bits: number, phase: QuorumPhase): boolean =>
+  countMembers(c.members, bits) >= requiredVotes(node, c, phase);
 
 /** Whether the nodes in `bits` form a quorum of every active configuration (L1). */
-export const isQuorumOfAll = (node: Node, bits: number, phase: Phase): boolean =>
-  inForce(node).every((c) => isQuorum(node, c, bits, phase));
+export const isQuorumOfAll = (node: PaxosNode, bits: number, phase: QuorumPhase): boolean =>
+  activeConfigurations(node).every((c) => isQuorum(node, c, bits, phase));
 
 /** M1: the newest configuration that this node has applied. */
-export const newestConfiguration = (node: Node): Configuration => node.configurations.at(-1)!;
+export const newestConfiguration = (node: PaxosNode): Configuration => node.configurations.at(-1)!;
 
 /**
  * Whether the node is in an active configuration. Until a new configuration takes effect, the old members are still needed and may lead.
  */
-const isInForce = (node: Node, id: NodeId): boolean => inForce(node).some((c) => c.members.includes(id));
+const isActiveMember = (node: PaxosNode, id: NodeId): boolean => activeConfigurations(node).some((c) => c.members.includes(id));
 
 /** Whether this node is a member. False for a learner, and for a node that was removed or notified of its removal. */
-export const isMember = (node: Node): boolean =>
-  isInForce(node, node.id) && (node.removedBy === 0 || node.removedBy < newestConfiguration(node).slot);
+export const isMember = (node: PaxosNode): boolean =>
+  isActiveMember(node, node.id) && (node.removedBy === 0 || node.removedBy < newestConfiguration(node).slot);
 
 /** W1: only a member that is not a witness may lead. */
-export const mayLead = (node: Node): boolean => isMember(node) && !isWitness(node.settings, node.id);
+export const mayLead = (node: PaxosNode): boolean => isMember(node) && !isWitness(node.settings, node.id);
 
 /** W1: returns the active members that store state, which excludes witnesses. */
-export const replicasInForce = (node: Node): readonly NodeId[] => membersInForce(node).filter((m) => !isWitness(node.settings, m));
+export const activeReplicas = (node: PaxosNode): readonly NodeId[] => activeMembers(node).filter((m) => !isWitness(node.settings, m));
 
 /** A4: whether the node is a former member that is in no active configuration. An unknown new node does not count as removed. */
-export const isRemoved = (node: Node, id: NodeId): boolean => node.retired.includes(id) && !isInForce(node, id);
+export const isRemoved = (node: PaxosNode, id: NodeId): boolean => node.retired.includes(id) && !isActiveMember(node, id);

@@ -2,7 +2,7 @@
 import type { Address, Micros, NodeId, SessionId, Slot } from '../../../base/units.ts';
 import type { Ballot } from './ballot.ts';
 import type { Entry, OperationResult } from '../../common/entry.ts';
-import type { Message, MessageType, Outgoing, ReadMode } from './messages.ts';
+import type { Message, MessageType, OutgoingMessage, ReadMode } from './messages.ts';
 import type { DiskRecord } from './records.ts';
 
 export type TimerName =
@@ -33,8 +33,8 @@ export type NodeInput =
   /** An operator cancels the membership change in progress (M7). */
   | { readonly kind: 'cancel-reconfigure' };
 
-export type WhyCandidate = 'timeout' | 'retry' | 'request' | 'asked' | 'transfer' | 'elected';
-export type TransferRefusal = 'no-leader' | 'leads' | 'no-member' | 'witness' | 'membership' | 'too-slow';
+export type CandidacyReason = 'timeout' | 'retry' | 'request' | 'asked' | 'transfer' | 'elected';
+export type TransferRejectionReason = 'no-leader' | 'leads' | 'no-member' | 'witness' | 'membership' | 'too-slow';
 export type MembershipPolicy = 'stop-the-world' | 'alpha-window';
 
 export type Effect =
@@ -44,13 +44,13 @@ export type Effect =
    * node itself is delivered at the sync, bypassing the network. A null `record` only waits for earlier writes. A `lazy` record may be
    * included in a later sync.
    */
-  | { readonly kind: 'write'; readonly record: DiskRecord | null; readonly then: readonly Outgoing[]; readonly lazy?: boolean }
+  | { readonly kind: 'write'; readonly record: DiskRecord | null; readonly then: readonly OutgoingMessage[]; readonly lazy?: boolean }
   /** Sets a one-shot timer with a random delay in [min, max], replacing any timer with the same name. */
   | { readonly kind: 'timer'; readonly timer: TimerName; readonly min: Micros; readonly max: Micros }
   | { readonly kind: 'cancel'; readonly timer: TimerName }
   /** C5: blocks the node for this duration. */
   | { readonly kind: 'busy'; readonly micros: Micros }
-  | Note;
+  | NodeNote;
 
 /** The outcome of one command in an applied slot. */
 export interface AppliedResult {
@@ -62,7 +62,7 @@ export interface AppliedResult {
 }
 
 /** Describes an in-memory state change of a node, for the event list, exports and invariant checks. */
-export type Note =
+export type NodeNote =
   | {
       readonly kind: 'recover';
       readonly replayed: number;
@@ -80,7 +80,7 @@ export type Note =
       readonly stage: 'asked' | 'granted' | 'refused' | 'counted';
       readonly ballot: Ballot;
       readonly node: NodeId;
-      readonly why?: WhyCandidate;
+      readonly why?: CandidacyReason;
       readonly granted?: boolean;
       readonly count?: number;
       readonly needed?: number;
@@ -90,7 +90,7 @@ export type Note =
       readonly kind: 'candidate';
       readonly ballot: Ballot;
       readonly firstSlot: Slot;
-      readonly why: WhyCandidate;
+      readonly why: CandidacyReason;
     }
   /** The candidate counted a promise. */
   | { readonly kind: 'promised'; readonly ballot: Ballot; readonly by: NodeId; readonly count: number; readonly needed: number }
@@ -115,7 +115,7 @@ export type Note =
       readonly kind: 'transfer';
       readonly stage: 'asked' | 'preferred' | 'refused' | 'draining' | 'sent' | 'given-up';
       readonly to: NodeId;
-      readonly why?: TransferRefusal;
+      readonly why?: TransferRejectionReason;
     }
   /** E4: a Basic mode leader stepped down after its command was chosen. */
   | { readonly kind: 'abdicate'; readonly ballot: Ballot }
@@ -248,4 +248,4 @@ export type Note =
       readonly why: 'stale' | 'repeated' | 'proposing' | 'not-leading' | 'damaged' | 'removed' | 'witness';
     };
 
-export type NoteKind = Note['kind'];
+export type NodeNoteKind = NodeNote['kind'];

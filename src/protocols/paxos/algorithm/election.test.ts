@@ -2,59 +2,61 @@
 import { describe, expect, it } from 'vitest';
 import type { Effect } from './effects.ts';
 import type { Message } from './messages.ts';
-import type { Node } from './node.ts';
+import type { PaxosNode } from './node.ts';
 import { step } from './step.ts';
-import { ballot, fire, leader, notes, say, sends, up } from './testing.ts';
+import { makeBallot, fireTimer, makeTestLeader, notesOfKind, deliverMessage, sentMessages, startTestNode } from './testing.ts';
 
-const at = (node: Node, now: number, from: number, message: Message): Effect[] => step(node, { kind: 'message', from, message }, now);
+const deliverAt = (node: PaxosNode, now: number, from: number, message: Message): Effect[] =>
+  step(node, { kind: 'message', from, message }, now);
 const heartbeat = (round: number, node: number): Message => ({
   type: 'Heartbeat',
-  ballot: ballot(round, node),
+  ballot: makeBallot(round, node),
   commitIndex: 0,
   sentAt: 0,
   round: 1,
   checkpointAt: 0,
 });
-const asks = (round: number, node: number): Message => ({ type: 'PreVote', ballot: ballot(round, node) });
-const says = (granted: boolean, promised = ballot(0, 0)): Message => ({
+const preVoteRequest = (round: number, node: number): Message => ({ type: 'PreVote', ballot: makeBallot(round, node) });
+const preVoteReply = (granted: boolean, promised = makeBallot(0, 0)): Message => ({
   type: 'PreVoteReply',
-  ballot: ballot(1, 1),
+  ballot: makeBallot(1, 1),
   granted,
   promised,
 });
 
 describe('a pre-vote', () => {
   it('[E5] precedes raising the ballot, and the election starts above the promises of other nodes', () => {
-    const n1 = up(1, { preVote: true });
-    const out = fire(n1, 'election');
-    expect(sends(out, 'PreVote').map((s) => s.to)).toEqual([2, 3]);
+    const n1 = startTestNode(1, { preVote: true });
+    const out = fireTimer(n1, 'election');
+    expect(sentMessages(out, 'PreVote').map((s) => s.to)).toEqual([2, 3]);
     expect([n1.role, n1.promised.round]).toEqual(['follower', 0]);
-    say(n1, 2, says(false, ballot(7, 3)));
+    deliverMessage(n1, 2, preVoteReply(false, makeBallot(7, 3)));
     expect(n1.role).toBe('follower');
-    expect(notes(say(n1, 3, says(true)), 'candidate')[0]!.ballot).toEqual(ballot(8, 1));
+    expect(notesOfKind(deliverMessage(n1, 3, preVoteReply(true)), 'candidate')[0]!.ballot).toEqual(makeBallot(8, 1));
   });
 
   it('[E5] is denied for T after hearing from a leader, and makes no promise', () => {
-    const n2 = up(2, { preVote: true });
-    at(n2, 1_000, 1, heartbeat(1, 1));
-    const answer = (now: number, from = 3) => sends(at(n2, now, from, asks(2, from)), 'PreVoteReply')[0]!.message.granted;
+    const n2 = startTestNode(2, { preVote: true });
+    deliverAt(n2, 1_000, 1, heartbeat(1, 1));
+    const answer = (now: number, from = 3) =>
+      sentMessages(deliverAt(n2, now, from, preVoteRequest(2, from)), 'PreVoteReply')[0]!.message.granted;
     expect([answer(200_999), answer(201_000)]).toEqual([false, true]);
     expect(answer(2_000, 1)).toBe(true); // The request comes from the leader itself, so it has stopped leading.
     expect(n2.promised.round).toBe(0);
   });
 
   it('[E5] is skipped for a user-requested election, in Basic mode, or when disabled', () => {
-    const started = (out: Effect[]) => notes(out, 'candidate').length;
-    expect(started(step(up(1, { preVote: true }), { kind: 'campaign' }, 0))).toBe(1);
-    expect(started(fire(up(1), 'election'))).toBe(1);
+    const started = (out: Effect[]) => notesOfKind(out, 'candidate').length;
+    expect(started(step(startTestNode(1, { preVote: true }), { kind: 'campaign' }, 0))).toBe(1);
+    expect(started(fireTimer(startTestNode(1), 'election'))).toBe(1);
   });
 });
 
 it('[E6] a leader steps down after 2T without replies from a quorum', () => {
-  const n1 = leader({ checkQuorum: true });
-  const tick = (now: number) => notes(step(n1, { kind: 'timer', timer: 'heartbeat' }, now), 'step-down').map((n) => n.why);
+  const n1 = makeTestLeader({ checkQuorum: true });
+  const tick = (now: number) => notesOfKind(step(n1, { kind: 'timer', timer: 'heartbeat' }, now), 'step-down').map((n) => n.why);
   expect(tick(400_000)).toEqual([]);
-  at(n1, 400_000, 2, { type: 'HeartbeatAck', ballot: n1.ballot, sentAt: 0, round: 1, appliedIndex: 0, checkpointIndex: 0 });
+  deliverAt(n1, 400_000, 2, { type: 'HeartbeatAck', ballot: n1.ballot, sentAt: 0, round: 1, appliedIndex: 0, checkpointIndex: 0 });
   expect(tick(800_000)).toEqual([]);
   expect(tick(800_001)).toEqual(['no-quorum']);
 });
@@ -63,19 +65,19 @@ describe('a lease', () => {
   const leased = { leaseMicros: 100_000, followerLeaseMicros: 40_000 };
 
   it('[A5] is not released by a late heartbeat of a former leader', () => {
-    const n3 = up(3, leased);
-    at(n3, 0, 2, heartbeat(2, 2));
-    expect(sends(at(n3, 10_000, 1, heartbeat(1, 1)), 'Reject')[0]!.message.promised).toEqual(ballot(2, 2));
-    const prepare = { type: 'Prepare', ballot: ballot(3, 1), firstSlot: 1 } as const;
-    expect(notes(at(n3, 20_000, 1, prepare), 'promise')).toEqual([]);
+    const n3 = startTestNode(3, leased);
+    deliverAt(n3, 0, 2, heartbeat(2, 2));
+    expect(sentMessages(deliverAt(n3, 10_000, 1, heartbeat(1, 1)), 'Reject')[0]!.message.promised).toEqual(makeBallot(2, 2));
+    const prepare = { type: 'Prepare', ballot: makeBallot(3, 1), firstSlot: 1 } as const;
+    expect(notesOfKind(deliverAt(n3, 20_000, 1, prepare), 'promise')).toEqual([]);
   });
 
   it('[Q3] blocks all promises for one lease period after a restart, even if heartbeats arrive', () => {
-    const n3 = up(3, leased);
+    const n3 = startTestNode(3, leased);
     step(n3, { kind: 'start', isNew: false }, 0);
-    at(n3, 10_000, 1, heartbeat(1, 1));
-    const prepare = { type: 'Prepare', ballot: ballot(3, 1), firstSlot: 1 } as const;
-    expect(notes(at(n3, 99_999, 1, prepare), 'promise')).toEqual([]);
-    expect(notes(at(n3, 100_000, 1, prepare), 'promise')).toHaveLength(1);
+    deliverAt(n3, 10_000, 1, heartbeat(1, 1));
+    const prepare = { type: 'Prepare', ballot: makeBallot(3, 1), firstSlot: 1 } as const;
+    expect(notesOfKind(deliverAt(n3, 99_999, 1, prepare), 'promise')).toEqual([]);
+    expect(notesOfKind(deliverAt(n3, 100_000, 1, prepare), 'promise')).toHaveLength(1);
   });
 });

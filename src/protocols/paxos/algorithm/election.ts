@@ -1,51 +1,51 @@
 // Election triggers (E1–E6): the leader is silent for a timeout, or a request is queued with no known leader. Before raising its ballot, a
 // node runs a pre-vote, so that a partitioned or unneeded node cannot depose a working leader.
 import type { Address, Micros } from '../../../base/units.ts';
-import { answerRemoved, noteRound } from './acceptor.ts';
+import { replyToRemovedNode, trackHighestRound } from './acceptor.ts';
 import type { Ballot } from './ballot.ts';
-import { campaign, waitOutLease } from './candidate.ts';
+import { startCampaign, waitForLeaseExpiry } from './candidate.ts';
 import {
-  bitOf,
+  nodeBit,
   countMembers,
-  inForce,
+  activeConfigurations,
   isMember,
   isQuorumOfAll,
   isRemoved,
   mayLead,
-  membersInForce,
-  neededOf,
+  activeMembers,
+  requiredVotes,
   newestConfiguration,
 } from './configuration.ts';
-import type { Effect, WhyCandidate, NodeInput } from './effects.ts';
-import { isBound } from './leases.ts';
+import type { Effect, CandidacyReason, NodeInput } from './effects.ts';
+import { isBoundByLease } from './leases.ts';
 import type { PreVote, PreVoteReply } from './messages.ts';
-import type { Node } from './node.ts';
+import type { PaxosNode } from './node.ts';
 import { isWitness } from './quorums.ts';
 import { redirectQueue } from './replies.ts';
-import { growth, setElectionTimer } from './role.ts';
+import { backoffFactor, setElectionTimer } from './role.ts';
 
 /**
  * E5: pre-vote replies are discarded after this many attempts. Until then, late replies count, because the timeout may be shorter than the
  * network delay.
  */
-const MAX_ASKS = 8;
+const MAX_PRE_VOTE_ATTEMPTS = 8;
 
 /** E1: handles the election timeout. E3: in lazy mode the node only forgets the leader, unless requests are queued. */
-export function onElectionTimeout(node: Node, now: Micros, out: Effect[]): void {
+export function onElectionTimeout(node: PaxosNode, now: Micros, out: Effect[]): void {
   if (node.role !== 'follower') return;
   if (!isMember(node)) {
-    if (remindMembers(node, out)) setElectionTimer(node, growth(node), out);
+    if (notifyNewMembers(node, out)) setElectionTimer(node, backoffFactor(node), out);
     return;
   }
   node.expecting = false;
   // W1, E8: a timeout starts no election on a witness or under ballot leader election.
   if (isWitness(node.settings, node.id) || node.ble !== null) {
-    loseLeader(node, out);
+    forgetLeader(node, out);
     return redirectQueue(node, out);
   }
-  if (isBound(node, node.id, now)) return waitOutLease(node, now, out);
+  if (isBoundByLease(node, node.id, now)) return waitForLeaseExpiry(node, now, out);
   if (node.settings.election !== 'eager' && node.queue.length === 0) {
-    loseLeader(node, out);
+    forgetLeader(node, out);
     node.attempts = 0; // E2: the backoff is over and no request is queued.
     node.preVote = null;
     return;
@@ -54,8 +54,8 @@ export function onElectionTimeout(node: Node, now: Micros, out: Effect[]): void 
 }
 
 /** E10: handles a user's request to start an election. */
-export function onAskedToCampaign(
-  node: Node,
+export function onCampaignRequest(
+  node: PaxosNode,
   { round = 0, proposer }: Extract<NodeInput, { kind: 'campaign' }>,
   now: Micros,
   out: Effect[],
@@ -63,24 +63,24 @@ export function onAskedToCampaign(
   const onlyProposes = proposer === true && !isMember(node) && !node.retired.includes(node.id) && node.removedBy === 0;
   if (node.role === 'leader' || !(mayLead(node) || onlyProposes)) return;
   node.roundSeen = Math.max(node.roundSeen, round - 1);
-  campaign(node, 'asked', now, out);
+  startCampaign(node, 'asked', now, out);
 }
 
 /** E5: runs a pre-vote first, unless it is disabled or the node is in Basic mode, where every command runs Phase 1 (E4). */
-export function startElection(node: Node, why: WhyCandidate, now: Micros, out: Effect[]): void {
-  if (!node.settings.preVote || node.settings.election === 'basic') return campaign(node, why, now, out);
-  if (isBound(node, node.id, now)) return waitOutLease(node, now, out);
-  loseLeader(node, out);
+export function startElection(node: PaxosNode, why: CandidacyReason, now: Micros, out: Effect[]): void {
+  if (!node.settings.preVote || node.settings.election === 'basic') return startCampaign(node, why, now, out);
+  if (isBoundByLease(node, node.id, now)) return waitForLeaseExpiry(node, now, out);
+  forgetLeader(node, out);
   const ballot: Ballot = { round: node.roundSeen + 1, node: node.id };
-  const before = node.preVote !== null && node.preVote.asks < MAX_ASKS ? node.preVote : { granted: bitOf(node.id), asks: 0 };
+  const before = node.preVote !== null && node.preVote.asks < MAX_PRE_VOTE_ATTEMPTS ? node.preVote : { granted: nodeBit(node.id), asks: 0 };
   node.preVote = { why, granted: before.granted, asks: before.asks + 1 };
   out.push({ kind: 'pre-vote', stage: 'asked', ballot, node: node.id, why });
-  for (const to of membersInForce(node)) if (to !== node.id) out.push({ kind: 'send', to, message: { type: 'PreVote', ballot } });
-  setElectionTimer(node, growth(node), out);
-  campaignIfWanted(node, now, out);
+  for (const to of activeMembers(node)) if (to !== node.id) out.push({ kind: 'send', to, message: { type: 'PreVote', ballot } });
+  setElectionTimer(node, backoffFactor(node), out);
+  campaignIfPreVoteWon(node, now, out);
 }
 
-function loseLeader(node: Node, out: Effect[]): void {
+function forgetLeader(node: PaxosNode, out: Effect[]): void {
   if (node.leader !== 0) out.push({ kind: 'lose-leader', leader: node.leader });
   node.leader = 0;
 }
@@ -89,24 +89,24 @@ function loseLeader(node: Node, out: Effect[]): void {
  * E5: grants the pre-vote unless this node leads, has granted a lease (Q3), or within the last T has heard from another leader or promised
  * a ballot. Granting makes no promise and does not reset the election timer, so repeated pre-votes cannot suppress another node's election.
  */
-export function onPreVote(node: Node, from: Address, m: PreVote, now: Micros, out: Effect[]): void {
-  if (isRemoved(node, from)) return answerRemoved(node, from, 'PreVote', out);
-  const heard = node.leader !== from && node.heardAt !== null && now - node.heardAt < node.settings.electionTimeoutMicros;
-  const granted = node.role !== 'leader' && !heard && !isBound(node, from, now);
+export function onPreVote(node: PaxosNode, from: Address, m: PreVote, now: Micros, out: Effect[]): void {
+  if (isRemoved(node, from)) return replyToRemovedNode(node, from, 'PreVote', out);
+  const heardRecently = node.leader !== from && node.heardAt !== null && now - node.heardAt < node.settings.electionTimeoutMicros;
+  const granted = node.role !== 'leader' && !heardRecently && !isBoundByLease(node, from, now);
   out.push({ kind: 'pre-vote', stage: granted ? 'granted' : 'refused', ballot: m.ballot, node: from });
   out.push({ kind: 'send', to: from, message: { type: 'PreVoteReply', ballot: m.ballot, granted, promised: node.promised } });
 }
 
 /** E5: counts the latest reply from each node. The node becomes a candidate once it has a quorum of every active configuration. */
-export function onPreVoteReply(node: Node, from: Address, m: PreVoteReply, now: Micros, out: Effect[]): void {
-  noteRound(node, m.promised);
+export function onPreVoteReply(node: PaxosNode, from: Address, m: PreVoteReply, now: Micros, out: Effect[]): void {
+  trackHighestRound(node, m.promised);
   const p = node.preVote;
   if (p === null) {
     out.push({ kind: 'ignore', what: 'PreVoteReply', why: 'stale' });
     return;
   }
-  p.granted = m.granted ? p.granted | bitOf(from) : p.granted & ~bitOf(from);
-  const next = inForce(node)[0]!;
+  p.granted = m.granted ? p.granted | nodeBit(from) : p.granted & ~nodeBit(from);
+  const next = activeConfigurations(node)[0]!;
   const count = countMembers(next.members, p.granted);
   out.push({
     kind: 'pre-vote',
@@ -115,20 +115,20 @@ export function onPreVoteReply(node: Node, from: Address, m: PreVoteReply, now: 
     node: from,
     granted: m.granted,
     count,
-    needed: neededOf(node, next, 'both'),
+    needed: requiredVotes(node, next, 'both'),
   });
-  campaignIfWanted(node, now, out);
+  campaignIfPreVoteWon(node, now, out);
 }
 
-function campaignIfWanted(node: Node, now: Micros, out: Effect[]): void {
-  if (node.preVote !== null && isQuorumOfAll(node, node.preVote.granted, 'both')) campaign(node, node.preVote.why, now, out);
+function campaignIfPreVoteWon(node: PaxosNode, now: Micros, out: Effect[]): void {
+  if (node.preVote !== null && isQuorumOfAll(node, node.preVote.granted, 'both')) startCampaign(node, node.preVote.why, now, out);
 }
 
 /**
  * M6, A4: a removed node notifies the new members until one of them confirms, because the leader may fail before they learn of the change.
  * Returns whether to retry.
  */
-function remindMembers(node: Node, out: Effect[]): boolean {
+function notifyNewMembers(node: PaxosNode, out: Effect[]): boolean {
   const { slot, members } = newestConfiguration(node);
   if (!node.retired.includes(node.id) || members.includes(node.id) || node.removedBy >= slot) return false;
   node.attempts++;

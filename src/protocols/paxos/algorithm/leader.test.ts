@@ -1,44 +1,56 @@
 import { describe, expect, it } from 'vitest';
-import { freeze } from './checkpoint.ts';
+import { captureCheckpoint } from './checkpoint.ts';
 import type { Effect } from './effects.ts';
 import { NOOP } from '../../common/entry.ts';
-import type { Node } from './node.ts';
-import { ballot, broken, fire, leader, notes, put, request, say, sends, up, waits } from './testing.ts';
+import type { PaxosNode } from './node.ts';
+import {
+  makeBallot,
+  withDisabledRules,
+  fireTimer,
+  makeTestLeader,
+  notesOfKind,
+  makePutEntry,
+  makePutRequest,
+  deliverMessage,
+  sentMessages,
+  startTestNode,
+  heldMessages,
+} from './testing.ts';
 
 const promise = (votes: [number, number, string][] = [], chosenUpTo = 0, round = 1) => ({
   type: 'Promise' as const,
-  ballot: ballot(round, 1),
+  ballot: makeBallot(round, 1),
   firstSlot: 1,
-  votes: votes.map(([slot, r, value]) => ({ slot, ballot: ballot(r, 3), entry: put('x', value) })),
+  votes: votes.map(([slot, r, value]) => ({ slot, ballot: makeBallot(r, 3), entry: makePutEntry('x', value) })),
   chosenUpTo,
   checkpointIndex: 0,
 });
-const accepted = (slot: number, round = 1) => ({ type: 'Accepted', ballot: ballot(round, 1), slot }) as const;
+const accepted = (slot: number, round = 1) => ({ type: 'Accepted', ballot: makeBallot(round, 1), slot }) as const;
 
 /** Makes n1 a candidate with ballot 5.n1 in a five-node cluster and delivers the promises. */
-function elected(...promises: ReturnType<typeof promise>[]): { n1: Node; out: Effect[] } {
-  const n1 = up(1, { members: [1, 2, 3, 4, 5] });
+function elected(...promises: ReturnType<typeof promise>[]): { n1: PaxosNode; out: Effect[] } {
+  const n1 = startTestNode(1, { members: [1, 2, 3, 4, 5] });
   n1.roundSeen = 4;
-  const own = waits(fire(n1, 'election'), 'Promise')[0]!.message;
-  say(n1, 1, own);
-  const out = promises.map((p, i) => say(n1, 2 + i, { ...p, ballot: ballot(5, 1) })).flat();
+  const own = heldMessages(fireTimer(n1, 'election'), 'Promise')[0]!.message;
+  deliverMessage(n1, 1, own);
+  const out = promises.map((p, i) => deliverMessage(n1, 2 + i, { ...p, ballot: makeBallot(5, 1) })).flat();
   return { n1, out };
 }
 
 describe('a leader', () => {
   it('[L1] needs promises from a quorum and counts each node once', () => {
-    const n1 = up(1, { members: [1, 2, 3, 4, 5] });
-    const own = waits(fire(n1, 'election'), 'Promise')[0]!.message;
-    say(n1, 1, own);
-    say(n1, 2, promise());
-    say(n1, 2, promise());
+    const n1 = startTestNode(1, { members: [1, 2, 3, 4, 5] });
+    const own = heldMessages(fireTimer(n1, 'election'), 'Promise')[0]!.message;
+    deliverMessage(n1, 1, own);
+    deliverMessage(n1, 2, promise());
+    deliverMessage(n1, 2, promise());
     expect(n1.role).toBe('candidate');
-    expect(notes(say(n1, 3, promise()), 'lead')[0]!.quorum).toEqual([1, 2, 3]);
+    expect(notesOfKind(deliverMessage(n1, 3, promise()), 'lead')[0]!.quorum).toEqual([1, 2, 3]);
   });
 
   it('[L1] with skip-phase-1 leads without a promise', () => {
-    const n1 = up(1, broken('skip-phase-1'));
-    expect(notes(fire(n1, 'election'), 'lead')[0]!.quorum).toEqual([]);
+    const n1 = startTestNode(1, withDisabledRules('skip-phase-1'));
+    expect(notesOfKind(fireTimer(n1, 'election'), 'lead')[0]!.quorum).toEqual([]);
   });
 
   it('[L2] learns already chosen slots instead of proposing them, and re-proposes them after a timeout', () => {
@@ -52,12 +64,12 @@ describe('a leader', () => {
       ),
       promise(),
     );
-    expect(sends(out, 'CatchUpRequest')).toEqual([{ to: 2, message: { type: 'CatchUpRequest', fromSlot: 1 } }]);
-    expect(notes(out, 'propose')).toEqual([]);
-    const later = fire(n1, 'learn');
-    expect(notes(later, 'propose').map((p) => [p.slot, p.why, p.entry])).toEqual([
-      [1, 'adopted', put('x', 'a')],
-      [2, 'adopted', put('x', 'b')],
+    expect(sentMessages(out, 'CatchUpRequest')).toEqual([{ to: 2, message: { type: 'CatchUpRequest', fromSlot: 1 } }]);
+    expect(notesOfKind(out, 'propose')).toEqual([]);
+    const later = fireTimer(n1, 'learn');
+    expect(notesOfKind(later, 'propose').map((p) => [p.slot, p.why, p.entry])).toEqual([
+      [1, 'adopted', makePutEntry('x', 'a')],
+      [2, 'adopted', makePutEntry('x', 'b')],
     ]);
   });
 
@@ -69,100 +81,102 @@ describe('a leader', () => {
       ]),
       promise([[1, 3, 'new']]),
     );
-    expect(notes(out, 'propose').map((p) => [p.slot, p.why, p.entry, p.reporters])).toEqual([
-      [1, 'adopted', put('x', 'new'), [3]],
+    expect(notesOfKind(out, 'propose').map((p) => [p.slot, p.why, p.entry, p.reporters])).toEqual([
+      [1, 'adopted', makePutEntry('x', 'new'), [3]],
       [2, 'filled', NOOP, undefined],
-      [3, 'adopted', put('x', 'c'), [2]],
+      [3, 'adopted', makePutEntry('x', 'c'), [2]],
     ]);
   });
 
   it('[L4] proposes in the next free slots, at most α beyond the commit index', () => {
-    const n1 = leader({ window: 2 });
-    for (let i = 1; i <= 3; i++) say(n1, 100 + i, request('v', (100 + i) * 1000));
+    const n1 = makeTestLeader({ window: 2 });
+    for (let i = 1; i <= 3; i++) deliverMessage(n1, 100 + i, makePutRequest('v', (100 + i) * 1000));
     expect([...n1.leadership!.proposals.keys()]).toEqual([1, 2]);
     expect(n1.queue).toHaveLength(1);
-    say(n1, 1, accepted(1));
-    const out = say(n1, 2, accepted(1));
-    expect(notes(out, 'propose').map((p) => p.slot)).toEqual([3]);
+    deliverMessage(n1, 1, accepted(1));
+    const out = deliverMessage(n1, 2, accepted(1));
+    expect(notesOfKind(out, 'propose').map((p) => p.slot)).toEqual([3]);
   });
 
   it('[L5] proposes a repeated request only once', () => {
-    const n1 = leader();
-    say(n1, 101, request('v'));
-    const out = say(n1, 101, request('v'));
-    expect(notes(out, 'known')[0]!.why).toBe('in-flight');
+    const n1 = makeTestLeader();
+    deliverMessage(n1, 101, makePutRequest('v'));
+    const out = deliverMessage(n1, 101, makePutRequest('v'));
+    expect(notesOfKind(out, 'known')[0]!.why).toBe('in-flight');
     expect(n1.leadership!.proposals.size).toBe(1);
   });
 
   it('[L6] resends proposals that have been open for an interval to nodes that have not replied', () => {
-    const n1 = leader();
-    say(n1, 101, request('v'));
-    say(n1, 1, accepted(1));
-    expect(sends(fire(n1, 'resend'), 'Accept')).toEqual([]);
-    expect(sends(fire(n1, 'resend'), 'Accept').map((s) => s.to)).toEqual([2, 3]);
+    const n1 = makeTestLeader();
+    deliverMessage(n1, 101, makePutRequest('v'));
+    deliverMessage(n1, 1, accepted(1));
+    expect(sentMessages(fireTimer(n1, 'resend'), 'Accept')).toEqual([]);
+    expect(sentMessages(fireTimer(n1, 'resend'), 'Accept').map((s) => s.to)).toEqual([2, 3]);
   });
 
   it('[L7] steps down on a higher ballot, redirects queued requests and leaves proposed requests unanswered', () => {
-    const n1 = leader({ window: 1 });
-    say(n1, 101, request('a', 101_000));
-    say(n1, 102, request('b', 102_000));
-    const out = say(n1, 2, { type: 'Reject', refused: ballot(1, 1), promised: ballot(2, 3) });
-    expect(notes(out, 'step-down')[0]).toMatchObject({ was: 'leader', seen: ballot(2, 3) });
-    expect(sends(out, 'Redirect').map((s) => s.to)).toEqual([102]);
-    expect(sends(out, 'Reply')).toEqual([]);
+    const n1 = makeTestLeader({ window: 1 });
+    deliverMessage(n1, 101, makePutRequest('a', 101_000));
+    deliverMessage(n1, 102, makePutRequest('b', 102_000));
+    const out = deliverMessage(n1, 2, { type: 'Reject', refused: makeBallot(1, 1), promised: makeBallot(2, 3) });
+    expect(notesOfKind(out, 'step-down')[0]).toMatchObject({ was: 'leader', seen: makeBallot(2, 3) });
+    expect(sentMessages(out, 'Redirect').map((s) => s.to)).toEqual([102]);
+    expect(sentMessages(out, 'Reply')).toEqual([]);
   });
 
   it('[L7] [R2] steps down on learning an entry chosen by a higher ballot, so that followers do not commit the wrong votes', () => {
     const reply = (second: string) =>
-      ({ type: 'CatchUpReply', fromSlot: 1, entries: [put('x', 'old'), put('x', second)], commitIndex: 2 }) as const;
-    const n1 = leader({}, [], 1);
-    const { message } = sends(say(n1, 101, request('mine')), 'Accept')[0]!;
+      ({ type: 'CatchUpReply', fromSlot: 1, entries: [makePutEntry('x', 'old'), makePutEntry('x', second)], commitIndex: 2 }) as const;
+    const n1 = makeTestLeader({}, [], 1);
+    const { message } = sentMessages(deliverMessage(n1, 101, makePutRequest('mine')), 'Accept')[0]!;
     expect(message.slot).toBe(2); // The leader is still learning slot 1.
-    const out = say(n1, 2, reply('theirs'));
-    expect(notes(out, 'step-down')).toHaveLength(1);
-    expect(sends(fire(n1, 'heartbeat'), 'Heartbeat')).toEqual([]);
+    const out = deliverMessage(n1, 2, reply('theirs'));
+    expect(notesOfKind(out, 'step-down')).toHaveLength(1);
+    expect(sentMessages(fireTimer(n1, 'heartbeat'), 'Heartbeat')).toEqual([]);
     expect(n1.commitIndex).toBe(2);
   });
 
   it('[L7] [C6] steps down when a checkpoint covers slots not seen in Phase 1, and ignores one that covers its open proposals', () => {
-    const checkpoint = { ...freeze(up(2)), index: 2 };
-    const offered = (n1: Node): Effect[] => say(n1, 2, { type: 'InstallCheckpoint', checkpoint });
-    const overtaken = leader({}, [], 1);
-    expect(notes(offered(overtaken), 'step-down')).toHaveLength(1);
+    const checkpoint = { ...captureCheckpoint(startTestNode(2)), index: 2 };
+    const offered = (n1: PaxosNode): Effect[] => deliverMessage(n1, 2, { type: 'InstallCheckpoint', checkpoint });
+    const overtaken = makeTestLeader({}, [], 1);
+    expect(notesOfKind(offered(overtaken), 'step-down')).toHaveLength(1);
     expect(overtaken.appliedIndex).toBe(2);
-    const proposing = leader({}, [{ slot: 2, ballot: ballot(0, 3), entry: put('x', 'found') }], 1);
+    const proposing = makeTestLeader({}, [{ slot: 2, ballot: makeBallot(0, 3), entry: makePutEntry('x', 'found') }], 1);
     expect(proposing.leadership!.proposals.has(2)).toBe(true);
-    expect(notes(offered(proposing), 'ignore')[0]!.why).toBe('proposing');
+    expect(notesOfKind(offered(proposing), 'ignore')[0]!.why).toBe('proposing');
     expect(proposing.appliedIndex).toBe(0);
   });
 
   it('[L2] [L7] steps down when its quorum reports no vote for a slot known to be chosen', () => {
-    const n1 = leader({}, [], 1);
-    expect(notes(fire(n1, 'learn'), 'step-down')).toHaveLength(1);
+    const n1 = makeTestLeader({}, [], 1);
+    expect(notesOfKind(fireTimer(n1, 'learn'), 'step-down')).toHaveLength(1);
   });
 
   it('[R1] chooses a slot with a quorum of votes in one ballot, counting each node once', () => {
-    const n1 = leader();
-    say(n1, 101, request('v'));
-    expect(notes(say(n1, 2, accepted(1)), 'chosen')).toEqual([]);
-    expect(notes(say(n1, 2, accepted(1)), 'chosen')).toEqual([]);
-    expect(notes(say(n1, 3, { type: 'Accepted', ballot: ballot(9, 9), slot: 1 }), 'chosen')).toEqual([]);
-    expect(notes(say(n1, 3, accepted(1)), 'chosen')).toHaveLength(1);
+    const n1 = makeTestLeader();
+    deliverMessage(n1, 101, makePutRequest('v'));
+    expect(notesOfKind(deliverMessage(n1, 2, accepted(1)), 'chosen')).toEqual([]);
+    expect(notesOfKind(deliverMessage(n1, 2, accepted(1)), 'chosen')).toEqual([]);
+    expect(notesOfKind(deliverMessage(n1, 3, { type: 'Accepted', ballot: makeBallot(9, 9), slot: 1 }), 'chosen')).toEqual([]);
+    expect(notesOfKind(deliverMessage(n1, 3, accepted(1)), 'chosen')).toHaveLength(1);
   });
 
   it('[D3] sends Accept immediately and counts its own vote after the sync', () => {
-    const n1 = leader();
-    const out = say(n1, 101, request('v'));
-    expect(sends(out, 'Accept').map((s) => s.to)).toEqual([2, 3]);
-    expect(waits(out, 'Accepted').map((w) => w.to)).toEqual([1]);
+    const n1 = makeTestLeader();
+    const out = deliverMessage(n1, 101, makePutRequest('v'));
+    expect(sentMessages(out, 'Accept').map((s) => s.to)).toEqual([2, 3]);
+    expect(heldMessages(out, 'Accepted').map((w) => w.to)).toEqual([1]);
     expect(n1.leadership!.proposals.get(1)!.votes).toBe(0);
   });
 
   it('[D5] answers the client when a quorum has voted, not before', () => {
-    const n1 = leader();
-    expect(sends(say(n1, 101, request('v')), 'Reply')).toEqual([]);
-    say(n1, 1, accepted(1));
-    expect(sends(say(n1, 2, accepted(1)), 'Reply')).toHaveLength(1);
-    expect(sends(say(leader(broken('reply-early')), 101, request('v')), 'Reply')).toHaveLength(1);
+    const n1 = makeTestLeader();
+    expect(sentMessages(deliverMessage(n1, 101, makePutRequest('v')), 'Reply')).toEqual([]);
+    deliverMessage(n1, 1, accepted(1));
+    expect(sentMessages(deliverMessage(n1, 2, accepted(1)), 'Reply')).toHaveLength(1);
+    expect(sentMessages(deliverMessage(makeTestLeader(withDisabledRules('reply-early')), 101, makePutRequest('v')), 'Reply')).toHaveLength(
+      1,
+    );
   });
 });

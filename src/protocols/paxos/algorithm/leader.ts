@@ -3,35 +3,35 @@ import { assert } from '../../../base/assert.ts';
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
 import { writeThenSend, writeVote } from './acceptor.ts';
 import { compareBallots, NO_BALLOT, sameBallot } from './ballot.ts';
-import { campaign, campaignForQueue } from './candidate.ts';
-import { noteDone } from './checkpoint.ts';
+import { startCampaign, campaignForQueue } from './candidate.ts';
+import { recordMemberCheckpoint } from './checkpoint.ts';
 import {
-  bitOf,
+  nodeBit,
   countMembers,
-  governing,
+  configurationForSlot,
   isQuorum,
   isQuorumOfAll,
-  membersInForce,
-  neededOf,
+  activeMembers,
+  requiredVotes,
   newestConfiguration,
   type Configuration,
 } from './configuration.ts';
 import type { Effect } from './effects.ts';
 import { NOOP, type Entry } from '../../common/entry.ts';
-import { advanceCommitIndex, askForEntries, markChosen } from './learner.ts';
-import { grantLease, leasesAllow } from './leases.ts';
+import { advanceCommitIndex, requestChosenEntries, markChosen } from './learner.ts';
+import { grantLease, leasesAllowCommit } from './leases.ts';
 import type { Accept, Accepted, Heartbeat, HeartbeatAck, PromiseMessage } from './messages.ts';
-import type { Leadership, Node, Reported } from './node.ts';
+import type { LeaderState, PaxosNode, HighestReportedVote } from './node.ts';
 import { isWitness } from './quorums.ts';
 import { becomeFollower, stepDown } from './role.ts';
-import { noteFastest, votersFor } from './thrifty.ts';
+import { recordFastestQuorum, acceptRecipients } from './thrifty.ts';
 
 /** L2: a leader that cannot learn the chosen entries starts a new election after this many timeouts. */
 const MAX_LEARN_TRIES = 3;
 const EVERYONE = -1;
 
 /** L1–L3: makes an elected candidate the leader. Its promises determine which slots to learn, re-propose or fill with no-ops. */
-export function takeOver(node: Node, now: Micros, out: Effect[]): void {
+export function becomeLeader(node: PaxosNode, now: Micros, out: Effect[]): void {
   const promises = [...node.candidacy!.promises];
   node.role = 'leader';
   node.candidacy = null;
@@ -41,18 +41,18 @@ export function takeOver(node: Node, now: Micros, out: Effect[]): void {
   if (node.settings.broken.has('forget-lease-holders')) node.holders.clear();
   const l = makeLeadership(node);
   node.leadership = l;
-  for (const [by, promise] of promises) mergeReport(node, l, by, promise);
-  for (const m of membersInForce(node)) l.heard.set(m, now); // Every member gets the same time to respond.
+  for (const [by, promise] of promises) mergePromise(node, l, by, promise);
+  for (const m of activeMembers(node)) l.heard.set(m, now); // Every member gets the same time to respond.
   if (node.settings.broken.has('skip-phase-1')) l.promised = EVERYONE;
   l.nextSlot = l.chosenUpTo + 1;
   out.push({ kind: 'lead', ballot: l.ballot, quorum: promises.map(([n]) => n) });
   out.push({ kind: 'cancel', timer: 'candidacy' });
   setLeaderTimers(node, out);
   if (node.settings.election !== 'basic') sendHeartbeat(node, now, out);
-  if (l.chosenUpTo > node.commitIndex) learnFirst(node, out);
+  if (l.chosenUpTo > node.commitIndex) learnChosenPrefix(node, out);
 }
 
-function makeLeadership(node: Node): Leadership {
+function makeLeadership(node: PaxosNode): LeaderState {
   const { ballot, commitIndex } = node;
   return {
     ballot,
@@ -84,15 +84,15 @@ function makeLeadership(node: Node): Leadership {
   };
 }
 
-function setLeaderTimers(node: Node, out: Effect[]): void {
+function setLeaderTimers(node: PaxosNode, out: Effect[]): void {
   const { heartbeatMicros, resendMicros, election } = node.settings;
   if (election !== 'basic') out.push({ kind: 'timer', timer: 'heartbeat', min: heartbeatMicros, max: heartbeatMicros });
   out.push({ kind: 'timer', timer: 'resend', min: resendMicros, max: resendMicros });
 }
 
 /** L2, L3, M4: merges one promise into the leader's state: the chosen and checkpointed indices, and the highest-ballot vote per slot. */
-export function mergeReport(node: Node, l: Leadership, by: NodeId, promise: PromiseMessage): void {
-  l.promised |= bitOf(by);
+export function mergePromise(node: PaxosNode, l: LeaderState, by: NodeId, promise: PromiseMessage): void {
+  l.promised |= nodeBit(by);
   const chosen = Math.max(promise.chosenUpTo, promise.checkpointIndex);
   if (chosen > l.chosenUpTo) {
     l.chosenUpTo = chosen;
@@ -108,20 +108,20 @@ export function mergeReport(node: Node, l: Leadership, by: NodeId, promise: Prom
     else if (order === 0) l.reported.set(v.slot, { ...known!, by: [...known!.by, by] });
     l.recoverTo = Math.max(l.recoverTo, v.slot);
     // M2: the membership of later slots is unknown until a configuration entry is applied.
-    if (order > 0 && v.slot > node.commitIndex) noteUnapplied(l, v.slot, node.log.chosen(v.slot) ?? v.entry);
+    if (order > 0 && v.slot > node.commitIndex) trackUnappliedConfig(l, v.slot, node.log.chosen(v.slot) ?? v.entry);
   }
 }
 
-function noteUnapplied(l: Leadership, slot: Slot, entry: Entry): void {
+function trackUnappliedConfig(l: LeaderState, slot: Slot, entry: Entry): void {
   if (entry.type === 'configuration') l.unapplied.set(slot, slot + entry.after);
   else l.unapplied.delete(slot);
 }
 
 /** L2: requests entries that are chosen but unknown to this leader. They are re-proposed if learning times out. */
-export function learnFirst(node: Node, out: Effect[]): void {
+export function learnChosenPrefix(node: PaxosNode, out: Effect[]): void {
   const { learnFrom, chosenUpTo } = node.leadership!;
   const T = node.settings.electionTimeoutMicros;
-  askForEntries(node, learnFrom, chosenUpTo, out);
+  requestChosenEntries(node, learnFrom, chosenUpTo, out);
   out.push({ kind: 'timer', timer: 'learn', min: T, max: T });
 }
 
@@ -129,18 +129,18 @@ export function learnFirst(node: Node, out: Effect[]): void {
  * L2: handles a learning timeout. Slots not covered by a checkpoint are re-proposed. The rest are requested again, up to `MAX_LEARN_TRIES`,
  * before a new election starts.
  */
-export function onLearnTimeout(node: Node, now: Micros, out: Effect[]): void {
+export function onLearnTimeout(node: PaxosNode, now: Micros, out: Effect[]): void {
   const l = node.leadership;
   if (l === null || node.commitIndex >= l.chosenUpTo) return;
   l.reproposes = true;
   if (node.commitIndex < l.checkpointed) {
-    if (++l.learnTries >= MAX_LEARN_TRIES) return campaign(node, 'retry', now, out);
-    learnFirst(node, out);
+    if (++l.learnTries >= MAX_LEARN_TRIES) return startCampaign(node, 'retry', now, out);
+    learnChosenPrefix(node, out);
   }
 }
 
 /** L2, L3: re-proposes the entries that Phase 1 showed may be chosen, as far as `mayPropose` allows. */
-export function proposeRecovered(node: Node, l: Leadership, out: Effect[]): void {
+export function proposeRecovered(node: PaxosNode, l: LeaderState, out: Effect[]): void {
   if (l.reproposes) proposeChosen(node, l, out);
   while (node.leadership === l && l.nextSlot <= l.recoverTo && mayPropose(node, l, l.nextSlot)) proposeReported(node, l, l.nextSlot++, out);
 }
@@ -149,23 +149,23 @@ export function proposeRecovered(node: Node, l: Leadership, out: Effect[]): void
  * Q2, Q3: whether every slot found in Phase 1 is known to be chosen, and a quorum of the next slot's configuration has promised (M4).
  * Otherwise, entries unknown to this leader may have been chosen.
  */
-export const phase1IsDone = (node: Node, l: Leadership): boolean =>
-  node.commitIndex >= l.recoverTo && isQuorum(node, governing(node, node.commitIndex + 1), l.promised, 'phase1');
+export const isPhase1Complete = (node: PaxosNode, l: LeaderState): boolean =>
+  node.commitIndex >= l.recoverTo && isQuorum(node, configurationForSlot(node, node.commitIndex + 1), l.promised, 'phase1');
 
 /**
  * L1, L4, M2–M4: a slot may be proposed if it is within α of the commit index, its configuration is known, and a quorum of that
  * configuration has promised.
  */
-export function mayPropose(node: Node, l: Leadership, slot: Slot): boolean {
+export function mayPropose(node: PaxosNode, l: LeaderState, slot: Slot): boolean {
   if (slot > node.commitIndex + node.settings.alpha || node.commitIndex < l.checkpointed) return false;
   if (node.settings.broken.has('two-memberships')) return true;
   for (const [at, from] of l.unapplied) if (at > node.appliedIndex && slot >= from) return false;
-  return isQuorum(node, governing(node, slot), l.promised, 'phase1');
+  return isQuorum(node, configurationForSlot(node, slot), l.promised, 'phase1');
 }
 
 // L2: a quorum's promises report a vote for every chosen slot that no checkpoint covers. A missing vote means that a higher ballot has
 // since chosen the slot (L7).
-function proposeChosen(node: Node, l: Leadership, out: Effect[]): void {
+function proposeChosen(node: PaxosNode, l: LeaderState, out: Effect[]): void {
   for (let slot = Math.max(node.commitIndex, l.checkpointed) + 1; slot <= l.chosenUpTo && mayPropose(node, l, slot); slot++) {
     if (node.log.chosen(slot) !== undefined || l.proposals.has(slot)) continue;
     const r = l.reported.get(slot);
@@ -175,7 +175,7 @@ function proposeChosen(node: Node, l: Leadership, out: Effect[]): void {
 }
 
 // L3: re-proposes a possibly chosen entry under the leader's ballot, or a no-op if no vote was reported.
-function proposeReported(node: Node, l: Leadership, slot: Slot, out: Effect[]): void {
+function proposeReported(node: PaxosNode, l: LeaderState, slot: Slot, out: Effect[]): void {
   if (slot <= node.commitIndex || node.log.chosen(slot) !== undefined || l.proposals.has(slot)) return; // Learned or proposed in the meantime.
   const r = l.reported.get(slot);
   if (r !== undefined && !node.settings.broken.has('own-value')) propose(node, slot, r.entry, 'adopted', out, r);
@@ -186,61 +186,68 @@ function proposeReported(node: Node, l: Leadership, slot: Slot, out: Effect[]): 
  * L5: proposes at most one entry per (ballot, slot). D3: Accepts are sent while the leader's own vote is syncing, and that vote counts only
  * after the sync.
  */
-export function propose(node: Node, slot: Slot, entry: Entry, why: 'new' | 'adopted' | 'filled', out: Effect[], reported?: Reported): void {
+export function propose(
+  node: PaxosNode,
+  slot: Slot,
+  entry: Entry,
+  why: 'new' | 'adopted' | 'filled',
+  out: Effect[],
+  reported?: HighestReportedVote,
+): void {
   const l = node.leadership!;
   const { ballot } = l;
   assert(!l.proposals.has(slot), 'L5: a leader proposes once in a slot', { slot, ballot });
   l.proposals.set(slot, { entry, votes: 0, chosen: false, ticks: 0 });
-  noteUnapplied(l, slot, entry);
+  trackUnappliedConfig(l, slot, entry);
   const from = reported ? { from: reported.ballot, reporters: reported.by } : {};
   out.push({ kind: 'propose', slot, ballot, entry, why, ...from });
   const accept: Accept = { type: 'Accept', ballot, slot, entry, commitIndex: node.commitIndex };
-  for (const to of votersFor(node, l, slot)) if (to !== node.id) out.push({ kind: 'send', to, message: accept });
+  for (const to of acceptRecipients(node, l, slot)) if (to !== node.id) out.push({ kind: 'send', to, message: accept });
   out.push({ kind: 'vote', slot, ballot, entry, again: false });
   writeThenSend(node, writeVote(node, accept), node.id, { type: 'Accepted', ballot, slot }, 'vote-before-sync', out);
 }
 
 /** R1: counts a vote. A quorum of votes in this ballot chooses the slot. */
-export function onAccepted(node: Node, from: Address, m: Accepted, now: Micros, out: Effect[]): void {
+export function onAccepted(node: PaxosNode, from: Address, m: Accepted, now: Micros, out: Effect[]): void {
   const l = node.leadership;
   if (l === null || !sameBallot(l.ballot, m.ballot)) {
     out.push({ kind: 'ignore', what: 'Accepted', why: 'stale' });
     return;
   }
   const p = l.proposals.get(m.slot);
-  if (p === undefined || (p.votes & bitOf(from)) !== 0) {
+  if (p === undefined || (p.votes & nodeBit(from)) !== 0) {
     out.push({ kind: 'ignore', what: 'Accepted', why: 'repeated' });
     return;
   }
-  p.votes |= bitOf(from);
+  p.votes |= nodeBit(from);
   l.heard.set(from, now);
-  const c = governing(node, m.slot);
+  const c = configurationForSlot(node, m.slot);
   const count = countMembers(c.members, p.votes);
-  const needed = neededOf(node, c, 'phase2');
+  const needed = requiredVotes(node, c, 'phase2');
   out.push({ kind: 'count', slot: m.slot, ballot: m.ballot, by: from, count, needed });
   if (count < needed) return;
-  if (node.settings.thrifty && !p.chosen) noteFastest(node, l, m.slot, p.votes, out);
+  if (node.settings.thrifty && !p.chosen) recordFastestQuorum(node, l, m.slot, p.votes, out);
   p.chosen = true;
   settleChosen(node, m.slot, now, out);
 }
 
 /** R1, Q4: marks a slot with a quorum of votes as chosen, unless a follower's lease blocks it. */
-function settleChosen(node: Node, slot: Slot, now: Micros, out: Effect[]): void {
+function settleChosen(node: PaxosNode, slot: Slot, now: Micros, out: Effect[]): void {
   const l = node.leadership!;
   const p = l.proposals.get(slot)!;
-  if (!leasesAllow(node, p, now, out)) return;
+  if (!leasesAllowCommit(node, p, now, out)) return;
   l.proposals.delete(slot);
   markChosen(node, slot, l.ballot, p.entry, 'quorum', out);
   advanceCommitIndex(node);
 }
 
 /** Q4: retries the slots that were waiting for the holder of an expired lease. */
-export function onLeaseTimer(node: Node, now: Micros, out: Effect[]): void {
+export function onLeaseTimer(node: PaxosNode, now: Micros, out: Effect[]): void {
   for (const [slot, p] of [...(node.leadership?.proposals ?? [])]) if (p.chosen) settleChosen(node, slot, now, out);
 }
 
 /** Records the acknowledged round (Q2), its send time (Q3), the sender's applied index (M5) and its checkpoint (C4). */
-export function onHeartbeatAck(node: Node, from: Address, m: HeartbeatAck, now: Micros, out: Effect[]): void {
+export function onHeartbeatAck(node: PaxosNode, from: Address, m: HeartbeatAck, now: Micros, out: Effect[]): void {
   const l = node.leadership;
   if (l === null || !sameBallot(l.ballot, m.ballot)) return;
   l.heard.set(from, now);
@@ -250,35 +257,37 @@ export function onHeartbeatAck(node: Node, from: Address, m: HeartbeatAck, now: 
     sentAt: Math.max(known?.sentAt ?? 0, m.sentAt),
     appliedIndex: Math.max(known?.appliedIndex ?? 0, m.appliedIndex),
   });
-  noteDone(node, from, m.checkpointIndex, out);
+  recordMemberCheckpoint(node, from, m.checkpointIndex, out);
 }
 
 /** M6: whether a quorum of the configuration has acknowledged applying it, including a member that can lead (W1). */
-export function isKnown(node: Node, l: Leadership, c: Configuration): boolean {
-  let know = c.members.includes(node.id) ? bitOf(node.id) : 0;
-  for (const [n, ack] of l.acks) if (ack.appliedIndex >= c.slot) know |= bitOf(n);
-  return isQuorum(node, c, know, 'phase2') && c.members.some((m) => (know & bitOf(m)) !== 0 && !isWitness(node.settings, m));
+export function isConfigAcknowledged(node: PaxosNode, l: LeaderState, c: Configuration): boolean {
+  let acknowledged = c.members.includes(node.id) ? nodeBit(node.id) : 0;
+  for (const [n, ack] of l.acks) if (ack.appliedIndex >= c.slot) acknowledged |= nodeBit(n);
+  return (
+    isQuorum(node, c, acknowledged, 'phase2') && c.members.some((m) => (acknowledged & nodeBit(m)) !== 0 && !isWitness(node.settings, m))
+  );
 }
 
 /**
  * E4: a Basic mode leader steps down once its command is chosen, so the next command runs both phases. The commit index is announced only
  * once, so all earlier slots must be known first.
  */
-export function abdicateIfServed(node: Node, now: Micros, out: Effect[]): void {
+export function abdicateIfServed(node: PaxosNode, now: Micros, out: Effect[]): void {
   const l = node.leadership;
   if (l === null || node.settings.election !== 'basic' || !l.served || node.commitIndex < l.nextSlot - 1) return;
   // M6: the members of a new configuration must learn of it first.
-  if (l.announces && !isKnown(node, l, newestConfiguration(node))) return;
+  if (l.announces && !isConfigAcknowledged(node, l, newestConfiguration(node))) return;
   sendHeartbeat(node, now, out);
   out.push({ kind: 'abdicate', ballot: node.ballot });
   becomeFollower(node, out);
   campaignForQueue(node, now, out);
 }
 
-export function onHeartbeatTimer(node: Node, now: Micros, out: Effect[]): void {
+export function onHeartbeatTimer(node: PaxosNode, now: Micros, out: Effect[]): void {
   const l = node.leadership;
   if (l === null) return;
-  if (node.settings.checkQuorum && !isQuorumOfAll(node, answering(node, l, now), 'phase2'))
+  if (node.settings.checkQuorum && !isQuorumOfAll(node, responsiveNodeBits(node, l, now), 'phase2'))
     return stepDown(node, NO_BALLOT, 'no-quorum', out);
   sendHeartbeat(node, now, out);
   const { heartbeatMicros } = node.settings;
@@ -286,26 +295,26 @@ export function onHeartbeatTimer(node: Node, now: Micros, out: Effect[]): void {
 }
 
 /** E6: returns a bitmask of the nodes that replied within the last 2T, the longest time that a follower waits for a leader. */
-export function answering(node: Node, l: Leadership, now: Micros): number {
-  let bits = bitOf(node.id);
-  for (const [n, at] of l.heard) if (now - at <= 2 * node.settings.electionTimeoutMicros) bits |= bitOf(n);
+export function responsiveNodeBits(node: PaxosNode, l: LeaderState, now: Micros): number {
+  let bits = nodeBit(node.id);
+  for (const [n, at] of l.heard) if (now - at <= 2 * node.settings.electionTimeoutMicros) bits |= nodeBit(n);
   return bits;
 }
 
 /** Sends a heartbeat to all members and joining nodes (M5). The leader also grants the lease to itself (Q3). */
-export function sendHeartbeat(node: Node, now: Micros, out: Effect[]): void {
+export function sendHeartbeat(node: PaxosNode, now: Micros, out: Effect[]): void {
   const l = node.leadership!;
   l.round++;
   const { ballot, round } = l;
   const checkpointAt = l.checkpointRound?.index ?? 0;
   const message: Heartbeat = { type: 'Heartbeat', ballot, commitIndex: node.commitIndex, sentAt: now, round, checkpointAt };
-  for (const to of membersInForce(node)) if (to !== node.id) out.push({ kind: 'send', to, message });
-  for (const to of l.learners) if (to !== node.id && !membersInForce(node).includes(to)) out.push({ kind: 'send', to, message });
+  for (const to of activeMembers(node)) if (to !== node.id) out.push({ kind: 'send', to, message });
+  for (const to of l.learners) if (to !== node.id && !activeMembers(node).includes(to)) out.push({ kind: 'send', to, message });
   grantLease(node, node.id, now);
 }
 
 /** L6: resends proposals that have been open for a full interval to the members that have not voted. */
-export function resendAccepts(node: Node, now: Micros, out: Effect[]): void {
+export function resendAccepts(node: PaxosNode, now: Micros, out: Effect[]): void {
   if (node.settings.election === 'basic' && node.leadership!.announces) sendHeartbeat(node, now, out); // Basic mode has no heartbeat timer.
   const slots: Slot[] = [];
   const to = new Set<NodeId>();
@@ -319,11 +328,11 @@ export function resendAccepts(node: Node, now: Micros, out: Effect[]): void {
   out.push({ kind: 'resend', what: 'Accept', slots, to: [...to] });
 }
 
-function resendAccept(node: Node, slot: Slot, entry: Entry, votes: number, to: Set<NodeId>, out: Effect[]): void {
+function resendAccept(node: PaxosNode, slot: Slot, entry: Entry, votes: number, to: Set<NodeId>, out: Effect[]): void {
   const { ballot } = node.leadership!;
   const message: Accept = { type: 'Accept', ballot, slot, entry, commitIndex: node.commitIndex };
-  for (const m of governing(node, slot).members) {
-    if (m === node.id || (votes & bitOf(m)) !== 0) continue;
+  for (const m of configurationForSlot(node, slot).members) {
+    if (m === node.id || (votes & nodeBit(m)) !== 0) continue;
     to.add(m);
     out.push({ kind: 'send', to: m, message });
   }

@@ -1,90 +1,102 @@
 import { describe, expect, it } from 'vitest';
 import type { Effect } from './effects.ts';
-import { Machine } from '../../common/machine.ts';
+import { StateMachine } from '../../common/machine.ts';
 import { recoverNode } from './recovery.ts';
 import type { Operation } from '../../common/entry.ts';
-import { ballot, broken, fire, leader, notes, put, request, say, sends, settings, up } from './testing.ts';
+import {
+  makeBallot,
+  withDisabledRules,
+  fireTimer,
+  makeTestLeader,
+  notesOfKind,
+  makePutEntry,
+  makePutRequest,
+  deliverMessage,
+  sentMessages,
+  makeTestSettings,
+  startTestNode,
+} from './testing.ts';
 import { step } from './step.ts';
 
 const accept = (round: number, slot: number, value: string, commitIndex = 0) =>
-  ({ type: 'Accept', ballot: ballot(round, 1), slot, entry: put('x', value, 101_000, slot), commitIndex }) as const;
-const beat = (round: number, commitIndex: number) =>
-  ({ type: 'Heartbeat', ballot: ballot(round, 1), commitIndex, sentAt: 0, round: 1, checkpointAt: 0 }) as const;
+  ({ type: 'Accept', ballot: makeBallot(round, 1), slot, entry: makePutEntry('x', value, 101_000, slot), commitIndex }) as const;
+const heartbeat = (round: number, commitIndex: number) =>
+  ({ type: 'Heartbeat', ballot: makeBallot(round, 1), commitIndex, sentAt: 0, round: 1, checkpointAt: 0 }) as const;
 
 describe('a learner', () => {
   it('[R2] treats its votes in the leader’s ballot as chosen and requests the other entries', () => {
-    const n2 = up(2);
-    say(n2, 1, accept(1, 1, 'a'));
-    say(n2, 3, { ...accept(1, 2, 'old'), ballot: ballot(1, 3) });
-    const out = say(n2, 1, beat(2, 2));
-    expect(notes(out, 'chosen')).toEqual([]); // Neither vote is in ballot 2.n1.
-    expect(sends(fire(n2, 'catch-up'), 'CatchUpRequest')[0]!.message.fromSlot).toBe(1);
-    const reply = { type: 'CatchUpReply', fromSlot: 1, entries: [put('x', 'a'), put('x', 'b')], commitIndex: 2 } as const;
-    expect(notes(say(n2, 1, reply), 'chosen').map((c) => c.how)).toEqual(['catch-up', 'catch-up']);
+    const n2 = startTestNode(2);
+    deliverMessage(n2, 1, accept(1, 1, 'a'));
+    deliverMessage(n2, 3, { ...accept(1, 2, 'old'), ballot: makeBallot(1, 3) });
+    const out = deliverMessage(n2, 1, heartbeat(2, 2));
+    expect(notesOfKind(out, 'chosen')).toEqual([]); // Neither vote is in ballot 2.n1.
+    expect(sentMessages(fireTimer(n2, 'catch-up'), 'CatchUpRequest')[0]!.message.fromSlot).toBe(1);
+    const reply = { type: 'CatchUpReply', fromSlot: 1, entries: [makePutEntry('x', 'a'), makePutEntry('x', 'b')], commitIndex: 2 } as const;
+    expect(notesOfKind(deliverMessage(n2, 1, reply), 'chosen').map((c) => c.how)).toEqual(['catch-up', 'catch-up']);
   });
 
   it('[R2] [L6] backs off after each unanswered catch-up request and keeps that delay for the next entries', () => {
     const wait = (out: readonly Effect[]): number[] => out.flatMap((e) => (e.kind === 'timer' && e.timer === 'catch-up' ? [e.min] : []));
-    const n2 = up(2);
-    say(n2, 1, beat(1, 3));
-    expect([1, 2, 3].flatMap(() => wait(fire(n2, 'catch-up')))).toEqual([60_000, 120_000, 240_000]);
+    const n2 = startTestNode(2);
+    deliverMessage(n2, 1, heartbeat(1, 3));
+    expect([1, 2, 3].flatMap(() => wait(fireTimer(n2, 'catch-up')))).toEqual([60_000, 120_000, 240_000]);
     const reply = (fromSlot: number) =>
-      ({ type: 'CatchUpReply', fromSlot, entries: [put('x', 'a', 101_000, fromSlot)], commitIndex: 3 }) as const;
-    expect(wait(say(n2, 1, reply(1)))).toEqual([240_000]);
-    for (const slot of [2, 3]) say(n2, 1, reply(slot));
-    say(n2, 1, beat(1, 4));
-    expect(wait(fire(n2, 'catch-up'))).toEqual([60_000]); // The delay was reset when the node caught up.
+      ({ type: 'CatchUpReply', fromSlot, entries: [makePutEntry('x', 'a', 101_000, fromSlot)], commitIndex: 3 }) as const;
+    expect(wait(deliverMessage(n2, 1, reply(1)))).toEqual([240_000]);
+    for (const slot of [2, 3]) deliverMessage(n2, 1, reply(slot));
+    deliverMessage(n2, 1, heartbeat(1, 4));
+    expect(wait(fireTimer(n2, 'catch-up'))).toEqual([60_000]); // The delay was reset when the node caught up.
   });
 
   it('[R2] with believe-commit-index treats any vote as chosen', () => {
-    const n2 = up(2, broken('believe-commit-index'));
-    say(n2, 1, accept(1, 1, 'a'));
-    expect(notes(say(n2, 1, beat(2, 1)), 'chosen')).toHaveLength(1);
+    const n2 = startTestNode(2, withDisabledRules('believe-commit-index'));
+    deliverMessage(n2, 1, accept(1, 1, 'a'));
+    expect(notesOfKind(deliverMessage(n2, 1, heartbeat(2, 1)), 'chosen')).toHaveLength(1);
   });
 
   it('[R3] applies in slot order, never past a gap', () => {
-    const n2 = up(2);
-    say(n2, 1, accept(1, 2, 'b'));
-    say(n2, 1, beat(1, 2));
+    const n2 = startTestNode(2);
+    deliverMessage(n2, 1, accept(1, 2, 'b'));
+    deliverMessage(n2, 1, heartbeat(1, 2));
     expect(n2.appliedIndex).toBe(0);
-    const out = say(n2, 1, accept(1, 1, 'a', 2));
-    expect(notes(out, 'apply').map((a) => a.slot)).toEqual([1, 2]);
-    const careless = up(2, broken('apply-past-gap'));
-    say(careless, 1, accept(1, 2, 'b'));
-    expect(notes(say(careless, 1, beat(1, 2)), 'apply').map((a) => a.slot)).toEqual([2]);
+    const out = deliverMessage(n2, 1, accept(1, 1, 'a', 2));
+    expect(notesOfKind(out, 'apply').map((a) => a.slot)).toEqual([1, 2]);
+    const careless = startTestNode(2, withDisabledRules('apply-past-gap'));
+    deliverMessage(careless, 1, accept(1, 2, 'b'));
+    expect(notesOfKind(deliverMessage(careless, 1, heartbeat(1, 2)), 'apply').map((a) => a.slot)).toEqual([2]);
   });
 
   it('[R4] the node that received a request replies after applying it', () => {
-    const n1 = leader();
-    say(n1, 101, request('v'));
-    say(n1, 1, { type: 'Accepted', ballot: ballot(1, 1), slot: 1 });
-    const out = say(n1, 3, { type: 'Accepted', ballot: ballot(1, 1), slot: 1 });
-    expect(sends(out, 'Reply')[0]).toMatchObject({ to: 101, message: { sequence: 1, result: { version: 1 }, appliedIndex: 1 } });
+    const n1 = makeTestLeader();
+    deliverMessage(n1, 101, makePutRequest('v'));
+    deliverMessage(n1, 1, { type: 'Accepted', ballot: makeBallot(1, 1), slot: 1 });
+    const out = deliverMessage(n1, 3, { type: 'Accepted', ballot: makeBallot(1, 1), slot: 1 });
+    expect(sentMessages(out, 'Reply')[0]).toMatchObject({ to: 101, message: { sequence: 1, result: { version: 1 }, appliedIndex: 1 } });
   });
 
   it('[S2] answers a repeated request from the session table', () => {
-    const n1 = leader();
-    say(n1, 101, request('v'));
-    for (const from of [1, 2]) say(n1, from, { type: 'Accepted', ballot: ballot(1, 1), slot: 1 });
-    const out = say(n1, 101, request('v'));
-    expect(notes(out, 'known')[0]!.why).toBe('answered');
-    expect(sends(out, 'Reply')).toHaveLength(1);
+    const n1 = makeTestLeader();
+    deliverMessage(n1, 101, makePutRequest('v'));
+    for (const from of [1, 2]) deliverMessage(n1, from, { type: 'Accepted', ballot: makeBallot(1, 1), slot: 1 });
+    const out = deliverMessage(n1, 101, makePutRequest('v'));
+    expect(notesOfKind(out, 'known')[0]!.why).toBe('answered');
+    expect(sentMessages(out, 'Reply')).toHaveLength(1);
     expect(n1.leadership!.proposals.size).toBe(0);
   });
 });
 
 describe('the state machine', () => {
-  const run = (m: Machine, operation: Operation, session = 1, sequence = 1) => m.apply({ session, sequence, operation }, true).result;
+  const run = (m: StateMachine, operation: Operation, session = 1, sequence = 1) => m.apply({ session, sequence, operation }, true).result;
 
   it('[S1] identifies a command by session and sequence number', () => {
-    const m = new Machine();
+    const m = new StateMachine();
     run(m, { op: 'put', key: 'x', value: 'a' }, 1, 1);
     run(m, { op: 'put', key: 'x', value: 'b' }, 2, 1);
     expect(m.get('x')).toEqual({ value: 'b', version: 2 });
   });
 
   it('[S2] ignores a repeated sequence number unless the rule is disabled', () => {
-    const m = new Machine();
+    const m = new StateMachine();
     const command = { session: 1, sequence: 1, operation: { op: 'put', key: 'x', value: 'a' } } as const;
     expect(m.apply(command, true).repeated).toBe(false);
     expect(m.apply(command, true)).toEqual({ result: { version: 1 }, repeated: true });
@@ -92,15 +104,15 @@ describe('the state machine', () => {
   });
 
   it('[S3] sessions are part of the digest', () => {
-    const a = new Machine();
-    const b = new Machine();
+    const a = new StateMachine();
+    const b = new StateMachine();
     run(a, { op: 'put', key: 'x', value: 'v' }, 1, 1);
     run(b, { op: 'put', key: 'x', value: 'v' }, 2, 1);
     expect(a.digest()).not.toBe(b.digest());
   });
 
   it('[S4] supports get, put, delete and compare-and-set, and never reuses a version', () => {
-    const m = new Machine();
+    const m = new StateMachine();
     expect(run(m, { op: 'get', key: 'x' }, 1, 1)).toEqual({ version: 0 });
     expect(run(m, { op: 'cas', key: 'x', expect: 0, value: 'a' }, 1, 2)).toEqual({ version: 1, ok: true });
     expect(run(m, { op: 'cas', key: 'x', expect: 0, value: 'b' }, 1, 3)).toEqual({ version: 1, ok: false });
@@ -112,39 +124,39 @@ describe('the state machine', () => {
 
 describe('recovery', () => {
   it('[D7] restores the highest ballot of any record as the promise and replays the chosen entries', () => {
-    const n2 = up(2, {}, [
-      { type: 'promise', ballot: ballot(1, 1), commitIndex: 0 },
-      { type: 'vote', ballot: ballot(3, 3), slot: 1, entry: put('x', 'a'), commitIndex: 0 },
-      { type: 'vote', ballot: ballot(3, 3), slot: 2, entry: put('x', 'b', 101_000, 2), commitIndex: 1 },
+    const n2 = startTestNode(2, {}, [
+      { type: 'promise', ballot: makeBallot(1, 1), commitIndex: 0 },
+      { type: 'vote', ballot: makeBallot(3, 3), slot: 1, entry: makePutEntry('x', 'a'), commitIndex: 0 },
+      { type: 'vote', ballot: makeBallot(3, 3), slot: 2, entry: makePutEntry('x', 'b', 101_000, 2), commitIndex: 1 },
     ]);
-    expect(n2.promised).toEqual(ballot(3, 3));
+    expect(n2.promised).toEqual(makeBallot(3, 3));
     expect([n2.commitIndex, n2.appliedIndex, n2.machine.get('x')!.value]).toEqual([1, 1, 'a']);
   });
 
   it('[D7] prefers a learned entry to a vote in the same slot', () => {
-    const n2 = up(2, {}, [
-      { type: 'vote', ballot: ballot(1, 1), slot: 1, entry: put('x', 'voted'), commitIndex: 0 },
-      { type: 'learned', slot: 1, entry: put('x', 'chosen'), commitIndex: 0 },
-      { type: 'promise', ballot: ballot(2, 3), commitIndex: 1 },
+    const n2 = startTestNode(2, {}, [
+      { type: 'vote', ballot: makeBallot(1, 1), slot: 1, entry: makePutEntry('x', 'voted'), commitIndex: 0 },
+      { type: 'learned', slot: 1, entry: makePutEntry('x', 'chosen'), commitIndex: 0 },
+      { type: 'promise', ballot: makeBallot(2, 3), commitIndex: 1 },
     ]);
     expect(n2.machine.get('x')!.value).toBe('chosen');
   });
 
   it('[D7] [D8] a node with a damaged or wiped disk never votes', () => {
     for (const damage of ['record 3 is damaged', null]) {
-      const n2 = recoverNode(2, settings(), [], damage);
+      const n2 = recoverNode(2, makeTestSettings(), [], damage);
       step(n2, { kind: 'start', isNew: false }, 0);
-      const out = say(n2, 1, { type: 'Prepare', ballot: ballot(1, 1), firstSlot: 1 });
+      const out = deliverMessage(n2, 1, { type: 'Prepare', ballot: makeBallot(1, 1), firstSlot: 1 });
       expect(out).toEqual([{ kind: 'ignore', what: 'Prepare', why: 'damaged' }]);
     }
-    const forgetful = recoverNode(2, settings(broken('amnesia')), [], null);
+    const forgetful = recoverNode(2, makeTestSettings(withDisabledRules('amnesia')), [], null);
     expect(forgetful.damage).toBeNull();
   });
 });
 
 it('[R2] a late Accept does not make a node forget a higher commit index', () => {
-  const n2 = up(2, { election: 'basic' });
-  say(n2, 1, { type: 'Heartbeat', ballot: ballot(1, 1), commitIndex: 2, sentAt: 0, round: 1, checkpointAt: 0 });
-  say(n2, 1, { type: 'Accept', ballot: ballot(1, 1), slot: 2, entry: put('x', '1'), commitIndex: 1 });
-  expect(notes(fire(n2, 'catch-up'), 'ask')).toMatchObject([{ upTo: 2 }]);
+  const n2 = startTestNode(2, { election: 'basic' });
+  deliverMessage(n2, 1, { type: 'Heartbeat', ballot: makeBallot(1, 1), commitIndex: 2, sentAt: 0, round: 1, checkpointAt: 0 });
+  deliverMessage(n2, 1, { type: 'Accept', ballot: makeBallot(1, 1), slot: 2, entry: makePutEntry('x', '1'), commitIndex: 1 });
+  expect(notesOfKind(fireTimer(n2, 'catch-up'), 'ask')).toMatchObject([{ upTo: 2 }]);
 });

@@ -3,27 +3,27 @@
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
 import { sameBallot, type Ballot } from './ballot.ts';
 import { installCheckpoint, offerCheckpoint } from './checkpoint.ts';
-import { isMember, replicasInForce } from './configuration.ts';
-import type { Effect, Note } from './effects.ts';
+import { isMember, activeReplicas } from './configuration.ts';
+import type { Effect, NodeNote } from './effects.ts';
 import type { Entry } from '../../common/entry.ts';
 import type { CatchUpReply, CatchUpRequest, InstallCheckpoint } from './messages.ts';
-import type { Node } from './node.ts';
+import type { PaxosNode } from './node.ts';
 import { isWitness } from './quorums.ts';
 import { resetElectionTimer, stepDownIfOvertaken } from './role.ts';
 
 /** R2: maximum number of slots beyond its commit index that a follower scans at once. */
 const MAX_LOOK_AHEAD = 128;
-const MAX_CATCH_UP = 64;
+const MAX_CATCH_UP_ENTRIES = 64;
 /** L6: maximum catch-up backoff, in resend intervals. */
-const MAX_WAIT = 64;
+const MAX_BACKOFF_INTERVALS = 64;
 
 /** Records that the slot is chosen. Never overwrites a known chosen entry. */
 export function markChosen(
-  node: Node,
+  node: PaxosNode,
   slot: Slot,
   ballot: Ballot,
   entry: Entry,
-  how: (Note & { kind: 'chosen' })['how'],
+  how: (NodeNote & { kind: 'chosen' })['how'],
   out: Effect[],
 ): void {
   if (slot <= node.log.floor || node.log.chosen(slot) !== undefined) return;
@@ -32,27 +32,27 @@ export function markChosen(
 }
 
 /** Advances the commit index over consecutive chosen slots, up to the first gap. */
-export function advanceCommitIndex(node: Node): void {
+export function advanceCommitIndex(node: PaxosNode): void {
   const { log, settings } = node;
-  if (settings.broken.has('apply-past-gap')) node.commitIndex = Math.max(node.commitIndex, highestChosen(node));
+  if (settings.broken.has('apply-past-gap')) node.commitIndex = Math.max(node.commitIndex, highestChosenSlot(node));
   while (log.chosen(node.commitIndex + 1) !== undefined) node.commitIndex++;
 }
 
 /** Returns the highest slot known to be chosen, which may lie above a gap. */
-export function highestChosen(node: Node): Slot {
+export function highestChosenSlot(node: PaxosNode): Slot {
   let slot = node.log.last();
   while (slot > node.commitIndex && node.log.chosen(slot) === undefined) slot--;
   return slot;
 }
 
 /** R2: handles a commit index from the leader of `ballot`. The node's votes in that ballot, up to `commitIndex`, are chosen. */
-export function learnCommitIndex(node: Node, commitIndex: Slot, ballot: Ballot, from: Address, out: Effect[]): void {
+export function learnCommitIndex(node: PaxosNode, commitIndex: Slot, ballot: Ballot, from: Address, out: Effect[]): void {
   if (commitIndex <= node.commitIndex) return;
-  const believes = node.settings.broken.has('believe-commit-index');
+  const trustsAnyVote = node.settings.broken.has('believe-commit-index');
   const last = Math.min(commitIndex, node.commitIndex + MAX_LOOK_AHEAD);
   for (let slot = node.commitIndex + 1; slot <= last; slot++) {
     const vote = node.log.vote(slot);
-    if (vote !== undefined && (believes || sameBallot(vote.ballot, ballot)))
+    if (vote !== undefined && (trustsAnyVote || sameBallot(vote.ballot, ballot)))
       markChosen(node, slot, vote.ballot, vote.entry, 'commit-index', out);
   }
   advanceCommitIndex(node);
@@ -60,49 +60,49 @@ export function learnCommitIndex(node: Node, commitIndex: Slot, ballot: Ballot, 
 }
 
 // Delays the catch-up request, because an in-flight Accept often delivers the missing entry.
-function waitForEntries(node: Node, peer: NodeId, upTo: Slot, out: Effect[]): void {
-  const waits = isBehind(node);
+function waitForEntries(node: PaxosNode, peer: NodeId, upTo: Slot, out: Effect[]): void {
+  const alreadyWaiting = isBehind(node);
   // A late Accept carries an older commit index. It must not replace the newer index, which under E4 is announced only once.
-  if (waits && upTo < node.behind!.upTo) return;
-  node.behind = { upTo, peer, wait: waits ? node.behind!.wait : 0 };
+  if (alreadyWaiting && upTo < node.behind!.upTo) return;
+  node.behind = { upTo, peer, wait: alreadyWaiting ? node.behind!.wait : 0 };
   const { catchUpMicros } = node.settings;
-  if (!waits) out.push({ kind: 'timer', timer: 'catch-up', min: catchUpMicros, max: catchUpMicros + (catchUpMicros >> 1) });
+  if (!alreadyWaiting) out.push({ kind: 'timer', timer: 'catch-up', min: catchUpMicros, max: catchUpMicros + (catchUpMicros >> 1) });
 }
 
-const isBehind = (node: Node): boolean => node.behind !== null && node.behind.upTo > node.commitIndex;
+const isBehind = (node: PaxosNode): boolean => node.behind !== null && node.behind.upTo > node.commitIndex;
 
 /**
  * Requests the missing entries with exponential backoff. An earlier reply may still be in flight on a slow link, which frequent retries
  * would congest.
  */
-export function onCatchUpTimer(node: Node, out: Effect[]): void {
+export function onCatchUpTimer(node: PaxosNode, out: Effect[]): void {
   const b = node.behind;
   if (b === null || b.upTo <= node.commitIndex) {
     node.behind = null;
     return;
   }
   node.behind = { ...b, wait: 2 * b.wait };
-  const known = node.leader !== 0 && node.leader !== node.id ? node.leader : b.peer;
-  askForEntries(node, known, b.upTo, out);
+  const source = node.leader !== 0 && node.leader !== node.id ? node.leader : b.peer;
+  requestChosenEntries(node, source, b.upTo, out);
 }
 
 /** Requests chosen entries and schedules a retry. While the node is behind, the retry keeps the current backoff delay. */
-export function askForEntries(node: Node, peer: NodeId, upTo: Slot, out: Effect[]): void {
+export function requestChosenEntries(node: PaxosNode, peer: NodeId, upTo: Slot, out: Effect[]): void {
   const fromSlot = node.commitIndex + 1;
   const { resendMicros } = node.settings;
-  const wait = Math.max(resendMicros, isBehind(node) ? Math.min(node.behind!.wait, MAX_WAIT * resendMicros) : 0);
+  const wait = Math.max(resendMicros, isBehind(node) ? Math.min(node.behind!.wait, MAX_BACKOFF_INTERVALS * resendMicros) : 0);
   node.behind = { upTo, peer, wait };
   out.push({ kind: 'ask', from: peer, fromSlot, upTo });
   // W3: a witness may have truncated these slots and has no state to send instead.
-  const peers = isWitness(node.settings, peer) ? [peer, ...replicasInForce(node).filter((m) => m !== node.id)] : [peer];
+  const peers = isWitness(node.settings, peer) ? [peer, ...activeReplicas(node).filter((m) => m !== node.id)] : [peer];
   for (const to of peers) out.push({ kind: 'send', to, message: { type: 'CatchUpRequest', fromSlot } });
   out.push({ kind: 'timer', timer: 'catch-up', min: wait, max: wait + (wait >> 1) });
 }
 
 /** Replies with chosen entries, which any node may share, or with the checkpoint if they are truncated. */
-export function onCatchUpRequest(node: Node, from: Address, m: CatchUpRequest, now: Micros, out: Effect[]): void {
+export function onCatchUpRequest(node: PaxosNode, from: Address, m: CatchUpRequest, now: Micros, out: Effect[]): void {
   if (m.fromSlot <= node.log.floor && node.checkpoint !== null) return offerCheckpoint(node, from, now, out);
-  const last = Math.min(node.commitIndex, m.fromSlot + MAX_CATCH_UP - 1);
+  const last = Math.min(node.commitIndex, m.fromSlot + MAX_CATCH_UP_ENTRIES - 1);
   const entries: Entry[] = [];
   for (let slot = m.fromSlot; slot <= last; slot++) {
     const entry = node.log.chosen(slot);
@@ -117,7 +117,7 @@ export function onCatchUpRequest(node: Node, from: Address, m: CatchUpRequest, n
 }
 
 /** Learned entries are written lazily, because they can be learned again after a crash. */
-export function onCatchUpReply(node: Node, from: Address, m: CatchUpReply, out: Effect[]): void {
+export function onCatchUpReply(node: PaxosNode, from: Address, m: CatchUpReply, out: Effect[]): void {
   stepDownIfOvertaken(node, m.fromSlot + m.entries.length - 1, (slot) => m.entries[slot - m.fromSlot], out);
   const before = node.commitIndex;
   m.entries.forEach((entry, i) => {
@@ -129,25 +129,25 @@ export function onCatchUpReply(node: Node, from: Address, m: CatchUpReply, out: 
   });
   advanceCommitIndex(node);
   if (node.commitIndex === before) out.push({ kind: 'ignore', what: 'CatchUpReply', why: 'repeated' });
-  else if (node.commitIndex < m.commitIndex) askForEntries(node, from, m.commitIndex, out);
+  else if (node.commitIndex < m.commitIndex) requestChosenEntries(node, from, m.commitIndex, out);
 }
 
 /** Whether the node has an open proposal in a slot up to `index`. */
-const proposesUpTo = (node: Node, index: Slot): boolean =>
+const hasProposalUpTo = (node: PaxosNode, index: Slot): boolean =>
   node.leadership !== null && [...node.leadership.proposals.keys()].some((slot) => slot <= index);
 
 /** C6, R5: installs the checkpoint and requests any later entries that are still missing. */
-export function onInstallCheckpoint(node: Node, from: Address, m: InstallCheckpoint, out: Effect[]): void {
+export function onInstallCheckpoint(node: PaxosNode, from: Address, m: InstallCheckpoint, out: Effect[]): void {
   stepDownIfOvertaken(node, m.checkpoint.index, () => undefined, out);
   // L2, R2: a leader with open proposals in these slots does not need the checkpoint, and could not tell from it whether its own entries
   // were chosen.
-  if (proposesUpTo(node, m.checkpoint.index)) {
+  if (hasProposalUpTo(node, m.checkpoint.index)) {
     out.push({ kind: 'ignore', what: 'InstallCheckpoint', why: 'proposing' });
     return;
   }
-  const was = isMember(node);
+  const wasMember = isMember(node);
   if (!installCheckpoint(node, from, m, out)) return;
-  if (!was && isMember(node)) resetElectionTimer(node, out); // M5
+  if (!wasMember && isMember(node)) resetElectionTimer(node, out); // M5
   advanceCommitIndex(node);
-  if (node.behind !== null && node.behind.upTo > node.commitIndex) askForEntries(node, from, node.behind.upTo, out);
+  if (node.behind !== null && node.behind.upTo > node.commitIndex) requestChosenEntries(node, from, node.behind.upTo, out);
 }

@@ -3,38 +3,39 @@
 // its vote, so that follower can serve reads too. Both rely on ε, the bound on clock drift.
 import type { Micros, NodeId } from '../../../base/units.ts';
 import { compareBallots, type Ballot } from './ballot.ts';
-import { bitOf, inForce, neededOf, type Configuration } from './configuration.ts';
+import { nodeBit, activeConfigurations, requiredVotes, type Configuration } from './configuration.ts';
 import type { Effect } from './effects.ts';
-import type { Leadership, Node, Proposal } from './node.ts';
+import type { LeaderState, PaxosNode, Proposal } from './node.ts';
 
 const MILLION = 1_000_000;
-const epsilon = (node: Node): number => (node.settings.broken.has('no-drift-bound') ? 0 : node.settings.driftBoundPpm);
+const driftBoundPpm = (node: PaxosNode): number => (node.settings.broken.has('no-drift-bound') ? 0 : node.settings.driftBoundPpm);
 /** Lengthens a duration for the grantor, so that at least `micros` of real time passes on any clock. */
-const longer = (node: Node, micros: Micros): Micros => Math.ceil((micros * (MILLION + epsilon(node))) / MILLION);
+const addClockDrift = (node: PaxosNode, micros: Micros): Micros => Math.ceil((micros * (MILLION + driftBoundPpm(node))) / MILLION);
 /** Shortens a duration for the holder, so that at most `micros` of real time passes on any clock. */
-export const shorter = (node: Node, micros: Micros): Micros => Math.floor((micros * (MILLION - epsilon(node))) / MILLION);
+export const subtractClockDrift = (node: PaxosNode, micros: Micros): Micros =>
+  Math.floor((micros * (MILLION - driftBoundPpm(node))) / MILLION);
 
 // Leases granted by an acceptor
 
 /** Q3: whether a granted lease requires the node to reject this candidate, which may be the node itself. */
-export const isBound = (node: Node, candidate: NodeId, now: Micros): boolean =>
+export const isBoundByLease = (node: PaxosNode, candidate: NodeId, now: Micros): boolean =>
   now < node.barredUntil || (now < node.bound.until && node.bound.to !== candidate);
 
 /** Q3: returns the lease that blocks promises, with its expiry on the local clock. `to` is 0 for a lease forgotten in a restart. */
-export const leaseGranted = (node: Node, now: Micros): Node['bound'] =>
+export const blockingLease = (node: PaxosNode, now: Micros): PaxosNode['bound'] =>
   now < node.barredUntil ? { to: 0, until: node.barredUntil } : node.bound;
 
 /**
  * Q3: grants a lease when the node acknowledges or sends a heartbeat. Replacing an unexpired grant to another leader is safe: this leader
  * has the higher ballot (A5), and its election completes only when no lower lease remains.
  */
-export function grantLease(node: Node, leader: NodeId, now: Micros): void {
+export function grantLease(node: PaxosNode, leader: NodeId, now: Micros): void {
   const { leaseMicros } = node.settings;
-  if (leaseMicros > 0) node.bound = { to: leader, until: now + longer(node, leaseMicros) };
+  if (leaseMicros > 0) node.bound = { to: leader, until: now + addClockDrift(node, leaseMicros) };
 }
 
 /** H2: releases a lease granted in ballot `resigned` or lower, because that leader has stepped down. */
-export function releaseLease(node: Node, resigned: Ballot): void {
+export function releaseLease(node: PaxosNode, resigned: Ballot): void {
   if (compareBallots(node.leaderBallot, resigned) <= 0) node.bound = { to: 0, until: 0 };
 }
 
@@ -42,26 +43,26 @@ export function releaseLease(node: Node, resigned: Ballot): void {
  * Q3: blocks promises for a full lease period after a restart. The disk does not reveal earlier grants, because even a node that has
  * promised nothing acknowledges heartbeats (A5).
  */
-export function barAfterRestart(node: Node, now: Micros): void {
+export function blockPromisesOnRestart(node: PaxosNode, now: Micros): void {
   const { leaseMicros } = node.settings;
-  if (leaseMicros > 0) node.barredUntil = now + longer(node, leaseMicros);
+  if (leaseMicros > 0) node.barredUntil = now + addClockDrift(node, leaseMicros);
 }
 
 // The leader's lease
 
 /** Q3: returns the local time until which the leader may serve reads without a quorum, or 0 if it holds no lease. */
-export function leaseUntil(node: Node, l: Leadership, now: Micros): Micros {
+export function leaderLeaseExpiry(node: PaxosNode, l: LeaderState, now: Micros): Micros {
   const { leaseMicros } = node.settings;
   if (leaseMicros === 0) return 0;
   let start = now;
-  for (const c of inForce(node)) start = Math.min(start, quorumSentAt(node, l, c, now));
-  return start < 0 ? 0 : start + shorter(node, leaseMicros);
+  for (const c of activeConfigurations(node)) start = Math.min(start, quorumSentAt(node, l, c, now));
+  return start < 0 ? 0 : start + subtractClockDrift(node, leaseMicros);
 }
 
 // Returns the latest heartbeat send time that a quorum has acknowledged, or -1 if there is none.
-function quorumSentAt(node: Node, l: Leadership, c: Configuration, now: Micros): Micros {
+function quorumSentAt(node: PaxosNode, l: LeaderState, c: Configuration, now: Micros): Micros {
   const times = c.members.map((m) => (m === node.id ? now : (l.acks.get(m)?.sentAt ?? -1))).sort((a, b) => b - a);
-  return times[neededOf(node, c, 'phase2') - 1] ?? -1;
+  return times[requiredVotes(node, c, 'phase2') - 1] ?? -1;
 }
 
 // Follower leases granted by the leader
@@ -71,15 +72,15 @@ function quorumSentAt(node: Node, l: Leadership, c: Configuration, now: Micros):
  * follower must be in every active configuration, and no membership change may be pending. No slot may already be waiting for the
  * follower's vote, or it could wait forever.
  */
-export function mayGrantUntil(node: Node, l: Leadership, follower: NodeId, now: Micros): Micros {
+export function followerLeaseExpiry(node: PaxosNode, l: LeaderState, follower: NodeId, now: Micros): Micros {
   const { followerLeaseMicros } = node.settings;
-  const until = now + longer(node, followerLeaseMicros);
-  if (followerLeaseMicros === 0 || leaseUntil(node, l, now) < until) return 0;
+  const until = now + addClockDrift(node, followerLeaseMicros);
+  if (followerLeaseMicros === 0 || leaderLeaseExpiry(node, l, now) < until) return 0;
   if (node.bound.until < until) return 0; // F2: if the leader alone is a quorum, only its grant to itself blocks other candidates.
   if (l.transfer !== null) return 0; // H1
-  if (!inForce(node).every((c) => c.members.includes(follower))) return 0;
+  if (!activeConfigurations(node).every((c) => c.members.includes(follower))) return 0;
   for (const slot of l.unapplied.keys()) if (slot > node.appliedIndex) return 0;
-  for (const p of l.proposals.values()) if (p.chosen && (p.votes & bitOf(follower)) === 0) return 0;
+  for (const p of l.proposals.values()) if (p.chosen && (p.votes & nodeBit(follower)) === 0) return 0;
   return until;
 }
 
@@ -87,12 +88,12 @@ export function mayGrantUntil(node: Node, l: Leadership, follower: NodeId, now: 
  * Q4: a slot may be marked chosen only when every follower that holds a lease has voted for it. A configuration entry waits for all leases
  * to expire, because new members could choose entries without the holders. If the slot is blocked, sets a timer for the earliest expiry.
  */
-export function leasesAllow(node: Node, p: Proposal, now: Micros, out: Effect[]): boolean {
+export function leasesAllowCommit(node: PaxosNode, p: Proposal, now: Micros, out: Effect[]): boolean {
   const votes = p.entry.type === 'configuration' ? 0 : p.votes;
   let next = 0;
   for (const [holder, until] of node.holders) {
     if (until <= now) node.holders.delete(holder);
-    else if ((votes & bitOf(holder)) === 0) next = next === 0 ? until : Math.min(next, until);
+    else if ((votes & nodeBit(holder)) === 0) next = next === 0 ? until : Math.min(next, until);
   }
   if (next === 0) return true;
   out.push({ kind: 'timer', timer: 'lease', min: next - now, max: next - now });

@@ -1,6 +1,6 @@
 // A node's in-memory log: its vote and the known chosen entry for each slot. Votes are recovered from disk; chosen entries can be learned
 // again.
-import { Chunked } from '../../../base/chunked.ts';
+import { ChunkedArray } from '../../../base/chunked.ts';
 import type { Slot } from '../../../base/units.ts';
 import type { Ballot } from './ballot.ts';
 import type { Entry } from '../../common/entry.ts';
@@ -12,12 +12,12 @@ export interface Vote {
 
 /** The log, indexed by slot number. Mutable; copy with `clone()`. */
 export class SlotLog {
-  private readonly votes: Chunked<Vote>;
-  private readonly chosenEntries: Chunked<Entry>;
+  private readonly votes: ChunkedArray<Vote>;
+  private readonly chosenEntries: ChunkedArray<Entry>;
   /** D6: slots up to this index are covered by a checkpoint and have been discarded. */
   floor: Slot;
 
-  constructor(votes = new Chunked<Vote>(), chosenEntries = new Chunked<Entry>(), floor = 0) {
+  constructor(votes = new ChunkedArray<Vote>(), chosenEntries = new ChunkedArray<Entry>(), floor = 0) {
     this.votes = votes;
     this.chosenEntries = chosenEntries;
     this.floor = floor;

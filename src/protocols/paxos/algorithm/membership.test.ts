@@ -1,87 +1,110 @@
 // Tests membership changes (M1–M7, A4) and batching (B1, B2) by driving a leader directly.
 import { describe, expect, it } from 'vitest';
 import type { Effect, MembershipPolicy } from './effects.ts';
-import type { Node } from './node.ts';
+import type { PaxosNode } from './node.ts';
 import { step } from './step.ts';
-import { ballot, broken, fire, leader, notes, put, request, say, sends, up } from './testing.ts';
+import {
+  makeBallot,
+  withDisabledRules,
+  fireTimer,
+  makeTestLeader,
+  notesOfKind,
+  makePutEntry,
+  makePutRequest,
+  deliverMessage,
+  sentMessages,
+  startTestNode,
+} from './testing.ts';
 
-const ask = (node: Node, members: readonly number[], policy: MembershipPolicy): Effect[] =>
+const reconfigure = (node: PaxosNode, members: readonly number[], policy: MembershipPolicy): Effect[] =>
   step(node, { kind: 'reconfigure', members, policy }, 0);
-const vote = (node: Node, from: number, slot: number): Effect[] => say(node, from, { type: 'Accepted', ballot: node.ballot, slot });
+const vote = (node: PaxosNode, from: number, slot: number): Effect[] =>
+  deliverMessage(node, from, { type: 'Accepted', ballot: node.ballot, slot });
 /** Chooses the slot with votes from the leader and n2. */
-const choose = (node: Node, slot: number): Effect[] => [...vote(node, 1, slot), ...vote(node, 2, slot)];
-const ack = (node: Node, from: number, appliedIndex: number): Effect[] =>
-  say(node, from, { type: 'HeartbeatAck', ballot: node.ballot, sentAt: 0, round: 1, appliedIndex, checkpointIndex: 0 });
-const stages = (out: readonly Effect[]): string[] => notes(out, 'membership').map((n) => n.stage);
+const choose = (node: PaxosNode, slot: number): Effect[] => [...vote(node, 1, slot), ...vote(node, 2, slot)];
+const ack = (node: PaxosNode, from: number, appliedIndex: number): Effect[] =>
+  deliverMessage(node, from, { type: 'HeartbeatAck', ballot: node.ballot, sentAt: 0, round: 1, appliedIndex, checkpointIndex: 0 });
+const stages = (out: readonly Effect[]): string[] => notesOfKind(out, 'membership').map((n) => n.stage);
 
 describe('a membership change', () => {
   it('[M1] [M3] goes through the log and, with α-window, takes effect α slots later', () => {
-    const n1 = leader({ alpha: 4, window: 4 });
-    expect(notes(ask(n1, [1, 2], 'alpha-window'), 'propose')[0]!.entry).toEqual({ type: 'configuration', members: [1, 2], after: 4 });
+    const n1 = makeTestLeader({ alpha: 4, window: 4 });
+    expect(notesOfKind(reconfigure(n1, [1, 2], 'alpha-window'), 'propose')[0]!.entry).toEqual({
+      type: 'configuration',
+      members: [1, 2],
+      after: 4,
+    });
     const out = choose(n1, 1);
-    expect(notes(out, 'configuration')).toEqual([{ kind: 'configuration', slot: 1, from: 5, members: [1, 2] }]);
+    expect(notesOfKind(out, 'configuration')).toEqual([{ kind: 'configuration', slot: 1, from: 5, members: [1, 2] }]);
   });
 
   it('[M2] with stop-the-world drains open proposals and blocks later proposals until it is applied', () => {
-    const n1 = leader();
-    say(n1, 101, request('a'));
-    expect(stages(ask(n1, [1, 2], 'stop-the-world'))).toEqual(['asked', 'draining']);
-    say(n1, 102, request('b', 102_000));
+    const n1 = makeTestLeader();
+    deliverMessage(n1, 101, makePutRequest('a'));
+    expect(stages(reconfigure(n1, [1, 2], 'stop-the-world'))).toEqual(['asked', 'draining']);
+    deliverMessage(n1, 102, makePutRequest('b', 102_000));
     expect(n1.queue).toHaveLength(1);
     const drained = choose(n1, 1);
-    expect(notes(drained, 'propose').map((p) => p.entry.type)).toEqual(['configuration']);
+    expect(notesOfKind(drained, 'propose').map((p) => p.entry.type)).toEqual(['configuration']);
     expect(n1.queue).toHaveLength(1);
     const applied = choose(n1, 2);
     expect(stages(applied)).toContain('resumed');
-    expect(notes(applied, 'propose').map((p) => p.slot)).toEqual([3]);
+    expect(notesOfKind(applied, 'propose').map((p) => p.slot)).toEqual([3]);
   });
 
   it('[M4] proposes under the new members only with promises from a quorum of them', () => {
-    const n1 = leader();
-    ask(n1, [1, 4, 5], 'stop-the-world');
+    const n1 = makeTestLeader();
+    reconfigure(n1, [1, 4, 5], 'stop-the-world');
     ack(n1, 4, 0);
     ack(n1, 5, 0);
     const applied = choose(n1, 1);
-    expect(sends(applied, 'Prepare').map((p) => p.to)).toEqual([4, 5]);
-    say(n1, 101, request('a'));
+    expect(sentMessages(applied, 'Prepare').map((p) => p.to)).toEqual([4, 5]);
+    deliverMessage(n1, 101, makePutRequest('a'));
     expect(n1.leadership!.proposals.size).toBe(0);
-    const known = { slot: 2, ballot: ballot(1, 5), entry: put('x', 'chosen before', 103_000) };
-    const out = say(n1, 4, { type: 'Promise', ballot: n1.ballot, firstSlot: 2, votes: [known], chosenUpTo: 0, checkpointIndex: 0 });
+    const known = { slot: 2, ballot: makeBallot(1, 5), entry: makePutEntry('x', 'chosen before', 103_000) };
+    const out = deliverMessage(n1, 4, {
+      type: 'Promise',
+      ballot: n1.ballot,
+      firstSlot: 2,
+      votes: [known],
+      chosenUpTo: 0,
+      checkpointIndex: 0,
+    });
     expect(stages(out)).toEqual(['promises', 'resumed']);
     // L3: the entry reported by a new member is re-proposed before the client's command.
-    expect(notes(out, 'propose').map((p) => [p.slot, p.why])).toEqual([
+    expect(notesOfKind(out, 'propose').map((p) => [p.slot, p.why])).toEqual([
       [2, 'adopted'],
       [3, 'new'],
     ]);
   });
 
   it('[M4] with two-memberships proposes immediately', () => {
-    const n1 = leader(broken('two-memberships'));
-    ask(n1, [1, 4, 5], 'stop-the-world');
+    const n1 = makeTestLeader(withDisabledRules('two-memberships'));
+    reconfigure(n1, [1, 4, 5], 'stop-the-world');
     ack(n1, 4, 0);
     ack(n1, 5, 0);
     choose(n1, 1);
-    say(n1, 101, request('a'));
+    deliverMessage(n1, 101, makePutRequest('a'));
     expect(n1.leadership!.proposals.size).toBe(1);
   });
 
   it('[M5] waits until a new member has caught up', () => {
-    const n1 = leader({ alpha: 1, window: 1 });
-    say(n1, 101, request('a'));
+    const n1 = makeTestLeader({ alpha: 1, window: 1 });
+    deliverMessage(n1, 101, makePutRequest('a'));
     choose(n1, 1);
-    say(n1, 101, request('b', 101_000, 2));
+    deliverMessage(n1, 101, makePutRequest('b', 101_000, 2));
     choose(n1, 2);
-    expect(stages(ask(n1, [1, 2, 3, 4], 'alpha-window'))).toEqual(['asked']);
-    expect(sends(fire(n1, 'heartbeat'), 'Heartbeat').map((h) => h.to)).toEqual([2, 3, 4]);
+    expect(stages(reconfigure(n1, [1, 2, 3, 4], 'alpha-window'))).toEqual(['asked']);
+    expect(sentMessages(fireTimer(n1, 'heartbeat'), 'Heartbeat').map((h) => h.to)).toEqual([2, 3, 4]);
     expect(stages(ack(n1, 4, 0))).toEqual([]);
     expect(stages(ack(n1, 4, 1))).toEqual(['caught-up', 'proposed']);
   });
 
   it('[M6] a removed leader hands over once the new members have applied the change', () => {
-    const n1 = leader();
-    ask(n1, [2, 3], 'stop-the-world');
+    const n1 = makeTestLeader();
+    reconfigure(n1, [2, 3], 'stop-the-world');
     choose(n1, 1);
-    say(n1, 3, { type: 'Promise', ballot: n1.ballot, firstSlot: 2, votes: [], chosenUpTo: 0, checkpointIndex: 0 });
+    deliverMessage(n1, 3, { type: 'Promise', ballot: n1.ballot, firstSlot: 2, votes: [], chosenUpTo: 0, checkpointIndex: 0 });
     expect(n1.role).toBe('leader');
     ack(n1, 2, 1);
     expect(stages(ack(n1, 3, 1))).toEqual(['handed-over']);
@@ -89,55 +112,55 @@ describe('a membership change', () => {
   });
 
   it('[M7] is rejected while another change is in progress', () => {
-    const n1 = leader({ alpha: 4, window: 4 });
-    ask(n1, [1, 2], 'alpha-window');
-    expect(stages(ask(n1, [1, 3], 'alpha-window'))).toEqual(['refused']);
+    const n1 = makeTestLeader({ alpha: 4, window: 4 });
+    reconfigure(n1, [1, 2], 'alpha-window');
+    expect(stages(reconfigure(n1, [1, 3], 'alpha-window'))).toEqual(['refused']);
     choose(n1, 1);
-    expect(stages(ask(n1, [1, 3], 'alpha-window'))).toEqual(['refused']); // The first change has not taken effect yet.
+    expect(stages(reconfigure(n1, [1, 3], 'alpha-window'))).toEqual(['refused']); // The first change has not taken effect yet.
   });
 
   it('[A4] a removed node is notified and stops campaigning, but a new node is not rejected', () => {
-    const n2 = up(2);
+    const n2 = startTestNode(2);
     const entry = { type: 'configuration', members: [1, 2], after: 1 } as const;
-    say(n2, 1, { type: 'Accept', ballot: ballot(1, 1), slot: 1, entry, commitIndex: 0 });
-    say(n2, 1, { type: 'Heartbeat', ballot: ballot(1, 1), commitIndex: 1, sentAt: 0, round: 1, checkpointAt: 0 });
-    const prepare = { type: 'Prepare', ballot: ballot(9, 3), firstSlot: 1 } as const;
-    expect(sends(say(n2, 3, prepare), 'Members')[0]!.message).toEqual({ type: 'Members', slot: 1, members: [1, 2] });
-    expect(notes(say(n2, 4, { ...prepare, ballot: ballot(9, 4) }), 'promise')).toHaveLength(1);
-    const n3 = up(3);
-    expect(stages(say(n3, 2, { type: 'Members', slot: 1, members: [1, 2] }))).toEqual(['removed']);
-    expect(notes(fire(n3, 'election'), 'candidate')).toEqual([]);
+    deliverMessage(n2, 1, { type: 'Accept', ballot: makeBallot(1, 1), slot: 1, entry, commitIndex: 0 });
+    deliverMessage(n2, 1, { type: 'Heartbeat', ballot: makeBallot(1, 1), commitIndex: 1, sentAt: 0, round: 1, checkpointAt: 0 });
+    const prepare = { type: 'Prepare', ballot: makeBallot(9, 3), firstSlot: 1 } as const;
+    expect(sentMessages(deliverMessage(n2, 3, prepare), 'Members')[0]!.message).toEqual({ type: 'Members', slot: 1, members: [1, 2] });
+    expect(notesOfKind(deliverMessage(n2, 4, { ...prepare, ballot: makeBallot(9, 4) }), 'promise')).toHaveLength(1);
+    const n3 = startTestNode(3);
+    expect(stages(deliverMessage(n3, 2, { type: 'Members', slot: 1, members: [1, 2] }))).toEqual(['removed']);
+    expect(notesOfKind(fireTimer(n3, 'election'), 'candidate')).toEqual([]);
   });
 
   it('[A4] a member with an outdated configuration is sent the newer one and requests the missing entries', () => {
-    const n2 = up(2);
+    const n2 = startTestNode(2);
     const entry = { type: 'configuration', members: [2, 3], after: 1 } as const;
-    say(n2, 1, { type: 'Accept', ballot: ballot(1, 1), slot: 1, entry, commitIndex: 0 });
-    say(n2, 1, { type: 'Heartbeat', ballot: ballot(1, 1), commitIndex: 1, sentAt: 0, round: 1, checkpointAt: 0 });
-    const answer = sends(say(n2, 3, { type: 'Members', slot: 0, members: [1] }), 'Members');
+    deliverMessage(n2, 1, { type: 'Accept', ballot: makeBallot(1, 1), slot: 1, entry, commitIndex: 0 });
+    deliverMessage(n2, 1, { type: 'Heartbeat', ballot: makeBallot(1, 1), commitIndex: 1, sentAt: 0, round: 1, checkpointAt: 0 });
+    const answer = sentMessages(deliverMessage(n2, 3, { type: 'Members', slot: 0, members: [1] }), 'Members');
     expect(answer).toMatchObject([{ to: 3, message: { slot: 1, members: [2, 3] } }]);
-    expect(sends(say(n2, 3, { type: 'Members', slot: 1, members: [2, 3] }), 'Members')).toEqual([]);
-    const n3 = up(3);
-    expect(sends(say(n3, 2, answer[0]!.message), 'CatchUpRequest')).toMatchObject([{ to: 2, message: { fromSlot: 1 } }]);
+    expect(sentMessages(deliverMessage(n2, 3, { type: 'Members', slot: 1, members: [2, 3] }), 'Members')).toEqual([]);
+    const n3 = startTestNode(3);
+    expect(sentMessages(deliverMessage(n3, 2, answer[0]!.message), 'CatchUpRequest')).toMatchObject([{ to: 2, message: { fromSlot: 1 } }]);
   });
 });
 
 describe('a batch', () => {
   it('[B1] is proposed when it is full or its timer expires', () => {
-    const n1 = leader({ batchSize: 2, batchMicros: 5_000 });
-    expect(notes(say(n1, 101, request('a')), 'propose')).toEqual([]);
-    expect(notes(say(n1, 102, request('b', 102_000)), 'propose')[0]!.entry).toMatchObject({
+    const n1 = makeTestLeader({ batchSize: 2, batchMicros: 5_000 });
+    expect(notesOfKind(deliverMessage(n1, 101, makePutRequest('a')), 'propose')).toEqual([]);
+    expect(notesOfKind(deliverMessage(n1, 102, makePutRequest('b', 102_000)), 'propose')[0]!.entry).toMatchObject({
       commands: [{ session: 101_000 }, { session: 102_000 }],
     });
-    say(n1, 103, request('c', 103_000));
-    expect(notes(fire(n1, 'batch'), 'propose')).toHaveLength(1);
+    deliverMessage(n1, 103, makePutRequest('c', 103_000));
+    expect(notesOfKind(fireTimer(n1, 'batch'), 'propose')).toHaveLength(1);
   });
 
   it('[B2] produces a separate reply for each command', () => {
-    const n1 = leader({ batchSize: 2, batchMicros: 5_000 });
-    say(n1, 101, request('a'));
-    say(n1, 102, request('b', 102_000));
-    expect(sends(choose(n1, 1), 'Reply').map((r) => [r.to, r.message.result.version])).toEqual([
+    const n1 = makeTestLeader({ batchSize: 2, batchMicros: 5_000 });
+    deliverMessage(n1, 101, makePutRequest('a'));
+    deliverMessage(n1, 102, makePutRequest('b', 102_000));
+    expect(sentMessages(choose(n1, 1), 'Reply').map((r) => [r.to, r.message.result.version])).toEqual([
       [101, 1],
       [102, 2],
     ]);

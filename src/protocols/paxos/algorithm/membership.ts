@@ -1,75 +1,85 @@
 // Membership changes go through the log (M1–M7, A4). The leader proposes a requested change once the new members have caught up. The change
 // takes effect when it is applied and a quorum of the new members has promised the leader's ballot.
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
-import { bitOf, countMembers, governing, inForce, isMember, isQuorum, neededOf, newestConfiguration } from './configuration.ts';
+import {
+  nodeBit,
+  countMembers,
+  configurationForSlot,
+  activeConfigurations,
+  isMember,
+  isQuorum,
+  requiredVotes,
+  newestConfiguration,
+} from './configuration.ts';
 import type { Effect, MembershipPolicy } from './effects.ts';
 import type { Entry } from '../../common/entry.ts';
-import { answering, isKnown, learnFirst, mayPropose, mergeReport, propose, sendHeartbeat } from './leader.ts';
-import { askForEntries } from './learner.ts';
-import type { Members, Prepare, PromiseMessage } from './messages.ts';
-import type { Leadership, MembershipChange, Node } from './node.ts';
+import { responsiveNodeBits, isConfigAcknowledged, learnChosenPrefix, mayPropose, mergePromise, propose, sendHeartbeat } from './leader.ts';
+import { requestChosenEntries } from './learner.ts';
+import type { MembersMessage, Prepare, PromiseMessage } from './messages.ts';
+import type { LeaderState, MembershipChange, PaxosNode } from './node.ts';
 import { isWitness } from './quorums.ts';
 import { redirectQueue } from './replies.ts';
 import { becomeFollower, resetElectionTimer } from './role.ts';
 
-type Stage = Extract<Effect, { kind: 'membership' }>['stage'];
+type MembershipStage = Extract<Effect, { kind: 'membership' }>['stage'];
 
-const say = (stage: Stage, members: readonly NodeId[], out: Effect[]): void => {
+const reportStage = (stage: MembershipStage, members: readonly NodeId[], out: Effect[]): void => {
   out.push({ kind: 'membership', stage, members });
 };
 
 /** M7: starts a membership change. Rejected unless this node is the leader and the previous change has taken effect. */
-export function onReconfigure(node: Node, members: readonly NodeId[], policy: MembershipPolicy, now: Micros, out: Effect[]): void {
+export function onReconfigure(node: PaxosNode, members: readonly NodeId[], policy: MembershipPolicy, now: Micros, out: Effect[]): void {
   const l = node.leadership;
   const open = l !== null && [...l.unapplied.keys()].some((slot) => slot > node.appliedIndex);
-  const underWay = l !== null && (l.change !== null || open || newestConfiguration(node).from > node.commitIndex + 1);
+  const inProgress = l !== null && (l.change !== null || open || newestConfiguration(node).from > node.commitIndex + 1);
   const nobodyCanLead = members.every((m) => isWitness(node.settings, m));
-  if (l === null || nobodyCanLead || (underWay && !node.settings.broken.has('two-memberships'))) return say('refused', members, out);
+  if (l === null || nobodyCanLead || (inProgress && !node.settings.broken.has('two-memberships')))
+    return reportStage('refused', members, out);
   l.change = { members, policy, goal: node.commitIndex, since: now, draining: false, caughtUp: false };
   l.learners = members.filter((m) => !newestConfiguration(node).members.includes(m));
-  say('asked', members, out);
+  reportStage('asked', members, out);
   if (l.learners.length > 0) sendHeartbeat(node, now, out);
 }
 
 /** M7: cancels a change that has not been proposed yet. */
-export function onCancelReconfigure(node: Node, out: Effect[]): void {
+export function onCancelReconfigure(node: PaxosNode, out: Effect[]): void {
   const l = node.leadership;
-  if (l === null || l.change === null) return say('not-cancelled', newestConfiguration(node).members, out);
-  say('cancelled', l.change.members, out);
+  if (l === null || l.change === null) return reportStage('not-cancelled', newestConfiguration(node).members, out);
+  reportStage('cancelled', l.change.members, out);
   l.change = null;
   l.learners = [];
 }
 
 /** M2, M3, M5: proposes the change once the new members are ready. Stop-the-world also waits for open proposals to drain. */
-export function progressChange(node: Node, l: Leadership, now: Micros, out: Effect[]): void {
+export function advanceMembershipChange(node: PaxosNode, l: LeaderState, now: Micros, out: Effect[]): void {
   const { change } = l;
-  if (change === null || !areReady(node, l, change, now, out)) return;
+  if (change === null || !areNewMembersReady(node, l, change, now, out)) return;
   if (change.policy === 'stop-the-world' && !change.draining) {
     change.draining = true;
-    say('draining', change.members, out);
+    reportStage('draining', change.members, out);
   }
   const drained = l.proposals.size === 0 && l.nextSlot === node.commitIndex + 1;
   if ((change.policy === 'stop-the-world' && !drained) || !mayPropose(node, l, l.nextSlot)) return;
   l.change = null;
   const after = change.policy === 'stop-the-world' ? 1 : node.settings.alpha;
-  say('proposed', change.members, out);
+  reportStage('proposed', change.members, out);
   propose(node, l.nextSlot++, { type: 'configuration', members: change.members, after }, 'new', out);
 }
 
 // M5: the new members must have caught up, and a quorum of the new configuration must be responsive. Otherwise the change would halt the
 // cluster.
-function areReady(node: Node, l: Leadership, change: MembershipChange, now: Micros, out: Effect[]): boolean {
+function areNewMembersReady(node: PaxosNode, l: LeaderState, change: MembershipChange, now: Micros, out: Effect[]): boolean {
   if (!change.caughtUp && haveCaughtUp(node, l, change, now)) {
     change.caughtUp = true;
-    if (l.learners.length > 0) say('caught-up', l.learners, out);
+    if (l.learners.length > 0) reportStage('caught-up', l.learners, out);
   }
-  return change.caughtUp && isQuorum(node, change, answering(node, l, now), 'both');
+  return change.caughtUp && isQuorum(node, change, responsiveNodeBits(node, l, now), 'both');
 }
 
 // M5: a learner has caught up when it is within α of the commit index. Under load that target keeps moving, so catch-up proceeds in rounds,
 // each aiming at the commit index at its start. A round shorter than T also counts as caught up. A learner that has not replied or has
 // applied nothing has not started.
-function haveCaughtUp(node: Node, l: Leadership, change: MembershipChange, now: Micros): boolean {
+function haveCaughtUp(node: PaxosNode, l: LeaderState, change: MembershipChange, now: Micros): boolean {
   const applied = Math.min(Infinity, ...l.learners.map((m) => l.acks.get(m)?.appliedIndex ?? -1));
   if (applied >= Math.max(Math.min(1, node.commitIndex), node.commitIndex - node.settings.alpha)) return true;
   if (applied < change.goal) return false;
@@ -80,73 +90,73 @@ function haveCaughtUp(node: Node, l: Leadership, change: MembershipChange, now: 
 }
 
 /** M1: applies a configuration entry, which takes effect at `slot + entry.after`, and drops obsolete configurations. */
-export function applyConfiguration(node: Node, slot: Slot, entry: Extract<Entry, { type: 'configuration' }>, out: Effect[]): void {
+export function applyConfiguration(node: PaxosNode, slot: Slot, entry: Extract<Entry, { type: 'configuration' }>, out: Effect[]): void {
   const from = slot + entry.after;
-  const was = isMember(node);
-  const gone = newestConfiguration(node).members.filter((m) => !entry.members.includes(m) && !node.retired.includes(m));
+  const wasMember = isMember(node);
+  const removedNodes = newestConfiguration(node).members.filter((m) => !entry.members.includes(m) && !node.retired.includes(m));
   const known = [...node.configurations, { from, slot, members: entry.members }];
-  const first = governing({ configurations: known }, slot + 1);
+  const first = configurationForSlot({ configurations: known }, slot + 1);
   node.configurations = known.slice(known.indexOf(first));
-  if (gone.length > 0) node.retired = [...node.retired, ...gone];
+  if (removedNodes.length > 0) node.retired = [...node.retired, ...removedNodes];
   out.push({ kind: 'configuration', slot, from, members: entry.members });
-  if (!entry.members.includes(node.id) && gone.includes(node.id)) say('removed', entry.members, out);
-  if (!was && isMember(node)) resetElectionTimer(node, out); // M5: a former learner may start elections.
+  if (!entry.members.includes(node.id) && removedNodes.includes(node.id)) reportStage('removed', entry.members, out);
+  if (!wasMember && isMember(node)) resetElectionTimer(node, out); // M5: a former learner may start elections.
   const l = node.leadership;
   if (l === null) return;
   l.unapplied.delete(slot);
   l.announces = true;
   l.learners = [];
-  askForPromises(node, l, out);
+  requestPromises(node, l, out);
 }
 
 // M4: sends Prepare with the current ballot to the members of the newest configuration that have not promised it.
-function askForPromises(node: Node, l: Leadership, out: Effect[]): void {
+function requestPromises(node: PaxosNode, l: LeaderState, out: Effect[]): void {
   const c = newestConfiguration(node);
   if (isQuorum(node, c, l.promised, 'phase1')) {
-    if (c.from === c.slot + 1) say('resumed', c.members, out);
+    if (c.from === c.slot + 1) reportStage('resumed', c.members, out);
     return;
   }
   const message: Prepare = { type: 'Prepare', ballot: l.ballot, firstSlot: node.commitIndex + 1 };
-  for (const to of c.members) if (to !== node.id && (l.promised & bitOf(to)) === 0) out.push({ kind: 'send', to, message });
+  for (const to of c.members) if (to !== node.id && (l.promised & nodeBit(to)) === 0) out.push({ kind: 'send', to, message });
 }
 
 /** M4: merges a promise from a member of a new configuration. Its votes apply to slots that this leader has not proposed yet. */
-export function onLatePromise(node: Node, l: Leadership, from: Address, m: PromiseMessage, out: Effect[]): void {
-  if ((l.promised & bitOf(from)) !== 0) {
+export function onLatePromise(node: PaxosNode, l: LeaderState, from: Address, m: PromiseMessage, out: Effect[]): void {
+  if ((l.promised & nodeBit(from)) !== 0) {
     out.push({ kind: 'ignore', what: 'Promise', why: 'repeated' });
     return;
   }
   const before = l.promised;
   const chosenBefore = l.chosenUpTo;
-  mergeReport(node, l, from, m);
-  const next = inForce(node)[0]!;
+  mergePromise(node, l, from, m);
+  const next = activeConfigurations(node)[0]!;
   out.push({
     kind: 'promised',
     ballot: l.ballot,
     by: from,
     count: countMembers(next.members, l.promised),
-    needed: neededOf(node, next, 'phase1'),
+    needed: requiredVotes(node, next, 'phase1'),
   });
-  if (l.chosenUpTo > Math.max(chosenBefore, node.commitIndex)) learnFirst(node, out);
+  if (l.chosenUpTo > Math.max(chosenBefore, node.commitIndex)) learnChosenPrefix(node, out);
   const c = newestConfiguration(node);
   if (isQuorum(node, c, before, 'phase1') || !isQuorum(node, c, l.promised, 'phase1')) return;
-  say('promises', c.members, out);
-  if (c.from === c.slot + 1) say('resumed', c.members, out);
+  reportStage('promises', c.members, out);
+  if (c.from === c.slot + 1) reportStage('resumed', c.members, out);
 }
 
 /** L6, M4: resends Prepare until a quorum of the newest configuration has promised. */
-export function missingPromises(node: Node, out: Effect[]): void {
+export function retryMissingPromises(node: PaxosNode, out: Effect[]): void {
   const l = node.leadership;
-  if (l !== null && !isQuorum(node, newestConfiguration(node), l.promised, 'phase1')) askForPromises(node, l, out);
+  if (l !== null && !isQuorum(node, newestConfiguration(node), l.promised, 'phase1')) requestPromises(node, l, out);
 }
 
 /** M6: a removed leader steps down once the new configuration is in effect and a quorum of its members has applied it. */
-export function handOver(node: Node, now: Micros, out: Effect[]): void {
+export function stepDownIfRemoved(node: PaxosNode, now: Micros, out: Effect[]): void {
   const l = node.leadership;
-  const c = governing(node, node.commitIndex + 1);
-  if (l === null || c.slot === 0 || isMember(node) || l.proposals.size > 0 || !isKnown(node, l, c)) return;
+  const c = configurationForSlot(node, node.commitIndex + 1);
+  if (l === null || c.slot === 0 || isMember(node) || l.proposals.size > 0 || !isConfigAcknowledged(node, l, c)) return;
   sendHeartbeat(node, now, out);
-  say('handed-over', c.members, out);
+  reportStage('handed-over', c.members, out);
   becomeFollower(node, out);
   redirectQueue(node, out);
   resetElectionTimer(node, out);
@@ -157,17 +167,17 @@ export function handOver(node: Node, now: Micros, out: Effect[]): void {
  * of its membership would reject a candidate that needs its promise. A removed node may stop notifying once a member confirms the
  * configuration (M6).
  */
-export function onMembers(node: Node, from: Address, m: Members, out: Effect[]): void {
+export function onMembers(node: PaxosNode, from: Address, m: MembersMessage, out: Effect[]): void {
   const { slot, members } = newestConfiguration(node);
-  const knows = m.slot === slot && members.includes(node.id) && !members.includes(from);
-  if (m.slot < slot || knows) out.push({ kind: 'send', to: from, message: { type: 'Members', slot, members } });
+  const shouldConfirm = m.slot === slot && members.includes(node.id) && !members.includes(from);
+  if (m.slot < slot || shouldConfirm) out.push({ kind: 'send', to: from, message: { type: 'Members', slot, members } });
   if (m.slot < slot || m.slot <= node.removedBy) return;
   // Catch up even if removed: while the old configuration is active, this node's promise is needed, so it must know the valid candidates.
-  if (m.slot > node.commitIndex) askForEntries(node, from, m.slot, out);
+  if (m.slot > node.commitIndex) requestChosenEntries(node, from, m.slot, out);
   if (m.members.includes(node.id)) return;
   if (m.slot === slot && !members.includes(from)) return; // The sender may have been removed too.
   if (isWitness(node.settings, from)) return; // M6: a member that can lead must know of the change.
   node.removedBy = m.slot;
-  say('removed', m.members, out);
+  reportStage('removed', m.members, out);
   if (node.role !== 'follower') becomeFollower(node, out);
 }

@@ -115,7 +115,7 @@ export interface InstallCheckpoint {
   readonly type: 'InstallCheckpoint';
   readonly checkpoint: Checkpoint;
 }
-export interface Installed {
+export interface InstalledMessage {
   readonly type: 'Installed';
   readonly index: Slot;
 }
@@ -141,7 +141,7 @@ export interface CheckpointSaved {
   readonly checkpoint: Checkpoint;
 }
 /** A4: announces the membership to a removed node, or from a removed node to members that may not know of the change. */
-export interface Members {
+export interface MembersMessage {
   readonly type: 'Members';
   readonly slot: Slot;
   readonly members: readonly NodeId[];
@@ -164,14 +164,14 @@ export interface LeaseGrant {
 }
 /** Q1–Q5: how a read is served. Writes always go through the log. */
 export type ReadMode = 'log' | 'quorum' | 'leader-lease' | 'follower-lease' | 'stale';
-export interface Request {
+export interface ClientRequest {
   readonly type: 'Request';
   readonly session: SessionId;
   readonly sequence: number;
   readonly operation: Operation;
   readonly mode: ReadMode;
 }
-export interface Reply {
+export interface ClientReply {
   readonly type: 'Reply';
   readonly session: SessionId;
   readonly sequence: number;
@@ -205,22 +205,22 @@ export type Message =
   | CatchUpRequest
   | CatchUpReply
   | InstallCheckpoint
-  | Installed
+  | InstalledMessage
   | CheckpointAt
   | CheckpointDone
   | Truncate
   | CheckpointSaved
-  | Members
+  | MembersMessage
   | LeaseRequest
   | LeaseGrant
-  | Request
-  | Reply
+  | ClientRequest
+  | ClientReply
   | Redirect;
 
 export type MessageType = Message['type'];
 
 /** A message and its recipient. The sender is the node that produced it. */
-export interface Outgoing {
+export interface OutgoingMessage {
   readonly to: Address;
   readonly message: Message;
 }

@@ -3,19 +3,19 @@ import type { Address, ClientId, Micros, NodeId, SessionId, Slot } from '../../.
 import type { Ballot } from './ballot.ts';
 import type { Checkpoint } from './checkpoint.ts';
 import type { Configuration } from './configuration.ts';
-import type { MembershipPolicy, WhyCandidate } from './effects.ts';
+import type { MembershipPolicy, CandidacyReason } from './effects.ts';
 import type { Entry, Operation } from '../../common/entry.ts';
 import type { SlotLog } from './log.ts';
-import type { Machine } from '../../common/machine.ts';
+import type { StateMachine } from '../../common/machine.ts';
 import type { ProbeReply, PromiseMessage, ReadMode } from './messages.ts';
-import type { Settings } from './settings.ts';
+import type { PaxosSettings } from './settings.ts';
 
 export type Role = 'follower' | 'candidate' | 'leader';
 
 /** Mutable; do not share. Copy with `cloneNode`. */
-export interface Node {
+export interface PaxosNode {
   readonly id: NodeId;
-  settings: Settings;
+  settings: PaxosSettings;
   /** D7, D8: the reason why the disk cannot be trusted, or null. A damaged node does not participate. */
   readonly damage: string | null;
   /** Number of records read during recovery, reported in the `recover` note. */
@@ -34,7 +34,7 @@ export interface Node {
   /** E5: local time when the node last heard from a leader or promised a ballot; null if not since startup. */
   heardAt: Micros | null;
   /** E5: the pre-vote in progress. `granted` is a bitmask of the nodes that agreed, and `asks` counts the attempts. */
-  preVote: { readonly why: WhyCandidate; granted: number; readonly asks: number } | null;
+  preVote: { readonly why: CandidacyReason; granted: number; readonly asks: number } | null;
   /** E7: ballot leader election state; null in other election modes. */
   ble: BallotElection | null;
   /** H3: bitmask of the nodes that answered the preferred leader's probes since the last heartbeat. */
@@ -43,11 +43,11 @@ export interface Node {
   roundSeen: number;
   commitIndex: Slot;
   appliedIndex: Slot;
-  readonly machine: Machine;
+  readonly machine: StateMachine;
   /** Number of consecutive failed candidacies (E2). */
   attempts: number;
   candidacy: Candidacy | null;
-  leadership: Leadership | null;
+  leadership: LeaderState | null;
   /** Requests not proposed yet, in order of arrival. */
   queue: WaitingRequest[];
   /** R4: the client to reply to when each session's request is applied. */
@@ -153,7 +153,7 @@ export interface Proposal {
 }
 
 /** The highest-ballot vote that the leader's quorum reported for a slot. */
-export interface Reported {
+export interface HighestReportedVote {
   readonly ballot: Ballot;
   readonly entry: Entry;
   readonly by: readonly NodeId[];
@@ -171,7 +171,7 @@ export interface MembershipChange {
 }
 
 /** H1: a leadership transfer in progress. Immutable. */
-export interface Transfer {
+export interface LeadershipTransfer {
   readonly to: NodeId;
   /** The successor must acknowledge this heartbeat round and must have applied slot `goal`. */
   readonly round: number;
@@ -182,7 +182,7 @@ export interface Transfer {
   readonly draining: boolean;
 }
 
-export interface Leadership {
+export interface LeaderState {
   readonly ballot: Ballot;
   /** The next slot to propose. Always above the slots that the leader must learn. */
   nextSlot: Slot;
@@ -198,7 +198,7 @@ export interface Leadership {
   learnTries: number;
   /** L3: the highest slot that must be re-proposed or filled with a no-op. */
   recoverTo: Slot;
-  readonly reported: Map<Slot, Reported>;
+  readonly reported: Map<Slot, HighestReportedVote>;
   /** L1, M4: bitmask of the nodes that promised this ballot. */
   promised: number;
   /** Maps sessions to the sequence numbers proposed in this ballot and not yet applied. */
@@ -213,7 +213,7 @@ export interface Leadership {
   checkpointRound: { readonly index: Slot; done: number } | null;
   /** M1, M5: the membership change that was requested but not yet proposed. */
   change: MembershipChange | null;
-  transfer: Transfer | null;
+  transfer: LeadershipTransfer | null;
   /** F4: bitmask of the quorum that voted fastest, or 0 if unknown. */
   fastest: number;
   /** M6: true if the leader has applied a configuration that its members may not know yet. */
@@ -229,7 +229,7 @@ export interface Leadership {
   reads: LeaderRead[];
 }
 
-export function cloneNode(n: Node): Node {
+export function cloneNode(n: PaxosNode): PaxosNode {
   return {
     ...n,
     log: n.log.clone(),
@@ -246,7 +246,7 @@ export function cloneNode(n: Node): Node {
   };
 }
 
-function cloneLeadership(l: Leadership): Leadership {
+function cloneLeadership(l: LeaderState): LeaderState {
   const proposals = new Map<Slot, Proposal>();
   for (const [slot, p] of l.proposals) proposals.set(slot, { ...p });
   return {

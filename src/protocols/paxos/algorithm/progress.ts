@@ -6,42 +6,42 @@ import { isElected } from './candidate.ts';
 import { takeDueCheckpoint } from './checkpoint.ts';
 import type { AppliedResult, Effect } from './effects.ts';
 import type { Entry } from '../../common/entry.ts';
-import { abdicateIfServed, proposeRecovered, takeOver } from './leader.ts';
-import { applyConfiguration, handOver, progressChange } from './membership.ts';
-import type { Node } from './node.ts';
+import { abdicateIfServed, proposeRecovered, becomeLeader } from './leader.ts';
+import { applyConfiguration, stepDownIfRemoved, advanceMembershipChange } from './membership.ts';
+import type { PaxosNode } from './node.ts';
 import { isWitness } from './quorums.ts';
-import { answerReads } from './reads.ts';
-import { answerApplied } from './replies.ts';
+import { serveReadyReads } from './reads.ts';
+import { replyAfterApply } from './replies.ts';
 import { proposeQueued } from './requests.ts';
-import { progressTransfer } from './transfer.ts';
+import { advanceTransfer } from './transfer.ts';
 
-export function doWhatIsPossible(node: Node, now: Micros, out: Effect[]): void {
+export function advanceNode(node: PaxosNode, now: Micros, out: Effect[]): void {
   do {
-    if (isElected(node)) takeOver(node, now, out);
+    if (isElected(node)) becomeLeader(node, now, out);
     const applied = applyChosen(node, out);
-    answerReads(node, now, out);
+    serveReadyReads(node, now, out);
     takeDueCheckpoint(node, applied, out);
-    lead(node, now, out);
+    advanceLeader(node, now, out);
   } while (isElected(node));
 }
 
 // Priority order: Phase 1 recovery (L2, L3), then a transfer (H1) or membership change (M), then commands (L4).
-function lead(node: Node, now: Micros, out: Effect[]): void {
+function advanceLeader(node: PaxosNode, now: Micros, out: Effect[]): void {
   const l = node.leadership;
   if (l === null) return;
   proposeRecovered(node, l, out);
-  if (node.leadership === l && l.transfer !== null) progressTransfer(node, l, l.transfer, now, out);
+  if (node.leadership === l && l.transfer !== null) advanceTransfer(node, l, l.transfer, now, out);
   if (node.leadership !== l) return;
   // A removed leader gets no votes for recovered slots, so a member must recover them (M6).
-  if (l.nextSlot <= l.recoverTo) return handOver(node, now, out);
-  progressChange(node, l, now, out); // Runs before commands, which would take every free slot.
+  if (l.nextSlot <= l.recoverTo) return stepDownIfRemoved(node, now, out);
+  advanceMembershipChange(node, l, now, out); // Runs before commands, which would take every free slot.
   proposeQueued(node, l, out);
-  handOver(node, now, out);
+  stepDownIfRemoved(node, now, out);
   abdicateIfServed(node, now, out);
 }
 
 /** R3: applies the chosen prefix in slot order, never past a gap. Returns whether any slot was applied. */
-function applyChosen(node: Node, out: Effect[]): boolean {
+function applyChosen(node: PaxosNode, out: Effect[]): boolean {
   const before = node.appliedIndex;
   while (node.appliedIndex < node.commitIndex) {
     node.appliedIndex++;
@@ -54,7 +54,7 @@ function applyChosen(node: Node, out: Effect[]): boolean {
   return node.appliedIndex > before;
 }
 
-function applyEntry(node: Node, slot: Slot, entry: Entry, out: Effect[]): void {
+function applyEntry(node: PaxosNode, slot: Slot, entry: Entry, out: Effect[]): void {
   // W1: a witness has no state machine and tracks only the membership.
   if (isWitness(node.settings, node.id)) {
     if (entry.type === 'configuration') applyConfiguration(node, slot, entry, out);
@@ -68,5 +68,5 @@ function applyEntry(node: Node, slot: Slot, entry: Entry, out: Effect[]): void {
     }
   out.push({ kind: 'apply', slot, entry, digest: node.machine.digest(), results });
   if (entry.type === 'configuration') applyConfiguration(node, slot, entry, out);
-  for (const r of results) answerApplied(node, r, slot, out);
+  for (const r of results) replyAfterApply(node, r, slot, out);
 }

@@ -2,7 +2,7 @@
 import type { NodeId } from '../../../base/units.ts';
 
 /** The purpose of a quorum. `both` must be large enough to elect a leader and to choose entries. */
-export type Phase = 'phase1' | 'phase2' | 'both';
+export type QuorumPhase = 'phase1' | 'phase2' | 'both';
 
 export interface QuorumSettings {
   /** The initial cluster size. */
@@ -15,7 +15,7 @@ export interface QuorumSettings {
 }
 
 /** F1, F3: configured sizes apply only while the cluster has its initial size. Any other size uses majorities. */
-export function quorumSize(s: QuorumSettings, members: number, phase: Phase): number {
+export function quorumSize(s: QuorumSettings, members: number, phase: QuorumPhase): number {
   if (phase === 'both') return Math.max(quorumSize(s, members, 'phase1'), quorumSize(s, members, 'phase2'));
   const size = phase === 'phase1' ? s.quorum1 : s.quorum2;
   return size === 0 || members !== s.nodes ? (members >> 1) + 1 : Math.min(size, members);

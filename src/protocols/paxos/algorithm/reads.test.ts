@@ -1,9 +1,19 @@
 import { describe, expect, it } from 'vitest';
 import type { Effect } from './effects.ts';
 import type { Message, ReadMode } from './messages.ts';
-import type { Node } from './node.ts';
+import type { PaxosNode } from './node.ts';
 import { step } from './step.ts';
-import { ballot, broken, leader, notes, put, request, say, sends, up } from './testing.ts';
+import {
+  makeBallot,
+  withDisabledRules,
+  makeTestLeader,
+  notesOfKind,
+  makePutEntry,
+  makePutRequest,
+  deliverMessage,
+  sentMessages,
+  startTestNode,
+} from './testing.ts';
 
 const read = (mode: ReadMode, session = 105_000): Message => ({
   type: 'Request',
@@ -12,16 +22,17 @@ const read = (mode: ReadMode, session = 105_000): Message => ({
   operation: { op: 'get', key: 'x' },
   mode,
 });
-const at = (node: Node, now: number, from: number, message: Message): Effect[] => step(node, { kind: 'message', from, message }, now);
-const ack = (node: Node, now: number, from: number, round: number, sentAt: number): Effect[] =>
-  at(node, now, from, { type: 'HeartbeatAck', ballot: node.ballot, sentAt, round, appliedIndex: 0, checkpointIndex: 0 });
-const vote = (node: Node, from: number, slot: number, now = 0): Effect[] =>
-  at(node, now, from, { type: 'Accepted', ballot: node.ballot, slot });
+const deliverAt = (node: PaxosNode, now: number, from: number, message: Message): Effect[] =>
+  step(node, { kind: 'message', from, message }, now);
+const ack = (node: PaxosNode, now: number, from: number, round: number, sentAt: number): Effect[] =>
+  deliverAt(node, now, from, { type: 'HeartbeatAck', ballot: node.ballot, sentAt, round, appliedIndex: 0, checkpointIndex: 0 });
+const vote = (node: PaxosNode, from: number, slot: number, now = 0): Effect[] =>
+  deliverAt(node, now, from, { type: 'Accepted', ballot: node.ballot, slot });
 
 /** Returns a leader that has applied x = a. */
-function leaderWithX(change: Parameters<typeof leader>[0] = {}): Node {
-  const n1 = leader(change);
-  say(n1, 101, request('a'));
+function leaderWithX(change: Parameters<typeof makeTestLeader>[0] = {}): PaxosNode {
+  const n1 = makeTestLeader(change);
+  deliverMessage(n1, 101, makePutRequest('a'));
   vote(n1, 1, 1);
   vote(n1, 2, 1);
   return n1;
@@ -29,46 +40,48 @@ function leaderWithX(change: Parameters<typeof leader>[0] = {}): Node {
 
 describe('a read', () => {
   it('[Q1] through the log is a command', () => {
-    expect(notes(say(leaderWithX(), 105, read('log')), 'propose')).toHaveLength(1);
+    expect(notesOfKind(deliverMessage(leaderWithX(), 105, read('log')), 'propose')).toHaveLength(1);
   });
 
   it('[Q2] waits for acknowledgments of a heartbeat sent after it arrived', () => {
     const n1 = leaderWithX();
-    const out = say(n1, 105, read('quorum'));
-    const { round } = sends(out, 'Heartbeat')[0]!.message;
-    expect(sends(out, 'Reply')).toEqual([]);
-    expect(sends(ack(n1, 0, 2, round - 1, 0), 'Reply')).toEqual([]); // This heartbeat predates the read.
-    const answer = sends(ack(n1, 0, 2, round, 0), 'Reply')[0]!.message;
+    const out = deliverMessage(n1, 105, read('quorum'));
+    const { round } = sentMessages(out, 'Heartbeat')[0]!.message;
+    expect(sentMessages(out, 'Reply')).toEqual([]);
+    expect(sentMessages(ack(n1, 0, 2, round - 1, 0), 'Reply')).toEqual([]); // This heartbeat predates the read.
+    const answer = sentMessages(ack(n1, 0, 2, round, 0), 'Reply')[0]!.message;
     expect(answer).toMatchObject({ result: { version: 1, value: 'a' }, appliedIndex: 1, mode: 'quorum' });
   });
 
   it('[Q2] shares a heartbeat round with other pending reads', () => {
     const n1 = leaderWithX();
-    const { round } = sends(say(n1, 105, read('quorum')), 'Heartbeat')[0]!.message;
-    expect(sends(say(n1, 106, read('quorum', 106_000)), 'Heartbeat')).toEqual([]);
-    expect(sends(say(n1, 107, read('quorum', 107_000)), 'Heartbeat')).toEqual([]);
+    const { round } = sentMessages(deliverMessage(n1, 105, read('quorum')), 'Heartbeat')[0]!.message;
+    expect(sentMessages(deliverMessage(n1, 106, read('quorum', 106_000)), 'Heartbeat')).toEqual([]);
+    expect(sentMessages(deliverMessage(n1, 107, read('quorum', 107_000)), 'Heartbeat')).toEqual([]);
     const out = ack(n1, 0, 2, round, 0);
-    expect(sends(out, 'Reply').map((r) => r.message.session)).toEqual([105_000]);
-    expect(new Set(sends(out, 'Heartbeat').map((h) => h.message.round))).toEqual(new Set([round + 1]));
-    expect(sends(ack(n1, 0, 3, round + 1, 0), 'Reply').map((r) => r.message.session)).toEqual([106_000, 107_000]);
+    expect(sentMessages(out, 'Reply').map((r) => r.message.session)).toEqual([105_000]);
+    expect(new Set(sentMessages(out, 'Heartbeat').map((h) => h.message.round))).toEqual(new Set([round + 1]));
+    expect(sentMessages(ack(n1, 0, 3, round + 1, 0), 'Reply').map((r) => r.message.session)).toEqual([106_000, 107_000]);
   });
 
   it('[Q2] waits until the entries recovered in Phase 1 are chosen', () => {
-    const n1 = leader({}, [{ slot: 1, ballot: ballot(1, 2), entry: put('x', 'old', 103_000) }]);
-    const { round } = sends(say(n1, 105, read('quorum')), 'Heartbeat')[0]!.message;
-    expect(sends(ack(n1, 0, 2, round, 0), 'Reply')).toEqual([]);
+    const n1 = makeTestLeader({}, [{ slot: 1, ballot: makeBallot(1, 2), entry: makePutEntry('x', 'old', 103_000) }]);
+    const { round } = sentMessages(deliverMessage(n1, 105, read('quorum')), 'Heartbeat')[0]!.message;
+    expect(sentMessages(ack(n1, 0, 2, round, 0), 'Reply')).toEqual([]);
     vote(n1, 1, 1);
-    expect(sends(vote(n1, 2, 1), 'Reply').map((r) => r.message.result)).toContainEqual({ version: 1, value: 'old' });
+    expect(sentMessages(vote(n1, 2, 1), 'Reply').map((r) => r.message.result)).toContainEqual({ version: 1, value: 'old' });
   });
 
   it('[Q2] with read-without-quorum is served without confirmation', () => {
-    expect(sends(say(leaderWithX(broken('read-without-quorum')), 105, read('quorum')), 'Reply')).toHaveLength(1);
+    expect(sentMessages(deliverMessage(leaderWithX(withDisabledRules('read-without-quorum')), 105, read('quorum')), 'Reply')).toHaveLength(
+      1,
+    );
   });
 
   it('[Q5] in stale mode is served by any node and reports its lag', () => {
-    const n2 = up(2);
-    say(n2, 1, { type: 'Accept', ballot: ballot(1, 1), slot: 1, entry: put('x', 'a'), commitIndex: 0 });
-    const answer = sends(say(n2, 105, read('stale')), 'Reply')[0]!.message;
+    const n2 = startTestNode(2);
+    deliverMessage(n2, 1, { type: 'Accept', ballot: makeBallot(1, 1), slot: 1, entry: makePutEntry('x', 'a'), commitIndex: 0 });
+    const answer = sentMessages(deliverMessage(n2, 105, read('stale')), 'Reply')[0]!.message;
     expect(answer).toMatchObject({ result: { version: 0 }, appliedIndex: 0, behind: 1 });
   });
 });
@@ -79,28 +92,28 @@ describe('a leader’s lease', () => {
   it('[Q3] starts at the send time of a heartbeat that a quorum acknowledged, and is shortened by ε', () => {
     const n1 = leaderWithX(leased);
     ack(n1, 10_000, 2, 1, 5_000);
-    expect(sends(at(n1, 94_999, 105, read('leader-lease')), 'Reply')).toHaveLength(1); // 5,000 + 0.9 × 100,000
-    expect(sends(at(n1, 95_000, 105, read('leader-lease', 106_000)), 'Reply')).toEqual([]);
-    const careless = leaderWithX({ ...leased, ...broken('no-drift-bound') });
+    expect(sentMessages(deliverAt(n1, 94_999, 105, read('leader-lease')), 'Reply')).toHaveLength(1); // 5,000 + 0.9 × 100,000
+    expect(sentMessages(deliverAt(n1, 95_000, 105, read('leader-lease', 106_000)), 'Reply')).toEqual([]);
+    const careless = leaderWithX({ ...leased, ...withDisabledRules('no-drift-bound') });
     ack(careless, 10_000, 2, 1, 5_000);
-    expect(sends(at(careless, 104_999, 105, read('leader-lease')), 'Reply')).toHaveLength(1);
+    expect(sentMessages(deliverAt(careless, 104_999, 105, read('leader-lease')), 'Reply')).toHaveLength(1);
   });
 
   it('[Q3] stops a grantor from promising other candidates or campaigning, for a period lengthened by ε', () => {
-    const n2 = up(2, leased);
-    at(n2, 1_000, 1, { type: 'Heartbeat', ballot: ballot(1, 1), commitIndex: 0, sentAt: 0, round: 1, checkpointAt: 0 });
-    const prepare = { type: 'Prepare', ballot: ballot(2, 3), firstSlot: 1 } as const;
-    expect(notes(at(n2, 110_999, 3, prepare), 'promise')).toEqual([]); // 1,000 + 1.1 × 100,000
-    expect(notes(step(n2, { kind: 'timer', timer: 'election' }, 110_999), 'candidate')).toEqual([]);
-    expect(notes(at(n2, 111_000, 3, prepare), 'promise')).toHaveLength(1);
+    const n2 = startTestNode(2, leased);
+    deliverAt(n2, 1_000, 1, { type: 'Heartbeat', ballot: makeBallot(1, 1), commitIndex: 0, sentAt: 0, round: 1, checkpointAt: 0 });
+    const prepare = { type: 'Prepare', ballot: makeBallot(2, 3), firstSlot: 1 } as const;
+    expect(notesOfKind(deliverAt(n2, 110_999, 3, prepare), 'promise')).toEqual([]); // 1,000 + 1.1 × 100,000
+    expect(notesOfKind(step(n2, { kind: 'timer', timer: 'election' }, 110_999), 'candidate')).toEqual([]);
+    expect(notesOfKind(deliverAt(n2, 111_000, 3, prepare), 'promise')).toHaveLength(1);
   });
 
   it('[Q3] blocks promises for a full period after a restart, even with no promise on disk', () => {
-    const n2 = up(2, leased);
+    const n2 = startTestNode(2, leased);
     step(n2, { kind: 'start', isNew: false }, 0);
-    const prepare = { type: 'Prepare', ballot: ballot(2, 3), firstSlot: 1 } as const;
-    expect(notes(at(n2, 109_999, 3, prepare), 'promise')).toEqual([]);
-    expect(notes(at(n2, 110_000, 3, prepare), 'promise')).toHaveLength(1);
+    const prepare = { type: 'Prepare', ballot: makeBallot(2, 3), firstSlot: 1 } as const;
+    expect(notesOfKind(deliverAt(n2, 109_999, 3, prepare), 'promise')).toEqual([]);
+    expect(notesOfKind(deliverAt(n2, 110_000, 3, prepare), 'promise')).toHaveLength(1);
   });
 });
 
@@ -110,37 +123,48 @@ describe('a follower’s lease', () => {
   it('[Q4] is granted only if the leader’s lease outlasts it, and blocks slots until the holder votes', () => {
     const n1 = leaderWithX(leased);
     ack(n1, 0, 2, 1, 0);
-    const ask = { type: 'LeaseRequest', ballot: n1.ballot, sentAt: 7 } as const;
-    expect(sends(at(n1, 80_001, 3, ask), 'LeaseGrant')[0]!.message).toMatchObject({ lastsMicros: 0 }); // The leader's lease would expire first.
-    expect(sends(at(n1, 10_000, 3, ask), 'LeaseGrant')[0]!.message).toMatchObject({ sentAt: 7, lastsMicros: 20_000, upTo: 1 });
-    at(n1, 10_000, 101, { ...request('b', 101_000, 2) });
+    const leaseRequest = { type: 'LeaseRequest', ballot: n1.ballot, sentAt: 7 } as const;
+    expect(sentMessages(deliverAt(n1, 80_001, 3, leaseRequest), 'LeaseGrant')[0]!.message).toMatchObject({ lastsMicros: 0 }); // The leader's lease would expire first.
+    expect(sentMessages(deliverAt(n1, 10_000, 3, leaseRequest), 'LeaseGrant')[0]!.message).toMatchObject({
+      sentAt: 7,
+      lastsMicros: 20_000,
+      upTo: 1,
+    });
+    deliverAt(n1, 10_000, 101, { ...makePutRequest('b', 101_000, 2) });
     vote(n1, 1, 2, 11_000);
-    expect(notes(vote(n1, 2, 2, 11_000), 'chosen')).toEqual([]); // A quorum has voted, but the holder has not.
-    expect(notes(vote(n1, 3, 2, 12_000), 'chosen')).toHaveLength(1);
+    expect(notesOfKind(vote(n1, 2, 2, 11_000), 'chosen')).toEqual([]); // A quorum has voted, but the holder has not.
+    expect(notesOfKind(vote(n1, 3, 2, 12_000), 'chosen')).toHaveLength(1);
   });
 
   it('[Q4] stops blocking the leader when it expires', () => {
     const n1 = leaderWithX(leased);
     ack(n1, 0, 2, 1, 0);
-    at(n1, 10_000, 3, { type: 'LeaseRequest', ballot: n1.ballot, sentAt: 7 });
-    at(n1, 10_000, 101, { ...request('b', 101_000, 2) });
+    deliverAt(n1, 10_000, 3, { type: 'LeaseRequest', ballot: n1.ballot, sentAt: 7 });
+    deliverAt(n1, 10_000, 101, { ...makePutRequest('b', 101_000, 2) });
     vote(n1, 1, 2, 11_000);
     vote(n1, 2, 2, 11_000);
-    expect(notes(step(n1, { kind: 'timer', timer: 'lease' }, 30_000), 'chosen')).toHaveLength(1);
+    expect(notesOfKind(step(n1, { kind: 'timer', timer: 'lease' }, 30_000), 'chosen')).toHaveLength(1);
   });
 
   it('[Q4] lets the follower serve a read once it has applied the slots that it voted for', () => {
-    const n3 = up(3, leased);
+    const n3 = startTestNode(3, leased);
     const accept = (slot: number, commitIndex: number) =>
-      ({ type: 'Accept', ballot: ballot(1, 1), slot, entry: put('x', String(slot), 101_000, slot), commitIndex }) as const;
-    say(n3, 1, accept(1, 0));
-    say(n3, 1, accept(2, 1));
-    const asked = at(n3, 5_000, 105, read('follower-lease'));
-    expect(sends(asked, 'LeaseRequest')[0]).toMatchObject({ to: 1, message: { sentAt: 5_000 } });
-    const granted = at(n3, 9_000, 1, { type: 'LeaseGrant', ballot: ballot(1, 1), sentAt: 5_000, lastsMicros: 20_000, upTo: 1 });
-    expect(sends(granted, 'Reply')).toEqual([]); // n3 has voted for slot 2 but not applied it.
-    const out = at(n3, 10_000, 1, { type: 'Heartbeat', ballot: ballot(1, 1), commitIndex: 2, sentAt: 0, round: 2, checkpointAt: 0 });
-    expect(sends(out, 'Reply')[0]!.message).toMatchObject({ result: { value: '2' }, mode: 'follower-lease' });
-    expect(sends(at(n3, 25_000, 106, read('follower-lease', 106_000)), 'LeaseRequest')).toHaveLength(1); // The lease expired at 5,000 + 20,000.
+      ({ type: 'Accept', ballot: makeBallot(1, 1), slot, entry: makePutEntry('x', String(slot), 101_000, slot), commitIndex }) as const;
+    deliverMessage(n3, 1, accept(1, 0));
+    deliverMessage(n3, 1, accept(2, 1));
+    const asked = deliverAt(n3, 5_000, 105, read('follower-lease'));
+    expect(sentMessages(asked, 'LeaseRequest')[0]).toMatchObject({ to: 1, message: { sentAt: 5_000 } });
+    const granted = deliverAt(n3, 9_000, 1, { type: 'LeaseGrant', ballot: makeBallot(1, 1), sentAt: 5_000, lastsMicros: 20_000, upTo: 1 });
+    expect(sentMessages(granted, 'Reply')).toEqual([]); // n3 has voted for slot 2 but not applied it.
+    const out = deliverAt(n3, 10_000, 1, {
+      type: 'Heartbeat',
+      ballot: makeBallot(1, 1),
+      commitIndex: 2,
+      sentAt: 0,
+      round: 2,
+      checkpointAt: 0,
+    });
+    expect(sentMessages(out, 'Reply')[0]!.message).toMatchObject({ result: { value: '2' }, mode: 'follower-lease' });
+    expect(sentMessages(deliverAt(n3, 25_000, 106, read('follower-lease', 106_000)), 'LeaseRequest')).toHaveLength(1); // The lease expired at 5,000 + 20,000.
   });
 });

@@ -2,26 +2,26 @@
 import { assertNever } from '../../../base/assert.ts';
 import type { Address, Micros, Slot } from '../../../base/units.ts';
 import { NO_BALLOT, sameBallot, type Ballot } from './ballot.ts';
-import { bitOf, inForce, isQuorum } from './configuration.ts';
+import { nodeBit, activeConfigurations, isQuorum } from './configuration.ts';
 import type { Effect } from './effects.ts';
-import { phase1IsDone, sendHeartbeat } from './leader.ts';
-import { highestChosen } from './learner.ts';
-import { leaseUntil, mayGrantUntil, shorter } from './leases.ts';
-import type { LeaseGrant, LeaseRequest, ReadMode, Request } from './messages.ts';
-import type { FollowerRead, LeaderRead, Leadership, Node } from './node.ts';
-import { redirect } from './replies.ts';
+import { isPhase1Complete, sendHeartbeat } from './leader.ts';
+import { highestChosenSlot } from './learner.ts';
+import { leaderLeaseExpiry, followerLeaseExpiry, subtractClockDrift } from './leases.ts';
+import type { LeaseGrant, LeaseRequest, ReadMode, ClientRequest } from './messages.ts';
+import type { FollowerRead, LeaderRead, LeaderState, PaxosNode } from './node.ts';
+import { sendRedirect } from './replies.ts';
 
 /** Maximum pending reads per node. Further reads are redirected. */
-const MAX_READS = 1000;
+const MAX_PENDING_READS = 1000;
 
 /** Handles a read that bypasses the log. */
-export function onRead(node: Node, client: Address, m: Request, now: Micros, out: Effect[]): void {
+export function onRead(node: PaxosNode, client: Address, m: ClientRequest, now: Micros, out: Effect[]): void {
   const { session, sequence, operation, mode } = m;
   switch (mode) {
     case 'log':
       return;
     case 'stale':
-      return answer(node, { client, session, sequence, operation }, mode, out);
+      return serveRead(node, { client, session, sequence, operation }, mode, out);
     case 'follower-lease':
       if (node.role === 'leader') return onLeaderRead(node, client, m, now, out);
       return onFollowerRead(node, { client, session, sequence, operation, index: -1 }, now, out);
@@ -34,27 +34,27 @@ export function onRead(node: Node, client: Address, m: Request, now: Micros, out
 }
 
 // Q2: records the current commit index, to be confirmed by a later heartbeat round. Q3: a lease confirms it immediately.
-function onLeaderRead(node: Node, client: Address, m: Request, now: Micros, out: Effect[]): void {
+function onLeaderRead(node: PaxosNode, client: Address, m: ClientRequest, now: Micros, out: Effect[]): void {
   const l = node.leadership;
-  if (l === null || l.reads.length >= MAX_READS) return redirect(node, client, m, out);
+  if (l === null || l.reads.length >= MAX_PENDING_READS) return sendRedirect(node, client, m, out);
   const { session, sequence, operation, mode } = m;
-  const leased = mode !== 'quorum' && now < leaseUntil(node, l, now);
+  const leased = mode !== 'quorum' && now < leaderLeaseExpiry(node, l, now);
   const confirmed = leased || node.settings.broken.has('read-without-quorum');
   const read: LeaderRead = { client, session, sequence, operation, mode, index: node.commitIndex, round: l.round + 1, confirmed };
   l.reads.push(read);
   const by = leased ? 'lease' : 'nothing';
-  const said = confirmed ? ({ stage: 'confirmed', by, ballot: l.ballot } as const) : ({ stage: 'asked' } as const);
-  out.push({ kind: 'read', session, sequence, mode, index: read.index, behind: 0, ...said });
+  const stageFields = confirmed ? ({ stage: 'confirmed', by, ballot: l.ballot } as const) : ({ stage: 'asked' } as const);
+  out.push({ kind: 'read', session, sequence, mode, index: read.index, behind: 0, ...stageFields });
 }
 
 // Q2: a read is confirmed when a quorum of every active configuration, counting the leader, acknowledges a heartbeat sent after the read
 // arrived.
-function confirmReads(node: Node, l: Leadership, out: Effect[]): void {
+function confirmReads(node: PaxosNode, l: LeaderState, out: Effect[]): void {
   for (const read of l.reads) {
     if (read.confirmed) continue;
-    let bits = bitOf(node.id);
-    for (const [n, ack] of l.acks) if (ack.round >= read.round) bits |= bitOf(n);
-    if (!inForce(node).every((c) => isQuorum(node, c, bits, 'phase2'))) continue;
+    let bits = nodeBit(node.id);
+    for (const [n, ack] of l.acks) if (ack.round >= read.round) bits |= nodeBit(n);
+    if (!activeConfigurations(node).every((c) => isQuorum(node, c, bits, 'phase2'))) continue;
     read.confirmed = true;
     const { session, sequence, mode, index } = read;
     out.push({ kind: 'read', session, sequence, mode, stage: 'confirmed', by: 'quorum', ballot: l.ballot, index, behind: 0 });
@@ -62,33 +62,33 @@ function confirmReads(node: Node, l: Leadership, out: Effect[]): void {
 }
 
 // Q2: all pending reads share one heartbeat round. Reads that arrive during a round wait for the next.
-function askForReads(node: Node, l: Leadership, now: Micros, out: Effect[]): void {
+function startReadRound(node: PaxosNode, l: LeaderState, now: Micros, out: Effect[]): void {
   const waiting = l.reads.filter((r) => !r.confirmed);
   if (waiting.length > 0 && waiting.every((r) => r.round > l.round)) sendHeartbeat(node, now, out);
 }
 
 /** Serves confirmed reads whose index has been applied. On a follower, that index covers every slot that it had voted for. */
-export function answerReads(node: Node, now: Micros, out: Effect[]): void {
+export function serveReadyReads(node: PaxosNode, now: Micros, out: Effect[]): void {
   const l = node.leadership;
   if (l !== null && l.reads.length > 0) {
     confirmReads(node, l, out);
-    askForReads(node, l, now, out);
+    startReadRound(node, l, now, out);
   }
-  if (l !== null && l.reads.length > 0 && phase1IsDone(node, l)) {
+  if (l !== null && l.reads.length > 0 && isPhase1Complete(node, l)) {
     const ready = (r: LeaderRead): boolean => r.confirmed && node.appliedIndex >= r.index;
-    for (const r of l.reads) if (ready(r)) answer(node, r, r.mode, out);
+    for (const r of l.reads) if (ready(r)) serveRead(node, r, r.mode, out);
     l.reads = l.reads.filter((r) => !ready(r));
   }
   if (node.reads.length === 0) return;
   const ready = (r: FollowerRead): boolean => r.index >= 0 && node.appliedIndex >= r.index;
-  for (const r of node.reads) if (ready(r)) answer(node, r, 'follower-lease', out);
+  for (const r of node.reads) if (ready(r)) serveRead(node, r, 'follower-lease', out);
   node.reads = node.reads.filter((r) => !ready(r));
 }
 
 // Q4: a follower requests a lease if it has none, then waits until it has applied the slots that it voted for.
-function onFollowerRead(node: Node, read: FollowerRead, now: Micros, out: Effect[]): void {
-  if (node.leader === 0 || node.settings.followerLeaseMicros === 0 || node.reads.length >= MAX_READS)
-    return redirect(node, read.client, read, out);
+function onFollowerRead(node: PaxosNode, read: FollowerRead, now: Micros, out: Effect[]): void {
+  if (node.leader === 0 || node.settings.followerLeaseMicros === 0 || node.reads.length >= MAX_PENDING_READS)
+    return sendRedirect(node, read.client, read, out);
   const { session, sequence } = read;
   node.reads.push(read);
   if (!holdsLease(node, now)) {
@@ -99,13 +99,13 @@ function onFollowerRead(node: Node, read: FollowerRead, now: Micros, out: Effect
   admitFollowerReads(node, now, out);
 }
 
-const holdsLease = (node: Node, now: Micros): boolean =>
+const holdsLease = (node: PaxosNode, now: Micros): boolean =>
   now < node.followerLease.until &&
   sameBallot(node.followerLease.ballot, node.leaderBallot) &&
   sameBallot(node.promised, node.leaderBallot);
 
 // Q4: assigns a read index to the reads that were waiting for a lease.
-function admitFollowerReads(node: Node, now: Micros, out: Effect[]): void {
+function admitFollowerReads(node: PaxosNode, now: Micros, out: Effect[]): void {
   if (!holdsLease(node, now)) return;
   const index = Math.max(lastVoteIn(node, node.followerLease.ballot), node.followerLease.upTo);
   for (const r of node.reads) {
@@ -118,14 +118,14 @@ function admitFollowerReads(node: Node, now: Micros, out: Effect[]): void {
 }
 
 // Q4: returns the last slot voted for in `ballot`. The lease's `upTo` covers slots chosen before the grant.
-function lastVoteIn(node: Node, ballot: Ballot): Slot {
+function lastVoteIn(node: PaxosNode, ballot: Ballot): Slot {
   let slot = node.log.lastVote();
   while (slot > node.commitIndex && !sameBallot(node.log.vote(slot)?.ballot ?? NO_BALLOT, ballot)) slot--;
   return slot;
 }
 
 // Replies to a read, including how far the node lags behind the slots that it knows of (Q5).
-function answer(node: Node, r: Omit<FollowerRead, 'index'>, mode: ReadMode, out: Effect[]): void {
+function serveRead(node: PaxosNode, r: Omit<FollowerRead, 'index'>, mode: ReadMode, out: Effect[]): void {
   const { client, session, sequence, operation } = r;
   const behind = Math.max(0, (node.behind?.upTo ?? 0) - node.appliedIndex, node.log.last() - node.appliedIndex);
   const result = node.machine.peek(operation);
@@ -138,16 +138,16 @@ function answer(node: Node, r: Omit<FollowerRead, 'index'>, mode: ReadMode, out:
 }
 
 /** Q4: the leader grants or denies a follower's lease request. */
-export function onLeaseRequest(node: Node, from: Address, m: LeaseRequest, now: Micros, out: Effect[]): void {
+export function onLeaseRequest(node: PaxosNode, from: Address, m: LeaseRequest, now: Micros, out: Effect[]): void {
   const l = node.leadership;
   if (l === null || !sameBallot(l.ballot, m.ballot)) {
     out.push({ kind: 'ignore', what: 'LeaseRequest', why: 'not-leading' });
     return;
   }
-  const until = phase1IsDone(node, l) ? mayGrantUntil(node, l, from, now) : 0;
+  const until = isPhase1Complete(node, l) ? followerLeaseExpiry(node, l, from, now) : 0;
   if (until > 0) node.holders.set(from, until);
   out.push({ kind: 'lease', what: until > 0 ? 'granted' : 'refused', whose: 'follower', node: from, until });
-  const upTo = node.settings.broken.has('lease-below-gap') ? node.commitIndex : highestChosen(node);
+  const upTo = node.settings.broken.has('lease-below-gap') ? node.commitIndex : highestChosenSlot(node);
   const lastsMicros = until > 0 ? node.settings.followerLeaseMicros : 0;
   out.push({
     kind: 'send',
@@ -157,10 +157,10 @@ export function onLeaseRequest(node: Node, from: Address, m: LeaseRequest, now: 
 }
 
 /** Q4: measures the lease from the request's send time. If the lease is denied, waiting reads are redirected to the leader. */
-export function onLeaseGrant(node: Node, from: Address, m: LeaseGrant, now: Micros, out: Effect[]): void {
+export function onLeaseGrant(node: PaxosNode, from: Address, m: LeaseGrant, now: Micros, out: Effect[]): void {
   const current = node.leader === from && sameBallot(node.leaderBallot, m.ballot);
   if (current && m.lastsMicros === 0) return redirectReads(node, out);
-  const until = m.sentAt + shorter(node, m.lastsMicros);
+  const until = m.sentAt + subtractClockDrift(node, m.lastsMicros);
   if (!current || until <= Math.max(now, node.followerLease.until)) {
     out.push({ kind: 'ignore', what: 'LeaseGrant', why: 'stale' });
     return;
@@ -170,7 +170,7 @@ export function onLeaseGrant(node: Node, from: Address, m: LeaseGrant, now: Micr
   admitFollowerReads(node, now, out);
 }
 
-function redirectReads(node: Node, out: Effect[]): void {
-  for (const r of node.reads) if (r.index < 0) redirect(node, r.client, r, out);
+function redirectReads(node: PaxosNode, out: Effect[]): void {
+  for (const r of node.reads) if (r.index < 0) sendRedirect(node, r.client, r, out);
   node.reads = node.reads.filter((r) => r.index >= 0);
 }

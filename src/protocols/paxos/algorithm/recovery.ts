@@ -1,23 +1,23 @@
 // Rebuilds a node by replaying its disk records (D7). A node whose disk is damaged or lost does not vote (D7, D8).
 import type { NodeId, Slot } from '../../../base/units.ts';
 import { compareBallots, NO_BALLOT, type Ballot } from './ballot.ts';
-import { restore, type Checkpoint } from './checkpoint.ts';
+import { restoreCheckpoint, type Checkpoint } from './checkpoint.ts';
 import { SlotLog } from './log.ts';
-import { Machine } from '../../common/machine.ts';
-import type { Node } from './node.ts';
+import { StateMachine } from '../../common/machine.ts';
+import type { PaxosNode } from './node.ts';
 import type { DiskRecord } from './records.ts';
-import type { Settings } from './settings.ts';
+import type { PaxosSettings } from './settings.ts';
 
 /** Builds a restarted node from its records. `damage` is the reason why the disk cannot be trusted, or null. */
-export function recoverNode(id: NodeId, settings: Settings, records: Iterable<DiskRecord>, damage: string | null): Node {
-  const found = replay(records);
-  const node: Node = {
+export function recoverNode(id: NodeId, settings: PaxosSettings, records: Iterable<DiskRecord>, damage: string | null): PaxosNode {
+  const recovered = replay(records);
+  const node: PaxosNode = {
     id,
     settings,
-    damage: damage ?? identityDamage(id, settings, found.identity),
-    replayed: found.replayed,
-    promised: found.promised,
-    log: found.log,
+    damage: damage ?? identityDamage(id, settings, recovered.identity),
+    replayed: recovered.replayed,
+    promised: recovered.promised,
+    log: recovered.log,
     role: 'follower',
     ballot: NO_BALLOT,
     leader: 0,
@@ -27,10 +27,10 @@ export function recoverNode(id: NodeId, settings: Settings, records: Iterable<Di
     preVote: null,
     ble: null,
     reached: 0,
-    roundSeen: found.promised.round,
-    commitIndex: found.commitIndex,
+    roundSeen: recovered.promised.round,
+    commitIndex: recovered.commitIndex,
     appliedIndex: 0,
-    machine: new Machine(),
+    machine: new StateMachine(),
     attempts: 0,
     candidacy: null,
     leadership: null,
@@ -40,7 +40,7 @@ export function recoverNode(id: NodeId, settings: Settings, records: Iterable<Di
     configurations: [{ from: 1, slot: 0, members: settings.members }],
     retired: [],
     removedBy: 0,
-    checkpoint: found.checkpoint,
+    checkpoint: recovered.checkpoint,
     taking: null,
     installing: null,
     checkpointAt: 0,
@@ -53,18 +53,18 @@ export function recoverNode(id: NodeId, settings: Settings, records: Iterable<Di
     followerLease: { until: 0, upTo: 0, ballot: NO_BALLOT },
     reads: [],
   };
-  if (found.checkpoint !== null) restore(node, found.checkpoint);
+  if (recovered.checkpoint !== null) restoreCheckpoint(node, recovered.checkpoint);
   return node;
 }
 
 // D8: a disk without an identity record is lost or wiped, and is never treated as a new node's disk.
-function identityDamage(id: NodeId, settings: Settings, identity: NodeId | null): string | null {
+function identityDamage(id: NodeId, settings: PaxosSettings, identity: NodeId | null): string | null {
   if (identity === id || settings.broken.has('amnesia')) return null;
   return identity === null ? 'its disk is empty: what it had promised is lost' : `its disk is n${identity}’s`;
 }
 
 /** State accumulated while replaying disk records. Mutable; do not share. */
-export interface Replay {
+export interface DiskReplayState {
   identity: NodeId | null;
   promised: Ballot;
   readonly log: SlotLog;
@@ -73,7 +73,7 @@ export interface Replay {
   replayed: number;
 }
 
-export const beginReplay = (): Replay => ({
+export const beginDiskReplay = (): DiskReplayState => ({
   identity: null,
   promised: NO_BALLOT,
   log: new SlotLog(),
@@ -83,33 +83,33 @@ export const beginReplay = (): Replay => ({
 });
 
 // D7: recovers the newest checkpoint and the later records. `promised` is the highest ballot in any record.
-function replay(records: Iterable<DiskRecord>): Replay {
-  const found = beginReplay();
-  for (const r of records) replayRecord(found, r);
-  endReplay(found);
-  return found;
+function replay(records: Iterable<DiskRecord>): DiskReplayState {
+  const recovered = beginDiskReplay();
+  for (const r of records) replayRecord(recovered, r);
+  endDiskReplay(recovered);
+  return recovered;
 }
 
 /** Finishes a replay: discards the slots that the checkpoint covers and marks the chosen prefix. */
-export function endReplay(found: Replay): void {
-  if (found.checkpoint !== null) {
-    found.log.truncate(found.checkpoint.index);
-    found.commitIndex = Math.max(found.commitIndex, found.checkpoint.index);
+export function endDiskReplay(recovered: DiskReplayState): void {
+  if (recovered.checkpoint !== null) {
+    recovered.log.truncate(recovered.checkpoint.index);
+    recovered.commitIndex = Math.max(recovered.commitIndex, recovered.checkpoint.index);
   }
-  markChosenPrefix(found.log, found.commitIndex);
+  markChosenPrefix(recovered.log, recovered.commitIndex);
 }
 
-export function replayRecord(found: Replay, r: DiskRecord): void {
-  found.replayed++;
+export function replayRecord(recovered: DiskReplayState, r: DiskRecord): void {
+  recovered.replayed++;
   if (r.type === 'identity') {
-    found.identity = r.node;
+    recovered.identity = r.node;
     return;
   }
-  if (r.type === 'vote') found.log.setVote(r.slot, r);
-  if (r.type === 'learned') found.log.setChosen(r.slot, r.entry);
-  else if (compareBallots(r.ballot, found.promised) > 0) found.promised = r.ballot;
-  if (r.type === 'checkpoint' && r.checkpoint.index >= (found.checkpoint?.index ?? 0)) found.checkpoint = r.checkpoint;
-  if (r.commitIndex > found.commitIndex) found.commitIndex = r.commitIndex;
+  if (r.type === 'vote') recovered.log.setVote(r.slot, r);
+  if (r.type === 'learned') recovered.log.setChosen(r.slot, r.entry);
+  else if (compareBallots(r.ballot, recovered.promised) > 0) recovered.promised = r.ballot;
+  if (r.type === 'checkpoint' && r.checkpoint.index >= (recovered.checkpoint?.index ?? 0)) recovered.checkpoint = r.checkpoint;
+  if (r.commitIndex > recovered.commitIndex) recovered.commitIndex = r.commitIndex;
 }
 
 // Up to a recorded commit index, a slot's chosen entry is the learned entry if there is one, and otherwise the vote, which was written

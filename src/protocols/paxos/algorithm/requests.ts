@@ -5,22 +5,22 @@ import { isMember } from './configuration.ts';
 import type { Effect } from './effects.ts';
 import type { Command } from '../../common/entry.ts';
 import { mayPropose, propose } from './leader.ts';
-import type { Request } from './messages.ts';
-import type { Leadership, Node, WaitingRequest } from './node.ts';
+import type { ClientRequest } from './messages.ts';
+import type { LeaderState, PaxosNode, WaitingRequest } from './node.ts';
 import { isWitness } from './quorums.ts';
 import { onRead } from './reads.ts';
-import { redirect, reply } from './replies.ts';
+import { sendRedirect, sendReply } from './replies.ts';
 
 /** Maximum queued requests per node. Further requests are redirected. */
-const MAX_QUEUE = 1000;
+const MAX_QUEUED_REQUESTS = 1000;
 
-export function onRequest(node: Node, client: Address, m: Request, now: Micros, out: Effect[]): void {
-  if (isWitness(node.settings, node.id)) return redirect(node, client, m, out); // W1
+export function onRequest(node: PaxosNode, client: Address, m: ClientRequest, now: Micros, out: Effect[]): void {
+  if (isWitness(node.settings, node.id)) return sendRedirect(node, client, m, out); // W1
   if (m.operation.op === 'get' && bypassesLog(node, m)) return onRead(node, client, m, now, out);
-  if (answeredBefore(node, client, m, out)) return;
+  if (replyIfDuplicate(node, client, m, out)) return;
   const { session, sequence, operation } = m;
-  if (node.role === 'follower' && !startsPhase1(node)) return redirect(node, client, m, out);
-  if (node.queue.length >= MAX_QUEUE) return redirect(node, client, m, out);
+  if (node.role === 'follower' && !startsPhase1(node)) return sendRedirect(node, client, m, out);
+  if (node.queue.length >= MAX_QUEUED_REQUESTS) return sendRedirect(node, client, m, out);
   node.waiting.set(session, { client, sequence });
   if (isInFlight(node, m)) {
     out.push({ kind: 'known', session, sequence, why: 'in-flight' });
@@ -31,17 +31,17 @@ export function onRequest(node: Node, client: Address, m: Request, now: Micros, 
 }
 
 /** Reports why a new request is still queued, unless it started an election, which already explains the wait. */
-export function noteIfQueued(node: Node, { session, sequence }: Request, out: Effect[]): void {
+export function reportIfQueued(node: PaxosNode, { session, sequence }: ClientRequest, out: Effect[]): void {
   if (out.some((e) => e.kind === 'candidate' || e.kind === 'pre-vote')) return;
   if (node.queue.some((q) => q.session === session && q.sequence === sequence))
-    out.push({ kind: 'queue', session, sequence, why: whyQueued(node), length: node.queue.length });
+    out.push({ kind: 'queue', session, sequence, why: queueReason(node), length: node.queue.length });
 }
 
 // Whether a read bypasses the log. If a request is needed to trigger an election (E3, E4), the read is handled as a normal command.
-const bypassesLog = (node: Node, m: Request): boolean =>
+const bypassesLog = (node: PaxosNode, m: ClientRequest): boolean =>
   m.mode === 'stale' || (m.mode !== 'log' && node.settings.election !== 'basic' && !(node.role === 'follower' && startsPhase1(node)));
 
-function whyQueued(node: Node): Extract<Effect, { kind: 'queue' }>['why'] {
+function queueReason(node: PaxosNode): Extract<Effect, { kind: 'queue' }>['why'] {
   const l = node.leadership;
   if (l === null) return 'no-leader';
   if (l.nextSlot <= l.recoverTo || node.commitIndex < l.chosenUpTo) return 'learning';
@@ -51,7 +51,7 @@ function whyQueued(node: Node): Extract<Effect, { kind: 'queue' }>['why'] {
 }
 
 // E3: in lazy mode a request at a node that knows no live leader starts Phase 1 there. E4: in Basic mode every request does.
-function startsPhase1(node: Node): boolean {
+function startsPhase1(node: PaxosNode): boolean {
   const { election } = node.settings;
   if (!isMember(node)) return false;
   return election === 'basic' || (election === 'lazy' && node.leader === 0);
@@ -59,22 +59,22 @@ function startsPhase1(node: Node): boolean {
 
 // E2, E3: a request starts no election during backoff or, in lazy mode, while a promised candidate may still take over. The election
 // timeout handles the queue later.
-const delaysElection = (node: Node): boolean =>
+const delaysElection = (node: PaxosNode): boolean =>
   node.attempts > 0 || node.preVote !== null || (node.expecting && node.settings.election === 'lazy');
 
 // S2: answers a duplicate request from the session table. Returns whether it was a duplicate.
-function answeredBefore(node: Node, client: Address, m: Request, out: Effect[]): boolean {
+function replyIfDuplicate(node: PaxosNode, client: Address, m: ClientRequest, out: Effect[]): boolean {
   const last = node.machine.session(m.session);
   if (last === undefined || m.sequence > last.sequence || node.settings.broken.has('no-dedup')) return false;
   out.push({ kind: 'known', session: m.session, sequence: m.sequence, why: 'answered' });
-  if (m.sequence === last.sequence) reply(client, { ...m, result: last.result }, node.appliedIndex, out);
+  if (m.sequence === last.sequence) sendReply(client, { ...m, result: last.result }, node.appliedIndex, out);
   return true;
 }
 
-const isInFlight = (node: Node, m: Request): boolean =>
+const isInFlight = (node: PaxosNode, m: ClientRequest): boolean =>
   node.leadership?.inFlight.get(m.session) === m.sequence || node.queue.some((q) => q.session === m.session && q.sequence === m.sequence);
 
-const hasRoom = (node: Node, l: Leadership): boolean =>
+const hasRoom = (node: PaxosNode, l: LeaderState): boolean =>
   l.nextSlot <= node.commitIndex + node.settings.window &&
   l.change?.draining !== true &&
   l.transfer?.draining !== true &&
@@ -84,7 +84,7 @@ const hasRoom = (node: Node, l: Leadership): boolean =>
  * L4: proposes queued requests in the next free slots within the window. Requests are batched (B1), except that Basic mode proposes only
  * one (E4).
  */
-export function proposeQueued(node: Node, l: Leadership, out: Effect[]): void {
+export function proposeQueued(node: PaxosNode, l: LeaderState, out: Effect[]): void {
   while (node.queue.length > 0 && hasRoom(node, l)) {
     if (node.settings.election === 'basic' && l.served) return;
     if (waitsForBatch(node, l, out)) return;
@@ -98,7 +98,7 @@ export function proposeQueued(node: Node, l: Leadership, out: Effect[]): void {
 }
 
 // B1: a batch is proposed when it is full or its timer expires.
-function waitsForBatch(node: Node, l: Leadership, out: Effect[]): boolean {
+function waitsForBatch(node: PaxosNode, l: LeaderState, out: Effect[]): boolean {
   const { batchSize, batchMicros } = node.settings;
   if (node.queue.length >= batchSize || batchMicros === 0 || l.batchDue) {
     if (l.batchWaits) out.push({ kind: 'cancel', timer: 'batch' });
@@ -111,13 +111,13 @@ function waitsForBatch(node: Node, l: Leadership, out: Effect[]): boolean {
   return true;
 }
 
-export function onBatchTimer(node: Node): void {
+export function onBatchTimer(node: PaxosNode): void {
   if (node.leadership === null) return;
   node.leadership.batchDue = true;
   node.leadership.batchWaits = false;
 }
 
 // Implements `reply-early`, which violates D5: the client gets a reply before any other node has voted.
-function replyEarly(node: Node, q: WaitingRequest, out: Effect[]): void {
-  reply(q.client, { ...q, result: node.machine.peek(q.operation) }, node.appliedIndex, out);
+function replyEarly(node: PaxosNode, q: WaitingRequest, out: Effect[]): void {
+  sendReply(q.client, { ...q, result: node.machine.peek(q.operation) }, node.appliedIndex, out);
 }

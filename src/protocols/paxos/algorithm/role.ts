@@ -3,36 +3,36 @@ import type { Micros, NodeId, Slot } from '../../../base/units.ts';
 import { compareBallots, NO_BALLOT, sameBallot, type Ballot } from './ballot.ts';
 import type { Effect } from './effects.ts';
 import { sameEntry, type Entry } from '../../common/entry.ts';
-import type { Node } from './node.ts';
+import type { PaxosNode } from './node.ts';
 import { redirectQueue } from './replies.ts';
 
 /** E2: maximum number of times that the backoff doubles. */
 const MAX_DOUBLINGS = 6;
 
 /** E1, E3: restarts the timeout after which a follower suspects its leader. Basic mode has no failure detector. */
-export function resetElectionTimer(node: Node, out: Effect[]): void {
+export function resetElectionTimer(node: PaxosNode, out: Effect[]): void {
   if (node.role !== 'follower' || node.settings.election === 'basic') return;
   setElectionTimer(node, 1, out);
 }
 
 /** E1: the timeout is drawn from [T, 2T). E2: `factor` widens the range. */
-export function setElectionTimer(node: Node, factor: number, out: Effect[]): void {
+export function setElectionTimer(node: PaxosNode, factor: number, out: Effect[]): void {
   const T = node.settings.electionTimeoutMicros;
   out.push({ kind: 'timer', timer: 'election', min: T, max: T + T * factor - 1 });
 }
 
 /** E2: doubles with each consecutive failed candidacy, up to a limit, so that a timeout too short for the network adapts. */
-export const growth = (node: Node): number => 1 << Math.min(node.attempts, MAX_DOUBLINGS);
+export const backoffFactor = (node: PaxosNode): number => 1 << Math.min(node.attempts, MAX_DOUBLINGS);
 
 /** E2: waits a random, increasing time before the next election. */
-export function backOff(node: Node, out: Effect[]): void {
+export function backOff(node: PaxosNode, out: Effect[]): void {
   node.attempts++;
   out.push({ kind: 'back-off', attempts: node.attempts });
-  setElectionTimer(node, growth(node), out);
+  setElectionTimer(node, backoffFactor(node), out);
 }
 
 /** Records contact from the leader of `ballot`. */
-export function hearLeader(node: Node, from: NodeId, ballot: Ballot, now: Micros, out: Effect[]): void {
+export function onLeaderContact(node: PaxosNode, from: NodeId, ballot: Ballot, now: Micros, out: Effect[]): void {
   const late = compareBallots(ballot, node.leaderBallot) < 0;
   if (node.id === from || late) return; // Ignore a leader that a higher ballot has replaced.
   node.attempts = 0;
@@ -48,7 +48,7 @@ export function hearLeader(node: Node, from: NodeId, ballot: Ballot, now: Micros
   resetElectionTimer(node, out);
 }
 
-export function becomeFollower(node: Node, out: Effect[]): void {
+export function becomeFollower(node: PaxosNode, out: Effect[]): void {
   node.role = 'follower';
   node.candidacy = null;
   node.leadership = null;
@@ -60,7 +60,7 @@ export function becomeFollower(node: Node, out: Effect[]): void {
  * L7, E6: ends a leadership or candidacy. A candidate backs off (E2). A leader redirects queued requests and leaves proposed requests
  * unanswered.
  */
-export function stepDown(node: Node, seen: Ballot, why: Extract<Effect, { kind: 'step-down' }>['why'], out: Effect[]): void {
+export function stepDown(node: PaxosNode, seen: Ballot, why: Extract<Effect, { kind: 'step-down' }>['why'], out: Effect[]): void {
   const was = node.role === 'leader' ? 'leader' : 'candidate';
   out.push({ kind: 'step-down', ballot: node.ballot, seen, was, why });
   becomeFollower(node, out);
@@ -73,7 +73,7 @@ export function stepDown(node: Node, seen: Ballot, why: Extract<Effect, { kind: 
  * L7: steps down if a slot up to `upTo` was chosen with an entry that this leader neither proposed nor could expect from Phase 1.
  * Announcing a commit index past that slot would make followers treat the leader's own entry as chosen (R2).
  */
-export function stepDownIfOvertaken(node: Node, upTo: Slot, entryAt: (slot: Slot) => Entry | undefined, out: Effect[]): void {
+export function stepDownIfOvertaken(node: PaxosNode, upTo: Slot, entryAt: (slot: Slot) => Entry | undefined, out: Effect[]): void {
   const l = node.leadership;
   if (l === null) return;
   for (let slot = node.commitIndex + 1; slot <= upTo; slot++) {

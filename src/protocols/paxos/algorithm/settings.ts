@@ -1,12 +1,12 @@
 // Cluster and timing settings. All nodes share one object, which is replaced when a setting changes.
 import type { Micros, NodeId } from '../../../base/units.ts';
 import type { QuorumSettings } from './quorums.ts';
-import type { SwitchName } from './switches.ts';
+import type { PaxosSwitchName } from './switches.ts';
 
 /** The set of disabled rules, identified by switch name. */
-export type Broken<Name> = Pick<ReadonlySet<Name>, 'has' | 'size'>;
+export type DisabledRules<Name> = Pick<ReadonlySet<Name>, 'has' | 'size'>;
 
-export interface Settings extends QuorumSettings {
+export interface PaxosSettings extends QuorumSettings {
   /** The initial members, in order. Later configurations come from the log (M1). */
   readonly members: readonly NodeId[];
   /** E1, E3, E4, E7: election mode, which determines which node starts Phase 1 and when. */
@@ -46,9 +46,9 @@ export interface Settings extends QuorumSettings {
   readonly followerLeaseMicros: Micros;
   readonly driftBoundPpm: number;
   /** Disabled rules. Empty for correct Paxos. */
-  readonly broken: Broken<SwitchName>;
+  readonly broken: DisabledRules<PaxosSwitchName>;
 }
 
 /** C4 needs a stable leader, so in Basic mode each node takes its own checkpoints (C3). */
-export const isCoordinated = (s: Pick<Settings, 'checkpointPolicy' | 'election'>): boolean =>
+export const usesCoordinatedCheckpoints = (s: Pick<PaxosSettings, 'checkpointPolicy' | 'election'>): boolean =>
   s.checkpointPolicy === 'coordinated' && s.election !== 'basic';

@@ -3,13 +3,13 @@
 // makes any progress that became possible.
 import { assertNever } from '../../../base/assert.ts';
 import type { Address, Micros } from '../../../base/units.ts';
-import { acknowledge, onAccept, onHeartbeat, onPrepare } from './acceptor.ts';
+import { acknowledgeHeartbeat, onAccept, onHeartbeat, onPrepare } from './acceptor.ts';
 import { onProbe, onProbeTimer, startBallotElection } from './ballot-election.ts';
 import { sameBallot } from './ballot.ts';
 import { onCandidacyTimeout, onPromise, onReject, resendPrepare } from './candidate.ts';
 import {
   onCheckpointAt,
-  onCheckpointBound,
+  onCheckpointDeadline,
   onCheckpointDone,
   onCheckpointDue,
   onCheckpointSaved,
@@ -17,21 +17,21 @@ import {
   onTruncate,
 } from './checkpoint.ts';
 import type { Effect, NodeInput, TimerName } from './effects.ts';
-import { onAskedToCampaign, onElectionTimeout, onPreVote, onPreVoteReply } from './election.ts';
+import { onCampaignRequest, onElectionTimeout, onPreVote, onPreVoteReply } from './election.ts';
 import { onAccepted, onHeartbeatAck, onHeartbeatTimer, onLearnTimeout, onLeaseTimer, resendAccepts } from './leader.ts';
 import { advanceCommitIndex, onCatchUpReply, onCatchUpRequest, onCatchUpTimer, onInstallCheckpoint } from './learner.ts';
-import { barAfterRestart } from './leases.ts';
-import { missingPromises, onCancelReconfigure, onLatePromise, onMembers, onReconfigure } from './membership.ts';
+import { blockPromisesOnRestart } from './leases.ts';
+import { retryMissingPromises, onCancelReconfigure, onLatePromise, onMembers, onReconfigure } from './membership.ts';
 import type { Message, PromiseMessage } from './messages.ts';
-import type { Node } from './node.ts';
-import { doWhatIsPossible } from './progress.ts';
+import type { PaxosNode } from './node.ts';
+import { advanceNode } from './progress.ts';
 import { onLeaseGrant, onLeaseRequest } from './reads.ts';
-import { noteIfQueued, onBatchTimer, onRequest } from './requests.ts';
+import { reportIfQueued, onBatchTimer, onRequest } from './requests.ts';
 import { resetElectionTimer } from './role.ts';
-import { noteReached, onTakeOver, onTransfer, probeIfPreferred, transferToPreferred } from './transfer.ts';
+import { recordProbeReply, onTakeOver, onTransfer, probeIfPreferred, transferToPreferred } from './transfer.ts';
 
 /** Handles one input and returns the effects in execution order. `now` is the node's local time. */
-export function step(node: Node, input: NodeInput, now: Micros): Effect[] {
+export function step(node: PaxosNode, input: NodeInput, now: Micros): Effect[] {
   const out: Effect[] = [];
   if (node.damage !== null && input.kind !== 'start') {
     if (input.kind === 'message') out.push({ kind: 'ignore', what: input.message.type, why: 'damaged' });
@@ -39,14 +39,14 @@ export function step(node: Node, input: NodeInput, now: Micros): Effect[] {
   }
   handle(node, input, now, out);
   if (node.damage !== null) return out;
-  doWhatIsPossible(node, now, out);
+  advanceNode(node, now, out);
   if (input.kind === 'message' && input.message.type === 'Heartbeat')
-    acknowledge(node, input.from, input.message, probeIfPreferred(node, now, out), out);
-  if (input.kind === 'message' && input.message.type === 'Request') noteIfQueued(node, input.message, out);
+    acknowledgeHeartbeat(node, input.from, input.message, probeIfPreferred(node, now, out), out);
+  if (input.kind === 'message' && input.message.type === 'Request') reportIfQueued(node, input.message, out);
   return out;
 }
 
-function handle(node: Node, input: NodeInput, now: Micros, out: Effect[]): void {
+function handle(node: PaxosNode, input: NodeInput, now: Micros, out: Effect[]): void {
   switch (input.kind) {
     case 'start':
       return start(node, input.isNew, now, out);
@@ -55,7 +55,7 @@ function handle(node: Node, input: NodeInput, now: Micros, out: Effect[]): void 
     case 'timer':
       return onTimer(node, input.timer, now, out);
     case 'campaign':
-      return onAskedToCampaign(node, input, now, out);
+      return onCampaignRequest(node, input, now, out);
     case 'transfer':
       return onTransfer(node, input.to, now, out);
     case 'reconfigure':
@@ -68,17 +68,17 @@ function handle(node: Node, input: NodeInput, now: Micros, out: Effect[]): void 
 }
 
 // D7: reports the recovery result before the known chosen entries are replayed through the state machine.
-function start(node: Node, isNew: boolean, now: Micros, out: Effect[]): void {
+function start(node: PaxosNode, isNew: boolean, now: Micros, out: Effect[]): void {
   const { replayed, promised, damage } = node;
   out.push({ kind: 'recover', replayed, promised, applied: node.commitIndex, damage });
   if (damage !== null) return;
-  if (!isNew) barAfterRestart(node, now);
+  if (!isNew) blockPromisesOnRestart(node, now);
   advanceCommitIndex(node);
   resetElectionTimer(node, out);
   if (node.settings.election === 'ble') startBallotElection(node, out);
 }
 
-function onMessage(node: Node, from: Address, m: Message, now: Micros, out: Effect[]): void {
+function onMessage(node: PaxosNode, from: Address, m: Message, now: Micros, out: Effect[]): void {
   switch (m.type) {
     case 'PreVote':
       return onPreVote(node, from, m, now, out);
@@ -88,7 +88,7 @@ function onMessage(node: Node, from: Address, m: Message, now: Micros, out: Effe
       return onProbe(node, from, out);
     case 'ProbeReply':
       node.ble?.replies.set(from, m);
-      return noteReached(node, from);
+      return recordProbeReply(node, from);
     case 'TakeOver':
       return onTakeOver(node, from, m, now, out);
     case 'Prepare':
@@ -141,13 +141,13 @@ function onMessage(node: Node, from: Address, m: Message, now: Micros, out: Effe
 }
 
 // Routes a promise to the candidate (L1), or to a leader that needs promises from a new configuration (M4).
-function onAnyPromise(node: Node, from: Address, m: PromiseMessage, out: Effect[]): void {
+function onAnyPromise(node: PaxosNode, from: Address, m: PromiseMessage, out: Effect[]): void {
   const l = node.leadership;
   if (l !== null && sameBallot(l.ballot, m.ballot)) onLatePromise(node, l, from, m, out);
   else onPromise(node, from, m, out);
 }
 
-function onTimer(node: Node, timer: TimerName, now: Micros, out: Effect[]): void {
+function onTimer(node: PaxosNode, timer: TimerName, now: Micros, out: Effect[]): void {
   switch (timer) {
     case 'election':
       return onElectionTimeout(node, now, out);
@@ -170,7 +170,7 @@ function onTimer(node: Node, timer: TimerName, now: Micros, out: Effect[]): void
     case 'checkpoint-idle':
       return onCheckpointDue(node, out);
     case 'checkpoint-bound':
-      return onCheckpointBound(node, out);
+      return onCheckpointDeadline(node, out);
     case 'lease':
       return onLeaseTimer(node, now, out);
     default:
@@ -179,11 +179,11 @@ function onTimer(node: Node, timer: TimerName, now: Micros, out: Effect[]): void
 }
 
 // L6: resends unanswered messages.
-function onResendTimer(node: Node, now: Micros, out: Effect[]): void {
+function onResendTimer(node: PaxosNode, now: Micros, out: Effect[]): void {
   if (node.role === 'follower') return;
   const { resendMicros } = node.settings;
   out.push({ kind: 'timer', timer: 'resend', min: resendMicros, max: resendMicros });
   if (node.role === 'candidate') return resendPrepare(node, out);
-  missingPromises(node, out);
+  retryMissingPromises(node, out);
   resendAccepts(node, now, out);
 }

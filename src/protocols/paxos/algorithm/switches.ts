@@ -1,7 +1,7 @@
 // Rule switches: each disables one Paxos safety rule. Correct Paxos has all switches off.
 
 /** Maps each switch name to a one-sentence description of the broken rule. */
-export const SWITCHES = {
+export const PAXOS_SWITCHES = {
   'promise-before-sync': 'A promise leaves the node before its record is synced (rule D2 off).',
   'vote-before-sync': 'An Accepted leaves the node, and the leader counts its own vote, before the vote is synced (rule D3 off).',
   'own-value': 'A new leader proposes values of its own where its quorum reported votes (rule L3 off).',
@@ -27,6 +27,6 @@ export const SWITCHES = {
   'believe-commit-index': 'A follower takes its own vote as chosen up to the commit index, whatever the vote’s ballot (rule R2 off).',
 } as const;
 
-export type SwitchName = keyof typeof SWITCHES;
+export type PaxosSwitchName = keyof typeof PAXOS_SWITCHES;
 
-export const SWITCH_NAMES = Object.keys(SWITCHES) as readonly SwitchName[];
+export const PAXOS_SWITCH_NAMES = Object.keys(PAXOS_SWITCHES) as readonly PaxosSwitchName[];

@@ -1,17 +1,17 @@
 // Test helpers for driving a node one input at a time and inspecting its effects.
-import type { SwitchName } from './switches.ts';
-import type { Effect, Note, NoteKind, TimerName } from './effects.ts';
+import type { PaxosSwitchName } from './switches.ts';
+import type { Effect, NodeNote, NodeNoteKind, TimerName } from './effects.ts';
 import type { Entry } from '../../common/entry.ts';
 import type { Message, MessageType } from './messages.ts';
-import type { Node } from './node.ts';
+import type { PaxosNode } from './node.ts';
 import type { DiskRecord } from './records.ts';
 import { recoverNode } from './recovery.ts';
-import type { Settings } from './settings.ts';
+import type { PaxosSettings } from './settings.ts';
 import { step } from './step.ts';
 
-export const settings = (change: Partial<Settings> = {}): Settings => ({
+export const makeTestSettings = (overrides: Partial<PaxosSettings> = {}): PaxosSettings => ({
   members: [1, 2, 3],
-  nodes: change.members?.length ?? 3,
+  nodes: overrides.members?.length ?? 3,
   quorum1: 0,
   quorum2: 0,
   witnesses: 0,
@@ -37,27 +37,28 @@ export const settings = (change: Partial<Settings> = {}): Settings => ({
   followerLeaseMicros: 0,
   driftBoundPpm: 0,
   broken: new Set(),
-  ...change,
+  ...overrides,
 });
 
-export const broken = (...names: SwitchName[]): Partial<Settings> => ({ broken: new Set(names) });
+export const withDisabledRules = (...names: PaxosSwitchName[]): Partial<PaxosSettings> => ({ broken: new Set(names) });
 
 /** Starts a node from these disk records, or as a new node if there are none. */
-export function up(id: number, change: Partial<Settings> = {}, records: readonly DiskRecord[] = []): Node {
-  const node = recoverNode(id, settings(change), [{ type: 'identity', node: id, incarnation: 1 }, ...records], null);
+export function startTestNode(id: number, overrides: Partial<PaxosSettings> = {}, records: readonly DiskRecord[] = []): PaxosNode {
+  const node = recoverNode(id, makeTestSettings(overrides), [{ type: 'identity', node: id, incarnation: 1 }, ...records], null);
   step(node, { kind: 'start', isNew: records.length === 0 }, 0);
   return node;
 }
 
-export const say = (node: Node, from: number, message: Message): Effect[] => step(node, { kind: 'message', from, message }, 0);
-export const fire = (node: Node, timer: TimerName): Effect[] => step(node, { kind: 'timer', timer }, 0);
+export const deliverMessage = (node: PaxosNode, from: number, message: Message): Effect[] =>
+  step(node, { kind: 'message', from, message }, 0);
+export const fireTimer = (node: PaxosNode, timer: TimerName): Effect[] => step(node, { kind: 'timer', timer }, 0);
 
-export const ballot = (round: number, node: number): { readonly round: number; readonly node: number } => ({ round, node });
-export const put = (key: string, value: string, session = 101_000, sequence = 1): Entry => ({
+export const makeBallot = (round: number, node: number): { readonly round: number; readonly node: number } => ({ round, node });
+export const makePutEntry = (key: string, value: string, session = 101_000, sequence = 1): Entry => ({
   type: 'commands',
   commands: [{ session, sequence, operation: { op: 'put', key, value } }],
 });
-export const request = (value: string, session = 101_000, sequence = 1): Message => ({
+export const makePutRequest = (value: string, session = 101_000, sequence = 1): Message => ({
   type: 'Request',
   session,
   sequence,
@@ -66,7 +67,7 @@ export const request = (value: string, session = 101_000, sequence = 1): Message
 });
 
 /** Returns the messages of this type that are sent immediately. */
-export const sends = <T extends MessageType>(
+export const sentMessages = <T extends MessageType>(
   effects: readonly Effect[],
   type: T,
 ): { to: number; message: Extract<Message, { type: T }> }[] =>
@@ -75,7 +76,7 @@ export const sends = <T extends MessageType>(
   );
 
 /** Returns the messages of this type that wait for a sync, each with its record. */
-export const waits = <T extends MessageType>(
+export const heldMessages = <T extends MessageType>(
   effects: readonly Effect[],
   type: T,
 ): { record: DiskRecord | null; to: number; message: Extract<Message, { type: T }> }[] =>
@@ -87,14 +88,18 @@ export const waits = <T extends MessageType>(
       : [],
   );
 
-export const notes = <K extends NoteKind>(effects: readonly Effect[], kind: K): Extract<Note, { kind: K }>[] =>
-  effects.flatMap((e) => (e.kind === kind ? [e as Extract<Note, { kind: K }>] : []));
+export const notesOfKind = <K extends NodeNoteKind>(effects: readonly Effect[], kind: K): Extract<NodeNote, { kind: K }>[] =>
+  effects.flatMap((e) => (e.kind === kind ? [e as Extract<NodeNote, { kind: K }>] : []));
 
 /** Returns n1 as the leader of three nodes in ballot 1.n1, with promises from itself and n2. */
-export function leader(change: Partial<Settings> = {}, votes: Extract<Message, { type: 'Promise' }>['votes'] = [], chosenUpTo = 0): Node {
-  const n1 = up(1, change);
-  const own = waits(fire(n1, 'election'), 'Promise')[0]!.message;
-  say(n1, 1, own);
-  say(n1, 2, { type: 'Promise', ballot: ballot(1, 1), firstSlot: 1, votes, chosenUpTo, checkpointIndex: 0 });
+export function makeTestLeader(
+  overrides: Partial<PaxosSettings> = {},
+  votes: Extract<Message, { type: 'Promise' }>['votes'] = [],
+  chosenUpTo = 0,
+): PaxosNode {
+  const n1 = startTestNode(1, overrides);
+  const own = heldMessages(fireTimer(n1, 'election'), 'Promise')[0]!.message;
+  deliverMessage(n1, 1, own);
+  deliverMessage(n1, 2, { type: 'Promise', ballot: makeBallot(1, 1), firstSlot: 1, votes, chosenUpTo, checkpointIndex: 0 });
   return n1;
 }

@@ -1,57 +1,57 @@
 // Leadership transfer (H1–H3): the leader steps down and tells a successor to start an election immediately. The successor runs Phase 1
 // like any candidate.
 import type { Address, Micros, NodeId } from '../../../base/units.ts';
-import { noteRound } from './acceptor.ts';
+import { trackHighestRound } from './acceptor.ts';
 import { sendProbes } from './ballot-election.ts';
 import { compareBallots, NO_BALLOT } from './ballot.ts';
-import { campaign } from './candidate.ts';
-import { bitOf, inForce, isQuorumOfAll, mayLead } from './configuration.ts';
-import type { Effect, TransferRefusal } from './effects.ts';
-import { phase1IsDone, sendHeartbeat } from './leader.ts';
+import { startCampaign } from './candidate.ts';
+import { nodeBit, activeConfigurations, isQuorumOfAll, mayLead } from './configuration.ts';
+import type { Effect, TransferRejectionReason } from './effects.ts';
+import { isPhase1Complete, sendHeartbeat } from './leader.ts';
 import { learnCommitIndex } from './learner.ts';
 import { releaseLease } from './leases.ts';
 import type { TakeOver } from './messages.ts';
-import type { Leadership, Node, Transfer } from './node.ts';
+import type { LeaderState, PaxosNode, LeadershipTransfer } from './node.ts';
 import { isWitness } from './quorums.ts';
-import { redirect, redirectQueue } from './replies.ts';
+import { sendRedirect, redirectQueue } from './replies.ts';
 import { becomeFollower, resetElectionTimer } from './role.ts';
 
 /** H1: handles an operator's transfer request. */
-export function onTransfer(node: Node, to: NodeId, now: Micros, out: Effect[]): void {
-  const why = whyNot(node, to);
-  if (why === null) begin(node, to, 'asked', now, out);
+export function onTransfer(node: PaxosNode, to: NodeId, now: Micros, out: Effect[]): void {
+  const why = findTransferBlocker(node, to);
+  if (why === null) beginTransfer(node, to, 'asked', now, out);
   else out.push({ kind: 'transfer', stage: 'refused', to, why });
 }
 
 /** H3: the preferred leader probes its peers on every heartbeat. Returns whether a quorum has replied since the previous heartbeat. */
-export function probeIfPreferred(node: Node, now: Micros, out: Effect[]): boolean {
+export function probeIfPreferred(node: PaxosNode, now: Micros, out: Effect[]): boolean {
   if (node.settings.preferredLeader !== node.id || node.settings.election === 'basic' || !mayLead(node)) return false;
   const ready = isQuorumOfAll(node, node.reached, 'both') && now >= node.barredUntil;
-  node.reached = bitOf(node.id);
+  node.reached = nodeBit(node.id);
   sendProbes(node, out);
   return ready;
 }
 
 /** H3: records a probe reply, but only while this node is probing as the preferred leader. */
-export function noteReached(node: Node, from: Address): void {
-  if (node.reached !== 0) node.reached |= bitOf(from);
+export function recordProbeReply(node: PaxosNode, from: Address): void {
+  if (node.reached !== 0) node.reached |= nodeBit(from);
 }
 
 /** H3: starts a transfer after the preferred leader reports that it is ready. */
-export function transferToPreferred(node: Node, now: Micros, out: Effect[]): void {
+export function transferToPreferred(node: PaxosNode, now: Micros, out: Effect[]): void {
   const to = node.settings.preferredLeader;
-  if (node.leadership?.transfer === null && whyNot(node, to) === null) begin(node, to, 'preferred', now, out);
+  if (node.leadership?.transfer === null && findTransferBlocker(node, to) === null) beginTransfer(node, to, 'preferred', now, out);
 }
 
-function whyNot(node: Node, to: NodeId): TransferRefusal | null {
+function findTransferBlocker(node: PaxosNode, to: NodeId): TransferRejectionReason | null {
   if (node.leadership === null || node.settings.election === 'basic') return 'no-leader';
   if (to === node.id) return 'leads';
   if (isWitness(node.settings, to)) return 'witness';
-  if (!inForce(node).every((c) => c.members.includes(to))) return 'no-member';
+  if (!activeConfigurations(node).every((c) => c.members.includes(to))) return 'no-member';
   return node.leadership.change === null ? null : 'membership';
 }
 
-function begin(node: Node, to: NodeId, stage: 'asked' | 'preferred', now: Micros, out: Effect[]): void {
+function beginTransfer(node: PaxosNode, to: NodeId, stage: 'asked' | 'preferred', now: Micros, out: Effect[]): void {
   const l = node.leadership!;
   out.push({ kind: 'transfer', stage, to });
   sendHeartbeat(node, now, out);
@@ -60,41 +60,41 @@ function begin(node: Node, to: NodeId, stage: 'asked' | 'preferred', now: Micros
 }
 
 /** H1: waits for the successor to catch up and for open slots to drain, then steps down. Aborts after 2T. */
-export function progressTransfer(node: Node, l: Leadership, t: Transfer, now: Micros, out: Effect[]): void {
-  if (now > t.leasesEnd + 2 * node.settings.electionTimeoutMicros || whyNot(node, t.to) !== null) {
+export function advanceTransfer(node: PaxosNode, l: LeaderState, t: LeadershipTransfer, now: Micros, out: Effect[]): void {
+  if (now > t.leasesEnd + 2 * node.settings.electionTimeoutMicros || findTransferBlocker(node, t.to) !== null) {
     l.transfer = null;
-    out.push({ kind: 'transfer', stage: 'given-up', to: t.to, why: whyNot(node, t.to) ?? 'too-slow' });
+    out.push({ kind: 'transfer', stage: 'given-up', to: t.to, why: findTransferBlocker(node, t.to) ?? 'too-slow' });
     return;
   }
   const ack = l.acks.get(t.to);
   if (ack === undefined || ack.round < t.round || ack.appliedIndex < t.goal || now < t.leasesEnd) return;
-  if (l.proposals.size === 0 && phase1IsDone(node, l)) return resign(node, l, t.to, out);
+  if (l.proposals.size === 0 && isPhase1Complete(node, l)) return resign(node, l, t.to, out);
   if (t.draining) return;
   l.transfer = { ...t, draining: true };
   out.push({ kind: 'transfer', stage: 'draining', to: t.to });
 }
 
 // H2: the leader steps down in the same step that sends TakeOver, so its lease has ended whenever the message arrives.
-function resign(node: Node, l: Leadership, to: NodeId, out: Effect[]): void {
+function resign(node: PaxosNode, l: LeaderState, to: NodeId, out: Effect[]): void {
   out.push({ kind: 'step-down', ballot: l.ballot, seen: NO_BALLOT, was: 'leader', why: 'transfer' });
   out.push({ kind: 'transfer', stage: 'sent', to });
   out.push({ kind: 'send', to, message: { type: 'TakeOver', ballot: l.ballot, commitIndex: node.commitIndex } });
   becomeFollower(node, out);
   node.leader = to; // Redirect clients to the successor.
   redirectQueue(node, out);
-  for (const read of l.reads) redirect(node, read.client, read, out);
+  for (const read of l.reads) sendRedirect(node, read.client, read, out);
   resetElectionTimer(node, out);
 }
 
 /** H2: the successor starts an election without a pre-vote, unless it has seen a higher ballot. */
-export function onTakeOver(node: Node, from: Address, m: TakeOver, now: Micros, out: Effect[]): void {
+export function onTakeOver(node: PaxosNode, from: Address, m: TakeOver, now: Micros, out: Effect[]): void {
   const late = compareBallots(m.ballot, node.promised) < 0 || compareBallots(m.ballot, node.leaderBallot) < 0;
   if (late || node.role !== 'follower' || !mayLead(node)) {
     out.push({ kind: 'ignore', what: 'TakeOver', why: 'stale' });
     return;
   }
-  noteRound(node, m.ballot);
+  trackHighestRound(node, m.ballot);
   learnCommitIndex(node, m.commitIndex, m.ballot, from, out);
   releaseLease(node, m.ballot);
-  campaign(node, 'transfer', now, out, m.ballot);
+  startCampaign(node, 'transfer', now, out, m.ballot);
 }

@@ -1,16 +1,22 @@
 // Checks applied entries against the chosen entries: I6 (applied in order, without gaps, once each), I7 (equal digests at equal slots) and
 // the first half of I8 (a command takes effect once).
-import { Chunked } from '../../../base/chunked.ts';
-import { printDigest } from '../../../base/digest.ts';
+import { ChunkedArray } from '../../../base/chunked.ts';
+import { formatDigest } from '../../../base/digest.ts';
 import type { NodeId, SessionId, Slot } from '../../../base/units.ts';
-import type { AppliedResult, Note } from '../algorithm/effects.ts';
-import { printEntry, type OperationResult, sameEntry } from '../../common/entry.ts';
-import type { Choices } from './choices.ts';
-import type { Reads } from '../../../core/checks/reads.ts';
-import { finding, printCommand, printResult, type Finding, type Tried } from '../../../core/checks/wording.ts';
+import type { AppliedResult, NodeNote } from '../algorithm/effects.ts';
+import { formatEntry, type OperationResult, sameEntry } from '../../common/entry.ts';
+import type { ChoiceTracker } from './choices.ts';
+import type { ReadChecker } from '../../../core/checks/reads.ts';
+import {
+  makeFinding,
+  formatCommandRef,
+  formatOperationResult,
+  type InvariantFinding,
+  type CheckCounts,
+} from '../../../core/checks/wording.ts';
 
 /** The result reported by the first node to apply a slot. Immutable. */
-interface Announced {
+interface FirstApplyReport {
   readonly digest: number;
   /** Number of the slot's commands that took effect. */
   readonly effects: number;
@@ -18,7 +24,7 @@ interface Announced {
 }
 
 /** A session's last command that took effect. Immutable. */
-export interface TookEffect {
+export interface LastSessionEffect {
   readonly sequence: number;
   readonly slot: Slot;
   readonly result: OperationResult;
@@ -28,26 +34,26 @@ export interface TookEffect {
 const UNKNOWN = -1;
 
 /** Mutable; copy with `clone()`. */
-export class Applied {
+export class ApplyChecker {
   private upTo: Slot[];
-  private announced = new Chunked<Announced>();
-  private effects = new Map<SessionId, TookEffect>();
+  private announced = new ChunkedArray<FirstApplyReport>();
+  private effects = new Map<SessionId, LastSessionEffect>();
 
   constructor(nodes: number, known: boolean) {
     this.upTo = Array.from({ length: nodes + 1 }, () => (known ? 0 : UNKNOWN));
   }
 
   /** Returns the applied index that the node has reported since it started. */
-  of(node: NodeId): Slot {
+  appliedIndexOf(node: NodeId): Slot {
     return this.upTo[node]!;
   }
 
-  effect(session: SessionId): TookEffect | undefined {
+  effect(session: SessionId): LastSessionEffect | undefined {
     return this.effects.get(session);
   }
 
   /** Resets the node's applied index to a checkpoint that it recovered from or installed. */
-  onBase(node: NodeId, index: Slot): void {
+  resetAppliedIndex(node: NodeId, index: Slot): void {
     this.upTo[node] = index;
   }
 
@@ -68,14 +74,21 @@ export class Applied {
   }
 
   /** I6, I8, I7: checks a node's report that it applied a slot. */
-  onApply(node: NodeId, note: Note & { readonly kind: 'apply' }, choices: Choices, reads: Reads, tried: Tried, out: Finding[]): void {
-    const wrong = this.inOrder(node, note, choices, tried);
-    if (wrong !== null) out.push(wrong);
+  onApply(
+    node: NodeId,
+    note: NodeNote & { readonly kind: 'apply' },
+    choices: ChoiceTracker,
+    reads: ReadChecker,
+    tried: CheckCounts,
+    out: InvariantFinding[],
+  ): void {
+    const orderFinding = this.checkOrder(node, note, choices, tried);
+    if (orderFinding !== null) out.push(orderFinding);
     if (choices.isForgotten(note.slot)) return;
     if (this.announced.get(note.slot) === undefined && note.entry.type === 'commands')
       reads.onEffect(note.slot, note.entry.commands, note.results);
-    const differs = this.onSlot(node, note, tried);
-    if (differs !== null) out.push(differs);
+    const slotFinding = this.checkSlotResult(node, note, tried);
+    if (slotFinding !== null) out.push(slotFinding);
   }
 
   /** Seeds the result of a chosen slot, for a run that starts from existing disks. */
@@ -84,72 +97,77 @@ export class Applied {
     this.announced.set(slot, { digest, effects: countEffects(results), by: 0 });
   }
 
-  clone(): Applied {
-    const copy = new Applied(0, true);
+  clone(): ApplyChecker {
+    const copy = new ApplyChecker(0, true);
     copy.upTo = this.upTo.slice();
     copy.announced = this.announced.clone();
     copy.effects = new Map(this.effects);
     return copy;
   }
 
-  private inOrder(node: NodeId, note: Note & { readonly kind: 'apply' }, choices: Choices, tried: Tried): Finding | null {
+  private checkOrder(
+    node: NodeId,
+    note: NodeNote & { readonly kind: 'apply' },
+    choices: ChoiceTracker,
+    tried: CheckCounts,
+  ): InvariantFinding | null {
     tried.I6!++;
     const { slot, entry } = note;
     const before = this.upTo[node] ?? 0;
     this.upTo[node] = slot;
-    if (slot !== before + 1 && before !== UNKNOWN) return outOfOrder(node, slot, before);
+    if (slot !== before + 1 && before !== UNKNOWN) return outOfOrderFinding(node, slot, before);
     const c = choices.get(slot);
     if (c !== undefined && (c.entry === entry || sameEntry(c.entry, entry))) return null;
-    const applies = `n${node} applies ${printEntry(entry)} in slot ${slot}.`;
+    const applies = `n${node} applies ${formatEntry(entry)} in slot ${slot}.`;
     if (c === undefined)
-      return finding(
+      return makeFinding(
         'I6',
         [node],
         slot,
         `n${node} applies an entry that is not chosen.`,
         applies,
-        `In slot ${slot} ${choices.votesIn(slot)}: not a quorum.`,
+        `In slot ${slot} ${choices.describeVotes(slot)}: not a quorum.`,
       );
-    return finding(
+    return makeFinding(
       'I6',
       [node],
       slot,
       `n${node} applies another entry than the one that is chosen.`,
       applies,
-      `Slot ${slot} is chosen otherwise: ${choices.votesIn(slot)}.`,
+      `Slot ${slot} is chosen otherwise: ${choices.describeVotes(slot)}.`,
     );
   }
 
-  private onSlot(node: NodeId, note: Note & { readonly kind: 'apply' }, tried: Tried): Finding | null {
+  private checkSlotResult(node: NodeId, note: NodeNote & { readonly kind: 'apply' }, tried: CheckCounts): InvariantFinding | null {
     const { slot, digest, results } = note;
     const first = this.announced.get(slot);
     if (first === undefined) {
-      const found = this.onFirst(node, slot, results, tried);
+      const found = this.checkFirstApply(node, slot, results, tried);
       this.announced.set(slot, { digest, effects: countEffects(results), by: node });
       return found;
     }
     if (results.length > 0) tried.I8!++;
     if (countEffects(results) !== first.effects) return this.effectsDiffer(node, slot, results, first);
     tried.I7!++;
-    return first.digest === digest ? null : digestsDiffer(node, slot, digest, first);
+    return first.digest === digest ? null : digestMismatchFinding(node, slot, digest, first);
   }
 
   // I8: in slot order, a command takes effect if and only if its sequence number is above its session's last.
-  private onFirst(node: NodeId, slot: Slot, results: readonly AppliedResult[], tried: Tried): Finding | null {
+  private checkFirstApply(node: NodeId, slot: Slot, results: readonly AppliedResult[], tried: CheckCounts): InvariantFinding | null {
     for (const r of results) {
       tried.I8!++;
       const last = this.effects.get(r.session);
       const isNew = last === undefined || r.sequence > last.sequence;
-      if (isNew === r.repeated) return wrongEffect(node, slot, r, last);
+      if (isNew === r.repeated) return wrongEffectFinding(node, slot, r, last);
       if (isNew) this.effects.set(r.session, { sequence: r.sequence, slot, result: r.result });
     }
     return null;
   }
 
-  private effectsDiffer(node: NodeId, slot: Slot, results: readonly AppliedResult[], first: Announced): Finding {
+  private effectsDiffer(node: NodeId, slot: Slot, results: readonly AppliedResult[], first: FirstApplyReport): InvariantFinding {
     const r = results.find((x) => !x.repeated && (this.effects.get(x.session)?.slot ?? slot) !== slot) ?? results[0];
-    const name = r === undefined ? 'A command' : printCommand(r.session, r.sequence);
-    return finding(
+    const name = r === undefined ? 'A command' : formatCommandRef(r.session, r.sequence);
+    return makeFinding(
       'I8',
       first.by === 0 ? [node] : [first.by, node],
       slot,
@@ -166,22 +184,22 @@ function countEffects(results: readonly AppliedResult[]): number {
   return n;
 }
 
-function outOfOrder(node: NodeId, slot: Slot, before: Slot): Finding {
-  const says = slot <= before ? `n${node} applies slot ${slot} a second time.` : `n${node} applies past a gap.`;
-  return finding(
+function outOfOrderFinding(node: NodeId, slot: Slot, before: Slot): InvariantFinding {
+  const summary = slot <= before ? `n${node} applies slot ${slot} a second time.` : `n${node} applies past a gap.`;
+  return makeFinding(
     'I6',
     [node],
     slot,
-    says,
+    summary,
     `n${node} has applied the slots up to ${before}.`,
     `The next one that it applies is slot ${slot}; expected ${before + 1}.`,
   );
 }
 
-function wrongEffect(node: NodeId, slot: Slot, r: AppliedResult, last: TookEffect | undefined): Finding {
-  const name = printCommand(r.session, r.sequence);
+function wrongEffectFinding(node: NodeId, slot: Slot, r: AppliedResult, last: LastSessionEffect | undefined): InvariantFinding {
+  const name = formatCommandRef(r.session, r.sequence);
   if (last === undefined || r.sequence > last.sequence)
-    return finding(
+    return makeFinding(
       'I8',
       [node],
       slot,
@@ -189,24 +207,24 @@ function wrongEffect(node: NodeId, slot: Slot, r: AppliedResult, last: TookEffec
       `No command of that session with number ${r.sequence} or above took effect before slot ${slot}.`,
       `n${node} applies ${name} in slot ${slot} without effect.`,
     );
-  return finding(
+  return makeFinding(
     'I8',
     [node],
     slot,
     `${name} takes effect a second time.`,
-    `Slot ${last.slot} gave effect to ${printCommand(r.session, last.sequence)}, with ${printResult(last.result)}.`,
-    `n${node} gives effect to ${name} in slot ${slot}, with ${printResult(r.result)}.`,
+    `Slot ${last.slot} gave effect to ${formatCommandRef(r.session, last.sequence)}, with ${formatOperationResult(last.result)}.`,
+    `n${node} gives effect to ${name} in slot ${slot}, with ${formatOperationResult(r.result)}.`,
   );
 }
 
-function digestsDiffer(node: NodeId, slot: Slot, digest: number, first: Announced): Finding {
+function digestMismatchFinding(node: NodeId, slot: Slot, digest: number, first: FirstApplyReport): InvariantFinding {
   const by = first.by === 0 ? 'the disks that this run began with' : `n${first.by}`;
-  return finding(
+  return makeFinding(
     'I7',
     first.by === 0 ? [node] : [first.by, node],
     slot,
     `Two nodes have applied the slots up to ${slot} and differ in state.`,
-    `After slot ${slot} the digest of ${by} is ${printDigest(first.digest)}.`,
-    `After slot ${slot} the digest of n${node} is ${printDigest(digest)}.`,
+    `After slot ${slot} the digest of ${by} is ${formatDigest(first.digest)}.`,
+    `After slot ${slot} the digest of n${node} is ${formatDigest(digest)}.`,
   );
 }

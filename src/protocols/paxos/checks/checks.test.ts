@@ -1,30 +1,30 @@
 // Tests each invariant with synthetic events that simulations rarely produce. Violations by real nodes are tested in switches.test.ts.
 import { describe, expect, it } from 'vitest';
-import type { Note } from '../algorithm/effects.ts';
+import type { NodeNote } from '../algorithm/effects.ts';
 import { NOOP, type Entry } from '../../common/entry.ts';
 import type { Message } from '../algorithm/messages.ts';
 import type { DiskRecord } from '../algorithm/records.ts';
-import { ballot, put } from '../algorithm/testing.ts';
+import { makeBallot, makePutEntry } from '../algorithm/testing.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
-import type { EventRecord, Happening, Violation, WorldNote } from '../../../core/sim/events.ts';
-import type { Input } from '../../../core/sim/inputs.ts';
+import type { EventRecord, EventTrigger, Violation, WorldNote } from '../../../core/sim/events.ts';
+import type { WorldInput } from '../../../core/sim/inputs.ts';
 import { runSeed } from '../../../core/search/run-seed.ts';
 import { makeWorld, type World } from '../../../core/sim/world.ts';
-import { CHECK_TITLES, Checks } from './checks.ts';
+import { PAXOS_CHECK_TITLES, PaxosChecks } from './checks.ts';
 
 /** Feeds synthetic events to the checks of an idle five-node world. */
-class Told {
+class CheckHarness {
   readonly world: World = makeWorld({ config: { ...DEFAULT_CONFIG, clients: 0 } });
-  checks = new Checks(this.world);
+  checks = new PaxosChecks(this.world);
   private number = 0;
 
   /** Feeds one event to the checks and returns the violation, if any. */
-  tell(
+  feed(
     actor: number,
-    what: { sent?: Message[]; written?: DiskRecord[]; notes?: Note[]; worldNotes?: WorldNote[]; input?: Input },
+    what: { sent?: Message[]; written?: DiskRecord[]; notes?: NodeNote[]; worldNotes?: WorldNote[]; input?: WorldInput },
   ): Violation | null {
     const number = this.number++;
-    const happening: Happening = what.input ? { kind: 'input', input: what.input } : { kind: 'timer', node: actor, timer: 'resend' };
+    const happening: EventTrigger = what.input ? { kind: 'input', input: what.input } : { kind: 'timer', node: actor, timer: 'resend' };
     const flights = (what.sent ?? []).map((message, id) => ({
       id,
       from: actor,
@@ -55,8 +55,8 @@ class Told {
 
   /** Simulates a vote by node `n`: the disk record and the Accepted message. */
   vote(n: number, round: number, owner: number, slot: number, entry: Entry): Violation | null {
-    const b = ballot(round, owner);
-    return this.tell(n, {
+    const b = makeBallot(round, owner);
+    return this.feed(n, {
       written: [{ type: 'vote', ballot: b, slot, entry, commitIndex: 0 }],
       sent: [{ type: 'Accepted', ballot: b, slot }],
     });
@@ -71,29 +71,29 @@ class Told {
       entry.type === 'commands'
         ? entry.commands.map((c) => ({ session: c.session, sequence: c.sequence, result: { version: 1 }, repeated }))
         : [];
-    return this.tell(n, { notes: [{ kind: 'apply', slot, entry, digest, results }] });
+    return this.feed(n, { notes: [{ kind: 'apply', slot, entry, digest, results }] });
   }
 
   reply(n: number, sequence: number, version = 1): Violation | null {
-    return this.tell(n, {
+    return this.feed(n, {
       sent: [{ type: 'Reply', session: 101_000, sequence, result: { version }, appliedIndex: 1, mode: 'log', behind: 0 }],
     });
   }
 
   propose(n: number, round: number, slot: number, entry: Entry, owner = n): Violation | null {
-    return this.tell(n, { sent: [{ type: 'Accept', ballot: ballot(round, owner), slot, entry, commitIndex: 0 }] });
+    return this.feed(n, { sent: [{ type: 'Accept', ballot: makeBallot(round, owner), slot, entry, commitIndex: 0 }] });
   }
 
   crash(n: number): Violation | null {
-    return this.tell(n, { input: { kind: 'crash', node: n }, worldNotes: [{ kind: 'crashed', node: n, lost: [], torn: false }] });
+    return this.feed(n, { input: { kind: 'crash', node: n }, worldNotes: [{ kind: 'crashed', node: n, lost: [], torn: false }] });
   }
 }
 
-const A = put('x', '1');
-const B = put('x', '2', 102_000);
+const A = makePutEntry('x', '1');
+const B = makePutEntry('x', '2', 102_000);
 const promise = (round: number, node: number): Message => ({
   type: 'Promise',
-  ballot: ballot(round, node),
+  ballot: makeBallot(round, node),
   firstSlot: 1,
   votes: [],
   chosenUpTo: 0,
@@ -102,7 +102,7 @@ const promise = (round: number, node: number): Message => ({
 
 describe('I1: one entry per slot is ever chosen', () => {
   it('detects two quorums that choose different entries in different ballots', () => {
-    const t = new Told();
+    const t = new CheckHarness();
     t.choose(7, A, 1, 1, [3, 4, 5]);
     t.vote(1, 2, 2, 7, B); // I5 fires first: two majorities share a node, so one ballot should have seen the other's vote.
     t.vote(2, 2, 2, 7, B);
@@ -114,7 +114,7 @@ describe('I1: one entry per slot is ever chosen', () => {
   });
 
   it('does not combine votes from different ballots or count a node twice', () => {
-    const t = new Told();
+    const t = new CheckHarness();
     for (const [n, round] of [
       [1, 1],
       [2, 2],
@@ -127,7 +127,7 @@ describe('I1: one entry per slot is ever chosen', () => {
     t.vote(2, 4, 1, 1, A);
     expect(t.checks.chosen(1)).toBeUndefined();
     t.vote(3, 4, 1, 1, A);
-    expect(t.checks.chosen(1)).toMatchObject({ ballot: ballot(4, 1), entry: A });
+    expect(t.checks.chosen(1)).toMatchObject({ ballot: makeBallot(4, 1), entry: A });
   });
 });
 
@@ -135,29 +135,29 @@ describe('I2: ballots', () => {
   it('detects a ballot with two entries on the initial disks', () => {
     const disks = [A, B].map((entry, i) => [
       { lsn: 1, record: { type: 'identity', node: i + 1, incarnation: 0 } as const },
-      { lsn: 2, record: { type: 'vote', ballot: ballot(2, 1), slot: 1, entry, commitIndex: 0 } as const },
+      { lsn: 2, record: { type: 'vote', ballot: makeBallot(2, 1), slot: 1, entry, commitIndex: 0 } as const },
     ]);
     const world = makeWorld({ config: { ...DEFAULT_CONFIG, nodes: 3 }, disks: [...disks, []] });
-    const checks = new Checks(world);
+    const checks = new PaxosChecks(world);
     expect(checks.observe(world.step()!, world)).toMatchObject({ invariant: 'I2', nodes: [1, 2], slot: 1 });
     expect(checks.observe(world.step()!, world)).toBeNull();
   });
 
   it('detects two entries for one ballot and slot, before and after the slot is chosen', () => {
-    const t = new Told();
+    const t = new CheckHarness();
     expect(t.propose(1, 1, 3, A)).toBeNull();
-    expect(t.propose(1, 1, 3, put('x', '1'))).toBeNull();
+    expect(t.propose(1, 1, 3, makePutEntry('x', '1'))).toBeNull();
     expect(t.propose(1, 1, 3, B)).toMatchObject({ invariant: 'I2', slot: 3 });
     t.choose(4, A);
     expect(t.propose(1, 1, 4, B)).toMatchObject({ invariant: 'I2', slot: 4 });
   });
 
   it('detects use of another node’s ballot, and reuse of a ballot after a restart', () => {
-    const t = new Told();
+    const t = new CheckHarness();
     const prepare = (n: number, round: number, owner: number): Violation | null =>
-      t.tell(n, { sent: [{ type: 'Prepare', ballot: ballot(round, owner), firstSlot: 1 }] });
+      t.feed(n, { sent: [{ type: 'Prepare', ballot: makeBallot(round, owner), firstSlot: 1 }] });
     const restart = (n: number): Violation | null =>
-      t.tell(n, { notes: [{ kind: 'recover', replayed: 1, promised: ballot(0, 0), applied: 0, damage: null }] });
+      t.feed(n, { notes: [{ kind: 'recover', replayed: 1, promised: makeBallot(0, 0), applied: 0, damage: null }] });
     expect(prepare(2, 5, 2)).toBeNull();
     expect(prepare(2, 5, 2)).toBeNull();
     expect(prepare(3, 5, 2)).toMatchObject({ invariant: 'I2', nodes: [3, 2] });
@@ -169,10 +169,10 @@ describe('I2: ballots', () => {
 
 describe('I3: no promise or vote below an earlier promise', () => {
   it('detects a vote or promise below a sent promise, and allows an equal ballot', () => {
-    const t = new Told();
-    t.tell(4, { sent: [promise(3, 1)] });
-    expect(t.tell(4, { sent: [promise(3, 1)] })).toBeNull();
-    expect(t.tell(4, { sent: [promise(2, 9)] })).toMatchObject({ invariant: 'I3', nodes: [4] });
+    const t = new CheckHarness();
+    t.feed(4, { sent: [promise(3, 1)] });
+    expect(t.feed(4, { sent: [promise(3, 1)] })).toBeNull();
+    expect(t.feed(4, { sent: [promise(2, 9)] })).toMatchObject({ invariant: 'I3', nodes: [4] });
     expect(t.vote(4, 3, 1, 1, A)).toBeNull();
     const v = t.vote(4, 2, 2, 2, B)!;
     expect(v).toMatchObject({ invariant: 'I3', slot: 2 });
@@ -183,8 +183,8 @@ describe('I3: no promise or vote below an earlier promise', () => {
   });
 
   it('ignores duplicates made by the network or the user', () => {
-    const t = new Told();
-    t.tell(4, { sent: [promise(3, 1)] });
+    const t = new CheckHarness();
+    t.feed(4, { sent: [promise(3, 1)] });
     const world = t.world;
     const flight = {
       id: 9,
@@ -216,45 +216,45 @@ describe('I3: no promise or vote below an earlier promise', () => {
 
 describe('I4: sent promises and votes are durable', () => {
   it('detects a promise or vote missing from the disk after a crash', () => {
-    const t = new Told();
-    t.tell(4, { sent: [promise(3, 1)] });
+    const t = new CheckHarness();
+    t.feed(4, { sent: [promise(3, 1)] });
     const v = t.crash(4)!;
     expect(v).toMatchObject({ invariant: 'I4', nodes: [4] });
     expect(v.facts[1]).toBe('At event 1 the highest ballot on its disk is none.');
-    const u = new Told();
-    u.world.nodes[2]!.disk.rows.push({ lsn: 2, record: { type: 'promise', ballot: ballot(4, 1), commitIndex: 0 } });
+    const u = new CheckHarness();
+    u.world.nodes[2]!.disk.rows.push({ lsn: 2, record: { type: 'promise', ballot: makeBallot(4, 1), commitIndex: 0 } });
     u.vote(3, 2, 2, 6, A);
     expect(u.crash(3)).toMatchObject({ invariant: 'I4', slot: 6 });
   });
 
   it('accepts a later vote in the slot, but not a torn or damaged row', () => {
-    const row = { type: 'vote', ballot: ballot(5, 1), slot: 6, entry: A, commitIndex: 0 } as const;
-    const sound = new Told();
-    sound.vote(3, 2, 2, 6, A);
-    sound.world.nodes[2]!.disk.rows.push({ lsn: 2, record: row });
-    expect(sound.crash(3)).toBeNull();
-    const torn = new Told();
+    const row = { type: 'vote', ballot: makeBallot(5, 1), slot: 6, entry: A, commitIndex: 0 } as const;
+    const intact = new CheckHarness();
+    intact.vote(3, 2, 2, 6, A);
+    intact.world.nodes[2]!.disk.rows.push({ lsn: 2, record: row });
+    expect(intact.crash(3)).toBeNull();
+    const torn = new CheckHarness();
     torn.vote(3, 2, 2, 6, A);
     torn.world.nodes[2]!.disk.rows.push({ lsn: 2, record: row, flaw: 'torn' });
     expect(torn.crash(3)).toMatchObject({ invariant: 'I4' });
   });
 
   it('[D8] allows disk loss, but not a promise from the node afterward', () => {
-    const t = new Told();
-    t.tell(4, { sent: [promise(3, 1)] });
-    expect(t.tell(4, { input: { kind: 'lose-disk', node: 4 } })).toBeNull();
+    const t = new CheckHarness();
+    t.feed(4, { sent: [promise(3, 1)] });
+    expect(t.feed(4, { input: { kind: 'lose-disk', node: 4 } })).toBeNull();
     expect(t.crash(4)).toBeNull();
-    expect(t.tell(4, { sent: [promise(7, 1)] })).toMatchObject({ invariant: 'I4', nodes: [4] });
+    expect(t.feed(4, { sent: [promise(7, 1)] })).toMatchObject({ invariant: 'I4', nodes: [4] });
   });
 });
 
 describe('I5: higher ballots propose the chosen entry', () => {
   it('detects a higher ballot with a different entry, before and after the slot is chosen', () => {
-    const after = new Told();
+    const after = new CheckHarness();
     after.choose(2, A);
     expect(after.propose(5, 2, 2, A)).toBeNull();
     expect(after.propose(5, 3, 2, NOOP)).toMatchObject({ invariant: 'I5', slot: 2 });
-    const before = new Told();
+    const before = new CheckHarness();
     expect(before.propose(5, 3, 2, B)).toBeNull();
     before.vote(1, 1, 1, 2, A);
     before.vote(2, 1, 1, 2, A);
@@ -262,7 +262,7 @@ describe('I5: higher ballots propose the chosen entry', () => {
   });
 
   it('allows a lower ballot to propose a different entry', () => {
-    const t = new Told();
+    const t = new CheckHarness();
     t.choose(2, A, 4, 1);
     expect(t.propose(2, 3, 2, B)).toBeNull();
     expect(t.vote(4, 3, 2, 2, B)).toBeNull();
@@ -271,21 +271,21 @@ describe('I5: higher ballots propose the chosen entry', () => {
 
 describe('I6, I7: applied entries', () => {
   it('detects unchosen, wrong, out-of-order and repeated applies, and allows replay after a restart', () => {
-    const t = new Told();
+    const t = new CheckHarness();
     expect(t.apply(1, 1, A)).toMatchObject({ invariant: 'I6', slot: 1 });
-    const u = new Told();
+    const u = new CheckHarness();
     u.choose(1, A);
     u.choose(2, B);
     expect(u.apply(1, 1, B)).toMatchObject({ invariant: 'I6' });
     expect(u.apply(2, 2, B)).toMatchObject({ invariant: 'I6', says: 'n2 applies past a gap.' });
     expect(u.apply(3, 1, A)).toBeNull();
     expect(u.apply(3, 1, A)).toMatchObject({ invariant: 'I6', says: 'n3 applies slot 1 a second time.' });
-    u.tell(3, { notes: [{ kind: 'recover', replayed: 1, promised: ballot(0, 0), applied: 0, damage: null }] });
+    u.feed(3, { notes: [{ kind: 'recover', replayed: 1, promised: makeBallot(0, 0), applied: 0, damage: null }] });
     expect(u.apply(3, 1, A)).toBeNull();
   });
 
   it('detects different digests after the same slot', () => {
-    const t = new Told();
+    const t = new CheckHarness();
     t.choose(1, A);
     expect(t.apply(1, 1, A, 77)).toBeNull();
     const v = t.apply(2, 1, A, 78)!;
@@ -296,22 +296,22 @@ describe('I6, I7: applied entries', () => {
 
 describe('I8, I9: commands and replies', () => {
   it('detects a command that takes effect twice, never, or on only one node', () => {
-    const twice = new Told();
+    const twice = new CheckHarness();
     twice.choose(1, A);
     twice.choose(2, A);
     twice.apply(1, 1, A);
     expect(twice.apply(1, 2, A)).toMatchObject({ invariant: 'I8', slot: 2, says: 'c1#1 takes effect a second time.' });
-    const withheld = new Told();
+    const withheld = new CheckHarness();
     withheld.choose(1, A);
     expect(withheld.apply(1, 1, A, 5, true)).toMatchObject({ invariant: 'I8' });
-    const differing = new Told();
+    const differing = new CheckHarness();
     differing.choose(1, A);
     differing.apply(1, 1, A, 5);
     expect(differing.apply(2, 1, A, 5, true)).toMatchObject({ invariant: 'I8', nodes: [1, 2] });
   });
 
   it('detects a reply to a command that is not chosen, not applied, or had another result', () => {
-    const t = new Told();
+    const t = new CheckHarness();
     expect(t.reply(1, 1)).toMatchObject({ invariant: 'I9', says: 'c1#1 is answered, and is not chosen.' });
     t.choose(1, A);
     expect(t.reply(1, 1)).toMatchObject({ invariant: 'I8', says: 'c1#1 is answered, and took effect nowhere.' });
@@ -322,9 +322,12 @@ describe('I8, I9: commands and replies', () => {
   });
 
   it('detects an answered command that loses its majority in a crash', () => {
-    const t = new Told();
+    const t = new CheckHarness();
     const row = (n: number): void =>
-      t.world.nodes[n - 1]!.disk.rows.push({ lsn: 2, record: { type: 'vote', ballot: ballot(1, 1), slot: 1, entry: A, commitIndex: 0 } });
+      t.world.nodes[n - 1]!.disk.rows.push({
+        lsn: 2,
+        record: { type: 'vote', ballot: makeBallot(1, 1), slot: 1, entry: A, commitIndex: 0 },
+      });
     t.choose(1, A);
     t.apply(1, 1, A);
     t.reply(1, 1);
@@ -340,8 +343,8 @@ describe('I8, I9: commands and replies', () => {
 
 describe('the combined checks', () => {
   it('have titles, count their evaluations, and clone independently', () => {
-    expect(Object.keys(CHECK_TITLES)).toEqual(Array.from({ length: 13 }, (_, i) => `I${i + 1}`));
-    const t = new Told();
+    expect(Object.keys(PAXOS_CHECK_TITLES)).toEqual(Array.from({ length: 13 }, (_, i) => `I${i + 1}`));
+    const t = new CheckHarness();
     t.choose(1, A);
     const copy = t.checks.clone();
     const before = { ...copy.tried };
@@ -359,7 +362,7 @@ describe('the combined checks', () => {
     for (let i = 0; i < 3000; i++) former.step();
     const disks = former.nodes.map((n) => Array.from({ length: n.disk.durable }, (_, i) => n.disk.rows.get(i)!));
     const world = makeWorld({ config: former.config, disks });
-    const checks = new Checks(world);
+    const checks = new PaxosChecks(world);
     expect(checks.lastChosen()).toBeGreaterThan(50);
     for (let i = 0; i < 5000; i++) expect(checks.observe(world.step()!, world)).toBeNull();
     expect(checks.observe(world.apply({ kind: 'power-failure' }, world.now), world)).toBeNull();
@@ -369,7 +372,7 @@ describe('the combined checks', () => {
   it('report the same violation when cloned during a run', () => {
     const { header, journal, violation } = runSeed(1, { switches: ['own-value'], maxEvents: 1500 });
     const world = makeWorld(header);
-    let checks = new Checks(world);
+    let checks = new PaxosChecks(world);
     let next = 0;
     let found: Violation | null = null;
     while (found === null) {
@@ -384,8 +387,8 @@ describe('the combined checks', () => {
 it('a run that starts from disks treats a learned entry as chosen, even above every commit index', () => {
   const records: DiskRecord[] = [
     { type: 'identity', node: 1, incarnation: 1 },
-    { type: 'learned', slot: 1, entry: put('x', '1'), commitIndex: 0 },
+    { type: 'learned', slot: 1, entry: makePutEntry('x', '1'), commitIndex: 0 },
   ];
   const world = makeWorld({ config: { ...DEFAULT_CONFIG, nodes: 1 }, disks: [records.map((record, i) => ({ lsn: i + 1, record }))] });
-  expect(new Checks(world).chosen(1)?.entry).toEqual(put('x', '1'));
+  expect(new PaxosChecks(world).chosen(1)?.entry).toEqual(makePutEntry('x', '1'));
 });

@@ -1,26 +1,32 @@
 // Invariants I1–I13, always enabled and independent of the protocol code. They observe sent messages, writes, crashes, applied entries,
 // replies and disks, but never a node's internal state. Each event costs amortized O(1). The checks are cloned at keyframes.
 import type { EventNumber, NodeId, Slot } from '../../../base/units.ts';
-import type { Note } from '../algorithm/effects.ts';
+import type { NodeNote } from '../algorithm/effects.ts';
 import type { Message } from '../algorithm/messages.ts';
 import type { EventRecord, Flight, Violation } from '../../../core/sim/events.ts';
-import { isWitnessIn, quorumSettings } from '../../../core/sim/quorums.ts';
+import { isConfiguredWitness, quorumSettings } from '../../../core/sim/quorums.ts';
 import type { World } from '../../../core/sim/world.ts';
 import { initialMembers } from '../../../core/sim/config.ts';
-import { Answers } from './answers.ts';
-import { Applied } from './applied.ts';
-import { Checkpoints, checkpointOn } from './checkpoints.ts';
-import { Choices, type Choice } from './choices.ts';
-import { seedFromDisks } from './from-disks.ts';
-import { Memberships } from './memberships.ts';
-import { Promises } from './promises.ts';
-import { Reads } from '../../../core/checks/reads.ts';
-import { finding, noneTried, printNodes, type Finding, type Tried } from '../../../core/checks/wording.ts';
+import { ReplyChecker } from './answers.ts';
+import { ApplyChecker } from './applied.ts';
+import { CheckpointChecker, checkpointIndexOnDisk } from './checkpoints.ts';
+import { ChoiceTracker, type ChosenEntry } from './choices.ts';
+import { seedChecksFromDisks } from './from-disks.ts';
+import { MembershipTracker } from './memberships.ts';
+import { PromiseChecker } from './promises.ts';
+import { ReadChecker } from '../../../core/checks/reads.ts';
+import {
+  makeFinding,
+  emptyCheckCounts,
+  formatNodesOrNobody,
+  type InvariantFinding,
+  type CheckCounts,
+} from '../../../core/checks/wording.ts';
 
-export { CHECK_TITLES } from '../../../core/checks/wording.ts';
+export { PAXOS_CHECK_TITLES } from '../../../core/checks/wording.ts';
 
 /** Note kinds that at least one check uses. */
-const WATCHED: ReadonlySet<Note['kind']> = new Set([
+const CHECKED_NOTE_KINDS: ReadonlySet<NodeNote['kind']> = new Set([
   'apply',
   'recover',
   'lead',
@@ -32,28 +38,28 @@ const WATCHED: ReadonlySet<Note['kind']> = new Set([
 ] as const);
 
 /** All Multi-Paxos checks for one run. Create them before the world's first event. Mutable; clone them whenever the world is cloned. */
-export class Checks {
-  private counts: Tried = noneTried();
-  private choices: Choices;
-  private promises: Promises;
-  private applied: Applied;
-  private answers = new Answers();
-  private reads = new Reads();
-  private checkpoints: Checkpoints;
+export class PaxosChecks {
+  private counts: CheckCounts = emptyCheckCounts();
+  private choices: ChoiceTracker;
+  private promises: PromiseChecker;
+  private applied: ApplyChecker;
+  private answers = new ReplyChecker();
+  private reads = new ReadChecker();
+  private checkpoints: CheckpointChecker;
   /** Violations found in the current event. */
-  private found: Finding[] = [];
+  private found: InvariantFinding[] = [];
   /** A violation already present on the initial disks, reported at the first event. */
-  private before: Finding | null = null;
+  private before: InvariantFinding | null = null;
 
   constructor(world: World) {
     const { nodes } = world;
     const fresh = world.header.disks === undefined && world.events === 0;
-    this.choices = new Choices(new Memberships(initialMembers(world.header.config.nodes), quorumSettings(world.config)));
-    this.checkpoints = new Checkpoints(nodes.length);
-    this.promises = new Promises(nodes.length);
-    this.applied = new Applied(nodes.length, fresh);
-    const broken = fresh ? null : seedFromDisks(world, this.choices, this.promises, this.applied, this.answers, this.reads);
-    if (world.events === 0) this.before = broken;
+    this.choices = new ChoiceTracker(new MembershipTracker(initialMembers(world.header.config.nodes), quorumSettings(world.config)));
+    this.checkpoints = new CheckpointChecker(nodes.length);
+    this.promises = new PromiseChecker(nodes.length);
+    this.applied = new ApplyChecker(nodes.length, fresh);
+    const initialViolation = fresh ? null : seedChecksFromDisks(world, this.choices, this.promises, this.applied, this.answers, this.reads);
+    if (world.events === 0) this.before = initialViolation;
   }
 
   /** Number of times that each invariant has been checked: `{ I1: 812, … }`. */
@@ -66,7 +72,7 @@ export class Checks {
     if (this.found.length > 0) this.found = [];
     this.report(this.before);
     this.before = null;
-    this.look(record, world);
+    this.inspectEvent(record, world);
     return this.found.length === 0 ? null : { ...this.found[0]!, event: record.number };
   }
 
@@ -76,7 +82,7 @@ export class Checks {
   }
 
   /** Returns the entry that the votes have chosen in a slot, even if no node knows it yet. */
-  chosen(slot: Slot): Choice | undefined {
+  chosen(slot: Slot): ChosenEntry | undefined {
     return this.choices.get(slot);
   }
 
@@ -87,11 +93,11 @@ export class Checks {
 
   /** Returns the applied index that the node has reported since it started, or -1 if unknown. */
   appliedBy(node: NodeId): Slot {
-    return this.applied.of(node);
+    return this.applied.appliedIndexOf(node);
   }
 
-  clone(): Checks {
-    const copy = Object.create(Checks.prototype) as Checks;
+  clone(): PaxosChecks {
+    const copy = Object.create(PaxosChecks.prototype) as PaxosChecks;
     copy.found = [];
     copy.before = this.before;
     copy.counts = { ...this.counts };
@@ -105,7 +111,7 @@ export class Checks {
   }
 
   // Processes crashes, writes, notes and then sent messages, because later checks depend on earlier ones.
-  private look(record: EventRecord, world: World): void {
+  private inspectEvent(record: EventRecord, world: World): void {
     const { number, actor, written, notes, noteActors, sent } = record;
     if (record.happening.kind === 'input') this.onInput(record, world);
     for (let i = 0; i < written.length; i++) {
@@ -114,7 +120,7 @@ export class Checks {
     }
     for (let i = 0; i < notes.length; i++) {
       const note = notes[i]!;
-      if (WATCHED.has(note.kind)) this.onNote(noteActors?.[i] ?? actor, note, number, world);
+      if (CHECKED_NOTE_KINDS.has(note.kind)) this.onNote(noteActors?.[i] ?? actor, note, number, world);
     }
     for (let i = 0; i < record.worldNotes.length; i++) this.reads.onWorldNote(record.worldNotes[i]!, number);
     let last: Message | null = null; // A broadcast message is checked once.
@@ -125,7 +131,7 @@ export class Checks {
     }
   }
 
-  private report(found: Finding | null): void {
+  private report(found: InvariantFinding | null): void {
     if (found !== null) this.found.push(found);
   }
 
@@ -140,7 +146,7 @@ export class Checks {
       if (n.kind === 'crashed') this.onCrash(n.node, world, number);
     }
     if (happening.kind === 'input' && (happening.input.kind === 'lose-disk' || happening.input.kind === 'damage')) {
-      this.promises.onHarm(happening.input.node, number);
+      this.promises.onDiskDamaged(happening.input.node, number);
       this.checkpoints.reset(happening.input.node);
     }
   }
@@ -148,11 +154,11 @@ export class Checks {
   private onCrash(node: NodeId, world: World, event: EventNumber): void {
     const crashed = world.node(node);
     this.report(this.promises.onCrash(node, crashed.disk, event, this.counts));
-    const harmed = (n: NodeId): boolean => this.promises.isHarmed(n);
+    const harmed = (n: NodeId): boolean => this.promises.isDiskDamaged(n);
     this.report(this.answers.onCrash(crashed, world.nodes, harmed, this.choices, event, this.counts));
   }
 
-  private onNote(node: NodeId, note: Note, event: EventNumber, world: World): void {
+  private onNote(node: NodeId, note: NodeNote, event: EventNumber, world: World): void {
     switch (note.kind) {
       case 'apply':
         return this.applied.onApply(node, note, this.choices, this.reads, this.counts, this.found);
@@ -165,7 +171,7 @@ export class Checks {
       case 'chosen':
         return note.how === 'quorum' ? this.onCounted(node, note.slot) : undefined;
       case 'install':
-        this.applied.onBase(node, note.index);
+        this.applied.resetAppliedIndex(node, note.index);
         return this.onCheckpoint(node, note, world);
       case 'checkpoint':
         if (note.stage === 'written') this.onCheckpoint(node, note, world);
@@ -177,13 +183,13 @@ export class Checks {
     }
   }
 
-  private onCheckpoint(node: NodeId, note: Extract<Note, { kind: 'checkpoint' | 'install' }>, world: World): void {
-    const digest = isWitnessIn(world.config, node) ? undefined : this.applied.digestAt(note.index); // W2: a witness stores no state.
+  private onCheckpoint(node: NodeId, note: Extract<NodeNote, { kind: 'checkpoint' | 'install' }>, world: World): void {
+    const digest = isConfiguredWitness(world.config, node) ? undefined : this.applied.digestAt(note.index); // W2: a witness stores no state.
     this.report(this.checkpoints.onCheckpoint(node, note, this.choices, digest, this.counts));
   }
 
   // Ignores a leader elected by an obsolete configuration, because it cannot propose in any slot.
-  private onLead(ballot: Choice['ballot'], quorum: readonly NodeId[], event: EventNumber): void {
+  private onLead(ballot: ChosenEntry['ballot'], quorum: readonly NodeId[], event: EventNumber): void {
     const bits = quorum.reduce((b, n) => b | (1 << n), 0);
     if (this.choices.memberships().isQuorum(this.choices.chosenPrefix() + 1, bits, 'phase1')) this.reads.onLead(ballot, event);
   }
@@ -191,7 +197,7 @@ export class Checks {
   private onRecover(node: NodeId, event: EventNumber, world: World): void {
     const n = world.node(node);
     this.promises.onRestart(node);
-    this.applied.onBase(node, checkpointOn(n, n.disk.rows.length));
+    this.applied.resetAppliedIndex(node, checkpointIndexOnDisk(n, n.disk.rows.length));
     this.report(this.promises.onCrash(node, n.disk, event, this.counts));
   }
 
@@ -200,9 +206,9 @@ export class Checks {
     this.report(found);
     if (found !== null) return;
     this.promises.onTruncate(node, index);
-    const everywhere = this.checkpoints.everywhere(world.nodes.length);
-    this.choices.forget(everywhere);
-    this.applied.forget(everywhere);
+    const truncatedIndex = this.checkpoints.commonFloor(world.nodes.length);
+    this.choices.forget(truncatedIndex);
+    this.applied.forget(truncatedIndex);
   }
 
   // I13: when a leader treats a slot as chosen, the sent votes must form a quorum of that slot's configuration.
@@ -211,12 +217,12 @@ export class Checks {
     if (!members.changed()) return;
     this.counts.I13!++;
     if (this.choices.isForgotten(slot) || this.choices.get(slot) !== undefined) return;
-    const says = `n${node} takes slot ${slot} for chosen without a quorum of the members that govern it.`;
-    const governed = `Slot ${slot} is governed by ${printNodes(members.governing(slot))}.`;
-    this.report(finding('I13', [node], slot, says, governed, `In it ${this.choices.votesIn(slot)}.`));
+    const summary = `n${node} takes slot ${slot} for chosen without a quorum of the members that govern it.`;
+    const governed = `Slot ${slot} is governed by ${formatNodesOrNobody(members.membersForSlot(slot))}.`;
+    this.report(makeFinding('I13', [node], slot, summary, governed, `In it ${this.choices.describeVotes(slot)}.`));
   }
 
-  private onSend(flight: Flight, event: EventNumber): Finding | null {
+  private onSend(flight: Flight, event: EventNumber): InvariantFinding | null {
     const { from, message: m } = flight;
     switch (m.type) {
       case 'Prepare':
@@ -237,7 +243,7 @@ export class Checks {
     }
   }
 
-  private onVote(node: NodeId, ballot: Choice['ballot'], slot: Slot, event: EventNumber): Finding | null {
+  private onVote(node: NodeId, ballot: ChosenEntry['ballot'], slot: Slot, event: EventNumber): InvariantFinding | null {
     const outcome = this.choices.onVote(node, ballot, slot, event, this.counts);
     if (outcome === null || 'invariant' in outcome) return outcome;
     this.answers.onChosen(outcome.entry, slot);

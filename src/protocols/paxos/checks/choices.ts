@@ -1,14 +1,21 @@
 // Derives the chosen entries from votes, and checks I1 (agreement), I2 (one entry per ballot and slot) and I5 (a chosen entry stays
 // chosen). It observes Accept messages, vote records and Accepted messages, never a node's internal state.
-import { Chunked } from '../../../base/chunked.ts';
+import { ChunkedArray } from '../../../base/chunked.ts';
 import type { EventNumber, NodeId, Slot } from '../../../base/units.ts';
-import { compareBallots, printBallot, sameBallot, type Ballot } from '../algorithm/ballot.ts';
-import { printEntry, sameEntry, type Entry } from '../../common/entry.ts';
-import type { Memberships } from './memberships.ts';
-import { atEvent, finding, nodesIn, printNodes, type Finding, type Tried } from '../../../core/checks/wording.ts';
+import { compareBallots, formatBallot, sameBallot, type Ballot } from '../algorithm/ballot.ts';
+import { formatEntry, sameEntry, type Entry } from '../../common/entry.ts';
+import type { MembershipTracker } from './memberships.ts';
+import {
+  formatEventPrefix,
+  makeFinding,
+  nodesInBitmask,
+  formatNodesOrNobody,
+  type InvariantFinding,
+  type CheckCounts,
+} from '../../../core/checks/wording.ts';
 
 /** A slot's chosen entry, set by the first quorum of votes in one ballot. Immutable. */
-export interface Choice {
+export interface ChosenEntry {
   readonly ballot: Ballot;
   readonly entry: Entry;
   readonly event: EventNumber;
@@ -25,16 +32,16 @@ interface Tally {
 }
 
 /** Mutable; copy with `clone()`. */
-export class Choices {
-  private chosen = new Chunked<Choice>();
+export class ChoiceTracker {
+  private chosen = new ChunkedArray<ChosenEntry>();
   /** Tallies for slots that are not chosen yet or have proposals from several ballots. */
   private open = new Map<Slot, Tally[]>();
-  private members: Memberships;
+  private members: MembershipTracker;
   /** Slots through this index are checkpointed on every node and have been discarded. */
   private floor: Slot = 0;
   private prefix: Slot = 0;
 
-  constructor(members: Memberships) {
+  constructor(members: MembershipTracker) {
     this.members = members;
   }
 
@@ -65,11 +72,11 @@ export class Choices {
   }
 
   /** Returns the membership history implied by the chosen configurations. */
-  memberships(): Memberships {
+  memberships(): MembershipTracker {
     return this.members;
   }
 
-  get(slot: Slot): Choice | undefined {
+  get(slot: Slot): ChosenEntry | undefined {
     return this.chosen.get(slot);
   }
 
@@ -79,7 +86,7 @@ export class Choices {
   }
 
   /** I2, I5: checks an entry that node `by` proposed or wrote a vote for. */
-  onProposal(by: NodeId, ballot: Ballot, slot: Slot, entry: Entry, event: EventNumber, tried: Tried): Finding | null {
+  onProposal(by: NodeId, ballot: Ballot, slot: Slot, entry: Entry, event: EventNumber, tried: CheckCounts): InvariantFinding | null {
     tried.I2!++;
     if (slot <= this.floor) return null;
     const c = this.chosen.get(slot);
@@ -88,15 +95,15 @@ export class Choices {
       if (c.entry === entry) return null;
       const order = compareBallots(ballot, c.ballot);
       if (order >= 0 && sameEntry(c.entry, entry)) return null;
-      if (order === 0) return twoEntries(slot, { ...c, by: c.ballot.node }, by, entry, event);
-      const two = this.remember(by, ballot, slot, entry, event); // I1 may still need to count this proposal's votes.
-      return order > 0 ? proposedElse(slot, c, by, ballot, entry, event) : two;
+      if (order === 0) return twoEntriesFinding(slot, { ...c, by: c.ballot.node }, by, entry, event);
+      const conflict = this.recordProposal(by, ballot, slot, entry, event); // I1 may still need to count this proposal's votes.
+      return order > 0 ? conflictingProposalFinding(slot, c, by, ballot, entry, event) : conflict;
     }
-    return this.remember(by, ballot, slot, entry, event);
+    return this.recordProposal(by, ballot, slot, entry, event);
   }
 
   /** I1: counts an `Accepted` sent by node `by`. Returns the chosen entry if this vote completes the first quorum. */
-  onVote(by: NodeId, ballot: Ballot, slot: Slot, event: EventNumber, tried: Tried): Finding | Choice | null {
+  onVote(by: NodeId, ballot: Ballot, slot: Slot, event: EventNumber, tried: CheckCounts): InvariantFinding | ChosenEntry | null {
     tried.I1!++;
     if (slot <= this.floor) return null;
     const c = this.chosen.get(slot);
@@ -106,29 +113,33 @@ export class Choices {
     tally.voters |= 1 << by;
     if (!this.members.isQuorum(slot, tally.voters)) return null;
     if (c === undefined) return this.choose(slot, tally, event, tried);
-    return sameEntry(c.entry, tally.entry) ? null : twoChosen(slot, c, tally, event);
+    return sameEntry(c.entry, tally.entry) ? null : twoChosenFinding(slot, c, tally, event);
   }
 
   /** Records a chosen entry that the initial disks prove without showing a quorum of votes. */
-  assume(slot: Slot, choice: Choice): void {
+  assume(slot: Slot, choice: ChosenEntry): void {
     if (this.chosen.get(slot) !== undefined) return;
     this.chosen.set(slot, choice);
     if (choice.entry.type === 'configuration') this.members.onChosen(slot, choice.entry);
   }
 
   /** Describes the votes cast in a slot so far. */
-  votesIn(slot: Slot): string {
+  describeVotes(slot: Slot): string {
     const c = this.chosen.get(slot);
-    if (c !== undefined) return `${printNodes(nodesIn(c.voters))} voted for ${printEntry(c.entry)} in ballot ${printBallot(c.ballot)}`;
+    if (c !== undefined)
+      return `${formatNodesOrNobody(nodesInBitmask(c.voters))} voted for ${formatEntry(c.entry)} in ballot ${formatBallot(c.ballot)}`;
     const voted = (this.open.get(slot) ?? []).filter((t) => t.voters !== 0);
     if (voted.length === 0) return 'nobody has voted in it';
     return voted
-      .map((t) => `only ${printNodes(nodesIn(t.voters))} voted for ${printEntry(t.entry)} in ballot ${printBallot(t.ballot)}`)
+      .map(
+        (t) =>
+          `only ${formatNodesOrNobody(nodesInBitmask(t.voters))} voted for ${formatEntry(t.entry)} in ballot ${formatBallot(t.ballot)}`,
+      )
       .join('; ');
   }
 
-  clone(): Choices {
-    const copy = new Choices(this.members.clone());
+  clone(): ChoiceTracker {
+    const copy = new ChoiceTracker(this.members.clone());
     copy.floor = this.floor;
     copy.prefix = this.prefix;
     copy.chosen = this.chosen.clone();
@@ -146,10 +157,10 @@ export class Choices {
     return undefined;
   }
 
-  private remember(by: NodeId, ballot: Ballot, slot: Slot, entry: Entry, event: EventNumber): Finding | null {
+  private recordProposal(by: NodeId, ballot: Ballot, slot: Slot, entry: Entry, event: EventNumber): InvariantFinding | null {
     const known = this.tally(slot, ballot);
     if (known !== undefined)
-      return known.entry === entry || sameEntry(known.entry, entry) ? null : twoEntries(slot, known, by, entry, event);
+      return known.entry === entry || sameEntry(known.entry, entry) ? null : twoEntriesFinding(slot, known, by, entry, event);
     const tallies = this.open.get(slot);
     const tally = { ballot, entry, by, event, voters: 0 };
     if (tallies === undefined) this.open.set(slot, [tally]);
@@ -157,8 +168,8 @@ export class Choices {
     return null;
   }
 
-  private choose(slot: Slot, t: Tally, event: EventNumber, tried: Tried): Finding | Choice {
-    const choice: Choice = { ballot: t.ballot, entry: t.entry, event, voters: t.voters };
+  private choose(slot: Slot, t: Tally, event: EventNumber, tried: CheckCounts): InvariantFinding | ChosenEntry {
+    const choice: ChosenEntry = { ballot: t.ballot, entry: t.entry, event, voters: t.voters };
     this.chosen.set(slot, choice);
     if (t.entry.type === 'configuration') this.members.onChosen(slot, t.entry);
     const tallies = this.open.get(slot)!;
@@ -166,50 +177,57 @@ export class Choices {
     for (const other of tallies) {
       tried.I5!++;
       if (compareBallots(other.ballot, t.ballot) > 0 && !sameEntry(other.entry, t.entry))
-        return proposedElse(slot, choice, other.by, other.ballot, other.entry, other.event);
+        return conflictingProposalFinding(slot, choice, other.by, other.ballot, other.entry, other.event);
     }
     return choice;
   }
 }
 
-const chosenFact = (slot: Slot, c: Choice): string =>
-  `${atEvent(c.event)} ${printEntry(c.entry)} was chosen in slot ${slot}: ${printNodes(nodesIn(c.voters))} had voted for it in ballot ${printBallot(c.ballot)}.`;
+const chosenFact = (slot: Slot, c: ChosenEntry): string =>
+  `${formatEventPrefix(c.event)} ${formatEntry(c.entry)} was chosen in slot ${slot}: ${formatNodesOrNobody(nodesInBitmask(c.voters))} had voted for it in ballot ${formatBallot(c.ballot)}.`;
 
-function twoChosen(slot: Slot, c: Choice, t: Tally, event: EventNumber): Finding {
-  return finding(
+function twoChosenFinding(slot: Slot, c: ChosenEntry, t: Tally, event: EventNumber): InvariantFinding {
+  return makeFinding(
     'I1',
-    nodesIn(c.voters | t.voters),
+    nodesInBitmask(c.voters | t.voters),
     slot,
-    `Two entries are chosen in slot ${slot}: ${printEntry(c.entry)} and ${printEntry(t.entry)}.`,
+    `Two entries are chosen in slot ${slot}: ${formatEntry(c.entry)} and ${formatEntry(t.entry)}.`,
     chosenFact(slot, c),
     chosenFact(slot, { ...t, event }),
   );
 }
 
-function twoEntries(
+function twoEntriesFinding(
   slot: Slot,
   known: { readonly ballot: Ballot; readonly entry: Entry; readonly by: NodeId; readonly event: EventNumber },
   by: NodeId,
   entry: Entry,
   event: EventNumber,
-): Finding {
-  return finding(
+): InvariantFinding {
+  return makeFinding(
     'I2',
     [known.by, by],
     slot,
-    `Ballot ${printBallot(known.ballot)} stands for two entries in slot ${slot}.`,
-    `${atEvent(known.event)} n${known.by} had ${printEntry(known.entry)} for slot ${slot} in ballot ${printBallot(known.ballot)}.`,
-    `${atEvent(event)} n${by} has ${printEntry(entry)} for the same slot in the same ballot.`,
+    `Ballot ${formatBallot(known.ballot)} stands for two entries in slot ${slot}.`,
+    `${formatEventPrefix(known.event)} n${known.by} had ${formatEntry(known.entry)} for slot ${slot} in ballot ${formatBallot(known.ballot)}.`,
+    `${formatEventPrefix(event)} n${by} has ${formatEntry(entry)} for the same slot in the same ballot.`,
   );
 }
 
-function proposedElse(slot: Slot, c: Choice, by: NodeId, ballot: Ballot, entry: Entry, event: EventNumber): Finding {
-  return finding(
+function conflictingProposalFinding(
+  slot: Slot,
+  c: ChosenEntry,
+  by: NodeId,
+  ballot: Ballot,
+  entry: Entry,
+  event: EventNumber,
+): InvariantFinding {
+  return makeFinding(
     'I5',
-    [by, ...nodesIn(c.voters)],
+    [by, ...nodesInBitmask(c.voters)],
     slot,
     `A higher ballot proposes another entry in slot ${slot} than the one that is chosen.`,
     chosenFact(slot, c),
-    `${atEvent(event)} n${by} proposes ${printEntry(entry)} in slot ${slot} in ballot ${printBallot(ballot)}, which is higher.`,
+    `${formatEventPrefix(event)} n${by} proposes ${formatEntry(entry)} in slot ${slot} in ballot ${formatBallot(ballot)}, which is higher.`,
   );
 }

@@ -5,37 +5,37 @@ import type { AppliedResult } from '../algorithm/effects.ts';
 import type { Entry } from '../../common/entry.ts';
 import { compareBallots } from '../algorithm/ballot.ts';
 import type { Checkpoint } from '../algorithm/checkpoint.ts';
-import { Machine } from '../../common/machine.ts';
-import { isWitnessIn } from '../../../core/sim/quorums.ts';
+import { StateMachine } from '../../common/machine.ts';
+import { isConfiguredWitness } from '../../../core/sim/quorums.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { World } from '../../../core/sim/world.ts';
-import type { Answers } from './answers.ts';
-import type { Applied } from './applied.ts';
-import type { Choice, Choices } from './choices.ts';
-import type { Promises } from './promises.ts';
-import type { Reads } from '../../../core/checks/reads.ts';
-import { noneTried, type Finding } from '../../../core/checks/wording.ts';
+import type { ReplyChecker } from './answers.ts';
+import type { ApplyChecker } from './applied.ts';
+import type { ChosenEntry, ChoiceTracker } from './choices.ts';
+import type { PromiseChecker } from './promises.ts';
+import type { ReadChecker } from '../../../core/checks/reads.ts';
+import { emptyCheckCounts, type InvariantFinding } from '../../../core/checks/wording.ts';
 
 /** Event number for anything that happened before the run. */
-const BEFORE = -1;
+const BEFORE_RUN = -1;
 
 /** Seeds the checks. Returns a finding if the votes on the disks already violate an invariant, which no correct run can cause. */
-export function seedFromDisks(
+export function seedChecksFromDisks(
   { nodes, config }: World,
-  choices: Choices,
-  promises: Promises,
-  applied: Applied,
-  answers: Answers,
-  reads: Reads,
-): Finding | null {
+  choices: ChoiceTracker,
+  promises: PromiseChecker,
+  applied: ApplyChecker,
+  answers: ReplyChecker,
+  reads: ReadChecker,
+): InvariantFinding | null {
   const checkpoints = checkpointsOf(nodes);
   for (const c of checkpoints) for (const m of c.configurations) if (m.slot > 0) choices.memberships().assume(m.slot, m.from, m.members);
-  const broken = nodes.flatMap((n) => seedVotes(n, choices, promises));
+  const findings = nodes.flatMap((n) => seedVotes(n, choices, promises));
   for (const n of nodes) seedChosenMarks(n, choices);
   seedCovered(nodes, checkpoints.at(-1)?.index ?? 0, choices);
-  const replicas = nodes.filter((n) => !isWitnessIn(config, n.id));
+  const replicas = nodes.filter((n) => !isConfiguredWitness(config, n.id));
   replay(replicas, checkpointsOf(replicas), choices, applied, answers, reads);
-  return broken[0] ?? null;
+  return findings[0] ?? null;
 }
 
 const checkpointsOf = (nodes: readonly SimNode[]): Checkpoint[] => nodes.flatMap(checkpointsOn).sort((a, b) => a.index - b.index);
@@ -50,15 +50,15 @@ function checkpointsOn(n: SimNode): Checkpoint[] {
 }
 
 // Every slot under the newest checkpoint is chosen. If a log still has such a slot, the highest-ballot vote holds the chosen entry.
-function seedCovered(nodes: readonly SimNode[], index: Slot, choices: Choices): void {
-  const best = new Map<Slot, Choice>();
+function seedCovered(nodes: readonly SimNode[], index: Slot, choices: ChoiceTracker): void {
+  const best = new Map<Slot, ChosenEntry>();
   for (const n of nodes)
     for (let i = 0; i < n.disk.rows.length; i++) {
       const { record, flaw } = n.disk.rows.get(i)!;
       if (flaw !== undefined || record.type !== 'vote' || record.slot > index) continue;
       const known = best.get(record.slot);
       if (known === undefined || compareBallots(record.ballot, known.ballot) > 0)
-        best.set(record.slot, { ballot: record.ballot, entry: record.entry, event: BEFORE, voters: 1 << n.id });
+        best.set(record.slot, { ballot: record.ballot, entry: record.entry, event: BEFORE_RUN, voters: 1 << n.id });
     }
   for (const [slot, choice] of best) choices.assume(slot, choice);
   choices.assumePrefix(index);
@@ -68,12 +68,12 @@ function seedCovered(nodes: readonly SimNode[], index: Slot, choices: Choices): 
 function replay(
   nodes: readonly SimNode[],
   checkpoints: readonly Checkpoint[],
-  choices: Choices,
-  applied: Applied,
-  answers: Answers,
-  reads: Reads,
+  choices: ChoiceTracker,
+  applied: ApplyChecker,
+  answers: ReplyChecker,
+  reads: ReadChecker,
 ): void {
-  const machine = new Machine();
+  const machine = new StateMachine();
   const bases = nodes.map((n) => checkpointsOn(n).at(-1)?.index ?? 0);
   const load = (c: Checkpoint): Slot => {
     machine.load(c.state);
@@ -87,7 +87,7 @@ function replay(
     const choice = choices.get(slot);
     if (choice !== undefined) {
       answers.onChosen(choice.entry, slot);
-      const results = run(machine, choice.entry);
+      const results = applyEntry(machine, choice.entry);
       if (choice.entry.type === 'commands') reads.onEffect(slot, choice.entry.commands, results);
       applied.assume(slot++, machine.digest(), results);
       continue;
@@ -99,24 +99,24 @@ function replay(
 }
 
 // A synced vote counts, whether or not its message was sent.
-function seedVotes(n: SimNode, choices: Choices, promises: Promises): readonly Finding[] {
-  const tried = noneTried();
-  const broken: Finding[] = [];
+function seedVotes(n: SimNode, choices: ChoiceTracker, promises: PromiseChecker): readonly InvariantFinding[] {
+  const tried = emptyCheckCounts();
+  const findings: InvariantFinding[] = [];
   for (let i = 0; i < n.disk.rows.length; i++) {
     const { record, flaw } = n.disk.rows.get(i)!;
     if (flaw !== undefined || record.type === 'identity' || record.type === 'learned') continue;
     promises.seed(n.id, record.ballot, record.type === 'vote' ? 'vote' : 'promise');
     if (record.type !== 'vote') continue;
-    const proposed = choices.onProposal(n.id, record.ballot, record.slot, record.entry, BEFORE, tried);
-    if (proposed?.invariant === 'I2') broken.push(proposed);
-    choices.onVote(n.id, record.ballot, record.slot, BEFORE, tried);
-    promises.onVote(n.id, record.ballot, record.slot, BEFORE, tried);
+    const proposed = choices.onProposal(n.id, record.ballot, record.slot, record.entry, BEFORE_RUN, tried);
+    if (proposed?.invariant === 'I2') findings.push(proposed);
+    choices.onVote(n.id, record.ballot, record.slot, BEFORE_RUN, tried);
+    promises.onVote(n.id, record.ballot, record.slot, BEFORE_RUN, tried);
   }
-  return broken;
+  return findings;
 }
 
 // Every learned slot is chosen, as is every slot up to a recorded commit index. A learned entry takes precedence over a vote.
-function seedChosenMarks(n: SimNode, choices: Choices): void {
+function seedChosenMarks(n: SimNode, choices: ChoiceTracker): void {
   const entries = new Map<Slot, { entry: Entry; learned: boolean; ballot: { round: number; node: number } }>();
   let upTo = 0;
   for (let i = 0; i < n.disk.rows.length; i++) {
@@ -128,10 +128,10 @@ function seedChosenMarks(n: SimNode, choices: Choices): void {
       entries.set(record.slot, { entry: record.entry, learned: false, ballot: record.ballot });
   }
   for (const [slot, e] of entries)
-    if (slot <= upTo || e.learned) choices.assume(slot, { ballot: e.ballot, entry: e.entry, event: BEFORE, voters: 1 << n.id });
+    if (slot <= upTo || e.learned) choices.assume(slot, { ballot: e.ballot, entry: e.entry, event: BEFORE_RUN, voters: 1 << n.id });
 }
 
-function run(machine: Machine, entry: Entry): AppliedResult[] {
+function applyEntry(machine: StateMachine, entry: Entry): AppliedResult[] {
   if (entry.type !== 'commands') return [];
   return entry.commands.map((c) => ({ session: c.session, sequence: c.sequence, ...machine.apply(c, true) }));
 }

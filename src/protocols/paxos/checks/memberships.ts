@@ -1,7 +1,7 @@
 // Tracks each slot's members from the chosen configurations (M1), so that the checks can count quorums independently of the protocol.
 import type { NodeId, Slot } from '../../../base/units.ts';
 import type { Entry } from '../../common/entry.ts';
-import { quorumSize, type Phase, type QuorumSettings } from '../algorithm/quorums.ts';
+import { quorumSize, type QuorumPhase, type QuorumSettings } from '../algorithm/quorums.ts';
 
 interface Membership {
   readonly slot: Slot;
@@ -10,7 +10,7 @@ interface Membership {
 }
 
 /** Mutable; copy with `clone()`. */
-export class Memberships {
+export class MembershipTracker {
   private list: readonly Membership[];
   private readonly sizes: QuorumSettings;
 
@@ -31,14 +31,14 @@ export class Memberships {
     this.list = [...this.list, { slot, from, members }].sort((a, b) => a.slot - b.slot);
   }
 
-  governing(slot: Slot): readonly NodeId[] {
+  membersForSlot(slot: Slot): readonly NodeId[] {
     let i = this.list.length - 1;
     while (i > 0 && this.list[i]!.from > slot) i--;
     return this.list[i]!.members;
   }
 
-  isQuorum(slot: Slot, voters: number, phase: Phase = 'phase2'): boolean {
-    const members = this.governing(slot);
+  isQuorum(slot: Slot, voters: number, phase: QuorumPhase = 'phase2'): boolean {
+    const members = this.membersForSlot(slot);
     let n = 0;
     for (const m of members) if ((voters & (1 << m)) !== 0) n++;
     return n >= quorumSize(this.sizes, members.length, phase);
@@ -49,8 +49,8 @@ export class Memberships {
     return this.list.length > 1;
   }
 
-  clone(): Memberships {
-    const copy = new Memberships([], this.sizes);
+  clone(): MembershipTracker {
+    const copy = new MembershipTracker([], this.sizes);
     copy.list = this.list;
     return copy;
   }

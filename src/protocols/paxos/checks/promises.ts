@@ -1,19 +1,26 @@
 // Checks I3 (no vote or promise below a sent promise), I4 (sent promises and votes are durable) and the second half of I2 (a node never
 // reuses a ballot after a restart). Observes sent messages and disks, never node memory.
-import { Chunked } from '../../../base/chunked.ts';
+import { ChunkedArray } from '../../../base/chunked.ts';
 import type { EventNumber, NodeId, Slot } from '../../../base/units.ts';
-import { compareBallots, NO_BALLOT, printBallot, sameBallot, type Ballot } from '../algorithm/ballot.ts';
-import type { Disk } from '../../../core/sim/disk.ts';
-import { atEvent, codeOf, finding, printCode, type Finding, type Tried } from '../../../core/checks/wording.ts';
+import { compareBallots, NO_BALLOT, formatBallot, sameBallot, type Ballot } from '../algorithm/ballot.ts';
+import type { SimDisk } from '../../../core/sim/disk.ts';
+import {
+  formatEventPrefix,
+  encodeBallot,
+  makeFinding,
+  formatEncodedBallot,
+  type InvariantFinding,
+  type CheckCounts,
+} from '../../../core/checks/wording.ts';
 
 /** The promises and votes that one node has sent. Mutable; copied by `clone`. */
-interface Word {
+interface NodeCommitments {
   /** The highest ballot in a sent promise or vote, and the event that sent it. */
   ballot: Ballot;
   event: EventNumber;
   what: 'promise' | 'vote';
   /** For each slot, the encoded highest ballot in a sent Accepted. */
-  votes: Chunked<number>;
+  votes: ChunkedArray<number>;
   /** The highest own ballot that the node has used, with the `life` and event in which it did so. */
   used: Ballot;
   usedIn: number;
@@ -24,11 +31,11 @@ interface Word {
   harmedAt: EventNumber | null;
 }
 
-const noWord = (): Word => ({
+const emptyCommitments = (): NodeCommitments => ({
   ballot: NO_BALLOT,
   event: -1,
   what: 'promise',
-  votes: new Chunked(),
+  votes: new ChunkedArray(),
   used: NO_BALLOT,
   usedIn: 1,
   usedAt: -1,
@@ -37,52 +44,52 @@ const noWord = (): Word => ({
 });
 
 /** Mutable; copy with `clone()`. */
-export class Promises {
-  private words: Word[];
+export class PromiseChecker {
+  private words: NodeCommitments[];
 
   constructor(nodes: number) {
-    this.words = Array.from({ length: nodes + 1 }, noWord);
+    this.words = Array.from({ length: nodes + 1 }, emptyCommitments);
   }
 
-  clone(): Promises {
-    const copy = new Promises(0);
+  clone(): PromiseChecker {
+    const copy = new PromiseChecker(0);
     copy.words = this.words.map((w) => ({ ...w, votes: w.votes.clone() }));
     return copy;
   }
 
   /** I3: checks a sent `Promise`. */
-  onPromise(node: NodeId, ballot: Ballot, event: EventNumber, tried: Tried): Finding | null {
-    return this.give(node, ballot, 'promise', 0, event, tried);
+  onPromise(node: NodeId, ballot: Ballot, event: EventNumber, tried: CheckCounts): InvariantFinding | null {
+    return this.checkCommitment(node, ballot, 'promise', 0, event, tried);
   }
 
   /** I3: checks a sent `Accepted`. */
-  onVote(node: NodeId, ballot: Ballot, slot: Slot, event: EventNumber, tried: Tried): Finding | null {
-    const found = this.give(node, ballot, 'vote', slot, event, tried);
+  onVote(node: NodeId, ballot: Ballot, slot: Slot, event: EventNumber, tried: CheckCounts): InvariantFinding | null {
+    const found = this.checkCommitment(node, ballot, 'vote', slot, event, tried);
     if (found !== null) return found;
     const { votes } = this.words[node]!;
-    const code = codeOf(ballot);
+    const code = encodeBallot(ballot);
     const before = votes.get(slot);
     if (before === undefined || before < code) votes.set(slot, code);
     return null;
   }
 
   /** I2: checks the ballot of a sent `Prepare` or `Accept`. */
-  onOwnBallot(node: NodeId, ballot: Ballot, event: EventNumber, tried: Tried): Finding | null {
+  onOwnBallot(node: NodeId, ballot: Ballot, event: EventNumber, tried: CheckCounts): InvariantFinding | null {
     tried.I2!++;
     const w = this.words[node]!;
     if (sameBallot(ballot, w.used) && w.usedIn === w.life && ballot.node === node) return null;
-    if (ballot.node !== node) return foreign(node, ballot, event);
+    if (ballot.node !== node) return foreignBallotFinding(node, ballot, event);
     if (compareBallots(ballot, w.used) > 0) {
       w.used = ballot;
       w.usedIn = w.life;
       w.usedAt = event;
       return null;
     }
-    return w.usedIn === w.life ? null : usedAgain(node, ballot, event, w);
+    return w.usedIn === w.life ? null : reusedBallotFinding(node, ballot, event, w);
   }
 
   onAdded(node: NodeId): void {
-    while (this.words.length <= node) this.words.push(noWord());
+    while (this.words.length <= node) this.words.push(emptyCommitments());
   }
 
   /** Discards the node's votes through `index`, which a durable checkpoint covers. */
@@ -96,11 +103,11 @@ export class Promises {
   }
 
   /** D8: records that the node's disk was lost or damaged. */
-  onHarm(node: NodeId, event: EventNumber): void {
+  onDiskDamaged(node: NodeId, event: EventNumber): void {
     this.words[node]!.harmedAt ??= event;
   }
 
-  isHarmed(node: NodeId): boolean {
+  isDiskDamaged(node: NodeId): boolean {
     return this.words[node]!.harmedAt !== null;
   }
 
@@ -114,26 +121,33 @@ export class Promises {
   /**
    * I4: compares the node's sent promises and votes with its disk at a crash or restart. Linear in the log size, like the restart itself.
    */
-  onCrash(node: NodeId, disk: Disk, event: EventNumber, tried: Tried): Finding | null {
+  onCrash(node: NodeId, disk: SimDisk, event: EventNumber, tried: CheckCounts): InvariantFinding | null {
     const w = this.words[node]!;
     if (w.harmedAt !== null) return null;
     tried.I4!++;
-    const { promised, votes, covered } = whatIsOn(disk);
-    if (promised < codeOf(w.ballot)) return promiseLost(node, w, promised, event);
+    const { promised, votes, covered } = summarizeDisk(disk);
+    if (promised < encodeBallot(w.ballot)) return lostPromiseFinding(node, w, promised, event);
     for (let slot = covered + 1; slot < w.votes.length; slot++) {
       const sent = w.votes.get(slot) ?? 0;
-      const kept = votes.get(slot) ?? 0;
-      if (kept < sent) return voteLost(node, slot, sent, kept, event);
+      const stored = votes.get(slot) ?? 0;
+      if (stored < sent) return lostVoteFinding(node, slot, sent, stored, event);
     }
     return null;
   }
 
-  private give(node: NodeId, ballot: Ballot, what: 'promise' | 'vote', slot: Slot, event: EventNumber, tried: Tried): Finding | null {
+  private checkCommitment(
+    node: NodeId,
+    ballot: Ballot,
+    what: 'promise' | 'vote',
+    slot: Slot,
+    event: EventNumber,
+    tried: CheckCounts,
+  ): InvariantFinding | null {
     tried.I3!++;
     const w = this.words[node]!;
     const order = compareBallots(ballot, w.ballot);
-    if (order < 0) return wordBroken(node, ballot, what, slot, event, w);
-    if (w.harmedAt !== null) return voteWithoutDisk(node, ballot, what, event, w.harmedAt);
+    if (order < 0) return brokenPromiseFinding(node, ballot, what, slot, event, w);
+    if (w.harmedAt !== null) return lostDiskFinding(node, ballot, what, event, w.harmedAt);
     if (order > 0) {
       w.ballot = ballot;
       w.event = event;
@@ -144,7 +158,11 @@ export class Promises {
 }
 
 /** Returns the highest promise, the highest vote per slot (both as encoded ballots) and the checkpoint index in a disk's readable rows. */
-export function whatIsOn(disk: Disk): { readonly promised: number; readonly votes: ReadonlyMap<Slot, number>; readonly covered: Slot } {
+export function summarizeDisk(disk: SimDisk): {
+  readonly promised: number;
+  readonly votes: ReadonlyMap<Slot, number>;
+  readonly covered: Slot;
+} {
   const votes = new Map<Slot, number>();
   let promised = 0;
   let covered = 0;
@@ -153,7 +171,7 @@ export function whatIsOn(disk: Disk): { readonly promised: number; readonly vote
     if (row.flaw !== undefined) continue;
     const { record } = row;
     if (record.type === 'identity' || record.type === 'learned') continue;
-    const code = codeOf(record.ballot);
+    const code = encodeBallot(record.ballot);
     if (code > promised) promised = code;
     if (record.type === 'vote' && (votes.get(record.slot) ?? 0) < code) votes.set(record.slot, code);
     if (record.type === 'checkpoint') covered = Math.max(covered, record.checkpoint.index);
@@ -161,75 +179,88 @@ export function whatIsOn(disk: Disk): { readonly promised: number; readonly vote
   return { promised, votes, covered };
 }
 
-const sentFact = (node: NodeId, w: Word): string =>
+const sentFact = (node: NodeId, w: NodeCommitments): string =>
   w.what === 'promise'
-    ? `${atEvent(w.event)} n${node} sent its promise for ballot ${printBallot(w.ballot)}.`
-    : `${atEvent(w.event)} n${node} sent its vote in ballot ${printBallot(w.ballot)}, which promises as much.`;
+    ? `${formatEventPrefix(w.event)} n${node} sent its promise for ballot ${formatBallot(w.ballot)}.`
+    : `${formatEventPrefix(w.event)} n${node} sent its vote in ballot ${formatBallot(w.ballot)}, which promises as much.`;
 
-function wordBroken(node: NodeId, ballot: Ballot, what: 'promise' | 'vote', slot: Slot, event: EventNumber, w: Word): Finding {
-  const low = printBallot(ballot);
-  const does = what === 'promise' ? `promises ballot ${low}` : `votes in slot ${slot} in ballot ${low}`;
-  return finding(
+function brokenPromiseFinding(
+  node: NodeId,
+  ballot: Ballot,
+  what: 'promise' | 'vote',
+  slot: Slot,
+  event: EventNumber,
+  w: NodeCommitments,
+): InvariantFinding {
+  const low = formatBallot(ballot);
+  const action = what === 'promise' ? `promises ballot ${low}` : `votes in slot ${slot} in ballot ${low}`;
+  return makeFinding(
     'I3',
     [node],
     what === 'vote' ? slot : null,
     `n${node} ${what === 'vote' ? 'votes' : 'promises'} below a promise that it has sent.`,
     sentFact(node, w),
-    `${atEvent(event)} it ${does}, and ${low} is below ${printBallot(w.ballot)}.`,
+    `${formatEventPrefix(event)} it ${action}, and ${low} is below ${formatBallot(w.ballot)}.`,
   );
 }
 
-function voteWithoutDisk(node: NodeId, ballot: Ballot, what: 'promise' | 'vote', event: EventNumber, harmedAt: EventNumber): Finding {
-  return finding(
+function lostDiskFinding(
+  node: NodeId,
+  ballot: Ballot,
+  what: 'promise' | 'vote',
+  event: EventNumber,
+  harmedAt: EventNumber,
+): InvariantFinding {
+  return makeFinding(
     'I4',
     [node],
     null,
     `n${node} takes part under its old identity, though its disk has lost what it had promised.`,
-    `${atEvent(harmedAt)} the disk of n${node} was lost or damaged.`,
-    `${atEvent(event)} it sends a ${what} for ballot ${printBallot(ballot)}.`,
+    `${formatEventPrefix(harmedAt)} the disk of n${node} was lost or damaged.`,
+    `${formatEventPrefix(event)} it sends a ${what} for ballot ${formatBallot(ballot)}.`,
   );
 }
 
-function promiseLost(node: NodeId, w: Word, promised: number, event: EventNumber): Finding {
-  return finding(
+function lostPromiseFinding(node: NodeId, w: NodeCommitments, promised: number, event: EventNumber): InvariantFinding {
+  return makeFinding(
     'I4',
     [node],
     null,
     `A crash took a promise that n${node} had already sent.`,
     sentFact(node, w),
-    `${atEvent(event)} the highest ballot on its disk is ${printCode(promised)}.`,
+    `${formatEventPrefix(event)} the highest ballot on its disk is ${formatEncodedBallot(promised)}.`,
   );
 }
 
-function voteLost(node: NodeId, slot: Slot, sent: number, kept: number, event: EventNumber): Finding {
-  return finding(
+function lostVoteFinding(node: NodeId, slot: Slot, sent: number, stored: number, event: EventNumber): InvariantFinding {
+  return makeFinding(
     'I4',
     [node],
     slot,
     `A crash took a vote in slot ${slot} that n${node} had already sent.`,
-    `n${node} sent Accepted for slot ${slot} in ballot ${printCode(sent)}.`,
-    `${atEvent(event)} its disk holds ${kept === 0 ? 'no vote in that slot' : `only a vote in ballot ${printCode(kept)} there`}.`,
+    `n${node} sent Accepted for slot ${slot} in ballot ${formatEncodedBallot(sent)}.`,
+    `${formatEventPrefix(event)} its disk holds ${stored === 0 ? 'no vote in that slot' : `only a vote in ballot ${formatEncodedBallot(stored)} there`}.`,
   );
 }
 
-function foreign(node: NodeId, ballot: Ballot, event: EventNumber): Finding {
-  return finding(
+function foreignBallotFinding(node: NodeId, ballot: Ballot, event: EventNumber): InvariantFinding {
+  return makeFinding(
     'I2',
     [node, ballot.node],
     null,
     `n${node} uses a ballot of n${ballot.node}.`,
-    `Ballot ${printBallot(ballot)} belongs to n${ballot.node}.`,
-    `${atEvent(event)} n${node} sends a message in it as its own.`,
+    `Ballot ${formatBallot(ballot)} belongs to n${ballot.node}.`,
+    `${formatEventPrefix(event)} n${node} sends a message in it as its own.`,
   );
 }
 
-function usedAgain(node: NodeId, ballot: Ballot, event: EventNumber, w: Word): Finding {
-  return finding(
+function reusedBallotFinding(node: NodeId, ballot: Ballot, event: EventNumber, w: NodeCommitments): InvariantFinding {
+  return makeFinding(
     'I2',
     [node],
     null,
-    `n${node} uses ballot ${printBallot(ballot)} again after a crash.`,
-    `${atEvent(w.usedAt)}, before it crashed, n${node} used ballot ${printBallot(w.used)}.`,
-    `${atEvent(event)}, after it came back, it uses ${printBallot(ballot)}, which is not above that.`,
+    `n${node} uses ballot ${formatBallot(ballot)} again after a crash.`,
+    `${formatEventPrefix(w.usedAt)}, before it crashed, n${node} used ballot ${formatBallot(w.used)}.`,
+    `${formatEventPrefix(event)}, after it came back, it uses ${formatBallot(ballot)}, which is not above that.`,
   );
 }

@@ -5,20 +5,20 @@ import type { World } from '../../../core/sim/world.ts';
 import { lastSlotOnDisk } from '../../../core/view/stored-votes.ts';
 
 /** Returns the node whose commit index is displayed: the leader, or else the running node with the highest commit index. */
-export function referenceNode(world: World): SimNode | null {
+export function findCommitReferenceNode(world: World): SimNode | null {
   let best: SimNode | null = null;
   for (const n of world.nodes) if (n.status !== 'crashed' && (best === null || outranks(n, best))) best = n;
   return best;
 }
 
 function outranks(a: SimNode, b: SimNode): boolean {
-  const leads = (n: SimNode): number => (n.node.role === 'leader' ? n.node.ballot.round * 100 + n.node.ballot.node : 0);
-  return leads(a) !== leads(b) ? leads(a) > leads(b) : a.node.commitIndex > b.node.commitIndex;
+  const leaderRank = (n: SimNode): number => (n.node.role === 'leader' ? n.node.ballot.round * 100 + n.node.ballot.node : 0);
+  return leaderRank(a) !== leaderRank(b) ? leaderRank(a) > leaderRank(b) : a.node.commitIndex > b.node.commitIndex;
 }
 
 /** Returns the highest slot known to any node. */
-export function lastHeard(world: World): Slot {
-  return Math.max(0, ...world.nodes.map((n) => (n.status === 'crashed' ? lastSlotOnDisk(n) : heardOf(n))));
+export function clusterLastSlot(world: World): Slot {
+  return Math.max(0, ...world.nodes.map((n) => (n.status === 'crashed' ? lastSlotOnDisk(n) : nodeLastSlot(n))));
 }
 
-export const heardOf = (n: SimNode): Slot => Math.max(n.node.log.last(), n.node.behind?.upTo ?? 0, n.node.leadership?.chosenUpTo ?? 0);
+export const nodeLastSlot = (n: SimNode): Slot => Math.max(n.node.log.last(), n.node.behind?.upTo ?? 0, n.node.leadership?.chosenUpTo ?? 0);

@@ -1,13 +1,13 @@
 // Describes rounds of ballot leader election (E7, E8).
-import { printBallot } from '../algorithm/ballot.ts';
-import type { Notes } from './say-acceptor.ts';
-import type { Context, Wording } from '../../../core/narration/wording.ts';
+import { formatBallot } from '../algorithm/ballot.ts';
+import type { NotesOfKind } from './say-acceptor.ts';
+import type { NarrationContext, EventSentence } from '../../../core/narration/wording.ts';
 
-export function sayBallotElection(notes: Notes<'ble'>, c: Context): Wording[] | null {
+export function describeBallotElection(notes: NotesOfKind<'ble'>, c: NarrationContext): EventSentence[] | null {
   if (c.record.notes.some((x) => x.kind === 'candidate')) return null; // The candidacy description is more informative.
   return notes.map((n) => {
-    const ballot = printBallot(n.ballot);
-    const [rule, does] = (
+    const ballot = formatBallot(n.ballot);
+    const [rule, phrase] = (
       {
         connected: ['E7', 'is quorum-connected again: a quorum has answered its probes'],
         disconnected: ['E7', 'is not quorum-connected: too few nodes have answered its probes. Its replies will say so'],
@@ -15,6 +15,6 @@ export function sayBallotElection(notes: Notes<'ble'>, c: Context): Wording[] | 
         elected: ['E8', `elects ${ballot}: the highest ballot of the quorum-connected nodes that it hears`],
       } as const
     )[n.stage];
-    return { weight: 60, text: (s) => `${s.start} ${does}.`, rules: [rule], topics: ['election'], interest: 'notable' };
+    return { weight: 60, text: (s) => `${s.start} ${phrase}.`, rules: [rule], topics: ['election'], interest: 'notable' };
   });
 }

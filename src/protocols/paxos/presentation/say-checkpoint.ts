@@ -1,40 +1,41 @@
 // Describes checkpoint events: creation, sync, log truncation and transfer to a lagging node (C1–C6, D6, R5).
 import { plural } from '../../../base/words.ts';
-import { grouped, nameOf } from '../../../base/units.ts';
-import { printBallot } from '../algorithm/ballot.ts';
-import { isCoordinated } from '../algorithm/settings.ts';
-import { isWitnessIn } from '../../../core/sim/quorums.ts';
-import type { Notes } from './say-acceptor.ts';
-import { type Context, type Wording } from '../../../core/narration/wording.ts';
+import { formatInteger, formatAddress } from '../../../base/units.ts';
+import { formatBallot } from '../algorithm/ballot.ts';
+import { usesCoordinatedCheckpoints } from '../algorithm/settings.ts';
+import { isConfiguredWitness } from '../../../core/sim/quorums.ts';
+import type { NotesOfKind } from './say-acceptor.ts';
+import { type NarrationContext, type EventSentence } from '../../../core/narration/wording.ts';
 
-const about = { topics: ['checkpoint', 'disk'], interest: 'routine' } as const;
+const CHECKPOINT_DEFAULTS = { topics: ['checkpoint', 'disk'], interest: 'routine' } as const;
 
 /** Formats a size as `312 bytes` or `4.5 KiB`. */
-export const sizeText = (bytes: number): string => (bytes < 1024 ? `${bytes} bytes` : `${grouped(Math.round(bytes / 102.4) / 10)} KiB`);
+export const formatByteSize = (bytes: number): string =>
+  bytes < 1024 ? `${bytes} bytes` : `${formatInteger(Math.round(bytes / 102.4) / 10)} KiB`;
 
-export function sayCheckpoint([n]: Notes<'checkpoint'>, c: Context): Wording | null {
-  const coordinated = isCoordinated(c.world.config);
+export function describeCheckpoint([n]: NotesOfKind<'checkpoint'>, c: NarrationContext): EventSentence | null {
+  const coordinated = usesCoordinatedCheckpoints(c.world.config);
   switch (n.stage) {
     case 'begun':
-      if (isWitnessIn(c.world.config, c.record.actor))
+      if (isConfiguredWitness(c.world.config, c.record.actor))
         return {
-          ...about,
+          ...CHECKPOINT_DEFAULTS,
           weight: 35,
           text: (s) =>
             `${s.start} begins a checkpoint of slot ${n.index}, without state: it is a witness, and every replica has a checkpoint there.`,
           rules: ['W2'],
         };
       return {
-        ...about,
+        ...CHECKPOINT_DEFAULTS,
         weight: 35,
         text: (s) =>
-          `${s.start} begins a checkpoint of slot ${n.index}, the last that it has applied (${sizeText(n.bytes)}): ${howTaken(c)}.`,
+          `${s.start} begins a checkpoint of slot ${n.index}, the last that it has applied (${formatByteSize(n.bytes)}): ${describeCheckpointMode(c)}.`,
         rules: ['C1', 'C2', coordinated ? 'C4' : 'C3', 'C5'],
         interest: 'notable',
       };
     case 'written':
       return {
-        ...about,
+        ...CHECKPOINT_DEFAULTS,
         weight: 59,
         text: (s) => `${s.start} writes its checkpoint of slot ${n.index}, and its promise with it.${waitsForSync(c)}`,
         rules: ['C2', 'D6'],
@@ -42,7 +43,7 @@ export function sayCheckpoint([n]: Notes<'checkpoint'>, c: Context): Wording | n
     case 'saved':
       if (c.record.notes.some((x) => x.kind === 'truncate')) return null;
       return {
-        ...about,
+        ...CHECKPOINT_DEFAULTS,
         weight: 59,
         text: (s) => `${s.own} checkpoint of slot ${n.index} is synced.${coordinated ? ' Its log is cut when enough nodes have one.' : ''}`,
         rules: ['D6', coordinated ? 'C4' : 'C3'],
@@ -50,7 +51,7 @@ export function sayCheckpoint([n]: Notes<'checkpoint'>, c: Context): Wording | n
   }
 }
 
-function howTaken(c: Context): string {
+function describeCheckpointMode(c: NarrationContext): string {
   switch (c.world.config.checkpointMode) {
     case 'blocking':
       return 'it handles nothing until it is serialised';
@@ -61,12 +62,12 @@ function howTaken(c: Context): string {
   }
 }
 
-const waitsForSync = (c: Context): string =>
+const waitsForSync = (c: NarrationContext): string =>
   c.record.notes.some((x) => x.kind === 'truncate') ? '' : ' Its log is not cut before that is synced.';
 
-export function sayNameCheckpoint([n]: Notes<'name-checkpoint'>): Wording {
+export function describeCheckpointRequest([n]: NotesOfKind<'name-checkpoint'>): EventSentence {
   return {
-    ...about,
+    ...CHECKPOINT_DEFAULTS,
     weight: 60,
     text: (s) => `${s.start} names slot ${n.index}: every node takes a checkpoint there.`,
     rules: ['C4'],
@@ -75,20 +76,20 @@ export function sayNameCheckpoint([n]: Notes<'name-checkpoint'>): Wording {
 }
 
 /** Describes a log truncation (D6), including the number of records removed. */
-export function sayTruncate([n]: Notes<'truncate'>, c: Context): Wording {
-  const gone = c.record.worldNotes.reduce((sum, w) => sum + (w.kind === 'truncated' ? w.lsns.length : 0), 0);
+export function describeTruncation([n]: NotesOfKind<'truncate'>, c: NarrationContext): EventSentence {
+  const removed = c.record.worldNotes.reduce((sum, w) => sum + (w.kind === 'truncated' ? w.lsns.length : 0), 0);
   const early = c.record.notes.some((x) => (x.kind === 'checkpoint' && x.stage === 'written') || x.kind === 'install');
-  const why = early ? 'its checkpoint there is not synced yet, and that rule is switched off' : whyCut(c);
+  const why = early ? 'its checkpoint there is not synced yet, and that rule is switched off' : truncationReason(c);
   return {
-    ...about,
+    ...CHECKPOINT_DEFAULTS,
     weight: early ? 63 : 61,
-    text: (s) => `${s.start} cuts its log up to slot ${n.index}: ${why}. ${plural(gone, 'record')} ${gone === 1 ? 'goes' : 'go'}.`,
-    rules: isCoordinated(c.world.config) ? ['D6', 'C4'] : ['D6', 'C3'],
+    text: (s) => `${s.start} cuts its log up to slot ${n.index}: ${why}. ${plural(removed, 'record')} ${removed === 1 ? 'goes' : 'go'}.`,
+    rules: usesCoordinatedCheckpoints(c.world.config) ? ['D6', 'C4'] : ['D6', 'C3'],
     interest: 'notable',
   };
 }
 
-function whyCut(c: Context): string {
+function truncationReason(c: NarrationContext): string {
   const h = c.record.happening;
   const type = h.kind === 'deliver' ? h.flight.message.type : '';
   if (type === 'CheckpointSaved') return 'its checkpoint there is synced';
@@ -97,24 +98,24 @@ function whyCut(c: Context): string {
   return 'a quorum has a checkpoint there, and the others were waited for long enough';
 }
 
-export function sayOffer([n]: Notes<'offer'>): Wording {
+export function describeCheckpointOffer([n]: NotesOfKind<'offer'>): EventSentence {
   return {
     weight: 64,
     text: (s) =>
-      `${s.start} sends ${nameOf(n.to)} its checkpoint of slot ${n.index} (${sizeText(n.bytes)}): its log no longer holds what ${nameOf(n.to)} asks for.`,
+      `${s.start} sends ${formatAddress(n.to)} its checkpoint of slot ${n.index} (${formatByteSize(n.bytes)}): its log no longer holds what ${formatAddress(n.to)} asks for.`,
     rules: ['R5'],
     topics: ['checkpoint', 'catch-up'],
     interest: 'notable',
   };
 }
 
-export function sayInstall([n]: Notes<'install'>, c: Context): Wording {
+export function describeCheckpointInstall([n]: NotesOfKind<'install'>, c: NarrationContext): EventSentence {
   const promised = c.world.nodes[c.record.actor - 1]?.node.promised;
-  const kept = promised === undefined || promised.round === 0 ? '' : `, and its promise ${printBallot(promised)} stays`;
+  const promiseClause = promised === undefined || promised.round === 0 ? '' : `, and its promise ${formatBallot(promised)} stays`;
   return {
     weight: 82,
     text: (s) =>
-      `${s.start} installs ${nameOf(n.from)}’s checkpoint of slot ${n.index}: ${isWitnessIn(c.world.config, c.record.actor) ? '' : 'state, sessions, '}members and log up to there are replaced in one record. Votes above it${kept === '' ? ' stay' : ` stay${kept}`}.`,
+      `${s.start} installs ${formatAddress(n.from)}’s checkpoint of slot ${n.index}: ${isConfiguredWitness(c.world.config, c.record.actor) ? '' : 'state, sessions, '}members and log up to there are replaced in one record. Votes above it${promiseClause === '' ? ' stay' : ` stay${promiseClause}`}.`,
     rules: ['C6', 'R5'],
     topics: ['checkpoint', 'catch-up'],
     interest: 'landmark',

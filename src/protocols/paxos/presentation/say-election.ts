@@ -1,12 +1,20 @@
 // Describes elections and a new leader's first proposals (E1–E4, D1, L1–L7).
 import { joinWords, plural } from '../../../base/words.ts';
 import type { Slot } from '../../../base/units.ts';
-import { printBallot } from '../algorithm/ballot.ts';
-import { entryText } from '../../common/entry.ts';
-import type { Notes } from './say-acceptor.ts';
-import { commandOf, countsIn, entryNamed, names, slotsNamed, type Context, type Wording } from '../../../core/narration/wording.ts';
+import { formatBallot } from '../algorithm/ballot.ts';
+import { formatShortEntry } from '../../common/entry.ts';
+import type { NotesOfKind } from './say-acceptor.ts';
+import {
+  firstCommandName,
+  ownVoteCounts,
+  formatEntryPhrase,
+  formatNodeNames,
+  formatSlotRanges,
+  type NarrationContext,
+  type EventSentence,
+} from '../../../core/narration/wording.ts';
 
-export function sayCandidate([n]: Notes<'candidate'>, c: Context): Wording | null {
+export function describeCandidacy([n]: NotesOfKind<'candidate'>, c: NarrationContext): EventSentence | null {
   if (c.record.notes.some((x) => x.kind === 'lead')) return null; // The node leads immediately because Phase 1 is disabled.
   const after = c.record.notes.some((x) => x.kind === 'chosen'); // E4: one command has finished and the next election starts.
   const rules = {
@@ -22,14 +30,14 @@ export function sayCandidate([n]: Notes<'candidate'>, c: Context): Wording | nul
   return {
     weight: after ? 9 : 75,
     text: (s) =>
-      `${s.start} starts an election with ${printBallot(n.ballot)}: ${whyCandidate(n.why, c)}. It will ask what the others have voted for ${where}.${prepares}`,
+      `${s.start} starts an election with ${formatBallot(n.ballot)}: ${candidacyReason(n.why, c)}. It will ask what the others have voted for ${where}.${prepares}`,
     rules: [...rules, 'D1'],
     topics: ['election', 'phase1'],
     interest: 'landmark',
   };
 }
 
-export function whyCandidate(why: Notes<'candidate'>[0]['why'], c: Context): string {
+export function candidacyReason(why: NotesOfKind<'candidate'>[0]['why'], c: NarrationContext): string {
   switch (why) {
     case 'timeout':
       return 'it has heard no leader for a whole time-out';
@@ -48,7 +56,7 @@ export function whyCandidate(why: Notes<'candidate'>[0]['why'], c: Context): str
   }
 }
 
-export function sayPromised([n]: Notes<'promised'>, c: Context): Wording | null {
+export function describePromiseCounted([n]: NotesOfKind<'promised'>, c: NarrationContext): EventSentence | null {
   if (c.record.notes.some((x) => x.kind === 'lead')) return null;
   const own = n.by === c.record.actor;
   // M4: a promise that arrives after the quorum is still recorded.
@@ -57,32 +65,32 @@ export function sayPromised([n]: Notes<'promised'>, c: Context): Wording | null 
     weight: 50,
     text: (s) =>
       own
-        ? `${s.own} own promise of ${printBallot(n.ballot)} is synced: it counts, ${tally}.`
-        : `${s.start} counts n${n.by}’s promise of ${printBallot(n.ballot)}: ${tally}.`,
+        ? `${s.own} own promise of ${formatBallot(n.ballot)} is synced: it counts, ${tally}.`
+        : `${s.start} counts n${n.by}’s promise of ${formatBallot(n.ballot)}: ${tally}.`,
     rules: own ? ['D1', 'L1'] : ['L1'],
     topics: ['phase1'],
     interest: 'routine',
   };
 }
 
-export function sayLead([n]: Notes<'lead'>): Wording {
-  const ballot = printBallot(n.ballot);
+export function describeLeaderElected([n]: NotesOfKind<'lead'>): EventSentence {
+  const ballot = formatBallot(n.ballot);
   return {
     weight: 80,
     text: (s) =>
       n.quorum.length === 0
         ? `${s.start} leads ${ballot} without any promise: that rule is switched off.`
-        : `${s.start} leads ${ballot}: ${names(n.quorum)} promised it, a quorum.`,
+        : `${s.start} leads ${ballot}: ${formatNodeNames(n.quorum)} promised it, a quorum.`,
     rules: ['L1'],
     topics: ['election', 'phase1'],
     interest: 'landmark',
   };
 }
 
-export function sayStepDown([n]: Notes<'step-down'>): Wording {
+export function describeStepDown([n]: NotesOfKind<'step-down'>): EventSentence {
   const leader = n.was === 'leader';
   const why = {
-    'higher-ballot': `it has met the higher ballot ${printBallot(n.seen)}`,
+    'higher-ballot': `it has met the higher ballot ${formatBallot(n.seen)}`,
     overtaken: 'an entry is chosen that it neither proposes nor knew of when it came to lead',
     'no-quorum': 'no quorum has answered it for two time-outs',
     transfer: 'its successor is ready',
@@ -90,24 +98,24 @@ export function sayStepDown([n]: Notes<'step-down'>): Wording {
   return {
     weight: leader ? 74 : 61,
     text: (s) =>
-      leader ? `${s.start} stops leading ${printBallot(n.ballot)}: ${why}.` : `${s.start} gives up ${printBallot(n.ballot)}: ${why}.`,
+      leader ? `${s.start} stops leading ${formatBallot(n.ballot)}: ${why}.` : `${s.start} gives up ${formatBallot(n.ballot)}: ${why}.`,
     rules: [n.why === 'no-quorum' ? 'E6' : n.why === 'transfer' ? 'H2' : 'L7'],
     topics: ['election'],
     interest: leader ? 'landmark' : 'notable',
   };
 }
 
-export function sayAbdicate([n]: Notes<'abdicate'>): Wording {
+export function describeAbdication([n]: NotesOfKind<'abdicate'>): EventSentence {
   return {
     weight: 10,
-    text: (s) => `${s.start} gives up ${printBallot(n.ballot)}: in Basic mode nobody stays leader.`,
+    text: (s) => `${s.start} gives up ${formatBallot(n.ballot)}: in Basic mode nobody stays leader.`,
     rules: ['E4'],
     topics: ['election'],
     interest: 'routine',
   };
 }
 
-export function sayLoseLeader([n]: Notes<'lose-leader'>, c: Context): Wording {
+export function describeLeaderLost([n]: NotesOfKind<'lose-leader'>, c: NarrationContext): EventSentence {
   const then = c.world.config.election === 'lazy' ? ' In this mode the next request starts an election.' : '';
   return {
     weight: 55,
@@ -118,44 +126,44 @@ export function sayLoseLeader([n]: Notes<'lose-leader'>, c: Context): Wording {
   };
 }
 
-export function sayBackOff([n]: Notes<'back-off'>, c: Context): Wording {
-  const alone = !c.record.notes.some((x) => x.kind === 'step-down');
+export function describeBackoff([n]: NotesOfKind<'back-off'>, c: NarrationContext): EventSentence {
+  const timedOut = !c.record.notes.some((x) => x.kind === 'step-down');
   const ble = c.world.config.election === 'ble';
-  const noQuorum = alone ? ' found no quorum in time and' : '';
+  const noQuorum = timedOut ? ' found no quorum in time and' : '';
   return {
     weight: 15,
     text: (s) =>
       `${s.start}${noQuorum} waits ${ble ? 'some rounds' : 'a random time'} before it starts another election: ${n.attempts === 1 ? 'one attempt has' : `${n.attempts} attempts in a row have`} failed.`,
     rules: [ble ? 'E9' : 'E2'],
     topics: ['election'],
-    interest: alone ? 'notable' : 'routine',
+    interest: timedOut ? 'notable' : 'routine',
   };
 }
 
 /** L3, L4: returns one sentence each for no-op, adopted and new proposals. */
-export function sayPropose(notes: Notes<'propose'>, c: Context): Wording[] {
-  const of = (why: 'new' | 'adopted' | 'filled'): Notes<'propose'>[0][] => notes.filter((n) => n.why === why);
-  const said: Wording[] = [];
+export function describeProposals(notes: NotesOfKind<'propose'>, c: NarrationContext): EventSentence[] {
+  const of = (why: 'new' | 'adopted' | 'filled'): NotesOfKind<'propose'>[0][] => notes.filter((n) => n.why === why);
+  const sentences: EventSentence[] = [];
   const filled = of('filled');
   const adopted = of('adopted');
   const fresh = of('new');
-  if (filled.length > 0) said.push(sayFilled(filled, c));
-  if (adopted.length > 0) said.push(sayAdopted(adopted, c));
-  if (fresh.length > 0) said.push(sayNew(fresh, c));
-  return said;
+  if (filled.length > 0) sentences.push(describeNoopProposals(filled, c));
+  if (adopted.length > 0) sentences.push(describeAdoptedProposals(adopted, c));
+  if (fresh.length > 0) sentences.push(describeNewProposals(fresh, c));
+  return sentences;
 }
 
-function sayFilled(notes: readonly Notes<'propose'>[0][], c: Context): Wording {
+function describeNoopProposals(notes: readonly NotesOfKind<'propose'>[0][], c: NarrationContext): EventSentence {
   const slots = notes.map((n) => n.slot);
-  const ballot = printBallot(notes[0]!.ballot);
+  const ballot = formatBallot(notes[0]!.ballot);
   const own = c.world.config.switches.includes('own-value');
-  const where = `In ${slotsNamed(slots)} no promise reported a vote`;
+  const where = `In ${formatSlotRanges(slots)} no promise reported a vote`;
   const noops = slots.length === 1 ? 'a no-op' : 'no-ops';
   return {
     weight: 70,
     text: (s) =>
       own
-        ? `${s.start} proposes ${noops} in ${slotsNamed(slots)} under ${ballot}, whatever was reported: that rule is switched off.`
+        ? `${s.start} proposes ${noops} in ${formatSlotRanges(slots)} under ${ballot}, whatever was reported: that rule is switched off.`
         : `${where}: ${s.inner} proposes ${noops} under ${ballot}.`,
     rules: ['L3'],
     topics: ['phase2'],
@@ -164,64 +172,64 @@ function sayFilled(notes: readonly Notes<'propose'>[0][], c: Context): Wording {
   };
 }
 
-function sayAdopted(notes: readonly Notes<'propose'>[0][], c: Context): Wording {
+function describeAdoptedProposals(notes: readonly NotesOfKind<'propose'>[0][], c: NarrationContext): EventSentence {
   const first = notes[0]!;
-  const bySlot = (n: Notes<'propose'>[0]): string => `${entryNamed(n.entry)} in slot ${n.slot}`;
-  const what = notes.length <= 3 ? joinWords(notes.map(bySlot)) : `what was reported in ${slotsNamed(notes.map((n) => n.slot))}`;
+  const bySlot = (n: NotesOfKind<'propose'>[0]): string => `${formatEntryPhrase(n.entry)} in slot ${n.slot}`;
+  const what = notes.length <= 3 ? joinWords(notes.map(bySlot)) : `what was reported in ${formatSlotRanges(notes.map((n) => n.slot))}`;
   const learning = c.record.happening.kind === 'timer';
   return {
     weight: 68,
-    text: (s) => `${s.start} adopts ${what}: ${highest(notes)}.`,
+    text: (s) => `${s.start} adopts ${what}: ${describeHighestBallot(notes)}.`,
     rules: learning ? ['L2', 'L3'] : ['L3'],
     topics: ['phase2'],
     interest: 'landmark',
     slot: first.slot,
-    command: commandOf(first.entry),
+    command: firstCommandName(first.entry),
   };
 }
 
 // Example: "the highest ballot reported was 2.n1, by n2 and n4". If the slots differ, only the ballots are listed.
-function highest(notes: readonly Notes<'propose'>[0][]): string {
-  const of = (n: Notes<'propose'>[0]): string => `${printBallot(n.from!)}, by ${names(n.reporters!)}`;
+function describeHighestBallot(notes: readonly NotesOfKind<'propose'>[0][]): string {
+  const of = (n: NotesOfKind<'propose'>[0]): string => `${formatBallot(n.from!)}, by ${formatNodeNames(n.reporters!)}`;
   const all = new Set(notes.map(of));
   if (all.size === 1) return `the highest ballot reported was ${of(notes[0]!)}`;
-  const ballots = [...new Set(notes.map((n) => printBallot(n.from!)))];
+  const ballots = [...new Set(notes.map((n) => formatBallot(n.from!)))];
   return ballots.length === 1
     ? `the highest ballot reported was ${ballots[0]!}`
     : `the highest ballots reported were ${joinWords(ballots, 4)}`;
 }
 
-function sayNew(notes: readonly Notes<'propose'>[0][], c: Context): Wording {
+function describeNewProposals(notes: readonly NotesOfKind<'propose'>[0][], c: NarrationContext): EventSentence {
   const first = notes[0]!;
   const slots: Slot[] = notes.map((n) => n.slot);
   const what =
     notes.length <= 3
-      ? joinWords(notes.map((n) => `${entryText(n.entry)} in slot ${n.slot}`))
-      : `${plural(notes.length, 'command')} in ${slotsNamed(slots)}`;
+      ? joinWords(notes.map((n) => `${formatShortEntry(n.entry)} in slot ${n.slot}`))
+      : `${plural(notes.length, 'command')} in ${formatSlotRanges(slots)}`;
   const early = c.record.sent.some((f) => f.message.type === 'Reply') && !c.record.notes.some((n) => n.kind === 'apply');
   return {
     weight: c.record.notes.some((n) => n.kind === 'chosen') ? 39 : 57,
     text: (s) =>
-      `${s.start} proposes ${what} under ${printBallot(first.ballot)}: ${notes.length === 1 ? 'the next free slot' : 'the next free slots'}. ${ownVote(slots, c)}` +
+      `${s.start} proposes ${what} under ${formatBallot(first.ballot)}: ${notes.length === 1 ? 'the next free slot' : 'the next free slots'}. ${describeOwnVote(slots, c)}` +
       (early ? ' The client is told “done” at once, before anyone else has voted: that rule is switched off.' : ''),
     rules: ['L4', 'D3'],
     topics: ['phase2'],
     interest: 'routine',
     slot: first.slot,
-    command: commandOf(first.entry),
+    command: firstCommandName(first.entry),
   };
 }
 
-function ownVote(slots: readonly Slot[], c: Context): string {
-  if (!slots.some((s) => countsIn(c, s))) return 'Its own vote counts for nothing: it is no member there.';
+function describeOwnVote(slots: readonly Slot[], c: NarrationContext): string {
+  if (!slots.some((s) => ownVoteCounts(c, s))) return 'Its own vote counts for nothing: it is no member there.';
   return c.world.config.switches.includes('vote-before-sync')
     ? 'Its own vote counts before it is synced: that rule is switched off.'
     : 'Its own vote counts once it is synced.';
 }
 
-export const sayThrifty = ([n]: Notes<'thrifty'>): Wording => ({
+export const describeThriftyQuorum = ([n]: NotesOfKind<'thrifty'>): EventSentence => ({
   weight: 42,
-  text: (s) => `${s.start} will ask only the fastest quorum to vote: ${names(n.quorum)}.`,
+  text: (s) => `${s.start} will ask only the fastest quorum to vote: ${formatNodeNames(n.quorum)}.`,
   rules: ['F4'],
   topics: ['phase2'],
   interest: 'notable',

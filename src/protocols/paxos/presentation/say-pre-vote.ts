@@ -1,34 +1,34 @@
 // Describes pre-vote requests and replies (E5).
-import { nameOf } from '../../../base/units.ts';
-import { printBallot } from '../algorithm/ballot.ts';
+import { formatAddress } from '../../../base/units.ts';
+import { formatBallot } from '../algorithm/ballot.ts';
 import { localTime } from '../../../core/sim/clock.ts';
-import type { Notes } from './say-acceptor.ts';
-import { whyCandidate } from './say-election.ts';
-import type { Context, Wording } from '../../../core/narration/wording.ts';
+import type { NotesOfKind } from './say-acceptor.ts';
+import { candidacyReason } from './say-election.ts';
+import type { NarrationContext, EventSentence } from '../../../core/narration/wording.ts';
 
-export function sayPreVote([n]: Notes<'pre-vote'>, c: Context): Wording | null {
+export function describePreVote([n]: NotesOfKind<'pre-vote'>, c: NarrationContext): EventSentence | null {
   if (c.record.notes.some((x) => x.kind === 'candidate')) return null; // The pre-vote succeeded, and the candidacy description is more informative.
   const base = { rules: ['E5'], topics: ['election', 'phase1'], interest: 'notable' } as const;
-  const ballot = printBallot(n.ballot);
+  const ballot = formatBallot(n.ballot);
   switch (n.stage) {
     case 'asked':
       return {
         ...base,
         weight: 64,
-        text: (s) => `${s.start} asks the others whether they would promise ${ballot}: ${whyCandidate(n.why!, c)}.`,
+        text: (s) => `${s.start} asks the others whether they would promise ${ballot}: ${candidacyReason(n.why!, c)}.`,
       };
     case 'granted':
       return {
         ...base,
         weight: 51,
-        text: (s) => `${s.start} would promise ${nameOf(n.node)} the ballot ${ballot}, and says so. It promises nothing yet.`,
+        text: (s) => `${s.start} would promise ${formatAddress(n.node)} the ballot ${ballot}, and says so. It promises nothing yet.`,
         interest: 'routine',
       };
     case 'refused':
       return {
         ...base,
         weight: 51,
-        text: (s) => `${s.start} would not promise ${nameOf(n.node)} a ballot now: ${whyNot(c)}.`,
+        text: (s) => `${s.start} would not promise ${formatAddress(n.node)} a ballot now: ${rejectionReason(c)}.`,
         interest: 'routine',
       };
     case 'counted':
@@ -36,17 +36,17 @@ export function sayPreVote([n]: Notes<'pre-vote'>, c: Context): Wording | null {
         ...base,
         weight: 50,
         text: (s) =>
-          `${s.start} counts ${nameOf(n.node)}’s ${n.granted === true ? 'yes' : 'no'}: ${n.count} of the ${n.needed} pre-votes that it needs.`,
+          `${s.start} counts ${formatAddress(n.node)}’s ${n.granted === true ? 'yes' : 'no'}: ${n.count} of the ${n.needed} pre-votes that it needs.`,
         interest: 'routine',
       };
   }
 }
 
-function whyNot(c: Context): string {
+function rejectionReason(c: NarrationContext): string {
   const sim = c.world.node(c.record.actor);
   const { node } = sim;
   if (node.role === 'leader') return 'it leads';
   const heard = node.heardAt !== null && localTime(sim.clock, c.world.now) - node.heardAt < node.settings.electionTimeoutMicros;
   if (!heard) return 'it has granted a lease that still lasts';
-  return node.leader === 0 ? 'it has just promised another node’s ballot' : `it hears ${nameOf(node.leader)}, which leads`;
+  return node.leader === 0 ? 'it has just promised another node’s ballot' : `it hears ${formatAddress(node.leader)}, which leads`;
 }

@@ -1,33 +1,38 @@
 import { describe, expect, it } from 'vitest';
-import { printBallot } from '../algorithm/ballot.ts';
-import { recordsOf } from '../../../core/sim/disk.ts';
-import { DEFAULT_CONFIG, type Config } from '../../../core/sim/config.ts';
+import { formatBallot } from '../algorithm/ballot.ts';
+import { diskRecords } from '../../../core/sim/disk.ts';
+import { DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
 import type { EventRecord } from '../../../core/sim/events.ts';
-import type { Input } from '../../../core/sim/inputs.ts';
+import type { WorldInput } from '../../../core/sim/inputs.ts';
 import { makeWorld, type World } from '../../../core/sim/world.ts';
-import { recoveredNodes, rowsFound, tellRecovery, type RecoveryStep } from './say-recovery.ts';
+import { recoveredNodes, rowsAtRecovery, describePaxosRecovery, type RecoveryStep } from './say-recovery.ts';
 
 /** Runs `events` events, applies the inputs, and returns the recovery steps of each node that the last input restarted. */
-function stories(config: Partial<Config>, events: number, ...inputs: Input[]): Map<number, readonly RecoveryStep[]> {
+function recoveryStepsAfter(config: Partial<WorldConfig>, events: number, ...inputs: WorldInput[]): Map<number, readonly RecoveryStep[]> {
   const world = makeWorld({ config: { ...DEFAULT_CONFIG, ...config } });
   while (world.events < events) world.step();
-  return tell(world, ...inputs).stories;
+  return applyAndDescribe(world, ...inputs).recoveries;
 }
 
-function tell(world: World, ...inputs: Input[]): { record: EventRecord; stories: Map<number, readonly RecoveryStep[]> } {
-  let told = new Map<number, readonly RecoveryStep[]>();
+function applyAndDescribe(
+  world: World,
+  ...inputs: WorldInput[]
+): { record: EventRecord; recoveries: Map<number, readonly RecoveryStep[]> } {
+  let stepsByNode = new Map<number, readonly RecoveryStep[]>();
   let record: EventRecord | null = null;
   for (const input of inputs) {
     const before = world.clone();
     record = world.apply(input, world.now);
     const done = record;
-    told = new Map(recoveredNodes(done).map((n) => [n, tellRecovery(rowsFound(before, done, n), done, world.node(n))]));
+    stepsByNode = new Map(
+      recoveredNodes(done).map((n) => [n, describePaxosRecovery(rowsAtRecovery(before, done, n), done, world.node(n))]),
+    );
   }
-  return { record: record!, stories: told };
+  return { record: record!, recoveries: stepsByNode };
 }
 
 const texts = (steps: readonly RecoveryStep[]): string[] => steps.map((s) => s.text);
-const restarted = (node: number): Input[] => [
+const restarted = (node: number): WorldInput[] => [
   { kind: 'crash', node },
   { kind: 'restart', node },
 ];
@@ -42,17 +47,17 @@ describe('[D7] recovery description', () => {
         });
         while (world.events < 500 + 40 * seed) world.step();
         for (const inputs of [restarted(1 + (seed % 5)), [{ kind: 'power-failure' } as const]]) {
-          const { stories: told } = tell(world, ...inputs);
-          expect(told.size).toBeGreaterThan(0);
-          for (const [id, steps] of told) {
+          const { recoveries: stepsByNode } = applyAndDescribe(world, ...inputs);
+          expect(stepsByNode.size).toBeGreaterThan(0);
+          for (const [id, steps] of stepsByNode) {
             const { node, disk } = world.node(id);
             const end = steps.at(-1)!;
             expect(end.kind).toBe('end');
-            expect(end.then.promised).toBe(node.promised.round === 0 ? '' : printBallot(node.promised));
+            expect(end.then.promised).toBe(node.promised.round === 0 ? '' : formatBallot(node.promised));
             const last = steps.at(-2)!.then;
             expect(last).toMatchObject({ chosenUpTo: node.commitIndex, appliedUpTo: node.appliedIndex });
             expect(last.checkpoint).toBe(node.checkpoint?.index ?? 0);
-            const records = [...recordsOf(disk)].length;
+            const records = [...diskRecords(disk)].length;
             expect(steps.filter((s) => s.lsn !== 0 && s.kind !== 'cut').length).toBe(records);
             cut += steps.filter((s) => s.kind === 'cut').length;
           }
@@ -63,7 +68,7 @@ describe('[D7] recovery description', () => {
   });
 
   it('lists the promise, votes and reapplied slots of a disk without a checkpoint', () => {
-    const steps = stories({ nodes: 3, seed: 3, clients: 1, election: 'lazy' }, 60, ...restarted(2)).get(2)!;
+    const steps = recoveryStepsAfter({ nodes: 3, seed: 3, clients: 1, election: 'lazy' }, 60, ...restarted(2)).get(2)!;
     expect(texts(steps)).toEqual([
       'Record 1: this is n2’s own disk.',
       'Record 2: the promise of 1.n1 is back.',
@@ -80,7 +85,9 @@ describe('[D7] recovery description', () => {
   });
 
   it('describes the checkpoint before the other records', () => {
-    const steps = stories({ nodes: 3, seed: 5, checkpointEvery: 5, clients: 3, thinkMicros: 5_000 }, 700, ...restarted(3)).get(3)!;
+    const steps = recoveryStepsAfter({ nodes: 3, seed: 5, checkpointEvery: 5, clients: 3, thinkMicros: 5_000 }, 700, ...restarted(3)).get(
+      3,
+    )!;
     expect(steps.slice(0, 2).map((s) => s.kind)).toEqual(['identity', 'checkpoint']);
     expect(steps[1]!.text).toMatch(
       /^Record \d+: the newest checkpoint is loaded: the state after slot \d+, with \d keys and \d sessions\./,
@@ -88,7 +95,7 @@ describe('[D7] recovery description', () => {
   });
 
   it('[D7] [D8] stops at a damaged record or lost disk, and reports that the node does not participate', () => {
-    const damaged = stories(
+    const damaged = recoveryStepsAfter(
       { nodes: 3, seed: 3 },
       200,
       { kind: 'crash', node: 1 },
@@ -100,7 +107,7 @@ describe('[D7] recovery description', () => {
       'Record 2 does not fit its checksum, and 11 records follow it: a crash never leaves that. n1 cannot know what it promised.',
       'n1 takes no part, since record 2 of its log is damaged, before records that are whole. It does not vote under its old name.',
     ]);
-    const lost = stories(
+    const lost = recoveryStepsAfter(
       { nodes: 3, seed: 3 },
       200,
       { kind: 'crash', node: 1 },
@@ -114,6 +121,6 @@ describe('[D7] recovery description', () => {
   });
 
   it('is absent for a newly added node', () => {
-    expect(stories({ nodes: 3 }, 100, { kind: 'add-node' }).size).toBe(0);
+    expect(recoveryStepsAfter({ nodes: 3 }, 100, { kind: 'add-node' }).size).toBe(0);
   });
 });

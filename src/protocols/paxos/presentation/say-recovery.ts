@@ -2,20 +2,20 @@
 // replay code (`protocols/paxos/algorithm/recovery.ts`) and the rows that the node actually read, so it cannot diverge from the real
 // recovery.
 import { plural } from '../../../base/words.ts';
-import { nameOf, type Lsn, type NodeId, type Slot } from '../../../base/units.ts';
-import { compareBallots, printBallot } from '../algorithm/ballot.ts';
-import { beginReplay, replayRecord, type Replay } from '../algorithm/recovery.ts';
+import { formatAddress, type Lsn, type NodeId, type Slot } from '../../../base/units.ts';
+import { compareBallots, formatBallot } from '../algorithm/ballot.ts';
+import { beginDiskReplay, replayRecord, type DiskReplayState } from '../algorithm/recovery.ts';
 import type { DiskRecord } from '../algorithm/records.ts';
-import type { EventRecord, AnyNote, AnyRecord } from '../../../core/sim/events.ts';
+import type { EventRecord, AnyNote, AnyEventRecord } from '../../../core/sim/events.ts';
 import type { DiskRow } from '../../../core/sim/inputs.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import type { AnyProtocol } from '../../../core/sim/protocol.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { World } from '../../../core/sim/world.ts';
-import { entryNamed, slotsNamed } from '../../../core/narration/wording.ts';
+import { formatEntryPhrase, formatSlotRanges } from '../../../core/narration/wording.ts';
 
 /** The node state recovered up to a given step. */
-export interface Recovered {
+export interface RecoveredState {
   /** The promised ballot, such as `2.n1`, or ''. */
   readonly promised: string;
   /** Last slot covered by the newest checkpoint, or 0. */
@@ -34,19 +34,19 @@ export interface RecoveryStep {
   readonly text: string;
   readonly rules: readonly string[];
   /** The recovered state after this step. */
-  readonly then: Recovered;
+  readonly then: RecoveredState;
 }
 
-export const isRecovery = ({ kind }: AnyNote): boolean => kind === 'recover' || kind === 'restart';
+export const isRecoveryNote = ({ kind }: AnyNote): boolean => kind === 'recover' || kind === 'restart';
 
 /** Returns the nodes that recovered from disk in an event, excluding newly added nodes. */
-export function recoveredNodes(record: AnyRecord): readonly NodeId[] {
+export function recoveredNodes(record: AnyEventRecord): readonly NodeId[] {
   if (record.worldNotes.some((n) => n.kind === 'added')) return [];
-  return record.notes.flatMap((n, i) => (isRecovery(n) ? [record.noteActors?.[i] ?? record.actor] : []));
+  return record.notes.flatMap((n, i) => (isRecoveryNote(n) ? [record.noteActors?.[i] ?? record.actor] : []));
 }
 
 /** Returns the disk rows that a node read on restart. `before` is the world before the event `record`. */
-export function rowsFound<P extends AnyProtocol>(before: World<P>, record: AnyRecord, node: NodeId): readonly DiskRow<P>[] {
+export function rowsAtRecovery<P extends AnyProtocol>(before: World<P>, record: AnyEventRecord, node: NodeId): readonly DiskRow<P>[] {
   const { rows } = before.node(node).disk;
   const crash = record.worldNotes.find((n) => n.kind === 'crashed' && n.node === node); // A power failure crashes and restarts a node in the same event.
   const lost = new Set(crash?.kind === 'crashed' ? crash.lost : []);
@@ -54,33 +54,33 @@ export function rowsFound<P extends AnyProtocol>(before: World<P>, record: AnyRe
 }
 
 /** `rows` are the disk rows before recovery, including torn ones. `after` is the node after the event. */
-export function tellRecovery(rows: readonly DiskRow<MultiPaxos>[], record: EventRecord, after: SimNode): readonly RecoveryStep[] {
-  const teller = new Teller(after);
-  const whole = teller.cutTail(rows);
-  const damaged = whole.findIndex((row) => row.flaw !== undefined);
+export function describePaxosRecovery(rows: readonly DiskRow<MultiPaxos>[], record: EventRecord, after: SimNode): readonly RecoveryStep[] {
+  const builder = new RecoveryStepBuilder(after);
+  const remainder = builder.cutTail(rows);
+  const damaged = remainder.findIndex((row) => row.flaw !== undefined);
   if (damaged >= 0) {
-    teller.records(whole.slice(0, damaged));
-    teller.damage(whole[damaged]!, whole.length - damaged - 1);
+    builder.records(remainder.slice(0, damaged));
+    builder.damage(remainder[damaged]!, remainder.length - damaged - 1);
   } else {
-    teller.records(whole);
-    teller.applied(record);
+    builder.records(remainder);
+    builder.applied(record);
   }
-  teller.end();
-  return teller.steps;
+  builder.end();
+  return builder.steps;
 }
 
 /** Accumulates the steps of one recovery. */
-class Teller {
+class RecoveryStepBuilder {
   readonly steps: RecoveryStep[] = [];
-  private readonly fold: Replay = beginReplay();
+  private readonly replay: DiskReplayState = beginDiskReplay();
   private readonly voted = new Set<Slot>();
   private readonly after: SimNode;
-  private readonly me: string;
+  private readonly nodeName: string;
   private appliedUpTo: Slot = 0;
 
   constructor(after: SimNode) {
     this.after = after;
-    this.me = nameOf(after.id);
+    this.nodeName = formatAddress(after.id);
   }
 
   /** Describes the torn tail and returns the rows without it. Checksums are verified before any record is replayed. */
@@ -88,9 +88,9 @@ class Teller {
     let end = rows.length;
     while (end > 0 && rows[end - 1]!.flaw === 'torn') end--;
     for (const row of rows.slice(end).reverse())
-      this.say(
+      this.addStep(
         'cut',
-        `Record ${row.lsn}, ${recordNamed(row.record)}, does not fit its checksum, and the mark that is written after it is missing: ${this.me} crashed before it was synced. It is cut off; nothing that depended on it had left.`,
+        `Record ${row.lsn}, ${formatDiskRecord(row.record)}, does not fit its checksum, and the mark that is written after it is missing: ${this.nodeName} crashed before it was synced. It is cut off; nothing that depended on it had left.`,
         ['D7'],
         row.lsn,
       );
@@ -107,13 +107,13 @@ class Teller {
   }
 
   damage(row: DiskRow<MultiPaxos>, behind: number): void {
-    const whole =
+    const remainder =
       behind === 0
         ? 'though its mark is there: it may have been synced, and others may rely on it'
         : `and ${plural(behind, 'record')} follow${behind === 1 ? 's' : ''} it: a crash never leaves that`;
-    this.say(
+    this.addStep(
       'damage',
-      `Record ${row.lsn} does not fit its checksum, ${whole}. ${this.me} cannot know what it promised.`,
+      `Record ${row.lsn} does not fit its checksum, ${remainder}. ${this.nodeName} cannot know what it promised.`,
       ['D7', 'D8'],
       row.lsn,
     );
@@ -126,9 +126,9 @@ class Teller {
       this.appliedUpTo = n.slot;
       const results = n.results.map((r) => (r.repeated ? 'answered from the session table' : `version ${r.result.version}`));
       const outcome = results.length === 0 ? '' : `: ${[...new Set(results)].join(', ')}`;
-      this.say(
+      this.addStep(
         'applied',
-        `Slot ${n.slot} is known to be chosen: ${entryNamed(n.entry)} is run through the state machine again${outcome}.`,
+        `Slot ${n.slot} is known to be chosen: ${formatEntryPhrase(n.entry)} is run through the state machine again${outcome}.`,
         ['R3'],
         0,
       );
@@ -138,52 +138,61 @@ class Teller {
   end(): void {
     const { node } = this.after;
     if (node.damage !== null)
-      return this.say('end', `${this.me} takes no part, since ${node.damage}. It does not vote under its old name.`, ['D7', 'D8'], 0);
-    const promised = node.promised.round === 0 ? 'it has promised nothing' : `it keeps its promise of ${printBallot(node.promised)}`;
+      return this.addStep(
+        'end',
+        `${this.nodeName} takes no part, since ${node.damage}. It does not vote under its old name.`,
+        ['D7', 'D8'],
+        0,
+      );
+    const promised = node.promised.round === 0 ? 'it has promised nothing' : `it keeps its promise of ${formatBallot(node.promised)}`;
     const open = [...this.voted].filter((s) => s > node.commitIndex).sort((a, b) => a - b);
     const unknown =
       open.length === 0
         ? ''
-        : ` It does not know whether ${slotsNamed(open)} ${open.length === 1 ? 'is' : 'are'} chosen: it has voted there, and will hear.`;
+        : ` It does not know whether ${formatSlotRanges(open)} ${open.length === 1 ? 'is' : 'are'} chosen: it has voted there, and will hear.`;
     const bound = node.barredUntil > 0 ? ' It refuses every candidate for one whole lease first.' : '';
-    this.say(
+    this.addStep(
       'end',
-      `${this.me} is back: ${promised}, ${node.commitIndex === 0 ? 'knows no slot to be chosen' : `knows slots up to ${node.commitIndex} to be chosen`}, and has applied ${node.appliedIndex === 0 ? 'none' : `up to slot ${node.appliedIndex}`}. It has forgotten who leads.${unknown}${bound}`,
+      `${this.nodeName} is back: ${promised}, ${node.commitIndex === 0 ? 'knows no slot to be chosen' : `knows slots up to ${node.commitIndex} to be chosen`}, and has applied ${node.appliedIndex === 0 ? 'none' : `up to slot ${node.appliedIndex}`}. It has forgotten who leads.${unknown}${bound}`,
       bound === '' ? ['D7'] : ['D7', 'Q3'],
       0,
     );
   }
 
   private noIdentity(): void {
-    const goesOn = this.after.node.damage === null;
-    this.say(
+    const continues = this.after.node.damage === null;
+    this.addStep(
       'identity',
-      `No record says whose disk this is: the disk was lost or emptied, and with it what the node had promised.${goesOn ? ` Rule D8 is off: ${this.me} goes on all the same.` : ''}`,
+      `No record says whose disk this is: the disk was lost or emptied, and with it what the node had promised.${continues ? ` Rule D8 is off: ${this.nodeName} goes on all the same.` : ''}`,
       ['D8'],
       0,
     );
   }
 
   private record({ lsn, record: r }: DiskRow<MultiPaxos>): void {
-    const { fold } = this;
+    const { replay: fold } = this;
     const before = { promised: fold.promised, chosenUpTo: fold.commitIndex };
     const covered = isCovered(r, fold);
     const replaced = r.type === 'vote' ? fold.log.vote(r.slot) : undefined;
     replayRecord(fold, r);
     if (r.type === 'vote' && !covered) this.voted.add(r.slot);
     if (r.type === 'checkpoint' && !covered) this.appliedUpTo = r.checkpoint.index;
-    const raised = compareBallots(fold.promised, before.promised) > 0 ? printBallot(fold.promised) : '';
+    const raised = compareBallots(fold.promised, before.promised) > 0 ? formatBallot(fold.promised) : '';
     const chosen = r.type !== 'identity' && r.type !== 'checkpoint' && r.commitIndex > before.chosenUpTo;
     const known = chosen ? ` When it was written, slots up to ${fold.commitIndex} were known to be chosen.` : '';
-    const { kind, text, rules } = covered ? this.sayCovered(r, raised) : this.sayRecord(r, raised, replaced !== undefined);
-    this.say(kind, `Record ${lsn}: ${text}${known}`, known === '' ? rules : [...rules, 'R2'], lsn);
+    const { kind, text, rules } = covered ? this.describeCovered(r, raised) : this.describeRecord(r, raised, replaced !== undefined);
+    this.addStep(kind, `Record ${lsn}: ${text}${known}`, known === '' ? rules : [...rules, 'R2'], lsn);
   }
 
-  private sayRecord(r: DiskRecord, raised: string, replaces: boolean): Pick<RecoveryStep, 'kind' | 'text' | 'rules'> {
+  private describeRecord(r: DiskRecord, raised: string, replaces: boolean): Pick<RecoveryStep, 'kind' | 'text' | 'rules'> {
     switch (r.type) {
       case 'identity': {
         const own = r.node === this.after.id;
-        return { kind: 'identity', text: own ? `this is ${this.me}’s own disk.` : `this disk is ${nameOf(r.node)}’s.`, rules: ['D8'] };
+        return {
+          kind: 'identity',
+          text: own ? `this is ${this.nodeName}’s own disk.` : `this disk is ${formatAddress(r.node)}’s.`,
+          rules: ['D8'],
+        };
       }
       case 'checkpoint': {
         const { index, state } = r.checkpoint;
@@ -198,34 +207,34 @@ class Teller {
       }
       case 'promise':
         return raised === ''
-          ? { kind: 'promise', text: `a promise of ${printBallot(r.ballot)}: a higher one has come back already.`, rules: ['D7'] }
+          ? { kind: 'promise', text: `a promise of ${formatBallot(r.ballot)}: a higher one has come back already.`, rules: ['D7'] }
           : { kind: 'promise', text: `the promise of ${raised} is back.`, rules: ['D7', 'A1'] };
       case 'vote': {
         const instead = replaces ? ' It takes the place of an earlier vote there.' : '';
         const promise = raised === '' ? '' : ` A vote is a promise too: ${raised}.`;
-        const vote = `the vote for ${entryNamed(r.entry)} in slot ${r.slot}, ballot ${printBallot(r.ballot)}, is back`;
+        const vote = `the vote for ${formatEntryPhrase(r.entry)} in slot ${r.slot}, ballot ${formatBallot(r.ballot)}, is back`;
         return { kind: 'vote', text: `${vote}.${instead}${promise}`, rules: ['D7', 'A3'] };
       }
       case 'learned':
         return {
           kind: 'learned',
-          text: `${entryNamed(r.entry)} is chosen in slot ${r.slot}: ${this.me} had learned it from another node.`,
+          text: `${formatEntryPhrase(r.entry)} is chosen in slot ${r.slot}: ${this.nodeName} had learned it from another node.`,
           rules: ['D7', 'R2'],
         };
     }
   }
 
-  private sayCovered(r: DiskRecord, raised: string): Pick<RecoveryStep, 'kind' | 'text' | 'rules'> {
+  private describeCovered(r: DiskRecord, raised: string): Pick<RecoveryStep, 'kind' | 'text' | 'rules'> {
     const promise = raised === '' ? '' : ` Its promise counts: ${raised}.`;
-    return { kind: 'covered', text: `${recordNamed(r)}: the checkpoint covers it.${promise}`, rules: ['D7', 'D6'] };
+    return { kind: 'covered', text: `${formatDiskRecord(r)}: the checkpoint covers it.${promise}`, rules: ['D7', 'D6'] };
   }
 
-  private say(kind: RecoveryStep['kind'], text: string, rules: readonly string[], lsn: Lsn): void {
-    const { fold, after } = this;
+  private addStep(kind: RecoveryStep['kind'], text: string, rules: readonly string[], lsn: Lsn): void {
+    const { replay: fold, after } = this;
     const end = kind === 'end' && after.node.damage === null;
     const checkpoint = fold.checkpoint?.index ?? 0;
-    const then: Recovered = {
-      promised: fold.promised.round === 0 ? '' : printBallot(fold.promised),
+    const then: RecoveredState = {
+      promised: fold.promised.round === 0 ? '' : formatBallot(fold.promised),
       checkpoint,
       votes: this.voted.size,
       chosenUpTo: end ? after.node.commitIndex : Math.max(fold.commitIndex, checkpoint),
@@ -247,22 +256,22 @@ function newestCheckpoint(rows: readonly DiskRow<MultiPaxos>[]): DiskRow<MultiPa
 }
 
 // The newest checkpoint is loaded first, and supersedes older checkpoints and all slots up to its index.
-function isCovered(r: DiskRecord, { checkpoint }: Replay): boolean {
+function isCovered(r: DiskRecord, { checkpoint }: DiskReplayState): boolean {
   if (checkpoint === null) return false;
   if (r.type === 'checkpoint') return true;
   return (r.type === 'vote' || r.type === 'learned') && r.slot <= checkpoint.index;
 }
 
-function recordNamed(r: DiskRecord): string {
+function formatDiskRecord(r: DiskRecord): string {
   switch (r.type) {
     case 'identity':
       return 'whose disk this is';
     case 'promise':
-      return `a promise of ${printBallot(r.ballot)}`;
+      return `a promise of ${formatBallot(r.ballot)}`;
     case 'vote':
-      return `a vote for ${entryNamed(r.entry)} in slot ${r.slot}`;
+      return `a vote for ${formatEntryPhrase(r.entry)} in slot ${r.slot}`;
     case 'learned':
-      return `${entryNamed(r.entry)}, learned in slot ${r.slot}`;
+      return `${formatEntryPhrase(r.entry)}, learned in slot ${r.slot}`;
     case 'checkpoint':
       return `a checkpoint of slot ${r.checkpoint.index}`;
   }

@@ -1,10 +1,10 @@
 // Describes the stages of a leadership transfer (H1–H3).
-import { nameOf } from '../../../base/units.ts';
-import type { TransferRefusal } from '../algorithm/effects.ts';
-import type { Notes } from './say-acceptor.ts';
-import type { Wording } from '../../../core/narration/wording.ts';
+import { formatAddress } from '../../../base/units.ts';
+import type { TransferRejectionReason } from '../algorithm/effects.ts';
+import type { NotesOfKind } from './say-acceptor.ts';
+import type { EventSentence } from '../../../core/narration/wording.ts';
 
-const whyNot = (to: string): Readonly<Record<TransferRefusal, string>> => ({
+const rejectionReasons = (to: string): Readonly<Record<TransferRejectionReason, string>> => ({
   'no-leader': 'no node stays leader',
   leads: `${to} leads already`,
   'no-member': `${to} is not a member, or is about to be removed`,
@@ -13,11 +13,11 @@ const whyNot = (to: string): Readonly<Record<TransferRefusal, string>> => ({
   'too-slow': `${to} has not caught up in time, or slots are still open`,
 });
 
-export const sayTransfer = (notes: Notes<'transfer'>): Wording[] =>
+export const describeLeaderTransfer = (notes: NotesOfKind<'transfer'>): EventSentence[] =>
   notes.map((n) => {
-    const to = nameOf(n.to);
-    const why = n.why === undefined ? '' : whyNot(to)[n.why];
-    const does = {
+    const to = formatAddress(n.to);
+    const why = n.why === undefined ? '' : rejectionReasons(to)[n.why];
+    const phrase = {
       asked: `is asked to transfer the leadership to ${to}. It first checks that ${to} answers and has caught up`,
       preferred: `starts to transfer the leadership to ${to}, the preferred leader`,
       refused: `does not transfer the leadership to ${to}: ${why}`,
@@ -27,7 +27,7 @@ export const sayTransfer = (notes: Notes<'transfer'>): Wording[] =>
     }[n.stage];
     return {
       weight: 73,
-      text: (s) => `${s.start} ${does}.`,
+      text: (s) => `${s.start} ${phrase}.`,
       rules: [n.stage === 'sent' ? 'H2' : n.stage === 'preferred' ? 'H3' : 'H1'],
       topics: ['election'],
       interest: n.stage === 'sent' ? 'landmark' : 'notable',

@@ -1,70 +1,80 @@
 // Formats Multi-Paxos notes compactly for golden scenario output.
 import { assertNever } from '../../../base/assert.ts';
-import { nameOf, type NodeId, type Slot } from '../../../base/units.ts';
-import { printBallot } from '../algorithm/ballot.ts';
-import type { AppliedResult, Note } from '../algorithm/effects.ts';
-import { printEntry, printSession } from '../../common/entry.ts';
+import { formatAddress, type NodeId, type Slot } from '../../../base/units.ts';
+import { formatBallot } from '../algorithm/ballot.ts';
+import type { AppliedResult, NodeNote } from '../algorithm/effects.ts';
+import { formatEntry, formatSession } from '../../common/entry.ts';
 
-const names = (nodes: readonly NodeId[]): string => nodes.map(nameOf).join(' ');
+const names = (nodes: readonly NodeId[]): string => nodes.map(formatAddress).join(' ');
 const slots = (list: readonly Slot[]): string => (list.length === 0 ? '' : ` ${list.join(' ')}`);
 
-export function terseNote(n: Note): string {
+export function formatPaxosNote(n: NodeNote): string {
   switch (n.kind) {
     case 'recover':
       if (n.damage !== null) return `takes no part: ${n.damage}`;
-      return `recovers ${n.replayed} ${n.replayed === 1 ? 'record' : 'records'}: promised ${printBallot(n.promised)}, chosen up to ${n.applied}`;
+      return `recovers ${n.replayed} ${n.replayed === 1 ? 'record' : 'records'}: promised ${formatBallot(n.promised)}, chosen up to ${n.applied}`;
     case 'promise':
       return n.votes === 0
-        ? `promises ${printBallot(n.ballot)}`
-        : `promises ${printBallot(n.ballot)} with ${n.votes} ${n.votes === 1 ? 'vote' : 'votes'}`;
+        ? `promises ${formatBallot(n.ballot)}`
+        : `promises ${formatBallot(n.ballot)} with ${n.votes} ${n.votes === 1 ? 'vote' : 'votes'}`;
     case 'refuse':
-      return `refuses ${n.what} ${n.slot === undefined ? '' : `${n.slot} `}${printBallot(n.ballot)}: promised ${printBallot(n.promised)}`;
+      return `refuses ${n.what} ${n.slot === undefined ? '' : `${n.slot} `}${formatBallot(n.ballot)}: promised ${formatBallot(n.promised)}`;
     case 'pre-vote':
-      return tersePreVote(n);
+      return formatPreVote(n);
     case 'candidate':
-      return `starts an election with ${printBallot(n.ballot)} (${n.why})`;
+      return `starts an election with ${formatBallot(n.ballot)} (${n.why})`;
     case 'promised':
       return `${n.count} of ${n.needed} promises`;
     case 'lead':
-      return `leads ${printBallot(n.ballot)} by ${n.quorum.length === 0 ? 'nobody’s promise' : names(n.quorum)}`;
+      return `leads ${formatBallot(n.ballot)} by ${n.quorum.length === 0 ? 'nobody’s promise' : names(n.quorum)}`;
     case 'step-down':
-      return `steps down from ${printBallot(n.ballot)} (${n.was}): ${WHY_DOWN[n.why] ?? `${printBallot(n.seen)} is above`}`;
+      return `steps down from ${formatBallot(n.ballot)} (${n.was}): ${STEP_DOWN_REASONS[n.why] ?? `${formatBallot(n.seen)} is above`}`;
     case 'transfer':
-      return `transfer to ${nameOf(n.to)}: ${n.stage}${n.why === undefined ? '' : ` (${n.why})`}`;
+      return `transfer to ${formatAddress(n.to)}: ${n.stage}${n.why === undefined ? '' : ` (${n.why})`}`;
     case 'ble':
-      return `round ends: ${n.stage} ${printBallot(n.ballot)}`;
+      return `round ends: ${n.stage} ${formatBallot(n.ballot)}`;
     case 'thrifty':
       return `fastest are ${names(n.quorum)}`;
     case 'abdicate':
-      return `gives up ${printBallot(n.ballot)}`;
+      return `gives up ${formatBallot(n.ballot)}`;
     case 'lose-leader':
-      return `suspects that ${nameOf(n.leader)} failed`;
+      return `suspects that ${formatAddress(n.leader)} failed`;
     case 'back-off':
       return `backs off (${n.attempts})`;
     case 'follow':
-      return `follows ${nameOf(n.leader)} in ${printBallot(n.ballot)}`;
+      return `follows ${formatAddress(n.leader)} in ${formatBallot(n.ballot)}`;
     default:
-      return isLater(n) ? terseLaterNote(n) : terseSlotNote(n);
+      return isExtensionNote(n) ? formatExtensionNote(n) : formatSlotNote(n);
   }
 }
 
-const WHY_DOWN: Partial<Record<Extract<Note, { kind: 'step-down' }>['why'], string>> = {
+const STEP_DOWN_REASONS: Partial<Record<Extract<NodeNote, { kind: 'step-down' }>['why'], string>> = {
   transfer: 'its successor is ready',
   overtaken: 'others have chosen',
   'no-quorum': 'no quorum answers',
 };
 
-function tersePreVote(n: Extract<Note, { kind: 'pre-vote' }>): string {
-  if (n.stage === 'asked') return `asks for pre-votes for ${printBallot(n.ballot)} (${n.why})`;
+function formatPreVote(n: Extract<NodeNote, { kind: 'pre-vote' }>): string {
+  if (n.stage === 'asked') return `asks for pre-votes for ${formatBallot(n.ballot)} (${n.why})`;
   if (n.stage === 'counted') return `${n.count} of ${n.needed} pre-votes`;
-  return n.stage === 'granted' ? `would promise ${printBallot(n.ballot)}` : `would not promise ${printBallot(n.ballot)}`;
+  return n.stage === 'granted' ? `would promise ${formatBallot(n.ballot)}` : `would not promise ${formatBallot(n.ballot)}`;
 }
 
-const LATER = ['checkpoint', 'name-checkpoint', 'truncate', 'offer', 'install', 'configuration', 'membership', 'read', 'lease'] as const;
-type LaterNote = Extract<Note, { kind: (typeof LATER)[number] }>;
-const isLater = (n: Note): n is LaterNote => (LATER as readonly string[]).includes(n.kind);
+const EXTENSION_NOTE_KINDS = [
+  'checkpoint',
+  'name-checkpoint',
+  'truncate',
+  'offer',
+  'install',
+  'configuration',
+  'membership',
+  'read',
+  'lease',
+] as const;
+type ExtensionNote = Extract<NodeNote, { kind: (typeof EXTENSION_NOTE_KINDS)[number] }>;
+const isExtensionNote = (n: NodeNote): n is ExtensionNote => (EXTENSION_NOTE_KINDS as readonly string[]).includes(n.kind);
 
-function terseLaterNote(n: LaterNote): string {
+function formatExtensionNote(n: ExtensionNote): string {
   switch (n.kind) {
     case 'checkpoint':
       return `checkpoint ${n.index} ${n.stage}${n.stage === 'begun' ? ` (${n.bytes} bytes)` : ''}`;
@@ -73,23 +83,23 @@ function terseLaterNote(n: LaterNote): string {
     case 'truncate':
       return `cuts its log up to ${n.index}`;
     case 'offer':
-      return `gives ${nameOf(n.to)} checkpoint ${n.index}`;
+      return `gives ${formatAddress(n.to)} checkpoint ${n.index}`;
     case 'install':
-      return `installs checkpoint ${n.index} of ${nameOf(n.from)}`;
+      return `installs checkpoint ${n.index} of ${formatAddress(n.from)}`;
     case 'configuration':
       return `{${names(n.members)}} governs from ${n.from}`;
     case 'membership':
-      return `${STAGES[n.stage]} {${names(n.members)}}`;
+      return `${MEMBERSHIP_STAGE_LABELS[n.stage]} {${names(n.members)}}`;
     case 'read':
-      return terseRead(n);
+      return formatRead(n);
     case 'lease':
-      return terseLease(n);
+      return formatLease(n);
     default:
       return assertNever(n);
   }
 }
 
-const STAGES: Readonly<Record<Extract<Note, { kind: 'membership' }>['stage'], string>> = {
+const MEMBERSHIP_STAGE_LABELS: Readonly<Record<Extract<NodeNote, { kind: 'membership' }>['stage'], string>> = {
   asked: 'is asked for',
   refused: 'refuses',
   cancelled: 'gives up',
@@ -104,21 +114,21 @@ const STAGES: Readonly<Record<Extract<Note, { kind: 'membership' }>['stage'], st
 };
 
 // Times are on the node's local clock.
-function terseLease(n: Extract<Note, { kind: 'lease' }>): string {
+function formatLease(n: Extract<NodeNote, { kind: 'lease' }>): string {
   const until = `until ${(n.until / 1000).toFixed(3)} on its clock`;
-  if (n.what === 'refused') return n.whose === 'leader' ? `is held back by a lease ${until}` : `refuses ${nameOf(n.node)} a lease`;
-  return n.what === 'granted' ? `grants ${nameOf(n.node)} a lease, counted ${until}` : `holds a lease ${until}`;
+  if (n.what === 'refused') return n.whose === 'leader' ? `is held back by a lease ${until}` : `refuses ${formatAddress(n.node)} a lease`;
+  return n.what === 'granted' ? `grants ${formatAddress(n.node)} a lease, counted ${until}` : `holds a lease ${until}`;
 }
 
-function terseRead(n: Extract<Note, { kind: 'read' }>): string {
-  const read = `read ${printSession(n.session)}#${n.sequence}`;
+function formatRead(n: Extract<NodeNote, { kind: 'read' }>): string {
+  const read = `read ${formatSession(n.session)}#${n.sequence}`;
   if (n.stage === 'asked') return `${read} waits (${n.mode})`;
   if (n.stage === 'confirmed') return `${read} confirmed by ${n.by} at ${n.index}`;
   return `${read} answered at ${n.index}${n.behind === 0 ? '' : `, ${n.behind} behind`}`;
 }
 
 type SlotNote = Exclude<
-  Exclude<Note, LaterNote>,
+  Exclude<NodeNote, ExtensionNote>,
   {
     kind:
       | 'recover'
@@ -139,7 +149,7 @@ type SlotNote = Exclude<
   }
 >;
 
-function terseSlotNote(n: SlotNote): string {
+function formatSlotNote(n: SlotNote): string {
   switch (n.kind) {
     case 'propose': {
       const why =
@@ -147,23 +157,23 @@ function terseSlotNote(n: SlotNote): string {
           ? ''
           : n.why === 'filled'
             ? ' (nobody reported a vote)'
-            : ` (from ${printBallot(n.from!)}, by ${names(n.reporters!)})`;
-      return `proposes ${n.slot} ${printEntry(n.entry)}${why}`;
+            : ` (from ${formatBallot(n.from!)}, by ${names(n.reporters!)})`;
+      return `proposes ${n.slot} ${formatEntry(n.entry)}${why}`;
     }
     case 'vote':
-      return `votes ${n.slot} ${printBallot(n.ballot)}${n.again ? ' as before' : ''}`;
+      return `votes ${n.slot} ${formatBallot(n.ballot)}${n.again ? ' as before' : ''}`;
     case 'count':
       return `${n.count} of ${n.needed} votes for ${n.slot}`;
     case 'chosen':
       return `${n.slot} is chosen (${n.how})`;
     case 'apply':
-      return `applies ${n.slot}${n.results.map(terseResult).join('')}`;
+      return `applies ${n.slot}${n.results.map(formatResult).join('')}`;
     case 'queue':
-      return `keeps ${printSession(n.session)}#${n.sequence} waiting (${n.why})`;
+      return `keeps ${formatSession(n.session)}#${n.sequence} waiting (${n.why})`;
     case 'known':
-      return `knows ${printSession(n.session)}#${n.sequence} (${n.why})`;
+      return `knows ${formatSession(n.session)}#${n.sequence} (${n.why})`;
     case 'ask':
-      return `asks ${nameOf(n.from)} for ${n.fromSlot === n.upTo ? n.upTo : `${n.fromSlot} to ${n.upTo}`}`;
+      return `asks ${formatAddress(n.from)} for ${n.fromSlot === n.upTo ? n.upTo : `${n.fromSlot} to ${n.upTo}`}`;
     case 'resend':
       return `sends ${n.what}${slots(n.slots)} again to ${names(n.to)}`;
     case 'ignore':
@@ -173,4 +183,4 @@ function terseSlotNote(n: SlotNote): string {
   }
 }
 
-const terseResult = (r: AppliedResult): string => (r.repeated ? ' (repeated: no effect)' : '');
+const formatResult = (r: AppliedResult): string => (r.repeated ? ' (repeated: no effect)' : '');

@@ -1,6 +1,6 @@
 // A multi-step fault that random faults do not produce: a former leader's heartbeat arrives after another node is elected.
 import type { Flight as FlightOf } from '../../../core/sim/events.ts';
-import type { Input } from '../../../core/sim/inputs.ts';
+import type { WorldInput } from '../../../core/sim/inputs.ts';
 import type { AnyProtocol } from '../../../core/sim/protocol.ts';
 import type { SimNode as NodeOf } from '../../../core/sim/sim-node.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
@@ -9,16 +9,16 @@ type SimNode = NodeOf<AnyProtocol>;
 type Flight = FlightOf<AnyProtocol>;
 
 /** A multi-step fault. Yields the inputs to apply after each event. */
-export type Story = Generator<readonly Input[], void>;
+export type FaultScript = Generator<readonly WorldInput[], void>;
 
 /** Maximum number of events to wait for a condition. */
-const PATIENCE = 400;
+const MAX_WAIT_EVENTS = 400;
 
 // A node misses an election but hears the new leader, so it has an old promise and a new lease. It then receives a delayed heartbeat from
 // the former leader, which campaigns again.
-export function* lateHeartbeat(world: AnyWorld): Story {
-  const until = function* (holds: () => boolean): Generator<readonly Input[], boolean> {
-    for (let i = 0; i < PATIENCE && !holds(); i++) yield [];
+export function* lateHeartbeatScript(world: AnyWorld): FaultScript {
+  const until = function* (holds: () => boolean): Generator<readonly WorldInput[], boolean> {
+    for (let i = 0; i < MAX_WAIT_EVENTS && !holds(); i++) yield [];
     return holds();
   };
   const leads = (n: SimNode): boolean => n.status === 'up' && n.node.leadership !== null;
@@ -27,17 +27,17 @@ export function* lateHeartbeat(world: AnyWorld): Story {
   if (first === undefined || others.length < 2) return;
   const [second, third] = others as [SimNode, SimNode];
   const all = world.nodes.map((n) => n.id);
-  const alone = (n: SimNode): Input => ({ kind: 'partition', groups: [[n.id], all.filter((id) => id !== n.id)] });
+  const partitionOff = (n: SimNode): WorldInput => ({ kind: 'partition', groups: [[n.id], all.filter((id) => id !== n.id)] });
   const heartbeat = (): Flight | undefined =>
     world.flights().find((f) => f.message.type === 'Heartbeat' && f.from === first.id && f.to === third.id && f.fate === 'arrive');
   if (!(yield* until(() => heartbeat() !== undefined))) return;
   const late = heartbeat()!.id;
-  yield [{ kind: 'hold', flight: late }, { kind: 'crash', node: first.id }, { kind: 'restart', node: first.id }, alone(third)];
-  const over = world.now + 2 * world.config.leaseMicros;
-  if (!(yield* until(() => world.now > over))) return;
+  yield [{ kind: 'hold', flight: late }, { kind: 'crash', node: first.id }, { kind: 'restart', node: first.id }, partitionOff(third)];
+  const leaseExpiry = world.now + 2 * world.config.leaseMicros;
+  if (!(yield* until(() => world.now > leaseExpiry))) return;
   yield [{ kind: 'campaign', node: second.id }];
   if (!(yield* until(() => leads(second)))) return;
-  yield [alone(first)];
+  yield [partitionOff(first)];
   if (!(yield* until(() => third.node.leader === second.id))) return;
-  yield [{ kind: 'deliver', flight: late }, alone(second), { kind: 'campaign', node: first.id }];
+  yield [{ kind: 'deliver', flight: late }, partitionOff(second), { kind: 'campaign', node: first.id }];
 }

@@ -3,10 +3,10 @@ import type { Message } from '../algorithm/messages.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { World } from '../../../core/sim/world.ts';
-import type { Bounds } from '../../../core/search/bounds.ts';
-import type { Explorable } from '../../../core/search/explorable.ts';
+import type { ExplorationBounds } from '../../../core/search/bounds.ts';
+import type { ExplorerProtocolAdapter } from '../../../core/search/explorable.ts';
 
-export const OF_PAXOS: Explorable<MultiPaxos> = {
+export const PAXOS_EXPLORER_ADAPTER: ExplorerProtocolAdapter<MultiPaxos> = {
   acksMatter,
   ackFields: ['acks'],
   isSpent,
@@ -14,7 +14,7 @@ export const OF_PAXOS: Explorable<MultiPaxos> = {
 };
 
 /** Returns the ballot that the message replies to, or null if it is not such a reply. */
-function answered(m: Message): Ballot | null {
+function repliedBallot(m: Message): Ballot | null {
   if (m.type === 'Promise' || m.type === 'Accepted' || m.type === 'HeartbeatAck') return m.ballot;
   return m.type === 'Reject' ? m.refused : null;
 }
@@ -25,7 +25,7 @@ function answered(m: Message): Ballot | null {
  * the node's current ballot, a promise or vote counts only once (L1, L5, R1).
  */
 function isSpent(n: SimNode, m: Message, mayCrash: boolean, acksMatter: boolean): boolean {
-  const ballot = answered(m);
+  const ballot = repliedBallot(m);
   if (ballot === null || n.status !== 'up') return false;
   if (n.node.ballot.round === ballot.round && n.node.ballot.node === ballot.node) return !acksMatter || m.type !== 'HeartbeatAck';
   if (!mayCrash) return n.node.roundSeen >= ballot.round;
@@ -36,7 +36,7 @@ function isSpent(n: SimNode, m: Message, mayCrash: boolean, acksMatter: boolean)
  * Whether heartbeat acknowledgments can still affect behavior, through a lease, a read that bypasses the log, a membership change (Q2, Q3,
  * M5, M6) or a timer. The explorer never starts any of the first three.
  */
-function acksMatter({ header, sessions, nodes }: World, bounds: Bounds): boolean {
+function acksMatter({ header, sessions, nodes }: World, bounds: ExplorationBounds): boolean {
   const { leaseMicros, followerLeaseMicros, checkpointPolicy } = header.config;
   if (bounds.timers > 0 || leaseMicros > 0 || followerLeaseMicros > 0 || checkpointPolicy === 'coordinated') return true;
   if (sessions.some((s) => s.operation !== null && s.mode !== 'log')) return true;

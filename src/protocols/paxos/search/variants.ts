@@ -1,52 +1,52 @@
 // Multi-Paxos variants in the search: ballot leader election, flexible quorums, thrifty leaders, witnesses and leadership transfers. They
 // use a separate random stream and only some seeds, so adding a variant does not change the other seeds.
-import { below, chance, makeStream, pick, type Stream } from '../../../base/prng.ts';
-import type { Config } from '../../../core/sim/config.ts';
+import { randomBelow, randomChance, makeRandomStream, pickRandom, type RandomStream } from '../../../base/prng.ts';
+import type { WorldConfig } from '../../../core/sim/config.ts';
 import type { EventRecord } from '../../../core/sim/events.ts';
-import type { Input } from '../../../core/sim/inputs.ts';
+import type { WorldInput } from '../../../core/sim/inputs.ts';
 import type { AnyProtocol } from '../../../core/sim/protocol.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
-import { Chaos } from '../../../core/search/chaos.ts';
+import { FaultInjector } from '../../../core/search/chaos.ts';
 
 /** True for every fifth Multi-Paxos seed above 100, if all rules are enabled. */
-export const hasVariants = ({ seed, protocol, switches }: Config): boolean =>
+export const usesPaxosVariants = ({ seed, protocol, switches }: WorldConfig): boolean =>
   protocol === 'multi-paxos' && switches.length === 0 && seed > 100 && seed % 5 === 0;
 
 /** Picks the variant settings for a seed and injects its faults. Stateful; use one instance per run. */
-export class Variants {
-  readonly config: Partial<Config>;
-  private readonly chaos: Chaos;
-  private readonly stream: Stream;
-  private readonly actPpm: number;
+export class VariantInjector {
+  readonly config: Partial<WorldConfig>;
+  private readonly chaos: FaultInjector;
+  private readonly stream: RandomStream;
+  private readonly operatorActionPpm: number;
 
-  constructor({ seed, nodes }: Config) {
-    const s = makeStream(seed, 'search variants');
-    const quorum2 = chance(s, 500_000) ? 1 + below(s, nodes) : 0;
-    const witnesses = chance(s, 400_000) ? below(s, nodes) : 0;
+  constructor({ seed, nodes }: WorldConfig) {
+    const s = makeRandomStream(seed, 'search variants');
+    const quorum2 = randomChance(s, 500_000) ? 1 + randomBelow(s, nodes) : 0;
+    const witnesses = randomChance(s, 400_000) ? randomBelow(s, nodes) : 0;
     this.config = {
-      ...(chance(s, 350_000) && { election: 'ble' }),
+      ...(randomChance(s, 350_000) && { election: 'ble' }),
       quorum1: quorum2 === 0 ? 0 : nodes + 1 - quorum2,
       quorum2,
       witnesses,
-      thrifty: chance(s, 400_000),
-      preferredLeader: chance(s, 300_000) ? 1 + below(s, nodes) : 0,
+      thrifty: randomChance(s, 400_000),
+      preferredLeader: randomChance(s, 300_000) ? 1 + randomBelow(s, nodes) : 0,
     };
     // With witnesses or flexible quorums, a lost disk may hold the only copy of the state or be needed by every quorum.
-    this.chaos = new Chaos(seed, [], quorum2 > 0 || witnesses > 0 ? ['lose-disk', 'damage'] : []);
-    this.actPpm = pick(s, [0, 5_000, 20_000]);
+    this.chaos = new FaultInjector(seed, [], quorum2 > 0 || witnesses > 0 ? ['lose-disk', 'damage'] : []);
+    this.operatorActionPpm = pickRandom(s, [0, 5_000, 20_000]);
     this.stream = s;
   }
 
   /** Returns the faults and operator actions to apply after an event. Usually empty. */
-  after(record: EventRecord<AnyProtocol>, world: AnyWorld): readonly Input[] {
+  after(record: EventRecord<AnyProtocol>, world: AnyWorld): readonly WorldInput[] {
     return [...this.chaos.after(record, world), ...this.operate(world)];
   }
 
-  private operate(world: AnyWorld): readonly Input[] {
+  private operate(world: AnyWorld): readonly WorldInput[] {
     const s = this.stream;
-    if (!chance(s, this.actPpm)) return [];
-    if (chance(s, 800_000)) return [{ kind: 'transfer', to: pick(s, world.nodes).id }];
-    if (chance(s, 500_000)) return [{ kind: 'set', field: 'thrifty', value: !world.config.thrifty }];
-    return [{ kind: 'set', field: 'preferredLeader', value: below(s, world.nodes.length + 1) }];
+    if (!randomChance(s, this.operatorActionPpm)) return [];
+    if (randomChance(s, 800_000)) return [{ kind: 'transfer', to: pickRandom(s, world.nodes).id }];
+    if (randomChance(s, 500_000)) return [{ kind: 'set', field: 'thrifty', value: !world.config.thrifty }];
+    return [{ kind: 'set', field: 'preferredLeader', value: randomBelow(s, world.nodes.length + 1) }];
   }
 }

@@ -1,52 +1,59 @@
-import { nameOf } from '../../../base/units.ts';
-import { formatSpan, listNodes, membersText, plural } from '../../../base/words.ts';
-import { printBallot } from '../algorithm/ballot.ts';
+import { formatAddress } from '../../../base/units.ts';
+import { formatDuration, formatNodeList, formatMembers, plural } from '../../../base/words.ts';
+import { formatBallot } from '../algorithm/ballot.ts';
 import type { Checkpoint } from '../algorithm/checkpoint.ts';
-import { entryText, printEntry } from '../../common/entry.ts';
+import { formatShortEntry, formatEntry } from '../../common/entry.ts';
 import type { Message, PromiseMessage } from '../algorithm/messages.ts';
 import type { ClientMessage } from '../../../core/sim/messages/client.ts';
-import { chosenWords, entryWords, MAX_LISTED, more, type MessageFields, type MessageTable } from '../../../core/sim/messages/spec.ts';
+import {
+  describeSlotBound,
+  describeLogEntry,
+  MAX_LISTED_ENTRIES,
+  formatOverflowSuffix,
+  type MessageFields,
+  type MessageTable,
+} from '../../../core/sim/messages/spec.ts';
 
 export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
   PreVote: {
     kind: 'phase1',
     answers: false,
-    label: (m) => `Pre-vote ${printBallot(m.ballot)}`,
-    name: (m) => `PreVote of ${printBallot(m.ballot)}`,
-    line: (m) => `PreVote ${printBallot(m.ballot)}`,
-    fields: (m) => [['Would be', printBallot(m.ballot)]],
+    label: (m) => `Pre-vote ${formatBallot(m.ballot)}`,
+    name: (m) => `PreVote of ${formatBallot(m.ballot)}`,
+    line: (m) => `PreVote ${formatBallot(m.ballot)}`,
+    fields: (m) => [['Would be', formatBallot(m.ballot)]],
   },
   PreVoteReply: {
     kind: 'phase1',
     answers: true,
     label: (m) => (m.granted ? 'Pre-vote: yes' : 'Pre-vote: no'),
-    name: (m) => `${m.granted ? 'yes' : 'no'} to ${printBallot(m.ballot)}`,
+    name: (m) => `${m.granted ? 'yes' : 'no'} to ${formatBallot(m.ballot)}`,
     line: (m) =>
-      `PreVoteReply ${printBallot(m.ballot)} ${m.granted ? 'yes' : 'no'}${m.promised.round === 0 ? '' : `, promised ${printBallot(m.promised)}`}`,
+      `PreVoteReply ${formatBallot(m.ballot)} ${m.granted ? 'yes' : 'no'}${m.promised.round === 0 ? '' : `, promised ${formatBallot(m.promised)}`}`,
     fields: (m) => [
-      ['Would be', printBallot(m.ballot)],
+      ['Would be', formatBallot(m.ballot)],
       ['Answer', m.granted ? 'yes' : 'no'],
-      ['Promised already', printBallot(m.promised)],
+      ['Promised already', formatBallot(m.promised)],
     ],
   },
   TakeOver: {
     kind: 'phase1',
     answers: false,
     label: () => 'Take over',
-    line: (m) => `TakeOver ${printBallot(m.ballot)}`,
+    line: (m) => `TakeOver ${formatBallot(m.ballot)}`,
     fields: (m) => [
-      ['Has stopped leading', printBallot(m.ballot)],
+      ['Has stopped leading', formatBallot(m.ballot)],
       ['Commit index', String(m.commitIndex)],
     ],
   },
   Prepare: {
     kind: 'phase1',
     answers: false,
-    label: (m) => `Prepare ${printBallot(m.ballot)}`,
-    name: (m) => `Prepare of ${printBallot(m.ballot)}`,
-    line: (m) => `Prepare ${printBallot(m.ballot)} from slot ${m.firstSlot}`,
+    label: (m) => `Prepare ${formatBallot(m.ballot)}`,
+    name: (m) => `Prepare of ${formatBallot(m.ballot)}`,
+    line: (m) => `Prepare ${formatBallot(m.ballot)} from slot ${m.firstSlot}`,
     fields: (m) => [
-      ['Ballot', printBallot(m.ballot)],
+      ['Ballot', formatBallot(m.ballot)],
       ['First slot', `${m.firstSlot}, the first that the candidate does not know to be chosen`],
     ],
   },
@@ -54,10 +61,10 @@ export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
     kind: 'phase1',
     answers: true,
     label: (m) => (m.votes.length === 0 ? 'Promise' : `Promise, ${plural(m.votes.length, 'vote')}`),
-    name: (m) => `Promise of ${printBallot(m.ballot)}`,
+    name: (m) => `Promise of ${formatBallot(m.ballot)}`,
     line: (m) => {
-      const votes = m.votes.map((v) => `${v.slot} ${printBallot(v.ballot)} ${printEntry(v.entry)}`).join(', ');
-      return `Promise ${printBallot(m.ballot)} [${votes}]${m.chosenUpTo === 0 ? '' : ` chosen up to ${m.chosenUpTo}`}${m.checkpointIndex === 0 ? '' : ` checkpoint ${m.checkpointIndex}`}`;
+      const votes = m.votes.map((v) => `${v.slot} ${formatBallot(v.ballot)} ${formatEntry(v.entry)}`).join(', ');
+      return `Promise ${formatBallot(m.ballot)} [${votes}]${m.chosenUpTo === 0 ? '' : ` chosen up to ${m.chosenUpTo}`}${m.checkpointIndex === 0 ? '' : ` checkpoint ${m.checkpointIndex}`}`;
     },
     fields: (m) => promiseFields(m),
   },
@@ -65,25 +72,25 @@ export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
   Reject: {
     kind: 'phase1',
     answers: true,
-    label: (m) => `Reject ${printBallot(m.refused)}`,
-    line: (m) => `Reject ${printBallot(m.refused)}, promised ${printBallot(m.promised)}`,
+    label: (m) => `Reject ${formatBallot(m.refused)}`,
+    line: (m) => `Reject ${formatBallot(m.refused)}, promised ${formatBallot(m.promised)}`,
     fields: (m) => [
-      ['Refused', printBallot(m.refused)],
-      ['Promised already', printBallot(m.promised)],
+      ['Refused', formatBallot(m.refused)],
+      ['Promised already', formatBallot(m.promised)],
     ],
     ballot: (m) => m.refused,
   },
   Accept: {
     kind: 'phase2',
     answers: false,
-    label: (m) => `Accept ${m.slot} ${printEntry(m.entry)}`,
-    name: (m) => `Accept (${m.slot}, ${printBallot(m.ballot)}, ${entryText(m.entry)})`,
-    line: (m) => `Accept ${m.slot} ${printBallot(m.ballot)} ${printEntry(m.entry)}`,
+    label: (m) => `Accept ${m.slot} ${formatEntry(m.entry)}`,
+    name: (m) => `Accept (${m.slot}, ${formatBallot(m.ballot)}, ${formatShortEntry(m.entry)})`,
+    line: (m) => `Accept ${m.slot} ${formatBallot(m.ballot)} ${formatEntry(m.entry)}`,
     fields: (m) => [
-      ['Ballot', printBallot(m.ballot)],
+      ['Ballot', formatBallot(m.ballot)],
       ['Slot', String(m.slot)],
-      ['Entry', entryWords(m.entry)],
-      ['Chosen up to', chosenWords(m.commitIndex)],
+      ['Entry', describeLogEntry(m.entry)],
+      ['Chosen up to', describeSlotBound(m.commitIndex)],
     ],
     slot: (m) => m.slot,
     entry: (m) => m.entry,
@@ -92,10 +99,10 @@ export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
     kind: 'phase2',
     answers: true,
     label: (m) => `Accepted ${m.slot}`,
-    name: (m) => `Accepted for slot ${m.slot} in ${printBallot(m.ballot)}`,
-    line: (m) => `Accepted ${m.slot} ${printBallot(m.ballot)}`,
+    name: (m) => `Accepted for slot ${m.slot} in ${formatBallot(m.ballot)}`,
+    line: (m) => `Accepted ${m.slot} ${formatBallot(m.ballot)}`,
     fields: (m) => [
-      ['Ballot', printBallot(m.ballot)],
+      ['Ballot', formatBallot(m.ballot)],
       ['Slot', String(m.slot)],
     ],
     slot: (m) => m.slot,
@@ -104,12 +111,12 @@ export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
     kind: 'heartbeat',
     answers: false,
     label: () => 'Heartbeat',
-    name: (m) => `Heartbeat of ${printBallot(m.ballot)}`,
+    name: (m) => `Heartbeat of ${formatBallot(m.ballot)}`,
     line: (m) =>
-      `Heartbeat ${printBallot(m.ballot)} commit ${m.commitIndex}${m.checkpointAt === 0 ? '' : ` checkpoint at ${m.checkpointAt}`}`,
+      `Heartbeat ${formatBallot(m.ballot)} commit ${m.commitIndex}${m.checkpointAt === 0 ? '' : ` checkpoint at ${m.checkpointAt}`}`,
     fields: (m) => [
-      ['Ballot', printBallot(m.ballot)],
-      ['Chosen up to', chosenWords(m.commitIndex)],
+      ['Ballot', formatBallot(m.ballot)],
+      ['Chosen up to', describeSlotBound(m.commitIndex)],
       ['Round', String(m.round)],
       ...(m.checkpointAt === 0 ? [] : ([['Checkpoint at', `slot ${m.checkpointAt}`]] as const)),
     ],
@@ -118,10 +125,10 @@ export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
     kind: 'heartbeat',
     answers: true,
     label: () => 'Heartbeat heard',
-    line: (m) => `HeartbeatAck ${printBallot(m.ballot)}`,
+    line: (m) => `HeartbeatAck ${formatBallot(m.ballot)}`,
     fields: (m) => [
-      ['Ballot', printBallot(m.ballot)],
-      ['Applied up to', chosenWords(m.appliedIndex)],
+      ['Ballot', formatBallot(m.ballot)],
+      ['Applied up to', describeSlotBound(m.appliedIndex)],
       ['Round', String(m.round)],
     ],
   },
@@ -136,11 +143,11 @@ export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
     kind: 'heartbeat',
     answers: true,
     label: () => 'Probe heard',
-    line: (m) => `ProbeReply ${printBallot(m.ballot)}${m.connected ? ' connected' : ''}`,
+    line: (m) => `ProbeReply ${formatBallot(m.ballot)}${m.connected ? ' connected' : ''}`,
     fields: (m) => {
       if (m.ballot.round === 0) return [];
       return [
-        ['Own ballot', printBallot(m.ballot)],
+        ['Own ballot', formatBallot(m.ballot)],
         ['Quorum-connected', m.connected ? 'yes' : 'no'],
         ['Has a leader', m.hasLeader ? 'yes' : 'no'],
       ];
@@ -150,10 +157,10 @@ export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
     kind: 'lease',
     answers: false,
     label: () => 'Lease asked',
-    line: (m) => `LeaseRequest ${printBallot(m.ballot)}`,
+    line: (m) => `LeaseRequest ${formatBallot(m.ballot)}`,
     fields: (m) => [
-      ['Ballot', printBallot(m.ballot)],
-      ['Sent at', `${formatSpan(m.sentAt)} on the follower’s clock`],
+      ['Ballot', formatBallot(m.ballot)],
+      ['Sent at', `${formatDuration(m.sentAt)} on the follower’s clock`],
     ],
   },
   LeaseGrant: {
@@ -161,11 +168,11 @@ export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
     answers: true,
     label: () => 'Lease granted',
     line: (m) =>
-      m.lastsMicros === 0 ? `LeaseGrant ${printBallot(m.ballot)} refused` : `LeaseGrant ${printBallot(m.ballot)} up to ${m.upTo}`,
+      m.lastsMicros === 0 ? `LeaseGrant ${formatBallot(m.ballot)} refused` : `LeaseGrant ${formatBallot(m.ballot)} up to ${m.upTo}`,
     fields: (m) => [
-      ['Ballot', printBallot(m.ballot)],
-      ['Lasts', m.lastsMicros === 0 ? 'not at all: none is granted now' : formatSpan(m.lastsMicros)],
-      ['Counts from', `${formatSpan(m.sentAt)} on the follower’s clock, when it asked`],
+      ['Ballot', formatBallot(m.ballot)],
+      ['Lasts', m.lastsMicros === 0 ? 'not at all: none is granted now' : formatDuration(m.lastsMicros)],
+      ['Counts from', `${formatDuration(m.sentAt)} on the follower’s clock, when it asked`],
       ['Holds for slots above', String(m.upTo)],
     ],
   },
@@ -181,11 +188,11 @@ export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
     kind: 'catch-up',
     answers: true,
     label: (m) => (m.entries.length === 1 ? `Chosen ${m.fromSlot}` : `Chosen ${m.fromSlot}–${m.fromSlot + m.entries.length - 1}`),
-    line: (m) => `CatchUpReply from slot ${m.fromSlot} [${m.entries.map(printEntry).join(', ')}]`,
+    line: (m) => `CatchUpReply from slot ${m.fromSlot} [${m.entries.map(formatEntry).join(', ')}]`,
     fields: (m) => [
       ['From slot', String(m.fromSlot)],
-      ['Entries', m.entries.slice(0, MAX_LISTED).map(printEntry).join(', ') + more(m.entries.length)],
-      ['Chosen up to', chosenWords(m.commitIndex)],
+      ['Entries', m.entries.slice(0, MAX_LISTED_ENTRIES).map(formatEntry).join(', ') + formatOverflowSuffix(m.entries.length)],
+      ['Chosen up to', describeSlotBound(m.commitIndex)],
     ],
     slot: (m) => m.fromSlot,
   },
@@ -212,9 +219,9 @@ export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
     answers: false,
     label: (m) => `Checkpoint at ${m.index}`,
     name: (m) => `CheckpointAt of slot ${m.index}`,
-    line: (m) => `CheckpointAt ${m.index} ${printBallot(m.ballot)}`,
+    line: (m) => `CheckpointAt ${m.index} ${formatBallot(m.ballot)}`,
     fields: (m) => [
-      ['Ballot', printBallot(m.ballot)],
+      ['Ballot', formatBallot(m.ballot)],
       ['Checkpoint at', `slot ${m.index}`],
     ],
     slot: (m) => m.index,
@@ -242,9 +249,9 @@ export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
     answers: false,
     label: (m) => `Cut up to ${m.index}`,
     name: (m) => `Truncate of slot ${m.index}`,
-    line: (m) => `Truncate ${m.index} ${printBallot(m.ballot)}`,
+    line: (m) => `Truncate ${m.index} ${formatBallot(m.ballot)}`,
     fields: (m) => [
-      ['Ballot', printBallot(m.ballot)],
+      ['Ballot', formatBallot(m.ballot)],
       ['Cut the log up to', `slot ${m.index}`],
     ],
     slot: (m) => m.index,
@@ -252,10 +259,10 @@ export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
   Members: {
     kind: 'membership',
     answers: true,
-    label: (m) => membersText(m.members),
-    line: (m) => `Members {${m.members.map(nameOf).join(' ')}} of slot ${m.slot}`,
+    label: (m) => formatMembers(m.members),
+    line: (m) => `Members {${m.members.map(formatAddress).join(' ')}} of slot ${m.slot}`,
     fields: (m) => [
-      ['Members', listNodes(m.members)],
+      ['Members', formatNodeList(m.members)],
       ['Configuration in', `slot ${m.slot}`],
     ],
     slot: (m) => m.slot,
@@ -263,12 +270,12 @@ export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
 };
 
 function promiseFields(m: PromiseMessage): MessageFields {
-  const votes = m.votes.slice(0, MAX_LISTED).map((v) => `slot ${v.slot}: ${printEntry(v.entry)} in ${printBallot(v.ballot)}`);
-  const reported = m.votes.length === 0 ? `none at or above slot ${m.firstSlot}` : votes.join('; ') + more(m.votes.length);
+  const votes = m.votes.slice(0, MAX_LISTED_ENTRIES).map((v) => `slot ${v.slot}: ${formatEntry(v.entry)} in ${formatBallot(v.ballot)}`);
+  const reported = m.votes.length === 0 ? `none at or above slot ${m.firstSlot}` : votes.join('; ') + formatOverflowSuffix(m.votes.length);
   return [
-    ['Ballot', printBallot(m.ballot)],
+    ['Ballot', formatBallot(m.ballot)],
     ['Votes reported', reported],
-    ['Chosen up to', chosenWords(m.chosenUpTo)],
+    ['Chosen up to', describeSlotBound(m.chosenUpTo)],
     ...(m.checkpointIndex === 0 ? [] : ([['Checkpoint', `slot ${m.checkpointIndex}; its log before that is gone`]] as const)),
   ];
 }
@@ -279,7 +286,7 @@ function checkpointFields(c: Checkpoint): MessageFields {
   return [
     ['Up to', `slot ${c.index}`],
     ['Holds', `${plural(keys, 'key')} and ${plural(c.state.sessions.length, 'session')}`],
-    ['Members', listNodes(c.configurations.at(-1)!.members)],
+    ['Members', formatNodeList(c.configurations.at(-1)!.members)],
     ['Size', `${c.bytes} bytes`],
     ['Digest', c.digest.toString(16)],
   ];
@@ -287,6 +294,6 @@ function checkpointFields(c: Checkpoint): MessageFields {
 
 /** Formats a checkpoint as `50 (340 bytes)`, followed by the members if they differ from the initial ones. */
 export function printCheckpoint(c: Checkpoint): string {
-  const members = c.configurations.map((k) => (k.slot === 0 ? '' : ` {${k.members.map(nameOf).join(' ')}} from ${k.from}`)).join('');
+  const members = c.configurations.map((k) => (k.slot === 0 ? '' : ` {${k.members.map(formatAddress).join(' ')}} from ${k.from}`)).join('');
   return `${c.index} (${c.bytes} bytes)${members}`;
 }

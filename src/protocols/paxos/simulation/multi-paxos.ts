@@ -1,22 +1,22 @@
 // Adapts the Multi-Paxos implementation in `paxos/` to the simulator's `Protocol` interface.
-import { mix, type Digest } from '../../../base/digest.ts';
+import { mixInteger, type Digest } from '../../../base/digest.ts';
 import type { Micros, NodeId, SessionId, Slot } from '../../../base/units.ts';
 import { newestConfiguration, type Configuration } from '../algorithm/configuration.ts';
-import type { Effect, NodeInput, Note, TimerName } from '../algorithm/effects.ts';
+import type { Effect, NodeInput, NodeNote, TimerName } from '../algorithm/effects.ts';
 import type { Message } from '../algorithm/messages.ts';
-import { cloneNode, type Node } from '../algorithm/node.ts';
+import { cloneNode, type PaxosNode } from '../algorithm/node.ts';
 import type { DiskRecord } from '../algorithm/records.ts';
 import { recoverNode } from '../algorithm/recovery.ts';
-import type { Settings } from '../algorithm/settings.ts';
+import type { PaxosSettings } from '../algorithm/settings.ts';
 import { step } from '../algorithm/step.ts';
 import type { Protocol } from '../../../core/sim/protocol.ts';
 import { messageBytes, recordBytes } from '../../../core/sim/sizes.ts';
 
 /** The node, message, note, record and timer types of Multi-Paxos. */
 export interface MultiPaxos {
-  readonly node: Node;
+  readonly node: PaxosNode;
   readonly message: Message;
-  readonly note: Note;
+  readonly note: NodeNote;
   readonly record: DiskRecord;
   readonly timer: TimerName;
 }
@@ -25,31 +25,31 @@ export interface MultiPaxos {
 export class MultiPaxosRules implements Protocol<MultiPaxos> {
   readonly name = 'multi-paxos';
 
-  recover(id: NodeId, settings: Settings, records: Iterable<DiskRecord>, damage: string | null): Node {
+  recover(id: NodeId, settings: PaxosSettings, records: Iterable<DiskRecord>, damage: string | null): PaxosNode {
     return recoverNode(id, settings, records, damage);
   }
 
-  step(node: Node, input: NodeInput, now: Micros): readonly Effect[] {
+  step(node: PaxosNode, input: NodeInput, now: Micros): readonly Effect[] {
     return step(node, input, now);
   }
 
-  clone(node: Node): Node {
+  clone(node: PaxosNode): PaxosNode {
     return cloneNode(node);
   }
 
-  reign(node: Node): number {
+  reign(node: PaxosNode): number {
     return node.role === 'leader' ? node.ballot.round : 0;
   }
 
-  membersBy(node: Node): Configuration {
+  membersBy(node: PaxosNode): Configuration {
     return newestConfiguration(node);
   }
 
   // A change here changes every golden digest.
-  mixNode(d: Digest, node: Node): void {
-    mix(d, node.promised.round * 128 + node.promised.node);
-    mix(d, node.log.last() * 65_536 + node.commitIndex);
-    mix(d, node.machine.digest());
+  mixNode(d: Digest, node: PaxosNode): void {
+    mixInteger(d, node.promised.round * 128 + node.promised.node);
+    mixInteger(d, node.log.last() * 65_536 + node.commitIndex);
+    mixInteger(d, node.machine.digest());
   }
 
   messageBytes(message: Message): number {

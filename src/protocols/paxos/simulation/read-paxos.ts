@@ -1,17 +1,17 @@
 import { sameBallot } from '../algorithm/ballot.ts';
-import { governing, isMember } from '../algorithm/configuration.ts';
-import { leaseUntil } from '../algorithm/leases.ts';
-import type { Node } from '../algorithm/node.ts';
+import { configurationForSlot, isMember } from '../algorithm/configuration.ts';
+import { leaderLeaseExpiry } from '../algorithm/leases.ts';
+import type { PaxosNode } from '../algorithm/node.ts';
 import type { MultiPaxos } from './multi-paxos.ts';
-import type { Membership, Reader } from '../../../core/sim/reader.ts';
+import type { Membership, ProtocolReader } from '../../../core/sim/reader.ts';
 
 /** Returns the node's membership status according to its own state (M5, A4). */
-export function membershipOf(node: Node): Membership {
+export function membershipOf(node: PaxosNode): Membership {
   if (isMember(node)) return 'member';
   return node.retired.includes(node.id) || node.removedBy > 0 ? 'removed' : 'learner';
 }
 
-export const PAXOS_READER: Reader<MultiPaxos> = {
+export const PAXOS_READER: ProtocolReader<MultiPaxos> = {
   ballot: (node) => (node.role === 'follower' ? node.promised : node.ballot),
   promised: (node) => node.promised,
   vote: (node, slot) => node.log.vote(slot),
@@ -19,12 +19,12 @@ export const PAXOS_READER: Reader<MultiPaxos> = {
   voteIn: (record) => (record.type === 'vote' ? record : null),
   open: (node) => node.leadership?.proposals.size ?? 0,
   queued: (node) => node.queue.length,
-  members: (node) => governing(node, node.commitIndex + 1).members,
+  members: (node) => configurationForSlot(node, node.commitIndex + 1).members,
   membership: membershipOf,
   checkpoint: (node) => node.checkpoint,
   // Leader lease (Q3) or follower lease (Q4).
   leaseUntil(node, now) {
-    if (node.leadership !== null) return leaseUntil(node, node.leadership, now);
+    if (node.leadership !== null) return leaderLeaseExpiry(node, node.leadership, now);
     return sameBallot(node.followerLease.ballot, node.promised) ? node.followerLease.until : 0;
   },
   common: (record) => record,

@@ -20,11 +20,11 @@ const majorityOf = (members: readonly NodeId[]): number => (members.length >> 1)
 
 /** Returns the votes received and required. For a joint configuration, reports the side that is further from a majority. */
 export function countVotes({ members, old }: RaftConfiguration, bits: number): { readonly count: number; readonly needed: number } {
-  const lacks = (side: readonly NodeId[]): number => majorityOf(side) - countMembers(side, bits);
-  const side = old !== null && lacks(old) > lacks(members) ? old : members;
+  const missingVotes = (side: readonly NodeId[]): number => majorityOf(side) - countMembers(side, bits);
+  const side = old !== null && missingVotes(old) > missingVotes(members) ? old : members;
   return { count: countMembers(side, bits), needed: majorityOf(side) };
 }
 
 /** Returns the highest value that a majority of the members has reached. */
-export const majorityValue = (members: readonly NodeId[], of: (member: NodeId) => number): number =>
-  members.map(of).sort((a, b) => b - a)[majorityOf(members) - 1]!;
+export const majorityValue = (members: readonly NodeId[], getValue: (member: NodeId) => number): number =>
+  members.map(getValue).sort((a, b) => b - a)[majorityOf(members) - 1]!;

@@ -1,9 +1,9 @@
 // The inputs of a Raft server and the effects that it returns. The caller executes the effects.
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
-import type { NodeInput, Note as PaxosNote } from '../../paxos/algorithm/effects.ts';
+import type { NodeInput, NodeNote as PaxosNote } from '../../paxos/algorithm/effects.ts';
 import type { Entry } from '../../common/entry.ts';
 import type { RaftConfiguration } from './configuration.ts';
-import type { RaftMessage, RaftMessageType, RaftOutgoing } from './messages.ts';
+import type { RaftMessage, RaftMessageType, RaftOutgoingMessage } from './messages.ts';
 import type { RaftRecord } from './records.ts';
 
 export type RaftTimer = 'election' | 'heartbeat' | 'resend' | 'checkpoint';
@@ -16,16 +16,16 @@ export type RaftInput =
 /** Each effect has the same meaning as in Multi-Paxos (`protocols/paxos/algorithm/effects.ts`). */
 export type RaftEffect =
   | { readonly kind: 'send'; readonly to: Address; readonly message: RaftMessage }
-  | { readonly kind: 'write'; readonly record: RaftRecord | null; readonly then: readonly RaftOutgoing[] }
+  | { readonly kind: 'write'; readonly record: RaftRecord | null; readonly then: readonly RaftOutgoingMessage[] }
   | { readonly kind: 'timer'; readonly timer: RaftTimer; readonly min: Micros; readonly max: Micros }
   | { readonly kind: 'cancel'; readonly timer: RaftTimer }
   | { readonly kind: 'busy'; readonly micros: Micros }
   | RaftNote;
 
 /** Notes shared with Multi-Paxos, for applied entries, snapshots and requests. */
-type Shared = Extract<PaxosNote, { readonly kind: 'apply' | 'checkpoint' | 'truncate' | 'offer' | 'queue' | 'known' }>;
+type SharedNote = Extract<PaxosNote, { readonly kind: 'apply' | 'checkpoint' | 'truncate' | 'offer' | 'queue' | 'known' }>;
 
-export type ChangeStage =
+export type RaftMembershipStage =
   | 'asked'
   /** RM4: another change or a transfer is in progress, or the membership would not change. */
   | 'refused'
@@ -45,7 +45,7 @@ export type ChangeStage =
 
 /** Describes an in-memory state change of a server, for event lists and invariant checks. */
 export type RaftNote =
-  | Shared
+  | SharedNote
   | { readonly kind: 'restart'; readonly replayed: number; readonly term: number; readonly applied: Slot; readonly damage: string | null }
   /** RE1: the server requested votes, or pre-votes if `pre` is set. */
   | { readonly kind: 'start-election'; readonly term: number; readonly pre: boolean; readonly why: 'timeout' | 'asked' | 'transfer' }
@@ -90,7 +90,7 @@ export type RaftNote =
   /** RM1: the latest configuration in the log changed. `reverted` means that the previous configuration's entry was overwritten. */
   | ({ readonly kind: 'use-configuration'; readonly reverted: boolean } & RaftConfiguration)
   /** RM2–RM8: progress of a membership change. */
-  | { readonly kind: 'change'; readonly stage: ChangeStage; readonly members: readonly NodeId[] }
+  | { readonly kind: 'change'; readonly stage: RaftMembershipStage; readonly members: readonly NodeId[] }
   /**
    * RT1–RT4: progress of a leadership transfer. `sent` means that TimeoutNow was sent. `refused` means that `to` is not another member or
    * the leader is busy.

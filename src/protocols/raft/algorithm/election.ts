@@ -1,27 +1,27 @@
 // Raft elections (RE1–RE9): starting an election, voting, becoming leader and stepping down.
 import type { Address, Micros } from '../../../base/units.ts';
-import { bitOf } from '../../paxos/algorithm/configuration.ts';
+import { nodeBit } from '../../paxos/algorithm/configuration.ts';
 import { NOOP } from '../../common/entry.ts';
 import { countVotes, isVoter, votersOf } from './configuration.ts';
 import type { RaftEffect } from './effects.ts';
-import { appendOwn } from './leader.ts';
-import { longer } from './leases.ts';
-import type { RequestVote, Vote } from './messages.ts';
-import { redirect } from './replies.ts';
-import { isSettled, makeFollower, mayCampaign, othersOf, type Server } from './server.ts';
+import { appendAsLeader } from './leader.ts';
+import { addRaftClockDrift } from './leases.ts';
+import type { RequestVote, VoteReply } from './messages.ts';
+import { sendRaftRedirect } from './replies.ts';
+import { isMembershipSettled, makeFollowerProgress, mayCampaign, otherVoters, type RaftServer } from './server.ts';
 
-type Why = NonNullable<Server['candidacy']>['why'];
+type ElectionReason = NonNullable<RaftServer['candidacy']>['why'];
 
 /** RE1: the timeout is drawn from [T, 2T). */
-export function resetElectionTimer(s: Server, out: RaftEffect[]): void {
+export function resetElectionTimer(s: RaftServer, out: RaftEffect[]): void {
   const T = s.settings.electionTimeoutMicros;
   if (s.role !== 'leader' && mayCampaign(s)) out.push({ kind: 'timer', timer: 'election', min: T, max: 2 * T - 1 });
 }
 
 /** RE1, RE6: starts an election or pre-vote, normally because the leader was silent or the last election timed out. */
-export function startElection(s: Server, pre: boolean, why: Why, now: Micros, out: RaftEffect[]): void {
+export function startElection(s: RaftServer, pre: boolean, why: ElectionReason, now: Micros, out: RaftEffect[]): void {
   resetElectionTimer(s, out);
-  if (s.role === 'leader' || !mayCampaign(s) || (isLeased(s, now) && why !== 'transfer')) return;
+  if (s.role === 'leader' || !mayCampaign(s) || (isBoundByLease(s, now) && why !== 'transfer')) return;
   s.leader = 0;
   const term = s.term + 1;
   s.candidacy = { term, pre, why, votes: 0 };
@@ -30,7 +30,7 @@ export function startElection(s: Server, pre: boolean, why: Why, now: Micros, ou
   out.push({ kind: 'timer', timer: 'resend', min: resendMicros, max: resendMicros });
   if (pre) {
     s.role = 'follower';
-    askForVotes(s, out);
+    sendVoteRequests(s, out);
     countVote(s, s.id, now, out);
     return;
   }
@@ -38,14 +38,14 @@ export function startElection(s: Server, pre: boolean, why: Why, now: Micros, ou
   s.term = term;
   s.votedFor = s.id;
   // RP1: the candidate counts its own vote and sends requests only after the term and vote are synced.
-  const mine = { type: 'Vote', term, election: term, pre: false, granted: true } as const;
-  const asked = othersOf(s).map((to) => ({ to, message: requestOf(s) }));
-  out.push({ kind: 'write', record: termRecord(s), then: [{ to: s.id, message: mine }, ...asked] });
+  const ownVote = { type: 'Vote', term, election: term, pre: false, granted: true } as const;
+  const requests = otherVoters(s).map((to) => ({ to, message: makeVoteRequest(s) }));
+  out.push({ kind: 'write', record: termRecord(s), then: [{ to: s.id, message: ownVote }, ...requests] });
 }
 
-const termRecord = (s: Server) => ({ type: 'term', term: s.term, votedFor: s.votedFor }) as const;
+const termRecord = (s: RaftServer) => ({ type: 'term', term: s.term, votedFor: s.votedFor }) as const;
 
-const requestOf = (s: Server): RequestVote => {
+const makeVoteRequest = (s: RaftServer): RequestVote => {
   const { term, pre, why } = s.candidacy!;
   return {
     type: 'RequestVote',
@@ -58,54 +58,55 @@ const requestOf = (s: Server): RequestVote => {
 };
 
 /** RE2: requests votes from the servers that have not voted for this candidate. */
-export function askForVotes(s: Server, out: RaftEffect[]): void {
-  for (const to of othersOf(s)) if ((s.candidacy!.votes & bitOf(to)) === 0) out.push({ kind: 'send', to, message: requestOf(s) });
+export function sendVoteRequests(s: RaftServer, out: RaftEffect[]): void {
+  for (const to of otherVoters(s))
+    if ((s.candidacy!.votes & nodeBit(to)) === 0) out.push({ kind: 'send', to, message: makeVoteRequest(s) });
 }
 
 /** Decides on a vote or pre-vote request (RE3, RE4, RE6–RE8). */
-export function onRequestVote(s: Server, from: Address, m: RequestVote, now: Micros, out: RaftEffect[]): void {
+export function onRequestVote(s: RaftServer, from: Address, m: RequestVote, now: Micros, out: RaftEffect[]): void {
   const { term, pre } = m;
   // RE9, RT2: a forced election is meant to replace a live leader, but only a transfer overrides the lease.
-  const uninvited = m.forced === undefined;
+  const unforced = m.forced === undefined;
   // RM8: a leader in a later term may have added the candidate.
   const outsider = !isVoter(s.log.configuration(), from) && m.lastTerm <= s.term;
-  if (uninvited && outsider && hasLeader(s, now)) return refuseOutsider(s, from, m, out);
-  const hears = uninvited ? hearsLeader(s, pre, now) : m.forced === 'asked' && isLeased(s, now);
-  if (!hears && !pre && term > s.term) adoptTerm(s, term, out);
-  const why = hears && term >= s.term ? 'hears-leader' : refusal(s, from, m);
+  if (unforced && outsider && hasLeader(s, now)) return rejectNonMember(s, from, m, out);
+  const blockedByLeader = unforced ? isBlockedByLeader(s, pre, now) : m.forced === 'asked' && isBoundByLease(s, now);
+  if (!blockedByLeader && !pre && term > s.term) adoptTerm(s, term, out);
+  const why = blockedByLeader && term >= s.term ? 'hears-leader' : decideVote(s, from, m);
   const granted = why === 'granted';
   out.push({ kind: 'ballot', term, pre, candidate: from, granted, why });
-  const answer = (): Vote => ({ type: 'Vote', term: s.term, election: term, pre, granted });
+  const makeReply = (): VoteReply => ({ type: 'Vote', term: s.term, election: term, pre, granted });
   if (!granted || pre) {
-    out.push({ kind: 'send', to: from, message: answer() });
+    out.push({ kind: 'send', to: from, message: makeReply() });
     return;
   }
   s.votedFor = from;
   resetElectionTimer(s, out);
-  out.push({ kind: 'write', record: termRecord(s), then: [{ to: from, message: answer() }] });
+  out.push({ kind: 'write', record: termRecord(s), then: [{ to: from, message: makeReply() }] });
 }
 
 // RM8: rejects a non-member without adopting its term. A leader also reports the removal, so that the candidate stops campaigning.
-function refuseOutsider(s: Server, from: Address, { term, pre }: RequestVote, out: RaftEffect[]): void {
-  const knows = s.leadership !== null && isSettled(s, s.leadership);
+function rejectNonMember(s: RaftServer, from: Address, { term, pre }: RequestVote, out: RaftEffect[]): void {
+  const canConfirmRemoval = s.leadership !== null && isMembershipSettled(s, s.leadership);
   const removed = { index: s.commitIndex, members: s.log.configuration().members };
   out.push({ kind: 'ballot', term, pre, candidate: from, granted: false, why: 'not-member' });
   out.push({
     kind: 'send',
     to: from,
-    message: { type: 'Vote', term: s.term, election: term, pre, granted: false, ...(knows && { removed }) },
+    message: { type: 'Vote', term: s.term, election: term, pre, granted: false, ...(canConfirmRemoval && { removed }) },
   });
 }
 
 // RM8: accepts the leader's removal notice, unless this server's log has a later configuration.
-function onRemoved(s: Server, { index, members }: NonNullable<Vote['removed']>, out: RaftEffect[]): void {
+function onRemoved(s: RaftServer, { index, members }: NonNullable<VoteReply['removed']>, out: RaftEffect[]): void {
   if (s.candidacy === null || s.log.configuration().index > index) return;
   s.removedAt = index;
   out.push({ kind: 'change', stage: 'removed', members });
   becomeFollower(s, out);
 }
 
-function refusal(s: Server, from: Address, m: RequestVote): Extract<RaftEffect, { kind: 'ballot' }>['why'] {
+function decideVote(s: RaftServer, from: Address, m: RequestVote): Extract<RaftEffect, { kind: 'ballot' }>['why'] {
   if (m.term < s.term) return 'old-term';
   if (m.term === s.term && s.votedFor !== 0 && s.votedFor !== from && !s.settings.broken.has('vote-twice')) return 'voted';
   const behind = m.lastTerm < s.log.lastTerm() || (m.lastTerm === s.log.lastTerm() && m.lastIndex < s.log.last());
@@ -113,19 +114,20 @@ function refusal(s: Server, from: Address, m: RequestVote): Extract<RaftEffect, 
 }
 
 // RR2: whether the server is bound by a lease that it granted by replying to its leader, or may have granted before a restart.
-const isLeased = (s: Server, now: Micros): boolean =>
-  s.settings.leaseMicros > 0 && (now < s.barredUntil || (s.heardAt !== null && now - s.heardAt < longer(s, s.settings.leaseMicros)));
+const isBoundByLease = (s: RaftServer, now: Micros): boolean =>
+  s.settings.leaseMicros > 0 &&
+  (now < s.barredUntil || (s.heardAt !== null && now - s.heardAt < addRaftClockDrift(s, s.settings.leaseMicros)));
 
 // RE6: a server with a live leader denies pre-votes. RE8: with `checkQuorum`, it also denies votes.
-function hearsLeader(s: Server, pre: boolean, now: Micros): boolean {
-  return isLeased(s, now) || ((pre || s.settings.checkQuorum) && hasLeader(s, now));
+function isBlockedByLeader(s: RaftServer, pre: boolean, now: Micros): boolean {
+  return isBoundByLease(s, now) || ((pre || s.settings.checkQuorum) && hasLeader(s, now));
 }
 
-function hasLeader(s: Server, now: Micros): boolean {
+function hasLeader(s: RaftServer, now: Micros): boolean {
   return s.role === 'leader' || (s.heardAt !== null && now - s.heardAt < s.settings.electionTimeoutMicros);
 }
 
-export function onVote(s: Server, from: Address, m: Vote, now: Micros, out: RaftEffect[]): void {
+export function onVote(s: RaftServer, from: Address, m: VoteReply, now: Micros, out: RaftEffect[]): void {
   if (m.removed !== undefined) onRemoved(s, m.removed, out);
   if (m.term > s.term) return adoptTerm(s, m.term, out);
   const c = s.candidacy;
@@ -134,21 +136,21 @@ export function onVote(s: Server, from: Address, m: Vote, now: Micros, out: Raft
 }
 
 // A majority of votes elects the candidate (RE5). A majority of pre-votes starts the election (RE6).
-function countVote(s: Server, by: Address, now: Micros, out: RaftEffect[]): void {
+function countVote(s: RaftServer, by: Address, now: Micros, out: RaftEffect[]): void {
   const c = s.candidacy!;
-  c.votes |= bitOf(by);
+  c.votes |= nodeBit(by);
   const { count, needed } = countVotes(s.log.configuration(), c.votes);
   out.push({ kind: 'voted', term: c.term, pre: c.pre, by, count, needed });
   if (count < needed) return;
   if (c.pre) startElection(s, false, c.why, now, out);
-  else lead(s, c.votes, now, out);
+  else becomeLeader(s, c.votes, now, out);
 }
 
 // RE5, RC2: a new leader assumes that follower logs match its own until they reject, and first appends an entry of its own term.
-function lead(s: Server, votes: number, now: Micros, out: RaftEffect[]): void {
+function becomeLeader(s: RaftServer, votes: number, now: Micros, out: RaftEffect[]): void {
   // With RC2 disabled, the last existing entry takes the place of the no-op.
   const next = s.log.last() + (s.settings.broken.has('commit-earlier-terms') && s.log.last() > s.log.floor ? 0 : 1);
-  const followers = new Map(othersOf(s).map((m) => [m, makeFollower(next, now)]));
+  const followers = new Map(otherVoters(s).map((m) => [m, makeFollowerProgress(next, now)]));
   s.role = 'leader';
   s.leader = s.id;
   s.candidacy = null;
@@ -166,17 +168,17 @@ function lead(s: Server, votes: number, now: Micros, out: RaftEffect[]): void {
     preferAfter: now + s.settings.electionTimeoutMicros,
   };
   const { heartbeatMicros, resendMicros } = s.settings;
-  out.push({ kind: 'lead', term: s.term, quorum: votersOf(s.log.configuration()).filter((m) => (votes & bitOf(m)) !== 0) });
+  out.push({ kind: 'lead', term: s.term, quorum: votersOf(s.log.configuration()).filter((m) => (votes & nodeBit(m)) !== 0) });
   out.push({ kind: 'cancel', timer: 'election' });
   out.push({ kind: 'timer', timer: 'heartbeat', min: heartbeatMicros, max: heartbeatMicros });
   out.push({ kind: 'timer', timer: 'resend', min: resendMicros, max: resendMicros });
-  if (next > s.log.last()) appendOwn(s, NOOP, 'first', out);
+  if (next > s.log.last()) appendAsLeader(s, NOOP, 'first', out);
   else out.push({ kind: 'write', record: null, then: [{ to: s.id, message: { type: 'Appended', term: s.term, index: next } }] });
 }
 
 /** RE3: moves to a higher term as a follower that has not voted. */
-export function adoptTerm(s: Server, term: number, out: RaftEffect[]): void {
-  if (s.role === 'leader') resign(s, 'higher-term', out);
+export function adoptTerm(s: RaftServer, term: number, out: RaftEffect[]): void {
+  if (s.role === 'leader') resignLeadership(s, 'higher-term', out);
   else becomeFollower(s, out);
   s.term = term;
   s.votedFor = 0;
@@ -184,17 +186,17 @@ export function adoptTerm(s: Server, term: number, out: RaftEffect[]): void {
 }
 
 /** RE3, RE7: steps down and redirects requests that are not in the log. Appended requests may or may not be committed by a later leader. */
-export function resign(s: Server, why: Extract<RaftEffect, { kind: 'resign' }>['why'], out: RaftEffect[]): void {
+export function resignLeadership(s: RaftServer, why: Extract<RaftEffect, { kind: 'resign' }>['why'], out: RaftEffect[]): void {
   const { queue, reads, change } = s.leadership!;
   if (change !== null) out.push({ kind: 'change', stage: 'aborted', members: change.members });
   out.push({ kind: 'resign', term: s.term, why });
   becomeFollower(s, out);
   for (const q of queue) s.waiting.delete(q.session);
-  for (const q of [...queue, ...reads]) redirect(s, q.client, q, out);
+  for (const q of [...queue, ...reads]) sendRaftRedirect(s, q.client, q, out);
   resetElectionTimer(s, out);
 }
 
-export function becomeFollower(s: Server, out: RaftEffect[]): void {
+export function becomeFollower(s: RaftServer, out: RaftEffect[]): void {
   s.role = 'follower';
   s.leader = 0;
   s.candidacy = null;

@@ -4,37 +4,37 @@ import type { Address, Micros, NodeId } from '../../../base/units.ts';
 import type { RaftEffect } from './effects.ts';
 import { adoptTerm, becomeFollower, resetElectionTimer } from './election.ts';
 import type { AppendEntries, InstallSnapshot } from './messages.ts';
-import { confirm } from './replies.ts';
-import type { Server } from './server.ts';
+import { acknowledgeAppend } from './replies.ts';
+import type { RaftServer } from './server.ts';
 import { installSnapshot } from './snapshot.ts';
 
-export function onAppendEntries(s: Server, from: Address, m: AppendEntries, now: Micros, out: RaftEffect[]): void {
-  if (!hearLeader(s, from, m, now, out)) return;
+export function onAppendEntries(s: RaftServer, from: Address, m: AppendEntries, now: Micros, out: RaftEffect[]): void {
+  if (!onLeaderContact(s, from, m, now, out)) return;
   const { prevIndex, prevTerm, entries } = m;
   // Entries covered by a snapshot are committed, so they match on every server.
   if (prevIndex > s.log.floor && s.log.termAt(prevIndex) !== prevTerm && !s.settings.broken.has('no-consistency-check'))
-    return refuse(s, from, m, out);
-  takeEntries(s, m, out);
+    return rejectEntries(s, from, m, out);
+  appendFromLeader(s, m, out);
   const match = Math.min(prevIndex + entries.length, s.log.last());
   if (Math.min(m.commitIndex, match) > s.commitIndex) {
     s.commitIndex = Math.min(m.commitIndex, match);
     out.push({ kind: 'commit', index: s.commitIndex, how: 'told' });
   }
-  if (entries.length > 0) confirm(s, from, m, match, out);
-  else answer(s, from, m, null, out);
+  if (entries.length > 0) acknowledgeAppend(s, from, m, match, out);
+  else sendAppendReply(s, from, m, null, out);
 }
 
 /** RS2: installs a snapshot from the current leader. */
-export function onInstallSnapshot(s: Server, from: Address, m: InstallSnapshot, now: Micros, out: RaftEffect[]): void {
-  if (hearLeader(s, from, m, now, out)) installSnapshot(s, from, m, out);
+export function onInstallSnapshot(s: RaftServer, from: Address, m: InstallSnapshot, now: Micros, out: RaftEffect[]): void {
+  if (onLeaderContact(s, from, m, now, out)) installSnapshot(s, from, m, out);
 }
 
 // Records contact from the leader (RE1). Returns false, and replies with the current term, if the sender's term is older (RE3).
-function hearLeader(s: Server, from: Address, m: AppendEntries | InstallSnapshot, now: Micros, out: RaftEffect[]): boolean {
+function onLeaderContact(s: RaftServer, from: Address, m: AppendEntries | InstallSnapshot, now: Micros, out: RaftEffect[]): boolean {
   if (m.term < s.term) {
     // The sender may be leading again in the current term, so the round and send time from its old term must not confirm a read or lease
     // (RR1, RR2).
-    answer(s, from, { ...m, round: 0, sentAt: -1 }, null, out);
+    sendAppendReply(s, from, { ...m, round: 0, sentAt: -1 }, null, out);
     return false;
   }
   if (m.term > s.term) adoptTerm(s, m.term, out);
@@ -49,8 +49,8 @@ function hearLeader(s: Server, from: Address, m: AppendEntries | InstallSnapshot
   return true;
 }
 
-const answer = (
-  s: Server,
+const sendAppendReply = (
+  s: RaftServer,
   to: Address,
   { round, sentAt }: AppendEntries | InstallSnapshot,
   refused: { readonly prevIndex: number; readonly hint: number; readonly hintTerm: number } | null,
@@ -58,20 +58,20 @@ const answer = (
 ): number => out.push({ kind: 'send', to, message: { type: 'AppendReply', term: s.term, round, sentAt, match: 0, refused } });
 
 // RL4: the hint is the last index at which the logs may agree. An entry with a term above `prevTerm` cannot match the leader's log there.
-function refuse(s: Server, from: Address, m: AppendEntries, out: RaftEffect[]): void {
+function rejectEntries(s: RaftServer, from: Address, m: AppendEntries, out: RaftEffect[]): void {
   const hint = s.log.lastUpToTerm(m.prevTerm, m.prevIndex);
   out.push({ kind: 'mismatch', prevIndex: m.prevIndex, hint });
-  answer(s, from, m, { prevIndex: m.prevIndex, hint, hintTerm: s.log.termAt(hint)! }, out);
+  sendAppendReply(s, from, m, { prevIndex: m.prevIndex, hint, hintTerm: s.log.termAt(hint)! }, out);
 }
 
 // RL3: a conflicting entry is removed with all later entries. A matching entry is kept with the entries after it.
-function takeEntries(s: Server, { prevIndex, entries }: AppendEntries, out: RaftEffect[]): void {
+function appendFromLeader(s: RaftServer, { prevIndex, entries }: AppendEntries, out: RaftEffect[]): void {
   entries.forEach(({ term, entry }, i) => {
     const index = prevIndex + 1 + i;
     if (index <= s.log.floor || s.log.termAt(index) === term || index > s.log.last() + 1) return;
     const removed = s.log.last() - index + 1;
     assert(index > s.commitIndex || s.settings.broken.size > 0, 'a committed entry is never replaced', { server: s.id, index });
-    if (removed > 0) s.log.cutAfter(index - 1);
+    if (removed > 0) s.log.truncateAfter(index - 1);
     s.log.append({ term, entry });
     out.push({ kind: 'append', index, term, entry, why: 'copied', removed });
     out.push({ kind: 'write', record: { type: 'append', index, term, entry }, then: [] });

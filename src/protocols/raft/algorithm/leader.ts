@@ -3,15 +3,15 @@
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
 import type { Command, Entry } from '../../common/entry.ts';
 import type { RaftEffect } from './effects.ts';
-import type { AppendEntries, AppendReply, Appended } from './messages.ts';
-import { reachedByMajority, type Follower, type Leadership, type Server } from './server.ts';
+import type { AppendEntries, AppendReply, AppendedMessage } from './messages.ts';
+import { reachedByMajority, type FollowerProgress, type RaftLeaderState, type RaftServer } from './server.ts';
 
-export const MAX_ENTRIES = 64;
+export const MAX_ENTRIES_PER_MESSAGE = 64;
 /** RS2: number of resend intervals for which a sent snapshot is assumed to be in flight. */
 const SNAPSHOT_TICKS = 10;
 
 /** RL1: appends to the leader's log, which is append-only. The disk write runs in parallel with replication. */
-export function appendOwn(s: Server, entry: Entry, why: 'new' | 'first', out: RaftEffect[]): void {
+export function appendAsLeader(s: RaftServer, entry: Entry, why: 'new' | 'first', out: RaftEffect[]): void {
   const { term } = s;
   const index = s.log.append({ term, entry });
   out.push({ kind: 'append', index, term, entry, why, removed: 0 });
@@ -20,24 +20,24 @@ export function appendOwn(s: Server, entry: Entry, why: 'new' | 'first', out: Ra
 }
 
 /** RL1: appends queued requests while the window has room. RT1: paused during a transfer. */
-export function appendQueued(s: Server, l: Leadership, out: RaftEffect[]): void {
+export function appendQueued(s: RaftServer, l: RaftLeaderState, out: RaftEffect[]): void {
   const { window, batchSize } = s.settings;
   while (l.queue.length > 0 && l.transfer === null && s.log.last() < s.commitIndex + window) {
     const batch = l.queue.splice(0, batchSize);
     for (const q of batch) l.inFlight.set(q.session, q.sequence);
     const commands = batch.map(({ session, sequence, operation }): Command => ({ session, sequence, operation }));
-    appendOwn(s, { type: 'commands', commands }, 'new', out);
+    appendAsLeader(s, { type: 'commands', commands }, 'new', out);
   }
 }
 
 /** RL1: sends each follower the entries that it has not been sent yet. */
-export function sendEntries(s: Server, l: Leadership, now: Micros, out: RaftEffect[]): void {
+export function sendEntries(s: RaftServer, l: RaftLeaderState, now: Micros, out: RaftEffect[]): void {
   for (const [to, f] of l.followers)
     while (f.next <= s.log.last() && !f.installing && !f.held) {
       if (f.next <= s.log.floor) sendSnapshot(s, l, to, f, now, out);
       else {
-        const entries = s.log.from(f.next, MAX_ENTRIES);
-        out.push({ kind: 'send', to, message: messageOf(s, l, f.next - 1, entries, now) });
+        const entries = s.log.from(f.next, MAX_ENTRIES_PER_MESSAGE);
+        out.push({ kind: 'send', to, message: makeAppendEntries(s, l, f.next - 1, entries, now) });
         f.next += entries.length;
         f.sentAt = now;
         f.held = f.silent;
@@ -45,13 +45,19 @@ export function sendEntries(s: Server, l: Leadership, now: Micros, out: RaftEffe
     }
 }
 
-const messageOf = (s: Server, l: Leadership, prevIndex: Slot, entries: AppendEntries['entries'], sentAt: Micros): AppendEntries => {
+const makeAppendEntries = (
+  s: RaftServer,
+  l: RaftLeaderState,
+  prevIndex: Slot,
+  entries: AppendEntries['entries'],
+  sentAt: Micros,
+): AppendEntries => {
   const prevTerm = s.log.termAt(prevIndex)!;
   return { type: 'AppendEntries', term: s.term, round: l.round, sentAt, prevIndex, prevTerm, entries, commitIndex: s.commitIndex };
 };
 
 // RS2: used when the follower's next entry has been truncated.
-function sendSnapshot(s: Server, l: Leadership, to: NodeId, f: Follower, now: Micros, out: RaftEffect[]): void {
+function sendSnapshot(s: RaftServer, l: RaftLeaderState, to: NodeId, f: FollowerProgress, now: Micros, out: RaftEffect[]): void {
   const snapshot = s.snapshot!;
   out.push({ kind: 'offer', to, index: snapshot.index, bytes: snapshot.bytes });
   out.push({ kind: 'send', to, message: { type: 'InstallSnapshot', term: s.term, round: l.round, sentAt: now, snapshot } });
@@ -61,26 +67,26 @@ function sendSnapshot(s: Server, l: Leadership, to: NodeId, f: Follower, now: Mi
 }
 
 /** RE1, RR1: starts a heartbeat round. Each heartbeat refers to the follower's last matched entry, so that it is not rejected. */
-export function sendHeartbeats(s: Server, l: Leadership, now: Micros, out: RaftEffect[]): void {
+export function sendHeartbeats(s: RaftServer, l: RaftLeaderState, now: Micros, out: RaftEffect[]): void {
   const { heartbeatMicros } = s.settings;
   l.round++;
   for (const [to, f] of l.followers)
-    out.push({ kind: 'send', to, message: messageOf(s, l, s.log.termAt(f.match) === undefined ? s.log.floor : f.match, [], now) });
+    out.push({ kind: 'send', to, message: makeAppendEntries(s, l, s.log.termAt(f.match) === undefined ? s.log.floor : f.match, [], now) });
   out.push({ kind: 'timer', timer: 'heartbeat', min: heartbeatMicros, max: heartbeatMicros });
 }
 
 /** RM8: sends a removed server its unconfirmed entries and the commit index, as a final message. */
-export function sendLastEntries(s: Server, l: Leadership, to: NodeId, now: Micros, out: RaftEffect[]): void {
+export function sendLastEntries(s: RaftServer, l: RaftLeaderState, to: NodeId, now: Micros, out: RaftEffect[]): void {
   const prevIndex = Math.max(l.followers.get(to)!.match, s.log.floor);
-  out.push({ kind: 'send', to, message: messageOf(s, l, prevIndex, s.log.from(prevIndex + 1, MAX_ENTRIES), now) });
+  out.push({ kind: 'send', to, message: makeAppendEntries(s, l, prevIndex, s.log.from(prevIndex + 1, MAX_ENTRIES_PER_MESSAGE), now) });
 }
 
 /** RL2: resends entries that were not acknowledged in time. */
-export function resendEntries(s: Server, l: Leadership, now: Micros, out: RaftEffect[]): void {
+export function resendEntries(s: RaftServer, l: RaftLeaderState, now: Micros, out: RaftEffect[]): void {
   const { resendMicros } = s.settings;
   for (const [to, f] of l.followers) {
-    const patience = f.installing ? SNAPSHOT_TICKS * resendMicros : resendMicros;
-    if (f.match >= s.log.last() || now - f.sentAt < patience) continue;
+    const timeoutMicros = f.installing ? SNAPSHOT_TICKS * resendMicros : resendMicros;
+    if (f.match >= s.log.last() || now - f.sentAt < timeoutMicros) continue;
     out.push({ kind: 'resend', to, from: f.from });
     f.next = f.from;
     f.repaired = false;
@@ -91,13 +97,13 @@ export function resendEntries(s: Server, l: Leadership, now: Micros, out: RaftEf
 }
 
 /** RC1: records how far the leader's own log is synced. */
-export function onAppended(s: Server, m: Appended, out: RaftEffect[]): void {
+export function onAppended(s: RaftServer, m: AppendedMessage, out: RaftEffect[]): void {
   const l = s.leadership;
   if (l === null || m.term !== s.term) out.push({ kind: 'ignore', what: 'Appended', why: 'not-leading' });
   else l.synced = Math.max(l.synced, m.index);
 }
 
-export function onAppendReply(s: Server, from: Address, m: AppendReply, now: Micros, out: RaftEffect[]): void {
+export function onAppendReply(s: RaftServer, from: Address, m: AppendReply, now: Micros, out: RaftEffect[]): void {
   const l = s.leadership;
   const f = l?.followers.get(from);
   if (f === undefined || m.term < s.term) {
@@ -108,7 +114,7 @@ export function onAppendReply(s: Server, from: Address, m: AppendReply, now: Mic
   f.silent = f.held = false;
   f.round = Math.max(f.round, m.round);
   f.ackedAt = Math.max(f.ackedAt, m.sentAt);
-  if (m.refused !== null) return backUp(s, from, f, m.refused, out);
+  if (m.refused !== null) return backtrackFollower(s, from, f, m.refused, out);
   if (m.match <= f.match) return;
   f.match = m.match;
   f.from = m.match + 1;
@@ -118,10 +124,10 @@ export function onAppendReply(s: Server, from: Address, m: AppendReply, now: Mic
 }
 
 // RL4: moves `next` back past all terms in which the logs cannot agree. Rejections can also result from reordered messages.
-function backUp(
-  s: Server,
+function backtrackFollower(
+  s: RaftServer,
   to: NodeId,
-  f: Follower,
+  f: FollowerProgress,
   { prevIndex, hint, hintTerm }: NonNullable<AppendReply['refused']>,
   out: RaftEffect[],
 ): void {
@@ -139,7 +145,7 @@ function backUp(
 }
 
 /** RC1, RC2: commits the highest entry synced on a majority, and all earlier entries, if it is from the current term. */
-export function commitReplicated(s: Server, l: Leadership, out: RaftEffect[]): void {
+export function commitReplicated(s: RaftServer, l: RaftLeaderState, out: RaftEffect[]): void {
   const index = reachedByMajority(s, (m) => (m === s.id ? l.synced : l.followers.get(m)!.match));
   if (index <= s.commitIndex || (s.log.termAt(index) !== s.term && !s.settings.broken.has('commit-earlier-terms'))) return;
   s.commitIndex = index;

@@ -1,17 +1,17 @@
 // A Raft server's log after its snapshot. Mutable; copy with `clone()`.
-import { Chunked } from '../../../base/chunked.ts';
+import { ChunkedArray } from '../../../base/chunked.ts';
 import type { NodeId, Slot } from '../../../base/units.ts';
 import type { Entry } from '../../common/entry.ts';
 import type { RaftConfiguration } from './configuration.ts';
 
 /** An entry and the term in which it was created. Immutable; shared by log, disk and messages. */
-export interface LogEntry {
+export interface RaftLogEntry {
   readonly term: number;
   readonly entry: Entry;
 }
 
 export class RaftLog {
-  private rows = new Chunked<LogEntry>();
+  private rows = new ChunkedArray<RaftLogEntry>();
   /** The log index just before the first row. */
   private base: Slot = 0;
   /** Index and term of the last entry covered by the snapshot. */
@@ -43,7 +43,7 @@ export class RaftLog {
     return this.termAt(this.last())!;
   }
 
-  get(index: Slot): LogEntry | undefined {
+  get(index: Slot): RaftLogEntry | undefined {
     return index > this.floor && index <= this.last() ? this.rows.get(index - this.base - 1) : undefined;
   }
 
@@ -52,7 +52,7 @@ export class RaftLog {
     return index === this.floor ? this.floorTerm : this.get(index)?.term;
   }
 
-  append(e: LogEntry): Slot {
+  append(e: RaftLogEntry): Slot {
     this.rows.push(e);
     const index = this.last();
     if (e.entry.type === 'configuration')
@@ -61,7 +61,7 @@ export class RaftLog {
   }
 
   /** Removes all entries after `index`, which must not be below `floor`. */
-  cutAfter(index: Slot): void {
+  truncateAfter(index: Slot): void {
     this.rows.truncate(index - this.base);
     this.configurations = this.configurations.filter((c) => c.index <= index);
   }
@@ -78,15 +78,15 @@ export class RaftLog {
   /** Replaces the entire log with a snapshot. */
   replace(index: Slot, term: number, configuration: RaftConfiguration): void {
     this.configurations = [configuration];
-    this.rows = new Chunked();
+    this.rows = new ChunkedArray();
     this.base = this.floor = index;
     this.floorTerm = term;
   }
 
   /** Returns up to `limit` entries starting at `index`. */
-  from(index: Slot, most: number): readonly LogEntry[] {
-    const found: LogEntry[] = [];
-    for (let i = index; i <= this.last() && found.length < most; i++) found.push(this.get(i)!);
+  from(index: Slot, limit: number): readonly RaftLogEntry[] {
+    const found: RaftLogEntry[] = [];
+    for (let i = index; i <= this.last() && found.length < limit; i++) found.push(this.get(i)!);
     return found;
   }
 

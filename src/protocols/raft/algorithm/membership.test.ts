@@ -1,127 +1,138 @@
 import { describe, expect, it } from 'vitest';
-import { printEntry } from '../../common/entry.ts';
+import { formatEntry } from '../../common/entry.ts';
 import type { RaftEffect } from './effects.ts';
-import type { Server } from './server.ts';
+import type { RaftServer } from './server.ts';
 import { step } from './step.ts';
-import { Cluster, elect, has, notes, say, T, up } from './testing.ts';
+import {
+  RaftTestCluster,
+  runElection,
+  makeAppendAck,
+  notesOfKind,
+  deliverMessage,
+  TEST_ELECTION_TIMEOUT,
+  startTestServer,
+} from './testing.ts';
 
-const stages = (out: readonly RaftEffect[]): string[] => notes(out, 'change').map((n) => n.stage);
-const entries = (s: Server): string[] => s.log.from(s.log.floor + 1, 99).map((e) => printEntry(e.entry));
+const stages = (out: readonly RaftEffect[]): string[] => notesOfKind(out, 'change').map((n) => n.stage);
+const entries = (s: RaftServer): string[] => s.log.from(s.log.floor + 1, 99).map((e) => formatEntry(e.entry));
 
 describe('[RM1] a configuration', () => {
   it('takes effect before it is committed, and is reverted if its entry is overwritten', () => {
-    const c = new Cluster(3);
-    c.cut = [1];
+    const c = new RaftTestCluster(3);
+    c.isolated = [1];
     c.reconfigure([1, 2]);
     expect([c.at(1).commitIndex, c.at(1).log.configuration().members]).toEqual([1, [1, 2]]);
-    expect(up(1, {}, c.disks[0]).log.configuration().members).toEqual([1, 2]);
-    c.cut = [];
-    expect(notes(c.fire(2, 'election'), 'use-configuration')).toMatchObject([{ members: [1, 2, 3], reverted: true }]);
-    expect(up(1, {}, c.disks[0]).log.configuration().members).toEqual([1, 2, 3]);
+    expect(startTestServer(1, {}, c.disks[0]).log.configuration().members).toEqual([1, 2]);
+    c.isolated = [];
+    expect(notesOfKind(c.fire(2, 'election'), 'use-configuration')).toMatchObject([{ members: [1, 2, 3], reverted: true }]);
+    expect(startTestServer(1, {}, c.disks[0]).log.configuration().members).toEqual([1, 2, 3]);
   });
 
   it('is recovered and installed with a snapshot', () => {
-    const c = new Cluster(4, { checkpointEvery: 2 });
-    c.cut = [3];
+    const c = new RaftTestCluster(4, { checkpointEvery: 2 });
+    c.isolated = [3];
     c.reconfigure([1, 2, 3, 4]);
     c.fire(1, 'checkpoint');
-    c.cut = [];
-    expect(notes(c.fire(1, 'resend', T), 'install')).toHaveLength(1);
-    for (const s of [c.at(1), c.at(3), up(3, {}, c.disks[2])])
+    c.isolated = [];
+    expect(notesOfKind(c.fire(1, 'resend', TEST_ELECTION_TIMEOUT), 'install')).toHaveLength(1);
+    for (const s of [c.at(1), c.at(3), startTestServer(3, {}, c.disks[2])])
       expect([entries(s), s.log.configuration().members]).toEqual([[], [1, 2, 3, 4]]);
   });
 });
 
 describe('a membership change', () => {
   it('[RM2] of one server takes one entry', () => {
-    const c = new Cluster(4);
+    const c = new RaftTestCluster(4);
     expect(c.fire(4, 'election')).toEqual([]);
     expect(stages(c.reconfigure([1, 2, 3, 4]))).toEqual(['asked', 'caught-up', 'done']);
     expect(entries(c.at(4))).toEqual(['∅', '{n1 n2 n3 n4}']);
   });
 
   it('[RM3] of several servers needs both majorities, and the next leader completes it', () => {
-    const c = new Cluster(5, { members: [1, 2, 3, 4, 5] });
-    c.cut = [3, 4, 5];
+    const c = new RaftTestCluster(5, { members: [1, 2, 3, 4, 5] });
+    c.isolated = [3, 4, 5];
     c.reconfigure([1, 2]);
     c.fire(2, 'election');
     expect([c.at(1).commitIndex, c.leaders()]).toEqual([1, []]);
-    c.cut = [1];
+    c.isolated = [1];
     c.fire(2, 'election');
     expect(c.leaders()).toEqual([]);
-    c.cut = [];
+    c.isolated = [];
     expect(stages(c.fire(2, 'election'))).toEqual(['done', 'removed', 'removed', 'removed']);
     expect(entries(c.at(1))).toEqual(['∅', '{n1 n2 n3 n4 n5}+{n1 n2}', '∅', '{n1 n2}']);
   });
 
   it('[RM4] is rejected if it changes nothing or the previous change is not committed', () => {
-    const c = new Cluster(3);
-    c.cut = [1];
+    const c = new RaftTestCluster(3);
+    c.isolated = [1];
     expect([[3, 2, 1], [1, 2], [1]].flatMap((members) => stages(c.reconfigure(members)))).toEqual(['refused', 'asked', 'refused']);
-    expect(stages(c.tell(1, { kind: 'cancel-reconfigure' }))).toEqual(['not-cancelled']);
+    expect(stages(c.deliver(1, { kind: 'cancel-reconfigure' }))).toEqual(['not-cancelled']);
   });
 
   it('[RM5] waits until the leader has committed an entry of its term', () => {
-    const s = up(1);
-    elect(s);
+    const s = startTestServer(1);
+    runElection(s);
     step(s, { kind: 'reconfigure', members: [1, 2], policy: 'alpha-window' }, 0);
     expect(entries(s)).toEqual(['∅']);
-    for (const from of [2, 3]) say(s, from, has(s, 1));
+    for (const from of [2, 3]) deliverMessage(s, from, makeAppendAck(s, 1));
     expect(entries(s)).toEqual(['∅', '{n1 n2}']);
   });
 
   it('[RM6] with an unresponsive new server can be canceled, and is eventually aborted', () => {
-    const c = new Cluster(3);
+    const c = new RaftTestCluster(3);
     c.reconfigure([1, 2, 3, 4]);
-    expect(stages(c.tell(1, { kind: 'cancel-reconfigure' }))).toEqual(['cancelled']);
+    expect(stages(c.deliver(1, { kind: 'cancel-reconfigure' }))).toEqual(['cancelled']);
     c.reconfigure([1, 2, 3, 4]);
-    expect([9 * T, T].map((after) => stages(c.fire(1, 'heartbeat', after)))).toEqual([[], ['aborted']]);
+    expect([9 * TEST_ELECTION_TIMEOUT, TEST_ELECTION_TIMEOUT].map((after) => stages(c.fire(1, 'heartbeat', after)))).toEqual([
+      [],
+      ['aborted'],
+    ]);
     expect([entries(c.at(1)), [...c.at(1).leadership!.followers.keys()]]).toEqual([['∅'], [2, 3]]);
   });
 
   it('[RM6] waits for a majority of the new members', () => {
-    const c = new Cluster(3);
-    c.cut = [2];
-    c.fire(1, 'heartbeat', T);
+    const c = new RaftTestCluster(3);
+    c.isolated = [2];
+    c.fire(1, 'heartbeat', TEST_ELECTION_TIMEOUT);
     c.reconfigure([1, 2]);
     expect(entries(c.at(1))).toEqual(['∅']);
-    c.cut = [];
+    c.isolated = [];
     expect(stages(c.fire(1, 'heartbeat'))).toContain('done');
   });
 });
 
 describe('a removed server', () => {
   it('[RM7] that leads does not count itself, and hands over after the commit', () => {
-    const c = new Cluster(3);
-    c.cut = [3];
+    const c = new RaftTestCluster(3);
+    c.isolated = [3];
     c.reconfigure([2, 3]);
     expect([c.at(1).commitIndex, c.leaders()]).toEqual([1, [1]]);
-    c.cut = [];
-    c.fire(1, 'resend', T);
+    c.isolated = [];
+    c.fire(1, 'resend', TEST_ELECTION_TIMEOUT);
     expect([c.leaders(), c.fire(1, 'election')]).toEqual([[2], []]);
   });
 
   it('[RM7] is re-elected if no other server has the configuration entry', () => {
-    const c = new Cluster(2, { members: [1, 2] });
-    c.cut = [2];
+    const c = new RaftTestCluster(2, { members: [1, 2] });
+    c.isolated = [2];
     c.reconfigure([2]);
-    c.servers[0] = up(1, { members: [1, 2] }, c.disks[0]);
-    c.cut = [];
-    expect(notes(c.fire(1, 'election'), 'lead').map((n) => n.quorum)).toEqual([[2], [2]]);
+    c.servers[0] = startTestServer(1, { members: [1, 2] }, c.disks[0]);
+    c.isolated = [];
+    expect(notesOfKind(c.fire(1, 'election'), 'lead').map((n) => n.quorum)).toEqual([[2], [2]]);
     expect(c.leaders()).toEqual([2]);
   });
 
   it('[RM8] that missed its removal is notified and stops campaigning without deposing the leader', () => {
-    const c = new Cluster(3);
-    c.cut = [3];
+    const c = new RaftTestCluster(3);
+    c.isolated = [3];
     c.reconfigure([1, 2]);
-    c.cut = [];
+    c.isolated = [];
     expect(stages(c.fire(3, 'election'))).toEqual(['removed']);
     expect([c.leaders(), c.at(2).term, c.fire(3, 'election')]).toEqual([[1], 1, []]);
   });
 
   it('[RM8] is not confused with a server that a later leader added', () => {
-    const out = say(new Cluster(3).at(1), 4, { type: 'RequestVote', term: 3, pre: false, lastIndex: 3, lastTerm: 2 });
-    expect(notes(out, 'ballot')[0]!.granted).toBe(true);
+    const out = deliverMessage(new RaftTestCluster(3).at(1), 4, { type: 'RequestVote', term: 3, pre: false, lastIndex: 3, lastTerm: 2 });
+    expect(notesOfKind(out, 'ballot')[0]!.granted).toBe(true);
   });
 });

@@ -1,9 +1,9 @@
 // Raft messages. Client messages are the same as in Multi-Paxos. Messages are immutable, because the sender, network and receiver share the
 // same object.
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
-import type { Redirect, Reply, Request } from '../../paxos/algorithm/messages.ts';
-import type { LogEntry } from './log.ts';
-import type { Snapshot } from './snapshot.ts';
+import type { Redirect, ClientReply, ClientRequest } from '../../paxos/algorithm/messages.ts';
+import type { RaftLogEntry } from './log.ts';
+import type { RaftSnapshot } from './snapshot.ts';
 
 export interface RequestVote {
   readonly type: 'RequestVote';
@@ -16,7 +16,7 @@ export interface RequestVote {
   /** Set if an operator (RE9) or the leader (RT2) started the election instead of a timeout. */
   readonly forced?: 'asked' | 'transfer';
 }
-export interface Vote {
+export interface VoteReply {
   readonly type: 'Vote';
   /** The voter's current term. */
   readonly term: number;
@@ -33,28 +33,28 @@ export interface TimeoutNow {
   readonly term: number;
 }
 /** Fields that a follower echoes so that the leader can confirm its leadership. */
-interface FromLeader {
+interface LeaderEchoFields {
   readonly term: number;
   /** RR1: the heartbeat round of the message. */
   readonly round: number;
   /** RR2: send time on the leader's clock. */
   readonly sentAt: Micros;
 }
-export interface AppendEntries extends FromLeader {
+export interface AppendEntries extends LeaderEchoFields {
   readonly type: 'AppendEntries';
   readonly prevIndex: Slot;
   readonly prevTerm: number;
   /** Empty for a heartbeat. */
-  readonly entries: readonly LogEntry[];
+  readonly entries: readonly RaftLogEntry[];
   readonly commitIndex: Slot;
 }
 /** RS2: transfers a snapshot. `snapshot.bytes` determines the transmission time. */
-export interface InstallSnapshot extends FromLeader {
+export interface InstallSnapshot extends LeaderEchoFields {
   readonly type: 'InstallSnapshot';
-  readonly snapshot: Snapshot;
+  readonly snapshot: RaftSnapshot;
 }
 /** The reply to AppendEntries and InstallSnapshot. */
-export interface AppendReply extends FromLeader {
+export interface AppendReply extends LeaderEchoFields {
   readonly type: 'AppendReply';
   /** The follower's log matches the leader's and is synced through this index; 0 if the reply does not report a match. */
   readonly match: Slot;
@@ -65,7 +65,7 @@ export interface AppendReply extends FromLeader {
   readonly refused: { readonly prevIndex: Slot; readonly hint: Slot; readonly hintTerm: number } | null;
 }
 /** Sent by a leader to itself when its own append is synced. */
-export interface Appended {
+export interface AppendedMessage {
   readonly type: 'Appended';
   readonly term: number;
   readonly index: Slot;
@@ -73,26 +73,26 @@ export interface Appended {
 /** Sent by a server to itself when its snapshot is synced. */
 export interface SnapshotSaved {
   readonly type: 'SnapshotSaved';
-  readonly snapshot: Snapshot;
+  readonly snapshot: RaftSnapshot;
 }
 
 export type RaftMessage =
   | RequestVote
-  | Vote
+  | VoteReply
   | TimeoutNow
   | AppendEntries
   | InstallSnapshot
   | AppendReply
-  | Appended
+  | AppendedMessage
   | SnapshotSaved
-  | Request
-  | Reply
+  | ClientRequest
+  | ClientReply
   | Redirect;
 
 export type RaftMessageType = RaftMessage['type'];
 
 /** A message and its recipient. The sender is the server that produced it. */
-export interface RaftOutgoing {
+export interface RaftOutgoingMessage {
   readonly to: Address;
   readonly message: RaftMessage;
 }

@@ -1,7 +1,7 @@
 // An immutable record on a Raft server's disk.
 import type { NodeId, Slot } from '../../../base/units.ts';
-import type { Snapshot } from './snapshot.ts';
-import type { LogEntry } from './log.ts';
+import type { RaftSnapshot } from './snapshot.ts';
+import type { RaftLogEntry } from './log.ts';
 
 export type RaftRecord =
   /** Identifies the disk's owner. Always the first record, so a disk without it is lost or wiped, never new (RP2). */
@@ -9,19 +9,19 @@ export type RaftRecord =
   /** RP1: the current term and the vote in that term (0 if none). */
   | { readonly type: 'term'; readonly term: number; readonly votedFor: NodeId }
   /** A log entry. It replaces any earlier entries at or after its index. */
-  | ({ readonly type: 'append'; readonly index: Slot } & LogEntry)
+  | ({ readonly type: 'append'; readonly index: Slot } & RaftLogEntry)
   /**
    * RS1: replaces all entries through the snapshot's index, and discards previously written entries after `last`. Includes the term and
    * vote, because it outlives their records.
    */
-  | { readonly type: 'snapshot'; readonly snapshot: Snapshot; readonly last: Slot; readonly term: number; readonly votedFor: NodeId };
+  | { readonly type: 'snapshot'; readonly snapshot: RaftSnapshot; readonly last: Slot; readonly term: number; readonly votedFor: NodeId };
 
 /** Record types that only Raft writes. */
-export const RAFT_RECORDS: readonly string[] = ['term', 'append', 'snapshot'] satisfies RaftRecord['type'][];
+export const RAFT_RECORD_TYPES: readonly string[] = ['term', 'append', 'snapshot'] satisfies RaftRecord['type'][];
 
 /** Returns an index that the records skip, in write order, or 0 if there is no gap. A server never writes a log with a gap (RL3). */
-export function missingIndex(records: readonly RaftRecord[]): Slot {
-  const covered = records.reduce((most, r) => (r.type === 'snapshot' ? Math.max(most, r.snapshot.index) : most), 0);
+export function findRaftLogGap(records: readonly RaftRecord[]): Slot {
+  const covered = records.reduce((max, r) => (r.type === 'snapshot' ? Math.max(max, r.snapshot.index) : max), 0);
   let previous: Slot | null = null;
   for (const r of records) {
     if (r.type === 'snapshot') previous = Math.max(r.snapshot.index, Math.min(previous ?? 0, r.last));

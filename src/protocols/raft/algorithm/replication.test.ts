@@ -2,8 +2,24 @@
 import { describe, expect, it } from 'vitest';
 import { NOOP } from '../../common/entry.ts';
 import type { AppendEntries, RaftMessage } from './messages.ts';
-import type { Server } from './server.ts';
-import { append, Cluster, elect, fire, has, logOf, notes, put, recordsOf, say, sends, termsIn, up, waits, writes } from './testing.ts';
+import type { RaftServer } from './server.ts';
+import {
+  makeAppendMessage,
+  RaftTestCluster,
+  runElection,
+  fireTimer,
+  makeAppendAck,
+  makeLogWithTerms,
+  notesOfKind,
+  makeRaftPutEntry,
+  makeRaftRecords,
+  deliverMessage,
+  sentMessages,
+  logTerms,
+  startTestServer,
+  heldMessages,
+  writtenRecords,
+} from './testing.ts';
 
 const request = (value: string, sequence = 1, session = 101_000): RaftMessage => ({
   type: 'Request',
@@ -14,14 +30,14 @@ const request = (value: string, sequence = 1, session = 101_000): RaftMessage =>
 });
 
 /** Exchanges messages between the leader and a follower with instant syncs until none remain. Returns the number of rejections. */
-function reconcile(leader: Server, follower: Server, first: readonly AppendEntries[]): number {
+function reconcile(leader: RaftServer, follower: RaftServer, first: readonly AppendEntries[]): number {
   let refused = 0;
   for (let messages = first; messages.length > 0;) {
-    const out = messages.flatMap((m) => say(follower, leader.id, m));
-    const answers = [...sends(out, 'AppendReply'), ...waits(out, 'AppendReply')].map((o) => o.message);
+    const out = messages.flatMap((m) => deliverMessage(follower, leader.id, m));
+    const answers = [...sentMessages(out, 'AppendReply'), ...heldMessages(out, 'AppendReply')].map((o) => o.message);
     refused += answers.filter((a) => a.refused !== null).length;
     messages = answers
-      .flatMap((a) => sends(say(leader, follower.id, a), 'AppendEntries'))
+      .flatMap((a) => sentMessages(deliverMessage(leader, follower.id, a), 'AppendEntries'))
       .filter((o) => o.to === follower.id)
       .map((o) => o.message);
   }
@@ -30,62 +46,62 @@ function reconcile(leader: Server, follower: Server, first: readonly AppendEntri
 
 describe('the leader', () => {
   it('[RL1] appends commands, writes and sends them in parallel, and respects its window', () => {
-    const s = up(1, { window: 2 });
-    const first = elect(s);
-    expect(sends(first, 'AppendEntries')[0]!.message.entries).toEqual([{ term: 1, entry: NOOP }]);
-    const out = say(s, 101, request('a'));
-    expect(writes(out)).toEqual([{ type: 'append', index: 2, term: 1, entry: put('a') }]);
-    expect(sends(out, 'AppendEntries').map((o) => [o.to, o.message.prevIndex, o.message.entries.length])).toEqual([
+    const s = startTestServer(1, { window: 2 });
+    const first = runElection(s);
+    expect(sentMessages(first, 'AppendEntries')[0]!.message.entries).toEqual([{ term: 1, entry: NOOP }]);
+    const out = deliverMessage(s, 101, request('a'));
+    expect(writtenRecords(out)).toEqual([{ type: 'append', index: 2, term: 1, entry: makeRaftPutEntry('a') }]);
+    expect(sentMessages(out, 'AppendEntries').map((o) => [o.to, o.message.prevIndex, o.message.entries.length])).toEqual([
       [2, 1, 1],
       [3, 1, 1],
     ]);
-    expect(notes(say(s, 102, request('b', 1, 102_000)), 'queue')).toHaveLength(1);
+    expect(notesOfKind(deliverMessage(s, 102, request('b', 1, 102_000)), 'queue')).toHaveLength(1);
     expect(s.log.last()).toBe(2);
-    say(s, 2, has(s, 1));
-    say(s, 1, { type: 'Appended', term: 1, index: 1 });
+    deliverMessage(s, 2, makeAppendAck(s, 1));
+    deliverMessage(s, 1, { type: 'Appended', term: 1, index: 1 });
     expect([s.commitIndex, s.log.last()]).toEqual([1, 3]);
   });
 
   it('[RL2] resends unacknowledged entries', () => {
-    const s = up(1);
-    elect(s);
-    say(s, 2, has(s, 1));
-    expect(sends(fire(s, 'resend', 10_000), 'AppendEntries')).toEqual([]);
-    expect(sends(fire(s, 'resend', 70_000), 'AppendEntries').map((o) => [o.to, o.message.entries.length])).toEqual([[3, 1]]);
+    const s = startTestServer(1);
+    runElection(s);
+    deliverMessage(s, 2, makeAppendAck(s, 1));
+    expect(sentMessages(fireTimer(s, 'resend', 10_000), 'AppendEntries')).toEqual([]);
+    expect(sentMessages(fireTimer(s, 'resend', 70_000), 'AppendEntries').map((o) => [o.to, o.message.entries.length])).toEqual([[3, 1]]);
   });
 
   it('[RC1] commits entries synced on a majority, even if that excludes its own disk', () => {
-    const s = up(1);
-    elect(s);
-    say(s, 2, has(s, 1));
+    const s = startTestServer(1);
+    runElection(s);
+    deliverMessage(s, 2, makeAppendAck(s, 1));
     expect(s.commitIndex).toBe(0);
-    say(s, 3, has(s, 1));
+    deliverMessage(s, 3, makeAppendAck(s, 1));
     expect(s.commitIndex).toBe(1);
   });
 });
 
 describe('a follower', () => {
   it('[RL3] accepts entries only after a matching entry, replacing conflicts and keeping matches', () => {
-    const s = up(2, {}, recordsOf(2, 2, 1, 1, 2, 2));
-    const refused = say(s, 1, append(3, 5, 2, [{ term: 3, entry: NOOP }]));
-    expect(sends(refused, 'AppendReply')[0]!.message.refused).toEqual({ prevIndex: 5, hint: 4, hintTerm: 2 });
+    const s = startTestServer(2, {}, makeRaftRecords(2, 2, 1, 1, 2, 2));
+    const refused = deliverMessage(s, 1, makeAppendMessage(3, 5, 2, [{ term: 3, entry: NOOP }]));
+    expect(sentMessages(refused, 'AppendReply')[0]!.message.refused).toEqual({ prevIndex: 5, hint: 4, hintTerm: 2 });
     // A repeated old message must not remove later entries.
-    say(s, 1, append(3, 0, 0, logOf(1)));
-    expect(termsIn(s)).toEqual([1, 1, 2, 2]);
-    const out = say(s, 1, append(3, 2, 1, [{ term: 3, entry: NOOP }]));
-    expect(notes(out, 'append')[0]).toMatchObject({ index: 3, removed: 2 });
-    expect(termsIn(s)).toEqual([1, 1, 3]);
+    deliverMessage(s, 1, makeAppendMessage(3, 0, 0, makeLogWithTerms(1)));
+    expect(logTerms(s)).toEqual([1, 1, 2, 2]);
+    const out = deliverMessage(s, 1, makeAppendMessage(3, 2, 1, [{ term: 3, entry: NOOP }]));
+    expect(notesOfKind(out, 'append')[0]).toMatchObject({ index: 3, removed: 2 });
+    expect(logTerms(s)).toEqual([1, 1, 3]);
   });
 
   it('[RP1] acknowledges entries after they are synced', () => {
-    const out = say(up(2), 1, append(1, 0, 0, logOf(1)));
-    expect(sends(out, 'AppendReply')).toEqual([]);
-    expect(waits(out, 'AppendReply')[0]!.message.match).toBe(1);
+    const out = deliverMessage(startTestServer(2), 1, makeAppendMessage(1, 0, 0, makeLogWithTerms(1)));
+    expect(sentMessages(out, 'AppendReply')).toEqual([]);
+    expect(heldMessages(out, 'AppendReply')[0]!.message.match).toBe(1);
   });
 
   it('[RC3] applies committed entries only as far as its log matches the leader’s', () => {
-    const s = up(2, {}, recordsOf(2, 1, 1, 1, 1));
-    expect(notes(say(s, 1, append(2, 2, 1, [], 9)), 'apply').map((n) => n.slot)).toEqual([1, 2]);
+    const s = startTestServer(2, {}, makeRaftRecords(2, 1, 1, 1, 1));
+    expect(notesOfKind(deliverMessage(s, 1, makeAppendMessage(2, 2, 1, [], 9)), 'apply').map((n) => n.slot)).toEqual([1, 2]);
   });
 });
 
@@ -99,52 +115,52 @@ describe('[RL4] figure 7: follower logs that a new leader may encounter', () => 
     ['e', [1, 1, 1, 4, 4, 4, 4], 1],
     ['f', [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3], 1],
   ];
-  it.each(FOLLOWERS)('(%s) converges to the leader’s log after few rejections', (_, terms, refusals) => {
-    const leader = up(1, {}, recordsOf(1, 7, ...LEADER));
-    const first = elect(leader);
-    const follower = up(2, {}, recordsOf(2, 7, ...terms));
-    const toIt = sends(first, 'AppendEntries').filter((o) => o.to === 2);
+  it.each(FOLLOWERS)('(%s) converges to the leader’s log after few rejections', (_, terms, rejections) => {
+    const leader = startTestServer(1, {}, makeRaftRecords(1, 7, ...LEADER));
+    const first = runElection(leader);
+    const follower = startTestServer(2, {}, makeRaftRecords(2, 7, ...terms));
+    const toFollower = sentMessages(first, 'AppendEntries').filter((o) => o.to === 2);
     expect(
       reconcile(
         leader,
         follower,
-        toIt.map((o) => o.message),
+        toFollower.map((o) => o.message),
       ),
-    ).toBe(refusals);
-    expect(termsIn(follower)).toEqual([...LEADER, 8]);
+    ).toBe(rejections);
+    expect(logTerms(follower)).toEqual([...LEADER, 8]);
     expect(follower.log.from(1, 99)).toEqual(leader.log.from(1, 99));
   });
 });
 
 describe('[RC2] figure 8: an entry of an earlier term on a majority of servers', () => {
   const members = [1, 2, 3, 4, 5];
-  const ask: RaftMessage = { type: 'RequestVote', term: 5, pre: false, lastIndex: 2, lastTerm: 3 };
+  const voteRequest: RaftMessage = { type: 'RequestVote', term: 5, pre: false, lastIndex: 2, lastTerm: 3 };
   /** S1 leads in term 4 with an entry from term 2, which S2 already has and S3 receives here. */
-  const begin = (broken: readonly 'commit-earlier-terms'[] = []): { s1: Server; s2: Server; s3: Server } => {
-    const s1 = up(1, { members, broken }, recordsOf(1, 3, 1, 2));
-    elect(s1, [2, 3]);
-    const s2 = up(2, { members }, recordsOf(2, 4, 1, 2));
-    const s3 = up(3, { members }, recordsOf(3, 4, 1));
-    say(s3, 1, append(4, 1, 1, logOf(1, 2).slice(1)));
-    say(s1, 1, { type: 'Appended', term: 4, index: 3 });
-    for (const by of [2, 3]) say(s1, by, has(s1, 2));
+  const begin = (broken: readonly 'commit-earlier-terms'[] = []): { s1: RaftServer; s2: RaftServer; s3: RaftServer } => {
+    const s1 = startTestServer(1, { members, broken }, makeRaftRecords(1, 3, 1, 2));
+    runElection(s1, [2, 3]);
+    const s2 = startTestServer(2, { members }, makeRaftRecords(2, 4, 1, 2));
+    const s3 = startTestServer(3, { members }, makeRaftRecords(3, 4, 1));
+    deliverMessage(s3, 1, makeAppendMessage(4, 1, 1, makeLogWithTerms(1, 2).slice(1)));
+    deliverMessage(s1, 1, { type: 'Appended', term: 4, index: 3 });
+    for (const by of [2, 3]) deliverMessage(s1, by, makeAppendAck(s1, 2));
     return { s1, s2, s3 };
   };
 
   it('(c, d) is not committed, so S5 can still be elected and overwrite it', () => {
     const { s1, s2, s3 } = begin();
     expect([s1.term, s1.commitIndex]).toEqual([4, 0]);
-    for (const s of [s2, s3]) expect(notes(say(s, 5, ask), 'ballot')[0]!.granted).toBe(true);
-    say(s3, 5, append(5, 1, 1, [{ term: 3, entry: NOOP }]));
-    expect(termsIn(s3)).toEqual([1, 3]);
+    for (const s of [s2, s3]) expect(notesOfKind(deliverMessage(s, 5, voteRequest), 'ballot')[0]!.granted).toBe(true);
+    deliverMessage(s3, 5, makeAppendMessage(5, 1, 1, [{ term: 3, entry: NOOP }]));
+    expect(logTerms(s3)).toEqual([1, 3]);
   });
 
   it('(e) is committed with the first entry of the leader’s own term, so S5 cannot be elected', () => {
     const { s1, s2, s3 } = begin();
     for (const s of [s2, s3]) {
-      say(s, 1, append(4, 2, 2, [{ term: 4, entry: NOOP }]));
-      say(s1, s.id, has(s1, 3));
-      expect(notes(say(s, 5, ask), 'ballot')[0]!.why).toBe('log-behind');
+      deliverMessage(s, 1, makeAppendMessage(4, 2, 2, [{ term: 4, entry: NOOP }]));
+      deliverMessage(s1, s.id, makeAppendAck(s1, 3));
+      expect(notesOfKind(deliverMessage(s, 5, voteRequest), 'ballot')[0]!.why).toBe('log-behind');
     }
     expect(s1.commitIndex).toBe(3);
   });
@@ -153,17 +169,17 @@ describe('[RC2] figure 8: an entry of an earlier term on a majority of servers',
 });
 
 it('[RS2] a follower whose log differs at the last index of the leader’s snapshot gets the snapshot', () => {
-  const c = new Cluster(3, { checkpointEvery: 2 });
+  const c = new RaftTestCluster(3, { checkpointEvery: 2 });
   c.fire(2, 'election');
   c.fire(2, 'checkpoint');
-  const leader = up(2, {}, c.disks[1]);
-  const first = sends(elect(leader, [3]), 'AppendEntries')[0]!.message;
+  const leader = startTestServer(2, {}, c.disks[1]);
+  const first = sentMessages(runElection(leader, [3]), 'AppendEntries')[0]!.message;
   expect([leader.log.floor, first.prevIndex, first.prevTerm]).toEqual([2, 2, 2]);
-  const refusal = sends(say(up(1, {}, recordsOf(1, 1, 1, 1)), 2, first), 'AppendReply')[0]!.message;
-  expect(sends(say(leader, 1, refusal), 'InstallSnapshot').map((o) => o.to)).toEqual([1]);
+  const rejection = sentMessages(deliverMessage(startTestServer(1, {}, makeRaftRecords(1, 1, 1, 1)), 2, first), 'AppendReply')[0]!.message;
+  expect(sentMessages(deliverMessage(leader, 1, rejection), 'InstallSnapshot').map((o) => o.to)).toEqual([1]);
 });
 
 it('[RR1] the reply to a heartbeat from an earlier term confirms no round and no lease', () => {
-  const out = say(up(2, {}, recordsOf(2, 3)), 1, append(1, 0, 0));
-  expect(sends(out, 'AppendReply')[0]!.message).toMatchObject({ term: 3, round: 0, sentAt: -1 });
+  const out = deliverMessage(startTestServer(2, {}, makeRaftRecords(2, 3)), 1, makeAppendMessage(1, 0, 0));
+  expect(sentMessages(out, 'AppendReply')[0]!.message).toMatchObject({ term: 3, round: 0, sentAt: -1 });
 });

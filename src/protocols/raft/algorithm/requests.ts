@@ -1,23 +1,23 @@
 // Client requests, which the leader deduplicates and answers after applying them (RQ1, RQ2), and reads that bypass the log (RR1–RR3).
 import type { Address, Micros } from '../../../base/units.ts';
-import type { Request } from '../../paxos/algorithm/messages.ts';
+import type { ClientRequest } from '../../paxos/algorithm/messages.ts';
 import type { RaftEffect } from './effects.ts';
 import { sendHeartbeats } from './leader.ts';
-import { leaseUntil } from './leases.ts';
-import { redirect, reply } from './replies.ts';
-import { reachedByMajority, type Leadership, type Read, type Server } from './server.ts';
+import { raftLeaseExpiry } from './leases.ts';
+import { sendRaftRedirect, sendRaftReply } from './replies.ts';
+import { reachedByMajority, type RaftLeaderState, type PendingRaftRead, type RaftServer } from './server.ts';
 
 /** Maximum queued requests, and maximum pending reads, on a leader. Further requests are redirected. */
 const MAX_WAITING = 1000;
 
-export function onRequest(s: Server, client: Address, m: Request, now: Micros, out: RaftEffect[]): void {
+export function onRequest(s: RaftServer, client: Address, m: ClientRequest, now: Micros, out: RaftEffect[]): void {
   const { session, sequence, operation, mode } = m;
-  const around = operation.op === 'get' ? mode : 'log';
-  if (around === 'stale') return answerStale(s, client, m, out);
+  const readMode = operation.op === 'get' ? mode : 'log';
+  if (readMode === 'stale') return serveStaleRead(s, client, m, out);
   const l = s.leadership;
-  if (l === null || l.queue.length >= MAX_WAITING || l.reads.length >= MAX_WAITING) return redirect(s, client, m, out);
-  if (around !== 'log') return onRead(s, l, { client, session, sequence, operation }, around, now, out);
-  if (answeredBefore(s, client, m, out)) return;
+  if (l === null || l.queue.length >= MAX_WAITING || l.reads.length >= MAX_WAITING) return sendRaftRedirect(s, client, m, out);
+  if (readMode !== 'log') return onRead(s, l, { client, session, sequence, operation }, readMode, now, out);
+  if (replyIfDuplicate(s, client, m, out)) return;
   s.waiting.set(session, { client, sequence });
   if (l.inFlight.get(session) === sequence || l.queue.some((q) => q.session === session && q.sequence === sequence))
     out.push({ kind: 'known', session, sequence, why: 'in-flight' });
@@ -25,48 +25,48 @@ export function onRequest(s: Server, client: Address, m: Request, now: Micros, o
 }
 
 /** Reports a new request that is still queued. */
-export function noteIfQueued(s: Server, { session, sequence }: Request, out: RaftEffect[]): void {
+export function reportIfQueued(s: RaftServer, { session, sequence }: ClientRequest, out: RaftEffect[]): void {
   const queue = s.leadership?.queue ?? [];
   if (queue.some((q) => q.session === session && q.sequence === sequence))
     out.push({ kind: 'queue', session, sequence, why: 'window', length: queue.length });
 }
 
 // RQ2: answers a duplicate request from the session table. Returns whether it was a duplicate.
-function answeredBefore(s: Server, client: Address, m: Request, out: RaftEffect[]): boolean {
+function replyIfDuplicate(s: RaftServer, client: Address, m: ClientRequest, out: RaftEffect[]): boolean {
   const last = s.machine.session(m.session);
   if (last === undefined || m.sequence > last.sequence) return false;
   out.push({ kind: 'known', session: m.session, sequence: m.sequence, why: 'answered' });
-  if (m.sequence === last.sequence) reply(s, client, { ...m, result: last.result }, 'log', 0, out);
+  if (m.sequence === last.sequence) sendRaftReply(s, client, { ...m, result: last.result }, 'log', 0, out);
   return true;
 }
 
 // RR3: any server can serve a stale read, and reports how far it lags behind its log.
-function answerStale(s: Server, client: Address, m: Request, out: RaftEffect[]): void {
+function serveStaleRead(s: RaftServer, client: Address, m: ClientRequest, out: RaftEffect[]): void {
   const { session, sequence } = m;
   out.push({ kind: 'read', session, sequence, stage: 'answered', index: s.appliedIndex });
-  reply(s, client, { session, sequence, result: s.machine.peek(m.operation) }, 'stale', s.log.last() - s.appliedIndex, out);
+  sendRaftReply(s, client, { session, sequence, result: s.machine.peek(m.operation) }, 'stale', s.log.last() - s.appliedIndex, out);
 }
 
 // RR1: the commit index is reliable only once an entry of this term is committed. RR2: a lease confirms the read immediately.
 function onRead(
-  s: Server,
-  l: Leadership,
-  asked: Omit<Read, 'mode' | 'index' | 'round' | 'confirmed'>,
-  mode: Read['mode'],
+  s: RaftServer,
+  l: RaftLeaderState,
+  request: Omit<PendingRaftRead, 'mode' | 'index' | 'round' | 'confirmed'>,
+  mode: PendingRaftRead['mode'],
   now: Micros,
   out: RaftEffect[],
 ): void {
-  const leased = mode !== 'quorum' && now < leaseUntil(s, l, now);
+  const leased = mode !== 'quorum' && now < raftLeaseExpiry(s, l, now);
   const confirmed = leased || s.settings.broken.has('read-without-quorum');
   const index = Math.max(s.commitIndex, l.first);
-  l.reads.push({ ...asked, mode, index, round: l.round + 1, confirmed });
-  const { session, sequence } = asked;
-  const how = confirmed ? ({ stage: 'confirmed', by: leased ? 'lease' : 'nothing' } as const) : ({ stage: 'asked' } as const);
-  out.push({ kind: 'read', session, sequence, index, ...how });
+  l.reads.push({ ...request, mode, index, round: l.round + 1, confirmed });
+  const { session, sequence } = request;
+  const stageFields = confirmed ? ({ stage: 'confirmed', by: leased ? 'lease' : 'nothing' } as const) : ({ stage: 'asked' } as const);
+  out.push({ kind: 'read', session, sequence, index, ...stageFields });
 }
 
 /** RR1: pending reads share one heartbeat round. A read is served once a majority has acknowledged its round and its index is applied. */
-export function answerReads(s: Server, l: Leadership, now: Micros, out: RaftEffect[]): void {
+export function serveReadyReads(s: RaftServer, l: RaftLeaderState, now: Micros, out: RaftEffect[]): void {
   if (l.reads.length === 0) return;
   confirmReads(s, l, out);
   const open = l.reads.filter((r) => !r.confirmed);
@@ -74,17 +74,17 @@ export function answerReads(s: Server, l: Leadership, now: Micros, out: RaftEffe
     sendHeartbeats(s, l, now, out);
     confirmReads(s, l, out); // In a single-server cluster, the leader alone is a majority.
   }
-  const ready = (r: Read): boolean => r.confirmed && s.appliedIndex >= r.index;
+  const ready = (r: PendingRaftRead): boolean => r.confirmed && s.appliedIndex >= r.index;
   for (const r of l.reads) {
     if (!ready(r)) continue;
     const { client, session, sequence, operation, mode } = r;
     out.push({ kind: 'read', session, sequence, stage: 'answered', index: s.appliedIndex });
-    reply(s, client, { session, sequence, result: s.machine.peek(operation) }, mode, 0, out);
+    sendRaftReply(s, client, { session, sequence, result: s.machine.peek(operation) }, mode, 0, out);
   }
   l.reads = l.reads.filter((r) => !ready(r));
 }
 
-function confirmReads(s: Server, l: Leadership, out: RaftEffect[]): void {
+function confirmReads(s: RaftServer, l: RaftLeaderState, out: RaftEffect[]): void {
   const round = reachedByMajority(s, (m) => (m === s.id ? l.round : l.followers.get(m)!.round));
   for (const r of l.reads) {
     if (r.confirmed || r.round > round) continue;

@@ -1,14 +1,14 @@
 // The state that a Raft server keeps between inputs. `step.ts` updates it.
 import type { ClientId, Micros, NodeId, SessionId, Slot } from '../../../base/units.ts';
 import type { Operation } from '../../common/entry.ts';
-import type { Machine } from '../../common/machine.ts';
+import type { StateMachine } from '../../common/machine.ts';
 import { isVoter, majorityValue, votersOf } from './configuration.ts';
 import type { RaftLog } from './log.ts';
 import type { RaftSettings } from './settings.ts';
-import type { Snapshot } from './snapshot.ts';
+import type { RaftSnapshot } from './snapshot.ts';
 
 /** Mutable; do not share. Copy with `cloneServer`. */
-export interface Server {
+export interface RaftServer {
   readonly id: NodeId;
   settings: RaftSettings;
   /** RP2: the reason why the disk cannot be trusted, or null. A damaged server does not participate. */
@@ -30,19 +30,19 @@ export interface Server {
   removedAt: Slot | null;
   /** The election in progress. `votes` is a bitmask of supporters. During a pre-vote, the server is still a follower (RE6). */
   candidacy: { readonly term: number; readonly pre: boolean; readonly why: 'timeout' | 'asked' | 'transfer'; votes: number } | null;
-  leadership: Leadership | null;
+  leadership: RaftLeaderState | null;
   commitIndex: Slot;
   appliedIndex: Slot;
-  readonly machine: Machine;
+  readonly machine: StateMachine;
   /** The client to reply to when each session's request is applied. */
   readonly waiting: Map<SessionId, { readonly client: ClientId; readonly sequence: number }>;
   /** `snapshot` is the newest synced or installed snapshot. `taking` is being serialized or written. */
-  snapshot: Snapshot | null;
-  taking: Snapshot | null;
+  snapshot: RaftSnapshot | null;
+  taking: RaftSnapshot | null;
 }
 
 /** Leader-only state, discarded when the leader steps down. */
-export interface Leadership {
+export interface RaftLeaderState {
   /** RC2: index of the first entry in the leader's term. */
   readonly first: Slot;
   /** RC1: the leader's own log is synced through this index. */
@@ -51,15 +51,15 @@ export interface Leadership {
    * Replication state for the other voters, for new servers that are catching up (RM6), and for removed servers until the removal is
    * committed (RM8).
    */
-  readonly followers: Map<NodeId, Follower>;
+  readonly followers: Map<NodeId, FollowerProgress>;
   /** `queue` holds requests not yet appended, in arrival order. `inFlight` tracks appended requests by session until they are applied. */
-  queue: Asked[];
+  queue: QueuedRaftRequest[];
   readonly inFlight: Map<SessionId, number>;
   /** RR1: the latest heartbeat round, and the pending reads. */
   round: number;
-  reads: Read[];
-  change: MembershipChange | null;
-  transfer: Transfer | null;
+  reads: PendingRaftRead[];
+  change: RaftMembershipChange | null;
+  transfer: RaftLeadershipTransfer | null;
   /** RT3: true once the leader has sent TimeoutNow in this term. */
   leaseGivenUp: boolean;
   /** RT4: earliest time for a transfer to the preferred leader. */
@@ -67,14 +67,14 @@ export interface Leadership {
 }
 
 /** RM6: a requested change that is not in the log yet. Immutable. */
-export interface MembershipChange {
+export interface RaftMembershipChange {
   readonly members: readonly NodeId[];
   /** The current catch-up round: its number, target index and start time. Null once the new servers have caught up. */
   readonly round: { readonly number: number; readonly goal: Slot; readonly since: Micros } | null;
 }
 
 /** RT1: a leadership transfer in progress. Immutable. */
-export interface Transfer {
+export interface RaftLeadershipTransfer {
   readonly to: NodeId;
   readonly why: 'asked' | 'preferred' | 'removed';
   readonly since: Micros;
@@ -82,7 +82,7 @@ export interface Transfer {
 }
 
 /** The leader's view of one follower's replication progress. */
-export interface Follower {
+export interface FollowerProgress {
   /** The next entry to send. */
   next: Slot;
   /** The first unacknowledged index, where a resend starts. */
@@ -107,7 +107,7 @@ export interface Follower {
   ackedAt: Micros;
 }
 
-export interface Asked {
+export interface QueuedRaftRequest {
   readonly client: ClientId;
   readonly session: SessionId;
   readonly sequence: number;
@@ -115,7 +115,7 @@ export interface Asked {
 }
 
 /** RR1: a pending read, served once it is confirmed and `index` is applied. */
-export interface Read extends Asked {
+export interface PendingRaftRead extends QueuedRaftRequest {
   readonly mode: 'quorum' | 'leader-lease' | 'follower-lease';
   readonly index: Slot;
   readonly round: number;
@@ -123,7 +123,7 @@ export interface Read extends Asked {
 }
 
 /** Creates progress state that assumes the follower's log matches the leader's before `next`. */
-export const makeFollower = (next: Slot, now: Micros): Follower => ({
+export const makeFollowerProgress = (next: Slot, now: Micros): FollowerProgress => ({
   next,
   from: next,
   match: 0,
@@ -138,27 +138,27 @@ export const makeFollower = (next: Slot, now: Micros): Follower => ({
 });
 
 /** Returns the highest value that a majority has reached. RM3: a joint configuration needs a majority of each side. */
-export function reachedByMajority(s: Server, of: (member: NodeId) => number): number {
+export function reachedByMajority(s: RaftServer, getValue: (member: NodeId) => number): number {
   const { members, old } = s.log.configuration();
-  return Math.min(majorityValue(members, of), old === null ? Infinity : majorityValue(old, of));
+  return Math.min(majorityValue(members, getValue), old === null ? Infinity : majorityValue(old, getValue));
 }
 
-export const othersOf = (s: Server): readonly NodeId[] => votersOf(s.log.configuration()).filter((m) => m !== s.id);
+export const otherVoters = (s: RaftServer): readonly NodeId[] => votersOf(s.log.configuration()).filter((m) => m !== s.id);
 
 /** RM7, RM8: voters may start elections, and so may a server that does not know its removal to be committed. */
-export function mayCampaign(s: Server): boolean {
+export function mayCampaign(s: RaftServer): boolean {
   const c = s.log.configuration();
   if (s.removedAt !== null && c.index <= s.removedAt) return false;
   return isVoter(c, s.id) || (c.index > s.commitIndex && isVoter(s.log.configurationAt(c.index - 1), s.id));
 }
 
 /** RM4: whether the latest configuration is committed and not joint, and no change is pending. */
-export function isSettled(s: Server, l: Leadership): boolean {
+export function isMembershipSettled(s: RaftServer, l: RaftLeaderState): boolean {
   const { index, old } = s.log.configuration();
   return l.change === null && old === null && index <= s.commitIndex;
 }
 
-export function cloneServer(s: Server): Server {
+export function cloneServer(s: RaftServer): RaftServer {
   return {
     ...s,
     log: s.log.clone(),
@@ -169,8 +169,8 @@ export function cloneServer(s: Server): Server {
   };
 }
 
-function cloneLeadership(l: Leadership): Leadership {
-  const followers = new Map<NodeId, Follower>();
+function cloneLeadership(l: RaftLeaderState): RaftLeaderState {
+  const followers = new Map<NodeId, FollowerProgress>();
   for (const [id, f] of l.followers) followers.set(id, { ...f });
   return { ...l, followers, queue: l.queue.slice(), inFlight: new Map(l.inFlight), reads: l.reads.map((r) => ({ ...r })) };
 }

@@ -1,8 +1,8 @@
 // Raft settings: the applicable Multi-Paxos settings, plus rule switches that show which invariant check detects each bug.
-import type { Settings, Broken } from '../../paxos/algorithm/settings.ts';
+import type { PaxosSettings, DisabledRules } from '../../paxos/algorithm/settings.ts';
 
 export type RaftSettings = Pick<
-  Settings,
+  PaxosSettings,
   | 'members'
   /** RE1: the election timeout is drawn from [T, 2T). */
   | 'electionTimeoutMicros'
@@ -26,7 +26,7 @@ export type RaftSettings = Pick<
   | 'preferredLeader'
 > & {
   /** Disabled rules. Empty for correct Raft. */
-  readonly broken: Broken<RaftSwitch>;
+  readonly broken: DisabledRules<RaftSwitchName>;
 };
 
 /** Maps each switch name to a one-sentence description of the broken rule. */
@@ -43,4 +43,4 @@ export const RAFT_SWITCHES = {
   'lease-after-transfer': 'A leader still answers reads under its lease after it has sent TimeoutNow (rule RT3 off).',
 } as const;
 
-export type RaftSwitch = keyof typeof RAFT_SWITCHES;
+export type RaftSwitchName = keyof typeof RAFT_SWITCHES;

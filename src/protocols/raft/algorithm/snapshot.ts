@@ -1,21 +1,21 @@
 // A snapshot holds the state machine and session table at an applied index, and replaces the log through that index (RS1, RS2).
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
 import { checkpointBytes } from '../../paxos/algorithm/checkpoint.ts';
-import type { MachineDump } from '../../common/machine.ts';
+import type { StateMachineDump } from '../../common/machine.ts';
 import type { RaftConfiguration } from './configuration.ts';
 import type { RaftEffect } from './effects.ts';
-import type { InstallSnapshot, RaftOutgoing } from './messages.ts';
-import type { Server } from './server.ts';
-import { answerInstalled, confirm } from './replies.ts';
+import type { InstallSnapshot, RaftOutgoingMessage } from './messages.ts';
+import type { RaftServer } from './server.ts';
+import { replyAfterInstall, acknowledgeAppend } from './replies.ts';
 
 /** Immutable; shared by disk, memory and messages. */
-export interface Snapshot {
+export interface RaftSnapshot {
   /** Index and term of the last entry that the snapshot covers. */
   readonly index: Slot;
   readonly term: number;
   /** RM1: the latest configuration among the covered entries. */
   readonly configuration: RaftConfiguration;
-  readonly state: MachineDump;
+  readonly state: StateMachineDump;
   /** The state's digest at `index`. */
   readonly digest: number;
   /** Size on disk and on the network. */
@@ -23,16 +23,16 @@ export interface Snapshot {
 }
 
 // Time to serialize or install a snapshot, proportional to its size.
-const costOf = ({ settings }: Server, { bytes }: Snapshot): Micros =>
+const snapshotCostMicros = ({ settings }: RaftServer, { bytes }: RaftSnapshot): Micros =>
   Math.max(1, Math.ceil((bytes * settings.serialiseMicrosPerKib) / 1024));
 
 /** RS1: starts a snapshot once enough entries have been applied since the last one. Each server decides independently. */
-export function takeDueSnapshot(s: Server, out: RaftEffect[]): void {
+export function takeDueSnapshot(s: RaftServer, out: RaftEffect[]): void {
   const { checkpointEvery, checkpointMode } = s.settings;
   if (checkpointEvery === 0 || s.taking !== null || s.appliedIndex - (s.snapshot?.index ?? 0) < checkpointEvery) return;
   const index = s.appliedIndex;
   const state = s.machine.dump();
-  const snapshot: Snapshot = {
+  const snapshot: RaftSnapshot = {
     index,
     term: s.log.termAt(index)!,
     configuration: s.log.configurationAt(index),
@@ -41,27 +41,27 @@ export function takeDueSnapshot(s: Server, out: RaftEffect[]): void {
     bytes: checkpointBytes(state),
   };
   s.taking = snapshot;
-  const cost = costOf(s, snapshot);
+  const cost = snapshotCostMicros(s, snapshot);
   out.push({ kind: 'checkpoint', index, digest: snapshot.digest, bytes: snapshot.bytes, stage: 'begun' });
   if (checkpointMode === 'blocking') out.push({ kind: 'busy', micros: cost });
   out.push({ kind: 'timer', timer: 'checkpoint', min: cost, max: cost });
 }
 
 /** Writes the snapshot to disk once serialization has finished. */
-export function onSnapshotTimer(s: Server, out: RaftEffect[]): void {
+export function onSnapshotTimer(s: RaftServer, out: RaftEffect[]): void {
   const { taking } = s;
   if (taking === null) return;
-  write(s, taking, [], out);
+  writeSnapshot(s, taking, [], out);
   out.push({ kind: 'checkpoint', index: taking.index, digest: taking.digest, bytes: taking.bytes, stage: 'written' });
 }
 
-function write(s: Server, snapshot: Snapshot, then: readonly RaftOutgoing[], out: RaftEffect[]): void {
+function writeSnapshot(s: RaftServer, snapshot: RaftSnapshot, then: readonly RaftOutgoingMessage[], out: RaftEffect[]): void {
   const record = { type: 'snapshot', snapshot, last: s.log.last(), term: s.term, votedFor: s.votedFor } as const;
   out.push({ kind: 'write', record, then: [...then, { to: s.id, message: { type: 'SnapshotSaved', snapshot } }] });
 }
 
 /** RS1: the log is compacted only after the snapshot is synced. */
-export function onSnapshotSaved(s: Server, snapshot: Snapshot, out: RaftEffect[]): void {
+export function onSnapshotSaved(s: RaftServer, snapshot: RaftSnapshot, out: RaftEffect[]): void {
   if (s.taking?.index === snapshot.index) s.taking = null;
   if (snapshot.index < (s.snapshot?.index ?? 0)) return;
   s.snapshot = snapshot;
@@ -71,10 +71,10 @@ export function onSnapshotSaved(s: Server, snapshot: Snapshot, out: RaftEffect[]
 }
 
 /** RS2: treats the covered entries as committed. Later entries are kept only if the log matches the snapshot. */
-export function installSnapshot(s: Server, from: Address, m: InstallSnapshot, out: RaftEffect[]): void {
+export function installSnapshot(s: RaftServer, from: Address, m: InstallSnapshot, out: RaftEffect[]): void {
   const { snapshot } = m;
   const { index, term, digest } = snapshot;
-  if (index <= s.commitIndex) return confirm(s, from, m, index, out);
+  if (index <= s.commitIndex) return acknowledgeAppend(s, from, m, index, out);
   if (s.log.termAt(index) !== term) s.log.replace(index, term, snapshot.configuration);
   s.machine.load(snapshot.state);
   s.snapshot = snapshot;
@@ -82,8 +82,13 @@ export function installSnapshot(s: Server, from: Address, m: InstallSnapshot, ou
   s.taking = null;
   out.push({ kind: 'cancel', timer: 'checkpoint' });
   out.push({ kind: 'install', index, digest, from: from as NodeId });
-  out.push({ kind: 'busy', micros: costOf(s, snapshot) });
+  out.push({ kind: 'busy', micros: snapshotCostMicros(s, snapshot) });
   const { round, sentAt } = m;
-  write(s, snapshot, [{ to: from, message: { type: 'AppendReply', term: s.term, round, sentAt, match: index, refused: null } }], out);
-  answerInstalled(s, out);
+  writeSnapshot(
+    s,
+    snapshot,
+    [{ to: from, message: { type: 'AppendReply', term: s.term, round, sentAt, match: index, refused: null } }],
+    out,
+  );
+  replyAfterInstall(s, out);
 }

@@ -4,20 +4,26 @@ import { assert, assertNever } from '../../../base/assert.ts';
 import type { Address, Micros } from '../../../base/units.ts';
 import type { AppliedResult } from '../../paxos/algorithm/effects.ts';
 import type { RaftEffect, RaftInput, RaftTimer } from './effects.ts';
-import { adoptTerm, askForVotes, onRequestVote, onVote, resetElectionTimer, resign, startElection } from './election.ts';
+import { adoptTerm, sendVoteRequests, onRequestVote, onVote, resetElectionTimer, resignLeadership, startElection } from './election.ts';
 import { onAppendEntries, onInstallSnapshot } from './follower.ts';
 import { appendQueued, commitReplicated, onAppended, onAppendReply, resendEntries, sendEntries, sendHeartbeats } from './leader.ts';
-import { longer } from './leases.ts';
-import { noteConfiguration, onCancelReconfigure, onConfigurationApplied, onReconfigure, progressChange } from './membership.ts';
+import { addRaftClockDrift } from './leases.ts';
+import {
+  reportConfigurationChange,
+  onCancelReconfigure,
+  onConfigurationApplied,
+  onReconfigure,
+  advanceRaftMembership,
+} from './membership.ts';
 import type { RaftMessage } from './messages.ts';
-import { answerApplied } from './replies.ts';
-import { answerReads, noteIfQueued, onRequest } from './requests.ts';
-import { reachedByMajority, type Server } from './server.ts';
+import { replyAfterApply } from './replies.ts';
+import { serveReadyReads, reportIfQueued, onRequest } from './requests.ts';
+import { reachedByMajority, type RaftServer } from './server.ts';
 import { onSnapshotSaved, onSnapshotTimer, takeDueSnapshot } from './snapshot.ts';
-import { onTimeoutNow, onTransfer, onTransferTick, progressTransfer } from './transfer.ts';
+import { onTimeoutNow, onTransfer, onTransferTick, advanceRaftTransfer } from './transfer.ts';
 
 /** Handles one input and returns the effects in execution order. `now` is the server's local time. */
-export function step(s: Server, input: RaftInput, now: Micros): RaftEffect[] {
+export function step(s: RaftServer, input: RaftInput, now: Micros): RaftEffect[] {
   const out: RaftEffect[] = [];
   if (s.damage !== null && input.kind !== 'start') {
     if (input.kind === 'message') out.push({ kind: 'ignore', what: input.message.type, why: 'damaged' });
@@ -26,13 +32,13 @@ export function step(s: Server, input: RaftInput, now: Micros): RaftEffect[] {
   const configuration = s.log.configuration();
   handle(s, input, now, out);
   if (s.damage !== null) return out;
-  doWhatIsPossible(s, now, out);
-  noteConfiguration(s, configuration, out);
-  if (input.kind === 'message' && input.message.type === 'Request') noteIfQueued(s, input.message, out);
+  advanceServer(s, now, out);
+  reportConfigurationChange(s, configuration, out);
+  if (input.kind === 'message' && input.message.type === 'Request') reportIfQueued(s, input.message, out);
   return out;
 }
 
-function handle(s: Server, input: RaftInput, now: Micros, out: RaftEffect[]): void {
+function handle(s: RaftServer, input: RaftInput, now: Micros, out: RaftEffect[]): void {
   switch (input.kind) {
     case 'start':
       return start(s, input.isNew, now, out);
@@ -54,14 +60,14 @@ function handle(s: Server, input: RaftInput, now: Micros, out: RaftEffect[]): vo
 }
 
 // RP1: reports the recovery result first. RR2: a restarted server has forgotten its lease grant, so it waits a full lease period.
-function start(s: Server, isNew: boolean, now: Micros, out: RaftEffect[]): void {
+function start(s: RaftServer, isNew: boolean, now: Micros, out: RaftEffect[]): void {
   out.push({ kind: 'restart', replayed: s.replayed, term: s.term, applied: s.appliedIndex, damage: s.damage });
   if (s.damage !== null) return;
-  if (!isNew && s.settings.leaseMicros > 0) s.barredUntil = now + longer(s, s.settings.leaseMicros);
+  if (!isNew && s.settings.leaseMicros > 0) s.barredUntil = now + addRaftClockDrift(s, s.settings.leaseMicros);
   resetElectionTimer(s, out);
 }
 
-function onMessage(s: Server, from: Address, m: RaftMessage, now: Micros, out: RaftEffect[]): void {
+function onMessage(s: RaftServer, from: Address, m: RaftMessage, now: Micros, out: RaftEffect[]): void {
   switch (m.type) {
     case 'RequestVote':
       return onRequestVote(s, from, m, now, out);
@@ -90,7 +96,7 @@ function onMessage(s: Server, from: Address, m: RaftMessage, now: Micros, out: R
   }
 }
 
-function onTimer(s: Server, timer: RaftTimer, now: Micros, out: RaftEffect[]): void {
+function onTimer(s: RaftServer, timer: RaftTimer, now: Micros, out: RaftEffect[]): void {
   switch (timer) {
     case 'election':
       return startElection(s, s.settings.preVote, 'timeout', now, out);
@@ -106,50 +112,50 @@ function onTimer(s: Server, timer: RaftTimer, now: Micros, out: RaftEffect[]): v
 }
 
 // RE7: a leader steps down after a timeout without replies from a majority.
-function onHeartbeatTimer(s: Server, now: Micros, out: RaftEffect[]): void {
+function onHeartbeatTimer(s: RaftServer, now: Micros, out: RaftEffect[]): void {
   const l = s.leadership;
   if (l === null) return;
   const heardAt = reachedByMajority(s, (m) => (m === s.id ? now : l.followers.get(m)!.heardAt));
-  if (s.settings.checkQuorum && now - heardAt >= s.settings.electionTimeoutMicros) return resign(s, 'no-quorum', out);
+  if (s.settings.checkQuorum && now - heardAt >= s.settings.electionTimeoutMicros) return resignLeadership(s, 'no-quorum', out);
   sendHeartbeats(s, l, now, out);
   onTransferTick(s, l, now, out);
 }
 
 // RE2, RL2: resends unanswered messages.
-function onResendTimer(s: Server, now: Micros, out: RaftEffect[]): void {
+function onResendTimer(s: RaftServer, now: Micros, out: RaftEffect[]): void {
   if (s.leadership === null && s.candidacy === null) return;
   const { resendMicros } = s.settings;
   out.push({ kind: 'timer', timer: 'resend', min: resendMicros, max: resendMicros });
   if (s.leadership !== null) resendEntries(s, s.leadership, now, out);
   // No vote request is sent before the candidate's own vote is synced.
-  else if (s.candidacy!.votes !== 0) askForVotes(s, out);
+  else if (s.candidacy!.votes !== 0) sendVoteRequests(s, out);
 }
 
-function doWhatIsPossible(s: Server, now: Micros, out: RaftEffect[]): void {
+function advanceServer(s: RaftServer, now: Micros, out: RaftEffect[]): void {
   if (s.leadership !== null) commitReplicated(s, s.leadership, out);
   applyCommitted(s, now, out);
   takeDueSnapshot(s, out);
   const l = s.leadership;
   if (l === null) return;
-  answerReads(s, l, now, out);
-  progressChange(s, l, now, out);
+  serveReadyReads(s, l, now, out);
+  advanceRaftMembership(s, l, now, out);
   appendQueued(s, l, out);
   sendEntries(s, l, now, out);
-  progressTransfer(s, l, now, out);
+  advanceRaftTransfer(s, l, now, out);
 }
 
 /** RC3: applies committed entries in log order. */
-function applyCommitted(s: Server, now: Micros, out: RaftEffect[]): void {
+function applyCommitted(s: RaftServer, now: Micros, out: RaftEffect[]): void {
   while (s.appliedIndex < s.commitIndex) {
     const slot = ++s.appliedIndex;
-    const found = s.log.get(slot);
-    assert(found !== undefined, 'what is committed is in the log', { server: s.id, slot });
-    const { entry } = found;
+    const logEntry = s.log.get(slot);
+    assert(logEntry !== undefined, 'what is committed is in the log', { server: s.id, slot });
+    const { entry } = logEntry;
     const results: AppliedResult[] = [];
     if (entry.type === 'commands')
       for (const c of entry.commands) results.push({ session: c.session, sequence: c.sequence, ...s.machine.apply(c, true) });
     out.push({ kind: 'apply', slot, entry, digest: s.machine.digest(), results });
-    for (const r of results) answerApplied(s, r, out);
+    for (const r of results) replyAfterApply(s, r, out);
     if (entry.type === 'configuration') onConfigurationApplied(s, slot, now, out);
   }
 }

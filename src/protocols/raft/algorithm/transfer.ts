@@ -2,41 +2,43 @@
 import type { Micros, NodeId } from '../../../base/units.ts';
 import { isVoter } from './configuration.ts';
 import type { RaftEffect } from './effects.ts';
-import { resign, startElection } from './election.ts';
-import { MAX_ENTRIES, sendHeartbeats } from './leader.ts';
+import { resignLeadership, startElection } from './election.ts';
+import { MAX_ENTRIES_PER_MESSAGE, sendHeartbeats } from './leader.ts';
 import type { TimeoutNow } from './messages.ts';
-import { isSettled, othersOf, type Leadership, type Server, type Transfer } from './server.ts';
+import { isMembershipSettled, otherVoters, type RaftLeaderState, type RaftServer, type RaftLeadershipTransfer } from './server.ts';
 
 /** RT4: election timeouts to wait after a failed transfer. Each attempt can stall clients for one timeout. */
 const RETRY_TIMEOUTS = 10;
 
 /** RT1: handles an operator's transfer request. */
-export function onTransfer(s: Server, to: NodeId, now: Micros, out: RaftEffect[]): void {
+export function onTransfer(s: RaftServer, to: NodeId, now: Micros, out: RaftEffect[]): void {
   const l = s.leadership;
-  if (l !== null && mayTransfer(s, l, to)) begin(l, to, 'asked', now, out);
+  if (l !== null && mayTransfer(s, l, to)) beginTransfer(l, to, 'asked', now, out);
   else out.push({ kind: 'hand-over', stage: 'refused', to, why: 'asked' });
 }
 
-const mayTransfer = (s: Server, l: Leadership, to: NodeId): boolean => l.transfer === null && isSettled(s, l) && othersOf(s).includes(to);
+const mayTransfer = (s: RaftServer, l: RaftLeaderState, to: NodeId): boolean =>
+  l.transfer === null && isMembershipSettled(s, l) && otherVoters(s).includes(to);
 
 // RT4: transfers only to a responsive, nearly caught-up server, because clients wait during a transfer.
-function transferToPreferred(s: Server, l: Leadership, now: Micros, out: RaftEffect[]): void {
+function transferToPreferred(s: RaftServer, l: RaftLeaderState, now: Micros, out: RaftEffect[]): void {
   const { preferredLeader: to, electionTimeoutMicros } = s.settings;
   if (to === 0 || now < l.preferAfter || !mayTransfer(s, l, to)) return;
   const { heardAt, match } = l.followers.get(to)!;
-  if (now - heardAt < electionTimeoutMicros && match >= Math.max(l.first, s.commitIndex - MAX_ENTRIES)) begin(l, to, 'preferred', now, out);
+  if (now - heardAt < electionTimeoutMicros && match >= Math.max(l.first, s.commitIndex - MAX_ENTRIES_PER_MESSAGE))
+    beginTransfer(l, to, 'preferred', now, out);
 }
 
-function begin(l: Leadership, to: NodeId, why: Transfer['why'], now: Micros, out: RaftEffect[]): void {
+function beginTransfer(l: RaftLeaderState, to: NodeId, why: RaftLeadershipTransfer['why'], now: Micros, out: RaftEffect[]): void {
   l.transfer = { to, why, since: now, sent: false };
   out.push({ kind: 'hand-over', stage: 'begun', to, why });
 }
 
 /** RT1: sends TimeoutNow once the whole log is committed and the target has it. RM7: a removed leader picks the most up-to-date member. */
-export function progressTransfer(s: Server, l: Leadership, now: Micros, out: RaftEffect[]): void {
-  if (l.transfer === null && isSettled(s, l) && !isVoter(s.log.configuration(), s.id)) {
-    const best = othersOf(s).reduce((a, b) => (l.followers.get(b)!.match > l.followers.get(a)!.match ? b : a));
-    begin(l, best, 'removed', now, out);
+export function advanceRaftTransfer(s: RaftServer, l: RaftLeaderState, now: Micros, out: RaftEffect[]): void {
+  if (l.transfer === null && isMembershipSettled(s, l) && !isVoter(s.log.configuration(), s.id)) {
+    const best = otherVoters(s).reduce((a, b) => (l.followers.get(b)!.match > l.followers.get(a)!.match ? b : a));
+    beginTransfer(l, best, 'removed', now, out);
   }
   if (l.transfer === null || l.transfer.sent) return;
   const { to, why } = l.transfer;
@@ -46,11 +48,11 @@ export function progressTransfer(s: Server, l: Leadership, now: Micros, out: Raf
   out.push({ kind: 'hand-over', stage: 'sent', to, why });
   if (why === 'removed') sendHeartbeats(s, l, now, out); // The final heartbeats announce that the change is committed.
   out.push({ kind: 'send', to, message: { type: 'TimeoutNow', term: s.term } });
-  if (why === 'removed') resign(s, 'removed', out);
+  if (why === 'removed') resignLeadership(s, 'removed', out);
 }
 
 /** Runs on every heartbeat. RT1: aborts a transfer after one election timeout. */
-export function onTransferTick(s: Server, l: Leadership, now: Micros, out: RaftEffect[]): void {
+export function onTransferTick(s: RaftServer, l: RaftLeaderState, now: Micros, out: RaftEffect[]): void {
   const T = s.settings.electionTimeoutMicros;
   if (l.transfer === null) return transferToPreferred(s, l, now, out);
   const { to, why, since } = l.transfer;
@@ -58,11 +60,11 @@ export function onTransferTick(s: Server, l: Leadership, now: Micros, out: RaftE
   l.transfer = null;
   l.preferAfter = now + RETRY_TIMEOUTS * T;
   out.push({ kind: 'hand-over', stage: 'timed-out', to, why });
-  if (why === 'removed') resign(s, 'removed', out);
+  if (why === 'removed') resignLeadership(s, 'removed', out);
 }
 
 /** RT2: starts an election immediately, without a pre-vote. */
-export function onTimeoutNow(s: Server, m: TimeoutNow, now: Micros, out: RaftEffect[]): void {
+export function onTimeoutNow(s: RaftServer, m: TimeoutNow, now: Micros, out: RaftEffect[]): void {
   if (m.term === s.term) startElection(s, false, 'transfer', now, out);
   else out.push({ kind: 'ignore', what: 'TimeoutNow', why: 'stale' });
 }

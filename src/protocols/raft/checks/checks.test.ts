@@ -1,14 +1,14 @@
 // Tests the Raft checks with keyframes and restored runs. Detection of broken rules is tested in `../search/raft-seeds.test.ts`.
 import { expect, it } from 'vitest';
-import { Chunked } from '../../../base/chunked.ts';
-import { writeGraph } from '../../../base/graph-text.ts';
-import { DEFAULT_CONFIG, type Config } from '../../../core/sim/config.ts';
+import { ChunkedArray } from '../../../base/chunked.ts';
+import { serializeGraph } from '../../../base/graph-text.ts';
+import { DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
 import { RAFT, type Raft } from '../simulation/raft.ts';
 import { makeWorld, type World } from '../../../core/sim/world.ts';
 import { RaftChecks } from './checks.ts';
-import { Reads } from '../../../core/checks/reads.ts';
+import { ReadChecker } from '../../../core/checks/reads.ts';
 
-const config: Config = {
+const config: WorldConfig = {
   ...DEFAULT_CONFIG,
   protocol: 'raft',
   nodes: 3,
@@ -18,7 +18,7 @@ const config: Config = {
   readPercent: 30,
   readMode: 'stale',
 };
-const textOf = (checks: RaftChecks): string => writeGraph(checks, { RaftChecks, Chunked, Reads });
+const textOf = (checks: RaftChecks): string => serializeGraph(checks, { RaftChecks, Chunked: ChunkedArray, Reads: ReadChecker });
 
 function runTo(index: number, world: World<Raft>, checks = new RaftChecks(world)): RaftChecks {
   while (checks.lastChosen() < index) expect(checks.observe(world.step()!, world)).toBeNull();

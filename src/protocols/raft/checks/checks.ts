@@ -1,20 +1,29 @@
 // Checks Raft's five safety properties (Figure 3 of the paper) and I10 for reads, using only writes, sent messages and notes, never a
 // server's internal state. Data that grows with the run is shared between clones and discarded once every server has it in a snapshot.
-import { Chunked } from '../../../base/chunked.ts';
+import { ChunkedArray } from '../../../base/chunked.ts';
 import type { EventNumber, NodeId, Slot } from '../../../base/units.ts';
-import { printEntry, sameEntry, type Entry } from '../../common/entry.ts';
+import { formatEntry, sameEntry, type Entry } from '../../common/entry.ts';
 import type { RaftNote } from '../algorithm/effects.ts';
-import type { LogEntry } from '../algorithm/log.ts';
-import type { Snapshot } from '../algorithm/snapshot.ts';
+import type { RaftLogEntry } from '../algorithm/log.ts';
+import type { RaftSnapshot } from '../algorithm/snapshot.ts';
 import type { EventRecord, Flight, Violation } from '../../../core/sim/events.ts';
 import type { Raft } from '../simulation/raft.ts';
 import type { World } from '../../../core/sim/world.ts';
-import { cloneWritten, entryAt, lastOf, readableRecords, readLog, termAt, writeTo, type WrittenLog } from './raft-logs.ts';
-import { Reads } from '../../../core/checks/reads.ts';
-import { finding, RAFT_CHECK_TITLES, type Finding, type Tried } from '../../../core/checks/wording.ts';
+import {
+  cloneWrittenLog,
+  logEntryAt,
+  lastLogIndex,
+  readableRecords,
+  readLogFromDisk,
+  logTermAt,
+  applyRecordToLog,
+  type WrittenLog,
+} from './raft-logs.ts';
+import { ReadChecker } from '../../../core/checks/reads.ts';
+import { makeFinding, RAFT_CHECK_TITLES, type InvariantFinding, type CheckCounts } from '../../../core/checks/wording.ts';
 
 /** An entry that a leader has committed. Immutable. */
-export interface Committed extends LogEntry {
+export interface CommittedEntry extends RaftLogEntry {
   /** The leader that first committed the entry, and that leader's term. */
   readonly by: NodeId;
   readonly inTerm: number;
@@ -22,25 +31,25 @@ export interface Committed extends LogEntry {
 }
 
 /** An entry seen in any log at a given index and term, with the term of the preceding entry. */
-interface Known extends LogEntry {
+interface ObservedEntry extends RaftLogEntry {
   readonly before: number;
 }
 
-interface Applied {
+interface FirstApplyReport {
   readonly entry: Entry;
   readonly digest: number;
   readonly by: NodeId;
 }
 
 /** A won election, and the highest term that had a leader at that point. */
-interface Elected {
+interface ElectionResult {
   readonly term: number;
   readonly node: NodeId;
   readonly highest: number;
 }
 
 /** The observed state of one server. */
-interface Watched {
+interface ObservedServer {
   log: WrittenLog;
   /** The term in which the server claims to lead, or 0 if it does not. */
   leads: number;
@@ -49,27 +58,27 @@ interface Watched {
   saved: Slot;
 }
 
-const said = ({ term, entry }: LogEntry): string => `${printEntry(entry)} of term ${term}`;
+const describeEntry = ({ term, entry }: RaftLogEntry): string => `${formatEntry(entry)} of term ${term}`;
 
 /** All Raft checks for one run. Create them before the world's first event. Mutable; clone them whenever the world is cloned. */
 export class RaftChecks {
-  private counts: Tried = { R1: 0, R2: 0, R3: 0, R4: 0, R5: 0, I10: 0 };
-  private servers: Watched[];
-  private elections = new Chunked<Elected>();
+  private counts: CheckCounts = { R1: 0, R2: 0, R3: 0, R4: 0, R5: 0, I10: 0 };
+  private servers: ObservedServer[];
+  private elections = new ChunkedArray<ElectionResult>();
   /** `known`, `committed` and `applied` are keyed by log index. */
-  private known = new Chunked<readonly Known[]>();
-  private committed = new Chunked<Committed>();
-  private applied = new Chunked<Applied>();
-  private reads = new Reads();
+  private known = new ChunkedArray<readonly ObservedEntry[]>();
+  private committed = new ChunkedArray<CommittedEntry>();
+  private applied = new ChunkedArray<FirstApplyReport>();
+  private reads = new ReadChecker();
   /** Index of the newest snapshot on the initial disks. Earlier entries are unknown. */
   private base: Slot = 0;
   /** Violations found in the current event. */
-  private found: Finding[] = [];
+  private found: InvariantFinding[] = [];
 
   constructor(world: World<Raft>) {
-    this.servers = world.nodes.map((n) => watch(readLog(n.disk)));
+    this.servers = world.nodes.map((n) => makeObservedServer(readLogFromDisk(n.disk)));
     this.servers.forEach(({ log }, i) => {
-      for (let index = log.floor + 1; index <= lastOf(log); index++) this.checkMatching(i + 1, index, entryAt(log, index)!);
+      for (let index = log.floor + 1; index <= lastLogIndex(log); index++) this.checkMatching(i + 1, index, logEntryAt(log, index)!);
     });
     const snapshot = newestSnapshot(world);
     if (snapshot === null) return;
@@ -88,7 +97,7 @@ export class RaftChecks {
     // Violations already present on the initial disks are reported at the first event.
     if (number > 0 && this.found.length > 0) this.found = [];
     for (const n of worldNotes) {
-      if (n.kind === 'added') this.servers.push(watch(readLog(world.node(n.node).disk)));
+      if (n.kind === 'added') this.servers.push(makeObservedServer(readLogFromDisk(world.node(n.node).disk)));
       if (n.kind === 'invoke' || n.kind === 'answered') this.reads.onWorldNote(n, number);
     }
     this.onWritten(record);
@@ -96,7 +105,7 @@ export class RaftChecks {
     for (const flight of record.sent) if (flight.sentBy === number) this.onSend(flight, number);
     // Crashes are handled last, because a server with a full disk stops in the middle of an event.
     for (const n of worldNotes)
-      if (n.kind === 'crashed') Object.assign(this.server(n.node), { leads: 0, log: readLog(world.node(n.node).disk) });
+      if (n.kind === 'crashed') Object.assign(this.server(n.node), { leads: 0, log: readLogFromDisk(world.node(n.node).disk) });
     return this.found.length === 0 ? null : { ...this.found[0]!, event: number };
   }
 
@@ -106,7 +115,7 @@ export class RaftChecks {
   }
 
   /** Returns the entry committed at `index`, or undefined if there is none or only snapshots contain it. */
-  chosen(index: Slot): Committed | undefined {
+  chosen(index: Slot): CommittedEntry | undefined {
     return this.committed.get(index);
   }
 
@@ -123,7 +132,7 @@ export class RaftChecks {
   clone(): RaftChecks {
     const copy = Object.create(RaftChecks.prototype) as RaftChecks;
     copy.counts = { ...this.counts };
-    copy.servers = this.servers.map((s) => ({ ...s, log: cloneWritten(s.log) }));
+    copy.servers = this.servers.map((s) => ({ ...s, log: cloneWrittenLog(s.log) }));
     copy.elections = this.elections.clone();
     copy.known = this.known.clone();
     copy.committed = this.committed.clone();
@@ -134,12 +143,12 @@ export class RaftChecks {
     return copy;
   }
 
-  private server(node: NodeId): Watched {
+  private server(node: NodeId): ObservedServer {
     return this.servers[node - 1]!;
   }
 
   private report(id: string, nodes: readonly NodeId[], index: Slot | null, first: string, second: string): void {
-    this.found.push(finding(id, nodes, index, `${RAFT_CHECK_TITLES[id]!.split(':')[0]} does not hold.`, first, second));
+    this.found.push(makeFinding(id, nodes, index, `${RAFT_CHECK_TITLES[id]!.split(':')[0]} does not hold.`, first, second));
   }
 
   private onWritten({ actor, written, notes }: EventRecord<Raft>): void {
@@ -150,7 +159,7 @@ export class RaftChecks {
         if (leads > 0 && !notes.some((n) => n.kind === 'resign')) this.checkAppendOnly(actor, r.index, r);
         this.checkMatching(actor, r.index, r);
       }
-      writeTo(log, r);
+      applyRecordToLog(log, r);
     }
   }
 
@@ -189,8 +198,8 @@ export class RaftChecks {
 
   private onCommit(by: NodeId, upTo: Slot, event: EventNumber): void {
     const { log, leads: inTerm } = this.server(by);
-    for (let index = Math.max(this.committed.length, log.floor + 1); index <= Math.min(upTo, lastOf(log)); index++) {
-      const { term, entry } = entryAt(log, index)!;
+    for (let index = Math.max(this.committed.length, log.floor + 1); index <= Math.min(upTo, lastLogIndex(log)); index++) {
+      const { term, entry } = logEntryAt(log, index)!;
       this.committed.set(index, { term, entry, by, inTerm, event });
     }
     for (let node = 1; node <= this.servers.length; node++) if (this.server(node).leads > inTerm) this.checkCompleteness(node);
@@ -203,8 +212,8 @@ export class RaftChecks {
   }
 
   private forget(): void {
-    const everywhere = Math.min(...this.servers.map((s) => s.saved));
-    for (const table of [this.known, this.committed, this.applied]) table.forget(everywhere);
+    const commonSnapshotIndex = Math.min(...this.servers.map((s) => s.saved));
+    for (const table of [this.known, this.committed, this.applied]) table.forget(commonSnapshotIndex);
   }
 
   // R1: Election Safety.
@@ -223,19 +232,19 @@ export class RaftChecks {
   }
 
   // R2: Leader Append-Only.
-  private checkAppendOnly(node: NodeId, index: Slot, written: LogEntry): void {
+  private checkAppendOnly(node: NodeId, index: Slot, written: RaftLogEntry): void {
     this.counts.R2!++;
     const { log, leads } = this.server(node);
-    if (index > lastOf(log)) return;
-    const old = entryAt(log, index);
-    const has = `n${node} leads in term ${leads}, with ${old === undefined ? 'a snapshot' : said(old)} at index ${index}.`;
-    this.report('R2', [node], index, has, `It writes ${said(written)} there.`);
+    if (index > lastLogIndex(log)) return;
+    const old = logEntryAt(log, index);
+    const leaderFact = `n${node} leads in term ${leads}, with ${old === undefined ? 'a snapshot' : describeEntry(old)} at index ${index}.`;
+    this.report('R2', [node], index, leaderFact, `It writes ${describeEntry(written)} there.`);
   }
 
   // R3: Log Matching. By induction, it is enough to check that the same entry always has the same predecessor.
-  private checkMatching(node: NodeId, index: Slot, { term, entry }: LogEntry): void {
+  private checkMatching(node: NodeId, index: Slot, { term, entry }: RaftLogEntry): void {
     this.counts.R3!++;
-    const before = termAt(this.server(node).log, index - 1) ?? -1;
+    const before = logTermAt(this.server(node).log, index - 1) ?? -1;
     const all = this.known.get(index) ?? [];
     const known = all.find((k) => k.term === term);
     if (known === undefined)
@@ -248,8 +257,10 @@ export class RaftChecks {
         'R3',
         [node],
         index,
-        `One log has ${said(known)} at index ${index}, after an entry of term ${known.before}.`,
-        before < 0 ? `n${node} has nothing before it.` : `n${node} has ${said({ term, entry })} there, after an entry of term ${before}.`,
+        `One log has ${describeEntry(known)} at index ${index}, after an entry of term ${known.before}.`,
+        before < 0
+          ? `n${node} has nothing before it.`
+          : `n${node} has ${describeEntry({ term, entry })} there, after an entry of term ${before}.`,
       );
   }
 
@@ -260,18 +271,18 @@ export class RaftChecks {
     let missing = 0;
     for (let index = this.committed.length - 1; index > log.floor; index--) {
       const c = this.committed.get(index);
-      if (c === undefined || c.term === termAt(log, index)) break;
+      if (c === undefined || c.term === logTermAt(log, index)) break;
       if (c.inTerm < leads) missing = index;
     }
     if (missing === 0) return;
     const c = this.committed.get(missing)!;
-    const own = entryAt(log, missing);
+    const own = logEntryAt(log, missing);
     this.report(
       'R4',
       [c.by, node],
       missing,
-      `n${c.by}, the leader of term ${c.inTerm}, has committed ${said(c)} at index ${missing}.`,
-      `n${node}, the leader of term ${leads}, has ${own === undefined ? 'nothing' : said(own)} there.`,
+      `n${c.by}, the leader of term ${c.inTerm}, has committed ${describeEntry(c)} at index ${missing}.`,
+      `n${node}, the leader of term ${leads}, has ${own === undefined ? 'nothing' : describeEntry(own)} there.`,
     );
   }
 
@@ -287,16 +298,16 @@ export class RaftChecks {
       'R5',
       [first.by, node],
       index,
-      `n${first.by} has applied ${printEntry(first.entry)} at index ${index}.`,
-      `n${node} ${entry === null ? 'installs a snapshot' : `applies ${printEntry(entry)}`} there${same ? ', and comes to another state' : ''}.`,
+      `n${first.by} has applied ${formatEntry(first.entry)} at index ${index}.`,
+      `n${node} ${entry === null ? 'installs a snapshot' : `applies ${formatEntry(entry)}`} there${same ? ', and comes to another state' : ''}.`,
     );
   }
 }
 
-const watch = (log: WrittenLog): Watched => ({ log, leads: 0, applied: log.floor, saved: log.floor });
+const makeObservedServer = (log: WrittenLog): ObservedServer => ({ log, leads: 0, applied: log.floor, saved: log.floor });
 
-function newestSnapshot(world: World<Raft>): Snapshot | null {
-  let newest: Snapshot | null = null;
+function newestSnapshot(world: World<Raft>): RaftSnapshot | null {
+  let newest: RaftSnapshot | null = null;
   for (const n of world.nodes)
     for (const r of readableRecords(n.disk))
       if (r.type === 'snapshot' && (newest === null || r.snapshot.index > newest.index)) newest = r.snapshot;

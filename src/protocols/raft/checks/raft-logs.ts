@@ -1,9 +1,9 @@
 // The checks reconstruct each Raft server's log from its disk writes and never read the server's own copy.
-import { Chunked } from '../../../base/chunked.ts';
+import { ChunkedArray } from '../../../base/chunked.ts';
 import type { Slot } from '../../../base/units.ts';
-import type { LogEntry } from '../algorithm/log.ts';
+import type { RaftLogEntry } from '../algorithm/log.ts';
 import type { RaftRecord } from '../algorithm/records.ts';
-import type { Disk } from '../../../core/sim/disk.ts';
+import type { SimDisk } from '../../../core/sim/disk.ts';
 import type { Raft } from '../simulation/raft.ts';
 
 /** A Raft log reconstructed from disk records. Mutable; copy with `cloneWrittenLog`. */
@@ -13,28 +13,28 @@ export interface WrittenLog {
   floorTerm: number;
   /** Log index of the first item in `entries`. */
   first: Slot;
-  entries: Chunked<LogEntry>;
+  entries: ChunkedArray<RaftLogEntry>;
 }
 
-export const lastOf = (log: WrittenLog): Slot => log.first + log.entries.length - 1;
+export const lastLogIndex = (log: WrittenLog): Slot => log.first + log.entries.length - 1;
 
-export const entryAt = (log: WrittenLog, index: Slot): LogEntry | undefined =>
+export const logEntryAt = (log: WrittenLog, index: Slot): RaftLogEntry | undefined =>
   index > log.floor ? log.entries.get(index - log.first) : undefined;
 
-export const termAt = (log: WrittenLog, index: Slot): number | undefined =>
-  index === log.floor ? log.floorTerm : entryAt(log, index)?.term;
+export const logTermAt = (log: WrittenLog, index: Slot): number | undefined =>
+  index === log.floor ? log.floorTerm : logEntryAt(log, index)?.term;
 
-export const cloneWritten = (log: WrittenLog): WrittenLog => ({ ...log, entries: log.entries.clone() });
+export const cloneWrittenLog = (log: WrittenLog): WrittenLog => ({ ...log, entries: log.entries.clone() });
 
-export function writeTo(log: WrittenLog, r: RaftRecord): void {
+export function applyRecordToLog(log: WrittenLog, r: RaftRecord): void {
   if (r.type === 'append') {
     // Earlier entries may already be deleted from disk if a later snapshot record covers them.
-    if (r.index <= log.floor || r.index > lastOf(log) + 1) beginAfter(log, r.index - 1);
+    if (r.index <= log.floor || r.index > lastLogIndex(log) + 1) resetLogAfter(log, r.index - 1);
     log.entries.truncate(r.index - log.first);
     log.entries.push(r);
   } else if (r.type === 'snapshot') {
     const { index, term } = r.snapshot;
-    if (Math.min(r.last, lastOf(log)) <= index || r.last < log.first) beginAfter(log, index);
+    if (Math.min(r.last, lastLogIndex(log)) <= index || r.last < log.first) resetLogAfter(log, index);
     log.entries.truncate(r.last + 1 - log.first);
     log.entries.forget(Math.max(0, index + 1 - log.first));
     log.floor = index;
@@ -42,17 +42,17 @@ export function writeTo(log: WrittenLog, r: RaftRecord): void {
   }
 }
 
-function beginAfter(log: WrittenLog, index: Slot): void {
-  Object.assign(log, { floor: index, floorTerm: 0, first: index + 1, entries: new Chunked() });
+function resetLogAfter(log: WrittenLog, index: Slot): void {
+  Object.assign(log, { floor: index, floorTerm: 0, first: index + 1, entries: new ChunkedArray() });
 }
 
 /** Yields a disk's records, stopping at the first unreadable row. */
-export function* readableRecords({ rows }: Disk<Raft>): Generator<RaftRecord> {
+export function* readableRecords({ rows }: SimDisk<Raft>): Generator<RaftRecord> {
   for (let i = 0; i < rows.length && rows.get(i)!.flaw === undefined; i++) yield rows.get(i)!.record;
 }
 
-export function readLog(disk: Disk<Raft>): WrittenLog {
-  const log: WrittenLog = { floor: 0, floorTerm: 0, first: 1, entries: new Chunked() };
-  for (const record of readableRecords(disk)) writeTo(log, record);
+export function readLogFromDisk(disk: SimDisk<Raft>): WrittenLog {
+  const log: WrittenLog = { floor: 0, floorTerm: 0, first: 1, entries: new ChunkedArray() };
+  for (const record of readableRecords(disk)) applyRecordToLog(log, record);
   return log;
 }

@@ -1,43 +1,44 @@
 // Raft implementation of `ProtocolView` (protocol-view.ts): server cards, each server's log, and the ground truth. Colors identify terms.
 import type { Slot } from '../../../base/units.ts';
-import { listNodes, plural } from '../../../base/words.ts';
+import { formatNodeList, plural } from '../../../base/words.ts';
 import { termBallot } from '../../paxos/algorithm/ballot.ts';
 import type { Configuration } from '../../paxos/algorithm/configuration.ts';
 import { countVotes, votersOf } from '../algorithm/configuration.ts';
 import { recoverServer } from '../algorithm/recovery.ts';
-import { isSettled, mayCampaign, type Server } from '../algorithm/server.ts';
-import { chosenInFact, leadingNode } from '../../../core/scenario/facts.ts';
-import { localTime, trueSpan } from '../../../core/sim/clock.ts';
-import { recordsOf } from '../../../core/sim/disk.ts';
+import { isMembershipSettled, mayCampaign, type RaftServer } from '../algorithm/server.ts';
+import { findChosenByQuorum, findCurrentLeader } from '../../../core/scenario/facts.ts';
+import { localTime, toTrueDuration } from '../../../core/sim/clock.ts';
+import { diskRecords } from '../../../core/sim/disk.ts';
 import type { Raft } from '../simulation/raft.ts';
 import { RAFT_READER } from '../simulation/read-raft.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { World } from '../../../core/sim/world.ts';
-import { cell, EMPTY, FOLDED } from '../../../core/view/cells.ts';
+import { makeLogCell, EMPTY_CELL, FOLDED_CELL } from '../../../core/view/cells.ts';
 import type { BallotFrame, CellFrame, SlotDetail } from '../../../core/view/frame.ts';
-import type { CardFacts, ProtocolView } from '../../../core/view/protocol-view.ts';
-import type { ChoicesSeen } from '../../../core/view/truth.ts';
-import { whatStops } from '../../../core/view/waits-for.ts';
-import { ballotFrame } from '../../../core/view/words.ts';
+import type { ProtocolCardFields, ProtocolView } from '../../../core/view/protocol-view.ts';
+import type { ChosenValueLookup } from '../../../core/view/truth.ts';
+import { describeNodeBlocker } from '../../../core/view/waits-for.ts';
+import { toBallotFrame } from '../../../core/view/words.ts';
 
 type RaftNode = SimNode<Raft>;
 
-const termFrame = (term: number): BallotFrame | null => ballotFrame(termBallot(term));
+const termFrame = (term: number): BallotFrame | null => toBallotFrame(termBallot(term));
 
 /** Caches the state that each crashed server would recover. A crashed server's disk changes only through user input. */
-const recovered = new WeakMap<Server, { readonly rows: number; readonly server: Server }>();
+const recoveryCache = new WeakMap<RaftServer, { readonly rows: number; readonly server: RaftServer }>();
 
 /** Returns a server's state. For a crashed server, recovers it from the disk. */
-function serverOf({ id, status, node, disk }: RaftNode): Server {
+function serverOf({ id, status, node, disk }: RaftNode): RaftServer {
   if (status !== 'crashed') return node;
   const rows = disk.rows.length;
-  if (recovered.get(node)?.rows !== rows) recovered.set(node, { rows, server: recoverServer(id, node.settings, recordsOf(disk), null) });
-  return recovered.get(node)!.server;
+  if (recoveryCache.get(node)?.rows !== rows)
+    recoveryCache.set(node, { rows, server: recoverServer(id, node.settings, diskRecords(disk), null) });
+  return recoveryCache.get(node)!.server;
 }
 
 /** Returns the leader, or else the server with the highest commit index. */
-const referenceOf = (world: World<Raft>): Server =>
-  leadingNode(world)?.node ?? world.nodes.map(serverOf).reduce((a, b) => (b.commitIndex > a.commitIndex ? b : a));
+const referenceServer = (world: World<Raft>): RaftServer =>
+  findCurrentLeader(world)?.node ?? world.nodes.map(serverOf).reduce((a, b) => (b.commitIndex > a.commitIndex ? b : a));
 
 /** Returns the first index whose entry is only in the write cache. */
 function unsyncedFrom({ disk: { rows, durable } }: RaftNode): Slot {
@@ -51,25 +52,25 @@ function row(n: RaftNode, slots: readonly Slot[]): readonly CellFrame[] {
   const unsynced = unsyncedFrom(n);
   return slots.map((index) => {
     const held = log.get(index);
-    if (held === undefined) return index <= log.floor ? FOLDED : EMPTY;
-    return cell(index <= appliedIndex ? 'applied' : index < unsynced ? 'voted' : 'written', held.entry, termFrame(held.term));
+    if (held === undefined) return index <= log.floor ? FOLDED_CELL : EMPTY_CELL;
+    return makeLogCell(index <= appliedIndex ? 'applied' : index < unsynced ? 'voted' : 'written', held.entry, termFrame(held.term));
   });
 }
 
 // Prefer the invariant checker's record, which keeps committed entries that every server has forgotten.
-function truthAt(world: World<Raft>, index: Slot, checks: ChoicesSeen | null): CellFrame {
+function truthAt(world: World<Raft>, index: Slot, checks: ChosenValueLookup | null): CellFrame {
   const counted = checks?.chosen?.(index);
-  const known = counted === undefined ? chosenInFact(world, index) : { entry: counted.entry, ballot: termBallot(counted.term ?? 0) };
-  if (known !== null) return cell('applied', known.entry, ballotFrame(known.ballot));
-  return world.nodes.some((n) => index <= n.node.log.floor) ? FOLDED : EMPTY;
+  const known = counted === undefined ? findChosenByQuorum(world, index) : { entry: counted.entry, ballot: termBallot(counted.term ?? 0) };
+  if (known !== null) return makeLogCell('applied', known.entry, toBallotFrame(known.ballot));
+  return world.nodes.some((n) => index <= n.node.log.floor) ? FOLDED_CELL : EMPTY_CELL;
 }
 
-function card(world: World<Raft>, n: RaftNode): CardFacts {
+function card(world: World<Raft>, n: RaftNode): ProtocolCardFields {
   const s = serverOf(n);
   const { candidacy, snapshot, taking } = s;
   const configuration = s.log.configuration();
   const timeout = n.status === 'up' && s.role !== 'leader' && mayCampaign(s) ? n.timers.get('election') : undefined;
-  const serialising = n.timers.get('checkpoint');
+  const serializeTimer = n.timers.get('checkpoint');
   const now = localTime(n.clock, world.now);
   const leaseLeft = RAFT_READER.leaseUntil(s, now) - now;
   return {
@@ -87,34 +88,40 @@ function card(world: World<Raft>, n: RaftNode): CardFacts {
             needed: countVotes(configuration, candidacy.votes).needed,
           },
     timeout: timeout === undefined ? null : { setAt: timeout.setAt, dueAt: timeout.dueAt },
-    waitsFor: whatStops(n, world) ?? serverWaits(n),
+    waitsFor: describeNodeBlocker(n, world) ?? describeServerWait(n),
     membership: RAFT_READER.membership(s),
-    change: changeOf(s),
+    change: describeMembershipWait(s),
     checkpoint: {
       index: snapshot?.index ?? 0,
       bytes: snapshot?.bytes ?? 0,
-      taking: taking && { index: taking.index, bytes: taking.bytes, setAt: serialising?.setAt ?? 0, until: serialising?.dueAt ?? null },
+      taking: taking && {
+        index: taking.index,
+        bytes: taking.bytes,
+        setAt: serializeTimer?.setAt ?? 0,
+        until: serializeTimer?.dueAt ?? null,
+      },
       installingFrom: 0,
     },
     logFloor: s.log.floor,
-    leases: s.leadership !== null && leaseLeft > 0 ? [{ what: 'leader', node: n.id, until: world.now + trueSpan(n.clock, leaseLeft) }] : [],
+    leases:
+      s.leadership !== null && leaseLeft > 0 ? [{ what: 'leader', node: n.id, until: world.now + toTrueDuration(n.clock, leaseLeft) }] : [],
   };
 }
 
-function changeOf(s: Server): string {
+function describeMembershipWait(s: RaftServer): string {
   const l = s.leadership;
-  if (l === null || isSettled(s, l)) return '';
+  if (l === null || isMembershipSettled(s, l)) return '';
   if (l.change?.round) return 'Waits for the new servers to catch up.';
   if (l.change !== null) return 'Waits until it may append the new configuration.';
   return `Waits until the ${s.log.configuration().old === null ? 'new' : 'joint'} configuration is committed.`;
 }
 
-function serverWaits({ node: s, disk }: RaftNode): string {
+function describeServerWait({ node: s, disk }: RaftNode): string {
   const { candidacy, leadership } = s;
   if (leadership?.transfer) return `Waits for n${leadership.transfer.to} to take over.`;
   if (leadership !== null) {
     const next = Math.max(s.commitIndex + 1, leadership.first);
-    return changeOf(s) || (next <= s.log.last() ? `Waits until a majority has index ${next} on disk.` : '');
+    return describeMembershipWait(s) || (next <= s.log.last() ? `Waits until a majority has index ${next} on disk.` : '');
   }
   if (disk.held.some((h) => h.sends.length > 0)) return 'Waits for the sync of what it has written.';
   if (candidacy === null) return s.leader === 0 ? 'Waits for a leader.' : '';
@@ -123,13 +130,13 @@ function serverWaits({ node: s, disk }: RaftNode): string {
 }
 
 function configurations(world: World<Raft>): readonly Configuration[] {
-  const { log } = referenceOf(world);
+  const { log } = referenceServer(world);
   const all = [log.configuration()];
   while (all[0]!.index > log.floor) all.unshift(log.configurationAt(all[0]!.index - 1));
   return all.map((c) => ({ slot: c.index, from: Math.max(1, c.index), members: votersOf(c) }));
 }
 
-function indexDetail(world: World<Raft>, index: Slot, checks: ChoicesSeen | null): SlotDetail {
+function indexDetail(world: World<Raft>, index: Slot, checks: ChosenValueLookup | null): SlotDetail {
   const holders = new Map<string, number[]>();
   for (const n of world.nodes) {
     const { state, text, ballot } = row(n, [index])[0]!;
@@ -142,8 +149,8 @@ function indexDetail(world: World<Raft>, index: Slot, checks: ChoicesSeen | null
     holders.size === 0
       ? 'No server has an entry here.'
       : 'Nothing is committed here yet. A leader commits an entry of its own term when a majority has it, and all entries before it.';
-  const verdict = state === 'empty' ? open : state === 'folded' ? 'It is committed, and only snapshots hold it.' : `${text} is committed.`;
-  return { slot: index, lines: [verdict, ...[...holders].map(([what, nodes]) => `${what} ${listNodes(nodes)}.`)] };
+  const summary = state === 'empty' ? open : state === 'folded' ? 'It is committed, and only snapshots hold it.' : `${text} is committed.`;
+  return { slot: index, lines: [summary, ...[...holders].map(([description, nodes]) => `${description} ${formatNodeList(nodes)}.`)] };
 }
 
 export const RAFT_VIEW: ProtocolView<Raft> = {
@@ -151,13 +158,13 @@ export const RAFT_VIEW: ProtocolView<Raft> = {
   // RL3: a Raft log has no gaps.
   extent: (world) => ({
     last: Math.max(...world.nodes.map((n) => serverOf(n).log.last())),
-    commitIndex: referenceOf(world).commitIndex,
+    commitIndex: referenceServer(world).commitIndex,
     gaps: [],
     lacking: [],
   }),
   row,
   truth: (world, slots, checks) => slots.map((index) => truthAt(world, index, checks)),
   configurations,
-  members: (world) => RAFT_READER.members(referenceOf(world)),
+  members: (world) => RAFT_READER.members(referenceServer(world)),
   slot: indexDetail,
 };

@@ -1,12 +1,17 @@
 // Describes Raft elections, leadership transfers and membership changes.
-import { membersText } from '../../../base/words.ts';
+import { formatMembers } from '../../../base/words.ts';
 import type { RaftNote } from '../algorithm/effects.ts';
 import type { Raft } from '../simulation/raft.ts';
-import { names, type Context, type Subject, type Wording } from '../../../core/narration/wording.ts';
+import { formatNodeNames, type NarrationContext, type SentenceSubject, type EventSentence } from '../../../core/narration/wording.ts';
 
 export type RaftNoteOf<K extends RaftNote['kind']> = Extract<RaftNote, { kind: K }>;
 
-const ofElection = (weight: number, interest: Wording['interest'], rules: readonly string[], text: (s: Subject) => string): Wording => ({
+const electionSentence = (
+  weight: number,
+  interest: EventSentence['interest'],
+  rules: readonly string[],
+  text: (s: SentenceSubject) => string,
+): EventSentence => ({
   weight,
   interest,
   rules,
@@ -14,14 +19,22 @@ const ofElection = (weight: number, interest: Wording['interest'], rules: readon
   topics: ['election', 'phase1'],
 });
 
-export function sayStartElection({ term, pre, why }: RaftNoteOf<'start-election'>): Wording {
+export function describeRaftElectionStart({ term, pre, why }: RaftNoteOf<'start-election'>): EventSentence {
   const because = { timeout: 'it has heard no leader in time', asked: 'it was asked to', transfer: 'the leader has told it to' }[why];
   return pre
-    ? ofElection(70, 'notable', ['RE6'], (s) => `${s.start} asks whether it would get the votes for term ${term}: ${because}.`)
-    : ofElection(85, 'landmark', ['RE1', 'RP1'], (s) => `${s.start} starts an election for term ${term} and votes for itself: ${because}.`);
+    ? electionSentence(70, 'notable', ['RE6'], (s) => `${s.start} asks whether it would get the votes for term ${term}: ${because}.`)
+    : electionSentence(
+        85,
+        'landmark',
+        ['RE1', 'RP1'],
+        (s) => `${s.start} starts an election for term ${term} and votes for itself: ${because}.`,
+      );
 }
 
-export function sayVoteGiven({ term, pre, candidate, why }: RaftNoteOf<'ballot'>, { world, record }: Context<Raft>): Wording {
+export function describeRaftVoteDecision(
+  { term, pre, candidate, why }: RaftNoteOf<'ballot'>,
+  { world, record }: NarrationContext<Raft>,
+): EventSentence {
   const { log, votedFor, term: own } = world.node(record.actor).node;
   const [rule, because] = (
     {
@@ -33,14 +46,22 @@ export function sayVoteGiven({ term, pre, candidate, why }: RaftNoteOf<'ballot'>
       'not-member': ['RM8', `n${candidate} is no member`],
     } as const
   )[why];
-  const does = why === 'granted' ? (pre ? 'would vote' : 'votes') : pre ? 'would not vote' : 'does not vote';
+  const phrase = why === 'granted' ? (pre ? 'would vote' : 'votes') : pre ? 'would not vote' : 'does not vote';
   const reason = why === 'granted' && world.config.switches.includes('any-log') ? 'it does not compare the logs' : because;
-  return ofElection(65, pre ? 'routine' : 'notable', [rule], (s) => `${s.start} ${does} for n${candidate} in term ${term}: ${reason}.`);
+  return electionSentence(
+    65,
+    pre ? 'routine' : 'notable',
+    [rule],
+    (s) => `${s.start} ${phrase} for n${candidate} in term ${term}: ${reason}.`,
+  );
 }
 
-export function sayVoteCounted({ term, pre, by, count, needed }: RaftNoteOf<'voted'>, { record }: Context<Raft>): Wording {
+export function describeRaftVoteCounted(
+  { term, pre, by, count, needed }: RaftNoteOf<'voted'>,
+  { record }: NarrationContext<Raft>,
+): EventSentence {
   const whose = by === record.actor ? 'its own' : `n${by}’s`;
-  return ofElection(
+  return electionSentence(
     55,
     'routine',
     [pre ? 'RE6' : 'RE5'],
@@ -48,52 +69,57 @@ export function sayVoteCounted({ term, pre, by, count, needed }: RaftNoteOf<'vot
   );
 }
 
-export const sayElected = ({ term, quorum }: RaftNoteOf<'lead'>): Wording =>
-  ofElection(90, 'landmark', ['RE5'], (s) => `${s.start} leads term ${term}: ${names(quorum)} voted for it.`);
+export const describeRaftElected = ({ term, quorum }: RaftNoteOf<'lead'>): EventSentence =>
+  electionSentence(90, 'landmark', ['RE5'], (s) => `${s.start} leads term ${term}: ${formatNodeNames(quorum)} voted for it.`);
 
-const RESIGNS = {
+const STEP_DOWN_REASONS = {
   'higher-term': ['RE3', 'it has heard of a higher term'],
   'no-quorum': ['RE7', 'no majority has answered it for a time-out'],
   removed: ['RM7', 'it is no member any more'],
 } as const;
 
-export const sayResign = ({ term, why }: RaftNoteOf<'resign'>): Wording =>
-  ofElection(88, 'landmark', [RESIGNS[why][0]], (s) => `${s.start} stops leading term ${term}: ${RESIGNS[why][1]}.`);
+export const describeRaftStepDown = ({ term, why }: RaftNoteOf<'resign'>): EventSentence =>
+  electionSentence(
+    88,
+    'landmark',
+    [STEP_DOWN_REASONS[why][0]],
+    (s) => `${s.start} stops leading term ${term}: ${STEP_DOWN_REASONS[why][1]}.`,
+  );
 
-export const sayHear = ({ leader, term }: RaftNoteOf<'hear'>): Wording =>
-  ofElection(45, 'routine', ['RE1'], (s) => `${s.start} follows n${leader}, the leader of term ${term}.`);
+export const describeRaftFollow = ({ leader, term }: RaftNoteOf<'hear'>): EventSentence =>
+  electionSentence(45, 'routine', ['RE1'], (s) => `${s.start} follows n${leader}, the leader of term ${term}.`);
 
-export function sayHandOver({ stage, to, why }: RaftNoteOf<'hand-over'>): Wording {
-  const does = {
+export function describeRaftTransfer({ stage, to, why }: RaftNoteOf<'hand-over'>): EventSentence {
+  const phrase = {
     begun: `begins to transfer the leadership to n${to}${why === 'preferred' ? ', the preferred leader' : ''}: new commands wait`,
     sent: `tells n${to} to start an election now: n${to} has the whole log`,
     'timed-out': `gives up the transfer to n${to}: it took longer than a time-out`,
     refused: `cannot transfer the leadership to n${to} now`,
   }[stage];
-  return ofElection(80, 'notable', [why === 'preferred' ? 'RT4' : 'RT1'], (s) => `${s.start} ${does}.`);
+  return electionSentence(80, 'notable', [why === 'preferred' ? 'RT4' : 'RT1'], (s) => `${s.start} ${phrase}.`);
 }
 
-const ofMembers = (rule: string, does: string): Wording => ({
+const membershipSentence = (rule: string, phrase: string): EventSentence => ({
   weight: 75,
   interest: 'notable',
   rules: [rule],
   topics: ['membership'],
-  text: (s) => `${s.start} ${does}.`,
+  text: (s) => `${s.start} ${phrase}.`,
 });
 
-export function sayUseConfiguration({ members, old, reverted }: RaftNoteOf<'use-configuration'>): Wording {
+export function describeRaftConfiguration({ members, old, reverted }: RaftNoteOf<'use-configuration'>): EventSentence {
   if (old !== null)
-    return ofMembers(
+    return membershipSentence(
       'RM3',
-      `uses a joint configuration: a decision needs a majority of ${membersText(old)} and one of ${membersText(members)}`,
+      `uses a joint configuration: a decision needs a majority of ${formatMembers(old)} and one of ${formatMembers(members)}`,
     );
   const why = reverted ? 'the newer configuration is gone from its log' : 'a configuration counts as soon as it is in the log';
-  return ofMembers('RM1', `takes ${names(members)} for the members: ${why}`);
+  return membershipSentence('RM1', `takes ${formatNodeNames(members)} for the members: ${why}`);
 }
 
-export function sayChange({ stage, members }: RaftNoteOf<'change'>): Wording {
-  const to = names(members);
-  const [rule, does] = (
+export function describeRaftMemberChange({ stage, members }: RaftNoteOf<'change'>): EventSentence {
+  const to = formatNodeNames(members);
+  const [rule, phrase] = (
     {
       asked: ['RM6', `is asked to make ${to} the members`],
       refused: ['RM4', `refuses to change the members to ${to}: they are the members already, or another change is under way`],
@@ -105,5 +131,5 @@ export function sayChange({ stage, members }: RaftNoteOf<'change'>): Wording {
       removed: ['RM8', `learns that it is no member: the members are ${to}`],
     } as const
   )[stage];
-  return ofMembers(rule, does);
+  return membershipSentence(rule, phrase);
 }

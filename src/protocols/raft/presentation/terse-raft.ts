@@ -1,12 +1,12 @@
 // Formats Raft notes compactly for golden scenario output.
-import { membersText, plural } from '../../../base/words.ts';
-import { commandName, printEntry } from '../../common/entry.ts';
+import { formatMembers, plural } from '../../../base/words.ts';
+import { formatCommandId, formatEntry } from '../../common/entry.ts';
 import type { RaftNote } from '../algorithm/effects.ts';
-import { terseNote } from '../../paxos/presentation/terse-notes.ts';
+import { formatPaxosNote } from '../../paxos/presentation/terse-notes.ts';
 
 const vote = ({ pre }: { readonly pre: boolean }): string => (pre ? 'pre-vote' : 'vote');
 
-export function terseRaftNote(n: RaftNote): string {
+export function formatRaftNote(n: RaftNote): string {
   switch (n.kind) {
     case 'restart':
       return n.damage === null
@@ -19,13 +19,13 @@ export function terseRaftNote(n: RaftNote): string {
     case 'voted':
       return `has ${n.count} of ${n.needed} ${vote(n)}s`;
     case 'lead':
-      return `leads t${n.term} by ${membersText(n.quorum)}`;
+      return `leads t${n.term} by ${formatMembers(n.quorum)}`;
     case 'resign':
       return `steps down from t${n.term} (${n.why})`;
     case 'hear':
       return `follows n${n.leader} in t${n.term}`;
     case 'append':
-      return `${n.removed === 0 ? '' : `removes ${n.removed}, `}appends ${n.index} t${n.term} ${printEntry(n.entry)}`;
+      return `${n.removed === 0 ? '' : `removes ${n.removed}, `}appends ${n.index} t${n.term} ${formatEntry(n.entry)}`;
     case 'mismatch':
       return `no match at ${n.prevIndex}`;
     case 'back-up':
@@ -37,13 +37,13 @@ export function terseRaftNote(n: RaftNote): string {
     case 'install':
       return `installs snapshot ${n.index} of n${n.from}`;
     case 'use-configuration':
-      return `${n.reverted ? 'goes back to' : 'uses'} ${n.old === null ? '' : `${membersText(n.old)}+`}${membersText(n.members)}`;
+      return `${n.reverted ? 'goes back to' : 'uses'} ${n.old === null ? '' : `${formatMembers(n.old)}+`}${formatMembers(n.members)}`;
     case 'change':
-      return `change to ${membersText(n.members)}: ${n.stage}`;
+      return `change to ${formatMembers(n.members)}: ${n.stage}`;
     case 'hand-over':
       return `transfer to n${n.to}: ${n.stage}`;
     case 'read':
-      return `read ${commandName(n.session, n.sequence)} ${n.stage}${n.by === undefined ? '' : ` by ${n.by}`} at ${n.index}`;
+      return `read ${formatCommandId(n.session, n.sequence)} ${n.stage}${n.by === undefined ? '' : ` by ${n.by}`} at ${n.index}`;
     case 'ignore':
       return `ignores it (${n.why})`;
     case 'checkpoint':
@@ -51,6 +51,6 @@ export function terseRaftNote(n: RaftNote): string {
     case 'offer':
       return `sends snapshot ${n.index} to n${n.to}`;
     default:
-      return terseNote(n);
+      return formatPaxosNote(n);
   }
 }

@@ -1,7 +1,7 @@
 import type { Raft } from '../simulation/raft.ts';
-import type { Explorable } from '../../../core/search/explorable.ts';
+import type { ExplorerProtocolAdapter } from '../../../core/search/explorable.ts';
 
-export const OF_RAFT: Explorable<Raft> = {
+export const RAFT_EXPLORER_ADAPTER: ExplorerProtocolAdapter<Raft> = {
   // Acknowledgments matter for timers, leases, reads that bypass the log, and membership changes (RE7, RR1, RR2, RM6, RM7). The explorer
   // never starts any of the last three.
   acksMatter: ({ header, sessions, nodes }, bounds) =>

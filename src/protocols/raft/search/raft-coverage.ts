@@ -3,9 +3,9 @@ import type { RaftNote } from '../algorithm/effects.ts';
 import type { EventRecord } from '../../../core/sim/events.ts';
 import type { Raft } from '../simulation/raft.ts';
 
-type Marks = { readonly [K in RaftNote['kind']]?: Readonly<Record<string, (n: Extract<RaftNote, { kind: K }>) => boolean>> };
+type CoveragePoints = { readonly [K in RaftNote['kind']]?: Readonly<Record<string, (n: Extract<RaftNote, { kind: K }>) => boolean>> };
 
-const BY_NOTE: Marks = {
+const BY_NOTE: CoveragePoints = {
   restart: { 'RP1: a server recovers records': (n) => n.replayed > 1, 'RP2: a damaged disk is refused': (n) => n.damage !== null },
   'start-election': { 'RE6: a server asks for pre-votes': (n) => n.pre, 'RT2: TimeoutNow starts an election': (n) => n.why === 'transfer' },
   ballot: {
@@ -45,7 +45,7 @@ const BY_NOTE: Marks = {
   },
 };
 
-export const RAFT_MARKS: readonly string[] = Object.values(BY_NOTE).flatMap((marks) => Object.keys(marks));
+export const RAFT_COVERAGE_POINTS: readonly string[] = Object.values(BY_NOTE).flatMap((marks) => Object.keys(marks));
 
 /** Counts the Raft coverage points reached in one run. */
 export class RaftCoverage {

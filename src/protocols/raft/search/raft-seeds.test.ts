@@ -3,11 +3,11 @@
 import { describe, expect, it } from 'vitest';
 import { seedRanges } from '../../../base/tier-testing.ts';
 import type { AnySwitch } from '../../../core/sim/switches.ts';
-import { RAFT_SEEDS } from '../../../core/search/known-seeds-testing.ts';
-import { replayRun, runSeed, runSeedOnBoth, SEARCH_DEFAULTS, type Outcome } from '../../../core/search/run-seed.ts';
-import { shrink } from '../../../core/search/shrink.ts';
+import { RAFT_VIOLATION_SEEDS } from '../../../core/search/known-seeds-testing.ts';
+import { replayRun, runSeed, runSeedOnBoth, SEARCH_DEFAULTS, type SeedOutcome } from '../../../core/search/run-seed.ts';
+import { shrinkFailingRun } from '../../../core/search/shrink.ts';
 
-const runRaftSeed = (seed: number, switches: readonly AnySwitch[] = []): Outcome =>
+const runRaftSeed = (seed: number, switches: readonly AnySwitch[] = []): SeedOutcome =>
   runSeed(seed, { ...SEARCH_DEFAULTS, protocol: 'raft', switches });
 
 describe('Raft with all rules enabled', () => {
@@ -23,17 +23,17 @@ describe('Raft with all rules enabled', () => {
 });
 
 describe('Raft with one rule disabled', () => {
-  it.each(Object.entries(RAFT_SEEDS))('%s: a check fails in seed %i, also in the minimized run', (rule, seed) => {
+  it.each(Object.entries(RAFT_VIOLATION_SEEDS))('%s: a check fails in seed %i, also in the minimized run', (rule, seed) => {
     const o = runRaftSeed(seed, [rule as AnySwitch]);
     expect(o.violation).not.toBeNull();
-    const { header, journal, violation } = shrink({ ...o, violation: o.violation! }, 20);
+    const { header, journal, violation } = shrinkFailingRun({ ...o, violation: o.violation! }, 20);
     expect(replayRun(header, journal, violation.event + 1).violation?.invariant).toBe(o.violation!.invariant);
   });
 });
 
 describe('the same fault schedule on both protocols', () => {
   it('injects identical faults at identical times and finds no violation', { tags: ['slow'] }, () => {
-    const faults = (o: Outcome): unknown[] =>
+    const faults = (o: SeedOutcome): unknown[] =>
       o.journal.filter((e) => ['crash', 'partition', 'reconfigure'].includes(e.input.kind)).map((e) => [e.at, e.input]);
     let count = 0;
     for (let seed = 1; seed <= 20; seed++) {

@@ -1,27 +1,35 @@
 import type { Slot } from '../../../base/units.ts';
-import { listNodes } from '../../../base/words.ts';
+import { formatNodeList } from '../../../base/words.ts';
 import { termBallot } from '../../paxos/algorithm/ballot.ts';
-import { entryText, printEntry } from '../../common/entry.ts';
+import { formatShortEntry, formatEntry } from '../../common/entry.ts';
 import type { AppendEntries, RaftMessage } from '../algorithm/messages.ts';
-import type { Snapshot } from '../algorithm/snapshot.ts';
+import type { RaftSnapshot } from '../algorithm/snapshot.ts';
 import type { ClientMessage } from '../../../core/sim/messages/client.ts';
-import { entryWords, MAX_LISTED, more, type MessageFields, type MessageTable } from '../../../core/sim/messages/spec.ts';
+import {
+  describeLogEntry,
+  MAX_LISTED_ENTRIES,
+  formatOverflowSuffix,
+  type MessageFields,
+  type MessageTable,
+} from '../../../core/sim/messages/spec.ts';
 
 const upTo = (index: Slot): string => (index === 0 ? 'nothing yet' : `index ${index}`);
 const entryAt = (index: Slot, term: number): string => (index === 0 ? 'none' : `index ${index}, term ${term}`);
 
 /** Formats the entries of an AppendEntries: `4 x=1` for a single entry, `4–6` for several. */
-const carried = ({ prevIndex, entries }: AppendEntries): string =>
-  entries.length === 1 ? `${prevIndex + 1} ${entryText(entries[0]!.entry)}` : `${prevIndex + 1}–${prevIndex + entries.length}`;
+const formatEntries = ({ prevIndex, entries }: AppendEntries): string =>
+  entries.length === 1 ? `${prevIndex + 1} ${formatShortEntry(entries[0]!.entry)}` : `${prevIndex + 1}–${prevIndex + entries.length}`;
 
 function entriesField({ prevIndex, entries }: AppendEntries): string {
-  const listed = entries.slice(0, MAX_LISTED).map((e, i) => `index ${prevIndex + 1 + i}, term ${e.term}: ${entryWords(e.entry)}`);
-  return entries.length === 0 ? 'none: it is a heartbeat' : listed.join('; ') + more(entries.length);
+  const listed = entries
+    .slice(0, MAX_LISTED_ENTRIES)
+    .map((e, i) => `index ${prevIndex + 1 + i}, term ${e.term}: ${describeLogEntry(e.entry)}`);
+  return entries.length === 0 ? 'none: it is a heartbeat' : listed.join('; ') + formatOverflowSuffix(entries.length);
 }
 
-const snapshotFields = ({ snapshot }: { readonly snapshot: Snapshot }): MessageFields => [
+const snapshotFields = ({ snapshot }: { readonly snapshot: RaftSnapshot }): MessageFields => [
   ['Up to', entryAt(snapshot.index, snapshot.term)],
-  ['Members', listNodes(snapshot.configuration.members)],
+  ['Members', formatNodeList(snapshot.configuration.members)],
   ['Size', `${snapshot.bytes} bytes`],
 ];
 
@@ -61,10 +69,10 @@ export const RAFT_MESSAGES: MessageTable<Exclude<RaftMessage, ClientMessage>> = 
     kind: 'phase2',
     answers: false,
     isEmpty: (m) => m.entries.length === 0,
-    label: (m) => (m.entries.length === 0 ? 'Heartbeat' : `Append ${carried(m)}`),
-    name: (m) => (m.entries.length === 0 ? `heartbeat of term ${m.term}` : `AppendEntries (${carried(m)})`),
+    label: (m) => (m.entries.length === 0 ? 'Heartbeat' : `Append ${formatEntries(m)}`),
+    name: (m) => (m.entries.length === 0 ? `heartbeat of term ${m.term}` : `AppendEntries (${formatEntries(m)})`),
     line: (m) =>
-      `AppendEntries t${m.term} after ${m.prevIndex} t${m.prevTerm} [${m.entries.map((e) => `t${e.term} ${printEntry(e.entry)}`).join(', ')}] commit ${m.commitIndex}`,
+      `AppendEntries t${m.term} after ${m.prevIndex} t${m.prevTerm} [${m.entries.map((e) => `t${e.term} ${formatEntry(e.entry)}`).join(', ')}] commit ${m.commitIndex}`,
     fields: (m) => [
       ['Term', String(m.term)],
       ['Entries', entriesField(m)],

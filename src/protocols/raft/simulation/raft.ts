@@ -1,68 +1,68 @@
 // Adapts the Raft implementation in `raft/` to the simulator's `Protocol` interface.
-import { mix, type Digest } from '../../../base/digest.ts';
+import { mixInteger, type Digest } from '../../../base/digest.ts';
 import type { Micros, NodeId, SessionId, Slot } from '../../../base/units.ts';
 import type { Entry } from '../../common/entry.ts';
 import type { RaftEffect, RaftInput, RaftNote, RaftTimer } from '../algorithm/effects.ts';
 import type { RaftMessage } from '../algorithm/messages.ts';
 import type { RaftRecord } from '../algorithm/records.ts';
 import { recoverServer } from '../algorithm/recovery.ts';
-import { cloneServer, type Server } from '../algorithm/server.ts';
+import { cloneServer, type RaftServer } from '../algorithm/server.ts';
 import type { RaftSettings } from '../algorithm/settings.ts';
 import { step } from '../algorithm/step.ts';
 import type { Protocol } from '../../../core/sim/protocol.ts';
-import { clientMessageBytes, entryBytes, FRAME_BYTES } from '../../../core/sim/sizes.ts';
+import { clientMessageBytes, entryBytes, ENVELOPE_BYTES } from '../../../core/sim/sizes.ts';
 
 /** The node, message, note, record and timer types of Raft. */
 export interface Raft {
-  readonly node: Server;
+  readonly node: RaftServer;
   readonly message: RaftMessage;
   readonly note: RaftNote;
   readonly record: RaftRecord;
   readonly timer: RaftTimer;
 }
 
-const bytesOfAll = (entries: readonly { readonly entry: Entry }[]): number =>
-  entries.reduce((sum, e) => sum + entryBytes(e.entry), FRAME_BYTES);
+const totalEntryBytes = (entries: readonly { readonly entry: Entry }[]): number =>
+  entries.reduce((sum, e) => sum + entryBytes(e.entry), ENVELOPE_BYTES);
 
 export class RaftRules implements Protocol<Raft> {
   readonly name = 'raft';
 
-  recover(id: NodeId, settings: RaftSettings, records: Iterable<RaftRecord>, damage: string | null): Server {
+  recover(id: NodeId, settings: RaftSettings, records: Iterable<RaftRecord>, damage: string | null): RaftServer {
     return recoverServer(id, settings, records, damage);
   }
 
-  step(server: Server, input: RaftInput, now: Micros): readonly RaftEffect[] {
+  step(server: RaftServer, input: RaftInput, now: Micros): readonly RaftEffect[] {
     return step(server, input, now);
   }
 
-  clone(server: Server): Server {
+  clone(server: RaftServer): RaftServer {
     return cloneServer(server);
   }
 
-  reign(server: Server): number {
+  reign(server: RaftServer): number {
     return server.role === 'leader' ? server.term : 0;
   }
 
-  membersBy(server: Server): { readonly members: readonly NodeId[]; readonly slot: Slot } {
+  membersBy(server: RaftServer): { readonly members: readonly NodeId[]; readonly slot: Slot } {
     const { members, index } = server.log.configurationAt(server.commitIndex);
     return { members, slot: index };
   }
 
-  mixNode(d: Digest, server: Server): void {
-    mix(d, server.term * 128 + server.votedFor);
-    mix(d, server.log.last() * 65_536 + server.commitIndex);
-    mix(d, server.machine.digest());
+  mixNode(d: Digest, server: RaftServer): void {
+    mixInteger(d, server.term * 128 + server.votedFor);
+    mixInteger(d, server.log.last() * 65_536 + server.commitIndex);
+    mixInteger(d, server.machine.digest());
   }
 
   messageBytes(m: RaftMessage): number {
-    if (m.type === 'AppendEntries') return bytesOfAll(m.entries);
-    if (m.type === 'InstallSnapshot') return FRAME_BYTES + m.snapshot.bytes;
-    return m.type === 'Request' || m.type === 'Reply' ? clientMessageBytes(m) : FRAME_BYTES;
+    if (m.type === 'AppendEntries') return totalEntryBytes(m.entries);
+    if (m.type === 'InstallSnapshot') return ENVELOPE_BYTES + m.snapshot.bytes;
+    return m.type === 'Request' || m.type === 'Reply' ? clientMessageBytes(m) : ENVELOPE_BYTES;
   }
 
   recordBytes(r: RaftRecord): number {
-    if (r.type === 'snapshot') return FRAME_BYTES + r.snapshot.bytes;
-    return r.type === 'append' ? bytesOfAll([r]) : FRAME_BYTES;
+    if (r.type === 'snapshot') return ENVELOPE_BYTES + r.snapshot.bytes;
+    return r.type === 'append' ? totalEntryBytes([r]) : ENVELOPE_BYTES;
   }
 
   isOwnCheckpoint(m: RaftMessage): boolean {

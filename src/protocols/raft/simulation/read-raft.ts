@@ -1,18 +1,18 @@
 // `ProtocolReader` for Raft. Maps Raft state and notes to their Multi-Paxos equivalents.
 import { NO_BALLOT, termBallot } from '../../paxos/algorithm/ballot.ts';
-import type { Note } from '../../paxos/algorithm/effects.ts';
+import type { NodeNote } from '../../paxos/algorithm/effects.ts';
 import { isVoter, votersOf } from '../algorithm/configuration.ts';
 import type { RaftNote } from '../algorithm/effects.ts';
-import { leaseUntil } from '../algorithm/leases.ts';
+import { raftLeaseExpiry } from '../algorithm/leases.ts';
 import type { Raft } from './raft.ts';
-import type { Reader } from '../../../core/sim/reader.ts';
+import type { ProtocolReader } from '../../../core/sim/reader.ts';
 
-export const RAFT_READER: Reader<Raft> = {
+export const RAFT_READER: ProtocolReader<Raft> = {
   ballot: (s) => termBallot(s.term),
   promised: (s) => termBallot(s.term),
   vote(s, index) {
-    const held = s.log.get(index);
-    return held && { ballot: termBallot(held.term), entry: held.entry };
+    const logged = s.log.get(index);
+    return logged && { ballot: termBallot(logged.term), entry: logged.entry };
   },
   chosen: (s, index) => (index <= s.commitIndex ? s.log.get(index)?.entry : undefined),
   voteIn: (r) => (r.type === 'append' ? { slot: r.index, ballot: termBallot(r.term), entry: r.entry } : null),
@@ -27,15 +27,15 @@ export const RAFT_READER: Reader<Raft> = {
     return wasVoter || s.settings.members.includes(s.id) ? 'removed' : 'learner';
   },
   checkpoint: (s) => s.snapshot,
-  leaseUntil: (s, now) => (s.leadership === null ? 0 : leaseUntil(s, s.leadership, now)),
+  leaseUntil: (s, now) => (s.leadership === null ? 0 : raftLeaseExpiry(s, s.leadership, now)),
   common(record) {
-    const each = record.notes.map((n) => correspondingTo(n, record.notes));
-    return { ...record, notes: each.flat(), noteActors: record.noteActors?.flatMap((by, i) => each[i]!.map(() => by)) ?? null };
+    const translated = record.notes.map((n) => toPaxosNotes(n, record.notes));
+    return { ...record, notes: translated.flat(), noteActors: record.noteActors?.flatMap((by, i) => translated[i]!.map(() => by)) ?? null };
   },
 };
 
 /** Translates a Raft note into Multi-Paxos notes. `all` holds all notes of the same event. Unknown ballots become `NO_BALLOT`. */
-function correspondingTo(n: RaftNote, all: readonly RaftNote[]): readonly Note[] {
+function toPaxosNotes(n: RaftNote, all: readonly RaftNote[]): readonly NodeNote[] {
   const ballot = 'term' in n ? termBallot(n.term) : NO_BALLOT;
   switch (n.kind) {
     case 'restart':
@@ -59,9 +59,9 @@ function correspondingTo(n: RaftNote, all: readonly RaftNote[]): readonly Note[]
     case 'hear':
       return [{ kind: 'follow', leader: n.leader, ballot }];
     case 'append': {
-      const held = { slot: n.index, ballot, entry: n.entry };
-      const vote: Note = { kind: 'vote', ...held, again: false };
-      return n.why === 'copied' ? [vote] : [{ kind: 'propose', ...held, why: n.why === 'first' ? 'filled' : 'new' }, vote];
+      const logged = { slot: n.index, ballot, entry: n.entry };
+      const vote: NodeNote = { kind: 'vote', ...logged, again: false };
+      return n.why === 'copied' ? [vote] : [{ kind: 'propose', ...logged, why: n.why === 'first' ? 'filled' : 'new' }, vote];
     }
     case 'mismatch':
       return [{ kind: 'refuse', what: 'Accept', ballot, promised: NO_BALLOT, slot: n.prevIndex + 1 }];
@@ -71,7 +71,7 @@ function correspondingTo(n: RaftNote, all: readonly RaftNote[]): readonly Note[]
     case 'apply': {
       const { slot, entry } = n;
       const how = all.some((c) => c.kind === 'commit' && c.how === 'majority') ? 'quorum' : 'commit-index';
-      const notes: Note[] = [{ kind: 'chosen', slot, ballot, entry, how }, n];
+      const notes: NodeNote[] = [{ kind: 'chosen', slot, ballot, entry, how }, n];
       if (entry.type === 'configuration' && entry.old === undefined)
         notes.push({ kind: 'configuration', slot, from: slot, members: entry.members });
       return notes;

@@ -1,24 +1,24 @@
 // Fixtures and assertions for the storage contract tests.
-import { aboutOf } from '../../../core/history/about.ts';
+import { pickAnnotations } from '../../../core/history/about.ts';
 import type { JournalEntry } from '../../../core/sim/inputs.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
-import type { Commit, Durable, Loaded, StoredRun } from '../durable.ts';
+import type { StorageCommit, RunDatabase, LoadedRun, StoredRun } from '../durable.ts';
 import { openIndexedDb } from '../indexeddb.ts';
-import { rowText } from '../rows.ts';
-import { putRaw } from './tampering.ts';
+import { serializeDiskRow } from '../rows.ts';
+import { putRawRecord } from './tampering.ts';
 import type { DiskRow } from '../../../core/sim/inputs.ts';
 
 /** A store under test. */
-export interface Subject {
+export interface StoreUnderTest {
   /** Opens the store as after a restart, closing any previous connection. */
-  open(): Promise<Durable>;
+  open(): Promise<RunDatabase>;
   /** Writes a raw value to a table, or deletes it if `value` is undefined. */
   tamper(table: 'meta' | 'journal' | 'rows', key: string | readonly [number, number], value: unknown): Promise<void>;
 }
 
 /** Returns a test subject backed by the named IndexedDB database, real or fake. */
-export function indexedDbSubject(name: string): Subject {
-  let open: Durable | null = null;
+export function makeIndexedDbSubject(name: string): StoreUnderTest {
+  let open: RunDatabase | null = null;
   return {
     open: async () => {
       open?.close();
@@ -27,23 +27,23 @@ export function indexedDbSubject(name: string): Subject {
     },
     tamper: async (table, key, value) => {
       open?.close();
-      await putRaw({ name, table, key: key as IDBValidKey, value });
+      await putRawRecord({ name, table, key: key as IDBValidKey, value });
     },
   };
 }
 
-export interface ContractCase {
+export interface StorageContractCase {
   readonly name: string;
-  readonly run: (subject: Subject) => Promise<void>;
+  readonly run: (subject: StoreUnderTest) => Promise<void>;
 }
 
-export const SESSION = '00000001-00000000000000aa';
+export const SAMPLE_SESSION_ID = '00000001-00000000000000aa';
 
-export const promise = (lsn: number, round: number): DiskRow => ({
+export const promiseRow = (lsn: number, round: number): DiskRow => ({
   lsn,
   record: { type: 'promise', ballot: { round, node: 1 }, commitIndex: 0 },
 });
-export const vote = (lsn: number, slot: number, value = `v${slot}`): DiskRow => ({
+export const voteRow = (lsn: number, slot: number, value = `v${slot}`): DiskRow => ({
   lsn,
   record: {
     type: 'vote',
@@ -53,7 +53,7 @@ export const vote = (lsn: number, slot: number, value = `v${slot}`): DiskRow => 
     commitIndex: slot - 1,
   },
 });
-export const checkpoint = (lsn: number, index: number): DiskRow => ({
+export const checkpointRow = (lsn: number, index: number): DiskRow => ({
   lsn,
   record: {
     type: 'checkpoint',
@@ -75,28 +75,28 @@ export const checkpoint = (lsn: number, index: number): DiskRow => ({
     commitIndex: index,
   },
 });
-export const identity = (node: number): DiskRow => ({ lsn: 1, record: { type: 'identity', node, incarnation: 1 } });
-export const crashAt = (event: number): JournalEntry => ({ event, at: event * 10, input: { kind: 'crash', node: 1 } });
+export const identityRow = (node: number): DiskRow => ({ lsn: 1, record: { type: 'identity', node, incarnation: 1 } });
+export const crashJournalEntry = (event: number): JournalEntry => ({ event, at: event * 10, input: { kind: 'crash', node: 1 } });
 
 /** Returns a small three-node run. */
 export function sampleRun(change: Partial<StoredRun> = {}): StoredRun {
   return {
-    session: SESSION,
+    session: SAMPLE_SESSION_ID,
     title: 'A sample “run” é ∅',
     author: 'Ada',
     notes: 'First line.\nSecond: <b>é</b>',
     bookmarks: [{ branch: 0, event: 7, title: 'n1 goes', text: 'Who leads now?' }],
     header: { config: { ...DEFAULT_CONFIG, nodes: 3 } },
     branches: [{ id: 0, name: 'main', parent: null, forkEvent: 0, tip: 20 }],
-    journal: new Map([[0, [crashAt(7)]]]),
+    journal: new Map([[0, [crashJournalEntry(7)]]]),
     cut: { branch: 0, event: 20, at: 200 },
-    disks: [[identity(1), promise(2, 1)], [identity(2), promise(2, 1), vote(3, 1)], [identity(3)]],
+    disks: [[identityRow(1), promiseRow(2, 1)], [identityRow(2), promiseRow(2, 1), voteRow(3, 1)], [identityRow(3)]],
     damage: [],
     ...change,
   };
 }
 
-export const commitOf = (change: Partial<Commit>): Commit => ({
+export const makeCommit = (change: Partial<StorageCommit>): StorageCommit => ({
   rows: [],
   journal: [],
   branches: [],
@@ -104,44 +104,45 @@ export const commitOf = (change: Partial<Commit>): Commit => ({
   ...change,
 });
 
-export const at = (commits: number, changes = 0) => ({ commits, changes });
+export const makeCommitCounts = (commits: number, changes = 0) => ({ commits, changes });
 
-export async function begun(subject: Subject, run = sampleRun()): Promise<Durable> {
+export async function openWithRun(subject: StoreUnderTest, run = sampleRun()): Promise<RunDatabase> {
   const durable = await subject.open();
-  await durable.reset(run, at(0));
+  await durable.reset(run, makeCommitCounts(0));
   return durable;
 }
 
-export async function loaded(subject: Subject): Promise<Loaded> {
+export async function reopenAndLoad(subject: StoreUnderTest): Promise<LoadedRun> {
   const found = await (await subject.open()).load();
   if (found === null || 'unreadable' in found) throw new Error(`a run was expected, found ${JSON.stringify(found)}`);
   return found;
 }
 
-export const words = (run: StoredRun): string =>
+export const stringifyRun = (run: StoredRun): string =>
   JSON.stringify([
     run.session,
-    aboutOf(run),
+    pickAnnotations(run),
     run.header,
     run.branches,
     [...run.journal],
     run.cut,
-    run.disks.map((d) => d.map(rowText)),
+    run.disks.map((d) => d.map(serializeDiskRow)),
     run.damage,
   ]);
 
-export function same(found: unknown, expected: unknown, what: string): void {
+export function assertJsonEqual(found: unknown, expected: unknown, label: string): void {
   const [a, b] = [JSON.stringify(found), JSON.stringify(expected)];
-  if (a !== b) throw new Error(`${what}: found ${a}, expected ${b}`);
+  if (a !== b) throw new Error(`${label}: found ${a}, expected ${b}`);
 }
 
-export const sameRun = (found: StoredRun, expected: StoredRun): void => same(words(found), words(expected), 'the run');
+export const assertSameRun = (found: StoredRun, expected: StoredRun): void =>
+  assertJsonEqual(stringifyRun(found), stringifyRun(expected), 'the run');
 
-export async function refused(act: () => Promise<unknown>, name: string): Promise<void> {
+export async function assertRejects(operation: () => Promise<unknown>, name: string): Promise<void> {
   try {
-    await act();
+    await operation();
   } catch (thrown) {
-    same((thrown as Error).name, name, 'the failure');
+    assertJsonEqual((thrown as Error).name, name, 'the failure');
     return;
   }
   throw new Error(`${name} was expected, nothing was thrown`);

@@ -2,17 +2,17 @@
 import { IDBFactory } from 'fake-indexeddb';
 import 'fake-indexeddb/auto';
 import { describe, expect, it } from 'vitest';
-import { indexedDbSubject, sampleRun, type Subject } from './contract-parts.ts';
-import { CONTRACT } from './contract.ts';
+import { makeIndexedDbSubject, sampleRun, type StoreUnderTest } from './contract-parts.ts';
+import { STORAGE_CONTRACT_CASES } from './contract.ts';
 import { StorageFailure, type StoredRow } from '../durable.ts';
-import { toFailure } from '../failure.ts';
+import { toStorageFailure } from '../failure.ts';
 import { openIndexedDb } from '../indexeddb.ts';
-import { makeMemoryDurable, makeTables } from '../memory.ts';
-import type { StoredEntry, StoredText } from '../stored.ts';
+import { makeMemoryDatabase, makeMemoryTables } from '../memory.ts';
+import type { StoredJournalEntry, StoredMetaRecord } from '../stored.ts';
 import { deleteDatabase } from './tampering.ts';
 
-function memorySubject(): Subject {
-  const tables = makeTables();
+function memorySubject(): StoreUnderTest {
+  const tables = makeMemoryTables();
   const put = (list: { n?: number; lsn?: number }[], field: 'n' | 'lsn', key: number, value: unknown): void => {
     const at = list.findIndex((x) => x[field] === key);
     if (value === undefined) list.splice(at, 1);
@@ -20,26 +20,27 @@ function memorySubject(): Subject {
     else list[at] = value as { n?: number; lsn?: number };
   };
   return {
-    open: () => Promise.resolve(makeMemoryDurable(tables)),
+    open: () => Promise.resolve(makeMemoryDatabase(tables)),
     tamper: async (table, key, value) => {
       if (table === 'meta') {
         if (value === undefined) tables.meta.delete(key as string);
-        else tables.meta.set(key as string, value as StoredText);
-      } else if (table === 'journal') put((tables.journal.get(key[0] as number) ?? []) as StoredEntry[], 'n', key[1] as number, value);
+        else tables.meta.set(key as string, value as StoredMetaRecord);
+      } else if (table === 'journal')
+        put((tables.journal.get(key[0] as number) ?? []) as StoredJournalEntry[], 'n', key[1] as number, value);
       else put(tables.rows[key[0] as number] as StoredRow[], 'lsn', key[1] as number, value);
     },
   };
 }
 
 describe('in-memory store', () => {
-  for (const { name, run } of CONTRACT) it(name, () => run(memorySubject()));
+  for (const { name, run } of STORAGE_CONTRACT_CASES) it(name, () => run(memorySubject()));
 });
 
 describe('IndexedDB store', () => {
-  for (const { name, run } of CONTRACT)
+  for (const { name, run } of STORAGE_CONTRACT_CASES)
     it(name, () => {
       globalThis.indexedDB = new IDBFactory();
-      return run(indexedDbSubject('contract'));
+      return run(makeIndexedDbSubject('contract'));
     });
 
   it('rejects a commit after another tab deletes the database', async () => {
@@ -59,11 +60,11 @@ describe('IndexedDB store', () => {
   });
 
   it('maps platform exceptions to a reason and a message', () => {
-    expect(toFailure(new DOMException('full', 'QuotaExceededError')).reason).toBe('quota');
-    expect(toFailure(new DOMException('x', 'InvalidStateError')).reason).toBe('closed');
-    expect(toFailure(new DOMException('x', 'AbortError')).reason).toBe('aborted');
-    expect(toFailure(new DOMException('x', 'VersionError')).reason).toBe('newer');
-    expect(toFailure(new Error('Internal error.')).message).toBe('The stored run could not be written: Internal error.');
-    expect(toFailure(new StorageFailure('quota', 'Full.')).message).toBe('Full.');
+    expect(toStorageFailure(new DOMException('full', 'QuotaExceededError')).reason).toBe('quota');
+    expect(toStorageFailure(new DOMException('x', 'InvalidStateError')).reason).toBe('closed');
+    expect(toStorageFailure(new DOMException('x', 'AbortError')).reason).toBe('aborted');
+    expect(toStorageFailure(new DOMException('x', 'VersionError')).reason).toBe('newer');
+    expect(toStorageFailure(new Error('Internal error.')).message).toBe('The stored run could not be written: Internal error.');
+    expect(toStorageFailure(new StorageFailure('quota', 'Full.')).message).toBe('Full.');
   });
 });

@@ -2,19 +2,19 @@
 // journals inputs before applying them, and can restart from damaged storage.
 import { assert } from '../../../base/assert.ts';
 import type { EventNumber } from '../../../base/units.ts';
-import { onlyTitle } from '../../../core/history/about.ts';
-import { journalOf, type Run } from '../../../core/history/run.ts';
-import type { DiskRow, Input, JournalEntry, RunHeader } from '../../../core/sim/inputs.ts';
+import { titleOnlyAnnotations } from '../../../core/history/about.ts';
+import { fullJournalOf, type Run } from '../../../core/history/run.ts';
+import type { DiskRow, WorldInput, JournalEntry, RunHeader } from '../../../core/sim/inputs.ts';
 import { makeAnyWorld, type AnyWorld } from '../../../core/sim/world.ts';
-import type { Commit, DiskChange } from '../durable.ts';
-import { type Found, type Opened, type OpenOptions, type Replayed, type Store } from '../store.ts';
+import type { StorageCommit, DiskChange } from '../durable.ts';
+import { type StoreContents, type OpenedStore, type OpenStoreOptions, type StoreReplayResult, type RunStore } from '../store.ts';
 
 /** Returns each node's durable rows. */
-export const durableRows = (world: AnyWorld): DiskRow[][] =>
+export const durableRowsByNode = (world: AnyWorld): DiskRow[][] =>
   world.nodes.map((n) => Array.from({ length: n.disk.durable }, (_, i) => n.disk.rows.get(i)!));
 
 /** Replays the journal and returns the world after exactly `events` events. */
-export function execute(header: RunHeader, journal: readonly JournalEntry[], events: EventNumber): AnyWorld {
+export function replayWorld(header: RunHeader, journal: readonly JournalEntry[], events: EventNumber): AnyWorld {
   const world = makeAnyWorld(header);
   let next = journal.findIndex((e) => e.event >= 0);
   while (world.events < events) {
@@ -27,15 +27,15 @@ export function execute(header: RunHeader, journal: readonly JournalEntry[], eve
   return world;
 }
 
-export class Lab {
-  readonly store: Store;
-  readonly found: Found;
+export class StoreHarness {
+  readonly store: RunStore;
+  readonly found: StoreContents;
   readonly header: RunHeader;
   world: AnyWorld;
   readonly journal: JournalEntry[] = [];
   private stored: DiskRow[][] = [];
 
-  private constructor(opened: Opened, header: RunHeader, world: AnyWorld) {
+  private constructor(opened: OpenedStore, header: RunHeader, world: AnyWorld) {
     this.store = opened.store;
     this.found = opened.found;
     this.header = header;
@@ -43,29 +43,33 @@ export class Lab {
   }
 
   /** Resumes the stored run, or starts a new run from `header` if there is none. */
-  static async start(header: RunHeader, open: (options: OpenOptions) => Promise<Opened>, options: Partial<OpenOptions> = {}): Promise<Lab> {
-    const opened = await open({ replay, ...options });
+  static async start(
+    header: RunHeader,
+    open: (options: OpenStoreOptions) => Promise<OpenedStore>,
+    options: Partial<OpenStoreOptions> = {},
+  ): Promise<StoreHarness> {
+    const opened = await open({ replay: replayStoredRun, ...options });
     const { found } = opened;
-    if (found.kind === 'run') return Lab.resume(opened, found.run.header, found.run);
-    const lab = new Lab(opened, header, makeAnyWorld(header));
-    lab.stored = durableRows(lab.world);
+    if (found.kind === 'run') return StoreHarness.resume(opened, found.run.header, found.run);
+    const lab = new StoreHarness(opened, header, makeAnyWorld(header));
+    lab.stored = durableRowsByNode(lab.world);
     if (!opened.store.readOnly) await lab.begin();
     return lab;
   }
 
-  private static resume(opened: Opened, header: RunHeader, run: Extract<Found, { kind: 'run' }>['run']): Lab {
-    const journal = journalOf(run, run.cut.branch);
-    const lab = new Lab(opened, header, execute(header, journal, run.cut.event));
+  private static resume(opened: OpenedStore, header: RunHeader, run: Extract<StoreContents, { kind: 'run' }>['run']): StoreHarness {
+    const journal = fullJournalOf(run, run.cut.branch);
+    const lab = new StoreHarness(opened, header, replayWorld(header, journal, run.cut.event));
     lab.journal.push(...journal);
     lab.stored = run.disks.map((d) => [...d]);
-    lab.goThroughJournal();
+    lab.applyPendingInputs();
     return lab;
   }
 
   private async begin(): Promise<void> {
     const branches = [{ id: 0, name: 'main', parent: null, forkEvent: 0, tip: 0 }];
     await this.store.begin({
-      ...onlyTitle('Lab'),
+      ...titleOnlyAnnotations('Lab'),
       header: this.header,
       branches,
       journal: new Map([[0, []]]),
@@ -83,7 +87,7 @@ export class Lab {
   }
 
   /** Commits an input and then applies it. */
-  async act(input: Input): Promise<void> {
+  async applyInput(input: WorldInput): Promise<void> {
     const entry = { event: this.world.events, at: this.world.now, input };
     await this.store.commit({ rows: [], journal: [{ branch: 0, entry }], branches: [], cut: this.cut(0) });
     this.journal.push(entry);
@@ -91,12 +95,12 @@ export class Lab {
   }
 
   /** Builds the commit for all rows that the syncs at the next instant make durable. */
-  nextCommit(): Commit {
+  nextCommit(): StorageCommit {
     const ahead = this.world.clone();
     const at = ahead.nextAt();
     while (ahead.nextAt() === at && ahead.nextKind() === 'sync') ahead.step();
-    const target = durableRows(ahead);
-    const rows = target.flatMap((to, node) => changeOf(node, this.stored[node] ?? [], to));
+    const target = durableRowsByNode(ahead);
+    const rows = target.flatMap((to, node) => diffRows(node, this.stored[node] ?? [], to));
     this.stored = target;
     return { rows, journal: [], branches: [], cut: { branch: 0, event: ahead.events, at: ahead.now } };
   }
@@ -113,23 +117,29 @@ export class Lab {
   }
 
   // Applies inputs that were journaled but had not yet taken effect.
-  private goThroughJournal(): void {
+  private applyPendingInputs(): void {
     const last = this.journal.at(-1);
-    if (last !== undefined && last.event >= this.world.events) this.world = execute(this.header, this.journal, last.event + 1);
+    if (last !== undefined && last.event >= this.world.events) this.world = replayWorld(this.header, this.journal, last.event + 1);
   }
 }
 
-function changeOf(node: number, from: readonly DiskRow[], to: readonly DiskRow[]): DiskChange[] {
-  let same = 0;
-  while (same < from.length && same < to.length && from[same]!.lsn === to[same]!.lsn && from[same]!.flaw === to[same]!.flaw) same++;
-  const add = to.slice(same);
-  if (same === from.length) return add.length === 0 ? [] : [{ node, remove: [], add }];
-  return [{ node, truncate: Math.min(from[same]!.lsn, to[same]?.lsn ?? Infinity), remove: [], add }];
+function diffRows(node: number, from: readonly DiskRow[], to: readonly DiskRow[]): DiskChange[] {
+  let commonLength = 0;
+  while (
+    commonLength < from.length &&
+    commonLength < to.length &&
+    from[commonLength]!.lsn === to[commonLength]!.lsn &&
+    from[commonLength]!.flaw === to[commonLength]!.flaw
+  )
+    commonLength++;
+  const add = to.slice(commonLength);
+  if (commonLength === from.length) return add.length === 0 ? [] : [{ node, remove: [], add }];
+  return [{ node, truncate: Math.min(from[commonLength]!.lsn, to[commonLength]?.lsn ?? Infinity), remove: [], add }];
 }
 
 /** Replays a run to an event, as the worker does. */
-export function replay(run: Run, branch: number, event: EventNumber): Promise<Replayed> {
-  const world = execute(run.header, journalOf(run, branch), event);
+export function replayStoredRun(run: Run, branch: number, event: EventNumber): Promise<StoreReplayResult> {
+  const world = replayWorld(run.header, fullJournalOf(run, branch), event);
   if (world.events < event) return Promise.resolve({ ok: false, why: `The run ends at event ${world.events}.` });
-  return Promise.resolve({ ok: true, cut: { branch, event, at: world.now }, disks: durableRows(world) });
+  return Promise.resolve({ ok: true, cut: { branch, event, at: world.now }, disks: durableRowsByNode(world) });
 }

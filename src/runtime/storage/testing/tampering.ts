@@ -1,7 +1,7 @@
 // Helpers that corrupt a stored run, for unit and end-to-end tests. Each function is self-contained so that it can be passed to
 // `page.evaluate`. The app must not be running, because its worker locks the files.
 
-export interface RowsOf {
+export interface NodeRowsTarget {
   readonly name: string;
   /** Zero-based node index. */
   readonly node: number;
@@ -17,28 +17,28 @@ export function deleteDatabase({ name }: { readonly name: string }): Promise<str
 }
 
 /** Deletes a node's rows: all by default, or `only` rows starting at index `from`. Returns the number deleted. */
-export function deleteRowsOf({
+export function deleteNodeRows({
   name,
   node,
   from = 0,
   only = 1e9,
-}: RowsOf & { readonly from?: number; readonly only?: number }): Promise<number> {
+}: NodeRowsTarget & { readonly from?: number; readonly only?: number }): Promise<number> {
   return new Promise((resolve, reject) => {
     const opening = indexedDB.open(name);
     opening.onerror = () => reject(new Error(String(opening.error)));
     opening.onsuccess = () => {
       const tx = opening.result.transaction('rows', 'readwrite');
       const keys = tx.objectStore('rows').getAllKeys(IDBKeyRange.bound([node, 0], [node, Infinity]));
-      let gone = 0;
+      let deletedCount = 0;
       keys.onsuccess = () => {
         for (const key of keys.result.slice(from, from + only)) {
           tx.objectStore('rows').delete(key);
-          gone++;
+          deletedCount++;
         }
       };
       tx.oncomplete = () => {
         opening.result.close();
-        resolve(gone);
+        resolve(deletedCount);
       };
       tx.onabort = () => reject(new Error(String(tx.error)));
     };
@@ -46,7 +46,7 @@ export function deleteRowsOf({
 }
 
 /** Writes a raw value to a table, or deletes it if `value` is undefined. To corrupt a disk row, use `corruptRow`. */
-export function putRaw({
+export function putRawRecord({
   name,
   table,
   key,
@@ -74,7 +74,7 @@ export function putRaw({
 }
 
 /** Changes one character in a node's `nth` row without updating its checksum. Returns the row's LSN. */
-export function corruptRow({ name, node, nth }: RowsOf & { readonly nth: number }): Promise<number> {
+export function corruptRow({ name, node, nth }: NodeRowsTarget & { readonly nth: number }): Promise<number> {
   return new Promise((resolve, reject) => {
     const opening = indexedDB.open(name);
     opening.onerror = () => reject(new Error(String(opening.error)));
@@ -96,28 +96,34 @@ export function corruptRow({ name, node, nth }: RowsOf & { readonly nth: number 
   });
 }
 
-export async function deleteSecondCopy({ name }: { readonly name: string }): Promise<string> {
+export async function deleteBackupJournal({ name }: { readonly name: string }): Promise<string> {
   const root = await navigator.storage.getDirectory();
   await root.removeEntry(name, { recursive: true });
   return 'deleted';
 }
 
 /** Removes the last `bytes` bytes from each backup journal file. Returns the remaining sizes. */
-export async function truncateSecondCopy({ name, bytes }: { readonly name: string; readonly bytes: number }): Promise<readonly number[]> {
+export async function truncateBackupJournal({
+  name,
+  bytes,
+}: {
+  readonly name: string;
+  readonly bytes: number;
+}): Promise<readonly number[]> {
   const directory = await (await navigator.storage.getDirectory()).getDirectoryHandle(name);
-  const left: number[] = [];
+  const remainingSizes: number[] = [];
   for (const file of ['journal-a', 'journal-b']) {
     const handle = await directory.getFileHandle(file, { create: true });
     const size = Math.max(0, (await handle.getFile()).size - bytes);
     const writable = await handle.createWritable({ keepExistingData: true });
     await writable.truncate(size);
     await writable.close();
-    left.push(size);
+    remainingSizes.push(size);
   }
-  return left;
+  return remainingSizes;
 }
 
 /** Deletes the run marker, as clearing the site's data would. */
-export async function deleteMarker({ name }: { readonly name: string }): Promise<boolean> {
+export async function deleteRunMarker({ name }: { readonly name: string }): Promise<boolean> {
   return caches.delete(`${name}-marker`);
 }

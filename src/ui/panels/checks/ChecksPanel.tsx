@@ -1,16 +1,16 @@
 // Shows which invariants hold at the playhead, how often each was evaluated, and the two conflicting facts of a violation.
 import { Check, CircleDashed, OctagonAlert } from 'lucide-react';
-import { nameOf } from '../../../base/units.ts';
-import { seek, select } from '../../state/actions.ts';
+import { formatAddress } from '../../../base/units.ts';
+import { seek, selectItem } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { Violation } from '../../../core/sim/events.ts';
-import type { CheckFrame } from '../../../core/view/frame.ts';
+import type { InvariantCheckFrame } from '../../../core/view/frame.ts';
 import { Button } from '../../kit/Button.tsx';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { formatCount } from '../../kit/format.ts';
 import { Section } from '../../kit/Panel.tsx';
-import { uncoverStage } from '../../kit/layout-mode.ts';
-import { WholeHistory } from './WholeHistory.tsx';
+import { closeDrawerOnPhone } from '../../kit/layout-mode.ts';
+import { HistoryCheck } from './WholeHistory.tsx';
 import './checks.css';
 
 export function ChecksPanel() {
@@ -23,8 +23,8 @@ export function ChecksPanel() {
   const tried = checks.reduce((sum, c) => sum + c.tried, 0);
   return (
     <>
-      {violation !== null && <Broken violation={violation} at={frame.event} />}
-      <WholeHistory at={frame.event} />
+      {violation !== null && <ViolationDetails violation={violation} at={frame.event} />}
+      <HistoryCheck at={frame.event} />
       <Section title={violation === null ? `All ${checks.length} hold` : 'All of them'} note={`${formatCount(tried)} tries`}>
         <p className="kit-sentence">
           They stand outside the protocol: they see messages, disks and replies, never what a node believes of itself. The run stops at the
@@ -33,7 +33,7 @@ export function ChecksPanel() {
         {/* A tab stop, so that the drawer can be scrolled by keyboard. */}
         <ul className="checks" aria-label="Checks" tabIndex={0}>
           {checks.map((c) => (
-            <Row key={c.id} check={c} broken={violation?.invariant === c.id} />
+            <CheckRow key={c.id} check={c} broken={violation?.invariant === c.id} />
           ))}
         </ul>
       </Section>
@@ -41,10 +41,10 @@ export function ChecksPanel() {
   );
 }
 
-function Row({ check, broken }: { readonly check: CheckFrame; readonly broken: boolean }) {
+function CheckRow({ check, broken }: { readonly check: InvariantCheckFrame; readonly broken: boolean }) {
   const state = broken ? 'broken' : check.tried === 0 ? 'untried' : 'holds';
   const Icon = { broken: OctagonAlert, untried: CircleDashed, holds: Check }[state];
-  const words = {
+  const statusText = {
     broken: 'broken',
     untried: 'nothing to check so far',
     holds: check.tried === 1 ? 'tried once' : `tried ${formatCount(check.tried)} times`,
@@ -54,16 +54,16 @@ function Row({ check, broken }: { readonly check: CheckFrame; readonly broken: b
       <Icon className="kit-icon" aria-hidden />
       <span className="checks-id mono">{check.id}</span>
       <span className="checks-title">{check.title === check.id ? '' : check.title}</span>
-      <span className="checks-tried">{words}</span>
+      <span className="checks-tried">{statusText}</span>
     </li>
   );
 }
 
-function Broken({ violation, at }: { readonly violation: Violation; readonly at: number }) {
+function ViolationDetails({ violation, at }: { readonly violation: Violation; readonly at: number }) {
   const { invariant, event, nodes, slot, says, facts } = violation;
   const where = [
     `event ${formatCount(event)}`,
-    ...(nodes.length === 0 ? [] : [nodes.map(nameOf).join(', ')]),
+    ...(nodes.length === 0 ? [] : [nodes.map(formatAddress).join(', ')]),
     ...(slot === null ? [] : [`slot ${slot}`]),
   ];
   return (
@@ -95,8 +95,8 @@ function Broken({ violation, at }: { readonly violation: Violation; readonly at:
           tooltip={at === event + 1 ? 'This is the moment shown.' : 'To the moment just after that event'}
           onClick={() => {
             void seek(event + 1);
-            if (slot !== null) select({ kind: 'slot', slot, node: nodes[0] ?? null });
-            uncoverStage();
+            if (slot !== null) selectItem({ kind: 'slot', slot, node: nodes[0] ?? null });
+            closeDrawerOnPhone();
           }}
         >
           {at === event + 1 ? 'Shown now' : 'Show it'}
@@ -105,8 +105,8 @@ function Broken({ violation, at }: { readonly violation: Violation; readonly at:
           <Button
             size="sm"
             onClick={() => {
-              select({ kind: 'slot', slot, node: null });
-              uncoverStage();
+              selectItem({ kind: 'slot', slot, node: null });
+              closeDrawerOnPhone();
             }}
           >
             Slot {slot} in detail

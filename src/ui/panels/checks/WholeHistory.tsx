@@ -4,18 +4,18 @@ import { useEffect, useRef } from 'react';
 import { Check, CircleDashed, OctagonAlert, ScanSearch, ZoomIn } from 'lucide-react';
 import { formatTime } from '../../../base/units.ts';
 import { seek } from '../../state/actions.ts';
-import { branchNamed, judgeHistory, showOnTrack, useJudged } from '../../state/judged.ts';
+import { currentBranchKey, runHistoryCheck, showWindowOnTimeline, useHistoryCheck } from '../../state/judged.ts';
 import { useRunState } from '../../state/run-state.ts';
-import type { HistoryReport, HistoryWindow } from '../../../runtime/host/protocol.ts';
+import type { LinearizabilityReport, NonlinearizableWindow } from '../../../runtime/host/protocol.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Section } from '../../kit/Panel.tsx';
 import { Status } from '../../kit/Status.tsx';
-import { sayScope, sayVerdict, verdictOf } from './history-words.ts';
-import { WindowPicture } from './WindowPicture.tsx';
+import { describeHistoryScope, formatHistoryResult, classifyHistoryReport } from './history-words.ts';
+import { HistoryWindowDiagram } from './WindowPicture.tsx';
 
-export function WholeHistory({ at }: { readonly at: number }) {
-  const { report, of, refusal, busy } = useJudged();
-  const here = useRunState((s) => branchNamed(s.run));
+export function HistoryCheck({ at }: { readonly at: number }) {
+  const { report, branchKey: of, errorMessage: refusal, busy } = useHistoryCheck();
+  const currentKey = useRunState((s) => currentBranchKey(s.run));
   return (
     <Section title="The clients’ history" note="up to this moment">
       <p className="kit-sentence">
@@ -23,7 +23,7 @@ export function WholeHistory({ at }: { readonly at: number }) {
         Gong, Lowe).
       </p>
       <div className="checks-acts">
-        <Button size="sm" icon={ScanSearch} disabled={busy} onClick={() => void judgeHistory()}>
+        <Button size="sm" icon={ScanSearch} disabled={busy} onClick={() => void runHistoryCheck()}>
           {busy ? 'Checking' : 'Check the whole history'}
         </Button>
       </div>
@@ -33,7 +33,7 @@ export function WholeHistory({ at }: { readonly at: number }) {
             {refusal}
           </p>
         )}
-        {report !== null && of === here && <Verdict report={report} at={at} />}
+        {report !== null && of === currentKey && <HistoryCheckResult report={report} at={at} />}
       </Status>
     </Section>
   );
@@ -41,8 +41,8 @@ export function WholeHistory({ at }: { readonly at: number }) {
 
 const ICONS = { linearizable: Check, not: OctagonAlert, undecided: CircleDashed, empty: CircleDashed } as const;
 
-function Verdict({ report, at }: { readonly report: HistoryReport; readonly at: number }) {
-  const verdict = verdictOf(report);
+function HistoryCheckResult({ report, at }: { readonly report: LinearizabilityReport; readonly at: number }) {
+  const verdict = classifyHistoryReport(report);
   const Icon = ICONS[verdict];
   const box = useRef<HTMLDivElement>(null);
   // The result appears at the bottom of a long drawer.
@@ -53,24 +53,24 @@ function Verdict({ report, at }: { readonly report: HistoryReport; readonly at: 
     <div ref={box} className="checks-verdict" data-verdict={verdict}>
       <p className="checks-verdict-word">
         <Icon className="kit-icon" aria-hidden />
-        {sayVerdict(report)}
+        {formatHistoryResult(report)}
       </p>
       <p className="kit-sentence">
-        {sayScope(report)} {report.event !== at && 'The moment shown is another one now.'}
+        {describeHistoryScope(report)} {report.event !== at && 'The moment shown is another one now.'}
       </p>
-      {report.window !== null && <WindowShown window={report.window} />}
+      {report.window !== null && <ViolationWindow window={report.window} />}
     </div>
   );
 }
 
 /** Shows the offending operations as a diagram of their overlaps and as a list. Operations that do not overlap have a fixed order. */
-function WindowShown({ window }: { readonly window: HistoryWindow }) {
+function ViolationWindow({ window }: { readonly window: NonlinearizableWindow }) {
   return (
     <>
       <p>{window.says}</p>
-      <WindowPicture window={window} />
+      <HistoryWindowDiagram window={window} />
       <div className="checks-acts">
-        <Button size="sm" icon={ZoomIn} tooltip="Zooms the time track to these operations" onClick={showOnTrack}>
+        <Button size="sm" icon={ZoomIn} tooltip="Zooms the time track to these operations" onClick={showWindowOnTimeline}>
           Show it on the time track
         </Button>
       </div>
@@ -81,7 +81,7 @@ function WindowShown({ window }: { readonly window: HistoryWindow }) {
               <b className="mono">{o.command}</b>
               <Button
                 size="sm"
-                look="quiet"
+                variant="quiet"
                 tooltip={o.answered === null ? 'To the moment at which it was sent' : 'To the moment of its answer'}
                 onClick={() => void seek((o.answered ?? o.invoked) + 1)}
               >

@@ -3,16 +3,16 @@
 import { useRef } from 'react';
 import { formatTime } from '../../../base/units.ts';
 import { useRunState } from '../../state/run-state.ts';
-import type { TimelineMark } from '../../../core/narration/described.ts';
-import type { HistoryWindow, RunFrame } from '../../../runtime/host/protocol.ts';
-import { layoutMarks, layoutLeaderSpans, sayMarks, type X } from '../timeline/layout.ts';
-import { MarkShape } from '../timeline/mark-shapes.tsx';
-import { useWidth } from '../../kit/use-width.ts';
+import type { TimelineMarker } from '../../../core/narration/described.ts';
+import type { NonlinearizableWindow, RunFrame } from '../../../runtime/host/protocol.ts';
+import { layoutMarkers, layoutLeaderSpans, describeMarkerGroup, type TimeToPixels } from '../timeline/layout.ts';
+import { MarkerIcon } from '../timeline/mark-shapes.tsx';
+import { useElementMetrics } from '../../kit/use-width.ts';
 import '../timeline/timeline.css';
-import { barsOf, labelOf, spanOf, type Span } from './history-words.ts';
+import { layoutOperationBars, formatOperationLabel, operationTimeRange, type OperationTimeRange } from './history-words.ts';
 
 /** Marker kinds that may explain an incorrect response. */
-const TOLD: ReadonlySet<TimelineMark['kind']> = new Set<TimelineMark['kind']>([
+const RELEVANT_MARKERS: ReadonlySet<TimelineMarker['kind']> = new Set<TimelineMarker['kind']>([
   'violation',
   'power-failure',
   'crash',
@@ -23,19 +23,19 @@ const TOLD: ReadonlySet<TimelineMark['kind']> = new Set<TimelineMark['kind']>([
   'membership',
 ]);
 /** Marker kinds that also get a vertical line through the in-progress operations. */
-const LINED: ReadonlySet<TimelineMark['kind']> = new Set<TimelineMark['kind']>(['power-failure', 'crash', 'cut', 'healed']);
+const MARKERS_WITH_LINE: ReadonlySet<TimelineMarker['kind']> = new Set<TimelineMarker['kind']>(['power-failure', 'crash', 'cut', 'healed']);
 
-export function WindowPicture({ window }: { readonly window: HistoryWindow }) {
+export function HistoryWindowDiagram({ window }: { readonly window: NonlinearizableWindow }) {
   const run = useRunState((s) => s.run);
   const box = useRef<HTMLDivElement>(null);
-  const { width, rem } = useWidth(box);
-  const span = spanOf(window);
-  const x: X = (at) => ((at - span.from) * width) / (span.until - span.from);
+  const { width, rem } = useElementMetrics(box);
+  const span = operationTimeRange(window);
+  const x: TimeToPixels = (at) => ((at - span.from) * width) / (span.until - span.from);
   return (
     <div ref={box} className="window-picture">
-      {run !== null && width > 0 && <RunAbove run={run} span={span} x={x} width={width} scale={rem / 16} />}
-      <Lanes window={window} span={span} />
-      {run !== null && <Lines run={run} span={span} x={x} />}
+      {run !== null && width > 0 && <RunContext run={run} span={span} x={x} width={width} scale={rem / 16} />}
+      <OperationLanes window={window} span={span} />
+      {run !== null && <MarkerLines run={run} span={span} x={x} />}
       <div className="window-times">
         <span>{formatTime(span.from)} ms</span>
         <span>{formatTime(span.until)} ms</span>
@@ -44,19 +44,19 @@ export function WindowPicture({ window }: { readonly window: HistoryWindow }) {
   );
 }
 
-interface RunAboveProps {
+interface RunContextProps {
   readonly run: RunFrame;
-  readonly span: Span;
-  readonly x: X;
+  readonly span: OperationTimeRange;
+  readonly x: TimeToPixels;
   readonly width: number;
   readonly scale: number;
 }
 
-const within = ({ from, until }: Span, at: number): boolean => at >= from && at <= until;
+const isInRange = ({ from, until }: OperationTimeRange, at: number): boolean => at >= from && at <= until;
 
-function RunAbove({ run, span, x, width, scale }: RunAboveProps) {
-  const marks = layoutMarks(
-    run.marks.filter((m) => TOLD.has(m.kind) && within(span, m.at)),
+function RunContext({ run, span, x, width, scale }: RunContextProps) {
+  const marks = layoutMarkers(
+    run.marks.filter((m) => RELEVANT_MARKERS.has(m.kind) && isInRange(span, m.at)),
     x,
     width,
     scale,
@@ -69,9 +69,9 @@ function RunAbove({ run, span, x, width, scale }: RunAboveProps) {
             key={group.mark.event}
             className="window-mark"
             style={{ left: Math.max(7, Math.min(width - 7, group.x)) }}
-            title={sayMarks(group).join('; ')}
+            title={describeMarkerGroup(group).join('; ')}
           >
-            <MarkShape kind={group.mark.kind} node={group.mark.actor} />
+            <MarkerIcon kind={group.mark.kind} node={group.mark.actor} />
             {group.marks.length > 1 && <span className="mark-count">{group.marks.length}</span>}
           </span>
         ))}
@@ -93,17 +93,17 @@ function RunAbove({ run, span, x, width, scale }: RunAboveProps) {
   );
 }
 
-function Lanes({ window, span }: { readonly window: HistoryWindow; readonly span: Span }) {
-  const bars = barsOf(window, span);
+function OperationLanes({ window, span }: { readonly window: NonlinearizableWindow; readonly span: OperationTimeRange }) {
+  const bars = layoutOperationBars(window, span);
   return (
     <div className="window-lanes" role="img" aria-label={`The operations on ${window.key}, on one line of time`}>
       {window.operations.map((o, i) => {
         const { left, width, open } = bars[i]!;
-        const place = left > 50 ? { right: `${Math.max(0, 100 - left - width)}%` } : { left: `${left}%` };
+        const labelPosition = left > 50 ? { right: `${Math.max(0, 100 - left - width)}%` } : { left: `${left}%` };
         return (
           <div key={o.command} className="window-lane" data-wrong={o.wrong || undefined}>
-            <span className="window-label mono" style={place}>
-              {labelOf(o)}
+            <span className="window-label mono" style={labelPosition}>
+              {formatOperationLabel(o)}
             </span>
             <i className="window-bar" data-open={open || undefined} style={{ left: `${left}%`, width: `${width}%` }} />
           </div>
@@ -113,15 +113,15 @@ function Lanes({ window, span }: { readonly window: HistoryWindow; readonly span
   );
 }
 
-function Lines({ run, span, x }: { readonly run: RunFrame; readonly span: Span; readonly x: X }) {
+function MarkerLines({ run, span, x }: { readonly run: RunFrame; readonly span: OperationTimeRange; readonly x: TimeToPixels }) {
   const now = useRunState((s) => s.frame?.at ?? null);
-  const lines = run.marks.filter((m) => LINED.has(m.kind) && within(span, m.at));
+  const lines = run.marks.filter((m) => MARKERS_WITH_LINE.has(m.kind) && isInRange(span, m.at));
   return (
     <>
       {lines.map((m) => (
         <span key={`${m.event} ${m.kind}`} className="window-line" data-kind={m.kind} style={{ left: x(m.at) }} />
       ))}
-      {now !== null && within(span, now) && <span className="window-line" data-kind="now" style={{ left: x(now) }} />}
+      {now !== null && isInRange(span, now) && <span className="window-line" data-kind="now" style={{ left: x(now) }} />}
     </>
   );
 }

@@ -1,8 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import type { HistoryOperation, HistoryReport } from '../../../runtime/host/protocol.ts';
-import { barsOf, labelOf, sayScope, sayVerdict, spanOf } from './history-words.ts';
+import type { HistoryOperation, LinearizabilityReport } from '../../../runtime/host/protocol.ts';
+import {
+  layoutOperationBars,
+  formatOperationLabel,
+  describeHistoryScope,
+  formatHistoryResult,
+  operationTimeRange,
+} from './history-words.ts';
 
-const CALM: HistoryReport = {
+const CLEAN_REPORT: LinearizabilityReport = {
   event: 1200,
   operations: 40,
   unknown: 0,
@@ -28,15 +34,15 @@ const operation = (invokedAt: number, answeredAt: number | null): HistoryOperati
 describe('history check result', () => {
   test('has a short label', () => {
     const window = { key: 'x', says: '', facts: ['', ''] as const, operations: [operation(0, 1)] };
-    expect(sayVerdict(CALM)).toBe('Linearizable');
-    expect(sayVerdict({ ...CALM, window })).toBe('Not linearizable');
-    expect(sayVerdict({ ...CALM, undecided: ['x'] })).toBe('Undecided');
-    expect(sayVerdict({ ...CALM, operations: 0 })).toBe('No client has asked anything yet');
+    expect(formatHistoryResult(CLEAN_REPORT)).toBe('Linearizable');
+    expect(formatHistoryResult({ ...CLEAN_REPORT, window })).toBe('Not linearizable');
+    expect(formatHistoryResult({ ...CLEAN_REPORT, undecided: ['x'] })).toBe('Undecided');
+    expect(formatHistoryResult({ ...CLEAN_REPORT, operations: 0 })).toBe('No client has asked anything yet');
   });
 
   test('describes what was and was not checked', () => {
-    expect(sayScope(CALM)).toBe('40 operations on 4 keys, up to event 1,200.');
-    const all = sayScope({ ...CALM, unknown: 1, stale: 2, forgotten: 5, undecided: ['y'] });
+    expect(describeHistoryScope(CLEAN_REPORT)).toBe('40 operations on 4 keys, up to event 1,200.');
+    const all = describeHistoryScope({ ...CLEAN_REPORT, unknown: 1, stale: 2, forgotten: 5, undecided: ['y'] });
     expect(all).toContain('One has no answer');
     expect(all).toContain('2 were answered stale and not judged');
     expect(all).toContain('5 operations of long ago are not kept');
@@ -47,18 +53,18 @@ describe('history check result', () => {
 describe('operation bars', () => {
   test('share one time axis, and are open-ended without a response', () => {
     const operations = [operation(1000, 3000), operation(2000, null), operation(3000, 5000)];
-    expect(barsOf({ operations }, { from: 1000, until: 5000 })).toEqual([
+    expect(layoutOperationBars({ operations }, { from: 1000, until: 5000 })).toEqual([
       { left: 0, width: 50, open: false },
       { left: 25, width: 75, open: true },
       { left: 50, width: 50, open: false },
     ]);
-    expect(spanOf({ operations })).toEqual({ from: 840, until: 5160 });
-    expect(operations.map(labelOf)).toEqual(['c1 x=1 → version 1', 'c1 x=1 → unknown', 'c1 x=1 → version 1']);
+    expect(operationTimeRange({ operations })).toEqual({ from: 840, until: 5160 });
+    expect(operations.map(formatOperationLabel)).toEqual(['c1 x=1 → version 1', 'c1 x=1 → unknown', 'c1 x=1 → version 1']);
   });
 
   test('have a minimum width and stay within the range', () => {
     const operations = [operation(0, 1_000_000), operation(999_999, 1_000_000)];
-    for (const { left, width } of barsOf({ operations }, spanOf({ operations }))) {
+    for (const { left, width } of layoutOperationBars({ operations }, operationTimeRange({ operations }))) {
       expect(width).toBeGreaterThanOrEqual(2);
       expect(left + width).toBeLessThanOrEqual(100.1);
     }

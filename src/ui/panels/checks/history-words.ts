@@ -1,10 +1,14 @@
 // Formats the client history check result and lays out its operations as bars.
 import { plural } from '../../../base/words.ts';
-import { nameOf, type Micros } from '../../../base/units.ts';
-import type { HistoryOperation, HistoryReport, HistoryWindow } from '../../../runtime/host/protocol.ts';
+import { formatAddress, type Micros } from '../../../base/units.ts';
+import type { HistoryOperation, LinearizabilityReport, NonlinearizableWindow } from '../../../runtime/host/protocol.ts';
 import { formatCount } from '../../kit/format.ts';
 
-export function verdictOf({ window, undecided, operations }: HistoryReport): 'linearizable' | 'not' | 'undecided' | 'empty' {
+export function classifyHistoryReport({
+  window,
+  undecided,
+  operations,
+}: LinearizabilityReport): 'linearizable' | 'not' | 'undecided' | 'empty' {
   if (window !== null) return 'not';
   if (undecided.length > 0) return 'undecided';
   return operations === 0 ? 'empty' : 'linearizable';
@@ -17,10 +21,10 @@ const VERDICTS = {
   empty: 'No client has asked anything yet',
 } as const;
 
-export const sayVerdict = (report: HistoryReport): string => VERDICTS[verdictOf(report)];
+export const formatHistoryResult = (report: LinearizabilityReport): string => VERDICTS[classifyHistoryReport(report)];
 
 /** Describes which operations were checked and which were excluded. */
-export function sayScope({ operations, keys, unknown, stale, forgotten, undecided, event }: HistoryReport): string {
+export function describeHistoryScope({ operations, keys, unknown, stale, forgotten, undecided, event }: LinearizabilityReport): string {
   if (operations === 0) return `Up to event ${formatCount(event)} no request has been sent.`;
   const parts = [`${plural(operations, 'operation')} on ${plural(keys, 'key')}, up to event ${formatCount(event)}.`];
   if (unknown > 0)
@@ -35,35 +39,38 @@ export function sayScope({ operations, keys, unknown, stale, forgotten, undecide
   return parts.join(' ');
 }
 
-export interface Span {
+export interface OperationTimeRange {
   readonly from: Micros;
   readonly until: Micros;
 }
 
 /** Returns the time range of a window's operations, padded at both ends. */
-export function spanOf({ operations }: Pick<HistoryWindow, 'operations'>): Span {
+export function operationTimeRange({ operations }: Pick<NonlinearizableWindow, 'operations'>): OperationTimeRange {
   const times = operations.flatMap((o) => (o.answeredAt === null ? [o.invokedAt] : [o.invokedAt, o.answeredAt]));
   const [first, last] = [Math.min(...times), Math.max(...times)];
-  const air = Math.max(1, Math.round((last - first) * 0.04));
-  return { from: Math.max(0, first - air), until: last + air };
+  const padding = Math.max(1, Math.round((last - first) * 0.04));
+  return { from: Math.max(0, first - padding), until: last + padding };
 }
 
 /** Position of an operation's bar, in percent of the time range. `open` means that the operation has no response. */
-export interface Bar {
+export interface OperationBar {
   readonly left: number;
   readonly width: number;
   readonly open: boolean;
 }
 
-export function barsOf({ operations }: Pick<HistoryWindow, 'operations'>, { from, until }: Span): readonly Bar[] {
-  const place = (t: Micros): number => ((t - from) * 100) / (until - from);
+export function layoutOperationBars(
+  { operations }: Pick<NonlinearizableWindow, 'operations'>,
+  { from, until }: OperationTimeRange,
+): readonly OperationBar[] {
+  const toPercent = (t: Micros): number => ((t - from) * 100) / (until - from);
   return operations.map(({ invokedAt, answeredAt }) => {
-    const left = Math.min(98, place(invokedAt));
-    const right = answeredAt === null ? 100 : place(answeredAt);
+    const left = Math.min(98, toPercent(invokedAt));
+    const right = answeredAt === null ? 100 : toPercent(answeredAt);
     return { left, width: Math.max(2, right - left), open: answeredAt === null };
   });
 }
 
 /** Example: `c1 x? → 1 (version 1)`. An operation without a response is labeled "unknown". */
-export const labelOf = ({ client, operation, told }: HistoryOperation): string =>
-  `${nameOf(client)} ${operation} → ${told === '' ? 'unknown' : told}`;
+export const formatOperationLabel = ({ client, operation, told }: HistoryOperation): string =>
+  `${formatAddress(client)} ${operation} → ${told === '' ? 'unknown' : told}`;

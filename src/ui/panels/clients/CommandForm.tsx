@@ -3,16 +3,24 @@ import { useState } from 'react';
 import { Send } from 'lucide-react';
 import type { Operation } from '../../../protocols/common/entry.ts';
 import type { ReadMode } from '../../../protocols/paxos/algorithm/messages.ts';
-import { FIELDS } from '../../../core/sim/fields.ts';
+import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import { sendCommand } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Segmented, Select } from '../../kit/Choose.tsx';
 import { TextField } from '../../kit/Field.tsx';
 import { Section } from '../../kit/Panel.tsx';
-import { choiceLabel, choiceSays } from '../controls/field-values.ts';
-import { needsValue, operationOf, refuseKey, refuseValue, refuseVersion, sayNoLease, type Typed } from './command.ts';
-import { Recent } from './Recent.tsx';
+import { choiceLabel, describeChoice } from '../controls/field-values.ts';
+import {
+  needsValue,
+  parseCommandFields,
+  validateKey,
+  validateValue,
+  validateVersion,
+  describeMissingLease,
+  type CommandFields,
+} from './command.ts';
+import { RecentCommands } from './Recent.tsx';
 import './clients.css';
 
 const OPERATIONS: readonly { readonly value: Operation['op']; readonly label: string; readonly says: string }[] = [
@@ -26,27 +34,27 @@ const OPERATIONS: readonly { readonly value: Operation['op']; readonly label: st
   },
 ];
 
-const FIRST: Typed = { op: 'put', key: 'x', value: '1', expect: '0' };
+const INITIAL_FIELDS: CommandFields = { op: 'put', key: 'x', value: '1', expect: '0' };
 
 export function CommandForm() {
   return (
     <Section title="A command of yours">
       <Form />
-      <Recent />
+      <RecentCommands />
     </Section>
   );
 }
 
-const MODES = FIELDS.readMode.type === 'choice' ? (FIELDS.readMode.choices as readonly ReadMode[]) : [];
+const READ_MODES = CONFIG_FIELDS.readMode.type === 'choice' ? (CONFIG_FIELDS.readMode.choices as readonly ReadMode[]) : [];
 
-interface HowToReadProps {
+interface ReadModeSelectProps {
   readonly mode: ReadMode;
   readonly disabled: boolean;
   readonly onChange: (mode: ReadMode) => void;
 }
 
 /** Read mode selector (Q1–Q5). Leases are fixed when a world starts, so the help text explains the fallback if there are none. */
-function HowToRead({ mode, disabled, onChange }: HowToReadProps) {
+function ReadModeSelect({ mode, disabled, onChange }: ReadModeSelectProps) {
   const leader = useRunState((s) => s.frame?.config.leaseMicros ?? 0) > 0;
   const follower = useRunState((s) => s.frame?.config.followerLeaseMicros ?? 0) > 0;
   return (
@@ -54,31 +62,33 @@ function HowToRead({ mode, disabled, onChange }: HowToReadProps) {
       label="How it is read"
       value={mode}
       disabled={disabled}
-      options={MODES.map((m) => ({ value: m, label: choiceLabel('readMode', m), sentence: choiceSays('readMode', m) }))}
-      sentence={`${choiceSays('readMode', mode)}${sayNoLease(mode, leader, follower)}`}
+      options={READ_MODES.map((m) => ({ value: m, label: choiceLabel('readMode', m), sentence: describeChoice('readMode', m) }))}
+      sentence={`${describeChoice('readMode', mode)}${describeMissingLease(mode, leader, follower)}`}
       onChange={onChange}
     />
   );
 }
 
 function Form() {
-  const [typed, setTyped] = useState<Typed>(FIRST);
+  const [fields, setFields] = useState<CommandFields>(INITIAL_FIELDS);
   const [to, setTo] = useState(0);
   const [mode, setMode] = useState<ReadMode>('log');
-  const [tried, setTried] = useState(false);
+  const [submitted, setSubmitted] = useState(false);
   const readOnly = useRunState((s) => s.run?.readOnly ?? false);
   const nodes = useRunState((s) => s.frame?.nodes.length ?? 0);
   const leader = useRunState((s) => s.frame?.leader?.node ?? 0);
   const target = to <= nodes ? to : 0;
-  const change = (part: Partial<Typed>): void => setTyped({ ...typed, ...part });
+  const change = (part: Partial<CommandFields>): void => setFields({ ...fields, ...part });
   const send = (): void => {
-    const operation = operationOf(typed);
-    setTried(!operation.ok);
-    if (operation.ok) void sendCommand(operation.value, target === 0 ? undefined : target, typed.op === 'get' ? mode : undefined);
+    const operation = parseCommandFields(fields);
+    setSubmitted(!operation.ok);
+    if (operation.ok) void sendCommand(operation.value, target === 0 ? undefined : target, fields.op === 'get' ? mode : undefined);
   };
   /** Hides the error of an empty field until the user has tried to submit. */
-  const said = (text: string, refusal: string): string => (text === '' && !tried ? '' : refusal);
-  const refused = said(typed.key, refuseKey(typed.key)) !== '' || (typed.op !== 'get' && typed.op !== 'delete' && !operationOf(typed).ok);
+  const visibleError = (text: string, error: string): string => (text === '' && !submitted ? '' : error);
+  const hasError =
+    visibleError(fields.key, validateKey(fields.key)) !== '' ||
+    (fields.op !== 'get' && fields.op !== 'delete' && !parseCommandFields(fields).ok);
   return (
     <form
       className="command"
@@ -91,45 +101,45 @@ function Form() {
       <Segmented
         bare
         label="Operation"
-        value={typed.op}
+        value={fields.op}
         options={OPERATIONS}
         disabled={readOnly}
-        sentence={OPERATIONS.find((o) => o.value === typed.op)?.says}
+        sentence={OPERATIONS.find((o) => o.value === fields.op)?.says}
         onChange={(op) => {
-          setTried(false);
+          setSubmitted(false);
           change({ op });
         }}
       />
-      <div className="command-fields" data-op={typed.op} data-refused={refused || undefined}>
+      <div className="command-fields" data-op={fields.op} data-refused={hasError || undefined}>
         <TextField
           label="Key"
           data-key-target="command"
-          value={typed.key}
+          value={fields.key}
           disabled={readOnly}
-          refusal={said(typed.key, refuseKey(typed.key))}
+          error={visibleError(fields.key, validateKey(fields.key))}
           onChange={(e) => change({ key: e.target.value })}
         />
-        {needsValue(typed.op) && (
+        {needsValue(fields.op) && (
           <TextField
             label="Value"
-            value={typed.value}
+            value={fields.value}
             disabled={readOnly}
-            refusal={said(typed.value, refuseValue(typed.value))}
+            error={visibleError(fields.value, validateValue(fields.value))}
             onChange={(e) => change({ value: e.target.value })}
           />
         )}
-        {typed.op === 'cas' && (
+        {fields.op === 'cas' && (
           <TextField
             label="If version"
             inputMode="numeric"
-            value={typed.expect}
+            value={fields.expect}
             disabled={readOnly}
-            refusal={said(typed.expect, refuseVersion(typed.expect))}
+            error={visibleError(fields.expect, validateVersion(fields.expect))}
             onChange={(e) => change({ expect: e.target.value })}
           />
         )}
       </div>
-      {typed.op === 'get' && <HowToRead mode={mode} disabled={readOnly} onChange={setMode} />}
+      {fields.op === 'get' && <ReadModeSelect mode={mode} disabled={readOnly} onChange={setMode} />}
       <div className="command-send">
         <Select
           bare
@@ -142,7 +152,7 @@ function Form() {
           ]}
           onChange={(v) => setTo(Number(v))}
         />
-        <Button look="primary" icon={Send} disabled={readOnly || nodes === 0} onClick={send}>
+        <Button variant="primary" icon={Send} disabled={readOnly || nodes === 0} onClick={send}>
           Send
         </Button>
       </div>

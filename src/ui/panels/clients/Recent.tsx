@@ -1,15 +1,15 @@
 // Lists the user's recent commands and their results.
 import { useEffect, useRef, useState } from 'react';
 import { Check, CircleDashed, Hourglass } from 'lucide-react';
-import { YOU } from '../../../base/units.ts';
+import { USER_CLIENT_ID } from '../../../base/units.ts';
 import { engine } from '../../state/engine.ts';
 import { useRunState, type RunState } from '../../state/run-state.ts';
 import { choiceLabel } from '../controls/field-values.ts';
-import { bringUpTo, type RecentCommand } from './recent.ts';
+import { updateRecentCommands, type RecentCommand } from './recent.ts';
 
 const ICONS = { waiting: Hourglass, unknown: CircleDashed, answered: Check } as const;
 
-export function Recent() {
+export function RecentCommands() {
   const recent = useRecent();
   const answers = useAnswers(recent);
   if (recent.length === 0) return <p className="kit-sentence">Your commands and their answers are listed here.</p>;
@@ -22,7 +22,7 @@ export function Recent() {
             <Icon className="kit-icon" aria-hidden />
             <span className="mono">{r.operation}</span>
             {r.mode !== undefined && <span className="command-mode">{choiceLabel('readMode', r.mode)}</span>}
-            <span className="command-state">{sayState(r.answer === '' ? { ...r, answer: answers[r.id] ?? '' } : r)}</span>
+            <span className="command-state">{describeCommandStatus(r.answer === '' ? { ...r, answer: answers[r.id] ?? '' } : r)}</span>
           </li>
         );
       })}
@@ -30,53 +30,53 @@ export function Recent() {
   );
 }
 
-interface Kept {
+interface RecentState {
   readonly session: string | undefined;
   readonly recent: readonly RecentCommand[];
 }
 
-function seen(kept: Kept, { run, frame }: Pick<RunState, 'run' | 'frame'>): Kept {
+function updateRecentState(tracked: RecentState, { run, frame }: Pick<RunState, 'run' | 'frame'>): RecentState {
   const session = run?.session;
-  const before = kept.session === session ? kept.recent : [];
-  const recent = frame === null ? before : bringUpTo(before, frame);
-  return kept.session === session && kept.recent === recent ? kept : { session, recent };
+  const before = tracked.session === session ? tracked.recent : [];
+  const recent = frame === null ? before : updateRecentCommands(before, frame);
+  return tracked.session === session && tracked.recent === recent ? tracked : { session, recent };
 }
 
 /** Tracks recent commands. The list resets when another run opens or the drawer closes. */
 function useRecent(): readonly RecentCommand[] {
-  const [kept, setKept] = useState<Kept>(() => seen({ session: undefined, recent: [] }, useRunState.getState()));
-  useEffect(() => useRunState.subscribe((now) => setKept((k) => seen(k, now))), []);
-  return kept.recent;
+  const [tracked, setTracked] = useState<RecentState>(() => updateRecentState({ session: undefined, recent: [] }, useRunState.getState()));
+  useEffect(() => useRunState.subscribe((now) => setTracked((k) => updateRecentState(k, now))), []);
+  return tracked.recent;
 }
 
 /** Fetches responses that are missing from the frame out of the event log, keyed by command ID. */
 function useAnswers(recent: readonly RecentCommand[]): Readonly<Record<string, string>> {
   const [answers, setAnswers] = useState<Readonly<Record<string, string>>>({});
-  const asked = useRef(new Set<string>());
+  const requested = useRef(new Set<string>());
   useEffect(() => {
     for (const { id, state, answer } of recent) {
-      if (state !== 'answered' || answer !== '' || asked.current.has(id)) continue;
-      asked.current.add(id);
-      const filter = { text: id, topics: ['client' as const], actor: YOU, notableOnly: false };
+      if (state !== 'answered' || answer !== '' || requested.current.has(id)) continue;
+      requested.current.add(id);
+      const filter = { text: id, topics: ['client' as const], actor: USER_CLIENT_ID, notableOnly: false };
       engine
         .request('find-events', { filter, before: null, limit: 1 })
-        .then(({ events }) => setAnswers((known) => ({ ...known, [id]: answerIn(events[0]?.text ?? '') })))
-        .catch(() => asked.current.delete(id)); // Retry on the next frame.
+        .then(({ events }) => setAnswers((known) => ({ ...known, [id]: extractResponse(events[0]?.text ?? '') })))
+        .catch(() => requested.current.delete(id)); // Retry on the next frame.
     }
   }, [recent]);
   return answers;
 }
 
 /** Extracts the response from an event description such as `You have the answer to you#3 after 40 ms: x=4 is done, version 3.` */
-export function answerIn(sentence: string): string {
-  const said = /the answer to \S+ after [^:]+: (.+?)\.(?: |$)/.exec(sentence);
-  return (said?.[1] ?? '').replace(/, at least (\d+ slots?) ago$/, '; at least $1 behind');
+export function extractResponse(description: string): string {
+  const response = /the answer to \S+ after [^:]+: (.+?)\.(?: |$)/.exec(description);
+  return (response?.[1] ?? '').replace(/, at least (\d+ slots?) ago$/, '; at least $1 behind');
 }
 
-export function sayState({ state, to, attempt, answer, operation }: RecentCommand): string {
+export function describeCommandStatus({ state, to, attempt, answer, operation }: RecentCommand): string {
   // Omit the operation, which is already displayed next to the status.
-  const said = answer.startsWith(`${operation} is `) ? answer.slice(operation.length + 4) : answer;
-  if (state === 'answered') return said === '' ? 'answered' : said;
+  const response = answer.startsWith(`${operation} is `) ? answer.slice(operation.length + 4) : answer;
+  if (state === 'answered') return response === '' ? 'answered' : response;
   if (state === 'waiting') return attempt > 1 ? `waiting for n${to}` : `waiting for n${to}’s answer`;
   return `unknown: no answer in time, sent again to n${to} (attempt ${attempt})`;
 }

@@ -1,30 +1,33 @@
 import { describe, expect, test } from 'vitest';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import { makeWorld } from '../../../core/sim/world.ts';
-import { describe as describeEvent } from '../../../core/narration/describe.ts';
+import { describeEvent } from '../../../core/narration/describe.ts';
 import { projectFrame } from '../../../core/view/project-frame.ts';
-import { operationOf, refuseKey, refuseValue, refuseVersion, sayNoLease } from './command.ts';
-import { bringUpTo, MAX_RECENT, type RecentCommand } from './recent.ts';
-import { answerIn, sayState } from './Recent.tsx';
+import { parseCommandFields, validateKey, validateValue, validateVersion, describeMissingLease } from './command.ts';
+import { updateRecentCommands, MAX_RECENT_COMMANDS, type RecentCommand } from './recent.ts';
+import { extractResponse, describeCommandStatus } from './Recent.tsx';
 
 describe('command form input', () => {
   test('parses into an operation', () => {
-    expect(operationOf({ op: 'put', key: 'x', value: '4', expect: '' })).toEqual({ ok: true, value: { op: 'put', key: 'x', value: '4' } });
-    expect(operationOf({ op: 'get', key: 'x', value: '', expect: '' })).toEqual({ ok: true, value: { op: 'get', key: 'x' } });
-    expect(operationOf({ op: 'cas', key: 'x', value: '4', expect: '2' })).toEqual({
+    expect(parseCommandFields({ op: 'put', key: 'x', value: '4', expect: '' })).toEqual({
+      ok: true,
+      value: { op: 'put', key: 'x', value: '4' },
+    });
+    expect(parseCommandFields({ op: 'get', key: 'x', value: '', expect: '' })).toEqual({ ok: true, value: { op: 'get', key: 'x' } });
+    expect(parseCommandFields({ op: 'cas', key: 'x', value: '4', expect: '2' })).toEqual({
       ok: true,
       value: { op: 'cas', key: 'x', value: '4', expect: 2 },
     });
   });
 
   test('is rejected with the actual and expected values', () => {
-    expect(refuseKey('')).toBe('Found nothing; expected a key of 1 to 16 characters.');
-    expect(refuseKey('a'.repeat(17))).toBe('Found 17 characters; expected a key of at most 16.');
-    expect(refuseKey('a b')).toBe('Found a space; expected a key without spaces.');
-    expect(refuseValue('v'.repeat(65))).toBe('Found 65 characters; expected a value of at most 64.');
-    expect(refuseVersion('two')).toContain('Found “two”');
-    expect(refuseVersion('0')).toBe('');
-    expect(operationOf({ op: 'cas', key: 'x', value: '4', expect: '-1' }).ok).toBe(false);
+    expect(validateKey('')).toBe('Found nothing; expected a key of 1 to 16 characters.');
+    expect(validateKey('a'.repeat(17))).toBe('Found 17 characters; expected a key of at most 16.');
+    expect(validateKey('a b')).toBe('Found a space; expected a key without spaces.');
+    expect(validateValue('v'.repeat(65))).toBe('Found 65 characters; expected a value of at most 64.');
+    expect(validateVersion('two')).toContain('Found “two”');
+    expect(validateVersion('0')).toBe('');
+    expect(parseCommandFields({ op: 'cas', key: 'x', value: '4', expect: '-1' }).ok).toBe(false);
   });
 });
 
@@ -34,22 +37,22 @@ describe('recent commands', () => {
     for (let i = 0; i < 300; i++) world.step();
     const early = projectFrame(world, { firstSlot: null, slots: 8 }, null, '');
     let recent: readonly RecentCommand[] = [];
-    const see = (): void => {
-      recent = bringUpTo(recent, projectFrame(world, { firstSlot: null, slots: 8 }, null, ''));
+    const refresh = (): void => {
+      recent = updateRecentCommands(recent, projectFrame(world, { firstSlot: null, slots: 8 }, null, ''));
     };
     world.apply({ kind: 'command', operation: { op: 'put', key: 'x', value: '4' } }, world.now);
-    see();
+    refresh();
     expect(recent).toMatchObject([{ operation: 'x=4', state: 'waiting' }]);
     for (let i = 0; i < 400; i++) world.step();
-    see();
+    refresh();
     expect(recent).toMatchObject([{ operation: 'x=4', state: 'answered', answer: 'done, version 1' }]);
     world.apply({ kind: 'command', operation: { op: 'get', key: 'x' } }, world.now);
-    see();
+    refresh();
     expect(recent.map((r) => r.operation)).toEqual(['x?', 'x=4']);
     for (let i = 0; i < 400; i++) world.step();
-    see();
+    refresh();
     expect(recent[0]).toMatchObject({ state: 'answered', answer: 'x is 4, version 1' });
-    expect(bringUpTo(recent, early)).toEqual([]);
+    expect(updateRecentCommands(recent, early)).toEqual([]);
   });
 
   test('extracts a response from the event description', () => {
@@ -59,7 +62,7 @@ describe('recent commands', () => {
     const sentences: string[] = [];
     for (let i = 0; i < 400; i++) {
       const record = world.step();
-      if (record !== null) sentences.push(answerIn(describeEvent(record, world).text));
+      if (record !== null) sentences.push(extractResponse(describeEvent(record, world).text));
     }
     expect(sentences.filter((s) => s !== '')).toEqual(['x=4 is done, version 1']);
   });
@@ -69,30 +72,30 @@ describe('recent commands', () => {
     for (let i = 0; i < 300; i++) world.step();
     world.apply({ kind: 'command', operation: { op: 'get', key: 'x' }, to: 2, mode: 'stale' }, world.now);
     let answer = '';
-    for (let i = 0; i < 100 && answer === ''; i++) answer = answerIn(describeEvent(world.step()!, world).text);
+    for (let i = 0; i < 100 && answer === ''; i++) answer = extractResponse(describeEvent(world.step()!, world).text);
     expect(answer).toBe('x is absent, as far as that node knew');
-    const [read] = bringUpTo([], projectFrame(world, { firstSlot: null, slots: 8 }, null, ''));
+    const [read] = updateRecentCommands([], projectFrame(world, { firstSlot: null, slots: 8 }, null, ''));
     expect(read).toMatchObject({ operation: 'x?', state: 'answered', mode: 'stale', answer: '' });
     const old = 'You have the answer to you#3 after 20 ms: x is 4, version 1, at least 1 slot ago.';
-    expect(answerIn(old)).toBe('x is 4, version 1; at least 1 slot behind');
+    expect(extractResponse(old)).toBe('x is 4, version 1; at least 1 slot behind');
   });
 
   test('explains the fallback when the world has no leases', () => {
-    expect(sayNoLease('leader-lease', false, false)).toContain('no leases');
-    expect(sayNoLease('follower-lease', true, false)).toContain('no follower leases');
-    expect(sayNoLease('follower-lease', true, true)).toBe('');
-    expect(sayNoLease('quorum', false, false)).toBe('');
+    expect(describeMissingLease('leader-lease', false, false)).toContain('no leases');
+    expect(describeMissingLease('follower-lease', true, false)).toContain('no follower leases');
+    expect(describeMissingLease('follower-lease', true, true)).toBe('');
+    expect(describeMissingLease('quorum', false, false)).toBe('');
   });
 
   test('returns the same array if nothing changed', () => {
     const world = makeWorld({ config: DEFAULT_CONFIG });
     const frame = projectFrame(world, { firstSlot: null, slots: 8 }, null, '');
     const recent: readonly RecentCommand[] = [];
-    expect(bringUpTo(recent, frame)).toBe(recent);
+    expect(updateRecentCommands(recent, frame)).toBe(recent);
   });
 
   test('are limited in number and have a status text', () => {
-    const of = (n: number): RecentCommand => ({
+    const makeCommand = (n: number): RecentCommand => ({
       id: `you#${n}`,
       operation: 'x?',
       state: 'answered',
@@ -101,8 +104,10 @@ describe('recent commands', () => {
       attempt: 1,
       answer: '',
     });
-    const many = Array.from({ length: 20 }, (_, i) => of(20 - i));
-    expect(bringUpTo(many, { clients: [], at: 100 })).toHaveLength(MAX_RECENT);
-    expect(sayState({ ...of(1), state: 'unknown', to: 2, attempt: 3 })).toBe('unknown: no answer in time, sent again to n2 (attempt 3)');
+    const many = Array.from({ length: 20 }, (_, i) => makeCommand(20 - i));
+    expect(updateRecentCommands(many, { clients: [], at: 100 })).toHaveLength(MAX_RECENT_COMMANDS);
+    expect(describeCommandStatus({ ...makeCommand(1), state: 'unknown', to: 2, attempt: 3 })).toBe(
+      'unknown: no answer in time, sent again to n2 (attempt 3)',
+    );
   });
 });

@@ -1,13 +1,13 @@
 // Validates the command form and converts it to an operation.
-import { ok, refuse, type Result } from '../../../base/result.ts';
+import { ok, errorResult, type Result } from '../../../base/result.ts';
 import type { Operation } from '../../../protocols/common/entry.ts';
 import type { ReadMode } from '../../../protocols/paxos/algorithm/messages.ts';
 
-export const MAX_KEY = 16;
-export const MAX_VALUE = 64;
+export const MAX_TYPED_KEY_LENGTH = 16;
+export const MAX_TYPED_VALUE_LENGTH = 64;
 const MAX_VERSION = 1_000_000_000;
 
-export interface Typed {
+export interface CommandFields {
   readonly op: Operation['op'];
   readonly key: string;
   readonly value: string;
@@ -18,32 +18,33 @@ export interface Typed {
 export const needsValue = (op: Operation['op']): boolean => op === 'put' || op === 'cas';
 
 /** Returns an error message, or '' if the key is valid. */
-export function refuseKey(key: string): string {
-  return refuseText(key, MAX_KEY, 'a key');
+export function validateKey(key: string): string {
+  return validateText(key, MAX_TYPED_KEY_LENGTH, 'a key');
 }
 
-export function refuseValue(value: string): string {
-  return refuseText(value, MAX_VALUE, 'a value');
+export function validateValue(value: string): string {
+  return validateText(value, MAX_TYPED_VALUE_LENGTH, 'a value');
 }
 
-function refuseText(text: string, most: number, what: string): string {
-  if (text === '') return `Found nothing; expected ${what} of 1 to ${most} characters.`;
-  if (text.length > most) return `Found ${text.length} characters; expected ${what} of at most ${most}.`;
-  const odd = /[\s\p{C}]/u.exec(text);
-  if (odd !== null) return `Found ${odd[0].trim() === '' ? 'a space' : 'a sign that cannot be seen'}; expected ${what} without spaces.`;
+function validateText(text: string, maxLength: number, subject: string): string {
+  if (text === '') return `Found nothing; expected ${subject} of 1 to ${maxLength} characters.`;
+  if (text.length > maxLength) return `Found ${text.length} characters; expected ${subject} of at most ${maxLength}.`;
+  const invalidChar = /[\s\p{C}]/u.exec(text);
+  if (invalidChar !== null)
+    return `Found ${invalidChar[0].trim() === '' ? 'a space' : 'a sign that cannot be seen'}; expected ${subject} without spaces.`;
   return '';
 }
 
-export function refuseVersion(expect: string): string {
+export function validateVersion(expect: string): string {
   const n = Number(expect);
   if (/^\d+$/.test(expect.trim()) && n <= MAX_VERSION) return '';
   return `Found ${expect.trim() === '' ? 'nothing' : `“${expect}”`}; expected a version: a whole number, 0 where the key must be absent.`;
 }
 
 /** Returns the operation, or the first validation error. */
-export function operationOf({ op, key, value, expect }: Typed): Result<Operation> {
-  const refusal = refuseKey(key) || (needsValue(op) ? refuseValue(value) : '') || (op === 'cas' ? refuseVersion(expect) : '');
-  if (refusal !== '') return refuse(refusal);
+export function parseCommandFields({ op, key, value, expect }: CommandFields): Result<Operation> {
+  const error = validateKey(key) || (needsValue(op) ? validateValue(value) : '') || (op === 'cas' ? validateVersion(expect) : '');
+  if (error !== '') return errorResult(error);
   switch (op) {
     case 'put':
       return ok({ op, key, value });
@@ -55,7 +56,7 @@ export function operationOf({ op, key, value, expect }: Typed): Result<Operation
 }
 
 /** Explains what happens to a lease read if the world has no such lease (Q3, Q4). Returns '' otherwise. */
-export function sayNoLease(mode: ReadMode, leader: boolean, follower: boolean): string {
+export function describeMissingLease(mode: ReadMode, leader: boolean, follower: boolean): string {
   if (mode === 'leader-lease' && !leader) return ' This world has no leases: the quorum is asked each time.';
   if (mode === 'follower-lease' && !(leader && follower)) return ' This world has no follower leases: no follower can answer so.';
   return '';

@@ -1,6 +1,6 @@
 // Accumulates the user's recent commands from frames, which hold only the last command of each session. Commands later than the playhead
 // are dropped.
-import { YOU, type Micros } from '../../../base/units.ts';
+import { USER_CLIENT_ID, type Micros } from '../../../base/units.ts';
 import type { ReadMode } from '../../../protocols/paxos/algorithm/messages.ts';
 import type { ClientFrame, Frame } from '../../../core/view/frame.ts';
 
@@ -19,13 +19,13 @@ export interface RecentCommand {
   readonly mode?: ReadMode;
 }
 
-export const MAX_RECENT = 8;
+export const MAX_RECENT_COMMANDS = 8;
 
 /** Merges the frame's commands into `recent`, newest first. */
-export function bringUpTo(recent: readonly RecentCommand[], frame: Pick<Frame, 'clients' | 'at'>): readonly RecentCommand[] {
-  const now = frame.clients.filter((c) => c.id === YOU && c.operation !== '').map(commandOf);
+export function updateRecentCommands(recent: readonly RecentCommand[], frame: Pick<Frame, 'clients' | 'at'>): readonly RecentCommand[] {
+  const now = frame.clients.filter((c) => c.id === USER_CLIENT_ID && c.operation !== '').map(commandOf);
   const before = recent.filter((r) => r.since < frame.at && !now.some((n) => n.id === r.id)).map((r) => settle(r, frame));
-  const all = [...now, ...before].sort((a, b) => b.since - a.since).slice(0, MAX_RECENT);
+  const all = [...now, ...before].sort((a, b) => b.since - a.since).slice(0, MAX_RECENT_COMMANDS);
   return all.length === recent.length && all.every((r, i) => sameCommand(r, recent[i]!)) ? recent : all;
 }
 

@@ -1,19 +1,22 @@
 // Controls for the client workload.
-import type { FieldName } from '../../../core/sim/config.ts';
+import type { ConfigFieldName } from '../../../core/sim/config.ts';
 import { useRunState } from '../../state/run-state.ts';
-import { plainOf } from './field-values.ts';
+import { unsectionedFields } from './field-values.ts';
 import { LiveFields } from './LiveFields.tsx';
-import { Parts } from './Parts.tsx';
+import { FieldSections } from './Parts.tsx';
 
 /** Field that does not apply to each load model. */
-const OTHER_KIND = { closed: 'openPerSecond', open: 'thinkMicros' } as const satisfies Record<string, FieldName>;
+const UNUSED_FIELD_BY_LOAD = { closed: 'openPerSecond', open: 'thinkMicros' } as const satisfies Record<string, ConfigFieldName>;
 
 export function ClientControls() {
   const load = useRunState((s) => s.frame?.config.load ?? 'closed');
   return (
     <>
-      <LiveFields title="What clients send" fields={plainOf('clients', true).filter((name) => name !== OTHER_KIND[load])} />
-      <Parts group="clients" live />
+      <LiveFields
+        title="What clients send"
+        fields={unsectionedFields('clients', true).filter((name) => name !== UNUSED_FIELD_BY_LOAD[load])}
+      />
+      <FieldSections group="clients" live />
     </>
   );
 }

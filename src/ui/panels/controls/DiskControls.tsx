@@ -1,113 +1,120 @@
 // Disk controls: sync latency (shared or per node), device presets, sync policy and faults.
 import { useRef, useState } from 'react';
 import { Hammer } from 'lucide-react';
-import { answersEarly, CACHE_MICROS, DEFAULT_CONFIG, type Config, type FieldName } from '../../../core/sim/config.ts';
-import { deviceOf, DEVICE_FIELDS, DEVICES, type Device } from '../../../core/sim/devices.ts';
-import { inputs, setNodeSync } from '../../state/actions.ts';
+import {
+  repliesBeforeSync,
+  BATTERY_CACHE_MICROS,
+  DEFAULT_CONFIG,
+  type WorldConfig,
+  type ConfigFieldName,
+} from '../../../core/sim/config.ts';
+import { findDiskPresetId, DISK_PRESET_FIELDS, DISK_PRESETS, type DiskPreset } from '../../../core/sim/devices.ts';
+import { sendInputs, setNodeSync } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { Segmented } from '../../kit/Choose.tsx';
 import { Section } from '../../kit/Panel.tsx';
 import { Slider } from '../../kit/Slider.tsx';
 import { DiskFaults } from './DiskFaults.tsx';
-import { LiveField, usePending } from './FieldControl.tsx';
-import { formatNumber, nodeSyncs, plainOf, sliderShape } from './field-values.ts';
-import { AT_ONCE, LiveFields } from './LiveFields.tsx';
-import { Parts } from './Parts.tsx';
+import { LiveField, useOptimisticValue } from './FieldControl.tsx';
+import { formatFieldNumber, nodeSyncLatencies, unsectionedFields, sliderRangeFor } from './field-values.ts';
+import { APPLIES_IMMEDIATELY_NOTE, LiveFields } from './LiveFields.tsx';
+import { FieldSections } from './Parts.tsx';
 
 /** Fields shown first, next to the device presets. */
-const AT_THE_HEAD: readonly FieldName[] = ['syncMicros'];
-const SYNCING: readonly FieldName[] = ['syncPolicy', 'groupSize', 'groupMicros'];
+const LATENCY_FIELDS: readonly ConfigFieldName[] = ['syncMicros'];
+const SYNC_POLICY_FIELDS: readonly ConfigFieldName[] = ['syncPolicy', 'groupSize', 'groupMicros'];
 
 export function DiskControls() {
   const config = useRunState((s) => s.frame?.config) ?? DEFAULT_CONFIG;
   const readOnly = useRunState((s) => s.run?.readOnly ?? false);
   const nodes = useRunState((s) => s.frame?.nodes.length) ?? config.nodes;
   const [device, choose] = useDevice(config);
-  const others = plainOf('disks', true).filter((n) => !AT_THE_HEAD.includes(n) && !SYNCING.includes(n));
+  const others = unsectionedFields('disks', true).filter((n) => !LATENCY_FIELDS.includes(n) && !SYNC_POLICY_FIELDS.includes(n));
   return (
     <>
-      <Section title="Sync latency" note={AT_ONCE}>
+      <Section title="Sync latency" note={APPLIES_IMMEDIATELY_NOTE}>
         <div className="controls-devices">
           <Segmented
             label="Device"
             value={device}
             disabled={readOnly}
-            options={DEVICES.map((d) => ({ value: d.value, label: <DeviceName device={d} /> }))}
+            options={DISK_PRESETS.map((d) => ({ value: d.value, label: <DeviceName device={d} /> }))}
             onChange={choose}
           />
         </div>
         <LiveField name="syncMicros" />
-        <EachNode config={config} nodes={nodes} disabled={readOnly} />
+        <PerNodeLatency config={config} nodes={nodes} disabled={readOnly} />
         {others.map((name) => (
           <LiveField key={name} name={name} />
         ))}
       </Section>
-      <LiveFields title="Sync policy" fields={SYNCING}>
-        {answersEarly(config) && (
+      <LiveFields title="Sync policy" fields={SYNC_POLICY_FIELDS}>
+        {repliesBeforeSync(config) && (
           <p className="controls-warning" role="note">
             <Hammer className="kit-icon" aria-hidden />
             Answers leave before their records are safe. What a crash takes then, somebody has been told is kept: this is not Paxos.
           </p>
         )}
       </LiveFields>
-      <Parts group="disks" live />
+      <FieldSections group="disks" live />
       <DiskFaults />
     </>
   );
 }
 
 /** Returns the current device preset and a debounced setter. Only the changed fields are sent, as a single action. */
-function useDevice(config: Config): readonly [string, (value: string) => void] {
-  const [shown, send] = usePending(deviceOf(config));
-  const last = useRef<Device | null>(null);
-  const set = async (next: Device): Promise<void> => {
+function useDevice(config: WorldConfig): readonly [string, (value: string) => void] {
+  const [shown, send] = useOptimisticValue(findDiskPresetId(config));
+  const last = useRef<DiskPreset | null>(null);
+  const set = async (next: DiskPreset): Promise<void> => {
     // The frame may not reflect the last preset sent yet.
     const before = last.current ?? next;
     const now = useRunState.getState().frame!.config;
     last.current = next;
-    const differ = DEVICE_FIELDS.filter((f) => now[f] !== next.settings[f] || before.settings[f] !== next.settings[f]);
-    await inputs(differ.map((field) => ({ kind: 'set', field, value: next.settings[field] })));
+    const changedFields = DISK_PRESET_FIELDS.filter((f) => now[f] !== next.settings[f] || before.settings[f] !== next.settings[f]);
+    await sendInputs(changedFields.map((field) => ({ kind: 'set', field, value: next.settings[field] })));
   };
-  return [shown, (value) => send(value, () => set(DEVICES.find((d) => d.value === value)!))];
+  return [shown, (value) => send(value, () => set(DISK_PRESETS.find((d) => d.value === value)!))];
 }
 
-function DeviceName({ device: { label, settings } }: { readonly device: Device }) {
+function DeviceName({ device: { label, settings } }: { readonly device: DiskPreset }) {
   return (
     <span className="controls-device">
       {label}
-      <small>{(settings.battery ? CACHE_MICROS : settings.syncMicros) / 1000} ms</small>
+      <small>{(settings.battery ? BATTERY_CACHE_MICROS : settings.syncMicros) / 1000} ms</small>
     </span>
   );
 }
 
-interface EachNodeProps {
-  readonly config: Config;
+interface PerNodeLatencyProps {
+  readonly config: WorldConfig;
   readonly nodes: number;
   readonly disabled: boolean;
 }
 
-function EachNode({ config, nodes, disabled }: EachNodeProps) {
-  const syncs = nodeSyncs(config, nodes);
+function PerNodeLatency({ config, nodes, disabled }: PerNodeLatencyProps) {
+  const syncs = nodeSyncLatencies(config, nodes);
   const differs = syncs.some((s) => s.own);
-  const [wanted, setWanted] = useState(false);
-  const each = wanted || differs;
+  const [expanded, setExpanded] = useState(false);
+  const perNode = expanded || differs;
   return (
     <>
       <Segmented
         bare
         label="Sync latency for"
-        value={each ? 'each' : 'all'}
+        value={perNode ? 'each' : 'all'}
         disabled={disabled}
         options={[
           { value: 'all', label: 'All alike' },
           { value: 'each', label: 'Each node its own' },
         ]}
         onChange={(value) => {
-          setWanted(value === 'each');
-          if (value === 'all') void inputs(syncs.filter((s) => s.own).map(({ node }) => ({ kind: 'set-node-sync', node, micros: null })));
+          setExpanded(value === 'each');
+          if (value === 'all')
+            void sendInputs(syncs.filter((s) => s.own).map(({ node }) => ({ kind: 'set-node-sync', node, micros: null })));
         }}
       />
-      {each && (
+      {perNode && (
         <div className="controls-nodes">
           {syncs.map((s) => (
             <NodeSync key={s.node} {...s} common={config.syncMicros} disabled={disabled} />
@@ -128,17 +135,17 @@ interface NodeSyncProps {
 
 /** Per-node latency slider. Setting it to the shared value removes the override. */
 function NodeSync({ node, micros, own, common, disabled }: NodeSyncProps) {
-  const [shown, send] = usePending(micros);
+  const [shown, send] = useOptimisticValue(micros);
   return (
     <Slider
-      {...sliderShape('syncMicros')}
+      {...sliderRangeFor('syncMicros')}
       label={`n${node}`}
       node={node}
       value={shown}
       note={own ? undefined : 'as all'}
       defaultValue={common}
       disabled={disabled}
-      format={(v) => formatNumber('syncMicros', v)}
+      format={(v) => formatFieldNumber('syncMicros', v)}
       onCommit={(v) => send(v, () => setNodeSync(node, v === common ? null : v))}
     />
   );

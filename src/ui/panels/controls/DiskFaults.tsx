@@ -1,8 +1,8 @@
 // Disk faults for one node, each with its effect or the reason that it is unavailable.
-import { formatSpan } from '../../../base/words.ts';
+import { formatDuration } from '../../../base/words.ts';
 import { useEffect, useState } from 'react';
-import { nameOf, type NodeId } from '../../../base/units.ts';
-import { batteryFailure, crash, damageRecord, fillDisk, freeDisk, loseDisk, restart, stall } from '../../state/actions.ts';
+import { formatAddress, type NodeId } from '../../../base/units.ts';
+import { failDiskBattery, crashNode, damageRecord, fillDisk, freeDisk, loseDisk, restartNode, stallNode } from '../../state/actions.ts';
 import { engine } from '../../state/engine.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { crashAtNextWrite } from '../../state/until.ts';
@@ -10,63 +10,68 @@ import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Segmented, Select } from '../../kit/Choose.tsx';
 import { Section } from '../../kit/Panel.tsx';
-import { faultsOf, recordLabel, type Fault } from './disk-faults.ts';
-import { AT_ONCE } from './LiveFields.tsx';
+import { listDiskFaults, formatRecordLabel, type DiskFaultOption } from './disk-faults.ts';
+import { APPLIES_IMMEDIATELY_NOTE } from './LiveFields.tsx';
 
 export function DiskFaults() {
   const frame = useRunState((s) => s.frame);
   const readOnly = useRunState((s) => s.run?.readOnly ?? false);
-  return frame === null ? null : <OneNode frame={frame} disabled={readOnly} />;
+  return frame === null ? null : <NodeDiskFaults frame={frame} disabled={readOnly} />;
 }
 
-function OneNode({ frame, disabled }: { readonly frame: Frame; readonly disabled: boolean }) {
-  const [chosen, setChosen] = useState<NodeId>(1);
-  const node = frame.nodes.find((n) => n.id === chosen) ?? frame.nodes[0]!;
+function NodeDiskFaults({ frame, disabled }: { readonly frame: Frame; readonly disabled: boolean }) {
+  const [selected, setSelected] = useState<NodeId>(1);
+  const node = frame.nodes.find((n) => n.id === selected) ?? frame.nodes[0]!;
   return (
-    <Section title="Faults of one disk" note={AT_ONCE}>
+    <Section title="Faults of one disk" note={APPLIES_IMMEDIATELY_NOTE}>
       <Segmented
         bare
         label="Whose disk"
         value={String(node.id)}
-        options={frame.nodes.map((n) => ({ value: String(n.id), label: nameOf(n.id) }))}
-        onChange={(v) => setChosen(Number(v))}
+        options={frame.nodes.map((n) => ({ value: String(n.id), label: formatAddress(n.id) }))}
+        onChange={(v) => setSelected(Number(v))}
       />
-      <ul className="controls-faults" aria-label={`Faults of the disk of ${nameOf(node.id)}`}>
-        <Stall node={node} disabled={disabled} />
-        {faultsOf(node).map((fault) => (
+      <ul className="controls-faults" aria-label={`Faults of the disk of ${formatAddress(node.id)}`}>
+        <StallControl node={node} disabled={disabled} />
+        {listDiskFaults(node).map((fault) => (
           <li key={fault.act}>
-            <p>{fault.refusal === '' ? fault.does : fault.refusal}</p>
-            <Button size="sm" look={fault.look} disabled={disabled || fault.refusal !== ''} onClick={() => void carryOut(fault, node.id)}>
+            <p>{fault.disabledReason === '' ? fault.description : fault.disabledReason}</p>
+            <Button
+              size="sm"
+              variant={fault.look}
+              disabled={disabled || fault.disabledReason !== ''}
+              onClick={() => void injectFault(fault, node.id)}
+            >
               {fault.label}
             </Button>
           </li>
         ))}
-        <Damage key={node.id} node={node} disabled={disabled} />
+        <DamageControl key={node.id} node={node} disabled={disabled} />
       </ul>
     </Section>
   );
 }
 
-const ACTS: Readonly<Record<Fault['act'], (node: NodeId) => Promise<void>>> = {
-  crash,
+const FAULT_HANDLERS: Readonly<Record<DiskFaultOption['act'], (node: NodeId) => Promise<void>>> = {
+  crash: crashNode,
   'crash-write': crashAtNextWrite,
-  restart,
+  restart: restartNode,
   fill: fillDisk,
   free: freeDisk,
-  battery: batteryFailure,
+  battery: failDiskBattery,
   lose: loseDisk,
 };
-const carryOut = ({ act }: Fault, node: NodeId): Promise<void> => ACTS[act](node);
+const injectFault = ({ act }: DiskFaultOption, node: NodeId): Promise<void> => FAULT_HANDLERS[act](node);
 
 interface NodeProps {
   readonly node: NodeFrame;
   readonly disabled: boolean;
 }
 
-const STALLS = [100_000, 500_000, 2_000_000];
+const STALL_OPTIONS_MICROS = [100_000, 500_000, 2_000_000];
 
-function Stall({ node, disabled }: NodeProps) {
-  const [micros, setMicros] = useState(STALLS[1]!);
+function StallControl({ node, disabled }: NodeProps) {
+  const [micros, setMicros] = useState(STALL_OPTIONS_MICROS[1]!);
   return (
     <li data-wide>
       <p>Its sync under way, or its next one, takes this much longer; what waits for it waits.</p>
@@ -75,11 +80,11 @@ function Stall({ node, disabled }: NodeProps) {
           bare
           label="Length of the stall"
           value={String(micros)}
-          options={STALLS.map((m) => ({ value: String(m), label: formatSpan(m) }))}
+          options={STALL_OPTIONS_MICROS.map((m) => ({ value: String(m), label: formatDuration(m) }))}
           disabled={disabled}
           onChange={(v) => setMicros(Number(v))}
         />
-        <Button size="sm" disabled={disabled || node.status === 'crashed'} onClick={() => void stall(node.id, micros)}>
+        <Button size="sm" disabled={disabled || node.status === 'crashed'} onClick={() => void stallNode(node.id, micros)}>
           Stall it
         </Button>
       </div>
@@ -88,14 +93,14 @@ function Stall({ node, disabled }: NodeProps) {
 }
 
 /** Number of most recent records that can be selected for corruption. */
-const ROWS = 24;
+const MAX_RECORD_OPTIONS = 24;
 
 /** D7: corrupts a record of a crashed node only, because a running node would not read the record again. */
-function Damage({ node, disabled }: NodeProps) {
+function DamageControl({ node, disabled }: NodeProps) {
   const down = node.status === 'crashed';
   const rows = useNewestRows(node, down);
-  const [chosen, setChosen] = useState<number | null>(null);
-  const row = rows.find((r) => r.lsn === chosen) ?? rows.at(-2) ?? rows.at(-1);
+  const [selected, setSelected] = useState<number | null>(null);
+  const row = rows.find((r) => r.lsn === selected) ?? rows.at(-2) ?? rows.at(-1);
   return (
     <li data-wide={row !== undefined || undefined}>
       <p>
@@ -109,14 +114,14 @@ function Damage({ node, disabled }: NodeProps) {
             bare
             label="Which record"
             value={String(row.lsn)}
-            options={rows.map((r) => ({ value: String(r.lsn), label: recordLabel(r) }))}
+            options={rows.map((r) => ({ value: String(r.lsn), label: formatRecordLabel(r) }))}
             disabled={disabled}
-            onChange={(v) => setChosen(Number(v))}
+            onChange={(v) => setSelected(Number(v))}
           />
         )}
         <Button
           size="sm"
-          look="danger"
+          variant="danger"
           disabled={disabled || !down || row === undefined}
           onClick={() => row !== undefined && void damageRecord(node.id, row.lsn)}
         >
@@ -127,25 +132,25 @@ function Damage({ node, disabled }: NodeProps) {
   );
 }
 
-interface Row {
+interface RecordOption {
   readonly lsn: number;
   readonly text: string;
 }
-const NO_ROWS: readonly Row[] = [];
+const NO_ROWS: readonly RecordOption[] = [];
 
-function useNewestRows({ id, disk }: NodeFrame, wanted: boolean): readonly Row[] {
-  const [rows, setRows] = useState<readonly Row[]>(NO_ROWS);
+function useNewestRows({ id, disk }: NodeFrame, enabled: boolean): readonly RecordOption[] {
+  const [rows, setRows] = useState<readonly RecordOption[]>(NO_ROWS);
   const { written } = disk;
   useEffect(() => {
-    let shown = true;
-    if (wanted)
-      engine.request('stored-rows', { node: id, from: Math.max(0, written - ROWS), count: ROWS }).then(
-        (found) => shown && setRows(found.rows),
-        () => shown && setRows(NO_ROWS), // No records to offer, so the button stays disabled.
+    let isCurrent = true;
+    if (enabled)
+      engine.request('stored-rows', { node: id, from: Math.max(0, written - MAX_RECORD_OPTIONS), count: MAX_RECORD_OPTIONS }).then(
+        (found) => isCurrent && setRows(found.rows),
+        () => isCurrent && setRows(NO_ROWS), // No records to offer, so the button stays disabled.
       );
     return () => {
-      shown = false;
+      isCurrent = false;
     };
-  }, [id, written, wanted]);
-  return wanted ? rows : NO_ROWS;
+  }, [id, written, enabled]);
+  return enabled ? rows : NO_ROWS;
 }

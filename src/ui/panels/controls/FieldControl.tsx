@@ -1,20 +1,20 @@
 // Renders a config field as the control that its table entry specifies. `LiveField` also sends each change to the running world.
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { Dices, RotateCcw } from 'lucide-react';
-import { checkField, DEFAULT_CONFIG, type FieldName, type ProtocolName } from '../../../core/sim/config.ts';
-import { FIELDS } from '../../../core/sim/fields.ts';
-import { termsOf } from '../../../core/sim/terms.ts';
-import { setField } from '../../state/actions.ts';
+import { validateConfigField, DEFAULT_CONFIG, type ConfigFieldName, type ProtocolName } from '../../../core/sim/config.ts';
+import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
+import { termTranslatorFor } from '../../../core/sim/terms.ts';
+import { setConfigField } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { IconButton } from '../../kit/Button.tsx';
 import { Segmented, Select, Switch } from '../../kit/Choose.tsx';
 import { NumberField, TextField } from '../../kit/Field.tsx';
 import { Slider } from '../../kit/Slider.tsx';
-import { choiceLabel, choiceSays, formatNumber, isReadBy, sliderShape, type FieldValue } from './field-values.ts';
+import { choiceLabel, describeChoice, formatFieldNumber, isFieldUsedBy, sliderRangeFor, type FieldValue } from './field-values.ts';
 import './controls.css';
 
 interface FieldControlProps {
-  readonly name: FieldName;
+  readonly name: ConfigFieldName;
   readonly value: FieldValue;
   readonly note?: string | undefined;
   readonly disabled?: boolean;
@@ -24,22 +24,22 @@ interface FieldControlProps {
 }
 
 /** Maximum label length at which four labels fit side by side. */
-const SHORT_LABEL = 5;
+const MAX_SHORT_LABEL_LENGTH = 5;
 
-export function FieldControl({ name, value, note, disabled = false, protocol: given, onCommit }: FieldControlProps) {
-  const protocol = useRunState((s) => given ?? s.frame?.config.protocol ?? 'multi-paxos');
-  const t = termsOf({ protocol });
-  const spec = FIELDS[name];
-  if (!isReadBy(name, protocol)) return null;
+export function FieldControl({ name, value, note, disabled = false, protocol: protocolProp, onCommit }: FieldControlProps) {
+  const protocol = useRunState((s) => protocolProp ?? s.frame?.config.protocol ?? 'multi-paxos');
+  const t = termTranslatorFor({ protocol });
+  const spec = CONFIG_FIELDS[name];
+  if (!isFieldUsedBy(name, protocol)) return null;
   const shared = { label: t(spec.label), sentence: t(spec.does), note, disabled };
   if (spec.type === 'flag') return <Switch {...shared} checked={value === true} onChange={onCommit} />;
   if (spec.type === 'choice') {
-    const options = spec.choices.map((c) => ({ value: c, label: choiceLabel(name, c), sentence: t(choiceSays(name, c)) }));
-    if (options.length > 3 && options.some((o) => o.label.length > SHORT_LABEL))
+    const options = spec.choices.map((c) => ({ value: c, label: choiceLabel(name, c), sentence: t(describeChoice(name, c)) }));
+    if (options.length > 3 && options.some((o) => o.label.length > MAX_SHORT_LABEL_LENGTH))
       return (
         <Select
           {...shared}
-          sentence={t(choiceSays(name, String(value)) || spec.does)}
+          sentence={t(describeChoice(name, String(value)) || spec.does)}
           value={String(value)}
           options={options}
           onChange={onCommit}
@@ -52,10 +52,10 @@ export function FieldControl({ name, value, note, disabled = false, protocol: gi
   return (
     <Slider
       {...shared}
-      {...sliderShape(name)}
+      {...sliderRangeFor(name)}
       value={Number(value)}
       defaultValue={Number(DEFAULT_CONFIG[name])}
-      format={(v) => formatNumber(name, v)}
+      format={(v) => formatFieldNumber(name, v)}
       onCommit={onCommit}
     />
   );
@@ -63,11 +63,11 @@ export function FieldControl({ name, value, note, disabled = false, protocol: gi
 
 /** Text setting, committed on Enter or blur. An empty value means the default. */
 function TextSetting({ name, value, disabled, onCommit }: FieldControlProps) {
-  const [refusal, setRefusal] = useState('');
-  const { label, does, initial } = FIELDS[name];
+  const [error, setError] = useState('');
+  const { label, does, initial } = CONFIG_FIELDS[name];
   const commit = (text: string): void => {
-    const checked = checkField(name, text.replace(/\s/g, '').toLowerCase() || initial);
-    setRefusal(checked.ok ? '' : checked.error);
+    const checked = validateConfigField(name, text.replace(/\s/g, '').toLowerCase() || initial);
+    setError(checked.ok ? '' : checked.error);
     if (checked.ok && checked.value !== value) onCommit(checked.value);
   };
   return (
@@ -76,7 +76,7 @@ function TextSetting({ name, value, disabled, onCommit }: FieldControlProps) {
         label={label}
         defaultValue={String(value)}
         disabled={disabled}
-        refusal={refusal}
+        error={error}
         onBlur={(e) => commit(e.currentTarget.value)}
         onKeyDown={(e) => e.key === 'Enter' && commit(e.currentTarget.value)}
       />
@@ -111,7 +111,7 @@ function SeedField({ value, max, onCommit, disabled, ...rest }: SeedFieldProps) 
       <IconButton
         icon={RotateCcw}
         label={`Reset Seed to ${initial}`}
-        look="quiet"
+        variant="quiet"
         size="md"
         disabled={disabled || value === initial}
         onClick={() => onCommit(initial)}
@@ -121,19 +121,19 @@ function SeedField({ value, max, onCommit, disabled, ...rest }: SeedFieldProps) 
 }
 
 /** Debounce delay, so that holding a key on a slider sends only one input. */
-const SETTLE_MILLIS = 220;
+const DEBOUNCE_MS = 220;
 /** How long a sent value stays displayed while waiting for the frame to reflect it. */
-const SHOWN_WITHIN_MILLIS = 600;
+const OPTIMISTIC_HOLD_MS = 600;
 
 /**
  * Debounces a control's changes and shows the new value optimistically, so that the control does not jump back before the world updates.
  */
-export function usePending<T>(value: T): readonly [T, (chosen: T, send: () => Promise<unknown>) => void] {
+export function useOptimisticValue<T>(value: T): readonly [T, (chosen: T, send: () => Promise<unknown>) => void] {
   const [pending, setPending] = useState<{ readonly value: T; readonly sent: boolean } | null>(null);
   const waiting = useRef<{ readonly send: () => Promise<unknown>; readonly timer: ReturnType<typeof setTimeout> } | null>(null);
   useEffect(() => {
     if (pending === null || !pending.sent) return undefined;
-    const timer = setTimeout(() => setPending(null), SHOWN_WITHIN_MILLIS);
+    const timer = setTimeout(() => setPending(null), OPTIMISTIC_HOLD_MS);
     return () => clearTimeout(timer);
   }, [pending]);
   const flush = useCallback((): void => {
@@ -147,25 +147,25 @@ export function usePending<T>(value: T): readonly [T, (chosen: T, send: () => Pr
   useEffect(() => flush, [flush]);
   const choose = (chosen: T, send: () => Promise<unknown>): void => {
     if (waiting.current !== null) clearTimeout(waiting.current.timer);
-    waiting.current = { send, timer: setTimeout(flush, SETTLE_MILLIS) };
+    waiting.current = { send, timer: setTimeout(flush, DEBOUNCE_MS) };
     setPending({ value: chosen, sent: false });
   };
   return [pending === null ? value : pending.value, choose];
 }
 
 /** A field that sends its change to the running world when the control is released. Hidden if the run's engine lacks the setting. */
-export function LiveField({ name }: { readonly name: FieldName }) {
+export function LiveField({ name }: { readonly name: ConfigFieldName }) {
   const value = useRunState((s) => s.frame?.config[name]);
   const readOnly = useRunState((s) => s.run?.readOnly ?? false);
   const isKnown = useRunState((s) => s.frame?.unknownSettings?.includes(name) !== true);
-  const [shown, send] = usePending(value ?? DEFAULT_CONFIG[name]);
+  const [shown, send] = useOptimisticValue(value ?? DEFAULT_CONFIG[name]);
   if (!isKnown) return null;
   return (
     <FieldControl
       name={name}
       value={shown}
       disabled={readOnly || value === undefined}
-      onCommit={(v) => send(v as typeof shown, () => setField(name, v))}
+      onCommit={(v) => send(v as typeof shown, () => setConfigField(name, v))}
     />
   );
 }

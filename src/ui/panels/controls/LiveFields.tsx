@@ -1,10 +1,10 @@
 // A section of fields that apply to the running world immediately.
 import type { ReactNode } from 'react';
-import type { FieldName } from '../../../core/sim/config.ts';
+import type { ConfigFieldName } from '../../../core/sim/config.ts';
 import { Section } from '../../kit/Panel.tsx';
 import { LiveField } from './FieldControl.tsx';
 
-export const AT_ONCE = 'changes act at once';
+export const APPLIES_IMMEDIATELY_NOTE = 'changes act at once';
 
 export function LiveFields({
   title,
@@ -12,11 +12,11 @@ export function LiveFields({
   children,
 }: {
   readonly title: string;
-  readonly fields: readonly FieldName[];
+  readonly fields: readonly ConfigFieldName[];
   readonly children?: ReactNode;
 }) {
   return (
-    <Section title={title} note={AT_ONCE}>
+    <Section title={title} note={APPLIES_IMMEDIATELY_NOTE}>
       {fields.map((name) => (
         <LiveField key={name} name={name} />
       ))}

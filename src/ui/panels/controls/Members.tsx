@@ -2,17 +2,24 @@
 // change.
 import { useState } from 'react';
 import { CirclePlus, Replace, UserCheck } from 'lucide-react';
-import { nameOf, type NodeId } from '../../../base/units.ts';
+import { formatAddress, type NodeId } from '../../../base/units.ts';
 import type { MembershipPolicy } from '../../../protocols/paxos/algorithm/effects.ts';
-import { addNode, cancelReconfigure, reconfigure, rejoin } from '../../state/actions.ts';
+import { addNode, cancelReconfigure, reconfigure, replaceDamagedNode } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Segmented } from '../../kit/Choose.tsx';
 import { Section } from '../../kit/Panel.tsx';
 import { Status } from '../../kit/Status.tsx';
-import { AT_ONCE } from './LiveFields.tsx';
-import { changeUnderWay, listMembers, lost, membersNow, refuseMembers, sayMember } from './membership.ts';
+import { APPLIES_IMMEDIATELY_NOTE } from './LiveFields.tsx';
+import {
+  describePendingChange,
+  formatMemberList,
+  findLostMembers,
+  currentMembers,
+  validateMemberChange,
+  describeMember,
+} from './membership.ts';
 
 /** Limited because votes are counted in a bit mask (core/sim/faults.ts). */
 const MAX_NODES = 15;
@@ -31,42 +38,43 @@ const POLICIES: readonly { readonly value: MembershipPolicy; readonly label: str
 ];
 
 /** The form is keyed by the member list, so the selection resets when the membership changes. */
-export function Members() {
+export function MembershipControls() {
   const frame = useRunState((s) => s.frame);
   const readOnly = useRunState((s) => s.run?.readOnly ?? false);
-  return frame === null ? null : <Form key={membersNow(frame).join()} frame={frame} disabled={readOnly} />;
+  return frame === null ? null : <MembershipForm key={currentMembers(frame).join()} frame={frame} disabled={readOnly} />;
 }
 
-function Form({ frame, disabled }: { readonly frame: Frame; readonly disabled: boolean }) {
-  const [ticked, setTicked] = useState<readonly NodeId[] | null>(null);
+function MembershipForm({ frame, disabled }: { readonly frame: Frame; readonly disabled: boolean }) {
+  const [edited, setEdited] = useState<readonly NodeId[] | null>(null);
   const [policy, setPolicy] = useState<MembershipPolicy>('alpha-window');
-  const now = membersNow(frame);
-  const chosen = (ticked ?? now).filter((m) => frame.nodes.some((n) => n.id === m));
-  const refusal = refuseMembers(chosen, frame);
-  const change = changeUnderWay(frame);
-  const ask = (): void => {
-    void reconfigure(chosen, policy);
+  const current = currentMembers(frame);
+  const selected = (edited ?? current).filter((m) => frame.nodes.some((n) => n.id === m));
+  const error = validateMemberChange(selected, frame);
+  const change = describePendingChange(frame);
+  const requestChange = (): void => {
+    void reconfigure(selected, policy);
   };
-  const tick = (id: NodeId, on: boolean): void => setTicked([...chosen.filter((m) => m !== id), ...(on ? [id] : [])].sort((a, b) => a - b));
+  const toggle = (id: NodeId, on: boolean): void =>
+    setEdited([...selected.filter((m) => m !== id), ...(on ? [id] : [])].sort((a, b) => a - b));
   return (
-    <Section title="Members" note={AT_ONCE}>
+    <Section title="Members" note={APPLIES_IMMEDIATELY_NOTE}>
       <ul className="controls-members" aria-label="Nodes, and which of them shall be members">
         {frame.nodes.map((n) => (
           <li key={n.id} data-node={n.id}>
             <label>
               <input
                 type="checkbox"
-                checked={chosen.includes(n.id)}
+                checked={selected.includes(n.id)}
                 disabled={disabled}
-                onChange={(e) => tick(n.id, e.currentTarget.checked)}
+                onChange={(e) => toggle(n.id, e.currentTarget.checked)}
               />
-              <b>{nameOf(n.id)}</b>
-              <span>{sayMember(n, frame)}</span>
+              <b>{formatAddress(n.id)}</b>
+              <span>{describeMember(n, frame)}</span>
             </label>
           </li>
         ))}
       </ul>
-      <Lost frame={frame} policy={policy} disabled={disabled} />
+      <LostMembers frame={frame} policy={policy} disabled={disabled} />
       {frame.config.protocol === 'raft' ? (
         <p className="kit-sentence">Raft adds or removes one server directly. Any other change goes through joint consensus.</p>
       ) : (
@@ -89,52 +97,52 @@ function Form({ frame, disabled }: { readonly frame: Frame; readonly disabled: b
         >
           Add a node
         </Button>
-        <Button size="sm" look="primary" icon={UserCheck} disabled={disabled || refusal !== ''} onClick={ask}>
+        <Button size="sm" variant="primary" icon={UserCheck} disabled={disabled || error !== ''} onClick={requestChange}>
           Change members
         </Button>
         {change !== '' && (
-          <Button size="sm" look="quiet" disabled={disabled} onClick={() => void cancelReconfigure()}>
+          <Button size="sm" variant="quiet" disabled={disabled} onClick={() => void cancelReconfigure()}>
             Give the change up
           </Button>
         )}
-        {ticked !== null && (
-          <Button size="sm" look="quiet" onClick={() => setTicked(null)}>
+        {edited !== null && (
+          <Button size="sm" variant="quiet" onClick={() => setEdited(null)}>
             As they are
           </Button>
         )}
       </div>
-      <Status later className="kit-sentence" data-live={change !== '' || undefined}>
+      <Status skipInitial className="kit-sentence" data-live={change !== '' || undefined}>
         {change !== ''
           ? change
-          : refusal !== ''
-            ? refusal
-            : `The leader is asked for ${listMembers(chosen)}, in place of ${listMembers(now)}.`}
+          : error !== ''
+            ? error
+            : `The leader is asked for ${formatMemberList(selected)}, in place of ${formatMemberList(current)}.`}
       </Status>
     </Section>
   );
 }
 
-interface LostProps {
+interface LostMembersProps {
   readonly frame: Frame;
   readonly policy: MembershipPolicy;
   readonly disabled: boolean;
 }
 
 /** D8: offers to replace members that lost their disks. Without its promises and votes, a node must not vote under its old identity. */
-function Lost({ frame, policy, disabled }: LostProps) {
-  const changing = changeUnderWay(frame) !== '';
+function LostMembers({ frame, policy, disabled }: LostMembersProps) {
+  const changing = describePendingChange(frame) !== '';
   const stuck = frame.leader === null || changing || frame.nodes.length >= MAX_NODES;
-  return lost(frame).map((id) => (
+  return findLostMembers(frame).map((id) => (
     <div key={id} className="controls-lost">
       <p>
-        {nameOf(id)} may have promised or voted what its disk no longer says, so it takes no part (D8). Everything chosen can be learned
-        again{' '}
+        {formatAddress(id)} may have promised or voted what its disk no longer says, so it takes no part (D8). Everything chosen can be
+        learned again{' '}
         {changing
           ? 'by another; a change of members is under way.'
           : `under a new identity: n${frame.nodes.length + 1} comes in its place.`}
       </p>
-      <Button size="sm" icon={Replace} disabled={disabled || stuck} onClick={() => void rejoin(id, policy)}>
-        Rejoin {nameOf(id)} under a new identity
+      <Button size="sm" icon={Replace} disabled={disabled || stuck} onClick={() => void replaceDamagedNode(id, policy)}>
+        Rejoin {formatAddress(id)} under a new identity
       </Button>
     </div>
   ));

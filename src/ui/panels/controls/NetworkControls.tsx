@@ -1,18 +1,18 @@
-import { Links } from './Links.tsx';
-import { plainOf } from './field-values.ts';
+import { OneWayLinkControls } from './Links.tsx';
+import { unsectionedFields } from './field-values.ts';
 import { LiveFields } from './LiveFields.tsx';
-import { Partition } from './Partition.tsx';
-import { Parts } from './Parts.tsx';
-import { Regions } from './Regions.tsx';
+import { PartitionControls } from './Partition.tsx';
+import { FieldSections } from './Parts.tsx';
+import { RegionControls } from './Regions.tsx';
 
 export function NetworkControls() {
   return (
     <>
-      <Partition />
-      <LiveFields title="Messages" fields={plainOf('network', true)} />
-      <Regions />
-      <Parts group="network" live />
-      <Links />
+      <PartitionControls />
+      <LiveFields title="Messages" fields={unsectionedFields('network', true)} />
+      <RegionControls />
+      <FieldSections group="network" live />
+      <OneWayLinkControls />
     </>
   );
 }

@@ -1,47 +1,64 @@
 // Creates and heals a network partition. Clicking a node moves it to the other side, and each side shows whether it has a quorum.
 import { useState } from 'react';
 import { Link2, Scissors } from 'lucide-react';
-import { nameOf, type NodeId } from '../../../base/units.ts';
-import { heal, partition } from '../../state/actions.ts';
+import { formatAddress, type NodeId } from '../../../base/units.ts';
+import { healNetwork, partitionNetwork } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Section } from '../../kit/Panel.tsx';
-import { sayCuts, saySide, sidesOf } from './cuts.ts';
-import { membersNow } from './membership.ts';
-import { AT_ONCE } from './LiveFields.tsx';
+import { describeCuts, describeSideQuorum, findPartitionSides } from './cuts.ts';
+import { currentMembers } from './membership.ts';
+import { APPLIES_IMMEDIATELY_NOTE } from './LiveFields.tsx';
 import './controls.css';
 
-export function Partition() {
+export function PartitionControls() {
   const frame = useRunState((s) => s.frame);
   const readOnly = useRunState((s) => s.run?.readOnly ?? false);
   if (frame === null) return null;
-  return <Sides frame={frame} disabled={readOnly} />;
+  return <PartitionEditor frame={frame} disabled={readOnly} />;
 }
 
-function Sides({ frame, disabled }: { readonly frame: Frame; readonly disabled: boolean }) {
+function PartitionEditor({ frame, disabled }: { readonly frame: Frame; readonly disabled: boolean }) {
   const nodes = frame.nodes.map((n) => n.id);
-  const members = membersNow(frame);
-  const [chosen, setChosen] = useState<readonly NodeId[] | null>(null);
-  const other = (chosen ?? sidesOf(frame.cuts, nodes)?.at(-1) ?? []).filter((n) => nodes.includes(n));
-  const one = nodes.filter((n) => !other.includes(n));
-  const cuts = sayCuts(frame.cuts, nodes);
+  const members = currentMembers(frame);
+  const [selected, setSelected] = useState<readonly NodeId[] | null>(null);
+  const secondSide = (selected ?? findPartitionSides(frame.cuts, nodes)?.at(-1) ?? []).filter((n) => nodes.includes(n));
+  const firstSide = nodes.filter((n) => !secondSide.includes(n));
+  const cuts = describeCuts(frame.cuts, nodes);
   const leader = frame.leader?.node ?? null;
-  const move = (n: NodeId): void => setChosen(other.includes(n) ? other.filter((o) => o !== n) : [...other, n].sort((a, b) => a - b));
+  const move = (n: NodeId): void =>
+    setSelected(secondSide.includes(n) ? secondSide.filter((o) => o !== n) : [...secondSide, n].sort((a, b) => a - b));
   return (
-    <Section title="Partition" note={AT_ONCE}>
+    <Section title="Partition" note={APPLIES_IMMEDIATELY_NOTE}>
       <p className="kit-sentence">
         Press a node to move it to the other side. Cut, no message passes between the sides; clients still reach every node.
       </p>
       <div className="controls-sides">
-        <Side title="One side" nodes={one} members={members} config={frame.config} leader={leader} disabled={disabled} onMove={move} />
-        <Side title="The other" nodes={other} members={members} config={frame.config} leader={leader} disabled={disabled} onMove={move} />
+        <Side
+          title="One side"
+          nodes={firstSide}
+          members={members}
+          config={frame.config}
+          leader={leader}
+          disabled={disabled}
+          onMove={move}
+        />
+        <Side
+          title="The other"
+          nodes={secondSide}
+          members={members}
+          config={frame.config}
+          leader={leader}
+          disabled={disabled}
+          onMove={move}
+        />
       </div>
       <div className="controls-quick">
-        <Button size="sm" disabled={disabled || leader === null} onClick={() => leader !== null && setChosen([leader])}>
+        <Button size="sm" disabled={disabled || leader === null} onClick={() => leader !== null && setSelected([leader])}>
           Leader alone
         </Button>
-        <Button size="sm" disabled={disabled} onClick={() => setChosen(minorityWith(leader, nodes))}>
+        <Button size="sm" disabled={disabled} onClick={() => setSelected(minorityWith(leader, nodes))}>
           Leader in the minority
         </Button>
       </div>
@@ -49,9 +66,9 @@ function Sides({ frame, disabled }: { readonly frame: Frame; readonly disabled: 
         <Button
           size="sm"
           icon={Scissors}
-          look="danger"
-          disabled={disabled || one.length === 0 || other.length === 0}
-          onClick={() => void partition([one, other])}
+          variant="danger"
+          disabled={disabled || firstSide.length === 0 || secondSide.length === 0}
+          onClick={() => void partitionNetwork([firstSide, secondSide])}
         >
           Cut between the sides
         </Button>
@@ -61,7 +78,7 @@ function Sides({ frame, disabled }: { readonly frame: Frame; readonly disabled: 
           keys="heal"
           tooltip="Mend every link"
           disabled={disabled || frame.cuts.length === 0}
-          onClick={() => void heal()}
+          onClick={() => void healNetwork()}
         >
           Heal
         </Button>
@@ -102,15 +119,15 @@ function Side({ title, nodes, members, config, leader, disabled, onMove }: SideP
             data-node={n}
             disabled={disabled}
             onClick={() => onMove(n)}
-            aria-label={`${nameOf(n)}: move to the other side`}
+            aria-label={`${formatAddress(n)}: move to the other side`}
           >
-            {nameOf(n)}
+            {formatAddress(n)}
             {n === leader && <span className="controls-node-role"> leads</span>}
           </button>
         ))}
         {nodes.length === 0 && <span className="controls-side-empty">nobody</span>}
       </div>
-      <p>{nodes.length === 0 ? title : saySide(nodes.filter((n) => members.includes(n)).length, members.length, config)}</p>
+      <p>{nodes.length === 0 ? title : describeSideQuorum(nodes.filter((n) => members.includes(n)).length, members.length, config)}</p>
     </div>
   );
 }

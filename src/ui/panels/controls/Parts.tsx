@@ -2,45 +2,45 @@
 // draft.
 import { useState, type ReactNode } from 'react';
 import { ChevronRight } from 'lucide-react';
-import { DEFAULT_CONFIG, type Config, type FieldName, type ProtocolName } from '../../../core/sim/config.ts';
-import { REGIONS_PART } from '../../../core/sim/region-fields.ts';
-import { termsOf } from '../../../core/sim/terms.ts';
+import { DEFAULT_CONFIG, type WorldConfig, type ConfigFieldName, type ProtocolName } from '../../../core/sim/config.ts';
+import { REGIONS_SECTION } from '../../../core/sim/region-fields.ts';
+import { termTranslatorFor } from '../../../core/sim/terms.ts';
 import { useRunState } from '../../state/run-state.ts';
-import { draftField, useDraft } from './draft.ts';
+import { setDraftField, useWorldDraft } from './draft.ts';
 import { FieldControl, LiveField } from './FieldControl.tsx';
-import { formatValue, isReadBy, partsOf, type FieldGroup } from './field-values.ts';
-import { AT_ONCE } from './LiveFields.tsx';
+import { formatFieldValue, isFieldUsedBy, sectionsInGroup, type FieldGroup } from './field-values.ts';
+import { APPLIES_IMMEDIATELY_NOTE } from './LiveFields.tsx';
 
-export const NEW_WORLD = 'changes begin a new world';
+export const NEEDS_NEW_WORLD_NOTE = 'changes begin a new world';
 
 /** Renders the group's titled sections, except regions, which have their own editor. */
-export function Parts({ group, live }: { readonly group: FieldGroup; readonly live: boolean }) {
-  return partsOf(group, live)
-    .filter(({ part }) => part !== '' && part !== REGIONS_PART)
+export function FieldSections({ group, live }: { readonly group: FieldGroup; readonly live: boolean }) {
+  return sectionsInGroup(group, live)
+    .filter(({ part }) => part !== '' && part !== REGIONS_SECTION)
     .map(({ part, fields }) => (
-      <Fold key={part} title={part} note={live ? AT_ONCE : NEW_WORLD} fields={fields}>
+      <CollapsibleSection key={part} title={part} note={live ? APPLIES_IMMEDIATELY_NOTE : NEEDS_NEW_WORLD_NOTE} fields={fields}>
         {fields.map((name) => (live ? <LiveField key={name} name={name} /> : <DraftField key={name} name={name} />))}
-      </Fold>
+      </CollapsibleSection>
     ));
 }
 
-interface FoldProps {
+interface CollapsibleSectionProps {
   readonly title: string;
   readonly note: string;
-  readonly fields: readonly FieldName[];
+  readonly fields: readonly ConfigFieldName[];
   readonly children: ReactNode;
 }
 
-function Fold({ title, note, fields, children }: FoldProps) {
+function CollapsibleSection({ title, note, fields, children }: CollapsibleSectionProps) {
   const config = useRunState((s) => s.frame?.config) ?? DEFAULT_CONFIG;
   const [open, setOpen] = useState(false);
-  if (!fields.some((name) => isReadBy(name, config.protocol))) return null;
+  if (!fields.some((name) => isFieldUsedBy(name, config.protocol))) return null;
   return (
     <details className="controls-fold" open={open} onToggle={(e) => setOpen(e.currentTarget.open)}>
       <summary>
         <ChevronRight className="kit-icon" aria-hidden />
-        <h3>{termsOf(config)(title)}</h3>
-        <span className="controls-fold-note">{open ? note : sayChanged(config, fields)}</span>
+        <h3>{termTranslatorFor(config)(title)}</h3>
+        <span className="controls-fold-note">{open ? note : summarizeChangedFields(config, fields)}</span>
       </summary>
       {open && <div className="controls-fold-body">{children}</div>}
     </details>
@@ -48,19 +48,19 @@ function Fold({ title, note, fields, children }: FoldProps) {
 }
 
 /** Summarizes which of the fields differ from their defaults. */
-export function sayChanged(config: Config, fields: readonly FieldName[]): string {
+export function summarizeChangedFields(config: WorldConfig, fields: readonly ConfigFieldName[]): string {
   const unknown = useRunState.getState().frame?.unknownSettings;
   const changed = fields.filter((name) => unknown?.includes(name) !== true && config[name] !== DEFAULT_CONFIG[name]);
   if (changed.length === 0) return 'by default';
-  return changed.length === 1 ? formatValue(changed[0]!, config[changed[0]!]) : `${changed.length} changed`;
+  return changed.length === 1 ? formatFieldValue(changed[0]!, config[changed[0]!]) : `${changed.length} changed`;
 }
 
 /** A field that edits the draft of the next world. */
-export function DraftField({ name }: { readonly name: FieldName }) {
+export function DraftField({ name }: { readonly name: ConfigFieldName }) {
   const running = useRunState((s) => s.frame?.config[name]) ?? DEFAULT_CONFIG[name];
   const readOnly = useRunState((s) => s.run?.readOnly ?? false);
-  const drafted = useDraft((d) => d.fields[name]);
-  const protocol = useDraft((d) => d.fields.protocol) as ProtocolName | undefined;
+  const drafted = useWorldDraft((d) => d.fields[name]);
+  const protocol = useWorldDraft((d) => d.fields.protocol) as ProtocolName | undefined;
   const value = drafted ?? running;
   return (
     <FieldControl
@@ -69,7 +69,7 @@ export function DraftField({ name }: { readonly name: FieldName }) {
       protocol={protocol}
       disabled={readOnly}
       note={value === running ? undefined : 'not begun yet'}
-      onCommit={(v) => draftField(name, v)}
+      onCommit={(v) => setDraftField(name, v)}
     />
   );
 }

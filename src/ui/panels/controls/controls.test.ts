@@ -1,27 +1,37 @@
 import { describe, expect, test } from 'vitest';
-import { checkConfig, DEFAULT_CONFIG } from '../../../core/sim/config.ts';
-import { deviceOf, DEVICES } from '../../../core/sim/devices.ts';
-import { FIELD_NAMES, FIELDS } from '../../../core/sim/fields.ts';
+import { parseWorldConfig, DEFAULT_CONFIG } from '../../../core/sim/config.ts';
+import { findDiskPresetId, DISK_PRESETS } from '../../../core/sim/devices.ts';
+import { CONFIG_FIELD_NAMES, CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import { makeWorld } from '../../../core/sim/world.ts';
-import { makeTrack } from '../../kit/Slider.tsx';
-import { cutLinks, sayCuts, saySide, sidesOf } from './cuts.ts';
-import { draftChanges, draftedConfig, worldTitle } from './draft.ts';
-import { choiceLabel, choiceSays, fieldsOf, formatNumber, formatValue, nodeSyncs, partsOf, plainOf, sliderShape } from './field-values.ts';
-import { sayChanged } from './Parts.tsx';
+import { makeSliderScale } from '../../kit/Slider.tsx';
+import { groupCutLinks, describeCuts, describeSideQuorum, findPartitionSides } from './cuts.ts';
+import { describeDraftChanges, applyDraftToConfig, formatWorldTitle } from './draft.ts';
+import {
+  choiceLabel,
+  describeChoice,
+  fieldsInGroup,
+  formatFieldNumber,
+  formatFieldValue,
+  nodeSyncLatencies,
+  sectionsInGroup,
+  unsectionedFields,
+  sliderRangeFor,
+} from './field-values.ts';
+import { summarizeChangedFields } from './Parts.tsx';
 
 describe('fields', () => {
   test('every field belongs to exactly one group', () => {
     const groups = ['cluster', 'network', 'disks', 'clients'] as const;
-    const all = groups.flatMap((g) => [...fieldsOf(g, true), ...fieldsOf(g, false)]);
-    expect([...all].sort()).toEqual([...FIELD_NAMES].sort());
-    const lasting = groups.flatMap((g) => fieldsOf(g, false));
-    expect(lasting).toEqual(FIELD_NAMES.filter((name) => !FIELDS[name].live));
+    const all = groups.flatMap((g) => [...fieldsInGroup(g, true), ...fieldsInGroup(g, false)]);
+    expect([...all].sort()).toEqual([...CONFIG_FIELD_NAMES].sort());
+    const nonLive = groups.flatMap((g) => fieldsInGroup(g, false));
+    expect(nonLive).toEqual(CONFIG_FIELD_NAMES.filter((name) => !CONFIG_FIELDS[name].live));
     // Only the cluster drawer has the new-world form.
-    expect(fieldsOf('cluster', false)).toEqual(lasting);
+    expect(fieldsInGroup('cluster', false)).toEqual(nonLive);
   });
 
   test('each heading forms a section, and every field is in a section', () => {
-    expect(partsOf('cluster', true).map((p) => p.part)).toEqual([
+    expect(sectionsInGroup('cluster', true).map((p) => p.part)).toEqual([
       '',
       'Links that fail in part',
       'Leader',
@@ -29,52 +39,52 @@ describe('fields', () => {
       'Checkpoints',
       'Processor',
     ]);
-    expect(partsOf('cluster', false).map((p) => p.part)).toEqual(['', 'Quorums', 'Leases and clocks']);
-    const fields = (live: boolean) => partsOf('cluster', live).flatMap((p) => p.fields);
-    expect([...fields(true)].sort()).toEqual([...fieldsOf('cluster', true)].sort());
+    expect(sectionsInGroup('cluster', false).map((p) => p.part)).toEqual(['', 'Quorums', 'Leases and clocks']);
+    const fields = (live: boolean) => sectionsInGroup('cluster', live).flatMap((p) => p.fields);
+    expect([...fields(true)].sort()).toEqual([...fieldsInGroup('cluster', true)].sort());
     // Rarely used fields are in collapsed sections; common ones are not.
-    expect(partsOf('network', true).map((p) => p.part)).toEqual(['Bandwidth and order', '', 'Regions']);
-    expect(partsOf('disks', true).map((p) => p.part)).toEqual(['', 'Throughput and recovery', 'Jitter and stalls']);
-    expect(partsOf('clients', true).map((p) => p.part)).toEqual(['', 'Reads and keys']);
-    expect(plainOf('network', true)).toEqual(['delayMicros', 'jitterMicros', 'lossPpm', 'duplicatePpm', 'byHand']);
+    expect(sectionsInGroup('network', true).map((p) => p.part)).toEqual(['Bandwidth and order', '', 'Regions']);
+    expect(sectionsInGroup('disks', true).map((p) => p.part)).toEqual(['', 'Throughput and recovery', 'Jitter and stalls']);
+    expect(sectionsInGroup('clients', true).map((p) => p.part)).toEqual(['', 'Reads and keys']);
+    expect(unsectionedFields('network', true)).toEqual(['delayMicros', 'jitterMicros', 'lossPpm', 'duplicatePpm', 'byHand']);
   });
 
   test('a collapsed section summarizes its changed fields', () => {
-    expect(sayChanged(DEFAULT_CONFIG, ['batchSize', 'batchMicros'])).toBe('by default');
-    expect(sayChanged({ ...DEFAULT_CONFIG, batchSize: 8 }, ['batchSize', 'batchMicros'])).toBe('8');
-    expect(sayChanged({ ...DEFAULT_CONFIG, batchSize: 8, batchMicros: 5_000 }, ['batchSize', 'batchMicros'])).toBe('2 changed');
+    expect(summarizeChangedFields(DEFAULT_CONFIG, ['batchSize', 'batchMicros'])).toBe('by default');
+    expect(summarizeChangedFields({ ...DEFAULT_CONFIG, batchSize: 8 }, ['batchSize', 'batchMicros'])).toBe('8');
+    expect(summarizeChangedFields({ ...DEFAULT_CONFIG, batchSize: 8, batchMicros: 5_000 }, ['batchSize', 'batchMicros'])).toBe('2 changed');
   });
 
   test('choices and zero values have labels, and unsafe choices are marked', () => {
     expect(choiceLabel('syncPolicy', 'early')).toContain('unsafe');
     expect(choiceLabel('syncPolicy', 'background')).toContain('unsafe');
     expect(choiceLabel('election', 'lazy')).toBe('Lazy');
-    expect(formatNumber('checkpointEvery', 0)).toBe('never');
-    expect(formatNumber('bandwidthKibPerSecond', 0)).toBe('no limit');
+    expect(formatFieldNumber('checkpointEvery', 0)).toBe('never');
+    expect(formatFieldNumber('bandwidthKibPerSecond', 0)).toBe('no limit');
     for (const name of ['readMode', 'syncPolicy'] as const) {
-      const spec = FIELDS[name];
-      if (spec.type === 'choice') for (const c of spec.choices) expect(choiceSays(name, c)).not.toBe('');
+      const spec = CONFIG_FIELDS[name];
+      if (spec.type === 'choice') for (const c of spec.choices) expect(describeChoice(name, c)).not.toBe('');
     }
   });
 
   test('numbers are formatted in readable units', () => {
-    expect(formatNumber('syncMicros', 100)).toBe('100 µs');
-    expect(formatNumber('syncMicros', 8000)).toBe('8 ms');
-    expect(formatNumber('lossPpm', 25_000)).toBe('2.5 %');
-    expect(formatNumber('lossPpm', 0)).toBe('0 %');
-    expect(formatNumber('readPercent', 20)).toBe('20 %');
-    expect(formatValue('fifo', true)).toBe('on');
-    expect(formatValue('election', 'lazy')).toBe('lazy');
+    expect(formatFieldNumber('syncMicros', 100)).toBe('100 µs');
+    expect(formatFieldNumber('syncMicros', 8000)).toBe('8 ms');
+    expect(formatFieldNumber('lossPpm', 25_000)).toBe('2.5 %');
+    expect(formatFieldNumber('lossPpm', 0)).toBe('0 %');
+    expect(formatFieldNumber('readPercent', 20)).toBe('20 %');
+    expect(formatFieldValue('fifo', true)).toBe('on');
+    expect(formatFieldValue('election', 'lazy')).toBe('lazy');
   });
 
   test('every slider position is a valid value, and both ends of the range are reachable', () => {
-    for (const name of FIELD_NAMES) {
-      const spec = FIELDS[name];
+    for (const name of CONFIG_FIELD_NAMES) {
+      const spec = CONFIG_FIELDS[name];
       if (spec.type !== 'number' || name === 'seed') continue;
-      const track = makeTrack(sliderShape(name));
+      const track = makeSliderScale(sliderRangeFor(name));
       for (let p = 0; p <= track.last; p++) {
         const value = track.toValue(p);
-        expect(checkConfig({ [name]: value }), `${name} at ${p}: ${value}`).toMatchObject({ ok: true });
+        expect(parseWorldConfig({ [name]: value }), `${name} at ${p}: ${value}`).toMatchObject({ ok: true });
         // Otherwise the arrow keys would get stuck at this position.
         expect(track.toPosition(value), `${name} at ${value}`).toBe(p);
       }
@@ -84,11 +94,11 @@ describe('fields', () => {
   });
 
   test('devices and the sync latency of each node', () => {
-    expect(deviceOf(DEFAULT_CONFIG)).toBe('ssd');
-    for (const d of DEVICES) expect(deviceOf({ ...DEFAULT_CONFIG, ...d.settings })).toBe(d.value);
-    expect(deviceOf({ ...DEFAULT_CONFIG, syncMicros: 1234 })).toBe('');
-    expect(deviceOf({ ...DEFAULT_CONFIG, diskKibPerSecond: 0 })).toBe('');
-    expect(nodeSyncs({ nodes: 3, syncMicros: 1000, nodeSyncMicros: [null, 40_000] })).toEqual([
+    expect(findDiskPresetId(DEFAULT_CONFIG)).toBe('ssd');
+    for (const d of DISK_PRESETS) expect(findDiskPresetId({ ...DEFAULT_CONFIG, ...d.settings })).toBe(d.value);
+    expect(findDiskPresetId({ ...DEFAULT_CONFIG, syncMicros: 1234 })).toBe('');
+    expect(findDiskPresetId({ ...DEFAULT_CONFIG, diskKibPerSecond: 0 })).toBe('');
+    expect(nodeSyncLatencies({ nodes: 3, syncMicros: 1000, nodeSyncMicros: [null, 40_000] })).toEqual([
       { node: 1, micros: 1000, own: false },
       { node: 2, micros: 40_000, own: true },
       { node: 3, micros: 1000, own: false },
@@ -100,24 +110,26 @@ describe('the draft of a new world', () => {
   const running = { ...DEFAULT_CONFIG, delayMicros: 33_000, nodeSyncMicros: [null, null, null, null, 9000] };
 
   test('applies the draft on top of the current settings', () => {
-    const config = draftedConfig(running, { fields: { nodes: 3 }, switches: ['own-value'] });
+    const config = applyDraftToConfig(running, { fields: { nodes: 3 }, switches: ['own-value'] });
     expect(config).toMatchObject({ nodes: 3, delayMicros: 33_000, nodeSyncMicros: [null, null, null], switches: ['own-value'] });
-    expect(checkConfig(config).ok).toBe(true);
+    expect(parseWorldConfig(config).ok).toBe(true);
   });
 
   test('lists the changes and omits reverted ones', () => {
-    expect(draftChanges(running, { fields: { nodes: 5 }, switches: null })).toEqual([]);
-    expect(draftChanges(running, { fields: { nodes: 7, election: 'lazy' }, switches: ['amnesia'] })).toEqual([
+    expect(describeDraftChanges(running, { fields: { nodes: 5 }, switches: null })).toEqual([]);
+    expect(describeDraftChanges(running, { fields: { nodes: 7, election: 'lazy' }, switches: ['amnesia'] })).toEqual([
       'nodes 7',
       'election lazy',
       'the rule “Amnesia” off',
     ]);
-    expect(draftChanges({ ...running, switches: ['amnesia'] }, { fields: {}, switches: [] })).toEqual(['the rule “Amnesia” on again']);
+    expect(describeDraftChanges({ ...running, switches: ['amnesia'] }, { fields: {}, switches: [] })).toEqual([
+      'the rule “Amnesia” on again',
+    ]);
   });
 
   test('derives the world title from the config', () => {
-    expect(worldTitle({ ...running, nodes: 1, seed: 7 })).toBe('1 node, seed 7');
-    expect(worldTitle({ ...running, switches: ['own-value'] })).toBe('Broken: own-value (5 nodes, seed 42)');
+    expect(formatWorldTitle({ ...running, nodes: 1, seed: 7 })).toBe('1 node, seed 7');
+    expect(formatWorldTitle({ ...running, switches: ['own-value'] })).toBe('Broken: own-value (5 nodes, seed 42)');
   });
 });
 
@@ -137,28 +149,28 @@ describe('cuts', () => {
         [3, 4, 5],
       ],
     });
-    expect(sidesOf(cuts, nodes)).toEqual([
+    expect(findPartitionSides(cuts, nodes)).toEqual([
       [1, 2],
       [3, 4, 5],
     ]);
-    expect(sayCuts(cuts, nodes)).toBe('The network is split: n1 n2 | n3 n4 n5.');
+    expect(describeCuts(cuts, nodes)).toBe('The network is split: n1 n2 | n3 n4 n5.');
   });
 
   test('lists two-way and one-way cuts', () => {
     const cuts = cutsAfter({ kind: 'cut', from: 1, to: 2 }, { kind: 'cut', from: 2, to: 1 }, { kind: 'cut', from: 3, to: 4 });
-    expect(cutLinks(cuts)).toEqual({ both: [[1, 2]], oneWay: [[3, 4]] });
-    expect(sidesOf(cuts, nodes)).toBeNull();
-    expect(sayCuts(cuts, nodes)).toBe('Cut: n1 ↔ n2, n3 → n4.');
+    expect(groupCutLinks(cuts)).toEqual({ both: [[1, 2]], oneWay: [[3, 4]] });
+    expect(findPartitionSides(cuts, nodes)).toBeNull();
+    expect(describeCuts(cuts, nodes)).toBe('Cut: n1 ↔ n2, n3 → n4.');
   });
 
   test('treats an isolated node as its own side, and reports no cuts after healing', () => {
-    expect(sayCuts(cutsAfter({ kind: 'isolate', node: 2 }), nodes)).toBe('The network is split: n1 n3 n4 n5 | n2.');
-    expect(sayCuts(cutsAfter({ kind: 'isolate', node: 2 }, { kind: 'heal' }), nodes)).toBe('');
+    expect(describeCuts(cutsAfter({ kind: 'isolate', node: 2 }), nodes)).toBe('The network is split: n1 n3 n4 n5 | n2.');
+    expect(describeCuts(cutsAfter({ kind: 'isolate', node: 2 }, { kind: 'heal' }), nodes)).toBe('');
   });
 
   test('reports whether a side has a quorum', () => {
-    expect(saySide(3, 5, DEFAULT_CONFIG)).toBe('3 of 5: a quorum');
-    expect(saySide(2, 5, { ...DEFAULT_CONFIG, quorum1: 4, quorum2: 2 })).toBe('2 of 5: a quorum in Phase 2 only');
-    expect(saySide(2, 4, DEFAULT_CONFIG)).toBe('2 of 4: no quorum');
+    expect(describeSideQuorum(3, 5, DEFAULT_CONFIG)).toBe('3 of 5: a quorum');
+    expect(describeSideQuorum(2, 5, { ...DEFAULT_CONFIG, quorum1: 4, quorum2: 2 })).toBe('2 of 5: a quorum in Phase 2 only');
+    expect(describeSideQuorum(2, 4, DEFAULT_CONFIG)).toBe('2 of 4: no quorum');
   });
 });

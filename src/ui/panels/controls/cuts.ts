@@ -1,26 +1,26 @@
 // Describes cut links, as a partition if they form one and otherwise link by link.
-import { isClient, nameOf, type Address, type NodeId } from '../../../base/units.ts';
-import type { Config } from '../../../core/sim/config.ts';
-import { quorumIn } from '../../../core/sim/quorums.ts';
+import { isClient, formatAddress, type Address, type NodeId } from '../../../base/units.ts';
+import type { WorldConfig } from '../../../core/sim/config.ts';
+import { configuredQuorumSize } from '../../../core/sim/quorums.ts';
 
-export type Cut = readonly [Address, Address];
+export type CutLink = readonly [Address, Address];
 
 /** Cuts between nodes, grouped into two-way and one-way cuts. */
-export interface CutLinks {
-  readonly both: readonly Cut[];
-  readonly oneWay: readonly Cut[];
+export interface GroupedCuts {
+  readonly both: readonly CutLink[];
+  readonly oneWay: readonly CutLink[];
 }
 
-export function cutLinks(cuts: readonly Cut[]): CutLinks {
+export function groupCutLinks(cuts: readonly CutLink[]): GroupedCuts {
   const between = cuts.filter(([from, to]) => !isClient(from) && !isClient(to));
   const has = new Set(between.map(([from, to]) => `${from} ${to}`));
-  const isBoth = ([from, to]: Cut): boolean => has.has(`${to} ${from}`);
+  const isBoth = ([from, to]: CutLink): boolean => has.has(`${to} ${from}`);
   return { both: between.filter((c) => isBoth(c) && c[0] < c[1]), oneWay: between.filter((c) => !isBoth(c)) };
 }
 
 /** Returns the sides if the cuts form exactly a partition, otherwise null. */
-export function sidesOf(cuts: readonly Cut[], nodes: readonly NodeId[]): readonly (readonly NodeId[])[] | null {
-  const { both, oneWay } = cutLinks(cuts);
+export function findPartitionSides(cuts: readonly CutLink[], nodes: readonly NodeId[]): readonly (readonly NodeId[])[] | null {
+  const { both, oneWay } = groupCutLinks(cuts);
   if (both.length === 0 || oneWay.length > 0) return null;
   const cut = new Set(both.map(([a, b]) => `${a} ${b}`));
   const linked = (a: NodeId, b: NodeId): boolean => !cut.has(a < b ? `${a} ${b}` : `${b} ${a}`);
@@ -35,20 +35,23 @@ export function sidesOf(cuts: readonly Cut[], nodes: readonly NodeId[]): readonl
 }
 
 /** Describes the current cuts in one sentence, or returns '' if there are none. */
-export function sayCuts(cuts: readonly Cut[], nodes: readonly NodeId[]): string {
-  const sides = sidesOf(cuts, nodes);
-  if (sides !== null) return `The network is split: ${sides.map((s) => s.map(nameOf).join(' ')).join(' | ')}.`;
-  const { both, oneWay } = cutLinks(cuts);
-  const links = [...both.map(([a, b]) => `${nameOf(a)} ↔ ${nameOf(b)}`), ...oneWay.map(([a, b]) => `${nameOf(a)} → ${nameOf(b)}`)];
+export function describeCuts(cuts: readonly CutLink[], nodes: readonly NodeId[]): string {
+  const sides = findPartitionSides(cuts, nodes);
+  if (sides !== null) return `The network is split: ${sides.map((s) => s.map(formatAddress).join(' ')).join(' | ')}.`;
+  const { both, oneWay } = groupCutLinks(cuts);
+  const links = [
+    ...both.map(([a, b]) => `${formatAddress(a)} ↔ ${formatAddress(b)}`),
+    ...oneWay.map(([a, b]) => `${formatAddress(a)} → ${formatAddress(b)}`),
+  ];
   if (links.length > 0) return `Cut: ${links.join(', ')}.`;
-  const alone = nodes.filter((n) => cuts.some(([from, to]) => from === n || to === n));
-  return alone.length === 0 ? '' : `Cut off from the clients: ${alone.map(nameOf).join(', ')}.`;
+  const cutFromClients = nodes.filter((n) => cuts.some(([from, to]) => from === n || to === n));
+  return cutFromClients.length === 0 ? '' : `Cut off from the clients: ${cutFromClients.map(formatAddress).join(', ')}.`;
 }
 
 /** Describes whether a partition side has a quorum, such as `3 of 5: a quorum`. */
-export function saySide(side: number, all: number, config: Config): string {
-  const elects = side >= quorumIn(config, 'phase1', all);
-  const chooses = side >= quorumIn(config, 'phase2', all);
+export function describeSideQuorum(side: number, all: number, config: WorldConfig): string {
+  const elects = side >= configuredQuorumSize(config, 'phase1', all);
+  const chooses = side >= configuredQuorumSize(config, 'phase2', all);
   if (elects !== chooses) return `${side} of ${all}: a quorum in Phase ${elects ? 1 : 2} only`;
   return `${side} of ${all}: ${chooses ? 'a quorum' : 'no quorum'}`;
 }

@@ -1,41 +1,41 @@
 // Disk faults that take only a node as argument, with their descriptions and availability.
-import { nameOf } from '../../../base/units.ts';
+import { formatAddress } from '../../../base/units.ts';
 import type { NodeFrame } from '../../../core/view/frame.ts';
 
-export interface Fault {
+export interface DiskFaultOption {
   readonly act: 'crash' | 'crash-write' | 'restart' | 'fill' | 'free' | 'battery' | 'lose';
   readonly label: string;
   /** One-sentence description of the effect. */
-  readonly does: string;
+  readonly description: string;
   /** Reason that the fault is unavailable, or ''. */
-  readonly refusal: string;
+  readonly disabledReason: string;
   readonly look: 'plain' | 'danger' | 'primary';
 }
 
-export function faultsOf(n: NodeFrame): readonly Fault[] {
-  return [space(n), battery(n), power(n), atNextWrite(n), lose(n)];
+export function listDiskFaults(n: NodeFrame): readonly DiskFaultOption[] {
+  return [diskSpaceFault(n), batteryFault(n), powerFault(n), crashAtWriteFault(n), diskLossFault(n)];
 }
 
-function space({ id, disk, status }: NodeFrame): Fault {
+function diskSpaceFault({ id, disk, status }: NodeFrame): DiskFaultOption {
   if (disk.full === true)
     return {
       act: 'free',
       label: 'Free it',
-      does: `Writes succeed again${status === 'damaged' ? `, and ${nameOf(id)} comes back from what its disk holds` : ''}.`,
-      refusal: '',
+      description: `Writes succeed again${status === 'damaged' ? `, and ${formatAddress(id)} comes back from what its disk holds` : ''}.`,
+      disabledReason: '',
       look: 'primary',
     };
   return {
     act: 'fill',
     label: 'Fill it',
-    does: 'At its next write the node stops, and says that its disk is full.',
-    refusal: '',
+    description: 'At its next write the node stops, and says that its disk is full.',
+    disabledReason: '',
     look: 'plain',
   };
 }
 
-function battery({ disk }: NodeFrame): Fault {
-  const refusal =
+function batteryFault({ disk }: NodeFrame): DiskFaultOption {
+  const disabledReason =
     disk.battery === undefined
       ? 'No disk here has a battery-backed cache.'
       : disk.battery === 'failed'
@@ -44,19 +44,19 @@ function battery({ disk }: NodeFrame): Fault {
   return {
     act: 'battery',
     label: 'Fail battery',
-    does: 'Its cache goes on answering as if all were safe; the next crash shows that it was not.',
-    refusal,
+    description: 'Its cache goes on answering as if all were safe; the next crash shows that it was not.',
+    disabledReason,
     look: 'danger',
   };
 }
 
-function power({ status, disk }: NodeFrame): Fault {
+function powerFault({ status, disk }: NodeFrame): DiskFaultOption {
   if (status === 'crashed')
     return {
       act: 'restart',
       label: 'Restart',
-      does: 'It comes up with what its disk holds, and nothing else.',
-      refusal: '',
+      description: 'It comes up with what its disk holds, and nothing else.',
+      disabledReason: '',
       look: 'primary',
     };
   const unsynced = disk.written - disk.synced;
@@ -64,34 +64,35 @@ function power({ status, disk }: NodeFrame): Fault {
   return {
     act: 'crash',
     label: 'Crash',
-    does: `Its memory is gone, and of what is not synced, some or all (${rows}).`,
-    refusal: '',
+    description: `Its memory is gone, and of what is not synced, some or all (${rows}).`,
+    disabledReason: '',
     look: 'danger',
   };
 }
 
-function atNextWrite({ id, status }: NodeFrame): Fault {
+function crashAtWriteFault({ id, status }: NodeFrame): DiskFaultOption {
   return {
     act: 'crash-write',
     label: 'Crash at a write',
-    does: 'Goes on to the next record that it writes, and crashes it there, before the sync: what waited for that sync is never sent.',
-    refusal: status === 'up' ? '' : `${nameOf(id)} writes nothing now.`,
+    description:
+      'Goes on to the next record that it writes, and crashes it there, before the sync: what waited for that sync is never sent.',
+    disabledReason: status === 'up' ? '' : `${formatAddress(id)} writes nothing now.`,
     look: 'danger',
   };
 }
 
-function lose({ status }: NodeFrame): Fault {
+function diskLossFault({ status }: NodeFrame): DiskFaultOption {
   return {
     act: 'lose',
     label: 'Lose disk',
-    does: 'It is replaced by an empty one. The node may not vote as before (D8); it can rejoin under a new identity.',
-    refusal: status === 'crashed' ? '' : 'A disk can be lost while its node is crashed.',
+    description: 'It is replaced by an empty one. The node may not vote as before (D8); it can rejoin under a new identity.',
+    disabledReason: status === 'crashed' ? '' : 'A disk can be lost while its node is crashed.',
     look: 'danger',
   };
 }
 
 /** Builds a short label from a stored row's text, such as `9: vote in slot 7`. */
-export function recordLabel({ lsn, text }: { readonly lsn: number; readonly text: string }): string {
+export function formatRecordLabel({ lsn, text }: { readonly lsn: number; readonly text: string }): string {
   const type = /"type":"(\w+)"/.exec(text)?.[1] ?? 'record';
   const slot = /"slot":(\d+)/.exec(text)?.[1];
   if (type === 'append') return `${lsn}: entry at index ${/"index":(\d+)/.exec(text)?.[1] ?? '?'}`;

@@ -1,9 +1,9 @@
 // Display units, scales and steps of config fields. The fields and their ranges are defined in core/sim/config.ts, and values keep that
 // table's units.
-import { formatSpan } from '../../../base/words.ts';
-import type { Config, FieldName, ProtocolName } from '../../../core/sim/config.ts';
+import { formatDuration } from '../../../base/words.ts';
+import type { WorldConfig, ConfigFieldName, ProtocolName } from '../../../core/sim/config.ts';
 import type { FieldSpec } from '../../../core/sim/field-spec.ts';
-import { FIELDS } from '../../../core/sim/fields.ts';
+import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import { PROTOCOL_TITLES } from '../../../core/sim/terms.ts';
 import { formatCount } from '../../kit/format.ts';
 
@@ -15,37 +15,42 @@ const PPM_PER_PERCENT = 10_000;
 const LOG_FROM_RATIO = 100;
 
 /** Returns a group's fields in table order: those that apply immediately if `live`, otherwise those that need a new world. */
-export function fieldsOf(group: FieldGroup, live: boolean): readonly FieldName[] {
-  return (Object.keys(FIELDS) as FieldName[]).filter((name) => FIELDS[name].group === group && FIELDS[name].live === live);
+export function fieldsInGroup(group: FieldGroup, live: boolean): readonly ConfigFieldName[] {
+  return (Object.keys(CONFIG_FIELDS) as ConfigFieldName[]).filter(
+    (name) => CONFIG_FIELDS[name].group === group && CONFIG_FIELDS[name].live === live,
+  );
 }
 
 /** Splits a group's fields into sections by heading. Fields without a heading are under ''. */
-export function partsOf(group: FieldGroup, live: boolean): readonly { readonly part: string; readonly fields: readonly FieldName[] }[] {
-  const parts = new Map<string, FieldName[]>();
-  for (const name of fieldsOf(group, live)) {
-    const part = FIELDS[name].part ?? '';
+export function sectionsInGroup(
+  group: FieldGroup,
+  live: boolean,
+): readonly { readonly part: string; readonly fields: readonly ConfigFieldName[] }[] {
+  const parts = new Map<string, ConfigFieldName[]>();
+  for (const name of fieldsInGroup(group, live)) {
+    const part = CONFIG_FIELDS[name].part ?? '';
     parts.set(part, [...(parts.get(part) ?? []), name]);
   }
   return [...parts].map(([part, fields]) => ({ part, fields }));
 }
 
 /** Returns the group's fields that have no section heading. */
-export const plainOf = (group: FieldGroup, live: boolean): readonly FieldName[] =>
-  partsOf(group, live).find(({ part }) => part === '')?.fields ?? [];
+export const unsectionedFields = (group: FieldGroup, live: boolean): readonly ConfigFieldName[] =>
+  sectionsInGroup(group, live).find(({ part }) => part === '')?.fields ?? [];
 
 /** Formats a numeric field in a readable unit, such as `1.5 ms`, `2.5 %` or `8`. */
-export function formatNumber(name: FieldName, value: number): string {
-  const spec = FIELDS[name];
+export function formatFieldNumber(name: ConfigFieldName, value: number): string {
+  const spec = CONFIG_FIELDS[name];
   if (spec.type !== 'number') return String(value);
   if (value === 0 && spec.zero !== undefined) return spec.zero;
   if (name === 'preferredLeader') return `n${value}`;
-  if (spec.unit === 'µs') return formatSpan(value);
+  if (spec.unit === 'µs') return formatDuration(value);
   if (spec.unit === 'ppm') return `${Number((value / PPM_PER_PERCENT).toPrecision(3))} %`;
   return spec.unit === '%' ? `${value} %` : formatCount(value);
 }
 
-export function formatValue(name: FieldName, value: FieldValue): string {
-  if (typeof value === 'number') return formatNumber(name, value);
+export function formatFieldValue(name: ConfigFieldName, value: FieldValue): string {
+  if (typeof value === 'number') return formatFieldNumber(name, value);
   if (name === 'protocol') return PROTOCOL_TITLES[value as ProtocolName];
   return typeof value === 'boolean'
     ? value
@@ -56,35 +61,35 @@ export function formatValue(name: FieldName, value: FieldValue): string {
         .replace(/,(?=\S)/g, ', ');
 }
 
-interface Choice {
+interface ChoiceText {
   readonly label: string;
-  readonly says: string;
+  readonly description: string;
 }
 
 /** Labels and help text for choices whose name is not enough. */
-const CHOICES: Partial<Record<FieldName, Readonly<Record<string, Choice>>>> = {
-  election: { ble: { label: 'BLE', says: 'Ballot leader election, as in Omni-Paxos.' } },
-  protocol: { 'multi-paxos': { label: PROTOCOL_TITLES['multi-paxos'], says: '' } },
+const CHOICE_TEXTS: Partial<Record<ConfigFieldName, Readonly<Record<string, ChoiceText>>>> = {
+  election: { ble: { label: 'BLE', description: 'Ballot leader election, as in Omni-Paxos.' } },
+  protocol: { 'multi-paxos': { label: PROTOCOL_TITLES['multi-paxos'], description: '' } },
   readMode: {
-    log: { label: 'Through the log', says: 'Takes a slot and a round of votes, as a write does.' },
-    quorum: { label: 'Leader, asking a quorum', says: 'No slot; one round trip in which a quorum confirms that it still leads.' },
-    'leader-lease': { label: 'Leader’s lease', says: 'The leader answers alone while its lease lasts; otherwise it asks a quorum.' },
-    'follower-lease': { label: 'Follower’s lease', says: 'A follower answers alone while the leader’s grant lasts.' },
-    stale: { label: 'At once, perhaps stale', says: 'Any node, from what it has applied: a state of the past, never a wrong one.' },
+    log: { label: 'Through the log', description: 'Takes a slot and a round of votes, as a write does.' },
+    quorum: { label: 'Leader, asking a quorum', description: 'No slot; one round trip in which a quorum confirms that it still leads.' },
+    'leader-lease': { label: 'Leader’s lease', description: 'The leader answers alone while its lease lasts; otherwise it asks a quorum.' },
+    'follower-lease': { label: 'Follower’s lease', description: 'A follower answers alone while the leader’s grant lasts.' },
+    stale: { label: 'At once, perhaps stale', description: 'Any node, from what it has applied: a state of the past, never a wrong one.' },
   },
   syncPolicy: {
-    group: { label: 'Group', says: 'One sync for all that is written; answers wait for it.' },
-    each: { label: 'Each record', says: 'One sync for every record; answers wait for theirs.' },
-    early: { label: 'Early · unsafe', says: 'Answers leave before the sync: a crash takes back what was said. Not Paxos.' },
-    background: { label: 'Background · unsafe', says: 'Answers leave at once, syncs come now and then. Not Paxos.' },
+    group: { label: 'Group', description: 'One sync for all that is written; answers wait for it.' },
+    each: { label: 'Each record', description: 'One sync for every record; answers wait for theirs.' },
+    early: { label: 'Early · unsafe', description: 'Answers leave before the sync: a crash takes back what was said. Not Paxos.' },
+    background: { label: 'Background · unsafe', description: 'Answers leave at once, syncs come now and then. Not Paxos.' },
   },
 };
 
-export const choiceLabel = (name: FieldName, choice: string): string =>
-  CHOICES[name]?.[choice]?.label ?? choice[0]!.toUpperCase() + choice.slice(1);
-export const choiceSays = (name: FieldName, choice: string): string => CHOICES[name]?.[choice]?.says ?? '';
+export const choiceLabel = (name: ConfigFieldName, choice: string): string =>
+  CHOICE_TEXTS[name]?.[choice]?.label ?? choice[0]!.toUpperCase() + choice.slice(1);
+export const describeChoice = (name: ConfigFieldName, choice: string): string => CHOICE_TEXTS[name]?.[choice]?.description ?? '';
 
-export interface SliderShape {
+export interface FieldSliderRange {
   readonly min: number;
   readonly max: number;
   readonly step: number;
@@ -92,8 +97,8 @@ export interface SliderShape {
 }
 
 /** Returns the slider range for a numeric field. If the range starts at 0, a logarithmic scale starts at the smallest step. */
-export function sliderShape(name: FieldName): SliderShape {
-  const spec = FIELDS[name];
+export function sliderRangeFor(name: ConfigFieldName): FieldSliderRange {
+  const spec = CONFIG_FIELDS[name];
   if (spec.type !== 'number') return { min: 0, max: 0, step: 1, scale: 'linear' };
   const step = stepOf(spec.unit, spec.min);
   const ratio = spec.max / Math.max(spec.min, step);
@@ -107,8 +112,8 @@ function stepOf(unit: string, min: number): number {
 }
 
 /** Returns each node's sync latency. `own` is true if the node overrides the shared value. */
-export function nodeSyncs(
-  config: Pick<Config, 'nodes' | 'syncMicros' | 'nodeSyncMicros'>,
+export function nodeSyncLatencies(
+  config: Pick<WorldConfig, 'nodes' | 'syncMicros' | 'nodeSyncMicros'>,
   nodes = config.nodes,
 ): readonly { readonly node: number; readonly micros: number; readonly own: boolean }[] {
   return Array.from({ length: nodes }, (_, i) => {
@@ -117,4 +122,5 @@ export function nodeSyncs(
   });
 }
 
-export const isReadBy = (name: FieldName, protocol: ProtocolName): boolean => (FIELDS[name].only ?? protocol) === protocol;
+export const isFieldUsedBy = (name: ConfigFieldName, protocol: ProtocolName): boolean =>
+  (CONFIG_FIELDS[name].only ?? protocol) === protocol;

@@ -1,32 +1,32 @@
 // Validates membership changes and describes each node's membership.
-import { nameOf, type NodeId } from '../../../base/units.ts';
+import { formatAddress, type NodeId } from '../../../base/units.ts';
 import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
 
-type Seen = Pick<Frame, 'nodes' | 'leader' | 'members' | 'log'>;
+type MembershipFrame = Pick<Frame, 'nodes' | 'leader' | 'members' | 'log'>;
 
 /** Returns the members that govern the next slot. */
-export const membersNow = (frame: Seen): readonly NodeId[] => frame.members ?? frame.nodes.map((n) => n.id);
+export const currentMembers = (frame: MembershipFrame): readonly NodeId[] => frame.members ?? frame.nodes.map((n) => n.id);
 
 /** Describes what the leader's pending membership change is waiting for, or returns ''. */
-export function changeUnderWay(frame: Seen): string {
+export function describePendingChange(frame: MembershipFrame): string {
   return frame.nodes.find((n) => n.id === frame.leader?.node)?.change ?? '';
 }
 
 /** Returns the reason that this member list cannot be requested, or ''. */
-export function refuseMembers(chosen: readonly NodeId[], frame: Seen): string {
-  const now = membersNow(frame);
-  if (chosen.length === 0) return 'Nobody is chosen; a cluster has one member at least.';
-  if (chosen.length === now.length && chosen.every((m) => now.includes(m))) return 'These are the members now.';
+export function validateMemberChange(selected: readonly NodeId[], frame: MembershipFrame): string {
+  const current = currentMembers(frame);
+  if (selected.length === 0) return 'Nobody is chosen; a cluster has one member at least.';
+  if (selected.length === current.length && selected.every((m) => current.includes(m))) return 'These are the members now.';
   if (frame.leader === null) return 'Nobody leads; a change of members is asked of the leader.';
-  if (changeUnderWay(frame) !== '') return 'One change at a time: another is under way (M7).';
+  if (describePendingChange(frame) !== '') return 'One change at a time: another is under way (M7).';
   return '';
 }
 
 /** Examples: `member, leads`, `learner: has applied 12 of 40 slots`, `removed`. */
-export function sayMember(n: NodeFrame, frame: Seen): string {
+export function describeMember(n: NodeFrame, frame: MembershipFrame): string {
   if (n.status === 'damaged') return n.disk.full === true ? 'its disk is full: takes no part' : 'its disk cannot be trusted: takes no part';
   const down = n.status === 'up' ? '' : `, ${n.status}`;
-  if (membersNow(frame).includes(n.id)) return `member${n.id === frame.leader?.node ? ', leads' : ''}${down}`;
+  if (currentMembers(frame).includes(n.id)) return `member${n.id === frame.leader?.node ? ', leads' : ''}${down}`;
   if (n.membership === 'removed') return `removed${down}`;
   if (n.membership === 'member')
     return n.unaware === true ? `removed, and has not heard of it${down}` : `a member as soon as its configuration governs${down}`;
@@ -35,7 +35,7 @@ export function sayMember(n: NodeFrame, frame: Seen): string {
 }
 
 /** Returns the members whose disks cannot be trusted, which must not vote again (D8). Full disks are excluded because they can be freed. */
-export const lost = (frame: Seen): readonly NodeId[] =>
-  frame.nodes.filter((n) => n.status === 'damaged' && n.disk.full !== true && membersNow(frame).includes(n.id)).map((n) => n.id);
+export const findLostMembers = (frame: MembershipFrame): readonly NodeId[] =>
+  frame.nodes.filter((n) => n.status === 'damaged' && n.disk.full !== true && currentMembers(frame).includes(n.id)).map((n) => n.id);
 
-export const listMembers = (members: readonly NodeId[]): string => members.map(nameOf).join(' ');
+export const formatMemberList = (members: readonly NodeId[]): string => members.map(formatAddress).join(' ');

@@ -1,24 +1,33 @@
 // One row of the event list. Memoized; the list handles clicks by delegation.
 import { memo } from 'react';
 import { CornerDownLeft } from 'lucide-react';
-import { formatTime, isClient, nameOf } from '../../../base/units.ts';
+import { formatTime, isClient, formatAddress } from '../../../base/units.ts';
 import type { DescribedEvent } from '../../../core/narration/described.ts';
-import { splitAtHits } from './rows.ts';
+import { splitAtMatches } from './rows.ts';
 
 interface EventRowProps {
   readonly item: DescribedEvent;
   readonly shown: boolean;
   readonly later: boolean;
   readonly selected: boolean;
-  readonly lit: boolean;
+  readonly highlighted: boolean;
   /** The event's relation to the selected message, or ''. */
-  readonly part: string;
+  readonly messageRole: string;
   /** Whether this row is the list's tab stop. */
-  readonly stop: boolean;
+  readonly isTabStop: boolean;
   readonly query: string;
 }
 
-export const EventRow = memo(function EventRow({ item, shown, later, selected, lit, part, stop, query }: EventRowProps) {
+export const EventRow = memo(function EventRow({
+  item,
+  shown,
+  later,
+  selected,
+  highlighted,
+  messageRole: part,
+  isTabStop,
+  query,
+}: EventRowProps) {
   const { event, at, actor, interest, rules, cause, causeText } = item;
   return (
     <div
@@ -29,28 +38,28 @@ export const EventRow = memo(function EventRow({ item, shown, later, selected, l
       data-shown={shown || undefined}
       data-later={later || undefined}
       data-selected={selected || undefined}
-      data-lit={lit || part !== '' || undefined}
+      data-lit={highlighted || part !== '' || undefined}
     >
       <button
         type="button"
         className="event-main"
         data-act="select"
-        tabIndex={stop ? 0 : -1}
+        tabIndex={isTabStop ? 0 : -1}
         aria-pressed={selected}
         aria-current={shown ? 'step' : undefined}
       >
         <span className="event-time mono">{formatTime(at)}</span>
         <span className="event-actor" data-node={actor > 0 && !isClient(actor) ? actor : undefined}>
-          {actor === 0 ? '' : nameOf(actor)}
+          {actor === 0 ? '' : formatAddress(actor)}
         </span>
         <span className="event-text">
-          <Sentence text={item.text} query={query} />
+          <HighlightedText text={item.text} query={query} />
         </span>
       </button>
       <div className="event-foot">
         {part !== '' && <span className="event-part">{part}</span>}
         {rules.length > 0 && (
-          <button type="button" className="event-rules mono" data-act="rules" data-rules={rules.join(' ')} tabIndex={stop ? 0 : -1}>
+          <button type="button" className="event-rules mono" data-act="rules" data-rules={rules.join(' ')} tabIndex={isTabStop ? 0 : -1}>
             <span className="unseen">Read rules </span>
             {rules.join(' ')}
           </button>
@@ -58,13 +67,13 @@ export const EventRow = memo(function EventRow({ item, shown, later, selected, l
         {cause !== null && causeText !== '' && (
           <span className="event-cause">
             because of{' '}
-            <button type="button" className="event-link" data-act="cause" data-cause={cause} tabIndex={stop ? 0 : -1}>
+            <button type="button" className="event-link" data-act="cause" data-cause={cause} tabIndex={isTabStop ? 0 : -1}>
               {causeText}
             </button>
           </span>
         )}
         {item.recovered?.map((node) => (
-          <button key={node} type="button" className="event-link" data-act="recovery" data-of={node} tabIndex={stop ? 0 : -1}>
+          <button key={node} type="button" className="event-link" data-act="recovery" data-of={node} tabIndex={isTabStop ? 0 : -1}>
             how n{node} came back
           </button>
         ))}
@@ -74,7 +83,7 @@ export const EventRow = memo(function EventRow({ item, shown, later, selected, l
           type="button"
           className="event-show"
           data-act="seek"
-          tabIndex={stop ? 0 : -1}
+          tabIndex={isTabStop ? 0 : -1}
           aria-label={`Show the moment of event ${event}`}
         >
           <CornerDownLeft className="kit-icon" aria-hidden />
@@ -85,7 +94,7 @@ export const EventRow = memo(function EventRow({ item, shown, later, selected, l
   );
 });
 
-function Sentence({ text, query }: { readonly text: string; readonly query: string }) {
+function HighlightedText({ text, query }: { readonly text: string; readonly query: string }) {
   if (query === '') return text;
-  return splitAtHits(text, query).map((part, i) => (i % 2 === 1 ? <mark key={i}>{part}</mark> : part));
+  return splitAtMatches(text, query).map((part, i) => (i % 2 === 1 ? <mark key={i}>{part}</mark> : part));
 }

@@ -1,24 +1,24 @@
 // Event list filters: text, notable or all, actor and topics. Topics are collapsed by default.
 import { memo, useState } from 'react';
 import { SlidersHorizontal, X } from 'lucide-react';
-import { nameOf, type Address } from '../../../base/units.ts';
-import { useChoices } from '../../state/choices.ts';
+import { formatAddress, type Address } from '../../../base/units.ts';
+import { useUiState } from '../../state/choices.ts';
 import type { EventFilter } from '../../../runtime/host/protocol.ts';
 import { Button, IconButton } from '../../kit/Button.tsx';
 import { Segmented, Select } from '../../kit/Choose.tsx';
 import { TextField } from '../../kit/Field.tsx';
-import { InTerms } from '../../kit/InTerms.tsx';
+import { ProtocolText } from '../../kit/InTerms.tsx';
 import { KeyHint } from '../../kit/KeyHint.tsx';
-import { NO_FILTER, TOPICS } from './filter.ts';
+import { DEFAULT_EVENT_FILTER, EVENT_TOPIC_LABELS } from './filter.ts';
 
-export function setFilter(change: Partial<EventFilter>): void {
-  useChoices.setState((c) => {
+export function setEventFilter(change: Partial<EventFilter>): void {
+  useUiState.setState((c) => {
     c.eventFilter = { ...c.eventFilter, ...change, topics: [...(change.topics ?? c.eventFilter.topics)] };
   });
 }
 
-export function FilterText() {
-  const text = useChoices((c) => c.eventFilter.text);
+export function EventSearchField() {
+  const text = useUiState((c) => c.eventFilter.text);
   return (
     <div className="events-filter">
       <TextField
@@ -28,30 +28,30 @@ export function FilterText() {
         data-key-target="filter"
         maxLength={80}
         value={text}
-        onChange={(e) => setFilter({ text: e.target.value })}
+        onChange={(e) => setEventFilter({ text: e.target.value })}
         onKeyDown={(e) => {
           if (e.key === 'Escape' && text !== '') {
-            setFilter({ text: '' });
+            setEventFilter({ text: '' });
             e.preventDefault();
           }
         }}
       />
       {text === '' ? (
-        <KeyHint of="filter" />
+        <KeyHint shortcut="filter" />
       ) : (
-        <IconButton icon={X} label="Clear the text" look="quiet" size="sm" onClick={() => setFilter({ text: '' })} />
+        <IconButton icon={X} label="Clear the text" variant="quiet" size="sm" onClick={() => setEventFilter({ text: '' })} />
       )}
     </div>
   );
 }
 
 /** Memoized because its menu renders an item for each node and client, even when closed. */
-export const FilterBar = memo(function FilterBar({ actors }: { readonly actors: readonly Address[] }) {
-  const filter = useChoices((c) => c.eventFilter);
+export const EventFilterBar = memo(function EventFilterBar({ actors }: { readonly actors: readonly Address[] }) {
+  const filter = useUiState((c) => c.eventFilter);
   const [open, setOpen] = useState(false);
-  const shown = open ? TOPICS : TOPICS.filter(([t]) => filter.topics.includes(t));
-  const toggle = (topic: (typeof TOPICS)[number][0]): void =>
-    setFilter({ topics: filter.topics.includes(topic) ? filter.topics.filter((t) => t !== topic) : [...filter.topics, topic] });
+  const shown = open ? EVENT_TOPIC_LABELS : EVENT_TOPIC_LABELS.filter(([t]) => filter.topics.includes(t));
+  const toggle = (topic: (typeof EVENT_TOPIC_LABELS)[number][0]): void =>
+    setEventFilter({ topics: filter.topics.includes(topic) ? filter.topics.filter((t) => t !== topic) : [...filter.topics, topic] });
   return (
     <div className="events-bar">
       <div className="events-bar-line">
@@ -63,18 +63,18 @@ export const FilterBar = memo(function FilterBar({ actors }: { readonly actors: 
             { value: 'notable', label: 'Notable' },
             { value: 'all', label: 'All' },
           ]}
-          onChange={(value) => setFilter({ notableOnly: value === 'notable' })}
+          onChange={(value) => setEventFilter({ notableOnly: value === 'notable' })}
         />
         <Select
           bare
           label="Whose events"
           value={String(filter.actor)}
-          options={[{ value: '0', label: 'Anyone' }, ...actors.map((a) => ({ value: String(a), label: nameOf(a) }))]}
-          onChange={(value) => setFilter({ actor: Number(value) })}
+          options={[{ value: '0', label: 'Anyone' }, ...actors.map((a) => ({ value: String(a), label: formatAddress(a) }))]}
+          onChange={(value) => setEventFilter({ actor: Number(value) })}
         />
         <Button
           size="sm"
-          look="quiet"
+          variant="quiet"
           icon={SlidersHorizontal}
           aria-label={filter.topics.length > 0 ? `Topics (${filter.topics.length})` : 'Topics'}
           aria-expanded={open}
@@ -84,7 +84,12 @@ export const FilterBar = memo(function FilterBar({ actors }: { readonly actors: 
           {filter.topics.length > 0 && ` (${filter.topics.length})`}
         </Button>
         {(filter.actor !== 0 || filter.topics.length > 0) && (
-          <Button size="sm" look="quiet" icon={X} onClick={() => setFilter({ ...NO_FILTER, notableOnly: filter.notableOnly })}>
+          <Button
+            size="sm"
+            variant="quiet"
+            icon={X}
+            onClick={() => setEventFilter({ ...DEFAULT_EVENT_FILTER, notableOnly: filter.notableOnly })}
+          >
             Clear
           </Button>
         )}
@@ -99,7 +104,7 @@ export const FilterBar = memo(function FilterBar({ actors }: { readonly actors: 
               aria-pressed={filter.topics.includes(topic)}
               onClick={() => toggle(topic)}
             >
-              <InTerms>{label}</InTerms>
+              <ProtocolText>{label}</ProtocolText>
             </button>
           ))}
         </div>

@@ -1,32 +1,32 @@
 // Renders each kind of row in the event list, and the button that resumes following the playhead.
 import { ArrowUp, LocateFixed } from 'lucide-react';
 import { formatTime } from '../../../base/units.ts';
-import { useChoices } from '../../state/choices.ts';
+import { useUiState } from '../../state/choices.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { Button } from '../../kit/Button.tsx';
 import { formatCount } from '../../kit/format.ts';
 import { EventRow } from './EventRow.tsx';
-import { MAX_FRUITLESS, type EventFeed, type Stretch } from './feed.ts';
-import type { Follow } from './follow.ts';
+import { MAX_EMPTY_PAGES, type EventFeed, type LoadedEventRange } from './feed.ts';
+import type { FollowPlayheadState } from './follow.ts';
 import type { EventListRow } from './rows.ts';
-import { partIn, type Way } from './way.ts';
+import { describeMessageRole, type MessagePath } from './way.ts';
 
-interface RowProps {
+interface EventListItemProps {
   readonly row: EventListRow;
-  readonly stop: number | null;
-  readonly stretch: Stretch;
+  readonly tabStop: number | null;
+  readonly range: LoadedEventRange;
   readonly feed: EventFeed;
   /** Events that sent and ended the selected message. */
-  readonly way: Way;
+  readonly messagePath: MessagePath;
   /** Expands the rows collapsed after this event. */
   readonly onOpen: (first: number) => void;
 }
 
-export function Row({ row, stop, stretch, feed, way, onOpen }: RowProps) {
+export function EventListItem({ row, tabStop, range, feed, messagePath, onOpen }: EventListItemProps) {
   const item = row.type === 'event' ? row.item : null;
-  const lit = useChoices((c) => item !== null && item.command !== '' && item.command === c.hoverCommand);
-  const selected = useChoices((c) => item !== null && c.selection?.kind === 'event' && c.selection.event === item.event);
-  const query = useChoices((c) => c.eventFilter.text.trim());
+  const highlighted = useUiState((c) => item !== null && item.command !== '' && item.command === c.hoverCommand);
+  const selected = useUiState((c) => item !== null && c.selection?.kind === 'event' && c.selection.event === item.event);
+  const query = useUiState((c) => c.eventFilter.text.trim());
   if (row.type === 'event')
     return (
       <EventRow
@@ -34,9 +34,9 @@ export function Row({ row, stop, stretch, feed, way, onOpen }: RowProps) {
         shown={row.shown}
         later={row.later}
         selected={selected}
-        lit={lit}
-        part={partIn(way, row.item)}
-        stop={stop === row.item.event}
+        highlighted={highlighted}
+        messageRole={describeMessageRole(messagePath, row.item)}
+        isTabStop={tabStop === row.item.event}
         query={query}
       />
     );
@@ -48,13 +48,13 @@ export function Row({ row, stop, stretch, feed, way, onOpen }: RowProps) {
         </button>
       </div>
     );
-  return row.type === 'moment' ? <MomentLine /> : <End stretch={stretch} feed={feed} />;
+  return row.type === 'moment' ? <PlayheadRow /> : <ListEnd range={range} feed={feed} />;
 }
 
 /** Marks the playhead when it lies between two listed events. */
-function MomentLine() {
+function PlayheadRow() {
   const frame = useRunState((s) => s.frame);
-  const still = useRunState((s) => !s.playing);
+  const paused = useRunState((s) => !s.playing);
   if (frame === null) return null;
   return (
     <div className="events-moment" data-shown="">
@@ -62,27 +62,27 @@ function MomentLine() {
       <span className="event-actor">
         <LocateFixed className="kit-icon" aria-label="shown" />
       </span>
-      <span className="event-text">{still ? frame.sentence : `event ${formatCount(frame.event - 1)}`}</span>
+      <span className="event-text">{paused ? frame.sentence : `event ${formatCount(frame.event - 1)}`}</span>
     </div>
   );
 }
 
-function End({ stretch, feed }: { readonly stretch: Stretch; readonly feed: EventFeed }) {
-  if (stretch.error !== '')
+function ListEnd({ range, feed }: { readonly range: LoadedEventRange; readonly feed: EventFeed }) {
+  if (range.error !== '')
     return (
       <div className="events-end">
-        {stretch.error}
-        <Button size="sm" onClick={() => feed.earlier(true)}>
+        {range.error}
+        <Button size="sm" onClick={() => feed.loadEarlierPage(true)}>
           Ask again
         </Button>
       </div>
     );
-  if (stretch.low <= 0) return <div className="events-end">The run begins here.</div>;
-  if (stretch.fruitless < MAX_FRUITLESS) return <div className="events-end">Loading earlier events</div>;
+  if (range.low <= 0) return <div className="events-end">The run begins here.</div>;
+  if (range.emptyPages < MAX_EMPTY_PAGES) return <div className="events-end">Loading earlier events</div>;
   return (
     <div className="events-end">
-      Searched back to event {formatCount(stretch.low)}.
-      <Button size="sm" onClick={() => feed.earlier(true)}>
+      Searched back to event {formatCount(range.low)}.
+      <Button size="sm" onClick={() => feed.loadEarlierPage(true)}>
         Search further
       </Button>
     </div>
@@ -90,9 +90,9 @@ function End({ stretch, feed }: { readonly stretch: Stretch; readonly feed: Even
 }
 
 /** Button that returns to the newest event, or to the playhead, after the user has scrolled away. */
-export function WayBack({ stretch, follow }: { readonly stretch: Stretch; readonly follow: Follow }) {
+export function ResumeFollowButton({ range, follow }: { readonly range: LoadedEventRange; readonly follow: FollowPlayheadState }) {
   const live = useRunState((s) => s.live);
-  const newer = useRunState((s) => Math.max(s.run?.tipEvent ?? 0, s.frame?.event ?? 0) - stretch.high);
+  const newer = useRunState((s) => Math.max(s.run?.tipEvent ?? 0, s.frame?.event ?? 0) - range.high);
   return (
     <Button className="events-back" size="sm" icon={live ? ArrowUp : LocateFixed} onClick={() => follow.set(true)}>
       {!live ? 'The moment shown' : newer > 0 ? `${formatCount(newer)} newer events` : 'Newest'}

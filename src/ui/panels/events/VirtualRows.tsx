@@ -2,48 +2,48 @@
 import { useMemo, useRef, useState } from 'react';
 import { formatTime } from '../../../base/units.ts';
 import { hoverCommand } from '../../state/actions.ts';
-import { useChoices } from '../../state/choices.ts';
+import { useUiState } from '../../state/choices.ts';
 import { useRunState } from '../../state/run-state.ts';
-import type { EventFeed, Stretch } from './feed.ts';
-import { asksForSomething } from './filter.ts';
-import type { Follow } from './follow.ts';
-import { onRowClick, onRowKey, type RowActs } from './row-acts.ts';
-import { Row, WayBack } from './RowParts.tsx';
-import { foldRows, makeRows, type EventListRow, type EventListRows } from './rows.ts';
-import { useMoreNearEnds, useRowScroller, useShownInSight } from './use-list-scroll.ts';
-import { useSelectedEvent, useWantedInSight, type Wanted } from './wanted.ts';
-import { useWay } from './way.ts';
+import type { EventFeed, LoadedEventRange } from './feed.ts';
+import { isFilterActive } from './filter.ts';
+import type { FollowPlayheadState } from './follow.ts';
+import { handleEventRowClick, handleEventRowKey, type EventRowActions } from './row-acts.ts';
+import { EventListItem, ResumeFollowButton } from './RowParts.tsx';
+import { collapseEventRows, buildEventRows, type EventListRow, type EventListRows } from './rows.ts';
+import { useLoadMoreEvents, useEventVirtualizer, useKeepPlayheadVisible } from './use-list-scroll.ts';
+import { useSelectedEvent, useScrollToTargetEvent, type EventScrollTarget } from './wanted.ts';
+import { useSelectedMessagePath } from './way.ts';
 
-interface VirtualRowsProps {
+interface VirtualEventRowsProps {
   readonly feed: EventFeed;
-  readonly stretch: Stretch;
-  readonly follow: Follow;
-  readonly wanted: Wanted;
+  readonly range: LoadedEventRange;
+  readonly follow: FollowPlayheadState;
+  readonly scrollTarget: EventScrollTarget;
 }
 
-export function VirtualRows({ feed, stretch, follow, wanted }: VirtualRowsProps) {
+export function VirtualEventRows({ feed, range, follow, scrollTarget }: VirtualEventRowsProps) {
   const [open, setOpen] = useState<ReadonlySet<number>>(new Set());
-  const { rows, shownAt } = useRows(stretch, open);
+  const { rows, playheadIndex: shownAt } = useRows(range, open);
   const box = useRef<HTMLDivElement>(null);
   const [active, setActive] = useState<number | null>(null);
-  const activeAt = active === null ? -1 : placeOf(rows, active);
-  const virtual = useRowScroller(box, rows, follow.follows, activeAt);
+  const activeAt = active === null ? -1 : indexOfEvent(rows, active);
+  const virtual = useEventVirtualizer(box, rows, follow.follows, activeAt);
   const total = virtual.getTotalSize();
-  useShownInSight(virtual, box, shownAt, follow.follows, `${total} ${shownAt} ${stretch.high}`);
-  useMoreNearEnds(virtual, feed, stretch, rows.length, follow.follows);
-  const led = useRef<number | null>(null);
-  useWantedInSight(wanted, { virtual, rows, feed, stretch, follow, led });
-  const way = useWay();
+  useKeepPlayheadVisible(virtual, box, shownAt, follow.follows, `${total} ${shownAt} ${range.high}`);
+  useLoadMoreEvents(virtual, feed, range, rows.length, follow.follows);
+  const jumpedTo = useRef<number | null>(null);
+  useScrollToTargetEvent(scrollTarget, { virtual, rows, feed, stretch: range, follow, jumpedTo });
+  const messagePath = useSelectedMessagePath();
   const digits = useRunState((s) => formatTime(s.run?.tipAt ?? s.frame?.at ?? 0).length);
-  const stop = activeAt >= 0 ? active : firstEvent(rows, Math.max(0, shownAt));
-  const acts: RowActs = {
+  const tabStop = activeAt >= 0 ? active : firstEvent(rows, Math.max(0, shownAt));
+  const actions: EventRowActions = {
     follow: (event) => {
-      led.current = event;
+      jumpedTo.current = event;
       follow.set(true);
     },
     activate: setActive,
     moveTo: (event, by) => {
-      const to = nextEvent(rows, placeOf(rows, event), by);
+      const to = nextEvent(rows, indexOfEvent(rows, event), by);
       if (to === null) return;
       follow.set(false);
       setActive(to.event);
@@ -59,14 +59,14 @@ export function VirtualRows({ feed, stretch, follow, wanted }: VirtualRowsProps)
         ref={box}
         className="events-scroll"
         // Make the container focusable for keyboard scrolling if no row is.
-        tabIndex={stop === null ? 0 : undefined}
-        onWheel={follow.byHand}
-        onTouchMove={follow.byHand}
-        onPointerDown={(e) => e.target === e.currentTarget && follow.byHand()}
-        onPointerMove={(e) => e.target === e.currentTarget && e.buttons > 0 && follow.byHand()}
-        onScroll={(e) => follow.wasByHand() && follow.set(isAtNewest(e.currentTarget, stretch))}
-        onKeyDown={(e) => onRowKey(acts, e)}
-        onClick={(e) => onRowClick(acts, e)}
+        tabIndex={tabStop === null ? 0 : undefined}
+        onWheel={follow.markUserScroll}
+        onTouchMove={follow.markUserScroll}
+        onPointerDown={(e) => e.target === e.currentTarget && follow.markUserScroll()}
+        onPointerMove={(e) => e.target === e.currentTarget && e.buttons > 0 && follow.markUserScroll()}
+        onScroll={(e) => follow.wasUserScroll() && follow.set(isAtNewest(e.currentTarget, range))}
+        onKeyDown={(e) => handleEventRowKey(actions, e)}
+        onClick={(e) => handleEventRowClick(actions, e)}
         onPointerOver={(e) => hoverCommand((e.target as Element).closest<HTMLElement>('[data-event]')?.dataset['command'] ?? '')}
         onPointerLeave={() => hoverCommand('')}
       >
@@ -81,46 +81,46 @@ export function VirtualRows({ feed, stretch, follow, wanted }: VirtualRowsProps)
               aria-setsize={-1}
               aria-posinset={item.index + 1}
             >
-              <Row
+              <EventListItem
                 row={rows[item.index]!}
-                stop={stop}
-                stretch={stretch}
+                tabStop={tabStop}
+                range={range}
                 feed={feed}
-                way={way}
+                messagePath={messagePath}
                 onOpen={(first) => setOpen(new Set([...open, first]))}
               />
             </li>
           ))}
         </ol>
       </div>
-      {!follow.follows && <WayBack stretch={stretch} follow={follow} />}
+      {!follow.follows && <ResumeFollowButton range={range} follow={follow} />}
     </div>
   );
 }
 
 /** Builds the rows for the current playhead position. */
-function useRows(stretch: Stretch, open: ReadonlySet<number>): EventListRows {
+function useRows(range: LoadedEventRange, open: ReadonlySet<number>): EventListRows {
   const shown = useRunState((s) => (s.frame?.event ?? 0) - 1);
   const live = useRunState((s) => s.live);
   const playing = useRunState((s) => s.playing);
   // Search results omit the playhead row, which is not a match.
-  const searching = useChoices((c) => asksForSomething(c.eventFilter));
-  const still = !playing && !searching;
+  const searching = useUiState((c) => isFilterActive(c.eventFilter));
+  const showPlayhead = !playing && !searching;
   const selected = useSelectedEvent();
   return useMemo(() => {
-    const { rows, shownAt } = makeRows(stretch, shown, live, still);
-    const folded = foldRows(rows, selected, open);
-    return { rows: folded, shownAt: shownAt < 0 ? shownAt : folded.indexOf(rows[shownAt]!) };
-  }, [stretch, shown, live, still, selected, open]);
+    const { rows, playheadIndex: shownAt } = buildEventRows(range, shown, live, showPlayhead);
+    const folded = collapseEventRows(rows, selected, open);
+    return { rows: folded, playheadIndex: shownAt < 0 ? shownAt : folded.indexOf(rows[shownAt]!) };
+  }, [range, shown, live, showPlayhead, selected, open]);
 }
 
 /** Whether the list is scrolled to the top of a live run, with the newest events loaded. */
-function isAtNewest(box: HTMLElement, stretch: Stretch): boolean {
+function isAtNewest(box: HTMLElement, range: LoadedEventRange): boolean {
   const { run, frame, live } = useRunState.getState();
-  return box.scrollTop < 4 && live && stretch.high >= Math.max(run?.tipEvent ?? 0, frame?.event ?? 0) - 1;
+  return box.scrollTop < 4 && live && range.high >= Math.max(run?.tipEvent ?? 0, frame?.event ?? 0) - 1;
 }
 
-const placeOf = (rows: readonly EventListRow[], event: number): number =>
+const indexOfEvent = (rows: readonly EventListRow[], event: number): number =>
   rows.findIndex((r) => r.type === 'event' && r.item.event === event);
 
 function nextEvent(rows: readonly EventListRow[], place: number, by: 1 | -1): { readonly event: number; readonly place: number } | null {

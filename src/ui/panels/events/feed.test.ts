@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { DescribedEvent } from '../../../core/narration/described.ts';
 import type { EventFilter } from '../../../runtime/host/protocol.ts';
-import { AHEAD, EventFeed, FAR, MAX_ITEMS, PAGE, type Aim } from './feed.ts';
+import { LOOKAHEAD_EVENTS, EventFeed, RELOAD_DISTANCE_EVENTS, MAX_LOADED_EVENTS, EVENT_PAGE_SIZE, type EventFeedTarget } from './feed.ts';
 
 const FILTER: EventFilter = { text: '', topics: [], actor: 0, notableOnly: false };
 
@@ -24,9 +24,9 @@ function event(number: number): DescribedEvent {
 
 /** Fakes a run in which one of every `every` events matches. Each query scans at most `budget` events. */
 function makeRun(every: number, budget = 5000) {
-  const asked: number[] = [];
+  const queries: number[] = [];
   const find = async (_: EventFilter, before: number, limit: number) => {
-    asked.push(before);
+    queries.push(before);
     const events: DescribedEvent[] = [];
     let at = before;
     while (at > 0 && at > before - budget && events.length < limit) {
@@ -35,130 +35,137 @@ function makeRun(every: number, budget = 5000) {
     }
     return { events, searchedBackTo: at, done: at === 0 };
   };
-  return { feed: new EventFeed(find), asked };
+  return { feed: new EventFeed(find), asked: queries };
 }
 
 const settle = async (): Promise<void> => {
   for (let i = 0; i < 60; i++) await Promise.resolve();
 };
-const aim = (part: Partial<Aim>): Aim => ({ key: 'a', filter: FILTER, tip: 1000, shown: 999, follows: true, ...part });
+const makeTarget = (part: Partial<EventFeedTarget>): EventFeedTarget => ({
+  key: 'a',
+  filter: FILTER,
+  tip: 1000,
+  shown: 999,
+  follows: true,
+  ...part,
+});
 
 /** Asserts that the feed holds exactly the matches in [low, high), newest first. */
-function expectWhole(feed: EventFeed, every: number): void {
+function expectComplete(feed: EventFeed, every: number): void {
   const { items, low, high } = feed.stretch;
-  const wanted: number[] = [];
-  for (let n = high - 1; n >= low; n--) if (n % every === 0) wanted.push(n);
-  expect(items.map((i) => i.event)).toEqual(wanted);
+  const expected: number[] = [];
+  for (let n = high - 1; n >= low; n--) if (n % every === 0) expected.push(n);
+  expect(items.map((i) => i.event)).toEqual(expected);
 }
 
 describe('event feed', () => {
   test('loads a distant event, and does not reload for one already loaded', async () => {
-    const { feed, asked } = makeRun(1);
-    feed.aim(aim({ follows: false }));
+    const { feed, asked: queries } = makeRun(1);
+    feed.setTarget(makeTarget({ follows: false }));
     await settle();
-    feed.reach(200);
+    feed.loadAround(200);
     await settle();
     expect(feed.stretch.items.some((i) => i.event === 200)).toBe(true);
-    expectWhole(feed, 1);
-    const before = asked.length;
-    feed.reach(201);
+    expectComplete(feed, 1);
+    const before = queries.length;
+    feed.loadAround(201);
     await settle();
-    expect(asked.length).toBe(before);
+    expect(queries.length).toBe(before);
   });
 
   test('starts at the tip and pages backward', async () => {
     const { feed } = makeRun(1);
-    feed.aim(aim({}));
+    feed.setTarget(makeTarget({}));
     await settle();
-    expect(feed.stretch).toMatchObject({ high: 1000, low: 1000 - PAGE, loading: 'none' });
-    feed.earlier();
+    expect(feed.stretch).toMatchObject({ high: 1000, low: 1000 - EVENT_PAGE_SIZE, loading: 'none' });
+    feed.loadEarlierPage();
     await settle();
-    expect(feed.stretch.low).toBe(1000 - 2 * PAGE);
-    expectWhole(feed, 1);
+    expect(feed.stretch.low).toBe(1000 - 2 * EVENT_PAGE_SIZE);
+    expectComplete(feed, 1);
   });
 
   test('extends at the tip without gaps as the run advances', async () => {
     const { feed } = makeRun(3);
-    feed.aim(aim({}));
+    feed.setTarget(makeTarget({}));
     await settle();
     for (const tip of [1010, 1400, 2900]) {
-      feed.aim(aim({ tip, shown: tip - 1 }));
+      feed.setTarget(makeTarget({ tip, shown: tip - 1 }));
       await settle();
       expect(feed.stretch.high).toBe(tip);
-      expectWhole(feed, 3);
+      expectComplete(feed, 3);
     }
   });
 
   test('reloads after a long jump', async () => {
     const { feed } = makeRun(1);
-    feed.aim(aim({}));
+    feed.setTarget(makeTarget({}));
     await settle();
-    feed.aim(aim({ tip: 1000 + FAR * 4, shown: 999 + FAR * 4 }));
+    feed.setTarget(makeTarget({ tip: 1000 + RELOAD_DISTANCE_EVENTS * 4, shown: 999 + RELOAD_DISTANCE_EVENTS * 4 }));
     await settle();
-    expect(feed.stretch.high).toBe(1000 + FAR * 4);
-    expectWhole(feed, 1);
+    expect(feed.stretch.high).toBe(1000 + RELOAD_DISTANCE_EVENTS * 4);
+    expectComplete(feed, 1);
   });
 
   test('also loads events after the playhead when it is in the past', async () => {
     const { feed } = makeRun(1);
-    feed.aim(aim({ shown: 300 }));
+    feed.setTarget(makeTarget({ shown: 300 }));
     await settle();
-    expect(feed.stretch.high).toBe(301 + AHEAD);
+    expect(feed.stretch.high).toBe(301 + LOOKAHEAD_EVENTS);
     expect(feed.stretch.items.some((i) => i.event === 300)).toBe(true);
-    feed.later();
+    feed.loadLaterPage();
     await settle();
-    expect(feed.stretch.high).toBeGreaterThan(301 + AHEAD);
-    expectWhole(feed, 1);
+    expect(feed.stretch.high).toBeGreaterThan(301 + LOOKAHEAD_EVENTS);
+    expectComplete(feed, 1);
   });
 
   test('does not update while the user has scrolled away', async () => {
     const { feed } = makeRun(1);
-    feed.aim(aim({}));
+    feed.setTarget(makeTarget({}));
     await settle();
     const before = feed.stretch.items;
-    feed.aim(aim({ tip: 1500, shown: 1499, follows: false }));
+    feed.setTarget(makeTarget({ tip: 1500, shown: 1499, follows: false }));
     await settle();
     expect(feed.stretch.items).toBe(before);
   });
 
   test('reloads when the filter or branch changes or the run gets shorter', async () => {
-    const { feed, asked } = makeRun(1);
-    feed.aim(aim({}));
+    const { feed, asked: queries } = makeRun(1);
+    feed.setTarget(makeTarget({}));
     await settle();
-    feed.aim(aim({ key: 'b', follows: false }));
+    feed.setTarget(makeTarget({ key: 'b', follows: false }));
     await settle();
-    feed.aim(aim({ key: 'b', tip: 500, shown: 499 }));
+    feed.setTarget(makeTarget({ key: 'b', tip: 500, shown: 499 }));
     await settle();
-    expect(asked).toEqual([1000, 1000, 500]);
+    expect(queries).toEqual([1000, 1000, 500]);
     expect(feed.stretch.high).toBe(500);
   });
 
   test('counts consecutive empty pages, and resets the count on retry', async () => {
     const { feed } = makeRun(100_000, 100);
-    feed.aim(aim({}));
+    feed.setTarget(makeTarget({}));
     await settle();
-    feed.earlier();
+    feed.loadEarlierPage();
     await settle();
-    expect(feed.stretch).toMatchObject({ items: [], fruitless: 2, low: 800 });
-    feed.earlier(true);
+    expect(feed.stretch).toMatchObject({ items: [], emptyPages: 2, low: 800 });
+    feed.loadEarlierPage(true);
     await settle();
-    expect(feed.stretch).toMatchObject({ fruitless: 1, low: 700 });
+    expect(feed.stretch).toMatchObject({ emptyPages: 1, low: 700 });
   });
 
   test('stays within its size limit in both directions', async () => {
     const { feed } = makeRun(1);
-    feed.aim(aim({ tip: 10_000, shown: 9_999 }));
+    feed.setTarget(makeTarget({ tip: 10_000, shown: 9_999 }));
     await settle();
     for (let i = 0; i < 40; i++) {
-      feed.earlier();
+      feed.loadEarlierPage();
       await settle();
     }
-    expect(feed.stretch.items.length).toBe(MAX_ITEMS);
-    expectWhole(feed, 1);
-    feed.later();
+    expect(feed.stretch.items.length).toBe(MAX_LOADED_EVENTS);
+    expectComplete(feed, 1);
+    feed.loadLaterPage();
     await settle();
-    expect(feed.stretch.items.length).toBe(MAX_ITEMS);
-    expectWhole(feed, 1);
+    expect(feed.stretch.items.length).toBe(MAX_LOADED_EVENTS);
+    expectComplete(feed, 1);
   });
 
   test('keeps an error until a retry succeeds', async () => {
@@ -167,11 +174,11 @@ describe('event feed', () => {
       if (fails) throw new Error('The engine was stopped before it answered.');
       return { events: [event(3)], searchedBackTo: 3, done: true };
     });
-    feed.aim(aim({ tip: 4, shown: 3 }));
+    feed.setTarget(makeTarget({ tip: 4, shown: 3 }));
     await settle();
     expect(feed.stretch.error).toBe('The engine was stopped before it answered.');
     fails = false;
-    feed.aim(aim({ tip: 4, shown: 3 }));
+    feed.setTarget(makeTarget({ tip: 4, shown: 3 }));
     await settle();
     expect(feed.stretch).toMatchObject({ error: '', low: 0, high: 4 });
   });

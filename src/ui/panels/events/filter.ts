@@ -1,11 +1,11 @@
 // Topic labels and status text for the event filter.
-import { nameOf } from '../../../base/units.ts';
+import { formatAddress } from '../../../base/units.ts';
 import type { EventTopic } from '../../../core/narration/described.ts';
 import type { EventFilter } from '../../../runtime/host/protocol.ts';
 import { formatCount } from '../../kit/format.ts';
-import type { Stretch } from './feed.ts';
+import type { LoadedEventRange } from './feed.ts';
 
-export const TOPICS: readonly (readonly [EventTopic, string])[] = [
+export const EVENT_TOPIC_LABELS: readonly (readonly [EventTopic, string])[] = [
   ['election', 'Elections'],
   ['phase1', 'Phase 1'],
   ['phase2', 'Phase 2'],
@@ -24,16 +24,16 @@ export const TOPICS: readonly (readonly [EventTopic, string])[] = [
   ['violation', 'Violations'],
 ];
 
-export const NO_FILTER: EventFilter = { text: '', topics: [], actor: 0, notableOnly: true };
+export const DEFAULT_EVENT_FILTER: EventFilter = { text: '', topics: [], actor: 0, notableOnly: true };
 
 /** Whether the filter has a text, topic or actor condition. */
-export const asksForSomething = (f: EventFilter): boolean => f.text.trim() !== '' || f.topics.length > 0 || f.actor !== 0;
+export const isFilterActive = (f: EventFilter): boolean => f.text.trim() !== '' || f.topics.length > 0 || f.actor !== 0;
 
-export const filterKey = (f: EventFilter): string =>
+export const eventFilterKey = (f: EventFilter): string =>
   JSON.stringify([f.text.trim().toLowerCase(), [...f.topics].sort(), f.actor, f.notableOnly]);
 
 /** Describes the match count and the searched range, such as `3 found in the whole run`. */
-export function sayFound({ items, low, high }: Pick<Stretch, 'items' | 'low' | 'high'>, tip: number): string {
+export function describeMatchCount({ items, low, high }: Pick<LoadedEventRange, 'items' | 'low' | 'high'>, tip: number): string {
   const found = items.length === 0 ? 'None found' : `${formatCount(items.length)} found`;
   if (low <= 0 && high >= tip) return `${found} in the whole run`;
   if (high >= tip) return `${found}, searched back to event ${formatCount(low)}`;
@@ -41,12 +41,12 @@ export function sayFound({ items, low, high }: Pick<Stretch, 'items' | 'low' | '
 }
 
 /** Describes the filter as a noun phrase, such as `notable events of n3`. */
-export function sayFilter(f: EventFilter): string {
+export function describeEventFilter(f: EventFilter): string {
   const parts: string[] = [];
   if (f.text.trim() !== '') parts.push(`with “${f.text.trim()}”`);
   if (f.topics.length > 0) parts.push(`about ${f.topics.map((t) => labelOf(t).toLowerCase()).join(' or ')}`);
-  if (f.actor !== 0) parts.push(`of ${nameOf(f.actor)}`);
+  if (f.actor !== 0) parts.push(`of ${formatAddress(f.actor)}`);
   return `${f.notableOnly ? 'notable events' : 'events'}${parts.length === 0 ? '' : ` ${parts.join(', ')}`}`;
 }
 
-const labelOf = (topic: EventTopic): string => TOPICS.find(([t]) => t === topic)?.[1] ?? topic;
+const labelOf = (topic: EventTopic): string => EVENT_TOPIC_LABELS.find(([t]) => t === topic)?.[1] ?? topic;

@@ -2,24 +2,24 @@
 // button resumes it.
 import { useCallback, useMemo, useRef, useState } from 'react';
 
-export interface Follow {
+export interface FollowPlayheadState {
   readonly follows: boolean;
   readonly set: (follows: boolean) => void;
   /** Records wheel, scroll bar or key input, so that the next scroll counts as manual. */
-  readonly byHand: () => void;
+  readonly markUserScroll: () => void;
   /** Whether the user caused the latest scroll. */
-  readonly wasByHand: () => boolean;
+  readonly wasUserScroll: () => boolean;
 }
 
 /** A scroll counts as manual if it occurs within this time after user input. */
-const HAND_MILLIS = 400;
+const USER_SCROLL_WINDOW_MS = 400;
 
-export function useFollow(): Follow {
+export function useFollowPlayhead(): FollowPlayheadState {
   const [follows, set] = useState(true);
   const last = useRef(Number.NEGATIVE_INFINITY);
-  const byHand = useCallback(() => {
+  const markUserScroll = useCallback(() => {
     last.current = performance.now();
   }, []);
-  const wasByHand = useCallback(() => performance.now() - last.current < HAND_MILLIS, []);
-  return useMemo(() => ({ follows, set, byHand, wasByHand }), [follows, byHand, wasByHand]);
+  const wasUserScroll = useCallback(() => performance.now() - last.current < USER_SCROLL_WINDOW_MS, []);
+  return useMemo(() => ({ follows, set, markUserScroll, wasUserScroll }), [follows, markUserScroll, wasUserScroll]);
 }

@@ -1,9 +1,9 @@
 // Click and key handlers for event list rows.
 import type { KeyboardEvent, MouseEvent } from 'react';
-import { seek, select, showRecovery } from '../../state/actions.ts';
-import { openRules } from '../../state/choices.ts';
+import { seek, selectItem, showRecovery } from '../../state/actions.ts';
+import { openRulesDialog } from '../../state/choices.ts';
 
-export interface RowActs {
+export interface EventRowActions {
   /** Makes the list follow the playhead, which is about to move to this event. */
   readonly follow: (event: number) => void;
   /** Makes this row the tab stop. */
@@ -12,33 +12,33 @@ export interface RowActs {
 }
 
 /** Selects the event and seeks to just after it. */
-function show({ follow }: RowActs, event: number): void {
-  select({ kind: 'event', event });
+function jumpToEvent({ follow }: EventRowActions, event: number): void {
+  selectItem({ kind: 'event', event });
   follow(event);
   void seek(event + 1);
 }
 
-export function onRowClick(acts: RowActs, e: MouseEvent): void {
+export function handleEventRowClick(actions: EventRowActions, e: MouseEvent): void {
   const target = e.target as Element;
   const row = target.closest<HTMLElement>('[data-event]');
   if (row === null) return;
   const event = Number(row.dataset['event']);
-  const act = target.closest<HTMLElement>('[data-act]');
-  acts.activate(event);
-  if (act?.dataset['act'] === 'cause') show(acts, Number(act.dataset['cause']));
-  else if (act?.dataset['act'] === 'rules') openRules(act.dataset['rules']!.split(' '));
-  else if (act?.dataset['act'] === 'recovery') showRecovery(Number(act.dataset['of']), event);
-  else if (act?.dataset['act'] === 'seek' || e.shiftKey) show(acts, event);
-  else select({ kind: 'event', event });
+  const control = target.closest<HTMLElement>('[data-act]');
+  actions.activate(event);
+  if (control?.dataset['act'] === 'cause') jumpToEvent(actions, Number(control.dataset['cause']));
+  else if (control?.dataset['act'] === 'rules') openRulesDialog(control.dataset['rules']!.split(' '));
+  else if (control?.dataset['act'] === 'recovery') showRecovery(Number(control.dataset['of']), event);
+  else if (control?.dataset['act'] === 'seek' || e.shiftKey) jumpToEvent(actions, event);
+  else selectItem({ kind: 'event', event });
 }
 
-export function onRowKey(acts: RowActs, e: KeyboardEvent): void {
+export function handleEventRowKey(actions: EventRowActions, e: KeyboardEvent): void {
   const target = e.target as Element;
   const row = target.closest<HTMLElement>('[data-event]');
   if (row === null || e.ctrlKey || e.metaKey || e.altKey) return;
   const event = Number(row.dataset['event']);
-  if (e.key === 'Enter' && target.closest('[data-act=select]') !== null) show(acts, event);
-  else if (e.key === 'ArrowDown' || e.key === 'ArrowUp') acts.moveTo(event, e.key === 'ArrowDown' ? 1 : -1);
+  if (e.key === 'Enter' && target.closest('[data-act=select]') !== null) jumpToEvent(actions, event);
+  else if (e.key === 'ArrowDown' || e.key === 'ArrowUp') actions.moveTo(event, e.key === 'ArrowDown' ? 1 : -1);
   else return;
   e.preventDefault();
 }

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import type { DescribedEvent } from '../../../core/narration/described.ts';
-import { filterKey, NO_FILTER, sayFilter, sayFound } from './filter.ts';
-import { countLater, foldRows, makeRows, rowKey, splitAtHits } from './rows.ts';
-import { aimOf } from './use-feed.ts';
-import { partIn } from './way.ts';
+import { eventFilterKey, DEFAULT_EVENT_FILTER, describeEventFilter, describeMatchCount } from './filter.ts';
+import { countLaterEvents, collapseEventRows, buildEventRows, eventRowKey, splitAtMatches } from './rows.ts';
+import { buildFeedTarget } from './use-feed.ts';
+import { describeMessageRole } from './way.ts';
 
 const item = (event: number): DescribedEvent => ({
   event,
@@ -22,34 +22,38 @@ const items = [40, 30, 20, 10].map(item);
 
 describe('rows', () => {
   test('lists later events above the event at the playhead', () => {
-    expect(countLater(items, 30)).toBe(1);
-    expect(countLater(items, 35)).toBe(1);
-    expect(countLater(items, 99)).toBe(0);
-    expect(countLater(items, 1)).toBe(4);
-    const { rows, shownAt } = makeRows({ items, low: 0, high: 50 }, 30, false, true);
+    expect(countLaterEvents(items, 30)).toBe(1);
+    expect(countLaterEvents(items, 35)).toBe(1);
+    expect(countLaterEvents(items, 99)).toBe(0);
+    expect(countLaterEvents(items, 1)).toBe(4);
+    const { rows, playheadIndex: shownAt } = buildEventRows({ items, low: 0, high: 50 }, 30, false, true);
     expect(shownAt).toBe(1);
-    expect(rows.map(rowKey)).toEqual([40, 30, 20, 10, 'end']);
+    expect(rows.map(eventRowKey)).toEqual([40, 30, 20, 10, 'end']);
     expect(rows[1]).toMatchObject({ shown: true, later: false });
     expect(rows[0]).toMatchObject({ shown: false, later: true });
   });
 
   test('inserts a playhead row if the filter hides the current event', () => {
-    expect(makeRows({ items, low: 0, high: 50 }, 25, false, true).rows.map(rowKey)).toEqual([40, 30, 'moment', 20, 10, 'end']);
-    expect(makeRows({ items, low: 0, high: 50 }, 49, true, true).rows[0]).toEqual({ type: 'moment' });
+    expect(buildEventRows({ items, low: 0, high: 50 }, 25, false, true).rows.map(eventRowKey)).toEqual([40, 30, 'moment', 20, 10, 'end']);
+    expect(buildEventRows({ items, low: 0, high: 50 }, 49, true, true).rows[0]).toEqual({ type: 'moment' });
   });
 
   test('has no playhead row while playing at the tip, or outside the loaded range', () => {
-    expect(makeRows({ items, low: 0, high: 50 }, 49, true, false).rows[0]!.type).toBe('event');
-    expect(makeRows({ items, low: 5, high: 50 }, 80, true, false).shownAt).toBe(0);
-    expect(makeRows({ items, low: 5, high: 50 }, 80, false, true).shownAt).toBe(-1);
-    expect(makeRows({ items, low: 8, high: 50 }, 2, false, true).shownAt).toBe(-1);
+    expect(buildEventRows({ items, low: 0, high: 50 }, 49, true, false).rows[0]!.type).toBe('event');
+    expect(buildEventRows({ items, low: 5, high: 50 }, 80, true, false).playheadIndex).toBe(0);
+    expect(buildEventRows({ items, low: 5, high: 50 }, 80, false, true).playheadIndex).toBe(-1);
+    expect(buildEventRows({ items, low: 8, high: 50 }, 2, false, true).playheadIndex).toBe(-1);
   });
 
   test('collapses similar simultaneous actions unless one is current, selected or expanded', () => {
-    const act = (event: number): DescribedEvent => ({ ...item(event), at: 7, topics: ['input', 'network'] });
-    const stretch = { items: [item(9), act(8), act(7), act(6), item(5), act(4), act(3)], low: 0, high: 10 };
+    const inputEvent = (event: number): DescribedEvent => ({ ...item(event), at: 7, topics: ['input', 'network'] });
+    const range = {
+      items: [item(9), inputEvent(8), inputEvent(7), inputEvent(6), item(5), inputEvent(4), inputEvent(3)],
+      low: 0,
+      high: 10,
+    };
     const keys = (shown: number, selected: number | null, open: readonly number[]) =>
-      foldRows(makeRows(stretch, shown, false, true).rows, selected, new Set(open)).map(rowKey);
+      collapseEventRows(buildEventRows(range, shown, false, true).rows, selected, new Set(open)).map(eventRowKey);
     expect(keys(9, null, [])).toEqual([9, 8, 'more 8', 5, 4, 3, 'end']);
     const all = [9, 8, 7, 6, 5, 4, 3, 'end'];
     expect(keys(7, null, [])).toEqual(all);
@@ -58,37 +62,39 @@ describe('rows', () => {
   });
 
   test("describes an event's relation to the selected message", () => {
-    const way = { sentBy: 10, endedBy: 20, lost: false };
-    expect(partIn(way, item(10))).toBe('sends the selected message');
-    expect(partIn(way, item(20))).toBe('the selected message arrives');
-    expect(partIn({ ...way, lost: true }, item(20))).toBe('the selected message is lost');
-    expect(partIn(way, { event: 30, cause: 20 })).toBe('comes of the selected message');
-    expect(partIn(way, item(40))).toBe('');
-    expect(partIn({ sentBy: null, endedBy: null, lost: false }, item(40))).toBe('');
+    const messagePath = { sentBy: 10, endedBy: 20, lost: false };
+    expect(describeMessageRole(messagePath, item(10))).toBe('sends the selected message');
+    expect(describeMessageRole(messagePath, item(20))).toBe('the selected message arrives');
+    expect(describeMessageRole({ ...messagePath, lost: true }, item(20))).toBe('the selected message is lost');
+    expect(describeMessageRole(messagePath, { event: 30, cause: 20 })).toBe('comes of the selected message');
+    expect(describeMessageRole(messagePath, item(40))).toBe('');
+    expect(describeMessageRole({ sentBy: null, endedBy: null, lost: false }, item(40))).toBe('');
   });
 
   test('matches search text case-insensitively', () => {
-    expect(splitAtHits('n2 promises 3.n1: 3.n1 > 2.n3', '3.N1')).toEqual(['n2 promises ', '3.n1', ': ', '3.n1', ' > 2.n3']);
-    expect(splitAtHits('nothing', ' ')).toEqual(['nothing']);
+    expect(splitAtMatches('n2 promises 3.n1: 3.n1 > 2.n3', '3.N1')).toEqual(['n2 promises ', '3.n1', ': ', '3.n1', ' > 2.n3']);
+    expect(splitAtMatches('nothing', ' ')).toEqual(['nothing']);
   });
 });
 
 describe('filter descriptions', () => {
   test('give the match count and the searched range', () => {
-    expect(sayFound({ items, low: 0, high: 50 }, 50)).toBe('4 found in the whole run');
-    expect(sayFound({ items, low: 1024, high: 5000 }, 5000)).toBe('4 found, searched back to event 1,024');
-    expect(sayFound({ items: [], low: 10, high: 50 }, 90)).toBe('None found in events 10 to 49');
+    expect(describeMatchCount({ items, low: 0, high: 50 }, 50)).toBe('4 found in the whole run');
+    expect(describeMatchCount({ items, low: 1024, high: 5000 }, 5000)).toBe('4 found, searched back to event 1,024');
+    expect(describeMatchCount({ items: [], low: 10, high: 50 }, 90)).toBe('None found in events 10 to 49');
   });
 
   test('list the filter conditions', () => {
-    expect(sayFilter(NO_FILTER)).toBe('notable events');
-    expect(sayFilter({ text: 'gap', topics: ['disk', 'chosen'], actor: 3, notableOnly: false })).toBe(
+    expect(describeEventFilter(DEFAULT_EVENT_FILTER)).toBe('notable events');
+    expect(describeEventFilter({ text: 'gap', topics: ['disk', 'chosen'], actor: 3, notableOnly: false })).toBe(
       'events with “gap”, about disks or chosen, of n3',
     );
-    expect(filterKey({ ...NO_FILTER, topics: ['disk', 'chosen'] })).toBe(filterKey({ ...NO_FILTER, topics: ['chosen', 'disk'] }));
+    expect(eventFilterKey({ ...DEFAULT_EVENT_FILTER, topics: ['disk', 'chosen'] })).toBe(
+      eventFilterKey({ ...DEFAULT_EVENT_FILTER, topics: ['chosen', 'disk'] }),
+    );
   });
 });
 
 test('has no feed target before the first frame', () => {
-  expect(aimOf({ frame: null, run: null, live: true, engine: 'ready' }, NO_FILTER, true)).toBeNull();
+  expect(buildFeedTarget({ frame: null, run: null, live: true, engine: 'ready' }, DEFAULT_EVENT_FILTER, true)).toBeNull();
 });

@@ -1,7 +1,7 @@
 // Builds the event list's rows: the loaded events, a playhead row if the current event is not listed, and an end row.
 import type { DescribedEvent } from '../../../core/narration/described.ts';
 import type { EventNumber } from '../../../base/units.ts';
-import type { Stretch } from './feed.ts';
+import type { LoadedEventRange } from './feed.ts';
 
 export type EventListRow =
   | { readonly type: 'event'; readonly item: DescribedEvent; readonly later: boolean; readonly shown: boolean }
@@ -13,57 +13,62 @@ export type EventListRow =
 export interface EventListRows {
   readonly rows: readonly EventListRow[];
   /** Row index of the playhead, or -1 if it is outside the loaded range. */
-  readonly shownAt: number;
+  readonly playheadIndex: number;
 }
 
 /**
  * `shown` is the event at the playhead (-1 before the first event), and `live` means that the playhead is at the tip. A live, playing run
  * gets no playhead row, because the row would flicker.
  */
-export function makeRows(
-  stretch: Pick<Stretch, 'items' | 'low' | 'high'>,
+export function buildEventRows(
+  range: Pick<LoadedEventRange, 'items' | 'low' | 'high'>,
   shown: EventNumber,
   live: boolean,
-  still: boolean,
+  paused: boolean,
 ): EventListRows {
-  const { items, low, high } = stretch;
-  const split = countLater(items, shown);
+  const { items, low, high } = range;
+  const split = countLaterEvents(items, shown);
   const listed = items[split]?.event === shown;
   const inside = shown >= low - 1 && shown < high;
-  const line = inside && !listed && (still || !live) && items.length > 0;
+  const needsPlayheadRow = inside && !listed && (paused || !live) && items.length > 0;
   const rows: EventListRow[] = items.map((item, i) => ({ type: 'event', item, later: i < split, shown: listed && i === split }));
-  if (line) rows.splice(split, 0, { type: 'moment' });
+  if (needsPlayheadRow) rows.splice(split, 0, { type: 'moment' });
   rows.push({ type: 'end' });
   // During playback the tip may be ahead of the loaded range, but it still belongs at the top.
-  return { rows, shownAt: inside || (live && shown >= high) ? split : -1 };
+  return { rows, playheadIndex: inside || (live && shown >= high) ? split : -1 };
 }
 
 /** Minimum number of similar simultaneous actions that are collapsed. */
-const FOLDED_FROM = 3;
+const MIN_COLLAPSED_GROUP = 3;
 
 /** Collapses similar simultaneous actions, except groups that are in `open` or contain the current or selected event. */
-export function foldRows(rows: readonly EventListRow[], selected: EventNumber | null, open: ReadonlySet<EventNumber>): EventListRow[] {
-  const folded: EventListRow[] = [];
+export function collapseEventRows(
+  rows: readonly EventListRow[],
+  selected: EventNumber | null,
+  open: ReadonlySet<EventNumber>,
+): EventListRow[] {
+  const collapsed: EventListRow[] = [];
   for (let i = 0; i < rows.length;) {
     let end = i + 1;
-    while (isOneAct(rows[i]!, rows[end])) end++;
+    while (isSameActionGroup(rows[i]!, rows[end])) end++;
     const [first, ...others] = rows.slice(i, end) as [EventListRow, ...EventListRow[]];
     const wanted = others.some((r) => r.type === 'event' && (r.shown || r.item.event === selected));
-    folded.push(first);
-    if (first.type !== 'event' || others.length < FOLDED_FROM - 1 || wanted || open.has(first.item.event)) folded.push(...others);
-    else folded.push({ type: 'more', first: first.item.event, count: others.length });
+    collapsed.push(first);
+    if (first.type !== 'event' || others.length < MIN_COLLAPSED_GROUP - 1 || wanted || open.has(first.item.event))
+      collapsed.push(...others);
+    else collapsed.push({ type: 'more', first: first.item.event, count: others.length });
     i = end;
   }
-  return folded;
+  return collapsed;
 }
 
-function isOneAct(a: EventListRow, b: EventListRow | undefined): boolean {
+function isSameActionGroup(a: EventListRow, b: EventListRow | undefined): boolean {
   if (a.type !== 'event' || b?.type !== 'event' || !a.item.topics.includes('input')) return false;
   return a.item.at === b.item.at && a.item.actor === b.item.actor && a.item.topics.join() === b.item.topics.join();
 }
 
 /** Counts the `items` (newest first) that come after `shown`. */
-export function countLater(items: readonly DescribedEvent[], shown: EventNumber): number {
+export function countLaterEvents(items: readonly DescribedEvent[], shown: EventNumber): number {
   let low = 0;
   let high = items.length;
   while (low < high) {
@@ -74,12 +79,12 @@ export function countLater(items: readonly DescribedEvent[], shown: EventNumber)
   return low;
 }
 
-export function rowKey(row: EventListRow): number | string {
+export function eventRowKey(row: EventListRow): number | string {
   return row.type === 'event' ? row.item.event : row.type === 'more' ? `more ${row.first}` : row.type;
 }
 
 /** Splits `text` at case-insensitive matches of `query`. Parts at odd indexes are the matches. */
-export function splitAtHits(text: string, query: string): readonly string[] {
+export function splitAtMatches(text: string, query: string): readonly string[] {
   const wanted = query.trim().toLowerCase();
   if (wanted === '') return [text];
   const parts: string[] = [];

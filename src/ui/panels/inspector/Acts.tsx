@@ -1,28 +1,28 @@
 // Row of action buttons for the selected item. Each tooltip shows the action's effect and shortcut.
 import { Button } from '../../kit/Button.tsx';
-import type { Act } from '../stage/acts.ts';
+import type { StageAction } from '../stage/acts.ts';
 
-interface ActsProps {
+interface InspectorActionsProps {
   readonly label: string;
-  readonly acts: readonly Act[];
+  readonly actions: readonly StageAction[];
   readonly disabled: boolean;
 }
 
-export function Acts({ label, acts, disabled }: ActsProps) {
+export function InspectorActions({ label, actions, disabled }: InspectorActionsProps) {
   return (
     <div className="inspector-acts" role="group" aria-label={label}>
-      {acts.map((act) => (
+      {actions.map((action) => (
         <Button
-          key={act.label}
-          icon={act.icon}
+          key={action.label}
+          icon={action.icon}
           size="sm"
-          look={act.look ?? 'plain'}
-          keys={act.keys}
-          disabled={disabled || act.off === true}
-          tooltip={act.says}
-          onClick={() => void act.run()}
+          variant={action.look ?? 'plain'}
+          keys={action.keys}
+          disabled={disabled || action.disabled === true}
+          tooltip={action.description}
+          onClick={() => void action.run()}
         >
-          {act.label}
+          {action.label}
         </Button>
       ))}
     </div>

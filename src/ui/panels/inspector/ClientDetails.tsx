@@ -1,14 +1,14 @@
 // Inspector view of a client: each session's pending request and last response.
 import { plural } from '../../../base/words.ts';
 import type { ClientFrame, Frame } from '../../../core/view/frame.ts';
-import { clientSentence } from '../../../core/view/stage-text.ts';
-import { nameOf } from '../../../base/units.ts';
+import { describeClientFrame } from '../../../core/view/stage-text.ts';
+import { formatAddress } from '../../../base/units.ts';
 import { Section } from '../../kit/Panel.tsx';
-import { Facts, Lead, NodeName, type Fact } from './Facts.tsx';
+import { PropertyList, InspectorSummary, NodeName, type PropertyEntry } from './Facts.tsx';
 
 export function ClientDetails({ id, frame }: { readonly id: number; readonly frame: Frame }) {
   const sessions = frame.clients.filter((c) => c.id === id);
-  if (sessions.length === 0) return <Lead>{nameOf(id)} has asked nothing at the moment shown.</Lead>;
+  if (sessions.length === 0) return <InspectorSummary>{formatAddress(id)} has asked nothing at the moment shown.</InspectorSummary>;
   return (
     <div className="inspector-body">
       {sessions.map((c, i) => (
@@ -19,7 +19,7 @@ export function ClientDetails({ id, frame }: { readonly id: number; readonly fra
 }
 
 function Session({ client: c, frame, first }: { readonly client: ClientFrame; readonly frame: Frame; readonly first: boolean }) {
-  const facts: Fact[] = [
+  const facts: PropertyEntry[] = [
     ['Request', `number ${c.sequence}: ${c.operation === '' ? 'none yet' : c.operation}`],
     ['Asks', <NodeName key="n" id={c.to} />],
     ...(c.state === 'idle'
@@ -29,11 +29,11 @@ function Session({ client: c, frame, first }: { readonly client: ClientFrame; re
     ['Acknowledged', plural(c.acknowledged, 'command')],
   ];
   return (
-    <Section title={first ? `${c.name}, ${STATE[c.state]}` : `Session ${c.name}, ${STATE[c.state]}`}>
-      <Lead tone={c.state === 'unknown' ? 'warn' : 'plain'}>{clientSentence(c, frame.at)}</Lead>
-      <Facts facts={facts} />
+    <Section title={first ? `${c.name}, ${STATE_LABELS[c.state]}` : `Session ${c.name}, ${STATE_LABELS[c.state]}`}>
+      <InspectorSummary tone={c.state === 'unknown' ? 'warn' : 'plain'}>{describeClientFrame(c, frame.at)}</InspectorSummary>
+      <PropertyList entries={facts} />
     </Section>
   );
 }
 
-const STATE = { idle: 'waits for nothing', waiting: 'waits', unknown: 'outcome unknown' } as const;
+const STATE_LABELS = { idle: 'waits for nothing', waiting: 'waits', unknown: 'outcome unknown' } as const;

@@ -1,17 +1,17 @@
 // Inspector building blocks: an aligned name/value list, colored ballot and node labels, and a summary line.
 import type { ReactNode } from 'react';
 import type { BallotFrame } from '../../../core/view/frame.ts';
-import { InTerms } from '../../kit/InTerms.tsx';
+import { ProtocolText } from '../../kit/InTerms.tsx';
 
-export type Fact = readonly [name: ReactNode, value: ReactNode];
+export type PropertyEntry = readonly [name: ReactNode, value: ReactNode];
 
 /** `short` narrows the name column for names of a few characters. */
-export function Facts({ facts, short = false }: { readonly facts: readonly Fact[]; readonly short?: boolean }) {
+export function PropertyList({ entries, short = false }: { readonly entries: readonly PropertyEntry[]; readonly short?: boolean }) {
   return (
     <dl className="inspector-facts" data-short={short || undefined}>
-      {facts.map(([name, value], i) => (
+      {entries.map(([name, value], i) => (
         <div key={i}>
-          <dt>{typeof name === 'string' ? <InTerms>{name}</InTerms> : name}</dt>
+          <dt>{typeof name === 'string' ? <ProtocolText>{name}</ProtocolText> : name}</dt>
           <dd>{value}</dd>
         </div>
       ))}
@@ -20,7 +20,7 @@ export function Facts({ facts, short = false }: { readonly facts: readonly Fact[
 }
 
 /** Shows a ballot in its owner's color. */
-export function Ballot({ of: ballot, none = 'none' }: { readonly of: BallotFrame | null; readonly none?: string }) {
+export function BallotLabel({ of: ballot, none = 'none' }: { readonly of: BallotFrame | null; readonly none?: string }) {
   if (ballot === null) return <span className="inspector-none">{none}</span>;
   return (
     <b className="mono inspector-hue" data-node={ballot.node}>
@@ -38,7 +38,7 @@ export function NodeName({ id }: { readonly id: number }) {
 }
 
 /** The most important sentence of an inspector view. */
-export function Lead({ tone = 'plain', children }: { readonly tone?: 'plain' | 'warn' | 'bad'; readonly children: ReactNode }) {
+export function InspectorSummary({ tone = 'plain', children }: { readonly tone?: 'plain' | 'warn' | 'bad'; readonly children: ReactNode }) {
   return (
     <p className="inspector-lead" data-tone={tone}>
       {children}

@@ -1,21 +1,21 @@
 // Inspector view of a message: its fields, progress and actions. The message stays visible after it is delivered or lost.
-import { formatSpan } from '../../../base/words.ts';
+import { formatDuration } from '../../../base/words.ts';
 import { useLayoutEffect, useRef, useState } from 'react';
-import { formatTime, isClient, nameOf, type EventNumber } from '../../../base/units.ts';
+import { formatTime, isClient, formatAddress, type EventNumber } from '../../../base/units.ts';
 import { seek } from '../../state/actions.ts';
 import { onPaint } from '../../state/frame-source.ts';
-import { usePastFlight, type PastFlight } from '../../state/past-flight.ts';
+import { useMessageDetails, type MessageDetails } from '../../state/past-flight.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { FlightFrame, Frame } from '../../../core/view/frame.ts';
-import { progressOf } from '../../../core/view/motion.ts';
-import { ballotColour, SHAPE_NAMES } from '../../../core/view/palette.ts';
+import { flightProgress } from '../../../core/view/motion.ts';
+import { ballotCssColor, FLIGHT_SHAPE_LABELS } from '../../../core/view/palette.ts';
 import { Button } from '../../kit/Button.tsx';
-import { InTerms } from '../../kit/InTerms.tsx';
+import { ProtocolText } from '../../kit/InTerms.tsx';
 import { Section } from '../../kit/Panel.tsx';
-import { Sign } from '../stage/Legend.tsx';
-import { flightActs } from '../stage/acts.ts';
-import { Acts } from './Acts.tsx';
-import { Facts, Lead, NodeName } from './Facts.tsx';
+import { MessageShapeIcon } from '../stage/Legend.tsx';
+import { getMessageActions } from '../stage/acts.ts';
+import { InspectorActions } from './Acts.tsx';
+import { PropertyList, InspectorSummary, NodeName } from './Facts.tsx';
 
 interface FlightDetailsProps {
   readonly id: number;
@@ -25,40 +25,44 @@ interface FlightDetailsProps {
 }
 
 export function FlightDetails({ id, sentBy, frame }: FlightDetailsProps) {
-  const past = usePastFlight(id, sentBy);
+  const past = useMessageDetails(id, sentBy);
   const found = frame.flights.find((f) => f.id === id);
-  const [known, setKnown] = useState<FlightFrame | null>(found ?? null);
-  if (found !== undefined && found !== known) setKnown(found);
+  const [lastSeen, setLastSeen] = useState<FlightFrame | null>(found ?? null);
+  if (found !== undefined && found !== lastSeen) setLastSeen(found);
   const readOnly = useRunState((s) => s.run?.readOnly === true);
-  const f = found ?? past?.flight ?? known;
-  if (f === null) return <Lead>This message is not under way at the moment shown.</Lead>;
-  const gone = found === undefined;
+  const f = found ?? past?.flight ?? lastSeen;
+  if (f === null) return <InspectorSummary>This message is not under way at the moment shown.</InspectorSummary>;
+  const notInFlight = found === undefined;
   return (
     <div className="inspector-body">
       <div className="inspector-top">
-        <p className="inspector-state" style={{ color: ballotColour(f.ballot) }}>
-          <Sign shape={f.shape} answer={f.answer} />
+        <p className="inspector-state" style={{ color: ballotCssColor(f.ballot) }}>
+          <MessageShapeIcon shape={f.shape} answer={f.answer} />
           {f.type}
           {f.duplicate && <span className="inspector-tag">a copy</span>}
         </p>
         <p className="inspector-way">
-          <Name of={f.from} /> to <Name of={f.to} />
+          <EndpointName of={f.from} /> to <EndpointName of={f.to} />
           <span>
-            <InTerms>{SHAPE_NAMES[f.shape]}</InTerms>, {f.answer ? 'an answer' : 'a question'}
+            <ProtocolText>{FLIGHT_SHAPE_LABELS[f.shape]}</ProtocolText>, {f.answer ? 'an answer' : 'a question'}
           </span>
         </p>
-        {gone ? <Gone flight={f} at={frame.at} ended={past?.ended ?? null} /> : <OnTheWay flight={f} />}
-        <Moments sentBy={f.sentBy ?? sentBy} endedBy={past?.ended?.event ?? null} />
-        <Acts label="Acts on this message" acts={flightActs(id, f.waits !== undefined)} disabled={gone || readOnly} />
+        {notInFlight ? <NotInFlightNote flight={f} at={frame.at} ended={past?.ended ?? null} /> : <FlightProgress flight={f} />}
+        <SeekButtons sentBy={f.sentBy ?? sentBy} endedBy={past?.ended?.event ?? null} />
+        <InspectorActions
+          label="Acts on this message"
+          actions={getMessageActions(id, f.waits !== undefined)}
+          disabled={notInFlight || readOnly}
+        />
       </div>
       <Section title="What it says">
-        <Facts facts={f.fields} />
+        <PropertyList entries={f.fields} />
       </Section>
       <Section title="Its way">
-        <Facts
-          facts={[
+        <PropertyList
+          entries={[
             ['Sent', `${formatTime(f.sentAt)} ms`],
-            ...wayFacts(f, past),
+            ...deliveryEntries(f, past),
             ...(f.command === '' ? [] : [['Command', f.command] as const]),
           ]}
         />
@@ -67,19 +71,19 @@ export function FlightDetails({ id, sentBy, frame }: FlightDetailsProps) {
   );
 }
 
-const wayFacts = (f: FlightFrame, past: PastFlight | null): readonly (readonly [string, string])[] =>
+const deliveryEntries = (f: FlightFrame, past: MessageDetails | null): readonly (readonly [string, string])[] =>
   past === null || past.ended === null
     ? [
         ['Arrives', f.waits === undefined ? `${formatTime(f.arrivesAt)} ms, unless it is lost` : 'when it is delivered by hand'],
-        ['Takes', formatSpan(f.arrivesAt - f.sentAt)],
+        ['Takes', formatDuration(f.arrivesAt - f.sentAt)],
       ]
     : [
         [past.ended.lost ? 'Lost' : 'Arrived', `${formatTime(past.ended.at)} ms`],
-        ['Took', formatSpan(past.ended.at - f.sentAt)],
+        ['Took', formatDuration(past.ended.at - f.sentAt)],
       ];
 
 /** Buttons that seek to the message's send and to its delivery or loss. */
-function Moments({ sentBy, endedBy }: { readonly sentBy: EventNumber | null; readonly endedBy: EventNumber | null }) {
+function SeekButtons({ sentBy, endedBy }: { readonly sentBy: EventNumber | null; readonly endedBy: EventNumber | null }) {
   if (sentBy === null) return null;
   return (
     <div className="inspector-acts">
@@ -95,41 +99,43 @@ function Moments({ sentBy, endedBy }: { readonly sentBy: EventNumber | null; rea
   );
 }
 
-const Name = ({ of: address }: { readonly of: number }) => (isClient(address) ? <b>{nameOf(address)}</b> : <NodeName id={address} />);
+const EndpointName = ({ of: address }: { readonly of: number }) =>
+  isClient(address) ? <b>{formatAddress(address)}</b> : <NodeName id={address} />;
 
-interface GoneProps {
+interface NotInFlightNoteProps {
   readonly flight: FlightFrame;
   readonly at: number;
-  readonly ended: PastFlight['ended'];
+  readonly ended: MessageDetails['ended'];
 }
 
-function Gone({ flight, at, ended }: GoneProps) {
-  if (at < flight.sentAt) return <Lead>It has not been sent yet at the moment shown.</Lead>;
-  if (ended === null) return <Lead>It has ended its way.</Lead>;
+function NotInFlightNote({ flight, at, ended }: NotInFlightNoteProps) {
+  if (at < flight.sentAt) return <InspectorSummary>It has not been sent yet at the moment shown.</InspectorSummary>;
+  if (ended === null) return <InspectorSummary>It has ended its way.</InspectorSummary>;
   return (
-    <Lead>
+    <InspectorSummary>
       {ended.lost ? 'It was lost' : 'It arrived'} at {formatTime(ended.at)} ms.
-    </Lead>
+    </InspectorSummary>
   );
 }
 
 /** Progress bar of an in-flight message, updated on each paint without a React render. */
-function OnTheWay({ flight }: { readonly flight: FlightFrame }) {
+function FlightProgress({ flight }: { readonly flight: FlightFrame }) {
   const bar = useRef<HTMLSpanElement>(null);
   const left = useRef<HTMLSpanElement>(null);
   useLayoutEffect(
     () =>
       onPaint((_, t) => {
-        if (bar.current !== null) bar.current.style.transform = `scaleX(${progressOf(flight, t).toFixed(4)})`;
-        const there = flight.waits !== undefined && t >= flight.arrivesAt;
-        if (left.current !== null) left.current.textContent = there ? 'waits' : `${formatSpan(Math.max(0, flight.arrivesAt - t))} left`;
+        if (bar.current !== null) bar.current.style.transform = `scaleX(${flightProgress(flight, t).toFixed(4)})`;
+        const isWaiting = flight.waits !== undefined && t >= flight.arrivesAt;
+        if (left.current !== null)
+          left.current.textContent = isWaiting ? 'waits' : `${formatDuration(Math.max(0, flight.arrivesAt - t))} left`;
       }),
     [flight],
   );
   return (
     <div className="inspector-progress">
       <span className="inspector-track">
-        <span ref={bar} style={{ background: ballotColour(flight.ballot) }} />
+        <span ref={bar} style={{ background: ballotCssColor(flight.ballot) }} />
       </span>
       <span ref={left} className="inspector-left" />
     </div>

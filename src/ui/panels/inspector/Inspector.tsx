@@ -1,8 +1,8 @@
 // Shows the details of the selected item and the actions available for it.
 import { MousePointerClick } from 'lucide-react';
-import { nameOf } from '../../../base/units.ts';
-import { termsOf } from '../../../core/sim/terms.ts';
-import { useChoices, type Selection } from '../../state/choices.ts';
+import { formatAddress } from '../../../base/units.ts';
+import { termTranslatorFor } from '../../../core/sim/terms.ts';
+import { useUiState, type SelectedItem } from '../../state/choices.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { EmptyState } from '../../kit/EmptyState.tsx';
@@ -16,17 +16,17 @@ import { SlotDetails } from './SlotDetails.tsx';
 import './inspector.css';
 
 export function Inspector() {
-  const selection = useChoices((c) => c.selection);
+  const selection = useUiState((c) => c.selection);
   const frame = useRunState((s) => s.frame);
-  const title = selection === null ? 'Selected' : termsOf(frame?.config)(titleOf(selection));
+  const title = selection === null ? 'Selected' : termTranslatorFor(frame?.config)(titleOf(selection));
   return (
     <Panel title={title} className="inspector">
-      {selection === null || frame === null ? <Nothing /> : <Details selection={selection} frame={frame} />}
+      {selection === null || frame === null ? <NoSelection /> : <Details selection={selection} frame={frame} />}
     </Panel>
   );
 }
 
-function titleOf(s: Selection): string {
+function titleOf(s: SelectedItem): string {
   switch (s.kind) {
     case 'node':
       return `Node n${s.node}`;
@@ -35,7 +35,7 @@ function titleOf(s: Selection): string {
     case 'slot':
       return `Slot ${s.slot}`;
     case 'client':
-      return `Client ${nameOf(s.client)}`;
+      return `Client ${formatAddress(s.client)}`;
     case 'event':
       return `Event ${s.event}`;
     case 'recovery':
@@ -43,7 +43,7 @@ function titleOf(s: Selection): string {
   }
 }
 
-function Nothing() {
+function NoSelection() {
   return (
     <EmptyState
       icon={MousePointerClick}
@@ -53,7 +53,7 @@ function Nothing() {
   );
 }
 
-function Details({ selection, frame }: { readonly selection: Selection; readonly frame: Frame }) {
+function Details({ selection, frame }: { readonly selection: SelectedItem; readonly frame: Frame }) {
   switch (selection.kind) {
     case 'node':
       return <NodeDetails key={selection.node} id={selection.node} frame={frame} />;

@@ -2,19 +2,19 @@
 import { formatTime } from '../../../base/units.ts';
 import { showRecovery } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';
-import type { TimelineMark } from '../../../core/narration/described.ts';
+import type { TimelineMarker } from '../../../core/narration/described.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Section } from '../../kit/Panel.tsx';
 
-const NONE: readonly TimelineMark[] = [];
+const NO_MARKERS: readonly TimelineMarker[] = [];
 
 /** Returns the marker of the node's last restart or power failure before `event`. */
-export const lastReturn = (marks: readonly TimelineMark[], node: number, event: number): TimelineMark | undefined =>
+export const findLastRecovery = (marks: readonly TimelineMarker[], node: number, event: number): TimelineMarker | undefined =>
   marks.findLast((m) => m.event < event && (m.kind === 'power-failure' || (m.kind === 'restart' && m.actor === node)));
 
 export function LastRecovery({ node, event }: { readonly node: number; readonly event: number }) {
-  const marks = useRunState((s) => s.run?.marks) ?? NONE;
-  const mark = lastReturn(marks, node, event);
+  const marks = useRunState((s) => s.run?.marks) ?? NO_MARKERS;
+  const mark = findLastRecovery(marks, node, event);
   if (mark === undefined) return null;
   return (
     <Section title="Its last recovery" note={`at ${formatTime(mark.at)} ms`}>

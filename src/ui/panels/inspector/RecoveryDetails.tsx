@@ -3,42 +3,43 @@
 import { useEffect, useRef, useState, type KeyboardEvent } from 'react';
 import { ChevronFirst, ChevronLast, ChevronLeft, ChevronRight } from 'lucide-react';
 import { formatTime } from '../../../base/units.ts';
-import { seek, select } from '../../state/actions.ts';
-import type { Recovered, RecoveryStep } from '../../../protocols/paxos/presentation/say-recovery.ts';
+import { seek, selectItem } from '../../state/actions.ts';
+import type { RecoveredState, RecoveryStep } from '../../../protocols/paxos/presentation/say-recovery.ts';
 import { Button, IconButton } from '../../kit/Button.tsx';
-import { InTerms } from '../../kit/InTerms.tsx';
+import { ProtocolText } from '../../kit/InTerms.tsx';
 import { Status } from '../../kit/Status.tsx';
 import { formatCount } from '../../kit/format.ts';
-import { Lead } from './Facts.tsx';
-import { stepAfter, useRecovery } from './use-recovery.ts';
+import { InspectorSummary } from './Facts.tsx';
+import { recoveryStepForKey, useRecoverySteps } from './use-recovery.ts';
 import './recovery.css';
 
 export function RecoveryDetails({ node, event }: { readonly node: number; readonly event: number }) {
   const [step, setStep] = useState(0);
-  const { told, refusal } = useRecovery(node, event, step);
-  if (told === null) return <Lead tone={refusal === '' ? 'plain' : 'bad'}>{refusal === '' ? 'Asking the engine.' : refusal}</Lead>;
-  const { at, total, steps, from } = told;
-  const now = steps[step - from];
+  const { page, error } = useRecoverySteps(node, event, step);
+  if (page === null)
+    return <InspectorSummary tone={error === '' ? 'plain' : 'bad'}>{error === '' ? 'Asking the engine.' : error}</InspectorSummary>;
+  const { at, total, steps, from } = page;
+  const currentStep = steps[step - from];
   return (
     <div className="inspector-body">
       <div className="inspector-top">
-        <Lead>
+        <InspectorSummary>
           How n{node} came back at {formatTime(at)} ms, from what its disk held and from nothing else.
-        </Lead>
+        </InspectorSummary>
         <div className="inspector-acts">
           <Button size="sm" tooltip="Shows the cluster just after it." onClick={() => void seek(event + 1)}>
             Go there
           </Button>
-          <Button size="sm" onClick={() => select({ kind: 'node', node })}>
+          <Button size="sm" onClick={() => selectItem({ kind: 'node', node })}>
             n{node} in detail
           </Button>
         </div>
       </div>
       <div className="recovery-head">
-        <Stepper step={step} total={total} go={setStep} />
-        <SoFar then={now?.then ?? null} />
+        <Stepper step={step} total={total} onStepChange={setStep} />
+        <RecoveredSoFar recovered={currentStep?.then ?? null} />
       </div>
-      <Steps steps={steps} from={from} step={step} total={total} go={setStep} />
+      <Steps steps={steps} from={from} step={step} total={total} onStepChange={setStep} />
     </div>
   );
 }
@@ -46,45 +47,52 @@ export function RecoveryDetails({ node, event }: { readonly node: number; readon
 interface StepperProps {
   readonly step: number;
   readonly total: number;
-  readonly go: (step: number) => void;
+  readonly onStepChange: (step: number) => void;
 }
 
-function Stepper({ step, total, go }: StepperProps) {
+function Stepper({ step, total, onStepChange }: StepperProps) {
   const last = step >= total - 1;
   return (
     <div className="inspector-pages" role="group" aria-label="Steps of the recovery">
-      <IconButton icon={ChevronFirst} size="sm" look="quiet" label="First step" disabled={step === 0} onClick={() => go(0)} />
-      <IconButton icon={ChevronLeft} size="sm" look="quiet" label="Step before" disabled={step === 0} onClick={() => go(step - 1)} />
+      <IconButton icon={ChevronFirst} size="sm" variant="quiet" label="First step" disabled={step === 0} onClick={() => onStepChange(0)} />
+      <IconButton
+        icon={ChevronLeft}
+        size="sm"
+        variant="quiet"
+        label="Step before"
+        disabled={step === 0}
+        onClick={() => onStepChange(step - 1)}
+      />
       <span>
         step {formatCount(step + 1)} of {formatCount(total)}
       </span>
-      <IconButton icon={ChevronRight} size="sm" look="quiet" label="Next step" disabled={last} onClick={() => go(step + 1)} />
-      <IconButton icon={ChevronLast} size="sm" look="quiet" label="Last step" disabled={last} onClick={() => go(total - 1)} />
+      <IconButton icon={ChevronRight} size="sm" variant="quiet" label="Next step" disabled={last} onClick={() => onStepChange(step + 1)} />
+      <IconButton icon={ChevronLast} size="sm" variant="quiet" label="Last step" disabled={last} onClick={() => onStepChange(total - 1)} />
     </div>
   );
 }
 
 /** Shows the state recovered up to the current step, in a fixed layout. */
-function SoFar({ then }: { readonly then: Recovered | null }) {
+function RecoveredSoFar({ recovered }: { readonly recovered: RecoveredState | null }) {
   const slot = (n: number | undefined): string => (n === undefined || n === 0 ? 'none' : `slot ${formatCount(n)}`);
   return (
     <dl className="recovery-so-far" aria-label="So far">
-      <Figure name="promised" value={then === null || then.promised === '' ? 'nothing' : then.promised} />
-      <Figure name="votes" value={formatCount(then?.votes ?? 0)} />
-      <Figure name="chosen up to" value={slot(then?.chosenUpTo)} />
-      <Figure name="applied up to" value={slot(then?.appliedUpTo)} />
+      <Stat name="promised" value={recovered === null || recovered.promised === '' ? 'nothing' : recovered.promised} />
+      <Stat name="votes" value={formatCount(recovered?.votes ?? 0)} />
+      <Stat name="chosen up to" value={slot(recovered?.chosenUpTo)} />
+      <Stat name="applied up to" value={slot(recovered?.appliedUpTo)} />
     </dl>
   );
 }
 
-function Figure({ name, value }: { readonly name: string; readonly value: string }) {
+function Stat({ name, value }: { readonly name: string; readonly value: string }) {
   return (
     <div>
       <dt>
-        <InTerms>{name}</InTerms>
+        <ProtocolText>{name}</ProtocolText>
       </dt>
       <dd>
-        <InTerms>{value}</InTerms>
+        <ProtocolText>{value}</ProtocolText>
       </dd>
     </div>
   );
@@ -95,7 +103,7 @@ interface StepsProps extends StepperProps {
   readonly from: number;
 }
 
-function Steps({ steps, from, step, total, go }: StepsProps) {
+function Steps({ steps, from, step, total, onStepChange }: StepsProps) {
   const box = useRef<HTMLDivElement>(null);
   // Take focus so that the arrow keys work immediately.
   useEffect(() => {
@@ -105,10 +113,10 @@ function Steps({ steps, from, step, total, go }: StepsProps) {
     box.current?.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' });
   }, [step, steps]);
   const onKey = (e: KeyboardEvent): void => {
-    const to = e.ctrlKey || e.metaKey || e.altKey || e.shiftKey ? null : stepAfter(e.key, step, total);
+    const to = e.ctrlKey || e.metaKey || e.altKey || e.shiftKey ? null : recoveryStepForKey(e.key, step, total);
     if (to === null) return;
     e.preventDefault();
-    go(to);
+    onStepChange(to);
   };
   return (
     <div
@@ -123,7 +131,7 @@ function Steps({ steps, from, step, total, go }: StepsProps) {
       <Status className="unseen">{steps[step - from]?.text ?? ''}</Status>
       <ol>
         {steps.map((s, i) => (
-          <Step key={from + i} id={from + i} step={s} now={step} go={go} />
+          <Step key={from + i} id={from + i} step={s} currentStep={step} onStepChange={onStepChange} />
         ))}
       </ol>
     </div>
@@ -133,11 +141,11 @@ function Steps({ steps, from, step, total, go }: StepsProps) {
 interface StepProps {
   readonly id: number;
   readonly step: RecoveryStep;
-  readonly now: number;
-  readonly go: (step: number) => void;
+  readonly currentStep: number;
+  readonly onStepChange: (step: number) => void;
 }
 
-const WORDS: Readonly<Record<RecoveryStep['kind'], string>> = {
+const STEP_KIND_LABELS: Readonly<Record<RecoveryStep['kind'], string>> = {
   cut: 'cut off',
   damage: 'damage',
   identity: 'disk',
@@ -150,17 +158,17 @@ const WORDS: Readonly<Record<RecoveryStep['kind'], string>> = {
   end: 'then',
 };
 
-function Step({ id, step, now, go }: StepProps) {
+function Step({ id, step, currentStep, onStepChange }: StepProps) {
   const { kind, text, rules } = step;
   return (
     <li
       className="recovery-step"
-      aria-current={id === now ? 'step' : undefined}
+      aria-current={id === currentStep ? 'step' : undefined}
       data-kind={kind}
-      data-later={id > now || undefined}
-      onClick={() => go(id)}
+      data-later={id > currentStep || undefined}
+      onClick={() => onStepChange(id)}
     >
-      <span className="recovery-kind">{WORDS[kind]}</span>
+      <span className="recovery-kind">{STEP_KIND_LABELS[kind]}</span>
       <span>
         {text} <span className="recovery-rules mono">{rules.join(' ')}</span>
       </span>

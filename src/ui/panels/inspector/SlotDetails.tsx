@@ -1,54 +1,54 @@
 // Inspector view of a log slot: its votes, the chosen value and the reason for it, and each node's entry. The engine supplies the
 // descriptions.
 import { useEffect, useState } from 'react';
-import { select, sentenceOf } from '../../state/actions.ts';
+import { selectItem, errorMessageOf } from '../../state/actions.ts';
 import { engine } from '../../state/engine.ts';
 import type { CellFrame, Frame, SlotDetail } from '../../../core/view/frame.ts';
-import { InTerms } from '../../kit/InTerms.tsx';
+import { ProtocolText } from '../../kit/InTerms.tsx';
 import { Section } from '../../kit/Panel.tsx';
-import { Ballot, Facts, Lead, NodeName } from './Facts.tsx';
+import { BallotLabel, PropertyList, InspectorSummary, NodeName } from './Facts.tsx';
 
-function useDetail(slot: number, event: number): { readonly detail: SlotDetail | null; readonly refusal: string } {
+function useSlotDetail(slot: number, event: number): { readonly detail: SlotDetail | null; readonly refusal: string } {
   const [state, setState] = useState<{ detail: SlotDetail | null; refusal: string }>({ detail: null, refusal: '' });
   useEffect(() => {
-    let wanted = true;
+    let isCurrent = true;
     engine.request('slot-detail', { slot }).then(
-      (detail) => wanted && setState({ detail, refusal: '' }),
-      (error: unknown) => wanted && setState((s) => ({ ...s, refusal: sentenceOf(error) })),
+      (detail) => isCurrent && setState({ detail, refusal: '' }),
+      (error: unknown) => isCurrent && setState((s) => ({ ...s, refusal: errorMessageOf(error) })),
     );
     return () => {
-      wanted = false;
+      isCurrent = false;
     };
   }, [slot, event]);
   return state;
 }
 
 export function SlotDetails({ slot, node, frame }: { readonly slot: number; readonly node: number | null; readonly frame: Frame }) {
-  const { detail, refusal } = useDetail(slot, frame.event);
+  const { detail, refusal } = useSlotDetail(slot, frame.event);
   const i = slot - frame.log.first;
   const inView = i >= 0 && i < frame.log.count;
   return (
     <div className="inspector-body">
       <div className="inspector-top">
-        {refusal !== '' && <Lead tone="bad">{refusal}</Lead>}
-        {detail === null && refusal === '' && <Lead>Asking the engine.</Lead>}
-        {detail?.lines.map((line, k) => (k === 0 ? <Lead key={k}>{line}</Lead> : <p key={k}>{line}</p>))}
+        {refusal !== '' && <InspectorSummary tone="bad">{refusal}</InspectorSummary>}
+        {detail === null && refusal === '' && <InspectorSummary>Asking the engine.</InspectorSummary>}
+        {detail?.lines.map((line, k) => (k === 0 ? <InspectorSummary key={k}>{line}</InspectorSummary> : <p key={k}>{line}</p>))}
       </div>
       {inView && (
         <Section title="At each node">
-          <Facts
+          <PropertyList
             short
-            facts={frame.log.rows.map((row) => [
+            entries={frame.log.rows.map((row) => [
               <button
                 key="n"
                 type="button"
                 className="inspector-link"
-                onClick={() => select({ kind: 'node', node: row.node })}
+                onClick={() => selectItem({ kind: 'node', node: row.node })}
                 data-current={row.node === node || undefined}
               >
                 <NodeName id={row.node} />
               </button>,
-              <Holds key="h" cell={row.cells[i]!} />,
+              <CellSummary key="h" cell={row.cells[i]!} />,
             ])}
           />
         </Section>
@@ -57,7 +57,7 @@ export function SlotDetails({ slot, node, frame }: { readonly slot: number; read
   );
 }
 
-const STATES: Readonly<Record<CellFrame['state'], string>> = {
+const CELL_STATE_LABELS: Readonly<Record<CellFrame['state'], string>> = {
   empty: 'nothing',
   written: 'vote written, not synced',
   voted: 'vote synced',
@@ -67,19 +67,19 @@ const STATES: Readonly<Record<CellFrame['state'], string>> = {
   gap: 'gap: nothing here, though it has heard of slots above',
 };
 
-function Holds({ cell }: { readonly cell: CellFrame }) {
+function CellSummary({ cell }: { readonly cell: CellFrame }) {
   if (cell.state === 'empty' || cell.state === 'gap' || cell.state === 'folded')
     return (
       <span className="inspector-none">
-        <InTerms>{STATES[cell.state]}</InTerms>
+        <ProtocolText>{CELL_STATE_LABELS[cell.state]}</ProtocolText>
       </span>
     );
   return (
     <>
-      <b>{cell.text}</b> <InTerms>{STATES[cell.state]}</InTerms>
+      <b>{cell.text}</b> <ProtocolText>{CELL_STATE_LABELS[cell.state]}</ProtocolText>
       {cell.ballot !== null && (
         <>
-          , <InTerms>vote in</InTerms> <Ballot of={cell.ballot} />
+          , <ProtocolText>vote in</ProtocolText> <BallotLabel of={cell.ballot} />
         </>
       )}
     </>

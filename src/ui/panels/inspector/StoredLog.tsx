@@ -2,46 +2,46 @@
 // written or synced.
 import { useEffect, useState } from 'react';
 import { ChevronFirst, ChevronLast, ChevronLeft, ChevronRight } from 'lucide-react';
-import { sentenceOf } from '../../state/actions.ts';
+import { errorMessageOf } from '../../state/actions.ts';
 import { engine } from '../../state/engine.ts';
-import type { Replies } from '../../../runtime/host/protocol.ts';
+import type { EngineReplies } from '../../../runtime/host/protocol.ts';
 import { IconButton } from '../../kit/Button.tsx';
 import { formatCount } from '../../kit/format.ts';
 import { Section } from '../../kit/Panel.tsx';
-import { storedWords } from './stored-words.ts';
+import { formatStoredRow } from './stored-words.ts';
 
-type Rows = Replies['stored-rows'];
+type StoredRows = EngineReplies['stored-rows'];
 
-const PAGE = 12;
+const PAGE_SIZE = 12;
 
 /** Index of a page's first row, or 'end' for the newest page. */
-type Asked = number | 'end';
+type PageStart = number | 'end';
 
-interface Shown {
-  readonly rows: Rows | null;
+interface LoadedPage {
+  readonly rows: StoredRows | null;
   readonly from: number;
   readonly refusal: string;
 }
 
-function useRows(node: number, asked: Asked, written: number, synced: number): Shown {
-  const [shown, setShown] = useState<Shown>({ rows: null, from: 0, refusal: '' });
+function useStoredRows(node: number, pageStart: PageStart, written: number, synced: number): LoadedPage {
+  const [page, setPage] = useState<LoadedPage>({ rows: null, from: 0, refusal: '' });
   useEffect(() => {
-    let wanted = true;
-    const from = asked === 'end' ? Math.max(0, written - PAGE) : asked;
-    engine.request('stored-rows', { node, from, count: PAGE }).then(
-      (rows) => wanted && setShown({ rows, from, refusal: '' }),
-      (error: unknown) => wanted && setShown((s) => ({ ...s, refusal: sentenceOf(error) })),
+    let isCurrent = true;
+    const from = pageStart === 'end' ? Math.max(0, written - PAGE_SIZE) : pageStart;
+    engine.request('stored-rows', { node, from, count: PAGE_SIZE }).then(
+      (rows) => isCurrent && setPage({ rows, from, refusal: '' }),
+      (error: unknown) => isCurrent && setPage((s) => ({ ...s, refusal: errorMessageOf(error) })),
     );
     return () => {
-      wanted = false;
+      isCurrent = false;
     };
-  }, [node, asked, written, synced]);
-  return shown;
+  }, [node, pageStart, written, synced]);
+  return page;
 }
 
 export function StoredLog({ node, written, synced }: { readonly node: number; readonly written: number; readonly synced: number }) {
-  const [asked, setAsked] = useState<Asked>('end');
-  const { rows, from, refusal } = useRows(node, asked, written, synced);
+  const [pageStart, setPageStart] = useState<PageStart>('end');
+  const { rows, from, refusal } = useStoredRows(node, pageStart, written, synced);
   return (
     <Section
       title="Its stored log"
@@ -53,12 +53,12 @@ export function StoredLog({ node, written, synced }: { readonly node: number; re
         </p>
       )}
       {rows === null ? refusal === '' && <p className="kit-sentence">Reading the rows.</p> : <Table rows={rows} node={node} />}
-      {rows !== null && <Pages from={from} total={rows.total} asked={asked} go={setAsked} />}
+      {rows !== null && <Pager from={from} total={rows.total} pageStart={pageStart} onPageChange={setPageStart} />}
     </Section>
   );
 }
 
-function Table({ rows, node }: { readonly rows: Rows; readonly node: number }) {
+function Table({ rows, node }: { readonly rows: StoredRows; readonly node: number }) {
   if (rows.rows.length === 0) return <p className="kit-sentence">No row of n{node} is stored.</p>;
   return (
     <table className="inspector-rows">
@@ -73,8 +73,8 @@ function Table({ rows, node }: { readonly rows: Rows; readonly node: number }) {
         {rows.rows.map((r) => (
           <tr key={r.lsn} data-synced={r.synced}>
             <td className="mono">{r.lsn}</td>
-            <td title={storedWords(r.text) === r.text ? undefined : r.text}>
-              {storedWords(r.text)}
+            <td title={formatStoredRow(r.text) === r.text ? undefined : r.text}>
+              {formatStoredRow(r.text)}
               {!r.synced && <span className="inspector-unsynced">written, not synced</span>}
             </td>
             <td className="mono">{r.sum}</td>
@@ -85,27 +85,27 @@ function Table({ rows, node }: { readonly rows: Rows; readonly node: number }) {
   );
 }
 
-interface PagesProps {
+interface PagerProps {
   readonly from: number;
   readonly total: number;
-  readonly asked: Asked;
-  readonly go: (asked: Asked) => void;
+  readonly pageStart: PageStart;
+  readonly onPageChange: (pageStart: PageStart) => void;
 }
 
-function Pages({ from, total, asked, go }: PagesProps) {
-  if (total <= PAGE) return null;
-  const last = Math.min(total, from + PAGE);
-  const end = asked === 'end' || last >= total;
+function Pager({ from, total, pageStart, onPageChange }: PagerProps) {
+  if (total <= PAGE_SIZE) return null;
+  const last = Math.min(total, from + PAGE_SIZE);
+  const end = pageStart === 'end' || last >= total;
   return (
     <div className="inspector-pages">
-      <IconButton icon={ChevronFirst} size="sm" look="quiet" label="First rows" disabled={from === 0} onClick={() => go(0)} />
+      <IconButton icon={ChevronFirst} size="sm" variant="quiet" label="First rows" disabled={from === 0} onClick={() => onPageChange(0)} />
       <IconButton
         icon={ChevronLeft}
         size="sm"
-        look="quiet"
+        variant="quiet"
         label="Earlier rows"
         disabled={from === 0}
-        onClick={() => go(Math.max(0, from - PAGE))}
+        onClick={() => onPageChange(Math.max(0, from - PAGE_SIZE))}
       />
       <span>
         {formatCount(from + 1)} to {formatCount(last)} of {formatCount(total)}
@@ -113,12 +113,12 @@ function Pages({ from, total, asked, go }: PagesProps) {
       <IconButton
         icon={ChevronRight}
         size="sm"
-        look="quiet"
+        variant="quiet"
         label="Later rows"
         disabled={end}
-        onClick={() => go(from + 2 * PAGE >= total ? 'end' : from + PAGE)}
+        onClick={() => onPageChange(from + 2 * PAGE_SIZE >= total ? 'end' : from + PAGE_SIZE)}
       />
-      <IconButton icon={ChevronLast} size="sm" look="quiet" label="Newest rows" disabled={end} onClick={() => go('end')} />
+      <IconButton icon={ChevronLast} size="sm" variant="quiet" label="Newest rows" disabled={end} onClick={() => onPageChange('end')} />
     </div>
   );
 }

@@ -1,4 +1,4 @@
-import { listNodes, plural } from '../../../base/words.ts';
+import { formatNodeList, plural } from '../../../base/words.ts';
 
 /** The fields of a checkpoint row that the summary reads. */
 interface StoredCheckpoint {
@@ -15,11 +15,11 @@ interface StoredCheckpoint {
 const CHECKPOINT = /"type":"checkpoint"/;
 
 /** Summarizes a checkpoint row, which is too long to read raw, keeping any torn or damaged note. Other rows are returned unchanged. */
-export function storedWords(text: string): string {
+export function formatStoredRow(text: string): string {
   if (!CHECKPOINT.test(text)) return text;
   const flaw = / (torn|damaged)$/.exec(text)?.[1];
   const row = parse(flaw === undefined ? text : text.slice(0, -flaw.length - 1));
-  return row === null ? text : words(row) + (flaw === undefined ? '' : ` It is ${flaw}.`);
+  return row === null ? text : summarizeCheckpoint(row) + (flaw === undefined ? '' : ` It is ${flaw}.`);
 }
 
 function parse(text: string): StoredCheckpoint | null {
@@ -31,9 +31,9 @@ function parse(text: string): StoredCheckpoint | null {
   }
 }
 
-function words({ checkpoint: c, ballot }: StoredCheckpoint): string {
+function summarizeCheckpoint({ checkpoint: c, ballot }: StoredCheckpoint): string {
   const keys = c.state.items.filter(([, value]) => value !== null).length;
   const members = c.configurations.at(-1)?.members ?? [];
   const promise = ballot.round === 0 ? '' : `; promised ${ballot.round}.n${ballot.node}`;
-  return `Checkpoint at slot ${c.index}: ${plural(keys, 'key')}, ${plural(c.state.sessions.length, 'session')}, members ${listNodes(members)}, ${c.bytes} bytes${promise}.`;
+  return `Checkpoint at slot ${c.index}: ${plural(keys, 'key')}, ${plural(c.state.sessions.length, 'session')}, members ${formatNodeList(members)}, ${c.bytes} bytes${promise}.`;
 }

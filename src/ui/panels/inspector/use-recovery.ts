@@ -1,38 +1,38 @@
 // Fetches the steps of a recovery from the engine, one page at a time. Refetches when the branch changes, because event numbers are per
 // branch.
 import { useEffect, useState } from 'react';
-import { sentenceOf } from '../../state/actions.ts';
+import { errorMessageOf } from '../../state/actions.ts';
 import { engine } from '../../state/engine.ts';
 import { useRunState } from '../../state/run-state.ts';
-import type { Replies } from '../../../runtime/host/protocol.ts';
+import type { EngineReplies } from '../../../runtime/host/protocol.ts';
 
-export const PAGE = 100;
+export const RECOVERY_PAGE_SIZE = 100;
 
-export interface Story {
-  readonly told: (Replies['recovery'] & { readonly from: number }) | null;
-  readonly refusal: string;
+export interface RecoveryPageState {
+  readonly page: (EngineReplies['recovery'] & { readonly from: number }) | null;
+  readonly error: string;
 }
 
 /** Loads the page that contains `step`. The previous page is kept until the new one arrives. */
-export function useRecovery(node: number, event: number, step: number): Story {
+export function useRecoverySteps(node: number, event: number, step: number): RecoveryPageState {
   const branch = useRunState((s) => s.run?.branches.find((b) => b.current)?.id ?? 0);
-  const from = Math.floor(step / PAGE) * PAGE;
-  const [story, setStory] = useState<Story>({ told: null, refusal: '' });
+  const from = Math.floor(step / RECOVERY_PAGE_SIZE) * RECOVERY_PAGE_SIZE;
+  const [state, setState] = useState<RecoveryPageState>({ page: null, error: '' });
   useEffect(() => {
-    let wanted = true;
-    engine.request('recovery', { node, event, from, count: PAGE }).then(
-      (told) => wanted && setStory({ told: { ...told, from }, refusal: '' }),
-      (error: unknown) => wanted && setStory({ told: null, refusal: sentenceOf(error) }),
+    let isCurrent = true;
+    engine.request('recovery', { node, event, from, count: RECOVERY_PAGE_SIZE }).then(
+      (reply) => isCurrent && setState({ page: { ...reply, from }, error: '' }),
+      (error: unknown) => isCurrent && setState({ page: null, error: errorMessageOf(error) }),
     );
     return () => {
-      wanted = false;
+      isCurrent = false;
     };
   }, [node, event, from, branch]);
-  return story;
+  return state;
 }
 
 /** Returns the step that a navigation key moves to, or null for other keys. */
-export function stepAfter(key: string, step: number, total: number): number | null {
+export function recoveryStepForKey(key: string, step: number, total: number): number | null {
   const moves: Readonly<Record<string, number>> = {
     ArrowDown: step + 1,
     ArrowRight: step + 1,

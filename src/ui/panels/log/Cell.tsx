@@ -1,31 +1,41 @@
 // A memoized cell of the log grid. The grid handles clicks and keys by event delegation.
 import { memo } from 'react';
 import type { Slot } from '../../../base/units.ts';
-import type { Terms } from '../../../core/sim/terms.ts';
+import type { TermTranslator } from '../../../core/sim/terms.ts';
 import type { CellFrame } from '../../../core/view/frame.ts';
-import { isConfiguration, sayCell, sayTruth, shortEntry } from '../../../core/view/log-words.ts';
+import { isConfigurationText, describeLogCell, describeTruthCell, abbreviateEntry } from '../../../core/view/log-words.ts';
 
-interface CellProps {
+interface LogCellProps {
   readonly cell: CellFrame;
   readonly slot: Slot;
   readonly row: number;
   /** Node ID of the row, or null for the ground-truth ("In fact") row. */
   readonly node: number | null;
   /** Show the ballot as text, because another ballot in this slot has the same color. */
-  readonly alike: boolean;
+  readonly showBallot: boolean;
   /** Whether the cell holds the hovered command. */
-  readonly lit: boolean;
+  readonly highlighted: boolean;
   readonly selected: boolean;
   /** Whether the cell is the grid's tab stop. */
-  readonly stop: boolean;
-  readonly terms: Terms;
+  readonly isTabStop: boolean;
+  readonly terms: TermTranslator;
 }
 
 /** Text longer than this uses a smaller font. */
-const LONG = 4;
+const MAX_FULL_SIZE_CHARS = 4;
 
-export const Cell = memo(function Cell({ cell, slot, row, node, alike, lit, selected, stop, terms: t }: CellProps) {
-  const text = cell.state === 'gap' ? 'none' : cell.noop ? '∅' : shortEntry(cell.text);
+export const LogCell = memo(function LogCell({
+  cell,
+  slot,
+  row,
+  node,
+  showBallot: alike,
+  highlighted: lit,
+  selected,
+  isTabStop: stop,
+  terms: t,
+}: LogCellProps) {
+  const text = cell.state === 'gap' ? 'none' : cell.noop ? '∅' : abbreviateEntry(cell.text);
   return (
     <div
       role="gridcell"
@@ -34,36 +44,36 @@ export const Cell = memo(function Cell({ cell, slot, row, node, alike, lit, sele
       data-state={cell.state}
       data-node={cell.ballot?.node}
       data-noop={cell.noop || undefined}
-      data-configuration={isConfiguration(cell.text) || undefined}
-      data-long={text.length > LONG || undefined}
+      data-configuration={isConfigurationText(cell.text) || undefined}
+      data-long={text.length > MAX_FULL_SIZE_CHARS || undefined}
       data-lit={lit || undefined}
       data-slot={slot}
       data-row={row}
       aria-selected={selected}
-      aria-label={node === null ? sayTruth(cell, slot, t) : sayCell(cell, slot, node, t)}
+      aria-label={node === null ? describeTruthCell(cell, slot, t) : describeLogCell(cell, slot, node, t)}
       tabIndex={stop ? 0 : -1}
     >
       {text}
       {alike && cell.ballot !== null && <small>{cell.ballot.text}</small>}
     </div>
   );
-}, same);
+}, arePropsEqual);
 
-function same(a: CellProps, b: CellProps): boolean {
+function arePropsEqual(a: LogCellProps, b: LogCellProps): boolean {
   return (
-    sameCell(a.cell, b.cell) &&
+    areCellsEqual(a.cell, b.cell) &&
     a.slot === b.slot &&
     a.row === b.row &&
     a.node === b.node &&
-    a.alike === b.alike &&
-    a.lit === b.lit &&
+    a.showBallot === b.showBallot &&
+    a.highlighted === b.highlighted &&
     a.selected === b.selected &&
-    a.stop === b.stop &&
+    a.isTabStop === b.isTabStop &&
     a.terms === b.terms
   );
 }
 
 /** Compares cells by value, since every frame has new objects. */
-export function sameCell(a: CellFrame, b: CellFrame): boolean {
+export function areCellsEqual(a: CellFrame, b: CellFrame): boolean {
   return a.state === b.state && a.text === b.text && a.noop === b.noop && a.command === b.command && a.ballot?.text === b.ballot?.text;
 }

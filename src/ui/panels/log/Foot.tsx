@@ -1,34 +1,34 @@
 // Shows the legend, or a description of the hovered cell. Its height is fixed to avoid layout shift.
-import { termsOf } from '../../../core/sim/terms.ts';
+import { termTranslatorFor } from '../../../core/sim/terms.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { InTerms } from '../../kit/InTerms.tsx';
-import type { GridPlace } from './columns.ts';
-import { cellAt } from './Grid.tsx';
-import { governFrom, sayCell, sayGoverns, sayTruth } from '../../../core/view/log-words.ts';
+import { ProtocolText } from '../../kit/InTerms.tsx';
+import type { LogGridPosition } from './columns.ts';
+import { logCellAt } from './Grid.tsx';
+import { configurationStartSlots, describeLogCell, describeSlotMembers, describeTruthCell } from '../../../core/view/log-words.ts';
 
-const SIGNS = ['written', 'voted', 'chosen', 'applied'] as const;
+const LEGEND_STATES = ['written', 'voted', 'chosen', 'applied'] as const;
 
-export function Foot({ frame, place }: { readonly frame: Frame; readonly place: GridPlace | null }) {
-  const said = place === null ? '' : sayPlace(frame, place);
+export function LogFooter({ frame, place }: { readonly frame: Frame; readonly place: LogGridPosition | null }) {
+  const description = place === null ? '' : describePosition(frame, place);
   return (
     <div className="log-foot">
-      {said !== '' ? (
-        <p className="log-readout">{said}</p>
+      {description !== '' ? (
+        <p className="log-readout">{description}</p>
       ) : (
         <ul className="log-legend" aria-label="Legend">
-          {SIGNS.map((state) => (
+          {LEGEND_STATES.map((state) => (
             <li key={state}>
               <span className="log-sign" data-state={state} aria-hidden />
-              <InTerms>{state}</InTerms>
+              <ProtocolText>{state}</ProtocolText>
             </li>
           ))}
           {hasFolded(frame) && (
             <li>
               <span className="log-sign" data-state="folded" aria-hidden />
-              <InTerms>under a checkpoint</InTerms>
+              <ProtocolText>under a checkpoint</ProtocolText>
             </li>
           )}
-          {governFrom(frame.log).length > 0 && (
+          {configurationStartSlots(frame.log).length > 0 && (
             <li>
               <span className="log-sign" data-sign="govern" aria-hidden />
               other members
@@ -43,7 +43,7 @@ export function Foot({ frame, place }: { readonly frame: Frame; readonly place: 
             window
           </li>
           <li>
-            <InTerms>colour: whose ballot</InTerms>
+            <ProtocolText>colour: whose ballot</ProtocolText>
           </li>
         </ul>
       )}
@@ -53,17 +53,17 @@ export function Foot({ frame, place }: { readonly frame: Frame; readonly place: 
 
 const hasFolded = ({ log }: Frame): boolean => log.rows.some((r) => r.cells.some((c) => c.state === 'folded'));
 
-function sayPlace(frame: Frame, place: GridPlace): string {
+function describePosition(frame: Frame, place: LogGridPosition): string {
   const { row, slot } = place;
-  const t = termsOf(frame.config);
-  if (row === 0) return t(saySlot(frame, slot) + sayGoverns(frame.log, slot));
-  const cell = cellAt(frame, place);
+  const t = termTranslatorFor(frame.config);
+  if (row === 0) return t(describeSlot(frame, slot) + describeSlotMembers(frame.log, slot));
+  const cell = logCellAt(frame, place);
   const node = frame.nodes[row - 2];
   if (cell === undefined) return '';
-  return node === undefined ? sayTruth(cell, slot, t) : sayCell(cell, slot, node.id, t);
+  return node === undefined ? describeTruthCell(cell, slot, t) : describeLogCell(cell, slot, node.id, t);
 }
 
-function saySlot({ log }: Frame, slot: number): string {
+function describeSlot({ log }: Frame, slot: number): string {
   if (slot <= log.commitIndex) return `Slot ${slot}: at or below the commit index ${log.commitIndex}.`;
   if (slot <= log.windowEnd) return `Slot ${slot}: in the window; the leader may have it open.`;
   return `Slot ${slot}: beyond the window; nothing is proposed here before the commit index moves on.`;

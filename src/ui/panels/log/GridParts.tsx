@@ -1,16 +1,16 @@
 import type { CSSProperties } from 'react';
 import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
-import { governFrom, roleWord } from '../../../core/view/log-words.ts';
+import { configurationStartSlots, logRowRoleLabel } from '../../../core/view/log-words.ts';
 
-interface NumbersProps {
+interface SlotNumberRowProps {
   readonly frame: Frame;
   readonly slots: readonly number[];
   readonly selected: number | null;
   /** Slot whose header is the tab stop, or null. */
-  readonly stop: number | null;
+  readonly tabStopSlot: number | null;
 }
 
-export function Numbers({ frame, slots, selected, stop }: NumbersProps) {
+export function SlotNumberRow({ frame, slots, selected, tabStopSlot: stop }: SlotNumberRowProps) {
   return (
     <div role="row" className="log-row log-numbers" aria-rowindex={1}>
       <div role="columnheader" aria-colindex={1} className="log-corner">
@@ -25,9 +25,9 @@ export function Numbers({ frame, slots, selected, stop }: NumbersProps) {
           data-slot={slot}
           data-row={0}
           data-selected={selected === slot || undefined}
-          data-reach={reachOf(frame, slot)}
+          data-reach={slotRegionOf(frame, slot)}
           tabIndex={stop === slot ? 0 : -1}
-          style={at(2 + i, 1)}
+          style={columnStyle(2 + i, 1)}
         >
           {slot}
         </div>
@@ -36,18 +36,18 @@ export function Numbers({ frame, slots, selected, stop }: NumbersProps) {
   );
 }
 
-export function RowLabel({ node, short }: { readonly node: NodeFrame; readonly short: boolean }) {
+export function LogRowLabel({ node, short }: { readonly node: NodeFrame; readonly short: boolean }) {
   return (
     <div role="rowheader" aria-colindex={1} className="log-label" data-node={node.id}>
-      <b>n{node.id}</b> <span>{roleWord(node, short)}</span>
+      <b>n{node.id}</b> <span>{logRowRoleLabel(node, short)}</span>
     </div>
   );
 }
 
-const at = (column: number, span: number): CSSProperties => ({ gridColumn: `${column} / span ${span}` });
+const columnStyle = (column: number, span: number): CSSProperties => ({ gridColumn: `${column} / span ${span}` });
 
 /** Background of the log grid: marks the window, the commit index, membership changes and the selected slot. */
-export function Bands({
+export function LogBands({
   frame,
   first,
   count,
@@ -64,20 +64,22 @@ export function Bands({
   const edge = commitIndex - first + 1;
   return (
     <div className="log-bands" aria-hidden>
-      {to >= from && <div className="log-window" data-open-end={windowEnd > to || undefined} style={at(2 + from - first, to - from + 1)} />}
-      {edge >= 0 && edge < count && <div className="log-commit" style={at(2 + edge, 1)} />}
-      {governFrom({ ...frame.log, first, count }).map((slot) => (
-        <div key={slot} className="log-govern" style={at(2 + slot - first, 1)} />
+      {to >= from && (
+        <div className="log-window" data-open-end={windowEnd > to || undefined} style={columnStyle(2 + from - first, to - from + 1)} />
+      )}
+      {edge >= 0 && edge < count && <div className="log-commit" style={columnStyle(2 + edge, 1)} />}
+      {configurationStartSlots({ ...frame.log, first, count }).map((slot) => (
+        <div key={slot} className="log-govern" style={columnStyle(2 + slot - first, 1)} />
       ))}
       {selected !== null && selected >= first && selected < first + count && (
-        <div className="log-chosen-slot" style={at(2 + selected - first, 1)} />
+        <div className="log-chosen-slot" style={columnStyle(2 + selected - first, 1)} />
       )}
     </div>
   );
 }
 
 /** Classifies a slot for the line under its number. Undefined if the slot is beyond the window. */
-function reachOf({ log }: Frame, slot: number): string | undefined {
+function slotRegionOf({ log }: Frame, slot: number): string | undefined {
   if (slot <= log.commitIndex) return 'committed';
   return slot <= log.windowEnd ? 'window' : undefined;
 }

@@ -1,35 +1,35 @@
 // Shows either the log or the space-time diagram, as selected in the header. The choice is persisted, but a lesson that highlights the log
 // overrides it.
 import { lazy, useEffect, useRef, useState } from 'react';
-import { showBeside, useChoices, type Choices } from '../../state/choices.ts';
+import { showSideView, useUiState, type UiState } from '../../state/choices.ts';
 import { PanelBoundary } from '../../kit/Boundaries.tsx';
 import { KeyHint } from '../../kit/KeyHint.tsx';
 import { Segmented } from '../../kit/Segmented.tsx';
 import { LogGrid } from './LogGrid.tsx';
 
-const SpaceTime = lazy(async () => ({ default: (await import('../space-time/SpaceTime.tsx')).SpaceTime }));
+const SpaceTime = lazy(async () => ({ default: (await import('../space-time/SpaceTime.tsx')).SpaceTimePanel }));
 
 export function LogPanel() {
-  const beside = useChoices((c) => (c.lit?.panel === 'log' ? 'log' : c.beside));
+  const view = useUiState((c) => (c.lit?.panel === 'log' ? 'log' : c.beside));
   const [chosen, setChosen] = useState(false);
-  const heading = <Which value={beside} chosen={chosen} onChosen={setChosen} />;
-  if (beside === 'log') return <LogGrid heading={heading} />;
+  const heading = <ViewSwitch value={view} chosen={chosen} onChosen={setChosen} />;
+  if (view === 'log') return <LogGrid heading={heading} />;
   return (
-    <PanelBoundary loading={<div className="kit-panel" aria-hidden />} onClose={() => showBeside('log')}>
+    <PanelBoundary loading={<div className="kit-panel" aria-hidden />} onClose={() => showSideView('log')}>
       <SpaceTime heading={heading} />
     </PanelBoundary>
   );
 }
 
-interface WhichProps {
-  readonly value: Choices['beside'];
+interface ViewSwitchProps {
+  readonly value: UiState['beside'];
   /** Whether the user has just switched views with this control. */
   readonly chosen: boolean;
   readonly onChosen: (chosen: boolean) => void;
 }
 
 /** Switching views remounts this control along with the panel header, so it restores its own focus. */
-function Which({ value, chosen, onChosen }: WhichProps) {
+function ViewSwitch({ value, chosen, onChosen }: ViewSwitchProps) {
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (!chosen) return;
@@ -48,13 +48,13 @@ function Which({ value, chosen, onChosen }: WhichProps) {
             value: 'space-time',
             label: (
               <>
-                Space–time <KeyHint of="diagram" />
+                Space–time <KeyHint shortcut="diagram" />
               </>
             ),
           },
         ]}
         onChange={(next) => {
-          showBeside(next);
+          showSideView(next);
           onChosen(true);
         }}
       />

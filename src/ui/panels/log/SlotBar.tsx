@@ -1,14 +1,14 @@
 // Scrollbar for the visible slots. Not focusable, because the grid's keys and buttons do the same job.
 import { useRef, type PointerEvent } from 'react';
 import type { LogFrame } from '../../../core/view/frame.ts';
-import { lastFirst } from './columns.ts';
-import { showFrom } from './use-view.ts';
+import { maxFirstSlot } from './columns.ts';
+import { scrollLogTo } from './use-view.ts';
 
-export function SlotBar({ log, columns }: { readonly log: LogFrame; readonly columns: number }) {
+export function SlotScrollbar({ log, columns }: { readonly log: LogFrame; readonly columns: number }) {
   const track = useRef<HTMLDivElement>(null);
   const grabbed = useRef<number | null>(null);
   const end = Math.max(log.last + 3, log.first + columns - 1, 1);
-  const part = (slots: number): string => `${Math.min(100, (100 * slots) / end)}%`;
+  const toPercent = (slots: number): string => `${Math.min(100, (100 * slots) / end)}%`;
   const slotAt = (e: PointerEvent): number => {
     const box = track.current!.getBoundingClientRect();
     return ((e.clientX - box.left) / Math.max(1, box.width)) * end;
@@ -16,7 +16,7 @@ export function SlotBar({ log, columns }: { readonly log: LogFrame; readonly col
   const move = (e: PointerEvent): void => {
     if (grabbed.current === null) return;
     const first = Math.max(1, Math.round(slotAt(e) - grabbed.current) + 1);
-    showFrom(first >= lastFirst(log.last, columns) ? null : first);
+    scrollLogTo(first >= maxFirstSlot(log.last, columns) ? null : first);
   };
   if (end <= columns) return <div className="log-bar" data-whole="" aria-hidden />;
   return (
@@ -39,11 +39,11 @@ export function SlotBar({ log, columns }: { readonly log: LogFrame; readonly col
         grabbed.current = null;
       }}
     >
-      <div className="log-bar-committed" style={{ width: part(log.commitIndex) }} />
+      <div className="log-bar-committed" style={{ width: toPercent(log.commitIndex) }} />
       {log.gaps.map((g) => (
-        <div key={g} className="log-bar-gap" style={{ left: part(g - 0.5) }} />
+        <div key={g} className="log-bar-gap" style={{ left: toPercent(g - 0.5) }} />
       ))}
-      <div className="log-bar-thumb" style={{ left: `min(${part(log.first - 1)}, 100% - 0.75rem)`, width: part(columns) }} />
+      <div className="log-bar-thumb" style={{ left: `min(${toPercent(log.first - 1)}, 100% - 0.75rem)`, width: toPercent(columns) }} />
     </div>
   );
 }

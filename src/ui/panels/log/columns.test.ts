@@ -1,48 +1,48 @@
 import { describe, expect, test } from 'vitest';
 import {
   columnsThatFit,
-  firstToShow,
-  gapOwner,
+  firstSlotToReveal,
+  findNodeWithGap,
   gapSlots,
-  lastFirst,
-  MAX_COLUMNS,
-  MIN_COLUMNS,
-  moveFirst,
-  moveFocus,
-  nearest,
+  maxFirstSlot,
+  MAX_LOG_COLUMNS,
+  MIN_LOG_COLUMNS,
+  scrollFirstSlot,
+  moveGridFocus,
+  nearestVisibleCell,
   nextGap,
   nodeOfRow,
-  partShown,
+  visibleSlotRange,
 } from './columns.ts';
 
 describe('columns', () => {
   test('fits as many columns as possible next to the labels, within bounds', () => {
     expect(columnsThatFit(480, 74, 37)).toBe(10);
-    expect(columnsThatFit(120, 74, 37)).toBe(MIN_COLUMNS);
-    expect(columnsThatFit(9000, 74, 37)).toBe(MAX_COLUMNS);
+    expect(columnsThatFit(120, 74, 37)).toBe(MIN_LOG_COLUMNS);
+    expect(columnsThatFit(9000, 74, 37)).toBe(MAX_LOG_COLUMNS);
     expect(columnsThatFit(0, 0, 37)).toBe(0);
   });
 
   test('trims a longer frame to its last slots while following, otherwise to its first', () => {
-    expect(partShown(20, 16, 10, true)).toEqual({ offset: 6, count: 10 });
-    expect(partShown(20, 16, 10, false)).toEqual({ offset: 0, count: 10 });
-    expect(partShown(20, 8, 10, true)).toEqual({ offset: 0, count: 8 });
+    expect(visibleSlotRange(20, 16, 10, true)).toEqual({ offset: 6, count: 10 });
+    expect(visibleSlotRange(20, 16, 10, false)).toEqual({ offset: 0, count: 10 });
+    expect(visibleSlotRange(20, 8, 10, true)).toEqual({ offset: 0, count: 8 });
   });
 });
 
 describe('scrolling the visible slots', () => {
   test('moves by slots, and resumes following at the end of the log', () => {
-    expect(lastFirst(52, 10)).toBe(46);
-    expect(moveFirst(46, -8, 52, 10)).toBe(38);
-    expect(moveFirst(3, -8, 52, 10)).toBe(1);
-    expect(moveFirst(38, 2, 52, 10)).toBe(40);
-    expect(moveFirst(38, 8, 52, 10)).toBeNull();
+    expect(maxFirstSlot(52, 10)).toBe(46);
+    expect(scrollFirstSlot(46, -8, 52, 10)).toBe(38);
+    expect(scrollFirstSlot(3, -8, 52, 10)).toBe(1);
+    expect(scrollFirstSlot(38, 2, 52, 10)).toBe(40);
+    expect(scrollFirstSlot(38, 8, 52, 10)).toBeNull();
   });
 
   test('reveals a hidden slot with a margin before it', () => {
-    expect(firstToShow(45, 40, 10)).toBe(40);
-    expect(firstToShow(12, 40, 10)).toBe(9);
-    expect(firstToShow(1, 40, 10)).toBe(1);
+    expect(firstSlotToReveal(45, 40, 10)).toBe(40);
+    expect(firstSlotToReveal(12, 40, 10)).toBe(9);
+    expect(firstSlotToReveal(1, 40, 10)).toBe(1);
   });
 
   test('cycles through gaps in order', () => {
@@ -64,12 +64,12 @@ test('lists the gaps of the leader and of every other node', () => {
     ],
   };
   expect(gapSlots(log)).toEqual([9, 13]);
-  expect(gapOwner(log, 13)).toBe(4);
-  expect(gapOwner(log, 9)).toBeNull();
+  expect(findNodeWithGap(log, 13)).toBe(4);
+  expect(findNodeWithGap(log, 9)).toBeNull();
 });
 
 describe('focus', () => {
-  const move = (key: string, row = 2, slot = 10) => moveFocus({ row, slot }, key, { rows: 7, first: 8, columns: 10, last: 30 });
+  const move = (key: string, row = 2, slot = 10) => moveGridFocus({ row, slot }, key, { rows: 7, first: 8, columns: 10, last: 30 });
 
   test('arrows move by one cell and stay within rows and log', () => {
     expect(move('ArrowRight')).toEqual({ row: 2, slot: 11 });
@@ -89,16 +89,16 @@ describe('focus', () => {
 
   test('stops at the end of the log, and jumps to either end with Ctrl', () => {
     const log = { rows: 7, first: 24, columns: 10, last: 30 };
-    expect(moveFocus({ row: 2, slot: 33 }, 'ArrowRight', log)).toEqual({ row: 2, slot: 33 });
-    expect(moveFocus({ row: 2, slot: 28 }, 'PageDown', log)).toEqual({ row: 2, slot: 33 });
-    expect(moveFocus({ row: 2, slot: 28 }, 'Home', log, true)).toEqual({ row: 0, slot: 1 });
-    expect(moveFocus({ row: 2, slot: 28 }, 'End', log, true)).toEqual({ row: 6, slot: 30 });
-    expect(moveFocus({ row: 2, slot: 28 }, 'ArrowRight', log, true)).toBeNull();
+    expect(moveGridFocus({ row: 2, slot: 33 }, 'ArrowRight', log)).toEqual({ row: 2, slot: 33 });
+    expect(moveGridFocus({ row: 2, slot: 28 }, 'PageDown', log)).toEqual({ row: 2, slot: 33 });
+    expect(moveGridFocus({ row: 2, slot: 28 }, 'Home', log, true)).toEqual({ row: 0, slot: 1 });
+    expect(moveGridFocus({ row: 2, slot: 28 }, 'End', log, true)).toEqual({ row: 6, slot: 30 });
+    expect(moveGridFocus({ row: 2, slot: 28 }, 'ArrowRight', log, true)).toBeNull();
   });
 
   test('clamps to the nearest visible cell', () => {
-    expect(nearest({ row: 9, slot: 2 }, 7, 8, 10)).toEqual({ row: 6, slot: 8 });
-    expect(nearest({ row: 1, slot: 99 }, 7, 8, 10)).toEqual({ row: 1, slot: 17 });
+    expect(nearestVisibleCell({ row: 9, slot: 2 }, 7, 8, 10)).toEqual({ row: 6, slot: 8 });
+    expect(nearestVisibleCell({ row: 1, slot: 99 }, 7, 8, 10)).toEqual({ row: 1, slot: 17 });
   });
 
   test('rows below the second belong to nodes', () => {

@@ -3,53 +3,53 @@ import type { NodeId, Slot } from '../../../base/units.ts';
 import type { LogFrame } from '../../../core/view/frame.ts';
 
 /** Caps the visible slots, since each is sent with every frame and more would be unreadable. */
-export const MAX_COLUMNS = 48;
-export const MIN_COLUMNS = 4;
+export const MAX_LOG_COLUMNS = 48;
+export const MIN_LOG_COLUMNS = 4;
 /** Number of empty slots shown after the last known slot. */
-const SLOTS_BEYOND = 3;
+const TRAILING_SLOTS = 3;
 
 /** How many columns of at least `column` px fit beside the labels. */
 export function columnsThatFit(width: number, label: number, column: number): number {
   if (width <= 0 || column <= 0) return 0;
-  return Math.min(MAX_COLUMNS, Math.max(MIN_COLUMNS, Math.floor((width - label) / column)));
+  return Math.min(MAX_LOG_COLUMNS, Math.max(MIN_LOG_COLUMNS, Math.floor((width - label) / column)));
 }
 
 /** Highest slot that the first column can scroll to, leaving a few empty slots visible after `last`. */
-export const lastFirst = (last: Slot, columns: number): Slot => Math.max(1, last + SLOTS_BEYOND - columns + 1);
+export const maxFirstSlot = (last: Slot, columns: number): Slot => Math.max(1, last + TRAILING_SLOTS - columns + 1);
 
 /** Returns the first visible slot after scrolling by `by` slots, or null at the end, where the grid follows the log again. */
-export function moveFirst(first: Slot, by: number, last: Slot, columns: number): Slot | null {
-  const end = lastFirst(last, columns);
+export function scrollFirstSlot(first: Slot, by: number, last: Slot, columns: number): Slot | null {
+  const end = maxFirstSlot(last, columns);
   const next = Math.max(1, first + by);
   return by > 0 && next >= end ? null : Math.min(next, Math.max(first, end));
 }
 
 /** Returns a first visible slot that reveals `slot` with a margin, or `first` if `slot` is already visible. */
-export function firstToShow(slot: Slot, first: Slot, columns: number): Slot {
+export function firstSlotToReveal(slot: Slot, first: Slot, columns: number): Slot {
   if (slot >= first && slot < first + columns) return first;
   return Math.max(1, slot - Math.floor(columns / 3));
 }
 
 /** Trims a frame's slots to the available columns: keeps the last slots while following, otherwise the first. */
-export function partShown(
+export function visibleSlotRange(
   first: Slot,
   count: number,
   columns: number,
   follows: boolean,
 ): { readonly offset: number; readonly count: number } {
   const shown = Math.min(count, columns);
-  const wanted = follows ? count - shown : 0;
-  return { offset: first === 1 && !follows ? 0 : wanted, count: shown };
+  const startOffset = follows ? count - shown : 0;
+  return { offset: first === 1 && !follows ? 0 : startOffset, count: shown };
 }
 
 /** A cell position. Row 0 is the slot numbers, row 1 is the ground truth, and rows from 2 are nodes. */
-export interface GridPlace {
+export interface LogGridPosition {
   readonly row: number;
   readonly slot: Slot;
 }
 
 /** The visible part of the log grid, plus the last slot of the log. */
-export interface GridStretch {
+export interface LogGridViewport {
   readonly rows: number;
   readonly first: Slot;
   readonly columns: number;
@@ -60,13 +60,18 @@ export interface GridStretch {
  * Returns the cell that a key moves focus to, or null for an unhandled key. The cell may be outside the viewport, in which case the grid
  * scrolls. Ctrl+Home and Ctrl+End go to the first and last cell of the log.
  */
-export function moveFocus(place: GridPlace, key: string, { rows, first, columns, last }: GridStretch, ctrl = false): GridPlace | null {
+export function moveGridFocus(
+  place: LogGridPosition,
+  key: string,
+  { rows, first, columns, last }: LogGridViewport,
+  ctrl = false,
+): LogGridPosition | null {
   if (ctrl) return key === 'Home' ? { row: 0, slot: 1 } : key === 'End' ? { row: rows - 1, slot: Math.max(1, last) } : null;
-  const to = moved(place, key, rows, first, columns);
-  return to === null ? null : { row: to.row, slot: Math.min(Math.max(1, to.slot), Math.max(last + SLOTS_BEYOND, columns)) };
+  const to = positionAfterKey(place, key, rows, first, columns);
+  return to === null ? null : { row: to.row, slot: Math.min(Math.max(1, to.slot), Math.max(last + TRAILING_SLOTS, columns)) };
 }
 
-function moved({ row, slot }: GridPlace, key: string, rows: number, first: Slot, columns: number): GridPlace | null {
+function positionAfterKey({ row, slot }: LogGridPosition, key: string, rows: number, first: Slot, columns: number): LogGridPosition | null {
   switch (key) {
     case 'ArrowLeft':
       return { row, slot: slot - 1 };
@@ -89,7 +94,7 @@ function moved({ row, slot }: GridPlace, key: string, rows: number, first: Slot,
   }
 }
 
-export function nearest({ row, slot }: GridPlace, rows: number, first: Slot, columns: number): GridPlace {
+export function nearestVisibleCell({ row, slot }: LogGridPosition, rows: number, first: Slot, columns: number): LogGridPosition {
   return { row: Math.min(row, rows - 1), slot: Math.min(Math.max(slot, first), first + columns - 1) };
 }
 
@@ -98,7 +103,7 @@ export const gapSlots = ({ gaps, lacking }: Pick<LogFrame, 'gaps' | 'lacking'>):
   [...new Set([...gaps, ...lacking])].sort((a, b) => a - b);
 
 /** The first node that shows a gap at the slot, or null if no visible cell does. */
-export function gapOwner({ rows, first }: Pick<LogFrame, 'rows' | 'first'>, slot: Slot): NodeId | null {
+export function findNodeWithGap({ rows, first }: Pick<LogFrame, 'rows' | 'first'>, slot: Slot): NodeId | null {
   return rows.find((r) => r.cells[slot - first]?.state === 'gap')?.node ?? null;
 }
 

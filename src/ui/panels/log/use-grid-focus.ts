@@ -1,62 +1,62 @@
 import { useEffect, useRef, useState } from 'react';
-import { useChoices } from '../../state/choices.ts';
+import { useUiState } from '../../state/choices.ts';
 import { useRunState } from '../../state/run-state.ts';
-import { nearest, type GridPlace } from './columns.ts';
-import { showFrom } from './use-view.ts';
+import { nearestVisibleCell, type LogGridPosition } from './columns.ts';
+import { scrollLogTo } from './use-view.ts';
 
 /**
  * Roving tab stop of the log grid, keyed by slot and row so that it stays with its slot during scrolling. If the slot scrolls out of view,
  * focus moves to the nearest visible cell. Never takes focus back after the user has left the grid.
  */
 export function useGridFocus(grid: { readonly current: HTMLElement | null }, rows: number, first: number, columns: number) {
-  const [wanted, setWanted] = useState<GridPlace>({ row: 1, slot: 1 });
+  const [target, setTarget] = useState<LogGridPosition>({ row: 1, slot: 1 });
   const [reading, setReading] = useState(false);
-  const moves = useRef(false);
-  const within = useRef(false);
-  const place = nearest(wanted, rows, first, columns);
-  useHeld(reading, first);
+  const movePending = useRef(false);
+  const hasFocus = useRef(false);
+  const place = nearestVisibleCell(target, rows, first, columns);
+  usePauseFollowing(reading, first);
   useEffect(() => {
     const root = grid.current;
-    if (root === null || !within.current) return;
+    if (root === null || !hasFocus.current) return;
     // Refocus only if the focused cell was removed or a focus move is pending.
-    if (!moves.current && document.activeElement !== document.body) return;
+    if (!movePending.current && document.activeElement !== document.body) return;
     const cell = root.querySelector<HTMLElement>(`[data-row="${place.row}"][data-slot="${place.slot}"]`);
     if (cell !== document.activeElement) cell?.focus({ preventScroll: true });
     // The move stays pending until the target slot has scrolled into view.
-    if (place.slot === wanted.slot) moves.current = false;
+    if (place.slot === target.slot) movePending.current = false;
   });
   return {
     place,
-    go(next: GridPlace): void {
-      within.current = true;
-      moves.current = true;
-      setWanted(next);
+    moveTo(next: LogGridPosition): void {
+      hasFocus.current = true;
+      movePending.current = true;
+      setTarget(next);
     },
-    came(cell: Element): void {
-      within.current = true;
+    handleFocus(cell: Element): void {
+      hasFocus.current = true;
       if (cell.matches(':focus-visible')) setReading(true);
     },
-    left(): void {
-      within.current = false;
-      moves.current = false;
+    handleBlur(): void {
+      hasFocus.current = false;
+      movePending.current = false;
       setReading(false);
     },
   };
 }
 
 /** Stops the grid from following the end of the log during playback while the user navigates it by keyboard. */
-function useHeld(reading: boolean, first: number): void {
+function usePauseFollowing(reading: boolean, first: number): void {
   const holds = useRunState((s) => s.playing) && reading;
   const from = useRef(first);
   useEffect(() => {
     from.current = first;
   });
   useEffect(() => {
-    if (!holds || useChoices.getState().logFirst !== null) return undefined;
+    if (!holds || useUiState.getState().logFirst !== null) return undefined;
     const held = from.current;
-    showFrom(held);
+    scrollLogTo(held);
     return () => {
-      if (useChoices.getState().logFirst === held) showFrom(null);
+      if (useUiState.getState().logFirst === held) scrollLogTo(null);
     };
   }, [holds]);
 }

@@ -1,26 +1,26 @@
 import { useEffect, type RefObject } from 'react';
-import { useChoices } from '../../state/choices.ts';
+import { useUiState } from '../../state/choices.ts';
 import { useRunState } from '../../state/run-state.ts';
-import { moveFirst } from './columns.ts';
-import { showFrom } from './use-view.ts';
+import { scrollFirstSlot } from './columns.ts';
+import { scrollLogTo } from './use-view.ts';
 
-const PIXELS_A_SLOT = 36;
-const PIXELS_A_LINE = 20;
+const PIXELS_PER_SLOT = 36;
+const PIXELS_PER_LINE = 20;
 
 /** Scrolls the visible slots by wheel or touch drag. Vertical wheel motion counts only if the rows themselves do not scroll. */
-export function useWheel(box: RefObject<HTMLDivElement | null>, columns: number): void {
+export function useLogScrollGestures(box: RefObject<HTMLDivElement | null>, columns: number): void {
   useEffect(() => {
     const element = box.current?.parentElement ?? null;
     if (element === null) return undefined;
-    const mover = makeMover(columns);
+    const scroller = makeScroller(columns);
     const onWheel = (e: WheelEvent): void => {
       const pixels = wheelPixels(e, element.scrollHeight > element.clientHeight + 1);
       if (pixels === 0 || e.ctrlKey) return;
       e.preventDefault();
-      mover.move(pixels);
+      scroller.move(pixels);
     };
-    const onStart = (e: TouchEvent): void => mover.grab(e.touches[0]?.clientX ?? 0);
-    const onMove = (e: TouchEvent): void => mover.dragTo(e.touches[0]?.clientX ?? 0);
+    const onStart = (e: TouchEvent): void => scroller.grab(e.touches[0]?.clientX ?? 0);
+    const onMove = (e: TouchEvent): void => scroller.dragTo(e.touches[0]?.clientX ?? 0);
     element.addEventListener('wheel', onWheel, { passive: false });
     element.addEventListener('touchstart', onStart, { passive: true });
     element.addEventListener('touchmove', onMove, { passive: true });
@@ -34,31 +34,31 @@ export function useWheel(box: RefObject<HTMLDivElement | null>, columns: number)
 
 function wheelPixels(e: WheelEvent, rowsScroll: boolean): number {
   const sideways = e.shiftKey && e.deltaX === 0 ? e.deltaY : e.deltaX;
-  const wanted = sideways !== 0 ? sideways : rowsScroll ? 0 : e.deltaY;
-  return wanted * (e.deltaMode === WheelEvent.DOM_DELTA_LINE ? PIXELS_A_LINE : 1);
+  const delta = sideways !== 0 ? sideways : rowsScroll ? 0 : e.deltaY;
+  return delta * (e.deltaMode === WheelEvent.DOM_DELTA_LINE ? PIXELS_PER_LINE : 1);
 }
 
 /** Converts pixels to whole slots, carrying the remainder over to the next event. */
-function makeMover(columns: number) {
-  let left = 0;
-  let finger = 0;
+function makeScroller(columns: number) {
+  let remainder = 0;
+  let touchX = 0;
   const move = (pixels: number): void => {
-    left += pixels;
-    const by = Math.trunc(left / PIXELS_A_SLOT);
+    remainder += pixels;
+    const by = Math.trunc(remainder / PIXELS_PER_SLOT);
     if (by === 0) return;
-    left -= by * PIXELS_A_SLOT;
+    remainder -= by * PIXELS_PER_SLOT;
     const log = useRunState.getState().frame?.log;
-    if (log !== undefined) showFrom(moveFirst(useChoices.getState().logFirst ?? log.first, by, log.last, columns));
+    if (log !== undefined) scrollLogTo(scrollFirstSlot(useUiState.getState().logFirst ?? log.first, by, log.last, columns));
   };
   return {
     move,
     grab(x: number): void {
-      finger = x;
-      left = 0;
+      touchX = x;
+      remainder = 0;
     },
     dragTo(x: number): void {
-      move(finger - x);
-      finger = x;
+      move(touchX - x);
+      touchX = x;
     },
   };
 }

@@ -3,17 +3,17 @@ import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import { makeWorld } from '../../../core/sim/world.ts';
 import { projectFrame } from '../../../core/view/project-frame.ts';
 import type { CellFrame } from '../../../core/view/frame.ts';
-import { sameCell } from './Cell.tsx';
+import { areCellsEqual } from './Cell.tsx';
 import {
-  governFrom,
-  roleWord,
-  sayCell,
-  sayGoverns,
-  sayRow,
-  sayTruth,
-  sayWindow,
-  shortEntry,
-  slotsOfLikeBallots,
+  configurationStartSlots,
+  logRowRoleLabel,
+  describeLogCell,
+  describeSlotMembers,
+  describeLogRow,
+  describeTruthCell,
+  formatLogWindow,
+  abbreviateEntry,
+  findAmbiguousBallotSlots,
 } from '../../../core/view/log-words.ts';
 
 const cell = (part: Partial<CellFrame>): CellFrame => ({
@@ -29,7 +29,7 @@ test('flags an unchosen slot with votes in several ballots of the same node', ()
   const of = (round: number, node: number): CellFrame => cell({ ballot: { round, node, text: `${round}.n${node}` } });
   const rowsOf = (...cells: readonly CellFrame[]) =>
     cells.map((c, i) => ({ node: i + 1, cells: [cell({ ballot: null, state: 'empty' }), c] }));
-  const found = (...cells: readonly CellFrame[]): readonly number[] => [...slotsOfLikeBallots({ first: 4, rows: rowsOf(...cells) })];
+  const found = (...cells: readonly CellFrame[]): readonly number[] => [...findAmbiguousBallotSlots({ first: 4, rows: rowsOf(...cells) })];
   expect(found(of(2, 1), of(1, 1), of(2, 1))).toEqual([5]);
   expect(found(of(2, 1), of(1, 3), of(2, 1))).toEqual([]);
   expect(found(of(2, 1), { ...of(1, 1), state: 'applied' })).toEqual([]);
@@ -37,19 +37,19 @@ test('flags an unchosen slot with votes in several ballots of the same node', ()
 
 describe('a cell', () => {
   test('describes its node, slot, state and ballot', () => {
-    expect(sayCell(cell({}), 13, 2)).toBe('n2, slot 13: voted for x=4 in ballot 3.n3; the vote is synced.');
-    expect(sayCell(cell({ state: 'written' }), 13, 2)).toContain('a crash may take it');
-    expect(sayCell(cell({ state: 'gap', ballot: null, text: '' }), 14, 4)).toContain('holds nothing here');
-    expect(sayCell(cell({ state: 'applied', noop: true, text: '∅' }), 14, 4)).toBe(
+    expect(describeLogCell(cell({}), 13, 2)).toBe('n2, slot 13: voted for x=4 in ballot 3.n3; the vote is synced.');
+    expect(describeLogCell(cell({ state: 'written' }), 13, 2)).toContain('a crash may take it');
+    expect(describeLogCell(cell({ state: 'gap', ballot: null, text: '' }), 14, 4)).toContain('holds nothing here');
+    expect(describeLogCell(cell({ state: 'applied', noop: true, text: '∅' }), 14, 4)).toBe(
       'n4, slot 14: has applied a no-op (∅), chosen in ballot 3.n3.',
     );
-    expect(sayTruth(cell({ state: 'chosen' }), 13)).toBe('In fact, slot 13: x=4 is chosen in ballot 3.n3.');
+    expect(describeTruthCell(cell({ state: 'chosen' }), 13)).toBe('In fact, slot 13: x=4 is chosen in ballot 3.n3.');
   });
 
   test('abbreviates a configuration to its member count, and lists the members in the description', () => {
-    expect(shortEntry('{n1 n2 n3 n4 n6}')).toBe('{5 n}');
-    expect(shortEntry('{n1 n2 n3 n4 n5 n6 n7}')).toBe('{7 n}');
-    expect(sayCell(cell({ text: '{n1 n2 n4}' }), 13, 2)).toContain('voted for the configuration {n1 n2 n4} in ballot');
+    expect(abbreviateEntry('{n1 n2 n3 n4 n6}')).toBe('{5 n}');
+    expect(abbreviateEntry('{n1 n2 n3 n4 n5 n6 n7}')).toBe('{7 n}');
+    expect(describeLogCell(cell({ text: '{n1 n2 n4}' }), 13, 2)).toContain('voted for the configuration {n1 n2 n4} in ballot');
   });
 
   test('names the members that govern its slot when membership changes', () => {
@@ -57,28 +57,28 @@ describe('a cell', () => {
       { from: 1, members: [1, 2, 3] },
       { from: 9, members: [1, 2, 4] },
     ];
-    expect(sayGoverns({ members }, 8)).toBe(' n1, n2 and n3 govern it.');
-    expect(sayGoverns({ members }, 9)).toBe(' n1, n2 and n4 govern it, from slot 9 on.');
-    expect(sayGoverns({}, 9)).toBe('');
-    expect(governFrom({ members, first: 4, count: 8 })).toEqual([9]);
-    expect(governFrom({ members, first: 10, count: 8 })).toEqual([]);
+    expect(describeSlotMembers({ members }, 8)).toBe(' n1, n2 and n3 govern it.');
+    expect(describeSlotMembers({ members }, 9)).toBe(' n1, n2 and n4 govern it, from slot 9 on.');
+    expect(describeSlotMembers({}, 9)).toBe('');
+    expect(configurationStartSlots({ members, first: 4, count: 8 })).toEqual([9]);
+    expect(configurationStartSlots({ members, first: 10, count: 8 })).toEqual([]);
   });
 
   test('truncates long text', () => {
-    expect(shortEntry('x=82')).toBe('x=82');
-    expect(shortEntry('x=27 if v0')).toBe('x=27…');
+    expect(abbreviateEntry('x=82')).toBe('x=82');
+    expect(abbreviateEntry('x=27 if v0')).toBe('x=27…');
   });
 
   test('keeps the command count of a batch when truncated', () => {
-    expect(shortEntry('x=97 +11')).toBe('x +11');
-    expect(shortEntry('x=1 +2')).toBe('x +2');
-    expect(shortEntry('y=5 if v3 +3')).toBe('y +3');
+    expect(abbreviateEntry('x=97 +11')).toBe('x +11');
+    expect(abbreviateEntry('x=1 +2')).toBe('x +2');
+    expect(abbreviateEntry('y=5 if v3 +3')).toBe('y +3');
   });
 
   test('is compared by value', () => {
-    expect(sameCell(cell({}), cell({}))).toBe(true);
-    expect(sameCell(cell({}), cell({ state: 'chosen' }))).toBe(false);
-    expect(sameCell(cell({}), cell({ ballot: null }))).toBe(false);
+    expect(areCellsEqual(cell({}), cell({}))).toBe(true);
+    expect(areCellsEqual(cell({}), cell({ state: 'chosen' }))).toBe(false);
+    expect(areCellsEqual(cell({}), cell({ ballot: null }))).toBe(false);
   });
 });
 
@@ -88,15 +88,15 @@ describe('a frame of a simulated world', () => {
   const frame = projectFrame(world, { firstSlot: null, slots: 12 }, null, '');
 
   test('describes the applied index of each row', () => {
-    for (const n of frame.nodes) expect(sayRow(n, frame.log)).toContain(`n${n.id} has applied up to slot ${n.appliedIndex}`);
+    for (const n of frame.nodes) expect(describeLogRow(n, frame.log)).toContain(`n${n.id} has applied up to slot ${n.appliedIndex}`);
   });
 
   test('the window follows the commit index', () => {
-    expect(sayWindow(frame.log)).toBe(`window ${frame.log.commitIndex + 1}–${frame.log.windowEnd}`);
+    expect(formatLogWindow(frame.log)).toBe(`window ${frame.log.commitIndex + 1}–${frame.log.windowEnd}`);
   });
 
   test('labels the leader', () => {
-    expect(frame.nodes.map((n) => roleWord(n, false)).filter((w) => w === 'leads')).toHaveLength(1);
-    expect(roleWord({ ...frame.nodes[0]!, status: 'crashed' }, false)).toBe('crashed');
+    expect(frame.nodes.map((n) => logRowRoleLabel(n, false)).filter((w) => w === 'leads')).toHaveLength(1);
+    expect(logRowRoleLabel({ ...frame.nodes[0]!, status: 'crashed' }, false)).toBe('crashed');
   });
 });

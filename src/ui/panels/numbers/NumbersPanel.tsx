@@ -1,41 +1,41 @@
 // Metrics of the current run: messages and round trips per command, throughput, latency, queues at the leader, and what a crash would lose.
 // Only the model column is an estimate.
-import { formatSpan } from '../../../base/words.ts';
+import { formatDuration } from '../../../base/words.ts';
 import { lazy, Suspense } from 'react';
 import { ChartNoAxesColumn, Columns2 } from 'lucide-react';
-import { formatTime, nameOf } from '../../../base/units.ts';
-import type { Figures } from '../../../core/metrics/figures.ts';
+import { formatTime, formatAddress } from '../../../base/units.ts';
+import type { RecentMetrics } from '../../../core/metrics/figures.ts';
 import { openDialog } from '../../state/choices.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { choiceLabel } from '../controls/field-values.ts';
 import { Button } from '../../kit/Button.tsx';
 import { EmptyState } from '../../kit/EmptyState.tsx';
-import { InTerms } from '../../kit/InTerms.tsx';
+import { ProtocolText } from '../../kit/InTerms.tsx';
 import { formatCount } from '../../kit/format.ts';
 import { Section } from '../../kit/Panel.tsx';
-import { membersNow } from '../controls/membership.ts';
-import { costOfRead, figuresBeside, sayLimits, type Figure } from './beside-model.ts';
+import { currentMembers } from '../controls/membership.ts';
+import { describeReadCost, compareWithModel, describeThroughputLimits, type MetricComparison } from './beside-model.ts';
 import './numbers.css';
 
-const OverTime = lazy(async () => ({ default: (await import('./OverTime.tsx')).OverTime }));
+const OverTime = lazy(async () => ({ default: (await import('./OverTime.tsx')).TrendSection }));
 
 export function NumbersPanel() {
   const frame = useRunState((s) => s.frame);
-  if (frame === null) return <Nothing />;
+  if (frame === null) return <NoMetrics />;
   const answered = frame.counters.acknowledged > 0;
   return (
     <>
-      {answered ? <Beside frame={frame} /> : <Nothing />}
+      {answered ? <ModelComparison frame={frame} /> : <NoMetrics />}
       {/* Stays mounted when the user seeks backward in the chart, even to before the first reply. */}
       <Suspense fallback={null}>
         <OverTime />
       </Suspense>
       {answered && (
         <>
-          <Queue frame={frame} />
-          <Crash frame={frame} />
-          <Whole frame={frame} />
+          <LeaderQueues frame={frame} />
+          <CrashCostSection frame={frame} />
+          <RunTotals frame={frame} />
           <Button icon={Columns2} keys="raft" onClick={() => openDialog('raft')}>
             Compare Paxos and Raft
           </Button>
@@ -45,7 +45,7 @@ export function NumbersPanel() {
   );
 }
 
-function Nothing() {
+function NoMetrics() {
   return (
     <div>
       <EmptyState
@@ -57,8 +57,8 @@ function Nothing() {
   );
 }
 
-function Beside({ frame }: { readonly frame: Frame }) {
-  const figures = figuresBeside(frame);
+function ModelComparison({ frame }: { readonly frame: Frame }) {
+  const figures = compareWithModel(frame);
   const recent = frame.counters.recent ?? null;
   if (figures === null || recent === null)
     return (
@@ -68,7 +68,7 @@ function Beside({ frame }: { readonly frame: Frame }) {
     );
   return (
     <>
-      <Section title="Cost of a command" note={`last ${formatCount(recent.answers)} answers, ${formatSpan(recent.spanMicros)}`}>
+      <Section title="Cost of a command" note={`last ${formatCount(recent.answers)} answers, ${formatDuration(recent.spanMicros)}`}>
         <Table caption="Cost of a command" figures={figures.cost} />
       </Section>
       <Section title="Throughput and latency" note="of virtual time">
@@ -76,18 +76,18 @@ function Beside({ frame }: { readonly frame: Frame }) {
         {typeof frame.counters.changedAt === 'number' && frame.counters.changedAt > 0 && (
           <p className="kit-sentence">Before: up to the change of a setting at {formatTime(frame.counters.changedAt)} ms.</p>
         )}
-        <p className="kit-sentence">{sayLimits(frame)}</p>
+        <p className="kit-sentence">{describeThroughputLimits(frame)}</p>
         <p className="kit-sentence">
           The model knows members, network and disks as they are set; it knows no crash and no election. It says nothing where messages are
           lost, or where clients ask again before they are answered.
         </p>
       </Section>
-      {recent.reads.length > 0 && <Reads reads={recent.reads} members={membersNow(frame).length} />}
+      {recent.reads.length > 0 && <Reads reads={recent.reads} members={currentMembers(frame).length} />}
     </>
   );
 }
 
-function Table({ caption, figures }: { readonly caption: string; readonly figures: readonly Figure[] }) {
+function Table({ caption, figures }: { readonly caption: string; readonly figures: readonly MetricComparison[] }) {
   const compared = figures.some((f) => f.before !== '');
   return (
     <table className="numbers">
@@ -104,7 +104,7 @@ function Table({ caption, figures }: { readonly caption: string; readonly figure
         {figures.map(({ name, measured, before, model }) => (
           <tr key={name}>
             <th scope="row">
-              <InTerms>{name}</InTerms>
+              <ProtocolText>{name}</ProtocolText>
             </th>
             <td className="mono">{measured}</td>
             {compared && <td className="mono">{before}</td>}
@@ -117,7 +117,7 @@ function Table({ caption, figures }: { readonly caption: string; readonly figure
 }
 
 /** Q1–Q5: the cost of each read mode, and the known staleness of its replies. */
-function Reads({ reads, members }: { readonly reads: Figures['reads']; readonly members: number }) {
+function Reads({ reads, members }: { readonly reads: RecentMetrics['reads']; readonly members: number }) {
   return (
     <Section title="Reads" note="by how they are answered">
       <table className="numbers">
@@ -134,9 +134,9 @@ function Reads({ reads, members }: { readonly reads: Figures['reads']; readonly 
             <tr key={r.mode}>
               <th scope="row">
                 {choiceLabel('readMode', r.mode)} <small>× {formatCount(r.answers)}</small>
-                <small className="numbers-cost">{costOfRead(r.mode, members)}</small>
+                <small className="numbers-cost">{describeReadCost(r.mode, members)}</small>
               </th>
-              <td className="mono">{formatSpan(r.p50Micros)}</td>
+              <td className="mono">{formatDuration(r.p50Micros)}</td>
               <td className="mono">{r.mode === 'stale' ? `up to ${r.behind}` : '0'}</td>
             </tr>
           ))}
@@ -146,10 +146,10 @@ function Reads({ reads, members }: { readonly reads: Figures['reads']; readonly 
   );
 }
 
-function Queue({ frame }: { readonly frame: Frame }) {
+function LeaderQueues({ frame }: { readonly frame: Frame }) {
   const leader = frame.nodes.find((n) => n.id === frame.leader?.node);
   return (
-    <Section title="At the leader" note={leader === undefined ? 'nobody leads' : nameOf(leader.id)}>
+    <Section title="At the leader" note={leader === undefined ? 'nobody leads' : formatAddress(leader.id)}>
       {leader === undefined ? (
         <p className="kit-sentence">Requests wait at the clients until somebody leads.</p>
       ) : (
@@ -158,7 +158,7 @@ function Queue({ frame }: { readonly frame: Frame }) {
           <Fact name="Messages that wait for its disk" value={formatCount(leader.disk.heldCount)} />
           <Fact name="Messages that wait for its processor" value={formatCount(leader.processor?.waiting ?? 0)} />
           {leader.cardBusyUntil !== undefined && (
-            <Fact name="Its network card has something to send for" value={formatSpan(Math.max(0, leader.cardBusyUntil - frame.at))} />
+            <Fact name="Its network card has something to send for" value={formatDuration(Math.max(0, leader.cardBusyUntil - frame.at))} />
           )}
         </dl>
       )}
@@ -170,17 +170,17 @@ function Fact({ name, value, bad = false }: { readonly name: string; readonly va
   return (
     <div data-bad={bad || undefined}>
       <dt>
-        <InTerms>{name}</InTerms>
+        <ProtocolText>{name}</ProtocolText>
       </dt>
       <dd className="mono">{value}</dd>
     </div>
   );
 }
 
-function Crash({ frame }: { readonly frame: Frame }) {
+function CrashCostSection({ frame }: { readonly frame: Frame }) {
   const { nodes, clients, crashCost } = frame;
   const waiting = clients.filter((c) => c.state !== 'idle').length;
-  const failed = nodes.filter((n) => n.disk.battery === 'failed').map((n) => nameOf(n.id));
+  const failed = nodes.filter((n) => n.disk.battery === 'failed').map((n) => formatAddress(n.id));
   return (
     <Section title="A crash now would cost">
       <div>
@@ -188,7 +188,7 @@ function Crash({ frame }: { readonly frame: Frame }) {
         <ul className="numbers-nodes">
           {nodes.map((n) => (
             <li key={n.id} data-node={n.id}>
-              <b>{nameOf(n.id)}</b>
+              <b>{formatAddress(n.id)}</b>
               <span className="mono">{n.status === 'crashed' ? 'down' : formatCount(n.disk.written - n.disk.synced)}</span>
             </li>
           ))}
@@ -216,7 +216,7 @@ function Crash({ frame }: { readonly frame: Frame }) {
   );
 }
 
-function Whole({ frame: { counters: c } }: { readonly frame: Frame }) {
+function RunTotals({ frame: { counters: c } }: { readonly frame: Frame }) {
   return (
     <Section title="Since the run began">
       <dl className="numbers-facts">
@@ -228,7 +228,10 @@ function Whole({ frame: { counters: c } }: { readonly frame: Frame }) {
         <Fact name="Leaders elected" value={formatCount(c.elections)} />
         <Fact name="Slots filled with a no-op" value={formatCount(c.noops)} />
         {typeof c.pauseMicros === 'number' && (
-          <Fact name="The last change of members paused commands for" value={c.pauseMicros === 0 ? 'no time' : formatSpan(c.pauseMicros)} />
+          <Fact
+            name="The last change of members paused commands for"
+            value={c.pauseMicros === 0 ? 'no time' : formatDuration(c.pauseMicros)}
+          />
         )}
       </dl>
     </Section>

@@ -1,24 +1,24 @@
 // Charts and a table of leader, throughput, latency, queue length and messages per time bin. The engine replays the run on demand to
 // compute them. Clicking a chart seeks to that time.
-import { formatSpan } from '../../../base/words.ts';
+import { formatDuration } from '../../../base/words.ts';
 import { useEffect, useState } from 'react';
-import { formatTime, nameOf } from '../../../base/units.ts';
+import { formatTime, formatAddress } from '../../../base/units.ts';
 import { useRunState } from '../../state/run-state.ts';
-import { followTrend, useTrend } from '../../state/trend.ts';
+import { subscribeToTrend, useTrend } from '../../state/trend.ts';
 import type { LeaderSpan, TrendFrame } from '../../../runtime/host/protocol.ts';
 import { Section } from '../../kit/Panel.tsx';
-import { binAt, leaderAt, sayBin, TREND_ROWS } from './trend-rows.ts';
+import { trendBinAt, lastLeaderInRange, formatTrendBin, TREND_CHARTS } from './trend-rows.ts';
 import { TrendCharts } from './TrendCharts.tsx';
 import './over-time.css';
 
-const NONE: readonly LeaderSpan[] = [];
+const NO_LEADER_SPANS: readonly LeaderSpan[] = [];
 
-export function OverTime() {
+export function TrendSection() {
   const { trend, error } = useTrend();
-  const leaderSpans = useRunState((s) => s.run?.leaderSpans ?? NONE);
-  useEffect(followTrend, []);
+  const leaderSpans = useRunState((s) => s.run?.leaderSpans ?? NO_LEADER_SPANS);
+  useEffect(subscribeToTrend, []);
   return (
-    <Section title="Over time" note={trend === null ? '' : `bins of ${formatSpan(trend.binMicros)}`}>
+    <Section title="Over time" note={trend === null ? '' : `bins of ${formatDuration(trend.binMicros)}`}>
       {error !== '' && (
         <p className="kit-sentence" data-tone="bad" role="alert">
           {error}
@@ -35,22 +35,22 @@ export function OverTime() {
 
 function Charts({ trend, leaderSpans }: { readonly trend: TrendFrame; readonly leaderSpans: readonly LeaderSpan[] }) {
   const at = useRunState((s) => s.frame?.at ?? 0);
-  const [pointed, setPointed] = useState<number | null>(null);
-  const bin = pointed ?? binAt(trend, at);
+  const [hoveredBin, setHoveredBin] = useState<number | null>(null);
+  const bin = hoveredBin ?? trendBinAt(trend, at);
   if (bin === null) return <p className="kit-sentence">Nothing has happened yet.</p>;
   return (
     <div className="trend">
-      <TrendCharts trend={trend} leaderSpans={leaderSpans} bin={bin} onPoint={setPointed} />
+      <TrendCharts trend={trend} leaderSpans={leaderSpans} bin={bin} onHoverBin={setHoveredBin} />
       <p className="kit-sentence">
         The branch from its start to its tip, in virtual time; beside each title, the figures{' '}
-        {pointed === null ? 'of the moment shown' : `from ${formatTime(bin * trend.binMicros)} ms on`}. Press to go there.
+        {hoveredBin === null ? 'of the moment shown' : `from ${formatTime(bin * trend.binMicros)} ms on`}. Press to go there.
       </p>
-      <Twin trend={trend} leaderSpans={leaderSpans} />
+      <TrendTable trend={trend} leaderSpans={leaderSpans} />
     </div>
   );
 }
 
-function Twin({ trend, leaderSpans }: { readonly trend: TrendFrame; readonly leaderSpans: readonly LeaderSpan[] }) {
+function TrendTable({ trend, leaderSpans }: { readonly trend: TrendFrame; readonly leaderSpans: readonly LeaderSpan[] }) {
   const [open, setOpen] = useState(false);
   return (
     <details onToggle={(e) => setOpen(e.currentTarget.open)}>
@@ -58,12 +58,12 @@ function Twin({ trend, leaderSpans }: { readonly trend: TrendFrame; readonly lea
       {open && (
         <div className="trend-table" tabIndex={0} role="group" aria-label="The run over time, table">
           <table>
-            <caption className="unseen">The run over time, in bins of {formatSpan(trend.binMicros)}</caption>
+            <caption className="unseen">The run over time, in bins of {formatDuration(trend.binMicros)}</caption>
             <thead>
               <tr>
                 <th scope="col">From, ms</th>
                 <th scope="col">Leader</th>
-                {TREND_ROWS.map((r) => (
+                {TREND_CHARTS.map((r) => (
                   <th key={r.id} scope="col">
                     {r.title}
                   </th>
@@ -72,7 +72,12 @@ function Twin({ trend, leaderSpans }: { readonly trend: TrendFrame; readonly lea
             </thead>
             <tbody>
               {trend.bins.map((_, i) => (
-                <TwinRow key={i} trend={trend} bin={i} leader={leaderAt(leaderSpans, i * trend.binMicros, (i + 1) * trend.binMicros)} />
+                <TrendTableRow
+                  key={i}
+                  trend={trend}
+                  bin={i}
+                  leader={lastLeaderInRange(leaderSpans, i * trend.binMicros, (i + 1) * trend.binMicros)}
+                />
               ))}
             </tbody>
           </table>
@@ -82,16 +87,16 @@ function Twin({ trend, leaderSpans }: { readonly trend: TrendFrame; readonly lea
   );
 }
 
-function TwinRow({ trend, bin, leader }: { readonly trend: TrendFrame; readonly bin: number; readonly leader: number }) {
+function TrendTableRow({ trend, bin, leader }: { readonly trend: TrendFrame; readonly bin: number; readonly leader: number }) {
   return (
     <tr>
       <th scope="row" className="mono">
         {formatTime(bin * trend.binMicros)}
       </th>
-      <td>{leader === 0 ? 'nobody' : nameOf(leader)}</td>
-      {TREND_ROWS.map((r) => (
+      <td>{leader === 0 ? 'nobody' : formatAddress(leader)}</td>
+      {TREND_CHARTS.map((r) => (
         <td key={r.id} className="mono">
-          {sayBin(r, trend, bin)}
+          {formatTrendBin(r, trend, bin)}
         </td>
       ))}
     </tr>

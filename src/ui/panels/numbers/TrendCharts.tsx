@@ -1,34 +1,34 @@
 // Stacked charts on a shared time axis, each starting at zero. Acts as a slider: arrow keys move by one bin. A paint callback moves the
 // playhead line and dims everything after it, as on the timeline.
 import { formatTime } from '../../../base/units.ts';
-import { formatSpan } from '../../../base/words.ts';
+import { formatDuration } from '../../../base/words.ts';
 import { useLayoutEffect, useRef, type KeyboardEvent, type PointerEvent, type RefObject } from 'react';
 import { scaleLinear } from 'd3-scale';
 import { seekTime } from '../../state/actions.ts';
 import { onPaint } from '../../state/frame-source.ts';
-import { ballotName } from '../../../core/view/words.ts';
+import { formatBallotOrTerm } from '../../../core/view/words.ts';
 import type { LeaderSpan, TrendFrame } from '../../../runtime/host/protocol.ts';
-import { yAxis, type Frame } from '../../kit/axis.ts';
-import { useWidth } from '../../kit/use-width.ts';
-import { sayBin, stepPath, TREND_ROWS, valuesOf, type TrendRow } from './trend-rows.ts';
+import { makeYAxis, type ChartDimensions } from '../../kit/axis.ts';
+import { useElementMetrics } from '../../kit/use-width.ts';
+import { formatTrendBin, stepPath, TREND_CHARTS, trendValues, type TrendChartSpec } from './trend-rows.ts';
 
 interface TrendChartsProps {
   readonly trend: TrendFrame;
   readonly leaderSpans: readonly LeaderSpan[];
   /** The bin whose values are displayed. */
   readonly bin: number;
-  readonly onPoint: (bin: number | null) => void;
+  readonly onHoverBin: (bin: number | null) => void;
 }
 
 /** `HEIGHT` is in rem. `LEFT`, the axis margin, is in em of the chart's font. */
 const HEIGHT = 3.25;
 const LEFT = 4;
 
-type X = (at: number) => number;
+type TimeScale = (at: number) => number;
 
-export function TrendCharts({ trend, leaderSpans, bin, onPoint }: TrendChartsProps) {
+export function TrendCharts({ trend, leaderSpans, bin, onHoverBin }: TrendChartsProps) {
   const box = useRef<HTMLDivElement>(null);
-  const { width, rem, em } = useWidth(box);
+  const { width, rem, em } = useElementMetrics(box);
   const left = LEFT * em;
   const end = Math.max(1, trend.bins.length * trend.binMicros);
   const x = scaleLinear([0, end], [left, Math.max(left + 1, width)]);
@@ -45,14 +45,14 @@ export function TrendCharts({ trend, leaderSpans, bin, onPoint }: TrendChartsPro
       aria-valuemin={0}
       aria-valuemax={trend.bins.length - 1}
       aria-valuenow={bin}
-      aria-valuetext={`${formatTime(bin * trend.binMicros)} ms. ${TREND_ROWS.map((r) => `${r.title} ${sayBin(r, trend, bin)}`).join('. ')}`}
+      aria-valuetext={`${formatTime(bin * trend.binMicros)} ms. ${TREND_CHARTS.map((r) => `${r.title} ${formatTrendBin(r, trend, bin)}`).join('. ')}`}
       data-own-keys=""
       onKeyDown={(event) => onKey(event, trend, bin)}
       onPointerMove={(event) => {
-        onPoint(Math.min(trend.bins.length - 1, Math.floor(timeOf(event) / trend.binMicros)));
+        onHoverBin(Math.min(trend.bins.length - 1, Math.floor(timeOf(event) / trend.binMicros)));
         if (event.currentTarget.hasPointerCapture(event.pointerId)) void seekTime(timeOf(event));
       }}
-      onPointerLeave={() => onPoint(null)}
+      onPointerLeave={() => onHoverBin(null)}
       onPointerDown={(event) => {
         if (event.button !== 0) return;
         event.currentTarget.setPointerCapture(event.pointerId);
@@ -62,7 +62,7 @@ export function TrendCharts({ trend, leaderSpans, bin, onPoint }: TrendChartsPro
       {width > 0 && (
         <>
           <LeaderSpans leaderSpans={leaderSpans} at={trend.at} x={x} />
-          {TREND_ROWS.map((row) => (
+          {TREND_CHARTS.map((row) => (
             <Row
               key={row.id}
               row={row}
@@ -72,7 +72,7 @@ export function TrendCharts({ trend, leaderSpans, bin, onPoint }: TrendChartsPro
               frame={{ width, height: HEIGHT * rem, left, right: 0, top: 0.2 * rem, bottom: 1 }}
             />
           ))}
-          <Times x={x} end={end} width={width} />
+          <TimeAxisLabels x={x} end={end} width={width} />
           <div className="trend-future" />
           <div className="trend-head" />
         </>
@@ -82,7 +82,7 @@ export function TrendCharts({ trend, leaderSpans, bin, onPoint }: TrendChartsPro
 }
 
 /** Leadership periods, in the usual node colors. */
-function LeaderSpans({ leaderSpans, at, x }: { readonly leaderSpans: readonly LeaderSpan[]; readonly at: number; readonly x: X }) {
+function LeaderSpans({ leaderSpans, at, x }: { readonly leaderSpans: readonly LeaderSpan[]; readonly at: number; readonly x: TimeScale }) {
   return (
     <div className="trend-leaders" style={{ marginLeft: x(0) }}>
       {leaderSpans.map((r) => (
@@ -90,7 +90,7 @@ function LeaderSpans({ leaderSpans, at, x }: { readonly leaderSpans: readonly Le
           key={`${r.from} ${r.node}`}
           data-node={((r.node - 1) % 9) + 1}
           style={{ left: x(r.from) - x(0), width: Math.max(1, x(Math.min(r.to ?? at, at)) - x(r.from)) }}
-          title={`n${r.node} leads in ${ballotName(r.ballot)}`}
+          title={`n${r.node} leads in ${formatBallotOrTerm(r.ballot)}`}
         >
           n{r.node}
         </i>
@@ -100,29 +100,29 @@ function LeaderSpans({ leaderSpans, at, x }: { readonly leaderSpans: readonly Le
 }
 
 interface RowProps {
-  readonly row: TrendRow;
+  readonly row: TrendChartSpec;
   readonly trend: TrendFrame;
   readonly bin: number;
-  readonly x: X;
-  readonly frame: Frame;
+  readonly x: TimeScale;
+  readonly frame: ChartDimensions;
 }
 
 function Row({ row, trend, bin, x, frame }: RowProps) {
-  const lines = row.lines.map(({ of }) => valuesOf(trend, of));
-  const { y, ticks } = yAxis(lines.flat(), frame);
+  const lines = row.lines.map(({ of }) => trendValues(trend, of));
+  const { y, ticks } = makeYAxis(lines.flat(), frame);
   const top = ticks.at(-1) ?? 0;
   return (
     <figure className="trend-row">
       <figcaption>
         <span>{row.title}</span>
-        <b className="mono">{sayBin(row, trend, bin)}</b>
+        <b className="mono">{formatTrendBin(row, trend, bin)}</b>
       </figcaption>
       <svg width={frame.width} height={frame.height} aria-hidden>
         {[0, top].map((t) => (
           <g key={t} transform={`translate(0 ${y(t)})`}>
             <line className="trend-grid" x1={frame.left} x2={frame.width} />
             <text className="trend-tick" x={frame.left - 4} dy={t === 0 ? '0' : '0.7em'} textAnchor="end">
-              {row.say(t)}
+              {row.format(t)}
             </text>
           </g>
         ))}
@@ -134,16 +134,16 @@ function Row({ row, trend, bin, x, frame }: RowProps) {
   );
 }
 
-function Times({ x, end, width }: { readonly x: X; readonly end: number; readonly width: number }) {
+function TimeAxisLabels({ x, end, width }: { readonly x: TimeScale; readonly end: number; readonly width: number }) {
   return (
     <div className="trend-times" aria-hidden>
       <span style={{ left: x(0) }}>0</span>
-      <span style={{ right: width - x(end) }}>{formatSpan(end)}</span>
+      <span style={{ right: width - x(end) }}>{formatDuration(end)}</span>
     </div>
   );
 }
 
-function usePlayhead(box: RefObject<HTMLDivElement | null>, x: X, width: number): void {
+function usePlayhead(box: RefObject<HTMLDivElement | null>, x: TimeScale, width: number): void {
   useLayoutEffect(
     () =>
       onPaint((_, t) => {

@@ -1,30 +1,30 @@
 // Compares metrics from real runs with the model's predictions.
 import { describe, expect, test } from 'vitest';
-import { DEFAULT_CONFIG, type Config } from '../../../core/sim/config.ts';
-import { count, makeCounters } from '../../../core/metrics/counters.ts';
-import { figuresOf } from '../../../core/metrics/figures.ts';
+import { DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
+import { countEvent, makeCounters } from '../../../core/metrics/counters.ts';
+import { computeRecentMetrics } from '../../../core/metrics/figures.ts';
 import { makeWorld } from '../../../core/sim/world.ts';
 import { projectFrame } from '../../../core/view/project-frame.ts';
-import { costOfRead, figuresBeside, formatRate, modelledConfig, sayLimits } from './beside-model.ts';
+import { describeReadCost, compareWithModel, formatRate, toModelConfig, describeThroughputLimits } from './beside-model.ts';
 
-function measured(change: Partial<Config>, events: number) {
+function measured(change: Partial<WorldConfig>, events: number) {
   const world = makeWorld({
     config: { ...DEFAULT_CONFIG, jitterMicros: 0, syncJitterPercent: 0, readPercent: 0, checkpointEvery: 0, ...change },
   });
   const counters = makeCounters();
-  for (let i = 0; i < events; i++) count(counters, world.step()!);
-  const recent = figuresOf(counters, world.now);
+  for (let i = 0; i < events; i++) countEvent(counters, world.step()!);
+  const recent = computeRecentMetrics(counters, world.now);
   return projectFrame(world, { firstSlot: null, slots: 8 }, null, '', { counters: { recent } });
 }
 
-const model = (change: Partial<Config>, events = 8_000) => {
-  const { cost, speed } = figuresBeside(measured(change, events))!;
+const model = (change: Partial<WorldConfig>, events = 8_000) => {
+  const { cost, speed } = compareWithModel(measured(change, events))!;
   return Object.fromEntries([...cost, ...speed].map((f) => [f.name, [Number.parseFloat(f.measured), Number.parseFloat(f.model)] as const]));
 };
 
 describe('measured metrics and the model', () => {
   test('has no metrics before the first reply', () => {
-    expect(figuresBeside(measured({}, 20))).toBeNull();
+    expect(compareWithModel(measured({}, 20))).toBeNull();
   });
 
   test.each([
@@ -43,27 +43,29 @@ describe('measured metrics and the model', () => {
   test('models the disk of the current leader', () => {
     const frame = measured({ nodeSyncMicros: [null, 9_000] }, 2_000);
     const led = { ...frame, leader: { node: 2, ballot: { round: 3, node: 2, text: '3.n2' } } };
-    expect(modelledConfig(led).nodeSyncMicros.slice(0, 2)).toEqual([9_000, null]);
-    expect(modelledConfig({ ...led, members: [1, 2, 4] }).nodes).toBe(3);
+    expect(toModelConfig(led).nodeSyncMicros.slice(0, 2)).toEqual([9_000, null]);
+    expect(toModelConfig({ ...led, members: [1, 2, 4] }).nodes).toBe(3);
   });
 
   test('a battery-backed cache removes the sync latency limit', () => {
-    expect(sayLimits(measured({ syncMicros: 8_000, syncPolicy: 'each' }, 20))).toContain('35.7 a second, a full window 125;');
-    expect(sayLimits(measured({ syncMicros: 8_000, syncPolicy: 'each', battery: true }, 20))).toContain(
+    expect(describeThroughputLimits(measured({ syncMicros: 8_000, syncPolicy: 'each' }, 20))).toContain(
+      '35.7 a second, a full window 125;',
+    );
+    expect(describeThroughputLimits(measured({ syncMicros: 8_000, syncPolicy: 'each', battery: true }, 20))).toContain(
       '49.9 a second, a full window 399;',
     );
   });
 
   test('Basic mode handles one command at a time', () => {
-    expect(sayLimits(measured({ election: 'basic' }, 20))).toContain('23.3 a second, and in Basic mode there are no more;');
-    const shown = figuresBeside(measured({ election: 'basic', clients: 16, thinkMicros: 0 }, 20_000))!;
+    expect(describeThroughputLimits(measured({ election: 'basic' }, 20))).toContain('23.3 a second, and in Basic mode there are no more;');
+    const shown = compareWithModel(measured({ election: 'basic', clients: 16, thinkMicros: 0 }, 20_000))!;
     expect([...shown.cost.slice(0, 2), ...shown.speed].map((f) => f.model)).toEqual(['–', '–', '–', '–', '–']);
   });
 
   test('describes the cost of each read mode', () => {
-    expect(costOfRead('log', 5)).toBe('takes a slot, and 8 messages');
-    expect(costOfRead('quorum', 3)).toBe('takes 4 messages, once for all that wait');
-    for (const mode of ['leader-lease', 'follower-lease', 'stale'] as const) expect(costOfRead(mode, 5)).toContain('no message');
+    expect(describeReadCost('log', 5)).toBe('takes a slot, and 8 messages');
+    expect(describeReadCost('quorum', 3)).toBe('takes 4 messages, once for all that wait');
+    for (const mode of ['leader-lease', 'follower-lease', 'stale'] as const) expect(describeReadCost(mode, 5)).toContain('no message');
   });
 
   test('formats rates to three significant digits', () => {

@@ -1,28 +1,28 @@
 import { expect, test } from 'vitest';
 import type { TrendBin } from '../../../core/metrics/trend.ts';
-import { binAt, leaderAt, sayBin, stepPath, TREND_ROWS, valuesOf, type Seen } from './trend-rows.ts';
+import { trendBinAt, lastLeaderInRange, formatTrendBin, stepPath, TREND_CHARTS, trendValues, type TimedTrend } from './trend-rows.ts';
 
 const BIN: TrendBin = { answered: 4, p50Micros: 40_000, p99Micros: 45_000, queued: 2, phase1: 0, phase2: 32 };
 const EMPTY: TrendBin = { answered: 0, p50Micros: null, p99Micros: null, queued: 1, phase1: 8, phase2: 0 };
-const seen = (at: number, ...bins: TrendBin[]): Seen => ({ binMicros: 100_000, bins, at });
-const [rate, latency, queued, messages] = TREND_ROWS as readonly [
-  (typeof TREND_ROWS)[0],
-  (typeof TREND_ROWS)[0],
-  (typeof TREND_ROWS)[0],
-  (typeof TREND_ROWS)[0],
+const makeTrend = (at: number, ...bins: TrendBin[]): TimedTrend => ({ binMicros: 100_000, bins, at });
+const [rate, latency, queued, messages] = TREND_CHARTS as readonly [
+  (typeof TREND_CHARTS)[0],
+  (typeof TREND_CHARTS)[0],
+  (typeof TREND_CHARTS)[0],
+  (typeof TREND_CHARTS)[0],
 ];
 
 test('the last bin uses its elapsed time, and has no value when it has just begun', () => {
   const of = rate.lines[0]!.of;
-  expect(valuesOf(seen(250_000, BIN, EMPTY, BIN), of)).toEqual([40, 0, 80]);
-  expect(valuesOf(seen(210_000, BIN, EMPTY, BIN), of)).toEqual([40, 0, null]);
+  expect(trendValues(makeTrend(250_000, BIN, EMPTY, BIN), of)).toEqual([40, 0, 80]);
+  expect(trendValues(makeTrend(210_000, BIN, EMPTY, BIN), of)).toEqual([40, 0, null]);
 });
 
 test('formats the values of a bin', () => {
-  const s = seen(300_000, BIN, EMPTY, BIN);
-  expect(TREND_ROWS.map((r) => sayBin(r, s, 0))).toEqual(['40', '40 ms · 99 % 45 ms', '2', '8']);
-  expect([rate, latency, queued, messages].map((r) => sayBin(r, s, 1))).toEqual(['0', 'no answer', '1', 'no answer']);
-  expect(sayBin(queued, { ...s, at: 210_000 }, 2)).toBe('just begun');
+  const s = makeTrend(300_000, BIN, EMPTY, BIN);
+  expect(TREND_CHARTS.map((r) => formatTrendBin(r, s, 0))).toEqual(['40', '40 ms · 99 % 45 ms', '2', '8']);
+  expect([rate, latency, queued, messages].map((r) => formatTrendBin(r, s, 1))).toEqual(['0', 'no answer', '1', 'no answer']);
+  expect(formatTrendBin(queued, { ...s, at: 210_000 }, 2)).toBe('just begun');
 });
 
 test('a step path is horizontal within a bin, vertical between bins, and broken at missing values', () => {
@@ -43,17 +43,17 @@ test('a step path is horizontal within a bin, vertical between bins, and broken 
 });
 
 test('finds the bin at a time and the leader in a range', () => {
-  expect(binAt(seen(300_000, BIN, BIN, BIN), 199_999)).toBe(1);
-  expect(binAt(seen(300_000, BIN, BIN, BIN), 900_000)).toBe(2);
-  expect(binAt(seen(0), 5)).toBeNull();
+  expect(trendBinAt(makeTrend(300_000, BIN, BIN, BIN), 199_999)).toBe(1);
+  expect(trendBinAt(makeTrend(300_000, BIN, BIN, BIN), 900_000)).toBe(2);
+  expect(trendBinAt(makeTrend(0), 5)).toBeNull();
   const leaderSpans = [
     { from: 50, to: 150, node: 1, ballot: '1.n1' },
     { from: 200, to: null, node: 2, ballot: '2.n2' },
   ];
   expect([
-    leaderAt(leaderSpans, 0, 50),
-    leaderAt(leaderSpans, 100, 200),
-    leaderAt(leaderSpans, 160, 190),
-    leaderAt(leaderSpans, 190, 900),
+    lastLeaderInRange(leaderSpans, 0, 50),
+    lastLeaderInRange(leaderSpans, 100, 200),
+    lastLeaderInRange(leaderSpans, 160, 190),
+    lastLeaderInRange(leaderSpans, 190, 900),
   ]).toEqual([0, 1, 0, 2]);
 });

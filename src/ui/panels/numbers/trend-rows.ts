@@ -1,33 +1,33 @@
 // Definitions of the trend charts: the metrics that each plots, their step paths and their text form.
-import { formatSpan } from '../../../base/words.ts';
+import { formatDuration } from '../../../base/words.ts';
 import type { Micros } from '../../../base/units.ts';
-import type { TrendBin, TrendSeen } from '../../../core/metrics/trend.ts';
+import type { TrendBin, TrendSeries } from '../../../core/metrics/trend.ts';
 import type { LeaderSpan } from '../../../runtime/host/protocol.ts';
 import { formatCount } from '../../kit/format.ts';
 import { formatRate } from './beside-model.ts';
 
-export type Seen = TrendSeen & { readonly at: Micros };
-type Figure = (bin: TrendBin, spanMicros: Micros) => number | null;
+export type TimedTrend = TrendSeries & { readonly at: Micros };
+type BinMetric = (bin: TrendBin, spanMicros: Micros) => number | null;
 
-export interface TrendRow {
+export interface TrendChartSpec {
   readonly id: 'rate' | 'latency' | 'queued' | 'messages';
   readonly title: string;
   /** The chart's lines, main line first. `name` is set only if there are several. */
-  readonly lines: readonly { readonly name: string; readonly of: Figure }[];
-  readonly say: (y: number) => string;
+  readonly lines: readonly { readonly name: string; readonly of: BinMetric }[];
+  readonly format: (y: number) => string;
 }
 
 /** Minimum elapsed fraction of the last bin before its values are shown. */
-const LEAST_SHARE = 0.25;
+const MIN_ELAPSED_FRACTION = 0.25;
 
-const each = (n: number, { answered }: TrendBin): number | null => (answered === 0 ? null : n / answered);
+const perAnswer = (n: number, { answered }: TrendBin): number | null => (answered === 0 ? null : n / answered);
 
-export const TREND_ROWS: readonly TrendRow[] = [
+export const TREND_CHARTS: readonly TrendChartSpec[] = [
   {
     id: 'rate',
     title: 'Answers per second',
     lines: [{ name: '', of: (b, span) => (b.answered * 1_000_000) / span }],
-    say: formatRate,
+    format: formatRate,
   },
   {
     id: 'latency',
@@ -36,32 +36,32 @@ export const TREND_ROWS: readonly TrendRow[] = [
       { name: 'half', of: (b) => b.p50Micros },
       { name: '99 %', of: (b) => b.p99Micros },
     ],
-    say: (y) => (y === 0 ? '0' : formatSpan(y)),
+    format: (y) => (y === 0 ? '0' : formatDuration(y)),
   },
-  { id: 'queued', title: 'Waiting at the leader', lines: [{ name: '', of: (b) => b.queued }], say: formatCount },
+  { id: 'queued', title: 'Waiting at the leader', lines: [{ name: '', of: (b) => b.queued }], format: formatCount },
   {
     id: 'messages',
     title: 'Messages per command',
-    lines: [{ name: '', of: (b) => each(b.phase1 + b.phase2, b) }],
-    say: formatRate,
+    lines: [{ name: '', of: (b) => perAnswer(b.phase1 + b.phase2, b) }],
+    format: formatRate,
   },
 ];
 
 /** Elapsed time within a bin, or null if the bin has only just begun. */
-function spanOf({ binMicros, at }: Seen, bin: number): Micros | null {
+function elapsedInBin({ binMicros, at }: TimedTrend, bin: number): Micros | null {
   const span = Math.min(binMicros, at - bin * binMicros);
-  return span < LEAST_SHARE * binMicros ? null : span;
+  return span < MIN_ELAPSED_FRACTION * binMicros ? null : span;
 }
 
 /** A metric's value for each bin, with null where there is no data. */
-export const valuesOf = (seen: Seen, of: Figure): readonly (number | null)[] =>
-  seen.bins.map((bin, i) => {
-    const span = spanOf(seen, i);
+export const trendValues = (trend: TimedTrend, of: BinMetric): readonly (number | null)[] =>
+  trend.bins.map((bin, i) => {
+    const span = elapsedInBin(trend, i);
     return span === null ? null : of(bin, span);
   });
 
 /** Index of the bin containing a time, or null if there are no bins. */
-export const binAt = ({ bins, binMicros }: TrendSeen, at: Micros): number | null =>
+export const trendBinAt = ({ bins, binMicros }: TrendSeries, at: Micros): number | null =>
   bins.length === 0 ? null : Math.max(0, Math.min(bins.length - 1, Math.floor(at / binMicros)));
 
 /** SVG path of a step chart, broken at null values. */
@@ -78,16 +78,16 @@ export function stepPath(values: readonly (number | null)[], x: (bin: number) =>
 const round = (n: number): number => Math.round(n * 10) / 10;
 
 /** Formats a chart's values for one bin, such as `40 ms · 99 % 45 ms`. */
-export function sayBin({ lines, say }: TrendRow, seen: Seen, bin: number): string {
-  if (spanOf(seen, bin) === null) return 'just begun';
-  const said = lines.flatMap(({ name, of }, i) => {
-    const y = valuesOf(seen, of)[bin] ?? null;
-    return y === null ? [] : [i === 0 ? say(y) : `${name} ${say(y)}`];
+export function formatTrendBin({ lines, format }: TrendChartSpec, trend: TimedTrend, bin: number): string {
+  if (elapsedInBin(trend, bin) === null) return 'just begun';
+  const parts = lines.flatMap(({ name, of }, i) => {
+    const y = trendValues(trend, of)[bin] ?? null;
+    return y === null ? [] : [i === 0 ? format(y) : `${name} ${format(y)}`];
   });
-  return said.length === 0 ? 'no answer' : said.join(' · ');
+  return parts.length === 0 ? 'no answer' : parts.join(' · ');
 }
 
 /** The last leader within a time range, or 0 if there was none. */
-export function leaderAt(leaderSpans: readonly LeaderSpan[], from: Micros, to: Micros): number {
+export function lastLeaderInRange(leaderSpans: readonly LeaderSpan[], from: Micros, to: Micros): number {
   return leaderSpans.findLast((r) => r.from < to && (r.to ?? Infinity) > from)?.node ?? 0;
 }

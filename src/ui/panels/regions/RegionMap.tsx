@@ -1,13 +1,13 @@
 // Schematic world map with a button for each cloud region, labeled with the nodes and clients in it.
-import { nameOf } from '../../../base/units.ts';
+import { formatAddress } from '../../../base/units.ts';
 import { joinWords } from '../../../base/words.ts';
 import { CLOUD_REGIONS, isCloudRegion, type CloudRegion } from '../../../core/sim/cloud-regions.ts';
-import type { Config } from '../../../core/sim/config.ts';
+import type { WorldConfig } from '../../../core/sim/config.ts';
 import { regionLabel, regionOf, regionsOf } from '../../../core/sim/regions.ts';
-import { addressesOf, pairsOf } from './edits.ts';
+import { listPlaceableAddresses, unorderedPairs } from './edits.ts';
 
 /** Region coordinates in degrees east and south, the coordinate system of the whole map. */
-const PLACES: Readonly<Record<CloudRegion, readonly [number, number]>> = {
+const REGION_COORDINATES: Readonly<Record<CloudRegion, readonly [number, number]>> = {
   'west-us': [-122, -38],
   'east-us': [-78, -37],
   'brazil-south': [-47, 23],
@@ -27,30 +27,30 @@ const LAND = [
   'M130-32 140-35 144-44 141-44 137-37ZM-5-50 1-51-3-58-6-57ZM96-5 106 4 115 8 104 6ZM109-1 117-7 116 4 110 3Z',
 ].join('');
 /** A region with more occupants than this shows the first name and a count. */
-const NAMED = 2;
+const MAX_NAMES_SHOWN = 2;
 
 interface RegionMapProps {
-  readonly config: Config;
+  readonly config: WorldConfig;
   /** Name of the node or client that a click moves, such as `n2`. */
-  readonly who: string;
+  readonly selectedName: string;
   readonly disabled: boolean;
-  readonly onPress: (region: CloudRegion) => void;
+  readonly onSelectRegion: (region: CloudRegion) => void;
 }
 
-export function RegionMap({ config, who, disabled, onPress }: RegionMapProps) {
-  const placed = addressesOf(config);
+export function RegionMap({ config, selectedName, disabled, onSelectRegion }: RegionMapProps) {
+  const placed = listPlaceableAddresses(config);
   return (
     <div className="region-map" role="group" aria-label="Map of regions">
       <svg viewBox={Object.values(VIEW).join(' ')} aria-hidden>
         <path className="region-land" d={LAND} />
-        {pairsOf(regionsOf(config).filter(isCloudRegion)).map(([a, b]) => (
-          <path key={a + b} className="region-link" d={`M${PLACES[a].join(' ')} ${PLACES[b].join(' ')}`} />
+        {unorderedPairs(regionsOf(config).filter(isCloudRegion)).map(([a, b]) => (
+          <path key={a + b} className="region-link" d={`M${REGION_COORDINATES[a].join(' ')} ${REGION_COORDINATES[b].join(' ')}`} />
         ))}
       </svg>
       {CLOUD_REGIONS.map((region) => {
-        const [x, y] = PLACES[region];
-        const names = placed.filter((a) => regionOf(config, a) === region).map(nameOf);
-        const label = `Move ${who} to ${regionLabel(region)}${names.length === 0 ? '' : `. Now there: ${joinWords(names)}`}`;
+        const [x, y] = REGION_COORDINATES[region];
+        const names = placed.filter((a) => regionOf(config, a) === region).map(formatAddress);
+        const label = `Move ${selectedName} to ${regionLabel(region)}${names.length === 0 ? '' : `. Now there: ${joinWords(names)}`}`;
         return (
           <button
             key={region}
@@ -58,9 +58,9 @@ export function RegionMap({ config, who, disabled, onPress }: RegionMapProps) {
             style={{ left: `${((x - VIEW.x) / VIEW.width) * 100}%`, top: `${((y - VIEW.y) / VIEW.height) * 100}%` }}
             aria-label={label}
             title={label}
-            data-names={(names.length > NAMED ? `${names[0]!} +${names.length - 1}` : names.join(' ')) || undefined}
+            data-names={(names.length > MAX_NAMES_SHOWN ? `${names[0]!} +${names.length - 1}` : names.join(' ')) || undefined}
             disabled={disabled}
-            onClick={() => onPress(region)}
+            onClick={() => onSelectRegion(region)}
           />
         );
       })}

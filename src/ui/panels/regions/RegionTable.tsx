@@ -1,65 +1,65 @@
 // Table editor for the region of each node and client, and the round-trip time between each pair of regions.
 import { useState } from 'react';
-import { nameOf } from '../../../base/units.ts';
-import { CLOUD_REGIONS, CLOUD_SOURCE } from '../../../core/sim/cloud-regions.ts';
-import type { Config } from '../../../core/sim/config.ts';
-import { readRoundTrip, ROUND_TRIP_MILLIS } from '../../../core/sim/region-fields.ts';
+import { formatAddress } from '../../../base/units.ts';
+import { CLOUD_REGIONS, CLOUD_LATENCY_SOURCE } from '../../../core/sim/cloud-regions.ts';
+import type { WorldConfig } from '../../../core/sim/config.ts';
+import { parseRoundTrip, ROUND_TRIP_BOUNDS_MS } from '../../../core/sim/region-fields.ts';
 import { regionLabel, regionOf, regionsOf, roundTripBetween } from '../../../core/sim/regions.ts';
 import { Select } from '../../kit/Choose.tsx';
 import { TextField } from '../../kit/Field.tsx';
-import { addressesOf, move, pairsOf, setRoundTrip } from './edits.ts';
+import { listPlaceableAddresses, moveToRegion, unorderedPairs, setRoundTrip } from './edits.ts';
 
-export interface RegionProps {
-  readonly config: Config;
+export interface RegionSettingsProps {
+  readonly config: WorldConfig;
   readonly disabled: boolean;
-  readonly onChange: (change: Partial<Config>) => void;
+  readonly onChange: (change: Partial<WorldConfig>) => void;
 }
 
 const SITES = [...'abcdefghi'].map((letter) => `site-${letter}`);
 
-export function RegionTable(props: RegionProps) {
+export function RegionTable(props: RegionSettingsProps) {
   const { config, disabled, onChange } = props;
   const used = regionsOf(config);
   const offered = new Set([...CLOUD_REGIONS, ...used, ...SITES.filter((site) => !used.includes(site)).slice(0, 1)]);
   const options = [...offered].map((value) => ({ value, label: regionLabel(value) }));
   return (
     <div className="region-table">
-      {addressesOf(config).map((address) => (
+      {listPlaceableAddresses(config).map((address) => (
         <Select
           key={address}
-          label={`Region of ${nameOf(address)}`}
+          label={`Region of ${formatAddress(address)}`}
           value={regionOf(config, address)}
           options={options}
           disabled={disabled}
-          onChange={(region) => onChange(move(config, address, region))}
+          onChange={(region) => onChange(moveToRegion(config, address, region))}
         />
       ))}
       {used.length > 1 && (
         <fieldset>
           <legend>Round trips, in ms</legend>
-          {pairsOf(used).map(([a, b]) => (
+          {unorderedPairs(used).map(([a, b]) => (
             <RoundTripField key={`${a} ${b}`} {...props} a={a} b={b} />
           ))}
         </fieldset>
       )}
       <p className="kit-sentence">
-        A “Site” is a place of your own. Empty a field to get the measured figure back. Source: {CLOUD_SOURCE}.
+        A “Site” is a place of your own. Empty a field to get the measured figure back. Source: {CLOUD_LATENCY_SOURCE}.
       </p>
     </div>
   );
 }
 
-function RoundTripField({ config, disabled, onChange, a, b }: RegionProps & { readonly a: string; readonly b: string }) {
+function RoundTripField({ config, disabled, onChange, a, b }: RegionSettingsProps & { readonly a: string; readonly b: string }) {
   const [typed, setTyped] = useState<string | null>(null);
-  const [refusal, setRefusal] = useState('');
+  const [errorMessage, setErrorMessage] = useState('');
   const commit = (): void => {
     if (typed === null) return;
     const text = typed.trim();
-    const trip = readRoundTrip(`${a}:${b}:${text.replace(/,(?=\d\d?$)/, '.')}ms`);
+    const trip = parseRoundTrip(`${a}:${b}:${text.replace(/,(?=\d\d?$)/, '.')}ms`);
     if (trip === null && text !== '')
-      return setRefusal(`Found “${text}”; expected a number from ${ROUND_TRIP_MILLIS.min} to ${ROUND_TRIP_MILLIS.max}.`);
+      return setErrorMessage(`Found “${text}”; expected a number from ${ROUND_TRIP_BOUNDS_MS.min} to ${ROUND_TRIP_BOUNDS_MS.max}.`);
     onChange(setRoundTrip(config, a, b, trip));
-    setRefusal('');
+    setErrorMessage('');
     setTyped(null);
   };
   return (
@@ -67,7 +67,7 @@ function RoundTripField({ config, disabled, onChange, a, b }: RegionProps & { re
       label={`${regionLabel(a)} – ${regionLabel(b)}`}
       inputMode="decimal"
       value={typed ?? String(roundTripBetween(config, a, b) / 1000)}
-      refusal={refusal}
+      error={errorMessage}
       disabled={disabled}
       onChange={(e) => setTyped(e.target.value)}
       onBlur={commit}

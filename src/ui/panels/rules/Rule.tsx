@@ -1,16 +1,16 @@
 // Displays the text of one rule from SPEC.md.
 import paxos from '../../../protocols/paxos/SPEC.md?raw';
 import raft from '../../../protocols/raft/SPEC.md?raw';
-import { parseInline } from '../../../core/markdown/markup.ts';
+import { parseInlineMarkdown } from '../../../core/markdown/markup.ts';
 import { ALL_CHECK_TITLES } from '../../../core/checks/wording.ts';
 import type { ProtocolName } from '../../../core/sim/config.ts';
 import { Markup } from '../../kit/Markup.tsx';
-import { rulesIn } from './rules.ts';
+import { parseSpecRules } from './rules.ts';
 import './rules.css';
 
-const RULES = { 'multi-paxos': rulesIn(paxos), raft: rulesIn(raft) };
+const RULES = { 'multi-paxos': parseSpecRules(paxos), raft: parseSpecRules(raft) };
 
-export function Rule({ code, protocol = 'multi-paxos' }: { readonly code: string; readonly protocol?: ProtocolName | undefined }) {
+export function RuleText({ code, protocol = 'multi-paxos' }: { readonly code: string; readonly protocol?: ProtocolName | undefined }) {
   const check = ALL_CHECK_TITLES[code];
   const rule = RULES[protocol].get(code) ?? (check && { code, about: 'A check', text: check });
   if (!rule) return null;
@@ -20,7 +20,7 @@ export function Rule({ code, protocol = 'multi-paxos' }: { readonly code: string
         <span className="mono">{rule.code}</span> {rule.about}
       </h3>
       <p>
-        <Markup nodes={parseInline(rule.text)} />
+        <Markup nodes={parseInlineMarkdown(rule.text)} />
       </p>
     </section>
   );

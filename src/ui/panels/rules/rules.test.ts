@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { rulesIn } from './rules.ts';
+import { parseSpecRules } from './rules.ts';
 
 const read = (path: string): string => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8');
-const rules = rulesIn(read('protocols/paxos/SPEC.md'));
+const rules = parseSpecRules(read('protocols/paxos/SPEC.md'));
 
 it('parses the text and heading of each rule', () => {
   expect(rules.get('L3')).toEqual({ code: 'L3', about: 'Leader', text: expect.stringMatching(/^For each slot .*\. \[PMS §3\]/) });
@@ -20,6 +20,6 @@ it('includes every rule that an event refers to', () => {
 
 it.each(['paxos', 'raft'])('reads the %s rules with CRLF line endings', (protocol) => {
   const spec = read(`protocols/${protocol}/SPEC.md`).replaceAll('\r\n', '\n');
-  expect(rulesIn(spec).size).toBeGreaterThan(10);
-  expect(rulesIn(spec.replaceAll('\n', '\r\n'))).toEqual(rulesIn(spec));
+  expect(parseSpecRules(spec).size).toBeGreaterThan(10);
+  expect(parseSpecRules(spec.replaceAll('\n', '\r\n'))).toEqual(parseSpecRules(spec));
 });

@@ -1,39 +1,44 @@
 // Footer of the space-time diagram. Shows the selection and its causes, a warning about omitted data, or the legend.
-import { useChoices } from '../../state/choices.ts';
+import { useUiState } from '../../state/choices.ts';
 import { useRunState } from '../../state/run-state.ts';
-import { sayBecause, sayLeftOut } from '../../../core/view/space-time/text.ts';
-import { InTerms } from '../../kit/InTerms.tsx';
-import { selectedHit } from './acts.ts';
-import type { Diagram } from './diagram.ts';
-import type { StretchFeed } from './feed.ts';
-import { eventOfHit, sayHit, useSentence } from './pointed.ts';
+import { describeCausalPast, describeTruncatedRange } from '../../../core/view/space-time/text.ts';
+import { ProtocolText } from '../../kit/InTerms.tsx';
+import { findSelectedDiagramHit } from './acts.ts';
+import type { DiagramController } from './diagram.ts';
+import type { DiagramDataLoader } from './feed.ts';
+import { eventOfDiagramHit, describeDiagramHit, useEventDescription } from './pointed.ts';
 import { Status } from '../../kit/Status.tsx';
 
-export function Foot({ diagram, feed }: { readonly diagram: Diagram; readonly feed: StretchFeed }) {
-  const selection = useChoices((c) => c.selection);
+export function DiagramFooter({ diagram, feed }: { readonly diagram: DiagramController; readonly feed: DiagramDataLoader }) {
+  const selection = useUiState((c) => c.selection);
   const run = useRunState((s) => `${s.run?.session ?? ''} ${s.run?.branches.find((b) => b.current)?.id ?? 0}`);
-  const hit = selection === null ? null : selectedHit(diagram);
-  const sentence = useSentence(eventOfHit(hit), run);
-  const said = hit === null || hit.kind === 'node' ? '' : `${sayHit(hit, sentence)} ${because(diagram, feed, hit)}`.trim();
-  const warning = diagram.fast ? TOO_FAST : feed.stretch === null ? '' : sayLeftOut(feed.stretch);
+  const hit = selection === null ? null : findSelectedDiagramHit(diagram);
+  const sentence = useEventDescription(eventOfDiagramHit(hit), run);
+  const description =
+    hit === null || hit.kind === 'node' ? '' : `${describeDiagramHit(hit, sentence)} ${describeCauses(diagram, feed, hit)}`.trim();
+  const warning = diagram.fast ? TOO_FAST_WARNING : feed.stretch === null ? '' : describeTruncatedRange(feed.stretch);
   return (
-    <div className="space-time-foot" data-says={said !== '' || undefined}>
-      <Status className="space-time-said" title={said === '' ? undefined : said}>
-        {said}
+    <div className="space-time-foot" data-says={description !== '' || undefined}>
+      <Status className="space-time-said" title={description === '' ? undefined : description}>
+        {description}
       </Status>
-      {said === '' && (warning === '' ? <Legend /> : <p className="space-time-warning">{warning}</p>)}
+      {description === '' && (warning === '' ? <Legend /> : <p className="space-time-warning">{warning}</p>)}
     </div>
   );
 }
 
-const TOO_FAST = 'Time passes faster than it can be followed: the newest stretch is drawn, a few times a second.';
+const TOO_FAST_WARNING = 'Time passes faster than it can be followed: the newest stretch is drawn, a few times a second.';
 
-function because(diagram: Diagram, { stretch }: StretchFeed, hit: NonNullable<ReturnType<typeof selectedHit>>): string {
-  const lit = diagram.litFor(hit);
-  return stretch === null || lit === null ? '' : sayBecause(lit);
+function describeCauses(
+  diagram: DiagramController,
+  { stretch }: DiagramDataLoader,
+  hit: NonNullable<ReturnType<typeof findSelectedDiagramHit>>,
+): string {
+  const highlighted = diagram.highlightFor(hit);
+  return stretch === null || highlighted === null ? '' : describeCausalPast(highlighted);
 }
 
-const SIGNS: readonly (readonly [sign: string, means: string])[] = [
+const LEGEND_ITEMS: readonly (readonly [sign: string, means: string])[] = [
   ['question', 'question'],
   ['answer', 'answer'],
   ['leads', 'leads'],
@@ -45,14 +50,14 @@ const SIGNS: readonly (readonly [sign: string, means: string])[] = [
 
 const Legend = () => (
   <ul className="space-time-legend" aria-label="Legend">
-    {SIGNS.map(([sign, means]) => (
+    {LEGEND_ITEMS.map(([sign, means]) => (
       <li key={sign}>
         <span className="space-time-sign" data-sign={sign} aria-hidden />
-        <InTerms>{means}</InTerms>
+        <ProtocolText>{means}</ProtocolText>
       </li>
     ))}
     <li>
-      <InTerms>colour: whose ballot</InTerms>
+      <ProtocolText>colour: whose ballot</ProtocolText>
     </li>
   </ul>
 );

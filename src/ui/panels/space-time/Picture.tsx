@@ -2,25 +2,25 @@
 import { useEffect, useLayoutEffect, useRef, useState, type KeyboardEvent, type PointerEvent, type RefObject } from 'react';
 import { Waypoints } from 'lucide-react';
 import { hoverCommand } from '../../state/actions.ts';
-import { invalidate } from '../../state/frame-source.ts';
-import { hitAt, type Hit } from '../../../core/view/space-time/pick.ts';
+import { requestRepaint } from '../../state/frame-source.ts';
+import { hitTestDiagram, type DiagramHit } from '../../../core/view/space-time/pick.ts';
 import { EmptyState } from '../../kit/EmptyState.tsx';
-import { keyAct, press, show } from './acts.ts';
-import type { Diagram } from './diagram.ts';
-import { commandOfHit, eventOfHit, sameHit, sayHit, useSentence } from './pointed.ts';
-import { usePainter } from './use-diagram.ts';
+import { diagramKeyAction, toggleDiagramSelection, seekToDiagramHit } from './acts.ts';
+import type { DiagramController } from './diagram.ts';
+import { commandOfDiagramHit, eventOfDiagramHit, isSameDiagramHit, describeDiagramHit, useEventDescription } from './pointed.ts';
+import { useDiagramPainter } from './use-diagram.ts';
 import { usePanZoom } from './use-pan-zoom.ts';
 
-interface PictureProps {
-  readonly diagram: Diagram;
-  readonly turning: boolean;
+interface DiagramCanvasProps {
+  readonly diagram: DiagramController;
+  readonly reducedMotion: boolean;
   readonly surface: RefObject<HTMLDivElement | null>;
   /** Error message shown when there is nothing to draw, or ''. */
   readonly error: string;
 }
 
-interface Pointed {
-  readonly hit: Hit;
+interface HoverState {
+  readonly hit: DiagramHit;
   readonly x: number;
   readonly y: number;
   /** The side of the pointer with more room. `room` is its width in px. */
@@ -29,26 +29,26 @@ interface Pointed {
   readonly above: boolean;
 }
 
-export function Picture({ diagram, turning, surface, error }: PictureProps) {
+export function DiagramCanvas({ diagram, reducedMotion, surface, error }: DiagramCanvasProps) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const box = useRef<HTMLDivElement>(null);
-  const ground = useRef<HTMLDivElement>(null);
+  const spacer = useRef<HTMLDivElement>(null);
   useSize(box, canvas, diagram);
-  usePainter(canvas, box, diagram, turning);
+  useDiagramPainter(canvas, box, diagram, reducedMotion);
   usePanZoom(surface, diagram);
-  useGround(ground, diagram);
-  const [pointed, setPointed] = useState<Pointed | null>(null);
-  const pointer = usePointer(box, diagram, setPointed);
+  useScrollSpacer(spacer, diagram);
+  const [hover, setHover] = useState<HoverState | null>(null);
+  const pointer = usePointer(box, diagram, setHover);
   const onKeyDown = (e: KeyboardEvent): void => {
     if (e.ctrlKey || e.metaKey || e.altKey) return;
-    const act = keyAct(diagram, e.key, e.shiftKey);
-    if (act === undefined) return;
+    const action = diagramKeyAction(diagram, e.key, e.shiftKey);
+    if (action === undefined) return;
     e.preventDefault();
-    act();
+    action();
   };
   return (
     <div ref={box} className="space-time-box" onScroll={(e) => diagram.scrollTo(e.currentTarget.scrollTop)}>
-      <div ref={ground} className="space-time-ground">
+      <div ref={spacer} className="space-time-ground">
         <div
           ref={surface}
           className="space-time-surface"
@@ -63,7 +63,7 @@ export function Picture({ diagram, turning, surface, error }: PictureProps) {
           {...pointer}
         >
           <canvas ref={canvas} className="space-time-canvas" aria-hidden />
-          {pointed !== null && <Card pointed={pointed} />}
+          {hover !== null && <HoverTooltip hover={hover} />}
           {error !== '' && (
             <div className="space-time-over">
               <EmptyState icon={Waypoints} title="The messages did not come" text={error} />
@@ -79,9 +79,9 @@ export function Picture({ diagram, turning, surface, error }: PictureProps) {
   );
 }
 
-function Card({ pointed }: { readonly pointed: Pointed }) {
-  const { hit, x, y, side, room, above } = pointed;
-  const sentence = useSentence(eventOfHit(hit), '');
+function HoverTooltip({ hover }: { readonly hover: HoverState }) {
+  const { hit, x, y, side, room, above } = hover;
+  const sentence = useEventDescription(eventOfDiagramHit(hit), '');
   if (hit.kind === 'node') return null;
   return (
     <div
@@ -91,27 +91,27 @@ function Card({ pointed }: { readonly pointed: Pointed }) {
       data-above={above || undefined}
       aria-hidden
     >
-      {sayHit(hit, sentence)}
+      {describeDiagramHit(hit, sentence)}
     </div>
   );
 }
 
 /** Hovering highlights and shows a tooltip. A click selects; Shift+click or a double click seeks to the event. */
-function usePointer(box: RefObject<HTMLDivElement | null>, diagram: Diagram, setPointed: (pointed: Pointed | null) => void) {
-  const last = useRef<Hit | null>(null);
-  const at = (e: { clientX: number; clientY: number }): { x: number; y: number; hit: Hit | null } => {
+function usePointer(box: RefObject<HTMLDivElement | null>, diagram: DiagramController, setHover: (hover: HoverState | null) => void) {
+  const last = useRef<DiagramHit | null>(null);
+  const at = (e: { clientX: number; clientY: number }): { x: number; y: number; hit: DiagramHit | null } => {
     const rect = box.current!.getBoundingClientRect();
     const [x, y] = [e.clientX - rect.left, e.clientY - rect.top];
-    return { x, y, hit: diagram.scene === null ? null : hitAt(diagram.scene, x, y + diagram.scene.scrolled) };
+    return { x, y, hit: diagram.scene === null ? null : hitTestDiagram(diagram.scene, x, y + diagram.scene.scrolled) };
   };
-  const point = (hit: Hit | null, x: number, y: number): void => {
-    if (sameHit(hit, last.current)) return;
+  const point = (hit: DiagramHit | null, x: number, y: number): void => {
+    if (isSameDiagramHit(hit, last.current)) return;
     last.current = hit;
-    hoverCommand(commandOfHit(hit));
+    hoverCommand(commandOfDiagramHit(hit));
     const { width = 0, height = 0 } = box.current?.getBoundingClientRect() ?? {};
     const side = x > width / 2 ? 'left' : 'right';
-    setPointed(hit === null ? null : { hit, x, y, side, room: side === 'left' ? x : width - x, above: y > height / 2 });
-    invalidate();
+    setHover(hit === null ? null : { hit, x, y, side, room: side === 'left' ? x : width - x, above: y > height / 2 });
+    requestRepaint();
   };
   return {
     onPointerMove: (e: PointerEvent): void => {
@@ -123,14 +123,14 @@ function usePointer(box: RefObject<HTMLDivElement | null>, diagram: Diagram, set
     onPointerLeave: (): void => point(null, 0, 0),
     onClick: (e: { clientX: number; clientY: number; shiftKey: boolean; detail: number }): void => {
       const { hit } = at(e);
-      if (e.shiftKey || e.detail === 2) show(hit);
-      else if (e.detail < 2) press(hit);
+      if (e.shiftKey || e.detail === 2) seekToDiagramHit(hit);
+      else if (e.detail < 2) toggleDiagramSelection(hit);
     },
   };
 }
 
 /** Keeps the canvas the size of its visible container, regardless of the scrollable height. */
-function useSize(box: RefObject<HTMLDivElement | null>, canvas: RefObject<HTMLCanvasElement | null>, diagram: Diagram): void {
+function useSize(box: RefObject<HTMLDivElement | null>, canvas: RefObject<HTMLCanvasElement | null>, diagram: DiagramController): void {
   useLayoutEffect(() => {
     const [holder, element] = [box.current, canvas.current];
     if (holder === null || element === null) return undefined;
@@ -156,12 +156,12 @@ function useSize(box: RefObject<HTMLDivElement | null>, canvas: RefObject<HTMLCa
 }
 
 /** Sizes the scroll spacer to the total height of the lanes. */
-function useGround(ground: RefObject<HTMLDivElement | null>, diagram: Diagram): void {
+function useScrollSpacer(spacer: RefObject<HTMLDivElement | null>, diagram: DiagramController): void {
   useEffect(
     () =>
-      diagram.tellHeight((height) => {
-        if (ground.current !== null) ground.current.style.height = `${height}px`;
+      diagram.subscribeToHeight((height) => {
+        if (spacer.current !== null) spacer.current.style.height = `${height}px`;
       }),
-    [ground, diagram],
+    [spacer, diagram],
   );
 }

@@ -6,26 +6,37 @@ import { useRunState } from '../../state/run-state.ts';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { Panel } from '../../kit/Panel.tsx';
 import { useReducedMotion } from '../../kit/reduced-motion.ts';
-import { Foot } from './Foot.tsx';
-import { Picture } from './Picture.tsx';
-import { Tools } from './Tools.tsx';
-import { Twin } from './Twin.tsx';
+import { DiagramFooter } from './Foot.tsx';
+import { DiagramCanvas } from './Picture.tsx';
+import { DiagramToolbar } from './Tools.tsx';
+import { DiagramTextAlternative } from './Twin.tsx';
 import { useDiagram } from './use-diagram.ts';
 import './space-time.css';
 
-export function SpaceTime({ heading }: { readonly heading?: ReactNode }) {
+export function SpaceTimePanel({ heading }: { readonly heading?: ReactNode }) {
   const started = useRunState((s) => s.frame !== null);
   const { diagram, feed } = useDiagram();
-  const turning = useReducedMotion();
+  const reducedMotion = useReducedMotion();
   const surface = useRef<HTMLDivElement>(null);
   return (
-    <Panel title="Space–time" heading={heading} flush className="space-time-panel" actions={started && <Tools diagram={diagram} />}>
+    <Panel
+      title="Space–time"
+      heading={heading}
+      flush
+      className="space-time-panel"
+      actions={started && <DiagramToolbar diagram={diagram} />}
+    >
       <div className="space-time">
         {started ? (
           <>
-            <Picture diagram={diagram} turning={turning} surface={surface} error={feed.stretch === null ? feed.error : ''} />
-            <Foot diagram={diagram} feed={feed} />
-            <Twin diagram={diagram} feed={feed} />
+            <DiagramCanvas
+              diagram={diagram}
+              reducedMotion={reducedMotion}
+              surface={surface}
+              error={feed.stretch === null ? feed.error : ''}
+            />
+            <DiagramFooter diagram={diagram} feed={feed} />
+            <DiagramTextAlternative diagram={diagram} feed={feed} />
           </>
         ) : (
           <EmptyState icon={Waypoints} title="Nothing has happened yet" text="Messages are drawn as soon as the run begins." />

@@ -1,18 +1,18 @@
 // Toolbar of the space-time diagram: filters, zoom, playhead following and export.
 import { ArrowRightToLine, HeartPulse, ImageDown, Maximize2, Users, ZoomIn, ZoomOut } from 'lucide-react';
-import { useChoices } from '../../state/choices.ts';
+import { useUiState } from '../../state/choices.ts';
 import { IconButton } from '../../kit/Button.tsx';
-import { asAtFirst, exportDiagram, zoomBy, ZOOM_STEP } from './acts.ts';
-import type { Diagram } from './diagram.ts';
+import { resetDiagramView, exportDiagram, zoomDiagram, DIAGRAM_ZOOM_STEP } from './acts.ts';
+import type { DiagramController } from './diagram.ts';
 
-interface ToolsProps {
-  readonly diagram: Diagram;
+interface DiagramToolbarProps {
+  readonly diagram: DiagramController;
 }
 
-export function Tools({ diagram }: ToolsProps) {
-  const { heartbeats, clients } = useChoices((c) => c.diagram);
+export function DiagramToolbar({ diagram }: DiagramToolbarProps) {
+  const { heartbeats, clients } = useUiState((c) => c.diagram);
   const set = (change: Partial<{ heartbeats: boolean; clients: boolean }>): void => {
-    useChoices.setState((c) => {
+    useUiState.setState((c) => {
       c.diagram = { ...c.diagram, ...change };
     });
   };
@@ -22,7 +22,7 @@ export function Tools({ diagram }: ToolsProps) {
         icon={HeartPulse}
         label="Heartbeats"
         tooltip={heartbeats ? 'Heartbeats are drawn. Press to leave them out.' : 'Draw heartbeats as well'}
-        look="quiet"
+        variant="quiet"
         size="sm"
         pressed={heartbeats}
         onClick={() => set({ heartbeats: !heartbeats })}
@@ -31,7 +31,7 @@ export function Tools({ diagram }: ToolsProps) {
         icon={Users}
         label="A lane for each client"
         tooltip={clients ? 'Each client has a lane. Press to fold them into one.' : 'A lane for each client'}
-        look="quiet"
+        variant="quiet"
         size="sm"
         pressed={clients}
         onClick={() => set({ clients: !clients })}
@@ -39,28 +39,28 @@ export function Tools({ diagram }: ToolsProps) {
       <IconButton
         icon={ZoomOut}
         className="for-mouse"
-        look="quiet"
+        variant="quiet"
         size="sm"
         label="A longer stretch"
         tooltip="Show a longer stretch of time (the wheel does the same)"
-        onClick={() => zoomBy(diagram, 1 / ZOOM_STEP)}
+        onClick={() => zoomDiagram(diagram, 1 / DIAGRAM_ZOOM_STEP)}
       />
       <IconButton
         icon={ZoomIn}
         className="for-mouse"
-        look="quiet"
+        variant="quiet"
         size="sm"
         label="A shorter stretch"
-        onClick={() => zoomBy(diagram, ZOOM_STEP)}
+        onClick={() => zoomDiagram(diagram, DIAGRAM_ZOOM_STEP)}
       />
       <IconButton
         icon={Maximize2}
         className="for-mouse"
-        look="quiet"
+        variant="quiet"
         size="sm"
         label="A few round trips"
         tooltip="As at first: a few round trips around the moment shown"
-        onClick={() => asAtFirst(diagram)}
+        onClick={() => resetDiagramView(diagram)}
       />
       <IconButton
         icon={ArrowRightToLine}
@@ -68,7 +68,7 @@ export function Tools({ diagram }: ToolsProps) {
         tooltip={
           diagram.follows ? 'The diagram goes along with the moment shown. Press to keep it where it is.' : 'Follow the moment shown'
         }
-        look="quiet"
+        variant="quiet"
         size="sm"
         pressed={diagram.follows}
         onClick={() => diagram.follow(!diagram.follows)}
@@ -76,7 +76,7 @@ export function Tools({ diagram }: ToolsProps) {
       <IconButton
         icon={ImageDown}
         className="for-mouse"
-        look="quiet"
+        variant="quiet"
         size="sm"
         label="Export the diagram"
         tooltip="Export the diagram as it stands, as SVG or PNG"

@@ -1,40 +1,40 @@
 // Describes the visible part of the diagram for screen readers. Updates only while paused, once the view has settled.
 import { useEffect, useState } from 'react';
-import { useChoices } from '../../state/choices.ts';
+import { useUiState } from '../../state/choices.ts';
 import { useRunState } from '../../state/run-state.ts';
-import { spanOf } from '../../../core/view/space-time/layout.ts';
-import { sayStretch, type StretchInWords } from '../../../core/view/space-time/text.ts';
-import { termsNow } from '../../kit/InTerms.tsx';
-import type { Diagram } from './diagram.ts';
-import type { StretchFeed } from './feed.ts';
+import { visibleTimeRange } from '../../../core/view/space-time/layout.ts';
+import { describeDiagramRange, type DiagramDescription } from '../../../core/view/space-time/text.ts';
+import { currentProtocolTerms } from '../../kit/InTerms.tsx';
+import type { DiagramController } from './diagram.ts';
+import type { DiagramDataLoader } from './feed.ts';
 
 /** Debounce delay before the description is updated. */
-const SETTLED_MILLIS = 400;
+const DEBOUNCE_MS = 400;
 
-export function Twin({ diagram, feed }: { readonly diagram: Diagram; readonly feed: StretchFeed }) {
+export function DiagramTextAlternative({ diagram, feed }: { readonly diagram: DiagramController; readonly feed: DiagramDataLoader }) {
   const playing = useRunState((s) => s.playing);
   const event = useRunState((s) => (s.playing ? 0 : (s.frame?.event ?? 0)));
-  const { heartbeats } = useChoices((c) => c.diagram);
-  const [words, setWords] = useState<StretchInWords | null>(null);
+  const { heartbeats } = useUiState((c) => c.diagram);
+  const [description, setDescription] = useState<DiagramDescription | null>(null);
   const { stretch } = feed;
   useEffect(() => {
     if (playing) return undefined;
     const timer = setTimeout(() => {
       const scene = diagram.scene;
       if (scene === null) return;
-      const { from, to } = spanOf(scene.layout, scene.view);
-      setWords(sayStretch(scene.stretch, from, Math.min(to, scene.now), heartbeats, termsNow()));
-    }, SETTLED_MILLIS);
+      const { from, to } = visibleTimeRange(scene.layout, scene.view);
+      setDescription(describeDiagramRange(scene.data, from, Math.min(to, scene.now), heartbeats, currentProtocolTerms()));
+    }, DEBOUNCE_MS);
     return () => clearTimeout(timer);
   }, [diagram, playing, event, stretch, heartbeats]);
-  if (words === null) return null;
+  if (description === null) return null;
   return (
     <div className="unseen" role="group" aria-label="The diagram in words">
-      <p>{words.summary}</p>
-      <Sentences title="Nodes" of={words.nodes} />
-      <Sentences title="What happened" of={words.happenings} />
-      <Sentences title="Messages" of={words.messages} />
-      <Sentences title="Disks" of={words.syncs} />
+      <p>{description.summary}</p>
+      <Sentences title="Nodes" of={description.nodes} />
+      <Sentences title="What happened" of={description.happenings} />
+      <Sentences title="Messages" of={description.messages} />
+      <Sentences title="Disks" of={description.syncs} />
     </div>
   );
 }

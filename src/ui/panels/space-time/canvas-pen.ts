@@ -1,5 +1,5 @@
-// Implements `Pen` on a 2D canvas. Style changes dominate the cost of a frame with a thousand strokes.
-import type { FillLook, LineLook, Pen, TextLook } from '../../../core/view/pen.ts';
+// Implements `DrawingPen` on a 2D canvas. Style changes dominate the cost of a frame with a thousand strokes.
+import type { PenFillStyle, PenLineStyle, DrawingPen, PenTextStyle } from '../../../core/view/pen.ts';
 
 /** The subset of the canvas API that the pen uses, so that tests can substitute a recorder. */
 export type Canvas2D = Pick<
@@ -30,7 +30,7 @@ export type Canvas2D = Pick<
 
 const SOLID: readonly number[] = [];
 
-export class CanvasPen implements Pen {
+export class CanvasPen implements DrawingPen {
   #context: Canvas2D;
   #family: string;
   /** Cache of parsed outline paths. There are only a few. */
@@ -42,7 +42,7 @@ export class CanvasPen implements Pen {
     this.#outlines = outlines;
   }
 
-  lines(points: readonly number[], { stroke, width, dash = SOLID, alpha = 1 }: LineLook): void {
+  lines(points: readonly number[], { stroke, width, dash = SOLID, alpha = 1 }: PenLineStyle): void {
     const c = this.#context;
     c.globalAlpha = alpha;
     c.strokeStyle = stroke;
@@ -56,15 +56,15 @@ export class CanvasPen implements Pen {
     c.stroke();
   }
 
-  rect(x: number, y: number, w: number, h: number, r: number, look: FillLook): void {
+  rect(x: number, y: number, w: number, h: number, r: number, style: PenFillStyle): void {
     const c = this.#context;
     c.beginPath();
     if (r > 0) c.roundRect(x, y, w, h, r);
     else c.rect(x, y, w, h);
-    this.#paint(look, null);
+    this.#paint(style, null);
   }
 
-  sign(outline: string, x: number, y: number, scale: number, look: FillLook): void {
+  sign(outline: string, x: number, y: number, scale: number, style: PenFillStyle): void {
     const c = this.#context;
     let path = this.#outlines.get(outline);
     if (path === undefined) {
@@ -74,11 +74,11 @@ export class CanvasPen implements Pen {
     c.save();
     c.translate(x, y);
     c.scale(scale, scale);
-    this.#paint({ ...look, width: (look.width ?? 1) / scale }, path);
+    this.#paint({ ...style, width: (style.width ?? 1) / scale }, path);
     c.restore();
   }
 
-  text(x: number, y: number, words: string, { size, fill, weight = 400, anchor = 'start', halo, alpha = 1 }: TextLook): void {
+  text(x: number, y: number, content: string, { size, fill, weight = 400, anchor = 'start', halo, alpha = 1 }: PenTextStyle): void {
     const c = this.#context;
     c.font = `${weight} ${size}px ${this.#family}`;
     c.textAlign = anchor === 'middle' ? 'center' : anchor === 'end' ? 'right' : 'left';
@@ -88,10 +88,10 @@ export class CanvasPen implements Pen {
       c.lineWidth = size * 0.32;
       c.lineJoin = 'round';
       c.setLineDash(SOLID as number[]);
-      c.strokeText(words, x, y);
+      c.strokeText(content, x, y);
     }
     c.fillStyle = fill;
-    c.fillText(words, x, y);
+    c.fillText(content, x, y);
   }
 
   within(x: number, y: number, w: number, h: number, draw: () => void): void {
@@ -104,7 +104,7 @@ export class CanvasPen implements Pen {
     c.restore();
   }
 
-  #paint({ fill, stroke, width = 1, dash = SOLID, alpha = 1 }: FillLook, path: Path2D | null): void {
+  #paint({ fill, stroke, width = 1, dash = SOLID, alpha = 1 }: PenFillStyle, path: Path2D | null): void {
     const c = this.#context;
     c.globalAlpha = alpha;
     if (fill !== undefined) {

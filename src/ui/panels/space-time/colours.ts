@@ -1,27 +1,27 @@
 // Resolves the CSS color tokens for canvas drawing, reflecting the current theme, contrast and forced colors.
-import type { Colours } from '../../../core/view/picture/colours.ts';
+import type { ThemeColors } from '../../../core/view/picture/colours.ts';
 
-const NODE_COLOURS = 9;
+const NODE_COLOR_COUNT = 9;
 
-export function readColours(element: Element): Colours {
+export function readThemeColors(element: Element): ThemeColors {
   const style = getComputedStyle(element);
-  const of = (token: string): string => style.getPropertyValue(`--${token}`).trim();
+  const readToken = (token: string): string => style.getPropertyValue(`--${token}`).trim();
   return {
-    surface: of('surface'),
-    raised: of('raised'),
-    sunken: of('sunken'),
-    line: of('line'),
-    lineSoft: of('line-soft'),
-    lineStrong: of('line-strong'),
-    cell: of('cell'),
-    ink: of('ink'),
-    ink2: of('ink-2'),
-    ink3: of('ink-3'),
-    ok: of('ok'),
-    warn: of('warn'),
-    bad: of('bad'),
-    badSoft: of('bad-soft'),
-    nodes: Array.from({ length: NODE_COLOURS }, (_, i) => of(`n${i + 1}`)),
-    onNode: of('on-node'),
+    surface: readToken('surface'),
+    raised: readToken('raised'),
+    sunken: readToken('sunken'),
+    line: readToken('line'),
+    lineSoft: readToken('line-soft'),
+    lineStrong: readToken('line-strong'),
+    cell: readToken('cell'),
+    ink: readToken('ink'),
+    ink2: readToken('ink-2'),
+    ink3: readToken('ink-3'),
+    ok: readToken('ok'),
+    warn: readToken('warn'),
+    bad: readToken('bad'),
+    badSoft: readToken('bad-soft'),
+    nodes: Array.from({ length: NODE_COLOR_COUNT }, (_, i) => readToken(`n${i + 1}`)),
+    onNode: readToken('on-node'),
   };
 }

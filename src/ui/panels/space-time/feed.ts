@@ -1,13 +1,18 @@
 // Loads the time range that the space-time diagram needs from the engine: immediately when the view moves to unloaded data, and a few times
 // a second as the run advances. Superseded responses are discarded.
 import type { EventNumber, Micros } from '../../../base/units.ts';
-import type { Replies } from '../../../runtime/host/protocol.ts';
+import type { EngineReplies } from '../../../runtime/host/protocol.ts';
 
-export type LoadedStretch = NonNullable<Replies['space-time']>;
-export type Ask = (want: { from: Micros; to: Micros; about: Micros; heartbeats: boolean }) => Promise<Replies['space-time']>;
+export type LoadedDiagramRange = NonNullable<EngineReplies['space-time']>;
+export type FetchDiagramRange = (want: {
+  from: Micros;
+  to: Micros;
+  about: Micros;
+  heartbeats: boolean;
+}) => Promise<EngineReplies['space-time']>;
 
 /** The visible time range of a run, and the run's latest event. */
-export interface Need {
+export interface NeededDiagramRange {
   /** Identifies the session and branch. A change discards the loaded data. */
   readonly key: string;
   readonly from: Micros;
@@ -19,50 +24,50 @@ export interface Need {
   readonly fast: boolean;
 }
 
-export interface FeedHost {
-  readonly ask: Ask;
+export interface DiagramLoaderHost {
+  readonly fetchRange: FetchDiagramRange;
   /** Wall-clock time, in ms. */
   readonly now: () => number;
   /** Schedules a callback after a delay in ms. */
-  readonly later: (again: () => void, millis: number) => void;
+  readonly schedule: (callback: () => void, millis: number) => void;
   /** Called when a request succeeds or fails, or a throttle delay ends. */
-  readonly changed: () => void;
+  readonly onChange: () => void;
 }
 
 /**
  * Minimum interval between refreshes as the run advances. The interval also grows with the request's duration, to limit loading to about a
  * quarter of the time.
  */
-const EVERY_MILLIS = 180;
-const REST = 3;
+const REFRESH_INTERVAL_MS = 180;
+const BACKOFF_FACTOR = 3;
 /** Minimum interval between requests when the view moves to unloaded data. */
-const ELSEWHERE_MILLIS = 50;
+const MOVE_INTERVAL_MS = 50;
 /** Retry delay after an error. */
-const AGAIN_MILLIS = 2000;
+const RETRY_DELAY_MS = 2000;
 /** Extra range loaded on each side, as a fraction of the visible range, so that panning has data to show. */
 const MARGIN = 0.6;
 /** Prefetch when the remaining margin falls below this fraction of the visible range. */
-const SOON = 0.15;
+const PREFETCH_THRESHOLD = 0.15;
 
-export class StretchFeed {
-  #host: FeedHost;
-  #stretch: LoadedStretch | null = null;
+export class DiagramDataLoader {
+  #host: DiagramLoaderHost;
+  #data: LoadedDiagramRange | null = null;
   #key = '';
-  #asked: Need | null = null;
-  #askedAt = Number.NEGATIVE_INFINITY;
-  #took = 0;
-  #turn = 0;
+  #requestedRange: NeededDiagramRange | null = null;
+  #requestedAt = Number.NEGATIVE_INFINITY;
+  #lastDurationMs = 0;
+  #generation = 0;
   #busy = false;
   #waits = false;
   #error = '';
 
-  constructor(host: FeedHost) {
+  constructor(host: DiagramLoaderHost) {
     this.#host = host;
   }
 
   /** Data for the most recently needed run, or null if none has arrived. */
-  get stretch(): LoadedStretch | null {
-    return this.#stretch;
+  get stretch(): LoadedDiagramRange | null {
+    return this.#data;
   }
 
   /** Error message of the last request, or ''. */
@@ -71,53 +76,58 @@ export class StretchFeed {
   }
 
   /** Call on every paint. Sends a request if one is due. */
-  need(need: Need): void {
+  need(need: NeededDiagramRange): void {
     if (this.#key !== need.key) {
       this.#key = need.key;
-      this.#stretch = null;
-      this.#asked = null;
+      this.#data = null;
+      this.#requestedRange = null;
       this.#error = '';
     }
-    const how = howUrgent(need, this.#asked, this.#stretch);
-    if (how === 'not') return;
-    const every = this.#error !== '' ? AGAIN_MILLIS : how === 'elsewhere' ? ELSEWHERE_MILLIS : Math.max(EVERY_MILLIS, REST * this.#took);
-    const wait = this.#askedAt + every - this.#host.now();
+    const urgency = classifyFetchUrgency(need, this.#requestedRange, this.#data);
+    if (urgency === 'not') return;
+    const interval =
+      this.#error !== ''
+        ? RETRY_DELAY_MS
+        : urgency === 'elsewhere'
+          ? MOVE_INTERVAL_MS
+          : Math.max(REFRESH_INTERVAL_MS, BACKOFF_FACTOR * this.#lastDurationMs);
+    const wait = this.#requestedAt + interval - this.#host.now();
     if (wait > 0) return this.#wait(wait);
     // A refresh waits for the pending response, but a request for another range supersedes it.
-    if (!this.#busy || how === 'elsewhere') void this.#ask(need);
+    if (!this.#busy || urgency === 'elsewhere') void this.#ask(need);
   }
 
   #wait(millis: number): void {
     if (this.#waits) return;
     this.#waits = true;
-    this.#host.later(() => {
+    this.#host.schedule(() => {
       this.#waits = false;
-      this.#host.changed();
+      this.#host.onChange();
     }, millis);
   }
 
-  async #ask(need: Need): Promise<void> {
+  async #ask(need: NeededDiagramRange): Promise<void> {
     const room = (need.to - need.from) * MARGIN;
     const wide = { ...need, from: Math.max(0, Math.floor(need.from - room)), to: Math.max(0, Math.ceil(need.to + room)) };
-    const turn = ++this.#turn;
-    this.#asked = wide;
-    this.#askedAt = this.#host.now();
+    const requestId = ++this.#generation;
+    this.#requestedRange = wide;
+    this.#requestedAt = this.#host.now();
     this.#busy = true;
     try {
       const { from, to, heartbeats } = wide;
-      const found = await this.#host.ask({ from, to, about: Math.max(0, Math.round(need.about)), heartbeats });
-      if (turn !== this.#turn || this.#key !== need.key) return;
-      if (found !== null) this.#stretch = found;
+      const found = await this.#host.fetchRange({ from, to, about: Math.max(0, Math.round(need.about)), heartbeats });
+      if (requestId !== this.#generation || this.#key !== need.key) return;
+      if (found !== null) this.#data = found;
       this.#error = '';
     } catch (error) {
-      if (turn !== this.#turn) return;
-      this.#asked = null;
+      if (requestId !== this.#generation) return;
+      this.#requestedRange = null;
       this.#error = error instanceof Error ? error.message : String(error);
     } finally {
-      if (turn === this.#turn) {
+      if (requestId === this.#generation) {
         this.#busy = false;
-        this.#took = this.#host.now() - this.#askedAt;
-        this.#host.changed();
+        this.#lastDurationMs = this.#host.now() - this.#requestedAt;
+        this.#host.onChange();
       }
     }
   }
@@ -127,22 +137,26 @@ export class StretchFeed {
  * Decides whether to fetch. `not`: no need. `on`: the run has advanced past the loaded data. `elsewhere`: the view includes a range that
  * was not requested.
  */
-export function howUrgent(need: Need, asked: Need | null, stretch: LoadedStretch | null): 'not' | 'on' | 'elsewhere' {
-  if (asked === null || (need.heartbeats && !asked.heartbeats)) return 'elsewhere';
+export function classifyFetchUrgency(
+  need: NeededDiagramRange,
+  requested: NeededDiagramRange | null,
+  stretch: LoadedDiagramRange | null,
+): 'not' | 'on' | 'elsewhere' {
+  if (requested === null || (need.heartbeats && !requested.heartbeats)) return 'elsewhere';
   if (need.fast) return 'on';
   const from = Math.max(0, need.from);
-  if (from < asked.from) return 'elsewhere';
-  if (stretch === null) return need.to > asked.to ? 'elsewhere' : 'not';
+  if (from < requested.from) return 'elsewhere';
+  if (stretch === null) return need.to > requested.to ? 'elsewhere' : 'not';
   // There is nothing to load beyond the end of the run.
-  const goesOn = need.tip > stretch.end;
+  const hasAdvanced = need.tip > stretch.end;
   const { leftOut } = stretch;
   if (leftOut.earlier || leftOut.later) {
     const outside = (need.about < stretch.from && leftOut.earlier) || (need.about > stretch.to && leftOut.later);
-    if (outside && Math.abs(need.about - asked.about) > (need.to - need.from) * 0.1) return 'elsewhere';
-    if (leftOut.later) return need.to > asked.to && goesOn ? 'elsewhere' : 'not';
+    if (outside && Math.abs(need.about - requested.about) > (need.to - need.from) * 0.1) return 'elsewhere';
+    if (leftOut.later) return need.to > requested.to && hasAdvanced ? 'elsewhere' : 'not';
   }
-  if (!goesOn) return 'not';
-  if (need.to > asked.to) return 'elsewhere';
-  const soon = need.to + (need.to - need.from) * SOON > asked.to;
-  return soon || (need.tip > asked.tip && need.to > stretch.to) ? 'on' : 'not';
+  if (!hasAdvanced) return 'not';
+  if (need.to > requested.to) return 'elsewhere';
+  const soon = need.to + (need.to - need.from) * PREFETCH_THRESHOLD > requested.to;
+  return soon || (need.tip > requested.tip && need.to > stretch.to) ? 'on' : 'not';
 }

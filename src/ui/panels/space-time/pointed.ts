@@ -2,16 +2,16 @@
 import { useEffect, useState } from 'react';
 import type { EventNumber } from '../../../base/units.ts';
 import { engine } from '../../state/engine.ts';
-import type { Hit } from '../../../core/view/space-time/pick.ts';
-import { sayEventBriefly, sayFlight } from '../../../core/view/space-time/text.ts';
-import { termsNow } from '../../kit/InTerms.tsx';
+import type { DiagramHit } from '../../../core/view/space-time/pick.ts';
+import { summarizePastEvent, describePastFlight } from '../../../core/view/space-time/text.ts';
+import { currentProtocolTerms } from '../../kit/InTerms.tsx';
 
 /** Debounce delay, so that a passing pointer sends no requests. */
-const REST_MILLIS = 70;
+const DEBOUNCE_MS = 70;
 
 /** Fetches an event's description, returning '' until it arrives. `key` identifies the run. */
-export function useSentence(event: EventNumber | null, key: string): string {
-  const wanted = event === null ? '' : `${key} ${event}`;
+export function useEventDescription(event: EventNumber | null, key: string): string {
+  const requestKey = event === null ? '' : `${key} ${event}`;
   const [found, setFound] = useState({ of: '', text: '' });
   useEffect(() => {
     if (event === null) return undefined;
@@ -21,26 +21,26 @@ export function useSentence(event: EventNumber | null, key: string): string {
         ([e]) => !stale && e !== undefined && setFound({ of: `${key} ${event}`, text: e.text }),
         () => undefined, // keep the brief description
       );
-    }, REST_MILLIS);
+    }, DEBOUNCE_MS);
     return () => {
       stale = true;
       clearTimeout(timer);
     };
   }, [event, key]);
-  return found.of === wanted ? found.text : '';
+  return found.of === requestKey ? found.text : '';
 }
 
 /** Describes a diagram item. An event gets a brief local description until `sentence` arrives. */
-export function sayHit(hit: Hit, sentence: string): string {
-  if (hit.kind === 'flight') return sayFlight(hit.flight);
+export function describeDiagramHit(hit: DiagramHit, sentence: string): string {
+  if (hit.kind === 'flight') return describePastFlight(hit.flight);
   if (hit.kind === 'node') return `n${hit.node}`;
-  return sentence === '' ? sayEventBriefly(hit.event, termsNow()) : sentence;
+  return sentence === '' ? summarizePastEvent(hit.event, currentProtocolTerms()) : sentence;
 }
 
 /** The event number of an event item, otherwise null. */
-export const eventOfHit = (hit: Hit | null): EventNumber | null => (hit?.kind === 'event' ? hit.event.event : null);
+export const eventOfDiagramHit = (hit: DiagramHit | null): EventNumber | null => (hit?.kind === 'event' ? hit.event.event : null);
 
-export function sameHit(a: Hit | null, b: Hit | null): boolean {
+export function isSameDiagramHit(a: DiagramHit | null, b: DiagramHit | null): boolean {
   if (a === null || b === null) return a === b;
   if (a.kind === 'flight') return b.kind === 'flight' && a.flight.id === b.flight.id;
   if (a.kind === 'event') return b.kind === 'event' && a.event.event === b.event.event;
@@ -48,7 +48,7 @@ export function sameHit(a: Hit | null, b: Hit | null): boolean {
 }
 
 /** The item's command ID, such as `c1#7`, or ''. */
-export function commandOfHit(hit: Hit | null): string {
+export function commandOfDiagramHit(hit: DiagramHit | null): string {
   if (hit?.kind === 'flight') return hit.flight.command;
   return hit?.kind === 'event' ? (hit.event.command ?? '') : '';
 }

@@ -1,21 +1,21 @@
 // Connects the space-time diagram to the engine, the UI state and the canvas.
 import { useEffect, useRef, useState, useSyncExternalStore, type RefObject } from 'react';
-import { useChoices, type Choices, type Selection } from '../../state/choices.ts';
+import { useUiState, type UiState, type SelectedItem } from '../../state/choices.ts';
 import { engine } from '../../state/engine.ts';
-import { invalidate, onPaint } from '../../state/frame-source.ts';
+import { requestRepaint, onPaint } from '../../state/frame-source.ts';
 import { useRunState } from '../../state/run-state.ts';
-import type { Colours } from '../../../core/view/picture/colours.ts';
-import type { Chosen } from '../../../core/view/space-time/causes.ts';
-import { readColours } from './colours.ts';
-import { Diagram, type Going, type Looks } from './diagram.ts';
-import { StretchFeed } from './feed.ts';
+import type { ThemeColors } from '../../../core/view/picture/colours.ts';
+import type { DiagramSelection } from '../../../core/view/space-time/causes.ts';
+import { readThemeColors } from './colours.ts';
+import { DiagramController, type DiagramPlayback, type DiagramOptions } from './diagram.ts';
+import { DiagramDataLoader } from './feed.ts';
 
-export interface Joined {
-  readonly diagram: Diagram;
-  readonly feed: StretchFeed;
+export interface DiagramHandles {
+  readonly diagram: DiagramController;
+  readonly feed: DiagramDataLoader;
 }
 
-class Changes {
+class ChangeCounter {
   #count = 0;
   #listeners = new Set<() => void>();
   readonly changed = (): void => {
@@ -29,31 +29,31 @@ class Changes {
   readonly count = (): number => this.#count;
 }
 
-function join(): Joined & { readonly changes: Changes } {
-  const changes = new Changes();
-  const feed = new StretchFeed({
-    ask: (want) => engine.request('space-time', want),
+function createDiagram(): DiagramHandles & { readonly changes: ChangeCounter } {
+  const changes = new ChangeCounter();
+  const feed = new DiagramDataLoader({
+    fetchRange: (want) => engine.request('space-time', want),
     now: () => performance.now(),
-    later: (again, millis) => setTimeout(again, millis),
-    changed: () => {
-      invalidate();
+    schedule: (again, millis) => setTimeout(again, millis),
+    onChange: () => {
+      requestRepaint();
       changes.changed();
     },
   });
-  const diagram = new Diagram(feed, useChoices.getState().diagramScale);
+  const diagram = new DiagramController(feed, useUiState.getState().diagramScale);
   diagram.onChange = changes.changed;
   return { feed, diagram, changes };
 }
 
 /** Creates the diagram's controller and loader, and re-renders when state shown in text or buttons changes. */
-export function useDiagram(): Joined {
-  const [joined] = useState(join);
-  const { changes } = joined;
+export function useDiagram(): DiagramHandles {
+  const [handles] = useState(createDiagram);
+  const { changes } = handles;
   useSyncExternalStore(changes.subscribe, changes.count);
-  return joined;
+  return handles;
 }
 
-export function chosenOf(selection: Selection | null, hoverCommand: string): Chosen {
+export function toDiagramSelection(selection: SelectedItem | null, hoverCommand: string): DiagramSelection {
   return {
     event: selection?.kind === 'event' || selection?.kind === 'recovery' ? selection.event : null,
     flight: selection?.kind === 'flight' ? selection.flight : null,
@@ -64,19 +64,20 @@ export function chosenOf(selection: Selection | null, hoverCommand: string): Cho
 }
 
 /** Draws the diagram on every animation frame in which something moved or changed. */
-export function usePainter(
+export function useDiagramPainter(
   canvas: RefObject<HTMLCanvasElement | null>,
   box: RefObject<HTMLDivElement | null>,
-  diagram: Diagram,
-  turning: boolean,
+  diagram: DiagramController,
+  reducedMotion: boolean,
 ): void {
-  const chosen = useRef<{ readonly of: readonly unknown[]; readonly looks: Looks } | null>(null);
+  const chosen = useRef<{ readonly of: readonly unknown[]; readonly looks: DiagramOptions } | null>(null);
   useEffect(() => {
-    const colours: { now: Colours | null; theme: string } = { now: null, theme: '' };
-    const looksNow = (): Looks => {
-      const c = useChoices.getState();
-      const of = [c.selection, c.hoverCommand, c.diagram, turning];
-      if (chosen.current === null || of.some((x, i) => x !== chosen.current!.of[i])) chosen.current = { of, looks: looksOf(c, turning) };
+    const colorCache: { now: ThemeColors | null; theme: string } = { now: null, theme: '' };
+    const currentOptions = (): DiagramOptions => {
+      const c = useUiState.getState();
+      const of = [c.selection, c.hoverCommand, c.diagram, reducedMotion];
+      if (chosen.current === null || of.some((x, i) => x !== chosen.current!.of[i]))
+        chosen.current = { of, looks: toOptions(c, reducedMotion) };
       return chosen.current.looks;
     };
     const stop = onPaint((frame, t) => {
@@ -85,8 +86,8 @@ export function usePainter(
       if (element === null || holder === null || context === null) return;
       const root = document.documentElement;
       const theme = `${root.dataset['theme']} ${root.dataset['presenter'] ?? 'no'} ${matchMedia('(forced-colors: active)').matches}`;
-      if (colours.now === null || colours.theme !== theme) Object.assign(colours, { now: readColours(holder), theme });
-      const scene = diagram.prepare(frame, t, looksNow(), goingNow(), colours.now!);
+      if (colorCache.now === null || colorCache.theme !== theme) Object.assign(colorCache, { now: readThemeColors(holder), theme });
+      const scene = diagram.prepare(frame, t, currentOptions(), currentPlayback(), colorCache.now!);
       if (scene === null) return;
       element.dataset['event'] = String(frame.event);
       const ratio = window.devicePixelRatio;
@@ -95,24 +96,25 @@ export function usePainter(
       context.translate(0, -scene.scrolled);
       diagram.draw(context, getFont(holder));
     });
-    const stopChoices = useChoices.subscribe((now, before) => {
-      if (now.selection !== before.selection || now.hoverCommand !== before.hoverCommand || now.diagram !== before.diagram) invalidate();
+    const stopChoices = useUiState.subscribe((now, before) => {
+      if (now.selection !== before.selection || now.hoverCommand !== before.hoverCommand || now.diagram !== before.diagram)
+        requestRepaint();
     });
     return () => {
       stop();
       stopChoices();
     };
-  }, [canvas, box, diagram, turning]);
+  }, [canvas, box, diagram, reducedMotion]);
 }
 
-const looksOf = ({ selection, hoverCommand, diagram }: Choices, turning: boolean): Looks => ({
-  chosen: chosenOf(selection, hoverCommand),
+const toOptions = ({ selection, hoverCommand, diagram }: UiState, reducedMotion: boolean): DiagramOptions => ({
+  chosen: toDiagramSelection(selection, hoverCommand),
   heartbeats: diagram.heartbeats,
   unfolded: diagram.clients,
-  turning,
+  reducedMotion,
 });
 
-function goingNow(): Going {
+function currentPlayback(): DiagramPlayback {
   const { run, frame, playing, speed } = useRunState.getState();
   const branch = run?.branches.find((b) => b.current)?.id ?? 0;
   return { key: `${run?.session ?? ''} ${branch}`, playing, speed, tip: Math.max(run?.tipEvent ?? 0, frame?.event ?? 0) };

@@ -3,30 +3,30 @@
 import { useEffect, type RefObject } from 'react';
 import { select } from 'd3-selection';
 import { zoom as makeZoom, zoomIdentity, type D3ZoomEvent } from 'd3-zoom';
-import { useChoices } from '../../state/choices.ts';
-import { MAX_SCALE, MIN_SCALE } from '../../../core/view/space-time/layout.ts';
-import type { Diagram } from './diagram.ts';
+import { useUiState } from '../../state/choices.ts';
+import { MAX_DIAGRAM_SCALE, MIN_DIAGRAM_SCALE } from '../../../core/view/space-time/layout.ts';
+import type { DiagramController } from './diagram.ts';
 
 /** Maximum pointer movement, in px, that counts as a click instead of a drag. */
 const CLICK_PX = 5;
 
 type Target = HTMLDivElement;
 
-export function usePanZoom(ref: RefObject<Target | null>, diagram: Diagram): void {
+export function usePanZoom(ref: RefObject<Target | null>, diagram: DiagramController): void {
   useEffect(() => {
     const element = ref.current;
     if (element === null) return undefined;
     const gutter = (): number => diagram.scene?.layout.gutter ?? 0;
     const zoom = makeZoom<Target, unknown>()
-      .scaleExtent([MIN_SCALE, MAX_SCALE])
+      .scaleExtent([MIN_DIAGRAM_SCALE, MAX_DIAGRAM_SCALE])
       .clickDistance(CLICK_PX)
-      .filter((event: MouseEvent | TouchEvent) => wanted(event, element, gutter()))
+      .filter((event: MouseEvent | TouchEvent) => shouldHandleZoom(event, element, gutter()))
       .on('zoom', ({ transform, sourceEvent }: D3ZoomEvent<Target, unknown>) => {
         if (diagram.view === null || sourceEvent === null) return;
         const moved = transform.k === diagram.view.scale;
         if (moved) diagram.follow(false);
         diagram.setView({ scale: transform.k, x: transform.x - gutter() });
-        if (!moved) keepScale(transform.k);
+        if (!moved) saveDiagramScale(transform.k);
       });
     const target = select(element);
     target.call(zoom).on('dblclick.zoom', null).style('touch-action', 'pan-y');
@@ -36,7 +36,7 @@ export function usePanZoom(ref: RefObject<Target | null>, diagram: Diagram): voi
     };
     if (diagram.view !== null) diagram.onMoved(diagram.view);
     const pan = (event: WheelEvent): void => {
-      if (!pans(event)) return;
+      if (!isPanGesture(event)) return;
       event.preventDefault();
       diagram.pan((event.deltaX !== 0 ? event.deltaX : event.deltaY) / Math.max(1, element.clientWidth - gutter()));
     };
@@ -49,15 +49,15 @@ export function usePanZoom(ref: RefObject<Target | null>, diagram: Diagram): voi
   }, [ref, diagram]);
 }
 
-const pans = (event: WheelEvent): boolean => !event.ctrlKey && (event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY));
+const isPanGesture = (event: WheelEvent): boolean => !event.ctrlKey && (event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY));
 
-function wanted(event: MouseEvent | TouchEvent, element: Target, gutter: number): boolean {
+function shouldHandleZoom(event: MouseEvent | TouchEvent, element: Target, gutter: number): boolean {
   const x = 'clientX' in event ? event.clientX - element.getBoundingClientRect().left : Infinity;
   if (x < gutter) return false;
-  return event instanceof WheelEvent ? !pans(event) : !('button' in event) || event.button === 0;
+  return event instanceof WheelEvent ? !isPanGesture(event) : !('button' in event) || event.button === 0;
 }
 
 /** Persists the zoom level for the next time the diagram opens. */
-export function keepScale(scale: number | null): void {
-  useChoices.setState({ diagramScale: scale });
+export function saveDiagramScale(scale: number | null): void {
+  useUiState.setState({ diagramScale: scale });
 }

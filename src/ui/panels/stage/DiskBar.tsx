@@ -1,18 +1,18 @@
 // A node's disk as a bar: solid for synced records, hatched for unsynced ones. The painter animates the sync in progress over the hatched
 // part.
-import { diskShares } from '../../../core/view/card.ts';
+import { diskBarSegments } from '../../../core/view/card.ts';
 import type { NodeFrame } from '../../../core/view/frame.ts';
-import { refInto, type Scene } from './scene.ts';
+import { sceneElementRef, type StageScene } from './scene.ts';
 
 export interface DiskBarProps {
   readonly node: NodeFrame;
   readonly width: number;
   readonly height: number;
-  readonly scene: Scene;
+  readonly scene: StageScene;
 }
 
 export function DiskBar({ node, width, height, scene }: DiskBarProps) {
-  const { solid, written, covered } = diskShares(node.disk);
+  const { solid, written, covered } = diskBarSegments(node.disk);
   return (
     <g className="stage-disk">
       <rect className="stage-disk-ground" width={width} height={height} rx={height / 2} />
@@ -28,7 +28,7 @@ export function DiskBar({ node, width, height, scene }: DiskBarProps) {
       {covered > 0 && (
         <g transform={`translate(${width * solid - height / 2} 0)`}>
           <rect
-            ref={refInto(scene, 'syncs', node.id)}
+            ref={sceneElementRef(scene, 'syncs', node.id)}
             className="stage-disk-sync"
             width={width * covered + height / 2}
             height={height}

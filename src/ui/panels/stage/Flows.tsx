@@ -1,46 +1,48 @@
 // At high speed or with many messages, the stage shows the number of in-flight messages per link direction instead of each message.
-import { longestDelay } from '../../../core/sim/regions.ts';
-import { FLOW_BEND, flowsOf, flowWidth, groundOf, TOLD_APART } from '../../../core/view/flights.ts';
+import { maxLinkDelay } from '../../../core/sim/regions.ts';
+import { FLOW_BEND, groupIntoFlows, flowStrokeWidth, routingAreaOf, MAX_INDIVIDUAL_FLIGHTS } from '../../../core/view/flights.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { pointOn, svgPath, type Path } from '../../../core/view/ground.ts';
-import { overlap, type Box, type StageLayout } from '../../../core/view/layout.ts';
-import { ballotColour } from '../../../core/view/palette.ts';
-import { boxOf, clientPlaces, type ClientGroup } from '../../../core/view/places.ts';
-import { bent } from '../../../core/view/ways.ts';
+import { pointOnPath, toSvgPathData, type BezierPath } from '../../../core/view/ground.ts';
+import { boxesOverlap, type CenteredBox, type StageLayout } from '../../../core/view/layout.ts';
+import { ballotCssColor } from '../../../core/view/palette.ts';
+import { findStageBox, clientBoxIndexes, type ClientSessionGroup } from '../../../core/view/places.ts';
+import { routeCurvedPath } from '../../../core/view/ways.ts';
 
 /** Shortest wall-clock time across a link at which a viewer can follow a message. */
-const FOLLOWED_MILLIS = 60;
+const MIN_CROSSING_MS = 60;
 
 /** Explains why the stage shows aggregate flows, or returns '' if it shows individual messages. */
-export function flowsReason(frame: Frame, playing: boolean, speed: number): string {
-  const crossing = longestDelay(frame.config) / 1000 / speed;
-  if (playing && crossing < FOLLOWED_MILLIS) return 'Lines count messages: too fast to follow one by one';
-  if (frame.flightCount > TOLD_APART) return `${frame.flightCount} under way: lines count them`;
+export function explainFlowMode(frame: Frame, playing: boolean, speed: number): string {
+  const crossing = maxLinkDelay(frame.config) / 1000 / speed;
+  if (playing && crossing < MIN_CROSSING_MS) return 'Lines count messages: too fast to follow one by one';
+  if (frame.flightCount > MAX_INDIVIDUAL_FLIGHTS) return `${frame.flightCount} under way: lines count them`;
   return '';
 }
 
-export interface FlowsProps {
+export interface MessageFlowsProps {
   readonly frame: Frame;
-  readonly groups: readonly ClientGroup[];
+  readonly groups: readonly ClientSessionGroup[];
   readonly layout: StageLayout;
   readonly unit: number;
   /** Lines are drawn below the cards, and counts above them. */
   readonly part: 'lines' | 'counts';
 }
 
-export function Flows({ frame, groups, layout, unit, part }: FlowsProps) {
-  const places = clientPlaces(groups);
-  const lines = flowsOf(frame.flights).flatMap((flow): Line[] => {
-    const from = boxOf(layout, places, flow.from);
-    const to = boxOf(layout, places, flow.to);
+export function MessageFlows({ frame, groups, layout, unit, part }: MessageFlowsProps) {
+  const places = clientBoxIndexes(groups);
+  const lines = groupIntoFlows(frame.flights).flatMap((flow): Line[] => {
+    const from = findStageBox(layout, places, flow.from);
+    const to = findStageBox(layout, places, flow.to);
     if (from === undefined || to === undefined) return [];
-    const path = bent(from, to, FLOW_BEND, groundOf(layout));
-    return [{ key: `${flow.from}>${flow.to}`, count: flow.count, color: ballotColour(flow.first.ballot), path }];
+    const path = routeCurvedPath(from, to, FLOW_BEND, routingAreaOf(layout));
+    return [{ key: `${flow.from}>${flow.to}`, count: flow.count, color: ballotCssColor(flow.first.ballot), path }];
   });
   return (
     <g className="stage-flows" aria-hidden>
       {part === 'lines'
-        ? lines.map(({ key, count, color, path }) => <path key={key} style={{ color }} d={svgPath(path)} strokeWidth={flowWidth(count)} />)
+        ? lines.map(({ key, count, color, path }) => (
+            <path key={key} style={{ color }} d={toSvgPathData(path)} strokeWidth={flowStrokeWidth(count)} />
+          ))
         : placeCounts(lines, layout, unit).map(({ key, count, color, x, y, w, h }) => (
             <g key={key} transform={`translate(${x} ${y})`} style={{ color, fontSize: `${unit}px` }}>
               <rect x={-w / 2} y={-h / 2} width={w} height={h} rx={h / 2} />
@@ -55,16 +57,16 @@ interface Line {
   readonly key: string;
   readonly count: number;
   readonly color: string;
-  readonly path: Path;
+  readonly path: BezierPath;
 }
 
 /** Omits a count that would overlap a card or a larger count. The line width still indicates it. */
-function placeCounts(lines: readonly Line[], layout: StageLayout, unit: number): readonly (Line & Box)[] {
-  const placed: (Line & Box)[] = [];
+function placeCounts(lines: readonly Line[], layout: StageLayout, unit: number): readonly (Line & CenteredBox)[] {
+  const placed: (Line & CenteredBox)[] = [];
   for (const line of [...lines].sort((a, b) => b.count - a.count)) {
-    const { x, y } = pointOn(line.path, 0.5);
+    const { x, y } = pointOnPath(line.path, 0.5);
     const digits = { x, y, w: unit * (String(line.count).length * 0.6 + 0.4), h: unit };
-    if (![...layout.nodes.values(), ...placed].some((box) => overlap(digits, box)))
+    if (![...layout.nodes.values(), ...placed].some((box) => boxesOverlap(digits, box)))
       placed.push({ ...line, x, y, w: digits.w + unit / 2, h: unit * 1.6 });
   }
   return placed;

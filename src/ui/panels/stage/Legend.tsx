@@ -1,15 +1,15 @@
 // Legend of message shapes, shown in the stage's header.
 import type { FlightShape } from '../../../core/view/frame.ts';
-import { SHAPE_NAMES, SHAPES, shapeOutline } from '../../../core/view/palette.ts';
-import { InTerms } from '../../kit/InTerms.tsx';
+import { FLIGHT_SHAPE_LABELS, FLIGHT_SHAPES, flightShapePath } from '../../../core/view/palette.ts';
+import { ProtocolText } from '../../kit/InTerms.tsx';
 
-export function Legend() {
+export function StageLegend() {
   return (
     <ul className="stage-legend" aria-label="Shapes of messages">
-      {SHAPES.map((shape) => (
+      {FLIGHT_SHAPES.map((shape) => (
         <li key={shape} data-shape={shape}>
-          <Sign shape={shape} />
-          <InTerms>{SHAPE_NAMES[shape]}</InTerms>
+          <MessageShapeIcon shape={shape} />
+          <ProtocolText>{FLIGHT_SHAPE_LABELS[shape]}</ProtocolText>
         </li>
       ))}
       <li className="stage-legend-sides">hollow asks, filled answers</li>
@@ -17,10 +17,10 @@ export function Legend() {
   );
 }
 
-export function Sign({ shape, answer = false }: { readonly shape: FlightShape; readonly answer?: boolean }) {
+export function MessageShapeIcon({ shape, answer = false }: { readonly shape: FlightShape; readonly answer?: boolean }) {
   return (
     <svg className="stage-sign" viewBox="-8 -8 16 16" aria-hidden data-kind={answer ? 'answer' : 'question'}>
-      <path d={shapeOutline(shape, shape === 'client' ? 4.6 : shape === 'heartbeat' ? 6 : 5)} />
+      <path d={flightShapePath(shape, shape === 'client' ? 4.6 : shape === 'heartbeat' ? 6 : 5)} />
     </svg>
   );
 }

@@ -1,11 +1,11 @@
 // Draws the links between nodes. A link cut in both directions has a bar in the middle; a one-way cut has a bar and an arrow near the
 // receiver.
 import type { Address } from '../../../base/units.ts';
-import { barPlace } from '../../../core/view/flights.ts';
+import { cutBarPosition } from '../../../core/view/flights.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import type { Box, StageLayout } from '../../../core/view/layout.ts';
+import type { CenteredBox, StageLayout } from '../../../core/view/layout.ts';
 
-export function Links({ frame, layout, unit }: { readonly frame: Frame; readonly layout: StageLayout; readonly unit: number }) {
+export function NetworkLinks({ frame, layout, unit }: { readonly frame: Frame; readonly layout: StageLayout; readonly unit: number }) {
   const ids = frame.nodes.map((n) => n.id);
   const cut = new Set(frame.cuts.map(([a, b]) => `${a}>${b}`));
   const down = new Set(frame.nodes.filter((n) => n.status === 'crashed').map((n) => n.id));
@@ -38,8 +38,8 @@ function cutOf(cut: ReadonlySet<string>, a: Address, b: Address): Cut {
 interface LinkProps {
   /** Link ID for the context menu, such as `1-2`. */
   readonly name: string;
-  readonly from: Box | undefined;
-  readonly to: Box | undefined;
+  readonly from: CenteredBox | undefined;
+  readonly to: CenteredBox | undefined;
   readonly unit: number;
   readonly cut: Cut;
   readonly down: boolean;
@@ -56,8 +56,18 @@ function Link({ name, from, to, unit, cut, down }: LinkProps) {
   );
 }
 
-function CutBar({ from, to, unit, oneWay }: { readonly from: Box; readonly to: Box; readonly unit: number; readonly oneWay: boolean }) {
-  const { x, y } = barPlace(from, to, oneWay);
+function CutBar({
+  from,
+  to,
+  unit,
+  oneWay,
+}: {
+  readonly from: CenteredBox;
+  readonly to: CenteredBox;
+  readonly unit: number;
+  readonly oneWay: boolean;
+}) {
+  const { x, y } = cutBarPosition(from, to, oneWay);
   const angle = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
   const h = unit * 0.85;
   return (

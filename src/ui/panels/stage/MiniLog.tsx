@@ -6,29 +6,29 @@ export interface MiniLogProps {
   readonly cells: readonly CellFrame[];
   readonly width: number;
   readonly height: number;
-  readonly litCommand: string;
+  readonly highlightedCommand: string;
 }
 
 const GAP_SHARE = 0.14;
 /** Positions of the fold lines, as fractions of the shape's height. */
 const FOLDS = [0.36, 0.64] as const;
 
-export function MiniLog({ cells, width, height, litCommand }: MiniLogProps) {
+export function MiniLog({ cells, width, height, highlightedCommand }: MiniLogProps) {
   const pitch = width / Math.max(1, cells.length);
   const w = pitch * (1 - GAP_SHARE);
   const radius = Math.min(w, height) * 0.24;
   const sign = Math.min(w, height) * 1.12;
-  const folded = foldedSlots(cells);
+  const folded = countCheckpointedCells(cells);
   return (
     <>
-      {folded > 0 && <Folded width={(folded - 1) * pitch + w} height={height} radius={radius} />}
+      {folded > 0 && <CheckpointShape width={(folded - 1) * pitch + w} height={height} radius={radius} />}
       {cells.slice(folded).map((c, i) => (
         <g
           key={i}
           className="stage-cell"
           data-state={c.state}
           data-node={c.ballot?.node}
-          data-lit={(litCommand !== '' && c.command === litCommand) || undefined}
+          data-lit={(highlightedCommand !== '' && c.command === highlightedCommand) || undefined}
           transform={`translate(${(folded + i) * pitch} 0)`}
         >
           <rect width={w} height={height} rx={radius} />
@@ -44,12 +44,12 @@ export function MiniLog({ cells, width, height, litCommand }: MiniLogProps) {
 }
 
 /** Counts the leading cells that a checkpoint covers. */
-export function foldedSlots(cells: readonly CellFrame[]): number {
+export function countCheckpointedCells(cells: readonly CellFrame[]): number {
   const first = cells.findIndex((c) => c.state !== 'folded');
   return first < 0 ? cells.length : first;
 }
 
-function Folded({ width, height, radius }: { readonly width: number; readonly height: number; readonly radius: number }) {
+function CheckpointShape({ width, height, radius }: { readonly width: number; readonly height: number; readonly radius: number }) {
   return (
     <g className="stage-folded">
       <rect width={width} height={height} rx={radius} />

@@ -1,36 +1,44 @@
 // A node on the stage: its name, role, ballot, a few log slots and its disk.
-import { termsOf } from '../../../core/sim/terms.ts';
-import { CARD_MEASURES, PAUSED_AT, PAUSED_HEIGHT, roleWords, saysApplied, statusWords, TIMEOUT_HEIGHT } from '../../../core/view/card.ts';
+import { termTranslatorFor } from '../../../core/sim/terms.ts';
+import {
+  CARD_DIMENSIONS,
+  PAUSED_BAR_Y,
+  PAUSED_BAR_HEIGHT,
+  nodeRoleLabel,
+  showsAppliedIndex,
+  nodeStatusLine,
+  TIMEOUT_BAR_HEIGHT,
+} from '../../../core/view/card.ts';
 import type { CellFrame, NodeFrame } from '../../../core/view/frame.ts';
-import type { Box, CardDetail } from '../../../core/view/layout.ts';
-import { nodeBriefly, nodeSentence } from '../../../core/view/stage-text.ts';
+import type { CenteredBox, CardDetail } from '../../../core/view/layout.ts';
+import { summarizeNode, describeNodeFrame } from '../../../core/view/stage-text.ts';
 import { DiskBar } from './DiskBar.tsx';
 import { MiniLog } from './MiniLog.tsx';
-import { refInto, type Scene } from './scene.ts';
+import { sceneElementRef, type StageScene } from './scene.ts';
 import './node-card.css';
 
 export interface NodeCardProps {
   readonly node: NodeFrame;
   readonly cells: readonly CellFrame[];
-  readonly box: Box;
+  readonly box: CenteredBox;
   readonly unit: number;
   readonly detail: CardDetail;
   readonly selected: boolean;
-  readonly litCommand: string;
+  readonly highlightedCommand: string;
   /** Whether all links to other nodes are cut. */
   readonly cutOff: boolean;
   /** Whether the node believes it leads although a higher ballot has taken over. */
   readonly deposed: boolean;
   /** Dims the card while a message between other nodes is hovered or selected. */
-  readonly aside: boolean;
+  readonly dimmed: boolean;
   /** Keeps the accessible name stable during playback. */
   readonly brief: boolean;
-  readonly scene: Scene;
+  readonly scene: StageScene;
 }
 
 export function NodeCard(props: NodeCardProps) {
   const { node, box, unit, detail, selected, cutOff, scene } = props;
-  const m = CARD_MEASURES[detail];
+  const m = CARD_DIMENSIONS[detail];
   const inner = box.w - 2 * m.pad * unit;
   return (
     <g
@@ -38,7 +46,7 @@ export function NodeCard(props: NodeCardProps) {
       role="button"
       tabIndex={0}
       aria-pressed={selected}
-      aria-label={props.brief ? nodeBriefly(node) : nodeSentence(node)}
+      aria-label={props.brief ? summarizeNode(node) : describeNodeFrame(node)}
       data-card={node.id}
       data-node={node.id}
       data-status={node.status}
@@ -46,17 +54,17 @@ export function NodeCard(props: NodeCardProps) {
       data-deposed={props.deposed || undefined}
       data-membership={node.unaware === true ? 'removed' : node.membership}
       data-selected={selected || undefined}
-      data-aside={props.aside || undefined}
+      data-aside={props.dimmed || undefined}
       transform={`translate(${box.x - box.w / 2} ${box.y - box.h / 2})`}
       style={{ fontSize: `${unit}px` }}
     >
-      <Ground box={box} unit={unit} node={node} />
+      <CardBackground box={box} unit={unit} node={node} />
       <g className="stage-node-inside">
         <Heading node={node} box={box} unit={unit} detail={detail} />
         <g transform={`translate(${m.pad * unit} 0)`}>
           {m.cell > 0 && (
             <g transform={`translate(0 ${m.cells * unit})`}>
-              <MiniLog cells={props.cells} width={inner} height={m.cell * unit} litCommand={props.litCommand} />
+              <MiniLog cells={props.cells} width={inner} height={m.cell * unit} highlightedCommand={props.highlightedCommand} />
             </g>
           )}
           <g transform={`translate(0 ${m.bar * unit})`}>
@@ -67,13 +75,13 @@ export function NodeCard(props: NodeCardProps) {
           )}
         </g>
       </g>
-      {node.timeout !== null && <Timeout node={node} box={box} unit={unit} scene={scene} />}
+      {node.timeout !== null && <TimeoutBar node={node} box={box} unit={unit} scene={scene} />}
       {node.status === 'paused' && <PausedBar box={box} unit={unit} detail={detail} />}
     </g>
   );
 }
 
-function Ground({ box, unit, node }: { readonly box: Box; readonly unit: number; readonly node: NodeFrame }) {
+function CardBackground({ box, unit, node }: { readonly box: CenteredBox; readonly unit: number; readonly node: NodeFrame }) {
   const r = unit * 0.95;
   return (
     <>
@@ -98,11 +106,11 @@ function Heading({
   detail,
 }: {
   readonly node: NodeFrame;
-  readonly box: Box;
+  readonly box: CenteredBox;
   readonly unit: number;
   readonly detail: CardDetail;
 }) {
-  const m = CARD_MEASURES[detail];
+  const m = CARD_DIMENSIONS[detail];
   const { big } = m;
   const leads = node.role === 'leader' && node.status !== 'crashed';
   const nameWidth = big * unit * 1.32;
@@ -124,7 +132,7 @@ function Heading({
       </text>
       {detail === 'full' && (
         <text className="stage-node-role" x={m.pad * unit + nameWidth + unit * (leads ? 0.75 : 0.4)} y={m.name * unit - unit * 0.04}>
-          {roleWords(node)}
+          {nodeRoleLabel(node)}
         </text>
       )}
       <BallotChip node={node} right={box.w - m.pad * unit} top={m.chip * unit} unit={unit} />
@@ -165,8 +173,8 @@ interface StatusProps {
 }
 
 function Status({ node, width, y, brief, cutOff }: StatusProps) {
-  const [text, tone] = statusWords(node, cutOff, brief);
-  const applied = saysApplied(node, tone, brief);
+  const [text, tone] = nodeStatusLine(node, cutOff, brief);
+  const applied = showsAppliedIndex(node, tone, brief);
   return (
     <>
       {!(brief && applied) && (
@@ -184,25 +192,31 @@ function Status({ node, width, y, brief, cutOff }: StatusProps) {
 }
 
 /** Election timeout of a follower or candidate, drawn as a shrinking bar on the bottom edge. */
-function Timeout({
+function TimeoutBar({
   node,
   box,
   unit,
   scene,
 }: {
   readonly node: NodeFrame;
-  readonly box: Box;
+  readonly box: CenteredBox;
   readonly unit: number;
-  readonly scene: Scene;
+  readonly scene: StageScene;
 }) {
   const inset = unit * 1.05;
-  const height = unit * TIMEOUT_HEIGHT;
+  const height = unit * TIMEOUT_BAR_HEIGHT;
   const width = box.w - 2 * inset;
   return (
     <g className="stage-timeout" transform={`translate(${inset} ${box.h - height / 2})`}>
-      <title>{node.role === 'candidate' ? termsOf(node)(CANDIDATE_TIMEOUT) : FOLLOWER_TIMEOUT}</title>
+      <title>{node.role === 'candidate' ? termTranslatorFor(node)(CANDIDATE_TIMEOUT) : FOLLOWER_TIMEOUT}</title>
       <rect className="stage-timeout-hit" y={-unit * 0.5} width={width} height={unit} />
-      <rect ref={refInto(scene, 'timeouts', node.id)} className="stage-timeout-left" width={width} height={height} rx={height / 2} />
+      <rect
+        ref={sceneElementRef(scene, 'timeouts', node.id)}
+        className="stage-timeout-left"
+        width={width}
+        height={height}
+        rx={height / 2}
+      />
     </g>
   );
 }
@@ -211,10 +225,10 @@ const FOLLOWER_TIMEOUT = 'Its time-out: when this has run down and it has heard 
 const CANDIDATE_TIMEOUT =
   'Its time-out: when this has run down and too few have promised, it starts another election, with a higher ballot.';
 
-function PausedBar({ box, unit, detail }: { readonly box: Box; readonly unit: number; readonly detail: CardDetail }) {
-  const height = unit * PAUSED_HEIGHT;
+function PausedBar({ box, unit, detail }: { readonly box: CenteredBox; readonly unit: number; readonly detail: CardDetail }) {
+  const height = unit * PAUSED_BAR_HEIGHT;
   return (
-    <g className="stage-paused" transform={`translate(0 ${unit * PAUSED_AT[detail]})`}>
+    <g className="stage-paused" transform={`translate(0 ${unit * PAUSED_BAR_Y[detail]})`}>
       <rect x={-unit * 0.5} y={-height / 2} width={box.w + unit} height={height} rx={unit * 0.4} />
       <text x={box.w / 2} y={unit * 0.36}>
         paused

@@ -1,16 +1,16 @@
 // Status tags on the top edge of a node's card, for its disk, membership, checkpoint, processor and lease.
 import type { NodeFrame } from '../../../core/view/frame.ts';
-import type { Box, CardDetail } from '../../../core/view/layout.ts';
-import { refInto, type Scene } from './scene.ts';
-import { TAG_GAP, TAG_HEIGHT, tagsOf, type Tag } from '../../../core/view/tags.ts';
+import type { CenteredBox, CardDetail } from '../../../core/view/layout.ts';
+import { sceneElementRef, type StageScene } from './scene.ts';
+import { TAG_GAP, TAG_HEIGHT, fitNodeTags, type NodeTag } from '../../../core/view/tags.ts';
 
 export interface NodeTagsProps {
   readonly node: NodeFrame;
-  readonly box: Box;
+  readonly box: CenteredBox;
   /** Font size of the tags. */
   readonly unit: number;
   readonly detail: CardDetail;
-  readonly scene: Scene;
+  readonly scene: StageScene;
 }
 
 /** Offsets from the card's left and top edges, in layout units. */
@@ -18,7 +18,7 @@ const LEFT = 0.6;
 const ABOVE = 1;
 
 export function NodeTags({ node, box, unit, detail, scene }: NodeTagsProps) {
-  const tags = tagsOf(node, detail, box.w / unit - 2 * LEFT);
+  const tags = fitNodeTags(node, detail, box.w / unit - 2 * LEFT);
   const lefts = tags.map((_, i) => tags.slice(0, i).reduce((x, t) => x + t.width + TAG_GAP, LEFT));
   const [left, top] = [box.x - box.w / 2, box.y - box.h / 2 - ABOVE * unit];
   return tags.map((t, i) => (
@@ -32,14 +32,14 @@ export function NodeTags({ node, box, unit, detail, scene }: NodeTagsProps) {
     >
       <title>{t.says}</title>
       <rect className="stage-tag-ground" width={t.width * unit} height={TAG_HEIGHT * unit} rx={(TAG_HEIGHT * unit) / 2} />
-      {t.key === 'checkpoint' && <Progress node={node.id} width={t.width * unit} unit={unit} scene={scene} />}
-      <Words tag={t} node={node.id} unit={unit} moves={t.moves === true} scene={scene} />
+      {t.key === 'checkpoint' && <CheckpointProgress node={node.id} width={t.width * unit} unit={unit} scene={scene} />}
+      <TagText tag={t} node={node.id} unit={unit} moves={t.moves === true} scene={scene} />
     </g>
   ));
 }
 
 /** Checkpoint serialization progress. The painter animates its width. */
-function Progress({
+function CheckpointProgress({
   node,
   width,
   unit,
@@ -48,13 +48,13 @@ function Progress({
   readonly node: number;
   readonly width: number;
   readonly unit: number;
-  readonly scene: Scene;
+  readonly scene: StageScene;
 }) {
   const inset = 0.6 * unit;
   return (
     <g transform={`translate(${inset} ${(TAG_HEIGHT - 0.26) * unit})`}>
       <rect
-        ref={refInto(scene, 'checkpoints', node)}
+        ref={sceneElementRef(scene, 'checkpoints', node)}
         className="stage-tag-progress"
         width={width - 2 * inset}
         height={0.2 * unit}
@@ -64,16 +64,16 @@ function Progress({
   );
 }
 
-interface WordsProps {
-  readonly tag: Tag;
+interface TagTextProps {
+  readonly tag: NodeTag;
   readonly node: number;
   readonly unit: number;
   /** Whether the painter updates the text instead of React. */
   readonly moves: boolean;
-  readonly scene: Scene;
+  readonly scene: StageScene;
 }
 
-function Words({ tag, node, unit, moves, scene }: WordsProps) {
+function TagText({ tag, node, unit, moves, scene }: TagTextProps) {
   const x = (tag.width * unit) / 2;
   const y = TAG_HEIGHT * unit * 0.72;
   if (!moves)
@@ -82,5 +82,5 @@ function Words({ tag, node, unit, moves, scene }: WordsProps) {
         {tag.text}
       </text>
     );
-  return <text x={x} y={y} ref={refInto(scene, 'leases', node)} />;
+  return <text x={x} y={y} ref={sceneElementRef(scene, 'leases', node)} />;
 }

@@ -1,29 +1,29 @@
 // One panel-sized SVG with links, messages, node cards and clients. React renders the static parts, and painters animate the rest.
 import { useLayoutEffect, useMemo, useState, type KeyboardEvent, type MouseEvent, type PointerEvent } from 'react';
-import { hoverCommand, select } from '../../state/actions.ts';
-import { useChoices } from '../../state/choices.ts';
-import { frameSource, latestFrame, VERY_FAST, type FrameSource } from '../../state/frame-source.ts';
+import { hoverCommand, selectItem } from '../../state/actions.ts';
+import { useUiState } from '../../state/choices.ts';
+import { frameSource, latestFrame, NO_ANIMATION_SPEED, type FrameSource } from '../../state/frame-source.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { isCutOff } from '../../../core/view/card.ts';
-import { heldDrop, isAside, textUnit } from '../../../core/view/flights.ts';
+import { heldMessagesOffset, isUnrelatedToHover, messageSizeUnit } from '../../../core/view/flights.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { layoutStage, type StageSize } from '../../../core/view/layout.ts';
-import { isDeposed, leaderSentence } from '../../../core/view/stage-text.ts';
+import { isStaleLeader, describeLeadership } from '../../../core/view/stage-text.ts';
 import { useReducedMotion } from '../../kit/reduced-motion.ts';
-import { Asking, Clients } from './Clients.tsx';
+import { PendingRequestLines, StageClients } from './Clients.tsx';
 import { paintCards } from './cards-painter.ts';
-import { FlightsPainter } from './flights-painter.ts';
-import { Flows } from './Flows.tsx';
-import { HeldChip } from './HeldChip.tsx';
-import { Links } from './Links.tsx';
+import { MessagePainter } from './flights-painter.ts';
+import { MessageFlows } from './Flows.tsx';
+import { HeldMessagesChip } from './HeldChip.tsx';
+import { NetworkLinks } from './Links.tsx';
 import { NodeCard } from './NodeCard.tsx';
 import { NodeTags } from './NodeTags.tsx';
-import { tagUnit } from '../../../core/view/tags.ts';
+import { tagTextSize } from '../../../core/view/tags.ts';
 import { groupClients } from '../../../core/view/places.ts';
-import { makeScene, refLayer, type Scene } from './scene.ts';
-import { targetOf } from './stage-menu.ts';
+import { createStageScene, sceneLayerRef, type StageScene } from './scene.ts';
+import { findStageTarget } from './stage-menu.ts';
 
-export interface StagePictureProps {
+export interface StageSvgProps {
   readonly frame: Frame;
   readonly size: StageSize;
   readonly flows: boolean;
@@ -31,13 +31,13 @@ export interface StagePictureProps {
   readonly source?: FrameSource;
 }
 
-export function StagePicture({ frame, size, flows, source = frameSource }: StagePictureProps) {
-  const [scene] = useState(() => makeScene(source));
-  const own = source === frameSource;
-  const brief = useRunState((s) => !own || s.playing);
-  const selection = useChoices((c) => (own ? c.selection : null));
-  const lit = useChoices((c) => (own ? c.hoverCommand : ''));
-  const hovered = useChoices((c) => (own ? c.hoverFlight : null));
+export function StageSvg({ frame, size, flows, source = frameSource }: StageSvgProps) {
+  const [scene] = useState(() => createStageScene(source));
+  const isPageRun = source === frameSource;
+  const brief = useRunState((s) => !isPageRun || s.playing);
+  const selection = useUiState((c) => (isPageRun ? c.selection : null));
+  const highlightedCommand = useUiState((c) => (isPageRun ? c.hoverCommand : ''));
+  const hovered = useUiState((c) => (isPageRun ? c.hoverFlight : null));
   const groups = useMemo(() => groupClients(frame.clients), [frame.clients]);
   const nodeIds = frame.nodes.map((n) => n.id).join();
   const clientIds = groups.map((g) => g.client).join();
@@ -46,10 +46,10 @@ export function StagePicture({ frame, size, flows, source = frameSource }: Stage
     [size, nodeIds, clientIds],
   );
   const still = useReducedMotion();
-  const unforeseen = useChoices((c) => c.lecture === 'hall' || c.lecture === 'projector');
+  const unforeseen = useUiState((c) => c.lecture === 'hall' || c.lecture === 'projector');
   const selectedFlight = selection?.kind === 'flight' ? selection.flight : null;
-  const pointed = frame.flights.find((f) => f.id === hovered) ?? frame.flights.find((f) => f.id === selectedFlight) ?? null;
-  const pointedFlight = pointed?.id ?? null;
+  const activeFlight = frame.flights.find((f) => f.id === hovered) ?? frame.flights.find((f) => f.id === selectedFlight) ?? null;
+  const pointedFlight = activeFlight?.id ?? null;
   useLayoutEffect(() => {
     // Depends only on the set of clients, not on their state.
     const clientIndex = new Map(clientIds === '' ? [] : clientIds.split(',').map((client, i) => [Number(client), i]));
@@ -57,26 +57,26 @@ export function StagePicture({ frame, size, flows, source = frameSource }: Stage
     scene.source.invalidate();
   }, [scene, layout, clientIds]);
   useLayoutEffect(() => {
-    Object.assign(scene, { flows, still, unforeseen, selectedFlight, pointedFlight, litCommand: lit });
+    Object.assign(scene, { flows, still, unforeseen, selectedFlight, pointedFlight, highlightedCommand });
     scene.source.invalidate();
-  }, [scene, flows, still, unforeseen, selectedFlight, pointedFlight, lit]);
+  }, [scene, flows, still, unforeseen, selectedFlight, pointedFlight, highlightedCommand]);
   usePainters(scene, frame);
-  const unit = textUnit(layout);
+  const unit = messageSizeUnit(layout);
   return (
     <svg
       className="stage-picture"
       width={size.width}
       height={size.height}
       role="group"
-      aria-label={`Cluster: ${leaderSentence(frame)}`}
-      data-points={(pointed !== null && !flows) || undefined}
-      {...(own ? handlers : {})}
+      aria-label={`Cluster: ${describeLeadership(frame)}`}
+      data-points={(activeFlight !== null && !flows) || undefined}
+      {...(isPageRun ? handlers : {})}
     >
       <Defs />
-      <Links frame={frame} layout={layout} unit={unit} />
-      <Asking groups={groups} layout={layout} />
-      {flows && <Flows frame={frame} groups={groups} layout={layout} unit={unit} part="lines" />}
-      <g ref={refLayer(scene, 'ways')} aria-hidden />
+      <NetworkLinks frame={frame} layout={layout} unit={unit} />
+      <PendingRequestLines groups={groups} layout={layout} />
+      {flows && <MessageFlows frame={frame} groups={groups} layout={layout} unit={unit} part="lines" />}
+      <g ref={sceneLayerRef(scene, 'ways')} aria-hidden />
       <g role="group" aria-label="Nodes">
         {frame.nodes.map((n) => (
           <NodeCard
@@ -87,39 +87,39 @@ export function StagePicture({ frame, size, flows, source = frameSource }: Stage
             unit={layout.unit}
             detail={layout.detail}
             selected={selection?.kind === 'node' && selection.node === n.id}
-            litCommand={lit}
+            highlightedCommand={highlightedCommand}
             cutOff={isCutOff(n, frame.nodes.length)}
-            deposed={isDeposed(n, frame)}
-            aside={isAside(pointed, n.id)}
+            deposed={isStaleLeader(n, frame)}
+            dimmed={isUnrelatedToHover(activeFlight, n.id)}
             brief={brief}
             scene={scene}
           />
         ))}
       </g>
-      <Clients
+      <StageClients
         frame={frame}
         groups={groups}
         layout={layout}
         selected={selection?.kind === 'client' ? selection.client : null}
-        litCommand={lit}
-        pointed={pointed}
+        highlightedCommand={highlightedCommand}
+        activeFlight={activeFlight}
         brief={brief}
         scene={scene}
       />
-      {flows && <Flows frame={frame} groups={groups} layout={layout} unit={unit} part="counts" />}
-      <g ref={refLayer(scene, 'flights')} className="stage-flights" role="group" aria-label="Messages under way" />
+      {flows && <MessageFlows frame={frame} groups={groups} layout={layout} unit={unit} part="counts" />}
+      <g ref={sceneLayerRef(scene, 'flights')} className="stage-flights" role="group" aria-label="Messages under way" />
       {/* Drawn above the messages, so that a departing or arriving message does not cover a tag. */}
       <g className="stage-tags">
         {frame.nodes
           .filter((n) => n.disk.heldCount > 0)
           .map((n) => (
-            <HeldChip
+            <HeldMessagesChip
               key={n.id}
               node={n}
               box={layout.nodes.get(n.id)!}
               unit={layout.unit}
-              words={layout.detail === 'full'}
-              drop={heldDrop(layout.nodes.get(n.id)!, layout)}
+              verbose={layout.detail === 'full'}
+              offset={heldMessagesOffset(layout.nodes.get(n.id)!, layout)}
             />
           ))}
         {frame.nodes.map((n) => (
@@ -127,7 +127,7 @@ export function StagePicture({ frame, size, flows, source = frameSource }: Stage
             key={n.id}
             node={n}
             box={layout.nodes.get(n.id)!}
-            unit={tagUnit(layout.unit, size.text)}
+            unit={tagTextSize(layout.unit, size.text)}
             detail={layout.detail}
             scene={scene}
           />
@@ -138,13 +138,13 @@ export function StagePicture({ frame, size, flows, source = frameSource }: Stage
 }
 
 /** Call after the layout effects that update the scene, since the painters read it. */
-function usePainters(scene: Scene, drawn: Frame): void {
+function usePainters(scene: StageScene, drawn: Frame): void {
   useLayoutEffect(() => {
-    const flights = new FlightsPainter();
+    const flights = new MessagePainter();
     return scene.source.onPaint((frame, t) => flights.paint(frame, t, scene));
   }, [scene]);
   // At very high speed the animated bars would flicker, so update them only when their cards render.
-  const veryFast = useRunState((s) => scene.source === frameSource && s.playing && s.speed >= VERY_FAST);
+  const veryFast = useRunState((s) => scene.source === frameSource && s.playing && s.speed >= NO_ANIMATION_SPEED);
   useLayoutEffect(() => (veryFast ? undefined : scene.source.onPaint((frame, t) => paintCards(frame, t, scene))), [scene, veryFast]);
   useLayoutEffect(() => {
     if (veryFast) paintCards(drawn, drawn.at, scene);
@@ -165,18 +165,18 @@ function Defs() {
 // Delegated handlers for the whole stage. The target is identified from the element's data attributes.
 const handlers = {
   onClick(e: MouseEvent) {
-    const target = targetOf(meant(e));
-    select(target?.kind === 'link' ? null : target);
+    const target = findStageTarget(resolveEventTarget(e));
+    selectItem(target?.kind === 'link' ? null : target);
   },
   onKeyDown(e: KeyboardEvent) {
-    const target = targetOf(e.target);
+    const target = findStageTarget(e.target);
     if (target === null || target.kind === 'link' || (e.key !== 'Enter' && e.key !== ' ')) return;
     e.preventDefault();
     e.stopPropagation();
-    select(target);
+    selectItem(target);
   },
-  onPointerOver: point,
-  onPointerMove: point,
+  onPointerOver: handlePointerMove,
+  onPointerMove: handlePointerMove,
   onPointerLeave() {
     hoverCommand('');
   },
@@ -185,24 +185,24 @@ const handlers = {
 const pointer = { x: Number.NaN, y: Number.NaN };
 
 /** A message that passes under a stationary pointer does not count as hovered. */
-function point(e: PointerEvent): void {
+function handlePointerMove(e: PointerEvent): void {
   const { clientX: x, clientY: y } = e;
-  const rests = x === pointer.x && y === pointer.y;
+  const stationary = x === pointer.x && y === pointer.y;
   Object.assign(pointer, { x, y });
-  const target = targetOf(meant(e));
+  const target = findStageTarget(resolveEventTarget(e));
   const flight = target?.kind === 'flight' ? target.flight : null;
-  if (rests && flight !== null && flight !== useChoices.getState().hoverFlight) hoverCommand('');
+  if (stationary && flight !== null && flight !== useUiState.getState().hoverFlight) hoverCommand('');
   else hoverCommand(commandUnder(target), flight);
 }
 
 /** A tag can cover a departing message. If both are under the pointer, prefer the message. */
-function meant({ target, clientX, clientY }: MouseEvent): EventTarget | null {
+function resolveEventTarget({ target, clientX, clientY }: MouseEvent): EventTarget | null {
   if (!(target instanceof Element) || target.closest('[data-tag-of]') === null) return target;
   return document.elementsFromPoint(clientX, clientY).find((e) => e.closest('[data-flight]') !== null) ?? target;
 }
 
 /** The command of the hovered message or client, which all views then highlight. */
-function commandUnder(target: ReturnType<typeof targetOf>): string {
+function commandUnder(target: ReturnType<typeof findStageTarget>): string {
   const frame = latestFrame();
   if (target === null || frame === null) return '';
   if (target.kind === 'flight') return frame.flights.find((f) => f.id === target.flight)?.command ?? '';

@@ -26,44 +26,48 @@ import * as actions from '../../state/actions.ts';
 import { crashAtNextWrite } from '../../state/until.ts';
 import { canStartElection } from '../../../core/view/card.ts';
 import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
-import type { KeyName } from '../../state/keys.ts';
+import type { ShortcutName } from '../../state/keys.ts';
 
-export interface Act {
+export interface StageAction {
   readonly label: string;
   readonly icon: LucideIcon;
   /** One sentence that says what the action does, or why it is disabled. */
-  readonly says: string;
+  readonly description: string;
   readonly run: () => Promise<void>;
   readonly look?: 'primary' | 'danger';
-  readonly keys?: KeyName;
-  readonly off?: boolean;
+  readonly keys?: ShortcutName;
+  readonly disabled?: boolean;
 }
 
 const STALL_MICROS = 100_000;
 
-const STATUS_SAYS: Readonly<Record<NodeFrame['status'], string>> = {
+const STATUS_LABELS: Readonly<Record<NodeFrame['status'], string>> = {
   up: 'up',
   crashed: 'down',
   paused: 'paused',
   damaged: 'taking no part',
 };
 
-export function nodeActs(node: NodeFrame, frame: Frame): readonly Act[] {
+export function getNodeActions(node: NodeFrame, frame: Frame): readonly StageAction[] {
   const { id, status } = node;
   const up = status === 'up';
   return [
     status === 'crashed' ? restart(id) : crash(id),
     ...(up ? [crashWriting(id)] : []),
     ...(status === 'damaged' && node.disk.full === true ? [{ ...freeDisk(id), label: 'Free its disk' }] : []),
-    status === 'paused' ? resume(id) : up ? pause(id) : { ...pause(id), off: true, says: `n${id} is ${STATUS_SAYS[status]}.` },
+    status === 'paused'
+      ? resume(id)
+      : up
+        ? pause(id)
+        : { ...pause(id), disabled: true, description: `n${id} is ${STATUS_LABELS[status]}.` },
     {
       label: 'Cut off',
       icon: Unlink,
       keys: 'isolate',
-      says: 'Cuts all its links, both ways, its clients’ as well.',
-      run: () => actions.isolate(id),
+      description: 'Cuts all its links, both ways, its clients’ as well.',
+      run: () => actions.isolateNode(id),
     },
-    ...(frame.cuts.length > 0 ? [MEND_LINKS] : []),
+    ...(frame.cuts.length > 0 ? [HEAL_LINKS_ACTION] : []),
     election(node),
     ...(canTakeOver(node, frame) ? [transfer(id)] : []),
   ];
@@ -72,35 +76,37 @@ export function nodeActs(node: NodeFrame, frame: Frame): readonly Act[] {
 const canTakeOver = (node: NodeFrame, { leader }: Frame): boolean =>
   leader !== null && leader.node !== node.id && node.status === 'up' && canStartElection(node);
 
-const transfer = (to: number): Act => ({
+const transfer = (to: number): StageAction => ({
   label: 'Make it the leader',
   icon: Crown,
-  says: 'Leadership transfer: the leader tells it to take over.',
-  run: () => actions.input({ kind: 'transfer', to }),
+  description: 'Leadership transfer: the leader tells it to take over.',
+  run: () => actions.sendInput({ kind: 'transfer', to }),
 });
 
-function election(node: NodeFrame): Act {
+function election(node: NodeFrame): StageAction {
   const { id, status, role } = node;
-  const act: Act = {
+  const action: StageAction = {
     label: 'Start an election',
     icon: Timer,
-    says: 'Its election time-out fires now: it starts an election.',
-    run: () => actions.campaign(id),
+    description: 'Its election time-out fires now: it starts an election.',
+    run: () => actions.startElection(id),
   };
-  if (status !== 'up') return { ...act, off: true, says: `n${id} is ${STATUS_SAYS[status]}.` };
-  if (role === 'leader') return { ...act, off: true, says: 'It leads already.' };
-  return canStartElection(node) ? act : { ...act, off: true, says: `n${id} is ${node.witness === true ? 'a witness' : 'not a member'}.` };
+  if (status !== 'up') return { ...action, disabled: true, description: `n${id} is ${STATUS_LABELS[status]}.` };
+  if (role === 'leader') return { ...action, disabled: true, description: 'It leads already.' };
+  return canStartElection(node)
+    ? action
+    : { ...action, disabled: true, description: `n${id} is ${node.witness === true ? 'a witness' : 'not a member'}.` };
 }
 
-export function diskActs({ id, status, disk }: NodeFrame): readonly Act[] {
+export function getDiskActions({ id, status, disk }: NodeFrame): readonly StageAction[] {
   const down = status === 'crashed';
   return [
     {
       label: 'Stall by 100 ms',
       icon: Snail,
-      off: down,
-      says: 'The sync under way, or the next one, takes 100 ms longer.',
-      run: () => actions.stall(id, STALL_MICROS),
+      disabled: down,
+      description: 'The sync under way, or the next one, takes 100 ms longer.',
+      run: () => actions.stallNode(id, STALL_MICROS),
     },
     disk.full === true ? freeDisk(id) : fillDisk(id),
     ...(disk.battery === 'works' ? [failBattery(id)] : []),
@@ -108,8 +114,8 @@ export function diskActs({ id, status, disk }: NodeFrame): readonly Act[] {
       label: 'Lose it',
       icon: DatabaseZap,
       look: 'danger',
-      off: !down,
-      says: down
+      disabled: !down,
+      description: down
         ? 'Every record is gone. Restarted, the node knows that it has forgotten (D8).'
         : 'Crash the node first: a disk is lost while it is down.',
       run: () => actions.loseDisk(id),
@@ -117,104 +123,104 @@ export function diskActs({ id, status, disk }: NodeFrame): readonly Act[] {
   ];
 }
 
-export const flightActs = (id: number, waits: boolean): readonly Act[] => [
+export const getMessageActions = (id: number, isHeld: boolean): readonly StageAction[] => [
   {
     label: 'Deliver now',
     icon: MailCheck,
     keys: 'deliver',
-    says: 'It arrives before everything else that is under way.',
+    description: 'It arrives before everything else that is under way.',
     run: () => actions.deliverFlight(id),
   },
-  ...(waits ? [] : [hold(id)]),
-  { label: 'Drop', icon: Trash2, look: 'danger', keys: 'drop', says: 'It never arrives.', run: () => actions.dropFlight(id) },
+  ...(isHeld ? [] : [hold(id)]),
+  { label: 'Drop', icon: Trash2, look: 'danger', keys: 'drop', description: 'It never arrives.', run: () => actions.dropFlight(id) },
   {
     label: 'Delay by 20 ms',
     icon: Hourglass,
     keys: 'delay',
-    says: 'It arrives 20 ms later.',
+    description: 'It arrives 20 ms later.',
     run: () => actions.delayFlight(id),
   },
-  { label: 'Send twice', icon: Copy, keys: 'duplicate', says: 'A copy of it sets out now.', run: () => actions.duplicateFlight(id) },
+  { label: 'Send twice', icon: Copy, keys: 'duplicate', description: 'A copy of it sets out now.', run: () => actions.duplicateFlight(id) },
 ];
 
-const hold = (id: number): Act => ({
+const hold = (id: number): StageAction => ({
   label: 'Hold',
   icon: Hand,
   keys: 'hold',
-  says: 'It waits at its receiver until you deliver it.',
+  description: 'It waits at its receiver until you deliver it.',
   run: () => actions.holdFlight(id),
 });
 
-export const MEND_LINKS: Act = {
+export const HEAL_LINKS_ACTION: StageAction = {
   label: 'Mend links',
   icon: Waypoints,
   keys: 'heal',
-  says: 'Mends every link of the cluster.',
-  run: actions.heal,
+  description: 'Mends every link of the cluster.',
+  run: actions.healNetwork,
 };
 
-const restart = (id: number): Act => ({
+const restart = (id: number): StageAction => ({
   label: 'Restart',
   icon: Power,
   look: 'primary',
   keys: 'restart',
-  says: 'It comes up with what its disk holds, and nothing else.',
-  run: () => actions.restart(id),
+  description: 'It comes up with what its disk holds, and nothing else.',
+  run: () => actions.restartNode(id),
 });
 
-const crash = (id: number): Act => ({
+const crash = (id: number): StageAction => ({
   label: 'Crash',
   icon: PowerOff,
   look: 'danger',
   keys: 'crash',
-  says: 'Its memory and its unsynced records are lost.',
-  run: () => actions.crash(id),
+  description: 'Its memory and its unsynced records are lost.',
+  run: () => actions.crashNode(id),
 });
 
-const crashWriting = (id: number): Act => ({
+const crashWriting = (id: number): StageAction => ({
   label: 'Crash at its next write',
   icon: HardDriveUpload,
   look: 'danger',
   keys: 'crashWrite',
-  says: 'Goes on to the next record that it writes, and crashes it there, before the sync.',
+  description: 'Goes on to the next record that it writes, and crashes it there, before the sync.',
   run: () => crashAtNextWrite(id),
 });
 
-const resume = (id: number): Act => ({
+const resume = (id: number): StageAction => ({
   label: 'Resume',
   icon: Play,
   keys: 'sleep',
-  says: 'It handles what has waited, in order.',
+  description: 'It handles what has waited, in order.',
   run: () => actions.resumeNode(id),
 });
 
-const pause = (id: number): Act => ({
+const pause = (id: number): StageAction => ({
   label: 'Pause',
   icon: Pause,
   keys: 'sleep',
-  says: 'It handles nothing until it is resumed; nothing is lost.',
+  description: 'It handles nothing until it is resumed; nothing is lost.',
   run: () => actions.pauseNode(id),
 });
 
-const freeDisk = (id: number): Act => ({
+const freeDisk = (id: number): StageAction => ({
   label: 'Free it',
   icon: Eraser,
   look: 'primary',
-  says: 'Writes succeed again; a node that had stopped comes back from what its disk holds.',
+  description: 'Writes succeed again; a node that had stopped comes back from what its disk holds.',
   run: () => actions.freeDisk(id),
 });
 
-const fillDisk = (id: number): Act => ({
+const fillDisk = (id: number): StageAction => ({
   label: 'Fill it',
   icon: HardDriveDownload,
-  says: 'Its next write fails: the node stops and says so.',
+  description: 'Its next write fails: the node stops and says so.',
   run: () => actions.fillDisk(id),
 });
 
-const failBattery = (id: number): Act => ({
+const failBattery = (id: number): StageAction => ({
   label: 'Battery fails',
   icon: BatteryWarning,
   look: 'danger',
-  says: 'What a crash finds in the write cache is gone then, synced in name or not.',
-  run: () => actions.batteryFailure(id),
+  description: 'What a crash finds in the write cache is gone then, synced in name or not.',
+  run: () => actions.failDiskBattery(id),
 });

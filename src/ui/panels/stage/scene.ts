@@ -4,7 +4,7 @@ import type { NodeId } from '../../../base/units.ts';
 import type { FrameSource } from '../../state/frame-source.ts';
 import type { StageLayout } from '../../../core/view/layout.ts';
 
-export interface Scene {
+export interface StageScene {
   readonly source: FrameSource;
   layout: StageLayout | null;
   /** Incremented on every layout change to invalidate cached paths. */
@@ -16,7 +16,7 @@ export interface Scene {
   selectedFlight: number | null;
   /** The hovered message, or else the selected one. Other messages are dimmed. */
   pointedFlight: number | null;
-  litCommand: string;
+  highlightedCommand: string;
   /** Do not reveal in advance that a message will be lost. */
   unforeseen: boolean;
   /** Maps each displayed client to the index of its box. */
@@ -32,7 +32,7 @@ export interface Scene {
   ways: SVGGElement | null;
 }
 
-export const makeScene = (source: FrameSource): Scene => ({
+export const createStageScene = (source: FrameSource): StageScene => ({
   source,
   layout: null,
   version: 0,
@@ -40,7 +40,7 @@ export const makeScene = (source: FrameSource): Scene => ({
   still: false,
   selectedFlight: null,
   pointedFlight: null,
-  litCommand: '',
+  highlightedCommand: '',
   unforeseen: false,
   clientIndex: new Map(),
   syncs: new Map(),
@@ -52,11 +52,11 @@ export const makeScene = (source: FrameSource): Scene => ({
   ways: null,
 });
 
-type Moving = 'syncs' | 'timeouts' | 'checkpoints' | 'leases' | 'clientTimes';
+type AnimatedKind = 'syncs' | 'timeouts' | 'checkpoints' | 'leases' | 'clientTimes';
 
 /** Creates a ref callback that registers an animated element. Requests a repaint, so that a new element is painted even while paused. */
-export function refInto(scene: Scene, moving: Moving, key: number) {
-  const elements: Map<number, SVGElement> = scene[moving];
+export function sceneElementRef(scene: StageScene, kind: AnimatedKind, key: number) {
+  const elements: Map<number, SVGElement> = scene[kind];
   return (element: SVGElement | null): void => {
     if (element === null) elements.delete(key);
     else {
@@ -67,7 +67,7 @@ export function refInto(scene: Scene, moving: Moving, key: number) {
 }
 
 /** Creates a ref callback for an SVG group that the message painter fills. */
-export function refLayer(scene: Scene, layer: 'flights' | 'ways') {
+export function sceneLayerRef(scene: StageScene, layer: 'flights' | 'ways') {
   return (element: SVGGElement | null): void => {
     scene[layer] = element;
   };

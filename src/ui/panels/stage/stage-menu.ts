@@ -1,12 +1,12 @@
 // Builds the stage's context menu for the item under the pointer or with focus.
 import { Plus, PowerOff, Unlink, Waypoints } from 'lucide-react';
-import { addNode, crash, input, inputs } from '../../state/actions.ts';
+import { addNode, crashNode, sendInput, sendInputs } from '../../state/actions.ts';
 import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
-import { flightWords, stateWords } from '../../../core/view/stage-text.ts';
+import { describeFlightFrame, describeNodeStatus } from '../../../core/view/stage-text.ts';
 import type { MenuItem } from '../../kit/menu.ts';
-import { diskActs, flightActs, MEND_LINKS, nodeActs, type Act } from './acts.ts';
+import { getDiskActions, getMessageActions, HEAL_LINKS_ACTION, getNodeActions, type StageAction } from './acts.ts';
 
-export type Target =
+export type StageTarget =
   | { readonly kind: 'node'; readonly node: number }
   | { readonly kind: 'flight'; readonly flight: number }
   | { readonly kind: 'client'; readonly client: number }
@@ -14,7 +14,7 @@ export type Target =
   | null;
 
 /** Finds the node, message, client or link that a DOM element belongs to. */
-export function targetOf(element: EventTarget | null): Target {
+export function findStageTarget(element: EventTarget | null): StageTarget {
   const found =
     element instanceof Element ? element.closest<SVGElement>('[data-card],[data-tag-of],[data-flight],[data-client],[data-link]') : null;
   if (found === null) return null;
@@ -28,7 +28,7 @@ export function targetOf(element: EventTarget | null): Target {
   return client === undefined ? null : { kind: 'client', client: Number(client) };
 }
 
-export function menuFor(target: Target, frame: Frame | null, readOnly: boolean): readonly MenuItem[] {
+export function buildStageMenu(target: StageTarget, frame: Frame | null, readOnly: boolean): readonly MenuItem[] {
   if (frame === null) return [];
   const items = itemsFor(target, frame);
   if (!readOnly) return items;
@@ -38,7 +38,7 @@ export function menuFor(target: Target, frame: Frame | null, readOnly: boolean):
   ];
 }
 
-function itemsFor(target: Target, frame: Frame): readonly MenuItem[] {
+function itemsFor(target: StageTarget, frame: Frame): readonly MenuItem[] {
   if (target?.kind === 'node') {
     const node = frame.nodes.find((n) => n.id === target.node);
     if (node !== undefined) return nodeItems(node, frame);
@@ -58,7 +58,7 @@ const clusterItems = (frame: Frame): readonly MenuItem[] => [
     keys: 'crashLeader',
     danger: frame.leader !== null,
     disabled: frame.leader === null,
-    run: () => void (frame.leader !== null && crash(frame.leader.node)),
+    run: () => void (frame.leader !== null && crashNode(frame.leader.node)),
   },
   healItem(frame),
   {
@@ -74,22 +74,22 @@ function linkItems(a: number, b: number, frame: Frame): readonly MenuItem[] {
   const cut = (from: number, to: number): boolean => frame.cuts.some(([x, y]) => x === from && y === to);
   const oneWay = (from: number, to: number): MenuItem =>
     cut(from, to)
-      ? { label: `Mend n${from} to n${to}`, icon: Waypoints, run: () => void input({ kind: 'mend', from, to }) }
+      ? { label: `Mend n${from} to n${to}`, icon: Waypoints, run: () => void sendInput({ kind: 'mend', from, to }) }
       : {
           label: `Cut n${from} to n${to} ${cut(to, from) ? 'too' : 'only'}`,
           sentence: `n${to} no longer hears n${from}.`,
           icon: Unlink,
-          run: () => void input({ kind: 'cut', from, to }),
+          run: () => void sendInput({ kind: 'cut', from, to }),
         };
-  const whole = cut(a, b) && cut(b, a);
+  const fullyCut = cut(a, b) && cut(b, a);
   const both = (kind: 'cut' | 'mend'): Promise<void> =>
-    inputs([
+    sendInputs([
       { kind, from: a, to: b },
       { kind, from: b, to: a },
     ]);
   return [
     { heading: `The link between n${a} and n${b}` },
-    whole
+    fullyCut
       ? { label: 'Mend it', icon: Waypoints, run: () => void both('mend') }
       : { label: 'Cut it, both ways', icon: Unlink, danger: true, run: () => void both('cut') },
     oneWay(a, b),
@@ -99,7 +99,7 @@ function linkItems(a: number, b: number, frame: Frame): readonly MenuItem[] {
   ];
 }
 
-const asItem = ({ label, says, icon, keys, look, off, run }: Act): MenuItem => ({
+const toMenuItem = ({ label, description: says, icon, keys, look, disabled: off, run }: StageAction): MenuItem => ({
   label,
   sentence: says,
   icon,
@@ -110,17 +110,17 @@ const asItem = ({ label, says, icon, keys, look, off, run }: Act): MenuItem => (
 });
 
 const nodeItems = (node: NodeFrame, frame: Frame): readonly MenuItem[] => [
-  { heading: `n${node.id}, ${stateWords(node)}` },
-  ...nodeActs(node, frame).map(asItem),
+  { heading: `n${node.id}, ${describeNodeStatus(node)}` },
+  ...getNodeActions(node, frame).map(toMenuItem),
   { heading: 'Its disk' },
-  ...diskActs(node).map(asItem),
+  ...getDiskActions(node).map(toMenuItem),
 ];
 
 const healItem = ({ cuts }: Frame): MenuItem =>
-  asItem(cuts.length > 0 ? MEND_LINKS : { ...MEND_LINKS, off: true, says: 'No link is cut.' });
+  toMenuItem(cuts.length > 0 ? HEAL_LINKS_ACTION : { ...HEAL_LINKS_ACTION, disabled: true, description: 'No link is cut.' });
 
 function flightItems(id: number, frame: Frame): readonly MenuItem[] {
   const f = frame.flights.find((x) => x.id === id);
   if (f === undefined) return [{ heading: 'This message has ended its way.' }];
-  return [{ heading: flightWords(f) }, ...flightActs(id, f.waits !== undefined).map(asItem)];
+  return [{ heading: describeFlightFrame(f) }, ...getMessageActions(id, f.waits !== undefined).map(toMenuItem)];
 }

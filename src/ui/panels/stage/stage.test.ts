@@ -4,13 +4,13 @@ import { makeWorld } from '../../../core/sim/world.ts';
 import type { ClientFrame, Frame } from '../../../core/view/frame.ts';
 import { layoutStage } from '../../../core/view/layout.ts';
 import { projectFrame } from '../../../core/view/project-frame.ts';
-import { flowsReason } from './Flows.tsx';
-import { placeLabels, type Label } from '../../../core/view/label-places.ts';
-import { boxOf, clientPlaces, groupClients } from '../../../core/view/places.ts';
-import { leaseText, tagsOf } from '../../../core/view/tags.ts';
+import { explainFlowMode } from './Flows.tsx';
+import { placeLabels, type MessageLabel } from '../../../core/view/label-places.ts';
+import { findStageBox, clientBoxIndexes, groupClients } from '../../../core/view/places.ts';
+import { formatLeaseTag, fitNodeTags } from '../../../core/view/tags.ts';
 
 const layout = layoutStage({ width: 690, height: 510, text: 12 }, [1, 2, 3, 4, 5], 2);
-const label = (key: number, x: number, y: number, text = `Accept ${key}`): Label => ({ key, x, y, text, unit: 12 });
+const label = (key: number, x: number, y: number, text = `Accept ${key}`): MessageLabel => ({ key, x, y, text, unit: 12 });
 const middle = layout.centre;
 
 describe('labels', () => {
@@ -33,13 +33,13 @@ describe('labels', () => {
 
   it('place a selected label with minimal overlap when no position is free', () => {
     const card = layout.nodes.get(1)!;
-    const foot = card.y + card.h / 2;
-    const below = { left: 0, right: layout.width, top: foot + 10, bottom: foot + 200 };
-    const pointed = label(1, card.x, foot - 10, 'Promise');
+    const bottomY = card.y + card.h / 2;
+    const below = { left: 0, right: layout.width, top: bottomY + 10, bottom: bottomY + 200 };
+    const pointed = label(1, card.x, bottomY - 10, 'Promise');
     const [placed] = placeLabels([pointed], layout, [below], [], pointed);
     expect(placed!.shown).toBe(true);
-    expect(placed!.y).toBeGreaterThan(foot);
-    expect(placed!.y).toBeLessThan(foot + 20);
+    expect(placed!.y).toBeGreaterThan(bottomY);
+    expect(placed!.y).toBeLessThan(bottomY + 20);
   });
 
   it('always show the selected label, and prefer new text over repeated text', () => {
@@ -95,11 +95,11 @@ describe('clients', () => {
   it('map to the overflow box when they do not fit', () => {
     const groups = groupClients(Array.from({ length: 20 }, (_, i) => client(101 + i, (101 + i) * 1000, 'waiting', i)));
     const crowded = layoutStage({ width: 690, height: 510, text: 12 }, [1, 2, 3], 20);
-    const places = clientPlaces(groups);
-    expect(boxOf(crowded, places, 120)).toBe(crowded.clients.at(-1));
-    expect(boxOf(crowded, places, 101)).toBe(crowded.clients[0]);
-    expect(boxOf(crowded, places, 2)).toBe(crowded.nodes.get(2));
-    expect(boxOf(crowded, places, 150)).toBeUndefined();
+    const places = clientBoxIndexes(groups);
+    expect(findStageBox(crowded, places, 120)).toBe(crowded.clients.at(-1));
+    expect(findStageBox(crowded, places, 101)).toBe(crowded.clients[0]);
+    expect(findStageBox(crowded, places, 2)).toBe(crowded.nodes.get(2));
+    expect(findStageBox(crowded, places, 150)).toBeUndefined();
   });
 });
 
@@ -107,24 +107,24 @@ describe('flows', () => {
   const frame = projectFrame(makeWorld({ config: DEFAULT_CONFIG }), { firstSlot: null, slots: 8 }, null, '');
 
   it('replace individual messages during fast playback or when there are very many', () => {
-    expect(flowsReason(frame, true, 0.05)).toBe('');
-    expect(flowsReason(frame, true, 10)).toMatch(/^Lines count messages: too fast/);
-    expect(flowsReason(frame, false, 10)).toBe('');
+    expect(explainFlowMode(frame, true, 0.05)).toBe('');
+    expect(explainFlowMode(frame, true, 10)).toMatch(/^Lines count messages: too fast/);
+    expect(explainFlowMode(frame, false, 10)).toBe('');
     const busy: Frame = { ...frame, flightCount: 143 };
-    expect(flowsReason(busy, false, 0.05)).toMatch(/^143 under way/);
+    expect(explainFlowMode(busy, false, 0.05)).toMatch(/^143 under way/);
   });
 });
 
 describe('tags on a card', () => {
   const plain = projectFrame(makeWorld({ config: DEFAULT_CONFIG }), { firstSlot: null, slots: 9 }, null, '').nodes[0]!;
-  const keys = (n: typeof plain, room = 40): string[] => tagsOf(n, 'full', room).map((t) => t.key);
+  const keys = (n: typeof plain, room = 40): string[] => fitNodeTags(n, 'full', room).map((t) => t.key);
 
   it('appear only for conditions that apply', () => {
     expect(keys(plain)).toEqual([]);
     expect(keys({ ...plain, processor: { busyUntil: 0, waiting: 3 } })).toEqual(['wait']);
     expect(keys({ ...plain, membership: 'learner' })).toEqual([]); // the card heading shows this
     expect(keys({ ...plain, change: 'Drains its window.', queued: 4 })).toEqual(['change', 'queue']);
-    expect(tagsOf({ ...plain, membership: 'learner' }, 'medium', 8).map((t) => t.text)).toEqual(['learner']);
+    expect(fitNodeTags({ ...plain, membership: 'learner' }, 'medium', 8).map((t) => t.text)).toEqual(['learner']);
   });
 
   it('are shortened, then dropped by priority, when space is short', () => {
@@ -132,8 +132,8 @@ describe('tags on a card', () => {
     const busy = { ...plain, leases: [lease], disk: { ...plain.disk, battery: 'failed' as const } };
     expect(keys(busy)).toEqual(['battery', 'lease']);
     expect(keys(busy, 10)).toEqual(['battery', 'lease']);
-    expect(tagsOf(busy, 'full', 10).map((t) => t.text)).toEqual(['battery', 'lease']);
+    expect(fitNodeTags(busy, 'full', 10).map((t) => t.text)).toEqual(['battery', 'lease']);
     expect(keys(busy, 6)).toEqual(['battery']);
-    expect(leaseText(lease, 100_000)).toBe('lease 49 ms');
+    expect(formatLeaseTag(lease, 100_000)).toBe('lease 49 ms');
   });
 });

@@ -1,13 +1,13 @@
 // Starts a run from a table of each acceptor's promise and vote, as found in exams and incident reports.
 import { useState } from 'react';
 import { Play } from 'lucide-react';
-import { openScenario } from '../../state/actions.ts';
+import { openAndPlayScenario } from '../../state/actions.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import { Segmented } from '../../kit/Segmented.tsx';
 import { Status } from '../../kit/Status.tsx';
-import { uncoverStage } from '../../kit/layout-mode.ts';
-import { EMPTY_ROW, EXAMPLE, refuseVotes, votesScenario, type VotesRow } from './votes-table.ts';
+import { closeDrawerOnPhone } from '../../kit/layout-mode.ts';
+import { EMPTY_VOTES_ROW, EXAMPLE_VOTES, validateVotes, votesToScenario, type VotesRow } from './votes-table.ts';
 import './votes.css';
 
 const SIZES = [3, 5, 7];
@@ -18,16 +18,16 @@ const COLUMNS: readonly { readonly field: keyof VotesRow; readonly name: string;
 ];
 
 export function VotesDialog({ onClose }: { readonly onClose: () => void }) {
-  const [rows, setRows] = useState<readonly VotesRow[]>(() => Array.from({ length: 5 }, () => EMPTY_ROW));
+  const [rows, setRows] = useState<readonly VotesRow[]>(() => Array.from({ length: 5 }, () => EMPTY_VOTES_ROW));
   const isEmpty = rows.every((row) => Object.values(row).join('') === '');
-  const refusal = refuseVotes(rows);
-  const put = (place: number, field: keyof VotesRow, text: string): void =>
-    setRows(rows.map((row, i) => (i === place ? { ...row, [field]: text } : row)));
+  const errorMessage = validateVotes(rows);
+  const setCell = (rowIndex: number, field: keyof VotesRow, text: string): void =>
+    setRows(rows.map((row, i) => (i === rowIndex ? { ...row, [field]: text } : row)));
   const begin = async (): Promise<void> => {
-    const opened = await openScenario('Votes from a table', votesScenario(rows));
+    const opened = await openAndPlayScenario('Votes from a table', votesToScenario(rows));
     if (!opened.ok) return;
     onClose();
-    uncoverStage();
+    closeDrawerOnPhone();
   };
   return (
     <Dialog
@@ -37,10 +37,10 @@ export function VotesDialog({ onClose }: { readonly onClose: () => void }) {
       text="What each node has on its disk for slot 1. A ballot is a round and a node: 3.n1. Leave out what a node does not hold."
       actions={
         <>
-          <Button look="quiet" onClick={() => setRows(EXAMPLE)}>
+          <Button variant="quiet" onClick={() => setRows(EXAMPLE_VOTES)}>
             Fill in an example
           </Button>
-          <Button look="primary" icon={Play} disabled={isEmpty || refusal !== ''} onClick={() => void begin()}>
+          <Button variant="primary" icon={Play} disabled={isEmpty || errorMessage !== ''} onClick={() => void begin()}>
             Start
           </Button>
         </>
@@ -50,7 +50,7 @@ export function VotesDialog({ onClose }: { readonly onClose: () => void }) {
         label="Nodes"
         value={String(rows.length)}
         options={SIZES.map((n) => ({ value: String(n), label: String(n) }))}
-        onChange={(n) => setRows(Array.from({ length: Number(n) }, (_, i) => rows[i] ?? EMPTY_ROW))}
+        onChange={(n) => setRows(Array.from({ length: Number(n) }, (_, i) => rows[i] ?? EMPTY_VOTES_ROW))}
       />
       <table className="votes">
         <thead>
@@ -76,7 +76,7 @@ export function VotesDialog({ onClose }: { readonly onClose: () => void }) {
                     autoComplete="off"
                     spellCheck={false}
                     value={row[field]}
-                    onChange={(e) => put(i, field, e.target.value)}
+                    onChange={(e) => setCell(i, field, e.target.value)}
                   />
                 </td>
               ))}
@@ -84,8 +84,8 @@ export function VotesDialog({ onClose }: { readonly onClose: () => void }) {
           ))}
         </tbody>
       </table>
-      <Status className="kit-sentence" data-tone={refusal === '' ? undefined : 'bad'}>
-        {refusal}
+      <Status className="kit-sentence" data-tone={errorMessage === '' ? undefined : 'bad'}>
+        {errorMessage}
       </Status>
     </Dialog>
   );

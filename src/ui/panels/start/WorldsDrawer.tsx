@@ -1,14 +1,14 @@
 // Lists the built-in worlds by group. The open world is marked and shows its suggested experiments.
 import { lazy, Suspense, useState } from 'react';
 import { Play, RotateCcw, SlidersHorizontal, Table2 } from 'lucide-react';
-import { WORLDS, type ReadyWorld } from '../../../core/scenario/worlds.ts';
-import { openStanding, play } from '../../state/actions.ts';
-import { useChoices } from '../../state/choices.ts';
+import { BUILT_IN_SCENARIOS, type BuiltInScenario } from '../../../core/scenario/worlds.ts';
+import { openScenarioPaused, play } from '../../state/actions.ts';
+import { useUiState } from '../../state/choices.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { Button } from '../../kit/Button.tsx';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { TextField } from '../../kit/Field.tsx';
-import { uncoverStage } from '../../kit/layout-mode.ts';
+import { closeDrawerOnPhone } from '../../kit/layout-mode.ts';
 import { findWorlds, groupWorlds } from './find-worlds.ts';
 import './start.css';
 
@@ -16,16 +16,16 @@ const VotesDialog = lazy(async () => ({ default: (await import('./VotesDialog.ts
 
 export function WorldsDrawer() {
   const [search, setSearch] = useState('');
-  const [typesVotes, setTypesVotes] = useState(false);
+  const [votesDialogOpen, setVotesDialogOpen] = useState(false);
   const title = useRunState((s) => s.run?.title ?? '');
-  const found = findWorlds(WORLDS, search);
+  const found = findWorlds(BUILT_IN_SCENARIOS, search);
   return (
     <div className="worlds">
       <div className="worlds-head">
         <TextField
           label="Search the worlds"
           bare
-          placeholder={`Search ${WORLDS.length} worlds`}
+          placeholder={`Search ${BUILT_IN_SCENARIOS.length} worlds`}
           value={search}
           onChange={(e) => setSearch(e.target.value)}
         />
@@ -33,12 +33,12 @@ export function WorldsDrawer() {
           New
         </Button>
       </div>
-      <Button size="sm" look="quiet" icon={Table2} onClick={() => setTypesVotes(true)}>
+      <Button size="sm" variant="quiet" icon={Table2} onClick={() => setVotesDialogOpen(true)}>
         Start from a table of votes
       </Button>
-      {typesVotes && (
+      {votesDialogOpen && (
         <Suspense fallback={null}>
-          <VotesDialog onClose={() => setTypesVotes(false)} />
+          <VotesDialog onClose={() => setVotesDialogOpen(false)} />
         </Suspense>
       )}
       {found.length === 0 && (
@@ -66,10 +66,10 @@ export function WorldsDrawer() {
   );
 }
 
-function WorldCard({ world, current }: { readonly world: ReadyWorld; readonly current: boolean }) {
+function WorldCard({ world, current }: { readonly world: BuiltInScenario; readonly current: boolean }) {
   const open = async (): Promise<void> => {
-    const opened = await openStanding(world.title, world.text);
-    if (opened.ok) uncoverStage();
+    const opened = await openScenarioPaused(world.title, world.text);
+    if (opened.ok) closeDrawerOnPhone();
   };
   return (
     <li className="world" data-current={current || undefined}>
@@ -80,12 +80,12 @@ function WorldCard({ world, current }: { readonly world: ReadyWorld; readonly cu
         </span>
         <span className="world-about">{world.about}</span>
       </button>
-      {current && <Tries world={world} onAgain={() => void open()} />}
+      {current && <WorldSuggestions world={world} onRestart={() => void open()} />}
     </li>
   );
 }
 
-function Tries({ world, onAgain }: { readonly world: ReadyWorld; readonly onAgain: () => void }) {
+function WorldSuggestions({ world, onRestart }: { readonly world: BuiltInScenario; readonly onRestart: () => void }) {
   const playing = useRunState((s) => s.playing);
   return (
     <div className="world-tries">
@@ -101,11 +101,11 @@ function Tries({ world, onAgain }: { readonly world: ReadyWorld; readonly onAgai
       )}
       <div className="world-acts">
         {!playing && (
-          <Button size="sm" look="primary" icon={Play} keys="play" onClick={() => void play()}>
+          <Button size="sm" variant="primary" icon={Play} keys="play" onClick={() => void play()}>
             Play it
           </Button>
         )}
-        <Button size="sm" icon={RotateCcw} onClick={onAgain}>
+        <Button size="sm" icon={RotateCcw} onClick={onRestart}>
           Begin it again
         </Button>
       </div>
@@ -114,7 +114,7 @@ function Tries({ world, onAgain }: { readonly world: ReadyWorld; readonly onAgai
 }
 
 function openSettings(): void {
-  useChoices.setState((c) => {
+  useUiState.setState((c) => {
     c.drawer = 'cluster';
   });
 }

@@ -1,7 +1,7 @@
-import type { ReadyWorld } from '../../../core/scenario/worlds.ts';
+import type { BuiltInScenario } from '../../../core/scenario/worlds.ts';
 
 /** Filters built-in worlds to those that contain every search word. An empty search matches all. */
-export function findWorlds(worlds: readonly ReadyWorld[], search: string): readonly ReadyWorld[] {
+export function findWorlds(worlds: readonly BuiltInScenario[], search: string): readonly BuiltInScenario[] {
   const words = search.toLowerCase().split(/\s+/).filter(Boolean);
   return worlds.filter((w) => {
     const text = [w.title, w.group, w.about, ...w.tries].join(' ').toLowerCase();
@@ -10,8 +10,10 @@ export function findWorlds(worlds: readonly ReadyWorld[], search: string): reado
 }
 
 /** Groups built-in worlds by heading, preserving their order. */
-export function groupWorlds(worlds: readonly ReadyWorld[]): readonly { readonly group: string; readonly worlds: readonly ReadyWorld[] }[] {
-  const groups = new Map<string, ReadyWorld[]>();
+export function groupWorlds(
+  worlds: readonly BuiltInScenario[],
+): readonly { readonly group: string; readonly worlds: readonly BuiltInScenario[] }[] {
+  const groups = new Map<string, BuiltInScenario[]>();
   for (const world of worlds) {
     const members = groups.get(world.group);
     if (members === undefined) groups.set(world.group, [world]);

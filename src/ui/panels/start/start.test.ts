@@ -3,15 +3,15 @@ import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
 import type { RunFrame } from '../../../runtime/host/protocol.ts';
 import { findWorlds, groupWorlds } from './find-worlds.ts';
-import { EMPTY_ROW, EXAMPLE, refuseVotes, votesScenario, type VotesRow } from './votes-table.ts';
-import { sayNow } from './say-now.ts';
-import { suggest } from './suggest.ts';
+import { EMPTY_VOTES_ROW, EXAMPLE_VOTES, validateVotes, votesToScenario, type VotesRow } from './votes-table.ts';
+import { describeCurrentFrame } from './say-now.ts';
+import { suggestNextAction } from './suggest.ts';
 
 const ballot = (round: number, node: number) => ({ round, node, text: `${round}.n${node}` });
-const node = (id: number, more: Partial<NodeFrame> = {}): NodeFrame =>
-  ({ id, status: 'up', role: 'follower', ballot: ballot(1, 1), promises: null, disk: {}, ...more }) as NodeFrame;
+const node = (id: number, overrides: Partial<NodeFrame> = {}): NodeFrame =>
+  ({ id, status: 'up', role: 'follower', ballot: ballot(1, 1), promises: null, disk: {}, ...overrides }) as NodeFrame;
 
-const frame = (more: Partial<Frame> = {}): Frame =>
+const frame = (overrides: Partial<Frame> = {}): Frame =>
   ({
     config: DEFAULT_CONFIG,
     nodes: [node(1, { role: 'leader' }), node(2), node(3), node(4), node(5)],
@@ -23,15 +23,15 @@ const frame = (more: Partial<Frame> = {}): Frame =>
     violation: null,
     counters: { elections: 1 },
     sentence: 'n2 votes.',
-    ...more,
+    ...overrides,
   }) as Frame;
-const run = (marks: readonly string[] = [], more: Partial<RunFrame> = {}): RunFrame =>
-  ({ marks: marks.map((kind) => ({ kind })), readOnly: false, canUndo: false, ...more }) as unknown as RunFrame;
+const run = (marks: readonly string[] = [], overrides: Partial<RunFrame> = {}): RunFrame =>
+  ({ marks: marks.map((kind) => ({ kind })), readOnly: false, canUndo: false, ...overrides }) as unknown as RunFrame;
 
 describe('the status description', () => {
   it('describes the event while paused, and the cluster state while playing', () => {
-    expect(sayNow(frame(), false)).toBe('n2 votes.');
-    expect(sayNow(frame(), true)).toBe('n1 leads in ballot 1.n1. Each command takes a majority of synced votes.');
+    expect(describeCurrentFrame(frame(), false)).toBe('n2 votes.');
+    expect(describeCurrentFrame(frame(), true)).toBe('n1 leads in ballot 1.n1. Each command takes a majority of synced votes.');
   });
   it('names the candidate and its promise count', () => {
     const nodes = [
@@ -41,25 +41,29 @@ describe('the status description', () => {
       node(4),
       node(5),
     ];
-    expect(sayNow(frame({ leader: null, nodes }), true)).toBe('n2 asks for promises in ballot 2.n2: 2 of 3. n1 is down.');
+    expect(describeCurrentFrame(frame({ leader: null, nodes }), true)).toBe('n2 asks for promises in ballot 2.n2: 2 of 3. n1 is down.');
   });
   it('explains an election that only the user can start', () => {
-    const asked = { leader: null, config: { ...DEFAULT_CONFIG, election: 'lazy' as const, clients: 0 } };
-    expect(sayNow(frame(asked), true)).toBe('Nobody leads: a request will start an election.');
-    expect(suggest(frame(asked), run(), true)?.act).toEqual({ kind: 'campaign', node: 1 });
+    const lazyElection = { leader: null, config: { ...DEFAULT_CONFIG, election: 'lazy' as const, clients: 0 } };
+    expect(describeCurrentFrame(frame(lazyElection), true)).toBe('Nobody leads: a request will start an election.');
+    expect(suggestNextAction(frame(lazyElection), run(), true)?.act).toEqual({ kind: 'campaign', node: 1 });
   });
   it('says when there is no majority', () => {
     const nodes = [node(1, { status: 'crashed' }), node(2, { status: 'crashed' }), node(3, { status: 'damaged' }), node(4), node(5)];
-    expect(sayNow(frame({ leader: null, nodes }), true)).toBe('n1, n2 and n3 are down. 3 of 5 are needed: nothing can be chosen.');
+    expect(describeCurrentFrame(frame({ leader: null, nodes }), true)).toBe(
+      'n1, n2 and n3 are down. 3 of 5 are needed: nothing can be chosen.',
+    );
   });
   it('counts current members instead of all nodes', () => {
     const nodes = [node(1, { status: 'crashed' }), node(2, { status: 'crashed' }), node(3), node(4), node(5)];
     const members = [1, 2, 3];
-    expect(sayNow(frame({ leader: null, nodes, members }), true)).toBe('n1 and n2 are down. 2 of 3 are needed: nothing can be chosen.');
-    expect(suggest(frame({ leader: null, nodes, members }), run(), true)?.act).toEqual({ kind: 'restart', node: 1 });
+    expect(describeCurrentFrame(frame({ leader: null, nodes, members }), true)).toBe(
+      'n1 and n2 are down. 2 of 3 are needed: nothing can be chosen.',
+    );
+    expect(suggestNextAction(frame({ leader: null, nodes, members }), run(), true)?.act).toEqual({ kind: 'restart', node: 1 });
   });
   it('says where the log has a gap', () => {
-    expect(sayNow(frame({ log: { gaps: [14], last: 15, commitIndex: 13 } as never }), true)).toBe(
+    expect(describeCurrentFrame(frame({ log: { gaps: [14], last: 15, commitIndex: 13 } as never }), true)).toBe(
       'n1 leads in ballot 1.n1. Slot 14 is open below one that is chosen.',
     );
   });
@@ -71,38 +75,39 @@ describe('the suggestion', () => {
       { id: 4, to: 2, label: 'Promise' },
       { id: 7, to: 3, label: 'Prepare 1.n1', waits: 0 },
     ] as unknown as Frame['flights'];
-    expect(suggest(frame({ flights, leader: null }), run(), true)).toMatchObject({
+    expect(suggestNextAction(frame({ flights, leader: null }), run(), true)).toMatchObject({
       act: { kind: 'deliver', flight: 7 },
       label: 'Deliver Prepare 1.n1',
     });
   });
   const crashed = [node(1, { status: 'crashed' }), node(2), node(3), node(4), node(5)];
   it('is initially to crash the leader', () => {
-    expect(suggest(frame(), run(), true)).toMatchObject({ label: 'Crash the leader', act: { kind: 'crash', node: 1 } });
+    expect(suggestNextAction(frame(), run(), true)).toMatchObject({ label: 'Crash the leader', act: { kind: 'crash', node: 1 } });
   });
   it('is then to watch the election, and to restart the node', () => {
-    expect(suggest(frame({ leader: null, nodes: crashed }), run(['crash']), true)?.act).toEqual({ kind: 'hurry' });
+    expect(suggestNextAction(frame({ leader: null, nodes: crashed }), run(['crash']), true)?.act).toEqual({ kind: 'hurry' });
     const led = frame({ nodes: crashed, leader: { node: 3, ballot: ballot(2, 3) } });
-    expect(suggest(led, run(['crash', 'election']), true)?.act).toEqual({ kind: 'restart', node: 1 });
+    expect(suggestNextAction(led, run(['crash', 'election']), true)?.act).toEqual({ kind: 'restart', node: 1 });
   });
   it('moves on to actions that have not been tried', () => {
-    expect(suggest(frame(), run(['crash', 'restart']), true)?.act).toEqual({ kind: 'isolate', node: 1 });
-    expect(suggest(frame(), run(['crash', 'cut', 'healed']), true)?.act).toEqual({ kind: 'disks' });
-    expect(suggest(frame(), run(['crash', 'cut', 'input']), true)?.act).toEqual({ kind: 'command' });
+    expect(suggestNextAction(frame(), run(['crash', 'restart']), true)?.act).toEqual({ kind: 'isolate', node: 1 });
+    expect(suggestNextAction(frame(), run(['crash', 'cut', 'healed']), true)?.act).toEqual({ kind: 'disks' });
+    expect(suggestNextAction(frame(), run(['crash', 'cut', 'input']), true)?.act).toEqual({ kind: 'command' });
   });
   it('recovers a node according to why it is down', () => {
-    const stopped = (more: Partial<NodeFrame>) => frame({ nodes: [node(1, { role: 'leader' }), node(2), node(3, more), node(4), node(5)] });
+    const stopped = (overrides: Partial<NodeFrame>) =>
+      frame({ nodes: [node(1, { role: 'leader' }), node(2), node(3, overrides), node(4), node(5)] });
     const full = { status: 'damaged', disk: { full: true } as NodeFrame['disk'] } as const;
-    expect(suggest(stopped(full), run(), true)).toMatchObject({ label: 'Free n3’s disk', act: { kind: 'free', node: 3 } });
-    expect(suggest(stopped({ status: 'damaged' }), run(), true)).toMatchObject({ label: 'Replace n3', act: { kind: 'cluster' } });
-    expect(suggest(stopped({ status: 'crashed' }), run(), true)?.act).toEqual({ kind: 'restart', node: 3 });
+    expect(suggestNextAction(stopped(full), run(), true)).toMatchObject({ label: 'Free n3’s disk', act: { kind: 'free', node: 3 } });
+    expect(suggestNextAction(stopped({ status: 'damaged' }), run(), true)).toMatchObject({ label: 'Replace n3', act: { kind: 'cluster' } });
+    expect(suggestNextAction(stopped({ status: 'crashed' }), run(), true)?.act).toEqual({ kind: 'restart', node: 3 });
   });
   it('is to heal cut links first', () => {
-    expect(suggest(frame({ cuts: [[1, 2]] }), run(['cut']), true)?.act).toEqual({ kind: 'heal' });
+    expect(suggestNextAction(frame({ cuts: [[1, 2]] }), run(['cut']), true)?.act).toEqual({ kind: 'heal' });
   });
   it('offers to branch in the past, and is absent for a read-only run', () => {
-    expect(suggest(frame(), run(['crash']), false)?.label).toBe('Crash the leader here');
-    expect(suggest(frame(), run([], { readOnly: true }), true)).toBeNull();
+    expect(suggestNextAction(frame(), run(['crash']), false)?.label).toBe('Crash the leader here');
+    expect(suggestNextAction(frame(), run([], { readOnly: true }), true)).toBeNull();
   });
 });
 
@@ -124,7 +129,7 @@ describe('the built-in worlds', () => {
 
 describe('a table of votes', () => {
   it('becomes a scenario, treating a bare letter as a value', () => {
-    expect(votesScenario(EXAMPLE).split('\n').slice(3)).toEqual([
+    expect(votesToScenario(EXAMPLE_VOTES).split('\n').slice(3)).toEqual([
       'cluster 5 exact election=lazy',
       'holds n1 promised 3.n1, voted 1 3.n1 v=x',
       'holds n2 promised 4.n3',
@@ -132,12 +137,12 @@ describe('a table of votes', () => {
       'holds n4 promised 3.n1, voted 1 3.n1 v=x',
       'holds n5 promised 4.n3, voted 1 1.n5 v=x',
     ]);
-    expect(refuseVotes(EXAMPLE)).toBe('');
+    expect(validateVotes(EXAMPLE_VOTES)).toBe('');
   });
   it('is rejected with the invalid node or the violated rule', () => {
-    const with1 = (row: Partial<VotesRow>): readonly VotesRow[] => [{ ...EMPTY_ROW, ...row }, EMPTY_ROW, EMPTY_ROW];
-    expect(refuseVotes(with1({ promised: '3' }))).toBe('n1: found “3”; expected a ballot, as 3.n2.');
-    expect(refuseVotes(with1({ ballot: '1.n1', value: 'x' }))).toBe(
+    const with1 = (row: Partial<VotesRow>): readonly VotesRow[] => [{ ...EMPTY_VOTES_ROW, ...row }, EMPTY_VOTES_ROW, EMPTY_VOTES_ROW];
+    expect(validateVotes(with1({ promised: '3' }))).toBe('n1: found “3”; expected a ballot, as 3.n2.');
+    expect(validateVotes(with1({ ballot: '1.n1', value: 'x' }))).toBe(
       'No run of the protocol leads to this table: there are votes in 1.n1, and only n1 has promised it: no majority (L1).',
     );
   });

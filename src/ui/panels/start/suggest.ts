@@ -1,54 +1,54 @@
 // Picks one action worth trying, based on the current frame and the run's history. The status strip renders it as a button.
-import { nameOf, type NodeId } from '../../../base/units.ts';
-import type { KeyName } from '../../state/keys.ts';
+import { formatAddress, type NodeId } from '../../../base/units.ts';
+import type { ShortcutName } from '../../state/keys.ts';
 import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
 import type { RunFrame } from '../../../runtime/host/protocol.ts';
-import { inForce } from './in-force.ts';
+import { getActiveMembership } from './in-force.ts';
 
-export type TryAct =
+export type SuggestedAction =
   | { readonly kind: 'crash' | 'campaign' | 'restart' | 'free' | 'resume' | 'isolate'; readonly node: NodeId }
   | { readonly kind: 'deliver'; readonly flight: number }
   | { readonly kind: 'heal' | 'hurry' | 'command' | 'disks' | 'cluster' | 'checks' | 'worlds' | 'tip' };
 
 export interface Suggestion {
-  readonly act: TryAct;
+  readonly act: SuggestedAction;
   /** Button text. */
   readonly label: string;
   /** One sentence on why the action is worth trying. */
   readonly says: string;
-  readonly keys?: KeyName;
+  readonly keys?: ShortcutName;
 }
 
-type Seen = Pick<RunFrame, 'marks' | 'readOnly' | 'canUndo'>;
+type RunHistory = Pick<RunFrame, 'marks' | 'readOnly' | 'canUndo'>;
 
-export function suggest(frame: Frame, run: Seen, live: boolean): Suggestion | null {
+export function suggestNextAction(frame: Frame, run: RunHistory, live: boolean): Suggestion | null {
   if (run.readOnly) return null;
-  if (frame.violation !== null) return COMPARE;
-  return mend(frame) ?? (live ? firstNotDone(frame, run) : inThePast(frame));
+  if (frame.violation !== null) return INSPECT_VIOLATION;
+  return suggestRepair(frame) ?? (live ? suggestUntried(frame, run) : suggestForPast(frame));
 }
 
 /** Suggested when the run ends at a violation. */
-const COMPARE: Suggestion = {
+const INSPECT_VIOLATION: Suggestion = {
   act: { kind: 'checks' },
   label: 'Compare the two facts',
   says: 'Which rule does not hold, at which nodes, and what disagrees.',
 };
 
 /** If there is a fault, suggests watching its effect and then repairing it. */
-function mend(frame: Frame): Suggestion | null {
-  const { members, quorum } = inForce(frame);
+function suggestRepair(frame: Frame): Suggestion | null {
+  const { members, quorum } = getActiveMembership(frame);
   const up = members.filter((n) => n.status === 'up').length;
   const waiting = frame.flights.find((f) => f.waits !== undefined);
   if (waiting !== undefined)
     return {
       act: { kind: 'deliver', flight: waiting.id },
       label: `Deliver ${waiting.label}`,
-      says: `It waits at ${nameOf(waiting.to)}. Messages go in when you say so, in any order.`,
+      says: `It waits at ${formatAddress(waiting.to)}. Messages go in when you say so, in any order.`,
     };
   // E3, E4: in these modes no timeout starts an election. The node that promised the highest ballot starts above all others.
   const electable = members
     .filter((n) => n.status === 'up' && n.witness !== true)
-    .reduce<NodeFrame | undefined>((best, n) => (isAbove(n, best) ? n : best), undefined);
+    .reduce<NodeFrame | undefined>((best, n) => (hasHigherBallot(n, best) ? n : best), undefined);
   if (
     frame.leader === null &&
     up >= quorum &&
@@ -72,20 +72,20 @@ function mend(frame: Frame): Suggestion | null {
     return { act: { kind: 'heal' }, label: 'Mend every link', says: 'Watch the side that was cut off catch up.', keys: 'heal' };
   // Prefer members, since a removed node is not needed.
   const out = [...members, ...frame.nodes].find((n) => n.status === 'crashed' || n.status === 'damaged');
-  if (out !== undefined) return bringBack(out);
+  if (out !== undefined) return suggestRecovery(out);
   const paused = frame.nodes.find((n) => n.status === 'paused');
   if (paused !== undefined)
     return { act: { kind: 'resume', node: paused.id }, label: `Resume n${paused.id}`, says: 'What waited for it is handled now, late.' };
   return null;
 }
 
-const isAbove = ({ ballot: a }: NodeFrame, best: NodeFrame | undefined): boolean => {
+const hasHigherBallot = ({ ballot: a }: NodeFrame, best: NodeFrame | undefined): boolean => {
   const b = best?.ballot ?? null;
   return best === undefined || (a !== null && (b === null || a.round > b.round || (a.round === b.round && a.node > b.node)));
 };
 
 /** Suggests the recovery that fits the reason the node is down. */
-function bringBack({ id, status, disk }: NodeFrame): Suggestion {
+function suggestRecovery({ id, status, disk }: NodeFrame): Suggestion {
   if (disk.full === true)
     return {
       act: { kind: 'free', node: id },
@@ -106,15 +106,15 @@ function bringBack({ id, status, disk }: NodeFrame): Suggestion {
 }
 
 /** For a healthy cluster, suggests the first action not yet tried in this run. */
-function firstNotDone(frame: Frame, run: Seen): Suggestion {
+function suggestUntried(frame: Frame, run: RunHistory): Suggestion {
   const { leader } = frame;
-  const seen = (kind: Seen['marks'][number]['kind']): boolean => run.marks.some((m) => m.kind === kind);
+  const seen = (kind: RunHistory['marks'][number]['kind']): boolean => run.marks.some((m) => m.kind === kind);
   if (leader !== null && !seen('crash'))
     return {
       act: { kind: 'crash', node: leader.node },
       label: 'Crash the leader',
       says:
-        inForce(frame).members.length > inForce(frame).quorum
+        getActiveMembership(frame).members.length > getActiveMembership(frame).quorum
           ? 'Another takes over, and finishes what was begun.'
           : 'Nobody can take over: the cluster stands still until it is back.',
       keys: 'crashLeader',
@@ -132,7 +132,7 @@ function firstNotDone(frame: Frame, run: Seen): Suggestion {
   return { act: { kind: 'worlds' }, label: 'Another world', says: 'Each begins where something is about to happen.', keys: 'worlds' };
 }
 
-function inThePast(frame: Frame): Suggestion {
+function suggestForPast(frame: Frame): Suggestion {
   const { leader } = frame;
   if (leader === null)
     return { act: { kind: 'tip' }, label: 'Return to now', says: 'Shown is the past. Acting here would begin a new branch.', keys: 'tip' };

@@ -9,10 +9,10 @@ export interface VotesRow {
   readonly value: string;
 }
 
-export const EMPTY_ROW: VotesRow = { promised: '', ballot: '', value: '' };
+export const EMPTY_VOTES_ROW: VotesRow = { promised: '', ballot: '', value: '' };
 
 /** An exam example: three of five nodes hold x, yet x is not chosen. */
-export const EXAMPLE: readonly VotesRow[] = [
+export const EXAMPLE_VOTES: readonly VotesRow[] = [
   { promised: '3.n1', ballot: '3.n1', value: 'x' },
   { promised: '4.n3', ballot: '', value: '' },
   { promised: '4.n3', ballot: '4.n3', value: 'y' },
@@ -20,22 +20,22 @@ export const EXAMPLE: readonly VotesRow[] = [
   { promised: '4.n3', ballot: '1.n5', value: 'x' },
 ];
 
-const HEAD = [
+const HEADER_LINES = [
   'title Votes from a table',
   'about The disks held these promises and votes when the run began. Nobody leads; start an election on a node, and see what it must propose.',
   'try Select a node and start an election there: which votes do its promises report?',
 ];
 
 /** Builds a scenario with no automatic elections and no client load, so that the user drives everything. */
-export function votesScenario(rows: readonly VotesRow[]): string {
+export function votesToScenario(rows: readonly VotesRow[]): string {
   const held = rows.flatMap((row, i) => {
-    const parts = [...(row.promised.trim() === '' ? [] : [`promised ${row.promised.trim()}`]), ...votedWords(row)];
+    const parts = [...(row.promised.trim() === '' ? [] : [`promised ${row.promised.trim()}`]), ...voteClauses(row)];
     return parts.length === 0 ? [] : [`holds n${i + 1} ${parts.join(', ')}`];
   });
-  return [...HEAD, `cluster ${rows.length} exact election=lazy`, ...held].join('\n');
+  return [...HEADER_LINES, `cluster ${rows.length} exact election=lazy`, ...held].join('\n');
 }
 
-function votedWords({ ballot, value }: VotesRow): readonly string[] {
+function voteClauses({ ballot, value }: VotesRow): readonly string[] {
   const [b, v] = [ballot.trim(), value.trim()];
   if (b === '' && v === '') return [];
   // Such tables use a bare letter for the value of a single variable.
@@ -43,8 +43,8 @@ function votedWords({ ballot, value }: VotesRow): readonly string[] {
 }
 
 /** Returns an error message if no run can start from the table, otherwise ''. */
-export function refuseVotes(rows: readonly VotesRow[]): string {
-  const text = votesScenario(rows);
+export function validateVotes(rows: readonly VotesRow[]): string {
+  const text = votesToScenario(rows);
   const read: Result<unknown> = parseScenario(text);
   if (read.ok) return '';
   const lines = text.split('\n');

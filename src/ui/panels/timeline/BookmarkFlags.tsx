@@ -3,9 +3,9 @@ import { formatTime } from '../../../base/units.ts';
 import { goToBookmark } from '../../state/bookmarks.ts';
 import type { BookmarkFrame } from '../../../runtime/host/protocol.ts';
 import { Tooltip } from '../../kit/Tooltip.tsx';
-import type { FlagGroup } from './layout.ts';
+import type { BookmarkFlagGroup } from './layout.ts';
 
-export const BookmarkFlags = ({ groups }: { readonly groups: readonly FlagGroup[] }) =>
+export const BookmarkFlags = ({ groups }: { readonly groups: readonly BookmarkFlagGroup[] }) =>
   groups.map(({ x, bookmarks }) => <Flag key={bookmarks[0]!.event} left={x} bookmarks={bookmarks} />);
 
 function Flag({ left, bookmarks }: { readonly left: number; readonly bookmarks: readonly BookmarkFrame[] }) {

@@ -13,11 +13,11 @@ import { Menu } from '../../kit/Menu.tsx';
 import type { MenuItem } from '../../kit/menu.ts';
 import { Tooltip } from '../../kit/Tooltip.tsx';
 import { formatCount } from '../../kit/format.ts';
-import { MAX_LANES, type BranchBox } from './layout.ts';
+import { MAX_BRANCH_LANES, type BranchBarLayout } from './layout.ts';
 import { RenameField } from './RenameField.tsx';
 
-export function Branches({ boxes, readOnly }: { readonly boxes: readonly BranchBox[]; readonly readOnly: boolean }) {
-  const drawn = boxes.filter((b) => b.lane < MAX_LANES);
+export function BranchBars({ boxes, readOnly }: { readonly boxes: readonly BranchBarLayout[]; readonly readOnly: boolean }) {
+  const drawn = boxes.filter((b) => b.lane < MAX_BRANCH_LANES);
   if (boxes.length === 0) return null;
   return (
     <div className="branches">
@@ -26,16 +26,16 @@ export function Branches({ boxes, readOnly }: { readonly boxes: readonly BranchB
           <BranchBar key={box.branch.id} box={box} readOnly={readOnly} />
         ))}
       </ul>
-      <AllBranches count={boxes.length + 1} />
+      <AllBranchesButton count={boxes.length + 1} />
     </div>
   );
 }
 
 /** Describes where a branch forks and how many events it has. */
-const sayBranch = ({ branch, leaves }: BranchBox): string =>
+const describeBranch = ({ branch, leaves }: BranchBarLayout): string =>
   `“${branch.name}” leaves at ${formatTime(leaves)} ms and ends after ${plural(branch.tipEvent, 'event')}.`;
 
-function BranchBar({ box, readOnly }: { readonly box: BranchBox; readonly readOnly: boolean }) {
+function BranchBar({ box, readOnly }: { readonly box: BranchBarLayout; readonly readOnly: boolean }) {
   const { branch, x, width, lane } = box;
   const [renaming, setRenaming] = useState(false);
   const rename = (name: string | null): void => {
@@ -48,7 +48,7 @@ function BranchBar({ box, readOnly }: { readonly box: BranchBox; readonly readOn
         <RenameField name={branch.name} onDone={rename} />
       ) : (
         <>
-          <Tooltip text={`${sayBranch(box)} Press to return to it.`}>
+          <Tooltip text={`${describeBranch(box)} Press to return to it.`}>
             <button
               type="button"
               className="branch-bar"
@@ -91,7 +91,7 @@ function compareWithShown(branch: BranchFrame): void {
 }
 
 /** Button that opens the branch tree. */
-function AllBranches({ count }: { readonly count: number }) {
+function AllBranchesButton({ count }: { readonly count: number }) {
   return (
     <Tooltip text="The tree of branches: walked, named, two of them compared" keys="branches">
       <button type="button" className="branches-rest" onClick={() => openDialog('branches')}>

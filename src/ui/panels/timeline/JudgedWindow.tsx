@@ -1,28 +1,28 @@
 // Highlights the time range of a non-linearizable part of the client history, if one was found, and zooms to it on request.
 import { useEffect, useRef } from 'react';
-import { useJudged, windowIn } from '../../state/judged.ts';
+import { useHistoryCheck, historyWindowFor } from '../../state/judged.ts';
 import { useRunState } from '../../state/run-state.ts';
-import { spanOf } from '../checks/history-words.ts';
-import type { X } from './layout.ts';
-import type { Zoom } from './use-zoom.ts';
+import { operationTimeRange } from '../checks/history-words.ts';
+import type { TimeToPixels } from './layout.ts';
+import type { TimelineZoom } from './use-zoom.ts';
 
-interface JudgedWindowProps {
-  readonly x: X;
+interface NonLinearizableRangeProps {
+  readonly x: TimeToPixels;
   readonly width: number;
-  readonly zoom: Zoom;
+  readonly zoom: TimelineZoom;
 }
 
-export function JudgedWindow({ x, width, zoom }: JudgedWindowProps) {
+export function NonLinearizableRange({ x, width, zoom }: NonLinearizableRangeProps) {
   const run = useRunState((s) => s.run);
-  const judged = useJudged();
-  const window = windowIn(judged, run);
-  const shown = useRef(judged.shows);
-  const span = window === null ? null : spanOf(window);
+  const checkState = useHistoryCheck();
+  const window = historyWindowFor(checkState, run);
+  const shown = useRef(checkState.revealCount);
+  const span = window === null ? null : operationTimeRange(window);
   useEffect(() => {
-    if (shown.current === judged.shows) return;
-    shown.current = judged.shows;
+    if (shown.current === checkState.revealCount) return;
+    shown.current = checkState.revealCount;
     if (span !== null) zoom.to(x(span.from), x(span.until));
-  }, [judged.shows, span, x, zoom]);
+  }, [checkState.revealCount, span, x, zoom]);
   if (span === null) return null;
   const left = Math.max(-4, x(span.from));
   const right = Math.min(width + 4, x(span.until));

@@ -3,10 +3,10 @@ import { formatTime } from '../../../base/units.ts';
 import { seek } from '../../state/actions.ts';
 import { Tooltip } from '../../kit/Tooltip.tsx';
 import { formatCount } from '../../kit/format.ts';
-import { sayMarks, type MarkGroup } from './layout.ts';
-import { MarkShape } from './mark-shapes.tsx';
+import { describeMarkerGroup, type MarkerGroup } from './layout.ts';
+import { MarkerIcon } from './mark-shapes.tsx';
 
-export function Marks({ groups, omitted }: { readonly groups: readonly MarkGroup[]; readonly omitted: number }) {
+export function TimelineMarkers({ groups, omitted }: { readonly groups: readonly MarkerGroup[]; readonly omitted: number }) {
   return (
     <div className="marks">
       {groups.map((group) => (
@@ -17,9 +17,9 @@ export function Marks({ groups, omitted }: { readonly groups: readonly MarkGroup
   );
 }
 
-function MarkButton({ group }: { readonly group: MarkGroup }) {
+function MarkButton({ group }: { readonly group: MarkerGroup }) {
   const { mark, marks, x } = group;
-  const text = `${formatTime(mark.at)} ms · ${sayMarks(group).join('; ')}`;
+  const text = `${formatTime(mark.at)} ms · ${describeMarkerGroup(group).join('; ')}`;
   return (
     <Tooltip text={text}>
       {/* Not in the tab order: the track has keys for stepping between markers, and the text alternative lists them. */}
@@ -31,7 +31,7 @@ function MarkButton({ group }: { readonly group: MarkGroup }) {
         aria-label={text}
         onClick={() => void seek(mark.event + 1)}
       >
-        <MarkShape kind={mark.kind} node={mark.actor} />
+        <MarkerIcon kind={mark.kind} node={mark.actor} />
         {marks.length > 1 && <span className="mark-count">+{marks.length - 1}</span>}
       </button>
     </Tooltip>

@@ -4,13 +4,13 @@ import './timeline.css';
 
 interface RenameFieldProps {
   readonly name: string;
-  readonly of?: 'branch' | 'run';
+  readonly subject?: 'branch' | 'run';
   readonly onDone: (name: string | null) => void;
 }
 
-const MAX_NAME = { branch: 60, run: 200 } as const;
+const MAX_NAME_LENGTH = { branch: 60, run: 200 } as const;
 
-export function RenameField({ name, of = 'branch', onDone }: RenameFieldProps) {
+export function RenameField({ name, subject = 'branch', onDone }: RenameFieldProps) {
   const [text, setText] = useState(name);
   const done = (): void => onDone(text.trim() === '' || text.trim() === name ? null : text.trim());
   const onKey = (event: KeyboardEvent): void => {
@@ -22,9 +22,9 @@ export function RenameField({ name, of = 'branch', onDone }: RenameFieldProps) {
   return (
     <input
       className="branch-rename"
-      aria-label={`New name of the ${of} “${name}”`}
+      aria-label={`New name of the ${subject} “${name}”`}
       value={text}
-      maxLength={MAX_NAME[of]}
+      maxLength={MAX_NAME_LENGTH[subject]}
       ref={(input) => input?.focus()}
       onFocus={(e) => e.currentTarget.select()}
       onChange={(e) => setText(e.target.value)}

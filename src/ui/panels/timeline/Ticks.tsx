@@ -2,36 +2,36 @@
 import { useRef } from 'react';
 import type { ScaleLinear } from 'd3-scale';
 import { formatTick } from '../../../core/view/ticks.ts';
-import { isCovered, type FlagGroup } from './layout.ts';
-import { useBrush } from './use-brush.ts';
+import { isTickCoveredByFlag, type BookmarkFlagGroup } from './layout.ts';
+import { useTimelineBrush } from './use-brush.ts';
 
-const TICK_EVERY_PX = 110;
+const TICK_SPACING_PX = 110;
 /** A label closer than this to the right edge would be clipped. */
 const LABEL_ROOM_PX = 56;
 /** Extra room for the zoom buttons in a zoomed view. */
 const BUTTONS_PX = 76;
 
-interface TicksProps {
+interface TimelineAxisProps {
   readonly x: ScaleLinear<number, number>;
   readonly width: number;
   readonly rem: number;
-  readonly flags: readonly FlagGroup[];
+  readonly flags: readonly BookmarkFlagGroup[];
   readonly zoomed: boolean;
-  readonly onStretch: (left: number, right: number) => void;
+  readonly onSelectRange: (left: number, right: number) => void;
 }
 
-export function Ticks({ x, width, rem, flags, zoomed, onStretch }: TicksProps) {
+export function TimelineAxis({ x, width, rem, flags, zoomed, onSelectRange }: TimelineAxisProps) {
   const group = useRef<SVGGElement>(null);
-  useBrush(group, width, rem, onStretch);
+  useTimelineBrush(group, width, rem, onSelectRange);
   const scale = rem / 16;
-  const ticks = x.ticks(Math.max(2, Math.round(width / (TICK_EVERY_PX * scale))));
+  const ticks = x.ticks(Math.max(2, Math.round(width / (TICK_SPACING_PX * scale))));
   const room = (LABEL_ROOM_PX + (zoomed ? BUTTONS_PX : 0)) * scale;
-  const every = ticks.length > 1 ? ticks[1]! - ticks[0]! : 1_000_000;
+  const interval = ticks.length > 1 ? ticks[1]! - ticks[0]! : 1_000_000;
   return (
     <div className="ticks" aria-hidden>
       {ticks.map((at) => (
-        <span key={at} className="tick" data-covered={isCovered(x(at), flags, scale) || undefined} style={{ left: x(at) }}>
-          {x(at) < width - room && formatTick(at, every)}
+        <span key={at} className="tick" data-covered={isTickCoveredByFlag(x(at), flags, scale) || undefined} style={{ left: x(at) }}>
+          {x(at) < width - room && formatTick(at, interval)}
         </span>
       ))}
       <svg className="ticks-brush">

@@ -2,80 +2,80 @@
 // static parts, limited to what the width can show; a painter moves the playhead.
 import { useEffect, useMemo, useRef } from 'react';
 import { scaleLinear } from 'd3-scale';
-import { bookmarksOnWay } from '../../state/bookmarks-on-way.ts';
+import { bookmarksOnPath } from '../../state/bookmarks-on-way.ts';
 import { virtualNow } from '../../state/frame-source.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { RunFrame } from '../../../runtime/host/protocol.ts';
 import { BookmarkFlags } from './BookmarkFlags.tsx';
-import { Branches } from './Branches.tsx';
-import { MAX_LANES, layoutBranches, layoutFlags, layoutMarks, layoutLeaderSpans, trackEnd } from './layout.ts';
-import { JudgedWindow } from './JudgedWindow.tsx';
-import { Marks } from './Marks.tsx';
-import { TextTwin } from './TextTwin.tsx';
-import { Ticks } from './Ticks.tsx';
-import { headWithin, Track } from './Track.tsx';
-import { useZoom, type Zoom } from './use-zoom.ts';
-import { useWidth } from '../../kit/use-width.ts';
+import { BranchBars } from './Branches.tsx';
+import { MAX_BRANCH_LANES, layoutBranches, layoutBookmarkFlags, layoutMarkers, layoutLeaderSpans, timelineEndTime } from './layout.ts';
+import { NonLinearizableRange } from './JudgedWindow.tsx';
+import { TimelineMarkers } from './Marks.tsx';
+import { TimelineTextAlternative } from './TextTwin.tsx';
+import { TimelineAxis } from './Ticks.tsx';
+import { visiblePlayheadX, TimelineTrack } from './Track.tsx';
+import { useTimelineZoom, type TimelineZoom } from './use-zoom.ts';
+import { useElementMetrics } from '../../kit/use-width.ts';
 import { ZoomButtons } from './ZoomButtons.tsx';
 import './timeline.css';
 
 export function Timeline() {
   const run = useRunState((s) => s.run);
   const box = useRef<HTMLDivElement>(null);
-  const { width, rem } = useWidth(box);
-  const zoom = useZoom(box, width);
+  const { width, rem } = useElementMetrics(box);
+  const zoom = useTimelineZoom(box, width);
   const headRef = useRef<() => number | undefined>(() => undefined);
   return (
     <section className="timeline" aria-label="Time track" data-zoomed={zoom.zoomed || undefined}>
       <div className="timeline-clip">
         <div ref={box} className="timeline-box" style={{ '--lanes': run === null ? 0 : lanesOf(run) }}>
-          {run !== null && width > 0 && <Picture run={run} width={width} rem={rem} zoom={zoom} headRef={headRef} />}
+          {run !== null && width > 0 && <TimelineContent run={run} width={width} rem={rem} zoom={zoom} headRef={headRef} />}
         </div>
       </div>
-      <ZoomButtons zoom={zoom} head={() => headRef.current()} />
-      {run !== null && <TextTwin run={run} />}
+      <ZoomButtons zoom={zoom} getPlayheadX={() => headRef.current()} />
+      {run !== null && <TimelineTextAlternative run={run} />}
     </section>
   );
 }
 
 /** Number of branch lanes to reserve. Depends only on the branch count, so that the page does not shift while the view moves. */
-const lanesOf = (run: RunFrame): number => Math.min(MAX_LANES, run.branches.filter((b) => !b.current).length);
+const lanesOf = (run: RunFrame): number => Math.min(MAX_BRANCH_LANES, run.branches.filter((b) => !b.current).length);
 
 /** Width reserved for the "All branches" button at the right end of the lanes. */
 const ALL_BRANCHES_PX = 100;
 
-interface PictureProps {
+interface TimelineContentProps {
   readonly run: RunFrame;
   readonly width: number;
   readonly rem: number;
-  readonly zoom: Zoom;
+  readonly zoom: TimelineZoom;
   /** Receives a function that returns the playhead position, which the zoom buttons use as their center. */
   readonly headRef: { current: () => number | undefined };
 }
 
-function Picture({ run, width, rem, zoom, headRef }: PictureProps) {
+function TimelineContent({ run, width, rem, zoom, headRef }: TimelineContentProps) {
   const scale = rem / 16;
   const last = run.branches.reduce((latest, b) => Math.max(latest, b.tipAt), run.tipAt);
   // Between events the playhead is already moving toward the next one. If no event is due, time may have passed since the last.
-  const end = useRunState((s) => trackEnd(Math.max(last, s.live ? (s.frame?.nextAt ?? virtualNow()) : 0)));
-  const whole = useMemo(() => scaleLinear([0, end], [0, width]), [end, width]);
-  const x = useMemo(() => zoom.transform.rescaleX(whole), [zoom.transform, whole]);
+  const end = useRunState((s) => timelineEndTime(Math.max(last, s.live ? (s.frame?.nextAt ?? virtualNow()) : 0)));
+  const fullScale = useMemo(() => scaleLinear([0, end], [0, width]), [end, width]);
+  const x = useMemo(() => zoom.transform.rescaleX(fullScale), [zoom.transform, fullScale]);
   useFollow(zoom.reveal, x, width);
   useEffect(() => {
-    headRef.current = () => headWithin(x, width);
+    headRef.current = () => visiblePlayheadX(x, width);
   }, [headRef, x, width]);
-  const marks = useMemo(() => layoutMarks(run.marks, x, width, scale), [run.marks, x, width, scale]);
+  const marks = useMemo(() => layoutMarkers(run.marks, x, width, scale), [run.marks, x, width, scale]);
   const leaderSpans = useMemo(() => layoutLeaderSpans(run.leaderSpans, run.tipAt, x, width), [run.leaderSpans, run.tipAt, x, width]);
   const branches = useMemo(() => layoutBranches(run.branches, x, width - ALL_BRANCHES_PX * scale, scale), [run.branches, x, width, scale]);
-  const flags = useMemo(() => layoutFlags(bookmarksOnWay(run), x, width, scale), [run, x, width, scale]);
+  const flags = useMemo(() => layoutBookmarkFlags(bookmarksOnPath(run), x, width, scale), [run, x, width, scale]);
   return (
     <>
-      <Marks groups={marks} omitted={run.marksOmitted} />
-      <Track x={x} width={width} leaderSpans={leaderSpans} tipX={x(run.tipAt)} zoom={zoom} />
-      <JudgedWindow x={x} width={width} zoom={zoom} />
-      <Ticks x={x} width={width} rem={rem} flags={flags} zoomed={zoom.zoomed} onStretch={zoom.to} />
+      <TimelineMarkers groups={marks} omitted={run.marksOmitted} />
+      <TimelineTrack x={x} width={width} leaderSpans={leaderSpans} tipX={x(run.tipAt)} zoom={zoom} />
+      <NonLinearizableRange x={x} width={width} zoom={zoom} />
+      <TimelineAxis x={x} width={width} rem={rem} flags={flags} zoomed={zoom.zoomed} onSelectRange={zoom.to} />
       <BookmarkFlags groups={flags} />
-      <Branches boxes={branches} readOnly={run.readOnly} />
+      <BranchBars boxes={branches} readOnly={run.readOnly} />
     </>
   );
 }

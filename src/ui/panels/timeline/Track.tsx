@@ -3,30 +3,30 @@ import { formatTime } from '../../../base/units.ts';
 import { plural } from '../../../base/words.ts';
 import { useLayoutEffect, useRef, useState, type KeyboardEvent, type PointerEvent } from 'react';
 import type { ScaleLinear } from 'd3-scale';
-import { seekTime, step, stepBack, toTip, seek } from '../../state/actions.ts';
+import { seekTime, step, stepBack, seekToTip, seek } from '../../state/actions.ts';
 import { onPaint, virtualNow } from '../../state/frame-source.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { formatCount } from '../../kit/format.ts';
-import type { LeaderBox } from './layout.ts';
-import { ZOOM_STEP, type Zoom } from './use-zoom.ts';
+import type { LeaderSpanBox } from './layout.ts';
+import { TIMELINE_ZOOM_STEP, type TimelineZoom } from './use-zoom.ts';
 
 type Scale = ScaleLinear<number, number>;
 
-interface TrackProps {
+interface TimelineTrackProps {
   readonly x: Scale;
   readonly width: number;
-  readonly leaderSpans: readonly LeaderBox[];
+  readonly leaderSpans: readonly LeaderSpanBox[];
   /** X coordinate of the branch's tip. */
   readonly tipX: number;
-  readonly zoom: Zoom;
+  readonly zoom: TimelineZoom;
 }
 
-export function Track({ x, width, leaderSpans, tipX, zoom }: TrackProps) {
+export function TimelineTrack({ x, width, leaderSpans, tipX, zoom }: TimelineTrackProps) {
   const slider = useRef<HTMLDivElement>(null);
-  const pointed = useRef<HTMLDivElement>(null);
+  const hoverLabel = useRef<HTMLDivElement>(null);
   const end = Math.max(0, Math.min(width, tipX));
   usePlayhead(slider, x, width, end);
-  const scrub = useScrub(slider, pointed, x, tipX);
+  const scrub = useScrub(slider, hoverLabel, x, tipX);
   return (
     <div
       ref={slider}
@@ -60,7 +60,7 @@ export function Track({ x, width, leaderSpans, tipX, zoom }: TrackProps) {
         <span className="track-knob" />
       </div>
       {/* Updated only by the pointer handler. */}
-      <div ref={pointed} className="track-pointed mono" aria-hidden />
+      <div ref={hoverLabel} className="track-pointed mono" aria-hidden />
       <span id="track-keys" className="unseen">
         Arrows step one event, Page Up and Page Down go from mark to mark, Home and End to the start and to now. Plus and minus zoom, 0
         shows the whole run.
@@ -72,9 +72,9 @@ export function Track({ x, width, leaderSpans, tipX, zoom }: TrackProps) {
 /** ARIA values are frozen during playback, because a screen reader would announce every change. */
 function useSliderValues() {
   const now = useRunState(({ playing, frame, run }) => (playing ? '' : [frame?.event ?? 0, run?.tipEvent ?? 0, frame?.at ?? 0].join(' ')));
-  const [told, setTold] = useState('0 0 0');
-  if (now !== '' && now !== told) setTold(now);
-  const [event = 0, tip = 0, at = 0] = told.split(' ').map(Number);
+  const [reported, setReported] = useState('0 0 0');
+  if (now !== '' && now !== reported) setReported(now);
+  const [event = 0, tip = 0, at = 0] = reported.split(' ').map(Number);
   const last = Math.max(tip, event);
   return {
     'aria-valuemin': 0,
@@ -103,30 +103,30 @@ function usePlayhead(slider: { readonly current: HTMLDivElement | null }, x: Sca
   );
 }
 
-type Painted = 'transform' | 'visibility' | 'width' | 'right';
+type PaintedProperty = 'transform' | 'visibility' | 'width' | 'right';
 
 // Skips unchanged values to avoid a reflow.
-function paint(track: HTMLElement, part: string, style: Partial<Record<Painted, string>>): void {
+function paint(track: HTMLElement, part: string, style: Partial<Record<PaintedProperty, string>>): void {
   const of = track.querySelector<HTMLElement>(part)?.style;
   if (of === undefined) return;
-  for (const [name, value] of Object.entries(style) as [Painted, string][]) if (of[name] !== value) of[name] = value;
+  for (const [name, value] of Object.entries(style) as [PaintedProperty, string][]) if (of[name] !== value) of[name] = value;
 }
 
 /** Clicking or dragging seeks to the pointer, and the latest position wins. Hovering shows the time. */
 function useScrub(
   slider: { readonly current: HTMLDivElement | null },
-  pointed: { readonly current: HTMLDivElement | null },
+  hoverLabel: { readonly current: HTMLDivElement | null },
   x: Scale,
   tipX: number,
 ) {
-  const placeOf = (event: PointerEvent): number => event.clientX - (slider.current?.getBoundingClientRect().left ?? 0);
-  const go = (event: PointerEvent): void => {
-    const at = placeOf(event);
-    if (at >= tipX) void toTip();
+  const pointerX = (event: PointerEvent): number => event.clientX - (slider.current?.getBoundingClientRect().left ?? 0);
+  const seekToPointer = (event: PointerEvent): void => {
+    const at = pointerX(event);
+    if (at >= tipX) void seekToTip();
     else void seekTime(Math.max(0, x.invert(at)));
   };
-  const point = (at: number | null): void => {
-    const label = pointed.current;
+  const showHoverTime = (at: number | null): void => {
+    const label = hoverLabel.current;
     if (label === null) return;
     label.style.visibility = at === null || at > tipX ? 'hidden' : 'visible';
     if (at === null) return;
@@ -139,51 +139,51 @@ function useScrub(
     onPointerDown: (event: PointerEvent<HTMLDivElement>) => {
       if (event.button !== 0) return;
       event.currentTarget.setPointerCapture(event.pointerId);
-      go(event);
+      seekToPointer(event);
     },
     onPointerMove: (event: PointerEvent<HTMLDivElement>) => {
-      point(placeOf(event));
-      if (event.currentTarget.hasPointerCapture(event.pointerId)) go(event);
+      showHoverTime(pointerX(event));
+      if (event.currentTarget.hasPointerCapture(event.pointerId)) seekToPointer(event);
     },
-    onPointerLeave: () => point(null),
+    onPointerLeave: () => showHoverTime(null),
   };
 }
 
-function onKey(event: KeyboardEvent, zoom: Zoom, x: Scale, width: number): void {
+function onKey(event: KeyboardEvent, zoom: TimelineZoom, x: Scale, width: number): void {
   if (event.ctrlKey || event.metaKey || event.altKey) return;
-  const act = KEY_ACTS[event.key] ?? zoomAct(event.key, zoom, x, width);
-  if (act === undefined) return;
+  const action = KEY_ACTIONS[event.key] ?? zoomActionFor(event.key, zoom, x, width);
+  if (action === undefined) return;
   event.preventDefault();
-  act();
+  action();
 }
 
 /** X coordinate of the playhead, or undefined if it is out of view. */
-export function headWithin(x: Scale, width: number): number | undefined {
+export function visiblePlayheadX(x: Scale, width: number): number | undefined {
   const head = x(virtualNow());
   return head >= 0 && head <= width ? head : undefined;
 }
 
 /** Zooms around the playhead if it is visible. */
-function zoomAct(key: string, zoom: Zoom, x: Scale, width: number): (() => void) | undefined {
-  const about = headWithin(x, width);
-  if (key === '+' || key === '=') return () => zoom.by(ZOOM_STEP, about);
-  if (key === '-') return () => zoom.by(1 / ZOOM_STEP, about);
+function zoomActionFor(key: string, zoom: TimelineZoom, x: Scale, width: number): (() => void) | undefined {
+  const center = visiblePlayheadX(x, width);
+  if (key === '+' || key === '=') return () => zoom.by(TIMELINE_ZOOM_STEP, center);
+  if (key === '-') return () => zoom.by(1 / TIMELINE_ZOOM_STEP, center);
   return key === '0' ? zoom.reset : undefined;
 }
 
-const KEY_ACTS: Readonly<Record<string, () => void>> = {
+const KEY_ACTIONS: Readonly<Record<string, () => void>> = {
   ArrowRight: () => void step('event', 1),
   ArrowUp: () => void step('event', 1),
   ArrowLeft: () => void stepBack(),
   ArrowDown: () => void stepBack(),
-  PageUp: () => void toMark(1),
-  PageDown: () => void toMark(-1),
+  PageUp: () => void seekToMarker(1),
+  PageDown: () => void seekToMarker(-1),
   Home: () => void seek(0),
-  End: () => void toTip(),
+  End: () => void seekToTip(),
 };
 
 /** Seeks to the next or previous marker. */
-function toMark(direction: 1 | -1): void {
+function seekToMarker(direction: 1 | -1): void {
   const { run, frame } = useRunState.getState();
   if (run === null || frame === null) return;
   const here = frame.event - 1;

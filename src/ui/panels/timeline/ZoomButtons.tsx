@@ -1,37 +1,37 @@
 // Timeline zoom buttons, for users without a mouse wheel.
 import { Maximize2, ZoomIn, ZoomOut } from 'lucide-react';
 import { IconButton } from '../../kit/Button.tsx';
-import { ZOOM_STEP, type Zoom } from './use-zoom.ts';
+import { TIMELINE_ZOOM_STEP, type TimelineZoom } from './use-zoom.ts';
 
 interface ZoomButtonsProps {
-  readonly zoom: Zoom;
+  readonly zoom: TimelineZoom;
   /** Returns the playhead's x coordinate, or undefined if it is out of view. */
-  readonly head: () => number | undefined;
+  readonly getPlayheadX: () => number | undefined;
 }
 
-export function ZoomButtons({ zoom, head }: ZoomButtonsProps) {
+export function ZoomButtons({ zoom, getPlayheadX }: ZoomButtonsProps) {
   return (
     <div className="timeline-zoom" role="group" aria-label="Zoom of the time track">
       <IconButton
         icon={ZoomOut}
-        look="quiet"
+        variant="quiet"
         size="sm"
         label="Farther"
         tooltip="Show a longer stretch of time"
         disabled={!zoom.zoomed}
-        onClick={() => zoom.by(1 / ZOOM_STEP, head())}
+        onClick={() => zoom.by(1 / TIMELINE_ZOOM_STEP, getPlayheadX())}
       />
       <IconButton
         icon={ZoomIn}
-        look="quiet"
+        variant="quiet"
         size="sm"
         label="Closer"
         tooltip="Show a shorter stretch; or draw one along the times"
-        onClick={() => zoom.by(ZOOM_STEP, head())}
+        onClick={() => zoom.by(TIMELINE_ZOOM_STEP, getPlayheadX())}
       />
       <IconButton
         icon={Maximize2}
-        look="quiet"
+        variant="quiet"
         size="sm"
         label="Whole run"
         tooltip="Show the whole run"

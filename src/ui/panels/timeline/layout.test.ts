@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { TimelineMark } from '../../../core/narration/described.ts';
+import type { TimelineMarker } from '../../../core/narration/described.ts';
 import type { BranchFrame, LeaderSpan } from '../../../runtime/host/protocol.ts';
 import { formatTick } from '../../../core/view/ticks.ts';
-import { layoutBranches, layoutMarks, layoutLeaderSpans, leavesAt, sayMarks, trackEnd } from './layout.ts';
-import { sayLeaderSpans } from './TextTwin.tsx';
+import { layoutBranches, layoutMarkers, layoutLeaderSpans, findDivergenceTime, describeMarkerGroup, timelineEndTime } from './layout.ts';
+import { describeLeaderSpans } from './TextTwin.tsx';
 
 /** 1 px per millisecond. */
 const x = (at: number): number => at / 1000;
@@ -11,11 +11,11 @@ const WIDTH = 1000;
 
 describe('the end of the track', () => {
   it('leaves room to grow, and moves in steps', () => {
-    expect(trackEnd(0)).toBe(500_000);
-    expect(trackEnd(400_000)).toBe(500_000);
-    expect(trackEnd(500_000)).toBe(640_000);
-    expect(trackEnd(600_000)).toBe(640_000);
-    expect(trackEnd(9_900_000)).toBe(12_500_000);
+    expect(timelineEndTime(0)).toBe(500_000);
+    expect(timelineEndTime(400_000)).toBe(500_000);
+    expect(timelineEndTime(500_000)).toBe(640_000);
+    expect(timelineEndTime(600_000)).toBe(640_000);
+    expect(timelineEndTime(9_900_000)).toBe(12_500_000);
   });
 });
 
@@ -45,7 +45,7 @@ describe('leader spans', () => {
 });
 
 describe('markers', () => {
-  const mark = (at: number, kind: TimelineMark['kind'], event = at): TimelineMark => ({
+  const mark = (at: number, kind: TimelineMarker['kind'], event = at): TimelineMarker => ({
     at,
     event,
     kind,
@@ -53,7 +53,7 @@ describe('markers', () => {
     text: `${kind} at ${at}.`,
   });
   it('merge when they overlap, showing the most important one', () => {
-    const groups = layoutMarks([mark(100_000, 'lost'), mark(104_000, 'crash'), mark(200_000, 'election')], x, WIDTH);
+    const groups = layoutMarkers([mark(100_000, 'lost'), mark(104_000, 'crash'), mark(200_000, 'election')], x, WIDTH);
     expect(groups.map((g) => [g.x, g.mark.kind, g.marks.length])).toEqual([
       [104, 'crash', 2],
       [200, 'election', 1],
@@ -61,14 +61,14 @@ describe('markers', () => {
   });
   it('are limited to the number that fit the width', () => {
     const crowd = Array.from({ length: 20_000 }, (_, i) => mark(i * 50, 'lost'));
-    const groups = layoutMarks(crowd, x, WIDTH);
+    const groups = layoutMarkers(crowd, x, WIDTH);
     expect(groups.length).toBeLessThanOrEqual(WIDTH / 17);
     expect(groups.reduce((sum, g) => sum + g.marks.length, 0)).toBe(20_000);
-    expect(sayMarks(groups[0]!)).toHaveLength(6);
-    expect(sayMarks(groups[0]!).at(-1)).toMatch(/^and \d+ more$/);
+    expect(describeMarkerGroup(groups[0]!)).toHaveLength(6);
+    expect(describeMarkerGroup(groups[0]!).at(-1)).toMatch(/^and \d+ more$/);
   });
   it('outside the view are not drawn', () => {
-    expect(layoutMarks([mark(5_000_000, 'crash')], x, WIDTH)).toEqual([]);
+    expect(layoutMarkers([mark(5_000_000, 'crash')], x, WIDTH)).toEqual([]);
   });
 });
 
@@ -106,7 +106,7 @@ describe('branches', () => {
       { ...branch(3, 400_000, 500_000), parent: 1 },
       { ...branch(4, 450_000, 500_000), parent: 3 },
     ];
-    expect(all.filter((b) => !b.current).map((b) => [b.id, leavesAt(all, b)])).toEqual([
+    expect(all.filter((b) => !b.current).map((b) => [b.id, findDivergenceTime(all, b)])).toEqual([
       [0, 200_000],
       [2, 200_000],
       [3, 400_000],
@@ -128,8 +128,8 @@ describe('timeline text', () => {
     expect(formatTick(1_250, 50)).toBe('1.250 ms');
   });
   it('describes the leaders', () => {
-    expect(sayLeaderSpans({ leaderSpans: [] })).toBe('Nobody has led so far.');
-    expect(sayLeaderSpans({ leaderSpans: [{ from: 1000, to: null, node: 3, ballot: '1.n3' }] })).toBe(
+    expect(describeLeaderSpans({ leaderSpans: [] })).toBe('Nobody has led so far.');
+    expect(describeLeaderSpans({ leaderSpans: [{ from: 1000, to: null, node: 3, ballot: '1.n3' }] })).toBe(
       'n3 led in ballot 1.n3 from 1.000 ms and still leads.',
     );
   });

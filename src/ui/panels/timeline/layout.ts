@@ -1,23 +1,23 @@
 // Pure timeline layout: leader spans, non-overlapping markers and branch lanes.
 import type { Micros } from '../../../base/units.ts';
-import type { TimelineMark } from '../../../core/narration/described.ts';
-import { ballotName } from '../../../core/view/words.ts';
+import type { TimelineMarker } from '../../../core/narration/described.ts';
+import { formatBallotOrTerm } from '../../../core/view/words.ts';
 import type { BookmarkFrame, BranchFrame, LeaderSpan } from '../../../runtime/host/protocol.ts';
-import { MARK_KINDS } from '../../../core/view/mark-signs.ts';
+import { MARKER_KINDS } from '../../../core/view/mark-signs.ts';
 
-export type X = (at: Micros) => number;
+export type TimeToPixels = (at: Micros) => number;
 
 /** The track's end is rounded up to one of these steps, so that the scale does not creep during playback. */
-const NICE = [1, 1.25, 1.6, 2, 2.5, 3.2, 4, 5, 6.4, 8, 10] as const;
-const SHORTEST_TRACK: Micros = 500_000;
+const NICE_STEPS = [1, 1.25, 1.6, 2, 2.5, 3.2, 4, 5, 6.4, 8, 10] as const;
+const MIN_TRACK_MICROS: Micros = 500_000;
 
-export function trackEnd(tip: Micros): Micros {
-  const least = Math.max(SHORTEST_TRACK, tip * 1.015);
-  const decade = 10 ** Math.floor(Math.log10(least));
-  return decade * NICE.find((n) => n * decade >= least)!;
+export function timelineEndTime(tip: Micros): Micros {
+  const minimum = Math.max(MIN_TRACK_MICROS, tip * 1.015);
+  const decade = 10 ** Math.floor(Math.log10(minimum));
+  return decade * NICE_STEPS.find((n) => n * decade >= minimum)!;
 }
 
-export interface LeaderBox {
+export interface LeaderSpanBox {
   readonly from: Micros;
   /** Whether the leadership is ongoing, and so extends to the end of the run. */
   readonly open: boolean;
@@ -33,32 +33,37 @@ const LABEL_LONG_PX = 96;
 const LABEL_SHORT_PX = 24;
 
 /** Lays out leadership periods, clipped to [0, width]. Finished periods narrower than a pixel are omitted. */
-export function layoutLeaderSpans(leaderSpans: readonly LeaderSpan[], tip: Micros, x: X, width: number): readonly LeaderBox[] {
-  const boxes: LeaderBox[] = [];
+export function layoutLeaderSpans(
+  leaderSpans: readonly LeaderSpan[],
+  tip: Micros,
+  x: TimeToPixels,
+  width: number,
+): readonly LeaderSpanBox[] {
+  const boxes: LeaderSpanBox[] = [];
   for (const { from, to, node, ballot } of leaderSpans) {
     const left = Math.max(0, x(from));
     const right = Math.min(width, x(Math.min(to ?? tip, tip)));
     if ((right - left < 1 && to !== null) || left >= width) continue;
     const room = right - left;
     const label = room >= LABEL_LONG_PX ? `n${node} leads ${ballot}` : room >= LABEL_SHORT_PX ? `n${node}` : '';
-    boxes.push({ from, open: to === null, x: left, width: room, node, label, title: `n${node} leads in ${ballotName(ballot)}` });
+    boxes.push({ from, open: to === null, x: left, width: room, node, label, title: `n${node} leads in ${formatBallotOrTerm(ballot)}` });
   }
   return boxes;
 }
 
-export interface MarkGroup {
+export interface MarkerGroup {
   readonly x: number;
   /** The most important marker, which represents the group. */
-  readonly mark: TimelineMark;
-  readonly marks: readonly TimelineMark[];
+  readonly mark: TimelineMarker;
+  readonly marks: readonly TimelineMarker[];
 }
 
 const MARK_GAP_PX = 17;
 const COUNTED_GAP_PX = 40;
 
 /** Positions markers, merging those that would overlap into one group. */
-export function layoutMarks(marks: readonly TimelineMark[], x: X, width: number, scale = 1): readonly MarkGroup[] {
-  const groups: { x: number; mark: TimelineMark; marks: TimelineMark[] }[] = [];
+export function layoutMarkers(marks: readonly TimelineMarker[], x: TimeToPixels, width: number, scale = 1): readonly MarkerGroup[] {
+  const groups: { x: number; mark: TimelineMarker; marks: TimelineMarker[] }[] = [];
   for (const mark of marks) {
     const at = x(mark.at);
     if (at < -MARK_GAP_PX || at > width + MARK_GAP_PX) continue;
@@ -74,9 +79,9 @@ export function layoutMarks(marks: readonly TimelineMark[], x: X, width: number,
   return groups;
 }
 
-const rank = (mark: TimelineMark): number => MARK_KINDS.indexOf(mark.kind);
+const rank = (mark: TimelineMarker): number => MARKER_KINDS.indexOf(mark.kind);
 
-export interface FlagGroup {
+export interface BookmarkFlagGroup {
   readonly x: number;
   readonly bookmarks: readonly BookmarkFrame[];
 }
@@ -84,7 +89,12 @@ export interface FlagGroup {
 const FLAG_GAP_PX = 11;
 
 /** Positions bookmarks, merging those that would overlap into one group. */
-export function layoutFlags(bookmarks: readonly BookmarkFrame[], x: X, width: number, scale = 1): readonly FlagGroup[] {
+export function layoutBookmarkFlags(
+  bookmarks: readonly BookmarkFrame[],
+  x: TimeToPixels,
+  width: number,
+  scale = 1,
+): readonly BookmarkFlagGroup[] {
   const groups: { x: number; bookmarks: BookmarkFrame[] }[] = [];
   for (const b of bookmarks) {
     const at = x(b.at);
@@ -97,18 +107,18 @@ export function layoutFlags(bookmarks: readonly BookmarkFrame[], x: X, width: nu
 }
 
 /** Whether a bookmark flag overlaps the time label at `left`. */
-export const isCovered = (left: number, flags: readonly FlagGroup[], scale: number): boolean =>
-  flags.some((f) => f.x > left - 3 * scale && f.x < left + TIME_PX * scale);
-const TIME_PX = 52;
+export const isTickCoveredByFlag = (left: number, flags: readonly BookmarkFlagGroup[], scale: number): boolean =>
+  flags.some((f) => f.x > left - 3 * scale && f.x < left + TICK_LABEL_PX * scale);
+const TICK_LABEL_PX = 52;
 
 /** The texts of a group's first few markers, plus a count of the rest. */
-export function sayMarks(group: MarkGroup): readonly string[] {
-  const SHOWN = 5;
-  const texts = group.marks.slice(0, SHOWN).map((m) => m.text);
-  return group.marks.length > SHOWN ? [...texts, `and ${group.marks.length - SHOWN} more`] : texts;
+export function describeMarkerGroup(group: MarkerGroup): readonly string[] {
+  const MAX_SHOWN = 5;
+  const texts = group.marks.slice(0, MAX_SHOWN).map((m) => m.text);
+  return group.marks.length > MAX_SHOWN ? [...texts, `and ${group.marks.length - MAX_SHOWN} more`] : texts;
 }
 
-export interface BranchBox {
+export interface BranchBarLayout {
   readonly branch: BranchFrame;
   readonly leaves: Micros;
   readonly x: number;
@@ -117,17 +127,17 @@ export interface BranchBox {
 }
 
 /** Maximum branch lanes drawn. Further branches appear only in the branch list. */
-export const MAX_LANES = 3;
+export const MAX_BRANCH_LANES = 3;
 const BRANCH_LABEL_PX = 150;
 const BRANCH_MIN_PX = 14;
 const BRANCH_GAP_PX = 12;
 
 /** The time at which a branch diverges from the current branch. */
-export function leavesAt(branches: readonly BranchFrame[], branch: BranchFrame): Micros {
+export function findDivergenceTime(branches: readonly BranchFrame[], branch: BranchFrame): Micros {
   const current = branches.find((b) => b.current);
   if (current === undefined) return branch.forkAt;
-  const theirs = lineOf(branches, branch);
-  const ours = lineOf(branches, current);
+  const theirs = ancestryOf(branches, branch);
+  const ours = ancestryOf(branches, current);
   const common = theirs.findLastIndex((b, i) => b.id === ours[i]?.id);
   // Take each side's fork from the last common ancestor. If one branch is that ancestor, only the other has a fork.
   const forks = [theirs[common + 1], ours[common + 1]].filter((b) => b !== undefined).map((b) => b.forkAt);
@@ -135,7 +145,7 @@ export function leavesAt(branches: readonly BranchFrame[], branch: BranchFrame):
 }
 
 /** A branch and its ancestors, root first. */
-function lineOf(branches: readonly BranchFrame[], branch: BranchFrame): readonly BranchFrame[] {
+function ancestryOf(branches: readonly BranchFrame[], branch: BranchFrame): readonly BranchFrame[] {
   const line = [branch];
   while (line.length <= branches.length) {
     const parent = branches.find((b) => b.id === line[0]!.parent);
@@ -146,16 +156,16 @@ function lineOf(branches: readonly BranchFrame[], branch: BranchFrame): readonly
 }
 
 /** Assigns all branches except the current one to non-overlapping lanes. Each bar starts where it diverges from the current branch. */
-export function layoutBranches(branches: readonly BranchFrame[], x: X, width: number, scale = 1): readonly BranchBox[] {
+export function layoutBranches(branches: readonly BranchFrame[], x: TimeToPixels, width: number, scale = 1): readonly BranchBarLayout[] {
   const laneEnds: number[] = [];
-  const boxes: BranchBox[] = [];
+  const boxes: BranchBarLayout[] = [];
   const room = BRANCH_LABEL_PX * scale;
-  const others = branches.filter((b) => !b.current).map((branch) => ({ branch, leaves: leavesAt(branches, branch) }));
+  const others = branches.filter((b) => !b.current).map((branch) => ({ branch, leaves: findDivergenceTime(branches, branch) }));
   for (const { branch, leaves } of others.sort((a, b) => a.leaves - b.leaves || a.branch.id - b.branch.id)) {
     const left = Math.min(Math.max(0, x(leaves)), Math.max(0, width - room));
-    const least = left + BRANCH_MIN_PX * scale;
+    const minimum = left + BRANCH_MIN_PX * scale;
     // The name follows the bar, so shorten a long bar to leave room for it.
-    const right = Math.max(least, Math.min(Math.max(least, width - room), x(branch.tipAt)));
+    const right = Math.max(minimum, Math.min(Math.max(minimum, width - room), x(branch.tipAt)));
     const free = laneEnds.findIndex((end) => end <= left);
     const lane = free === -1 ? laneEnds.length : free;
     laneEnds[lane] = right + room + BRANCH_GAP_PX;

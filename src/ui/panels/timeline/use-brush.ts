@@ -4,10 +4,10 @@ import { brushX } from 'd3-brush';
 import { select } from 'd3-selection';
 
 /** A shorter drag counts as a click. */
-const LEAST_PX = 6;
+const MIN_DRAG_PX = 6;
 
 /** Calls `to(left, right)` with the selected range in pixels. d3 owns the element's children. */
-export function useBrush(
+export function useTimelineBrush(
   ref: RefObject<SVGGElement | null>,
   width: number,
   height: number,
@@ -29,7 +29,7 @@ export function useBrush(
         if (event.selection === null) return;
         const [left, right] = event.selection;
         target.call(brush.clear);
-        if (right - left >= LEAST_PX) zoomTo.current(left, right);
+        if (right - left >= MIN_DRAG_PX) zoomTo.current(left, right);
       });
     const target = select<SVGGElement, unknown>(group);
     target.call(brush);

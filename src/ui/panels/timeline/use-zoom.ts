@@ -5,25 +5,25 @@ import { select } from 'd3-selection';
 import { zoom as makeZoom, zoomIdentity, type ZoomBehavior, type ZoomTransform } from 'd3-zoom';
 
 const MAX_ZOOM = 4000;
-export const ZOOM_STEP = 2;
+export const TIMELINE_ZOOM_STEP = 2;
 /** Position of the playhead after the view scrolls to reveal it, as a fraction of the width. */
-const TURNED_TO = 0.15;
+const REVEAL_POSITION = 0.15;
 
-export interface Zoom {
+export interface TimelineZoom {
   readonly transform: ZoomTransform;
   readonly zoomed: boolean;
   readonly reset: () => void;
   /** Zooms by a factor around an x coordinate, which defaults to the middle. */
-  readonly by: (factor: number, about?: number) => void;
+  readonly by: (factor: number, centerX?: number) => void;
   /** Zooms to a pixel range of the current view. */
   readonly to: (left: number, right: number) => void;
   /** Scrolls the x coordinate into view. */
   readonly reveal: (x: number) => void;
 }
 
-export function useZoom(ref: RefObject<HTMLDivElement | null>, width: number): Zoom {
+export function useTimelineZoom(ref: RefObject<HTMLDivElement | null>, width: number): TimelineZoom {
   const [transform, setTransform] = useState<ZoomTransform>(zoomIdentity);
-  const behaviour = useRef<ZoomBehavior<HTMLDivElement, unknown> | null>(null);
+  const behavior = useRef<ZoomBehavior<HTMLDivElement, unknown> | null>(null);
   const lastWidth = useRef(0);
   useEffect(() => {
     const element = ref.current;
@@ -52,23 +52,23 @@ export function useZoom(ref: RefObject<HTMLDivElement | null>, width: number): Z
       zoom.translateBy(target, -(event.deltaX !== 0 ? event.deltaX : event.deltaY) / element.__zoom.k, 0);
     };
     element.addEventListener('wheel', pan, { passive: false });
-    behaviour.current = zoom;
+    behavior.current = zoom;
     return () => {
       target.on('.zoom', null);
       element.removeEventListener('wheel', pan);
-      behaviour.current = null;
+      behavior.current = null;
     };
   }, [ref, width]);
   const apply = useCallback(
-    (act: (zoom: ZoomBehavior<HTMLDivElement, unknown>, element: HTMLDivElement) => void) => {
-      if (behaviour.current !== null && ref.current !== null) act(behaviour.current, ref.current);
+    (action: (zoom: ZoomBehavior<HTMLDivElement, unknown>, element: HTMLDivElement) => void) => {
+      if (behavior.current !== null && ref.current !== null) action(behavior.current, ref.current);
     },
     [ref],
   );
   const reset = useCallback(() => apply((zoom, element) => zoom.transform(select(element), zoomIdentity)), [apply]);
   const by = useCallback(
-    (factor: number, about?: number) =>
-      apply((zoom, element) => zoom.scaleBy(select(element), factor, about === undefined ? undefined : [about, 0])),
+    (factor: number, centerX?: number) =>
+      apply((zoom, element) => zoom.scaleBy(select(element), factor, centerX === undefined ? undefined : [centerX, 0])),
     [apply],
   );
   const to = useCallback(
@@ -82,7 +82,7 @@ export function useZoom(ref: RefObject<HTMLDivElement | null>, width: number): Z
     [apply, width],
   );
   const reveal = useCallback(
-    (x: number) => apply((zoom, element) => zoom.translateBy(select(element), (width * TURNED_TO - x) / element.__zoom.k, 0)),
+    (x: number) => apply((zoom, element) => zoom.translateBy(select(element), (width * REVEAL_POSITION - x) / element.__zoom.k, 0)),
     [apply, width],
   );
   return useMemo(() => ({ transform, zoomed: transform.k > 1.001, reset, by, to, reveal }), [transform, reset, by, to, reveal]);

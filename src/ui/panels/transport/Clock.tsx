@@ -6,7 +6,7 @@ import { onPaint } from '../../state/frame-source.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { formatCount } from '../../kit/format.ts';
 
-export function Clock({ short }: { readonly short: boolean }) {
+export function PlayheadClock({ short }: { readonly short: boolean }) {
   const event = useRunState((s) => s.frame?.event ?? 0);
   const tip = useRunState((s) => Math.max(s.run?.tipEvent ?? 0, s.frame?.event ?? 0));
   return (

@@ -1,11 +1,11 @@
 // Shows whether the playhead is at the branch's tip. In the past, it warns that an action would fork and offers to return to the tip.
 import { CornerUpRight, GitBranch } from 'lucide-react';
-import { toTip } from '../../state/actions.ts';
+import { seekToTip } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Tooltip } from '../../kit/Tooltip.tsx';
 
-export function Position({ short }: { readonly short: boolean }) {
+export function LiveIndicator({ short }: { readonly short: boolean }) {
   const live = useRunState((s) => s.live);
   const readOnly = useRunState((s) => s.run?.readOnly ?? false);
   const shown = useRunState((s) => s.frame !== null);
@@ -29,7 +29,7 @@ export function Position({ short }: { readonly short: boolean }) {
           </span>
         </Tooltip>
       )}
-      <Button size="sm" icon={CornerUpRight} keys="tip" tooltip="Return to now: the end of this branch" onClick={() => void toTip()}>
+      <Button size="sm" icon={CornerUpRight} keys="tip" tooltip="Return to now: the end of this branch" onClick={() => void seekToTip()}>
         {short ? 'Now' : 'Return to now'}
       </Button>
     </div>

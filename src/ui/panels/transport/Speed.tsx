@@ -10,26 +10,26 @@ import { formatSpeed } from '../../kit/format.ts';
 const SpeedTrack = lazy(async () => ({ default: (await import('./SpeedTrack.tsx')).SpeedTrack }));
 
 /** Round speed values that the slider and the [ and ] keys snap to. */
-export const SPEEDS = [0.01, 0.02, 0.03, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100] as const;
+export const PLAYBACK_SPEEDS = [0.01, 0.02, 0.03, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100] as const;
 
-export function nearestSpeed(speed: number): number {
-  const far = (i: number): number => Math.abs(Math.log(SPEEDS[i]! / speed));
-  return SPEEDS.reduce((best, _, i) => (far(i) < far(best) ? i : best), 0);
+export function nearestSpeedIndex(speed: number): number {
+  const distance = (i: number): number => Math.abs(Math.log(PLAYBACK_SPEEDS[i]! / speed));
+  return PLAYBACK_SPEEDS.reduce((best, _, i) => (distance(i) < distance(best) ? i : best), 0);
 }
 
 /** The next faster (1) or slower (-1) speed. */
 export function nextSpeed(speed: number, direction: 1 | -1): number {
-  const at = Math.min(SPEEDS.length - 1, Math.max(0, nearestSpeed(speed) + direction));
-  return Math.min(MAX_SPEED, Math.max(MIN_SPEED, SPEEDS[at]!));
+  const at = Math.min(PLAYBACK_SPEEDS.length - 1, Math.max(0, nearestSpeedIndex(speed) + direction));
+  return Math.min(MAX_SPEED, Math.max(MIN_SPEED, PLAYBACK_SPEEDS[at]!));
 }
 
 /** Formats the virtual time that passes in one second of wall-clock time. */
-const inASecond = (speed: number): string => (speed >= 1 ? `${speed} s` : `${Math.round(speed * 1000)} ms`);
+const formatTimePerSecond = (speed: number): string => (speed >= 1 ? `${speed} s` : `${Math.round(speed * 1000)} ms`);
 
-export const describeSpeed = (speed: number): string => `One second shows ${inASecond(speed)} of the cluster’s time.`;
+export const describeSpeed = (speed: number): string => `One second shows ${formatTimePerSecond(speed)} of the cluster’s time.`;
 
 /** Reports the actual speed when the machine cannot reach the selected one. */
-const sayReached = (trueSpeed: number, speed: number): string =>
+const describeActualSpeed = (trueSpeed: number, speed: number): string =>
   `This machine is too busy for ${formatSpeed(speed)}: it reaches ${formatSpeed(trueSpeed)}.`;
 
 export function SpeedSlider() {
@@ -42,11 +42,11 @@ export function SpeedSlider() {
       </span>
       <NoticeBoundary loading={<span className="speed-slider" />}>
         <SpeedTrack
-          index={nearestSpeed(speed)}
-          maxIndex={SPEEDS.length - 1}
+          index={nearestSpeedIndex(speed)}
+          maxIndex={PLAYBACK_SPEEDS.length - 1}
           valueText={`${formatSpeed(speed)}. ${describeSpeed(speed)}`}
-          tooltip={`${trueSpeed === null ? describeSpeed(speed) : sayReached(trueSpeed, speed)} Keys [ and ].`}
-          onChange={(index) => void setSpeed(SPEEDS[index]!)}
+          tooltip={`${trueSpeed === null ? describeSpeed(speed) : describeActualSpeed(trueSpeed, speed)} Keys [ and ].`}
+          onChange={(index) => void setSpeed(PLAYBACK_SPEEDS[index]!)}
         />
       </NoticeBoundary>
       <span className="speed-value mono" data-short={trueSpeed !== null || undefined}>
@@ -60,10 +60,10 @@ export function SpeedMenu() {
   const speed = useRunState((s) => s.speed);
   const trueSpeed = useRunState((s) => s.trueSpeed);
   const items = [
-    { heading: trueSpeed === null ? 'What one second shows of the cluster’s time' : sayReached(trueSpeed, speed) },
-    ...SPEEDS.map((s) => ({
-      label: `${formatSpeed(s)} · ${inASecond(s)}`,
-      checked: nearestSpeed(speed) === SPEEDS.indexOf(s),
+    { heading: trueSpeed === null ? 'What one second shows of the cluster’s time' : describeActualSpeed(trueSpeed, speed) },
+    ...PLAYBACK_SPEEDS.map((s) => ({
+      label: `${formatSpeed(s)} · ${formatTimePerSecond(s)}`,
+      checked: nearestSpeedIndex(speed) === PLAYBACK_SPEEDS.indexOf(s),
       run: () => void setSpeed(s),
     })),
   ];

@@ -1,38 +1,38 @@
 // Playback controls: step back, play, step forward, fast-forward and speed, plus the playhead position.
 import { ChevronsRight, GitCompareArrows, Goal, Maximize2, Pause, Play, SkipBack, StepBack, Undo2 } from 'lucide-react';
-import { hurry, seek, step, stepBack, togglePlay, undo } from '../../state/actions.ts';
+import { stepToNextLandmark, seek, step, stepBack, togglePlay, undo } from '../../state/actions.ts';
 import { openDialog, setEmbed } from '../../state/choices.ts';
-import type { KeyName } from '../../state/keys.ts';
+import type { ShortcutName } from '../../state/keys.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { StepUnit } from '../../../runtime/host/protocol.ts';
 import { Button, IconButton } from '../../kit/Button.tsx';
-import { useTerms } from '../../kit/InTerms.tsx';
+import { useProtocolTerms } from '../../kit/InTerms.tsx';
 import { KeyHint } from '../../kit/KeyHint.tsx';
 import { Tooltip } from '../../kit/Tooltip.tsx';
 import type { LayoutMode } from '../../kit/layout-mode.ts';
-import { Clock } from './Clock.tsx';
-import { Position } from './Position.tsx';
+import { PlayheadClock } from './Clock.tsx';
+import { LiveIndicator } from './Position.tsx';
 import { SpeedMenu, SpeedSlider } from './Speed.tsx';
 import './transport.css';
 
 interface StepSpec {
   readonly unit: StepUnit;
-  readonly keys: KeyName;
-  readonly says: string;
+  readonly keys: ShortcutName;
+  readonly tooltip: string;
 }
 
 const STEPS: readonly StepSpec[] = [
-  { unit: 'event', keys: 'event', says: 'One event on: whatever happens next' },
-  { unit: 'message', keys: 'message', says: 'On to just after the next message arrives' },
-  { unit: 'commit', keys: 'commit', says: 'On to just after the next slot is chosen' },
-  { unit: 'phase', keys: 'phase', says: 'On to the next change of phase: a Prepare, a leader, the first Accept' },
+  { unit: 'event', keys: 'event', tooltip: 'One event on: whatever happens next' },
+  { unit: 'message', keys: 'message', tooltip: 'On to just after the next message arrives' },
+  { unit: 'commit', keys: 'commit', tooltip: 'On to just after the next slot is chosen' },
+  { unit: 'phase', keys: 'phase', tooltip: 'On to the next change of phase: a Prepare, a leader, the first Accept' },
 ];
 
-export function Transport({ mode, embed }: { readonly mode: LayoutMode; readonly embed: boolean }) {
+export function TransportBar({ mode, embed }: { readonly mode: LayoutMode; readonly embed: boolean }) {
   const ready = useRunState((s) => s.engine === 'ready' && s.frame !== null);
   const phone = mode === 'phone';
-  const held = phone || (mode === 'tablet' && !embed);
-  const small = held || embed;
+  const handheld = phone || (mode === 'tablet' && !embed);
+  const small = handheld || embed;
   const tight = phone && embed;
   return (
     <div className="transport" role="group" aria-label="Time">
@@ -51,17 +51,17 @@ export function Transport({ mode, embed }: { readonly mode: LayoutMode; readonly
           <StepButton key={s.unit} spec={s} ready={ready} hint={!small} />
         ))}
       </div>
-      {!tight && <HurryButton ready={ready} word={!phone} hint={!small} />}
-      {!held && !embed && <UntilButton ready={ready} />}
-      {!held && !embed && <WhatIfButton ready={ready} />}
-      {held ? <SpeedMenu /> : <SpeedSlider />}
+      {!tight && <HurryButton ready={ready} showLabel={!phone} hint={!small} />}
+      {!handheld && !embed && <UntilButton ready={ready} />}
+      {!handheld && !embed && <WhatIfButton ready={ready} />}
+      {handheld ? <SpeedMenu /> : <SpeedSlider />}
       <span className="transport-space" />
       {!phone && !embed && <UndoButton />}
-      <div className="transport-where" data-short={held || undefined}>
-        {!tight && <Position short={held || embed} />}
-        <Clock short={held} />
+      <div className="transport-where" data-short={handheld || undefined}>
+        {!tight && <LiveIndicator short={handheld || embed} />}
+        <PlayheadClock short={handheld} />
       </div>
-      {embed && <IconButton icon={Maximize2} label="Show the whole page" look="quiet" onClick={() => setEmbed(false)} />}
+      {embed && <IconButton icon={Maximize2} label="Show the whole page" variant="quiet" onClick={() => setEmbed(false)} />}
     </div>
   );
 }
@@ -88,29 +88,29 @@ function StepButton({ spec, ready, hint }: { readonly spec: StepSpec; readonly r
   return (
     <Button
       keys={spec.keys}
-      tooltip={useTerms()(spec.says)}
+      tooltip={useProtocolTerms()(spec.tooltip)}
       disabled={!ready}
       aria-label={`Step one ${spec.unit}`}
       onClick={() => void step(spec.unit, 1)}
     >
       {spec.unit}
-      {hint && <KeyHint of={spec.keys} />}
+      {hint && <KeyHint shortcut={spec.keys} />}
     </Button>
   );
 }
 
-function HurryButton({ ready, word, hint }: { readonly ready: boolean; readonly word: boolean; readonly hint: boolean }) {
+function HurryButton({ ready, showLabel, hint }: { readonly ready: boolean; readonly showLabel: boolean; readonly hint: boolean }) {
   return (
     <Button
       icon={ChevronsRight}
       keys="hurry"
       disabled={!ready}
       tooltip="Hurry to the next interesting event: an election, a crash, a gap filled"
-      onClick={() => void hurry()}
+      onClick={() => void stepToNextLandmark()}
       aria-label="Hurry to the next interesting event"
     >
-      {word && 'Hurry'}
-      {hint && <KeyHint of="hurry" />}
+      {showLabel && 'Hurry'}
+      {hint && <KeyHint shortcut="hurry" />}
     </Button>
   );
 }
@@ -137,6 +137,6 @@ function WhatIfButton({ ready }: { readonly ready: boolean }) {
 }
 
 function UndoButton() {
-  const can = useRunState((s) => (s.run?.canUndo ?? false) && !s.run?.readOnly);
-  return <IconButton icon={Undo2} label="Undo the last act" look="quiet" keys="undo" disabled={!can} onClick={() => void undo()} />;
+  const canUndo = useRunState((s) => (s.run?.canUndo ?? false) && !s.run?.readOnly);
+  return <IconButton icon={Undo2} label="Undo the last act" variant="quiet" keys="undo" disabled={!canUndo} onClick={() => void undo()} />;
 }

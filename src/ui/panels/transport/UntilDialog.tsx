@@ -4,27 +4,27 @@ import { useState } from 'react';
 import { Goal, Play } from 'lucide-react';
 import { closeDialog } from '../../state/choices.ts';
 import { useRunState } from '../../state/run-state.ts';
-import { askWhether, goOnUntil } from '../../state/until.ts';
+import { queryCondition, runUntilCondition } from '../../state/until.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import { TextField } from '../../kit/Field.tsx';
-import { InTerms } from '../../kit/InTerms.tsx';
-import { AIMS, conditionOf, type AimName } from './aims.ts';
+import { ProtocolText } from '../../kit/InTerms.tsx';
+import { RUN_UNTIL_TARGETS, toRunUntilCondition, type RunUntilTarget } from './aims.ts';
 import './until.css';
 
-export function UntilDialog() {
+export function RunUntilDialog() {
   const next = useRunState((s) => (s.frame?.log.commitIndex ?? 0) + 1);
-  const [aim, setAim] = useState<AimName>('leader');
+  const [target, setTarget] = useState<RunUntilTarget>('leader');
   const [slot, setSlot] = useState(String(next));
   const [text, setText] = useState('');
-  const [refusal, setRefusal] = useState('');
-  const go = async (watch: boolean): Promise<void> => {
-    const condition = conditionOf(aim, { next, slot, text });
-    const { refusal: why } = await askWhether(condition);
-    setRefusal(why);
-    if (why !== '') return;
+  const [errorMessage, setErrorMessage] = useState('');
+  const start = async (watch: boolean): Promise<void> => {
+    const condition = toRunUntilCondition(target, { next, slot, text });
+    const { refusal: reason } = await queryCondition(condition);
+    setErrorMessage(reason);
+    if (reason !== '') return;
     closeDialog();
-    void goOnUntil(condition, watch);
+    void runUntilCondition(condition, watch);
   };
   return (
     <Dialog
@@ -34,10 +34,10 @@ export function UntilDialog() {
       actions={
         <>
           <Button onClick={closeDialog}>Stay here</Button>
-          <Button icon={Play} tooltip="Plays at the speed that is set, and stands still there" onClick={() => void go(true)}>
+          <Button icon={Play} tooltip="Plays at the speed that is set, and stands still there" onClick={() => void start(true)}>
             Watch it come
           </Button>
-          <Button look="primary" icon={Goal} tooltip="Everything on the way is executed at once" onClick={() => void go(false)}>
+          <Button variant="primary" icon={Goal} tooltip="Everything on the way is executed at once" onClick={() => void start(false)}>
             Go there
           </Button>
         </>
@@ -48,52 +48,52 @@ export function UntilDialog() {
         role="radiogroup"
         aria-label="What is waited for"
         onKeyDown={(e) => {
-          if (e.key === 'Enter') void go(false);
+          if (e.key === 'Enter') void start(false);
         }}
       >
-        {AIMS.map((a) => (
+        {RUN_UNTIL_TARGETS.map((a) => (
           <label key={a.name} className="until-aim">
             <input
               type="radio"
               name="until"
-              checked={aim === a.name}
-              data-first={a.name === aim || undefined}
+              checked={target === a.name}
+              data-first={a.name === target || undefined}
               onChange={() => {
-                setAim(a.name);
-                setRefusal('');
+                setTarget(a.name);
+                setErrorMessage('');
               }}
             />
             <span>
-              <InTerms>{a.label}</InTerms>
+              <ProtocolText>{a.label}</ProtocolText>
               <small>
-                <InTerms>{a.says}</InTerms>
+                <ProtocolText>{a.says}</ProtocolText>
               </small>
             </span>
           </label>
         ))}
-        {aim === 'slot' && (
+        {target === 'slot' && (
           <TextField
             label="Slot"
 
             inputMode="numeric"
             value={slot}
-            refusal={refusal}
+            error={errorMessage}
             onChange={(e) => setSlot(e.target.value)}
           />
         )}
-        {aim === 'own' && (
+        {target === 'own' && (
           <TextField
             label="Condition"
 
             placeholder="applied 14 everywhere and leader n3"
             value={text}
-            refusal={refusal}
+            error={errorMessage}
             onChange={(e) => setText(e.target.value)}
           />
         )}
-        {aim !== 'own' && aim !== 'slot' && refusal !== '' && (
+        {target !== 'own' && target !== 'slot' && errorMessage !== '' && (
           <p className="kit-sentence" role="alert">
-            {refusal}
+            {errorMessage}
           </p>
         )}
       </div>

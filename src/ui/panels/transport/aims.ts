@@ -1,7 +1,7 @@
 // Preset targets of the "Go on until" dialog, and their conditions in the scenario language.
 import type { Slot } from '../../../base/units.ts';
 
-export const AIMS = [
+export const RUN_UNTIL_TARGETS = [
   { name: 'leader', label: 'Another leader', says: 'A node has its quorum of promises, and leads.' },
   { name: 'next', label: 'The next slot is chosen', says: 'The first that is not known to be chosen now.' },
   { name: 'slot', label: 'A slot is chosen', says: 'One that you name, known to be chosen by some node.' },
@@ -15,9 +15,9 @@ export const AIMS = [
   },
 ] as const;
 
-export type AimName = (typeof AIMS)[number]['name'];
+export type RunUntilTarget = (typeof RUN_UNTIL_TARGETS)[number]['name'];
 
-interface Told {
+interface TargetParams {
   /** The first slot that is not known to be chosen. */
   readonly next: Slot;
   /** The slot number as typed by the user. */
@@ -25,8 +25,8 @@ interface Told {
   readonly text: string;
 }
 
-export function conditionOf(aim: AimName, { next, slot, text }: Told): string {
-  switch (aim) {
+export function toRunUntilCondition(target: RunUntilTarget, { next, slot, text }: TargetParams): string {
+  switch (target) {
     case 'leader':
       return 'election';
     case 'next':
@@ -36,6 +36,6 @@ export function conditionOf(aim: AimName, { next, slot, text }: Told): string {
     case 'own':
       return text.trim();
     default:
-      return aim;
+      return target;
   }
 }

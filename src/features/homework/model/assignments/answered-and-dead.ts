@@ -1,5 +1,5 @@
 // Teaches that an acknowledged command survives even if no running node knows that it is chosen.
-export const answeredAndDead = `
+export const crashAfterReplyAssignment = `
 title Answered, and nobody knows
 about The leader answered its client and crashed at once. No other node knows that the command is chosen.
 question The client has its answer: x=4 has taken effect. Then n1 crashed. n2 and n3 have voted for x=4, but n1 told neither of them that it is chosen.

@@ -1,5 +1,5 @@
 // Teaches that a cluster of five needs three nodes to choose a command.
-export const bareMajority = `
+export const bareMajorityAssignment = `
 title One node is missing
 about Three of five nodes are down, and a command waits. Have it chosen.
 question n3, n4 and n5 are down. The command x=4 waits at the leader n1, and cannot be chosen.

@@ -1,5 +1,5 @@
 // Single-decree Paxos in which the student delivers every message manually.
-export const byHandAssignment = `
+export const manualDeliveryAssignment = `
 title You are the network
 about No message arrives by itself. Deliver the messages that are needed until a command is chosen.
 question n1 and n3 both want to lead, and no message arrives unless you deliver it (select it, then ⇧ D).

@@ -1,5 +1,5 @@
 // With rule D8 disabled, a node that lost its disk votes again and breaks its earlier promises.
-export const emptyDisk = `
+export const emptyDiskAssignment = `
 title An empty disk votes
 about In this cluster, a node that has lost its disk may vote again. Show what goes wrong.
 question x=4 is chosen in slot 1: n1 and n2 have voted for it, and n1 has crashed. In this cluster a node may vote after it has lost its disk (it is broken on purpose).

@@ -1,5 +1,5 @@
 // Introductory assignment: a quorum of promises determines the leader.
-export const firstLeader = `
+export const firstLeaderAssignment = `
 title Make n3 the leader
 about For a first try: crash a node, start an election, and see who leads.
 question n1 leads. Make n3 the leader instead.

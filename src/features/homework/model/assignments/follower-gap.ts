@@ -1,5 +1,5 @@
 // Teaches that a follower can learn a later slot before an earlier one.
-export const followerGap = `
+export const followerGapAssignment = `
 title Make a gap, and see it close
 about Make one follower know slot 3 before slot 2, and see what it does about it.
 question Make a gap at slot 2 in the log of n3. Then go on until n3 has applied slot 3.

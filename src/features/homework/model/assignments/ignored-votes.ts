@@ -1,5 +1,5 @@
 // If a new leader ignores reported votes, a chosen command can be replaced. The student must find the timing that exposes this.
-export const ignoredVotes = `
+export const ignoredVotesAssignment = `
 title Two commands in one slot
 about This cluster has lost one rule of Paxos. Show what goes wrong.
 question In this cluster a new leader ignores the votes that its quorum reports (it is broken on purpose). Make a check fail: a second command must be chosen in a slot that has one.

@@ -1,5 +1,5 @@
 // Teaches that a client cannot know the outcome if the reply is lost, and that retrying is safe.
-export const lostAnswer = `
+export const lostReplyAssignment = `
 title Done, and nobody tells the client
 about A client waits in vain, though its command has taken effect. Then it asks again.
 question Send the command x=4. It must be chosen in slot 2 while you, the client, do not know the outcome. In the end the answer must come.

@@ -1,6 +1,6 @@
 // A majority holds the same command in different ballots, so another command can still be chosen. This is figure 8 of the Raft paper in
 // Paxos terms.
-export const twoBallots = `
+export const twoBallotsAssignment = `
 title Three hold it, and it is not chosen
 about Three of five nodes have voted for x=4, but not in one ballot. Have another command chosen in its slot.
 question Three of the five nodes have voted for x=4 in slot 1: n2 in ballot 1.n1, n1 and n3 in ballot 3.n1. n5 alone has voted for y=9, in ballot 2.n5. n1 has crashed.

@@ -1,5 +1,5 @@
 // A node that has promised a higher ballot rejects lower ones, which tells the old leader that it was replaced.
-export const oldLeaderRefused = `
+export const staleLeaderAssignment = `
 title An old leader hears “no”
 about Another node leads, and the old leader does not know it yet. See how it finds out.
 question n1 leads. Have another node elected while n1 is still up. n1 must learn of it because n3 refuses one of its messages.

@@ -1,5 +1,5 @@
 // Teaches that a command stored only on a crashed leader's disk can still be chosen later.
-export const oldLeaderReturns = `
+export const leaderReturnsAssignment = `
 title What only the dead leader knows
 about The crashed leader alone has x=4 on its disk. Can it still take effect?
 question n1 proposed x=4 in slot 2, wrote its own vote to its disk, and crashed. No other node has heard of x=4.

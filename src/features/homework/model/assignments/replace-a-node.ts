@@ -1,5 +1,5 @@
 // Teaches that membership changes go through the log.
-export const replaceANode = `
+export const replaceNodeAssignment = `
 title Replace a node
 about n3 is gone for good. Take a new node into the cluster in its place.
 question n3 has crashed, and its disk is empty. Take a new node, n4, into the cluster, and n3 out of it.

@@ -1,5 +1,5 @@
 // Dueling leaders: each higher ballot preempts the previous one.
-export const rivalBallots = `
+export const duelingLeadersAssignment = `
 title Three leaders, and nothing done
 about Three nodes lead, one after another, and still nothing is chosen. Make it happen, and end it.
 question n1 leads. Make n2 and then n3 the leader, before anything is chosen in slot 1. Then let n3 have x=4 chosen.

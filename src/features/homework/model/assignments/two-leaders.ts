@@ -1,5 +1,5 @@
 // Teaches that two nodes can both act as leader, but only one can get commands chosen.
-export const twoLeaders = `
+export const twoLeadersAssignment = `
 title Two leaders at once
 about Two nodes can lead at the same time. Show it, and show which of them can still do anything.
 question n1 leads five nodes. Make n3 lead at the same time as n1, and have y=9 chosen while both lead.

@@ -1,23 +1,24 @@
 // Checks every statement in "Ballots and ties" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
-import { compareBallots, printBallot } from '../../../../protocols/paxos/algorithm/ballot.ts';
+import { compareBallots, formatBallot } from '../../../../protocols/paxos/algorithm/ballot.ts';
 import { courseLesson } from '../index.ts';
-import { entry, flying, knows, leads, same, told, vote } from '../reading-testing.ts';
-import { runTo, unproved, type AtStop, type Proof } from '../testing.ts';
+import { chosenText, inFlightOfType, knowsChosen, leadsBallot, jsonEqual, hasEventText, printedVote } from '../reading-testing.ts';
+import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
 
 const ballots = courseLesson('ballots');
 
 /** The time of the promise, in milliseconds. */
-const promisedAt = (at: AtStop, promise: string): number => at.records[at.told.findIndex((t) => t.startsWith(promise))]!.at / 1_000;
+const promisedAt = (at: RunAtStop, promise: string): number =>
+  at.records[at.eventTexts.findIndex((t) => t.startsWith(promise))]!.at / 1_000;
 
-const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
+const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   two: {
     'One client has sent t=2 to n1, another t=3 to n3.': (at) =>
-      told(at, /^You send t=2 to n1 \(you#1\)/) && told(at, /^You send t=3 to n3 \(you\/2#1\)/),
+      hasEventText(at, /^You send t=2 to n1 \(you#1\)/) && hasEventText(at, /^You send t=3 to n3 \(you\/2#1\)/),
     'Both nodes want to fill slot 1, and both have just sent a Prepare.': ({ world: w }) =>
-      w.nodes.every((n) => vote(w, n.id, 1) === '') && same(flying(w, 'Prepare'), ['n1>n2', 'n1>n3', 'n3>n1', 'n3>n2']),
+      w.nodes.every((n) => printedVote(w, n.id, 1) === '') && jsonEqual(inFlightOfType(w, 'Prepare'), ['n1>n2', 'n1>n3', 'n3>n1', 'n3>n2']),
     'Each has a ballot of its own: 1.n1 is round 1 of n1, and 1.n3 is round 1 of n3.': ({ world: w }) =>
-      printBallot(w.node(1).node.ballot) === '1.n1' && printBallot(w.node(3).node.ballot) === '1.n3',
+      formatBallot(w.node(1).node.ballot) === '1.n1' && formatBallot(w.node(3).node.ballot) === '1.n3',
     'So 1.n3 is higher than 1.n1, and 2.n1 is higher than both.': () =>
       compareBallots({ round: 1, node: 3 }, { round: 1, node: 1 }) > 0 && compareBallots({ round: 2, node: 1 }, { round: 1, node: 3 }) > 0,
     'n2 gets the Prepare of 1.n1 first, and that of 1.n3 a little later.': 'reasoning',
@@ -25,8 +26,9 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
   taken: {
     'n2 promised 1.n1, and 3 ms later it promised 1.n3.': (at) =>
       promisedAt(at, 'n2 promises 1.n3') - promisedAt(at, 'n2 promises 1.n1') === 3,
-    'n1 has met the higher ballot too, and has given up its own attempt.': (at) => told(at, /^n1 gives up 1\.n1: it has met the higher/),
-    'The first promise of n2 is still on its way to n1.': ({ world: w }) => same(flying(w, 'Promise'), ['n2>n1']),
+    'n1 has met the higher ballot too, and has given up its own attempt.': (at) =>
+      hasEventText(at, /^n1 gives up 1\.n1: it has met the higher/),
+    'The first promise of n2 is still on its way to n1.': ({ world: w }) => jsonEqual(inFlightOfType(w, 'Promise'), ['n2>n1']),
     'It says: “I will refuse lower ballots than 1.n1.”': 'reasoning',
     'Suppose n1 had not met 1.n3 yet.': 'reasoning',
     'It gets the promise of n2, and proposes t=2 in 1.n1.': 'reasoning',
@@ -34,9 +36,9 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
   },
   early: {
     'n3 has promises from a majority, and proposes t=3.': (at) =>
-      leads(at.world, 3, '1.n3') && told(at, /^n3 leads 1\.n3: n1 and n3 promised it, a quorum\. It proposes t=3 in slot 1/),
+      leadsBallot(at.world, 3, '1.n3') && hasEventText(at, /^n3 leads 1\.n3: n1 and n3 promised it, a quorum\. It proposes t=3 in slot 1/),
     'n1 should wait now, and it would: after a failed attempt a node waits for a random time.': (at) =>
-      told(at, /^n1 gives up 1\.n1: .*It waits a random time/),
+      hasEventText(at, /^n1 gives up 1\.n1: .*It waits a random time/),
     'n1 will ask again at once, with the ballot 2.n1.': 'reasoning',
     'And the message from n3 to n2 will be a little slow.': 'reasoning',
     '2.n1 reaches n2 just before the proposal of n3 does.': 'reasoning',
@@ -44,28 +46,30 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
   },
   refused: {
     'First n3 stopped n1, and now n1 has stopped n3.': (at) =>
-      told(at, /^n1 gives up 1\.n1/) && told(at, /^n3 stops leading 1\.n3: it has met the higher ballot 2\.n1/),
+      hasEventText(at, /^n1 gives up 1\.n1/) && hasEventText(at, /^n3 stops leading 1\.n3: it has met the higher ballot 2\.n1/),
     't=3 has one vote, that of n3 itself.': ({ world: w }) =>
-      same(
-        [1, 2, 3].map((n) => vote(w, n, 1)),
+      jsonEqual(
+        [1, 2, 3].map((n) => printedVote(w, n, 1)),
         ['', '', '1.n3 t=3'],
       ),
     'n3 could ask again with 3.n3, then n1 with 4.n1, and so on.': 'reasoning',
   },
   chosen: {
-    'n3 kept quiet.': (at) => !told(at, /^n3 starts an election with [2-9]/),
-    'So n1 got its promises and its votes, and t=2 is chosen in slot 1.': ({ world: w }) => entry(w, 1, 1) === 't=2',
+    'n3 kept quiet.': (at) => !hasEventText(at, /^n3 starts an election with [2-9]/),
+    'So n1 got its promises and its votes, and t=2 is chosen in slot 1.': ({ world: w }) => chosenText(w, 1, 1) === 't=2',
     'Two of three had no vote for t=3, so t=3 could not have been chosen.': 'reasoning',
     'What becomes of t=3?': 'reasoning',
-    'n1 was free to take its own value.': (at) => told(at, /^n1 leads 2\.n1: n1 and n2 promised it, a quorum\. It proposes t=2 in slot 1/),
+    'n1 was free to take its own value.': (at) =>
+      hasEventText(at, /^n1 leads 2\.n1: n1 and n2 promised it, a quorum\. It proposes t=2 in slot 1/),
     'It had promises from itself and n2, and neither had voted before.': (at) =>
-      told(at, /^n2 promises 2\.n1: .*It has no vote to report/) && told(at, /^n1 leads 2\.n1: n1 and n2 promised it/),
+      hasEventText(at, /^n2 promises 2\.n1: .*It has no vote to report/) && hasEventText(at, /^n1 leads 2\.n1: n1 and n2 promised it/),
   },
   both: {
     'Slot 1 holds t=2, and slot 2 holds t=3, on every node.': ({ world: w }) =>
-      w.nodes.every((n) => knows(w, n.id, 2) && entry(w, n.id, 1) === 't=2' && entry(w, n.id, 2) === 't=3'),
+      w.nodes.every((n) => knowsChosen(w, n.id, 2) && chosenText(w, n.id, 1) === 't=2' && chosenText(w, n.id, 2) === 't=3'),
     'n1 did not have to ask again before it proposed in slot 2: nobody had disturbed it.': (at) =>
-      at.told.filter((t) => t.startsWith('n1 starts an election')).length === 2 && told(at, /^n1 proposes t=3 in slot 2 under 2\.n1/),
+      at.eventTexts.filter((t) => t.startsWith('n1 starts an election')).length === 2 &&
+      hasEventText(at, /^n1 proposes t=3 in slot 2 under 2\.n1/),
     'Which of these ballots is the highest: 2.n3, 3.n1 or 1.n5?': () =>
       compareBallots({ round: 3, node: 1 }, { round: 2, node: 3 }) > 0 && compareBallots({ round: 2, node: 3 }, { round: 1, node: 5 }) > 0,
   },
@@ -74,7 +78,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
 describe('Ballots and ties', () => {
   ballots.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(unproved(stop, runTo(ballots, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findClaimFailures(stop, runLessonToStop(ballots, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 });

@@ -1,21 +1,34 @@
 // Checks every statement and figure in "Many commands in one entry" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
-import { chosenInFact } from '../../../../core/scenario/facts.ts';
-import { predict } from '../../../../core/metrics/model.ts';
+import { findChosenByQuorum } from '../../../../core/scenario/facts.ts';
+import { predictCapacity } from '../../../../core/metrics/model.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import { courseLesson } from '../index.ts';
-import { applied, before, entry, figures, flying, knows, leads, same, synced, three, told, vote } from '../reading-testing.ts';
-import { runTo, unproved, type AtStop, type Proof } from '../testing.ts';
+import {
+  appliedIndexes,
+  previousMetrics,
+  chosenText,
+  metricsAt,
+  inFlightOfType,
+  knowsChosen,
+  leadsBallot,
+  jsonEqual,
+  syncedVoteTexts,
+  roundTo3Digits,
+  hasEventText,
+  printedVote,
+} from '../reading-testing.ts';
+import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
 
 const batching = courseLesson('batching');
 
 const NODES = [1, 2, 3, 4, 5];
-const runs = new Map<string, AtStop>();
+const runs = new Map<string, RunAtStop>();
 /** Returns the run at a stop, memoized. */
-function runAt(id: string): AtStop {
+function runAt(id: string): RunAtStop {
   const run =
     runs.get(id) ??
-    runTo(
+    runLessonToStop(
       batching,
       batching.stops.findIndex((s) => s.id === id),
     );
@@ -23,46 +36,51 @@ function runAt(id: string): AtStop {
   return run;
 }
 
-type Measured = ReturnType<typeof figures>;
-const messages = (f: Measured): number => three(f.phase2 / f.commands);
-const half = (f: Measured): number => f.p50Micros / 1000;
-const perSecond = (f: Measured): number => three(f.perSecond);
+type Measured = ReturnType<typeof metricsAt>;
+const messagesPerCommand = (f: Measured): number => roundTo3Digits(f.phase2 / f.commands);
+const medianMs = (f: Measured): number => f.p50Micros / 1000;
+const perSecond = (f: Measured): number => roundTo3Digits(f.perSecond);
 /** Number of commands in the slot's chosen entry. */
-const size = (w: World, slot: number): number => {
+const batchSizeAt = (w: World, slot: number): number => {
   const e = w.node(1).node.log.chosen(slot)!;
   return e.type === 'commands' ? e.commands.length : 0;
 };
-const WHOLE = 'x=1 +2';
-const when = (at: AtStop, says: RegExp): number => at.records[at.told.findIndex((t) => says.test(t))]!.at / 1000;
+const BATCH_ENTRY = 'x=1 +2';
+const eventTimeMs = (at: RunAtStop, pattern: RegExp): number => at.records[at.eventTexts.findIndex((t) => pattern.test(t))]!.at / 1000;
 
-const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
+const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   each: {
     'The leader n1 proposes each command at once, in a slot of its own.': ({ world: w }) =>
-      leads(w, 1, '1.n1') && w.config.batchSize === 1 && Array.from({ length: 12 }, (_, i) => size(w, i + 1)).every((n) => n === 1),
+      leadsBallot(w, 1, '1.n1') &&
+      w.config.batchSize === 1 &&
+      Array.from({ length: 12 }, (_, i) => batchSizeAt(w, i + 1)).every((n) => n === 1),
     'Each answer comes after 24 ms, and each command costs 8 messages: four Accept, four Accepted.': (at) =>
-      messages(figures(at)) === 8 &&
-      same(
-        [figures(at).answers, half(figures(at)), figures(at).p99Micros, predict(at.world.config).commitMicros],
+      messagesPerCommand(metricsAt(at)) === 8 &&
+      jsonEqual(
+        [metricsAt(at).answers, medianMs(metricsAt(at)), metricsAt(at).p99Micros, predictCapacity(at.world.config).commitMicros],
         [12, 24, 24_000, 14_000],
       ),
     'From now on n1 collects commands into one entry: up to 16 of them, or those of 10 ms.': () =>
-      same([runAt('alone').world.config.batchSize, runAt('alone').world.config.batchMicros], [16, 10_000]),
+      jsonEqual([runAt('alone').world.config.batchSize, runAt('alone').world.config.batchMicros], [16, 10_000]),
   },
   alone: {
     '34 ms for each answer, where it was 24 ms, and still 8 messages for each command: each entry holds one.': (at) =>
-      same([half(figures(at)), figures(at).p99Micros, half(before(at)), messages(figures(at))], [34, 34_000, 24, 8]),
+      jsonEqual(
+        [medianMs(metricsAt(at)), metricsAt(at).p99Micros, medianMs(previousMetrics(at)), messagesPerCommand(metricsAt(at))],
+        [34, 34_000, 24, 8],
+      ),
   },
   shared: {
     '504 a second are answered, half of them within 34 ms as before.': (at) =>
-      same([perSecond(figures(at)), half(figures(at)), half(before(at))], [504, 34, 34]),
+      jsonEqual([perSecond(metricsAt(at)), medianMs(metricsAt(at)), medianMs(previousMetrics(at))], [504, 34, 34]),
     'A disk needs 4 ms to sync a record.': ({ world: w }) => w.config.syncMicros === 4_000,
     'A command costs 0.935 messages now.': (at) =>
-      same([messages(figures(at)), figures(at).commands, figures(at).phase2Rounds], [0.935, 124, 15]),
+      jsonEqual([messagesPerCommand(metricsAt(at)), metricsAt(at).commands, metricsAt(at).phase2Rounds], [0.935, 124, 15]),
   },
   off: {
     '240 a second, where it was 504 a second; half of the answers within 64 ms, where it was 34 ms.': (at) =>
-      same(
-        [figures(at), before(at)].map((f) => [perSecond(f), half(f)]),
+      jsonEqual(
+        [metricsAt(at), previousMetrics(at)].map((f) => [perSecond(f), medianMs(f)]),
         [
           [240, 64],
           [504, 34],
@@ -74,69 +92,72 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
       (at) =>
         at.world.config.batchSize === 16 &&
         at.world.node(1).node.queue.length === 3 &&
-        at.runner.clock / 1000 - when(at, /^n1 keeps you#1 waiting: it collects commands for one entry/) === 2,
+        at.runner.clock / 1000 - eventTimeMs(at, /^n1 keeps you#1 waiting: it collects commands for one entry/) === 2,
     'n1 crashes at this moment.': 'reasoning',
   },
   again: {
-    'n3 leads 2.n3.': ({ world: w }) => leads(w, 3, '2.n3'),
+    'n3 leads 2.n3.': ({ world: w }) => leadsBallot(w, 3, '2.n3'),
     'No promise reported a vote, so slot 1 was free.': (at) =>
       // All three commands were resent and chosen in that slot as one entry.
-      told(at, /^n3 keeps you\/3#1 waiting: it collects commands for one entry/) &&
-      entry(at.world, 3, 1) === WHOLE &&
-      same(
+      hasEventText(at, /^n3 keeps you\/3#1 waiting: it collects commands for one entry/) &&
+      chosenText(at.world, 3, 1) === BATCH_ENTRY &&
+      jsonEqual(
         at.world.sessions.map((s) => s.acknowledged),
         [1, 1, 1],
       ) &&
-      at.told.filter((t) => /promises 2\.n3: .* It has no vote to report/.test(t)).length >= 2,
+      at.eventTexts.filter((t) => /promises 2\.n3: .* It has no vote to report/.test(t)).length >= 2,
 
     'This time n1 has proposed the three in one entry, which has two votes of five, and dies.': 'reasoning',
   },
   'one-vote': {
     'n1 has proposed the three commands in slot 1 as one entry.': (at) =>
-      vote(at.world, 1, 1) === `1.n1 ${WHOLE}` && at.records.flatMap((r) => r.worldNotes).filter((n) => n.kind === 'dropped').length === 3,
+      printedVote(at.world, 1, 1) === `1.n1 ${BATCH_ENTRY}` &&
+      at.records.flatMap((r) => r.worldNotes).filter((n) => n.kind === 'dropped').length === 3,
     'n4’s vote is synced, and so is n1’s: two of five, and not chosen.': ({ world: w }) =>
-      same(
-        NODES.filter((n) => synced(w, n, 1).length > 0),
+      jsonEqual(
+        NODES.filter((n) => syncedVoteTexts(w, n, 1).length > 0),
         [1, 4],
       ) &&
-      chosenInFact(w, 1) === null &&
-      same(flying(w, 'Accepted'), ['n4>n1 1']),
+      findChosenByQuorum(w, 1) === null &&
+      jsonEqual(inFlightOfType(w, 'Accepted'), ['n4>n1 1']),
     'n1 crashes now.': 'reasoning',
     'n3 will start an election, and lead with the promises of n2 and n4.': () =>
-      told(runAt('fate'), /^n3 leads 2\.n3: n2, n3 and n4 promised it, a quorum/),
+      hasEventText(runAt('fate'), /^n3 leads 2\.n3: n2, n3 and n4 promised it, a quorum/),
     'What will be in slot 1?': 'reasoning',
   },
   fate: {
     'n3 adopted the entry whole, from n4’s report, and it is chosen in slot 1.': (at) =>
       // Each retried command got its stored reply.
-      at.told.filter((t) => /^n2 has applied you.*#1 before: it sends the answer that it has stored, and proposes nothing/.test(t))
+      at.eventTexts.filter((t) => /^n2 has applied you.*#1 before: it sends the answer that it has stored, and proposes nothing/.test(t))
         .length === 3 &&
-      same(applied(at.world, 2, 3), [1, 1]) &&
-      told(at, /adopts x=1 \+2 in slot 1: the highest ballot reported was 1\.n1, by n4/) &&
-      entry(at.world, 3, 1) === WHOLE &&
-      vote(at.world, 3, 1) === `2.n3 ${WHOLE}`,
+      jsonEqual(appliedIndexes(at.world, 2, 3), [1, 1]) &&
+      hasEventText(at, /adopts x=1 \+2 in slot 1: the highest ballot reported was 1\.n1, by n4/) &&
+      chosenText(at.world, 3, 1) === BATCH_ENTRY &&
+      printedVote(at.world, 3, 1) === `2.n3 ${BATCH_ENTRY}`,
 
     'With the promises of n2 and n5 instead, n3 would have found no vote for any of the three.': ({ world: w }) =>
       // Their only votes in the slot are in the new ballot.
-      [2, 5].every((n) => same(synced(w, n, 1), [`2.n3 ${WHOLE}`])),
+      [2, 5].every((n) => jsonEqual(syncedVoteTexts(w, n, 1), [`2.n3 ${BATCH_ENTRY}`])),
   },
 };
 
 describe('Many commands in one entry', () => {
   it.each(batching.stops.map((s) => [s.title, s] as const))('the statements at "%s" are true', (_title, stop) => {
-    expect(unproved(stop, runAt(stop.id), PROOFS[stop.id] ?? {})).toEqual([]);
+    expect(findClaimFailures(stop, runAt(stop.id), PROOFS[stop.id] ?? {})).toEqual([]);
   });
 
   it('a slot shown as +11 holds twelve commands', () => {
     const { world } = runAt('shared');
     const slots = Array.from({ length: world.node(1).node.commitIndex }, (_, i) => i + 1);
     expect(
-      slots.filter((slot) => knows(world, 1, slot) && entry(world, 1, slot).endsWith(' +11')).map((slot) => size(world, slot)),
+      slots
+        .filter((slot) => knowsChosen(world, 1, slot) && chosenText(world, 1, slot).endsWith(' +11'))
+        .map((slot) => batchSizeAt(world, slot)),
     ).toContain(12);
   });
 
   it('no disk holds the three commands while n1 is batching them', () => {
     const { world } = runAt('collecting');
-    expect(NODES.filter((n) => vote(world, n, 1) !== '' || synced(world, n, 1).length > 0)).toEqual([]);
+    expect(NODES.filter((n) => printedVote(world, n, 1) !== '' || syncedVoteTexts(world, n, 1).length > 0)).toEqual([]);
   });
 });

@@ -1,11 +1,21 @@
 // Checks every statement in "What a checkpoint holds" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
 import type { Checkpoint } from '../../../../protocols/paxos/algorithm/checkpoint.ts';
-import { chosenInFact } from '../../../../core/scenario/facts.ts';
+import { findChosenByQuorum } from '../../../../core/scenario/facts.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import { courseLesson } from '../index.ts';
-import { applied, flying, knows, leads, same, synced, told, up, vote } from '../reading-testing.ts';
-import { runTo, unproved, type AtStop, type Proof } from '../testing.ts';
+import {
+  appliedIndexes,
+  inFlightOfType,
+  knowsChosen,
+  leadsBallot,
+  jsonEqual,
+  syncedVoteTexts,
+  hasEventText,
+  isNodeUp,
+  printedVote,
+} from '../reading-testing.ts';
+import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
 
 const checkpoints = courseLesson('checkpoints');
 
@@ -21,81 +31,83 @@ function disk(w: World, node: number): string[] {
     return `${r.type}${what}${i < durable ? '' : ' unsynced'}`;
   });
 }
-const taking = (w: World, node: number): number => w.node(node).node.taking?.index ?? 0;
+const pendingCheckpointIndex = (w: World, node: number): number => w.node(node).node.taking?.index ?? 0;
 const floor = (w: World, node: number): number => w.node(node).node.log.floor;
 const checkpoint = (w: World, node: number): Checkpoint => w.node(node).node.checkpoint!;
-const timeOf = (at: AtStop, pattern: RegExp): number => at.records[at.told.findLastIndex((t) => pattern.test(t))]!.at;
+const timeOf = (at: RunAtStop, pattern: RegExp): number => at.records[at.eventTexts.findLastIndex((t) => pattern.test(t))]!.at;
 
-const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
+const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   open: {
     'n1, n2 and n3 have applied slots 1 to 4.': ({ world: w }) =>
-      same(applied(w, 1, 2, 3), [4, 4, 4]) &&
-      [1, 2, 3].every((n) => same(disk(w, n), ['identity', 'promise', 'vote 1', 'vote 2', 'vote 3', 'vote 4'])),
+      jsonEqual(appliedIndexes(w, 1, 2, 3), [4, 4, 4]) &&
+      [1, 2, 3].every((n) => jsonEqual(disk(w, n), ['identity', 'promise', 'vote 1', 'vote 2', 'vote 3', 'vote 4'])),
     'What must be in a checkpoint of slot 5, so that slots 1 to 5 may be forgotten?': 'reasoning',
   },
   content: {
     'n1 has applied slot 5 and begins a checkpoint of it.': (at) =>
-      same(applied(at.world, 1), [5]) &&
-      taking(at.world, 1) === 5 &&
-      at.told.at(-1)!.includes('It begins a checkpoint of slot 5, the last that it has applied (434 bytes)'),
+      jsonEqual(appliedIndexes(at.world, 1), [5]) &&
+      pendingCheckpointIndex(at.world, 1) === 5 &&
+      at.eventTexts.at(-1)!.includes('It begins a checkpoint of slot 5, the last that it has applied (434 bytes)'),
     'n1’s promise is written with it.': 'reasoning',
     'It holds what n1 has applied, and nothing else.': ({ world: w }) =>
       w.node(1).node.taking!.digest === w.node(1).node.machine.digest() && w.node(1).node.taking!.state.items.length === 5,
     'n1 has not asked the others.': ({ world: w, records }) =>
-      records.flatMap((r) => r.sent).every((f) => f.message.type !== 'CheckpointAt') && [2, 3].every((n) => !knows(w, n, 5)),
+      records.flatMap((r) => r.sent).every((f) => f.message.type !== 'CheckpointAt') && [2, 3].every((n) => !knowsChosen(w, n, 5)),
     'Writing it takes n1 a while.': ({ world: w }) => Math.round((w.node(1).timers.get('checkpoint')!.dueAt - w.now) / 1000) === 85,
     'When may it cut slots 1 to 5 off its log?': 'reasoning',
   },
   alone: {
     'n1’s checkpoint is synced, and n1 has cut its log up to slot 5.': ({ world: w }) =>
-      floor(w, 1) === 5 && same(disk(w, 1), ['identity', 'vote 6', 'checkpoint 5']),
-    'Its vote in slot 6 lies above the cut and stays.': ({ world: w }) => vote(w, 1, 6) === '1.n1 f=6',
+      floor(w, 1) === 5 && jsonEqual(disk(w, 1), ['identity', 'vote 6', 'checkpoint 5']),
+    'Its vote in slot 6 lies above the cut and stays.': ({ world: w }) => printedVote(w, 1, 6) === '1.n1 f=6',
     'n2 has taken a checkpoint of slot 5 by itself, and n3 has not even applied that slot.': ({ world: w, records }) =>
       records.flatMap((r) => r.sent).every((f) => f.message.type !== 'CheckpointAt') &&
       disk(w, 2).at(-1) === 'checkpoint 5 unsynced' &&
       w.isCut(1, 3) &&
-      same(applied(w, 3), [4]),
+      jsonEqual(appliedIndexes(w, 3), [4]),
     'n1’s and n2’s checkpoints are equal.': ({ world: w }) => checkpoint(w, 1).digest === w.node(2).node.taking!.digest,
     'n2’s checkpoint is written and not yet synced.': ({ world: w }) => disk(w, 2).at(-1) === 'checkpoint 5 unsynced',
     'n2 crashes now.': 'reasoning',
   },
   whole: {
-    'n2 crashed and is back.': ({ world: w }) => up(w, 2),
+    'n2 crashed and is back.': ({ world: w }) => isNodeUp(w, 2),
     'Its log was whole: it applied slots 1 to 5 again and lacks nothing.': (at) =>
-      told(at, /^n2 crashes: .* 1 record that was not synced is left on the disk, torn\.$/) &&
-      told(at, /^n2 restarts from its disk: .* It cuts a torn record off the end of its log/) &&
-      told(at, /^n2 restarts from its disk: .* It applies slots 1–5\./) &&
+      hasEventText(at, /^n2 crashes: .* 1 record that was not synced is left on the disk, torn\.$/) &&
+      hasEventText(at, /^n2 restarts from its disk: .* It cuts a torn record off the end of its log/) &&
+      hasEventText(at, /^n2 restarts from its disk: .* It applies slots 1–5\./) &&
       ['vote 1', 'vote 5', 'vote 6'].every((r) => disk(at.world, 2).includes(r)) &&
-      same(applied(at.world, 2), [7]),
-    'n3 lags: a failed link cost it slot 6.': ({ world: w }) => vote(w, 3, 6) === '' && knows(w, 1, 6) && knows(w, 2, 6),
+      jsonEqual(appliedIndexes(at.world, 2), [7]),
+    'n3 lags: a failed link cost it slot 6.': ({ world: w }) => printedVote(w, 3, 6) === '' && knowsChosen(w, 1, 6) && knowsChosen(w, 2, 6),
     'It knows that slot 7 is chosen, so it has a gap at slot 6.': ({ world: w }) =>
-      vote(w, 3, 7) === '1.n1 g=7' && knows(w, 3, 7) && !knows(w, 3, 6),
-    'n3 is taking a checkpoint.': ({ world: w }) => taking(w, 3) === 5,
-    'It will end at slot 5, though n3 knows that slot 7 is chosen.': ({ world: w }) => taking(w, 3) === 5 && same(applied(w, 3), [5]),
+      printedVote(w, 3, 7) === '1.n1 g=7' && knowsChosen(w, 3, 7) && !knowsChosen(w, 3, 6),
+    'n3 is taking a checkpoint.': ({ world: w }) => pendingCheckpointIndex(w, 3) === 5,
+    'It will end at slot 5, though n3 knows that slot 7 is chosen.': ({ world: w }) =>
+      pendingCheckpointIndex(w, 3) === 5 && jsonEqual(appliedIndexes(w, 3), [5]),
   },
   answer: {
     'n1 has applied h=8 in slot 8, and its answer to you is on its way.': ({ world: w }) =>
-      same(applied(w, 1), [8]) && w.flights().some((f) => f.message.type === 'Reply' && f.from === 1),
+      jsonEqual(appliedIndexes(w, 1), [8]) && w.flights().some((f) => f.message.type === 'Reply' && f.from === 1),
     'n1’s checkpoint of slot 8 is synced already, and its log is cut up to there.': ({ world: w }) =>
       checkpoint(w, 1).index === 8 && floor(w, 1) === 8,
     'You will send h=8 again under its old number.': ({ world: w }) =>
-      same(disk(w, 1), ['identity', 'checkpoint 8']) && checkpoint(w, 1).state.sessions.some(([, sequence]) => sequence === 5),
+      jsonEqual(disk(w, 1), ['identity', 'checkpoint 8']) && checkpoint(w, 1).state.sessions.some(([, sequence]) => sequence === 5),
   },
   once: {
     'n1 came back from its checkpoint alone, and leads 2.n1.': (at) =>
-      leads(at.world, 1, '2.n1') && told(at, /^n1 starts an election with 2\.n1: .* voted for from slot 9 on/),
+      leadsBallot(at.world, 1, '2.n1') && hasEventText(at, /^n1 starts an election with 2\.n1: .* voted for from slot 9 on/),
     'n2 and n3 lacked slot 8, and were given its checkpoint.': (at) =>
       [2, 3].every(
         (n) =>
-          told(at, new RegExp(`^n${n} asks n1 for the chosen entries from slot 8 on`)) &&
-          told(at, new RegExp(`^n1 sends n${n} its checkpoint of slot 8 \\(512 bytes\\)`)) &&
+          hasEventText(at, new RegExp(`^n${n} asks n1 for the chosen entries from slot 8 on`)) &&
+          hasEventText(at, new RegExp(`^n1 sends n${n} its checkpoint of slot 8 \\(512 bytes\\)`)) &&
           checkpoint(at.world, n).index === 8,
       ),
     'You sent h=8 to n2 this time.': (at) =>
-      at.world.config.clientTimeoutMicros === 400_000 && told(at, /^You have no answer in time: .* The same request, you#5, goes to n2\.$/),
+      at.world.config.clientTimeoutMicros === 400_000 &&
+      hasEventText(at, /^You have no answer in time: .* The same request, you#5, goes to n2\.$/),
     'n2 had never applied slot 8 itself, but your number was in the table that came with the checkpoint.': (at) =>
       at.records.every((r) => r.notes.every((n, i) => n.kind !== 'apply' || n.slot !== 8 || (r.noteActors?.[i] ?? r.actor) === 1)) &&
-      told(at, /^n2 has applied you#5 before: it sends the answer that it has stored, and proposes nothing\.$/),
+      hasEventText(at, /^n2 has applied you#5 before: it sends the answer that it has stored, and proposes nothing\.$/),
     'So far n1 went on while it wrote.': 'reasoning',
     'When a checkpoint is blocking, n1 handles nothing else for 110 ms.': 'reasoning',
   },
@@ -104,33 +116,33 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
       (at) => {
         const begun = timeOf(at, /It begins a checkpoint of slot 10, .* it handles nothing until it is serialised\.$/);
         return (
-          told(at, /after 41 ms: i=9 is done/) &&
-          told(at, /after 42 ms: j=10 is done/) &&
-          told(at, /after 152\.352 ms: k=11 is done/) &&
+          hasEventText(at, /after 41 ms: i=9 is done/) &&
+          hasEventText(at, /after 42 ms: j=10 is done/) &&
+          hasEventText(at, /after 152\.352 ms: k=11 is done/) &&
           Math.round((timeOf(at, /^n1 knows that k=11 is chosen in slot 11/) - begun) / 1000) === 110 &&
-          at.records.some((r, i) => r.at === begun && /^n1 is busy: n2’s Accepted waits its turn\.$/.test(at.told[i]!))
+          at.records.some((r, i) => r.at === begun && /^n1 is busy: n2’s Accepted waits its turn\.$/.test(at.eventTexts[i]!))
         );
       },
   },
   idle: {
-    'You sent l=12, and it was answered as always.': (at) => told(at, /after 41 ms: l=12 is done/),
+    'You sent l=12, and it was answered as always.': (at) => hasEventText(at, /after 41 ms: l=12 is done/),
     'Then n1 applied nothing for 50 ms, and only now begins its checkpoint of slot 12, in the background.': (at) =>
-      taking(at.world, 1) === 12 &&
+      pendingCheckpointIndex(at.world, 1) === 12 &&
       at.world.now - timeOf(at, /^n1 knows that l=12 is chosen/) === 50_000 &&
       at.world.node(1).busyUntil <= at.world.now,
     'n3 crashes.': 'reasoning',
     'How long do n1 and n2 keep their logs?': 'reasoning',
   },
   coordinated: {
-    'n1 named slot 13.': (at) => told(at, /^n1 names slot 13: every node takes a checkpoint there\./),
+    'n1 named slot 13.': (at) => hasEventText(at, /^n1 names slot 13: every node takes a checkpoint there\./),
     'Soon it and n2 had a checkpoint there, but n3 is down.': (at) =>
-      told(at, /^n1’s checkpoint of slot 13 is synced\./) &&
-      told(at, /^n1 hears that n2 has a checkpoint of slot 13\.$/) &&
-      !up(at.world, 3),
+      hasEventText(at, /^n1’s checkpoint of slot 13 is synced\./) &&
+      hasEventText(at, /^n1 hears that n2 has a checkpoint of slot 13\.$/) &&
+      !isNodeUp(at.world, 3),
     'After 400 ms the two were enough, a quorum, and n1 has cut its log.': (at) =>
       at.world.now - timeOf(at, /^n1 names slot 13/) === 400_000 &&
-      at.told.at(-1)!.startsWith('n1 cuts its log up to slot 13: a quorum has a checkpoint there') &&
-      same(flying(at.world, 'Truncate'), ['n1>n2', 'n1>n3']),
+      at.eventTexts.at(-1)!.startsWith('n1 cuts its log up to slot 13: a quorum has a checkpoint there') &&
+      jsonEqual(inFlightOfType(at.world, 'Truncate'), ['n1>n2', 'n1>n3']),
     'Safety does not depend on it: n3 will be given the checkpoint.': 'reasoning',
   },
 };
@@ -138,12 +150,12 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
 describe('What a checkpoint holds', () => {
   checkpoints.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(unproved(stop, runTo(checkpoints, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findClaimFailures(stop, runLessonToStop(checkpoints, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
   it('the checkpoint of slot 5 holds five versioned keys, two sessions and three members, and is written with the promise', () => {
-    const { world } = runTo(checkpoints, 2);
+    const { world } = runLessonToStop(checkpoints, 2);
     const { index, bytes, state, configurations } = checkpoint(world, 1);
     expect([index, bytes]).toEqual([5, 434]);
     expect(state.items).toEqual([
@@ -163,7 +175,7 @@ describe('What a checkpoint holds', () => {
   });
 
   it('all nodes have the same state at every slot, although they checkpoint independently', () => {
-    const { records } = runTo(checkpoints, checkpoints.stops.length - 1);
+    const { records } = runLessonToStop(checkpoints, checkpoints.stops.length - 1);
     const digests = new Map<number, Set<number>>();
     for (const note of records.flatMap((r) => r.notes))
       if (note.kind === 'apply' || note.kind === 'checkpoint') {
@@ -175,12 +187,12 @@ describe('What a checkpoint holds', () => {
   });
 
   it('every command takes effect once and is acknowledged', () => {
-    const { world } = runTo(checkpoints, checkpoints.stops.length - 1);
+    const { world } = runLessonToStop(checkpoints, checkpoints.stops.length - 1);
     const { machine } = world.node(1).node;
     expect(machine.contents().map(([, value, version]) => [Number(value), version])).toEqual(
       Array.from({ length: 13 }, (_, i) => [i + 1, 1]),
     );
     expect(world.sessions.reduce((sum, s) => sum + s.acknowledged, 0)).toBe(13);
-    expect(synced(world, 1, 13).length + (chosenInFact(world, 13) === null ? 0 : 1)).toBe(0); // The slot is truncated because the checkpoint covers it.
+    expect(syncedVoteTexts(world, 1, 13).length + (findChosenByQuorum(world, 13) === null ? 0 : 1)).toBe(0); // The slot is truncated because the checkpoint covers it.
   });
 });

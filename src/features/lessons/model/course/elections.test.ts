@@ -1,44 +1,59 @@
 // Checks every statement in "Who may lead" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
-import { printBallot } from '../../../../protocols/paxos/algorithm/ballot.ts';
+import { formatBallot } from '../../../../protocols/paxos/algorithm/ballot.ts';
 import type { MessageType } from '../../../../protocols/paxos/algorithm/messages.ts';
 import { step } from '../../../../protocols/paxos/algorithm/step.ts';
-import { chosenInFact } from '../../../../core/scenario/facts.ts';
+import { findChosenByQuorum } from '../../../../core/scenario/facts.ts';
 import type { World } from '../../../../core/sim/world.ts';
-import { all, applied, entry, flying, knows, leads, same, synced, told, up, vote } from '../reading-testing.ts';
-import { runTo, unproved, type AtStop, type Proof } from '../testing.ts';
+import {
+  everyNode,
+  appliedIndexes,
+  chosenText,
+  inFlightOfType,
+  knowsChosen,
+  leadsBallot,
+  jsonEqual,
+  syncedVoteTexts,
+  hasEventText,
+  isNodeUp,
+  printedVote,
+} from '../reading-testing.ts';
+import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
 
 const elections = courseLesson('elections');
 import { courseLesson } from '../index.ts';
 
-const promised = (w: World, node: number): string => printBallot(w.node(node).node.promised);
-const timeOf = (at: AtStop, pattern: RegExp): number => at.records[at.told.findIndex((t) => pattern.test(t))]!.at;
-const sent = (at: AtStop, type: MessageType, from: number, since = 0): number =>
+const promised = (w: World, node: number): string => formatBallot(w.node(node).node.promised);
+const timeOf = (at: RunAtStop, pattern: RegExp): number => at.records[at.eventTexts.findIndex((t) => pattern.test(t))]!.at;
+const countSent = (at: RunAtStop, type: MessageType, from: number, since = 0): number =>
   at.records.flatMap((r) => r.sent).filter((f) => f.message.type === type && f.from === from && f.to !== from && f.sentAt >= since).length;
 /** The nodes that have synced the given vote in the slot. */
 const votersIn = (w: World, slot: number, text: string): number[] =>
-  w.nodes.map((n) => n.id).filter((n) => synced(w, n, slot).includes(text));
+  w.nodes.map((n) => n.id).filter((n) => syncedVoteTexts(w, n, slot).includes(text));
 
-const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
+const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   open: {
-    'n1 led 1.n1, and is down.': (at) => !up(at.world, 1) && told(at, /^n1 leads 1\.n1:/),
+    'n1 led 1.n1, and is down.': (at) => !isNodeUp(at.world, 1) && hasEventText(at, /^n1 leads 1\.n1:/),
     'Before, x=2 was chosen in slot 2 by the votes of n1, n4 and n5, and you were told “done”.': (at) =>
-      same(votersIn(at.world, 2, '1.n1 x=2'), [1, 4, 5]) && chosenInFact(at.world, 2) !== null && told(at, /: x=2 is done/),
-    'n2 and n3 know nothing of slot 2.': ({ world: w }) => [2, 3].every((n) => vote(w, n, 2) === '' && !knows(w, n, 2)),
+      jsonEqual(votersIn(at.world, 2, '1.n1 x=2'), [1, 4, 5]) &&
+      findChosenByQuorum(at.world, 2) !== null &&
+      hasEventText(at, /: x=2 is done/),
+    'n2 and n3 know nothing of slot 2.': ({ world: w }) => [2, 3].every((n) => printedVote(w, n, 2) === '' && !knowsChosen(w, n, 2)),
     'Each node draws its own time-out at random, from 200 to 400 ms.': ({ world: w }) =>
-      w.config.electionTimeoutMicros === 200_000 && [2, 3, 4, 5].every((n) => up(w, n) && w.node(n).node.role === 'follower'),
+      w.config.electionTimeoutMicros === 200_000 && [2, 3, 4, 5].every((n) => isNodeUp(w, n) && w.node(n).node.role === 'follower'),
     'Suppose they all waited exactly 200 ms.': 'reasoning',
   },
   two: {
     'n2’s time was over first: it starts an election with 2.n2, one round above the highest ballot that it has met.': (at) =>
-      told(at, /^n2 starts an election with 2\.n2: it has heard no leader for a whole time-out/) &&
+      hasEventText(at, /^n2 starts an election with 2\.n2: it has heard no leader for a whole time-out/) &&
       at.world.node(2).node.role === 'candidate',
     'Only 3.6 ms later n5’s was over.': (at) =>
       timeOf(at, /^n5 starts an election with 2\.n5: it has heard no leader/) - timeOf(at, /^n2 starts an election/) === 3_585,
     'n2’s Prepare had not arrived yet, so n5 starts an election with 2.n5.': ({ world: w }) =>
-      flying(w, 'Prepare').includes('n2>n5') && promised(w, 5) === '2.n5',
+      inFlightOfType(w, 'Prepare').includes('n2>n5') && promised(w, 5) === '2.n5',
     'n1 is down.': ({ world: w }) =>
-      !up(w, 1) && same(flying(w, 'Prepare').sort(), ['n2>n1', 'n2>n3', 'n2>n4', 'n2>n5', 'n5>n1', 'n5>n2', 'n5>n3', 'n5>n4']),
+      !isNodeUp(w, 1) &&
+      jsonEqual(inFlightOfType(w, 'Prepare').sort(), ['n2>n1', 'n2>n3', 'n2>n4', 'n2>n5', 'n5>n1', 'n5>n2', 'n5>n3', 'n5>n4']),
     'n3 and n4 will get the Prepare of 2.n2 first, then that of 2.n5.': ({ world: w }) =>
       [3, 4].every((to) => {
         const [first, second] = w.flights().filter((f) => f.message.type === 'Prepare' && f.to === to);
@@ -48,11 +63,13 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
   higher: {
     'n3 and n4 promised 2.n2, and then 2.n5.': (at) =>
       [3, 4].every(
-        (n) => told(at, new RegExp(`^n${n} promises 2\\.n2`)) && told(at, new RegExp(`^n${n} promises 2\\.n5: 2\\.n5 > 2\\.n2`)),
+        (n) =>
+          hasEventText(at, new RegExp(`^n${n} promises 2\\.n2`)) && hasEventText(at, new RegExp(`^n${n} promises 2\\.n5: 2\\.n5 > 2\\.n2`)),
       ),
-    'n2 met 2.n5, and promised it too.': (at) => told(at, /^n2 gives up 2\.n2: it has met the higher ballot 2\.n5\. It promises 2\.n5/),
+    'n2 met 2.n5, and promised it too.': (at) =>
+      hasEventText(at, /^n2 gives up 2\.n2: it has met the higher ballot 2\.n5\. It promises 2\.n5/),
     'Three promises of 2.n5 are on their way to n5.': ({ world: w }) =>
-      same(flying(w, 'Promise').sort(), ['n2>n5', 'n3>n2', 'n3>n5', 'n4>n2', 'n4>n5']) && w.node(2).node.candidacy === null,
+      jsonEqual(inFlightOfType(w, 'Promise').sort(), ['n2>n5', 'n3>n2', 'n3>n5', 'n4>n2', 'n4>n5']) && w.node(2).node.candidacy === null,
 
     'n2 now backs off: it waits for a random time, drawn from a longer range after each failure in a row.': ({ world: w }) =>
       w.node(2).node.attempts === 1 && w.config.electionTimeoutMicros === 200_000,
@@ -60,103 +77,107 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
     'What becomes of n5?': 'reasoning',
   },
   'for-nothing': {
-    'n5 had its quorum and led 2.n5.': (at) => told(at, /^n5 leads 2\.n5: n2, n3 and n5 promised it, a quorum\./),
-    'A vote for x=2 had been reported in slot 2, so it proposed x=2 there again.': (at) => told(at, /It adopts x=2 in slot 2/),
+    'n5 had its quorum and led 2.n5.': (at) => hasEventText(at, /^n5 leads 2\.n5: n2, n3 and n5 promised it, a quorum\./),
+    'A vote for x=2 had been reported in slot 2, so it proposed x=2 there again.': (at) => hasEventText(at, /It adopts x=2 in slot 2/),
     'A millisecond later n2’s Prepare of 3.n2 arrived, and n5 stopped leading.': (at) =>
       timeOf(at, /^n5 stops leading 2\.n5: it has met the higher ballot 3\.n2/) - timeOf(at, /^n5 leads 2\.n5/) === 1_000,
     'n2, n3 and n4 have promised 3.n2 too, and refused n5’s Accept in slot 2.': (at) =>
       [2, 3, 4].every(
-        (n) => promised(at.world, n) === '3.n2' && told(at, new RegExp(`^n${n} refuses n5’s Accept in slot 2: it has promised 3\\.n2`)),
+        (n) =>
+          promised(at.world, n) === '3.n2' && hasEventText(at, new RegExp(`^n${n} refuses n5’s Accept in slot 2: it has promised 3\\.n2`)),
       ),
     'n5 can do the same to n2 now, then n2 to n5, and so on without end.': 'reasoning',
   },
   duelling: {
     'n2 led 3.n2 until n5’s Prepare of 4.n5 arrived.': (at) =>
-      told(at, /^n2 leads 3\.n2: .*It adopts x=2 in slot 2: the highest ballot reported was 1\.n1, by n4\./) &&
-      same(synced(at.world, 2, 2), ['3.n2 x=2']) &&
+      hasEventText(at, /^n2 leads 3\.n2: .*It adopts x=2 in slot 2: the highest ballot reported was 1\.n1, by n4\./) &&
+      jsonEqual(syncedVoteTexts(at.world, 2, 2), ['3.n2 x=2']) &&
       timeOf(at, /^n5’s sync is complete.*Prepare to n1, n2, n3 and n4/) < timeOf(at, /^n2 leads 3\.n2/) &&
-      told(at, /^n2 stops leading 3\.n2: it has met the higher ballot 4\.n5/) &&
-      [3, 4, 5].every((n) => told(at, new RegExp(`^n${n} refuses n2’s Accept in slot 2`))),
+      hasEventText(at, /^n2 stops leading 3\.n2: it has met the higher ballot 4\.n5/) &&
+      [3, 4, 5].every((n) => hasEventText(at, new RegExp(`^n${n} refuses n2’s Accept in slot 2`))),
     'Two leaders, one for 1 ms and one for 9 ms, and nothing new is chosen: these are duelling candidates.': (at) => {
-      const crash = at.told.findIndex((t) => t.startsWith('n1 crashes'));
+      const crash = at.eventTexts.findIndex((t) => t.startsWith('n1 crashes'));
       const notes = at.records.slice(crash).flatMap((r) => r.notes);
       const count = (kind: string): number => notes.filter((n) => n.kind === kind).length;
       return (
-        same([count('candidate'), count('lead'), count('chosen')], [4, 2, 0]) &&
+        jsonEqual([count('candidate'), count('lead'), count('chosen')], [4, 2, 0]) &&
         timeOf(at, /^n2 stops leading/) - timeOf(at, /^n2 leads 3\.n2/) === 9_000
       );
     },
   },
   quiet: {
-    'n5 leads 4.n5, and n2 follows it.': ({ world: w }) => leads(w, 5, '4.n5') && w.node(2).node.leader === 5,
+    'n5 leads 4.n5, and n2 follows it.': ({ world: w }) => leadsBallot(w, 5, '4.n5') && w.node(2).node.leader === 5,
     'A quorum has voted for x=2 in slot 2 again, as one had in 1.n1: every leader since had to propose it.': (at) =>
-      at.told.at(-1)!.startsWith('n5 knows that x=2 is chosen in slot 2: n3’s vote in 4.n5 is the third, a quorum.') &&
-      [2, 3, 5].every((n) => synced(at.world, n, 2).includes('4.n5 x=2')) &&
-      at.told.filter((t) => /leads \d\.n\d: .*It adopts x=2 in slot 2/.test(t)).length === 3 &&
-      entry(at.world, 5, 2) === 'x=2',
+      at.eventTexts.at(-1)!.startsWith('n5 knows that x=2 is chosen in slot 2: n3’s vote in 4.n5 is the third, a quorum.') &&
+      [2, 3, 5].every((n) => syncedVoteTexts(at.world, n, 2).includes('4.n5 x=2')) &&
+      at.eventTexts.filter((t) => /leads \d\.n\d: .*It adopts x=2 in slot 2/.test(t)).length === 3 &&
+      chosenText(at.world, 5, 2) === 'x=2',
   },
   lazy: {
-    'n1 has crashed.': ({ world: w }) => !up(w, 1),
+    'n1 has crashed.': ({ world: w }) => !isNodeUp(w, 1),
     'n2, n3, n4 and n5 have noticed, know no leader, and are silent: the next request starts Phase 1 wherever it arrives.': (at) =>
       at.world.config.election === 'lazy' &&
       [2, 3, 4, 5].every(
         (n) =>
           at.world.node(n).node.leader === 0 &&
-          told(at, new RegExp(`^n${n} has heard nothing from n1 for a whole time-out, and knows no leader now`)),
+          hasEventText(at, new RegExp(`^n${n} has heard nothing from n1 for a whole time-out, and knows no leader now`)),
       ),
     'As before, x=2 is chosen in slot 2, you were told “done”, and n2 and n3 know nothing of it.': (at) =>
-      same(votersIn(at.world, 2, '1.n1 x=2'), [1, 4, 5]) && told(at, /: x=2 is done/) && [2, 3].every((n) => vote(at.world, n, 2) === ''),
+      jsonEqual(votersIn(at.world, 2, '1.n1 x=2'), [1, 4, 5]) &&
+      hasEventText(at, /: x=2 is done/) &&
+      [2, 3].every((n) => printedVote(at.world, n, 2) === ''),
     'You send y=3 to n3, whose log ends at slot 1.': ({ world: w }) => w.node(3).node.log.last() === 1,
     'What will become of it, and of x=2?': 'reasoning',
   },
   learned: {
     'Your request made n3 start an election with 2.n3.': (at) =>
-      told(at, /^n3 starts an election with 2\.n3: a request waits, and it knows no leader/),
-    'Its quorum is n2, n3 and n4.': (at) => told(at, /^n3 leads 2\.n3: n2, n3 and n4 promised it/),
+      hasEventText(at, /^n3 starts an election with 2\.n3: a request waits, and it knows no leader/),
+    'Its quorum is n2, n3 and n4.': (at) => hasEventText(at, /^n3 leads 2\.n3: n2, n3 and n4 promised it/),
     'Only n4 had a vote in slot 2, and its promise reported it.': (at) =>
-      told(
+      hasEventText(
         at,
         /^n3 leads 2\.n3: n2, n3 and n4 promised it, a quorum\. It adopts x=2 in slot 2: the highest ballot reported was 1\.n1, by n4\./,
-      ) && told(at, /^n2 promises 2\.n3: .*It has no vote to report from slot 2 on/),
+      ) && hasEventText(at, /^n2 promises 2\.n3: .*It has no vote to report from slot 2 on/),
     'So n3 proposed x=2 in slot 2 and y=3 in slot 3.': (at) =>
-      told(at, /^n3 leads 2\.n3: .*It proposes y=3 in slot 3/) &&
-      same(
-        [2, 3].map((s) => entry(at.world, 3, s)),
+      hasEventText(at, /^n3 leads 2\.n3: .*It proposes y=3 in slot 3/) &&
+      jsonEqual(
+        [2, 3].map((s) => chosenText(at.world, 3, s)),
         ['x=2', 'y=3'],
       ) &&
-      same(applied(at.world, 3), [3]),
+      jsonEqual(appliedIndexes(at.world, 3), [3]),
     'A candidate’s log ends at slot 2, and the others have voted in slots 3 to 40.': 'reasoning',
     'y=3 took 64 ms where x=2 had taken 41 ms: the first command after a crash pays for Phase 1.': (at) =>
-      told(at, /^You have the answer to you#3 after 64 ms: y=3/) && told(at, /^You have the answer to you#2 after 41 ms: x=2/),
+      hasEventText(at, /^You have the answer to you#3 after 64 ms: y=3/) &&
+      hasEventText(at, /^You have the answer to you#2 after 41 ms: x=2/),
   },
 };
 
 describe('Who may lead', () => {
   elections.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(unproved(stop, runTo(elections, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findClaimFailures(stop, runLessonToStop(elections, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
   it('sends no messages in lazy mode until a request arrives', () => {
-    const at = runTo(
+    const at = runLessonToStop(
       elections,
       elections.stops.findIndex((s) => s.id === 'lazy'),
     );
     const answered = timeOf(at, /: x=2 is done/);
     expect(at.world.nextAt()).toBeNull();
     expect(at.records.filter((r) => r.at > answered).flatMap((r) => r.sent)).toEqual([]);
-    expect([2, 3, 4, 5].map((n) => sent(at, 'Prepare', n))).toEqual([0, 0, 0, 0]);
-    expect(all(at.world, (n) => n === 1 || at.world.node(n).node.role === 'follower')).toBe(true);
+    expect([2, 3, 4, 5].map((n) => countSent(at, 'Prepare', n))).toEqual([0, 0, 0, 0]);
+    expect(everyNode(at.world, (n) => n === 1 || at.world.node(n).node.role === 'follower')).toBe(true);
   });
 
   it('widens the backoff range after each consecutive failure: up to 600 ms after one, 1,000 ms after two', () => {
-    const at = runTo(
+    const at = runLessonToStop(
       elections,
       elections.stops.findIndex((s) => s.id === 'higher'),
     );
     // The backoff range that the engine sets after this many consecutive failures.
-    const wait = (failures: number): readonly number[] => {
+    const backoffRange = (failures: number): readonly number[] => {
       const { node } = at.world.clone().node(2);
       node.attempts = failures - 1;
       step(node, { kind: 'campaign' }, at.world.now);
@@ -165,7 +186,7 @@ describe('Who may lead', () => {
       );
       return timers.flatMap((e) => (e.kind === 'timer' ? [e.min, e.max + 1] : []));
     };
-    expect([wait(1), wait(2)]).toEqual([
+    expect([backoffRange(1), backoffRange(2)]).toEqual([
       [200_000, 600_000],
       [200_000, 1_000_000],
     ]);

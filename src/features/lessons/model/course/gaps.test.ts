@@ -1,146 +1,166 @@
 // Checks every statement in "A gap in the log" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
-import { printBallot } from '../../../../protocols/paxos/algorithm/ballot.ts';
-import { chosenInFact } from '../../../../core/scenario/facts.ts';
+import { formatBallot } from '../../../../protocols/paxos/algorithm/ballot.ts';
+import { findChosenByQuorum } from '../../../../core/scenario/facts.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import { courseLesson } from '../index.ts';
-import { all, applied, counted, entry, flying, knows, leads, same, synced, told, vote } from '../reading-testing.ts';
-import { runTo, unproved, type AtStop, type Proof } from '../testing.ts';
+import {
+  everyNode,
+  appliedIndexes,
+  countedVotes,
+  chosenText,
+  inFlightOfType,
+  knowsChosen,
+  leadsBallot,
+  jsonEqual,
+  syncedVoteTexts,
+  hasEventText,
+  printedVote,
+} from '../reading-testing.ts';
+import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
 
 const gaps = courseLesson('gaps');
 
 const NODES = [1, 2, 3, 4, 5];
-const voters = (w: World, slot: number, of: string): number[] => NODES.filter((n) => synced(w, n, slot).includes(of));
-const promised = (w: World, node: number): string => printBallot(w.node(node).node.promised);
+const voters = (w: World, slot: number, voteText: string): number[] => NODES.filter((n) => syncedVoteTexts(w, n, slot).includes(voteText));
+const promised = (w: World, node: number): string => formatBallot(w.node(node).node.promised);
 
 /** Whether the node has ever proposed an entry in the slot. */
-const proposed = (at: AtStop, node: number, slot: number): boolean =>
+const proposed = (at: RunAtStop, node: number, slot: number): boolean =>
   at.records.some((r) => r.actor === node && r.notes.some((n) => n.kind === 'propose' && n.slot === slot));
 
-const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
+const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   open: {
-    'You have sent n1 five commands at once.': ({ world: w }) => leads(w, 1, '1.n1') && w.sessions.length === 5,
+    'You have sent n1 five commands at once.': ({ world: w }) => leadsBallot(w, 1, '1.n1') && w.sessions.length === 5,
     'It has proposed a=1, b=2 and c=3 in slots 1 to 3 without waiting for votes in between: pipelining.': ({ world: w }) =>
-      same(
-        [1, 2, 3].map((s) => vote(w, 1, s)),
+      jsonEqual(
+        [1, 2, 3].map((s) => printedVote(w, 1, s)),
         ['1.n1 a=1', '1.n1 b=2', '1.n1 c=3'],
-      ) && [1, 2, 3].every((s) => counted(w, 1, s) === 0),
+      ) && [1, 2, 3].every((s) => countedVotes(w, 1, s) === 0),
     'd=4 and e=5 wait.': ({ world: w }) =>
-      w.node(1).node.commitIndex === 0 && w.node(1).node.queue.length === 2 && vote(w, 1, 4) === '' && w.config.window === 3,
+      w.node(1).node.commitIndex === 0 && w.node(1).node.queue.length === 2 && printedVote(w, 1, 4) === '' && w.config.window === 3,
 
     'All four Accept for slot 2 are lost, and of those for slot 3 the one to n5.': ({ world: w }) =>
-      same(flying(w, 'Accept').sort(), ['n1>n2 1', 'n1>n2 3', 'n1>n3 1', 'n1>n3 3', 'n1>n4 1', 'n1>n4 3', 'n1>n5 1']),
+      jsonEqual(inFlightOfType(w, 'Accept').sort(), ['n1>n2 1', 'n1>n2 3', 'n1>n3 1', 'n1>n3 3', 'n1>n4 1', 'n1>n4 3', 'n1>n5 1']),
     'In which slots will an entry be chosen while slot 2 is still open?': 'reasoning',
   },
   above: {
     'n1 knows slots 1, 3 and 4 to be chosen.': ({ world: w }) =>
-      same(
-        [1, 3, 4].map((s) => entry(w, 1, s)),
+      jsonEqual(
+        [1, 3, 4].map((s) => chosenText(w, 1, s)),
         ['a=1', 'c=3', 'd=4'],
-      ) && !knows(w, 1, 2),
-    'In slot 2 it has counted one vote, its own.': ({ world: w }) => counted(w, 1, 2) === 1 && same(synced(w, 1, 2), ['1.n1 b=2']),
+      ) && !knowsChosen(w, 1, 2),
+    'In slot 2 it has counted one vote, its own.': ({ world: w }) =>
+      countedVotes(w, 1, 2) === 1 && jsonEqual(syncedVoteTexts(w, 1, 2), ['1.n1 b=2']),
     'So you have the answer to a=1, and those to c=3 and d=4 wait for slot 2.': ({ world: w }) =>
-      same(applied(w, 1), [1]) &&
-      same(
+      jsonEqual(appliedIndexes(w, 1), [1]) &&
+      jsonEqual(
         w.sessions.map((s) => s.acknowledged),
         [1, 0, 0, 0, 0],
       ) &&
-      [3, 4].every((s) => chosenInFact(w, s) !== null),
+      [3, 4].every((s) => findChosenByQuorum(w, s) !== null),
 
     'A majority has voted in slot 4, the highest slot there is.': ({ world: w }) =>
-      voters(w, 4, '1.n1 d=4').length >= 3 && all(w, (n) => vote(w, n, 5) === ''),
+      voters(w, 4, '1.n1 d=4').length >= 3 && everyNode(w, (n) => printedVote(w, n, 5) === ''),
     'What is n1’s commit index?': ({ world: w }) => w.node(1).node.commitIndex === 1,
   },
   gap: {
     'n1 sent its Accept for slot 2 again, and then applied slots 2, 3 and 4 at once.': (at) =>
-      told(at, /^n1 sends its Accept for slot 2 again to n2, n3, n4 and n5, which have not answered\.$/) &&
-      told(at, /^n1 knows that b=2 is chosen in slot 2.* It applies slots 2–4 and answers you\. It proposes e=5 in slot 5/),
+      hasEventText(at, /^n1 sends its Accept for slot 2 again to n2, n3, n4 and n5, which have not answered\.$/) &&
+      hasEventText(at, /^n1 knows that b=2 is chosen in slot 2.* It applies slots 2–4 and answers you\. It proposes e=5 in slot 5/),
     'n2, n3 and n4 have such votes in all four.': ({ world: w }) =>
-      [2, 3, 4].every((n) => [1, 2, 3, 4].every((s) => vote(w, n, s).startsWith('1.n1'))) && same(applied(w, 2, 3, 4), [4, 4, 4]),
+      [2, 3, 4].every((n) => [1, 2, 3, 4].every((s) => printedVote(w, n, s).startsWith('1.n1'))) &&
+      jsonEqual(appliedIndexes(w, 2, 3, 4), [4, 4, 4]),
     'n5 has none in slot 3, and so a gap there.': ({ world: w }) =>
-      vote(w, 5, 3) === '' &&
-      [1, 2, 4].every((s) => vote(w, 5, s).startsWith('1.n1')) &&
-      same(applied(w, 5), [2]) &&
-      knows(w, 5, 4) &&
-      !knows(w, 5, 3) &&
+      printedVote(w, 5, 3) === '' &&
+      [1, 2, 4].every((s) => printedVote(w, 5, s).startsWith('1.n1')) &&
+      jsonEqual(appliedIndexes(w, 5), [2]) &&
+      knowsChosen(w, 5, 4) &&
+      !knowsChosen(w, 5, 3) &&
       w.node(5).node.log.floor === 0,
-    'n1 needs no more votes in slot 3.': ({ world: w }) => knows(w, 1, 3) && !w.node(1).node.leadership!.proposals.has(3),
+    'n1 needs no more votes in slot 3.': ({ world: w }) => knowsChosen(w, 1, 3) && !w.node(1).node.leadership!.proposals.has(3),
     'How will n5 get c=3?': 'reasoning',
   },
   copied: {
     'n5 asked n1 for the chosen entries from slot 3 on, and was given c=3, d=4 and e=5.': (at) =>
-      told(at, /^n5 asks n1 for the chosen entries from slot 3 on/) &&
-      told(at, /^n1 sends n5 the entries of slots 3–5/) &&
-      same(
-        [3, 4, 5].map((s) => entry(at.world, 5, s)),
+      hasEventText(at, /^n5 asks n1 for the chosen entries from slot 3 on/) &&
+      hasEventText(at, /^n1 sends n5 the entries of slots 3–5/) &&
+      jsonEqual(
+        [3, 4, 5].map((s) => chosenText(at.world, 5, s)),
         ['c=3', 'd=4', 'e=5'],
       ) &&
-      vote(at.world, 5, 3) === '',
+      printedVote(at.world, 5, 3) === '',
     'So n1’s gap was closed by asking for votes once more, and n5’s by copying.': (at) =>
-      same(applied(at.world, ...NODES), [5, 5, 5, 5, 5]) && told(at, /^n5 learns from n1 that slots 3 and 5 are chosen/),
+      jsonEqual(appliedIndexes(at.world, ...NODES), [5, 5, 5, 5, 5]) &&
+      hasEventText(at, /^n5 learns from n1 that slots 3 and 5 are chosen/),
     'There is a third way: if n1 had cut slot 3 off its log, it would have given n5 the checkpoint that covers it.': 'reasoning',
-    'Slots 6 to 8 are free.': ({ world: w }) => all(w, (n) => [6, 7, 8].every((s) => vote(w, n, s) === '')),
+    'Slots 6 to 8 are free.': ({ world: w }) => everyNode(w, (n) => [6, 7, 8].every((s) => printedVote(w, n, s) === '')),
     'Can a client make a gap by asking for its next command to be put in slot 9?': 'reasoning',
   },
   pair: {
     'Only n5 can hear n1 now: its links to n2, n3 and n4 are cut.': ({ world: w }) =>
       [2, 3, 4].every((n) => w.isCut(1, n)) && !w.isCut(1, 5),
-    'You have sent f=6, and n1 has proposed it in slot 6.': ({ world: w }) => vote(w, 1, 6) === '1.n1 f=6',
+    'You have sent f=6, and n1 has proposed it in slot 6.': ({ world: w }) => printedVote(w, 1, 6) === '1.n1 f=6',
     'n1 and n5 have voted for it: two votes of the three that are needed.': ({ world: w }) =>
-      same(voters(w, 6, '1.n1 f=6'), [1, 5]) && all(w, (n) => n === 1 || n === 5 || vote(w, n, 6) === ''),
+      jsonEqual(voters(w, 6, '1.n1 f=6'), [1, 5]) && everyNode(w, (n) => n === 1 || n === 5 || printedVote(w, n, 6) === ''),
     'The link from n1 to n5 fails too, and that to n2 works again.': 'reasoning',
     'You send g=7.': 'reasoning',
     'Where does n1 put it?': 'reasoning',
   },
   pairs: {
     'Slot 6 has the votes of n1 and n5, slot 7 those of n1 and n2, all in 1.n1.': ({ world: w }) =>
-      same(voters(w, 6, '1.n1 f=6'), [1, 5]) &&
-      same(voters(w, 7, '1.n1 g=7'), [1, 2]) &&
-      [3, 4].every((n) => [6, 7].every((s) => vote(w, n, s) === '')),
+      jsonEqual(voters(w, 6, '1.n1 f=6'), [1, 5]) &&
+      jsonEqual(voters(w, 7, '1.n1 g=7'), [1, 2]) &&
+      [3, 4].every((n) => [6, 7].every((s) => printedVote(w, n, s) === '')),
     'Neither entry is chosen, and neither is lost: a third vote in 1.n1 would make it chosen, and a later leader may find these votes.': ({
       world: w,
-    }) => [6, 7].every((s) => chosenInFact(w, s) === null),
+    }) => [6, 7].every((s) => findChosenByQuorum(w, s) === null),
     'n1 crashes.': 'reasoning',
     'n3 starts an election with 2.n3 and hears n2 and n4; the answer of n5 does not get through.': 'reasoning',
     'What will n3 propose in slots 6 and 7?': 'reasoning',
   },
   filled: {
     'n3 leads 2.n3: n2, n3 and n4 have promised it.': (at) =>
-      leads(at.world, 3, '2.n3') && at.told.at(-1)!.startsWith('n3 leads 2.n3: n2, n3 and n4 promised it, a quorum.'),
+      leadsBallot(at.world, 3, '2.n3') && at.eventTexts.at(-1)!.startsWith('n3 leads 2.n3: n2, n3 and n4 promised it, a quorum.'),
     'It proposes a no-op in slot 6 and g=7 in slot 7.': ({ world: w }) =>
-      vote(w, 3, 6) === '2.n3 ∅' && vote(w, 3, 7) === '2.n3 g=7' && flying(w, 'Accept').filter((f) => f.startsWith('n3')).length === 8,
+      printedVote(w, 3, 6) === '2.n3 ∅' &&
+      printedVote(w, 3, 7) === '2.n3 g=7' &&
+      inFlightOfType(w, 'Accept').filter((f) => f.startsWith('n3')).length === 8,
     'n1 and n5 had voted for f=6, and n3 does not know it.': ({ world: w }) =>
-      same(voters(w, 6, '1.n1 f=6'), [1, 5]) && !w.node(3).node.leadership!.reported.has(6),
+      jsonEqual(voters(w, 6, '1.n1 f=6'), [1, 5]) && !w.node(3).node.leadership!.reported.has(6),
     'That does no harm: a third vote in 1.n1 can never come, for n2, n3 and n4 have promised not to vote there any more.': ({ world: w }) =>
-      chosenInFact(w, 6) === null && [2, 3, 4].every((n) => promised(w, n) === '2.n3'),
+      findChosenByQuorum(w, 6) === null && [2, 3, 4].every((n) => promised(w, n) === '2.n3'),
     'n3 crashes too, when only n4 has its Accepts.': 'reasoning',
     'n5 starts an election with 3.n5 and hears n2 and n4.': 'reasoning',
-    'In slot 6 it has itself voted for f=6, and n4 for the no-op.': ({ world: w }) => vote(w, 5, 6) === '1.n1 f=6',
+    'In slot 6 it has itself voted for f=6, and n4 for the no-op.': ({ world: w }) => printedVote(w, 5, 6) === '1.n1 f=6',
     'What must n5 propose there?': 'reasoning',
   },
   highest: {
-    'n5 leads 3.n5.': ({ world: w }) => leads(w, 5, '3.n5'),
+    'n5 leads 3.n5.': ({ world: w }) => leadsBallot(w, 5, '3.n5'),
     'In each slot it adopted the entry of the highest ballot reported, in slot 6 even against its own vote for f=6.': (at) =>
-      same(synced(at.world, 4, 6), ['2.n3 ∅']) &&
-      same(synced(at.world, 4, 7), ['2.n3 g=7']) &&
-      at.told.at(-1)!.includes('It adopts a no-op in slot 6 and g=7 in slot 7: the highest ballot reported was 2.n3, by n4.') &&
-      same(synced(at.world, 5, 6), ['1.n1 f=6']),
+      jsonEqual(syncedVoteTexts(at.world, 4, 6), ['2.n3 ∅']) &&
+      jsonEqual(syncedVoteTexts(at.world, 4, 7), ['2.n3 g=7']) &&
+      at.eventTexts.at(-1)!.includes('It adopts a no-op in slot 6 and g=7 in slot 7: the highest ballot reported was 2.n3, by n4.') &&
+      jsonEqual(syncedVoteTexts(at.world, 5, 6), ['1.n1 f=6']),
     'See slot 7: n1, n2 and n4, three of five, had voted for g=7, and yet it was not chosen.': ({ world: w }) =>
-      [1, 2, 4].every((n) => synced(w, n, 7).length === 1) && chosenInFact(w, 7) === null,
+      [1, 2, 4].every((n) => syncedVoteTexts(w, n, 7).length === 1) && findChosenByQuorum(w, 7) === null,
     'n1 and n2 had voted in 1.n1, n4 in 2.n3.': ({ world: w }) =>
-      same(voters(w, 7, '1.n1 g=7'), [1, 2]) && same(voters(w, 7, '2.n3 g=7'), [4]),
+      jsonEqual(voters(w, 7, '1.n1 g=7'), [1, 2]) && jsonEqual(voters(w, 7, '2.n3 g=7'), [4]),
     'Suppose the two Accepts to n4 had been lost as well.': 'reasoning',
     'What would n5 have proposed in slot 6?': 'reasoning',
   },
   whole: {
     'The no-op is chosen in slot 6 and g=7 in slot 7.': ({ world: w }) =>
-      voters(w, 6, '3.n5 ∅').length >= 3 && voters(w, 7, '3.n5 g=7').length >= 3 && entry(w, 1, 6) === '∅' && entry(w, 1, 7) === 'g=7',
+      voters(w, 6, '3.n5 ∅').length >= 3 &&
+      voters(w, 7, '3.n5 g=7').length >= 3 &&
+      chosenText(w, 1, 6) === '∅' &&
+      chosenText(w, 1, 7) === 'g=7',
     'When you asked again, g=7 had taken effect, and was answered at once.': (at) =>
-      told(at, /whether f=6 took effect is unknown\. The same request, you#2, goes to n2\.$/) &&
-      told(at, /whether g=7 took effect is unknown\. The same request, you\/2#2, goes to n2\.$/) &&
-      told(at, /^n2 has applied you\/2#2 before: it sends the answer that it has stored, and proposes nothing\.$/),
+      hasEventText(at, /whether f=6 took effect is unknown\. The same request, you#2, goes to n2\.$/) &&
+      hasEventText(at, /whether g=7 took effect is unknown\. The same request, you\/2#2, goes to n2\.$/) &&
+      hasEventText(at, /^n2 has applied you\/2#2 before: it sends the answer that it has stored, and proposes nothing\.$/),
     'f=6 had not taken effect, and is chosen in slot 8 now.': ({ world: w }) =>
-      entry(w, 5, 8) === 'f=6' && w.sessions.every((s) => s.state === 'idle'),
+      chosenText(w, 5, 8) === 'f=6' && w.sessions.every((s) => s.state === 'idle'),
     'In one slot the last votes are: n1 and n2 for a in 1.n1, n3 and n5 for b in 2.n3, n4 for a in 3.n4.': 'reasoning',
   },
 };
@@ -148,20 +168,20 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
 describe('A gap in the log', () => {
   gaps.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(unproved(stop, runTo(gaps, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findClaimFailures(stop, runLessonToStop(gaps, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
   it('puts each command in the slot that the quiz feedback names', () => {
-    const at = runTo(gaps, gaps.stops.length - 1);
-    const log = [1, 2, 3, 4, 5, 6, 7, 8].map((s) => entry(at.world, 1, s));
+    const at = runLessonToStop(gaps, gaps.stops.length - 1);
+    const log = [1, 2, 3, 4, 5, 6, 7, 8].map((s) => chosenText(at.world, 1, s));
     expect(log).toEqual(['a=1', 'b=2', 'c=3', 'd=4', 'e=5', '∅', 'g=7', 'f=6']);
     expect([1, 2, 3, 4, 5, 6, 7].every((s) => proposed(at, 1, s))).toBe(true);
     expect(new Set(at.world.nodes.map((n) => n.node.machine.digest())).size).toBe(1);
   });
 
   it('n3 loses its own votes in the crash, so only n4 has votes in 2.n3', () => {
-    const { world } = runTo(gaps, 7);
-    expect([synced(world, 3, 6), synced(world, 3, 7)]).toEqual([[], []]);
+    const { world } = runLessonToStop(gaps, 7);
+    expect([syncedVoteTexts(world, 3, 6), syncedVoteTexts(world, 3, 7)]).toEqual([[], []]);
   });
 });

@@ -1,78 +1,93 @@
 // Checks every statement in "The leader dies" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
-import { printBallot } from '../../../../protocols/paxos/algorithm/ballot.ts';
-import { printEntry } from '../../../../protocols/common/entry.ts';
-import { chosenInFact } from '../../../../core/scenario/facts.ts';
+import { formatBallot } from '../../../../protocols/paxos/algorithm/ballot.ts';
+import { formatEntry } from '../../../../protocols/common/entry.ts';
+import { findChosenByQuorum } from '../../../../core/scenario/facts.ts';
 import { courseLesson } from '../index.ts';
-import { all, applied, counted, entry, flying, knows, leads, same, synced, told, up, vote } from '../reading-testing.ts';
-import { runTo, unproved, type Proof } from '../testing.ts';
+import {
+  everyNode,
+  appliedIndexes,
+  countedVotes,
+  chosenText,
+  inFlightOfType,
+  knowsChosen,
+  leadsBallot,
+  jsonEqual,
+  syncedVoteTexts,
+  hasEventText,
+  isNodeUp,
+  printedVote,
+} from '../reading-testing.ts';
+import { runLessonToStop, findClaimFailures, type ClaimCheck } from '../testing.ts';
 
 const leaderDies = courseLesson('leader-dies');
 
-const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
+const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   open: {
-    'n1 leads ballot 1.n1.': ({ world: w }) => leads(w, 1, '1.n1'),
+    'n1 leads ballot 1.n1.': ({ world: w }) => leadsBallot(w, 1, '1.n1'),
     'Slots 1 to 3 are chosen, and every node has applied them.': ({ world: w }) =>
-      all(w, (n) => same(applied(w, n), [3]) && [1, 2, 3].every((s) => knows(w, n, s))),
+      everyNode(w, (n) => jsonEqual(appliedIndexes(w, n), [3]) && [1, 2, 3].every((s) => knowsChosen(w, n, s))),
     'n1 proposes x=4 in slot 4, y=5 in slot 5 and z=6 in slot 6.': ({ world: w, records }) =>
-      same(
-        [4, 5, 6].map((s) => vote(w, 1, s)),
+      jsonEqual(
+        [4, 5, 6].map((s) => printedVote(w, 1, s)),
         ['1.n1 x=4', '1.n1 y=5', '1.n1 z=6'],
       ) && records.flatMap((r) => r.sent).filter((f) => f.message.type === 'Accept' && f.message.slot >= 4).length === 12,
     'Those for slot 4 will reach n2 and n4, one for slot 6 will reach n4, and none for slot 5 will reach anybody.': ({
       world: w,
       records,
     }) =>
-      same(flying(w, 'Accept').sort(), ['n1>n2 4', 'n1>n4 4', 'n1>n4 6']) &&
+      jsonEqual(inFlightOfType(w, 'Accept').sort(), ['n1>n2 4', 'n1>n4 4', 'n1>n4 6']) &&
       records.filter((r) => r.worldNotes.some((n) => n.kind === 'dropped')).length === 9,
-    'n1 votes in all three slots as well.': ({ world: w }) => [4, 5, 6].every((s) => vote(w, 1, s) !== ''),
+    'n1 votes in all three slots as well.': ({ world: w }) => [4, 5, 6].every((s) => printedVote(w, 1, s) !== ''),
   },
   'chosen-unknown': {
     'The votes of n1, n2 and n4 for x=4 in slot 4 are synced, all in ballot 1.n1.': ({ world: w }) =>
-      [1, 2, 4].every((n) => same(synced(w, n, 4), ['1.n1 x=4'])),
+      [1, 2, 4].every((n) => jsonEqual(syncedVoteTexts(w, n, 4), ['1.n1 x=4'])),
     'So x=4 is chosen, for good: see the row In fact.': ({ world: w }) =>
-      printEntry(chosenInFact(w, 4)!.entry) === 'x=4' && !all(w, (n) => knows(w, n, 4)) && [1, 2, 3, 4, 5].every((n) => !knows(w, n, 4)),
+      formatEntry(findChosenByQuorum(w, 4)!.entry) === 'x=4' &&
+      !everyNode(w, (n) => knowsChosen(w, n, 4)) &&
+      [1, 2, 3, 4, 5].every((n) => !knowsChosen(w, n, 4)),
     'No node knows it yet: the Accepted of n2 and of n4 are on their way.': ({ world: w }) =>
-      same(
-        flying(w, 'Accepted')
+      jsonEqual(
+        inFlightOfType(w, 'Accepted')
           .filter((f) => f.endsWith(' 4'))
           .sort(),
         ['n2>n1 4', 'n4>n1 4'],
-      ) && counted(w, 1, 4) === 1,
+      ) && countedVotes(w, 1, 4) === 1,
     'Slot 6 has two votes, of n1 and n4.': ({ world: w }) =>
-      same(
-        [1, 2, 3, 4, 5].filter((n) => vote(w, n, 6) !== ''),
+      jsonEqual(
+        [1, 2, 3, 4, 5].filter((n) => printedVote(w, n, 6) !== ''),
         [1, 4],
-      ) && chosenInFact(w, 6) === null,
+      ) && findChosenByQuorum(w, 6) === null,
     'Slot 5 has one, of n1; n4’s row marks it as a gap, because n4 has voted above it.': ({ world: w }) =>
-      same(
-        [1, 2, 3, 4, 5].filter((n) => vote(w, n, 5) !== ''),
+      jsonEqual(
+        [1, 2, 3, 4, 5].filter((n) => printedVote(w, n, 5) !== ''),
         [1],
       ) && w.node(4).node.log.last() > 5,
     'n1 is about to crash, before any of these answers arrives.': 'reasoning',
   },
   crash: {
     'n1 is down, and the three Accepted on their way to it are lost.': ({ world: w }) =>
-      w.node(1).status === 'crashed' && flying(w, 'Accepted').length === 0,
+      w.node(1).status === 'crashed' && inFlightOfType(w, 'Accepted').length === 0,
     'Its memory is gone; its disk keeps its votes in slots 4 to 6, which were synced.': ({ world: w }) =>
-      [4, 5, 6].every((s) => synced(w, 1, s).length === 1),
+      [4, 5, 6].every((s) => syncedVoteTexts(w, 1, s).length === 1),
     'You have no answer to x=4, y=5 and z=6: their outcome is unknown.': ({ world: w }) =>
-      same(
+      jsonEqual(
         w.sessions.map((s) => s.state),
         ['waiting', 'waiting', 'waiting'],
       ),
     'n2, n3, n4 and n5 have not noticed yet.': ({ world: w }) =>
-      [2, 3, 4, 5].every((n) => up(w, n) && w.node(n).node.role === 'follower' && w.node(n).node.leader === 1),
+      [2, 3, 4, 5].every((n) => isNodeUp(w, n) && w.node(n).node.role === 'follower' && w.node(n).node.leader === 1),
   },
   candidate: {
     'n3 has heard no leader for a whole time-out.': (at) =>
-      told(at, /^n3 starts an election with 2\.n3: it has heard no leader for a whole time-out/),
+      hasEventText(at, /^n3 starts an election with 2\.n3: it has heard no leader for a whole time-out/),
     'It starts an election with ballot 2.n3, one round above the highest that it has met.': ({ world: w }) =>
-      w.node(3).node.role === 'candidate' && printBallot(w.node(3).node.ballot) === '2.n3',
-    'It has no vote in slots 4 to 6.': ({ world: w }) => [4, 5, 6].every((s) => vote(w, 3, s) === ''),
+      w.node(3).node.role === 'candidate' && formatBallot(w.node(3).node.ballot) === '2.n3',
+    'It has no vote in slots 4 to 6.': ({ world: w }) => [4, 5, 6].every((s) => printedVote(w, 3, s) === ''),
     'Its Prepare waits until its own promise of 2.n3 is synced.': ({ world: w }) =>
       w.node(3).disk.sync !== null &&
-      flying(w, 'Prepare').length === 0 &&
+      inFlightOfType(w, 'Prepare').length === 0 &&
       w
         .node(3)
         .disk.held.flatMap((h) => h.sends)
@@ -83,16 +98,16 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
     'n3 needs promises of 2.n3 from three of the five, its own among them.': ({ world: w }) => w.nodes.length === 5,
   },
   promises: {
-    'n4’s promise of 2.n3 has arrived.': ({ world: w }) => same([...w.node(3).node.candidacy!.promises.keys()].sort(), [3, 4]),
+    'n4’s promise of 2.n3 has arrived.': ({ world: w }) => jsonEqual([...w.node(3).node.candidacy!.promises.keys()].sort(), [3, 4]),
     'It says that n4 will never vote below 2.n3 again, and that it has voted for x=4 in slot 4 and for z=6 in slot 6, both in 1.n1.': ({
       world: w,
     }) =>
-      printBallot(w.node(4).node.promised) === '2.n3' &&
-      same(
+      formatBallot(w.node(4).node.promised) === '2.n3' &&
+      jsonEqual(
         w
           .node(3)
           .node.candidacy!.promises.get(4)!
-          .votes.map((v) => `${v.slot} ${printBallot(v.ballot)} ${printEntry(v.entry)}`),
+          .votes.map((v) => `${v.slot} ${formatBallot(v.ballot)} ${formatEntry(v.entry)}`),
         ['4 1.n1 x=4', '6 1.n1 z=6'],
       ),
     'With its own promise, n3 has two of the three that it needs.': ({ world: w }) =>
@@ -101,13 +116,13 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
       const reports = w
         .flights()
         .flatMap((f) =>
-          f.message.type === 'Promise' ? [`n${f.from} ${f.message.votes.map((v) => `${v.slot} ${printEntry(v.entry)}`).join()}`] : [],
+          f.message.type === 'Promise' ? [`n${f.from} ${f.message.votes.map((v) => `${v.slot} ${formatEntry(v.entry)}`).join()}`] : [],
         );
-      return same(reports.sort(), ['n2 4 x=4', 'n5 ']);
+      return jsonEqual(reports.sort(), ['n2 4 x=4', 'n5 ']);
     },
     'In slot 5 only n1 has voted, and n1 is down.': ({ world: w }) =>
-      [2, 3, 4, 5].every((n) => vote(w, n, 5) === '' && synced(w, n, 5).length === 0) &&
-      same(synced(w, 1, 5), ['1.n1 y=5']) &&
+      [2, 3, 4, 5].every((n) => printedVote(w, n, 5) === '' && syncedVoteTexts(w, n, 5).length === 0) &&
+      jsonEqual(syncedVoteTexts(w, 1, 5), ['1.n1 y=5']) &&
       w.node(1).status === 'crashed',
     'Once n2’s promise arrives, n3 leads.': ({ world: w }) =>
       w.flights().find((f) => f.message.type === 'Promise' && f.from === 2)!.endsAt <
@@ -116,20 +131,20 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
   },
   leads: {
     'n3 leads 2.n3: n2, n3 and n4 have promised it, a quorum.': (at) =>
-      leads(at.world, 3, '2.n3') && at.told.at(-1)!.startsWith('n3 leads 2.n3: n2, n3 and n4 promised it, a quorum.'),
+      leadsBallot(at.world, 3, '2.n3') && at.eventTexts.at(-1)!.startsWith('n3 leads 2.n3: n2, n3 and n4 promised it, a quorum.'),
     'In slots 4 and 6 it adopts the entry of the highest ballot reported, and proposes it in its own: x=4 and z=6.': (at) =>
-      same([...at.world.node(3).node.leadership!.reported.keys()].sort(), [4, 6]) &&
-      same([...at.world.node(3).node.leadership!.proposals.keys()], [4, 5, 6]) &&
-      at.told.at(-1)!.includes('n3 adopts x=4 in slot 4 and z=6 in slot 6: the highest ballot reported was 1.n1.'),
+      jsonEqual([...at.world.node(3).node.leadership!.reported.keys()].sort(), [4, 6]) &&
+      jsonEqual([...at.world.node(3).node.leadership!.proposals.keys()], [4, 5, 6]) &&
+      at.eventTexts.at(-1)!.includes('n3 adopts x=4 in slot 4 and z=6 in slot 6: the highest ballot reported was 1.n1.'),
     'Either may have been chosen, and n3 cannot tell.': 'reasoning',
     'In slot 5 no vote was reported: so nothing is chosen there, and in 1.n1 nothing can be any more.': ({ world: w }) =>
-      chosenInFact(w, 5) === null &&
+      findChosenByQuorum(w, 5) === null &&
       !w.node(3).node.leadership!.reported.has(5) &&
-      [2, 3, 4].every((n) => printBallot(w.node(n).node.promised) === '2.n3'),
-    'n3 fills the gap with a no-op.': ({ world: w }) => vote(w, 3, 5) === '2.n3 ∅',
+      [2, 3, 4].every((n) => formatBallot(w.node(n).node.promised) === '2.n3'),
+    'n3 fills the gap with a no-op.': ({ world: w }) => printedVote(w, 3, 5) === '2.n3 ∅',
     'In fact only n1 and n4 had voted for z=6.': ({ world: w }) =>
-      same(
-        [1, 2, 4, 5].filter((n) => vote(w, n, 6) !== ''),
+      jsonEqual(
+        [1, 2, 4, 5].filter((n) => printedVote(w, n, 6) !== ''),
         [1, 4],
       ),
     'Why does n3 not put another command in slot 6?': 'reasoning',
@@ -137,22 +152,23 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
   gap: {
     'The votes come in as the network brings them, and slot 5 has its quorum first: n3 knows that the no-op is chosen there, in 2.n3.': ({
       world: w,
-    }) => entry(w, 3, 5) === '∅' && printBallot(chosenInFact(w, 5)!.ballot) === '2.n3' && !knows(w, 3, 6),
-    'In slot 4 it has counted two votes, and does not know that yet.': ({ world: w }) => !knows(w, 3, 4) && counted(w, 3, 4) === 2,
-    'So for n3 there is a gap at slot 4.': ({ world: w }) => same(applied(w, 3), [3]),
+    }) => chosenText(w, 3, 5) === '∅' && formatBallot(findChosenByQuorum(w, 5)!.ballot) === '2.n3' && !knowsChosen(w, 3, 6),
+    'In slot 4 it has counted two votes, and does not know that yet.': ({ world: w }) =>
+      !knowsChosen(w, 3, 4) && countedVotes(w, 3, 4) === 2,
+    'So for n3 there is a gap at slot 4.': ({ world: w }) => jsonEqual(appliedIndexes(w, 3), [3]),
     'May n3 already apply slot 5?': 'reasoning',
   },
   applied: {
     'n3 has applied slots 4 to 6 in order: x=4, a no-op, z=6.': ({ world: w }) =>
-      same(
-        [4, 5, 6].map((s) => entry(w, 3, s)),
+      jsonEqual(
+        [4, 5, 6].map((s) => chosenText(w, 3, s)),
         ['x=4', '∅', 'z=6'],
-      ) && same(applied(w, 3), [6]),
+      ) && jsonEqual(appliedIndexes(w, 3), [6]),
     'x=4 had been chosen, and still is: two majorities share a node, and that node reported it to n3.': ({ world: w }) =>
-      ['1.n1 x=4', '2.n3 x=4'].every((v) => [1, 2, 3, 4, 5].filter((n) => synced(w, n, 4).includes(v)).length >= 3),
+      ['1.n1 x=4', '2.n3 x=4'].every((v) => [1, 2, 3, 4, 5].filter((n) => syncedVoteTexts(w, n, 4).includes(v)).length >= 3),
     'z=6 had one vote too few when n1 died.': ({ world: w }) =>
-      [1, 2, 3, 4, 5].filter((n) => synced(w, n, 6).includes('1.n1 z=6')).length === 2,
-    'n3 found one of its votes, and so it was chosen after all.': ({ world: w }) => entry(w, 3, 6) === 'z=6',
+      [1, 2, 3, 4, 5].filter((n) => syncedVoteTexts(w, n, 6).includes('1.n1 z=6')).length === 2,
+    'n3 found one of its votes, and so it was chosen after all.': ({ world: w }) => chosenText(w, 3, 6) === 'z=6',
     'You still have no answer: n1 had your requests, and is dead.': ({ world: w }) =>
       w.node(1).status === 'crashed' && w.sessions.every((s) => s.state === 'waiting'),
 
@@ -163,30 +179,30 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
     'Your requests went to n2.': ({ records }) =>
       records.flatMap((r) => r.worldNotes).filter((n) => n.kind === 'invoke' && n.attempt === 2 && n.to === 2).length === 3,
     'It had applied x=4 and z=6: their numbers were in its session table, and it gave the old answers.': (at) =>
-      at.told.filter((t) => /^n2 has applied you.* before: it sends the answer that it has stored, and proposes nothing\.$/.test(t))
+      at.eventTexts.filter((t) => /^n2 has applied you.* before: it sends the answer that it has stored, and proposes nothing\.$/.test(t))
         .length === 2,
     'y=5 had not taken effect: n3 proposed it in slot 7, where it is now chosen.': (at) =>
-      told(at, /^n2 does not lead and names n3: it does not propose you\/2#2\.$/) &&
-      entry(at.world, 3, 7) === 'y=5' &&
+      hasEventText(at, /^n2 does not lead and names n3: it does not propose you\/2#2\.$/) &&
+      chosenText(at.world, 3, 7) === 'y=5' &&
       at.world.sessions.every((s) => s.state === 'idle'),
     'n1 will come back.': 'reasoning',
-    'On its disk is a synced vote for y=5 in slot 5.': ({ world: w }) => same(synced(w, 1, 5), ['1.n1 y=5']),
+    'On its disk is a synced vote for y=5 in slot 5.': ({ world: w }) => jsonEqual(syncedVoteTexts(w, 1, 5), ['1.n1 y=5']),
     'What will slot 5 hold on n1?': 'reasoning',
   },
   back: {
     'n1 restarted from its disk, heard n3, and follows 2.n3.': (at) =>
-      told(at, /^n1 restarts from its disk: .* It had promised 1\.n1, and knows slots up to 3 to be chosen\./) &&
+      hasEventText(at, /^n1 restarts from its disk: .* It had promised 1\.n1, and knows slots up to 3 to be chosen\./) &&
       at.world.node(1).node.leader === 3 &&
-      printBallot(at.world.node(1).node.leaderBallot) === '2.n3' &&
+      formatBallot(at.world.node(1).node.leaderBallot) === '2.n3' &&
       at.world.node(1).node.role === 'follower',
     'Its card still shows 1.n1, the last ballot that it promised: a heartbeat asks for no promise.': ({ world: w }) =>
-      printBallot(w.node(1).node.promised) === '1.n1',
+      formatBallot(w.node(1).node.promised) === '1.n1',
     'n3 told it that everything up to slot 7 is chosen.': (at) =>
-      told(at, /^n1 asks n3 for the chosen entries from slot 4 on: it knows that up to slot 7 all are chosen\./),
+      hasEventText(at, /^n1 asks n3 for the chosen entries from slot 4 on: it knows that up to slot 7 all are chosen\./),
     'n1’s own votes in slots 4 to 6 are of 1.n1, not of 2.n3, and prove nothing: so it copied the entries from n3.': ({ world: w }) =>
-      [4, 5, 6].every((s) => vote(w, 1, s).startsWith('1.n1')) &&
-      same(
-        [4, 5, 6, 7].map((s) => entry(w, 1, s)),
+      [4, 5, 6].every((s) => printedVote(w, 1, s).startsWith('1.n1')) &&
+      jsonEqual(
+        [4, 5, 6, 7].map((s) => chosenText(w, 1, s)),
         ['x=4', '∅', 'z=6', 'y=5'],
       ),
     'Suppose n3 had ignored the reports and put new commands in slots 4, 5 and 6.': 'reasoning',
@@ -196,12 +212,12 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
 describe('The leader dies', () => {
   leaderDies.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(unproved(stop, runTo(leaderDies, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findClaimFailures(stop, runLessonToStop(leaderDies, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
   it('ends with five equal logs in which each command took effect once', () => {
-    const { world } = runTo(leaderDies, leaderDies.stops.length - 1);
+    const { world } = runLessonToStop(leaderDies, leaderDies.stops.length - 1);
     const first = world.node(1).node;
     for (const { node } of world.nodes) {
       expect([node.appliedIndex, node.machine.digest()]).toEqual([7, first.machine.digest()]);
@@ -214,12 +230,12 @@ describe('The leader dies', () => {
   });
 
   it('n1 would have learned the outcome within 10 ms, as the quiz feedback says', () => {
-    const { world } = runTo(leaderDies, 1);
-    const third = world
+    const { world } = runLessonToStop(leaderDies, 1);
+    const remainingDelays = world
       .flights()
       .filter((f) => f.message.type === 'Accepted' && f.message.slot === 4)
       .map((f) => f.arrivesAt - world.now);
-    expect(third).toHaveLength(2);
-    expect(Math.max(...third)).toBeLessThan(10_000);
+    expect(remainingDelays).toHaveLength(2);
+    expect(Math.max(...remainingDelays)).toBeLessThan(10_000);
   });
 });

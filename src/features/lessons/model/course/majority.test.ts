@@ -1,36 +1,51 @@
 // Checks every statement in "What a majority is for" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
 import { courseLesson } from '../index.ts';
-import { applied, entry, knows, leads, same, told, up, vote } from '../reading-testing.ts';
-import { runTo, unproved, type Proof } from '../testing.ts';
+import {
+  appliedIndexes,
+  chosenText,
+  knowsChosen,
+  leadsBallot,
+  jsonEqual,
+  hasEventText,
+  isNodeUp,
+  printedVote,
+} from '../reading-testing.ts';
+import { runLessonToStop, findClaimFailures, type ClaimCheck } from '../testing.ts';
 
 const majority = courseLesson('majority');
 
-const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
+const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   'one-down': {
-    'The shop still has three nodes, but n3 has crashed.': ({ world: w }) => w.nodes.length === 3 && !up(w, 3) && up(w, 1) && up(w, 2),
-    'You have sent t=2 to n1, and n1 has written it on its disk.': ({ world: w }) => vote(w, 1, 1) === '1.n1 t=2' && vote(w, 2, 1) === '',
+    'The shop still has three nodes, but n3 has crashed.': ({ world: w }) =>
+      w.nodes.length === 3 && !isNodeUp(w, 3) && isNodeUp(w, 1) && isNodeUp(w, 2),
+    'You have sent t=2 to n1, and n1 has written it on its disk.': ({ world: w }) =>
+      printedVote(w, 1, 1) === '1.n1 t=2' && printedVote(w, 2, 1) === '',
     'n1 will answer “done” at some moment.': 'reasoning',
     'When may n1 answer “done”?': 'reasoning',
   },
   two: {
     'n2 has written t=2 down too, and n1 has answered you.': (at) =>
-      vote(at.world, 2, 1) === '1.n1 t=2' && told(at, /^You have the answer to you#1 .*t=2 is done/),
-    'It did not wait for n3.': ({ world: w }) => !up(w, 3) && vote(w, 3, 1) === '',
+      printedVote(at.world, 2, 1) === '1.n1 t=2' && hasEventText(at, /^You have the answer to you#1 .*t=2 is done/),
+    'It did not wait for n3.': ({ world: w }) => !isNodeUp(w, 3) && printedVote(w, 3, 1) === '',
     'Now n1 crashes, and n3 comes back.': 'reasoning',
-    'n3 has never heard of the price.': ({ world: w }) => !knows(w, 3, 1) && vote(w, 3, 1) === '',
+    'n3 has never heard of the price.': ({ world: w }) => !knowsChosen(w, 3, 1) && printedVote(w, 3, 1) === '',
   },
   share: {
-    'n3 leads now.': ({ world: w }) => leads(w, 3, '2.n3'),
+    'n3 leads now.': ({ world: w }) => leadsBallot(w, 3, '2.n3'),
     'n1 is down, so n3 asked n2, and n2 told it of t=2.': (at) =>
-      !up(at.world, 1) && told(at, /^n2 promises 2\.n3.*reports a vote in slot 1/) && told(at, /^n3 learns from n2 that t=2 is chosen/),
+      !isNodeUp(at.world, 1) &&
+      hasEventText(at, /^n2 promises 2\.n3.*reports a vote in slot 1/) &&
+      hasEventText(at, /^n3 learns from n2 that t=2 is chosen/),
     'n2 crashes too, so n3 is alone.': 'reasoning',
     'You send it t=5.': 'reasoning',
     'What does n3 do?': 'reasoning',
   },
   alone: {
     'n3 has voted for t=5 and asks the others again and again.': (at) =>
-      vote(at.world, 3, 2) === '2.n3 t=5' && !knows(at.world, 3, 2) && told(at, /^n3 sends its Accept for slot 2 again to n1 and n2/),
+      printedVote(at.world, 3, 2) === '2.n3 t=5' &&
+      !knowsChosen(at.world, 3, 2) &&
+      hasEventText(at, /^n3 sends its Accept for slot 2 again to n1 and n2/),
     'But n3 cannot see that.': 'reasoning',
     'If it hears nothing from n1 and n2, they may be down, or only the cable may be broken.': 'reasoning',
     'Then they may be at work without n3.': 'reasoning',
@@ -38,13 +53,13 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
   },
   cut: {
     'A cable is broken, so n1 is alone on one side, and n2 and n3 are on the other.': (at) =>
-      told(at, /^The network is split: n1 \| n2 n3/),
-    'Slot 1 holds t=4 on n1 and t=5 on n2.': ({ world: w }) => entry(w, 1, 1) === 't=4' && entry(w, 2, 1) === 't=5',
+      hasEventText(at, /^The network is split: n1 \| n2 n3/),
+    'Slot 1 holds t=4 on n1 and t=5 on n2.': ({ world: w }) => chosenText(w, 1, 1) === 't=4' && chosenText(w, 2, 1) === 't=5',
   },
   right: {
-    'n2 and n3 have chosen t=5.': ({ world: w }) => entry(w, 2, 1) === 't=5' && vote(w, 3, 1) === '2.n2 t=5',
+    'n2 and n3 have chosen t=5.': ({ world: w }) => chosenText(w, 2, 1) === 't=5' && printedVote(w, 3, 1) === '2.n2 t=5',
     'n1 has one vote for t=4, and its client has no answer.': (at) =>
-      vote(at.world, 1, 1) === '1.n1 t=4' && same(applied(at.world, 1), [0]) && !told(at, /t=4 is done/),
+      printedVote(at.world, 1, 1) === '1.n1 t=4' && jsonEqual(appliedIndexes(at.world, 1), [0]) && !hasEventText(at, /t=4 is done/),
     'When the cable works again, n1 will learn t=5.': 'reasoning',
   },
 };
@@ -52,22 +67,22 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
 describe('What a majority is for', () => {
   majority.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(unproved(stop, runTo(majority, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findClaimFailures(stop, runLessonToStop(majority, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
   it('acknowledges conflicting prices to two clients when one vote is a quorum', () => {
-    const at = runTo(
+    const at = runLessonToStop(
       majority,
       majority.stops.findIndex((s) => s.id === 'cut'),
     );
-    expect([told(at, /t=4 is done/), told(at, /t=5 is done/)]).toEqual([true, true]);
+    expect([hasEventText(at, /t=4 is done/), hasEventText(at, /t=5 is done/)]).toEqual([true, true]);
   });
 
   it('the minority side learns the price after the partition heals', () => {
-    const { runner, world } = runTo(majority, majority.stops.length - 1);
+    const { runner, world } = runLessonToStop(majority, majority.stops.length - 1);
     expect(runner.input({ kind: 'heal' })).toBeNull();
-    while (!knows(world, 1, 1) && world.events < 1_000) runner.step();
-    expect(entry(world, 1, 1)).toBe('t=5');
+    while (!knowsChosen(world, 1, 1) && world.events < 1_000) runner.step();
+    expect(chosenText(world, 1, 1)).toBe('t=5');
   });
 });

@@ -1,43 +1,54 @@
 // Checks every statement in "Who counts" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
-import { governing, isMember, membersInForce } from '../../../../protocols/paxos/algorithm/configuration.ts';
-import { chosenInFact } from '../../../../core/scenario/facts.ts';
+import { configurationForSlot, isMember, activeMembers } from '../../../../protocols/paxos/algorithm/configuration.ts';
+import { findChosenByQuorum } from '../../../../core/scenario/facts.ts';
 import { membershipOf } from '../../../../protocols/paxos/simulation/read-paxos.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import { courseLesson } from '../index.ts';
-import { applied, counters, entry, knows, leads, same, synced, told, vote } from '../reading-testing.ts';
-import { runTo, unproved, type AtStop, type Proof } from '../testing.ts';
+import {
+  appliedIndexes,
+  countersAt,
+  chosenText,
+  knowsChosen,
+  leadsBallot,
+  jsonEqual,
+  syncedVoteTexts,
+  hasEventText,
+  printedVote,
+} from '../reading-testing.ts';
+import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
 
 const membership = courseLesson('membership');
 
-const indexOf = (at: AtStop, pattern: RegExp): number => at.told.findLastIndex((t) => pattern.test(t));
-const timeOf = (at: AtStop, pattern: RegExp): number => at.records[indexOf(at, pattern)]!.at;
-const answeredAfter = (at: AtStop, command: string): string =>
-  new RegExp(`after (\\S+) ms: ${command} is done`).exec(at.told[indexOf(at, new RegExp(`ms: ${command} is done`))] ?? '')?.[1] ?? '';
-const voters = (w: World, slot: number, of: string): number[] => w.nodes.map((n) => n.id).filter((n) => synced(w, n, slot).includes(of));
-const members = (w: World, node: number, slot: number): readonly number[] => governing(w.node(node).node, slot).members;
+const indexOf = (at: RunAtStop, pattern: RegExp): number => at.eventTexts.findLastIndex((t) => pattern.test(t));
+const timeOf = (at: RunAtStop, pattern: RegExp): number => at.records[indexOf(at, pattern)]!.at;
+const answeredAfter = (at: RunAtStop, command: string): string =>
+  new RegExp(`after (\\S+) ms: ${command} is done`).exec(at.eventTexts[indexOf(at, new RegExp(`ms: ${command} is done`))] ?? '')?.[1] ?? '';
+const voters = (w: World, slot: number, voteText: string): number[] =>
+  w.nodes.map((n) => n.id).filter((n) => syncedVoteTexts(w, n, slot).includes(voteText));
+const members = (w: World, node: number, slot: number): readonly number[] => configurationForSlot(w.node(node).node, slot).members;
 /** The node's latest vote count for the slot and the number it needs, such as `2 of 3`. */
-const lastCount = (at: AtStop, node: number, slot: number): string =>
+const lastCount = (at: RunAtStop, node: number, slot: number): string =>
   at.records
     .filter((r) => r.actor === node)
     .flatMap((r) => r.notes)
     .flatMap((n) => (n.kind === 'count' && n.slot === slot ? [`${n.count} of ${n.needed}`] : []))
     .at(-1) ?? '';
 
-const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
+const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   open: {
     'n1, n2 and n3 are the members: quorums are counted over them, two of three.': ({ world: w }) =>
-      same(membersInForce(w.node(1).node), [1, 2, 3]) && membershipOf(w.node(4).node) === 'learner',
+      jsonEqual(activeMembers(w.node(1).node), [1, 2, 3]) && membershipOf(w.node(4).node) === 'learner',
 
-    'n4 has been added, with an empty disk.': ({ world: w }) => same(applied(w, 4), [0]) && w.node(4).disk.rows.length === 1,
+    'n4 has been added, with an empty disk.': ({ world: w }) => jsonEqual(appliedIndexes(w, 4), [0]) && w.node(4).disk.rows.length === 1,
     'You ask n1 to make n1, n2, n3 and n4 the members.': 'reasoning',
     'What will n1 do first?': 'reasoning',
   },
   learner: {
     'n4 was given n1’s checkpoint, and asks for slots 4 and 5.': (at) =>
-      told(at, /^n1 sends n4 its checkpoint of slot 3 \(358 bytes\): its log no longer holds what n4 asks for\.$/) &&
-      same(applied(at.world, 4), [3]) &&
-      at.told.at(-1)!.includes('It asks n1 for the chosen entries from slot 4 on: it knows that up to slot 5'),
+      hasEventText(at, /^n1 sends n4 its checkpoint of slot 3 \(358 bytes\): its log no longer holds what n4 asks for\.$/) &&
+      jsonEqual(appliedIndexes(at.world, 4), [3]) &&
+      at.eventTexts.at(-1)!.includes('It asks n1 for the chosen entries from slot 4 on: it knows that up to slot 5'),
     'When n4 has caught up, n1 takes no new commands, waits until no slot is open, and proposes the new members.': 'reasoning',
     'You send f=6 now.': 'reasoning',
     'When n4 has caught up, it will be proposed and not yet chosen.': 'reasoning',
@@ -46,7 +57,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
     'n4 has told n1 that it has applied slot 3.': ({ world: w }) => w.node(1).node.leadership!.acks.get(4)?.appliedIndex === 3,
     'From now on n1 takes no new command.': ({ world: w }) => w.node(1).node.leadership!.change!.draining,
     'f=6 is open in slot 6.': ({ world: w }) =>
-      vote(w, 1, 6) === '1.n1 f=6' && !knows(w, 1, 6) && w.node(1).node.leadership!.proposals.size === 1,
+      printedVote(w, 1, 6) === '1.n1 f=6' && !knowsChosen(w, 1, 6) && w.node(1).node.leadership!.proposals.size === 1,
     'Until it is chosen, n1 proposes nothing else.': 'reasoning',
     'You send g=8 now.': 'reasoning',
     'An answer takes 41 ms here when nothing is in its way.': (at) =>
@@ -54,71 +65,73 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
   },
   resumed: {
     'n1, n2 and n3 chose f=6 in slot 6 and the new members in slot 7.': ({ world: w }) =>
-      same(voters(w, 6, '1.n1 f=6'), [1, 2, 3]) &&
-      same(voters(w, 7, '1.n1 {n1 n2 n3 n4}'), [1, 2, 3]) &&
-      entry(w, 1, 7) === '{n1 n2 n3 n4}',
+      jsonEqual(voters(w, 6, '1.n1 f=6'), [1, 2, 3]) &&
+      jsonEqual(voters(w, 7, '1.n1 {n1 n2 n3 n4}'), [1, 2, 3]) &&
+      chosenText(w, 1, 7) === '{n1 n2 n3 n4}',
     'These govern from slot 8 on.': (at) =>
-      told(at, /From slot 8 on n1, n2, n3 and n4 are the members, right after/) && same(members(at.world, 1, 8), [1, 2, 3, 4]),
+      hasEventText(at, /From slot 8 on n1, n2, n3 and n4 are the members, right after/) && jsonEqual(members(at.world, 1, 8), [1, 2, 3, 4]),
     'n1 had taken no new command for 34 ms.': (at) =>
-      Math.round(counters(at).pauseMicros! / 1000) === 34 && Math.round(Number(answeredAfter(at, 'g=8'))) === 65, // Matches the quiz feedback.
+      Math.round(countersAt(at).pauseMicros! / 1000) === 34 && Math.round(Number(answeredAfter(at, 'g=8'))) === 65, // Matches the quiz feedback.
     'In slot 8 three votes of four were needed: four members can lose one, as three can.': (at) => lastCount(at, 1, 8) === '3 of 3',
     'Now n1 will leave, by another policy.': ({ world: w }) => w.config.alpha === 4,
   },
   window: {
     'The new members, n2, n3 and n4, are chosen in slot 9 and govern from slot 13 on.': ({ world: w }) =>
-      entry(w, 1, 9) === '{n2 n3 n4}' && same(members(w, 1, 13), [2, 3, 4]) && same(members(w, 1, 12), [1, 2, 3, 4]),
+      chosenText(w, 1, 9) === '{n2 n3 n4}' && jsonEqual(members(w, 1, 13), [2, 3, 4]) && jsonEqual(members(w, 1, 12), [1, 2, 3, 4]),
     'In slots 10 to 12, where n1 has proposed h=10, i=11 and j=12, the old members govern.': ({ world: w }) =>
-      same(
-        [10, 11, 12].map((s) => vote(w, 1, s)),
+      jsonEqual(
+        [10, 11, 12].map((s) => printedVote(w, 1, s)),
         ['1.n1 h=10', '1.n1 i=11', '1.n1 j=12'],
       ) && w.node(1).node.queue.length === 0,
-    'So none proposes in slot 13 before it knows slot 9, and with it who votes there.': ({ world: w }) => same(applied(w, 1), [9]),
-    'n1 still leads, and you send it k=13, which will go to slot 13.': ({ world: w }) => leads(w, 1, '1.n1') && vote(w, 1, 13) === '',
+    'So none proposes in slot 13 before it knows slot 9, and with it who votes there.': ({ world: w }) =>
+      jsonEqual(appliedIndexes(w, 1), [9]),
+    'n1 still leads, and you send it k=13, which will go to slot 13.': ({ world: w }) =>
+      leadsBallot(w, 1, '1.n1') && printedVote(w, 1, 13) === '',
   },
   removed: {
     'n1 led until the new members governed, and then stepped down.': (at) =>
-      same(
+      jsonEqual(
         ['h=10', 'i=11', 'j=12', 'k=13'].map((c) => answeredAfter(at, c)), // Latency is unchanged.
         ['41', '42', '42', '41'],
       ) &&
-      counters(at).pauseMicros === 0 &&
-      told(at, /^n1 stops leading: it is no member any more, and a quorum of n2, n3 and n4 has applied that\.$/) &&
+      countersAt(at).pauseMicros === 0 &&
+      hasEventText(at, /^n1 stops leading: it is no member any more, and a quorum of n2, n3 and n4 has applied that\.$/) &&
       membershipOf(at.world.node(1).node) === 'removed',
     'Only the change of the leader cost time: for 330 ms nobody led, until n2 was elected.': (at) =>
-      Math.round((at.world.now - timeOf(at, /^n1 stops leading/)) / 1000) === 330 && leads(at.world, 2, '2.n2'),
+      Math.round((at.world.now - timeOf(at, /^n1 stops leading/)) / 1000) === 330 && leadsBallot(at.world, 2, '2.n2'),
     'Suppose n1, n2 and n3 are replaced by n3, n4 and n5, and for a while both memberships count.': 'reasoning',
   },
   two: {
     'n1, n2 and n3 were the members; the entry in slot 1 makes n3, n4 and n5 the members from slot 3 on.': ({ world: w }) =>
-      same(members(w, 1, 2), [1, 2, 3]) && same(members(w, 1, 3), [3, 4, 5]) && same(w.config.switches, ['two-memberships']),
+      jsonEqual(members(w, 1, 2), [1, 2, 3]) && jsonEqual(members(w, 1, 3), [3, 4, 5]) && jsonEqual(w.config.switches, ['two-memberships']),
     'There n4 and n5 chose b=3, and you have your answer.': (at) =>
-      [4, 5].every((n) => same(synced(at.world, n, 3), ['1.n1 b=3'])) && answeredAfter(at, 'b=3') !== '',
+      [4, 5].every((n) => jsonEqual(syncedVoteTexts(at.world, n, 3), ['1.n1 b=3'])) && answeredAfter(at, 'b=3') !== '',
     'n1 crashed.': ({ world: w }) => w.node(1).status === 'crashed',
     'n2, which has heard nothing of this, leads by the promises of n2 and n3, two of the old members.': (at) =>
-      same(applied(at.world, 2), [0]) &&
-      synced(at.world, 2, 1).length === 0 &&
-      at.told.at(-1)!.startsWith('n2 leads 2.n2: n2 and n3 promised it, a quorum.') &&
+      jsonEqual(appliedIndexes(at.world, 2), [0]) &&
+      syncedVoteTexts(at.world, 2, 1).length === 0 &&
+      at.eventTexts.at(-1)!.startsWith('n2 leads 2.n2: n2 and n3 promised it, a quorum.') &&
       at.world.node(1).status === 'crashed',
     'In slot 3 n3 has not voted.': (at) =>
-      at.told.at(-1)!.includes('It adopts {n3 n4 n5} in slot 1 and a=2 in slot 2: the highest ballot reported was 1.n1, by n3.') &&
-      vote(at.world, 3, 3) === '',
+      at.eventTexts.at(-1)!.includes('It adopts {n3 n4 n5} in slot 1 and a=2 in slot 2: the highest ballot reported was 1.n1, by n3.') &&
+      printedVote(at.world, 3, 3) === '',
     'You send n2 a command, c=4.': 'reasoning',
     'By slot 1 it will know the new members.': 'reasoning',
     'What will it propose in slot 3?': 'reasoning',
   },
   violated: {
     'n2 proposes c=4 in slot 3, where b=3 is chosen, and a check stops the run.': ({ world: w, runner }) =>
-      vote(w, 2, 3) === '2.n2 c=4' && runner.violation?.invariant === 'I5',
+      printedVote(w, 2, 3) === '2.n2 c=4' && runner.violation?.invariant === 'I5',
     'The quorum that made n2 the leader, n2 and n3, and the quorum that chose b=3, n4 and n5, have no node in common.': ({ world: w }) =>
-      [4, 5].every((n) => vote(w, n, 3) === '1.n1 b=3') && [2, 3].every((n) => !synced(w, n, 3).includes('1.n1 b=3')),
-    'So nobody could warn n2.': ({ world: w }) => vote(w, 3, 3) === '',
+      [4, 5].every((n) => printedVote(w, n, 3) === '1.n1 b=3') && [2, 3].every((n) => !syncedVoteTexts(w, n, 3).includes('1.n1 b=3')),
+    'So nobody could warn n2.': ({ world: w }) => printedVote(w, 3, 3) === '',
     'What must n2 do before it proposes anything in slot 3?': 'reasoning',
   },
   rule: {
     'When n2 had applied slot 1, it asked the new members n4 and n5 for promises of its ballot too.': (at) =>
       at.world.config.switches.length === 0 &&
-      told(at, /^n2 leads 2\.n2: n2 and n3 promised it, a quorum\. It adopts \{n3 n4 n5\} in slot 1/) &&
-      same(
+      hasEventText(at, /^n2 leads 2\.n2: n2 and n3 promised it, a quorum\. It adopts \{n3 n4 n5\} in slot 1/) &&
+      jsonEqual(
         at.records
           .slice(indexOf(at, /^n2 leads 2\.n2/) + 1)
           .flatMap((r) => r.sent)
@@ -126,7 +139,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
         [4, 5],
       ),
     'Both reported b=3.': (at) =>
-      same(
+      jsonEqual(
         at.records
           .flatMap((r) => r.sent)
           .flatMap((f) =>
@@ -135,28 +148,28 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
         [4, 5],
       ),
     'n2 proposed it again in slot 3, and put c=4 into slot 4.': (at) =>
-      entry(at.world, 2, 3) === 'b=3' && entry(at.world, 2, 4) === 'c=4' && answeredAfter(at, 'c=4') !== '',
+      chosenText(at.world, 2, 3) === 'b=3' && chosenText(at.world, 2, 4) === 'c=4' && answeredAfter(at, 'c=4') !== '',
   },
 };
 
 describe('Who counts', () => {
   membership.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(unproved(stop, runTo(membership, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findClaimFailures(stop, runLessonToStop(membership, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
   it("does not count n1's own vote in slot 13, as the quiz feedback says", () => {
-    const at = runTo(membership, 5);
-    const own = at.records
+    const at = runLessonToStop(membership, 5);
+    const voteCounts = at.records
       .flatMap((r) => r.notes)
       .flatMap((n) => (n.kind === 'count' && n.slot === 13 ? [`n${n.by} ${n.count} of ${n.needed}`] : []));
-    expect(own).toEqual(['n1 0 of 2', 'n2 1 of 2', 'n3 2 of 2']);
+    expect(voteCounts).toEqual(['n1 0 of 2', 'n2 1 of 2', 'n3 2 of 2']);
     expect(at.world.nodes.filter((n) => isMember(n.node)).map((n) => n.id)).toEqual([2, 3, 4]);
   });
 
   it('the new members alone choose b=3 in slot 3 before n2 leads', () => {
-    const { world } = runTo(membership, 6);
-    expect([voters(world, 3, '1.n1 b=3'), chosenInFact(world, 3) !== null]).toEqual([[1, 4, 5], true]);
+    const { world } = runLessonToStop(membership, 6);
+    expect([voters(world, 3, '1.n1 b=3'), findChosenByQuorum(world, 3) !== null]).toEqual([[1, 4, 5], true]);
   });
 });

@@ -1,56 +1,57 @@
 // Checks every statement in "Two clients, one key" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
-import { checkHistory } from '../../../../core/checks/linearizability/check.ts';
+import { checkLinearizability } from '../../../../core/checks/linearizability/check.ts';
 import { ClientHistory } from '../../../../core/checks/linearizability/operations.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import { courseLesson } from '../index.ts';
-import { all, applied, entry, leads, same, told } from '../reading-testing.ts';
-import { runTo, unproved, type AtStop, type Proof } from '../testing.ts';
+import { everyNode, appliedIndexes, chosenText, leadsBallot, jsonEqual, hasEventText } from '../reading-testing.ts';
+import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
 
 const race = courseLesson('race');
 
-const x = (w: World, node: number) => w.node(node).node.machine.get('x');
-const is = (w: World, node: number, value: string, version: number): boolean => same(x(w, node), { value, version });
-const answered = (at: AtStop, request: string, what: string): boolean =>
-  at.told.some((t) => t.startsWith(`You have the answer to ${request} after`) && t.endsWith(`: ${what}.`));
+const itemX = (w: World, node: number) => w.node(node).node.machine.get('x');
+const hasX = (w: World, node: number, value: string, version: number): boolean => jsonEqual(itemX(w, node), { value, version });
+const answered = (at: RunAtStop, request: string, resultText: string): boolean =>
+  at.eventTexts.some((t) => t.startsWith(`You have the answer to ${request} after`) && t.endsWith(`: ${resultText}.`));
 
-const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
+const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   open: {
-    'n1 leads three nodes, with ballot 1.n1.': ({ world: w }) => leads(w, 1, '1.n1') && w.nodes.length === 3,
-    'The key x is 10, at version 1, written in slot 1.': ({ world: w }) => all(w, (n) => is(w, n, '10', 1) && entry(w, n, 1) === 'x=10'),
+    'n1 leads three nodes, with ballot 1.n1.': ({ world: w }) => leadsBallot(w, 1, '1.n1') && w.nodes.length === 3,
+    'The key x is 10, at version 1, written in slot 1.': ({ world: w }) =>
+      everyNode(w, (n) => hasX(w, n, '10', 1) && chosenText(w, n, 1) === 'x=10'),
   },
   read: {
     'A’s read was chosen in slot 2 and B’s in slot 3, and both were told: x is 10, version 1.': (at) =>
-      entry(at.world, 1, 2) === 'x?' &&
-      entry(at.world, 1, 3) === 'x?' &&
+      chosenText(at.world, 1, 2) === 'x?' &&
+      chosenText(at.world, 1, 3) === 'x?' &&
       answered(at, 'you#2', 'x=10, version 1') &&
       answered(at, 'you/2#1', 'x=10, version 1'),
     'Each now sends x=11 to n1, as a plain write.': 'reasoning',
   },
   lost: {
     'A’s x=11 was chosen in slot 4 and made version 2.': (at) =>
-      entry(at.world, 1, 4) === 'x=11' && answered(at, 'you#3', 'x=11 is done, version 2'),
+      chosenText(at.world, 1, 4) === 'x=11' && answered(at, 'you#3', 'x=11 is done, version 2'),
     'B’s was chosen in slot 5 and made version 3.': (at) =>
-      entry(at.world, 1, 5) === 'x=11' && answered(at, 'you/2#2', 'x=11 is done, version 3') && is(at.world, 1, '11', 3),
+      chosenText(at.world, 1, 5) === 'x=11' && answered(at, 'you/2#2', 'x=11 is done, version 3') && hasX(at.world, 1, '11', 3),
   },
   anew: {
-    'This time each sends x=11 if v1: write 11, but only if x is still at version 1.': ({ world: w }) => is(w, 1, '10', 1),
+    'This time each sends x=11 if v1: write 11, but only if x is still at version 1.': ({ world: w }) => hasX(w, 1, '10', 1),
     'A’s goes to n2, which redirects it to n1; B’s goes straight to n1.': 'reasoning',
   },
   one: {
     'B’s command was first, in slot 4: x is 11 now, version 2.': (at) =>
-      entry(at.world, 1, 4) === 'x=11 if v1' && answered(at, 'you/2#2', 'x=11 is done, version 2') && is(at.world, 1, '11', 2),
+      chosenText(at.world, 1, 4) === 'x=11 if v1' && answered(at, 'you/2#2', 'x=11 is done, version 2') && hasX(at.world, 1, '11', 2),
     'A’s came in slot 5, and was told that nothing changed: x has version 2, not 1.': (at) =>
-      entry(at.world, 1, 5) === 'x=11 if v1' &&
+      chosenText(at.world, 1, 5) === 'x=11 if v1' &&
       answered(at, 'you#3', 'nothing changed, x has version 2, not 1') &&
-      told(at, /^n2 does not lead and names n1 as the leader\. You send x=11 if v1 to n1 \(you#3\)/),
+      hasEventText(at, /^n2 does not lead and names n1 as the leader\. You send x=11 if v1 to n1 \(you#3\)/),
   },
   again: {
-    'A has read x in slot 6: 11, version 2.': (at) => entry(at.world, 1, 6) === 'x?' && answered(at, 'you#4', 'x=11, version 2'),
+    'A has read x in slot 6: 11, version 2.': (at) => chosenText(at.world, 1, 6) === 'x?' && answered(at, 'you#4', 'x=11, version 2'),
   },
   both: {
     'B’s addition is in slot 4 and A’s in slot 7.': ({ world: w }) =>
-      entry(w, 1, 7) === 'x=12 if v2' && same(applied(w, 1, 2, 3), [7, 7, 7]) && all(w, (n) => is(w, n, '12', 3)),
+      chosenText(w, 1, 7) === 'x=12 if v2' && jsonEqual(appliedIndexes(w, 1, 2, 3), [7, 7, 7]) && everyNode(w, (n) => hasX(w, n, '12', 3)),
     'Two doctors are on call, a=1 and b=1, and one must stay.': 'reasoning',
     'Each reads both keys, sees the other on call, and leaves: “a=0 if a is unchanged”, “b=0 if b is unchanged”.': 'reasoning',
   },
@@ -59,17 +60,17 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
 describe('Two clients, one key', () => {
   race.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(unproved(stop, runTo(race, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findClaimFailures(stop, runLessonToStop(race, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
   it.each(['lost', 'both'])('has a linearizable history at "%s"', (id) => {
-    const at = runTo(
+    const at = runLessonToStop(
       race,
       race.stops.findIndex((s) => s.id === id),
     );
     const history = new ClientHistory();
     for (const record of at.records) history.observe(record);
-    expect(checkHistory(history)).toMatchObject({ window: null, undecided: [] });
+    expect(checkLinearizability(history)).toMatchObject({ window: null, undecided: [] });
   });
 });

@@ -1,30 +1,40 @@
 // Checks every statement and figure in "Five ways to read" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
-import { printBallot } from '../../../../protocols/paxos/algorithm/ballot.ts';
-import { leaseUntil } from '../../../../protocols/paxos/algorithm/leases.ts';
+import { formatBallot } from '../../../../protocols/paxos/algorithm/ballot.ts';
+import { leaderLeaseExpiry } from '../../../../protocols/paxos/algorithm/leases.ts';
 import type { ReadMode } from '../../../../protocols/paxos/algorithm/messages.ts';
 import { holdsLease } from '../../../../core/scenario/facts.ts';
 import type { WorldNote } from '../../../../core/sim/events.ts';
 import { localTime } from '../../../../core/sim/clock.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import { courseLesson } from '../index.ts';
-import { applied, entry, figures, flying, knows, leads, same, told, vote } from '../reading-testing.ts';
-import { runTo, unproved, type AtStop, type Proof } from '../testing.ts';
+import {
+  appliedIndexes,
+  chosenText,
+  metricsAt,
+  inFlightOfType,
+  knowsChosen,
+  leadsBallot,
+  jsonEqual,
+  hasEventText,
+  printedVote,
+} from '../reading-testing.ts';
+import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
 
 const reads = courseLesson('reads');
 
 type Answered = Extract<WorldNote, { kind: 'answered' }>;
-const answersOf = ({ records }: AtStop): Answered[] =>
+const answersOf = ({ records }: RunAtStop): Answered[] =>
   records.flatMap((r) => r.worldNotes).filter((n): n is Answered => n.kind === 'answered');
 /** The last reply to a read in this mode. */
-const read = (at: AtStop, mode: ReadMode): { readonly value: string; readonly millis: number; readonly behind: number } => {
+const lastRead = (at: RunAtStop, mode: ReadMode): { readonly value: string; readonly millis: number; readonly behind: number } => {
   const { result, afterMicros, behind } = answersOf(at).findLast((n) => n.operation.op === 'get' && n.mode === mode)!;
   return { value: result.value ?? '', millis: afterMicros / 1000, behind };
 };
-const since = ({ records }: AtStop, input: string): AtStop['records'] =>
+const since = ({ records }: RunAtStop, input: string): RunAtStop['records'] =>
   records.slice(records.findIndex((r) => r.happening.kind === 'input' && r.happening.input.kind === input));
 /** Counts the messages of these types between nodes since the five reads were sent. */
-const sentOf = (at: AtStop, ...types: string[]): number => {
+const countSent = (at: RunAtStop, ...types: string[]): number => {
   const first = at.records.findIndex(
     (r) => r.happening.kind === 'input' && r.happening.input.kind === 'command' && r.happening.input.mode === 'quorum',
   );
@@ -33,54 +43,57 @@ const sentOf = (at: AtStop, ...types: string[]): number => {
     .flatMap((r) => r.sent)
     .filter((f) => f.from !== f.to && types.includes(f.message.type)).length;
 };
-const x = (w: World, node: number): string | undefined => w.node(node).node.machine.peek({ op: 'get', key: 'x' }).value;
+const valueOfX = (w: World, node: number): string | undefined => w.node(node).node.machine.peek({ op: 'get', key: 'x' }).value;
 /** The node's local time. Like `leaseEnd` and `boundUntil`, it is rounded to milliseconds. */
 const clock = (w: World, node: number): number => Math.round(localTime(w.node(node).clock, w.now) / 1000);
 const leaseEnd = (w: World, node: number): number => {
   const n = w.node(node);
-  return Math.round(leaseUntil(n.node, n.node.leadership!, localTime(n.clock, w.now)) / 1000);
+  return Math.round(leaderLeaseExpiry(n.node, n.node.leadership!, localTime(n.clock, w.now)) / 1000);
 };
 const boundUntil = (w: World, node: number): number => Math.round(w.node(node).node.bound.until / 1000);
 const waiting = (w: World, mode: ReadMode): number => w.sessions.filter((s) => s.state !== 'idle' && s.mode === mode).length;
-const when = (at: AtStop, says: RegExp): number => at.records[at.told.findIndex((t) => says.test(t))]!.at / 1000;
+const eventTimeMs = (at: RunAtStop, pattern: RegExp): number => at.records[at.eventTexts.findIndex((t) => pattern.test(t))]!.at / 1000;
 
-const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
+const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   five: {
     'n1 leads 1.n1 and holds a lease: nobody else can lead before it is over.': ({ world: w }) =>
-      leads(w, 1, '1.n1') && holdsLease(w, w.node(1)) && [2, 3, 4].every((n) => boundUntil(w, n) >= leaseEnd(w, 1)),
+      leadsBallot(w, 1, '1.n1') && holdsLease(w, w.node(1)) && [2, 3, 4].every((n) => boundUntil(w, n) >= leaseEnd(w, 1)),
     'It has granted n2 one as well.': ({ world: w }) =>
-      same(
+      jsonEqual(
         [2, 3, 4, 5].filter((n) => holdsLease(w, w.node(n))),
         [2],
       ),
-    'You have just been told that x=2 is done.': (at) => /^You have the answer to .*: x=2 is done/.test(at.told.at(-1)!),
+    'You have just been told that x=2 is done.': (at) => /^You have the answer to .*: x=2 is done/.test(at.eventTexts.at(-1)!),
     'n1 has applied it in slot 4.': ({ world: w }) =>
-      entry(w, 1, 4) === 'x=2' &&
-      same(applied(w, 1), [4]) &&
-      [2, 3, 4, 5].every((n) => vote(w, n, 4) === '1.n1 x=2' && !knows(w, n, 4) && w.node(n).node.appliedIndex === 3 && x(w, n) === '1'),
+      chosenText(w, 1, 4) === 'x=2' &&
+      jsonEqual(appliedIndexes(w, 1), [4]) &&
+      [2, 3, 4, 5].every(
+        (n) => printedVote(w, n, 4) === '1.n1 x=2' && !knowsChosen(w, n, 4) && w.node(n).node.appliedIndex === 3 && valueOfX(w, n) === '1',
+      ),
     'In return, n1 counts no slot as chosen before n2 has voted there.': 'reasoning',
     'Under its lease, n2 first applies all that it has voted for.': 'reasoning',
     'Now you read x in five ways: through the log, by a quorum round, under n1’s lease, under n2’s lease, and stale, from n3.': 'reasoning',
   },
   answers: {
     'Log: 41 ms, 8 messages, a slot and its syncs.': (at) =>
-      read(at, 'log').millis === 41 &&
-      sentOf(at, 'Accept', 'Accepted') === 8 &&
-      entry(at.world, 1, 5) === 'x?' &&
-      [1, 2, 3, 4, 5].every((n) => vote(at.world, n, 5) === '1.n1 x?'),
+      lastRead(at, 'log').millis === 41 &&
+      countSent(at, 'Accept', 'Accepted') === 8 &&
+      chosenText(at.world, 1, 5) === 'x?' &&
+      [1, 2, 3, 4, 5].every((n) => printedVote(at.world, n, 5) === '1.n1 x?'),
     'Quorum round: 40 ms and 8 messages, but no slot and no sync.': (at) =>
-      read(at, 'quorum').millis === 40 &&
-      told(at, /^n1 remembers its commit index, 4, for your read of x, and asks a quorum/) &&
+      lastRead(at, 'quorum').millis === 40 &&
+      hasEventText(at, /^n1 remembers its commit index, 4, for your read of x, and asks a quorum/) &&
       at.world.config.nodes === 5,
-    'Leader lease: 20 ms, and nobody asked.': (at) => read(at, 'leader-lease').millis === 20,
+    'Leader lease: 20 ms, and nobody asked.': (at) => lastRead(at, 'leader-lease').millis === 20,
     'Follower lease: 29 ms, because n2 waited to hear that slot 4 is chosen.': (at) =>
-      read(at, 'follower-lease').millis === 29 &&
-      sentOf(at, 'LeaseRequest', 'LeaseGrant') === 0 &&
-      when(at, /^n2 learns that x=2 is chosen in slot 4: .* It answers your read of x/) -
-        when(at, /^n2’s lease lasts until .* once slot 4 is applied/) ===
+      lastRead(at, 'follower-lease').millis === 29 &&
+      countSent(at, 'LeaseRequest', 'LeaseGrant') === 0 &&
+      eventTimeMs(at, /^n2 learns that x=2 is chosen in slot 4: .* It answers your read of x/) -
+        eventTimeMs(at, /^n2’s lease lasts until .* once slot 4 is applied/) ===
         9,
-    'Stale: 20 ms, and x was 1, marked “at least 1 slot behind”.': (at) => same(read(at, 'stale'), { value: '1', millis: 20, behind: 1 }),
-    'n2 held a lease.': (at) => told(at, /^n2’s lease lasts until .*: it answers your read of x once slot 4 is applied/),
+    'Stale: 20 ms, and x was 1, marked “at least 1 slot behind”.': (at) =>
+      jsonEqual(lastRead(at, 'stale'), { value: '1', millis: 20, behind: 1 }),
+    'n2 held a lease.': (at) => hasEventText(at, /^n2’s lease lasts until .*: it answers your read of x once slot 4 is applied/),
     'Why did it wait for slot 4 before it answered?': 'reasoning',
   },
   cut: {
@@ -88,7 +101,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
       [2, 3, 4, 5].every((n) => w.isCut(1, n) && w.isCut(n, 1) && !w.isCut(100, n)) && !w.isCut(100, 1),
     'Asked for x under its lease, n1 answered alone: x is 2.': (at) =>
       since(at, 'partition').filter((r) => r.happening.kind === 'input' && r.happening.input.kind === 'command').length === 2 &&
-      same([read(at, 'leader-lease').millis, read(at, 'leader-lease').value], [20, '2']) &&
+      jsonEqual([lastRead(at, 'leader-lease').millis, lastRead(at, 'leader-lease').value], [20, '2']) &&
       waiting(at.world, 'quorum') === 1,
     'A node that acknowledges a heartbeat is bound: it refuses every other candidate, and starts no election itself, until n1’s lease is over.':
       ({ world: w }) => [2, 3, 4, 5].every((n) => w.node(n).node.bound.to === 1 && boundUntil(w, n) > leaseEnd(w, 1)),
@@ -99,16 +112,16 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
     'n1’s lease ended at 523 ms: it counts from when n1 sent the last heartbeat that a quorum acknowledged.': (at) =>
       leaseEnd(at.world, 1) === 523 && at.world.config.leaseMicros === 300_000 && at.world.config.driftPpm === 0,
     'n2 was bound until 533 ms: it counts from when it heard that heartbeat.': (at) =>
-      told(at, /^n2 does not start an election: it has acknowledged n1’s heartbeat and waits until 533\.000/),
+      hasEventText(at, /^n2 does not start an election: it has acknowledged n1’s heartbeat and waits until 533\.000/),
     'Then it started an election, and now it leads 2.n2.': (at) =>
-      when(at, /^n2 starts an election with 2\.n2/) === 533 && at.world.now === 555_000 && leads(at.world, 2, '2.n2'),
-    'n1 has heard nothing of this, and believes that it leads.': ({ world: w }) => leads(w, 1, '1.n1'),
+      eventTimeMs(at, /^n2 starts an election with 2\.n2/) === 533 && at.world.now === 555_000 && leadsBallot(at.world, 2, '2.n2'),
+    'n1 has heard nothing of this, and believes that it leads.': ({ world: w }) => leadsBallot(w, 1, '1.n1'),
   },
   three: {
     'x=3 is chosen in slot 6, in 2.n2, and you have been told so.': (at) =>
-      entry(at.world, 2, 6) === 'x=3' && vote(at.world, 2, 6) === '2.n2 x=3' && /: x=3 is done/.test(at.told.at(-1)!),
+      chosenText(at.world, 2, 6) === 'x=3' && printedVote(at.world, 2, 6) === '2.n2 x=3' && /: x=3 is done/.test(at.eventTexts.at(-1)!),
     'n1’s state machine still says that x is 2, and n1 still believes that it leads.': ({ world: w }) =>
-      x(w, 1) === '2' && leads(w, 1, '1.n1'),
+      valueOfX(w, 1) === '2' && leadsBallot(w, 1, '1.n1'),
     'You ask n1 for x: under its lease, by a quorum round, and stale.': 'reasoning',
   },
   silent: {
@@ -116,17 +129,17 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
       !holdsLease(w, w.node(1)) &&
       waiting(w, 'leader-lease') === 1 &&
       waiting(w, 'quorum') === 2 &&
-      flying(w, 'HeartbeatAck').every((f) => !f.endsWith('n1')),
+      inFlightOfType(w, 'HeartbeatAck').every((f) => !f.endsWith('n1')),
     'All this relies on two clocks: n1’s says when its lease ends, and n2’s says how long n2 is bound.': 'reasoning',
     'What if n1’s runs slow?': 'reasoning',
   },
   'no-bound': {
-    'n3 led and was cut off.': ({ world: w }) => leads(w, 3, '1.n3') && [1, 2].every((n) => w.isCut(3, n)),
-    'Now n2 leads, and you have been told that x=2 is done.': (at) => leads(at.world, 2, '2.n2') && told(at, /: x=2 is done/),
-    'n2 was bound for one second.': (at) => told(at, /^n2 does not start an election: .* until 1,100\.355 on its clock/),
+    'n3 led and was cut off.': ({ world: w }) => leadsBallot(w, 3, '1.n3') && [1, 2].every((n) => w.isCut(3, n)),
+    'Now n2 leads, and you have been told that x=2 is done.': (at) => leadsBallot(at.world, 2, '2.n2') && hasEventText(at, /: x=2 is done/),
+    'n2 was bound for one second.': (at) => hasEventText(at, /^n2 does not start an election: .* until 1,100\.355 on its clock/),
     'n2’s clock runs fast: by this clock, that second is over.': (at) =>
       clock(at.world, 2) > at.world.now / 1000 &&
-      localTime(at.world.node(2).clock, when(at, /^n2 starts an election with 2\.n2/) * 1000) > 1_100_355,
+      localTime(at.world.node(2).clock, eventTimeMs(at, /^n2 starts an election with 2\.n2/) * 1000) > 1_100_355,
     'n3’s clock runs slow: by that clock, n3’s lease still lasts.': ({ world: w }) =>
       clock(w, 3) < leaseEnd(w, 3) && holdsLease(w, w.node(3)),
     'Your read of x is on its way to n3.': ({ world: w }) => w.flights().some((f) => f.message.type === 'Request' && f.to === 3),
@@ -136,25 +149,26 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
     'n3 answered alone that x is 1, after you had been told that x=2 is done.': (at) =>
       at.runner.violation!.invariant === 'I11' &&
       at.world.flights().some((f) => f.message.type === 'Reply' && f.from === 3 && f.message.result.value === '1') &&
-      told(at, /: x=2 is done/),
+      hasEventText(at, /: x=2 is done/),
   },
   bounded: {
     'By its clock n3’s lease is over: so it does not answer alone, but asks a quorum, and gets none.': (at) =>
-      leaseEnd(at.world, 3) < clock(at.world, 3) && told(at, /^n3 remembers its commit index, 1, for your read of x, and asks a quorum/),
+      leaseEnd(at.world, 3) < clock(at.world, 3) &&
+      hasEventText(at, /^n3 remembers its commit index, 1, for your read of x, and asks a quorum/),
     'n2 was told to start an election, and did not: by its clock it is still bound.': (at) =>
-      boundUntil(at.world, 2) > clock(at.world, 2) && told(at, /^n2 does not start an election/),
+      boundUntil(at.world, 2) > clock(at.world, 2) && hasEventText(at, /^n2 does not start an election/),
   },
 };
 
 describe('Five ways to read', () => {
   it.each(reads.stops.map((s, i) => [s.title, i] as const))('the statements at "%s" are true', (_title, i) => {
     const stop = reads.stops[i]!;
-    expect(unproved(stop, runTo(reads, i), PROOFS[stop.id] ?? {})).toEqual([]);
+    expect(findClaimFailures(stop, runLessonToStop(reads, i), PROOFS[stop.id] ?? {})).toEqual([]);
   });
 
   it('the measured latency of each read mode matches the lesson text', () => {
-    const at = runTo(reads, 1);
-    const shown = figures(at).reads.map((r) => [r.mode, r.p50Micros / 1000, r.mode === 'stale' ? r.behind : 0]);
+    const at = runLessonToStop(reads, 1);
+    const shown = metricsAt(at).reads.map((r) => [r.mode, r.p50Micros / 1000, r.mode === 'stale' ? r.behind : 0]);
     expect(shown.sort()).toEqual([
       ['follower-lease', 29, 0],
       ['leader-lease', 20, 0],
@@ -177,7 +191,7 @@ describe('Five ways to read', () => {
   });
 
   it("without clock drift, n1's lease has expired by the time n2 leads", () => {
-    const { world } = runTo(
+    const { world } = runLessonToStop(
       reads,
       reads.stops.findIndex((s) => s.id === 'leads'),
     );
@@ -185,16 +199,16 @@ describe('Five ways to read', () => {
   });
 
   it('the unsafe and the safe run use the same clocks', () => {
-    const [broken, right] = ['no-bound', 'bounded'].map(
+    const [broken, correct] = ['no-bound', 'bounded'].map(
       (id) =>
-        runTo(
+        runLessonToStop(
           reads,
           reads.stops.findIndex((s) => s.id === id),
         ).world,
     );
-    expect(broken!.nodes.map((n) => n.clock)).toEqual(right!.nodes.map((n) => n.clock));
+    expect(broken!.nodes.map((n) => n.clock)).toEqual(correct!.nodes.map((n) => n.clock));
     expect([broken!.config.driftPpm, broken!.config.leaseMicros]).toEqual([200_000, 1_000_000]);
-    expect([broken!.config.switches, right!.config.switches]).toEqual([['no-drift-bound'], []]);
-    expect(printBallot(right!.node(3).node.ballot)).toBe('1.n3');
+    expect([broken!.config.switches, correct!.config.switches]).toEqual([['no-drift-bound'], []]);
+    expect(formatBallot(correct!.node(3).node.ballot)).toBe('1.n3');
   });
 });

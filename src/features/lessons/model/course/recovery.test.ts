@@ -1,13 +1,25 @@
 // Checks every statement in "Back from the disk" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
-import { printBallot } from '../../../../protocols/paxos/algorithm/ballot.ts';
+import { formatBallot } from '../../../../protocols/paxos/algorithm/ballot.ts';
 import { isMember } from '../../../../protocols/paxos/algorithm/configuration.ts';
-import { chosenInFact } from '../../../../core/scenario/facts.ts';
+import { findChosenByQuorum } from '../../../../core/scenario/facts.ts';
 import type { World } from '../../../../core/sim/world.ts';
-import { tellRecovery, rowsFound } from '../../../../protocols/paxos/presentation/say-recovery.ts';
+import { describePaxosRecovery, rowsAtRecovery } from '../../../../protocols/paxos/presentation/say-recovery.ts';
 import { courseLesson } from '../index.ts';
-import { applied, counted, entry, flying, knows, leads, same, synced, told, up, vote } from '../reading-testing.ts';
-import { runTo, unproved, type AtStop, type Proof } from '../testing.ts';
+import {
+  appliedIndexes,
+  countedVotes,
+  chosenText,
+  inFlightOfType,
+  knowsChosen,
+  leadsBallot,
+  jsonEqual,
+  syncedVoteTexts,
+  hasEventText,
+  isNodeUp,
+  printedVote,
+} from '../reading-testing.ts';
+import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
 
 const recovery = courseLesson('recovery');
 
@@ -20,26 +32,27 @@ function disk(w: World, node: number): string[] {
     return `${r.type}${what}${flaw === undefined ? '' : ` ${flaw}`}${i < durable ? '' : ' unsynced'}`;
   });
 }
-const promised = (w: World, node: number): string => printBallot(w.node(node).node.promised);
-const eventOf = (at: AtStop, pattern: RegExp): number => at.told.findLastIndex((t) => pattern.test(t));
-const answered = (at: AtStop, command: string): boolean => told(at, new RegExp(`^You have the answer to .*: ${command} is done`));
+const promised = (w: World, node: number): string => formatBallot(w.node(node).node.promised);
+const eventOf = (at: RunAtStop, pattern: RegExp): number => at.eventTexts.findLastIndex((t) => pattern.test(t));
+const answered = (at: RunAtStop, command: string): boolean =>
+  hasEventText(at, new RegExp(`^You have the answer to .*: ${command} is done`));
 const value = (w: World, node: number, key: string): string =>
   w
     .node(node)
     .node.machine.contents()
     .find(([k]) => k === key)?.[1] ?? '';
 
-const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
+const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   open: {
-    'n1 leads 1.n1.': ({ world: w }) => leads(w, 1, '1.n1') && [2, 3].every((n) => w.node(n).node.leader === 1),
+    'n1 leads 1.n1.': ({ world: w }) => leadsBallot(w, 1, '1.n1') && [2, 3].every((n) => w.node(n).node.leader === 1),
     'n3 has a slow disk.': ({ world: w }) => w.config.nodeSyncMicros[2] === 20_000 && w.config.syncMicros === 1_000,
     'A checkpoint of slots 1 to 3 and the votes in slots 4 and 5 are safe on it.': ({ world: w }) =>
-      same(disk(w, 3).slice(0, 4), ['identity', 'checkpoint 3', 'vote 4', 'vote 5']) && w.node(3).node.log.floor === 3,
+      jsonEqual(disk(w, 3).slice(0, 4), ['identity', 'checkpoint 3', 'vote 4', 'vote 5']) && w.node(3).node.log.floor === 3,
     'Its votes in slots 6, 7 and 8 have just been written: they are in the disk’s write cache, and none of them is synced.': ({
       world: w,
-    }) => same(disk(w, 3).slice(4), ['vote 6 unsynced', 'vote 7 unsynced', 'vote 8 unsynced']),
+    }) => jsonEqual(disk(w, 3).slice(4), ['vote 6 unsynced', 'vote 7 unsynced', 'vote 8 unsynced']),
     'The three Accepted that tell n1 of them wait at the disk.': ({ world: w }) =>
-      same(
+      jsonEqual(
         w.node(3).disk.held.flatMap((h) => h.sends.map((o) => o.message.type)),
         ['Accepted', 'Accepted', 'Accepted'],
       ),
@@ -50,50 +63,50 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
     'Of its three unsynced records the disk has the vote in slot 6.': ({ world: w }) => disk(w, 3).includes('vote 6'),
     'The one in slot 7 is torn: its end is missing.': ({ world: w }) => disk(w, 3).at(-1) === 'vote 7 torn',
     'The one in slot 8 is not there at all.': ({ world: w }) => disk(w, 3).every((r) => !r.includes('vote 8')),
-    'n1 and n2 did not wait.': ({ world: w }) => [1, 2].every((n) => up(w, n)),
+    'n1 and n2 did not wait.': ({ world: w }) => [1, 2].every((n) => isNodeUp(w, n)),
     'They are two of three, a quorum: slots 6 to 8 are chosen.': ({ world: w }) =>
-      [6, 7, 8].every((s) => knows(w, 1, s) && [1, 2].every((n) => synced(w, n, s).length === 1)) &&
-      flying(w, 'Reply').filter((f) => f.startsWith('n1')).length === 3,
+      [6, 7, 8].every((s) => knowsChosen(w, 1, s) && [1, 2].every((n) => syncedVoteTexts(w, n, s).length === 1)) &&
+      inFlightOfType(w, 'Reply').filter((f) => f.startsWith('n1')).length === 3,
     'n3 restarts, and reads its disk.': 'reasoning',
     'What must n3 do?': 'reasoning',
   },
   back: {
     'n3 cut the torn record off.': (at) =>
-      up(at.world, 3) &&
-      at.told.at(-1)!.startsWith('n3 restarts from its disk: it replays 5 records.') &&
-      at.told.at(-1)!.includes('It cuts a torn record off'),
+      isNodeUp(at.world, 3) &&
+      at.eventTexts.at(-1)!.startsWith('n3 restarts from its disk: it replays 5 records.') &&
+      at.eventTexts.at(-1)!.includes('It cuts a torn record off'),
     'It took the checkpoint of slot 3: state, session table, and its promise of 1.n1.': ({ world: w }) =>
       w.node(3).node.checkpoint?.index === 3 && promised(w, 3) === '1.n1' && w.node(3).node.checkpoint!.state.sessions.length > 0,
     'Then it took the later records in order: the votes in slots 4, 5 and 6.': ({ world: w }) =>
-      same(disk(w, 3), ['identity', 'checkpoint 3', 'vote 4', 'vote 5', 'vote 6']),
+      jsonEqual(disk(w, 3), ['identity', 'checkpoint 3', 'vote 4', 'vote 5', 'vote 6']),
     'So n3 applied slots 4 and 5 again.': (at) => {
       const { record } = at.world.node(3).disk.rows.get(4)!;
       return (
-        at.told.at(-1)!.endsWith('It applies slots 4 and 5.') &&
-        same(applied(at.world, 3), [5]) &&
+        at.eventTexts.at(-1)!.endsWith('It applies slots 4 and 5.') &&
+        jsonEqual(appliedIndexes(at.world, 3), [5]) &&
         record.type === 'vote' &&
         record.slot === 6 &&
         record.commitIndex === 5
       );
     },
-    'Of slot 6 it knows only its own vote.': ({ world: w }) => vote(w, 3, 6) === '1.n1 f=6' && !knows(w, 3, 6),
-    'n3 had voted in slots 7 and 8, and has forgotten it.': ({ world: w }) => vote(w, 3, 7) === '' && vote(w, 3, 8) === '',
+    'Of slot 6 it knows only its own vote.': ({ world: w }) => printedVote(w, 3, 6) === '1.n1 f=6' && !knowsChosen(w, 3, 6),
+    'n3 had voted in slots 7 and 8, and has forgotten it.': ({ world: w }) => printedVote(w, 3, 7) === '' && printedVote(w, 3, 8) === '',
   },
   caught: {
     'n3 lagged; nothing was “truncated”.': ({ world: w }) =>
       w.node(3).node.log.floor === 3 && ['vote 4', 'vote 5', 'vote 6'].every((r) => disk(w, 3).includes(r)),
-    'It asked n1 for slots 7 and 8, and copied them.': (at) => told(at, /^n3 learns from n1 that slots 7 and 8 are chosen/),
+    'It asked n1 for slots 7 and 8, and copied them.': (at) => hasEventText(at, /^n3 learns from n1 that slots 7 and 8 are chosen/),
     'Before it had them, n1 proposed i=9 in slot 9, and n3 voted: votes are kept slot by slot, so a node that lags may vote at once.': (
       at,
     ) => eventOf(at, /^n3 writes its vote for i=9 in slot 9, in ballot 1\.n1\./) < eventOf(at, /^n3 learns from n1 that slots 7 and 8/),
     'Its vote was needed, because the link from n1 to n2 is cut.': ({ world: w }) => w.isCut(1, 2),
-    'n2 has not heard of it.': ({ world: w }) => vote(w, 2, 9) === '' && !knows(w, 2, 9),
+    'n2 has not heard of it.': ({ world: w }) => printedVote(w, 2, 9) === '' && !knowsChosen(w, 2, 9),
     'i=9 is chosen by n1 and n3, and you have your answer.': (at) =>
-      same(
-        [1, 2, 3].filter((n) => synced(at.world, n, 9).includes('1.n1 i=9')),
+      jsonEqual(
+        [1, 2, 3].filter((n) => syncedVoteTexts(at.world, n, 9).includes('1.n1 i=9')),
         [1, 3],
       ) &&
-      vote(at.world, 2, 9) === '' &&
+      printedVote(at.world, 2, 9) === '' &&
       answered(at, 'i=9'),
     'Now n3’s disk fails, and is replaced by an empty one.': 'reasoning',
     'May n3 go on as before?': 'reasoning',
@@ -101,12 +114,12 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
   lost: {
     'n3 found a disk without its identity record, and takes no part under its old name: rule D8.': (at) =>
       at.world.node(3).disk.rows.length === 0 &&
-      told(at, /^n3 restarts but takes no part, since its disk is empty/) &&
+      hasEventText(at, /^n3 restarts but takes no part, since its disk is empty/) &&
       at.world.node(3).node.damage !== null,
     'The chosen entries that it lost can be learned again, from n1 for one.': ({ world: w }) =>
-      same(applied(w, 1), [9]) && w.node(1).node.checkpoint?.index === 3,
+      jsonEqual(appliedIndexes(w, 1), [9]) && w.node(1).node.checkpoint?.index === 3,
     'Its promise and its vote in slot 9 cannot: only n3 knew what it had promised and voted for.': ({ world: w }) =>
-      vote(w, 3, 9) === '' && promised(w, 3) !== '1.n1' && chosenInFact(w, 9) === null,
+      printedVote(w, 3, 9) === '' && promised(w, 3) !== '1.n1' && findChosenByQuorum(w, 9) === null,
     'Suppose n3 went on as if it had never voted.': 'reasoning',
     'n1 crashes, and n2 starts an election.': 'reasoning',
     'What becomes of i=9, which was chosen and answered?': (at) => answered(at, 'i=9'),
@@ -115,13 +128,13 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
     'The same story, but rule D8 is turned off: n3 came back with its empty disk and goes on under its old name, as if it were new.': (
       at,
     ) =>
-      same(at.world.config.switches, ['amnesia']) &&
-      told(at, /^n3 restarts from its disk: it replays 0 records\. It had promised nothing/) &&
+      jsonEqual(at.world.config.switches, ['amnesia']) &&
+      hasEventText(at, /^n3 restarts from its disk: it replays 0 records\. It had promised nothing/) &&
       at.world.node(3).node.damage === null &&
       answered(at, 'i=9'),
     'n1 has crashed.': ({ world: w }) => w.node(1).status === 'crashed',
     'n2 starts an election with 2.n2, and its Prepare is on its way to n3.': ({ world: w }) =>
-      w.node(2).node.role === 'candidate' && promised(w, 2) === '2.n2' && flying(w, 'Prepare').includes('n2>n3'),
+      w.node(2).node.role === 'candidate' && promised(w, 2) === '2.n2' && inFlightOfType(w, 'Prepare').includes('n2>n3'),
     'What will n3 answer about slot 9?': 'reasoning',
   },
   violated: {
@@ -129,33 +142,36 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
       w
         .flights()
         .some(
-          (f) => f.from === 3 && f.message.type === 'Promise' && f.message.votes.length === 0 && printBallot(f.message.ballot) === '2.n2',
+          (f) => f.from === 3 && f.message.type === 'Promise' && f.message.votes.length === 0 && formatBallot(f.message.ballot) === '2.n2',
         ),
     'To show it, the lesson now goes on past the check, and you send n2 a command, j=10.': ({ runner }) =>
       runner.violation?.invariant === 'I4' && runner.violation.says.startsWith('n3 takes part under its old identity'),
     'n2 will lead, and propose slots 6 to 8 again, in which it has votes of its own.': ({ world: w }) =>
-      [6, 7, 8].every((s) => vote(w, 2, s) !== '') && vote(w, 2, 9) === '',
+      [6, 7, 8].every((s) => printedVote(w, 2, s) !== '') && printedVote(w, 2, 9) === '',
     'Where will j=10 go?': 'reasoning',
   },
   harm: {
     'Still in the broken world: n2 and n3 have voted for j=10 in slot 9, and you were told that it is done.': (at) =>
-      [2, 3].every((n) => same(synced(at.world, n, 9), ['2.n2 j=10'])) && answered(at, 'j=10') && entry(at.world, 2, 9) === 'j=10',
-    'You had been told the same of i=9, in the same slot.': (at) => answered(at, 'i=9') && same(synced(at.world, 1, 9), ['1.n1 i=9']),
-    'n2 has no i at all.': ({ world: w }) => same(applied(w, 2), [9]) && value(w, 2, 'i') === '' && value(w, 2, 'j') === '10',
+      [2, 3].every((n) => jsonEqual(syncedVoteTexts(at.world, n, 9), ['2.n2 j=10'])) &&
+      answered(at, 'j=10') &&
+      chosenText(at.world, 2, 9) === 'j=10',
+    'You had been told the same of i=9, in the same slot.': (at) =>
+      answered(at, 'i=9') && jsonEqual(syncedVoteTexts(at.world, 1, 9), ['1.n1 i=9']),
+    'n2 has no i at all.': ({ world: w }) => jsonEqual(appliedIndexes(w, 2), [9]) && value(w, 2, 'i') === '' && value(w, 2, 'j') === '10',
   },
   identity: {
     'With rule D8 on, n3 was silent, and nobody could lead until n1 was back.': (at) =>
       at.world.config.switches.length === 0 &&
-      told(at, /^n3 ignores n2’s Prepare: its disk cannot be trusted/) &&
+      hasEventText(at, /^n3 ignores n2’s Prepare: its disk cannot be trusted/) &&
       eventOf(at, /^n1 restarts/) < eventOf(at, /^n2 leads 2\.n2/),
     'n1 reported its vote for i=9, n2 adopted it, and it is chosen in slot 9 as before.': (at) =>
-      told(at, /^n2 leads 2\.n2.* It adopts i=9 in slot 9: the highest ballot reported was 1\.n1, by n1\./) &&
-      entry(at.world, 2, 9) === 'i=9',
+      hasEventText(at, /^n2 leads 2\.n2.* It adopts i=9 in slot 9: the highest ballot reported was 1\.n1, by n1\./) &&
+      chosenText(at.world, 2, 9) === 'i=9',
     'n3’s machine came back as n4, which has never promised or voted anything.': (at) =>
-      told(at, /^n4 is added, with a new disk/) && [9, 10].every((s) => vote(at.world, 4, s) === ''),
+      hasEventText(at, /^n4 is added, with a new disk/) && [9, 10].every((s) => printedVote(at.world, 4, s) === ''),
     'It caught up as a learner; then an entry of the log, in slot 10, made it a member in n3’s place.': (at) =>
       eventOf(at, /^n4 installs n2’s checkpoint of slot 3/) < eventOf(at, /^n4 learns from n2 that slots 4–9/) &&
-      entry(at.world, 4, 10) === '{n1 n2 n4}' &&
+      chosenText(at.world, 4, 10) === '{n1 n2 n4}' &&
       isMember(at.world.node(4).node),
     'A node was down for an hour; its disk is whole. 5,000 slots were chosen meanwhile.': 'reasoning',
   },
@@ -164,20 +180,20 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
 describe('Back from the disk', () => {
   recovery.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(unproved(stop, runTo(recovery, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findClaimFailures(stop, runLessonToStop(recovery, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
   it('the recovery steps match the text of the third stop', () => {
-    const before = runTo(recovery, 1).world;
-    const at = runTo(recovery, 2);
+    const before = runLessonToStop(recovery, 1).world;
+    const at = runLessonToStop(recovery, 2);
     const record = at.records.at(-1)!;
-    const steps = tellRecovery(rowsFound(before, record, 3), record, at.world.node(3));
+    const steps = describePaxosRecovery(rowsAtRecovery(before, record, 3), record, at.world.node(3));
     expect(steps.map((s) => s.kind)).toEqual(['cut', 'identity', 'checkpoint', 'vote', 'vote', 'vote', 'applied', 'applied', 'end']);
   });
 
   it('n1 had counted none of the votes that n3 lost', () => {
-    const { world } = runTo(recovery, 0);
-    expect([6, 7, 8].map((s) => counted(world, 1, s))).toEqual([1, 1, 1]);
+    const { world } = runLessonToStop(recovery, 0);
+    expect([6, 7, 8].map((s) => countedVotes(world, 1, s))).toEqual([1, 1, 1]);
   });
 });

@@ -1,71 +1,83 @@
 // Checks every statement in "Raft and other relatives" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
-import { printEntry } from '../../../../protocols/common/entry.ts';
-import { chosenInFact } from '../../../../core/scenario/facts.ts';
+import { formatEntry } from '../../../../protocols/common/entry.ts';
+import { findChosenByQuorum } from '../../../../core/scenario/facts.ts';
 import type { World } from '../../../../core/sim/world.ts';
-import { applied, entry, flying, leads, same, synced, told, up, vote } from '../reading-testing.ts';
-import { runTo, unproved, type AtStop, type Proof } from '../testing.ts';
+import {
+  appliedIndexes,
+  chosenText,
+  inFlightOfType,
+  leadsBallot,
+  jsonEqual,
+  syncedVoteTexts,
+  hasEventText,
+  isNodeUp,
+  printedVote,
+} from '../reading-testing.ts';
+import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
 
 const relatives = courseLesson('relatives');
 import { courseLesson } from '../index.ts';
 
-const timeOf = (at: AtStop, pattern: RegExp): number => at.records[at.told.findIndex((t) => pattern.test(t))]!.at;
+const timeOf = (at: RunAtStop, pattern: RegExp): number => at.records[at.eventTexts.findIndex((t) => pattern.test(t))]!.at;
 const votersIn = (w: World, slot: number, text: string): number[] =>
-  w.nodes.map((n) => n.id).filter((n) => synced(w, n, slot).includes(text));
+  w.nodes.map((n) => n.id).filter((n) => syncedVoteTexts(w, n, slot).includes(text));
 
-const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
+const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   open: {
     'n1 leads 1.n1 and has just proposed x=1 in slot 1: an Accept is under way to each of the four others.': ({ world: w }) =>
-      leads(w, 1, '1.n1') && flying(w, 'Accept').length === 4 && vote(w, 1, 1) === '1.n1 x=1',
+      leadsBallot(w, 1, '1.n1') && inFlightOfType(w, 'Accept').length === 4 && printedVote(w, 1, 1) === '1.n1 x=1',
     'After how many round trips will n1 know that x=1 is chosen?': 'reasoning',
   },
   gaps: {
     'z=3 is chosen in slot 3, by the votes of n1, n2 and n3.': ({ world: w }) =>
-      same(votersIn(w, 3, '1.n1 z=3'), [1, 2, 3]) && printEntry(chosenInFact(w, 3)!.entry) === 'z=3',
+      jsonEqual(votersIn(w, 3, '1.n1 z=3'), [1, 2, 3]) && formatEntry(findChosenByQuorum(w, 3)!.entry) === 'z=3',
     'In slot 2 only n1 and n4 have voted for y=2.': ({ world: w }) =>
-      same(votersIn(w, 2, '1.n1 y=2'), [1, 4]) && chosenInFact(w, 2) === null,
-    'Then n1 crashed.': ({ world: w }) => !up(w, 1),
+      jsonEqual(votersIn(w, 2, '1.n1 y=2'), [1, 4]) && findChosenByQuorum(w, 2) === null,
+    'Then n1 crashed.': ({ world: w }) => !isNodeUp(w, 1),
     'n5 starts an election with 2.n5, and its log ends at slot 1.': (at) =>
-      at.told.at(-1)!.startsWith('n5 starts an election with 2.n5: it has heard no leader') && at.world.node(5).node.log.last() === 1,
+      at.eventTexts.at(-1)!.startsWith('n5 starts an election with 2.n5: it has heard no leader') && at.world.node(5).node.log.last() === 1,
     'The others have votes above slot 1, and n5 has none.': ({ world: w }) =>
-      [vote(w, 2, 3), vote(w, 3, 3), vote(w, 4, 2)].every((v) => v !== '') && vote(w, 5, 2) === '' && vote(w, 5, 3) === '',
+      [printedVote(w, 2, 3), printedVote(w, 3, 3), printedVote(w, 4, 2)].every((v) => v !== '') &&
+      printedVote(w, 5, 2) === '' &&
+      printedVote(w, 5, 3) === '',
     'Will n5 be elected?': 'reasoning',
   },
   elected: {
     'n5 leads 2.n5 after one round trip.': (at) =>
-      leads(at.world, 5, '2.n5') &&
-      at.told.at(-1)!.startsWith('n5 leads 2.n5: n2, n3 and n5 promised it') &&
+      leadsBallot(at.world, 5, '2.n5') &&
+      at.eventTexts.at(-1)!.startsWith('n5 leads 2.n5: n2, n3 and n5 promised it') &&
       at.world.now - timeOf(at, /^n5 starts an election/) === 22_000,
     'But a promise brings votes with it: here those of n2 and n3 for z=3 in slot 3.': (at) =>
-      at.told.at(-1)!.includes('n5 adopts z=3 in slot 3: the highest ballot reported was 1.n1, by n2 and n3.'),
+      at.eventTexts.at(-1)!.includes('n5 adopts z=3 in slot 3: the highest ballot reported was 1.n1, by n2 and n3.'),
     'So n5 proposes that again, and a no-op in slot 2.': (at) =>
-      at.told.at(-1)!.includes('In slot 2 no promise reported a vote: it proposes a no-op under 2.n5.'),
-    'z=3 was proposed in 1.n1.': ({ world: w }) => vote(w, 2, 3) === '1.n1 z=3',
+      at.eventTexts.at(-1)!.includes('In slot 2 no promise reported a vote: it proposes a no-op under 2.n5.'),
+    'z=3 was proposed in 1.n1.': ({ world: w }) => printedVote(w, 2, 3) === '1.n1 z=3',
     'Under which ballot does n5 propose it?': 'reasoning',
   },
   rewritten: {
     'n2, n3 and n5 have voted for z=3 in 2.n5: three votes in one ballot, so it is chosen.': ({ world: w }) =>
-      [2, 3, 5].every((n) => synced(w, n, 3).includes('2.n5 z=3')) && entry(w, 5, 3) === 'z=3' && entry(w, 5, 2) === '∅',
+      [2, 3, 5].every((n) => syncedVoteTexts(w, n, 3).includes('2.n5 z=3')) && chosenText(w, 5, 3) === 'z=3' && chosenText(w, 5, 2) === '∅',
   },
   kin: {
     'n1 is back, and has copied what is chosen from n5.': (at) =>
-      up(at.world, 1) &&
-      same(applied(at.world, 1), [3]) &&
-      entry(at.world, 1, 2) === '∅' &&
-      at.told.at(-1)! === 'n1 learns from n5 that slots 2 and 3 are chosen. It applies slots 2 and 3.',
+      isNodeUp(at.world, 1) &&
+      jsonEqual(appliedIndexes(at.world, 1), [3]) &&
+      chosenText(at.world, 1, 2) === '∅' &&
+      at.eventTexts.at(-1)! === 'n1 learns from n5 that slots 2 and 3 are chosen. It applies slots 2 and 3.',
   },
   beside: {
     'Here n5 was elected in one round trip by two nodes with later entries than its own.': (at) =>
-      told(at, /^n5 starts an election with 2\.n5/) &&
-      told(at, /^n2 promises 2\.n5: .*It reports a vote in slot 3/) &&
-      told(at, /^n3 promises 2\.n5: .*It reports a vote in slot 3/),
+      hasEventText(at, /^n5 starts an election with 2\.n5/) &&
+      hasEventText(at, /^n2 promises 2\.n5: .*It reports a vote in slot 3/) &&
+      hasEventText(at, /^n3 promises 2\.n5: .*It reports a vote in slot 3/),
   },
 };
 
 describe('Raft and other relatives', () => {
   relatives.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(unproved(stop, runTo(relatives, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findClaimFailures(stop, runLessonToStop(relatives, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 });

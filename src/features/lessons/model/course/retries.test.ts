@@ -1,118 +1,133 @@
 // Checks every statement in "Why clients ask again" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
-import { chosenInFact } from '../../../../core/scenario/facts.ts';
+import { findChosenByQuorum } from '../../../../core/scenario/facts.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import { courseLesson } from '../index.ts';
-import { all, applied, entry, flying, knows, leads, same, synced, told, vote } from '../reading-testing.ts';
-import { runTo, unproved, type AtStop, type Proof } from '../testing.ts';
+import {
+  everyNode,
+  appliedIndexes,
+  chosenText,
+  inFlightOfType,
+  knowsChosen,
+  leadsBallot,
+  jsonEqual,
+  syncedVoteTexts,
+  hasEventText,
+  printedVote,
+} from '../reading-testing.ts';
+import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
 
 const retries = courseLesson('retries');
 
-const mine = (w: World) => w.sessions[0]!;
+const userSession = (w: World) => w.sessions[0]!;
 const versions = (w: World): unknown[] => w.nodes.map((n) => n.node.machine.get('x')?.version);
-const split = (w: World): boolean => [2, 3].every((n) => w.isCut(1, n) && w.isCut(n, 1)) && !w.isCut(2, 3) && !w.isCut(3, 2);
-const sent = (at: AtStop, type: string): number =>
+const isN1Partitioned = (w: World): boolean => [2, 3].every((n) => w.isCut(1, n) && w.isCut(n, 1)) && !w.isCut(2, 3) && !w.isCut(3, 2);
+const countSent = (at: RunAtStop, type: string): number =>
   at.records.flatMap((r) => r.sent).filter((f) => f.message.type === type && f.from !== f.to).length;
-const switches = (at: AtStop): readonly string[] => at.runner.header.config.switches;
+const switches = (at: RunAtStop): readonly string[] => at.runner.header.config.switches;
 
-const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
+const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   open: {
-    'You sent x=1 to n2.': (at) => told(at, /^You send x=1 to n2 \(you#1\)\.$/),
+    'You sent x=1 to n2.': (at) => hasEventText(at, /^You send x=1 to n2 \(you#1\)\.$/),
     'n2 does not lead.': ({ world: w }) => w.node(2).node.role === 'follower',
     'It proposed nothing and named n1, which leads 1.n1.': (at) =>
-      leads(at.world, 1, '1.n1') && sent(at, 'Accept') === 0 && told(at, /^n2 does not lead and names n1/),
+      leadsBallot(at.world, 1, '1.n1') && countSent(at, 'Accept') === 0 && hasEventText(at, /^n2 does not lead and names n1/),
     'So the same request is on its way to n1, and it is you#1 still.': ({ world: w }) =>
-      same(flying(w, 'Request').length, 1) && mine(w).sequence === 1 && mine(w).to === 1,
+      jsonEqual(inFlightOfType(w, 'Request').length, 1) && userSession(w).sequence === 1 && userSession(w).to === 1,
     'Why did n2 not propose x=1 itself?': 'reasoning',
   },
   unknown: {
-    'n1 has proposed x=1 in slot 1.': ({ world: w }) => vote(w, 1, 1) === '1.n1 x=1',
+    'n1 has proposed x=1 in slot 1.': ({ world: w }) => printedVote(w, 1, 1) === '1.n1 x=1',
     'n1 and n2 have voted and synced their votes: x=1 is chosen.': (at) =>
-      told(at, /^n1’s Accept \(1, 1\.n1, x=1\) to n3 is lost: the link is cut/) &&
-      [1, 2].every((n) => same(synced(at.world, n, 1), ['1.n1 x=1'])) &&
-      chosenInFact(at.world, 1) !== null,
+      hasEventText(at, /^n1’s Accept \(1, 1\.n1, x=1\) to n3 is lost: the link is cut/) &&
+      [1, 2].every((n) => jsonEqual(syncedVoteTexts(at.world, n, 1), ['1.n1 x=1'])) &&
+      findChosenByQuorum(at.world, 1) !== null,
     'Nobody knows it yet, for n2’s Accepted is on its way to n1.': ({ world: w }) =>
-      same(flying(w, 'Accepted'), ['n2>n1 1']) && !all(w, (n) => knows(w, n, 1)),
+      jsonEqual(inFlightOfType(w, 'Accepted'), ['n2>n1 1']) && !everyNode(w, (n) => knowsChosen(w, n, 1)),
     'Now the network splits: n1 on one side, n2 and n3 on the other.': 'reasoning',
     'You wait for 250 ms and hear nothing.': ({ world: w }) => w.config.clientTimeoutMicros === 250_000,
     'What do you know of x=1?': 'reasoning',
   },
   two: {
-    'n3 leads 2.n3: n2 and n3 have promised it.': (at) => leads(at.world, 3, '2.n3') && told(at, /^n3 leads 2\.n3: n2 and n3 promised it/),
+    'n3 leads 2.n3: n2 and n3 have promised it.': (at) =>
+      leadsBallot(at.world, 3, '2.n3') && hasEventText(at, /^n3 leads 2\.n3: n2 and n3 promised it/),
     'n2 reported its vote, so n3 proposes x=1 again in slot 1, under 2.n3.': (at) =>
-      vote(at.world, 3, 1) === '2.n3 x=1' &&
-      at.told.at(-1)!.endsWith('It adopts x=1 in slot 1: the highest ballot reported was 1.n1, by n2.'),
+      printedVote(at.world, 3, 1) === '2.n3 x=1' &&
+      at.eventTexts.at(-1)!.endsWith('It adopts x=1 in slot 1: the highest ballot reported was 1.n1, by n2.'),
 
     'n1 knows nothing of that, and still sends its Accept for slot 1, into cut links.': (at) =>
-      split(at.world) && leads(at.world, 1, '1.n1') && at.told.filter((t) => /^n1 sends its Accept for slot 1 again/.test(t)).length > 1,
+      isN1Partitioned(at.world) &&
+      leadsBallot(at.world, 1, '1.n1') &&
+      at.eventTexts.filter((t) => /^n1 sends its Accept for slot 1 again/.test(t)).length > 1,
   },
   again: {
     'You had no answer for 250 ms and sent you#1 again, to n3.': (at) =>
-      told(at, /^You have no answer in time: whether x=1 took effect is unknown\. The same request, you#1, goes to n3\.$/),
+      hasEventText(at, /^You have no answer in time: whether x=1 took effect is unknown\. The same request, you#1, goes to n3\.$/),
     'It has not applied slot 1 yet, so it has proposed x=1 in slot 2.': ({ world: w }) =>
-      all(w, (n) => !knows(w, n, 1)) && vote(w, 3, 2) === '2.n3 x=1',
-    'Now one request is in slot 1 and in slot 2, both under 2.n3.': ({ world: w }) => vote(w, 3, 1) === '2.n3 x=1',
+      everyNode(w, (n) => !knowsChosen(w, n, 1)) && printedVote(w, 3, 2) === '2.n3 x=1',
+    'Now one request is in slot 1 and in slot 2, both under 2.n3.': ({ world: w }) => printedVote(w, 3, 1) === '2.n3 x=1',
     'How often will x=1 take effect?': 'reasoning',
   },
   once: {
     'When slot 1 was applied, your number 1 and its answer went into the session table.': (at) =>
-      told(at, /^n3 knows that x=1 is chosen in slot 1: .* It applies x=1 \(slot 1\) and answers you\.$/) &&
-      told(at, /^You have the answer to you#1 after .* x=1 is done, version 1\.$/),
+      hasEventText(at, /^n3 knows that x=1 is chosen in slot 1: .* It applies x=1 \(slot 1\) and answers you\.$/) &&
+      hasEventText(at, /^You have the answer to you#1 after .* x=1 is done, version 1\.$/),
     'In slot 2 the number was known, and nothing changed: x is at version 1 on every node.': (at) =>
-      all(at.world, (n) => entry(at.world, n, 1) === 'x=1' && entry(at.world, n, 2) === 'x=1') &&
-      same(applied(at.world, 1, 2, 3), [2, 2, 2]) &&
-      same(versions(at.world), [1, 1, 1]) &&
-      told(at, /^n3 knows that x=1 is chosen in slot 2: .* the session table gives the old answer and nothing changes\.$/),
+      everyNode(at.world, (n) => chosenText(at.world, n, 1) === 'x=1' && chosenText(at.world, n, 2) === 'x=1') &&
+      jsonEqual(appliedIndexes(at.world, 1, 2, 3), [2, 2, 2]) &&
+      jsonEqual(versions(at.world), [1, 1, 1]) &&
+      hasEventText(at, /^n3 knows that x=1 is chosen in slot 2: .* the session table gives the old answer and nothing changes\.$/),
     'n1’s Accept was refused, and n1 stopped leading.': (at) =>
-      at.told.filter((t) => /^n[23] refuses n1’s Accept in slot 1: it has promised 2\.n3, and 1\.n1 is lower\.$/.test(t)).length === 2 &&
-      told(at, /^n1 stops leading 1\.n1: it has met the higher ballot 2\.n3/) &&
-      told(at, /^n1 learns from n3 that slots 1 and 2 are chosen\. It applies slots 1 and 2 and answers you\./),
+      at.eventTexts.filter((t) => /^n[23] refuses n1’s Accept in slot 1: it has promised 2\.n3, and 1\.n1 is lower\.$/.test(t)).length ===
+        2 &&
+      hasEventText(at, /^n1 stops leading 1\.n1: it has met the higher ballot 2\.n3/) &&
+      hasEventText(at, /^n1 learns from n3 that slots 1 and 2 are chosen\. It applies slots 1 and 2 and answers you\./),
   },
   broken: {
     'n3 leads 2.n3 and has proposed x=1 in slot 1.': (at) =>
-      leads(at.world, 3, '2.n3') && vote(at.world, 3, 1) === '2.n3 x=1' && same(switches(at), ['no-dedup']),
+      leadsBallot(at.world, 3, '2.n3') && printedVote(at.world, 3, 1) === '2.n3 x=1' && jsonEqual(switches(at), ['no-dedup']),
     'Your you#1 is on its way to it for the second time, and will get slot 2.': ({ world: w }) =>
-      mine(w).attempt === 2 && mine(w).to === 3 && flying(w, 'Request').length === 1,
+      userSession(w).attempt === 2 && userSession(w).to === 3 && inFlightOfType(w, 'Request').length === 1,
     'What will happen when n3 applies slot 2?': 'reasoning',
   },
   twice: {
     'Slot 1 gave effect to you#1, and you have had its answer.': ({ world: w, runner }) =>
-      mine(w).acknowledged === 1 && runner.violation?.facts[0] === 'Slot 1 gave effect to you#1, with version 1.',
+      userSession(w).acknowledged === 1 && runner.violation?.facts[0] === 'Slot 1 gave effect to you#1, with version 1.',
     'Then n3 applied slot 2, and you#1 took effect once more: x is at version 2, by one request.': ({ world: w, runner }) =>
-      same(versions(w)[2], 2) && runner.violation?.facts[1] === 'n3 gives effect to you#1 in slot 2, with version 2.',
+      jsonEqual(versions(w)[2], 2) && runner.violation?.facts[1] === 'n3 gives effect to you#1 in slot 2, with version 2.',
     'Writing x=1 twice leaves x at 1.': 'reasoning',
   },
   forgetful: {
     'x=1 took effect in slot 1, and your answer was lost.': (at) =>
-      same(switches(at), ['forget-sessions']) &&
-      same(applied(at.world, 1, 2, 3), [1, 1, 1]) &&
-      same(versions(at.world), [1, 1, 1]) &&
-      mine(at.world).acknowledged === 0 &&
-      told(at, /^n1’s answer to you#1 to you is dropped by hand/) &&
-      at.told.filter((t) => /^n[123] cuts its log up to slot 1: its checkpoint there is synced/.test(t)).length === 3,
+      jsonEqual(switches(at), ['forget-sessions']) &&
+      jsonEqual(appliedIndexes(at.world, 1, 2, 3), [1, 1, 1]) &&
+      jsonEqual(versions(at.world), [1, 1, 1]) &&
+      userSession(at.world).acknowledged === 0 &&
+      hasEventText(at, /^n1’s answer to you#1 to you is dropped by hand/) &&
+      at.eventTexts.filter((t) => /^n[123] cuts its log up to slot 1: its checkpoint there is synced/.test(t)).length === 3,
     'Now you have sent you#1 again, to n2.': ({ world: w }) =>
-      w.config.clientTimeoutMicros === 300_000 && mine(w).attempt === 2 && mine(w).to === 2,
+      w.config.clientTimeoutMicros === 300_000 && userSession(w).attempt === 2 && userSession(w).to === 2,
   },
   forgotten: {
     'n2 has applied x=1 in slot 2: a second effect of you#1, and x is at version 2.': ({ world: w, runner }) =>
-      leads(w, 2, '2.n2') && entry(w, 2, 2) === 'x=1' && same(versions(w)[1], 2) && runner.violation?.invariant === 'I8',
+      leadsBallot(w, 2, '2.n2') && chosenText(w, 2, 2) === 'x=1' && jsonEqual(versions(w)[1], 2) && runner.violation?.invariant === 'I8',
   },
 };
 
 describe('Why clients ask again', () => {
   retries.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(unproved(stop, runTo(retries, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findClaimFailures(stop, runLessonToStop(retries, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
   it('the run without the session table has the same events up to the retry', () => {
-    const [right, broken] = ['again', 'broken'].map((id) =>
-      runTo(
+    const [correct, broken] = ['again', 'broken'].map((id) =>
+      runLessonToStop(
         retries,
         retries.stops.findIndex((s) => s.id === id),
       ),
     );
-    expect(broken!.told).toEqual(right!.told.slice(0, broken!.told.length));
+    expect(broken!.eventTexts).toEqual(correct!.eventTexts.slice(0, broken!.eventTexts.length));
   });
 });

@@ -1,16 +1,16 @@
 // Checks every statement in "Raft and Paxos, side by side" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
-import { printEntry } from '../../../../protocols/common/entry.ts';
-import { leadingNode } from '../../../../core/scenario/facts.ts';
+import { formatEntry } from '../../../../protocols/common/entry.ts';
+import { findCurrentLeader } from '../../../../core/scenario/facts.ts';
 import { courseLesson } from '../index.ts';
-import { entry, leads, told } from '../reading-testing.ts';
-import { runTo, unproved, type AtStop, type Proof } from '../testing.ts';
+import { chosenText, leadsBallot, hasEventText } from '../reading-testing.ts';
+import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
 
 const lesson = courseLesson('side-by-side');
-const answered = (at: AtStop): boolean => told(at, /^You have the answer to you#1 after 41 ms: x=1 is done/);
+const answered = (at: RunAtStop): boolean => hasEventText(at, /^You have the answer to you#1 after 41 ms: x=1 is done/);
 
-const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
-  'paxos-command': { 'n1 leads, and your command x=1 was answered after 41 ms.': (at) => leads(at.world, 1, '1.n1') && answered(at) },
+const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
+  'paxos-command': { 'n1 leads, and your command x=1 was answered after 41 ms.': (at) => leadsBallot(at.world, 1, '1.n1') && answered(at) },
   'raft-command': {
     'It also answered x=1 after 41 ms.': (at) => at.world.rules.name === 'raft' && answered(at),
     'Next, n5 misses a command.': 'reasoning',
@@ -18,21 +18,22 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
   },
   'raft-refuses': {
     'y=2 is committed, but n5 does not have it.': ({ runner }) =>
-      printEntry(runner.checks.chosen(3)!.entry) === 'y=2' && runner.world.node(5).node.log.last() === 2,
+      formatEntry(runner.checks.chosen(3)!.entry) === 'y=2' && runner.world.node(5).node.log.last() === 2,
     'So n2, n3 and n4 have refused to vote for n5.': (at) =>
-      leadingNode(at.runner.world) === null &&
-      [2, 3, 4].every((n) => told(at, new RegExp(`^n${n} does not vote for n5 in term 2: n5’s log is behind`))),
+      findCurrentLeader(at.runner.world) === null &&
+      [2, 3, 4].every((n) => hasEventText(at, new RegExp(`^n${n} does not vote for n5 in term 2: n5’s log is behind`))),
     'What happens to n5 there?': 'reasoning',
   },
   'paxos-elects': {
-    'In Multi-Paxos n5 leads, and has got y=2 from the others.': ({ world: w }) => leads(w, 5, '2.n5') && entry(w, 5, 2) === 'y=2',
+    'In Multi-Paxos n5 leads, and has got y=2 from the others.': ({ world: w }) =>
+      leadsBallot(w, 5, '2.n5') && chosenText(w, 5, 2) === 'y=2',
   },
 };
 
 describe('Raft and Paxos, side by side', () => {
   lesson.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(unproved(stop, runTo(lesson, i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findClaimFailures(stop, runLessonToStop(lesson, i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 });

@@ -1,49 +1,58 @@
 // Checks every statement in "The slow follower and the cut log" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
-import { checkpointOn } from '../../../../protocols/paxos/checks/checkpoints.ts';
+import { checkpointIndexOnDisk } from '../../../../protocols/paxos/checks/checkpoints.ts';
 import { messageBytes } from '../../../../core/sim/sizes.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import { courseLesson } from '../index.ts';
-import { applied, flying, knows, same, synced, told, up, vote } from '../reading-testing.ts';
-import { runTo, unproved, type AtStop, type Proof } from '../testing.ts';
+import {
+  appliedIndexes,
+  inFlightOfType,
+  knowsChosen,
+  jsonEqual,
+  syncedVoteTexts,
+  hasEventText,
+  isNodeUp,
+  printedVote,
+} from '../reading-testing.ts';
+import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
 
 const slowFollower = courseLesson('slow-follower');
 
 const floor = (w: World, node: number): number => w.node(node).node.log.floor;
-const durableCheckpoint = (w: World, node: number): number => checkpointOn(w.node(node), w.node(node).disk.durable);
-const timeOf = (at: AtStop, pattern: RegExp): number => at.records[at.told.findLastIndex((t) => pattern.test(t))]!.at;
+const durableCheckpoint = (w: World, node: number): number => checkpointIndexOnDisk(w.node(node), w.node(node).disk.durable);
+const timeOf = (at: RunAtStop, pattern: RegExp): number => at.records[at.eventTexts.findLastIndex((t) => pattern.test(t))]!.at;
 const digest = (w: World, node: number): number => w.node(node).node.machine.digest();
 const millis = (micros: number): number => Math.round(micros / 1000);
-const FOUR = [1, 2, 3, 4];
-const sinceRestart = (at: AtStop): number => millis(at.world.now - timeOf(at, /^n5 restarts/));
+const OTHER_NODES = [1, 2, 3, 4];
+const sinceRestart = (at: RunAtStop): number => millis(at.world.now - timeOf(at, /^n5 restarts/));
 
-const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
+const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   open: {
-    'n5 has been down since slot 100.': ({ world: w }) => !up(w, 5) && durableCheckpoint(w, 5) === 100,
-    'The others went on to slot 154.': ({ world: w }) => same(applied(w, ...FOUR), [154, 154, 154, 154]),
+    'n5 has been down since slot 100.': ({ world: w }) => !isNodeUp(w, 5) && durableCheckpoint(w, 5) === 100,
+    'The others went on to slot 154.': ({ world: w }) => jsonEqual(appliedIndexes(w, ...OTHER_NODES), [154, 154, 154, 154]),
     'Each took a checkpoint of slot 150 by itself and cut its log up to there.': ({ world: w, records }) =>
-      FOUR.every((n) => durableCheckpoint(w, n) === 150 && floor(w, n) === 150) &&
+      OTHER_NODES.every((n) => durableCheckpoint(w, n) === 150 && floor(w, n) === 150) &&
       records.flatMap((r) => r.sent).every((f) => f.message.type !== 'CheckpointAt'),
     'So no log has slots 101 to 150 any more.': ({ world: w }) =>
-      w.nodes.every((n) => [101, 125, 150].every((s) => !knows(w, n.id, s) && synced(w, n.id, s).length === 0)),
+      w.nodes.every((n) => [101, 125, 150].every((s) => !knowsChosen(w, n.id, s) && syncedVoteTexts(w, n.id, s).length === 0)),
     'n5 restarts, and you send a command, which gets slot 155.': ({ world: w }) => w.node(1).node.leadership!.nextSlot === 155,
     'May n5 vote there before it has slots 101 to 154?': 'reasoning',
   },
   votes: {
     'n5 came back from its checkpoint of slot 100 and has voted in slot 155.': ({ world: w }) =>
-      same(applied(w, 5), [100]) && vote(w, 5, 155) === '1.n1 x=1',
+      jsonEqual(appliedIndexes(w, 5), [100]) && printedVote(w, 5, 155) === '1.n1 x=1',
     'The vote is synced, and its Accepted is on its way to n1.': ({ world: w }) =>
-      same(synced(w, 5, 155), ['1.n1 x=1']) && flying(w, 'Accepted').includes('n5>n1 155'),
+      jsonEqual(syncedVoteTexts(w, 5, 155), ['1.n1 x=1']) && inFlightOfType(w, 'Accepted').includes('n5>n1 155'),
     'It cannot apply slot 155, because it lacks slots 101 to 154.': ({ world: w }) =>
-      [101, 130, 154].every((s) => vote(w, 5, s) === '' && !knows(w, 5, s)),
+      [101, 130, 154].every((s) => printedVote(w, 5, s) === '' && !knowsChosen(w, 5, s)),
     'n5 will ask n1 for all from slot 101 on.': 'reasoning',
-    'n1’s log begins at slot 151.': ({ world: w }) => floor(w, 1) === 150 && knows(w, 1, 151),
+    'n1’s log begins at slot 151.': ({ world: w }) => floor(w, 1) === 150 && knowsChosen(w, 1, 151),
     'What will n1 send?': 'reasoning',
   },
   offer: {
     'n1 no longer has slot 101, so it sends its checkpoint of slot 150: 1,002 bytes.': (at) =>
-      told(at, /^n5 asks n1 for the chosen entries from slot 101 on: it knows that up to slot 155 all are chosen\.$/) &&
-      at.told.at(-1) === 'n1 sends n5 its checkpoint of slot 150 (1002 bytes): its log no longer holds what n5 asks for.',
+      hasEventText(at, /^n5 asks n1 for the chosen entries from slot 101 on: it knows that up to slot 155 all are chosen\.$/) &&
+      at.eventTexts.at(-1) === 'n1 sends n5 its checkpoint of slot 150 (1002 bytes): its log no longer holds what n5 asks for.',
     'It will take 43 ms to n5: 10 ms of delay, and 33 ms for its size on this link.': ({ world: w }) => {
       const { sentAt, arrivesAt } = w.flights().find((f) => f.message.type === 'InstallCheckpoint')!;
       return millis(arrivesAt - sentAt) === 43 && millis(arrivesAt - sentAt - w.config.delayMicros) === 33;
@@ -51,27 +60,27 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
     'What would make those 33 ms 330?': 'reasoning',
   },
   installed: {
-    'n5 has the checkpoint.': (at) => at.told.at(-1)!.startsWith('n5 installs n1’s checkpoint of slot 150'),
+    'n5 has the checkpoint.': (at) => at.eventTexts.at(-1)!.startsWith('n5 installs n1’s checkpoint of slot 150'),
     'It replaces n5’s state, session table, members and log below slot 151 in one record, which is not yet synced.': ({ world: w }) => {
       const { record } = w.node(5).disk.rows.get(w.node(5).disk.rows.length - 1)!;
       return (
-        same(applied(w, 5), [150]) &&
+        jsonEqual(appliedIndexes(w, 5), [150]) &&
         record.type === 'checkpoint' &&
         record.checkpoint.index === 150 &&
-        flying(w, 'Installed').length === 0 &&
+        inFlightOfType(w, 'Installed').length === 0 &&
         w.node(5).disk.sync !== null
       );
     },
     'n5’s vote in slot 155 lies above and stays, and so does its promise.': ({ world: w }) =>
-      vote(w, 5, 155) === '1.n1 x=1' && w.node(5).node.promised.node === 1,
+      printedVote(w, 5, 155) === '1.n1 x=1' && w.node(5).node.promised.node === 1,
     'Suppose n5 crashed now, and lost this record.': ({ world: w }) =>
-      durableCheckpoint(w, 5) === 100 && same(synced(w, 5, 155), ['1.n1 x=1']),
+      durableCheckpoint(w, 5) === 100 && jsonEqual(syncedVoteTexts(w, 5, 155), ['1.n1 x=1']),
   },
   after: {
-    'n1 still had slots 151 to 155 and sent them as entries.': (at) => told(at, /^n1 sends n5 the entries of slots 151–155/),
-    'n5 applied them on top of the checkpoint.': ({ world: w }) => same(applied(w, 5), [155]),
+    'n1 still had slots 151 to 155 and sent them as entries.': (at) => hasEventText(at, /^n1 sends n5 the entries of slots 151–155/),
+    'n5 applied them on top of the checkpoint.': ({ world: w }) => jsonEqual(appliedIndexes(w, 5), [155]),
     'Its state is the others’ now, though it never saw slots 101 to 150.': (at) =>
-      FOUR.every((n) => digest(at.world, n) === digest(at.world, 5) && same(applied(at.world, n), [155])) &&
+      OTHER_NODES.every((n) => digest(at.world, n) === digest(at.world, 5) && jsonEqual(appliedIndexes(at.world, n), [155])) &&
       at.records.every((r) =>
         r.notes.every((n, i) => n.kind !== 'apply' || (r.noteActors?.[i] ?? r.actor) !== 5 || n.slot <= 100 || n.slot > 150),
       ),
@@ -82,15 +91,17 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
   },
   waits: {
     'n2, n3 and n4 have told n1 that they have a checkpoint of slot 150.': (at) =>
-      told(at, /It names slot 150:/) &&
-      [2, 3, 4].every((n) => told(at, new RegExp(`^n1 hears that n${n} has a checkpoint of slot 150\\.$`))),
+      hasEventText(at, /It names slot 150:/) &&
+      [2, 3, 4].every((n) => hasEventText(at, new RegExp(`^n1 hears that n${n} has a checkpoint of slot 150\\.$`))),
     'n5 is down, and n1 waits for it.': (at) =>
-      !up(at.world, 5) &&
+      !isNodeUp(at.world, 5) &&
       durableCheckpoint(at.world, 5) === 100 &&
       at.runner.clock - timeOf(at, /It names slot 150:/) < at.world.config.checkpointWaitMicros &&
       at.world.config.checkpointWaitMicros === 1_000_000,
     'Nothing is cut meanwhile: on four disks the log begins at slot 101, though a checkpoint covers most of it.': ({ world: w }) =>
-      FOUR.every((n) => floor(w, n) === 100 && knows(w, n, 101) && synced(w, n, 101).length > 0 && durableCheckpoint(w, n) === 150),
+      OTHER_NODES.every(
+        (n) => floor(w, n) === 100 && knowsChosen(w, n, 101) && syncedVoteTexts(w, n, 101).length > 0 && durableCheckpoint(w, n) === 150,
+      ),
     'n5 comes back now.': 'reasoning',
     'Will n5 be up to date sooner?': 'reasoning',
     'n1 will send it 55 entries of 64 bytes, where it sent a checkpoint of 1,002 bytes before.': ({ world: w }) =>
@@ -98,18 +109,18 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
   },
   entries: {
     'n5 was up to date 186 ms after its restart, where it had been 149 ms.': (at) =>
-      at.told.filter((t) => /^n1 sends n5 the entries of slots 101–155/.test(t)).length === 1 && sinceRestart(at) === 186,
+      at.eventTexts.filter((t) => /^n1 sends n5 the entries of slots 101–155/.test(t)).length === 1 && sinceRestart(at) === 186,
   },
 };
 
 // The runs have about 2,800 events, so they are memoized.
-const known: AtStop[] = [];
-const at = (stop: number): AtStop => (known[stop] ??= runTo(slowFollower, stop));
+const runCache: RunAtStop[] = [];
+const at = (stop: number): RunAtStop => (runCache[stop] ??= runLessonToStop(slowFollower, stop));
 
 describe('The slow follower and the cut log', () => {
   slowFollower.stops.forEach((stop, i) => {
     it(`the statements at "${stop.title}" are true`, () => {
-      expect(unproved(stop, at(i), PROOFS[stop.id] ?? {})).toEqual([]);
+      expect(findClaimFailures(stop, at(i), PROOFS[stop.id] ?? {})).toEqual([]);
     });
   });
 
@@ -121,7 +132,7 @@ describe('The slow follower and the cut log', () => {
   it('both runs reach the same state after 155 slots, and only the first sends a checkpoint', () => {
     const [first, second] = [at(4), at(6)];
     expect(digest(second.world, 5)).toBe(digest(first.world, 5));
-    const sent = (at: AtStop): number => at.records.flatMap((r) => r.sent).filter((f) => f.message.type === 'InstallCheckpoint').length;
+    const sent = (at: RunAtStop): number => at.records.flatMap((r) => r.sent).filter((f) => f.message.type === 'InstallCheckpoint').length;
     expect([sent(first), sent(second)]).toEqual([1, 0]);
     for (const { world } of [first, second]) expect(world.nodes.map((n) => n.node.appliedIndex)).toEqual([155, 155, 155, 155, 155]);
   });

@@ -1,35 +1,46 @@
 // Checks every statement and figure in "The sync bottleneck" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
-import { nameOf } from '../../../../base/units.ts';
+import { formatAddress } from '../../../../base/units.ts';
 
-import { predict } from '../../../../core/metrics/model.ts';
+import { predictCapacity } from '../../../../core/metrics/model.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import { courseLesson } from '../index.ts';
-import { before, figures, flying, leads, same, synced, three, told, up, vote } from '../reading-testing.ts';
-import { runTo, unproved, type AtStop, type Proof } from '../testing.ts';
+import {
+  previousMetrics,
+  metricsAt,
+  inFlightOfType,
+  leadsBallot,
+  jsonEqual,
+  syncedVoteTexts,
+  roundTo3Digits,
+  hasEventText,
+  isNodeUp,
+  printedVote,
+} from '../reading-testing.ts';
+import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
 
 const syncBottleneck = courseLesson('sync-bottleneck');
 
 const NODES = [1, 2, 3];
 
-const runs = new Map<string, AtStop>();
+const runs = new Map<string, RunAtStop>();
 /** Returns the run at a stop, memoized. */
-function runAt(id: string): AtStop {
+function runAt(id: string): RunAtStop {
   const stop = syncBottleneck.stops.findIndex((s) => s.id === id);
-  const run = runs.get(id) ?? runTo(syncBottleneck, stop);
+  const run = runs.get(id) ?? runLessonToStop(syncBottleneck, stop);
   runs.set(id, run);
   return run;
 }
 
-const millis = (micros: number): number => three(micros / 1000);
-const perSecond = (at: AtStop): number => three(figures(at).perSecond);
-const half = (at: AtStop): number => millis(figures(at).p50Micros);
+const millis = (micros: number): number => roundTo3Digits(micros / 1000);
+const perSecond = (at: RunAtStop): number => roundTo3Digits(metricsAt(at).perSecond);
+const medianMs = (at: RunAtStop): number => millis(metricsAt(at).p50Micros);
 
-const cached = (w: World): number[] => w.nodes.map((n) => n.disk.rows.length - n.disk.durable);
+const unsyncedCounts = (w: World): number[] => w.nodes.map((n) => n.disk.rows.length - n.disk.durable);
 const held = (w: World): number => w.nodes.flatMap((n) => n.disk.held.flatMap((h) => h.sends)).length;
 
 /** Maps each acknowledged command (`session#sequence`) to the slot in which it was chosen. */
-function answered({ records }: AtStop): Map<string, number> {
+function answered({ records }: RunAtStop): Map<string, number> {
   const slots = new Map<string, number>();
   const told = new Map<string, number>();
   for (const r of records) {
@@ -42,15 +53,15 @@ function answered({ records }: AtStop): Map<string, number> {
   return told;
 }
 /** Number of disks that have a synced vote for the slot. */
-const disksWith = (w: World, slot: number): number => NODES.filter((n) => synced(w, n, slot).length > 0).length;
-const gone = (at: AtStop): number[] => [...answered(at).values()].filter((slot) => disksWith(at.world, slot) === 0);
-const answeredTo = (at: AtStop, slot: number): string => {
+const disksWith = (w: World, slot: number): number => NODES.filter((n) => syncedVoteTexts(w, n, slot).length > 0).length;
+const lostAcknowledgedSlots = (at: RunAtStop): number[] => [...answered(at).values()].filter((slot) => disksWith(at.world, slot) === 0);
+const answeredTo = (at: RunAtStop, slot: number): string => {
   const [id] = [...answered(at)].find(([, s]) => s === slot)!;
   const note = at.records.flatMap((r) => r.worldNotes).find((n) => n.kind === 'answered' && `${n.session}#${n.sequence}` === id)!;
-  return note.kind === 'answered' ? nameOf(note.client) : '';
+  return note.kind === 'answered' ? formatAddress(note.client) : '';
 };
 /** For each node, the largest number of records covered by one sync within `withinMicros` of the last setting change. */
-function largestSyncs({ records, told: sentences }: AtStop, withinMicros: number): number[] {
+function largestSyncs({ records, eventTexts: sentences }: RunAtStop, withinMicros: number): number[] {
   const change = records.findLast((r) => r.happening.kind === 'input')!;
   const soon = sentences.filter((_, i) => records[i]!.number > change.number && records[i]!.at - change.at <= withinMicros);
   return NODES.map((n) => {
@@ -59,59 +70,63 @@ function largestSyncs({ records, told: sentences }: AtStop, withinMicros: number
   });
 }
 
-const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
+const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   one: {
     'A message takes 5 ms one way.': ({ world: w }) => w.config.delayMicros === 5_000 && w.config.jitterMicros === 0,
     'Each disk needs 8 ms for a sync, and syncs one record at a time.': ({ world: w }) =>
       w.config.syncMicros === 8_000 && w.config.syncJitterPercent === 0 && w.config.syncPolicy === 'each',
-    'The leader n1 may have one slot open: its window is 1.': ({ world: w }) => leads(w, 1, '1.n1') && w.config.window === 1,
+    'The leader n1 may have one slot open: its window is 1.': ({ world: w }) => leadsBallot(w, 1, '1.n1') && w.config.window === 1,
     'n1 has just proposed x=1 in slot 1.': ({ world: w, records }) =>
-      vote(w, 1, 1) === '1.n1 x=1' &&
+      printedVote(w, 1, 1) === '1.n1 x=1' &&
       records.at(-1)!.notes.some((n) => n.kind === 'propose') &&
-      same(flying(w, 'Accept'), ['n1>n2 1', 'n1>n3 1']) &&
+      jsonEqual(inFlightOfType(w, 'Accept'), ['n1>n2 1', 'n1>n3 1']) &&
       w.node(1).disk.sync !== null,
   },
   'one-by-one': {
     '55.6 a second, as the model in Numbers says: with one slot open, a round trip and a follower’s sync, 1000 / 18.': (at) =>
-      perSecond(at) === 55.6 && three(predict(at.world.config).onePerSecond) === 55.6 && predict(at.world.config).commitMicros === 18_000,
+      perSecond(at) === 55.6 &&
+      roundTo3Digits(predictCapacity(at.world.config).onePerSecond) === 55.6 &&
+      predictCapacity(at.world.config).commitMicros === 18_000,
     'Half of the answers took 144 ms or more: each client waits behind seven others, 8 × 18 ms.': (at) =>
-      half(at) === 144 && half(at) === 8 * 18,
+      medianMs(at) === 144 && medianMs(at) === 8 * 18,
     'And the disks are not busy: of every 18 ms, each works for 8 ms.': (at) => {
-      const syncs = at.told.filter((t) => t.startsWith('n2’s sync is complete')).length;
-      return Math.abs((syncs * 8) / (figures(at).spanMicros / 1000) - 8 / 18) < 0.05;
+      const syncs = at.eventTexts.filter((t) => t.startsWith('n2’s sync is complete')).length;
+      return Math.abs((syncs * 8) / (metricsAt(at).spanMicros / 1000) - 8 / 18) < 0.05;
     },
     'From now on n1 may have 64 slots open at once.': 'reasoning',
   },
   pipelined: {
     '125 a second, where it was 55.6 a second.': (at) =>
-      perSecond(at) === 125 && three(before(at).perSecond) === 55.6 && predict(at.world.config).fullPerSecond === 125,
+      perSecond(at) === 125 &&
+      roundTo3Digits(previousMetrics(at).perSecond) === 55.6 &&
+      predictCapacity(at.world.config).fullPerSecond === 125,
     'A command takes 64 ms, but eight are under way at a time, and 8 / 0.064 = 125.': (at) =>
-      half(at) === 64 && at.world.config.clients === 8 && 8 / 0.064 === 125,
+      medianMs(at) === 64 && at.world.config.clients === 8 && 8 / 0.064 === 125,
   },
   queue: {
     '124 a second are answered, as before.': (at) => perSecond(at) === 124,
     'The rest waits: 53 records or more on each disk, over 400 ms of work.': ({ world: w }) =>
-      same(cached(w), [54, 53, 53]) &&
+      jsonEqual(unsyncedCounts(w), [54, 53, 53]) &&
       Math.min(...w.nodes.map((n) => n.disk.sync!.dueAt - w.now + (n.disk.rows.length - n.disk.durable - 1) * 8_000)) > 400_000,
     'After 250 ms c4 does not know the outcome, and sends the same request again.': (at) =>
       at.world.config.clientTimeoutMicros === 250_000 &&
-      same(
-        at.world.sessions.filter((s) => s.state === 'unknown').map((s) => nameOf(s.client)),
+      jsonEqual(
+        at.world.sessions.filter((s) => s.state === 'unknown').map((s) => formatAddress(s.client)),
         ['c4'],
       ) &&
-      /^c4 has no answer in time: .* is unknown\. The same request, .*, goes to n2\.$/.test(at.told.at(-1)!),
+      /^c4 has no answer in time: .* is unknown\. The same request, .*, goes to n2\.$/.test(at.eventTexts.at(-1)!),
   },
   group: {
     'One sync on each disk was enough for all that waited there, 52 records or more.': (at) =>
-      same(largestSyncs(at, 15_000), [55, 52, 52]) && perSecond(at) > 200,
-    'Half of the answers took 34.2 ms or less.': (at) => half(at) === 34.2,
+      jsonEqual(largestSyncs(at, 15_000), [55, 52, 52]) && perSecond(at) > 200,
+    'Half of the answers took 34.2 ms or less.': (at) => medianMs(at) === 34.2,
     'n2 and n3 each have 4 records that are not synced, and the power fails at all three nodes.': ({ world: w }) =>
-      same(cached(w), [0, 4, 4]),
+      jsonEqual(unsyncedCounts(w), [0, 4, 4]),
     'So far 333 commands have been acknowledged.': (at) => answered(at).size === 333,
   },
   plug: {
     'n2 and n3 lost 4 records each; n1 lost none.': ({ records }) =>
-      same(
+      jsonEqual(
         records.at(-1)!.worldNotes.flatMap((n) => (n.kind === 'crashed' ? [[n.node, n.lost.length]] : [])),
         [
           [1, 0],
@@ -120,7 +135,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
         ],
       ),
     'The last group, slots 335 to 338, had not been acknowledged: its outcome is unknown.': ({ world: w }) =>
-      same(
+      jsonEqual(
         [334, 335, 336, 337, 338, 339].map((s) => disksWith(w, s)),
         [3, 1, 1, 1, 1, 0],
       ),
@@ -129,33 +144,33 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
   },
   early: {
     'Half of the answers came within 20 ms; with group commit it was 34.2 ms.': (at) =>
-      answered(at).size === 95 && half(at) === 20 && half(runAt('group')) === 34.2,
+      answered(at).size === 95 && medianMs(at) === 20 && medianMs(runAt('group')) === 34.2,
     'But x=65 in slot 94 and x=87 in slot 95 have been acknowledged, and are in three caches and on no disk.': (at) =>
       held(at.world) === 0 &&
-      same(gone(at), [94, 95]) &&
-      same(
-        [94, 95].map((s) => NODES.map((n) => vote(at.world, n, s))),
+      jsonEqual(lostAcknowledgedSlots(at), [94, 95]) &&
+      jsonEqual(
+        [94, 95].map((s) => NODES.map((n) => printedVote(at.world, n, s))),
         ['x=65', 'x=87'].map((e) => NODES.map(() => `1.n1 ${e}`)),
       ) &&
-      told(at, /^c3 has the answer to .*: x=65 is done/) &&
-      told(at, /^c4 has the answer to .*: x=87 is done/),
+      hasEventText(at, /^c3 has the answer to .*: x=65 is done/) &&
+      hasEventText(at, /^c4 has the answer to .*: x=87 is done/),
   },
   gone: {
     'The next leader will find slots 94 and 95 empty and put other commands there.': (at) =>
       at.runner.violation!.invariant === 'I4' && at.runner.violation!.slot === 94 && disksWith(at.world, 94) === 0,
     'x=65 and x=87 were acknowledged to c3 and c4, and no disk has them.': (at) =>
-      same(gone(at), [94, 95]) &&
-      same(
+      jsonEqual(lostAcknowledgedSlots(at), [94, 95]) &&
+      jsonEqual(
         [94, 95].map((s) => answeredTo(at, s)),
         ['c3', 'c4'],
       ) &&
-      NODES.every((n) => up(at.world, n)),
+      NODES.every((n) => isNodeUp(at.world, n)),
   },
   hardware: {
     'On SSDs, whose sync takes 1 ms, half of the answers came within 21 ms.': (at) =>
-      at.world.config.syncPolicy === 'each' && millis(before(at).p50Micros) === 21,
+      at.world.config.syncPolicy === 'each' && millis(previousMetrics(at).p50Micros) === 21,
     'On the disks of 8 ms, but behind a cache with a battery, half came within 20.1 ms, and a crash would take nothing.': (at) =>
-      at.world.config.battery && at.world.config.syncMicros === 8_000 && half(at) === 20.1,
+      at.world.config.battery && at.world.config.syncMicros === 8_000 && medianMs(at) === 20.1,
     'But let the battery of n2 fail (Disks) and crash n2, and a check stops the run.': 'reasoning',
     'A sync takes 10 ms, one for each record, and a message 1 ms.': 'reasoning',
     'The window is wide, and 150 commands a second come.': 'reasoning',
@@ -164,7 +179,7 @@ const PROOFS: Readonly<Record<string, Readonly<Record<string, Proof>>>> = {
 
 describe('The sync bottleneck', () => {
   it.each(syncBottleneck.stops.map((s) => [s.title, s] as const))('the statements at "%s" are true', (_title, stop) => {
-    expect(unproved(stop, runAt(stop.id), PROOFS[stop.id] ?? {})).toEqual([]);
+    expect(findClaimFailures(stop, runAt(stop.id), PROOFS[stop.id] ?? {})).toEqual([]);
   });
 
   it('uses the same load in every part except the first', () => {
@@ -188,7 +203,7 @@ describe('The sync bottleneck', () => {
 
   it('loses no data with a working battery, and violates I4 after the battery fails', () => {
     const { runner, world } = runAt('hardware');
-    expect([gone(runAt('hardware')), cached(world)]).toEqual([[], [0, 0, 0]]);
+    expect([lostAcknowledgedSlots(runAt('hardware')), unsyncedCounts(world)]).toEqual([[], [0, 0, 0]]);
     expect([runner.input({ kind: 'battery-failure', node: 2 }), runner.input({ kind: 'crash', node: 2 })]).toEqual([null, null]);
     expect(runner.violation?.invariant).toBe('I4');
   });
