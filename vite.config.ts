@@ -3,15 +3,15 @@
 import { availableParallelism } from 'node:os';
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vitest/config';
-import { licenseNoticePlugins } from './tools/notices.ts';
+import { licenseNoticePlugins } from './tools/license-notices.ts';
 import { offlinePlugin } from './tools/offline/build.ts';
-import { browserCheckPlugin, BROWSER_TARGETS } from './tools/oldest.ts';
+import { browserCheckPlugin, BROWSER_TARGETS } from './tools/browser-support.ts';
 import { NODE_ONLY_IMPORTS, standalonePagePlugin } from './tools/stand-alone/build.ts';
 
 const PAGE = ['src/{ui,app}/**/*.test.{ts,tsx}', 'src/features/*/{state,submissions,ui}/**/*.test.{ts,tsx}'];
 const TESTS = {
   environment: 'node',
-  setupFiles: ['tools/properties.ts'],
+  setupFiles: ['tools/property-test-seed.ts'],
   // Against hanging only: a busy machine may be slow.
   testTimeout: 600_000,
   hookTimeout: 600_000,

@@ -1,8 +1,8 @@
 // Runs axe on every view in both themes, and checks reduced motion, forced colors and presenter font sizes.
 import { BUILT_IN_ASSIGNMENTS } from '../src/features/homework/model/assignments.ts';
 import { writeAnswersFile } from '../src/features/lessons/state/answers.ts';
-import { makeTestSubmission } from '../src/features/homework/job/hand-in-testing.ts';
-import { readGradingAssignment } from '../src/features/homework/job/assignment-of.ts';
+import { makeTestSubmission } from '../src/features/homework/job/submission-testing.ts';
+import { readGradingAssignment } from '../src/features/homework/job/load-assignment.ts';
 import { findAxeViolations } from '../tools/axe.ts';
 import { waitForStablePage } from '../tools/pictures/settle.ts';
 import { dropFiles } from './drop-files.ts';

@@ -1,7 +1,7 @@
 // Built-in scenarios must give identical digests in Node and in the browser, both when opened from text and when loaded from a trace that
 // Node saved thousands of events later.
 import { formatDigest } from '../src/base/digest.ts';
-import { titleOnlyAnnotations } from '../src/core/history/about.ts';
+import { titleOnlyAnnotations } from '../src/core/history/run-annotations.ts';
 import { Moment } from '../src/core/history/moment.ts';
 import { openScenario, type OpenedScenario } from '../src/core/scenario/open-scenario.ts';
 import { BUILT_IN_SCENARIOS, type BuiltInScenario } from '../src/core/scenario/worlds.ts';

@@ -1,6 +1,6 @@
 // Injects each disk fault by keyboard and checks the node card, stored log and event list. Also covers rejoining under a new identity after
 // disk loss (D8).
-import { KeyboardUser } from './hands.ts';
+import { KeyboardUser } from './keyboard-user.ts';
 import { CALM_SCENARIO, expect, test, findPageText, type LabPage } from './lab.ts';
 
 test('a disk is filled, freed and stalled, and its node crashes at a write', async ({ lab }) => {

@@ -12,7 +12,7 @@ import {
   startKillableBrowser,
   type KillableBrowser,
 } from './real-browser.ts';
-import { findLostCommands, readStoredCommands, readAckSnapshot, type AckSnapshot } from './stored-facts.ts';
+import { findLostCommands, readStoredCommands, readAckSnapshot, type AckSnapshot } from './durability-probes.ts';
 
 const KILLS = Number(process.env['SYNOD_KILLS'] ?? 2);
 const QUORUM = 3;

@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import type { Download, Locator } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
 import { EXPORT_FORMATS } from '../src/core/trace/exports/formats.ts';
-import { MAX_STANDALONE_BYTES } from '../src/core/trace/stand-alone.ts';
+import { MAX_STANDALONE_BYTES } from '../src/core/trace/standalone-page.ts';
 import { expect, test, type LabPage } from './lab.ts';
 
 const WORLD = `

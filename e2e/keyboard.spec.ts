@@ -1,5 +1,5 @@
 // Keyboard-only use, focus visibility and screen reader announcements.
-import { SHORTCUT_NAMES } from '../src/ui/state/keys.ts';
+import { SHORTCUT_NAMES } from '../src/ui/state/shortcuts.ts';
 import type { Locator } from '@playwright/test';
 import { CALM_SCENARIO, expect, test } from './lab.ts';
 

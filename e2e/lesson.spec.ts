@@ -3,7 +3,7 @@
 import { courseLesson, LESSONS, inlineToPlainText, type Lesson, type LessonQuestion } from '../src/features/lessons/model/index.ts';
 import { runLessonToStop } from '../src/features/lessons/model/testing.ts';
 import { changeNextRequest, expect, test, findPageText, type LabPage } from './lab.ts';
-import { beginLesson, answerStop, optionPositionOf } from './lesson-hands.ts';
+import { beginLesson, answerStop, optionPositionOf } from './lesson-steps.ts';
 import type { Locator } from '@playwright/test';
 
 const lesson = courseLesson('leader-dies');

@@ -3,9 +3,9 @@ import type { Locator } from '@playwright/test';
 import { drainGenerator } from '../src/core/history/searching.ts';
 import { DEFAULT_CONFIG } from '../src/core/sim/config.ts';
 import { measureSweepPoint, type Sweep } from '../src/features/sweep/model/sweep.ts';
-import { SATURATING_WORKLOAD } from '../src/features/sweep/model/varied.ts';
+import { SATURATING_WORKLOAD } from '../src/features/sweep/model/sweep-options.ts';
 import { sweepToCsv } from '../src/features/sweep/ui/csv.ts';
-import { KeyboardUser } from './hands.ts';
+import { KeyboardUser } from './keyboard-user.ts';
 import { CALM_SCENARIO, expect, test, type LabPage } from './lab.ts';
 import { readFile } from 'node:fs/promises';
 

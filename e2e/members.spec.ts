@@ -1,5 +1,5 @@
 // Membership changes by keyboard, under both policies: a learner joins and catches up, and the leader is removed.
-import { KeyboardUser } from './hands.ts';
+import { KeyboardUser } from './keyboard-user.ts';
 import { CALM_SCENARIO, expect, test } from './lab.ts';
 
 test('a learner joins, becomes a member through the α-window, and the leader is removed by stopping the world', async ({ lab }) => {

@@ -2,7 +2,7 @@
 // use small pages with the same service worker.
 import { type Page } from '@playwright/test';
 import { CALM_SCENARIO, expect, test as base, findPageText } from './lab.ts';
-import { readBuiltApp, TestServer, makeMinimalBuild, type RequestInterceptor } from './site.ts';
+import { readBuiltApp, TestServer, makeMinimalBuild, type RequestInterceptor } from './test-server.ts';
 
 const test = base.extend<{ site: TestServer }>({
   site: async ({}, use) => {

@@ -14,7 +14,7 @@ import { CALM_SCENARIO } from './lab.ts';
 import { startSeleniumBrowser, type SeleniumBrowser } from './other-browsers.ts';
 import { APP_BASE_PATH, DEV_PORT } from './playwright-config.ts';
 import type {} from './storage-contract.ts';
-import { eventually, SeleniumPage } from './visit.ts';
+import { eventually, SeleniumPage } from './selenium-page.ts';
 
 const test = base.extend<{ visit: SeleniumPage }, { other: SeleniumBrowser }>({
   other: [

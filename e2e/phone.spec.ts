@@ -1,5 +1,5 @@
 // Touch interaction and layout on phones and tablets.
-import { findLayoutProblems } from './fits.ts';
+import { findLayoutProblems } from './mobile-layout-checks.ts';
 import { CALM_SCENARIO, expect, test, findPageText } from './lab.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, deviceScaleFactor: 2 });

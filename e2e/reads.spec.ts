@@ -1,5 +1,5 @@
 // Tests every read mode against the linearizability checker, and how a non-linearizable history is displayed.
-import { KeyboardUser } from './hands.ts';
+import { KeyboardUser } from './keyboard-user.ts';
 import { expect, test, findPageText } from './lab.ts';
 
 const LEASES = `

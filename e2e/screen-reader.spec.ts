@@ -1,6 +1,6 @@
 // Screen reader support: roles, names, focus and announcements, by keyboard alone.
 import { LESSONS, inlineToPlainText, type Lesson, type LessonQuestion } from '../src/features/lessons/model/index.ts';
-import { KeyboardUser } from './hands.ts';
+import { KeyboardUser } from './keyboard-user.ts';
 import { CALM_SCENARIO, expect, test, type LabPage } from './lab.ts';
 import type { Locator, Page } from '@playwright/test';
 

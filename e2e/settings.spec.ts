@@ -1,5 +1,5 @@
 // Changes cluster settings by keyboard and checks their effects. Some settings need a new world; the rest apply to the running one.
-import { KeyboardUser } from './hands.ts';
+import { KeyboardUser } from './keyboard-user.ts';
 import { CALM_SCENARIO, expect, test, findPageText, type LabPage } from './lab.ts';
 
 /** Starts a new world from the draft settings. */

@@ -1,10 +1,10 @@
 // Worker that runs the storage contract and data-loss cases against real IndexedDB, synchronous file access handles and the Cache API. Each
 // case uses its own storage name and deletes it afterward.
 import { DEFAULT_CONFIG } from '../src/core/sim/config.ts';
-import { makeIndexedDbSubject } from '../src/runtime/storage/testing/contract-parts.ts';
+import { makeIndexedDbSubject } from '../src/runtime/storage/testing/contract-fixtures.ts';
 import { STORAGE_CONTRACT_CASES } from '../src/runtime/storage/testing/contract.ts';
-import { durableRowsByNode, replayWorld, StoreHarness } from '../src/runtime/storage/testing/lab.ts';
-import { serializeDiskRow } from '../src/runtime/storage/rows.ts';
+import { durableRowsByNode, replayWorld, StoreHarness } from '../src/runtime/storage/testing/store-harness.ts';
+import { serializeDiskRow } from '../src/runtime/storage/row-codec.ts';
 import { openBrowserStore } from '../src/runtime/storage/browser.ts';
 import {
   corruptRow,

@@ -1,5 +1,5 @@
 // Stepping and scrubbing in both directions. Returning to an event must give the same digest.
-import { titleOnlyAnnotations } from '../src/core/history/about.ts';
+import { titleOnlyAnnotations } from '../src/core/history/run-annotations.ts';
 import { openScenario } from '../src/core/scenario/open-scenario.ts';
 import { makeWorld } from '../src/core/sim/world.ts';
 import { writeTrace, type TraceDigest } from '../src/core/trace/trace-file.ts';

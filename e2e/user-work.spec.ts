@@ -4,7 +4,7 @@ import type { Locator } from '@playwright/test';
 import { courseLesson } from '../src/features/lessons/model/index.ts';
 import { dropFiles } from './drop-files.ts';
 import { expect, LabPage, test } from './lab.ts';
-import { beginLesson, answerStop } from './lesson-hands.ts';
+import { beginLesson, answerStop } from './lesson-steps.ts';
 
 /** The lesson has a deliberate mistake, so that it opens in the editor. */
 const lessonText = (body: string): string => `# Quorums\n\n## One\n\n${body}\n\n\`\`\`\ncluster 3\nrun until leder\n\`\`\`\n`;

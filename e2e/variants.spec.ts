@@ -1,5 +1,5 @@
 // Multi-Paxos variants in the app: witnesses, leadership transfer, and the warning for unsafe quorums.
-import { KeyboardUser } from './hands.ts';
+import { KeyboardUser } from './keyboard-user.ts';
 import { expect, test } from './lab.ts';
 
 test('leadership is transferred from the menu, and non-intersecting quorums are flagged as broken', async ({ lab }) => {

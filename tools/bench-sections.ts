@@ -7,9 +7,9 @@ import { exploreStates } from '../src/features/explore/model/explore.ts';
 import { Moment } from '../src/core/history/moment.ts';
 import { Timeline } from '../src/core/history/timeline.ts';
 import { openScenario } from '../src/core/scenario/open-scenario.ts';
-import { PaxosChecks } from '../src/protocols/paxos/checks/checks.ts';
+import { PaxosChecks } from '../src/protocols/paxos/checks/paxos-checks.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../src/core/sim/config.ts';
-import type { EventQueue, ScheduledEvent } from '../src/core/sim/agenda.ts';
+import type { EventQueue, ScheduledEvent } from '../src/core/sim/event-queue.ts';
 import { makeWorld } from '../src/core/sim/world.ts';
 
 /** The benchmarked cluster: the default config under a load that keeps its window busy. */

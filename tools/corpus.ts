@@ -1,18 +1,18 @@
 // Generates the files of a corpus with the current engine. docs/reference/trace-format.md describes the layout.
 import type { TraceSource } from '../src/runtime/engines/engine.ts';
-import { titleOnlyAnnotations } from '../src/core/history/about.ts';
+import { titleOnlyAnnotations } from '../src/core/history/run-annotations.ts';
 import { LESSONS } from '../src/features/lessons/model/index.ts';
-import { lastStopOfEachRun, scenarioForStop } from '../src/features/lessons/model/script.ts';
+import { lastStopOfEachRun, scenarioForStop } from '../src/features/lessons/model/stop-scenario.ts';
 import { LESSON_TEXTS } from '../src/features/lessons/model/texts.ts';
 import { BUILT_IN_ASSIGNMENTS } from '../src/features/homework/model/assignments.ts';
 import { BUILT_IN_SCENARIOS } from '../src/core/scenario/worlds.ts';
 import { runSeed, SEARCH_DEFAULTS } from '../src/core/search/run-seed.ts';
-import { executeLinearRun, type LinearRun } from '../src/core/trace/exports/executed.ts';
+import { executeLinearRun, type LinearRun } from '../src/core/trace/exports/replay-events.ts';
 import { writeTrace, type TraceDigest } from '../src/core/trace/trace-file.ts';
-import { makeTestSubmission } from '../src/features/homework/job/hand-in-testing.ts';
+import { makeTestSubmission } from '../src/features/homework/job/submission-testing.ts';
 import { ASSIGNMENT_ATTEMPTS } from '../src/features/homework/job/solutions-testing.ts';
-import { readGradingAssignment } from '../src/features/homework/job/assignment-of.ts';
-import { openRunSource } from '../src/runtime/traces/opened.ts';
+import { readGradingAssignment } from '../src/features/homework/job/load-assignment.ts';
+import { openRunSource } from '../src/runtime/traces/open-source.ts';
 
 const SEEDS_PER_PROTOCOL = 30;
 /** Most worlds end just before the behavior that they demonstrate, so their traces continue. */

@@ -7,7 +7,13 @@ import { fileURLToPath } from 'node:url';
 import type { ProtocolName } from '../src/core/sim/config.ts';
 import { runSeed, runSeedOnBoth, SEARCH_DEFAULTS, type SeedOutcome } from '../src/core/search/run-seed.ts';
 import { shrinkFailingRun, type FailingRun } from '../src/core/search/shrink.ts';
-import { addSeedOutcome, emptySearchTotals, coverageByCount, mergeSearchTotals, type SearchTotals } from '../src/core/search/tally.ts';
+import {
+  addSeedOutcome,
+  emptySearchTotals,
+  coverageByCount,
+  mergeSearchTotals,
+  type SearchTotals,
+} from '../src/core/search/search-totals.ts';
 import { describeSwitch, switchesOf, type AnySwitch } from '../src/core/sim/switches.ts';
 import { shrunkRunTitle, violatingRunToScenario } from '../src/core/scenario/write-scenario.ts';
 import {

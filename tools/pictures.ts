@@ -10,7 +10,7 @@ import { readArgumentsOrExit } from '../src/cli/arguments.ts';
 import { requireBrowser } from './browser.mjs';
 import { selectScreenshotStates, parseScreenshotOptions, SCREENSHOT_USAGE, type ScreenshotOptions } from './pictures/command-line.ts';
 import { SCREENSHOT_STATES } from './pictures/states.ts';
-import { captureState, type CaptureResult, type CaptureOptions } from './pictures/take.ts';
+import { captureState, type CaptureResult, type CaptureOptions } from './pictures/capture.ts';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
 const BASE = '/courses/paxos/';

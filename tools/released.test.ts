@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { chooseEngine, violatesWithAllRulesOn } from '../src/runtime/engines/choose-engine.ts';
-import { detectTraceEngine } from '../src/runtime/engines/engine-of.ts';
+import { detectTraceEngine } from '../src/runtime/engines/trace-engine.ts';
 import type { TraceSource, TraceOperations } from '../src/runtime/engines/engine.ts';
 import { resolveEngineVersion, FROZEN_VERSIONS, loadEngine } from '../src/runtime/engines/load.ts';
 import { BUILT_IN_ASSIGNMENTS } from '../src/features/homework/model/assignments.ts';
@@ -12,8 +12,8 @@ import { DEFAULT_CONFIG, isUnsafeConfig } from '../src/core/sim/config.ts';
 import { EXPORT_FORMATS } from '../src/core/trace/exports/exports.ts';
 import { ENGINE_VERSION } from '../src/core/trace/version.ts';
 import { unwrapOrReject } from '../src/runtime/host/handler-context.ts';
-import { importWithFutureEngine } from '../src/runtime/host/later-testing.ts';
-import { loadTraceOperations } from '../src/runtime/traces/traces-of.ts';
+import { importWithFutureEngine } from '../src/runtime/host/future-engine-testing.ts';
+import { loadTraceOperations } from '../src/runtime/traces/load-trace-ops.ts';
 import { generateCorpusFiles } from './corpus.ts';
 import { runCliWithFallback } from '../src/cli/testing.ts';
 
@@ -85,8 +85,8 @@ describe('released runs', () => {
 
   it('replay to the end after a deliberate engine change', { tags: ['slow'] }, async () => {
     const later = await importWithFutureEngine(async () => ({
-      tracesOf: (await import('../src/runtime/traces/traces-of.ts')).loadTraceOperations,
-      today: (await import('../src/runtime/traces/today.ts')).currentEngineTraces,
+      tracesOf: (await import('../src/runtime/traces/load-trace-ops.ts')).loadTraceOperations,
+      today: (await import('../src/runtime/traces/current-traces.ts')).currentEngineTraces,
     }));
     const runs = FROZEN_VERSIONS.flatMap(runsOf);
     expect(verifyTrace(later.today, runs[0]!)).toMatch(/differs at event|The run stops/);

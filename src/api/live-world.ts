@@ -1,12 +1,12 @@
 // Implements the public `World` interface with a scenario script that accepts more lines at any time.
 import type { Result } from '../base/result.ts';
 import { formatAddress } from '../base/units.ts';
-import { titleOnlyAnnotations } from '../core/history/about.ts';
+import { titleOnlyAnnotations } from '../core/history/run-annotations.ts';
 import { conditionHolds, parseCondition } from '../core/scenario/condition.ts';
 import { parseScenarioLines, type ScenarioBlock } from '../core/scenario/parse-scenario.ts';
 import { usesShowEvents, scenarioToHeader, runScenarioBlock } from '../core/scenario/run-scenario.ts';
 import { readScenario } from '../core/scenario/scenario-json.ts';
-import { ScenarioInterpreter } from '../core/scenario/script.ts';
+import { ScenarioInterpreter } from '../core/scenario/interpreter.ts';
 import { builtInScenarioText } from '../core/scenario/worlds.ts';
 import { describeEvent } from '../core/narration/describe.ts';
 import { writeTrace } from '../core/trace/trace-file.ts';

@@ -1,10 +1,10 @@
 // `window.synod`: exposes the page's state and actions to the browser console and to tests.
 import * as actions from '../ui/state/actions.ts';
-import { engine } from '../ui/state/engine.ts';
+import { engine } from '../ui/state/engine-client.ts';
 import { latestFrame, virtualNow } from '../ui/state/frame-source.ts';
 import { useRunState } from '../ui/state/run-state.ts';
-import type { StandaloneOptions } from '../features/export/state/stand-alone.ts';
-import type { DescribedEvent } from '../core/narration/described.ts';
+import type { StandaloneOptions } from '../features/export/state/standalone-export.ts';
+import type { DescribedEvent } from '../core/narration/described-event.ts';
 import type { Frame } from '../core/view/frame.ts';
 import type { EngineReplies, RunFrame } from '../runtime/host/protocol.ts';
 
@@ -46,7 +46,7 @@ declare global {
 }
 
 async function exportStandaloneHtml(options?: StandaloneOptions): Promise<string> {
-  const { makeStandalonePage } = await import('../features/export/state/stand-alone.ts');
+  const { makeStandalonePage } = await import('../features/export/state/standalone-export.ts');
   const { text } = await engine.request('save');
   return (await makeStandalonePage(text, useRunState.getState().run?.title ?? '', options)).text();
 }

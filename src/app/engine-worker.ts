@@ -1,5 +1,5 @@
 // Entry point of the engine worker, using the browser's storage.
 import { openBrowserLibrary } from '../runtime/storage/browser.ts';
-import { serveEngine } from '../runtime/host/serve.ts';
+import { serveEngine } from '../runtime/host/serve-engine.ts';
 
 serveEngine(openBrowserLibrary);

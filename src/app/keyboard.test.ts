@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { SHORTCUT_NAMES, getShortcut } from '../ui/state/keys.ts';
+import { SHORTCUT_NAMES, getShortcut } from '../ui/state/shortcuts.ts';
 import type { FlightFrame } from '../core/view/frame.ts';
-import { findAdjacentFlight } from './key-acts.ts';
+import { findAdjacentFlight } from './shortcut-handlers.ts';
 import { isKeyHandledByElement, matchShortcut, type KeyPress } from './keyboard.ts';
 
 const press = (key: string, more: Partial<KeyPress> = {}): KeyPress => ({

@@ -1,10 +1,10 @@
 // Global key handler, driven by the table in state/shortcuts.ts. Text fields, dialogs and arrow-key widgets (sliders, menus, lists, tabs)
 // keep their own keys. The actions are in shortcut-handlers.ts.
-import { isCharacterShortcut, SHORTCUT_NAMES, getShortcut, type ShortcutName, type ShortcutSpec } from '../ui/state/keys.ts';
-import { closeDialog, setEmbed, useUiState } from '../ui/state/choices.ts';
-import { isPresentingToClass } from '../ui/state/files.ts';
+import { isCharacterShortcut, SHORTCUT_NAMES, getShortcut, type ShortcutName, type ShortcutSpec } from '../ui/state/shortcuts.ts';
+import { closeDialog, setEmbed, useUiState } from '../ui/state/ui-state.ts';
+import { isPresentingToClass } from '../ui/state/run-files.ts';
 import { dismissNotice } from '../ui/state/run-state.ts';
-import { SHORTCUT_HANDLERS, toggleDrawerAt, toggleNodeSelection } from './key-acts.ts';
+import { SHORTCUT_HANDLERS, toggleDrawerAt, toggleNodeSelection } from './shortcut-handlers.ts';
 
 /** The `KeyboardEvent` fields used to match shortcuts. */
 export interface KeyPress {

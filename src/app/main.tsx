@@ -1,19 +1,19 @@
 // App entry point. Renders the page and starts the engine, which resumes the stored run or plays the default scenario.
 import '@fontsource-variable/inter/wght.css';
 import '@fontsource-variable/jetbrains-mono/wght.css';
-import { opensAsProjector } from '../ui/state/alone.ts';
+import { opensAsProjector } from '../ui/state/standalone.ts';
 import { connectEngine } from '../ui/state/connect.ts';
-import type { WorkerLike } from '../ui/state/engine.ts';
-import { watchPageLifecycle } from '../ui/state/leaving.ts';
+import type { WorkerLike } from '../ui/state/engine-client.ts';
+import { watchPageLifecycle } from '../ui/state/page-lifecycle.ts';
 import { enableOfflineCache } from '../ui/state/offline.ts';
-import { watchOtherTabs } from '../ui/state/others.ts';
-import { listenForProjector } from '../features/lecture/state/hear-projector.ts';
-import { watchStoragePersistence } from '../ui/state/promise.ts';
-import { setWorkerFactories } from '../ui/state/side-workers.ts';
-import { startUrlSync } from './address.ts';
+import { watchOtherTabs } from '../ui/state/other-tabs.ts';
+import { listenForProjector } from '../features/lecture/state/projector-listener.ts';
+import { watchStoragePersistence } from '../ui/state/storage-persistence.ts';
+import { setWorkerFactories } from '../ui/state/worker-factories.ts';
+import { startUrlSync } from './url-sync.ts';
 import { markStartupComplete } from './console.ts';
-import { renderApp } from './draw.tsx';
-import { startAutoplay } from './playing.ts';
+import { renderApp } from './render-app.tsx';
+import { startAutoplay } from './autoplay.ts';
 
 const makeWorker = (): WorkerLike => new Worker(new URL('./engine-worker.ts', import.meta.url), { type: 'module', name: 'synod engine' });
 

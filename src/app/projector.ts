@@ -1,15 +1,15 @@
 // Entry point of the projector window, which has no engine. It copies the presenter window's messages into the usual stores and forwards
 // key presses. If the presenter window closes, it starts its own engine and continues the run.
-import { useUiState } from '../ui/state/choices.ts';
+import { useUiState } from '../ui/state/ui-state.ts';
 import { startPaintingFrames } from '../ui/state/connect.ts';
 import { frameSource } from '../ui/state/frame-source.ts';
-import { preferenceSaving } from '../ui/state/kept.ts';
+import { preferenceSaving } from '../ui/state/preferences.ts';
 import { takeOverLecture, useAudienceView } from '../features/lecture/state/lecture.ts';
 import type { FromProjectorMessage, ToProjectorMessage } from '../features/lecture/state/projector.ts';
-import { PROJECTOR_HELLO } from '../features/lecture/state/hear-projector.ts';
+import { PROJECTOR_HELLO } from '../features/lecture/state/projector-listener.ts';
 import { toggleFullScreen } from '../features/lecture/state/projector-window.ts';
 import { useRunState } from '../ui/state/run-state.ts';
-import { AUDIENCE_PAGE_TITLE, slugifyTitle, formatUrlFragment } from './address.ts';
+import { AUDIENCE_PAGE_TITLE, slugifyTitle, formatUrlFragment } from './url-sync.ts';
 
 const HELLO_INTERVAL_MS = 400;
 /** The connection counts as lost after this time. The presenter window sends a heartbeat every 500 ms. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { openEphemeralLibrary } from '../runtime/storage/in-memory.ts';
+import { openEphemeralLibrary } from '../runtime/storage/ephemeral-library.ts';
 import { TestDevice, TestPage, TEST_SCENARIO } from '../runtime/host/testing.ts';
 
 async function recorded(): Promise<{ text: string; digest: string; tip: number }> {

@@ -7,7 +7,7 @@ import { handleRescueRequest } from '../features/runs/job/rescue-requests.ts';
 import { makeEngineRouter } from '../runtime/host/router.ts';
 import type { StoredRunSummary, RunFrame, RunStartOptions } from '../runtime/host/protocol.ts';
 import type { RescueWorkerRequest } from '../features/runs/job/rescue-protocol.ts';
-import type { EngineListener, WorkerLike } from '../ui/state/engine.ts';
+import type { EngineListener, WorkerLike } from '../ui/state/engine-client.ts';
 import { resetBrowserProfile } from '../ui/state/storage-testing.ts';
 
 const downloads: Blob[] = [];
@@ -43,13 +43,13 @@ async function openTab(start: RunStartOptions = { fresh: true }) {
   const modules = {
     ...(await import('../features/runs/state/backup.ts')),
     ...(await import('../ui/state/bookmarks.ts')),
-    ...(await import('../ui/state/choices.ts')),
+    ...(await import('../ui/state/ui-state.ts')),
     ...(await import('../features/lessons/state/content.ts')),
-    ...(await import('../ui/state/engine.ts')),
+    ...(await import('../ui/state/engine-client.ts')),
     ...(await import('../features/lessons/state/lesson-edits.ts')),
-    ...(await import('../features/lessons/state/own-lessons.ts')),
+    ...(await import('../features/lessons/state/user-lessons.ts')),
     ...(await import('../ui/state/run-state.ts')),
-    ...(await import('../features/runs/state/runs.ts')),
+    ...(await import('../features/runs/state/stored-runs.ts')),
   };
   const { engine, useRunState, useUserLessons, contentStore } = modules;
   vi.stubGlobal('window', events);

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { ChunkedArray } from './chunked.ts';
+import { ChunkedArray } from './chunked-array.ts';
 import { digestText, digestValue, makeDigest, mixInteger, formatDigest } from './digest.ts';
 import { comesBefore, Heap, type HeapKey } from './heap.ts';
 import { randomBelow, randomBetween, randomChance, cloneStream, makeRandomStream, nextUint32 } from './prng.ts';

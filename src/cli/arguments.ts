@@ -2,7 +2,7 @@
 // the errors.
 import { existsSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { nearestWord } from '../base/nearest.ts';
+import { nearestWord } from '../base/nearest-word.ts';
 
 /** An invalid command line. The message is for the user. */
 export class UsageError extends Error {

@@ -2,8 +2,8 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { RejectedError } from '../runtime/host/refused.ts';
-import { PACKAGE_ROOT } from './top-folder.ts';
+import { RejectedError } from '../runtime/host/rejected-error.ts';
+import { PACKAGE_ROOT } from './package-root.ts';
 
 /** Returns the path of a file in dist/. Throws if the file is missing and the build does not produce it. */
 export function resolveDistFile(name: string): string {

@@ -1,6 +1,6 @@
 // Checks state machine application from event lines alone: slots are applied in order and once, results match the checker's reference
 // machine, digests agree per slot, each command takes effect once, and no reply precedes its command's application.
-import { compareResults, ReferenceMachine } from './own-machine.ts';
+import { compareResults, ReferenceMachine } from './reference-machine.ts';
 import type { AppliedResult, EventLogHeader, EventLogLine, EventLogLineOf, ViolationReporter } from './event-file.ts';
 
 /** Mutable. Use one instance per run. */

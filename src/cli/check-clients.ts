@@ -1,6 +1,6 @@
 // Checks linearizability from event lines alone. For each key, searches for an order of operations, each taking effect between its request
 // and reply, that explains every reply. The search is memoized (Wing and Gong; Lowe).
-import { applyToKey, type KeyState } from './own-machine.ts';
+import { applyToKey, type KeyState } from './reference-machine.ts';
 import type { EventLogLine, EventLogLineOf, Operation, ViolationReporter, Result } from './event-file.ts';
 
 interface Call {

@@ -3,7 +3,7 @@ import { EventChecker, RULES, type EventCheckResult } from './check-events.ts';
 import { EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
 import { readInputLines } from './files.ts';
 import { printStdout } from './output.ts';
-import { withProgress, type ProgressReporter } from './pace.ts';
+import { withProgress, type ProgressReporter } from './progress-reporter.ts';
 
 export async function checkCommand({ files, progress }: CliOptions): Promise<ExitCode> {
   const name = files[0]!;

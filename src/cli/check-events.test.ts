@@ -7,7 +7,7 @@ import { openScenario } from '../core/scenario/open-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../core/scenario/worlds.ts';
 import { runSeed } from '../core/search/run-seed.ts';
 import { EventLinesWriter } from '../core/trace/exports/event-lines.ts';
-import { executeLinearRun, type LinearRun } from '../core/trace/exports/executed.ts';
+import { executeLinearRun, type LinearRun } from '../core/trace/exports/replay-events.ts';
 import { writeExportLines } from '../core/trace/exports/writer.ts';
 import { checkEvents, RULES, type EventCheckResult } from './check-events.ts';
 

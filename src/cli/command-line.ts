@@ -1,7 +1,7 @@
 // Parses command-line arguments into options, help text or a usage error.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { readMicros } from '../core/scenario/words.ts';
+import { readMicros } from '../core/scenario/token-reader.ts';
 import {
   hasHelpFlag,
   parseChoiceOption,
@@ -26,7 +26,7 @@ import {
   type CliCommandName,
   type CliOptionName,
 } from './help.ts';
-import { PACKAGE_ROOT } from './top-folder.ts';
+import { PACKAGE_ROOT } from './package-root.ts';
 
 export { EXIT_CODES, HTML_FORMAT, LESSON_FORMAT, SVG_FORMAT, type ExitCode } from './help.ts';
 

@@ -1,6 +1,6 @@
 // Tests every command that takes a scenario with one that needs a legacy engine.
 import { describe, expect, it } from 'vitest';
-import { detectTraceEngine } from '../runtime/engines/engine-of.ts';
+import { detectTraceEngine } from '../runtime/engines/trace-engine.ts';
 import { lessonForEngine3, NEEDS_ENGINE_3, STALE_READ } from '../runtime/engines/testing.ts';
 import { declaredEngineVersion, insertEngineLine } from '../core/scenario/engine-line.ts';
 import { EXPORT_FORMATS } from '../core/trace/exports/exports.ts';

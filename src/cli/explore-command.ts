@@ -1,22 +1,22 @@
 // `synod explore`: model-checks every ordering of events from a point in a scenario. Prints the result as text or JSON, and can write each
 // history as a branch of a trace.
-import { plural } from '../base/words.ts';
-import { titleOnlyAnnotations } from '../core/history/about.ts';
+import { plural } from '../base/format.ts';
+import { titleOnlyAnnotations } from '../core/history/run-annotations.ts';
 import type { Run } from '../core/history/run.ts';
-import { isTrace } from '../runtime/engines/engine-of.ts';
+import { isTrace } from '../runtime/engines/trace-engine.ts';
 import { DEFAULT_STATE_LIMIT, FAULT_LABELS, EXPLORER_FAULTS, NO_FAULTS, type ExplorationBounds } from '../core/search/bounds.ts';
 import type { ExplorationResult, ExplorerFinding } from '../features/explore/model/explore.ts';
-import { prepareExploration, type PreparedExploration } from '../features/explore/model/inquiry.ts';
-import { describeExplorerAction } from '../features/explore/model/say-act.ts';
+import { prepareExploration, type PreparedExploration } from '../features/explore/model/start-exploration.ts';
+import { describeExplorerAction } from '../features/explore/model/describe-action.ts';
 import { termTranslatorFor, type TermTranslator } from '../core/sim/terms.ts';
-import type { LinearRun } from '../core/trace/exports/executed.ts';
+import type { LinearRun } from '../core/trace/exports/replay-events.ts';
 import { ENGINE_VERSION, writeTrace } from '../core/trace/trace-file.ts';
-import { RejectedError } from '../runtime/host/refused.ts';
-import { openRunSource, type OpenedRunSource } from '../runtime/traces/opened.ts';
+import { RejectedError } from '../runtime/host/rejected-error.ts';
+import { openRunSource, type OpenedRunSource } from '../runtime/traces/open-source.ts';
 import { EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
 import { EXPLORE_BOUND_OPTIONS, type BoundOptionName } from './help.ts';
 import { printStdout, writeOutput } from './output.ts';
-import { withProgress, type ProgressReporter } from './pace.ts';
+import { withProgress, type ProgressReporter } from './progress-reporter.ts';
 import { readSourceWithEngine } from './scenario-source.ts';
 
 export async function exploreCommand(o: CliOptions): Promise<ExitCode> {

@@ -1,19 +1,19 @@
 // `synod export`: replays a run and writes it in another tool's format, or as a standalone page, a lesson or an SVG image.
 import type { TraceSource } from '../runtime/engines/engine.ts';
-import { looksLikeExternalLog, parseExternalLog } from '../core/trace/other-log.ts';
-import { drawExternalLogImage } from '../features/import-log/model/other-log-picture.ts';
+import { looksLikeExternalLog, parseExternalLog } from '../core/trace/external-log.ts';
+import { drawExternalLogImage } from '../features/import-log/model/external-log-image.ts';
 import { toSvg } from '../core/view/picture/to-svg.ts';
-import { RejectedError } from '../runtime/host/refused.ts';
+import { RejectedError } from '../runtime/host/rejected-error.ts';
 import { traceToLessonText } from '../features/export/job/lesson.ts';
-import { loadTraceOperations } from '../runtime/traces/traces-of.ts';
+import { loadTraceOperations } from '../runtime/traces/load-trace-ops.ts';
 import { EXIT_CODES, HTML_FORMAT, LESSON_FORMAT, SVG_FORMAT, type ExitCode, type CliOptions } from './command-line.ts';
 import { readInputSource } from './files.ts';
 import { writeOutput } from './output.ts';
-import { withProgress } from './pace.ts';
-import { renderSvgAtEvent } from './picture-at.ts';
+import { withProgress } from './progress-reporter.ts';
+import { renderSvgAtEvent } from './svg-at-event.ts';
 import { readSourceWithEngine } from './scenario-source.ts';
-import { renderStandalonePage } from './stand-alone-page.ts';
-import { streamEngineTask } from './working.ts';
+import { renderStandalonePage } from './standalone-page.ts';
+import { streamEngineTask } from './engine-tasks.ts';
 
 export async function exportCommand({ files, format, out, every, event, branch, progress }: CliOptions): Promise<ExitCode> {
   await withProgress('export', progress, async (pace) => {

@@ -5,9 +5,9 @@ import { describe, expect, it } from 'vitest';
 import { openScenario } from '../core/scenario/open-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../core/scenario/worlds.ts';
 import { checkOperationsLinearizable } from '../core/checks/linearizability/check.ts';
-import type { ClientOperation } from '../core/checks/linearizability/operations.ts';
+import type { ClientOperation } from '../core/checks/linearizability/client-history.ts';
 import type { JepsenOperation } from '../core/trace/exports/client-history.ts';
-import { executeLinearRun, type LinearRun } from '../core/trace/exports/executed.ts';
+import { executeLinearRun, type LinearRun } from '../core/trace/exports/replay-events.ts';
 import { exportLinearRun, type ExportId } from '../core/trace/exports/exports.ts';
 
 function courseOf(scenario: string, more = 0): LinearRun {

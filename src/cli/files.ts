@@ -4,7 +4,7 @@ import { formatInteger } from '../base/units.ts';
 import type { TraceSource } from '../runtime/engines/engine.ts';
 import { detectEncoding, decodeTextFile, describeBinaryFile } from '../ui/state/file-text.ts';
 import { builtInScenarioText } from '../core/scenario/worlds.ts';
-import { RejectedError } from '../runtime/host/refused.ts';
+import { RejectedError } from '../runtime/host/rejected-error.ts';
 import { hasErrorCode } from './output.ts';
 
 const MAX_BYTES = 64_000_000;

@@ -11,9 +11,9 @@ import {
   useGrading,
   type GradingState,
 } from '../features/homework/state/grading.ts';
-import { buildRoster } from '../features/homework/submissions/hand-in-roster.ts';
-import { setWorkerFactories, type GradingWorker } from '../ui/state/side-workers.ts';
-import { buildGradeRows } from '../features/homework/ui/rows.ts';
+import { buildRoster } from '../features/homework/submissions/submission-roster.ts';
+import { setWorkerFactories, type GradingWorker } from '../ui/state/worker-factories.ts';
+import { buildGradeRows } from '../features/homework/ui/grade-rows.ts';
 import { gradeClass } from '../features/homework/job/grading.ts';
 import type { CliOptions } from './command-line.ts';
 import { gradeCommand } from './grade-command.ts';

@@ -2,18 +2,18 @@
 // archives. An invalid submission does not stop the rest.
 import { dirname, join, resolve } from 'node:path';
 import type { TraceGrade } from '../runtime/engines/engine.ts';
-import { printTimeInMillis } from '../core/scenario/terse.ts';
-import { buildRoster, fileNameOf } from '../features/homework/submissions/hand-in-roster.ts';
-import type { SubmissionFile } from '../features/homework/submissions/hand-ins.ts';
-import { sanitizeForTerminal } from '../core/trace/legible.ts';
-import { loadAssignment, type GradingAssignment } from '../features/homework/job/assignment-of.ts';
-import { SubmissionGrader, makeRejectedGrade } from '../features/homework/job/judge.ts';
+import { printTimeInMillis } from '../core/scenario/format-event-line.ts';
+import { buildRoster, fileNameOf } from '../features/homework/submissions/submission-roster.ts';
+import type { SubmissionFile } from '../features/homework/submissions/read-submissions.ts';
+import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
+import { loadAssignment, type GradingAssignment } from '../features/homework/job/load-assignment.ts';
+import { SubmissionGrader, makeRejectedGrade } from '../features/homework/job/submission-grader.ts';
 import { EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
 import { readInputText, readScenarioText } from './files.ts';
 import { placeholderSubmission, readGradeArguments } from './grade-files.ts';
 import { printStderr } from './output.ts';
-import { withProgress } from './pace.ts';
-import { runEngineTask } from './working.ts';
+import { withProgress } from './progress-reporter.ts';
+import { runEngineTask } from './engine-tasks.ts';
 
 interface GradeRow extends TraceGrade, Pick<SubmissionFile, 'student' | 'studentId' | 'late'> {
   readonly trace: string;

@@ -2,11 +2,16 @@
 import { readdirSync, realpathSync, statSync, type Stats } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { join } from 'node:path';
-import { unusableContent } from '../features/homework/submissions/hand-in-content.ts';
-import { NO_OWNER } from '../features/homework/submissions/hand-in-owners.ts';
-import { readSubmissions, splitPath, type SubmissionInputFile, type SubmissionFile } from '../features/homework/submissions/hand-ins.ts';
+import { unusableContent } from '../features/homework/submissions/submission-content.ts';
+import { NO_OWNER } from '../features/homework/submissions/submission-owners.ts';
+import {
+  readSubmissions,
+  splitPath,
+  type SubmissionInputFile,
+  type SubmissionFile,
+} from '../features/homework/submissions/read-submissions.ts';
 import type { ByteSource } from '../features/homework/submissions/zip-reader.ts';
-import { isRejectedError } from '../runtime/host/refused.ts';
+import { isRejectedError } from '../runtime/host/rejected-error.ts';
 import { readScenarioText } from './files.ts';
 
 export interface GradeArgumentFile extends SubmissionFile {

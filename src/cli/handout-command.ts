@@ -1,16 +1,16 @@
 // `synod handout`: exports lessons for printing or for other tools. Accepts built-in lesson IDs and lesson files.
 import { existsSync } from 'node:fs';
-import { lessonStopFrames } from '../features/handouts/model/frames.ts';
+import { lessonStopFrames } from '../features/handouts/model/stop-frames.ts';
 import { HANDOUT_FORMATS } from '../features/handouts/model/handouts.ts';
 import { LESSONS, type Lesson } from '../features/lessons/model/index.ts';
 import { parseLesson } from '../features/lessons/model/parse-lesson.ts';
-import { RejectedError } from '../runtime/host/refused.ts';
+import { RejectedError } from '../runtime/host/rejected-error.ts';
 import { EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
 import { readInputText } from './files.ts';
 import { printLessonWarnings } from './lesson-command.ts';
 import { checkLessonOnItsEngine, type CheckedLesson } from './lesson-engine.ts';
 import { writeOutput } from './output.ts';
-import { withProgress } from './pace.ts';
+import { withProgress } from './progress-reporter.ts';
 
 type LoadedLesson = Pick<CheckedLesson, 'frames'> & { readonly lesson: Lesson };
 

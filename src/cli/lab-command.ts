@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { dirname } from 'node:path';
-import { RejectedError } from '../runtime/host/refused.ts';
+import { RejectedError } from '../runtime/host/rejected-error.ts';
 import { serveFolder } from './static-server.mjs';
 import { resolveDistFile } from './built-page.ts';
 import { EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';

@@ -1,7 +1,7 @@
 // `synod lesson`: validates lesson files and prints each mistake with its line number.
-import { estimateLessonMinutes } from '../features/lessons/model/minutes.ts';
+import { estimateLessonMinutes } from '../features/lessons/model/duration.ts';
 import { parseLesson, type LessonParseResult } from '../features/lessons/model/parse-lesson.ts';
-import { sanitizeForTerminal } from '../core/trace/legible.ts';
+import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
 import { EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
 import { readInputText } from './files.ts';
 import { checkLessonOnItsEngine } from './lesson-engine.ts';

@@ -1,20 +1,20 @@
 // Checks a lesson file on the engine that it needs. A fallback is reported on standard error.
 import { ok, errorResult, type Result } from '../base/result.ts';
 import { chooseEngine } from '../runtime/engines/choose-engine.ts';
-import { rewriteForLegacyEngine } from '../runtime/engines/earlier-text.ts';
+import { rewriteForLegacyEngine } from '../runtime/engines/legacy-scenario.ts';
 import type { TraceOperations, RunCursor } from '../runtime/engines/engine.ts';
 import { checkLesson } from '../features/lessons/model/check-lesson.ts';
 import { errorToDiagnostic } from '../features/lessons/model/lesson-scenarios.ts';
 import type { LessonDiagnostic, LessonParseResult } from '../features/lessons/model/parse-lesson.ts';
-import { lastStopOfEachRun } from '../features/lessons/model/script.ts';
+import { lastStopOfEachRun } from '../features/lessons/model/stop-scenario.ts';
 import { declaredEngineVersion } from '../core/scenario/engine-line.ts';
 import { parseScenario } from '../core/scenario/parse-scenario.ts';
-import { sanitizeForTerminal } from '../core/trace/legible.ts';
+import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
 import { ENGINE_VERSION } from '../core/trace/version.ts';
 import type { Frame } from '../core/view/frame.ts';
 import { unwrapOrReject } from '../runtime/host/handler-context.ts';
-import { isRejectedError } from '../runtime/host/refused.ts';
-import { loadTraceOperations } from '../runtime/traces/traces-of.ts';
+import { isRejectedError } from '../runtime/host/rejected-error.ts';
+import { loadTraceOperations } from '../runtime/traces/load-trace-ops.ts';
 import { printStderr } from './output.ts';
 
 export interface CheckedLesson {

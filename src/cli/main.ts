@@ -1,19 +1,19 @@
 // Dispatches CLI commands. Each command is imported lazily to keep startup fast.
-import { sanitizeForTerminal } from '../core/trace/legible.ts';
-import { isRejectedError } from '../runtime/host/refused.ts';
+import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
+import { isRejectedError } from '../runtime/host/rejected-error.ts';
 import { parseCommandLine, EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
 import type { CliInvocation, CliCommandName } from './help.ts';
 import { printStdout, printStderr } from './output.ts';
-import { InterruptedError } from './pace.ts';
+import { InterruptedError } from './progress-reporter.ts';
 
 type CommandHandler = (o: CliOptions) => Promise<ExitCode>;
 
 const COMMAND_LOADERS: Readonly<Record<CliCommandName, () => Promise<CommandHandler>>> = {
   lab: async () => (await import('./lab-command.ts')).labCommand,
   run: async () => (await import('./run-command.ts')).runCommand,
-  verify: async () => (await import('./verdicts.ts')).verifyCommand,
+  verify: async () => (await import('./verify-show-commands.ts')).verifyCommand,
   export: async () => (await import('./export-command.ts')).exportCommand,
-  show: async () => (await import('./verdicts.ts')).showCommand,
+  show: async () => (await import('./verify-show-commands.ts')).showCommand,
   explore: async () => (await import('./explore-command.ts')).exploreCommand,
   grade: async () => (await import('./grade-command.ts')).gradeCommand,
   lesson: async () => (await import('./lesson-command.ts')).lessonCommand,

@@ -1,12 +1,12 @@
 // `synod move`: migrates a trace from a legacy engine to the current one and reports the differences.
-import { sanitizeForTerminal } from '../core/trace/legible.ts';
-import { migrateTrace } from '../runtime/traces/move.ts';
-import { loadTraceOperations } from '../runtime/traces/traces-of.ts';
+import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
+import { migrateTrace } from '../runtime/traces/migrate.ts';
+import { loadTraceOperations } from '../runtime/traces/load-trace-ops.ts';
 import { EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
 import { readInputSource } from './files.ts';
 import { printStderr, writeOutput } from './output.ts';
-import { withProgress } from './pace.ts';
-import { runEngineTask } from './working.ts';
+import { withProgress } from './progress-reporter.ts';
+import { runEngineTask } from './engine-tasks.ts';
 
 export async function moveCommand({ files, out, progress }: CliOptions): Promise<ExitCode> {
   const source = readInputSource(files[0]!);

@@ -1,8 +1,8 @@
 // CLI output. Files are written atomically (to a temporary file, then renamed). Writes to stdout tolerate a slow or closed pipe.
 import { closeSync, existsSync, fsyncSync, openSync, realpathSync, renameSync, rmSync, statSync, writeSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
-import { RejectedError } from '../runtime/host/refused.ts';
-import type { ProgressReporter } from './pace.ts';
+import { RejectedError } from '../runtime/host/rejected-error.ts';
+import type { ProgressReporter } from './progress-reporter.ts';
 
 export const printStderr = (line: string): boolean => process.stderr.write(`${line}\n`);
 export const printStdout = (line: string): boolean => process.stdout.write(`${line}\n`);

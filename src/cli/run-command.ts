@@ -4,22 +4,22 @@ import { ok, errorResult, type Result } from '../base/result.ts';
 import { chooseEngine, unknownEngineError, violatesWithAllRulesOn, type EngineChoice } from '../runtime/engines/choose-engine.ts';
 import type { TraceSource, RunCursor } from '../runtime/engines/engine.ts';
 import { loadEngine } from '../runtime/engines/load.ts';
-import { titleOnlyAnnotations } from '../core/history/about.ts';
+import { titleOnlyAnnotations } from '../core/history/run-annotations.ts';
 import { declaredEngineVersion } from '../core/scenario/engine-line.ts';
 import type { Scenario } from '../core/scenario/parse-scenario.ts';
 import { readScenario, writeScenarioJson, writeScenarioText } from '../core/scenario/scenario-json.ts';
 import { DEFAULT_CONFIG } from '../core/sim/config.ts';
 import type { AnyEventRecord, Violation } from '../core/sim/events.ts';
 import type { JournalEntry } from '../core/sim/inputs.ts';
-import { sanitizeForTerminal } from '../core/trace/legible.ts';
+import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
 import { ENGINE_VERSION, writeTrace, type TraceDigest } from '../core/trace/trace-file.ts';
-import { RejectedError } from '../runtime/host/refused.ts';
-import { executeChecked, rejectOnAssertion } from '../runtime/traces/opened.ts';
-import { formatViolationLine } from '../runtime/traces/show.ts';
+import { RejectedError } from '../runtime/host/rejected-error.ts';
+import { executeChecked, rejectOnAssertion } from '../runtime/traces/open-source.ts';
+import { formatViolationLine } from '../runtime/traces/describe-run.ts';
 import { EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
 import { readInputSource } from './files.ts';
 import { printStderr, writeOutput } from './output.ts';
-import { withProgress, type ProgressReporter } from './pace.ts';
+import { withProgress, type ProgressReporter } from './progress-reporter.ts';
 import { engineForScenario } from './scenario-source.ts';
 
 /** Number of events between digests in a trace. */

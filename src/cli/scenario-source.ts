@@ -1,10 +1,10 @@
 // Reads a command's file and finds the engine for it. A fallback is reported on standard error.
 import { chooseEngine, type ChooseEngineOptions, type EngineChoice } from '../runtime/engines/choose-engine.ts';
-import { detectTraceEngine, isTrace } from '../runtime/engines/engine-of.ts';
+import { detectTraceEngine, isTrace } from '../runtime/engines/trace-engine.ts';
 import type { TraceSource } from '../runtime/engines/engine.ts';
-import { sanitizeForTerminal } from '../core/trace/legible.ts';
-import { looksLikeExternalLog } from '../core/trace/other-log.ts';
-import { RejectedError } from '../runtime/host/refused.ts';
+import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
+import { looksLikeExternalLog } from '../core/trace/external-log.ts';
+import { RejectedError } from '../runtime/host/rejected-error.ts';
 import { readInputSource } from './files.ts';
 import { printStderr } from './output.ts';
 

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import ts from 'typescript';
 import { defineConfig, type Plugin } from 'vite';
-import { licenseNoticePlugins } from '../notices.ts';
+import { licenseNoticePlugins } from '../license-notices.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const API_ENTRY = `${ROOT}src/api/index.ts`;

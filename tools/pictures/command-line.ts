@@ -1,6 +1,6 @@
 // Parses the arguments of `npm run pictures`.
 import { parseArguments, UsageError } from '../../src/cli/arguments.ts';
-import { SCREENSHOT_VARIANTS, type ScreenshotVariant } from './forms.ts';
+import { SCREENSHOT_VARIANTS, type ScreenshotVariant } from './variants.ts';
 
 export interface ScreenshotOptions {
   readonly out: string;

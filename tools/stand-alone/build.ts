@@ -6,8 +6,8 @@ import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import react from '@vitejs/plugin-react';
 import { build, transformWithOxc, type Plugin } from 'vite';
-import { STANDALONE_TEMPLATE_NAME } from '../../src/core/trace/stand-alone.ts';
-import { BROWSER_CHECK_SCRIPT, BROWSER_TARGETS } from '../oldest.ts';
+import { STANDALONE_TEMPLATE_NAME } from '../../src/core/trace/standalone-page.ts';
+import { BROWSER_CHECK_SCRIPT, BROWSER_TARGETS } from '../browser-support.ts';
 
 /** unzipit imports this module only on Node, so the browser builds need no replacement for it. */
 export const NODE_ONLY_IMPORTS: string[] = ['node:worker_threads'];
@@ -90,7 +90,7 @@ const buildOnce = (): ReturnType<typeof build> =>
       modulePreload: false,
       rolldownOptions: {
         external: NODE_ONLY_IMPORTS,
-        input: `${ROOT}src/app/alone.tsx`,
+        input: `${ROOT}src/app/standalone.tsx`,
         output: { format: 'iife', codeSplitting: false },
         // Vite's preload helper refers to import.meta, but a single script has nothing to preload.
         transform: { define: { 'import.meta': '{}' } },

@@ -2,18 +2,18 @@
 import { lazy, useEffect, useLayoutEffect, useRef, type ComponentType, type RefObject } from 'react';
 import { ChartSpline, PlugZap, X } from 'lucide-react';
 import { triggerPowerFailure } from '../../ui/state/actions.ts';
-import { closeDrawer, openDialog, useUiState, type DrawerName } from '../../ui/state/choices.ts';
+import { closeDrawer, openDialog, useUiState, type DrawerName } from '../../ui/state/ui-state.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
 import { PanelBoundary } from '../../ui/kit/Boundaries.tsx';
 import { Button, IconButton } from '../../ui/kit/Button.tsx';
-import { restoreFocus, captureFocusChain } from '../../ui/kit/focus-back.ts';
+import { restoreFocus, captureFocusChain } from '../../ui/kit/focus-restore.ts';
 import { Segmented } from '../../ui/kit/Segmented.tsx';
-import { CHECK_DRAWERS, CONTROL_DRAWERS, LESSON_DRAWERS, RUN_DRAWERS } from './Rail.tsx';
+import { CHECK_DRAWERS, CONTROL_DRAWERS, LESSON_DRAWERS, RUN_DRAWERS } from './NavigationRail.tsx';
 import './drawer.css';
 
 const Lessons = lazy(async () => ({ default: (await import('../../features/lessons/ui/LessonsDrawer.tsx')).LessonsDrawer }));
 const Homework = lazy(async () => ({ default: (await import('../../features/homework/ui/HomeworkDrawer.tsx')).HomeworkDrawer }));
-const Writing = lazy(async () => ({ default: (await import('../../features/lessons/ui/WritingDrawer.tsx')).LessonEditorDrawer }));
+const Writing = lazy(async () => ({ default: (await import('../../features/lessons/ui/LessonEditorDrawer.tsx')).LessonEditorDrawer }));
 const Worlds = lazy(async () => ({ default: (await import('../../ui/panels/start/WorldsDrawer.tsx')).WorldsDrawer }));
 const Cluster = lazy(async () => ({ default: (await import('../../ui/panels/controls/ClusterControls.tsx')).ClusterControls }));
 const Network = lazy(async () => ({ default: (await import('../../ui/panels/controls/NetworkControls.tsx')).NetworkControls }));

@@ -1,7 +1,7 @@
-// Captures files dropped anywhere on the page, and text or links pasted outside a text field. app/incoming.ts classifies and opens them.
+// Captures files dropped anywhere on the page, and text or links pasted outside a text field. app/drop-and-paste.ts classifies and opens them.
 import { useEffect, useState } from 'react';
 import { FolderOpen } from 'lucide-react';
-import type { TransferredContent } from '../incoming.ts';
+import type { TransferredContent } from '../drop-and-paste.ts';
 
 export function DropZone() {
   const [over, setOver] = useState(false);
@@ -33,12 +33,12 @@ function listen(setOver: (over: boolean) => void): () => void {
     event.preventDefault();
     setOver(false);
     const payload = readDataTransfer(event.dataTransfer);
-    void import('../incoming.ts').then(({ importDroppedFiles }) => importDroppedFiles(payload));
+    void import('../drop-and-paste.ts').then(({ importDroppedFiles }) => importDroppedFiles(payload));
   };
   const paste = (event: ClipboardEvent): void => {
     if (event.target instanceof Element && event.target.closest('input, textarea, [contenteditable]') !== null) return;
     const payload = readDataTransfer(event.clipboardData);
-    void import('../incoming.ts').then(({ importPastedContent }) => importPastedContent(payload));
+    void import('../drop-and-paste.ts').then(({ importPastedContent }) => importPastedContent(payload));
   };
   window.addEventListener('dragover', over);
   window.addEventListener('dragleave', leave);

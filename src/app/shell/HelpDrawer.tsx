@@ -1,15 +1,15 @@
 // Help drawer: essential shortcuts, a legend shared by all views, and a glossary.
 import type { ReactNode } from 'react';
 import { Columns2, Keyboard } from 'lucide-react';
-import { openDialog } from '../../ui/state/choices.ts';
+import { openDialog } from '../../ui/state/ui-state.ts';
 import { useOfflineReady } from '../../ui/state/offline.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
-import { useProtocolTerms } from '../../ui/kit/InTerms.tsx';
+import { useProtocolTerms } from '../../ui/kit/ProtocolText.tsx';
 import { Button } from '../../ui/kit/Button.tsx';
 import { Section } from '../../ui/kit/Panel.tsx';
-import { MarkerIcon, MARKER_DESCRIPTIONS } from '../../ui/panels/timeline/mark-shapes.tsx';
-import { PROTOCOL_HELP_TEXT } from './help-words.ts';
-import { EssentialShortcuts } from './KeyList.tsx';
+import { MarkerIcon, MARKER_DESCRIPTIONS } from '../../ui/panels/timeline/marker-icons.tsx';
+import { PROTOCOL_HELP_TEXT } from './help-text.ts';
+import { EssentialShortcuts } from './ShortcutList.tsx';
 import { useLayoutMode } from '../../ui/kit/layout-mode.ts';
 import './help.css';
 

@@ -1,8 +1,8 @@
 // Lists the keyboard shortcuts, generated from the table that handles them, with a switch to disable letter shortcuts.
-import { closeDialog, useUiState } from '../../ui/state/choices.ts';
-import { Switch } from '../../ui/kit/Choose.tsx';
+import { closeDialog, useUiState } from '../../ui/state/ui-state.ts';
+import { Switch } from '../../ui/kit/ChoiceControls.tsx';
 import { Dialog } from '../../ui/kit/Dialog.tsx';
-import { ShortcutList } from './KeyList.tsx';
+import { ShortcutList } from './ShortcutList.tsx';
 
 export function KeysDialog() {
   const letterKeys = useUiState((c) => c.letterKeys);

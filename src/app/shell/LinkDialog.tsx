@@ -1,6 +1,6 @@
 // Fallback when the clipboard is unavailable: shows the link preselected for manual copying.
-import { isMeasurementUrl } from '../../features/compare/state/asks-measurement.ts';
-import { useUiState } from '../../ui/state/choices.ts';
+import { isMeasurementUrl } from '../../features/compare/state/measurement-url.ts';
+import { useUiState } from '../../ui/state/ui-state.ts';
 import { describeChatLinkLimits } from '../../ui/state/link-length.ts';
 import { Dialog } from '../../ui/kit/Dialog.tsx';
 import { formatCount } from '../../ui/kit/format.ts';

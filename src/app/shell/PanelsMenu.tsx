@@ -1,9 +1,9 @@
 // Menu that shows and hides the panels next to the stage.
 import { LayoutPanelLeft } from 'lucide-react';
-import { PANELS, setPanelOpen, useUiState, type PanelName } from '../../ui/state/choices.ts';
+import { PANELS, setPanelOpen, useUiState, type PanelName } from '../../ui/state/ui-state.ts';
 import { Menu } from '../../ui/kit/Menu.tsx';
 import type { MenuItem } from '../../ui/kit/menu.ts';
-import { HeaderButton } from './HeaderAct.tsx';
+import { HeaderButton } from './HeaderButton.tsx';
 
 export const PANEL_TITLES: Readonly<Record<PanelName, string>> = { log: 'Log', events: 'Events', inspector: 'Selected' };
 

@@ -2,22 +2,22 @@
 // and tabs above it switch between stage, log and events. An open drawer also replaces the panel. See phone.css for the layout.
 import { lazy, type ComponentType } from 'react';
 import { Tabs } from 'radix-ui';
-import { useGuideKind, type GuideKind } from '../../features/homework/state/assigned.ts';
-import { useUiState, type PhoneTab, type PhoneView } from '../../ui/state/choices.ts';
+import { useGuideKind, type GuideKind } from '../../features/homework/state/active-assignment.ts';
+import { useUiState, type PhoneTab, type PhoneView } from '../../ui/state/ui-state.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
 import { NoticeBoundary, PanelBoundary } from '../../ui/kit/Boundaries.tsx';
 import { Stage } from '../../ui/panels/stage/Stage.tsx';
-import { GettingStartedHint } from '../../ui/panels/start/FirstStep.tsx';
-import { CurrentBookmark, StatusStrip } from '../../ui/panels/start/NowStrip.tsx';
-import { StatusBanners } from './Bands.tsx';
+import { GettingStartedHint } from '../../ui/panels/start/GettingStartedHint.tsx';
+import { CurrentBookmark, StatusStrip } from '../../ui/panels/start/StatusStrip.tsx';
+import { StatusBanners } from './StatusBanners.tsx';
 import { Drawer } from './Drawer.tsx';
 import { classifyNodeCount, usePhoneLayout } from '../../ui/kit/layout-mode.ts';
-import { CONTROL_DRAWERS } from './Rail.tsx';
+import { CONTROL_DRAWERS } from './NavigationRail.tsx';
 import { EventList, GuidePanel, Inspector, PanelPlaceholder } from './Workspace.tsx';
 import './phone.css';
 
 const LogGrid = lazy(async () => ({ default: (await import('../../ui/panels/log/LogGrid.tsx')).LogGrid }));
-const SpaceTime = lazy(async () => ({ default: (await import('../../ui/panels/space-time/SpaceTime.tsx')).SpaceTimePanel }));
+const SpaceTime = lazy(async () => ({ default: (await import('../../ui/panels/space-time/SpaceTimePanel.tsx')).SpaceTimePanel }));
 
 type PanelName = Exclude<PhoneTab, 'lesson'> | PhoneView;
 

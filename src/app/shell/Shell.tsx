@@ -1,32 +1,32 @@
 // Application shell: header, rail, drawer, main area and timeline.
 import { lazy, useEffect, useState } from 'react';
-import { useUiState } from '../../ui/state/choices.ts';
-import { useReplacePrompt } from '../../ui/state/replacing.ts';
+import { useUiState } from '../../ui/state/ui-state.ts';
+import { useReplacePrompt } from '../../ui/state/confirm-replace.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
 import { NoticeBoundary, PanelBoundary } from '../../ui/kit/Boundaries.tsx';
 import { useMenu } from '../../ui/kit/menu.ts';
 import { Stage } from '../../ui/panels/stage/Stage.tsx';
-import { TransportBar } from '../../ui/panels/transport/Transport.tsx';
+import { TransportBar } from '../../ui/panels/transport/TransportBar.tsx';
 import { Dialogs } from './Dialogs.tsx';
 import { DropZone } from './DropZone.tsx';
-import { AppHeader } from './Header.tsx';
+import { AppHeader } from './AppHeader.tsx';
 import { useLayoutMode, usePhoneLayout, type LayoutMode } from '../../ui/kit/layout-mode.ts';
 import { NoticeArea } from './NoticeArea.tsx';
-import { HiddenFileInput } from '../../ui/kit/OpenFile.tsx';
-import { PhoneNavigationBar, NavigationRail } from './Rail.tsx';
+import { HiddenFileInput } from '../../ui/kit/HiddenFileInput.tsx';
+import { PhoneNavigationBar, NavigationRail } from './NavigationRail.tsx';
 import { Workspace } from './Workspace.tsx';
 import './shell.css';
 
 const LiveRegion = lazy(async () => ({ default: (await import('./LiveRegion.tsx')).LiveRegion }));
-const LazyAudienceView = lazy(async () => ({ default: (await import('../../features/lecture/ui/Hall.tsx')).AudienceView }));
-const LazyStatusBanners = lazy(async () => ({ default: (await import('./Bands.tsx')).StatusBanners }));
+const LazyAudienceView = lazy(async () => ({ default: (await import('../../features/lecture/ui/AudienceView.tsx')).AudienceView }));
+const LazyStatusBanners = lazy(async () => ({ default: (await import('./StatusBanners.tsx')).StatusBanners }));
 const Drawer = lazy(async () => ({ default: (await import('./Drawer.tsx')).Drawer }));
-const LazyRecoveryPanel = lazy(async () => ({ default: (await import('./WaysOut.tsx')).OpenRecoveryPanel }));
+const LazyRecoveryPanel = lazy(async () => ({ default: (await import('./OpenRecoveryPanel.tsx')).OpenRecoveryPanel }));
 const PhoneMain = lazy(async () => ({ default: (await import('./PhoneMain.tsx')).PhoneMain }));
 const Timeline = lazy(async () => ({ default: (await import('../../ui/panels/timeline/Timeline.tsx')).Timeline }));
 const MenuPopup = lazy(async () => ({ default: (await import('../../ui/kit/MenuPopup.tsx')).MenuPopup }));
 const TooltipPopup = lazy(async () => ({ default: (await import('../../ui/kit/TooltipPopup.tsx')).TooltipPopup }));
-const LazyReplaceRunDialog = lazy(async () => ({ default: (await import('./ReplaceDialog.tsx')).ReplaceRunDialog }));
+const LazyReplaceRunDialog = lazy(async () => ({ default: (await import('./ReplaceRunDialog.tsx')).ReplaceRunDialog }));
 
 export function Shell() {
   const embed = useUiState((c) => c.embed);

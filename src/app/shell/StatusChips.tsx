@@ -1,7 +1,7 @@
 // Header chips that show whether the checks hold and where the run is stored.
 import { Check, FileCode, HardDrive, Lock, MemoryStick, OctagonAlert } from 'lucide-react';
-import { standalonePage } from '../../ui/state/alone.ts';
-import { toggleDrawer } from '../../ui/state/choices.ts';
+import { standalonePage } from '../../ui/state/standalone.ts';
+import { toggleDrawer } from '../../ui/state/ui-state.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
 import type { RunFrame } from '../../runtime/host/protocol.ts';
 import { Chip } from '../../ui/kit/Chip.tsx';

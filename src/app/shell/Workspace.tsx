@@ -4,28 +4,28 @@
 import { lazy, type ReactNode } from 'react';
 import { Group, Panel, Separator } from 'react-resizable-panels';
 import { selectItem } from '../../ui/state/actions.ts';
-import { setAssignmentSheetShown, useGuideKind, type GuideKind } from '../../features/homework/state/assigned.ts';
-import { leaveLesson, setPanelOpen, useUiState, type PanelName } from '../../ui/state/choices.ts';
+import { setAssignmentSheetShown, useGuideKind, type GuideKind } from '../../features/homework/state/active-assignment.ts';
+import { leaveLesson, setPanelOpen, useUiState, type PanelName } from '../../ui/state/ui-state.ts';
 import { NoticeBoundary, PanelBoundary } from '../../ui/kit/Boundaries.tsx';
 import { PanelCloseContext } from '../../ui/kit/Panel.tsx';
 import { Stage } from '../../ui/panels/stage/Stage.tsx';
-import { GettingStartedHint } from '../../ui/panels/start/FirstStep.tsx';
-import { CurrentBookmark, StatusStrip } from '../../ui/panels/start/NowStrip.tsx';
+import { GettingStartedHint } from '../../ui/panels/start/GettingStartedHint.tsx';
+import { CurrentBookmark, StatusStrip } from '../../ui/panels/start/StatusStrip.tsx';
 import type { LayoutMode } from '../../ui/kit/layout-mode.ts';
 import { PANEL_TITLES } from './PanelsMenu.tsx';
-import { usePanelLayout } from './use-layout.ts';
+import { usePanelLayout } from './use-panel-layout.ts';
 import './workspace.css';
 
 // Loaded lazily, so that the shell and stage render first.
 const LogPanel = lazy(async () => ({ default: (await import('../../ui/panels/log/LogPanel.tsx')).LogPanel }));
 export const EventList = lazy(async () => ({ default: (await import('../../ui/panels/events/EventList.tsx')).EventList }));
 export const Inspector = lazy(async () => ({ default: (await import('../../ui/panels/inspector/Inspector.tsx')).Inspector }));
-const LazyPresenterView = lazy(async () => ({ default: (await import('../../features/lecture/ui/Desk.tsx')).PresenterView }));
+const LazyPresenterView = lazy(async () => ({ default: (await import('../../features/lecture/ui/PresenterView.tsx')).PresenterView }));
 const FloatingInspector = lazy(async () => ({
   default: (await import('../../ui/panels/inspector/FloatingInspector.tsx')).FloatingInspector,
 }));
 const LessonPlayer = lazy(async () => ({ default: (await import('../../features/lessons/ui/LessonPlayer.tsx')).LessonPlayer }));
-const TaskSheet = lazy(async () => ({ default: (await import('../../features/homework/ui/TaskSheet.tsx')).AssignmentPanel }));
+const TaskSheet = lazy(async () => ({ default: (await import('../../features/homework/ui/AssignmentPanel.tsx')).AssignmentPanel }));
 
 interface OpenPanels {
   readonly log: boolean;

@@ -1,10 +1,10 @@
 // Header menu that shows the current world's name and offers to restart it, change it or open another.
 import { ChevronDown, Dices, FolderClock, FolderOpen, Globe, NotebookPen, RotateCcw, SlidersHorizontal } from 'lucide-react';
 import { openNewCluster } from '../../ui/state/actions.ts';
-import { useUiState } from '../../ui/state/choices.ts';
+import { useUiState } from '../../ui/state/ui-state.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
 import { Menu } from '../../ui/kit/Menu.tsx';
-import { openFilePicker } from '../../ui/kit/OpenFile.tsx';
+import { openFilePicker } from '../../ui/kit/HiddenFileInput.tsx';
 
 const SEED_RANGE = 100_000;
 

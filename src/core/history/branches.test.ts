@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { branchInputsFrom, inputAtFork, findDivergenceEvent } from './parting.ts';
+import { branchInputsFrom, inputAtFork, findDivergenceEvent } from './divergence.ts';
 import { restorePrunedBranches } from './restore.ts';
 import { drainGenerator } from './searching.ts';
 import { applyUserInput, crashInput, makeTestTimeline, advanceTimeline, referenceDigest, makeTwiceForkedTimeline } from './testing.ts';

@@ -4,7 +4,7 @@ import type { RunHeader } from '../sim/inputs.ts';
 import { PAXOS_VIOLATION_SEEDS } from '../search/known-seeds-testing.ts';
 import { runSeed, SEARCH_DEFAULTS } from '../search/run-seed.ts';
 import { makeWorld } from '../sim/world.ts';
-import { ClientHistory, MAX_HISTORY_OPERATIONS } from '../checks/linearizability/operations.ts';
+import { ClientHistory, MAX_HISTORY_OPERATIONS } from '../checks/linearizability/client-history.ts';
 import { checkClientHistory, checkTimelineClients } from './client-log.ts';
 import { drainGenerator } from './searching.ts';
 import { Timeline } from './timeline.ts';

@@ -2,8 +2,8 @@
 import { clientOfSession, type Command } from '../../protocols/common/entry.ts';
 import type { DiskRow, RunHeader } from '../sim/inputs.ts';
 import { checkOperationsLinearizable, type LinearizabilityReport } from '../checks/linearizability/check.ts';
-import { ABSENT_KEY_STATE } from '../checks/linearizability/model.ts';
-import { ClientHistory, MAX_HISTORY_OPERATIONS, type ClientOperation } from '../checks/linearizability/operations.ts';
+import { ABSENT_KEY_STATE } from '../checks/linearizability/key-model.ts';
+import { ClientHistory, MAX_HISTORY_OPERATIONS, type ClientOperation } from '../checks/linearizability/client-history.ts';
 import { replayEventRange } from './searching.ts';
 import type { Timeline } from './timeline.ts';
 

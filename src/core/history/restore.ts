@@ -1,7 +1,7 @@
 // Rebuilds a timeline from run data by executing each branch from its fork to its tip. Work is chunked so that the worker can report
 // progress and stay responsive. Inputs beyond a tip stay in the journal and apply when reached.
 import { errorResult, ok, type Result } from '../../base/result.ts';
-import type { SavedBranchStates } from './known.ts';
+import type { SavedBranchStates } from './saved-branch.ts';
 import type { PrunedBranches, Run, RunBranch } from './run.ts';
 import { Timeline, type TimelineOptions } from './timeline.ts';
 

@@ -2,8 +2,8 @@
 // timeline, trace files and storage.
 import type { EventNumber } from '../../base/units.ts';
 import type { JournalEntry, RunHeader } from '../sim/inputs.ts';
-import type { RunAnnotations } from './about.ts';
-import type { PlacedBookmark } from './writing.ts';
+import type { RunAnnotations } from './run-annotations.ts';
+import type { PlacedBookmark } from './annotation-store.ts';
 
 export const FIRST_BRANCH_NAME = 'First run';
 

@@ -5,7 +5,7 @@ import type { AnyEventRecord } from '../sim/events.ts';
 import type { Branch } from './branch.ts';
 import type { Moment } from './moment.ts';
 import type { Timeline } from './timeline.ts';
-import type { EventPredicate } from './units.ts';
+import type { EventPredicate } from './step-units.ts';
 
 const EVENTS_PER_YIELD = 1000;
 

@@ -1,21 +1,21 @@
 // Serializes a `Moment` for storage, so that a long run need not be replayed from the start. Any change to the in-memory layout requires a
 // new version (`snapshot.test.ts` detects this). Snapshots of other versions are ignored.
-import { ChunkedArray } from '../../base/chunked.ts';
-import { deserializeGraph, serializeGraph, type ClassRegistry } from '../../base/graph-text.ts';
+import { ChunkedArray } from '../../base/chunked-array.ts';
+import { deserializeGraph, serializeGraph, type ClassRegistry } from '../../base/graph-serializer.ts';
 import { Heap } from '../../base/heap.ts';
 import { SlotLog } from '../../protocols/paxos/algorithm/log.ts';
-import { StateMachine } from '../../protocols/common/machine.ts';
+import { StateMachine } from '../../protocols/common/state-machine.ts';
 import { RaftLog } from '../../protocols/raft/algorithm/log.ts';
-import { EventQueue } from '../sim/agenda.ts';
-import { ReplyChecker } from '../../protocols/paxos/checks/answers.ts';
-import { ApplyChecker } from '../../protocols/paxos/checks/applied.ts';
-import { CheckpointChecker } from '../../protocols/paxos/checks/checkpoints.ts';
-import { PaxosChecks } from '../../protocols/paxos/checks/checks.ts';
-import { ChoiceTracker } from '../../protocols/paxos/checks/choices.ts';
-import { MembershipTracker } from '../../protocols/paxos/checks/memberships.ts';
-import { PromiseChecker } from '../../protocols/paxos/checks/promises.ts';
-import { RaftChecks } from '../../protocols/raft/checks/checks.ts';
-import { ReadChecker } from '../checks/reads.ts';
+import { EventQueue } from '../sim/event-queue.ts';
+import { ReplyChecker } from '../../protocols/paxos/checks/reply-checker.ts';
+import { ApplyChecker } from '../../protocols/paxos/checks/apply-checker.ts';
+import { CheckpointChecker } from '../../protocols/paxos/checks/checkpoint-checker.ts';
+import { PaxosChecks } from '../../protocols/paxos/checks/paxos-checks.ts';
+import { ChoiceTracker } from '../../protocols/paxos/checks/choice-tracker.ts';
+import { MembershipTracker } from '../../protocols/paxos/checks/membership-tracker.ts';
+import { PromiseChecker } from '../../protocols/paxos/checks/promise-checker.ts';
+import { RaftChecks } from '../../protocols/raft/checks/raft-checks.ts';
+import { ReadChecker } from '../checks/read-checker.ts';
 import { EventRecorder } from '../sim/event-recorder.ts';
 import { CONFIG_FIELD_NAMES } from '../sim/fields.ts';
 import { MultiPaxosRules } from '../../protocols/paxos/simulation/multi-paxos.ts';

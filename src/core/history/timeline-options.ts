@@ -1,6 +1,6 @@
 import type { AnyEventRecord } from '../sim/events.ts';
 import type { WorldInput, JournalEntry } from '../sim/inputs.ts';
-import type { RunAnnotations } from './about.ts';
+import type { RunAnnotations } from './run-annotations.ts';
 import type { Branch } from './branch.ts';
 import type { Moment } from './moment.ts';
 import type { Timeline } from './timeline.ts';

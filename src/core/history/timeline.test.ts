@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { WorldInput, JournalEntry } from '../sim/inputs.ts';
-import { titleOnlyAnnotations } from './about.ts';
+import { titleOnlyAnnotations } from './run-annotations.ts';
 import { cloneCounters } from '../metrics/counters.ts';
 import { restoreTimeline } from './restore.ts';
 import { drainGenerator, findPreviousEvent, collectEventRecords, findStepBackTarget } from './searching.ts';
 import { applyUserInput, crashInput, makeTestTimeline, advanceTimeline, referenceDigest } from './testing.ts';
-import { isSlotNewlyChosen, isDelivery, isAnyEvent, isPhaseStart } from './units.ts';
+import { isSlotNewlyChosen, isDelivery, isAnyEvent, isPhaseStart } from './step-units.ts';
 
 describe('seeking', () => {
   it('matches uninterrupted execution for any sequence of targets', { tags: ['slow'] }, () => {

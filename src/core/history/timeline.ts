@@ -6,7 +6,7 @@ import { errorResult, ok, type Result } from '../../base/result.ts';
 import type { EventNumber, Micros } from '../../base/units.ts';
 import type { Violation, AnyEventRecord } from '../sim/events.ts';
 import type { WorldInput, JournalEntry, RunHeader } from '../sim/inputs.ts';
-import { titleOnlyAnnotations, type Bookmark } from './about.ts';
+import { titleOnlyAnnotations, type Bookmark } from './run-annotations.ts';
 import {
   toRunBranch,
   toReplayableBranch,
@@ -21,10 +21,10 @@ import {
 import { BranchTree, findForkParent } from './branches.ts';
 import { PERSIST_INTERVAL_EVENTS, KeyframeIndex, type Keyframe } from './keyframes.ts';
 import { Moment } from './moment.ts';
-import type { SavedBranchState } from './known.ts';
+import type { SavedBranchState } from './saved-branch.ts';
 import { FIRST_BRANCH_NAME, type PrunedBranches, type Run, type RunBranch } from './run.ts';
 import type { JournaledAction, TimelineOptions } from './timeline-options.ts';
-import { AnnotationStore } from './writing.ts';
+import { AnnotationStore } from './annotation-store.ts';
 
 export type { JournaledAction, TimelineObserver, TimelineOptions } from './timeline-options.ts';
 

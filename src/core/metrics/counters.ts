@@ -8,7 +8,14 @@ import { classifyFlight, type MessageClass } from './message-class.ts';
 import { countNewCommands } from './meter.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import type { NormalizedRecord } from '../sim/reader.ts';
-import { EMPTY_PROTOCOL_STATS, addCatchUpStats, addDeliveryStats, addNoteStats, addReadStats, type ProtocolStats } from './take-over.ts';
+import {
+  EMPTY_PROTOCOL_STATS,
+  addCatchUpStats,
+  addDeliveryStats,
+  addNoteStats,
+  addReadStats,
+  type ProtocolStats,
+} from './protocol-stats.ts';
 
 /** Number of recent reply samples retained. */
 export const MAX_REPLY_SAMPLES = 256;

@@ -4,7 +4,7 @@ import { formatTime, formatAddress, USER_CLIENT_ID, type EventNumber } from '../
 import type { TimerName } from '../../protocols/paxos/algorithm/effects.ts';
 import type { AnyEventRecord } from '../sim/events.ts';
 import type { TermTranslator } from '../sim/terms.ts';
-import { clientPossessive } from './wording.ts';
+import { clientPossessive } from './narration-helpers.ts';
 
 /** Returns the number of the causing event. Null for inputs, and for timers and commands scheduled before the first event. */
 export function causingEventOf(record: AnyEventRecord): EventNumber | null {

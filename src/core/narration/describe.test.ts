@@ -5,9 +5,9 @@ import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG } from '../sim/config.ts';
 import type { WorldInput } from '../sim/inputs.ts';
 import { makeWorld } from '../sim/world.ts';
-import type { DescribedEvent } from './described.ts';
+import type { DescribedEvent } from './described-event.ts';
 import { describeEvent, describeInput, timelineMarkersOf } from './describe.ts';
-import { DESCRIBED_NOTE_KINDS } from '../../protocols/paxos/presentation/say-paxos.ts';
+import { DESCRIBED_NOTE_KINDS } from '../../protocols/paxos/presentation/describe-paxos.ts';
 import { nodeInput, runTestScript, TEST_SCRIPTS, putInput } from '../trace/testing.ts';
 
 const line = (d: DescribedEvent): string =>

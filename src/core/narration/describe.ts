@@ -6,17 +6,17 @@ import type { AnyProtocol } from '../sim/protocol.ts';
 import { termTranslatorFor } from '../sim/terms.ts';
 import type { AnyWorld } from '../sim/world.ts';
 import { causingEventOf, causeText } from './cause.ts';
-import type { DescribedEvent, EventTopic } from './described.ts';
-import { describeWorldNote } from './say-clients.ts';
-import { describeHappening } from './say-happening.ts';
-import { PAXOS_NARRATOR } from '../../protocols/paxos/presentation/say-paxos.ts';
-import { RAFT_NARRATOR } from '../../protocols/raft/presentation/say-raft.ts';
-import { isRecoveryNote, recoveredNodes } from '../../protocols/paxos/presentation/say-recovery.ts';
-import { PRONOUN_SUBJECT, namedSubject, type NarrationContext, type ProtocolNarrator, type EventSentence } from './wording.ts';
+import type { DescribedEvent, EventTopic } from './described-event.ts';
+import { describeWorldNote } from './describe-world-notes.ts';
+import { describeHappening } from './describe-happening.ts';
+import { PAXOS_NARRATOR } from '../../protocols/paxos/presentation/describe-paxos.ts';
+import { RAFT_NARRATOR } from '../../protocols/raft/presentation/describe-raft.ts';
+import { isRecoveryNote, recoveredNodes } from '../../protocols/paxos/presentation/describe-recovery.ts';
+import { PRONOUN_SUBJECT, namedSubject, type NarrationContext, type ProtocolNarrator, type EventSentence } from './narration-helpers.ts';
 import { isClient } from '../../base/units.ts';
 
-export { describeInput } from './say-input.ts';
-export { timelineMarkersOf } from './marks.ts';
+export { describeInput } from './describe-input.ts';
+export { timelineMarkersOf } from './timeline-markers.ts';
 
 /** Maximum number of sentences per event. */
 const MAX_SENTENCES = 5;

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { parseAssignment, printAssignment } from './assignment.ts';
 import { isChallenge, parseChallenge } from './challenge.ts';
 import { parseCondition } from './condition.ts';
-import { describeCondition } from './say-condition.ts';
+import { describeCondition } from './describe-condition.ts';
 
 const describeGoal = (goal: string): string => {
   const read = parseCondition(goal);

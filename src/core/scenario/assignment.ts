@@ -3,7 +3,7 @@
 import type { TraceFile } from '../trace/version.ts';
 import type { Micros } from '../../base/units.ts';
 import { parseCondition } from './condition.ts';
-import { printMicros, readMicros } from './words.ts';
+import { printMicros, readMicros } from './token-reader.ts';
 
 export interface Assignment {
   readonly question: string;

@@ -4,7 +4,7 @@ import { ok, errorResult, type Result } from '../../base/result.ts';
 import type { Assignment } from './assignment.ts';
 import { parseCondition } from './condition.ts';
 import { parseEngineVersion } from './engine-line.ts';
-import { readMicros } from './words.ts';
+import { readMicros } from './token-reader.ts';
 
 export interface ParsedChallenge extends Assignment {
   readonly title: string;

@@ -12,12 +12,12 @@ import { isConfiguredWitness } from '../sim/quorums.ts';
 import { protocolReaderOf, type Membership, type ProtocolReader } from '../sim/reader.ts';
 import type { AnySimNode } from '../sim/sim-node.ts';
 import type { AnyWorld } from '../sim/world.ts';
-import { findChosenByQuorum, holdsLease, syncedVotes } from './facts.ts';
+import { findChosenByQuorum, holdsLease, syncedVotes } from './ground-truth.ts';
 import { occursInEvent, type EventOccurrence } from './occurrences.ts';
-import { matchesPattern, type MessagePattern } from './pattern.ts';
-import { NO_OP_KEYWORD } from './words.ts';
+import { matchesPattern, type MessagePattern } from './message-pattern.ts';
+import { NO_OP_KEYWORD } from './token-reader.ts';
 
-export { parseCondition, printCondition } from './condition-words.ts';
+export { parseCondition, printCondition } from './condition-syntax.ts';
 
 /** The nodes that must satisfy a condition: any live node, all live nodes, or a specific node. */
 export type NodeScope = 'somewhere' | 'everywhere' | NodeId;

@@ -4,14 +4,14 @@ import type { ReadMode } from '../../protocols/paxos/algorithm/messages.ts';
 import { validateConfigConsistency, DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import { CONFIG_FIELDS } from '../sim/fields.ts';
 import type { FlightInput, WorldInput } from '../sim/inputs.ts';
-import { printCondition, consumeCondition } from './condition-words.ts';
+import { printCondition, consumeCondition } from './condition-syntax.ts';
 import type { Condition } from './condition.ts';
 import { parseEngineVersion } from './engine-line.ts';
 import { EXACT_TIMING_CONFIG, CONFIG_OPTION_NAMES, parseConfigOption, applyConfigOption } from './options.ts';
-import { parseMessagePattern, type MessagePattern } from './pattern.ts';
+import { parseMessagePattern, type MessagePattern } from './message-pattern.ts';
 import { SHOW_TOPICS, type ShowTopic } from './show.ts';
-import { parseAcceptorState, type InitialAcceptorState } from './table.ts';
-import { tryParse, LineSettings, ParseError, readDistinctNodes, readOperation, throwUnexpected, TokenReader } from './words.ts';
+import { parseAcceptorState, type InitialAcceptorState } from './acceptor-state.ts';
+import { tryParse, LineSettings, ParseError, readDistinctNodes, readOperation, throwUnexpected, TokenReader } from './token-reader.ts';
 
 export type MetadataFieldName = 'title' | 'about' | 'try' | 'group' | 'engine';
 export type TraceLevel = 'none' | 'protocol' | 'all';

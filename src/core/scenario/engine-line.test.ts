@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { declaredEngineVersion, insertEngineLine, removeEngineLine } from './engine-line.ts';
-import { looksLikeScenario } from './looks-like.ts';
+import { looksLikeScenario } from './detect-format.ts';
 import { readScenario, writeScenarioJson } from './scenario-json.ts';
 
 const JSON_SCENARIO = '{"format":"synod-scenario","version":1,"steps":[]}';

@@ -1,9 +1,9 @@
 // Elections in the style of exam questions: explicit ballot numbers, and proposers that are not acceptors.
 import { expect, it } from 'vitest';
-import { PaxosChecks } from '../../protocols/paxos/checks/checks.ts';
+import { PaxosChecks } from '../../protocols/paxos/checks/paxos-checks.ts';
 import type { WorldInput } from '../sim/inputs.ts';
-import { FaultInjector } from '../search/chaos.ts';
-import { randomSearchConfig } from '../search/draw-config.ts';
+import { FaultInjector } from '../search/fault-injector.ts';
+import { randomSearchConfig } from '../search/random-config.ts';
 import { makeWorld } from '../sim/world.ts';
 import { openScenario } from './open-scenario.ts';
 

@@ -3,7 +3,7 @@ import { assertNever } from '../../base/assert.ts';
 import type { Address, Slot } from '../../base/units.ts';
 import type { NodeNote } from '../../protocols/paxos/algorithm/effects.ts';
 import type { NormalizedRecord } from '../sim/reader.ts';
-import { matchesPattern, type MessagePattern } from './pattern.ts';
+import { matchesPattern, type MessagePattern } from './message-pattern.ts';
 
 /** The arguments that each occurrence accepts: a node or client (`who`), a slot followed by a node (`slot`), or a message pattern. */
 export const OCCURRENCE_ARGUMENTS = {

@@ -7,7 +7,7 @@ import type { JournalEntry, RunHeader } from '../sim/inputs.ts';
 import type { Scenario } from './parse-scenario.ts';
 import { usesShowEvents, scenarioToHeader, runScenarioBlock } from './run-scenario.ts';
 import { readScenario } from './scenario-json.ts';
-import { ScenarioInterpreter } from './script.ts';
+import { ScenarioInterpreter } from './interpreter.ts';
 
 export interface OpenedScenario {
   readonly title: string;

@@ -5,7 +5,7 @@ import { validateConfigField, type WorldConfig, type ConfigFieldName } from '../
 import { CONFIG_FIELD_NAMES, CONFIG_FIELDS } from '../sim/fields.ts';
 import { parseRoundTrip } from '../sim/region-fields.ts';
 import { ALL_SWITCHES, type AnySwitch } from '../sim/switches.ts';
-import { LineSettings, printMicros, readMicros, readPpm, ParseError, throwUnexpected } from './words.ts';
+import { LineSettings, printMicros, readMicros, readPpm, ParseError, throwUnexpected } from './token-reader.ts';
 
 /** The option name of each configurable field. `nodes` has none because it is derived from the node list. */
 export const CONFIG_OPTION_NAMES = Object.fromEntries(

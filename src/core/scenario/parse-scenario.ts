@@ -4,8 +4,8 @@ import { ok, errorResult, type Result } from '../../base/result.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import type { RunHeader } from '../sim/inputs.ts';
 import { isDirective, parseDirective, type Directive } from './directive.ts';
-import { acceptorStatesToDisks, explainUnreachableState } from './table.ts';
-import { tryParse, TokenReader } from './words.ts';
+import { acceptorStatesToDisks, explainUnreachableState } from './acceptor-state.ts';
+import { tryParse, TokenReader } from './token-reader.ts';
 
 export interface ScenarioStep {
   /** Source location for error messages: `Line 7`, or `Step 3` in JSON. */

@@ -7,9 +7,9 @@ import { CONFIG_FIELD_NAMES } from '../sim/fields.ts';
 import type { WorldInput, RunHeader } from '../sim/inputs.ts';
 import type { Directive } from './directive.ts';
 import { CONFIG_OPTION_NAMES, printOptionValue } from './options.ts';
-import { printPattern } from './pattern.ts';
-import { printAcceptorState, disksToAcceptorStates } from './table.ts';
-import { printMicros, throwUnexpected } from './words.ts';
+import { printPattern } from './message-pattern.ts';
+import { printAcceptorState, disksToAcceptorStates } from './acceptor-state.ts';
+import { printMicros, throwUnexpected } from './token-reader.ts';
 
 export function printDirective(d: Directive): string {
   switch (d.kind) {

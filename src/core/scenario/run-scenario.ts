@@ -6,7 +6,7 @@ import type { Violation } from '../sim/events.ts';
 import type { JournalEntry, RunHeader } from '../sim/inputs.ts';
 import type { ScenarioBlock, Scenario } from './parse-scenario.ts';
 import { readScenario } from './scenario-json.ts';
-import { ScenarioInterpreter, ScenarioStuckError } from './script.ts';
+import { ScenarioInterpreter, ScenarioStuckError } from './interpreter.ts';
 
 export interface ScenarioRun {
   /** The source text, with the output below each block that has directives. */

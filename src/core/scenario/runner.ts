@@ -1,12 +1,12 @@
 // Drives a world for a scenario: executes events with invariant checks, applies inputs at the scenario's clock and records them in a
 // journal. Prints nothing; an optional listener receives every event record. Stops at a violation.
 import type { EventNumber, Micros } from '../../base/units.ts';
-import { makeInvariantChecks, type InvariantChecks } from '../checks/any-checks.ts';
+import { makeInvariantChecks, type InvariantChecks } from '../checks/invariant-checks.ts';
 import type { Violation, AnyFlight, AnyEventRecord } from '../sim/events.ts';
 import type { WorldInput, JournalEntry, RunHeader } from '../sim/inputs.ts';
 import { makeAnyWorld, type AnyWorld } from '../sim/world.ts';
 import { conditionHolds, type Condition } from './condition.ts';
-import { matchesPattern, type MessagePattern } from './pattern.ts';
+import { matchesPattern, type MessagePattern } from './message-pattern.ts';
 
 /** Default event limit for a whole scenario. `MAX_WAIT_EVENTS` is the limit for a single wait. */
 const MAX_EVENTS = 1_000_000;

@@ -3,14 +3,14 @@
 import * as v from 'valibot';
 import { ok, errorResult, type Result } from '../../base/result.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
-import { sanitizeForTerminal } from '../trace/legible.ts';
+import { sanitizeForTerminal } from '../trace/sanitize-terminal.ts';
 import { validateWithSchema, configSchema, titleSchema } from '../trace/schema.ts';
 import { findDuplicateKey } from './duplicate-key.ts';
 import { isJson } from './engine-line.ts';
 import { parseScenario, type ScenarioBlock, type Scenario } from './parse-scenario.ts';
 import { printCluster } from './print-directive.ts';
 import { blockToJsonSteps, jsonStepToLine } from './scenario-steps.ts';
-import { tryParse } from './words.ts';
+import { tryParse } from './token-reader.ts';
 
 export const SCENARIO_FORMAT = 'synod-scenario';
 export const SCENARIO_VERSION = 1;

@@ -3,14 +3,14 @@
 import * as v from 'valibot';
 import type { WorldInput } from '../sim/inputs.ts';
 import { validateWithSchema, inputSchema, microsSchema, nodeSchema } from '../trace/schema.ts';
-import { consumeCondition } from './condition-words.ts';
+import { consumeCondition } from './condition-syntax.ts';
 import { MAX_INPUT_REPEATS, type Directive } from './directive.ts';
 import type { ScenarioBlock } from './parse-scenario.ts';
-import { printPattern, parseMessagePattern } from './pattern.ts';
+import { printPattern, parseMessagePattern } from './message-pattern.ts';
 import { printDirective } from './print-directive.ts';
 import { SHOW_TOPICS } from './show.ts';
-import { printAcceptorState, parseAcceptorState } from './table.ts';
-import { ParseError, throwUnexpected, TokenReader } from './words.ts';
+import { printAcceptorState, parseAcceptorState } from './acceptor-state.ts';
+import { ParseError, throwUnexpected, TokenReader } from './token-reader.ts';
 
 const lineSchema = v.pipe(v.string(), v.maxLength(1_000), v.regex(/^[^\r\n\u2028\u2029]*$/, 'found a line’s end; expected one line'));
 const count = (max: number) => v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(max));

@@ -6,7 +6,7 @@ import { openScenario } from './open-scenario.ts';
 import { CONFIG_OPTION_NAMES } from './options.ts';
 import { parseScenario } from './parse-scenario.ts';
 import { runScenario } from './run-scenario.ts';
-import { printMicros, readMicros } from './words.ts';
+import { printMicros, readMicros } from './token-reader.ts';
 
 const parseErrorOf = (text: string): string => {
   const s = parseScenario(text);

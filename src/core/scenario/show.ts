@@ -12,9 +12,9 @@ import { protocolReaderOf, type ProtocolReader } from '../sim/reader.ts';
 import type { AnySimNode } from '../sim/sim-node.ts';
 import { termTranslatorFor } from '../sim/terms.ts';
 import type { AnyWorld } from '../sim/world.ts';
-import { findChosenByQuorum } from './facts.ts';
-import { formatDiskRecord } from '../../protocols/paxos/presentation/terse-records.ts';
-import { printTimeInMillis } from './terse.ts';
+import { findChosenByQuorum } from './ground-truth.ts';
+import { formatDiskRecord } from '../../protocols/paxos/presentation/format-disk-record.ts';
+import { printTimeInMillis } from './format-event-line.ts';
 
 export const SHOW_TOPICS = ['nodes', 'log', 'disks', 'flights', 'clients', 'state', 'clocks', 'events', 'checks'] as const;
 export type ShowTopic = (typeof SHOW_TOPICS)[number];

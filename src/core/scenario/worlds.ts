@@ -1,11 +1,11 @@
 // The built-in scenarios. Their `title`, `group`, `about` and `try` lines are extracted here without the engine, so that listing them is
 // cheap.
 import { ok, errorResult, type Result } from '../../base/result.ts';
-import { UNSAFE_SCENARIOS } from './worlds/broken-on-purpose.ts';
+import { UNSAFE_SCENARIOS } from './worlds/unsafe.ts';
 import { CHECKPOINT_SCENARIOS } from './worlds/checkpoints-and-recovery.ts';
 import { CLIENT_SCENARIOS } from './worlds/clients.ts';
 import { DISK_SCENARIOS } from './worlds/disks.ts';
-import { FAILURE_CASE_SCENARIOS } from './worlds/failure-stories.ts';
+import { FAILURE_CASE_SCENARIOS } from './worlds/failure-cases.ts';
 import { LEADER_SCENARIOS } from './worlds/leaders.ts';
 import { MEMBERSHIP_SCENARIOS } from './worlds/membership.ts';
 import { NETWORK_SCENARIOS } from './worlds/messages.ts';

@@ -1,14 +1,14 @@
 // Writes a violating run as a readable scenario that reproduces the violation: the non-default cluster options, then the inputs. Fails if
 // the scenario language cannot express the run.
 import { errorResult, type Result } from '../../base/result.ts';
-import { makeInvariantChecks } from '../checks/any-checks.ts';
+import { makeInvariantChecks } from '../checks/invariant-checks.ts';
 import type { Violation } from '../sim/events.ts';
 import type { JournalEntry, RunHeader } from '../sim/inputs.ts';
 import { insertEngineLine } from './engine-line.ts';
 import { openScenario } from './open-scenario.ts';
 import { printRunHeader } from './print-directive.ts';
-import { ScenarioTranscriber } from './retelling.ts';
-import { tryParse } from './words.ts';
+import { ScenarioTranscriber } from './scenario-transcriber.ts';
+import { tryParse } from './token-reader.ts';
 
 export interface ViolatingRun {
   readonly header: RunHeader;

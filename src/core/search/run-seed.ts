@@ -3,21 +3,21 @@
 import { AssertionFailure } from '../../base/assert.ts';
 import { makeRandomStream, randomBelow } from '../../base/prng.ts';
 import { ms, USER_CLIENT_ID } from '../../base/units.ts';
-import { makeInvariantChecks, type InvariantChecks } from '../checks/any-checks.ts';
+import { makeInvariantChecks, type InvariantChecks } from '../checks/invariant-checks.ts';
 import type { WorldConfig, ProtocolName } from '../sim/config.ts';
 import type { EventRecord as RecordOf, Violation } from '../sim/events.ts';
 import type { WorldInput, JournalEntry, RunHeader } from '../sim/inputs.ts';
-import { ClientHistory } from '../checks/linearizability/operations.ts';
+import { ClientHistory } from '../checks/linearizability/client-history.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import { isConfiguredWitness } from '../sim/quorums.ts';
 import type { AnySwitch } from '../sim/switches.ts';
 import { makeAnyWorld, type AnyWorld } from '../sim/world.ts';
-import { FaultInjector, latestMembersOf } from './chaos.ts';
-import { randomSearchConfig } from './draw-config.ts';
-import { findHistoryViolation } from './judge-whole.ts';
-import { checkLivenessSeed } from './progress.ts';
+import { FaultInjector, latestMembersOf } from './fault-injector.ts';
+import { randomSearchConfig } from './random-config.ts';
+import { findHistoryViolation } from './history-violation.ts';
+import { checkLivenessSeed } from './liveness.ts';
 import { recoveryInputs } from './settings.ts';
-import { SEARCH_TARGETS, type CoverageCounter } from './subjects.ts';
+import { SEARCH_TARGETS, type CoverageCounter } from './search-targets.ts';
 import { usesPaxosVariants, VariantInjector } from '../../protocols/paxos/search/variants.ts';
 
 export interface SearchOptions {

@@ -1,15 +1,15 @@
 // Minimizes a failing run by removing inputs and simplifying settings while the same invariant still fails. Removal shifts later events, so
 // inputs are replayed at their event numbers on a best-effort basis. The result has its own journal, which replays exactly.
 import { AssertionFailure } from '../../base/assert.ts';
-import { makeInvariantChecks, type InvariantChecks } from '../checks/any-checks.ts';
+import { makeInvariantChecks, type InvariantChecks } from '../checks/invariant-checks.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import type { EventRecord, Violation } from '../sim/events.ts';
 import { CONFIG_FIELD_NAMES } from '../sim/fields.ts';
 import type { JournalEntry, RunHeader } from '../sim/inputs.ts';
-import { ClientHistory } from '../checks/linearizability/operations.ts';
+import { ClientHistory } from '../checks/linearizability/client-history.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import { makeAnyWorld, type AnyWorld } from '../sim/world.ts';
-import { findHistoryViolation } from './judge-whole.ts';
+import { findHistoryViolation } from './history-violation.ts';
 
 /** A run that ends in an invariant violation. Immutable. */
 export interface FailingRun {

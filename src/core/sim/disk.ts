@@ -1,6 +1,6 @@
 // A simulated disk. Writes enter the cache immediately. One sync runs at a time and makes all earlier writes durable. A crash keeps the
 // synced rows plus a random prefix of the rest, whose last row may be torn. The disk also holds the messages that wait for a sync.
-import { ChunkedArray } from '../../base/chunked.ts';
+import { ChunkedArray } from '../../base/chunked-array.ts';
 import { randomBelow, randomBetween, randomChance, type RandomStream } from '../../base/prng.ts';
 import type { EventNumber, Lsn, Micros, Slot } from '../../base/units.ts';
 import { sessionIndexOf } from '../../protocols/common/entry.ts';

@@ -8,8 +8,8 @@ import type { Vote } from '../../protocols/paxos/algorithm/log.ts';
 import type { WorldConfig, ProtocolName } from './config.ts';
 import type { AnyEventRecord, EventRecord } from './events.ts';
 import type { AnyProtocol } from './protocol.ts';
-import { PAXOS_READER } from '../../protocols/paxos/simulation/read-paxos.ts';
-import { RAFT_READER } from '../../protocols/raft/simulation/read-raft.ts';
+import { PAXOS_READER } from '../../protocols/paxos/simulation/paxos-reader.ts';
+import { RAFT_READER } from '../../protocols/raft/simulation/raft-reader.ts';
 
 export type Membership = 'member' | 'learner' | 'removed';
 

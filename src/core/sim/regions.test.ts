@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { ms, formatAddress, USER_CLIENT_ID } from '../../base/units.ts';
 import { parseWorldConfig, DEFAULT_CONFIG, type WorldConfig } from './config.ts';
 import { settingsForRegions, suggestLongerTimeouts } from './deployments.ts';
-import { predictSteadyLoad } from '../metrics/model.ts';
+import { predictSteadyLoad } from '../metrics/performance-model.ts';
 import { linkDelay, maxLinkDelay, regionLabel, regionOf } from './regions.ts';
 import { makeWorld } from './world.ts';
 

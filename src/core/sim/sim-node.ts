@@ -3,7 +3,7 @@ import { makeRandomClock, type NodeClock } from './clock.ts';
 import { initialMembers, type WorldConfig } from './config.ts';
 import { cloneDisk, removeTornTail, describeDiskDamage, makeDisk, diskRecords, recoveryMicros, type SimDisk } from './disk.ts';
 import type { DiskRow, RunHeader } from './inputs.ts';
-import type { ScheduledEvent } from './agenda.ts';
+import type { ScheduledEvent } from './event-queue.ts';
 import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 import { driveNode } from './node-host.ts';
 import type { AnyProtocol, Protocol, NodeSettings } from './protocol.ts';

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { ms, type NodeId } from '../../base/units.ts';
 import type { MessageType } from '../../protocols/paxos/algorithm/messages.ts';
-import { PaxosChecks } from '../../protocols/paxos/checks/checks.ts';
+import { PaxosChecks } from '../../protocols/paxos/checks/paxos-checks.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from './config.ts';
 import type { EventRecord } from './events.ts';
 import type { WorldInput } from './inputs.ts';

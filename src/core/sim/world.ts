@@ -7,7 +7,7 @@ import { cloneDigest, digestValue, makeDigest, type Digest } from '../../base/di
 import { randomBetween, cloneStream, makeRandomStream, type RandomStream } from '../../base/prng.ts';
 import { isClient, USER_CLIENT_ID, type Address, type ClientId, type EventNumber, type Micros, type NodeId } from '../../base/units.ts';
 import { makeSessionId } from '../../protocols/common/entry.ts';
-import { EventQueue, EVENT_RANK, type ScheduledEvent } from './agenda.ts';
+import { EventQueue, EVENT_RANK, type ScheduledEvent } from './event-queue.ts';
 import {
   cloneSession,
   makeSession,
@@ -24,9 +24,9 @@ import { initialMembers, type WorldConfig, type ProtocolName } from './config.ts
 import { maxSessionsPerClient } from './disk.ts';
 import { EventRecorder } from './event-recorder.ts';
 import type { EventRecord, Flight, EventTrigger, WorldNote } from './events.ts';
-import { applyWorldInput } from './faults.ts';
+import { applyWorldInput } from './apply-input.ts';
 import type { WorldInput, RunHeader } from './inputs.ts';
-import { mixEventIntoDigest } from './mixing.ts';
+import { mixEventIntoDigest } from './event-digest.ts';
 import { MULTI_PAXOS, type MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 import { Network } from './network.ts';
 import { onMessageArrived, onGroupCommitDue, onSyncComplete, onNodeTimer, onNodeWake } from './node-host.ts';

@@ -2,7 +2,7 @@
 // storage. Every number, string and list is bounded. Invalid data is rejected, never repaired.
 import * as v from 'valibot';
 import { errorResult, ok, type Result } from '../../base/result.ts';
-import { ANNOTATION_LIMITS } from '../history/about.ts';
+import { ANNOTATION_LIMITS } from '../history/run-annotations.ts';
 import type { RunBranch } from '../history/run.ts';
 import type { Checkpoint } from '../../protocols/paxos/algorithm/checkpoint.ts';
 import type { Entry, Operation } from '../../protocols/common/entry.ts';

@@ -1,5 +1,5 @@
 // Test fixtures: scripted runs that together cover every kind of event.
-import { titleOnlyAnnotations } from '../history/about.ts';
+import { titleOnlyAnnotations } from '../history/run-annotations.ts';
 import type { Run, RunBranch } from '../history/run.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import type { EventRecord, Flight } from '../sim/events.ts';

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { titleOnlyAnnotations } from '../history/about.ts';
+import { titleOnlyAnnotations } from '../history/run-annotations.ts';
 import type { Run } from '../history/run.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import type { DiskRow, WorldInput, JournalEntry } from '../sim/inputs.ts';

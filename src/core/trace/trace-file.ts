@@ -3,7 +3,7 @@
 // the line number and the found and expected values.
 import { formatDigest } from '../../base/digest.ts';
 import type { Result } from '../../base/result.ts';
-import { pickBookmarkFields } from '../history/about.ts';
+import { pickBookmarkFields } from '../history/run-annotations.ts';
 import type { Run } from '../history/run.ts';
 import { parseJsonLines } from './read-lines.ts';
 import { TraceReader } from './trace-reader.ts';

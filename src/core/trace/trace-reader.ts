@@ -2,7 +2,7 @@
 // follow their parents, inputs and digests are ordered and within their branch, and the end line is last with a correct count.
 import { ok, errorResult, type Result } from '../../base/result.ts';
 import { formatInteger } from '../../base/units.ts';
-import { ANNOTATION_LIMITS, type Bookmark } from '../history/about.ts';
+import { ANNOTATION_LIMITS, type Bookmark } from '../history/run-annotations.ts';
 import { MAX_BRANCHES } from '../history/branches.ts';
 import type { Run, RunBranch } from '../history/run.ts';
 import { findRaftLogGap, RAFT_RECORD_TYPES, type RaftRecord } from '../../protocols/raft/algorithm/records.ts';

@@ -1,8 +1,8 @@
 // A frame is a small, plain-data view of a world after one event. `projectFrame` builds it in the worker; renderers and panels read it.
 // A frame is valid from `at` until `nextAt`. Rendering in that interval is a function of the frame and the virtual time.
 import type { Address, ClientId, EventNumber, Micros, NodeId, SessionId, Slot } from '../../base/units.ts';
-import type { RecentMetrics } from '../metrics/figures.ts';
-import type { ProtocolStats } from '../metrics/take-over.ts';
+import type { RecentMetrics } from '../metrics/recent-metrics.ts';
+import type { ProtocolStats } from '../metrics/protocol-stats.ts';
 import type { ReadMode } from '../../protocols/paxos/algorithm/messages.ts';
 import type { WorldConfig, ProtocolName } from '../sim/config.ts';
 import type { Violation } from '../sim/events.ts';

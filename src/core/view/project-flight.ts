@@ -1,5 +1,5 @@
 // Projects an in-flight message into a frame: shape, direction, color, label and formatted fields.
-import { formatDuration } from '../../base/words.ts';
+import { formatDuration } from '../../base/format.ts';
 import { isClient, formatAddress } from '../../base/units.ts';
 import { NO_BALLOT, sameBallot } from '../../protocols/paxos/algorithm/ballot.ts';
 import { formatCommandId } from '../../protocols/common/entry.ts';
@@ -11,7 +11,7 @@ import type { OutgoingMessage, AnyProtocol } from '../sim/protocol.ts';
 import { protocolReaderOf } from '../sim/reader.ts';
 import { isPaxosWorld, type AnyWorld, type World } from '../sim/world.ts';
 import type { FlightFrame, FlightShape, HeldMessageFrame } from './frame.ts';
-import { toBallotFrame, entryCommandName } from './words.ts';
+import { toBallotFrame, entryCommandName } from './labels.ts';
 
 /** Maximum number of messages listed in a frame. The rest are only counted. */
 export const MAX_FLIGHTS = 240;

@@ -2,7 +2,7 @@
 // visible content. Never mutates the world.
 import { isClient, USER_CLIENT_ID, type Address, type NodeId } from '../../base/units.ts';
 import { formatOperation, formatSession } from '../../protocols/common/entry.ts';
-import { ALL_CHECK_TITLES } from '../checks/wording.ts';
+import { ALL_CHECK_TITLES } from '../checks/findings.ts';
 import type { SimSession } from '../sim/clients.ts';
 import type { Violation } from '../sim/events.ts';
 import { estimateCrashCost } from '../metrics/crash-cost.ts';
@@ -12,8 +12,8 @@ import { projectFlights } from './project-flight.ts';
 import { projectLog, type LogViewport } from './project-log.ts';
 import { projectLeader, projectNode } from './project-node.ts';
 import { protocolViewOf } from './protocol-view.ts';
-import { describeCommandOutcome } from './results.ts';
-import type { ChosenValueLookup } from './truth.ts';
+import { describeCommandOutcome } from './describe-result.ts';
+import type { ChosenValueLookup } from './ground-truth.ts';
 
 export { describePaxosSlot } from './slot-detail.ts';
 export type { LogViewport } from './project-log.ts';

@@ -1,7 +1,7 @@
 // Projects one node and its disk into a frame. A crashed node shows only its disk state.
-import { formatDuration } from '../../base/words.ts';
+import { formatDuration } from '../../base/format.ts';
 import { NO_BALLOT } from '../../protocols/paxos/algorithm/ballot.ts';
-import { findCurrentLeader } from '../scenario/facts.ts';
+import { findCurrentLeader } from '../scenario/ground-truth.ts';
 import { localTime } from '../sim/clock.ts';
 import { protocolReaderOf } from '../sim/reader.ts';
 import { hasRegions, regionLabel, regionOf } from '../sim/regions.ts';
@@ -10,7 +10,7 @@ import type { AnyWorld } from '../sim/world.ts';
 import type { BallotFrame, DiskFrame, NodeFrame } from './frame.ts';
 import { projectHeldMessage } from './project-flight.ts';
 import { protocolViewOf } from './protocol-view.ts';
-import { toBallotFrame } from './words.ts';
+import { toBallotFrame } from './labels.ts';
 
 /** Maximum number of messages awaiting a sync that are listed individually. */
 const MAX_HELD = 12;

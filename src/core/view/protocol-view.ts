@@ -8,7 +8,7 @@ import type { AnyWorld, World } from '../sim/world.ts';
 import type { CellFrame, LogFrame, NodeFrame, SlotDetail } from './frame.ts';
 import { PAXOS_VIEW } from '../../protocols/paxos/presentation/paxos-view.ts';
 import { RAFT_VIEW } from '../../protocols/raft/presentation/raft-view.ts';
-import type { ChosenValueLookup } from './truth.ts';
+import type { ChosenValueLookup } from './ground-truth.ts';
 
 /** The `NodeFrame` fields that a protocol supplies. */
 export type ProtocolCardFields = Omit<NodeFrame, 'id' | 'status' | 'disk' | 'queued' | 'cutTo'>;

@@ -1,5 +1,5 @@
 // Describes one Multi-Paxos slot: the votes in each ballot, the chosen value, the reason for it, and which nodes know it.
-import { formatNodeList, plural } from '../../base/words.ts';
+import { formatNodeList, plural } from '../../base/format.ts';
 import type { NodeId, Slot } from '../../base/units.ts';
 import { compareBallots, formatBallot, type Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
 import { formatEntry, sameEntry, type Entry } from '../../protocols/common/entry.ts';
@@ -9,8 +9,8 @@ import type { SlotDetail } from './frame.ts';
 import { collectConfigurations, membersAtSlot } from './members.ts';
 import { clusterLastSlot } from '../../protocols/paxos/presentation/paxos-extent.ts';
 import { readStoredVotes, type StoredVotes } from './stored-votes.ts';
-import { findGroundTruth, type SlotGroundTruth } from './truth.ts';
-import { entryCommandName } from './words.ts';
+import { findGroundTruth, type SlotGroundTruth } from './ground-truth.ts';
+import { entryCommandName } from './labels.ts';
 
 export function describePaxosSlot(world: World, slot: Slot): SlotDetail {
   const votes = world.nodes.map((n) => readStoredVotes(n, slot, slot));

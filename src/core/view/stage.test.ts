@@ -4,15 +4,15 @@ import { parseScenario } from '../scenario/parse-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../scenario/worlds.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import { makeWorld, type World } from '../sim/world.ts';
-import { routingAreaOf } from './flights.ts';
+import { routingAreaOf } from './flight-layout.ts';
 import type { FlightFrame, FlightShape } from './frame.ts';
-import { pointOnPath, toSvgPathData, type RoutingArea } from './ground.ts';
-import { clearanceBetween, layoutStage, type CenteredBox, type StageLayout } from './layout.ts';
-import { flightProgress, snapFlightProgress, flightOpacity } from './motion.ts';
+import { pointOnPath, toSvgPathData, type RoutingArea } from './path-geometry.ts';
+import { clearanceBetween, layoutStage, type CenteredBox, type StageLayout } from './stage-layout.ts';
+import { flightProgress, snapFlightProgress, flightOpacity } from './flight-motion.ts';
 import { ballotCssColor, flightShapePath, FLIGHT_SHAPES } from './palette.ts';
 import { projectFrame } from './project-frame.ts';
-import { describeClientFrame, describeLeadership, describeStage } from './stage-text.ts';
-import { routeFlightPath } from './ways.ts';
+import { describeClientFrame, describeLeadership, describeStage } from './describe-stage.ts';
+import { routeFlightPath } from './flight-paths.ts';
 
 const ids = (n: number): number[] => Array.from({ length: n }, (_, i) => i + 1);
 const SIZES = [

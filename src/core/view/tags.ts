@@ -1,9 +1,9 @@
 // Status tags on the top edge of a node card, most severe first. Computes only text and widths; `NodeTags` draws them and the card painter
 // animates countdowns and progress.
-import { formatDuration, plural } from '../../base/words.ts';
+import { formatDuration, plural } from '../../base/format.ts';
 import { termTranslatorFor } from '../sim/terms.ts';
 import type { LeaseFrame, NodeFrame } from './frame.ts';
-import type { CardDetail } from './layout.ts';
+import type { CardDetail } from './stage-layout.ts';
 
 export interface NodeTag {
   readonly key: 'full' | 'battery' | 'member' | 'change' | 'queue' | 'checkpoint' | 'install' | 'wait' | 'lease' | 'region';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { makeWorld } from '../../api/index.ts';
 import { LESSONS } from '../../features/lessons/model/index.ts';
-import { lastStopOfEachRun, scenarioForStop } from '../../features/lessons/model/script.ts';
+import { lastStopOfEachRun, scenarioForStop } from '../../features/lessons/model/stop-scenario.ts';
 import { BUILT_IN_ASSIGNMENTS } from '../../features/homework/model/assignments.ts';
 import { parseChallenge } from '../../core/scenario/challenge.ts';
 import { insertEngineLine } from '../../core/scenario/engine-line.ts';

@@ -7,11 +7,11 @@ import { readScenario } from '../../core/scenario/scenario-json.ts';
 import { isUnsafeConfig } from '../../core/sim/config.ts';
 import type { Violation } from '../../core/sim/events.ts';
 import { checkLinearizability } from '../../core/checks/linearizability/check.ts';
-import { ClientHistory } from '../../core/checks/linearizability/operations.ts';
-import type { LinearRun } from '../../core/trace/exports/executed.ts';
+import { ClientHistory } from '../../core/checks/linearizability/client-history.ts';
+import type { LinearRun } from '../../core/trace/exports/replay-events.ts';
 import { withLegacyDefaults } from '../../core/trace/upgrade.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
-import { rewriteForLegacyEngine, unsupportedByEngine3 } from './earlier-text.ts';
+import { rewriteForLegacyEngine, unsupportedByEngine3 } from './legacy-scenario.ts';
 import type { RunCursor } from './engine.ts';
 import { FROZEN_VERSIONS, loadEngine } from './load.ts';
 

@@ -7,8 +7,8 @@ import type { EventNumber, Micros } from '../../base/units.ts';
 import type { AnyEventRecord, Violation } from '../../core/sim/events.ts';
 import type { AnyWorld } from '../../core/sim/world.ts';
 import type { RunLibrary } from '../storage/library.ts';
-import type { DescribedEvent } from '../../core/narration/described.ts';
-import type { LinearRun } from '../../core/trace/exports/executed.ts';
+import type { DescribedEvent } from '../../core/narration/described-event.ts';
+import type { LinearRun } from '../../core/trace/exports/replay-events.ts';
 import type { Frame } from '../../core/view/frame.ts';
 
 export interface SimulatorEngine {

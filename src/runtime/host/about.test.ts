@@ -1,6 +1,6 @@
 // Tests run metadata (title, author, notes and bookmarks): persistence, branching, trace files and limits.
 import { describe, expect, it } from 'vitest';
-import type { Bookmark } from '../../core/history/about.ts';
+import type { Bookmark } from '../../core/history/run-annotations.ts';
 import { testConfig, TestDevice, TestPage, PAINT_WAIT_MS } from './testing.ts';
 
 const ABOUT = { title: 'Why n1 waits', author: 'Ada Lovelace', notes: 'For the second hour.\n\tAsk before you step.' };

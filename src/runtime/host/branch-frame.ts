@@ -1,8 +1,8 @@
 // Summarizes a branch for the page: its fork point, its tip and the input that made it diverge.
 import type { Branch } from '../../core/history/branch.ts';
-import { inputAtFork } from '../../core/history/parting.ts';
+import { inputAtFork } from '../../core/history/divergence.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
-import { describeInput } from '../../core/narration/say-input.ts';
+import { describeInput } from '../../core/narration/describe-input.ts';
 import type { BranchFrame } from './protocol.ts';
 
 export const toBranchFrame = (t: Timeline, b: Branch): BranchFrame => ({

@@ -1,6 +1,6 @@
 // Helpers shared by the request handlers.
 import type { HandlerContext } from './host.ts';
-import { RejectedError } from './refused.ts';
+import { RejectedError } from './rejected-error.ts';
 import type { LiveRun } from './live-run.ts';
 
 /** Returns the open run, or throws if there is none. */

@@ -1,22 +1,29 @@
 // Maps each request type to its handler.
-import { handleSetMetadata, handlePutBookmark, handleRemoveBookmark } from './on-about.ts';
-import { handleInput, handleSwitchBranch, handleUndo } from './on-acts.ts';
-import { handleExportAssignment, handleCheckGoals } from './on-assignment.ts';
+import { handleSetMetadata, handlePutBookmark, handleRemoveBookmark } from './metadata-handlers.ts';
+import { handleInput, handleSwitchBranch, handleUndo } from './action-handlers.ts';
+import { handleExportAssignment, handleCheckGoals } from './assignment-handlers.ts';
 import {
   handleCompareBranches,
   handleRemoveBranch,
   handleRenameBranch,
   handleRestoreBranches,
   handleStopComparing,
-} from './on-branches.ts';
-import { handleAddBranch } from './on-explore.ts';
-import { handleCheckHistory } from './on-history.ts';
-import { handleDigest, handleListEvents, handleFindEvents, handleSlotDetail, handleStoredRows, handleSetLogView } from './on-looks.ts';
-import { handleRecoveryDetail } from './on-recovery.ts';
-import { handleCreateLink, handleOpenConfig, handleOpenScenario, handleOpenTrace, handleSave, handleStopOpening } from './on-open.ts';
-import { handleMigrateRun, handleOpenRun, handleRemoveRun, handleRenameRun, handleListRuns, handleSaveRun } from './on-runs.ts';
-import { handleStart } from './on-start.ts';
-import { handlePastFlight, handleSpaceTime } from './on-space-time.ts';
+} from './branch-handlers.ts';
+import { handleAddBranch } from './add-branch-handler.ts';
+import { handleCheckHistory } from './history-handler.ts';
+import {
+  handleDigest,
+  handleListEvents,
+  handleFindEvents,
+  handleSlotDetail,
+  handleStoredRows,
+  handleSetLogView,
+} from './query-handlers.ts';
+import { handleRecoveryDetail } from './recovery-handler.ts';
+import { handleCreateLink, handleOpenConfig, handleOpenScenario, handleOpenTrace, handleSave, handleStopOpening } from './open-handlers.ts';
+import { handleMigrateRun, handleOpenRun, handleRemoveRun, handleRenameRun, handleListRuns, handleSaveRun } from './stored-run-handlers.ts';
+import { handleStart } from './start-handler.ts';
+import { handlePastFlight, handleSpaceTime } from './space-time-handlers.ts';
 import {
   handleCheckCondition,
   handlePause,
@@ -26,10 +33,10 @@ import {
   handleSeekTime,
   handleSetSpeed,
   handleStep,
-} from './on-time.ts';
-import { handleTrend } from './on-trend.ts';
+} from './playback-handlers.ts';
+import { handleTrend } from './trend-handler.ts';
 import type { RequestHandlerMap } from './host.ts';
-import { RejectedError } from './refused.ts';
+import { RejectedError } from './rejected-error.ts';
 
 export const requestHandlers: RequestHandlerMap = {
   start: handleStart,

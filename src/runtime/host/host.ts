@@ -6,13 +6,13 @@ import { checkRequest } from './check-request.ts';
 import { requestHandlers } from './handlers.ts';
 import { SerialQueue } from './serial-queue.ts';
 import type { LiveRun } from './live-run.ts';
-import type { GoalProgressCache } from './on-assignment.ts';
-import type { TrendProgressCache } from './on-trend.ts';
+import type { GoalProgressCache } from './assignment-handlers.ts';
+import type { TrendProgressCache } from './trend-handler.ts';
 import { Playhead } from './playhead.ts';
 import type { EngineWorkerMessage, EngineReplies, EngineRequest } from './protocol.ts';
-import { PlaybackLoop } from './pump.ts';
-import { RejectedError } from './refused.ts';
-import { UpdateSender } from './sender.ts';
+import { PlaybackLoop } from './playback-loop.ts';
+import { RejectedError } from './rejected-error.ts';
+import { UpdateSender } from './update-sender.ts';
 
 export interface HostDeps {
   /** Opens the library of stored runs. `home` is the path of the page's folder. */

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { drainGenerator } from '../../core/history/searching.ts';
 import { BUILT_IN_SCENARIOS } from '../../core/scenario/worlds.ts';
-import { base64urlLength, deflateText } from '../../core/trace/packed.ts';
+import { base64urlLength, deflateText } from '../../core/trace/compression.ts';
 import { readTrace } from '../../core/trace/trace-file.ts';
 import { TestPage } from './testing.ts';
 

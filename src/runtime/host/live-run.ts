@@ -8,11 +8,11 @@ import type { Timeline } from '../../core/history/timeline.ts';
 import { type JournaledAction, type TimelineObserver, type TimelineOptions } from '../../core/history/timeline.ts';
 import type { AnyEventRecord } from '../../core/sim/events.ts';
 import type { WorldInput } from '../../core/sim/inputs.ts';
-import type { KeyframeStore } from '../storage/past.ts';
-import { describeInput } from '../../core/narration/say-input.ts';
+import type { KeyframeStore } from '../storage/keyframe-store.ts';
+import { describeInput } from '../../core/narration/describe-input.ts';
 import type { RunRecorder } from './recorder.ts';
-import { RejectedError } from './refused.ts';
-import { TimeTrackBuilder, type BranchTimeTrack } from './track.ts';
+import { RejectedError } from './rejected-error.ts';
+import { TimeTrackBuilder, type BranchTimeTrack } from './time-track.ts';
 
 export const READ_ONLY_MESSAGE = 'The run is open in another tab. Here it can be looked at, and nothing can be changed.';
 

@@ -4,7 +4,7 @@ import type { Moment } from '../../core/history/moment.ts';
 import { sameEntry } from '../../protocols/common/entry.ts';
 import type { AnySimNode } from '../../core/sim/sim-node.ts';
 import type { AnyWorld } from '../../core/sim/world.ts';
-import { formatEntryPhrase } from '../../core/narration/wording.ts';
+import { formatEntryPhrase } from '../../core/narration/narration-helpers.ts';
 import { projectLeader, projectNode } from '../../core/view/project-node.ts';
 import type { BranchComparison, RunOutcomeSummary, NodeOutcomeSummary } from './protocol.ts';
 

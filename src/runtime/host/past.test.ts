@@ -3,8 +3,8 @@ import { describe, expect, it, vi } from 'vitest';
 import { PERSIST_INTERVAL_EVENTS } from '../../core/history/keyframes.ts';
 import { Moment } from '../../core/history/moment.ts';
 import { Timeline } from '../../core/history/timeline.ts';
-import { makeMemoryKeyframeTable } from '../storage/moments.ts';
-import { KeyframeStore } from '../storage/past.ts';
+import { makeMemoryKeyframeTable } from '../storage/keyframe-table.ts';
+import { KeyframeStore } from '../storage/keyframe-store.ts';
 import { testConfig, TestPage, PAINT_WAIT_MS } from './testing.ts';
 
 const EVENTS = 2 * PERSIST_INTERVAL_EVENTS + 5_000;

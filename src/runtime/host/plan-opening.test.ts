@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { detectTraceEngine } from '../engines/engine-of.ts';
+import { detectTraceEngine } from '../engines/trace-engine.ts';
 import { NEEDS_ENGINE_3 } from '../engines/testing.ts';
 import { parseAssignment } from '../../core/scenario/assignment.ts';
 import { readTrace } from '../../core/trace/trace-file.ts';

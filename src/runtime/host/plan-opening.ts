@@ -1,18 +1,18 @@
 // Finds the engine for a trace, scenario or challenge that the page opens, and translates the request for that engine's host.
 import { chooseEngine } from '../engines/choose-engine.ts';
-import { detectTraceEngine } from '../engines/engine-of.ts';
+import { detectTraceEngine } from '../engines/trace-engine.ts';
 import { resolveEngineVersion } from '../engines/load.ts';
-import { ANNOTATION_LIMITS, type Bookmark } from '../../core/history/about.ts';
+import { ANNOTATION_LIMITS, type Bookmark } from '../../core/history/run-annotations.ts';
 import { printAssignment } from '../../core/scenario/assignment.ts';
 import { isChallenge, parseChallenge } from '../../core/scenario/challenge.ts';
 import { appendEngineLine, declaredEngineVersion } from '../../core/scenario/engine-line.ts';
-import { isScenarioFile } from '../../core/scenario/looks-like.ts';
+import { isScenarioFile } from '../../core/scenario/detect-format.ts';
 import { BUILT_IN_SCENARIOS } from '../../core/scenario/worlds.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import { unwrapOrReject } from './handler-context.ts';
 import type { Notice, EngineReplies, EngineRequest } from './protocol.ts';
-import { RejectedError } from './refused.ts';
-import { openRunSource } from '../traces/opened.ts';
+import { RejectedError } from './rejected-error.ts';
+import { openRunSource } from '../traces/open-source.ts';
 
 export type OpenRequest = Extract<EngineRequest, { type: 'open-scenario' | 'open-trace' }>;
 

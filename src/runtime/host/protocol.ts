@@ -1,12 +1,12 @@
 // Messages between the page and the engine worker. Every request gets exactly one reply with its ID, carrying a value or an error. The page
 // imports only the types in this file from the worker.
 import type { EventNumber, Micros, NodeId, Slot } from '../../base/units.ts';
-import type { Bookmark } from '../../core/history/about.ts';
+import type { Bookmark } from '../../core/history/run-annotations.ts';
 import type { TrendSeries } from '../../core/metrics/trend.ts';
-import type { GoalProgress } from '../../core/scenario/goal-watch.ts';
+import type { GoalProgress } from '../../core/scenario/goal-tracker.ts';
 import type { WorldInput, JournalEntry } from '../../core/sim/inputs.ts';
-import type { DescribedEvent, EventTopic, TimelineMarker } from '../../core/narration/described.ts';
-import type { RecoveryStep } from '../../protocols/paxos/presentation/say-recovery.ts';
+import type { DescribedEvent, EventTopic, TimelineMarker } from '../../core/narration/described-event.ts';
+import type { RecoveryStep } from '../../protocols/paxos/presentation/describe-recovery.ts';
 import type { FlightFrame, Frame, NodeStatus, SlotDetail } from '../../core/view/frame.ts';
 import type { SpaceTimeData } from '../../core/view/space-time/model.ts';
 import type { OpeningProgress, RunReplies, RunRequest } from './protocol-runs.ts';

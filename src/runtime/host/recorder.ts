@@ -3,16 +3,16 @@
 // forward() -> build frame -> commit -> IndexedDB `oncomplete` -> send frame
 // State lost in a browser crash was therefore never seen, and is reproduced from the inputs. If the store fails, the full run continues in
 // memory.
-import { pickAnnotations } from '../../core/history/about.ts';
+import { pickAnnotations } from '../../core/history/run-annotations.ts';
 import { toRunBranch } from '../../core/history/branch.ts';
 import type { Moment } from '../../core/history/moment.ts';
 import type { PrunedBranches } from '../../core/history/run.ts';
 import type { JournaledAction, Timeline } from '../../core/history/timeline.ts';
 import type { AnyEventRecord } from '../../core/sim/events.ts';
-import type { StorageCommit, CommitPoint } from '../storage/durable.ts';
+import type { StorageCommit, CommitPoint } from '../storage/run-database.ts';
 import { toStorageFailure } from '../storage/failure.ts';
 import type { NewStoredRun, RunStore } from '../storage/store.ts';
-import { DiskMirror } from './mirror.ts';
+import { DiskMirror } from './disk-mirror.ts';
 import type { Notice, StorageState } from './protocol.ts';
 
 const NO_CUT: CommitPoint = { branch: -1, event: -1, at: 0 };

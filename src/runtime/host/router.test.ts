@@ -4,7 +4,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { FROZEN_VERSIONS } from '../engines/load.ts';
 import { PERSIST_INTERVAL_EVENTS } from '../../core/history/keyframes.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
-import { importWithFutureEngine } from './later-testing.ts';
+import { importWithFutureEngine } from './future-engine-testing.ts';
 import type { TestPage } from './testing.ts';
 import { TestDevice, TEST_SCENARIO } from './testing.ts';
 

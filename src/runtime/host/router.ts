@@ -1,20 +1,20 @@
 // Implements the host interface and routes each run to a host of the engine it needs. One host at a time owns the run and the store. To
 // open a run of another engine, a second host starts alongside the first and takes over once the run has opened.
 import type { SimulatorEngine, EngineHost, ChunkedTask } from '../engines/engine.ts';
-import { conditionForEngine3 } from '../engines/earlier-text.ts';
-import { detectTraceEngine } from '../engines/engine-of.ts';
+import { conditionForEngine3 } from '../engines/legacy-scenario.ts';
+import { detectTraceEngine } from '../engines/trace-engine.ts';
 import { resolveEngineVersion, loadEngine } from '../engines/load.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import { checkRequest } from './check-request.ts';
-import { upgradeLegacyMessage } from './earlier-names.ts';
+import { upgradeLegacyMessage } from './legacy-messages.ts';
 import { unwrapOrReject } from './handler-context.ts';
 import { requestHandlers } from './handlers.ts';
-import { withDeferredReplies } from './replies-last.ts';
+import { withDeferredReplies } from './deferred-replies.ts';
 import { makeHost, type HostDeps } from './host.ts';
 import { chooseEngineForPage, planOpening, type OpeningPlan } from './plan-opening.ts';
 import type { EngineWorkerMessage, EngineReplies, EngineRequest } from './protocol.ts';
-import { HostLibrary } from './shelf.ts';
-import { migrateTrace, type MigrationResult } from '../traces/move.ts';
+import { HostLibrary } from './host-library.ts';
+import { migrateTrace, type MigrationResult } from '../traces/migrate.ts';
 
 type Start = Extract<EngineRequest, { type: 'start' }>;
 type Reply = Extract<EngineWorkerMessage, { type: 'reply' }>;

@@ -6,8 +6,8 @@ import { loadEngine } from '../engines/load.ts';
 import { NEEDS_ENGINE_3 } from '../engines/testing.ts';
 import { insertEngineLine } from '../../core/scenario/engine-line.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
-import { importWithFutureEngine } from './later-testing.ts';
-import { currentEngineTraces } from '../traces/today.ts';
+import { importWithFutureEngine } from './future-engine-testing.ts';
+import { currentEngineTraces } from '../traces/current-traces.ts';
 
 it('the fallback tries the newest legacy engine first', async () => {
   const engines: Record<number, Pick<SimulatorEngine, 'traces'>> = {

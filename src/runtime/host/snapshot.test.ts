@@ -1,6 +1,6 @@
 // Tests that a serialized state continues like the original, and detects format changes.
 import { describe, expect, it } from 'vitest';
-import { listObjectShapes } from '../../base/graph-text.ts';
+import { listObjectShapes } from '../../base/graph-serializer.ts';
 import { openScenario } from '../../core/scenario/open-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../../core/scenario/worlds.ts';
 import { deserializeMoment, SNAPSHOT_VERSION, serializeMoment } from '../../core/history/snapshot.ts';

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { makeRandomStream, randomBelow } from '../../base/prng.ts';
 import { seedRanges } from '../../base/tier-testing.ts';
-import type { RunDatabase } from '../storage/durable.ts';
+import type { RunDatabase } from '../storage/run-database.ts';
 import { makeStorageFailure } from '../storage/failure.ts';
 import { testConfig, TestDevice, TestPage, PAINT_WAIT_MS } from './testing.ts';
 

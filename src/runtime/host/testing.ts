@@ -1,13 +1,13 @@
 // Test harness for the host: a fake page with a manual clock, and stores that outlive it so that it can be killed and restarted at any
 // point.
 import { DEFAULT_CONFIG, type WorldConfig } from '../../core/sim/config.ts';
-import type { RunDatabase } from '../storage/durable.ts';
+import type { RunDatabase } from '../storage/run-database.ts';
 import { RunLibrary, makeMemoryRunList } from '../storage/library.ts';
 import { makeMemoryFiles } from '../storage/files.ts';
 import { makeMemoryMarker } from '../storage/marker.ts';
-import { makeMemoryDatabase, makeMemoryTables } from '../storage/memory.ts';
-import { makeMemoryKeyframeTable } from '../storage/moments.ts';
-import { openRunStore, type StoragePlatform } from '../storage/open.ts';
+import { makeMemoryDatabase, makeMemoryTables } from '../storage/memory-database.ts';
+import { makeMemoryKeyframeTable } from '../storage/keyframe-table.ts';
+import { openRunStore, type StoragePlatform } from '../storage/open-store.ts';
 import { readRunContent } from '../storage/run-content.ts';
 import { makeHost, type HostDeps } from './host.ts';
 import type { EngineWorkerMessage, EngineReplies, EngineRequest } from './protocol.ts';

@@ -1,17 +1,17 @@
 // Browser storage backends: named databases, files and markers. Runs are namespaced by the path that Synod is served from, so that two
 // deployments on one host do not overwrite each other.
 import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
-import type { RunDatabase, CommitCounts, StoredRun } from './durable.ts';
+import type { RunDatabase, CommitCounts, StoredRun } from './run-database.ts';
 import { toStorageFailure } from './failure.ts';
 import { openIndexedDb } from './indexeddb.ts';
 import { RunLibrary, makeMemoryRunList, type StoredRunEntry, type RunList } from './library.ts';
 import { openRunMarker } from './marker.ts';
-import { openKeyframeTable } from './moments.ts';
-import { openRunStore, type StoragePlatform } from './open.ts';
+import { openKeyframeTable } from './keyframe-table.ts';
+import { openRunStore, type StoragePlatform } from './open-store.ts';
 import { openOpfs, snapshotOpfs } from './opfs.ts';
-import { makeRandomToken, openTabCoordinator } from './owner.ts';
+import { makeRandomToken, openTabCoordinator } from './tab-ownership.ts';
 import { readRunContent, type RunContent } from './run-content.ts';
-import { BACKUP_JOURNAL_FILES, ALL_BACKUP_FILES, openBackupJournal } from './second-copy.ts';
+import { BACKUP_JOURNAL_FILES, ALL_BACKUP_FILES, openBackupJournal } from './backup-journal.ts';
 import type { OpenedStore, OpenStoreOptions } from './store.ts';
 
 /** Name of the legacy store, which held one run for the whole host. The first deployment to open it owns it. */

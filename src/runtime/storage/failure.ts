@@ -1,5 +1,5 @@
 // Maps browser storage errors to a reason and a user-facing message that says what to do.
-import { StorageFailure, type StorageFailureReason } from './durable.ts';
+import { StorageFailure, type StorageFailureReason } from './run-database.ts';
 
 const MESSAGES: Readonly<Record<StorageFailureReason, string>> = {
   quota: 'The browser’s storage for this site is full; free some space, then try again. What was stored before is safe.',

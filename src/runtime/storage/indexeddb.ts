@@ -2,10 +2,10 @@
 // Durability is 'relaxed'. In measurements, neither mode lost an acknowledged transaction to SIGKILL, and 'strict' cost a third of the
 // throughput (2,500-3,500 versus 4,300-4,700 commits per second). The backup journal is flushed, so it covers power failures.
 import { openDB, unwrap, type DBSchema, type IDBPDatabase } from 'idb';
-import type { RunDatabase, LoadedRun, StoredRow } from './durable.ts';
+import type { RunDatabase, LoadedRun, StoredRow } from './run-database.ts';
 import { makeStorageFailure, toStorageFailure } from './failure.ts';
-import { makeStoreIndex, planCommit, planReset, type StoreIndex, type TransactionPlan } from './ledger.ts';
-import { RunAssembler, isNodeIndex, type StoredJournalEntry, type StoredMetaRecord } from './stored.ts';
+import { makeStoreIndex, planCommit, planReset, type StoreIndex, type TransactionPlan } from './store-index.ts';
+import { RunAssembler, isNodeIndex, type StoredJournalEntry, type StoredMetaRecord } from './store-layout.ts';
 
 /** Record in the meta store that identifies the tab allowed to write. */
 interface OwnerRecord {

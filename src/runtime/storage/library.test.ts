@@ -3,7 +3,7 @@ import 'fake-indexeddb/auto';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { DEFAULT_CONFIG } from '../../core/sim/config.ts';
 import { openBrowserLibrary, openBrowserStore } from './browser.ts';
-import { replayWorld, StoreHarness, replayStoredRun } from './testing/lab.ts';
+import { replayWorld, StoreHarness, replayStoredRun } from './testing/store-harness.ts';
 import type { RunLibrary } from './library.ts';
 import { putRawRecord } from './testing/tampering.ts';
 

@@ -2,7 +2,7 @@
 // the browser stores separately from IndexedDB and files, and holds only the session ID and title.
 import * as v from 'valibot';
 import { parseJsonWithSchema, titleSchema } from '../../core/trace/schema.ts';
-import { storageSessionSchema } from './stored.ts';
+import { storageSessionSchema } from './store-layout.ts';
 
 export interface RunMarkerData {
   readonly session: string;

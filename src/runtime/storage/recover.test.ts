@@ -1,10 +1,10 @@
 // Table tests that map the state of IndexedDB, the backup journal and the marker to a recovery plan and its notices.
 import { describe, expect, it } from 'vitest';
-import { makeCommit, crashJournalEntry, sampleRun } from './testing/contract-parts.ts';
-import type { LoadedRun, StoredRun } from './durable.ts';
-import { applyBackupChange, toBackupContents } from './lines.ts';
+import { makeCommit, crashJournalEntry, sampleRun } from './testing/contract-fixtures.ts';
+import type { LoadedRun, StoredRun } from './run-database.ts';
+import { applyBackupChange, toBackupContents } from './backup-format.ts';
 import { planRecovery, restartFromDisks, evaluateReplay, type PrimaryState, type RecoveryPlan, type BackupState } from './recover.ts';
-import type { LoadedBackup } from './second-copy.ts';
+import type { LoadedBackup } from './backup-journal.ts';
 
 const S1 = '00000001-00000000000000aa';
 const S2 = '00000002-00000000000000bb';

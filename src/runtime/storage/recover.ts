@@ -1,15 +1,15 @@
 // Pure recovery logic for the data found at startup in IndexedDB, the backup journal and the marker. `planRecovery` chooses what to replay,
 // and `evaluateReplay` checks the result. An emptied disk is never treated as a new node (D8), and unrecoverable loss is always reported.
 import type { NodeId } from '../../base/units.ts';
-import { pickAnnotations, moveBookmarksToNotes } from '../../core/history/about.ts';
+import { pickAnnotations, moveBookmarksToNotes } from '../../core/history/run-annotations.ts';
 import type { Run } from '../../core/history/run.ts';
 import type { DiskRow } from '../../core/sim/inputs.ts';
-import type { CommitPoint, LoadedRun, CommitCounts, StoredRun } from './durable.ts';
+import type { CommitPoint, LoadedRun, CommitCounts, StoredRun } from './run-database.ts';
 import type { RunMarkerData } from './marker.ts';
 import { STORAGE_NOTICES, type StorageNotice } from './notices.ts';
-import { serializeDiskRow } from './rows.ts';
-import type { LoadedBackup } from './second-copy.ts';
-import { advanceTipToCommit } from './stored.ts';
+import { serializeDiskRow } from './row-codec.ts';
+import type { LoadedBackup } from './backup-journal.ts';
+import { advanceTipToCommit } from './store-layout.ts';
 
 export type PrimaryState =
   | { readonly kind: 'nothing' }

@@ -1,12 +1,12 @@
 // Exports stored runs as JSON records and merges such records back in. Nothing is executed, so this works for runs of every engine.
 import * as v from 'valibot';
 import { equalJson, fingerprint } from '../../base/fingerprint.ts';
-import { ANNOTATION_LIMITS, pickAnnotations } from '../../core/history/about.ts';
+import { ANNOTATION_LIMITS, pickAnnotations } from '../../core/history/run-annotations.ts';
 import { annotationsSchema, validateWithSchema, journalEntrySchema } from '../../core/trace/schema.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import type { RunLibrary, StoredRunEntry } from './library.ts';
 import type { RunContent } from './run-content.ts';
-import { branchesSchema, commitPointSchema, toStoredHeader, storedHeaderSchema } from './stored.ts';
+import { branchesSchema, commitPointSchema, toStoredHeader, storedHeaderSchema } from './store-layout.ts';
 
 const MAX_DATE = 8.64e15;
 const amount = v.pipe(v.number(), v.minValue(0), v.maxValue(MAX_DATE));

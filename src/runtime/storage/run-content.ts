@@ -1,10 +1,10 @@
 // Reads a stored run without executing it or taking it from the tab that has it open.
-import { pickAnnotations } from '../../core/history/about.ts';
-import type { RunDatabase, StoredRun } from './durable.ts';
+import { pickAnnotations } from '../../core/history/run-annotations.ts';
+import type { RunDatabase, StoredRun } from './run-database.ts';
 import type { FileDirectory } from './files.ts';
 import { isPrimaryBehind } from './recover.ts';
-import { openBackupJournal } from './second-copy.ts';
-import { advanceTipToCommit } from './stored.ts';
+import { openBackupJournal } from './backup-journal.ts';
+import { advanceTipToCommit } from './store-layout.ts';
 
 /** Everything that defines a run. The nodes' disks can be rebuilt from it by replay. */
 export type RunContent = Omit<StoredRun, 'disks' | 'damage' | 'needsReplay'>;

@@ -1,20 +1,20 @@
 // Integration tests of the store with a real world: recovery after crashes, data loss and tampering. Uses a fake IndexedDB and in-memory
 // files; e2e/ repeats this in a real browser.
-import { titleOnlyAnnotations } from '../../core/history/about.ts';
+import { titleOnlyAnnotations } from '../../core/history/run-annotations.ts';
 import { IDBFactory } from 'fake-indexeddb';
 import 'fake-indexeddb/auto';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG } from '../../core/sim/config.ts';
-import type { RunDatabase } from './durable.ts';
+import type { RunDatabase } from './run-database.ts';
 import { makeStorageFailure } from './failure.ts';
 import { makeMemoryFiles, type MemoryFiles } from './files.ts';
 import { openIndexedDb } from './indexeddb.ts';
-import { durableRowsByNode, replayWorld, StoreHarness, replayStoredRun } from './testing/lab.ts';
+import { durableRowsByNode, replayWorld, StoreHarness, replayStoredRun } from './testing/store-harness.ts';
 import { makeMemoryMarker } from './marker.ts';
-import { makeMemoryKeyframeTable } from './moments.ts';
-import { openRunStore, type StoragePlatform } from './open.ts';
-import { NOOP_TAB_COORDINATOR } from './owner.ts';
-import { serializeDiskRow } from './rows.ts';
+import { makeMemoryKeyframeTable } from './keyframe-table.ts';
+import { openRunStore, type StoragePlatform } from './open-store.ts';
+import { NOOP_TAB_COORDINATOR } from './tab-ownership.ts';
+import { serializeDiskRow } from './row-codec.ts';
 import type { StorageNotice } from './store.ts';
 import { corruptRow, deleteDatabase, deleteNodeRows, putRawRecord } from './testing/tampering.ts';
 

@@ -3,10 +3,10 @@
 import type { EventNumber, NodeId } from '../../base/units.ts';
 import type { Run } from '../../core/history/run.ts';
 import type { DiskRow } from '../../core/sim/inputs.ts';
-import type { StorageCommit, CommitPoint, StoredRow, StoredRun } from './durable.ts';
+import type { StorageCommit, CommitPoint, StoredRow, StoredRun } from './run-database.ts';
 import type { StorageNotice } from './notices.ts';
-import type { KeyframeTable } from './moments.ts';
-import type { KeyframeStore } from './past.ts';
+import type { KeyframeTable } from './keyframe-table.ts';
+import type { KeyframeStore } from './keyframe-store.ts';
 
 export type { StorageNotice } from './notices.ts';
 

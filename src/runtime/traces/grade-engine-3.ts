@@ -1,14 +1,14 @@
 // Adapts the grader of frozen engine 3, which has two faults that cannot be fixed in its file: it compares the start of a run as JSON text,
 // so key order matters, and it cannot start from a trace.
 import { sortKeys } from '../../base/json.ts';
-import { conditionForEngine3, rewriteForLegacyEngine } from '../engines/earlier-text.ts';
-import { detectTraceEngine, isTrace } from '../engines/engine-of.ts';
+import { conditionForEngine3, rewriteForLegacyEngine } from '../engines/legacy-scenario.ts';
+import { detectTraceEngine, isTrace } from '../engines/trace-engine.ts';
 import type { GradingChallenge, TraceGrade, TraceOperations, ChunkedTask } from '../engines/engine.ts';
 import { parseCondition, printCondition } from '../../core/scenario/condition.ts';
 import { readScenario } from '../../core/scenario/scenario-json.ts';
-import { isRejectedError, RejectedError } from '../host/refused.ts';
+import { isRejectedError, RejectedError } from '../host/rejected-error.ts';
 import { describeGoals, unwrapChallengeResult, readChallengeStart, describeStartMismatch, type Grader } from './grade.ts';
-import { openRunSource } from './opened.ts';
+import { openRunSource } from './open-source.ts';
 
 /** The largest count that engine 3 accepts in a `step` line. */
 const MAX_STEP = 100_000;

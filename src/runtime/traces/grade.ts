@@ -1,17 +1,17 @@
 // Grades a trace against a challenge: the trace must start from the challenge's scenario and reach its goals. Digests are verified during
 // replay to detect edited traces.
 import { sameJson } from '../../base/json.ts';
-import { isTrace } from '../engines/engine-of.ts';
+import { isTrace } from '../engines/trace-engine.ts';
 import type { GradingChallenge, TraceGrade, OutputChunk, TraceSource, ChunkedTask } from '../engines/engine.ts';
 import { parseCondition } from '../../core/scenario/condition.ts';
 import { removeEngineLine } from '../../core/scenario/engine-line.ts';
-import { GoalTracker, type TrackedGoal } from '../../core/scenario/goal-watch.ts';
+import { GoalTracker, type TrackedGoal } from '../../core/scenario/goal-tracker.ts';
 import { openScenario, type OpenedScenario } from '../../core/scenario/open-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../../core/scenario/worlds.ts';
-import type { LinearRun } from '../../core/trace/exports/executed.ts';
-import { describeEngineMismatch } from '../../core/trace/other-engine.ts';
-import { isRejectedError, RejectedError } from '../host/refused.ts';
-import { hasDigestMismatch, executeChecked, openRunSource, type OpenedRunSource } from './opened.ts';
+import type { LinearRun } from '../../core/trace/exports/replay-events.ts';
+import { describeEngineMismatch } from '../../core/trace/engine-mismatch.ts';
+import { isRejectedError, RejectedError } from '../host/rejected-error.ts';
+import { hasDigestMismatch, executeChecked, openRunSource, type OpenedRunSource } from './open-source.ts';
 
 interface ParsedChallenge {
   readonly from: ChallengeStart;

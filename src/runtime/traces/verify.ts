@@ -1,11 +1,11 @@
 // Replays every branch of a trace and verifies its digests.
 import { formatDigest } from '../../base/digest.ts';
 import type { OutputChunk, TraceSource, TraceVerification, ChunkedTask } from '../engines/engine.ts';
-import { toLinearRun } from '../../core/trace/exports/executed.ts';
-import { describeEngineMismatch } from '../../core/trace/other-engine.ts';
+import { toLinearRun } from '../../core/trace/exports/replay-events.ts';
+import { describeEngineMismatch } from '../../core/trace/engine-mismatch.ts';
 import type { TraceFile } from '../../core/trace/trace-file.ts';
-import { RejectedError } from '../host/refused.ts';
-import { executeChecked, openRunSource } from './opened.ts';
+import { RejectedError } from '../host/rejected-error.ts';
+import { executeChecked, openRunSource } from './open-source.ts';
 
 export function* verifyTraceDigests(source: TraceSource): ChunkedTask<TraceVerification> {
   const { file } = openRunSource(source);

@@ -3,8 +3,8 @@ import type { TraceSource, ChunkedTask, TraceExportOptions } from '../engines/en
 import { findExportError } from '../../core/trace/exports/formats.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import { exportLinearRun, findExportFormat } from '../../core/trace/exports/exports.ts';
-import { RejectedError } from '../host/refused.ts';
-import { openRunSource, rejectOnAssertion } from './opened.ts';
+import { RejectedError } from '../host/rejected-error.ts';
+import { openRunSource, rejectOnAssertion } from './open-source.ts';
 
 export function* writeRunExport(source: TraceSource, { format, to = Infinity, ...options }: TraceExportOptions): ChunkedTask<void> {
   const known = findExportFormat(format);

@@ -1,6 +1,6 @@
 import type { ComponentPropsWithRef, ReactElement } from 'react';
 import type { LucideIcon } from 'lucide-react';
-import type { ShortcutName } from '../state/keys.ts';
+import type { ShortcutName } from '../state/shortcuts.ts';
 import { toAriaKeyShortcut, useShortcutEnabled } from './KeyHint.tsx';
 import { Tooltip } from './Tooltip.tsx';
 import './kit.css';

@@ -3,7 +3,7 @@ import { useRef, type ReactNode } from 'react';
 import { X } from 'lucide-react';
 import { Dialog as Radix } from 'radix-ui';
 import { IconButton } from './Button.tsx';
-import { restoreFocus, captureFocusChain, type FocusChain } from './focus-back.ts';
+import { restoreFocus, captureFocusChain, type FocusChain } from './focus-restore.ts';
 import './dialog.css';
 
 export interface DialogProps {

@@ -1,6 +1,6 @@
 // Key labels for shortcuts. `KeyHint` hides a disabled shortcut; `KeyCap`, used in the shortcut list, always shows it.
-import { useUiState } from '../state/choices.ts';
-import { isCharacterShortcut, getShortcut, type ShortcutName } from '../state/keys.ts';
+import { useUiState } from '../state/ui-state.ts';
+import { isCharacterShortcut, getShortcut, type ShortcutName } from '../state/shortcuts.ts';
 import './kit.css';
 
 export function KeyHint({ shortcut }: { readonly shortcut: ShortcutName }) {

@@ -1,7 +1,7 @@
 // Shared popup for all menus. Stays mounted once loaded, so that it handles the first key press.
 import { useEffect, useRef } from 'react';
 import { DropdownMenu } from 'radix-ui';
-import { restoreFocus, focusChainOf, type FocusChain } from './focus-back.ts';
+import { restoreFocus, focusChainOf, type FocusChain } from './focus-restore.ts';
 import { KeyHint } from './KeyHint.tsx';
 import { closeMenu, useMenu, type FocusableElement, type MenuItem } from './menu.ts';
 import './choose.css';

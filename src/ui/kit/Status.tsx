@@ -1,6 +1,6 @@
 // Status text whose changes are announced to screen readers through the shared queue (state/announcements.ts).
 import { useEffect, useId, useRef, type ComponentPropsWithoutRef, type RefObject } from 'react';
-import { queueAnnouncement, cancelAnnouncement } from '../state/speech.ts';
+import { queueAnnouncement, cancelAnnouncement } from '../state/announcements.ts';
 
 interface StatusProps extends ComponentPropsWithoutRef<'p'> {
   readonly ref?: RefObject<HTMLElement | null>;

@@ -1,8 +1,8 @@
 // Shows help text and a shortcut on hover or focus. Never put information only in a tooltip.
 import type { FocusEvent, PointerEvent, ReactElement } from 'react';
 import { Slot } from 'radix-ui';
-import type { ShortcutName } from '../state/keys.ts';
-import { hideTooltip, scheduleTooltipOpen, scheduleTooltipClose, showTooltip, type TooltipState } from './tip.ts';
+import type { ShortcutName } from '../state/shortcuts.ts';
+import { hideTooltip, scheduleTooltipOpen, scheduleTooltipClose, showTooltip, type TooltipState } from './tooltip-store.ts';
 
 export interface TooltipProps {
   readonly text: string;

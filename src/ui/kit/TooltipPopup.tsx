@@ -2,7 +2,7 @@
 import { useEffect } from 'react';
 import { Tooltip as Radix } from 'radix-ui';
 import { KeyHint } from './KeyHint.tsx';
-import { hideTooltip, cancelTooltipClose, scheduleTooltipClose, useTooltipStore, type TooltipState } from './tip.ts';
+import { hideTooltip, cancelTooltipClose, scheduleTooltipClose, useTooltipStore, type TooltipState } from './tooltip-store.ts';
 import './choose.css';
 
 const TEXT_ID = 'tooltip-text';

@@ -1,7 +1,7 @@
 // The single source of layout breakpoints. They are measured in rem, so that zoom, browser text size and presenter mode all count. Styles
 // read the result from `data-mode` and `data-shape`.
 import { useSyncExternalStore } from 'react';
-import { closeDrawer } from '../state/choices.ts';
+import { closeDrawer } from '../state/ui-state.ts';
 
 /**
  * `phone`: the stage and one tabbed panel. `tablet` (portrait): the stage above two panels. `desk`: the stage next to the log and events.

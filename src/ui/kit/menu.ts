@@ -1,7 +1,7 @@
 // State of the single open menu. The popup (MenuPopup.tsx) loads after the first frame or on first use.
 import type { LucideIcon } from 'lucide-react';
 import { create } from 'zustand';
-import type { ShortcutName } from '../state/keys.ts';
+import type { ShortcutName } from '../state/shortcuts.ts';
 
 export type MenuItem =
   | {

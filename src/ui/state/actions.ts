@@ -6,13 +6,13 @@ import type { ReadMode } from '../../protocols/paxos/algorithm/messages.ts';
 import type { ConfigFieldName } from '../../core/sim/config.ts';
 import type { WorldInput } from '../../core/sim/inputs.ts';
 import type { StepUnit } from '../../runtime/host/protocol.ts';
-import { standalonePage } from './alone.ts';
-import { engine, EngineLostError } from './engine.ts';
-import { setPanelOpen, useUiState, type SelectedItem } from './choices.ts';
+import { standalonePage } from './standalone.ts';
+import { engine, EngineLostError } from './engine-client.ts';
+import { setPanelOpen, useUiState, type SelectedItem } from './ui-state.ts';
 import { latestFrame } from './frame-source.ts';
-import { coalesceCalls } from './latest.ts';
+import { coalesceCalls } from './coalesce-calls.ts';
 import { showNotice, useRunState } from './run-state.ts';
-import { clearStepHistory, recordStep, undoLastStep } from './trail.ts';
+import { clearStepHistory, recordStep, undoLastStep } from './step-history.ts';
 
 export const MIN_SPEED = 0.01;
 export const MAX_SPEED = 100;
@@ -40,7 +40,7 @@ export async function play(speed = useRunState.getState().speed): Promise<void> 
 
 /** Returns the option that pauses a lecture's playback at the next cue. */
 async function untilNextCue(): Promise<{ readonly until?: EventNumber }> {
-  const { findAdjacentBookmark } = await import('./bookmarks-on-way.ts');
+  const { findAdjacentBookmark } = await import('./bookmark-path.ts');
   const { run } = useRunState.getState();
   const frame = latestFrame();
   const cue = run === null || frame === null ? undefined : findAdjacentBookmark(run, frame.event, 1);
@@ -265,4 +265,4 @@ export function hoverCommand(command: string, flight: number | null = null): voi
 }
 
 export { copyRunLink } from './share.ts';
-export { openNewCluster, openAndPlayScenario, openScenarioPaused, openTraceFile, saveRunAsFile, type OpenRunResult } from './files.ts';
+export { openNewCluster, openAndPlayScenario, openScenarioPaused, openTraceFile, saveRunAsFile, type OpenRunResult } from './run-files.ts';

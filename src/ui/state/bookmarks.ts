@@ -2,12 +2,12 @@
 // lazily.
 import { create } from 'zustand';
 import type { EventNumber } from '../../base/units.ts';
-import { pickBookmarkFields, type Bookmark, type BookmarkQuestion } from '../../core/history/about.ts';
+import { pickBookmarkFields, type Bookmark, type BookmarkQuestion } from '../../core/history/run-annotations.ts';
 import type { RunFrame } from '../../runtime/host/protocol.ts';
 import { tryWithNotice, seek, switchBranch } from './actions.ts';
-import { findAdjacentBookmark, bookmarkAt, isOnCurrentPath } from './bookmarks-on-way.ts';
-import { closeDialog, openDialog } from './choices.ts';
-import { engine } from './engine.ts';
+import { findAdjacentBookmark, bookmarkAt, isOnCurrentPath } from './bookmark-path.ts';
+import { closeDialog, openDialog } from './ui-state.ts';
+import { engine } from './engine-client.ts';
 import { saveRunText } from './run-drafts.ts';
 import { showNotice, useRunState } from './run-state.ts';
 

@@ -1,16 +1,16 @@
 // Connects the engine to the stores and the frame source, and reports engine state changes as notices. Frames go through `FrameSource` to
 // the painters and `useRunState`; run updates and notices go directly to `useRunState`.
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
-import { setComparisonProgress } from '../../features/branches/state/comparing.ts';
-import { engine, type WorkerLike } from './engine.ts';
+import { setComparisonProgress } from '../../features/branches/state/branch-comparison.ts';
+import { engine, type WorkerLike } from './engine-client.ts';
 import { frameSource, type FrameMessage } from './frame-source.ts';
 import { makeBrowserFrameHost, makeFrameScheduler } from './paced-frames.ts';
 import type { FallbackRun, OpeningProgress } from '../../runtime/host/protocol.ts';
-import { handleRunTakenOver } from './others.ts';
-import { rememberOpenRun, getEngineStartOptions } from './tab.ts';
-import { currentPlaybackPosition } from './leaving.ts';
+import { handleRunTakenOver } from './other-tabs.ts';
+import { rememberOpenRun, getEngineStartOptions } from './tab-state.ts';
+import { currentPlaybackPosition } from './page-lifecycle.ts';
 import { dismissNotice, reportDisplayError, showNotice, useRunState } from './run-state.ts';
-import { PlaybackSpeedMeter } from './true-speed.ts';
+import { PlaybackSpeedMeter } from './playback-speed-meter.ts';
 
 /** Starts painting frames in this window. `painted` is called when a frame is on screen and the next may be sent. */
 export function startPaintingFrames(painted: () => void): void {

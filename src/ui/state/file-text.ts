@@ -1,10 +1,10 @@
 // Decodes a file as plain text, or explains why it is not text. The page and the CLI read every scenario, challenge and trace through this
 // module. Callers validate the content.
 import { ok, errorResult, type Result } from '../../base/result.ts';
-import { EMBEDDED_RUN_ELEMENT_ID } from '../../core/trace/stand-alone.ts';
-import { looksLikeLesson, looksLikeScenario } from '../../core/scenario/looks-like.ts';
+import { EMBEDDED_RUN_ELEMENT_ID } from '../../core/trace/standalone-page.ts';
+import { looksLikeLesson, looksLikeScenario } from '../../core/scenario/detect-format.ts';
 import { normalizeImportedText, NON_LF_LINE_ENDINGS, stripAnsiColors } from '../../core/scenario/clean-text.ts';
-import { looksLikeExternalLog } from '../../core/trace/other-log.ts';
+import { looksLikeExternalLog } from '../../core/trace/external-log.ts';
 
 interface FileSignature {
   /** The file's leading bytes, as characters. */

@@ -1,5 +1,5 @@
 // JSON values in localStorage, which may be missing, blocked or full. A standalone page never uses localStorage.
-import { standalonePage } from './alone.ts';
+import { standalonePage } from './standalone.ts';
 
 function tryStorage<T>(access: () => T, fallback: T): T {
   try {

@@ -2,9 +2,9 @@
 // confirms it, and is sent again when the run is next opened.
 import * as v from 'valibot';
 import { equalJson, fingerprint } from '../../base/fingerprint.ts';
-import { pickBookmarkFields, type RunAnnotations, type Bookmark } from '../../core/history/about.ts';
+import { pickBookmarkFields, type RunAnnotations, type Bookmark } from '../../core/history/run-annotations.ts';
 import type { RunFrame } from '../../runtime/host/protocol.ts';
-import { engine, EngineLostError } from './engine.ts';
+import { engine, EngineLostError } from './engine-client.ts';
 import { listLocalKeys, readLocalJson, removeLocalItem, writeLocalJson } from './local-storage.ts';
 import { useRunState } from './run-state.ts';
 

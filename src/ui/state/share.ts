@@ -1,9 +1,9 @@
 // Copies a link to a run, assignment or lesson, or shows it in a dialog if the clipboard is unavailable. The link builder loads on demand,
 // but the clipboard write starts at once, within the user gesture.
-import { useUiState } from './choices.ts';
-import { EngineLostError } from './engine.ts';
-import { saveRunAsFile } from './files.ts';
-import type { ShareLinkResult } from './link.ts';
+import { useUiState } from './ui-state.ts';
+import { EngineLostError } from './engine-client.ts';
+import { saveRunAsFile } from './run-files.ts';
+import type { ShareLinkResult } from './share-link.ts';
 import { MAX_LINK_LENGTH, describeChatLinkLimits } from './link-length.ts';
 import { showNotice } from './run-state.ts';
 
@@ -24,11 +24,11 @@ const RUN_SHARE_OPTIONS: ShareLinkOptions = {
 
 /** Copies a link to the run at the playhead. */
 export const copyRunLink = (): Promise<void> =>
-  copyShareLink(async (page) => (await import('./link.ts')).makeRunLink(page), RUN_SHARE_OPTIONS);
+  copyShareLink(async (page) => (await import('./share-link.ts')).makeRunLink(page), RUN_SHARE_OPTIONS);
 
 /** Copies a link that contains the lesson's text. */
 export const copyLessonLink = (text: Promise<string>, saveLesson: () => void): Promise<void> =>
-  copyShareLink(async (page) => (await import('./link.ts')).makeLessonLink(page, await text), {
+  copyShareLink(async (page) => (await import('./share-link.ts')).makeLessonLink(page, await text), {
     what: 'lesson',
     copied: 'hold the whole lesson: whoever opens it can take it at once, and has a copy of their own.',
     save: { label: 'Save the lesson as a file', run: saveLesson },

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { RunFrame } from '../../runtime/host/protocol.ts';
-import { parsePreferences } from './kept.ts';
-import { SHORTCUTS, SHORTCUT_NAMES, getShortcut } from './keys.ts';
-import { coalesceCalls } from './latest.ts';
-import { markRunSaved, useReplacePrompt, describeUnsavedChanges } from './replacing.ts';
+import { parsePreferences } from './preferences.ts';
+import { SHORTCUTS, SHORTCUT_NAMES, getShortcut } from './shortcuts.ts';
+import { coalesceCalls } from './coalesce-calls.ts';
+import { markRunSaved, useReplacePrompt, describeUnsavedChanges } from './confirm-replace.ts';
 import { useRunState } from './run-state.ts';
 
 describe('stored preferences', () => {

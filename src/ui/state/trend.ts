@@ -3,7 +3,7 @@
 import { create } from 'zustand';
 import type { TrendFrame } from '../../runtime/host/protocol.ts';
 import { errorMessageOf } from './actions.ts';
-import { engine } from './engine.ts';
+import { engine } from './engine-client.ts';
 import { useRunState } from './run-state.ts';
 
 export interface TrendState {

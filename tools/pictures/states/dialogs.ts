@@ -1,7 +1,7 @@
 // Screenshot states of every dialog and its variations.
 import { expect, type Locator } from '@playwright/test';
-import type { ScreenshotSetups, PageDriver } from '../tour.ts';
-import { openWithoutIndexedDb } from './keeping.ts';
+import type { ScreenshotSetups, PageDriver } from '../page-driver.ts';
+import { openWithoutIndexedDb } from './storage.ts';
 
 async function openExportDialog(t: PageDriver, format: string): Promise<Locator> {
   await t.world('leader-dies');

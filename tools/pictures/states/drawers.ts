@@ -1,6 +1,6 @@
 // Screenshot states of every drawer: its top, its sections and its results.
 import { expect, type Locator } from '@playwright/test';
-import type { ScreenshotSetups, PageDriver } from '../tour.ts';
+import type { ScreenshotSetups, PageDriver } from '../page-driver.ts';
 
 /** Expands a drawer section and scrolls its heading to the top. */
 async function showSection(t: PageDriver, drawer: Locator, title: string | RegExp): Promise<void> {

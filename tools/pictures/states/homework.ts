@@ -4,9 +4,9 @@ import { dropFiles } from '../../../e2e/drop-files.ts';
 import { LESSONS } from '../../../src/features/lessons/model/index.ts';
 import { BUILT_IN_ASSIGNMENTS } from '../../../src/features/homework/model/assignments.ts';
 import { writeAnswersFile } from '../../../src/features/lessons/state/answers.ts';
-import { makeTestSubmission } from '../../../src/features/homework/job/hand-in-testing.ts';
-import { readGradingAssignment } from '../../../src/features/homework/job/assignment-of.ts';
-import type { ScreenshotSetups, PageDriver } from '../tour.ts';
+import { makeTestSubmission } from '../../../src/features/homework/job/submission-testing.ts';
+import { readGradingAssignment } from '../../../src/features/homework/job/load-assignment.ts';
+import type { ScreenshotSetups, PageDriver } from '../page-driver.ts';
 
 const SAMPLE_ASSIGNMENT = BUILT_IN_ASSIGNMENTS.find((a) => a.id === 'mend-the-gap')!;
 const SOLUTION = 'run until no-op 8\nrestart n5\nrun until applied 9 everywhere';

@@ -1,6 +1,6 @@
 // Screenshot states for each kind of selection in the inspector, and for the event list.
 import { expect } from '@playwright/test';
-import type { ScreenshotSetup, ScreenshotSetups, PageDriver } from '../tour.ts';
+import type { ScreenshotSetup, ScreenshotSetups, PageDriver } from '../page-driver.ts';
 
 const node =
   (world: string, id: number, condition = ''): ScreenshotSetup =>

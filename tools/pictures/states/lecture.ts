@@ -1,7 +1,7 @@
 // Screenshot states for preparing a lecture, presenting it in one or two windows, and exporting it.
 import { expect, type Locator, type Page } from '@playwright/test';
 import { prepareSampleLecture } from '../../../e2e/cues.ts';
-import type { ScreenshotSetups, PageDriver } from '../tour.ts';
+import type { ScreenshotSetups, PageDriver } from '../page-driver.ts';
 
 async function openPreparedLecture(t: PageDriver): Promise<void> {
   await t.open();

@@ -1,7 +1,7 @@
 // Screenshot states for each phase of the lesson player, and for the first stop of the first lesson in each course part.
 import { expect, type Locator } from '@playwright/test';
 import { LESSON_PARTS, LESSONS, inlineToPlainText, optionDisplayOrder } from '../../../src/features/lessons/model/index.ts';
-import type { ScreenshotSetups, PageDriver } from '../tour.ts';
+import type { ScreenshotSetups, PageDriver } from '../page-driver.ts';
 
 /** A lesson that has both kinds of question and a task. */
 const SAMPLE_LESSON = LESSONS.find((l) => l.id === 'leader-dies')!;

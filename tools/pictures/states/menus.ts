@@ -1,6 +1,6 @@
 // Screenshot states for the stage's context menus and the page's menus.
 import { expect, type Locator } from '@playwright/test';
-import type { ScreenshotSetups, PageDriver } from '../tour.ts';
+import type { ScreenshotSetups, PageDriver } from '../page-driver.ts';
 
 async function openMenu(t: PageDriver, name: string | RegExp): Promise<void> {
   await t.page.getByRole('button', { name }).first().click();

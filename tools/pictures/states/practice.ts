@@ -1,6 +1,6 @@
 // Screenshot states for the "Be the node" exercises and the class handouts.
 import { expect, type Locator } from '@playwright/test';
-import type { ScreenshotSetups, PageDriver } from '../tour.ts';
+import type { ScreenshotSetups, PageDriver } from '../page-driver.ts';
 
 async function openExercise(t: PageDriver, fragment: string, steps = 0): Promise<Locator> {
   await t.open(`#${fragment}`);

@@ -1,6 +1,6 @@
 // Screenshot states for a Raft run and its comparison with Multi-Paxos.
 import { expect } from '@playwright/test';
-import type { ScreenshotSetups } from '../tour.ts';
+import type { ScreenshotSetups } from '../page-driver.ts';
 
 const FAILOVER =
   'title A failover in Raft\ncluster 5 protocol=raft clients=2\ntimeout n1\nrun until committed 6\ncrash n1\nrun until leader\nrun 6ms';

@@ -1,6 +1,6 @@
 // Screenshot states that cover every visual indicator on the stage.
 import { expect } from '@playwright/test';
-import type { ScreenshotSetup, ScreenshotSetups } from '../tour.ts';
+import type { ScreenshotSetup, ScreenshotSetups } from '../page-driver.ts';
 
 const inWorld =
   (id: string, ...conditions: readonly string[]): ScreenshotSetup =>

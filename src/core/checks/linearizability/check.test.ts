@@ -7,8 +7,8 @@ import { DEFAULT_CONFIG } from '../../sim/config.ts';
 import { makeWorld } from '../../sim/world.ts';
 import { checkLinearizability, checkOperationsLinearizable } from './check.ts';
 import { linearize } from './linearize.ts';
-import { ABSENT_KEY_STATE, applyToKeyState, type KeyState } from './model.ts';
-import { ClientHistory, type ClientOperation } from './operations.ts';
+import { ABSENT_KEY_STATE, applyToKeyState, type KeyState } from './key-model.ts';
+import { ClientHistory, type ClientOperation } from './client-history.ts';
 
 type OperationRow = readonly [
   client: number,

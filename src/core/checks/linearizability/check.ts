@@ -1,9 +1,9 @@
 // I10: checks that the client history is linearizable. Keys are independent, so each is checked separately (locality, Herlihy and Wing
 // 1990).
-import { findSmallestWindow, type NonLinearizableWindow } from './explain.ts';
+import { findSmallestWindow, type NonLinearizableWindow } from './counterexample.ts';
 import { linearize } from './linearize.ts';
-import { ABSENT_KEY_STATE, type KeyState } from './model.ts';
-import type { ClientHistory, ClientOperation } from './operations.ts';
+import { ABSENT_KEY_STATE, type KeyState } from './key-model.ts';
+import type { ClientHistory, ClientOperation } from './client-history.ts';
 
 export interface LinearizabilityReport {
   /** Number of operations checked, and how many have an unknown outcome. */

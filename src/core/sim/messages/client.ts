@@ -1,6 +1,6 @@
 // Display specs for client messages, which all protocols share.
 import { formatAddress } from '../../../base/units.ts';
-import { plural } from '../../../base/words.ts';
+import { plural } from '../../../base/format.ts';
 import { formatCommandId, formatOperation, formatSession, type OperationResult } from '../../../protocols/common/entry.ts';
 import type { Redirect, ClientReply, ClientRequest, ReadMode } from '../../../protocols/paxos/algorithm/messages.ts';
 import { describeSlotBound, type MessageTable } from './spec.ts';

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { runSeed } from '../../search/run-seed.ts';
 import { ChromeTraceWriter } from './chrome.ts';
-import { executeLinearRun, type LinearRun } from './executed.ts';
+import { executeLinearRun, type LinearRun } from './replay-events.ts';
 import { writeExportLines } from './writer.ts';
 
 interface ChromeEvent {

@@ -4,7 +4,7 @@ import { isClient, formatAddress, type Address, type Micros, type NodeId, type S
 import { formatOperation, formatSession } from '../../../protocols/common/entry.ts';
 import type { AnyFlight, AnyEventRecord } from '../../sim/events.ts';
 import { isHeartbeat } from '../../sim/messages/table.ts';
-import type { ExportEvent } from './executed.ts';
+import type { ExportEvent } from './replay-events.ts';
 import { exportedMessageLabel } from './labels.ts';
 import type { ExportWriter } from './writer.ts';
 

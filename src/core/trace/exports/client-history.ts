@@ -4,7 +4,7 @@
 import type { EventNumber, Micros } from '../../../base/units.ts';
 import type { Operation, OperationResult } from '../../../protocols/common/entry.ts';
 import type { ReadMode, ClientReply } from '../../../protocols/paxos/algorithm/messages.ts';
-import type { ExportEvent } from './executed.ts';
+import type { ExportEvent } from './replay-events.ts';
 import type { ExportWriter } from './writer.ts';
 
 /** One Jepsen history operation. `process` is the session, which has one outstanding operation at a time. */

@@ -7,8 +7,8 @@ import type { NodeNote } from '../../../protocols/paxos/algorithm/effects.ts';
 import type { EventRecord, WorldNote } from '../../sim/events.ts';
 import type { DiskRow, WorldInput } from '../../sim/inputs.ts';
 import type { World } from '../../sim/world.ts';
-import type { ExecutedEvent } from './executed.ts';
-import { toExternalJson, inputToExternalJson } from './plain.ts';
+import type { ExecutedEvent } from './replay-events.ts';
+import { toExternalJson, inputToExternalJson } from './external-json.ts';
 
 export interface EventFact {
   readonly kind: string;

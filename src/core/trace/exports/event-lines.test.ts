@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { runSeed } from '../../search/run-seed.ts';
 import { EventLinesWriter } from './event-lines.ts';
-import { executeLinearRun } from './executed.ts';
+import { executeLinearRun } from './replay-events.ts';
 import { writeExportLines } from './writer.ts';
 
 /** Required fields of each kind, besides `event`, `step`, `at`, `node`, `kind` and `cause`. */

@@ -8,8 +8,8 @@ import type { RunHeader } from '../../sim/inputs.ts';
 import { hasFlexibleQuorums, isConfiguredWitness, configuredQuorumSize } from '../../sim/quorums.ts';
 import { causingEventOf } from '../../narration/cause.ts';
 import { eventFactsOf, inputFacts, timeoutFacts, type EventFact } from './event-facts.ts';
-import type { ExecutedEvent } from './executed.ts';
-import { toExternalJson } from './plain.ts';
+import type { ExecutedEvent } from './replay-events.ts';
+import { toExternalJson } from './external-json.ts';
 import type { ExportWriter } from './writer.ts';
 
 export const EVENTS_FORMAT = 'synod-events';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { SAMPLE_TRACE } from '../testing.ts';
 import { EventLinesWriter } from './event-lines.ts';
-import { toLinearRun, executeLinearRun } from './executed.ts';
+import { toLinearRun, executeLinearRun } from './replay-events.ts';
 import { EXPORT_FORMATS, findExportFormat, exportTrace } from './exports.ts';
 import { writeExportLines } from './writer.ts';
 

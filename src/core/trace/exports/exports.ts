@@ -7,7 +7,7 @@ import { ChromeTraceWriter } from './chrome.ts';
 import { ClientHistoryWriter } from './client-history.ts';
 import { EventLinesWriter } from './event-lines.ts';
 import { EdnHistoryFormatter } from './edn.ts';
-import { toLinearRun, executeLinearRun, type LinearRun, type ExecutedEvent, type ExportEvent } from './executed.ts';
+import { toLinearRun, executeLinearRun, type LinearRun, type ExecutedEvent, type ExportEvent } from './replay-events.ts';
 import { EXPORT_FORMATS, type ExportFormat, type ExportId } from './formats.ts';
 import { ItfTraceWriter } from './itf.ts';
 import { MermaidWriter } from './mermaid.ts';

@@ -2,7 +2,7 @@
 // is disabled.
 import { describe, expect, it } from 'vitest';
 import { runSeed, SEARCH_DEFAULTS } from '../../search/run-seed.ts';
-import { executeLinearRun, type LinearRun } from './executed.ts';
+import { executeLinearRun, type LinearRun } from './replay-events.ts';
 import { ItfTraceWriter } from './itf.ts';
 import { writeExportLines } from './writer.ts';
 

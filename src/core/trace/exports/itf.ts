@@ -7,7 +7,7 @@ import type { RunHeader } from '../../sim/inputs.ts';
 
 import type { SimNode } from '../../sim/sim-node.ts';
 import { makeWorld, type World } from '../../sim/world.ts';
-import type { ExecutedEvent } from './executed.ts';
+import type { ExecutedEvent } from './replay-events.ts';
 import {
   itfBallot,
   itfMap,

@@ -9,7 +9,7 @@ import type { RunHeader } from '../../sim/inputs.ts';
 import { isHeartbeat } from '../../sim/messages/table.ts';
 import { protocolReaderOf, type NormalizedRecord } from '../../sim/reader.ts';
 import { termTranslatorFor, type TermTranslator } from '../../sim/terms.ts';
-import type { ExportEvent } from './executed.ts';
+import type { ExportEvent } from './replay-events.ts';
 import { exportedMessageLabel } from './labels.ts';
 import type { ExportWriter } from './writer.ts';
 

@@ -2,7 +2,7 @@
 import type { Micros } from '../../../base/units.ts';
 import type { AnyProtocol } from '../../sim/protocol.ts';
 import type { NormalizedRecord, ProtocolReader } from '../../sim/reader.ts';
-import type { ExportEvent } from './executed.ts';
+import type { ExportEvent } from './replay-events.ts';
 import type { ExportWriter } from './writer.ts';
 
 const COLUMNS = [

@@ -1,5 +1,5 @@
 // Streaming interface for exports. A writer holds only in-flight state, so memory is bounded and the caller can stop between events.
-import type { ExecutedEvent, ExportEvent } from './executed.ts';
+import type { ExecutedEvent, ExportEvent } from './replay-events.ts';
 
 /** Produces the lines of one export, without line endings. Use one instance per run. `E` is the event data that it needs. */
 export interface ExportWriter<E extends ExportEvent = ExportEvent> {

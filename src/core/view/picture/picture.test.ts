@@ -1,5 +1,5 @@
 // Tests that exported images of real runs are self-contained, use the page's colors and include everything on the stage.
-import { plural } from '../../../base/words.ts';
+import { plural } from '../../../base/format.ts';
 import { describe, expect, it } from 'vitest';
 import { formatTime } from '../../../base/units.ts';
 import { Moment } from '../../history/moment.ts';
@@ -7,9 +7,9 @@ import { openScenario } from '../../scenario/open-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../../scenario/worlds.ts';
 import type { Frame } from '../frame.ts';
 import { projectFrame } from '../project-frame.ts';
-import { mixColors } from './colours.ts';
-import { renderFrameSvg, drawFrameImage } from './draw-picture.ts';
-import { truncateToWidth, estimateTextWidth, wrapToWidth, type ImageShape } from './marks.ts';
+import { mixColors } from './colors.ts';
+import { renderFrameSvg, drawFrameImage } from './frame-image.ts';
+import { truncateToWidth, estimateTextWidth, wrapToWidth, type ImageShape } from './shapes.ts';
 
 const SENTENCE = 'n4 leads 2.n4: n1, n3 and n4 promised it, a quorum.';
 const OPTIONS = { title: 'A run', theme: 'light', log: true } as const;

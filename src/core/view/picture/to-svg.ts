@@ -1,6 +1,6 @@
 // Serializes shapes to a standalone SVG file with no style sheets, variables or external references. Text stays text. Avoids SVG 2 features
 // so that drawing and presentation programs render the file as browsers do.
-import { roundCoordinate, type GroupShape, type ImageShape, type PathShape, type TextShape } from './marks.ts';
+import { roundCoordinate, type GroupShape, type ImageShape, type PathShape, type TextShape } from './shapes.ts';
 
 /** Line wrapping assumes Inter. `system-ui` is omitted because on Linux it can be a much wider font that overflows the image. */
 export const IMAGE_FONT_FAMILY = "'Inter Variable', Inter, 'Segoe UI', Roboto, 'Helvetica Neue', Arial, 'DejaVu Sans', sans-serif";

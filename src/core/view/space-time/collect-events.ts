@@ -9,10 +9,10 @@ import type { AnyEventRecord } from '../../sim/events.ts';
 import { messageKindOf } from '../../sim/messages/table.ts';
 import { protocolReaderOf } from '../../sim/reader.ts';
 import { causingEventOf } from '../../narration/cause.ts';
-import { timelineMarkersOf } from '../../narration/marks.ts';
+import { timelineMarkersOf } from '../../narration/timeline-markers.ts';
 import type { BallotFrame } from '../frame.ts';
 import type { LearnedSlot, PastEvent } from './model.ts';
-import { toBallotFrame } from '../words.ts';
+import { toBallotFrame } from '../labels.ts';
 
 /** Maximum number of quorums whose responses are tracked. The oldest is evicted first. */
 const MAX_TRACKED_QUORUMS = 2000;

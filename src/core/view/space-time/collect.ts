@@ -8,7 +8,7 @@ import { protocolReaderOf } from '../../sim/reader.ts';
 import type { AnySimNode } from '../../sim/sim-node.ts';
 import type { AnyWorld } from '../../sim/world.ts';
 import { projectFlightAppearance } from '../project-flight.ts';
-import { toBallotFrame } from '../words.ts';
+import { toBallotFrame } from '../labels.ts';
 import { DiskSyncCollector } from './collect-disks.ts';
 import { DiagramEventCollector } from './collect-events.ts';
 import {

@@ -1,10 +1,10 @@
 // Draws the lanes of the space-time diagram. A node's band has the color of the leader it follows, and is opaque while it leads. Lanes also
 // show crashes, pauses, syncs and client operations.
 import { isClient } from '../../../base/units.ts';
-import { MARKER_ICONS, type MarkerKind, type MarkerIcon } from '../mark-signs.ts';
+import { MARKER_ICONS, type MarkerKind, type MarkerIcon } from '../marker-icons.ts';
 import type { DrawingPen } from '../pen.ts';
-import { nodeHexColor, type ThemeColors } from '../picture/colours.ts';
-import { estimateTextWidth } from '../picture/marks.ts';
+import { nodeHexColor, type ThemeColors } from '../picture/colors.ts';
+import { estimateTextWidth } from '../picture/shapes.ts';
 import { candidateLabel } from './labels.ts';
 import { OPERATION_HALF_HEIGHT, type DiagramLane } from './layout.ts';
 import type { LearnedSlot, PastEvent, PastOperation, PastSync, NodeStateSpan } from './model.ts';

@@ -1,10 +1,10 @@
 // Draws the space-time diagram, back to front: lanes, messages, an overlay that dims the future, past events, labels, the axis and lane
 // names. The output depends only on the scene.
-import { MARKER_ICONS } from '../mark-signs.ts';
+import { MARKER_ICONS } from '../marker-icons.ts';
 import { flightShapePath } from '../palette.ts';
 import type { DrawingPen } from '../pen.ts';
-import { nodeHexColor, ballotHexColor } from '../picture/colours.ts';
-import { estimateTextWidth } from '../picture/marks.ts';
+import { nodeHexColor, ballotHexColor } from '../picture/colors.ts';
+import { estimateTextWidth } from '../picture/shapes.ts';
 import { formatTick, computeTimeTicks } from '../ticks.ts';
 import { drawLanes, drawEventMarkers, drawOperationLabels, drawCausalWaits } from './draw-lanes.ts';
 import { candidateLabel, diagramLabelSize } from './labels.ts';

@@ -1,6 +1,6 @@
 // Data model of the space-time diagram. `SpaceTimeCollector` builds it in the worker; the renderer and the text alternative read it.
 import type { Address, ClientId, EventNumber, Micros, NodeId, Slot } from '../../../base/units.ts';
-import type { TimelineMarker } from '../../narration/described.ts';
+import type { TimelineMarker } from '../../narration/described-event.ts';
 import type { BallotFrame, FlightFrame, NodeStatus, NodeRole } from '../frame.ts';
 
 /** The messages, events, node states, syncs and client operations between `from` and `to`. */

@@ -6,9 +6,9 @@ import { DEFAULT_CONFIG } from '../../sim/config.ts';
 import { termTranslatorFor } from '../../sim/terms.ts';
 import { makeWorld } from '../../sim/world.ts';
 import type { DrawingPen, PenTextStyle } from '../pen.ts';
-import { THEME_COLORS } from '../picture/colours.ts';
-import { drawDiagramImage } from '../picture/diagram-picture.ts';
-import { estimateTextWidth } from '../picture/marks.ts';
+import { THEME_COLORS } from '../picture/colors.ts';
+import { drawDiagramImage } from '../picture/diagram-image.ts';
+import { estimateTextWidth } from '../picture/shapes.ts';
 import { toSvg } from '../picture/to-svg.ts';
 import { projectFrame } from '../project-frame.ts';
 import { findCausalPast, computeHighlight, NO_HIGHLIGHT, type DiagramSelection } from './causes.ts';
@@ -17,9 +17,9 @@ import { drawSpaceTime } from './draw.ts';
 import { placeDiagramLabels } from './labels.ts';
 import { followPlayhead, layoutDiagram, xToTime, flightSegmentOf, timeToX, zoomViewport } from './layout.ts';
 import type { SpaceTimeData } from './model.ts';
-import { hitTestDiagram, findEventOnAdjacentLane, findAdjacentEvent, navigableEvents } from './pick.ts';
+import { hitTestDiagram, findEventOnAdjacentLane, findAdjacentEvent, navigableEvents } from './hit-test.ts';
 import type { DiagramScene } from './scene.ts';
-import { describeCausalPast, describePastFlight, describeDiagramRange } from './text.ts';
+import { describeCausalPast, describePastFlight, describeDiagramRange } from './describe-diagram.ts';
 
 const GOLDEN = `title Golden
 cluster 3 seed=3 clients=1 jitter=0 sync=2ms

@@ -1,8 +1,8 @@
 // Shows a bookmark while the playhead is at its event. In presenter mode, the text is large enough for a lecture hall.
 import { useState } from 'react';
 import { Bookmark, Check, ChevronLeft, ChevronRight, Eye, Pencil, X } from 'lucide-react';
-import type { BookmarkQuestion } from '../../../core/history/about.ts';
-import { bookmarksOnPath } from '../../../ui/state/bookmarks-on-way.ts';
+import type { BookmarkQuestion } from '../../../core/history/run-annotations.ts';
+import { bookmarksOnPath } from '../../../ui/state/bookmark-path.ts';
 import { openBookmarkEditor, goToAdjacentBookmark } from '../../../ui/state/bookmarks.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { BookmarkFrame } from '../../../runtime/host/protocol.ts';

@@ -1,17 +1,17 @@
 // Edits an existing bookmark. Changes are autosaved, so closing the dialog loses nothing.
 import { formatTime } from '../../../base/units.ts';
-import { plural } from '../../../base/words.ts';
+import { plural } from '../../../base/format.ts';
 import { useState } from 'react';
 import { ClipboardPen, Trash2 } from 'lucide-react';
 import { saveBookmark, removeBookmark, useEditedBookmark, type BookmarkFields as Typed } from '../../../ui/state/bookmarks.ts';
-import { closeDialog, openDialog } from '../../../ui/state/choices.ts';
+import { closeDialog, openDialog } from '../../../ui/state/ui-state.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { BookmarkFrame } from '../../../runtime/host/protocol.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { TextArea, TextField } from '../../../ui/kit/Field.tsx';
 import { BookmarkQuestionFields } from './QuestionFields.tsx';
-import { useAutosave } from './use-typed.ts';
+import { useAutosave } from './use-autosave.ts';
 
 const findBookmark = (branch: number, event: number): BookmarkFrame | undefined =>
   useRunState.getState().run?.bookmarks.find((b) => b.branch === branch && b.event === event);

@@ -1,8 +1,8 @@
 // Drawer for a run's title, author, notes and bookmarks, which are all stored and exported with the run.
 import { formatTime } from '../../../base/units.ts';
-import { plural } from '../../../base/words.ts';
+import { plural } from '../../../base/format.ts';
 import { Bookmark, BookmarkPlus, ChevronLeft, ChevronRight, Pencil, Trash2 } from 'lucide-react';
-import { findAdjacentBookmark, bookmarksOffPath, bookmarksOnPath } from '../../../ui/state/bookmarks-on-way.ts';
+import { findAdjacentBookmark, bookmarksOffPath, bookmarksOnPath } from '../../../ui/state/bookmark-path.ts';
 import {
   bookmarkCurrentEvent,
   openBookmarkEditor,
@@ -17,9 +17,9 @@ import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
 import { TextArea, TextField } from '../../../ui/kit/Field.tsx';
 import { Section } from '../../../ui/kit/Panel.tsx';
 import { formatCount } from '../../../ui/kit/format.ts';
-import { MigrateRunPrompt } from '../../../ui/panels/start/MoveToToday.tsx';
+import { MigrateRunPrompt } from '../../../ui/panels/start/MigrateRunPrompt.tsx';
 import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
-import { useRunMetadataForm, type RunMetadataFields } from './use-about.ts';
+import { useRunMetadataForm, type RunMetadataFields } from './use-run-metadata-form.ts';
 import './notes.css';
 
 export function NotesDrawer() {

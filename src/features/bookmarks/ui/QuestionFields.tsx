@@ -1,8 +1,8 @@
 // Form fields for a bookmark's question: the prompt, the possible answers, which are correct, and the explanation.
 import { useState } from 'react';
 import { MessageCircleQuestionMark, Plus, X } from 'lucide-react';
-import { ANNOTATION_LIMITS, type BookmarkAnswer, type BookmarkQuestion } from '../../../core/history/about.ts';
-import { answerLetter } from '../../../core/view/words.ts';
+import { ANNOTATION_LIMITS, type BookmarkAnswer, type BookmarkQuestion } from '../../../core/history/run-annotations.ts';
+import { answerLetter } from '../../../core/view/labels.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { TextField } from '../../../ui/kit/Field.tsx';
 import './notes.css';

@@ -1,15 +1,15 @@
 // Dialog with the run's branch tree, actions on the selected branch, and a comparison of two branches.
 import { useEffect, useState } from 'react';
 import { removeBranch, renameBranch, switchBranch } from '../../../ui/state/actions.ts';
-import { closeDialog } from '../../../ui/state/choices.ts';
-import { compareBranches, stopComparing, useBranchComparison } from '../state/comparing.ts';
+import { closeDialog } from '../../../ui/state/ui-state.ts';
+import { compareBranches, stopComparing, useBranchComparison } from '../state/branch-comparison.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { BranchFrame } from '../../../runtime/host/protocol.ts';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
-import { BranchActions } from './BranchActs.tsx';
-import { BranchComparisonView } from './Compared.tsx';
-import { BranchTree } from './ForkTree.tsx';
-import { defaultComparisonBranch, layoutBranchTree } from './tree.ts';
+import { BranchActions } from './BranchActions.tsx';
+import { BranchComparisonView } from './BranchComparisonView.tsx';
+import { BranchTree } from './BranchTree.tsx';
+import { defaultComparisonBranch, layoutBranchTree } from './tree-layout.ts';
 import './branches.css';
 
 const NO_BRANCHES: readonly BranchFrame[] = [];

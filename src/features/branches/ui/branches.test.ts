@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { BranchFrame, RunOutcomeSummary } from '../../../runtime/host/protocol.ts';
-import { buildOutcomeRows } from './Outcomes.tsx';
-import { defaultComparisonBranch, countDescendants, layoutBranchTree, describeBranchRange, findRowForKey } from './tree.ts';
+import { buildOutcomeRows } from './OutcomeTable.tsx';
+import { defaultComparisonBranch, countDescendants, layoutBranchTree, describeBranchRange, findRowForKey } from './tree-layout.ts';
 
 const branch = (id: number, parent: number | null, forkAt: number, tipAt: number, current = false): BranchFrame => ({
   ...{ id, name: `b${id}`, parent, forkAt, tipAt, current, did: '', acts: 0, stops: null },

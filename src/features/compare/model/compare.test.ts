@@ -7,7 +7,7 @@ import { DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
 import { measureComparison } from './compare.ts';
 import { toComparisonCluster, COMPARED_PROTOCOLS, defaultComparison, type ComparisonReport, type ComparisonTopic } from './comparison.ts';
 import { measureFailover } from './failover.ts';
-import { measureSteadyState } from './steady.ts';
+import { measureSteadyState } from './steady-state.ts';
 import { MeasurementTrial } from './trial.ts';
 
 function reportOf(topic: ComparisonTopic, change: Partial<WorldConfig> = {}): ComparisonReport {

@@ -1,6 +1,6 @@
 // Comparisons use only virtual time, so a report is the same on every machine.
 import { ok, errorResult, type Result } from '../../../base/result.ts';
-import { plural } from '../../../base/words.ts';
+import { plural } from '../../../base/format.ts';
 import type { ProtocolComparison, ComparisonReport } from './comparison.ts';
 import { costReport } from './cost-report.ts';
 import { leaderPlacementReport } from './leader-report.ts';

@@ -1,9 +1,9 @@
 // Measures the cost of each protocol under a stable leader and during a leader failover.
-import { formatDuration, joinWords } from '../../../base/words.ts';
+import { formatDuration, joinWords } from '../../../base/format.ts';
 import { COMPARED_PROTOCOLS, type ReportCell, type ProtocolComparison, type ComparisonReport } from './comparison.ts';
 import { FAILOVER_CLIENTS, measureFailover, type FailoverMeasurement } from './failover.ts';
 import { BLE_NOTE, latencyColumnHeader, describeComparisonCluster, describeSeeds } from './setup-notes.ts';
-import { clientRegionsOf, measureSteadyState, type SteadyStateMeasurement } from './steady.ts';
+import { clientRegionsOf, measureSteadyState, type SteadyStateMeasurement } from './steady-state.ts';
 import { measureEachSeed, meanOf, type MeasurementTask } from './trial.ts';
 
 export function* costReport({ cluster, seeds }: ProtocolComparison): MeasurementTask<ComparisonReport> {

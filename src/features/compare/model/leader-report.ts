@@ -1,12 +1,12 @@
 // Measures commit latency with the leader in each region, to show whether a central leader is faster.
 import type { Micros } from '../../../base/units.ts';
-import { formatDuration, joinWords } from '../../../base/words.ts';
+import { formatDuration, joinWords } from '../../../base/format.ts';
 import { CLOUD_LATENCY_SOURCE, isCloudRegion } from '../../../core/sim/cloud-regions.ts';
 import { initialMembers } from '../../../core/sim/config.ts';
 import { hasRegions, regionPlacementOf, regionLabel, regionOf, regionsOf, roundTripBetween } from '../../../core/sim/regions.ts';
 import { COMPARED_PROTOCOLS, type ReportCell, type ProtocolComparison, type MeasuredRun, type ComparisonReport } from './comparison.ts';
 import { BLE_NOTE, latencyColumnHeader, describeComparisonCluster, describeSeeds } from './setup-notes.ts';
-import { clientRegionsOf, measureSteadyState } from './steady.ts';
+import { clientRegionsOf, measureSteadyState } from './steady-state.ts';
 import { measureEachSeed, meanOf, UnmeasurableError, type MeasurementTask } from './trial.ts';
 
 /** The measurements with the leader in one region. */

@@ -3,7 +3,7 @@ import { ok } from '../../../base/result.ts';
 import { NO_FAULTS } from '../../../core/search/bounds.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import type { Sweep } from '../../sweep/model/sweep.ts';
-import { defaultSweepValues, SWEEPABLE_FIELDS } from '../../sweep/model/varied.ts';
+import { defaultSweepValues, SWEEPABLE_FIELDS } from '../../sweep/model/sweep-options.ts';
 import { toComparisonCluster, defaultComparison, COMPARISON_TOPICS, type ProtocolComparison } from './comparison.ts';
 import {
   comparisonFragment,

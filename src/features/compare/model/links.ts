@@ -2,12 +2,12 @@
 // measurement.
 import { ok, errorResult, type Result } from '../../../base/result.ts';
 import { EXPLORER_FAULTS, MAX_FAULT_COUNT, NO_FAULTS, type ExplorerFault } from '../../../core/search/bounds.ts';
-import { printMicros, readMicros } from '../../../core/scenario/words.ts';
+import { printMicros, readMicros } from '../../../core/scenario/token-reader.ts';
 import { parseWorldConfig, DEFAULT_CONFIG, type WorldConfig, type ConfigFieldName } from '../../../core/sim/config.ts';
 import type { Sweep } from '../../sweep/model/sweep.ts';
-import { checkSweepValues, SWEEP_DURATION_BOUNDS, WARM_UP_BOUNDS } from '../../sweep/model/varied.ts';
+import { checkSweepValues, SWEEP_DURATION_BOUNDS, WARM_UP_BOUNDS } from '../../sweep/model/sweep-options.ts';
 import { ENGINE_VERSION } from '../../../core/trace/version.ts';
-import { changedFields, printConfigChange, parseConfigChange } from '../../what-if/model/change.ts';
+import { changedFields, printConfigChange, parseConfigChange } from '../../what-if/model/config-change.ts';
 import {
   toComparisonCluster,
   DEFAULT_COMPARISON_SEEDS,

@@ -1,5 +1,5 @@
 // Reports which protocols recover in each partial-connectivity scenario, next to the claims of the Omni-Paxos paper.
-import { formatDuration, joinWords, plural } from '../../../base/words.ts';
+import { formatDuration, joinWords, plural } from '../../../base/format.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import type { ReportCell, ProtocolComparison, ComparisonReport } from './comparison.ts';
 import { OMNI_PAXOS_CITATION, OMNI_PAXOS_TIMEOUT_MS, OUTAGE_PROTOCOL_VARIANTS, type OmniPaxosClaim } from './omni-paxos.ts';

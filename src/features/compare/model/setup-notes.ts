@@ -1,5 +1,5 @@
 // Report text that describes a comparison's setup.
-import { formatDuration, joinWords } from '../../../base/words.ts';
+import { formatDuration, joinWords } from '../../../base/format.ts';
 import { initialMembers, type WorldConfig } from '../../../core/sim/config.ts';
 import { hasRegions, regionLabel, regionOf } from '../../../core/sim/regions.ts';
 

@@ -1,7 +1,7 @@
 // A single measured run. It records its inputs so that it can be opened as a scenario.
 import type { Micros, NodeId } from '../../../base/units.ts';
 import { printCluster, printInput } from '../../../core/scenario/print-directive.ts';
-import { printMicros } from '../../../core/scenario/words.ts';
+import { printMicros } from '../../../core/scenario/token-reader.ts';
 import type { WorldConfig } from '../../../core/sim/config.ts';
 import type { AnyEventRecord } from '../../../core/sim/events.ts';
 import type { WorldInput } from '../../../core/sim/inputs.ts';

@@ -11,12 +11,12 @@ import {
 } from '../model/links.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import type { Sweep } from '../../sweep/model/sweep.ts';
-import { changedFields } from '../../what-if/model/change.ts';
-import { openDialog, useUiState } from '../../../ui/state/choices.ts';
-import { startExploring, useExploration, type ExplorationLinkData } from '../../explore/state/exploring.ts';
-import { downloadText } from '../../../ui/state/files.ts';
-import { makePackedLink } from '../../../ui/state/link.ts';
-import { updateSweepRequest, startSweep } from '../../sweep/state/measuring.ts';
+import { changedFields } from '../../what-if/model/config-change.ts';
+import { openDialog, useUiState } from '../../../ui/state/ui-state.ts';
+import { startExploring, useExploration, type ExplorationLinkData } from '../../explore/state/exploration.ts';
+import { downloadText } from '../../../ui/state/run-files.ts';
+import { makePackedLink } from '../../../ui/state/share-link.ts';
+import { updateSweepRequest, startSweep } from '../../sweep/state/sweep-store.ts';
 import { startComparison } from './protocol-comparison.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
 import { copyShareLink } from '../../../ui/state/share.ts';

@@ -12,8 +12,8 @@ import { comparisonFragment } from '../model/links.ts';
 import { hasRegions } from '../../../core/sim/regions.ts';
 import type { MeasureWorkerMessage, MeasureWorkerRequest } from '../../sweep/job/measure-protocol.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import { BackgroundJob } from '../../../ui/state/side-job.ts';
-import { makeMeasureWorker } from '../../../ui/state/side-workers.ts';
+import { BackgroundJob } from '../../../ui/state/background-job.ts';
+import { makeMeasureWorker } from '../../../ui/state/worker-factories.ts';
 
 export type CompareTab = ComparisonTopic | 'words';
 

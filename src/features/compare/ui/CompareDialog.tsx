@@ -4,8 +4,8 @@ import { Download, GitCompareArrows, Link } from 'lucide-react';
 import type { ProtocolComparison, ComparisonReport, ComparisonTopic } from '../model/comparison.ts';
 import { comparisonFragment } from '../model/links.ts';
 import { reportAsMarkdown } from '../model/markdown.ts';
-import { closeDialog } from '../../../ui/state/choices.ts';
-import { downloadText } from '../../../ui/state/files.ts';
+import { closeDialog } from '../../../ui/state/ui-state.ts';
+import { downloadText } from '../../../ui/state/run-files.ts';
 import { copyMeasurementLink } from '../state/measurement-links.ts';
 import { showComparisonTab, useComparison, type CompareTab } from '../state/protocol-comparison.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
@@ -14,10 +14,10 @@ import { Button } from '../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { Segmented, type ChoiceOption } from '../../../ui/kit/Segmented.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
-import { RuleComparisonTable } from './RuleTable.tsx';
+import { RuleComparisonTable } from './RuleComparisonTable.tsx';
 import { CompareForm } from './CompareForm.tsx';
 import { ReportTable } from './ReportTable.tsx';
-import { TERMINOLOGY_TABLE } from './words.ts';
+import { TERMINOLOGY_TABLE } from './terminology.ts';
 import './compare.css';
 
 const TABS: readonly ChoiceOption<CompareTab>[] = [

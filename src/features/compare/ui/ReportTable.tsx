@@ -1,7 +1,7 @@
 // A table of a comparison report. A cell with an associated run has a button that opens it.
 import { Play } from 'lucide-react';
 import type { ReportCell, ComparisonTable } from '../model/comparison.ts';
-import { openScenarioAtTime } from '../../../ui/state/files.ts';
+import { openScenarioAtTime } from '../../../ui/state/run-files.ts';
 import { IconButton } from '../../../ui/kit/Button.tsx';
 
 export function ReportTable({ table: { title, head, rows } }: { readonly table: ComparisonTable }) {

@@ -1,15 +1,15 @@
 // Checks the "Rules that differ" measurements against hand-counted runs of the real engine.
 import { describe, expect, it } from 'vitest';
 import { countEvent, makeCounters } from '../../../core/metrics/counters.ts';
-import { computeRecentMetrics } from '../../../core/metrics/figures.ts';
+import { computeRecentMetrics } from '../../../core/metrics/recent-metrics.ts';
 import { LESSONS } from '../../lessons/model/index.ts';
 import { runLessonToStop } from '../../lessons/model/testing.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import type { EventRecord } from '../../../core/sim/events.ts';
 import { makeWorld, type World } from '../../../core/sim/world.ts';
 import { projectFrame } from '../../../core/view/project-frame.ts';
-import { measureRuleTopics } from './measured.ts';
-import { COMPARISON_TOPICS } from './paper.ts';
+import { measureRuleTopics } from './topic-measurements.ts';
+import { COMPARISON_TOPICS } from './comparison-topics.ts';
 
 function measured(world: World, records: readonly EventRecord[]) {
   const counters = makeCounters();

@@ -1,5 +1,5 @@
 // Entry point of the model checker worker.
 import { makeExploreHandler } from './explore.ts';
-import { serveBackgroundJob } from '../../../runtime/jobs/serve-beside.ts';
+import { serveBackgroundJob } from '../../../runtime/jobs/serve-job.ts';
 
 serveBackgroundJob(makeExploreHandler);

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { NO_FAULTS } from '../../../core/search/bounds.ts';
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
-import { titleOnlyAnnotations } from '../../../core/history/about.ts';
+import { titleOnlyAnnotations } from '../../../core/history/run-annotations.ts';
 import { writeTrace } from '../../../core/trace/trace-file.ts';
 import type { ExploreWorkerMessage, ExploreWorkerRequest } from './explore-protocol.ts';
 import { makeExploreHandler } from './explore.ts';

@@ -4,14 +4,14 @@ import * as v from 'valibot';
 import type { Result } from '../../../base/result.ts';
 import { EXPLORER_FAULTS } from '../../../core/search/bounds.ts';
 import type { ExplorationResult, ExplorerFinding } from '../model/explore.ts';
-import { prepareExploration, type PreparedExploration } from '../model/inquiry.ts';
-import { describeExplorerAction } from '../model/say-act.ts';
-import { toLinearRun } from '../../../core/trace/exports/executed.ts';
+import { prepareExploration, type PreparedExploration } from '../model/start-exploration.ts';
+import { describeExplorerAction } from '../model/describe-action.ts';
+import { toLinearRun } from '../../../core/trace/exports/replay-events.ts';
 import { validateWithSchema } from '../../../core/trace/schema.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';
 import type { ExplorationFrame, ExploreWorkerMessage, ExploredHistoryFrame, ExploreWorkerRequest } from './explore-protocol.ts';
 import { SerialQueue } from '../../../runtime/host/serial-queue.ts';
-import type { BackgroundJobHandler, BackgroundJobDeps } from '../../../runtime/jobs/serve-beside.ts';
+import type { BackgroundJobHandler, BackgroundJobDeps } from '../../../runtime/jobs/serve-job.ts';
 
 const PROGRESS_INTERVAL_MS = 150;
 

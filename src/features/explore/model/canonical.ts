@@ -1,6 +1,6 @@
 // Canonical serialization: equal states produce equal strings, regardless of map insertion order or object identity. It traverses values
 // generically, so new node fields are included automatically.
-import { ChunkedArray } from '../../../base/chunked.ts';
+import { ChunkedArray } from '../../../base/chunked-array.ts';
 
 /** `skip` lists the fields that do not affect future behavior. */
 export function canonicalize(value: unknown, skip: ReadonlySet<string>): string {

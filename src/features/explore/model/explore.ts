@@ -1,15 +1,15 @@
 // A bounded model checker. It explores every interleaving from a given state breadth first, so the first path to a finding is a shortest
 // one. docs/reference/model-checker.md explains why the reductions miss nothing.
 import type { Slot } from '../../../base/units.ts';
-import type { InvariantChecks } from '../../../core/checks/any-checks.ts';
+import type { InvariantChecks } from '../../../core/checks/invariant-checks.ts';
 import type { Violation } from '../../../core/sim/events.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
-import type { ExplorerAction } from './acts.ts';
+import type { ExplorerAction } from './actions.ts';
 import { faultIncrement, faultCount, type ExplorationBounds } from '../../../core/search/bounds.ts';
-import type { ReachabilityQuery } from './question.ts';
+import type { ReachabilityQuery } from './reachability-query.ts';
 import { replayFinding, type ConfirmedReplay } from './replay.ts';
-import { hasPendingSelfMessage } from './rig.ts';
-import { ExplorerStateSpace, waitCount } from './space.ts';
+import { hasPendingSelfMessage } from './action-executor.ts';
+import { ExplorerStateSpace, waitCount } from './state-space.ts';
 import { StateTable } from './state-table.ts';
 
 /** A reachable outcome, and a shortest sequence of actions that leads to it. */

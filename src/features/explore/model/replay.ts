@@ -3,16 +3,16 @@
 import type { EventNumber, Micros, NodeId } from '../../../base/units.ts';
 import { formatEntry } from '../../../protocols/common/entry.ts';
 import { conditionHolds, type Condition } from '../../../core/scenario/condition.ts';
-import type { InvariantChecks } from '../../../core/checks/any-checks.ts';
-import { explorerAdapterFor } from '../../../core/search/explorable.ts';
+import type { InvariantChecks } from '../../../core/checks/invariant-checks.ts';
+import { explorerAdapterFor } from '../../../core/search/protocol-adapter.ts';
 import type { AnyEventRecord, AnyFlight, Violation } from '../../../core/sim/events.ts';
 import type { WorldInput, JournalEntry } from '../../../core/sim/inputs.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
-import type { ExplorerAction, ExplorerMessage } from './acts.ts';
+import type { ExplorerAction, ExplorerMessage } from './actions.ts';
 import { canonicalize } from './canonical.ts';
 import type { ExplorerFinding } from './explore.ts';
 
-import { halfLeaseMicros, hasPendingSelfMessage, nthExplorerCommand } from './rig.ts';
+import { halfLeaseMicros, hasPendingSelfMessage, nthExplorerCommand } from './action-executor.ts';
 
 type Outcome = ExplorerFinding['what'];
 

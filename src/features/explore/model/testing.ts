@@ -3,7 +3,7 @@ import { openScenario } from '../../../core/scenario/open-scenario.ts';
 import type { PaxosSwitchName } from '../../../protocols/paxos/algorithm/switches.ts';
 import { NO_FAULTS, type ExplorationBounds } from '../../../core/search/bounds.ts';
 import type { ExplorationResult } from './explore.ts';
-import { prepareExploration, type PreparedExploration } from './inquiry.ts';
+import { prepareExploration, type PreparedExploration } from './start-exploration.ts';
 
 export interface ExplorerTestCase {
   readonly name: string;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
 import { NO_FAULTS } from '../../../core/search/bounds.ts';
-import { prepareExploration } from './inquiry.ts';
+import { prepareExploration } from './start-exploration.ts';
 
 function errorOf(options: string, extraLines = ''): string {
   const opened = openScenario(`cluster 3 exact ${options}\ntimeout n1\nrun until leader n1\n${extraLines}`);

@@ -1,13 +1,13 @@
 // Drawer for the model checker, which explores the states reachable from the playhead. The exploration runs in a worker
-// (features/explore/state/exploring.ts).
+// (features/explore/state/exploration.ts).
 import { Link } from 'lucide-react';
-import { useExploration } from '../state/exploring.ts';
+import { useExploration } from '../state/exploration.ts';
 import { copyExplorationLink } from '../../compare/state/measurement-links.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import { MigrateRunPrompt } from '../../../ui/panels/start/MoveToToday.tsx';
+import { MigrateRunPrompt } from '../../../ui/panels/start/MigrateRunPrompt.tsx';
 import { ExploreForm } from './ExploreForm.tsx';
-import { ExplorationResults } from './Futures.tsx';
-import { describeExplorationStage } from './explore-words.ts';
+import { ExplorationResults } from './ExplorationResults.tsx';
+import { describeExplorationStage } from './explore-labels.ts';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { Button } from '../../../ui/kit/Button.tsx';
 import './explore.css';

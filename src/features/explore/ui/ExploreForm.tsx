@@ -8,7 +8,7 @@ import {
   startExploring,
   stopExploring,
   type ExplorationState,
-} from '../state/exploring.ts';
+} from '../state/exploration.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { TextField } from '../../../ui/kit/Field.tsx';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';

@@ -2,8 +2,8 @@
 // cancels a job by terminating the worker.
 import type { EventNumber, Micros } from '../../../base/units.ts';
 import type { ExportId } from '../../../core/trace/exports/formats.ts';
-import type { Bookmark } from '../../../core/history/about.ts';
-import type { VideoFormat } from '../model/film.ts';
+import type { Bookmark } from '../../../core/history/run-annotations.ts';
+import type { VideoFormat } from '../model/video-timing.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { VectorImage } from '../../../core/view/picture/to-svg.ts';
 

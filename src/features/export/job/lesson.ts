@@ -1,11 +1,11 @@
 // Converts a run with bookmarks to lesson text (docs/reference/lessons.md). Lessons run only on the current engine.
 import type { TraceSource } from '../../../runtime/engines/engine.ts';
-import { detectTraceEngine } from '../../../runtime/engines/engine-of.ts';
+import { detectTraceEngine } from '../../../runtime/engines/trace-engine.ts';
 import { resolveEngineVersion } from '../../../runtime/engines/load.ts';
-import { runToLesson } from '../../lessons/model/lesson-of-run.ts';
+import { runToLesson } from '../../lessons/model/run-to-lesson.ts';
 import { ENGINE_VERSION } from '../../../core/trace/version.ts';
-import { RejectedError } from '../../../runtime/host/refused.ts';
-import { readTraceOrThrow } from '../../../runtime/traces/opened.ts';
+import { RejectedError } from '../../../runtime/host/rejected-error.ts';
+import { readTraceOrThrow } from '../../../runtime/traces/open-source.ts';
 
 /** Throws if the run uses a legacy engine or cannot be converted. */
 export function traceToLessonText(source: TraceSource): string {

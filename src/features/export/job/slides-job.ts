@@ -4,13 +4,13 @@ import { strToU8 } from 'fflate';
 import type { ProgressReporter, RunCursor } from '../../../runtime/engines/engine.ts';
 import type { AnyFlight, AnyEventRecord } from '../../../core/sim/events.ts';
 import { isHeartbeat } from '../../../core/sim/messages/table.ts';
-import { MAX_SLIDE_IMAGES } from '../model/film.ts';
-import { drawFrameImage } from '../../../core/view/picture/draw-picture.ts';
+import { MAX_SLIDE_IMAGES } from '../model/video-timing.ts';
+import { drawFrameImage } from '../../../core/view/picture/frame-image.ts';
 import { formatInteger } from '../../../base/units.ts';
 import type { MessageSlidesJob } from './export-protocol.ts';
-import { RejectedError } from '../../../runtime/host/refused.ts';
+import { RejectedError } from '../../../runtime/host/rejected-error.ts';
 import { renderHtmlIndex, renderMarkdownIndex, type SlideIndexEntry } from './index-pages.ts';
-import { encodeImage } from './picture-job.ts';
+import { encodeImage } from './image-job.ts';
 import type { ExportedFile } from './text-job.ts';
 import { ZipFile } from './zip-file.ts';
 

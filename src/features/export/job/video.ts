@@ -1,6 +1,6 @@
 // Encodes MP4 or WebM with WebCodecs and muxes the output with a library. Timestamps are in video time.
-import type { FrameEncoder, FrameEncoderFactory } from './film-job.ts';
-import { RejectedError } from '../../../runtime/host/refused.ts';
+import type { FrameEncoder, FrameEncoderFactory } from './video-job.ts';
+import { RejectedError } from '../../../runtime/host/rejected-error.ts';
 
 /** MP4 uses only H.264, which presentation software and players support everywhere. */
 const CODECS = { mp4: ['avc'], webm: ['vp9', 'vp8', 'av1'] } as const;

@@ -1,16 +1,16 @@
 // Export options and preview for slides and videos made from a lecture's cues.
 import { useMemo } from 'react';
-import type { Bookmark } from '../../../core/history/about.ts';
-import { updateExportOptions, useExportState } from '../state/exporting.ts';
+import type { Bookmark } from '../../../core/history/run-annotations.ts';
+import { updateExportOptions, useExportState } from '../state/export-state.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import { MAX_VIDEO_FRAMES, makeCueStills } from '../model/film.ts';
+import { MAX_VIDEO_FRAMES, makeCueStills } from '../model/video-timing.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { drawCueSlide } from '../../../core/view/picture/cue-picture.ts';
-import { plural } from '../../../base/words.ts';
+import { drawCueSlide } from '../../../core/view/picture/cue-slide.ts';
+import { plural } from '../../../base/format.ts';
 import { formatCount } from '../../../ui/kit/format.ts';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
-import { VideoSettingsFields } from './FilmFields.tsx';
-import { ImagePreview } from './PicturePreview.tsx';
+import { VideoSettingsFields } from './VideoFields.tsx';
+import { ImagePreview } from './ImagePreview.tsx';
 
 const SIZE = { width: 1280, height: 720 } as const;
 

@@ -1,30 +1,30 @@
 // Dialog that exports the run as images, a video, a standalone page or text for other tools.
 import { useDeferredValue, useMemo, useState } from 'react';
-import { pickBookmarkFields } from '../../../core/history/about.ts';
-import { bookmarksOnPath } from '../../../ui/state/bookmarks-on-way.ts';
-import { closeDialog, useUiState } from '../../../ui/state/choices.ts';
-import { updateExportOptions, startExport, startMainThreadExport, useExportState } from '../state/exporting.ts';
+import { pickBookmarkFields } from '../../../core/history/run-annotations.ts';
+import { bookmarksOnPath } from '../../../ui/state/bookmark-path.ts';
+import { closeDialog, useUiState } from '../../../ui/state/ui-state.ts';
+import { updateExportOptions, startExport, startMainThreadExport, useExportState } from '../state/export-state.ts';
 import { latestFrame, virtualNow } from '../../../ui/state/frame-source.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { drawFrameImage } from '../../../core/view/picture/draw-picture.ts';
+import { drawFrameImage } from '../../../core/view/picture/frame-image.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
-import { Switch } from '../../../ui/kit/Choose.tsx';
+import { Switch } from '../../../ui/kit/ChoiceControls.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { NumberField } from '../../../ui/kit/Field.tsx';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
 import { useLayoutMode } from '../../../ui/kit/layout-mode.ts';
-import { isCueVideo, buildExportJob, buildPageExport, type ExportSettings } from './ask-job.ts';
+import { isCueVideo, buildExportJob, buildPageExport, type ExportSettings } from './export-job.ts';
 import { CueVideoFields, CuePreview, CueSlideFields, VideoSourceField } from './CueFields.tsx';
-import { VideoFields } from './FilmFields.tsx';
+import { VideoFields } from './VideoFields.tsx';
 import { ExportFormatList, ExportFormatSelect } from './FormatList.tsx';
 import { ALL_EXPORT_FORMATS, VIDEO_SPEEDS, FORMATS_FROM_FIRST_EVENT, nearestByRatio, VISUAL_FORMATS } from './formats.ts';
-import { ExportThemeField, ThemeAndLogFields, ImageFormatFields } from './LookFields.tsx';
-import { ImagePreview } from './PicturePreview.tsx';
-import { CancelExportButton, ExportStatus } from './Progress.tsx';
+import { ExportThemeField, ThemeAndLogFields, ImageFormatFields } from './ImageStyleFields.tsx';
+import { ImagePreview } from './ImagePreview.tsx';
+import { CancelExportButton, ExportStatus } from './ExportStatus.tsx';
 import { eventRangeEndingAt, fullEventRange, type EventRange } from './range.ts';
-import { EventRangeFields, useEventRangeTimes } from './RangeFields.tsx';
-import { useDiagramImage } from './use-diagram-picture.ts';
+import { EventRangeFields, useEventRangeTimes } from './EventRangeFields.tsx';
+import { useDiagramImage } from './use-diagram-image.ts';
 import './export.css';
 
 export function ExportDialog() {

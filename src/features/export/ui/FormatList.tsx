@@ -1,7 +1,7 @@
 // Export format pickers: a radio list, or a select for narrow screens.
 import { RadioGroup } from 'radix-ui';
-import { updateExportOptions, useExportState, type ExportFormatId } from '../state/exporting.ts';
-import { Select } from '../../../ui/kit/Choose.tsx';
+import { updateExportOptions, useExportState, type ExportFormatId } from '../state/export-state.ts';
+import { Select } from '../../../ui/kit/ChoiceControls.tsx';
 import { Tooltip } from '../../../ui/kit/Tooltip.tsx';
 import { ALL_EXPORT_FORMATS, EXPORT_FORMAT_GROUPS } from './formats.ts';
 

@@ -1,5 +1,5 @@
 // Export formats in dialog order, each with a one-sentence description.
-import type { ExportFormatId } from '../state/exporting.ts';
+import type { ExportFormatId } from '../state/export-state.ts';
 import { EXPORT_FORMATS } from '../../../core/trace/exports/formats.ts';
 
 export interface ExportFormatOption {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { LESSONS } from '../../lessons/model/index.ts';
 import { rightAnswerOf } from '../../lessons/model/right-answer.ts';
 import { runLessonToStop } from '../../lessons/model/testing.ts';
-import { lessonStopFrames } from './frames.ts';
+import { lessonStopFrames } from './stop-frames.ts';
 import { HANDOUT_FORMATS } from './handouts.ts';
 import { renderInlineHtml, toBase64 } from './markup.ts';
 

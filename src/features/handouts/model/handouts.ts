@@ -1,6 +1,6 @@
 // Lesson export formats for printing and for other tools.
 import type { Lesson } from '../../lessons/model/lesson.ts';
-import type { lessonStopFrames } from './frames.ts';
+import type { lessonStopFrames } from './stop-frames.ts';
 import { generateMoodleXml } from './moodle.ts';
 import { generateTeacherNotes } from './teacher-notes.ts';
 import { generateWorksheet } from './worksheet.ts';

@@ -7,9 +7,9 @@ import {
   type MarkupElement,
   type MarkupNode,
 } from '../../../core/markdown/markup.ts';
-import { toBase64url } from '../../../core/trace/packed.ts';
+import { toBase64url } from '../../../core/trace/compression.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { drawFrameImage } from '../../../core/view/picture/draw-picture.ts';
+import { drawFrameImage } from '../../../core/view/picture/frame-image.ts';
 import { escapeXml, toSvg } from '../../../core/view/picture/to-svg.ts';
 
 const CELL_STYLE = 'border:1px solid #8b94a2;padding:0.2em 0.6em';

@@ -1,11 +1,11 @@
 // Teacher notes for a lesson: aim, duration, things to show at each stop, and common student mistakes.
 import type { Lesson, LessonStop, LessonQuestion } from '../../lessons/model/lesson.ts';
-import { estimateLessonMinutes } from '../../lessons/model/minutes.ts';
+import { estimateLessonMinutes } from '../../lessons/model/duration.ts';
 import { COURSE_QUESTIONS } from '../../lessons/model/questions.ts';
 import { rightAnswerOf } from '../../lessons/model/right-answer.ts';
 import { escapeXml } from '../../../core/view/picture/to-svg.ts';
 import { renderInlineHtml, renderRunInHtml } from './markup.ts';
-import { generateHandoutPage } from './page.ts';
+import { generateHandoutPage } from './handout-page.ts';
 
 export const generateTeacherNotes = (lessons: readonly Lesson[]): Generator<string> =>
   generateHandoutPage(

@@ -1,10 +1,10 @@
 // Printable worksheet. Each question gets its own page, because later text reveals the answers to earlier questions.
-import { optionDisplayOrder } from '../../lessons/model/order.ts';
+import { optionDisplayOrder } from '../../lessons/model/option-order.ts';
 import type { Lesson, LessonStop, LessonQuestion } from '../../lessons/model/lesson.ts';
 import { escapeXml } from '../../../core/view/picture/to-svg.ts';
-import { lessonStopFrames } from './frames.ts';
+import { lessonStopFrames } from './stop-frames.ts';
 import { renderInlineHtml, renderBlocksHtml, renderHandoutImage } from './markup.ts';
-import { generateHandoutPage } from './page.ts';
+import { generateHandoutPage } from './handout-page.ts';
 
 export const generateWorksheet = (lessons: readonly Lesson[], frames = lessonStopFrames): Generator<string> =>
   generateHandoutPage(lessons.length === 1 ? `${lessons[0]!.title}: worksheet` : 'Synod: worksheets', sheets(lessons, frames));

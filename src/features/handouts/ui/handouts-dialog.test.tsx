@@ -2,7 +2,7 @@
 import { cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
 import { LESSONS } from '../../lessons/model/index.ts';
-import { useUiState } from '../../../ui/state/choices.ts';
+import { useUiState } from '../../../ui/state/ui-state.ts';
 import { HandoutsDialog } from './HandoutsDialog.tsx';
 import { makeHandout } from './make-handout.ts';
 

@@ -4,8 +4,8 @@ import { isUntouchedAssignment } from '../../../core/scenario/assignment.ts';
 import { isChallenge } from '../../../core/scenario/challenge.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';
 import type { UploadedClassFile, GradingRequest } from './grading-protocol.ts';
-import { isRejectedError, RejectedError } from '../../../runtime/host/refused.ts';
-import { findAssignmentInTrace, readGradingAssignment, loadAssignment, type GradingAssignment } from './assignment-of.ts';
+import { isRejectedError, RejectedError } from '../../../runtime/host/rejected-error.ts';
+import { findAssignmentInTrace, readGradingAssignment, loadAssignment, type GradingAssignment } from './load-assignment.ts';
 import { readChallengeStart } from '../../../runtime/traces/grade.ts';
 
 export interface ChosenAssignment {

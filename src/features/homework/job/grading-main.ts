@@ -1,5 +1,5 @@
 // Entry point of the grading worker.
 import { makeGradingHandler } from './grading.ts';
-import { serveBackgroundJob } from '../../../runtime/jobs/serve-beside.ts';
+import { serveBackgroundJob } from '../../../runtime/jobs/serve-job.ts';
 
 serveBackgroundJob(makeGradingHandler);

@@ -1,7 +1,7 @@
 // Built-in assignments, ordered by difficulty. Each is written as a challenge (docs/reference/scenarios.md).
-import { crashAfterReplyAssignment } from './assignments/answered-and-dead.ts';
+import { crashAfterReplyAssignment } from './assignments/crash-after-reply.ts';
 import { bareMajorityAssignment } from './assignments/bare-majority.ts';
-import { manualDeliveryAssignment } from './assignments/by-hand.ts';
+import { manualDeliveryAssignment } from './assignments/manual-delivery.ts';
 import { cutOffLeaderAssignment } from './assignments/cut-off-leader.ts';
 import { emptyDiskAssignment } from './assignments/empty-disk.ts';
 import { firstLeaderAssignment } from './assignments/first-leader.ts';
@@ -10,7 +10,7 @@ import { followerGapAssignment } from './assignments/follower-gap.ts';
 import { ignoredVotesAssignment } from './assignments/ignored-votes.ts';
 import { lostReplyAssignment } from './assignments/lost-answer.ts';
 import { twoBallotsAssignment } from './assignments/majority-of-two-ballots.ts';
-import { fillGapAssignment } from './assignments/mend-the-gap.ts';
+import { fillGapAssignment } from './assignments/fill-the-gap.ts';
 import { staleLeaderAssignment } from './assignments/old-leader-refused.ts';
 import { leaderReturnsAssignment } from './assignments/old-leader-returns.ts';
 import { oneVoteLostAssignment } from './assignments/one-vote-lost.ts';

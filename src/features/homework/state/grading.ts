@@ -1,19 +1,19 @@
 // Page state for grading a class. Submissions are graded in a worker and can be opened one at a time. The state exists only in this tab.
 import { create } from 'zustand';
 import { fingerprint } from '../../../base/fingerprint.ts';
-import { pickBookmarkFields } from '../../../core/history/about.ts';
+import { pickBookmarkFields } from '../../../core/history/run-annotations.ts';
 import type { GradingWorkerMessage, GradedSubmission, GradingCriteria, GradingRequest } from '../job/grading-protocol.ts';
 import type { RunFrame } from '../../../runtime/host/protocol.ts';
 import { seek } from '../../../ui/state/actions.ts';
 import { readAnswersFile, type LessonAnswersFile } from '../../lessons/state/answers.ts';
-import { closeDialog, openDialog } from '../../../ui/state/choices.ts';
-import { engine } from '../../../ui/state/engine.ts';
-import { openTraceFile } from '../../../ui/state/files.ts';
-import { buildRoster, fileNameOf, mergeSubmissions, withDistinctNames } from '../submissions/hand-in-roster.ts';
-import type { SubmissionFile } from '../submissions/hand-ins.ts';
+import { closeDialog, openDialog } from '../../../ui/state/ui-state.ts';
+import { engine } from '../../../ui/state/engine-client.ts';
+import { openTraceFile } from '../../../ui/state/run-files.ts';
+import { buildRoster, fileNameOf, mergeSubmissions, withDistinctNames } from '../submissions/submission-roster.ts';
+import type { SubmissionFile } from '../submissions/read-submissions.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import { BackgroundJob } from '../../../ui/state/side-job.ts';
-import { makeGradingWorker } from '../../../ui/state/side-workers.ts';
+import { BackgroundJob } from '../../../ui/state/background-job.ts';
+import { makeGradingWorker } from '../../../ui/state/worker-factories.ts';
 
 export interface GradingState {
   readonly stage: 'idle' | 'reading' | 'working' | 'done' | 'failed';
@@ -59,7 +59,7 @@ let clearCount = 0;
 async function read(files: readonly File[]): Promise<readonly SubmissionFile[] | null> {
   const startedAt = clearCount;
   useGrading.setState({ stage: 'reading', error: '' });
-  const reader = await import('../submissions/dropped.ts').catch(() =>
+  const reader = await import('../submissions/dropped-files.ts').catch(() =>
     fail('The file reader could not be loaded. Check the network connection.'),
   );
   const handIns = (await reader?.readSubmissionFiles(files)) ?? null;
@@ -74,7 +74,7 @@ export async function importSubmissionFiles(files: readonly File[]): Promise<voi
 
 /** Adds files to the class and grades it again. */
 export async function addSubmissions(added: readonly SubmissionFile[]): Promise<void> {
-  const { findTeacherFile } = await import('../submissions/dropped.ts');
+  const { findTeacherFile } = await import('../submissions/dropped-files.ts');
   openDialog('grades');
   const found = findTeacherFile(added);
   // Once the teacher has chosen an assignment, an untouched copy is more likely a student's.

@@ -2,12 +2,12 @@
 import { useState } from 'react';
 import { Plus } from 'lucide-react';
 import { parseCondition } from '../../../core/scenario/condition.ts';
-import { describeCondition } from '../../../core/scenario/say-condition.ts';
+import { describeCondition } from '../../../core/scenario/describe-condition.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
-import { Select } from '../../../ui/kit/Choose.tsx';
+import { Select } from '../../../ui/kit/ChoiceControls.tsx';
 import { TextField } from '../../../ui/kit/Field.tsx';
-import { useProtocolTerms } from '../../../ui/kit/InTerms.tsx';
+import { useProtocolTerms } from '../../../ui/kit/ProtocolText.tsx';
 import {
   buildGoalCondition,
   GOAL_FIELDS,
@@ -15,7 +15,7 @@ import {
   getGoalTemplate,
   type GoalTemplateId,
   type GoalFieldValues,
-} from './goal-kinds.ts';
+} from './goal-templates.ts';
 
 export function GoalPicker({ onAdd }: { readonly onAdd: (goal: string) => void }) {
   const next = useRunState((s) => (s.frame?.log.commitIndex ?? 0) + 1);

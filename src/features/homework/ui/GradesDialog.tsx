@@ -1,19 +1,19 @@
 // Grading dialog. Submissions are graded locally as they are added, and shown as a goal table, written answers or lesson answer totals.
 import { useState } from 'react';
 import { ClipboardCheck } from 'lucide-react';
-import { plural } from '../../../base/words.ts';
-import { closeDialog } from '../../../ui/state/choices.ts';
+import { plural } from '../../../base/format.ts';
+import { closeDialog } from '../../../ui/state/ui-state.ts';
 import { useGrading } from '../state/grading.ts';
-import { buildRoster } from '../submissions/hand-in-roster.ts';
+import { buildRoster } from '../submissions/submission-roster.ts';
 import type { GradingCriteria } from '../job/grading-protocol.ts';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
-import { SubmissionPickers, GradesFooter } from './GradesFoot.tsx';
+import { SubmissionPickers, GradesFooter } from './GradesFooter.tsx';
 import { GradesTable } from './GradesTable.tsx';
-import { LessonAnswerTotals } from './LessonTallies.tsx';
-import { IgnoredFilesTable } from './OtherFiles.tsx';
-import { gradingErrorOf, buildGradeRows, type GradeRow } from './rows.ts';
+import { LessonAnswerTotals } from './LessonAnswerTotals.tsx';
+import { IgnoredFilesTable } from './IgnoredFilesTable.tsx';
+import { gradingErrorOf, buildGradeRows, type GradeRow } from './grade-rows.ts';
 import { WrittenAnswers } from './WrittenAnswers.tsx';
 import './homework.css';
 import './grades.css';

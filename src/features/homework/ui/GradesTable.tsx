@@ -2,14 +2,14 @@
 import { memo } from 'react';
 import { Check, Copy, Minus, X } from 'lucide-react';
 import { formatTime } from '../../../base/units.ts';
-import { plural } from '../../../base/words.ts';
+import { plural } from '../../../base/format.ts';
 import { chooseAsAssignment, openSubmission } from '../state/grading.ts';
-import { fileNameOf } from '../submissions/hand-in-roster.ts';
+import { fileNameOf } from '../submissions/submission-roster.ts';
 import type { GradedSubmission } from '../job/grading-protocol.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Tooltip } from '../../../ui/kit/Tooltip.tsx';
-import { describeClassGoals } from './goal-words.ts';
-import { gradingErrorOf, type GradeRow } from './rows.ts';
+import { describeClassGoals } from './describe-goal.ts';
+import { gradingErrorOf, type GradeRow } from './grade-rows.ts';
 
 interface TableProps {
   readonly rows: readonly GradeRow[];

@@ -2,8 +2,8 @@
 import { ClipboardCheck, ClipboardList, ClipboardPen, Play } from 'lucide-react';
 import { BUILT_IN_ASSIGNMENTS, type BuiltInAssignment } from '../model/assignments.ts';
 import { openTraceFile } from '../../../ui/state/actions.ts';
-import { setAssignmentSheetShown, useAssignmentBookmark } from '../state/assigned.ts';
-import { openDialog, useUiState } from '../../../ui/state/choices.ts';
+import { setAssignmentSheetShown, useAssignmentBookmark } from '../state/active-assignment.ts';
+import { openDialog, useUiState } from '../../../ui/state/ui-state.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Section } from '../../../ui/kit/Panel.tsx';

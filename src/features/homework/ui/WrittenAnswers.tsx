@@ -2,7 +2,7 @@
 import { Play } from 'lucide-react';
 import { openSubmission } from '../state/grading.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
-import type { GradeRow } from './rows.ts';
+import type { GradeRow } from './grade-rows.ts';
 
 export function WrittenAnswers({ rows, question }: { readonly rows: readonly GradeRow[]; readonly question: string }) {
   return (

@@ -3,8 +3,8 @@
 import { tallyClassAnswers, type LessonAnswersFile } from '../../lessons/state/answers.ts';
 import { formatCsv, type CsvDecimalStyle } from '../../../ui/kit/csv.ts';
 import type { GradingCriteria } from '../job/grading-protocol.ts';
-import { describeClassGoals } from './goal-words.ts';
-import type { GradeRow } from './rows.ts';
+import { describeClassGoals } from './describe-goal.ts';
+import type { GradeRow } from './grade-rows.ts';
 
 const VERDICTS = { passed: 'passed', failed: 'not all goals', refused: 'cannot be judged' } as const;
 

@@ -1,8 +1,8 @@
 // Queries for lecture cues, which are the run's bookmarks.
-import type { BookmarkQuestion } from '../../../core/history/about.ts';
+import type { BookmarkQuestion } from '../../../core/history/run-annotations.ts';
 import type { EventNumber } from '../../../base/units.ts';
 import type { BookmarkFrame, RunFrame } from '../../../runtime/host/protocol.ts';
-import { bookmarksOnPath } from '../../../ui/state/bookmarks-on-way.ts';
+import { bookmarksOnPath } from '../../../ui/state/bookmark-path.ts';
 
 type Run = Pick<RunFrame, 'bookmarks' | 'branches'>;
 

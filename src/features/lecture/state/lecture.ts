@@ -5,7 +5,7 @@ import type { EventNumber, Micros } from '../../../base/units.ts';
 import type { BookmarkFrame } from '../../../runtime/host/protocol.ts';
 import { tryWithNotice, pause } from '../../../ui/state/actions.ts';
 import { goToBookmark } from '../../../ui/state/bookmarks.ts';
-import { showGuideOnPhone, useUiState, type UiState } from '../../../ui/state/choices.ts';
+import { showGuideOnPhone, useUiState, type UiState } from '../../../ui/state/ui-state.ts';
 import {
   LOADING_AUDIENCE_CONTENT,
   buildAudienceContent,
@@ -15,7 +15,7 @@ import {
   EMPTY_AUDIENCE_CONTENT,
   type AudienceContent,
 } from './cues.ts';
-import { engine } from '../../../ui/state/engine.ts';
+import { engine } from '../../../ui/state/engine-client.ts';
 import type { LessonContinuation } from './lesson-lecture.ts';
 import { frameSource, latestFrame, virtualNow } from '../../../ui/state/frame-source.ts';
 import { closeProjector, connectProjector, markProjectorOpening } from './projector.ts';

@@ -1,16 +1,16 @@
 // Presents the open lesson as a lecture: each run is played to its last stop, with a cue at every stop. Loaded on demand.
-import { lessonToCues, withQuestionInNotes } from '../../lessons/model/cues-of-lesson.ts';
+import { lessonToCues, withQuestionInNotes } from '../../lessons/model/lesson-to-cues.ts';
 import { LESSONS } from '../../lessons/model/index.ts';
 import type { Lesson } from '../../lessons/model/lesson.ts';
-import { lastStopOfEachRun } from '../../lessons/model/script.ts';
+import { lastStopOfEachRun } from '../../lessons/model/stop-scenario.ts';
 import type { RunFrame } from '../../../runtime/host/protocol.ts';
 import { tryWithNotice } from '../../../ui/state/actions.ts';
-import { useUiState } from '../../../ui/state/choices.ts';
-import { engine } from '../../../ui/state/engine.ts';
-import { openStoredRun } from '../../../ui/state/files.ts';
+import { useUiState } from '../../../ui/state/ui-state.ts';
+import { engine } from '../../../ui/state/engine-client.ts';
+import { openStoredRun } from '../../../ui/state/run-files.ts';
 import { countLegacyStopEvents, openLessonRun } from '../../lessons/state/lesson-engine.ts';
-import { useUserLessons } from '../../lessons/state/own-lessons.ts';
-import { parseUserLesson } from '../../lessons/state/read-own.ts';
+import { useUserLessons } from '../../lessons/state/user-lessons.ts';
+import { parseUserLesson } from '../../lessons/state/parse-user-lesson.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 
 /** The stop at which a lesson continues in another run. */

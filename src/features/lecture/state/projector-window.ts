@@ -1,7 +1,7 @@
 // Opens the projector window. Browsers allow popups only during a user gesture, so this happens before any code is loaded. The windows
 // connect through `opener`, which works in every browser, over plain HTTP and from a file. The message protocol is in projector.ts.
-import { PROJECTOR_HASH } from '../../../ui/state/alone.ts';
-import { appBasePath } from '../../../ui/state/tab.ts';
+import { PROJECTOR_HASH } from '../../../ui/state/standalone.ts';
+import { appBasePath } from '../../../ui/state/tab-state.ts';
 
 /** Returns null if the browser blocks the popup. An existing projector window is reused. */
 export function openProjector(): Window | null {

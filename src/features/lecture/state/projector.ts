@@ -2,9 +2,9 @@
 // selection. Receives key presses, because a presentation remote targets whichever window has focus.
 import { create } from 'zustand';
 import type { RunFrame } from '../../../runtime/host/protocol.ts';
-import { useUiState, type UiState } from '../../../ui/state/choices.ts';
+import { useUiState, type UiState } from '../../../ui/state/ui-state.ts';
 import type { AudienceContent } from './cues.ts';
-import { engine } from '../../../ui/state/engine.ts';
+import { engine } from '../../../ui/state/engine-client.ts';
 import { frameSource, type FrameMessage } from '../../../ui/state/frame-source.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 

@@ -1,6 +1,6 @@
 // Menu of presentation modes: two screens, one screen, or large text.
 import { ALargeSmall, MonitorUp, Presentation } from 'lucide-react';
-import { togglePresenter, useUiState } from '../../../ui/state/choices.ts';
+import { togglePresenter, useUiState } from '../../../ui/state/ui-state.ts';
 import { startPresenting } from '../state/projector-window.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Menu } from '../../../ui/kit/Menu.tsx';

@@ -3,7 +3,7 @@ import type { Result } from '../../../base/result.ts';
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
 import { errorToDiagnostic } from './lesson-scenarios.ts';
 import type { LessonDiagnostic, LessonParseResult } from './parse-lesson.ts';
-import { lastStopOfEachRun } from './script.ts';
+import { lastStopOfEachRun } from './stop-scenario.ts';
 
 /** Returns the parse errors or, if there are none, the errors found by running the scenarios with `open`. */
 export function checkLesson(

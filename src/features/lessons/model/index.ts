@@ -5,11 +5,11 @@ import { parseLesson } from './parse-lesson.ts';
 import { LESSON_TEXTS } from './texts.ts';
 
 export type { Lesson, LessonAction, LessonStop, LessonHighlight, LessonOption, LessonQuestion, LessonTask } from './lesson.ts';
-export { estimateLessonMinutes } from './minutes.ts';
+export { estimateLessonMinutes } from './duration.ts';
 export { inlineToPlainText } from '../../../core/markdown/markup.ts';
-export { optionDisplayOrder } from './order.ts';
+export { optionDisplayOrder } from './option-order.ts';
 export { lessonsAnswering, COURSE_QUESTIONS } from './questions.ts';
-export { lastStopOfEachRun, scenarioForStop } from './script.ts';
+export { lastStopOfEachRun, scenarioForStop } from './stop-scenario.ts';
 
 export interface LessonPart {
   readonly title: string;

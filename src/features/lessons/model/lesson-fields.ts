@@ -1,6 +1,6 @@
 // Names and parsers for the fields of a lesson, which are list items such as `- Speed: 10 ms a second`.
 import { USER_CLIENT_ID } from '../../../base/units.ts';
-import { readMicros } from '../../../core/scenario/words.ts';
+import { readMicros } from '../../../core/scenario/token-reader.ts';
 import type { LessonHighlight } from './lesson.ts';
 
 const LESSON_FIELDS = { teaches: 'Teaches', 'builds on': 'Builds on', speed: 'Speed', language: 'Language', engine: 'Engine' } as const;

@@ -4,7 +4,7 @@ import { normalizeImportedText } from '../../../core/scenario/clean-text.ts';
 import { parseDirective, type Directive } from '../../../core/scenario/directive.ts';
 import { declaredEngineVersion } from '../../../core/scenario/engine-line.ts';
 import { parseScenario } from '../../../core/scenario/parse-scenario.ts';
-import { tryParse, TokenReader } from '../../../core/scenario/words.ts';
+import { tryParse, TokenReader } from '../../../core/scenario/token-reader.ts';
 import type { SourceLine } from './lesson-lines.ts';
 import type { Lesson, LessonAction, LessonStop } from './lesson.ts';
 

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { conditionHolds, parseCondition, type Condition } from '../../../core/scenario/condition.ts';
 import type { ScenarioRunner } from '../../../core/scenario/runner.ts';
-import { recallOptionOrder } from './order.ts';
+import { recallOptionOrder } from './option-order.ts';
 import {
   lessonsAnswering,
   LESSONS,

@@ -4,16 +4,16 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { is } from 'valibot';
 import { declaredEngineVersion } from '../../../core/scenario/engine-line.ts';
-import { looksLikeLesson } from '../../../core/scenario/looks-like.ts';
+import { looksLikeLesson } from '../../../core/scenario/detect-format.ts';
 import { bookmarkSchema } from '../../../core/trace/schema.ts';
-import { lessonToCues } from './cues-of-lesson.ts';
+import { lessonToCues } from './lesson-to-cues.ts';
 import { withEngineField } from './engine-field.ts';
 import { extractExampleLesson } from './guide.ts';
 import type { Lesson } from './lesson.ts';
 import { blocksToPlainText, inlineToPlainText } from '../../../core/markdown/markup.ts';
 import { parseLesson } from './parse-lesson.ts';
 import { rightAnswerOf } from './right-answer.ts';
-import { scenarioForStop } from './script.ts';
+import { scenarioForStop } from './stop-scenario.ts';
 
 /** Text appended to this starts in line 9. */
 const START = '# Title\n\n## Stop\n\n```scenario\ncluster 3\n```\n\n';

@@ -4,7 +4,7 @@ import { ENGINE_VERSION } from '../../../core/trace/version.ts';
 import { checkLesson } from './check-lesson.ts';
 import { LESSONS } from './index.ts';
 import { parseLesson } from './parse-lesson.ts';
-import { scenarioForStop } from './script.ts';
+import { scenarioForStop } from './stop-scenario.ts';
 import { LESSON_TEXTS } from './texts.ts';
 import { writeLesson } from './write-lesson.ts';
 

@@ -1,6 +1,6 @@
 // Parses lesson text (docs/reference/lessons.md) into a lesson and diagnostics. Where possible, text with errors still yields a lesson, so
 // that the author can preview it while writing. Scenarios are not executed here; see check-lesson.ts.
-import { parseCondition } from '../../../core/scenario/condition-words.ts';
+import { parseCondition } from '../../../core/scenario/condition-syntax.ts';
 import { parseEngineVersion } from '../../../core/scenario/engine-line.ts';
 import { DiagnosticCollector, MAX_DIAGNOSTICS, type LessonDiagnostic } from './diagnostics.ts';
 import { readLessonBlocks, type LessonBlock } from './lesson-blocks.ts';
@@ -9,7 +9,7 @@ import type { QuestionKind, SourceLine } from './lesson-lines.ts';
 import { buildAlignedScenario, parseStopTransition, scenarioLinesByStop, findScenarioErrors } from './lesson-scenarios.ts';
 import type { Lesson, LessonStop, LessonHighlight, LessonOption, LessonQuestion } from './lesson.ts';
 import { blocksToPlainText } from '../../../core/markdown/markup.ts';
-import { lastStopOfEachRun } from './script.ts';
+import { lastStopOfEachRun } from './stop-scenario.ts';
 
 export type { LessonDiagnostic };
 

@@ -7,7 +7,7 @@ import type { World } from '../../../core/sim/world.ts';
 import { describeEvent } from '../../../core/narration/describe.ts';
 import type { Lesson, LessonStop } from './lesson.ts';
 import { inlineToPlainText } from '../../../core/markdown/markup.ts';
-import { scenarioForStop } from './script.ts';
+import { scenarioForStop } from './stop-scenario.ts';
 
 /** The state of a lesson's run at a stop. */
 export interface RunAtStop {

@@ -1,9 +1,9 @@
 import { assert } from '../../../base/assert.ts';
 import { parseScenario, type Scenario } from '../../../core/scenario/parse-scenario.ts';
 import { scenarioToHeader, runScenarioBlock } from '../../../core/scenario/run-scenario.ts';
-import { ScenarioInterpreter } from '../../../core/scenario/script.ts';
+import { ScenarioInterpreter } from '../../../core/scenario/interpreter.ts';
 import type { Lesson } from './lesson.ts';
-import { scenarioForStop } from './script.ts';
+import { scenarioForStop } from './stop-scenario.ts';
 
 /** Executes a lesson's run once, yielding at each stop from `first` (the start of the run) to `last`. */
 export function* visitLessonStops(lesson: Lesson, first: number, last: number): Generator<ScenarioInterpreter> {

@@ -1,11 +1,11 @@
 // Serializes a lesson to Markdown. Inverse of `parseLesson`.
 import { formatAddress } from '../../../base/units.ts';
-import { printMicros } from '../../../core/scenario/words.ts';
+import { printMicros } from '../../../core/scenario/token-reader.ts';
 import { ENGINE_VERSION } from '../../../core/trace/version.ts';
 import { escapeInline } from './escape-markdown.ts';
 import type { Lesson, LessonStop, LessonHighlight, LessonQuestion } from './lesson.ts';
 import { slugifyTitle } from './lesson-lines.ts';
-import { printLessonAction } from './script.ts';
+import { printLessonAction } from './stop-scenario.ts';
 
 /** Target line width in characters. Words are never split. */
 const LINE_WIDTH = 120;

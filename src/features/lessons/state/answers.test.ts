@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isAnswersFile } from '../../homework/submissions/hand-in-content.ts';
+import { isAnswersFile } from '../../homework/submissions/submission-content.ts';
 import { readAnswersFile, tallyClassAnswers, writeAnswersFile, type LessonAnswersFile } from './answers.ts';
 
 const options = [

@@ -1,7 +1,7 @@
 // User content other than runs, as items under keys such as `lesson/own-3`, and the rules that merge concurrent changes to an item.
 import * as v from 'valibot';
 import { equalJson, fingerprint } from '../../../base/fingerprint.ts';
-import { CountSchema, LessonPosition } from '../../../ui/state/kept.ts';
+import { CountSchema, LessonPosition } from '../../../ui/state/preferences.ts';
 
 /** Item schemas by kind. The kind is the part of a key before the first slash. */
 const SCHEMAS = {

@@ -1,12 +1,18 @@
 // Connects the content store to the page: shows its items in the zustand stores, saves changes to progress, and reports failures.
 import { equalJson } from '../../../base/fingerprint.ts';
-import { standalonePage } from '../../../ui/state/alone.ts';
-import { useUiState } from '../../../ui/state/choices.ts';
+import { standalonePage } from '../../../ui/state/standalone.ts';
+import { useUiState } from '../../../ui/state/ui-state.ts';
 import { CONTENT_STATE_FIELDS, itemsOfKind, type ContentItemMap } from './content-items.ts';
 import { ContentStore } from './content-store.ts';
-import { PREFERENCES_KEY, preferenceSaving, LEGACY_LESSONS_KEY, readPreferences, sharedPreferences } from '../../../ui/state/kept.ts';
+import {
+  PREFERENCES_KEY,
+  preferenceSaving,
+  LEGACY_LESSONS_KEY,
+  readPreferences,
+  sharedPreferences,
+} from '../../../ui/state/preferences.ts';
 import { readLocalState } from '../../../ui/state/local-storage.ts';
-import { findUserLesson, useUserLessons } from './own-lessons.ts';
+import { findUserLesson, useUserLessons } from './user-lessons.ts';
 import { watchRunDrafts } from '../../../ui/state/run-drafts.ts';
 import { dismissNotice, showNotice } from '../../../ui/state/run-state.ts';
 

@@ -1,8 +1,8 @@
-import { leaveLesson, useUiState } from '../../../ui/state/choices.ts';
+import { leaveLesson, useUiState } from '../../../ui/state/ui-state.ts';
 import type { ContentItem } from './content-items.ts';
 import { randomId } from './content-store.ts';
 import { contentStore } from './content.ts';
-import { findUserLesson, useUserLessons, type UserLesson } from './own-lessons.ts';
+import { findUserLesson, useUserLessons, type UserLesson } from './user-lessons.ts';
 import { showNotice } from '../../../ui/state/run-state.ts';
 
 /** Returns the new lesson's ID. */

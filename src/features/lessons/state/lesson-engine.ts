@@ -1,13 +1,13 @@
 // Selects a single engine version for all stops of a user's lesson. Falling back per stop could change the engine in the middle of a run.
 import type { Lesson } from '../model/lesson.ts';
-import { lastStopOfEachRun } from '../model/script.ts';
+import { lastStopOfEachRun } from '../model/stop-scenario.ts';
 import { declaredEngineVersion } from '../../../core/scenario/engine-line.ts';
 import { ENGINE_VERSION } from '../../../core/trace/version.ts';
 import type { EngineReplies } from '../../../runtime/host/protocol.ts';
-import { useUiState } from '../../../ui/state/choices.ts';
-import { engine } from '../../../ui/state/engine.ts';
-import { openScenarioPaused, type OpenRunResult } from '../../../ui/state/files.ts';
-import { parseUserLesson, ownScenarioForStop } from './read-own.ts';
+import { useUiState } from '../../../ui/state/ui-state.ts';
+import { engine } from '../../../ui/state/engine-client.ts';
+import { openScenarioPaused, type OpenRunResult } from '../../../ui/state/run-files.ts';
+import { parseUserLesson, ownScenarioForStop } from './parse-user-lesson.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
 
 type EngineChoice = Pick<EngineReplies['choose-engine'], 'engine' | 'notice'>;

@@ -2,24 +2,24 @@
 import { useEffect, useRef } from 'react';
 import { GraduationCap, X } from 'lucide-react';
 import type { Lesson } from '../model/lesson.ts';
-import { optionDisplayOrder } from '../model/order.ts';
-import { leaveLesson, useUiState } from '../../../ui/state/choices.ts';
-import { useUserLessons } from '../state/own-lessons.ts';
+import { optionDisplayOrder } from '../model/option-order.ts';
+import { leaveLesson, useUiState } from '../../../ui/state/ui-state.ts';
+import { useUserLessons } from '../state/user-lessons.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
-import { PredictionQuestion, PredictionFeedback } from './Ask.tsx';
-import { LessonStopDots } from './Dots.tsx';
-import { LessonSummary } from './Finish.tsx';
+import { PredictionQuestion, PredictionFeedback } from './PredictionQuestion.tsx';
+import { LessonStopDots } from './LessonStopDots.tsx';
+import { LessonSummary } from './LessonSummary.tsx';
 import { focusIfFree } from './focus.ts';
-import { LessonFooter } from './Foot.tsx';
-import { LessonHighlightStyle } from './LitStyle.tsx';
-import { HighlightButtons } from './Looks.tsx';
-import { LessonNextStep } from './Next.tsx';
+import { LessonFooter } from './LessonFooter.tsx';
+import { LessonHighlightStyle } from './LessonHighlightStyle.tsx';
+import { HighlightButtons } from './HighlightButtons.tsx';
+import { LessonNextStep } from './LessonNextStep.tsx';
 import { answerLessonQuestion, findLessonById, useLesson } from './player.ts';
 import { answerAtStop, EMPTY_LESSON_PROGRESS, findPredictionReply } from './progress.ts';
-import { LessonProse } from './Prose.tsx';
-import { PaxosRolesTable } from './Roles.tsx';
+import { LessonProse } from './LessonProse.tsx';
+import { PaxosRolesTable } from './PaxosRolesTable.tsx';
 import { LessonViolationNote, RulesRestoredNote } from './RunNotes.tsx';
-import { LessonTaskLine } from './TaskLine.tsx';
+import { LessonTaskLine } from './LessonTaskLine.tsx';
 import './lesson.css';
 
 export function LessonPlayer() {

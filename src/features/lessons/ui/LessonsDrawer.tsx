@@ -1,22 +1,22 @@
 // Lists the lessons with their duration and progress, grouped by topic or by course question.
 import { useState } from 'react';
 import { CircleCheck, Cpu, FolderOpen, PencilLine, Play, Printer, RotateCcw, Trash2 } from 'lucide-react';
-import { joinWords, plural } from '../../../base/words.ts';
+import { joinWords, plural } from '../../../base/format.ts';
 import type { Lesson } from '../model/lesson.ts';
 import { lessonsAnswering, LESSON_PARTS, LESSONS, estimateLessonMinutes, COURSE_QUESTIONS } from '../model/index.ts';
-import { openDialog, useUiState } from '../../../ui/state/choices.ts';
+import { openDialog, useUiState } from '../../../ui/state/ui-state.ts';
 import { deleteUserLesson } from '../state/lesson-edits.ts';
-import { isUserLessonId, useUserLessons } from '../state/own-lessons.ts';
+import { isUserLessonId, useUserLessons } from '../state/user-lessons.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
-import { Segmented } from '../../../ui/kit/Choose.tsx';
-import { openFilePicker } from '../../../ui/kit/OpenFile.tsx';
-import { parseUserLesson } from '../state/read-own.ts';
+import { Segmented } from '../../../ui/kit/ChoiceControls.tsx';
+import { openFilePicker } from '../../../ui/kit/HiddenFileInput.tsx';
+import { parseUserLesson } from '../state/parse-user-lesson.ts';
 import { resumeLesson, restartLesson } from './player.ts';
 import { formatLessonProgress } from './progress.ts';
-import { BlockMarkdown } from './Prose.tsx';
+import { BlockMarkdown } from './LessonProse.tsx';
 import { findMissedRecallCards, type RecallCard } from './recall.ts';
-import { ReviewQuestions } from './Recall.tsx';
-import { openLessonEditor } from './writing.ts';
+import { ReviewQuestions } from './ReviewQuestions.tsx';
+import { openLessonEditor } from './authoring.ts';
 import './lesson.css';
 
 type Order = 'topics' | 'questions';

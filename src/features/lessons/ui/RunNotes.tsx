@@ -3,7 +3,7 @@ import { useEffect } from 'react';
 import { OctagonAlert, ShieldCheck } from 'lucide-react';
 import type { Lesson } from '../model/lesson.ts';
 import { isUnsafeConfig } from '../../../core/sim/config.ts';
-import { useUiState } from '../../../ui/state/choices.ts';
+import { useUiState } from '../../../ui/state/ui-state.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 
 /** Matches a scenario setting that disables a rule. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { LESSONS, optionDisplayOrder, type Lesson } from '../model/index.ts';
-import { buildHighlightCss } from './LitStyle.tsx';
+import { buildHighlightCss } from './LessonHighlightStyle.tsx';
 import { rightAnswerOf } from '../model/right-answer.ts';
 import {
   answerAtStop,

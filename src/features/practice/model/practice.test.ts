@@ -14,7 +14,7 @@ import {
   type PracticeAnswers,
 } from './decision.ts';
 import { PRACTICE_LEVELS, makeExercise, type ExerciseStep } from './exercise.ts';
-import { describeNodeKnowledge } from './known.ts';
+import { describeNodeKnowledge } from './node-knowledge.ts';
 import { recordFirstAttempt, rulesToPractice } from './score.ts';
 import { engineEffects, firstWrittenRecord } from './situation.ts';
 

@@ -4,7 +4,7 @@ import { randomBelow, randomBetween, randomChance, makeRandomStream, pickRandom,
 import { ms, type Micros, type NodeId } from '../../../base/units.ts';
 import { printCluster, printInput } from '../../../core/scenario/print-directive.ts';
 import { ScenarioRunner, type EventRecordListener } from '../../../core/scenario/runner.ts';
-import { printMicros } from '../../../core/scenario/words.ts';
+import { printMicros } from '../../../core/scenario/token-reader.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
 import type { WorldInput } from '../../../core/sim/inputs.ts';
 import { asPaxosWorld } from '../../../core/sim/world.ts';

@@ -1,12 +1,12 @@
 // "Be the node" exercise: the student plays one node of a random run and decides, for each incoming message, what to reply, persist and
 // propose.
-import { closeDialog } from '../../../ui/state/choices.ts';
+import { closeDialog } from '../../../ui/state/ui-state.ts';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
-import { ExercisePicker } from './Begin.tsx';
-import { ExerciseSummary } from './Finish.tsx';
-import { PracticeFooter } from './Foot.tsx';
-import { currentExerciseStep, usePracticeStore } from './practising.ts';
-import { ExerciseStepView } from './StepView.tsx';
+import { ExercisePicker } from './ExercisePicker.tsx';
+import { ExerciseSummary } from './ExerciseSummary.tsx';
+import { PracticeFooter } from './PracticeFooter.tsx';
+import { currentExerciseStep, usePracticeStore } from './practice-store.ts';
+import { ExerciseStepView } from './ExerciseStepView.tsx';
 import './practice.css';
 
 export function PracticeDialog() {

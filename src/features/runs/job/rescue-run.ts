@@ -1,11 +1,11 @@
 // Exports a stored run as a trace without executing it, from the database or the backup journal. Includes any digests already stored.
 import type { Run } from '../../../core/history/run.ts';
-import { pickAnnotations } from '../../../core/history/about.ts';
-import type { StoredRun } from '../../../runtime/storage/durable.ts';
+import { pickAnnotations } from '../../../core/history/run-annotations.ts';
+import type { StoredRun } from '../../../runtime/storage/run-database.ts';
 import { toStorageFailure } from '../../../runtime/storage/failure.ts';
-import type { StoragePlatform } from '../../../runtime/storage/open.ts';
-import { KeyframeStore } from '../../../runtime/storage/past.ts';
-import { openBackupJournal } from '../../../runtime/storage/second-copy.ts';
+import type { StoragePlatform } from '../../../runtime/storage/open-store.ts';
+import { KeyframeStore } from '../../../runtime/storage/keyframe-store.ts';
+import { openBackupJournal } from '../../../runtime/storage/backup-journal.ts';
 import { writeTrace, type TraceDigest } from '../../../core/trace/trace-file.ts';
 import { titleToFileName } from '../../../runtime/host/file-name.ts';
 import type { RescueWorkerReply } from './rescue-protocol.ts';

@@ -4,7 +4,7 @@ import { fingerprint } from '../../../base/fingerprint.ts';
 import { ok, errorResult, type Result } from '../../../base/result.ts';
 import { isValidItem } from '../../lessons/state/content-items.ts';
 import { detectEncoding } from '../../../ui/state/file-text.ts';
-import { parsePreferences, sharedPreferences, type StoredPreferences } from '../../../ui/state/kept.ts';
+import { parsePreferences, sharedPreferences, type StoredPreferences } from '../../../ui/state/preferences.ts';
 
 const FORMAT = 'synod-backup';
 const VERSION = 1;

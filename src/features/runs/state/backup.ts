@@ -1,14 +1,14 @@
 // "Back up everything" and restore: all runs, lessons, answers and preferences in one file.
 import { create } from 'zustand';
 import { equalJson } from '../../../base/fingerprint.ts';
-import { joinWords, plural } from '../../../base/words.ts';
+import { joinWords, plural } from '../../../base/format.ts';
 import { MAX_BACKUP_BYTES, readBackup, writeBackup, type Backup } from './backup-file.ts';
-import { useUiState } from '../../../ui/state/choices.ts';
+import { useUiState } from '../../../ui/state/ui-state.ts';
 import { itemIdOf, isValidItem, keyForLesson, itemKindOf, type ContentItem } from '../../lessons/state/content-items.ts';
 import { contentStore } from '../../lessons/state/content.ts';
 import { downloadFile } from '../../../ui/state/download.ts';
-import { engine } from '../../../ui/state/engine.ts';
-import { readPreferences, sharedPreferences } from '../../../ui/state/kept.ts';
+import { engine } from '../../../ui/state/engine-client.ts';
+import { readPreferences, sharedPreferences } from '../../../ui/state/preferences.ts';
 import { requestRunStorage } from './run-storage.ts';
 import { dismissNotice, showNotice, useRunState } from '../../../ui/state/run-state.ts';
 

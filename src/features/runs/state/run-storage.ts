@@ -1,7 +1,7 @@
 // Reads and writes stored runs in a separate worker, so it works even when the engine does not start.
 import type { RescueWorkerReply, RescueRequest } from '../job/rescue-protocol.ts';
-import { makeRescueWorker } from '../../../ui/state/side-workers.ts';
-import { appBasePath } from '../../../ui/state/tab.ts';
+import { makeRescueWorker } from '../../../ui/state/worker-factories.ts';
+import { appBasePath } from '../../../ui/state/tab-state.ts';
 
 export function requestRunStorage<R extends RescueRequest>(request: R): Promise<RescueWorkerReply<R['type']>> {
   const worker = makeRescueWorker();

@@ -1,13 +1,13 @@
 // An entry in the list of runs. Clicking opens the run, and its title can be edited in place.
 import { useState } from 'react';
 import { Download, Pencil, Trash2 } from 'lucide-react';
-import { useOtherTabs } from '../../../ui/state/others.ts';
-import { openListedRun, renameStoredRun, downloadListedRun, useStoredRuns } from '../state/runs.ts';
+import { useOtherTabs } from '../../../ui/state/other-tabs.ts';
+import { openListedRun, renameStoredRun, downloadListedRun, useStoredRuns } from '../state/stored-runs.ts';
 import type { StoredRunSummary } from '../../../runtime/host/protocol.ts';
 import { IconButton } from '../../../ui/kit/Button.tsx';
 import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
 import { RenameField } from '../../../ui/panels/timeline/RenameField.tsx';
-import { describeRunRetention, describeRunSize, describeRunDates, runDisplayTitle } from './run-words.ts';
+import { describeRunRetention, describeRunSize, describeRunDates, runDisplayTitle } from './run-labels.ts';
 
 interface RunCardProps {
   readonly run: StoredRunSummary;

@@ -2,18 +2,18 @@
 import { useEffect, useState } from 'react';
 import { Archive, ArchiveRestore, FolderClock, FolderOpen, Globe } from 'lucide-react';
 import { backUpEverything, useBackup } from '../state/backup.ts';
-import { useUiState } from '../../../ui/state/choices.ts';
-import { describeStoragePersistence, useStoragePersistence } from '../../../ui/state/promise.ts';
-import { refreshStoredRuns, useStoredRuns } from '../state/runs.ts';
+import { useUiState } from '../../../ui/state/ui-state.ts';
+import { describeStoragePersistence, useStoragePersistence } from '../../../ui/state/storage-persistence.ts';
+import { refreshStoredRuns, useStoredRuns } from '../state/stored-runs.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { StoredRunSummary } from '../../../runtime/host/protocol.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
 import { TextField } from '../../../ui/kit/Field.tsx';
-import { openFilePicker } from '../../../ui/kit/OpenFile.tsx';
-import { DeleteRunDialog } from './DeleteDialog.tsx';
+import { openFilePicker } from '../../../ui/kit/HiddenFileInput.tsx';
+import { DeleteRunDialog } from './DeleteRunDialog.tsx';
 import { RunCard } from './RunCard.tsx';
-import { filterRunsByTitle } from './run-words.ts';
+import { filterRunsByTitle } from './run-labels.ts';
 import './runs.css';
 
 /** The search field appears above this number of runs. */

@@ -4,13 +4,13 @@ import * as v from 'valibot';
 import type { ProtocolName } from '../../../core/sim/config.ts';
 import { runSeed, SEARCH_DEFAULTS, type SeedOutcome } from '../../../core/search/run-seed.ts';
 import { shrinkIncrementally, type FailingRun, type ShrinkProgress } from '../../../core/search/shrink.ts';
-import { addSeedOutcome, emptySearchTotals, coverageByCount, type SearchTotals } from '../../../core/search/tally.ts';
+import { addSeedOutcome, emptySearchTotals, coverageByCount, type SearchTotals } from '../../../core/search/search-totals.ts';
 import { ALL_SWITCHES, PROTOCOLS, switchesOf, type AnySwitch } from '../../../core/sim/switches.ts';
 import { validateWithSchema } from '../../../core/trace/schema.ts';
-import { describeFinding, historySizeOf, toPlayableFinding } from './found.ts';
+import { describeFinding, historySizeOf, toPlayableFinding } from './search-findings.ts';
 import { SerialQueue } from '../../../runtime/host/serial-queue.ts';
 import type { SearchWorkerMessage, SearchProgress, SearchWorkerRequest } from './search-protocol.ts';
-import type { BackgroundJobHandler, BackgroundJobDeps } from '../../../runtime/jobs/serve-beside.ts';
+import type { BackgroundJobHandler, BackgroundJobDeps } from '../../../runtime/jobs/serve-job.ts';
 
 /** Maximum number of seeds in one search. */
 const MAX_SEARCH_SEEDS = 1_000_000;

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { SearchWorkerMessage, SearchProgress, SearchResult, SearchWorkerRequest } from '../job/search-protocol.ts';
-import { useUiState } from '../../../ui/state/choices.ts';
+import { useUiState } from '../../../ui/state/ui-state.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { updateSearchRequest, DEFAULT_SEARCH_REQUEST, isSearching, startSearch, stopSearch, useSearch } from './search.ts';
-import type { SearchWorker } from '../../../ui/state/side-workers.ts';
+import type { SearchWorker } from '../../../ui/state/worker-factories.ts';
 
 const PROGRESS: SearchProgress = { seeds: 3, events: 900, inputs: 20, chosen: 12, millis: 400, marks: [['a', 0]] };
 const EMPTY_RESULT: SearchResult = { stopped: false, progress: PROGRESS, found: null, small: null, play: null };

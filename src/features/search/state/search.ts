@@ -10,11 +10,11 @@ import type {
   SearchResult,
   SearchWorkerRequest,
 } from '../job/search-protocol.ts';
-import { useUiState } from '../../../ui/state/choices.ts';
-import { downloadText, openScenarioAtTime, openTraceFile, type OpenRunResult } from '../../../ui/state/files.ts';
+import { useUiState } from '../../../ui/state/ui-state.ts';
+import { downloadText, openScenarioAtTime, openTraceFile, type OpenRunResult } from '../../../ui/state/run-files.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
-import { BackgroundJob } from '../../../ui/state/side-job.ts';
-import { makeSearchWorker } from '../../../ui/state/side-workers.ts';
+import { BackgroundJob } from '../../../ui/state/background-job.ts';
+import { makeSearchWorker } from '../../../ui/state/worker-factories.ts';
 
 /** Protocol, rule switch and seed range to search. */
 export interface ViolationSearchRequest {

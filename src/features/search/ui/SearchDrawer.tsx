@@ -1,9 +1,9 @@
 // "Find a violation" drawer: the search form, progress and result. The search runs in a worker (features/search/state/search.ts).
 import { useSearch } from '../state/search.ts';
-import { ViolationCard, NoViolationCard } from './FoundCard.tsx';
-import { SearchProgressView } from './Progress.tsx';
+import { ViolationCard, NoViolationCard } from './ViolationCard.tsx';
+import { SearchProgressView } from './SearchProgressView.tsx';
 import { SearchForm } from './SearchForm.tsx';
-import { describeSearchStage } from './search-words.ts';
+import { describeSearchStage } from './describe-search.ts';
 import { Status } from '../../../ui/kit/Status.tsx';
 import './search.css';
 

@@ -1,7 +1,7 @@
 // Form that starts and stops a violation search, given a protocol, an optional rule to disable, and a seed range.
 import { useState } from 'react';
 import { Hammer, Search, Square } from 'lucide-react';
-import { PAXOS_REAL_WORLD_BUGS } from '../../../protocols/paxos/algorithm/shipped.ts';
+import { PAXOS_REAL_WORLD_BUGS } from '../../../protocols/paxos/algorithm/real-world-bugs.ts';
 import type { PaxosSwitchName } from '../../../protocols/paxos/algorithm/switches.ts';
 import type { ProtocolName } from '../../../core/sim/config.ts';
 import { describeSwitch, PROTOCOLS, switchesOf, type AnySwitch } from '../../../core/sim/switches.ts';
@@ -16,9 +16,9 @@ import {
   type ViolationSearchRequest,
   type SearchState,
 } from '../state/search.ts';
-import { formatRuleName } from '../../../ui/panels/controls/rule-words.ts';
+import { formatRuleName } from '../../../ui/panels/controls/rule-labels.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
-import { Select } from '../../../ui/kit/Choose.tsx';
+import { Select } from '../../../ui/kit/ChoiceControls.tsx';
 import { validateIntegerInput, TextField } from '../../../ui/kit/Field.tsx';
 import { formatCount } from '../../../ui/kit/format.ts';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';

@@ -4,11 +4,11 @@ import { ok, errorResult, type Result } from '../../../base/result.ts';
 import { measureComparison } from '../../compare/model/compare.ts';
 import { MAX_COMPARISON_SEEDS, COMPARISON_TOPICS } from '../../compare/model/comparison.ts';
 import { configWithSetting, measureSweepPoint, effectiveWarmUp, type SettingValue, type Sweep } from '../model/sweep.ts';
-import { checkSweepValues, SWEEP_DURATION_BOUNDS, SWEEPABLE_FIELDS, WARM_UP_BOUNDS } from '../model/varied.ts';
+import { checkSweepValues, SWEEP_DURATION_BOUNDS, SWEEPABLE_FIELDS, WARM_UP_BOUNDS } from '../model/sweep-options.ts';
 import { validateWithSchema, configSchema } from '../../../core/trace/schema.ts';
 import { SerialQueue } from '../../../runtime/host/serial-queue.ts';
 import type { MeasureWorkerMessage } from './measure-protocol.ts';
-import type { BackgroundJobHandler, BackgroundJobDeps } from '../../../runtime/jobs/serve-beside.ts';
+import type { BackgroundJobHandler, BackgroundJobDeps } from '../../../runtime/jobs/serve-job.ts';
 
 const PROGRESS_INTERVAL_MS = 120;
 

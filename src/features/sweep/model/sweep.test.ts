@@ -3,7 +3,7 @@ import { DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import { makeWorld } from '../../../core/sim/world.ts';
 import { configWithSetting, measureSweepPoint, type SettingValue, type Sweep, type SweepPoint } from './sweep.ts';
-import { SATURATING_WORKLOAD, checkSweepValues, SWEEP_PRESETS, defaultSweepValues, SWEEPABLE_FIELDS } from './varied.ts';
+import { SATURATING_WORKLOAD, checkSweepValues, SWEEP_PRESETS, defaultSweepValues, SWEEPABLE_FIELDS } from './sweep-options.ts';
 
 const sweep = (field: Sweep['field'], overrides: Partial<WorldConfig> = {}, spanMicros = 4_000_000): Sweep => ({
   base: { ...DEFAULT_CONFIG, ...overrides },

@@ -6,7 +6,7 @@ import type { AnyEventRecord } from '../../../core/sim/events.ts';
 import { makeAnyWorld, type AnyWorld } from '../../../core/sim/world.ts';
 import { estimateCrashCost } from '../../../core/metrics/crash-cost.ts';
 import { RunMeter } from '../../../core/metrics/meter.ts';
-import { predictSteadyLoad, type SteadyLoadPrediction } from '../../../core/metrics/model.ts';
+import { predictSteadyLoad, type SteadyLoadPrediction } from '../../../core/metrics/performance-model.ts';
 
 export type SettingValue = number | string;
 

@@ -1,13 +1,13 @@
 // Sweep dialog: varies one setting, simulates a separate cluster for each value, and compares the results with the model in charts and a
 // table.
-import { formatDuration } from '../../../base/words.ts';
+import { formatDuration } from '../../../base/format.ts';
 import { useRef, useState } from 'react';
 import { ChartSpline, Square } from 'lucide-react';
 import type { WorldConfig, ConfigFieldName } from '../../../core/sim/config.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import type { SettingValue } from '../model/sweep.ts';
-import { SWEEP_PRESETS, type SweepPreset } from '../model/varied.ts';
-import { closeDialog } from '../../../ui/state/choices.ts';
+import { SWEEP_PRESETS, type SweepPreset } from '../model/sweep-options.ts';
+import { closeDialog } from '../../../ui/state/ui-state.ts';
 import {
   applySweepQuestion,
   clearPreviousSweep,
@@ -20,14 +20,14 @@ import {
   useRunConfig,
   type SweepResult,
   type SweepState,
-} from '../state/measuring.ts';
+} from '../state/sweep-store.ts';
 import { formatFieldValue } from '../../../ui/panels/controls/field-values.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
-import { buildSweepCharts, summarizeSweep } from './charts-of.ts';
-import { SweepTable } from './Figures.tsx';
+import { buildSweepCharts, summarizeSweep } from './sweep-charts.ts';
+import { SweepTable } from './SweepTable.tsx';
 import { MeasureForm } from './MeasureForm.tsx';
 import { SweepChart } from './SweepChart.tsx';
 import { formatSweepValue } from './values.ts';

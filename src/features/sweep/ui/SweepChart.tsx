@@ -5,7 +5,7 @@ import type { ConfigFieldName } from '../../../core/sim/config.ts';
 import type { SettingValue } from '../model/sweep.ts';
 import { findNearestValue, makeSettingAxis, makeYAxis, type ChartDimensions } from '../../../ui/kit/axis.ts';
 import { useElementMetrics } from '../../../ui/kit/use-width.ts';
-import { describeSweepChart, type SweepChartData, type SweepChartPoint } from './charts-of.ts';
+import { describeSweepChart, type SweepChartData, type SweepChartPoint } from './sweep-charts.ts';
 import { SweepLineLabels, SweepLines, type ScaledChartProps } from './SweepLines.tsx';
 import { formatSweepValue, displayUnitOf, serializeSweepValue } from './values.ts';
 

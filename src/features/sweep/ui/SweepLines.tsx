@@ -3,7 +3,7 @@ import { line } from 'd3-shape';
 import type { SettingValue } from '../model/sweep.ts';
 import type { ChartDimensions, ChartXAxis, ChartYAxis } from '../../../ui/kit/axis.ts';
 import { formatCount } from '../../../ui/kit/format.ts';
-import type { SweepChartData, SweepChartPoint } from './charts-of.ts';
+import type { SweepChartData, SweepChartPoint } from './sweep-charts.ts';
 import { placeLineLabels } from './line-labels.ts';
 
 export interface ScaledChartProps {

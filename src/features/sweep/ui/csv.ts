@@ -1,7 +1,7 @@
 // Exports sweep results as CSV: one row per value, with plain numbers in the units named in the header.
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import type { SweepPoint } from '../model/sweep.ts';
-import type { SweepResult } from '../state/measuring.ts';
+import type { SweepResult } from '../state/sweep-store.ts';
 import { formatCsv, type CsvDecimalStyle } from '../../../ui/kit/csv.ts';
 
 type Column = readonly [head: string, of: (p: SweepPoint) => number | string | null];

@@ -1,6 +1,6 @@
 // Places each line's label above or below one of the line's ends, without overlapping other labels.
 import type { ChartDimensions, ChartXAxis, ChartYAxis } from '../../../ui/kit/axis.ts';
-import type { SweepChartData, SweepChartPoint } from './charts-of.ts';
+import type { SweepChartData, SweepChartPoint } from './sweep-charts.ts';
 
 export interface LineLabel {
   readonly of: 'measured' | 'model' | 'before' | 'reference';

@@ -3,7 +3,7 @@ import { errorResult, type Result } from '../../../base/result.ts';
 import type { ConfigFieldName } from '../../../core/sim/config.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import type { SettingValue } from '../model/sweep.ts';
-import { checkSweepValues, MAX_SWEEP_VALUES } from '../model/varied.ts';
+import { checkSweepValues, MAX_SWEEP_VALUES } from '../model/sweep-options.ts';
 import { choiceLabel, formatFieldNumber } from '../../../ui/panels/controls/field-values.ts';
 
 /** The display unit of a setting, and the number of internal units in one display unit. */

@@ -1,10 +1,10 @@
 // Converts what-if results to frames for the page.
 import { differenceTime } from '../model/difference.ts';
-import { NO_DIFFERENCE_TEXT, describeWhatIfFinding, describeRunDifference } from '../model/say-verdict.ts';
-import { describeStepTrigger } from '../model/say-when.ts';
-import { describeStepAction, printTriggerCondition, type WhatIfScript } from '../model/story.ts';
+import { NO_DIFFERENCE_TEXT, describeWhatIfFinding, describeRunDifference } from '../model/describe-findings.ts';
+import { describeStepTrigger } from '../model/describe-trigger.ts';
+import { describeStepAction, printTriggerCondition, type WhatIfScript } from '../model/what-if-script.ts';
 import type { WhatIfResult } from '../model/what-if.ts';
-import type { TimeTrackBuilder } from '../../../runtime/host/track.ts';
+import type { TimeTrackBuilder } from '../../../runtime/host/time-track.ts';
 import type { ScriptActionFrame, ReplayedActionFrame, WhatIfTrackFrame, WhatIfFrame } from './what-if-protocol.ts';
 
 export const toScriptFrames = (story: WhatIfScript): readonly ScriptActionFrame[] =>

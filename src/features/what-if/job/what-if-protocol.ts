@@ -2,14 +2,14 @@
 // runs' states by time. The messages are independent of the consensus protocol. The page imports only the types in this file from the
 // worker.
 import type { EventNumber, Micros } from '../../../base/units.ts';
-import type { TimelineMarker } from '../../../core/narration/described.ts';
+import type { TimelineMarker } from '../../../core/narration/described-event.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { LeaderSpan } from '../../../runtime/host/protocol.ts';
 
 export type WhatIfWorkerRequest =
   /** Loads a branch of a trace and returns its script of actions. */
   | { readonly type: 'tell'; readonly trace: string; readonly branch: number }
-  /** Runs a comparison. `wanted` holds the changes in URL syntax (features/what-if/model/ask-text.ts). */
+  /** Runs a comparison. `wanted` holds the changes in URL syntax (features/what-if/model/comparison-spec.ts). */
   | { readonly type: 'compare'; readonly wanted: string }
   /** Returns both runs' states at this virtual time. */
   | { readonly type: 'show'; readonly at: Micros }

@@ -1,6 +1,6 @@
 // Tests the what-if worker through its message interface.
 import { expect, it } from 'vitest';
-import { titleOnlyAnnotations } from '../../../core/history/about.ts';
+import { titleOnlyAnnotations } from '../../../core/history/run-annotations.ts';
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
 import { writeTrace, readTrace } from '../../../core/trace/trace-file.ts';
 import type { WhatIfWorkerMessage, WhatIfWorkerRequest } from './what-if-protocol.ts';

@@ -3,22 +3,22 @@
 import * as v from 'valibot';
 import { ok, errorResult, type Result } from '../../../base/result.ts';
 import { formatInteger, type EventNumber } from '../../../base/units.ts';
-import { toLinearRun, type LinearRun } from '../../../core/trace/exports/executed.ts';
+import { toLinearRun, type LinearRun } from '../../../core/trace/exports/replay-events.ts';
 import { validateWithSchema } from '../../../core/trace/schema.ts';
 import { readTrace, writeTrace } from '../../../core/trace/trace-file.ts';
-import { parseComparisonSpec } from '../model/ask-text.ts';
-import type { WhatIfScript } from '../model/story.ts';
-import { MAX_WHAT_IF_EVENTS, deriveWhatIfScript } from '../model/tell.ts';
+import { parseComparisonSpec } from '../model/comparison-spec.ts';
+import type { WhatIfScript } from '../model/what-if-script.ts';
+import { MAX_WHAT_IF_EVENTS, deriveWhatIfScript } from '../model/derive-script.ts';
 import { whatIfScriptToScenario } from '../model/to-scenario.ts';
 import { runWhatIf, type WhatIfResult, type WhatIfPhaseProgress } from '../model/what-if.ts';
 import { titleToFileName } from '../../../runtime/host/file-name.ts';
-import { prepareRunForTrace } from '../../../runtime/host/follow-trace.ts';
+import { prepareRunForTrace } from '../../../runtime/host/replay-trace.ts';
 import { SerialQueue } from '../../../runtime/host/serial-queue.ts';
-import { TimeTrackBuilder } from '../../../runtime/host/track.ts';
+import { TimeTrackBuilder } from '../../../runtime/host/time-track.ts';
 import { toScriptFrames, toWhatIfFrame } from './what-if-frame.ts';
-import { seekBothRuns } from './what-if-moment.ts';
+import { seekBothRuns } from './what-if-seek.ts';
 import type { WhatIfWorkerMessage, WhatIfWorkerRequest } from './what-if-protocol.ts';
-import type { BackgroundJobHandler, BackgroundJobDeps } from '../../../runtime/jobs/serve-beside.ts';
+import type { BackgroundJobHandler, BackgroundJobDeps } from '../../../runtime/jobs/serve-job.ts';
 
 const PROGRESS_INTERVAL_MS = 150;
 const PROGRESS_LABELS: Readonly<Record<WhatIfPhaseProgress['part'], string>> = {

@@ -2,7 +2,7 @@
 // order, and chosen entries slot by slot.
 import { formatAddress, type Micros, type Slot } from '../../../base/units.ts';
 import { termTranslatorFor } from '../../../core/sim/terms.ts';
-import type { RunOutcomeTracker, ChosenSlotRecord } from './account.ts';
+import type { RunOutcomeTracker, ChosenSlotRecord } from './run-outcome.ts';
 
 export interface RunDifference {
   /** `what` if the outcomes differ, `when` if only the timing differs. */

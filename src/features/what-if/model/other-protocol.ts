@@ -1,8 +1,8 @@
 // Adapts a what-if script to the other protocol. Conditions such as "an Accept for slot 8 is in flight" have no meaning there, so each
 // action runs at the same virtual time instead. An action on a message waits for the equivalent message type.
-import type { MessagePattern } from '../../../core/scenario/pattern.ts';
+import type { MessagePattern } from '../../../core/scenario/message-pattern.ts';
 import type { AnyMessageType } from '../../../core/sim/messages/table.ts';
-import type { WhatIfStep } from './story.ts';
+import type { WhatIfStep } from './what-if-script.ts';
 
 const EQUIVALENT_MESSAGE_TYPES: readonly (readonly [AnyMessageType, AnyMessageType])[] = [
   ['Prepare', 'RequestVote'],

@@ -4,9 +4,9 @@ import { Timeline } from '../../../core/history/timeline.ts';
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
 import type { WorldInput } from '../../../core/sim/inputs.ts';
-import { toLinearRun, type LinearRun } from '../../../core/trace/exports/executed.ts';
-import type { WhatIfScript } from './story.ts';
-import { deriveWhatIfScript } from './tell.ts';
+import { toLinearRun, type LinearRun } from '../../../core/trace/exports/replay-events.ts';
+import type { WhatIfScript } from './what-if-script.ts';
+import { deriveWhatIfScript } from './derive-script.ts';
 
 /** Generates a short run with up to six random actions. Checkpoints are disabled so that the disks keep every vote. */
 export function makeRandomWhatIfRun(seed: number): LinearRun {

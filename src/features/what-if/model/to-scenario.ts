@@ -5,9 +5,9 @@ import { errorResult, type Result } from '../../../base/result.ts';
 import { insertEngineLine } from '../../../core/scenario/engine-line.ts';
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
 import { printDirective, printRunHeader } from '../../../core/scenario/print-directive.ts';
-import { tryParse, printMicros } from '../../../core/scenario/words.ts';
-import type { LinearRun } from '../../../core/trace/exports/executed.ts';
-import { printTriggerCondition, type WhatIfStep, type WhatIfScript } from './story.ts';
+import { tryParse, printMicros } from '../../../core/scenario/token-reader.ts';
+import type { LinearRun } from '../../../core/trace/exports/replay-events.ts';
+import { printTriggerCondition, type WhatIfStep, type WhatIfScript } from './what-if-script.ts';
 
 /** Fails if the scenario language cannot express the run. */
 export function whatIfScriptToScenario({ header, journal, events }: LinearRun, script: WhatIfScript, title: string): Result<string> {

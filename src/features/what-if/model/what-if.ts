@@ -7,7 +7,7 @@ import type { TimelineObserver } from '../../../core/history/timeline.ts';
 import type { Condition } from '../../../core/scenario/condition.ts';
 import type { WorldConfig } from '../../../core/sim/config.ts';
 import { maxLinkDelay } from '../../../core/sim/regions.ts';
-import type { LinearRun } from '../../../core/trace/exports/executed.ts';
+import type { LinearRun } from '../../../core/trace/exports/replay-events.ts';
 import {
   canChangeLive,
   changedFields,
@@ -15,13 +15,13 @@ import {
   undoesConfigChange,
   applyConfigChange,
   type WhatIfConfigChange,
-} from './change.ts';
+} from './config-change.ts';
 import { firstDifference, type RunDifference } from './difference.ts';
-import { ComparedRun } from './follow.ts';
+import { ComparedRun } from './compared-run.ts';
 import { adaptStepToOtherProtocol } from './other-protocol.ts';
-import { replayWhatIfScript, type ReplayForkPoint, type ScriptReplayResult } from './retell.ts';
-import type { WhatIfStep, WhatIfScript } from './story.ts';
-import { compareRunResults, type WhatIfFinding, type RunPair, type CompletedRunResult } from './verdict.ts';
+import { replayWhatIfScript, type ReplayForkPoint, type ScriptReplayResult } from './replay-script.ts';
+import type { WhatIfStep, WhatIfScript } from './what-if-script.ts';
+import { compareRunResults, type WhatIfFinding, type RunPair, type CompletedRunResult } from './findings.ts';
 
 export interface WhatIfOptions {
   readonly course: LinearRun;

@@ -1,5 +1,5 @@
 // Opens the what-if dialog to replay the run's actions on the other protocol.
-import { useUiState } from '../../../ui/state/choices.ts';
+import { useUiState } from '../../../ui/state/ui-state.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 
 export function openProtocolWhatIf(): void {

@@ -3,17 +3,17 @@
 import { create } from 'zustand';
 import type { EventNumber } from '../../../base/units.ts';
 import { printCondition } from '../../../core/scenario/condition.ts';
-import { printConfigChange, type WhatIfConfigChange } from '../model/change.ts';
-import { parseComparisonSpec } from '../model/ask-text.ts';
+import { printConfigChange, type WhatIfConfigChange } from '../model/config-change.ts';
+import { parseComparisonSpec } from '../model/comparison-spec.ts';
 import type { ScriptActionFrame, WhatIfWorkerMessage, WhatIfWorkerRequest, WhatIfFrame } from '../job/what-if-protocol.ts';
 import { errorMessageOf } from '../../../ui/state/actions.ts';
-import { closeDialog, useUiState } from '../../../ui/state/choices.ts';
-import { engine } from '../../../ui/state/engine.ts';
-import { downloadFile, openTraceFile } from '../../../ui/state/files.ts';
+import { closeDialog, useUiState } from '../../../ui/state/ui-state.ts';
+import { engine } from '../../../ui/state/engine-client.ts';
+import { downloadFile, openTraceFile } from '../../../ui/state/run-files.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
-import { BackgroundJob } from '../../../ui/state/side-job.ts';
-import { makeWhatIfWorker } from '../../../ui/state/side-workers.ts';
-import { startDualPlayback, endDualPlayback, receiveFramePair } from './two-runs.ts';
+import { BackgroundJob } from '../../../ui/state/background-job.ts';
+import { makeWhatIfWorker } from '../../../ui/state/worker-factories.ts';
+import { startDualPlayback, endDualPlayback, receiveFramePair } from './dual-playback.ts';
 
 export interface WhatIfState {
   readonly change: WhatIfConfigChange;

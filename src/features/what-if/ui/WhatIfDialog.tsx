@@ -3,7 +3,7 @@ import { useEffect, type KeyboardEvent } from 'react';
 import { ClipboardCopy, FolderOpen, GitCompareArrows, Link, SlidersHorizontal } from 'lucide-react';
 import { copyRunLink } from '../../../ui/state/actions.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import { seekBothRuns, stepBothRuns, toggleDualPlayback, useDualPlayback } from '../state/two-runs.ts';
+import { seekBothRuns, stepBothRuns, toggleDualPlayback, useDualPlayback } from '../state/dual-playback.ts';
 import {
   returnToWhatIfForm,
   disposeWhatIf,
@@ -17,10 +17,10 @@ import { Button } from '../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { formatCount } from '../../../ui/kit/format.ts';
-import { MigrateRunPrompt } from '../../../ui/panels/start/MoveToToday.tsx';
+import { MigrateRunPrompt } from '../../../ui/panels/start/MigrateRunPrompt.tsx';
 import { useLayoutMode, usePhoneLayout } from '../../../ui/kit/layout-mode.ts';
-import { WhatIfForm } from './Choices.tsx';
-import { WhatIfComparison } from './Compared.tsx';
+import { WhatIfForm } from './WhatIfForm.tsx';
+import { WhatIfComparison } from './WhatIfComparison.tsx';
 import './what-if.css';
 
 const DIALOG_TEXT = 'The same story with another setting. What was done here is done there too, when the same is the case there.';

@@ -13,7 +13,7 @@ import {
   type Configuration,
 } from './configuration.ts';
 import type { Effect } from './effects.ts';
-import { StateMachine, type StateMachineDump } from '../../common/machine.ts';
+import { StateMachine, type StateMachineDump } from '../../common/state-machine.ts';
 import type { CheckpointAt, InstallCheckpoint, Truncate } from './messages.ts';
 import type { PaxosNode } from './node.ts';
 import { isWitness } from './quorums.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Effect } from './effects.ts';
-import { StateMachine } from '../../common/machine.ts';
+import { StateMachine } from '../../common/state-machine.ts';
 import { recoverNode } from './recovery.ts';
 import type { Operation } from '../../common/entry.ts';
 import {

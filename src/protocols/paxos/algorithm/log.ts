@@ -1,6 +1,6 @@
 // A node's in-memory log: its vote and the known chosen entry for each slot. Votes are recovered from disk; chosen entries can be learned
 // again.
-import { ChunkedArray } from '../../../base/chunked.ts';
+import { ChunkedArray } from '../../../base/chunked-array.ts';
 import type { Slot } from '../../../base/units.ts';
 import type { Ballot } from './ballot.ts';
 import type { Entry } from '../../common/entry.ts';

@@ -6,7 +6,7 @@ import type { Configuration } from './configuration.ts';
 import type { MembershipPolicy, CandidacyReason } from './effects.ts';
 import type { Entry, Operation } from '../../common/entry.ts';
 import type { SlotLog } from './log.ts';
-import type { StateMachine } from '../../common/machine.ts';
+import type { StateMachine } from '../../common/state-machine.ts';
 import type { ProbeReply, PromiseMessage, ReadMode } from './messages.ts';
 import type { PaxosSettings } from './settings.ts';
 

@@ -3,7 +3,7 @@ import type { NodeId, Slot } from '../../../base/units.ts';
 import { compareBallots, NO_BALLOT, type Ballot } from './ballot.ts';
 import { restoreCheckpoint, type Checkpoint } from './checkpoint.ts';
 import { SlotLog } from './log.ts';
-import { StateMachine } from '../../common/machine.ts';
+import { StateMachine } from '../../common/state-machine.ts';
 import type { PaxosNode } from './node.ts';
 import type { DiskRecord } from './records.ts';
 import type { PaxosSettings } from './settings.ts';

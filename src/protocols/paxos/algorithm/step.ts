@@ -24,7 +24,7 @@ import { blockPromisesOnRestart } from './leases.ts';
 import { retryMissingPromises, onCancelReconfigure, onLatePromise, onMembers, onReconfigure } from './membership.ts';
 import type { Message, PromiseMessage } from './messages.ts';
 import type { PaxosNode } from './node.ts';
-import { advanceNode } from './progress.ts';
+import { advanceNode } from './advance-node.ts';
 import { onLeaseGrant, onLeaseRequest } from './reads.ts';
 import { reportIfQueued, onBatchTimer, onRequest } from './requests.ts';
 import { resetElectionTimer } from './role.ts';

@@ -7,7 +7,7 @@ import { isWitness } from '../algorithm/quorums.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { World } from '../../../core/sim/world.ts';
-import { makeLogCell, EMPTY_CELL, FOLDED_CELL, GAP_CELL } from '../../../core/view/cells.ts';
+import { makeLogCell, EMPTY_CELL, FOLDED_CELL, GAP_CELL } from '../../../core/view/log-cells.ts';
 import type { CellFrame, NodeFrame } from '../../../core/view/frame.ts';
 import { nodeLastSlot, clusterLastSlot, findCommitReferenceNode } from './paxos-extent.ts';
 import { projectNodeExtras } from '../../../core/view/project-extras.ts';
@@ -21,9 +21,9 @@ import {
   type StoredVotes,
 } from '../../../core/view/stored-votes.ts';
 import { collectConfigurations, membersAtSlot } from '../../../core/view/members.ts';
-import { findGroundTruth, type ChosenValueLookup } from '../../../core/view/truth.ts';
-import { describeNodeWait } from '../../../core/view/waits-for.ts';
-import { toBallotFrame } from '../../../core/view/words.ts';
+import { findGroundTruth, type ChosenValueLookup } from '../../../core/view/ground-truth.ts';
+import { describeNodeWait } from '../../../core/view/wait-reasons.ts';
+import { toBallotFrame } from '../../../core/view/labels.ts';
 
 /** Maximum number of gaps listed in a frame. */
 const MAX_GAPS = 64;

@@ -6,7 +6,7 @@ import type { EventRecord } from '../../../core/sim/events.ts';
 import type { WorldInput } from '../../../core/sim/inputs.ts';
 import type { AnyProtocol } from '../../../core/sim/protocol.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
-import { FaultInjector } from '../../../core/search/chaos.ts';
+import { FaultInjector } from '../../../core/search/fault-injector.ts';
 
 /** True for every fifth Multi-Paxos seed above 100, if all rules are enabled. */
 export const usesPaxosVariants = ({ seed, protocol, switches }: WorldConfig): boolean =>

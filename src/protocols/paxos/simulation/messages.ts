@@ -1,5 +1,5 @@
 import { formatAddress } from '../../../base/units.ts';
-import { formatDuration, formatNodeList, formatMembers, plural } from '../../../base/words.ts';
+import { formatDuration, formatNodeList, formatMembers, plural } from '../../../base/format.ts';
 import { formatBallot } from '../algorithm/ballot.ts';
 import type { Checkpoint } from '../algorithm/checkpoint.ts';
 import { formatShortEntry, formatEntry } from '../../common/entry.ts';

@@ -1,5 +1,5 @@
 // A Raft server's log after its snapshot. Mutable; copy with `clone()`.
-import { ChunkedArray } from '../../../base/chunked.ts';
+import { ChunkedArray } from '../../../base/chunked-array.ts';
 import type { NodeId, Slot } from '../../../base/units.ts';
 import type { Entry } from '../../common/entry.ts';
 import type { RaftConfiguration } from './configuration.ts';

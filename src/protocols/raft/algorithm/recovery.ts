@@ -1,7 +1,7 @@
 // Rebuilds a server's term, vote, snapshot and log by replaying its disk records (RP1). A server whose disk is damaged or lost does not
 // participate (RP2).
 import type { NodeId, Slot } from '../../../base/units.ts';
-import { StateMachine } from '../../common/machine.ts';
+import { StateMachine } from '../../common/state-machine.ts';
 import { RaftLog, type RaftLogEntry } from './log.ts';
 import type { RaftRecord } from './records.ts';
 import type { RaftServer } from './server.ts';

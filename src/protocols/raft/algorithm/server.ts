@@ -1,7 +1,7 @@
 // The state that a Raft server keeps between inputs. `step.ts` updates it.
 import type { ClientId, Micros, NodeId, SessionId, Slot } from '../../../base/units.ts';
 import type { Operation } from '../../common/entry.ts';
-import type { StateMachine } from '../../common/machine.ts';
+import type { StateMachine } from '../../common/state-machine.ts';
 import { isVoter, majorityValue, votersOf } from './configuration.ts';
 import type { RaftLog } from './log.ts';
 import type { RaftSettings } from './settings.ts';

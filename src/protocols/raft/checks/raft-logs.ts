@@ -1,5 +1,5 @@
 // The checks reconstruct each Raft server's log from its disk writes and never read the server's own copy.
-import { ChunkedArray } from '../../../base/chunked.ts';
+import { ChunkedArray } from '../../../base/chunked-array.ts';
 import type { Slot } from '../../../base/units.ts';
 import type { RaftLogEntry } from '../algorithm/log.ts';
 import type { RaftRecord } from '../algorithm/records.ts';

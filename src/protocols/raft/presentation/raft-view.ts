@@ -1,24 +1,24 @@
 // Raft implementation of `ProtocolView` (protocol-view.ts): server cards, each server's log, and the ground truth. Colors identify terms.
 import type { Slot } from '../../../base/units.ts';
-import { formatNodeList, plural } from '../../../base/words.ts';
+import { formatNodeList, plural } from '../../../base/format.ts';
 import { termBallot } from '../../paxos/algorithm/ballot.ts';
 import type { Configuration } from '../../paxos/algorithm/configuration.ts';
 import { countVotes, votersOf } from '../algorithm/configuration.ts';
 import { recoverServer } from '../algorithm/recovery.ts';
 import { isMembershipSettled, mayCampaign, type RaftServer } from '../algorithm/server.ts';
-import { findChosenByQuorum, findCurrentLeader } from '../../../core/scenario/facts.ts';
+import { findChosenByQuorum, findCurrentLeader } from '../../../core/scenario/ground-truth.ts';
 import { localTime, toTrueDuration } from '../../../core/sim/clock.ts';
 import { diskRecords } from '../../../core/sim/disk.ts';
 import type { Raft } from '../simulation/raft.ts';
-import { RAFT_READER } from '../simulation/read-raft.ts';
+import { RAFT_READER } from '../simulation/raft-reader.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { World } from '../../../core/sim/world.ts';
-import { makeLogCell, EMPTY_CELL, FOLDED_CELL } from '../../../core/view/cells.ts';
+import { makeLogCell, EMPTY_CELL, FOLDED_CELL } from '../../../core/view/log-cells.ts';
 import type { BallotFrame, CellFrame, SlotDetail } from '../../../core/view/frame.ts';
 import type { ProtocolCardFields, ProtocolView } from '../../../core/view/protocol-view.ts';
-import type { ChosenValueLookup } from '../../../core/view/truth.ts';
-import { describeNodeBlocker } from '../../../core/view/waits-for.ts';
-import { toBallotFrame } from '../../../core/view/words.ts';
+import type { ChosenValueLookup } from '../../../core/view/ground-truth.ts';
+import { describeNodeBlocker } from '../../../core/view/wait-reasons.ts';
+import { toBallotFrame } from '../../../core/view/labels.ts';
 
 type RaftNode = SimNode<Raft>;
 

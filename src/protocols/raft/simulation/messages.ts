@@ -1,5 +1,5 @@
 import type { Slot } from '../../../base/units.ts';
-import { formatNodeList } from '../../../base/words.ts';
+import { formatNodeList } from '../../../base/format.ts';
 import { termBallot } from '../../paxos/algorithm/ballot.ts';
 import { formatShortEntry, formatEntry } from '../../common/entry.ts';
 import type { AppendEntries, RaftMessage } from '../algorithm/messages.ts';

@@ -2,13 +2,13 @@
 import { IDBFactory } from 'fake-indexeddb';
 import 'fake-indexeddb/auto';
 import { describe, expect, it } from 'vitest';
-import { makeIndexedDbSubject, sampleRun, type StoreUnderTest } from './contract-parts.ts';
+import { makeIndexedDbSubject, sampleRun, type StoreUnderTest } from './contract-fixtures.ts';
 import { STORAGE_CONTRACT_CASES } from './contract.ts';
-import { StorageFailure, type StoredRow } from '../durable.ts';
+import { StorageFailure, type StoredRow } from '../run-database.ts';
 import { toStorageFailure } from '../failure.ts';
 import { openIndexedDb } from '../indexeddb.ts';
-import { makeMemoryDatabase, makeMemoryTables } from '../memory.ts';
-import type { StoredJournalEntry, StoredMetaRecord } from '../stored.ts';
+import { makeMemoryDatabase, makeMemoryTables } from '../memory-database.ts';
+import type { StoredJournalEntry, StoredMetaRecord } from '../store-layout.ts';
 import { deleteDatabase } from './tampering.ts';
 
 function memorySubject(): StoreUnderTest {

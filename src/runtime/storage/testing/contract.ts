@@ -1,7 +1,7 @@
 // Contract tests for every `RunDatabase` implementation. They run in Node (in memory and on a fake IndexedDB) and in a browser worker. Each
 // case gets an empty store and throws on failure.
 import type { DiskRow } from '../../../core/sim/inputs.ts';
-import { METADATA_CONTRACT_CASES } from './contract-about.ts';
+import { METADATA_CONTRACT_CASES } from './contract-metadata.ts';
 import {
   type StorageContractCase,
   makeCommitCounts,
@@ -17,9 +17,9 @@ import {
   assertSameRun,
   sampleRun,
   voteRow,
-} from './contract-parts.ts';
-import type { StoredRow } from '../durable.ts';
-import { serializeDiskRow } from '../rows.ts';
+} from './contract-fixtures.ts';
+import type { StoredRow } from '../run-database.ts';
+import { serializeDiskRow } from '../row-codec.ts';
 
 export const STORAGE_CONTRACT_CASES: readonly StorageContractCase[] = [
   {

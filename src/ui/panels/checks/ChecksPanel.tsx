@@ -10,7 +10,7 @@ import { EmptyState } from '../../kit/EmptyState.tsx';
 import { formatCount } from '../../kit/format.ts';
 import { Section } from '../../kit/Panel.tsx';
 import { closeDrawerOnPhone } from '../../kit/layout-mode.ts';
-import { HistoryCheck } from './WholeHistory.tsx';
+import { HistoryCheck } from './HistoryCheck.tsx';
 import './checks.css';
 
 export function ChecksPanel() {

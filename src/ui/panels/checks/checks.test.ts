@@ -6,7 +6,7 @@ import {
   describeHistoryScope,
   formatHistoryResult,
   operationTimeRange,
-} from './history-words.ts';
+} from './history-report.ts';
 
 const CLEAN_REPORT: LinearizabilityReport = {
   event: 1200,

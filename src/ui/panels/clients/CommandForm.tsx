@@ -7,7 +7,7 @@ import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import { sendCommand } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { Button } from '../../kit/Button.tsx';
-import { Segmented, Select } from '../../kit/Choose.tsx';
+import { Segmented, Select } from '../../kit/ChoiceControls.tsx';
 import { TextField } from '../../kit/Field.tsx';
 import { Section } from '../../kit/Panel.tsx';
 import { choiceLabel, describeChoice } from '../controls/field-values.ts';
@@ -20,7 +20,7 @@ import {
   describeMissingLease,
   type CommandFields,
 } from './command.ts';
-import { RecentCommands } from './Recent.tsx';
+import { RecentCommands } from './RecentCommands.tsx';
 import './clients.css';
 
 const OPERATIONS: readonly { readonly value: Operation['op']; readonly label: string; readonly says: string }[] = [

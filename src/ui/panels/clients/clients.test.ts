@@ -4,8 +4,8 @@ import { makeWorld } from '../../../core/sim/world.ts';
 import { describeEvent } from '../../../core/narration/describe.ts';
 import { projectFrame } from '../../../core/view/project-frame.ts';
 import { parseCommandFields, validateKey, validateValue, validateVersion, describeMissingLease } from './command.ts';
-import { updateRecentCommands, MAX_RECENT_COMMANDS, type RecentCommand } from './recent.ts';
-import { extractResponse, describeCommandStatus } from './Recent.tsx';
+import { updateRecentCommands, MAX_RECENT_COMMANDS, type RecentCommand } from './command-history.ts';
+import { extractResponse, describeCommandStatus } from './RecentCommands.tsx';
 
 describe('command form input', () => {
   test('parses into an operation', () => {

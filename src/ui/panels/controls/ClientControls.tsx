@@ -3,7 +3,7 @@ import type { ConfigFieldName } from '../../../core/sim/config.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { unsectionedFields } from './field-values.ts';
 import { LiveFields } from './LiveFields.tsx';
-import { FieldSections } from './Parts.tsx';
+import { FieldSections } from './FieldSections.tsx';
 
 /** Field that does not apply to each load model. */
 const UNUSED_FIELD_BY_LOAD = { closed: 'openPerSecond', open: 'thinkMicros' } as const satisfies Record<string, ConfigFieldName>;

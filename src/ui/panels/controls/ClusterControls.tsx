@@ -2,12 +2,12 @@
 // membership are generated from the field table.
 import type { ConfigFieldName } from '../../../core/sim/config.ts';
 import { Section } from '../../kit/Panel.tsx';
-import { RuleSwitches } from './BreakRules.tsx';
+import { RuleSwitches } from './RuleSwitches.tsx';
 import { unsectionedFields } from './field-values.ts';
 import { LiveFields } from './LiveFields.tsx';
-import { MembershipControls } from './Members.tsx';
-import { NewWorldBar } from './NewWorld.tsx';
-import { DraftField, NEEDS_NEW_WORLD_NOTE, FieldSections } from './Parts.tsx';
+import { MembershipControls } from './MembershipControls.tsx';
+import { NewWorldBar } from './NewWorldBar.tsx';
+import { DraftField, NEEDS_NEW_WORLD_NOTE, FieldSections } from './FieldSections.tsx';
 
 /** The seed is last because it is meaningful only once the other settings are fixed. */
 const SIZE_AND_ELECTION: readonly ConfigFieldName[] = [...unsectionedFields('cluster', false).filter((name) => name !== 'seed'), 'seed'];

@@ -8,17 +8,17 @@ import {
   type WorldConfig,
   type ConfigFieldName,
 } from '../../../core/sim/config.ts';
-import { findDiskPresetId, DISK_PRESET_FIELDS, DISK_PRESETS, type DiskPreset } from '../../../core/sim/devices.ts';
+import { findDiskPresetId, DISK_PRESET_FIELDS, DISK_PRESETS, type DiskPreset } from '../../../core/sim/disk-presets.ts';
 import { sendInputs, setNodeSync } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';
-import { Segmented } from '../../kit/Choose.tsx';
+import { Segmented } from '../../kit/ChoiceControls.tsx';
 import { Section } from '../../kit/Panel.tsx';
 import { Slider } from '../../kit/Slider.tsx';
 import { DiskFaults } from './DiskFaults.tsx';
 import { LiveField, useOptimisticValue } from './FieldControl.tsx';
 import { formatFieldNumber, nodeSyncLatencies, unsectionedFields, sliderRangeFor } from './field-values.ts';
 import { APPLIES_IMMEDIATELY_NOTE, LiveFields } from './LiveFields.tsx';
-import { FieldSections } from './Parts.tsx';
+import { FieldSections } from './FieldSections.tsx';
 
 /** Fields shown first, next to the device presets. */
 const LATENCY_FIELDS: readonly ConfigFieldName[] = ['syncMicros'];

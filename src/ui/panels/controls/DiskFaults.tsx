@@ -1,14 +1,14 @@
 // Disk faults for one node, each with its effect or the reason that it is unavailable.
-import { formatDuration } from '../../../base/words.ts';
+import { formatDuration } from '../../../base/format.ts';
 import { useEffect, useState } from 'react';
 import { formatAddress, type NodeId } from '../../../base/units.ts';
 import { failDiskBattery, crashNode, damageRecord, fillDisk, freeDisk, loseDisk, restartNode, stallNode } from '../../state/actions.ts';
-import { engine } from '../../state/engine.ts';
+import { engine } from '../../state/engine-client.ts';
 import { useRunState } from '../../state/run-state.ts';
-import { crashAtNextWrite } from '../../state/until.ts';
+import { crashAtNextWrite } from '../../state/run-until.ts';
 import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
 import { Button } from '../../kit/Button.tsx';
-import { Segmented, Select } from '../../kit/Choose.tsx';
+import { Segmented, Select } from '../../kit/ChoiceControls.tsx';
 import { Section } from '../../kit/Panel.tsx';
 import { listDiskFaults, formatRecordLabel, type DiskFaultOption } from './disk-faults.ts';
 import { APPLIES_IMMEDIATELY_NOTE } from './LiveFields.tsx';

@@ -7,7 +7,7 @@ import { termTranslatorFor } from '../../../core/sim/terms.ts';
 import { setConfigField } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { IconButton } from '../../kit/Button.tsx';
-import { Segmented, Select, Switch } from '../../kit/Choose.tsx';
+import { Segmented, Select, Switch } from '../../kit/ChoiceControls.tsx';
 import { NumberField, TextField } from '../../kit/Field.tsx';
 import { Slider } from '../../kit/Slider.tsx';
 import { choiceLabel, describeChoice, formatFieldNumber, isFieldUsedBy, sliderRangeFor, type FieldValue } from './field-values.ts';

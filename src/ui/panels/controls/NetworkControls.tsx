@@ -1,9 +1,9 @@
-import { OneWayLinkControls } from './Links.tsx';
+import { OneWayLinkControls } from './OneWayLinkControls.tsx';
 import { unsectionedFields } from './field-values.ts';
 import { LiveFields } from './LiveFields.tsx';
-import { PartitionControls } from './Partition.tsx';
-import { FieldSections } from './Parts.tsx';
-import { RegionControls } from './Regions.tsx';
+import { PartitionControls } from './PartitionControls.tsx';
+import { FieldSections } from './FieldSections.tsx';
+import { RegionControls } from './RegionControls.tsx';
 
 export function NetworkControls() {
   return (

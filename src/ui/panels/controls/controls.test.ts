@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { parseWorldConfig, DEFAULT_CONFIG } from '../../../core/sim/config.ts';
-import { findDiskPresetId, DISK_PRESETS } from '../../../core/sim/devices.ts';
+import { findDiskPresetId, DISK_PRESETS } from '../../../core/sim/disk-presets.ts';
 import { CONFIG_FIELD_NAMES, CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import { makeWorld } from '../../../core/sim/world.ts';
 import { makeSliderScale } from '../../kit/Slider.tsx';
 import { groupCutLinks, describeCuts, describeSideQuorum, findPartitionSides } from './cuts.ts';
-import { describeDraftChanges, applyDraftToConfig, formatWorldTitle } from './draft.ts';
+import { describeDraftChanges, applyDraftToConfig, formatWorldTitle } from './world-draft.ts';
 import {
   choiceLabel,
   describeChoice,
@@ -17,7 +17,7 @@ import {
   unsectionedFields,
   sliderRangeFor,
 } from './field-values.ts';
-import { summarizeChangedFields } from './Parts.tsx';
+import { summarizeChangedFields } from './FieldSections.tsx';
 
 describe('fields', () => {
   test('every field belongs to exactly one group', () => {

@@ -1,6 +1,6 @@
 // Display units, scales and steps of config fields. The fields and their ranges are defined in core/sim/config.ts, and values keep that
 // table's units.
-import { formatDuration } from '../../../base/words.ts';
+import { formatDuration } from '../../../base/format.ts';
 import type { WorldConfig, ConfigFieldName, ProtocolName } from '../../../core/sim/config.ts';
 import type { FieldSpec } from '../../../core/sim/field-spec.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';

@@ -3,7 +3,7 @@
 import { useMemo } from 'react';
 import { History, ListX } from 'lucide-react';
 import { USER_CLIENT_ID } from '../../../base/units.ts';
-import { useUiState } from '../../state/choices.ts';
+import { useUiState } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { Button } from '../../kit/Button.tsx';
@@ -13,11 +13,11 @@ import { Panel } from '../../kit/Panel.tsx';
 import { Status } from '../../kit/Status.tsx';
 import type { EventFeed, LoadedEventRange } from './feed.ts';
 import { isFilterActive, DEFAULT_EVENT_FILTER, describeEventFilter, describeMatchCount } from './filter.ts';
-import { EventFilterBar, EventSearchField, setEventFilter } from './Filters.tsx';
+import { EventFilterBar, EventSearchField, setEventFilter } from './EventFilters.tsx';
 import { useFollowPlayhead } from './follow.ts';
 import { useEventFeed } from './use-feed.ts';
-import { isHiddenByFilter, useSelectedEvent, useEventScrollTarget, type EventScrollTarget } from './wanted.ts';
-import { VirtualEventRows } from './VirtualRows.tsx';
+import { isHiddenByFilter, useSelectedEvent, useEventScrollTarget, type EventScrollTarget } from './scroll-target.ts';
+import { VirtualEventRows } from './VirtualEventRows.tsx';
 import './events.css';
 
 export function EventList() {

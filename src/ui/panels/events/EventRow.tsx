@@ -2,7 +2,7 @@
 import { memo } from 'react';
 import { CornerDownLeft } from 'lucide-react';
 import { formatTime, isClient, formatAddress } from '../../../base/units.ts';
-import type { DescribedEvent } from '../../../core/narration/described.ts';
+import type { DescribedEvent } from '../../../core/narration/described-event.ts';
 import { splitAtMatches } from './rows.ts';
 
 interface EventRowProps {

@@ -1,6 +1,6 @@
 // Tests `EventFeed` against a fake of the engine's event search.
 import { describe, expect, test } from 'vitest';
-import type { DescribedEvent } from '../../../core/narration/described.ts';
+import type { DescribedEvent } from '../../../core/narration/described-event.ts';
 import type { EventFilter } from '../../../runtime/host/protocol.ts';
 import { LOOKAHEAD_EVENTS, EventFeed, RELOAD_DISTANCE_EVENTS, MAX_LOADED_EVENTS, EVENT_PAGE_SIZE, type EventFeedTarget } from './feed.ts';
 

@@ -1,6 +1,6 @@
 // Topic labels and status text for the event filter.
 import { formatAddress } from '../../../base/units.ts';
-import type { EventTopic } from '../../../core/narration/described.ts';
+import type { EventTopic } from '../../../core/narration/described-event.ts';
 import type { EventFilter } from '../../../runtime/host/protocol.ts';
 import { formatCount } from '../../kit/format.ts';
 import type { LoadedEventRange } from './feed.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import type { DescribedEvent } from '../../../core/narration/described.ts';
+import type { DescribedEvent } from '../../../core/narration/described-event.ts';
 import { eventFilterKey, DEFAULT_EVENT_FILTER, describeEventFilter, describeMatchCount } from './filter.ts';
 import { countLaterEvents, collapseEventRows, buildEventRows, eventRowKey, splitAtMatches } from './rows.ts';
 import { buildFeedTarget } from './use-feed.ts';
-import { describeMessageRole } from './way.ts';
+import { describeMessageRole } from './message-path.ts';
 
 const item = (event: number): DescribedEvent => ({
   event,

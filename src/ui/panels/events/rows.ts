@@ -1,5 +1,5 @@
 // Builds the event list's rows: the loaded events, a playhead row if the current event is not listed, and an end row.
-import type { DescribedEvent } from '../../../core/narration/described.ts';
+import type { DescribedEvent } from '../../../core/narration/described-event.ts';
 import type { EventNumber } from '../../../base/units.ts';
 import type { LoadedEventRange } from './feed.ts';
 

@@ -1,7 +1,7 @@
 // Connects the event feed to the engine and the playhead. Updates are throttled during playback, and immediate after a step or seek.
 import { useEffect, useRef, useState, useSyncExternalStore } from 'react';
-import { useUiState } from '../../state/choices.ts';
-import { engine } from '../../state/engine.ts';
+import { useUiState } from '../../state/ui-state.ts';
+import { engine } from '../../state/engine-client.ts';
 import { NO_ANIMATION_SPEED } from '../../state/frame-source.ts';
 import { useRunState, type RunState } from '../../state/run-state.ts';
 import type { EventFilter } from '../../../runtime/host/protocol.ts';

@@ -1,10 +1,10 @@
 // Inspector view of a client: each session's pending request and last response.
-import { plural } from '../../../base/words.ts';
+import { plural } from '../../../base/format.ts';
 import type { ClientFrame, Frame } from '../../../core/view/frame.ts';
-import { describeClientFrame } from '../../../core/view/stage-text.ts';
+import { describeClientFrame } from '../../../core/view/describe-stage.ts';
 import { formatAddress } from '../../../base/units.ts';
 import { Section } from '../../kit/Panel.tsx';
-import { PropertyList, InspectorSummary, NodeName, type PropertyEntry } from './Facts.tsx';
+import { PropertyList, InspectorSummary, NodeName, type PropertyEntry } from './PropertyList.tsx';
 
 export function ClientDetails({ id, frame }: { readonly id: number; readonly frame: Frame }) {
   const sessions = frame.clients.filter((c) => c.id === id);

@@ -1,5 +1,5 @@
 // Inspector view of a node's disk: synced rows, the sync in progress, messages waiting for it, and sync latency.
-import { formatDuration, plural } from '../../../base/words.ts';
+import { formatDuration, plural } from '../../../base/format.ts';
 import { formatAddress } from '../../../base/units.ts';
 import { setNodeSync } from '../../state/actions.ts';
 import type { WorldConfig } from '../../../core/sim/config.ts';
@@ -9,9 +9,9 @@ import { ballotCssColor } from '../../../core/view/palette.ts';
 import { formatCount } from '../../kit/format.ts';
 import { Section } from '../../kit/Panel.tsx';
 import { Slider } from '../../kit/Slider.tsx';
-import { InspectorActions } from './Acts.tsx';
-import { PropertyList, type PropertyEntry } from './Facts.tsx';
-import { getDiskActions } from '../stage/acts.ts';
+import { InspectorActions } from './InspectorActions.tsx';
+import { PropertyList, type PropertyEntry } from './PropertyList.tsx';
+import { getDiskActions } from '../stage/stage-actions.ts';
 
 const SYNC_RANGE = CONFIG_FIELDS.syncMicros.type === 'number' ? CONFIG_FIELDS.syncMicros : { min: 1, max: 5_000_000 };
 

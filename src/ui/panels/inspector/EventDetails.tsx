@@ -2,10 +2,10 @@
 import { useEffect, useState } from 'react';
 import { formatTime, formatAddress } from '../../../base/units.ts';
 import { seek, selectItem, errorMessageOf, showRecovery } from '../../state/actions.ts';
-import { engine } from '../../state/engine.ts';
-import type { DescribedEvent } from '../../../core/narration/described.ts';
+import { engine } from '../../state/engine-client.ts';
+import type { DescribedEvent } from '../../../core/narration/described-event.ts';
 import { Button } from '../../kit/Button.tsx';
-import { PropertyList, InspectorSummary } from './Facts.tsx';
+import { PropertyList, InspectorSummary } from './PropertyList.tsx';
 
 export function EventDetails({ event }: { readonly event: number }) {
   const [found, setFound] = useState<{ readonly event: DescribedEvent | null; readonly refusal: string }>({ event: null, refusal: '' });

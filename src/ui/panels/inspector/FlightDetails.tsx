@@ -1,21 +1,21 @@
 // Inspector view of a message: its fields, progress and actions. The message stays visible after it is delivered or lost.
-import { formatDuration } from '../../../base/words.ts';
+import { formatDuration } from '../../../base/format.ts';
 import { useLayoutEffect, useRef, useState } from 'react';
 import { formatTime, isClient, formatAddress, type EventNumber } from '../../../base/units.ts';
 import { seek } from '../../state/actions.ts';
 import { onPaint } from '../../state/frame-source.ts';
-import { useMessageDetails, type MessageDetails } from '../../state/past-flight.ts';
+import { useMessageDetails, type MessageDetails } from '../../state/message-details.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { FlightFrame, Frame } from '../../../core/view/frame.ts';
-import { flightProgress } from '../../../core/view/motion.ts';
+import { flightProgress } from '../../../core/view/flight-motion.ts';
 import { ballotCssColor, FLIGHT_SHAPE_LABELS } from '../../../core/view/palette.ts';
 import { Button } from '../../kit/Button.tsx';
-import { ProtocolText } from '../../kit/InTerms.tsx';
+import { ProtocolText } from '../../kit/ProtocolText.tsx';
 import { Section } from '../../kit/Panel.tsx';
-import { MessageShapeIcon } from '../stage/Legend.tsx';
-import { getMessageActions } from '../stage/acts.ts';
-import { InspectorActions } from './Acts.tsx';
-import { PropertyList, InspectorSummary, NodeName } from './Facts.tsx';
+import { MessageShapeIcon } from '../stage/StageLegend.tsx';
+import { getMessageActions } from '../stage/stage-actions.ts';
+import { InspectorActions } from './InspectorActions.tsx';
+import { PropertyList, InspectorSummary, NodeName } from './PropertyList.tsx';
 
 interface FlightDetailsProps {
   readonly id: number;

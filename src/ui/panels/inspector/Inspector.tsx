@@ -2,7 +2,7 @@
 import { MousePointerClick } from 'lucide-react';
 import { formatAddress } from '../../../base/units.ts';
 import { termTranslatorFor } from '../../../core/sim/terms.ts';
-import { useUiState, type SelectedItem } from '../../state/choices.ts';
+import { useUiState, type SelectedItem } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { EmptyState } from '../../kit/EmptyState.tsx';

@@ -2,7 +2,7 @@
 import { formatTime } from '../../../base/units.ts';
 import { showRecovery } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';
-import type { TimelineMarker } from '../../../core/narration/described.ts';
+import type { TimelineMarker } from '../../../core/narration/described-event.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Section } from '../../kit/Panel.tsx';
 

@@ -2,14 +2,14 @@
 import { termTranslatorFor } from '../../../core/sim/terms.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
-import { describeNodeStatus } from '../../../core/view/stage-text.ts';
+import { describeNodeStatus } from '../../../core/view/describe-stage.ts';
 import { Section } from '../../kit/Panel.tsx';
-import { InspectorActions } from './Acts.tsx';
+import { InspectorActions } from './InspectorActions.tsx';
 import { DiskDetails } from './DiskDetails.tsx';
-import { BallotLabel, PropertyList, InspectorSummary, NodeName, type PropertyEntry } from './Facts.tsx';
+import { BallotLabel, PropertyList, InspectorSummary, NodeName, type PropertyEntry } from './PropertyList.tsx';
 import { LastRecovery } from './LastRecovery.tsx';
-import { getNodeActions } from '../stage/acts.ts';
-import { optionalNodeProperties } from './node-facts.ts';
+import { getNodeActions } from '../stage/stage-actions.ts';
+import { optionalNodeProperties } from './node-properties.ts';
 import { StoredLog } from './StoredLog.tsx';
 
 export function NodeDetails({ id, frame }: { readonly id: number; readonly frame: Frame }) {

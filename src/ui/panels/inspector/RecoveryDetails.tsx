@@ -4,12 +4,12 @@ import { useEffect, useRef, useState, type KeyboardEvent } from 'react';
 import { ChevronFirst, ChevronLast, ChevronLeft, ChevronRight } from 'lucide-react';
 import { formatTime } from '../../../base/units.ts';
 import { seek, selectItem } from '../../state/actions.ts';
-import type { RecoveredState, RecoveryStep } from '../../../protocols/paxos/presentation/say-recovery.ts';
+import type { RecoveredState, RecoveryStep } from '../../../protocols/paxos/presentation/describe-recovery.ts';
 import { Button, IconButton } from '../../kit/Button.tsx';
-import { ProtocolText } from '../../kit/InTerms.tsx';
+import { ProtocolText } from '../../kit/ProtocolText.tsx';
 import { Status } from '../../kit/Status.tsx';
 import { formatCount } from '../../kit/format.ts';
-import { InspectorSummary } from './Facts.tsx';
+import { InspectorSummary } from './PropertyList.tsx';
 import { recoveryStepForKey, useRecoverySteps } from './use-recovery.ts';
 import './recovery.css';
 

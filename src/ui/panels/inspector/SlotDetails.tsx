@@ -2,11 +2,11 @@
 // descriptions.
 import { useEffect, useState } from 'react';
 import { selectItem, errorMessageOf } from '../../state/actions.ts';
-import { engine } from '../../state/engine.ts';
+import { engine } from '../../state/engine-client.ts';
 import type { CellFrame, Frame, SlotDetail } from '../../../core/view/frame.ts';
-import { ProtocolText } from '../../kit/InTerms.tsx';
+import { ProtocolText } from '../../kit/ProtocolText.tsx';
 import { Section } from '../../kit/Panel.tsx';
-import { BallotLabel, PropertyList, InspectorSummary, NodeName } from './Facts.tsx';
+import { BallotLabel, PropertyList, InspectorSummary, NodeName } from './PropertyList.tsx';
 
 function useSlotDetail(slot: number, event: number): { readonly detail: SlotDetail | null; readonly refusal: string } {
   const [state, setState] = useState<{ detail: SlotDetail | null; refusal: string }>({ detail: null, refusal: '' });

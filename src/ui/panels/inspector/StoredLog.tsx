@@ -3,12 +3,12 @@
 import { useEffect, useState } from 'react';
 import { ChevronFirst, ChevronLast, ChevronLeft, ChevronRight } from 'lucide-react';
 import { errorMessageOf } from '../../state/actions.ts';
-import { engine } from '../../state/engine.ts';
+import { engine } from '../../state/engine-client.ts';
 import type { EngineReplies } from '../../../runtime/host/protocol.ts';
 import { IconButton } from '../../kit/Button.tsx';
 import { formatCount } from '../../kit/format.ts';
 import { Section } from '../../kit/Panel.tsx';
-import { formatStoredRow } from './stored-words.ts';
+import { formatStoredRow } from './format-stored-row.ts';
 
 type StoredRows = EngineReplies['stored-rows'];
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { TimelineMarker } from '../../../core/narration/described.ts';
+import type { TimelineMarker } from '../../../core/narration/described-event.ts';
 import { findLastRecovery } from './LastRecovery.tsx';
 import { recoveryStepForKey } from './use-recovery.ts';
 

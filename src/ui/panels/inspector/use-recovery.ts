@@ -2,7 +2,7 @@
 // branch.
 import { useEffect, useState } from 'react';
 import { errorMessageOf } from '../../state/actions.ts';
-import { engine } from '../../state/engine.ts';
+import { engine } from '../../state/engine-client.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { EngineReplies } from '../../../runtime/host/protocol.ts';
 

@@ -1,6 +1,6 @@
 import type { CSSProperties } from 'react';
 import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
-import { configurationStartSlots, logRowRoleLabel } from '../../../core/view/log-words.ts';
+import { configurationStartSlots, logRowRoleLabel } from '../../../core/view/describe-log.ts';
 
 interface SlotNumberRowProps {
   readonly frame: Frame;

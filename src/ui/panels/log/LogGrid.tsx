@@ -3,7 +3,7 @@
 import { useRef, useState, type ReactNode } from 'react';
 import { ArrowRightToLine, ChevronLeft, ChevronRight, Rows3 } from 'lucide-react';
 import { selectItem } from '../../state/actions.ts';
-import { useUiState } from '../../state/choices.ts';
+import { useUiState } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { IconButton } from '../../kit/Button.tsx';
@@ -11,13 +11,13 @@ import { Chip } from '../../kit/Chip.tsx';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { Panel } from '../../kit/Panel.tsx';
 import { firstSlotToReveal, findNodeWithGap, gapSlots, scrollFirstSlot, nextGap, type LogGridPosition } from './columns.ts';
-import { LogFooter } from './Foot.tsx';
-import { SlotGrid } from './Grid.tsx';
-import { SlotScrollbar } from './SlotBar.tsx';
+import { LogFooter } from './LogFooter.tsx';
+import { SlotGrid } from './SlotGrid.tsx';
+import { SlotScrollbar } from './SlotScrollbar.tsx';
 import { useGridSize, type GridSize } from './use-grid-size.ts';
-import { scrollLogTo, useSyncLogView } from './use-view.ts';
-import { useLogScrollGestures } from './use-wheel.ts';
-import { describeLogRow, describeTruthCell, formatLogWindow } from '../../../core/view/log-words.ts';
+import { scrollLogTo, useSyncLogView } from './use-log-view.ts';
+import { useLogScrollGestures } from './use-log-scroll.ts';
+import { describeLogRow, describeTruthCell, formatLogWindow } from '../../../core/view/describe-log.ts';
 import './log.css';
 
 export function LogGrid({ heading }: { readonly heading?: ReactNode }) {

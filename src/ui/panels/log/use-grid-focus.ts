@@ -1,8 +1,8 @@
 import { useEffect, useRef, useState } from 'react';
-import { useUiState } from '../../state/choices.ts';
+import { useUiState } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { nearestVisibleCell, type LogGridPosition } from './columns.ts';
-import { scrollLogTo } from './use-view.ts';
+import { scrollLogTo } from './use-log-view.ts';
 
 /**
  * Roving tab stop of the log grid, keyed by slot and row so that it stays with its slot during scrolling. If the slot scrolls out of view,

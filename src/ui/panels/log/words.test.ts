@@ -3,7 +3,7 @@ import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import { makeWorld } from '../../../core/sim/world.ts';
 import { projectFrame } from '../../../core/view/project-frame.ts';
 import type { CellFrame } from '../../../core/view/frame.ts';
-import { areCellsEqual } from './Cell.tsx';
+import { areCellsEqual } from './LogCell.tsx';
 import {
   configurationStartSlots,
   logRowRoleLabel,
@@ -14,7 +14,7 @@ import {
   formatLogWindow,
   abbreviateEntry,
   findAmbiguousBallotSlots,
-} from '../../../core/view/log-words.ts';
+} from '../../../core/view/describe-log.ts';
 
 const cell = (part: Partial<CellFrame>): CellFrame => ({
   state: 'voted',

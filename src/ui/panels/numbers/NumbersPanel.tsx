@@ -1,24 +1,24 @@
 // Metrics of the current run: messages and round trips per command, throughput, latency, queues at the leader, and what a crash would lose.
 // Only the model column is an estimate.
-import { formatDuration } from '../../../base/words.ts';
+import { formatDuration } from '../../../base/format.ts';
 import { lazy, Suspense } from 'react';
 import { ChartNoAxesColumn, Columns2 } from 'lucide-react';
 import { formatTime, formatAddress } from '../../../base/units.ts';
-import type { RecentMetrics } from '../../../core/metrics/figures.ts';
-import { openDialog } from '../../state/choices.ts';
+import type { RecentMetrics } from '../../../core/metrics/recent-metrics.ts';
+import { openDialog } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { choiceLabel } from '../controls/field-values.ts';
 import { Button } from '../../kit/Button.tsx';
 import { EmptyState } from '../../kit/EmptyState.tsx';
-import { ProtocolText } from '../../kit/InTerms.tsx';
+import { ProtocolText } from '../../kit/ProtocolText.tsx';
 import { formatCount } from '../../kit/format.ts';
 import { Section } from '../../kit/Panel.tsx';
 import { currentMembers } from '../controls/membership.ts';
-import { describeReadCost, compareWithModel, describeThroughputLimits, type MetricComparison } from './beside-model.ts';
+import { describeReadCost, compareWithModel, describeThroughputLimits, type MetricComparison } from './model-comparison.ts';
 import './numbers.css';
 
-const OverTime = lazy(async () => ({ default: (await import('./OverTime.tsx')).TrendSection }));
+const OverTime = lazy(async () => ({ default: (await import('./TrendSection.tsx')).TrendSection }));
 
 export function NumbersPanel() {
   const frame = useRunState((s) => s.frame);

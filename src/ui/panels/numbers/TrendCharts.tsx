@@ -1,12 +1,12 @@
 // Stacked charts on a shared time axis, each starting at zero. Acts as a slider: arrow keys move by one bin. A paint callback moves the
 // playhead line and dims everything after it, as on the timeline.
 import { formatTime } from '../../../base/units.ts';
-import { formatDuration } from '../../../base/words.ts';
+import { formatDuration } from '../../../base/format.ts';
 import { useLayoutEffect, useRef, type KeyboardEvent, type PointerEvent, type RefObject } from 'react';
 import { scaleLinear } from 'd3-scale';
 import { seekTime } from '../../state/actions.ts';
 import { onPaint } from '../../state/frame-source.ts';
-import { formatBallotOrTerm } from '../../../core/view/words.ts';
+import { formatBallotOrTerm } from '../../../core/view/labels.ts';
 import type { LeaderSpan, TrendFrame } from '../../../runtime/host/protocol.ts';
 import { makeYAxis, type ChartDimensions } from '../../kit/axis.ts';
 import { useElementMetrics } from '../../kit/use-width.ts';

@@ -2,10 +2,10 @@
 import { describe, expect, test } from 'vitest';
 import { DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
 import { countEvent, makeCounters } from '../../../core/metrics/counters.ts';
-import { computeRecentMetrics } from '../../../core/metrics/figures.ts';
+import { computeRecentMetrics } from '../../../core/metrics/recent-metrics.ts';
 import { makeWorld } from '../../../core/sim/world.ts';
 import { projectFrame } from '../../../core/view/project-frame.ts';
-import { describeReadCost, compareWithModel, formatRate, toModelConfig, describeThroughputLimits } from './beside-model.ts';
+import { describeReadCost, compareWithModel, formatRate, toModelConfig, describeThroughputLimits } from './model-comparison.ts';
 
 function measured(change: Partial<WorldConfig>, events: number) {
   const world = makeWorld({

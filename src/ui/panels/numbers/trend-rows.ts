@@ -1,10 +1,10 @@
 // Definitions of the trend charts: the metrics that each plots, their step paths and their text form.
-import { formatDuration } from '../../../base/words.ts';
+import { formatDuration } from '../../../base/format.ts';
 import type { Micros } from '../../../base/units.ts';
 import type { TrendBin, TrendSeries } from '../../../core/metrics/trend.ts';
 import type { LeaderSpan } from '../../../runtime/host/protocol.ts';
 import { formatCount } from '../../kit/format.ts';
-import { formatRate } from './beside-model.ts';
+import { formatRate } from './model-comparison.ts';
 
 export type TimedTrend = TrendSeries & { readonly at: Micros };
 type BinMetric = (bin: TrendBin, spanMicros: Micros) => number | null;

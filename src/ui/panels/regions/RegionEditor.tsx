@@ -4,7 +4,7 @@ import { formatAddress } from '../../../base/units.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import { DEPLOYMENT_PRESETS } from '../../../core/sim/deployments.ts';
 import { hasRegions } from '../../../core/sim/regions.ts';
-import { Segmented, Select } from '../../kit/Choose.tsx';
+import { Segmented, Select } from '../../kit/ChoiceControls.tsx';
 import { listPlaceableAddresses, moveToRegion } from './edits.ts';
 import { RegionMap } from './RegionMap.tsx';
 import { RegionTable, type RegionSettingsProps } from './RegionTable.tsx';

@@ -1,6 +1,6 @@
 // Schematic world map with a button for each cloud region, labeled with the nodes and clients in it.
 import { formatAddress } from '../../../base/units.ts';
-import { joinWords } from '../../../base/words.ts';
+import { joinWords } from '../../../base/format.ts';
 import { CLOUD_REGIONS, isCloudRegion, type CloudRegion } from '../../../core/sim/cloud-regions.ts';
 import type { WorldConfig } from '../../../core/sim/config.ts';
 import { regionLabel, regionOf, regionsOf } from '../../../core/sim/regions.ts';

@@ -5,7 +5,7 @@ import { CLOUD_REGIONS, CLOUD_LATENCY_SOURCE } from '../../../core/sim/cloud-reg
 import type { WorldConfig } from '../../../core/sim/config.ts';
 import { parseRoundTrip, ROUND_TRIP_BOUNDS_MS } from '../../../core/sim/region-fields.ts';
 import { regionLabel, regionOf, regionsOf, roundTripBetween } from '../../../core/sim/regions.ts';
-import { Select } from '../../kit/Choose.tsx';
+import { Select } from '../../kit/ChoiceControls.tsx';
 import { TextField } from '../../kit/Field.tsx';
 import { listPlaceableAddresses, moveToRegion, unorderedPairs, setRoundTrip } from './edits.ts';
 

@@ -1,8 +1,8 @@
 // Shows the rules behind an event, such as L3 or D1. Opened by clicking the rule codes in the event list.
-import { closeDialog, useUiState } from '../../state/choices.ts';
+import { closeDialog, useUiState } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { Dialog } from '../../kit/Dialog.tsx';
-import { RuleText } from './Rule.tsx';
+import { RuleText } from './RuleText.tsx';
 
 export function RulesDialog() {
   const codes = useUiState((c) => c.rules);

@@ -1,14 +1,14 @@
 // Connects the space-time diagram to the engine, the UI state and the canvas.
 import { useEffect, useRef, useState, useSyncExternalStore, type RefObject } from 'react';
-import { useUiState, type UiState, type SelectedItem } from '../../state/choices.ts';
-import { engine } from '../../state/engine.ts';
+import { useUiState, type UiState, type SelectedItem } from '../../state/ui-state.ts';
+import { engine } from '../../state/engine-client.ts';
 import { requestRepaint, onPaint } from '../../state/frame-source.ts';
 import { useRunState } from '../../state/run-state.ts';
-import type { ThemeColors } from '../../../core/view/picture/colours.ts';
+import type { ThemeColors } from '../../../core/view/picture/colors.ts';
 import type { DiagramSelection } from '../../../core/view/space-time/causes.ts';
-import { readThemeColors } from './colours.ts';
-import { DiagramController, type DiagramPlayback, type DiagramOptions } from './diagram.ts';
-import { DiagramDataLoader } from './feed.ts';
+import { readThemeColors } from './theme-colors.ts';
+import { DiagramController, type DiagramPlayback, type DiagramOptions } from './diagram-controller.ts';
+import { DiagramDataLoader } from './diagram-loader.ts';
 
 export interface DiagramHandles {
   readonly diagram: DiagramController;

@@ -3,9 +3,9 @@
 import { useEffect, type RefObject } from 'react';
 import { select } from 'd3-selection';
 import { zoom as makeZoom, zoomIdentity, type D3ZoomEvent } from 'd3-zoom';
-import { useUiState } from '../../state/choices.ts';
+import { useUiState } from '../../state/ui-state.ts';
 import { MAX_DIAGRAM_SCALE, MIN_DIAGRAM_SCALE } from '../../../core/view/space-time/layout.ts';
-import type { DiagramController } from './diagram.ts';
+import type { DiagramController } from './diagram-controller.ts';
 
 /** Maximum pointer movement, in px, that counts as a click instead of a drag. */
 const CLICK_PX = 5;

@@ -1,6 +1,6 @@
 // A node's disk as a bar: solid for synced records, hatched for unsynced ones. The painter animates the sync in progress over the hatched
 // part.
-import { diskBarSegments } from '../../../core/view/card.ts';
+import { diskBarSegments } from '../../../core/view/node-card.ts';
 import type { NodeFrame } from '../../../core/view/frame.ts';
 import { sceneElementRef, type StageScene } from './scene.ts';
 

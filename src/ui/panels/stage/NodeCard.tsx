@@ -8,10 +8,10 @@ import {
   showsAppliedIndex,
   nodeStatusLine,
   TIMEOUT_BAR_HEIGHT,
-} from '../../../core/view/card.ts';
+} from '../../../core/view/node-card.ts';
 import type { CellFrame, NodeFrame } from '../../../core/view/frame.ts';
-import type { CenteredBox, CardDetail } from '../../../core/view/layout.ts';
-import { summarizeNode, describeNodeFrame } from '../../../core/view/stage-text.ts';
+import type { CenteredBox, CardDetail } from '../../../core/view/stage-layout.ts';
+import { summarizeNode, describeNodeFrame } from '../../../core/view/describe-stage.ts';
 import { DiskBar } from './DiskBar.tsx';
 import { MiniLog } from './MiniLog.tsx';
 import { sceneElementRef, type StageScene } from './scene.ts';

@@ -1,6 +1,6 @@
 // Status tags on the top edge of a node's card, for its disk, membership, checkpoint, processor and lease.
 import type { NodeFrame } from '../../../core/view/frame.ts';
-import type { CenteredBox, CardDetail } from '../../../core/view/layout.ts';
+import type { CenteredBox, CardDetail } from '../../../core/view/stage-layout.ts';
 import { sceneElementRef, type StageScene } from './scene.ts';
 import { TAG_GAP, TAG_HEIGHT, fitNodeTags, type NodeTag } from '../../../core/view/tags.ts';
 

@@ -1,8 +1,8 @@
 // Animates the cards: sync progress, election timeout, checkpoint progress, remaining lease time and client wait time. The painter owns
 // these elements' transform, opacity and time text; React owns everything else.
 import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
-import { elapsedFraction } from '../../../core/view/motion.ts';
-import { formatClientStatus } from '../../../core/view/stage-text.ts';
+import { elapsedFraction } from '../../../core/view/flight-motion.ts';
+import { formatClientStatus } from '../../../core/view/describe-stage.ts';
 import type { StageScene } from './scene.ts';
 import { findReadLease, formatLeaseTag } from '../../../core/view/tags.ts';
 

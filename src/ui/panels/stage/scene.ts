@@ -2,7 +2,7 @@
 // it. Frames come from the frame source instead.
 import type { NodeId } from '../../../base/units.ts';
 import type { FrameSource } from '../../state/frame-source.ts';
-import type { StageLayout } from '../../../core/view/layout.ts';
+import type { StageLayout } from '../../../core/view/stage-layout.ts';
 
 export interface StageScene {
   readonly source: FrameSource;

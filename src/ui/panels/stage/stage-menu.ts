@@ -2,9 +2,9 @@
 import { Plus, PowerOff, Unlink, Waypoints } from 'lucide-react';
 import { addNode, crashNode, sendInput, sendInputs } from '../../state/actions.ts';
 import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
-import { describeFlightFrame, describeNodeStatus } from '../../../core/view/stage-text.ts';
+import { describeFlightFrame, describeNodeStatus } from '../../../core/view/describe-stage.ts';
 import type { MenuItem } from '../../kit/menu.ts';
-import { getDiskActions, getMessageActions, HEAL_LINKS_ACTION, getNodeActions, type StageAction } from './acts.ts';
+import { getDiskActions, getMessageActions, HEAL_LINKS_ACTION, getNodeActions, type StageAction } from './stage-actions.ts';
 
 export type StageTarget =
   | { readonly kind: 'node'; readonly node: number }

@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import { makeWorld } from '../../../core/sim/world.ts';
 import type { ClientFrame, Frame } from '../../../core/view/frame.ts';
-import { layoutStage } from '../../../core/view/layout.ts';
+import { layoutStage } from '../../../core/view/stage-layout.ts';
 import { projectFrame } from '../../../core/view/project-frame.ts';
-import { explainFlowMode } from './Flows.tsx';
-import { placeLabels, type MessageLabel } from '../../../core/view/label-places.ts';
-import { findStageBox, clientBoxIndexes, groupClients } from '../../../core/view/places.ts';
+import { explainFlowMode } from './MessageFlows.tsx';
+import { placeLabels, type MessageLabel } from '../../../core/view/label-placement.ts';
+import { findStageBox, clientBoxIndexes, groupClients } from '../../../core/view/stage-positions.ts';
 import { formatLeaseTag, fitNodeTags } from '../../../core/view/tags.ts';
 
 const layout = layoutStage({ width: 690, height: 510, text: 12 }, [1, 2, 3, 4, 5], 2);

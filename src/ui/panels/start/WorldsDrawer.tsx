@@ -3,7 +3,7 @@ import { lazy, Suspense, useState } from 'react';
 import { Play, RotateCcw, SlidersHorizontal, Table2 } from 'lucide-react';
 import { BUILT_IN_SCENARIOS, type BuiltInScenario } from '../../../core/scenario/worlds.ts';
 import { openScenarioPaused, play } from '../../state/actions.ts';
-import { useUiState } from '../../state/choices.ts';
+import { useUiState } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { Button } from '../../kit/Button.tsx';
 import { EmptyState } from '../../kit/EmptyState.tsx';

@@ -4,7 +4,7 @@ import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
 import type { RunFrame } from '../../../runtime/host/protocol.ts';
 import { findWorlds, groupWorlds } from './find-worlds.ts';
 import { EMPTY_VOTES_ROW, EXAMPLE_VOTES, validateVotes, votesToScenario, type VotesRow } from './votes-table.ts';
-import { describeCurrentFrame } from './say-now.ts';
+import { describeCurrentFrame } from './describe-status.ts';
 import { suggestNextAction } from './suggest.ts';
 
 const ballot = (round: number, node: number) => ({ round, node, text: `${round}.n${node}` });

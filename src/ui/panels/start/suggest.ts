@@ -1,9 +1,9 @@
 // Picks one action worth trying, based on the current frame and the run's history. The status strip renders it as a button.
 import { formatAddress, type NodeId } from '../../../base/units.ts';
-import type { ShortcutName } from '../../state/keys.ts';
+import type { ShortcutName } from '../../state/shortcuts.ts';
 import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
 import type { RunFrame } from '../../../runtime/host/protocol.ts';
-import { getActiveMembership } from './in-force.ts';
+import { getActiveMembership } from './active-membership.ts';
 
 export type SuggestedAction =
   | { readonly kind: 'crash' | 'campaign' | 'restart' | 'free' | 'resume' | 'isolate'; readonly node: NodeId }

@@ -2,19 +2,19 @@
 // static parts, limited to what the width can show; a painter moves the playhead.
 import { useEffect, useMemo, useRef } from 'react';
 import { scaleLinear } from 'd3-scale';
-import { bookmarksOnPath } from '../../state/bookmarks-on-way.ts';
+import { bookmarksOnPath } from '../../state/bookmark-path.ts';
 import { virtualNow } from '../../state/frame-source.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { RunFrame } from '../../../runtime/host/protocol.ts';
 import { BookmarkFlags } from './BookmarkFlags.tsx';
-import { BranchBars } from './Branches.tsx';
+import { BranchBars } from './BranchBars.tsx';
 import { MAX_BRANCH_LANES, layoutBranches, layoutBookmarkFlags, layoutMarkers, layoutLeaderSpans, timelineEndTime } from './layout.ts';
-import { NonLinearizableRange } from './JudgedWindow.tsx';
-import { TimelineMarkers } from './Marks.tsx';
-import { TimelineTextAlternative } from './TextTwin.tsx';
-import { TimelineAxis } from './Ticks.tsx';
-import { visiblePlayheadX, TimelineTrack } from './Track.tsx';
-import { useTimelineZoom, type TimelineZoom } from './use-zoom.ts';
+import { NonLinearizableRange } from './NonLinearizableRange.tsx';
+import { TimelineMarkers } from './TimelineMarkers.tsx';
+import { TimelineTextAlternative } from './TimelineTextAlternative.tsx';
+import { TimelineAxis } from './TimelineAxis.tsx';
+import { visiblePlayheadX, TimelineTrack } from './TimelineTrack.tsx';
+import { useTimelineZoom, type TimelineZoom } from './use-timeline-zoom.ts';
 import { useElementMetrics } from '../../kit/use-width.ts';
 import { ZoomButtons } from './ZoomButtons.tsx';
 import './timeline.css';

@@ -1,7 +1,7 @@
 // Timeline zoom buttons, for users without a mouse wheel.
 import { Maximize2, ZoomIn, ZoomOut } from 'lucide-react';
 import { IconButton } from '../../kit/Button.tsx';
-import { TIMELINE_ZOOM_STEP, type TimelineZoom } from './use-zoom.ts';
+import { TIMELINE_ZOOM_STEP, type TimelineZoom } from './use-timeline-zoom.ts';
 
 interface ZoomButtonsProps {
   readonly zoom: TimelineZoom;

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { TimelineMarker } from '../../../core/narration/described.ts';
+import type { TimelineMarker } from '../../../core/narration/described-event.ts';
 import type { BranchFrame, LeaderSpan } from '../../../runtime/host/protocol.ts';
 import { formatTick } from '../../../core/view/ticks.ts';
 import { layoutBranches, layoutMarkers, layoutLeaderSpans, findDivergenceTime, describeMarkerGroup, timelineEndTime } from './layout.ts';
-import { describeLeaderSpans } from './TextTwin.tsx';
+import { describeLeaderSpans } from './TimelineTextAlternative.tsx';
 
 /** 1 px per millisecond. */
 const x = (at: number): number => at / 1000;

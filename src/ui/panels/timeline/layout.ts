@@ -1,9 +1,9 @@
 // Pure timeline layout: leader spans, non-overlapping markers and branch lanes.
 import type { Micros } from '../../../base/units.ts';
-import type { TimelineMarker } from '../../../core/narration/described.ts';
-import { formatBallotOrTerm } from '../../../core/view/words.ts';
+import type { TimelineMarker } from '../../../core/narration/described-event.ts';
+import { formatBallotOrTerm } from '../../../core/view/labels.ts';
 import type { BookmarkFrame, BranchFrame, LeaderSpan } from '../../../runtime/host/protocol.ts';
-import { MARKER_KINDS } from '../../../core/view/mark-signs.ts';
+import { MARKER_KINDS } from '../../../core/view/marker-icons.ts';
 
 export type TimeToPixels = (at: Micros) => number;
 

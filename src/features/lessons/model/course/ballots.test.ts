@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { compareBallots, formatBallot } from '../../../../protocols/paxos/algorithm/ballot.ts';
 import { courseLesson } from '../index.ts';
-import { chosenText, inFlightOfType, knowsChosen, leadsBallot, jsonEqual, hasEventText, printedVote } from '../reading-testing.ts';
+import { chosenText, inFlightOfType, knowsChosen, leadsBallot, jsonEqual, hasEventText, printedVote } from '../world-queries-testing.ts';
 import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
 
 const ballots = courseLesson('ballots');

@@ -1,7 +1,7 @@
 // Checks every statement and figure in "Many commands in one entry" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
-import { findChosenByQuorum } from '../../../../core/scenario/facts.ts';
-import { predictCapacity } from '../../../../core/metrics/model.ts';
+import { findChosenByQuorum } from '../../../../core/scenario/ground-truth.ts';
+import { predictCapacity } from '../../../../core/metrics/performance-model.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import { courseLesson } from '../index.ts';
 import {
@@ -17,7 +17,7 @@ import {
   roundTo3Digits,
   hasEventText,
   printedVote,
-} from '../reading-testing.ts';
+} from '../world-queries-testing.ts';
 import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
 
 const batching = courseLesson('batching');

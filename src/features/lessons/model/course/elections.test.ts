@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { formatBallot } from '../../../../protocols/paxos/algorithm/ballot.ts';
 import type { MessageType } from '../../../../protocols/paxos/algorithm/messages.ts';
 import { step } from '../../../../protocols/paxos/algorithm/step.ts';
-import { findChosenByQuorum } from '../../../../core/scenario/facts.ts';
+import { findChosenByQuorum } from '../../../../core/scenario/ground-truth.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import {
   everyNode,
@@ -17,7 +17,7 @@ import {
   hasEventText,
   isNodeUp,
   printedVote,
-} from '../reading-testing.ts';
+} from '../world-queries-testing.ts';
 import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
 
 const elections = courseLesson('elections');

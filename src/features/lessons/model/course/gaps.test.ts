@@ -1,7 +1,7 @@
 // Checks every statement in "A gap in the log" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
 import { formatBallot } from '../../../../protocols/paxos/algorithm/ballot.ts';
-import { findChosenByQuorum } from '../../../../core/scenario/facts.ts';
+import { findChosenByQuorum } from '../../../../core/scenario/ground-truth.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import { courseLesson } from '../index.ts';
 import {
@@ -16,7 +16,7 @@ import {
   syncedVoteTexts,
   hasEventText,
   printedVote,
-} from '../reading-testing.ts';
+} from '../world-queries-testing.ts';
 import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
 
 const gaps = courseLesson('gaps');

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { formatBallot } from '../../../../protocols/paxos/algorithm/ballot.ts';
 import { formatEntry } from '../../../../protocols/common/entry.ts';
-import { findChosenByQuorum } from '../../../../core/scenario/facts.ts';
+import { findChosenByQuorum } from '../../../../core/scenario/ground-truth.ts';
 import { courseLesson } from '../index.ts';
 import {
   everyNode,
@@ -17,7 +17,7 @@ import {
   hasEventText,
   isNodeUp,
   printedVote,
-} from '../reading-testing.ts';
+} from '../world-queries-testing.ts';
 import { runLessonToStop, findClaimFailures, type ClaimCheck } from '../testing.ts';
 
 const leaderDies = courseLesson('leader-dies');

@@ -10,7 +10,7 @@ import {
   hasEventText,
   isNodeUp,
   printedVote,
-} from '../reading-testing.ts';
+} from '../world-queries-testing.ts';
 import { runLessonToStop, findClaimFailures, type ClaimCheck } from '../testing.ts';
 
 const majority = courseLesson('majority');

@@ -1,8 +1,8 @@
 // Checks every statement in "Who counts" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
 import { configurationForSlot, isMember, activeMembers } from '../../../../protocols/paxos/algorithm/configuration.ts';
-import { findChosenByQuorum } from '../../../../core/scenario/facts.ts';
-import { membershipOf } from '../../../../protocols/paxos/simulation/read-paxos.ts';
+import { findChosenByQuorum } from '../../../../core/scenario/ground-truth.ts';
+import { membershipOf } from '../../../../protocols/paxos/simulation/paxos-reader.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import { courseLesson } from '../index.ts';
 import {
@@ -15,7 +15,7 @@ import {
   syncedVoteTexts,
   hasEventText,
   printedVote,
-} from '../reading-testing.ts';
+} from '../world-queries-testing.ts';
 import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
 
 const membership = courseLesson('membership');

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { World } from '../../../../core/sim/world.ts';
 import { courseLesson } from '../index.ts';
-import { everyNode, appliedIndexes, chosenText, inFlightOfType, knowsChosen, jsonEqual, hasEventText } from '../reading-testing.ts';
+import { everyNode, appliedIndexes, chosenText, inFlightOfType, knowsChosen, jsonEqual, hasEventText } from '../world-queries-testing.ts';
 import { runLessonToStop, findClaimFailures, type ClaimCheck } from '../testing.ts';
 
 const oneLog = courseLesson('one-log');

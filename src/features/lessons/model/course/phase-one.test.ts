@@ -5,7 +5,7 @@ import type { MessageType } from '../../../../protocols/paxos/algorithm/messages
 import type { EventRecord } from '../../../../core/sim/events.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import { courseLesson } from '../index.ts';
-import { chosenText, leadsBallot, jsonEqual, syncedVoteTexts, hasEventText, printedVote } from '../reading-testing.ts';
+import { chosenText, leadsBallot, jsonEqual, syncedVoteTexts, hasEventText, printedVote } from '../world-queries-testing.ts';
 import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
 
 const phaseOne = courseLesson('phase-one');

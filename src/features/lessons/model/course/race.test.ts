@@ -1,10 +1,10 @@
 // Checks every statement in "Two clients, one key" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
 import { checkLinearizability } from '../../../../core/checks/linearizability/check.ts';
-import { ClientHistory } from '../../../../core/checks/linearizability/operations.ts';
+import { ClientHistory } from '../../../../core/checks/linearizability/client-history.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import { courseLesson } from '../index.ts';
-import { everyNode, appliedIndexes, chosenText, leadsBallot, jsonEqual, hasEventText } from '../reading-testing.ts';
+import { everyNode, appliedIndexes, chosenText, leadsBallot, jsonEqual, hasEventText } from '../world-queries-testing.ts';
 import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
 
 const race = courseLesson('race');

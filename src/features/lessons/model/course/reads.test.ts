@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { formatBallot } from '../../../../protocols/paxos/algorithm/ballot.ts';
 import { leaderLeaseExpiry } from '../../../../protocols/paxos/algorithm/leases.ts';
 import type { ReadMode } from '../../../../protocols/paxos/algorithm/messages.ts';
-import { holdsLease } from '../../../../core/scenario/facts.ts';
+import { holdsLease } from '../../../../core/scenario/ground-truth.ts';
 import type { WorldNote } from '../../../../core/sim/events.ts';
 import { localTime } from '../../../../core/sim/clock.ts';
 import type { World } from '../../../../core/sim/world.ts';
@@ -18,7 +18,7 @@ import {
   jsonEqual,
   hasEventText,
   printedVote,
-} from '../reading-testing.ts';
+} from '../world-queries-testing.ts';
 import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
 
 const reads = courseLesson('reads');

@@ -2,9 +2,9 @@
 import { describe, expect, it } from 'vitest';
 import { formatBallot } from '../../../../protocols/paxos/algorithm/ballot.ts';
 import { isMember } from '../../../../protocols/paxos/algorithm/configuration.ts';
-import { findChosenByQuorum } from '../../../../core/scenario/facts.ts';
+import { findChosenByQuorum } from '../../../../core/scenario/ground-truth.ts';
 import type { World } from '../../../../core/sim/world.ts';
-import { describePaxosRecovery, rowsAtRecovery } from '../../../../protocols/paxos/presentation/say-recovery.ts';
+import { describePaxosRecovery, rowsAtRecovery } from '../../../../protocols/paxos/presentation/describe-recovery.ts';
 import { courseLesson } from '../index.ts';
 import {
   appliedIndexes,
@@ -18,7 +18,7 @@ import {
   hasEventText,
   isNodeUp,
   printedVote,
-} from '../reading-testing.ts';
+} from '../world-queries-testing.ts';
 import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
 
 const recovery = courseLesson('recovery');

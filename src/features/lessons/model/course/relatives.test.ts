@@ -1,7 +1,7 @@
 // Checks every statement in "Raft and other relatives" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
 import { formatEntry } from '../../../../protocols/common/entry.ts';
-import { findChosenByQuorum } from '../../../../core/scenario/facts.ts';
+import { findChosenByQuorum } from '../../../../core/scenario/ground-truth.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import {
   appliedIndexes,
@@ -13,7 +13,7 @@ import {
   hasEventText,
   isNodeUp,
   printedVote,
-} from '../reading-testing.ts';
+} from '../world-queries-testing.ts';
 import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
 
 const relatives = courseLesson('relatives');

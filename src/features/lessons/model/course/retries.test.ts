@@ -1,6 +1,6 @@
 // Checks every statement in "Why clients ask again" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
-import { findChosenByQuorum } from '../../../../core/scenario/facts.ts';
+import { findChosenByQuorum } from '../../../../core/scenario/ground-truth.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import { courseLesson } from '../index.ts';
 import {
@@ -14,7 +14,7 @@ import {
   syncedVoteTexts,
   hasEventText,
   printedVote,
-} from '../reading-testing.ts';
+} from '../world-queries-testing.ts';
 import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
 
 const retries = courseLesson('retries');

@@ -1,9 +1,9 @@
 // Checks every statement in "Raft and Paxos, side by side" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
 import { formatEntry } from '../../../../protocols/common/entry.ts';
-import { findCurrentLeader } from '../../../../core/scenario/facts.ts';
+import { findCurrentLeader } from '../../../../core/scenario/ground-truth.ts';
 import { courseLesson } from '../index.ts';
-import { chosenText, leadsBallot, hasEventText } from '../reading-testing.ts';
+import { chosenText, leadsBallot, hasEventText } from '../world-queries-testing.ts';
 import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
 
 const lesson = courseLesson('side-by-side');

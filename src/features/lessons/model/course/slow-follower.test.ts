@@ -1,6 +1,6 @@
 // Checks every statement in "The slow follower and the cut log" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
-import { checkpointIndexOnDisk } from '../../../../protocols/paxos/checks/checkpoints.ts';
+import { checkpointIndexOnDisk } from '../../../../protocols/paxos/checks/checkpoint-checker.ts';
 import { messageBytes } from '../../../../core/sim/sizes.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import { courseLesson } from '../index.ts';
@@ -13,7 +13,7 @@ import {
   hasEventText,
   isNodeUp,
   printedVote,
-} from '../reading-testing.ts';
+} from '../world-queries-testing.ts';
 import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
 
 const slowFollower = courseLesson('slow-follower');

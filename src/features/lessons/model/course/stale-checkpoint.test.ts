@@ -1,7 +1,7 @@
 // Checks every statement in "The stale checkpoint" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
 import type { Checkpoint } from '../../../../protocols/paxos/algorithm/checkpoint.ts';
-import { findChosenByQuorum } from '../../../../core/scenario/facts.ts';
+import { findChosenByQuorum } from '../../../../core/scenario/ground-truth.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import { courseLesson } from '../index.ts';
 import {
@@ -14,7 +14,7 @@ import {
   syncedVoteTexts,
   hasEventText,
   printedVote,
-} from '../reading-testing.ts';
+} from '../world-queries-testing.ts';
 import { runLessonToStop, findClaimFailures, type ClaimCheck } from '../testing.ts';
 
 const staleCheckpoint = courseLesson('stale-checkpoint');

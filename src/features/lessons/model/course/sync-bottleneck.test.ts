@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { formatAddress } from '../../../../base/units.ts';
 
-import { predictCapacity } from '../../../../core/metrics/model.ts';
+import { predictCapacity } from '../../../../core/metrics/performance-model.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import { courseLesson } from '../index.ts';
 import {
@@ -16,7 +16,7 @@ import {
   hasEventText,
   isNodeUp,
   printedVote,
-} from '../reading-testing.ts';
+} from '../world-queries-testing.ts';
 import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
 
 const syncBottleneck = courseLesson('sync-bottleneck');

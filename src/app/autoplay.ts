@@ -1,0 +1,23 @@
+// The run plays on startup unless it was paused when the page closed, the URL names an event, or the page is being presented.
+import { play } from '../ui/state/actions.ts';
+import { useUiState } from '../ui/state/ui-state.ts';
+import { isPresentingToClass } from '../ui/state/run-files.ts';
+import { DEFAULT_PLAYBACK_SPEED, useRunState } from '../ui/state/run-state.ts';
+
+/** Starts playback if appropriate, then persists the play state on each change. `navigated` is true if the URL selected a position. */
+export async function startAutoplay(navigated: boolean): Promise<void> {
+  const shouldPlay =
+    useUiState.getState().playOnStart && !navigated && !isPresentingToClass() && useRunState.getState().run?.readOnly !== true;
+  if (shouldPlay) await play(DEFAULT_PLAYBACK_SPEED);
+  if (navigated) savePlayState(useRunState.getState().playing);
+  useRunState.subscribe((now, before) => {
+    // Playback that stops because the engine was lost does not count as a pause.
+    if (now.playing !== before.playing && now.engine === 'ready' && before.engine === 'ready') savePlayState(now.playing);
+  });
+}
+
+function savePlayState(playing: boolean): void {
+  useUiState.setState((c) => {
+    c.playOnStart = playing;
+  });
+}

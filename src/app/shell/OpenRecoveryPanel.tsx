@@ -1,0 +1,60 @@
+// Shown when opening a run is slow or fails: displays progress and recovery actions.
+import { Download, Globe, RotateCcw, X } from 'lucide-react';
+import { standalonePage } from '../../ui/state/standalone.ts';
+import { downloadStoredRun, startFreshRun, cancelOpeningRun, retryEngineStart } from '../../features/runs/state/recovery.ts';
+import { useRunState } from '../../ui/state/run-state.ts';
+import { Button } from '../../ui/kit/Button.tsx';
+import { Status } from '../../ui/kit/Status.tsx';
+import { describeOpeningProgress } from '../../ui/panels/start/describe-status.ts';
+import './ways-out.css';
+
+export function OpenRecoveryPanel() {
+  const engine = useRunState((s) => s.engine);
+  const opening = useRunState((s) => s.opening);
+  const reason = useRunState((s) => s.why);
+  const title = engine === 'stopped' ? 'The run could not be opened' : 'The run is being opened';
+  return (
+    <section className="ways-out" aria-labelledby="ways-out" data-part="opening">
+      <h2 id="ways-out">{title}</h2>
+      <Status progress={opening !== null}>
+        {opening !== null ? describeOpeningProgress(opening) : engine === 'stopped' ? describeFailure(reason) : SLOW_OPEN_MESSAGE}
+      </Status>
+      {opening !== null && <progress aria-label="How far it is" value={opening.done} max={opening.total} />}
+      {engine === 'ready' ? (
+        <div className="ways-out-acts">
+          <Button icon={X} onClick={() => void cancelOpeningRun()}>
+            Stop opening it
+          </Button>
+        </div>
+      ) : (
+        <RecoveryActions />
+      )}
+    </section>
+  );
+}
+
+const SLOW_OPEN_MESSAGE = 'This takes longer than usual. You can wait, or do one of these:';
+
+const describeFailure = (reason: string): string =>
+  `${reason === '' ? '' : `What is known: ${reason.replace(/\.$/, '')}. `}${standalonePage === null ? 'What was stored is untouched.' : ''}`;
+
+function RecoveryActions() {
+  return (
+    <>
+      <div className="ways-out-acts">
+        {standalonePage === null && (
+          <Button icon={Download} onClick={() => void downloadStoredRun()}>
+            Save the stored run
+          </Button>
+        )}
+        <Button icon={Globe} onClick={() => void startFreshRun()}>
+          Start a new run
+        </Button>
+        <Button icon={RotateCcw} onClick={() => void retryEngineStart()}>
+          Try again
+        </Button>
+      </div>
+      {standalonePage === null && <p className="ways-out-note">A new run does not replace this one. You find both under My runs.</p>}
+    </>
+  );
+}

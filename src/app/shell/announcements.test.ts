@@ -1,0 +1,86 @@
+// Tests screen reader announcements with synthetic frames.
+import { beforeAll, beforeEach, expect, it, vi } from 'vitest';
+import { useAnnouncements } from '../../ui/state/announcements.ts';
+import type { Frame } from '../../core/view/frame.ts';
+import type { RunFrame } from '../../runtime/host/protocol.ts';
+import { announceRunChange, announceSelection, type AnnouncedRunState } from './announcements.ts';
+
+const frame = (event: number, leader: number | null, commitIndex: number, sentence = `Event ${event}.`): Frame =>
+  ({
+    event,
+    sentence,
+    leader: leader === null ? null : { node: leader, ballot: { round: leader, node: leader, text: `${leader}.n${leader}` } },
+    log: { first: 1, commitIndex, truth: Array.from({ length: 20 }, (_, i) => ({ text: `x=${i + 1}` })), gaps: [] },
+    nodes: [],
+    flights: [
+      { id: 7, arrivesAt: 30, from: 1, to: 2, label: 'Accept 3 x=3', ballot: null, duplicate: false },
+      { id: 8, arrivesAt: 10, from: 1, to: 3, label: 'Accept 3 x=3', ballot: null, duplicate: false },
+    ],
+    violation: null,
+  }) as unknown as Frame;
+const run = (marks: readonly [number, string, string][] = []): RunFrame =>
+  ({
+    session: 's',
+    branches: [{ id: 1, current: true }],
+    bookmarks: [],
+    marks: marks.map(([event, kind, text]) => ({ event, kind, text, at: event, actor: 1 })),
+  }) as unknown as RunFrame;
+
+let now: AnnouncedRunState = { frame: null, run: null, playing: false, speed: 1 };
+function updateState(next: Partial<AnnouncedRunState>): void {
+  const before = now;
+  now = { ...now, ...next };
+  announceRunChange(now, before);
+}
+const announcements = (): readonly string[] => useAnnouncements.getState().said.map((s) => s.text);
+
+beforeAll(() => void vi.useFakeTimers());
+beforeEach(() => {
+  now = { frame: null, run: run(), playing: false, speed: 1 };
+  updateState({ frame: frame(10, 1, 2) });
+  vi.advanceTimersByTime(60_000);
+  useAnnouncements.setState({ said: [] });
+});
+
+it('while stepping, announces each event without repeating what its description says', () => {
+  updateState({ frame: frame(11, 1, 3, 'n1 counts n2’s vote: x=3 is chosen in slot 3.') });
+  vi.advanceTimersByTime(10_000);
+  updateState({ frame: frame(12, 2, 3, 'n2 leads 2.n2: n2 and n3 promised it, a quorum.') });
+  vi.advanceTimersByTime(10_000);
+  expect(announcements()).toEqual(['n1 counts n2’s vote: x=3 is chosen in slot 3.', 'n2 leads 2.n2: n2 and n3 promised it, a quorum.']);
+});
+
+it('after a jump, also announces the leader and the newly chosen slots', () => {
+  updateState({ frame: frame(40, 2, 6) });
+  vi.advanceTimersByTime(10_000);
+  expect(announcements()).toEqual(['n2 leads ballot 2.n2. Slots 3 to 6 are chosen. Event 40.']);
+});
+
+it('while playing, announces a crash and the new leader but no routine events', () => {
+  updateState({ playing: true });
+  vi.advanceTimersByTime(3_000);
+  updateState({ frame: frame(20, null, 2), run: run([[15, 'crash', 'n1 crashes']]) });
+  vi.advanceTimersByTime(200);
+  const marks = [
+    [15, 'crash', 'n1 crashes'],
+    [30, 'lost', 'Accept 4 to n3 lost'],
+    [33, 'election', 'n2 leads 2.n2'],
+    [35, 'input', 'Restart n1'],
+  ] as const;
+  for (let event = 21; event < 60; event++) {
+    updateState({ frame: frame(event, event > 33 ? 2 : null, event > 50 ? 4 : 2), run: run(marks.map((m) => [...m])) });
+    vi.advanceTimersByTime(66);
+  }
+  vi.advanceTimersByTime(10_000);
+  expect(announcements()).toEqual([
+    'Playing.',
+    'Nobody leads. n1 crashes.',
+    'n2 leads ballot 2.n2. Slots 3 to 4 are chosen. Done: Restart n1.',
+  ]);
+});
+
+it('announces a message selected by keyboard, with its position among in-flight messages', () => {
+  announceSelection({ kind: 'flight', flight: 8 });
+  vi.advanceTimersByTime(200);
+  expect(announcements()).toEqual(['Selected: Accept 3 x=3 from n1 to n3. Message 1 of 2.']);
+});

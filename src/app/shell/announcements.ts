@@ -1,0 +1,120 @@
+// Screen reader announcements for a run. While paused, the last event is announced. Playback is too fast for that, so only chosen slots,
+// inputs and faults are. Leader changes are always announced.
+import { termTranslatorFor } from '../../core/sim/terms.ts';
+import { bookmarkAt } from '../../ui/state/bookmark-path.ts';
+import type { SelectedItem } from '../../ui/state/ui-state.ts';
+import type { RunState } from '../../ui/state/run-state.ts';
+import { queueAnnouncement } from '../../ui/state/announcements.ts';
+import type { TimelineMarker } from '../../core/narration/described-event.ts';
+import { sortByArrival } from '../../core/view/flight-layout.ts';
+import type { Frame } from '../../core/view/frame.ts';
+import { describeFlightFrame, describeNodeFrame } from '../../core/view/describe-stage.ts';
+import { formatBallotOrTerm } from '../../core/view/labels.ts';
+import { formatSpeed } from '../../ui/kit/format.ts';
+import { describeCurrentFrame } from '../../ui/panels/start/describe-status.ts';
+
+export type AnnouncedRunState = Pick<RunState, 'frame' | 'run' | 'playing' | 'speed'>;
+
+/** Slots are chosen constantly, so announcements of them alone are throttled to this interval. */
+const CHOSEN_THROTTLE_MS = 8_000;
+/** Maximum timeline markers announced individually. Earlier ones are only counted. */
+const MAX_MARKERS_ANNOUNCED = 3;
+
+/** Already announced state: the run and branch, the leader, the highest chosen slot and the event of the last marker. */
+const announced = { way: '', leader: '', chosen: 0, mark: -1 };
+const latest: { state: AnnouncedRunState | null } = { state: null };
+
+export function announceRunChange(now: AnnouncedRunState, before: AnnouncedRunState): void {
+  latest.state = now;
+  const { frame, run, playing } = now;
+  if (frame === null) return;
+  const branchKey = `${run?.session ?? ''} ${run?.branches.find((b) => b.current)?.id ?? ''}`;
+  const moved = frame.event !== before.frame?.event;
+  if (branchKey !== announced.way || (moved && !playing && !before.playing))
+    Object.assign(announced, { way: branchKey, mark: frame.event - 1 });
+  if (now.speed !== before.speed && frame === before.frame) queueAnnouncement('act', `Speed ${formatSpeed(now.speed)}.`, { key: 'speed' });
+  if (playing !== before.playing && before.frame !== null)
+    queueAnnouncement('moment', playing ? 'Playing.' : () => `Paused. ${eventAnnouncement()}`);
+  else if (!playing && moved) queueAnnouncement('moment', eventAnnouncement);
+  if (describeLeader(frame) !== announced.leader) queueAnnouncement('leader', leaderAnnouncement);
+  if (frame.log.commitIndex > announced.chosen) {
+    if (playing) queueAnnouncement('chosen', chosenAnnouncement, { patience: CHOSEN_THROTTLE_MS });
+    else if (frame.event > (before.frame?.event ?? 0) + 1) queueAnnouncement('chosen', chosenAnnouncement);
+    else if (moved) announced.chosen = frame.log.commitIndex;
+  } else announced.chosen = frame.log.commitIndex;
+  if (playing && pendingMarkers(now).length > 0) queueAnnouncement('act', markersAnnouncement);
+}
+
+const describeLeader = ({ leader }: Frame): string =>
+  leader === null ? 'Nobody leads.' : `n${leader.node} leads ${formatBallotOrTerm(leader.ballot.text)}.`;
+
+/** Whether the current event's description already contains the text. */
+function isInEventDescription(phrase: string): boolean {
+  const { frame, playing } = latest.state!;
+  return !playing && frame!.sentence.includes(phrase);
+}
+
+function leaderAnnouncement(): string {
+  const { leader } = latest.state!.frame!;
+  const phrase = describeLeader(latest.state!.frame!);
+  if (phrase === announced.leader) return '';
+  announced.leader = phrase;
+  return leader !== null && isInEventDescription(`n${leader.node} leads ${leader.ballot.text}`) ? '' : phrase;
+}
+
+function chosenAnnouncement(): string {
+  const { log, config } = latest.state!.frame!;
+  const t = termTranslatorFor(config);
+  const first = announced.chosen + 1;
+  const last = log.commitIndex;
+  announced.chosen = last;
+  if (first > last) return '';
+  if (first < last) return t`Slots ${first} to ${last} are chosen.`;
+  const entryText = log.truth[last - log.first]?.text ?? '';
+  return isInEventDescription(t`slot ${last}`) ? '' : t`Slot ${last} is chosen${entryText === '' ? '' : `: ${entryText}`}.`;
+}
+
+function eventAnnouncement(): string {
+  const { frame, run } = latest.state!;
+  const sentence = describeCurrentFrame(frame!, false);
+  const bookmark = run === null || run.bookmarks.length === 0 ? undefined : bookmarkAt(run, frame!.event);
+  if (bookmark === undefined) return sentence;
+  // Strip an assignment's raw goal conditions. The assignment sheet presents them in prose.
+  return `Bookmark: ${bookmark.title}. ${bookmark.text.replace(/^(goal|by) .*$/gm, '').trim()} ${sentence}`;
+}
+
+function markersAnnouncement(): string {
+  const marks = pendingMarkers(latest.state!);
+  announced.mark = marks.at(-1)?.event ?? announced.mark;
+  const before = marks.length - MAX_MARKERS_ANNOUNCED;
+  return `${before > 0 ? `${before} other events, then: ` : ''}${marks.slice(-MAX_MARKERS_ANNOUNCED).map(describeMarker).join(' ')}`;
+}
+
+/** Unannounced markers before the playhead. During a replay, the run also contains later markers. */
+const pendingMarkers = ({ run, frame }: AnnouncedRunState): readonly TimelineMarker[] =>
+  run?.marks.filter((m) => m.event > announced.mark && m.event < frame!.event && shouldAnnounce(m)) ?? [];
+
+/** Elections are announced separately. Lost messages are announced only if the user dropped them. */
+const shouldAnnounce = ({ kind, text }: TimelineMarker): boolean => kind !== 'election' && (kind !== 'lost' || text.endsWith(' dropped'));
+
+const USER_ACTION_KINDS: readonly TimelineMarker['kind'][] = ['input', 'cut', 'healed', 'restart', 'power-failure'];
+
+/** User actions are labeled as commands, such as "Restart n1", so they get a "Done:" prefix. */
+const describeMarker = ({ kind, text }: TimelineMarker): string =>
+  `${USER_ACTION_KINDS.includes(kind) ? 'Done: ' : ''}${text.replace(/\.$/, '')}.`;
+
+/** Announces a selection made by keyboard while focus is elsewhere. */
+export function announceSelection(selection: SelectedItem): void {
+  queueAnnouncement('selection', () => describeSelection(selection, latest.state?.frame ?? null));
+}
+
+function describeSelection(selection: SelectedItem, frame: Frame | null): string {
+  if (selection.kind === 'node') {
+    const node = frame?.nodes.find((n) => n.id === selection.node);
+    return node === undefined ? '' : `Selected: ${describeNodeFrame(node)}`;
+  }
+  if (selection.kind !== 'flight' || frame === null) return '';
+  const order = sortByArrival(frame.flights);
+  const index = order.findIndex((f) => f.id === selection.flight);
+  return index === -1 ? '' : `Selected: ${describeFlightFrame(order[index]!)}. Message ${index + 1} of ${order.length}.`;
+}

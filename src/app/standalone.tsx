@@ -1,0 +1,105 @@
+// Entry point of the standalone page, which embeds the engine and a trace and stores nothing. The worker replays and verifies the trace,
+// then seeks to the requested event.
+import './alone-fonts.css';
+import { DEFAULT_SCENARIO } from '../core/scenario/worlds.ts';
+import { play } from '../ui/state/actions.ts';
+import { standalonePage, opensAsProjector } from '../ui/state/standalone.ts';
+import { useUiState } from '../ui/state/ui-state.ts';
+import { connectEngine } from '../ui/state/connect.ts';
+import { initContentStore } from '../features/lessons/state/content.ts';
+import { listenForProjector } from '../features/lecture/state/projector-listener.ts';
+import { markRunSaved, useReplacePrompt, describeUnsavedChanges } from '../ui/state/confirm-replace.ts';
+import { dismissNotice, showNotice, DEFAULT_PLAYBACK_SPEED, useRunState } from '../ui/state/run-state.ts';
+import { setWorkerFactories } from '../ui/state/worker-factories.ts';
+import type { FallbackRun } from '../runtime/host/protocol.ts';
+import { isPhone } from '../ui/kit/layout-mode.ts';
+import EngineWorker from './standalone-worker.ts?worker&inline';
+import { startUrlSync } from './url-sync.ts';
+import { markStartupComplete } from './console.ts';
+import { renderApp } from './render-app.tsx';
+
+const trace = standalonePage?.trace ?? null;
+const event = standalonePage?.event ?? null;
+
+const fallback: FallbackRun = {
+  title: DEFAULT_SCENARIO.title,
+  scenario: DEFAULT_SCENARIO.text,
+  ...(trace === null ? {} : { trace: { name: 'The run in this page', text: trace, event: event ?? 0 } }),
+};
+
+/** `lecture` is the trace received from a presenter window that has closed. */
+async function startEngine(lecture: string | null = null): Promise<void> {
+  listenForProjector();
+  await initContentStore();
+  const initialRun = lecture === null ? fallback : { ...fallback, trace: { name: 'The run of the lecture', text: lecture, event: null } };
+  await connectEngine(() => new EngineWorker({ name: 'synod engine' }), initialRun);
+  if (lecture !== null) return startUrlSync().then(markStartupComplete);
+  markRunSaved(); // The run is already saved in this file.
+  if (!useUiState.getState().embed) showStandaloneNotice();
+  openNotesIfPresent();
+  notifyAtRecordingEnd();
+  const navigated = await startUrlSync();
+  warnOnUnsavedChanges();
+  // Do not autoplay when embedded, because the slide may not be visible yet.
+  if (event === null && !navigated && !useUiState.getState().embed) await play(DEFAULT_PLAYBACK_SPEED);
+  markStartupComplete();
+}
+
+function showStandaloneNotice(): void {
+  const noRunHint = trace === null ? 'It was made without a run, so that a ready world begins. ' : '';
+  showNotice({
+    id: 'alone',
+    tone: 'info',
+    title: 'This page stands alone',
+    text: `${noRunHint}The whole laboratory is in this one file, and it needs no network. What you do here is gone when the page is closed: save the run to keep it.`,
+  });
+}
+
+/** Opens the author's notes, if any. Skipped on phones, where the drawer would cover the log. */
+function openNotesIfPresent(): void {
+  const { run } = useRunState.getState();
+  if (run === null || (run.notes === '' && run.bookmarks.length === 0) || isPhone()) return;
+  useUiState.setState((c) => {
+    c.drawer = 'notes';
+  });
+}
+
+/** Shows a notice when playback stops at the end of the recording, after which the simulation is live. */
+function notifyAtRecordingEnd(): void {
+  const recorded = useRunState.getState().run;
+  if (trace === null || recorded === null) return;
+  useRunState.subscribe((now, before) => {
+    const { run, frame } = now;
+    const ended = before.playing && !now.playing && now.live && frame?.event === recorded.tipEvent && run?.session === recorded.session;
+    if (!ended || useUiState.getState().embed) return;
+    dismissNotice('alone');
+    showNotice({
+      id: 'recorded-end',
+      tone: 'info',
+      title: 'Here the recorded run ends',
+      text: 'The cluster is alive: playing on makes new events from here. Home goes back to the start.',
+      action: { label: 'Play on', run: () => void play() },
+    });
+  });
+}
+
+/** Makes the browser confirm before closing a page with unsaved changes. */
+function warnOnUnsavedChanges(): void {
+  window.addEventListener('beforeunload', (unloadEvent) => {
+    if (describeUnsavedChanges(useRunState.getState().run, useReplacePrompt.getState().saved) !== '') unloadEvent.preventDefault();
+  });
+}
+
+// All workers share one script, which selects its role by worker name.
+setWorkerFactories({
+  search: () => new EngineWorker({ name: 'synod search' }),
+  export: () => new EngineWorker({ name: 'synod export' }),
+  measure: () => new EngineWorker({ name: 'synod measure' }),
+  rescue: null, // A standalone page stores no runs.
+  explore: () => new EngineWorker({ name: 'synod explore' }),
+  grade: () => new EngineWorker({ name: 'synod grade' }),
+  whatIf: () => new EngineWorker({ name: 'synod what if' }),
+});
+renderApp();
+if (opensAsProjector) void import('./projector.ts').then(({ runProjectorWindow }) => runProjectorWindow(startEngine));
+else void startEngine();

@@ -1,0 +1,36 @@
+import { sanitizeForTerminal } from '../core/trace/sanitize-terminal.ts';
+import { isRejectedError } from '../runtime/host/rejected-error.ts';
+import { loadTraceOperations } from '../runtime/traces/load-trace-ops.ts';
+import { EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
+import { readInputSource } from './files.ts';
+import { printStdout } from './output.ts';
+import { withProgress } from './progress-reporter.ts';
+import { readSourceWithEngine } from './scenario-source.ts';
+import { runEngineTask, streamEngineTask } from './engine-tasks.ts';
+
+/** `synod verify`: replays traces and compares digests. A mismatched or unreadable trace does not stop the rest. */
+export async function verifyCommand({ files, progress }: CliOptions): Promise<ExitCode> {
+  let exit: ExitCode = EXIT_CODES.done;
+  for (const name of files) {
+    try {
+      const source = readInputSource(name);
+      const traces = await loadTraceOperations(source);
+      const { equal, says } = await withProgress(name, progress, (reporter) => runEngineTask(traces.verify(source), reporter));
+      printStdout(sanitizeForTerminal(`${name}: ${says}`));
+      if (!equal && exit === EXIT_CODES.done) exit = EXIT_CODES.found;
+    } catch (error) {
+      if (!isRejectedError(error)) throw error;
+      printStdout(error.message.startsWith(name) ? error.message : `${name}: ${error.message}`);
+      exit = EXIT_CODES.refused;
+    }
+  }
+  return exit;
+}
+
+/** `synod show`: prints a summary of a branch, or a description of every event. */
+export async function showCommand({ files, events, branch, out, progress }: CliOptions): Promise<ExitCode> {
+  const source = await readSourceWithEngine(files[0]!, branch);
+  const traces = await loadTraceOperations(source);
+  const shown = await withProgress('show', progress, (reporter) => streamEngineTask(out, traces.show(source, { events }), reporter));
+  return shown?.sound === false ? EXIT_CODES.found : EXIT_CODES.done;
+}

@@ -1,0 +1,26 @@
+import type { EventNumber, NodeId, Slot } from '../../base/units.ts';
+import type { Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
+import type { Entry } from '../../protocols/common/entry.ts';
+import type { AnyEventRecord, Violation } from '../sim/events.ts';
+import type { Raft } from '../../protocols/raft/simulation/raft.ts';
+import { isPaxosWorld, type AnyWorld, type World } from '../sim/world.ts';
+import { PaxosChecks } from '../../protocols/paxos/checks/paxos-checks.ts';
+import { RaftChecks } from '../../protocols/raft/checks/raft-checks.ts';
+
+/** The protocol-independent interface of the invariant checks. Mutable; clone it whenever the world is cloned. */
+export interface InvariantChecks {
+  /** Number of times that each check has run, by check ID. */
+  readonly tried: Readonly<Record<string, number>>;
+  /** Checks the event just executed in `world` and returns the first violation, if any. */
+  observe(record: AnyEventRecord, world: AnyWorld): Violation | null;
+  allFound(event: EventNumber): readonly Violation[];
+  /** The entry chosen in a slot, with its ballot or term, even if no node knows it yet. */
+  chosen(slot: Slot): { readonly entry: Entry; readonly event: EventNumber; readonly ballot?: Ballot; readonly term?: number } | undefined;
+  lastChosen(): Slot;
+  appliedBy(node: NodeId): Slot;
+  clone(): InvariantChecks;
+}
+
+/** Creates the checks for the world's protocol. Call before the world's first event. */
+export const makeInvariantChecks = (world: AnyWorld): InvariantChecks =>
+  isPaxosWorld(world) ? new PaxosChecks(world) : new RaftChecks(world as World<Raft>);

@@ -1,0 +1,116 @@
+// Shrinks a non-linearizable history to a small counterexample. It ends at the earliest impossible reply, and starts as late as possible
+// while remaining impossible from any prior state.
+import { formatTime, formatAddress, USER_CLIENT_ID } from '../../../base/units.ts';
+import { formatOperation, type OperationResult } from '../../../protocols/common/entry.ts';
+import { linearize } from './linearize.ts';
+import { ABSENT_KEY_STATE, type KeyState } from './key-model.ts';
+import type { ClientOperation } from './client-history.ts';
+
+/** A part of one key's history that is not linearizable, regardless of earlier operations. */
+export interface NonLinearizableWindow {
+  readonly key: string;
+  /** The operations in invocation order. `last` has the final reply. */
+  readonly operations: readonly ClientOperation[];
+  /** The operation whose reply no ordering can explain. */
+  readonly last: ClientOperation;
+  readonly says: string;
+  readonly facts: readonly [string, string];
+}
+
+const isNonLinearizable = (operations: readonly ClientOperation[], initial: KeyState): boolean => {
+  const verdict = linearize(operations, initial);
+  return !verdict.linearizable && !verdict.gaveUp;
+};
+
+/** Requires operations on one key that are not linearizable from `initial`. */
+export function findSmallestWindow(
+  key: string,
+  operations: readonly ClientOperation[],
+  initial: KeyState = ABSENT_KEY_STATE,
+): NonLinearizableWindow {
+  const last = findEarliestBadReply(operations, initial);
+  const until = historyUpTo(operations, last.answered!);
+  const since = findLatestStart(until);
+  const inside = since === null ? until : historyFrom(until, since);
+  const needed = dropIrrelevantOperations(inside, since === null ? initial : null, last);
+  return { key, operations: needed, last, ...explain(key, needed, last) };
+}
+
+// Returns the history as of `event`, treating later replies as not yet received.
+function historyUpTo(operations: readonly ClientOperation[], event: number): ClientOperation[] {
+  const sent = operations.filter((o) => o.invoked < event);
+  return sent.map((o) => (o.answered !== null && o.answered > event ? { ...o, answered: null, answeredAt: null, result: null } : o));
+}
+
+// Returns the operations that had not completed before `event`.
+const historyFrom = (operations: readonly ClientOperation[], event: number): ClientOperation[] =>
+  operations.filter((o) => o.answered === null || o.answered >= event);
+
+// Extending a non-linearizable history never makes it linearizable, so binary search finds the earliest bad reply.
+function findEarliestBadReply(operations: readonly ClientOperation[], initial: KeyState): ClientOperation {
+  const answered = operations.filter((o) => o.answered !== null).sort((a, b) => a.answered! - b.answered!);
+  let low = 0;
+  let high = answered.length - 1;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (isNonLinearizable(historyUpTo(operations, answered[middle]!.answered!), initial)) high = middle;
+    else low = middle + 1;
+  }
+  return answered[low]!;
+}
+
+// Finds the latest event from which the history is non-linearizable for any prior state, or null if the contradiction needs the initial
+// state.
+function findLatestStart(operations: readonly ClientOperation[]): number | null {
+  const events = operations.map((o) => o.answered ?? o.invoked).sort((a, b) => a - b);
+  if (!isNonLinearizable(operations, null)) return null;
+  let low = 0;
+  let high = events.length - 1;
+  while (low < high) {
+    const middle = (low + high + 1) >> 1;
+    if (isNonLinearizable(historyFrom(operations, events[middle]!), null)) low = middle;
+    else high = middle - 1;
+  }
+  return events[low]!;
+}
+
+// Removes operations that change nothing, one at a time, as long as the rest stays non-linearizable. A write with an unknown outcome is
+// kept if a read returned its value.
+function dropIrrelevantOperations(operations: readonly ClientOperation[], initial: KeyState, last: ClientOperation): ClientOperation[] {
+  let remaining = [...operations];
+  for (const o of operations) {
+    const hasNoEffect = o.operation.op === 'get' || o.result?.ok === false || (o.result === null && !wasValueRead(o, operations));
+    if (!hasNoEffect || (o.session === last.session && o.sequence === last.sequence)) continue;
+    const without = remaining.filter((x) => x !== o);
+    if (isNonLinearizable(without, initial)) remaining = without;
+  }
+  return remaining;
+}
+
+const wasValueRead = ({ operation: o }: ClientOperation, operations: readonly ClientOperation[]): boolean =>
+  (o.op === 'put' || o.op === 'cas') && operations.some((other) => other.operation.op === 'get' && other.result?.value === o.value);
+
+function explain(key: string, operations: readonly ClientOperation[], last: ClientOperation): { says: string; facts: [string, string] } {
+  const countText = operations.length === 1 ? 'this operation' : `these ${operations.length} operations`;
+  const others = operations.filter((o) => o.answered !== null && o !== last);
+  const before = others.filter((o) => o.answered! < last.invoked).at(-1) ?? others.at(-1) ?? operations.find((o) => o !== last);
+  return {
+    says: `The clients’ history of ${key} is not linearizable: no order of ${countText} explains ${last.client === USER_CLIENT_ID ? 'your last' : `${formatAddress(last.client)}’s`} answer.`,
+    facts: [before === undefined ? `Nothing had been written to ${key}.` : describeClientOperation(before), describeClientOperation(last)],
+  };
+}
+
+/** Describes an operation: `c1 sent x=4 at 1.200 and was answered version 3 at 31.004.` */
+export function describeClientOperation(o: ClientOperation): string {
+  const you = o.client === USER_CLIENT_ID;
+  const sent = `${you ? 'You' : formatAddress(o.client)} sent ${formatOperation(o.operation)} at ${formatTime(o.invokedAt)}`;
+  return o.result === null
+    ? `${sent} and ${you ? 'have' : 'has'} no answer: its outcome is unknown.`
+    : `${sent} and ${you ? 'were' : 'was'} answered ${formatClientResult(o.result)} at ${formatTime(o.answeredAt!)}.`;
+}
+
+export function formatClientResult(r: OperationResult): string {
+  const state = r.version === 0 ? 'absent' : `version ${r.version}`;
+  const value = r.value === undefined ? state : `${r.value} (${state})`;
+  return r.ok === false ? `“no”, ${value}` : value;
+}

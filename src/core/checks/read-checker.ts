@@ -1,0 +1,215 @@
+// Checks reads using only requests, replies and applied commands. I10: a reply shows a state that the log produced, and is no older than
+// any state returned before the request was sent. (The full linearizability check is in `linearizability/` and runs on demand.) I11: no
+// read is confirmed under a lease after another node has been elected with a higher ballot.
+import type { EventNumber, NodeId, SessionId, Slot } from '../../base/units.ts';
+import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
+import type { AppliedResult, NodeNote } from '../../protocols/paxos/algorithm/effects.ts';
+import type { Command, OperationResult } from '../../protocols/common/entry.ts';
+import type { ClientReply } from '../../protocols/paxos/algorithm/messages.ts';
+import type { WorldNote } from '../sim/events.ts';
+import {
+  formatEventPrefix,
+  makeFinding,
+  formatCommandRef,
+  formatOperationResult,
+  type InvariantFinding,
+  type CheckCounts,
+} from './findings.ts';
+
+/** The state of a key starting at a slot. Immutable. */
+interface KeyVersion {
+  readonly slot: Slot;
+  readonly version: number;
+  readonly value: string | undefined;
+}
+
+/** Versions retained per key. Replies older than these are not checked. */
+const MAX_VERSIONS = 128;
+
+/** An outstanding request, with the freshness that its reply must have. Immutable. */
+interface OutstandingRequest {
+  readonly sequence: number;
+  readonly key: string;
+  /** Slot of the key's newest state that any client had seen when the request was sent. */
+  readonly since: Slot;
+  readonly sinceEvent: EventNumber;
+}
+
+/** A read that was confirmed under a lease that had already ended. Immutable. */
+interface ExpiredLeaseRead {
+  readonly node: NodeId;
+  readonly sequence: number;
+  readonly finding: InvariantFinding;
+}
+
+/** A ballot in which a node was elected, and the first higher ballot in which another node was elected afterward. Immutable. */
+interface LeadershipRecord {
+  readonly ballot: Ballot;
+  readonly over: { readonly ballot: Ballot; readonly event: EventNumber } | null;
+}
+
+/** Ballots remembered per node. No lease outlasts this many elections. */
+const MAX_REMEMBERED_BALLOTS = 4;
+
+/** Mutable; copy with `clone()`. */
+export class ReadChecker {
+  private versions = new Map<string, readonly KeyVersion[]>();
+  private asked = new Map<SessionId, OutstandingRequest>();
+  private told = new Map<string, { readonly slot: Slot; readonly event: EventNumber }>();
+  private outlived = new Map<SessionId, ExpiredLeaseRead>();
+  /** Each node's elections, newest last. */
+  private led = new Map<NodeId, readonly LeadershipRecord[]>();
+
+  /** Records a slot's writes the first time that any node applies it. */
+  onEffect(slot: Slot, commands: readonly Command[], results: readonly AppliedResult[]): void {
+    commands.forEach(({ operation: o }, i) => {
+      const r = results[i];
+      if (r === undefined || r.repeated || o.op === 'get' || r.result.ok === false) return;
+      const list = this.versions.get(o.key) ?? [];
+      const state = { slot, version: r.result.version, value: o.op === 'delete' ? undefined : o.value };
+      this.versions.set(o.key, [...list.slice(-MAX_VERSIONS + 1), state]);
+    });
+  }
+
+  /** Seeds the key states from a checkpoint on the initial disks. */
+  assumeState(slot: Slot, items: readonly (readonly [string, string | null, number])[]): void {
+    for (const [key, value, version] of items) {
+      const list = this.versions.get(key) ?? [];
+      if (list.at(-1)?.version === version) continue;
+      this.versions.set(key, [...list.slice(-MAX_VERSIONS + 1), { slot, version, value: value ?? undefined }]);
+    }
+  }
+
+  onWorldNote(n: WorldNote, event: EventNumber): void {
+    if (n.kind === 'invoke' && n.attempt === 1) {
+      const told = this.told.get(n.operation.key);
+      this.asked.set(n.session, { sequence: n.sequence, key: n.operation.key, since: told?.slot ?? 0, sinceEvent: told?.event ?? -1 });
+    } else if (n.kind === 'answered' && n.mode !== 'stale') this.recordSeenState(n.operation.key, n.result, event);
+  }
+
+  /** I10: checks the reply to a read that bypassed the log. */
+  onReply(node: NodeId, m: ClientReply, event: EventNumber, tried: CheckCounts): InvariantFinding | null {
+    if (m.mode === 'log') return null;
+    const asked = this.asked.get(m.session);
+    if (asked === undefined || asked.sequence !== m.sequence) return null;
+    tried.I10!++;
+    const list = this.versions.get(asked.key) ?? [];
+    const shown = stateAt(list, m.appliedIndex);
+    if (shown !== 'forgotten' && !matchesState(m.result, shown)) return impossibleStateFinding(node, m, event, asked, shown);
+    if (m.mode === 'stale' || shown === 'forgotten' || (shown?.slot ?? 0) >= asked.since) return null;
+    return staleReadFinding(node, m, event, asked, list);
+  }
+
+  /**
+   * Records an election, which must end other nodes' leases in lower ballots. Later elections are not affected: after a membership change,
+   * a leader's ballot may be lower than a ballot that the former members promised (M4).
+   */
+  onLead(ballot: Ballot, event: EventNumber): void {
+    for (const [node, all] of this.led)
+      if (node !== ballot.node && all.some((l) => isSupersededBy(l, ballot)))
+        this.led.set(
+          node,
+          all.map((l) => (isSupersededBy(l, ballot) ? { ...l, over: { ballot, event } } : l)),
+        );
+    this.led.set(ballot.node, [...(this.led.get(ballot.node) ?? []).slice(1 - MAX_REMEMBERED_BALLOTS), { ballot, over: null }]);
+  }
+
+  /**
+   * I11: checks a lease read when it is confirmed, but reports a violation only when it is answered. A leader that first learns of a
+   * membership change never answers it (Q3, M4).
+   */
+  onLeaseRead(node: NodeId, note: Extract<NodeNote, { kind: 'read' }>, event: EventNumber, tried: CheckCounts): InvariantFinding | null {
+    if (note.stage === 'answered') {
+      const o = this.outlived.get(note.session);
+      return o?.node === node && o.sequence === note.sequence ? o.finding : null;
+    }
+    if (note.stage !== 'confirmed') return null;
+    this.outlived.delete(note.session);
+    if (note.by !== 'lease') return null;
+    tried.I11!++;
+    // A node that is re-elected in a higher ballot remembers its grants, so only another leader is a violation.
+    const other = this.led.get(note.ballot!.node)?.find((l) => sameBallot(l.ballot, note.ballot!))?.over ?? null;
+    if (other === null) return null;
+    const leaseBallot = formatBallot(note.ballot!);
+    const newerBallot = formatBallot(other.ballot);
+    const found = makeFinding(
+      'I11',
+      [node, other.ballot.node],
+      null,
+      `n${node} answers a read under a lease that is over: another node leads.`,
+      `${formatEventPrefix(other.event)} n${other.ballot.node} completed ballot ${newerBallot}.`,
+      `${formatEventPrefix(event)} n${node} confirms ${formatCommandRef(note.session, note.sequence)} under its lease in ballot ${leaseBallot}.`,
+    );
+    this.outlived.set(note.session, { node, sequence: note.sequence, finding: found });
+    return null;
+  }
+
+  clone(): ReadChecker {
+    const copy = new ReadChecker();
+    copy.versions = new Map(this.versions);
+    copy.asked = new Map(this.asked);
+    copy.told = new Map(this.told);
+    copy.outlived = new Map(this.outlived);
+    copy.led = new Map(this.led);
+    return copy;
+  }
+
+  // Records that a client has seen this state of the key. Later reads must not return an older state.
+  private recordSeenState(key: string, result: OperationResult, event: EventNumber): void {
+    const list = this.versions.get(key) ?? [];
+    const state = result.version === 0 ? undefined : list.findLast((v) => v.version === result.version);
+    const known = this.told.get(key);
+    if (state !== undefined && state.slot > (known?.slot ?? 0)) this.told.set(key, { slot: state.slot, event });
+  }
+}
+
+const isSupersededBy = (l: LeadershipRecord, by: Ballot): boolean => l.over === null && compareBallots(l.ballot, by) < 0;
+
+/** Returns the key's state after a slot: undefined if it was never written, or 'forgotten' if the slot predates the retained versions. */
+function stateAt(list: readonly KeyVersion[], slot: Slot): KeyVersion | undefined | 'forgotten' {
+  const state = list.findLast((v) => v.slot <= slot);
+  return state === undefined && list.length >= MAX_VERSIONS ? 'forgotten' : state;
+}
+
+const matchesState = (r: OperationResult, state: KeyVersion | undefined): boolean =>
+  state === undefined || state.value === undefined ? r.version === 0 : r.version === state.version && r.value === state.value;
+
+const replyFact = (node: NodeId, m: ClientReply, event: EventNumber): string =>
+  `${formatEventPrefix(event)} n${node} answers ${formatCommandRef(m.session, m.sequence)} with ${formatOperationResult(m.result)}, having applied slot ${m.appliedIndex}.`;
+
+function impossibleStateFinding(
+  node: NodeId,
+  m: ClientReply,
+  event: EventNumber,
+  asked: OutstandingRequest,
+  shown: KeyVersion | undefined,
+): InvariantFinding {
+  const stateText = shown === undefined || shown.value === undefined ? 'is absent' : `is ${shown.value}, version ${shown.version}`;
+  return makeFinding(
+    'I10',
+    [node],
+    m.appliedIndex,
+    `A read shows a state that the log never gave.`,
+    replyFact(node, m, event),
+    `After slot ${m.appliedIndex} ${asked.key} ${stateText}.`,
+  );
+}
+
+function staleReadFinding(
+  node: NodeId,
+  m: ClientReply,
+  event: EventNumber,
+  asked: OutstandingRequest,
+  list: readonly KeyVersion[],
+): InvariantFinding {
+  const newer = list.findLast((v) => v.slot === asked.since);
+  const state = newer === undefined ? `the state after slot ${asked.since}` : `version ${newer.version}, from slot ${newer.slot}`;
+  return makeFinding(
+    'I10',
+    [node],
+    asked.since,
+    `A read shows an older state than one that a client had been told of before the read was sent.`,
+    `${formatEventPrefix(asked.sinceEvent)} a client had been told of ${asked.key} in ${state}.`,
+    replyFact(node, m, event),
+  );
+}

@@ -1,0 +1,79 @@
+import { describe, expect, test } from 'vitest';
+import { DEFAULT_CONFIG } from '../sim/config.ts';
+import { makeWorld } from '../sim/world.ts';
+import { cloneCounters, countEvent, makeCounters, MAX_REPLY_SAMPLES } from './counters.ts';
+import { computeRecentMetrics } from './recent-metrics.ts';
+
+const run = (events: number) => {
+  const world = makeWorld({ config: { ...DEFAULT_CONFIG, thinkMicros: 0, jitterMicros: 0 } });
+  const counters = makeCounters();
+  const advance = (more: number): void => {
+    for (let i = 0; i < more; i++) countEvent(counters, world.step()!);
+  };
+  advance(events);
+  return { world, counters, go: advance };
+};
+
+describe('recent performance metrics', () => {
+  test('are null before any reply', () => {
+    const { world, counters } = run(50);
+    expect(computeRecentMetrics(counters, world.now)).toBeNull();
+  });
+
+  test('messages, round trips and latency of a stable leader', () => {
+    const { world, counters } = run(6_000);
+    const f = computeRecentMetrics(counters, world.now)!;
+    expect(f.answers).toBe(Math.min(MAX_REPLY_SAMPLES, counters.acknowledged));
+    expect(f.phase1).toBe(0);
+    expect(f.phase2 / f.commands).toBeCloseTo(2 * (DEFAULT_CONFIG.nodes - 1), 0);
+    expect(f.phase2Rounds).toBe(f.commands);
+    // Two client hops, two protocol hops, one sync.
+    expect(f.p50Micros).toBeGreaterThan(40_000);
+    expect(f.p99Micros).toBeGreaterThanOrEqual(f.p50Micros);
+    expect(f.reads.map((r) => r.mode)).toEqual(['log']);
+  });
+
+  test.each(['stop-the-world', 'alpha-window'] as const)('M2, M3: measure how long a reconfiguration pauses commands: %s', (policy) => {
+    const { world, counters, go: advance } = run(2_000);
+    expect(counters.pauseMicros).toBeNull();
+    countEvent(counters, world.apply({ kind: 'add-node' }, world.now));
+    countEvent(counters, world.apply({ kind: 'reconfigure', members: [1, 2, 3, 4, 5, 6], policy }, world.now));
+    advance(2_000);
+    if (policy === 'alpha-window') expect(counters.pauseMicros).toBe(0);
+    // The pause lasts at least the round trip that chooses the configuration.
+    else expect(counters.pauseMicros).toBeGreaterThan(2 * DEFAULT_CONFIG.delayMicros);
+    expect(counters.drainingSince).toBeNull();
+  });
+
+  test('retain the previous samples for comparison when a setting changes', () => {
+    const { world, counters, go: advance } = run(4_000);
+    const set = (value: number): void => {
+      countEvent(counters, world.apply({ kind: 'set', field: 'syncMicros', value }, world.now));
+    };
+    const previous = computeRecentMetrics(counters, world.now)!;
+    set(20_000);
+    set(40_000);
+    expect([counters.answers.length, counters.changedAt]).toEqual([0, world.now]);
+    expect(computeRecentMetrics({ answers: counters.before }, counters.changedAt)).toEqual(previous);
+    advance(2_000);
+    expect(computeRecentMetrics(counters, world.now)!.p50Micros).toBeGreaterThan(previous.p50Micros + 30_000);
+  });
+
+  test('use a bounded number of samples, and clones are independent', () => {
+    const { counters, go: advance } = run(60_000);
+    expect(counters.acknowledged).toBeGreaterThan(MAX_REPLY_SAMPLES);
+    expect(counters.answers).toHaveLength(MAX_REPLY_SAMPLES);
+    const copy = cloneCounters(counters);
+    const before = copy.answers.at(-1);
+    advance(2_000);
+    expect(copy.answers.at(-1)).toBe(before);
+    expect(counters.answers.at(-1)).not.toBe(before);
+  });
+
+  test('are reset by a setting change', () => {
+    const { world, counters } = run(6_000);
+    countEvent(counters, world.apply({ kind: 'set', field: 'syncMicros', value: 8_000 }, world.now));
+    expect(computeRecentMetrics(counters, world.now)).toBeNull();
+    expect(counters.acknowledged).toBeGreaterThan(0);
+  });
+});

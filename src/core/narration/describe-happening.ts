@@ -1,0 +1,95 @@
+// Describes an event's trigger, such as a client message, a loss or an input, if its notes do not. Protocol-independent.
+import { isClient, formatAddress } from '../../base/units.ts';
+import { formatCommandId } from '../../protocols/common/entry.ts';
+import type { AnyFlight, AnyMessage, EventTrigger } from '../sim/events.ts';
+import type { AnyProtocol } from '../sim/protocol.ts';
+import { isConfiguredWitness } from '../sim/quorums.ts';
+import { describeInputEvent } from './describe-input.ts';
+import { messageSlotAndCommand, formatMessageName, messageTopicOf, messageTypeTopicOf } from './describe-message.ts';
+import { routineSentence, type NarrationContext, type ProtocolNarrator, type EventSentence } from './narration-helpers.ts';
+
+/** `hasSentences` is true if the notes already describe the event. Returns null if there is nothing to add. */
+export function describeHappening(
+  h: EventTrigger<AnyProtocol>,
+  c: NarrationContext<AnyProtocol>,
+  narrator: ProtocolNarrator<AnyProtocol>,
+  hasSentences: boolean,
+): EventSentence | null {
+  switch (h.kind) {
+    case 'deliver':
+      return hasSentences ? null : (describeDelivery(h.flight, c) ?? narrator.delivered(h.flight, c));
+    case 'lose':
+      return describeLostMessage(h.flight, h.why, c);
+    case 'group':
+      return hasSentences ? null : routineSentence(`n${h.node}’s time for a group of records is over: nothing waits for a sync.`, ['disk']);
+    case 'sync':
+      return hasSentences ? null : narrator.sync(h, c);
+    case 'timer':
+      return hasSentences ? null : narrator.timer(h, c);
+    case 'client':
+      return hasSentences ? null : routineSentence(`${formatAddress(h.client)} sends nothing more: the load was taken away.`, ['client']);
+    case 'input':
+      return c.record.worldNotes.some((n) => n.kind === 'refused') ? null : describeInputEvent(h.input, c);
+  }
+}
+
+function describeClientRequest(
+  receiver: string,
+  m: Extract<AnyMessage, { type: 'Request' }>,
+  { record, world }: NarrationContext<AnyProtocol>,
+): EventSentence {
+  const command = formatCommandId(m.session, m.sequence);
+  const redirect = record.sent.find((f) => f.message.type === 'Redirect')?.message;
+  if (redirect?.type !== 'Redirect') return routineSentence(`${receiver} has ${command}.`, ['client'], [], { command });
+  const where = redirect.leader === 0 ? 'knows no leader and says so' : `does not lead and names n${redirect.leader}`;
+  if (isConfiguredWitness(world.config, record.actor))
+    return routineSentence(`${receiver} is a witness and cannot answer ${command}. It ${where}.`, ['client'], ['W1'], { command });
+  return routineSentence(`${receiver} ${where}: it does not propose ${command}.`, ['client'], ['L7'], { command });
+}
+
+function describeLostMessage(
+  flight: AnyFlight,
+  why: Extract<EventTrigger<AnyProtocol>, { kind: 'lose' }>['why'],
+  { record, world }: NarrationContext<AnyProtocol>,
+): EventSentence {
+  const { from, to, message: m } = flight;
+  const isReplayingLog = !isClient(to) && world.node(to).status !== 'crashed' && record.at < world.node(to).readyAt;
+  const reason = {
+    loss: 'is lost on the way',
+    cut: 'is lost: the link is cut',
+    down: `is lost: ${formatAddress(to)} ${isReplayingLog ? 'still reads its log' : 'is down'}`,
+    hand: 'is dropped by hand',
+  }[why];
+  return {
+    weight: 80,
+    text: () => `${formatMessageName(m, from)} to ${formatAddress(to)} ${reason}.`,
+    rules: [],
+    topics: ['network', messageTopicOf(m)],
+    interest: why === 'loss' && messageTopicOf(m) !== 'heartbeat' ? 'notable' : 'routine',
+    ...messageSlotAndCommand(m),
+  };
+}
+
+function describeDelivery({ from, to, message: m }: AnyFlight, c: NarrationContext<AnyProtocol>): EventSentence | null {
+  const [receiver, peer] = [formatAddress(to), formatAddress(from)];
+  const node = c.world.nodes[to - 1];
+  if (node?.status === 'damaged' && node.disk.full)
+    return routineSentence(`${receiver} has stopped, since its disk is full: it does not handle ${peer}’s ${m.type}.`, [
+      messageTypeTopicOf(m.type),
+      'disk',
+    ]);
+  switch (m.type) {
+    case 'Request':
+      return describeClientRequest(receiver, m, c);
+    case 'Reply':
+    case 'Redirect':
+      return routineSentence(
+        `${receiver === 'you' ? 'You have' : `${receiver} has`} the answer to ${formatCommandId(m.session, m.sequence)} already.`,
+        ['client'],
+        ['S1'],
+        { command: formatCommandId(m.session, m.sequence) },
+      );
+    default:
+      return null;
+  }
+}

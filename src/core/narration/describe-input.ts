@@ -1,0 +1,229 @@
+import { assertNever } from '../../base/assert.ts';
+import { formatTime, formatAddress, type NodeId } from '../../base/units.ts';
+import { formatExactDuration } from '../../base/format.ts';
+import { formatShortOperation } from '../../protocols/common/entry.ts';
+import type { ReadMode } from '../../protocols/paxos/algorithm/messages.ts';
+import { type ConfigFieldName } from '../sim/config.ts';
+import { CONFIG_FIELDS } from '../sim/fields.ts';
+import type { FlightInput, WorldInput } from '../sim/inputs.ts';
+import type { AnyProtocol } from '../sim/protocol.ts';
+import { isConfiguredWitness } from '../sim/quorums.ts';
+import { termTranslatorFor } from '../sim/terms.ts';
+import type { EventTopic } from './described-event.ts';
+import { formatMessageName } from './describe-message.ts';
+import { READ_MODE_LABELS } from '../../protocols/paxos/presentation/describe-reads.ts';
+import { formatNodeNames, type NarrationContext, type EventSentence } from './narration-helpers.ts';
+
+/** Returns an imperative label for an input, such as "Crash n1". Used for undo and branch names. */
+export function describeInput(input: WorldInput): string {
+  switch (input.kind) {
+    case 'set':
+      return `Set ${lowercaseFirst(CONFIG_FIELDS[input.field].label)} to ${formatSettingValue(input.field, input.value)}`;
+    case 'set-node-sync':
+      return input.micros === null
+        ? `Give n${input.node} the sync latency of the others`
+        : `Set n${input.node}’s sync latency to ${formatExactDuration(input.micros)}`;
+    case 'crash':
+      return `Crash n${input.node}`;
+    case 'restart':
+      return `Restart n${input.node}`;
+    case 'pause':
+      return `Pause n${input.node}`;
+    case 'resume':
+      return `Resume n${input.node}`;
+    case 'lose-disk':
+      return `Empty n${input.node}’s disk`;
+    case 'damage':
+      return `Damage record ${input.lsn} of n${input.node}’s log`;
+    case 'partition':
+      return `Split the network: ${groupsText(input.groups)}`;
+    case 'cut':
+      return `Cut the link from ${formatAddress(input.from)} to ${formatAddress(input.to)}`;
+    case 'mend':
+      return `Mend the link from ${formatAddress(input.from)} to ${formatAddress(input.to)}`;
+    case 'isolate':
+      return `Isolate n${input.node}`;
+    case 'heal':
+      return 'Mend every link';
+    case 'drop':
+      return `Drop message ${input.flight}`;
+    case 'delay':
+      return `Delay message ${input.flight} by ${formatExactDuration(input.byMicros)}`;
+    case 'duplicate':
+      return `Duplicate message ${input.flight}`;
+    case 'hold':
+      return `Hold message ${input.flight}`;
+    case 'deliver':
+      return `Deliver message ${input.flight}`;
+    case 'command':
+      return `Send ${formatShortOperation(input.operation)}${input.to === undefined ? '' : ` to ${formatAddress(input.to)}`}${modeText(input.mode)}`;
+    case 'stall':
+      return `Hold n${input.node}’s sync up for ${formatExactDuration(input.micros)}`;
+    case 'fill-disk':
+      return `Fill n${input.node}’s disk`;
+    case 'free-disk':
+      return `Make room on n${input.node}’s disk`;
+    case 'battery-failure':
+      return `Let the battery of n${input.node}’s cache fail`;
+    case 'add-node':
+      return 'Add a node';
+    case 'reconfigure':
+      return `Make ${formatNodeNames(input.members)} the members (${POLICIES[input.policy]})`;
+    case 'cancel-reconfigure':
+      return 'Give up the change of members';
+    case 'transfer':
+      return `Transfer the leadership to n${input.to}`;
+    case 'campaign':
+      return `Start an election on n${input.node}`;
+    case 'power-failure':
+      return 'Cut the power';
+    case 'go-on':
+      return 'Go on in spite of the violation';
+    default:
+      return assertNever(input);
+  }
+}
+
+const POLICIES = { 'stop-the-world': 'stop-the-world', 'alpha-window': 'α-window' } as const;
+const modeText = (mode: ReadMode | undefined): string => (mode === undefined || mode === 'log' ? '' : ` (${READ_MODE_LABELS[mode]})`);
+
+/** Describes an applied input: "n1 is paused." Returns null if its notes describe it, as for a crash, restart, command or candidacy. */
+export function describeInputEvent(input: WorldInput, c: NarrationContext<AnyProtocol>): EventSentence | null {
+  const text = inputEventText(input, c);
+  if (text === null) return null;
+  const interest = LANDMARKS.has(input.kind) ? 'landmark' : 'notable';
+  return { weight: 95, text: () => text, rules: [], topics: ['input', TOPICS[input.kind]], interest };
+}
+
+const LANDMARKS: ReadonlySet<WorldInput['kind']> = new Set<WorldInput['kind']>([
+  'partition',
+  'isolate',
+  'heal',
+  'power-failure',
+  'go-on',
+  'lose-disk',
+  'damage',
+  'pause',
+  'resume',
+  'free-disk',
+]);
+
+const TOPICS: Readonly<Record<WorldInput['kind'], EventTopic>> = {
+  set: 'input',
+  'set-node-sync': 'disk',
+  crash: 'fault',
+  restart: 'fault',
+  pause: 'fault',
+  resume: 'fault',
+  'lose-disk': 'fault',
+  damage: 'fault',
+  partition: 'network',
+  cut: 'network',
+  mend: 'network',
+  isolate: 'network',
+  heal: 'network',
+  drop: 'network',
+  delay: 'network',
+  duplicate: 'network',
+  hold: 'network',
+  deliver: 'network',
+  command: 'client',
+  campaign: 'election',
+  transfer: 'election',
+  stall: 'disk',
+  'fill-disk': 'disk',
+  'free-disk': 'disk',
+  'battery-failure': 'fault',
+  'add-node': 'membership',
+  reconfigure: 'membership',
+  'cancel-reconfigure': 'membership',
+  'power-failure': 'fault',
+  'go-on': 'violation',
+};
+
+function inputEventText(input: WorldInput, c: NarrationContext<AnyProtocol>): string | null {
+  switch (input.kind) {
+    case 'set':
+      return `“${CONFIG_FIELDS[input.field].label}” is ${typeof input.value === 'boolean' ? 'switched' : 'set to'} ${formatSettingValue(input.field, input.value)}.`;
+    case 'set-node-sync':
+      return input.micros === null
+        ? `n${input.node}’s syncs take as long as the others’ again.`
+        : `n${input.node}’s syncs take ${formatExactDuration(input.micros)} from now on.`;
+    case 'crash':
+    case 'restart':
+    case 'drop':
+    case 'transfer':
+    case 'command':
+    case 'add-node':
+    case 'reconfigure':
+    case 'cancel-reconfigure':
+      return null;
+    case 'campaign':
+      return c.record.notes.length > 0 ? null : `n${input.node} ${noElectionReason(input.node, c)}: it starts no election.`;
+    case 'stall':
+      return `n${input.node}’s disk stalls: its next sync to complete takes ${formatExactDuration(input.micros)} longer.`;
+    case 'fill-disk':
+      return `n${input.node}’s disk is full: its next write will fail.`;
+    case 'free-disk':
+      return c.record.notes.length > 0 ? null : `There is room on n${input.node}’s disk again.`;
+    case 'battery-failure':
+      return `The battery of n${input.node}’s cache has failed: at its next crash, records that counted as synced may be gone.`;
+    case 'pause':
+      return `n${input.node} is paused: what reaches it waits until it is resumed.`;
+    case 'resume':
+      return `n${input.node} is resumed: it handles what has waited.`;
+    case 'lose-disk':
+      return termTranslatorFor(c.world.config)`n${input.node}’s disk is emptied: what it had promised and voted is lost.`;
+    case 'damage':
+      return `Record ${input.lsn} of n${input.node}’s log is damaged where it lies.`;
+    case 'partition':
+      return `The network is split: ${groupsText(input.groups)}. Messages pass only within a group.`;
+    case 'cut':
+      return `The link from ${formatAddress(input.from)} to ${formatAddress(input.to)} is cut, in this direction only.`;
+    case 'mend':
+      return `The link from ${formatAddress(input.from)} to ${formatAddress(input.to)} works again.`;
+    case 'isolate':
+      return `n${input.node} is isolated: every link of it is cut, both ways.`;
+    case 'heal':
+      return 'Every link works again.';
+    case 'delay':
+    case 'duplicate':
+    case 'hold':
+    case 'deliver':
+      return describeFlightInput(input, c);
+    case 'power-failure':
+      return 'The power fails: memories, write caches and messages are gone, and every node restarts from its disk.';
+    case 'go-on':
+      return 'The run goes on in spite of the violation: what follows is what it leads to, and no check stops it again.';
+    default:
+      return assertNever(input);
+  }
+}
+
+const noElectionReason = (node: NodeId, { world }: NarrationContext<AnyProtocol>): string =>
+  world.node(node).node.role === 'leader' ? 'leads already' : isConfiguredWitness(world.config, node) ? 'is a witness' : 'is no member';
+
+function describeFlightInput(input: Exclude<FlightInput, { kind: 'drop' }>, c: NarrationContext<AnyProtocol>): string {
+  const flight = c.record.sent.at(-1);
+  if (flight === undefined) return `${describeInput(input)}.`;
+  const what = `${formatMessageName(flight.message, flight.from)} to ${formatAddress(flight.to)}`;
+  if (input.kind === 'duplicate') return `${what} is duplicated: it will arrive twice.`;
+  if (input.kind === 'hold') return `${what} is held: it waits at ${formatAddress(flight.to)} until it is delivered.`;
+  if (input.kind === 'deliver') return `${what} is delivered by hand.`;
+  return `${what} is delayed by ${formatExactDuration(input.byMicros)}: it arrives at ${formatTime(flight.arrivesAt)}.`;
+}
+
+const groupsText = (groups: readonly (readonly number[])[]): string => groups.map((g) => g.map(formatAddress).join(' ')).join(' | ');
+
+/** Formats a setting's value with its unit: `20 ms`, `1.5 %`, `on`. */
+export function formatSettingValue(field: ConfigFieldName, value: number | string | boolean): string {
+  if (typeof value === 'boolean') return value ? 'on' : 'off';
+  if (typeof value === 'string') return value.replaceAll(',', ', ');
+  const spec = CONFIG_FIELDS[field];
+  const unit = spec.type === 'number' ? spec.unit : '';
+  if (unit === 'µs') return formatExactDuration(value);
+  if (unit === 'ppm') return `${value / 10_000} %`;
+  return unit === '' ? String(value) : `${value} ${unit}`;
+}
+
+const lowercaseFirst = (label: string): string => label.charAt(0).toLowerCase() + label.slice(1);

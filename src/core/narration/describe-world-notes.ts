@@ -1,0 +1,229 @@
+// Describes world notes: client requests and replies, and external events on nodes and disks.
+import { formatExactDuration, plural } from '../../base/format.ts';
+import { formatAddress, USER_CLIENT_ID, type Address } from '../../base/units.ts';
+import { formatCommandId, formatShortOperation, type Operation, type OperationResult } from '../../protocols/common/entry.ts';
+import type { WorldNote } from '../sim/events.ts';
+import type { AnyProtocol } from '../sim/protocol.ts';
+import { termTranslatorFor, type TermTranslator } from '../sim/terms.ts';
+import type { DescribedEvent } from './described-event.ts';
+import { describeInput } from './describe-input.ts';
+import { readModeRuleOf } from '../../protocols/paxos/presentation/describe-reads.ts';
+import { messageSlotAndCommand, formatMessageName } from './describe-message.ts';
+import { clientWithVerb, formatSlotRanges, type NarrationContext, type EventSentence } from './narration-helpers.ts';
+
+type WorldNoteOf<K extends WorldNote<AnyProtocol>['kind']> = Extract<WorldNote<AnyProtocol>, { kind: K }>;
+
+/** Returns null if another sentence already covers the note. */
+export function describeWorldNote(n: WorldNote<AnyProtocol>, c: NarrationContext<AnyProtocol>): EventSentence | null {
+  switch (n.kind) {
+    case 'invoke':
+      return describeInvoke(n, c);
+    case 'answered':
+      return describeAnswered(n, termTranslatorFor(c.world.config));
+    case 'redirected':
+      return describeRedirected(n, c);
+    case 'crashed':
+      return c.record.noteActors !== null || c.record.worldNotes.some((x) => x.kind === 'disk-full') ? null : describeCrash(n);
+    case 'cut-tail':
+      return describeTornTail(n);
+    case 'sync-begins':
+      return describeSyncStart(n, c);
+    case 'deferred':
+      return describeDeferred(n, c);
+    case 'busy':
+      return describeBusy(n, c);
+    case 'truncated':
+      return null; // Described by the node's own `truncate` note.
+    case 'disk-full':
+      return describeDiskFull(n, c);
+    case 'added':
+      return describeNodeAdded(n);
+    case 'dropped':
+      return describeDropped(n);
+    case 'refused':
+      return describeRejectedInput(n, c);
+  }
+}
+
+function describeInvoke(n: WorldNoteOf<'invoke'>, c: NarrationContext<AnyProtocol>): EventSentence {
+  const command = formatCommandId(n.session, n.sequence);
+  const what = formatShortOperation(n.operation);
+  const to = formatAddress(n.to);
+  const h = c.record.happening;
+  const timedOut = h.kind === 'client' && h.what === 'timeout';
+  const byHand = h.kind === 'input';
+  const common = { topics: ['client'] as const, command };
+  if (timedOut)
+    return {
+      ...common,
+      weight: 60,
+      text: () =>
+        `${clientWithVerb(n.client, 'has', 'have')} no answer in time: whether ${what} took effect is unknown. The same request, ${command}, goes to ${to}.`,
+      rules: ['S1', 'S2'],
+      interest: 'notable',
+    };
+  const again = n.attempt > 1 || (h.kind === 'client' && h.what === 'retry');
+  return {
+    ...common,
+    weight: 50,
+    text: () =>
+      `${clientWithVerb(n.client, 'sends', 'send')} ${what} to ${to}${again ? ' again, under the same number' : ''} (${command}).`,
+    rules: ['S1'],
+    interest: byHand ? 'notable' : 'routine',
+  };
+}
+
+function describeAnswered(n: WorldNoteOf<'answered'>, t: TermTranslator): EventSentence {
+  const command = formatCommandId(n.session, n.sequence);
+  return {
+    weight: 50,
+    text: () =>
+      `${clientWithVerb(n.client, 'has', 'have')} the answer to ${command} after ${formatExactDuration(n.afterMicros)}: ${describeClientResult(n.operation, n.result)}${t(staleText(n))}.`,
+    rules: n.mode === 'log' ? ['R4', 'D5'] : [readModeRuleOf(n.mode)],
+    topics: ['client'],
+    interest: n.client === USER_CLIENT_ID ? 'notable' : 'routine',
+    command,
+  };
+}
+
+const staleText = (n: WorldNoteOf<'answered'>): string =>
+  n.mode !== 'stale' ? '' : n.behind === 0 ? ', as far as that node knew' : `, at least ${plural(n.behind, 'slot')} ago`;
+
+/** Describes an operation's result: `x=4 is done, version 3`. */
+export function describeClientResult(o: Operation, r: OperationResult): string {
+  const what = formatShortOperation(o);
+  switch (o.op) {
+    case 'put':
+      return `${what} is done, version ${r.version}`;
+    case 'get':
+      return r.value === undefined
+        ? `${o.key} is absent`
+        : `${formatShortOperation({ op: 'put', key: o.key, value: r.value })}, version ${r.version}`;
+    case 'delete':
+      return r.ok === true ? `${o.key} is deleted` : `${o.key} was absent`;
+    case 'cas':
+      return r.ok === true
+        ? `${formatShortOperation({ op: 'put', key: o.key, value: o.value })} is done, version ${r.version}`
+        : `nothing changed, ${o.key} has version ${r.version}, not ${o.expect}`;
+  }
+}
+
+function describeRedirected(n: WorldNoteOf<'redirected'>, c: NarrationContext<AnyProtocol>): EventSentence {
+  const h = c.record.happening;
+  const from = h.kind === 'deliver' ? formatAddress(h.flight.from) : 'the node asked';
+  const command = formatCommandId(n.session, n.sequence);
+  const text =
+    n.leader === 0
+      ? `${from} knows no leader: ${clientWithVerb(n.client, 'asks', 'ask').replace('You', 'you')} another node in a while.`
+      : `${from} does not lead and names n${n.leader} as the leader.`;
+  return { weight: 60, text: () => text, rules: ['L7'], topics: ['client'], interest: 'routine', command };
+}
+
+function describeCrash(n: WorldNoteOf<'crashed'>): EventSentence {
+  const lost =
+    n.lost.length === 0
+      ? 'its memory is gone; its disk keeps every record'
+      : n.torn && n.lost.length === 1
+        ? 'its memory is gone; 1 record that was not synced is left on the disk, torn'
+        : `its memory is gone, and ${plural(n.lost.length, 'record')} that ${n.lost.length === 1 ? 'was' : 'were'} not synced`;
+  const torn = n.torn && n.lost.length > 1 ? ' The first of these is left on the disk, torn.' : '';
+  return { weight: 92, text: (s) => `${s.start} crashes: ${lost}.${torn}`, rules: ['D7'], topics: ['fault', 'disk'], interest: 'landmark' };
+}
+
+function describeTornTail(n: WorldNoteOf<'cut-tail'>): EventSentence {
+  return {
+    weight: 89,
+    text: (s) => `${s.start} cuts a torn record off the end of its log: it was not synced, so nothing that waited for it has left.`,
+    rules: ['D7'],
+    topics: ['disk', 'fault'],
+    interest: n.lsns.length > 0 ? 'notable' : 'routine',
+  };
+}
+
+// Describes the start of a sync only for a group commit timeout. Other syncs are visible in the disk view.
+function describeSyncStart(n: WorldNoteOf<'sync-begins'>, c: NarrationContext<AnyProtocol>): EventSentence | null {
+  if (c.record.happening.kind !== 'group') return null;
+  return {
+    weight: 20,
+    text: (s) => `${s.own} group of records is complete: a sync begins and takes ${formatExactDuration(n.dueAt - c.record.at)}.`,
+    rules: [],
+    topics: ['disk'],
+    interest: 'routine',
+  };
+}
+
+function describeDeferred(n: WorldNoteOf<'deferred'>, c: NarrationContext<AnyProtocol>): EventSentence {
+  const what = describeQueuedEvent(c);
+  return {
+    weight: 60,
+    text: () => `n${n.node} is paused: ${what} waits until it is resumed.`,
+    rules: [],
+    topics: ['fault'],
+    interest: 'routine',
+  };
+}
+
+function describeQueuedEvent(c: NarrationContext<AnyProtocol>): string {
+  const h = c.record.happening;
+  return h.kind === 'deliver'
+    ? `${ownedBy(h.flight.from, h.flight.to)} ${h.flight.message.type}`
+    : h.kind === 'sync'
+      ? 'its sync'
+      : 'its timer';
+}
+
+function describeBusy(n: WorldNoteOf<'busy'>, c: NarrationContext<AnyProtocol>): EventSentence {
+  const before = n.waiting - 1;
+  return {
+    weight: 60,
+    text: () => `n${n.node} is busy: ${describeQueuedEvent(c)} waits its turn${before === 0 ? '' : `, behind ${plural(before, 'other')}`}.`,
+    rules: [],
+    topics: ['network'],
+    interest: 'routine',
+  };
+}
+
+function describeDiskFull(n: WorldNoteOf<'disk-full'>, c: NarrationContext<AnyProtocol>): EventSentence {
+  const accepts = c.record.sent.flatMap(({ message: m }) => (m.type === 'Accept' ? [m.slot] : []));
+  const left =
+    accepts.length === 0 ? '' : ` Its Accepts for ${formatSlotRanges([...new Set(accepts)])} have left: they do not wait for its own vote.`;
+  return {
+    weight: 93,
+    text: () => `n${n.node}’s disk is full: a write failed, so nothing that waited for it leaves, and the node stops.${left}`,
+    rules: ['D2', 'D3'],
+    topics: ['fault', 'disk'],
+    interest: 'landmark',
+  };
+}
+
+function describeNodeAdded(n: WorldNoteOf<'added'>): EventSentence {
+  return {
+    weight: 91,
+    text: () => `n${n.node} is added, with a new disk: it only learns until an entry of the log makes it a member.`,
+    rules: ['M5'],
+    topics: ['membership', 'input'],
+    interest: 'landmark',
+  };
+}
+
+const ownedBy = (from: Address, to: Address): string => (from === to ? 'its own' : `${formatAddress(from)}’s`);
+
+function describeDropped(n: WorldNoteOf<'dropped'>): EventSentence {
+  const { from, to, message } = n.flight;
+  const interest: DescribedEvent['interest'] = 'notable';
+  return {
+    weight: 90,
+    text: () => `${formatMessageName(message, from)} to ${formatAddress(to)} is dropped by hand.`,
+    rules: [],
+    topics: ['network', 'input'],
+    interest,
+    ...messageSlotAndCommand(message),
+  };
+}
+
+function describeRejectedInput(n: WorldNoteOf<'refused'>, c: NarrationContext<AnyProtocol>): EventSentence {
+  const h = c.record.happening;
+  const prefix = h.kind === 'input' ? `“${describeInput(h.input)}” changes nothing: ` : '';
+  const why = prefix === '' ? n.why : n.why.charAt(0).toLowerCase() + n.why.slice(1);
+  return { weight: 99, text: () => `${prefix}${why}`, rules: [], topics: ['input'], interest: 'notable' };
+}

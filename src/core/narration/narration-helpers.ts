@@ -1,0 +1,122 @@
+// Shared types and formatting helpers for event descriptions. Long lists are abbreviated, and the output uses typographic apostrophes.
+import { joinWords } from '../../base/format.ts';
+import type { Address, ClientId, EventNumber, Slot } from '../../base/units.ts';
+import { formatInteger, formatAddress, USER_CLIENT_ID } from '../../base/units.ts';
+import { configurationForSlot } from '../../protocols/paxos/algorithm/configuration.ts';
+import { formatCommandId, formatShortEntry, type Entry } from '../../protocols/common/entry.ts';
+import type { EventRecord, Flight, EventTrigger } from '../sim/events.ts';
+import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
+import type { AnyProtocol } from '../sim/protocol.ts';
+import type { World } from '../sim/world.ts';
+import type { DescribedEvent, EventTopic } from './described-event.ts';
+
+/** The event being described. */
+export interface NarrationContext<P extends AnyProtocol = MultiPaxos> {
+  readonly record: EventRecord<P>;
+  /** The world state after the event. */
+  readonly world: World<P>;
+}
+
+/** True if the acting node is a member for the slot, so that its own vote counts (M1, R1). A removed leader is not (M6). */
+export function ownVoteCounts(c: NarrationContext, slot: Slot): boolean {
+  const node = c.world.nodes[c.record.actor - 1]?.node;
+  return node === undefined || configurationForSlot(node, slot).members.includes(node.id);
+}
+
+/** The grammatical forms of a sentence's subject, as either a name or a pronoun. */
+export interface SentenceSubject {
+  /** At the start of a sentence: `n3` or `It`. */
+  readonly start: string;
+  /** Within a sentence: `n3` or `it`. */
+  readonly inner: string;
+  /** Possessive: `n3's` or `Its`. */
+  readonly own: string;
+}
+
+/** One sentence of an event description, with its metadata. */
+export interface EventSentence {
+  /** Sentences are ordered by descending weight. */
+  readonly weight: number;
+  readonly text: (s: SentenceSubject) => string;
+  readonly rules: readonly string[];
+  readonly topics: readonly EventTopic[];
+  readonly interest: DescribedEvent['interest'];
+  readonly slot?: Slot;
+  readonly command?: string;
+}
+
+export const namedSubject = (actor: Address): SentenceSubject => ({
+  start: formatAddress(actor),
+  inner: formatAddress(actor),
+  own: `${formatAddress(actor)}’s`,
+});
+export const PRONOUN_SUBJECT: SentenceSubject = { start: 'It', inner: 'it', own: 'Its' };
+
+/** Formats a client and a verb in agreement: `c1 sends` or `You send`. */
+export const clientWithVerb = (client: ClientId, thirdPerson: string, secondPerson: string): string =>
+  client === USER_CLIENT_ID ? `You ${secondPerson}` : `${formatAddress(client)} ${thirdPerson}`;
+
+/** Formats a client's possessive: `c1's` or `your`. */
+export const clientPossessive = (client: ClientId): string => (client === USER_CLIENT_ID ? 'your' : `${formatAddress(client)}’s`);
+
+/** Formats an event number: `event 1,203`. */
+export const formatEventNumber = (n: EventNumber): string => `event ${formatInteger(n)}`;
+
+/** Formats a sorted list of up to nine nodes: `n2, n3 and n4`. */
+export const formatNodeNames = (nodes: readonly Address[]): string => joinWords([...nodes].sort((a, b) => a - b).map(formatAddress), 9);
+
+/** Formats slot numbers: `slot 14`, `slots 13 and 15`, `slots 13–20`. */
+export const formatSlotRanges = (slots: readonly Slot[]): string => `${slots.length === 1 ? 'slot' : 'slots'} ${ranges(slots)}`;
+
+function ranges(slots: readonly Slot[]): string {
+  const sorted = [...slots].sort((a, b) => a - b);
+  const runs: [Slot, Slot][] = [];
+  for (const s of sorted) {
+    const last = runs.at(-1);
+    if (last !== undefined && s <= last[1] + 1) last[1] = s;
+    else runs.push([s, s]);
+  }
+  return joinWords(
+    runs.flatMap(([a, b]) => (b === a ? [`${a}`] : b === a + 1 ? [`${a}`, `${b}`] : [`${a}–${b}`])),
+    5,
+  );
+}
+
+/** Formats an entry for use in a sentence: `x=4` or `a no-op`. */
+export const formatEntryPhrase = (entry: Entry): string => (entry.type === 'noop' ? 'a no-op' : formatShortEntry(entry));
+
+/** Returns the name of an entry's first command, or '' if it has none. */
+export function firstCommandName(entry: Entry): string {
+  if (entry.type !== 'commands') return '';
+  const first = entry.commands[0]!;
+  return formatCommandId(first.session, first.sequence);
+}
+
+/** Formats an ordinal: words up to `sixth`, then `7th` and so on. */
+export const formatOrdinal = (n: number): string => ['zeroth', 'first', 'second', 'third', 'fourth', 'fifth', 'sixth'][n] ?? `${n}th`;
+
+export const routineSentence = (
+  text: string,
+  topics: readonly EventTopic[],
+  rules: readonly string[] = [],
+  more: Partial<EventSentence> = {},
+): EventSentence => ({
+  weight: 20,
+  text: () => text,
+  rules,
+  topics,
+  interest: 'routine',
+  ...more,
+});
+
+/** Describes the node events of one protocol. Client, disk, network and user events are described by shared code. */
+export interface ProtocolNarrator<P extends AnyProtocol> {
+  /** Describes all notes of one kind from an event. */
+  notes(notes: readonly P['note'][], c: NarrationContext<P>): EventSentence | readonly EventSentence[] | null;
+  /** `delivered`, `sync` and `timer` describe events that have no notes. */
+  delivered(flight: Flight<P>, c: NarrationContext<P>): EventSentence;
+  sync(h: Extract<EventTrigger, { kind: 'sync' }>, c: NarrationContext<P>): EventSentence;
+  timer(h: Extract<EventTrigger<P>, { kind: 'timer' }>, c: NarrationContext<P>): EventSentence;
+  /** Maps a Multi-Paxos rule ID cited by a shared sentence to this protocol's rule IDs. */
+  rulesFor(code: string): readonly string[];
+}

@@ -1,0 +1,111 @@
+// Timeline markers for significant events. Violation markers are added by the code that runs the checks.
+import { joinWords } from '../../base/format.ts';
+import type { NodeNote } from '../../protocols/paxos/algorithm/effects.ts';
+import { formatAddress } from '../../base/units.ts';
+import { formatBallot } from '../../protocols/paxos/algorithm/ballot.ts';
+import type { WorldNote, AnyEventRecord } from '../sim/events.ts';
+import type { WorldInput } from '../sim/inputs.ts';
+import { isHeartbeat } from '../sim/messages/table.ts';
+import type { AnyProtocol } from '../sim/protocol.ts';
+import { protocolReaderOf } from '../sim/reader.ts';
+import { termTranslatorFor, type TermTranslator } from '../sim/terms.ts';
+import type { AnyWorld } from '../sim/world.ts';
+import type { TimelineMarker } from './described-event.ts';
+import { describeInput } from './describe-input.ts';
+import { formatMessageName } from './describe-message.ts';
+import { recoveredNodes } from '../../protocols/paxos/presentation/describe-recovery.ts';
+import { formatEntryPhrase, formatNodeNames, formatSlotRanges } from './narration-helpers.ts';
+
+/** Returns an event's markers, at most one per kind. `world` is the state after the event. */
+export function timelineMarkersOf(record: AnyEventRecord, world: AnyWorld): TimelineMarker[] {
+  const { number: event, at, actor } = record;
+  const refused = record.worldNotes.some((n) => n.kind === 'refused');
+  const found: [TimelineMarker['kind'], string][] = [
+    ...markersFromNotes(protocolReaderOf(world).common(record).notes, actor, termTranslatorFor(world.config)),
+    ...markersFromTrigger(record, refused),
+  ];
+  if (record.noteActors === null) found.push(...markersFromWorldNotes(record.worldNotes));
+  return found.map(([kind, text]) => ({ event, at, kind, actor, text }));
+}
+
+function markersFromNotes(notes: readonly NodeNote[], actor: number, t: TermTranslator): [TimelineMarker['kind'], string][] {
+  const found: [TimelineMarker['kind'], string][] = [];
+  for (const n of notes) if (n.kind === 'lead') found.push(['election', `${formatAddress(actor)} leads ${formatBallot(n.ballot)}`]);
+  for (const n of notes) {
+    if (n.kind === 'install')
+      found.push(['installed', t`${formatAddress(actor)} installs ${formatAddress(n.from)}’s checkpoint of slot ${n.index}`]);
+    if (n.kind === 'configuration' && isFirstToLearn(notes))
+      found.push(['membership', t`Members from slot ${n.from} on: ${formatNodeNames(n.members)}`]);
+    if (n.kind === 'membership' && n.stage === 'handed-over') found.push(['membership', t`${formatAddress(actor)} hands over`]);
+  }
+  const proposed = notes.filter((n) => n.kind === 'propose');
+  const filled = proposed.filter((n) => n.why === 'filled');
+  const adopted = proposed.filter((n) => n.why === 'adopted');
+  if (filled.length > 0) found.push(['filled', t(`No-op in ${formatSlotRanges(filled.map((n) => n.slot))}`)]);
+  if (adopted.length > 0)
+    found.push([
+      'adopted',
+      `Adopted: ${joinWords(
+        adopted.map((n) => `${formatEntryPhrase(n.entry)} in slot ${n.slot}`),
+        3,
+      )}`,
+    ]);
+  return found;
+}
+
+// Every node applies the entry, but only the node that first saw it chosen creates a marker.
+const isFirstToLearn = (notes: readonly NodeNote[]): boolean => notes.some((n) => n.kind === 'chosen' && n.how === 'quorum');
+
+function markersFromWorldNotes(notes: readonly WorldNote<AnyProtocol>[]): [TimelineMarker['kind'], string][] {
+  const found: [TimelineMarker['kind'], string][] = [];
+  for (const n of notes) {
+    if (n.kind === 'crashed')
+      found.push(['crash', notes.some((x) => x.kind === 'disk-full') ? `n${n.node} stops: its disk is full` : `n${n.node} crashes`]);
+    if (n.kind === 'dropped')
+      found.push(['lost', `${formatMessageName(n.flight.message, n.flight.from)} to ${formatAddress(n.flight.to)} dropped`]);
+  }
+  return found;
+}
+
+function markersFromTrigger(record: AnyEventRecord, refused: boolean): [TimelineMarker['kind'], string][] {
+  const h = record.happening;
+  if (h.kind === 'lose' && h.why === 'loss' && !isHeartbeat(h.flight.message))
+    return [['lost', `${formatMessageName(h.flight.message, h.flight.from)} to ${formatAddress(h.flight.to)} lost`]];
+  if (h.kind !== 'input' || refused) return [];
+  const kind = h.input.kind === 'free-disk' && recoveredNodes(record).length === 0 ? 'input' : INPUT_MARKERS[h.input.kind];
+  return kind === null ? [] : [[kind, describeInput(h.input)]];
+}
+
+/** Marker kind for each input. Null if there is none, or the resulting notes produce it. */
+const INPUT_MARKERS: Readonly<Record<WorldInput['kind'], TimelineMarker['kind'] | null>> = {
+  set: 'input',
+  'set-node-sync': 'input',
+  crash: null,
+  restart: 'restart',
+  pause: 'input',
+  resume: 'input',
+  'lose-disk': 'input',
+  damage: 'input',
+  partition: 'cut',
+  cut: 'cut',
+  mend: 'healed',
+  isolate: 'cut',
+  heal: 'healed',
+  drop: null,
+  delay: 'input',
+  duplicate: 'input',
+  hold: 'input',
+  deliver: null,
+  command: 'input',
+  campaign: 'input',
+  transfer: 'input',
+  stall: 'input',
+  'fill-disk': 'input',
+  'free-disk': 'restart',
+  'battery-failure': 'input',
+  'add-node': 'membership',
+  reconfigure: 'input',
+  'cancel-reconfigure': 'input',
+  'power-failure': 'power-failure',
+  'go-on': 'input',
+};

@@ -1,0 +1,283 @@
+// Parser and printer for conditions. The syntax is documented in docs/reference/scenarios.md, Conditions.
+import { assertNever } from '../../base/assert.ts';
+import { nearestWord } from '../../base/nearest-word.ts';
+import type { Result } from '../../base/result.ts';
+import { formatAddress, type Address, type Slot } from '../../base/units.ts';
+import { formatBallot } from '../../protocols/paxos/algorithm/ballot.ts';
+import { formatOperation } from '../../protocols/common/entry.ts';
+import type { Condition, NodeScope } from './condition.ts';
+import { OCCURRENCE_ARGUMENTS, type EventOccurrence, type OccurrenceName } from './occurrences.ts';
+import { printPattern, parseMessagePattern } from './message-pattern.ts';
+import {
+  tryParse,
+  NO_OP_KEYWORD,
+  readBallot,
+  readMemberSets,
+  readOperation,
+  tryReadOperationText,
+  throwUnexpected,
+  TokenReader,
+} from './token-reader.ts';
+
+/** Parses a condition such as `gap 14` or `leader n3 and open 3`. `nodes` is the cluster size, if known. */
+export function parseCondition(text: string, nodes?: number): Result<Condition> {
+  return tryParse(`“${text.trim()}”`, () => {
+    const words = new TokenReader(text, nodes);
+    const condition = consumeCondition(words);
+    words.end();
+    return condition;
+  });
+}
+
+/** Consumes a condition, stopping at the first word that cannot be part of it. `and` binds tighter than `or`. */
+export function consumeCondition(words: TokenReader): Condition {
+  return consumeJoined(words, 'or', 'any', () => consumeJoined(words, 'and', 'all', () => consumeSimpleCondition(words)));
+}
+
+function consumeJoined(words: TokenReader, connective: string, kind: 'all' | 'any', take: () => Condition): Condition {
+  const of = [take()];
+  while (words.takeIf(connective)) of.push(take());
+  return of.length === 1 ? of[0]! : { kind, of };
+}
+
+const STATE_KEYWORDS =
+  'leader, no leader, ballot, candidate, promised, voted, synced, chosen, applied, no-op, gap, open, in flight, unsynced, up, crashed, paused, damaged, torn, acknowledged, unknown, checkpoint, truncated, configuration, member, learner, removed, lease, full, event or violation';
+
+/** Returns the "expected" part of an error message: the closest keyword, or the full list. */
+function describeExpected(found: string): string {
+  const near = nearestWord(found, [...STATE_KEYWORDS.split(/, | or /), ...Object.keys(OCCURRENCE_ARGUMENTS)]);
+  return near === null
+    ? `a condition: ${STATE_KEYWORDS}, or a moment: ${Object.keys(OCCURRENCE_ARGUMENTS).join(', ')}`
+    : `a condition, perhaps “${near}”`;
+}
+
+/** Raft aliases for condition keywords. */
+const RAFT_ALIASES: ReadonlyMap<string, string> = new Map([
+  ['committed', 'chosen'],
+  ['stored', 'voted'],
+  ['term', 'promised'],
+  ['snapshot', 'checkpoint'],
+]);
+
+function consumeSimpleCondition(words: TokenReader): Condition {
+  const written = words.take(describeExpected(''));
+  const word = RAFT_ALIASES.get(written) ?? written;
+  if (Object.hasOwn(OCCURRENCE_ARGUMENTS, word) && word !== 'configuration')
+    return { kind: 'moment', moment: consumeOccurrence(words, word as OccurrenceName) };
+  switch (word) {
+    case 'leader':
+      return { kind: 'leader', node: words.nodeIf(), ballot: null };
+    case 'no':
+      if (!words.takeIf('leader')) throwUnexpected(words.peek(), 'leader, after “no”');
+      return { kind: 'no-leader' };
+    case 'ballot':
+      return { kind: 'leader', node: null, ballot: words.ballot() };
+    case 'candidate':
+      return { kind: 'candidate', node: words.nodeIf() };
+    case 'promised':
+      return { kind: 'promised', ballot: words.ballot(), where: consumeWhere(words) };
+    case 'voted':
+    case 'synced':
+      return word === 'synced' && !/^\d+$/.test(words.peek() ?? '')
+        ? { kind: 'all-synced', node: words.nodeIf() }
+        : consumeVoted(words, word === 'synced');
+    case 'chosen': {
+      const slot = words.slot();
+      const content = consumeContent(words);
+      const where = words.takeIf('in', 'fact') ? null : consumeWhere(words);
+      // With a value and no node, the votes on the disks decide.
+      const inFact = where === null || (where === 'somewhere' && content !== null);
+      return inFact ? { kind: 'chosen-in-fact', slot, content } : { kind: 'chosen', slot, content, where };
+    }
+    case 'applied':
+      return { kind: 'applied', slot: words.slot(), where: consumeWhere(words) };
+    case 'no-op':
+    case 'noop':
+      return consumeNoop(words);
+    case 'gap':
+      return { kind: 'gap', slot: words.slotIf(), where: consumeWhere(words) };
+    case 'open':
+      return consumeOpen(words);
+    case 'in':
+      if (!words.takeIf('flight')) throwUnexpected(words.peek(), 'flight, after “in”');
+      return { kind: 'in-flight', count: words.count('how many messages', 0, 1_000_000), pattern: parseMessagePattern(words) };
+    case 'unsynced':
+      return { kind: 'unsynced', node: words.nodeIf() };
+    case 'up':
+    case 'crashed':
+    case 'paused':
+    case 'damaged':
+      return { kind: 'status', node: words.node(), status: word };
+    case 'torn':
+      return { kind: 'torn', node: words.node() };
+    case 'acknowledged':
+      return consumeAcknowledged(words);
+    case 'unknown':
+      return { kind: 'unknown-outcome', client: words.peek() === undefined || isConnective(words.peek()!) ? null : words.address() };
+    case 'checkpoint':
+      return { kind: 'checkpoint', ...consumeNodeAndSlot(words) };
+    case 'truncated':
+      return { kind: 'truncated', ...consumeNodeAndSlot(words) };
+    case 'configuration':
+      return consumeConfiguration(words);
+    case 'member':
+    case 'learner':
+    case 'removed':
+      return { kind: 'membership', node: words.node(), is: word };
+    case 'lease':
+      return { kind: 'lease', node: words.nodeIf() };
+    case 'full':
+      return { kind: 'disk-is-full', node: words.node() };
+    case 'event':
+      return { kind: 'events', events: words.count('how many events, as 1204', 0, 1_000_000_000) };
+    case 'violation':
+      return { kind: 'violation', invariant: /^[IR]\d+$/.test(words.peek() ?? '') ? words.take('an invariant') : null };
+    default:
+      return throwUnexpected(word, describeExpected(word));
+  }
+}
+
+const isConnective = (word: string): boolean => word === 'and' || word === 'or' || word === 'within';
+
+// Parses the arguments of `voted 14 3.n1 x=4 on n2`.
+function consumeVoted(words: TokenReader, synced: boolean): Condition {
+  const slot = words.slot();
+  const ballot = readBallot(words.peek() ?? '') === null ? null : words.ballot();
+  return { kind: 'voted', slot, ballot, content: consumeContent(words), where: consumeWhere(words), synced };
+}
+
+/** Consumes an optional entry: `x=4`, `del x` or `no-op`. */
+function consumeContent(words: TokenReader): string | null {
+  const next = words.peek();
+  if (next === undefined || isConnective(next) || ['everywhere', 'on', 'in'].includes(next)) return null;
+  return words.takeIf(NO_OP_KEYWORD) || words.takeIf('noop') ? NO_OP_KEYWORD : formatOperation(readOperation(words));
+}
+
+function consumeWhere(words: TokenReader): NodeScope {
+  if (words.takeIf('everywhere')) return 'everywhere';
+  return words.takeIf('on') ? words.node() : 'somewhere';
+}
+
+// Accepts `n1 50`, `50 on n1`, `50 everywhere` or `50`.
+function consumeNodeAndSlot(words: TokenReader): { readonly slot: Slot; readonly where: NodeScope } {
+  const node = words.nodeIf();
+  const slot = words.slot();
+  return { slot, where: node ?? consumeWhere(words) };
+}
+
+// Parses `configuration {n1 n2 n4} governs [where]`. Without braces, it matches the event that applies a configuration, optionally for a
+// slot or node.
+function consumeConfiguration(words: TokenReader): Condition {
+  if (words.peek()?.startsWith('{') !== true) return { kind: 'moment', moment: consumeOccurrence(words, 'configuration') };
+  const members = readMemberSets(words, 1)[0]!;
+  if (!words.takeIf('governs')) throwUnexpected(words.peek(), 'governs, after the members');
+  return { kind: 'governs', members, where: consumeWhere(words) };
+}
+
+// With a slot, this is a state condition. Without one, it matches the event in which any no-op is chosen.
+function consumeNoop(words: TokenReader): Condition {
+  const slot = words.slotIf();
+  return slot === null
+    ? { kind: 'moment', moment: { name: 'no-op-chosen', who: null, slot: null, pattern: null } }
+    : { kind: 'no-op', slot };
+}
+
+function consumeOpen(words: TokenReader): Condition {
+  const slots = words.count('how many slots', 1, 64);
+  words.takeIf('slots');
+  return { kind: 'open', slots };
+}
+
+function consumeAcknowledged(words: TokenReader): Condition {
+  // Without a key, `del` matches any delete.
+  const isLastWord = words.peek(1) === undefined || isConnective(words.peek(1)!);
+  const operation = isLastWord && words.takeIf('del') ? 'del' : tryReadOperationText(words);
+  if (operation !== null) return { kind: 'acknowledged-operation', operation };
+  return { kind: 'acknowledged', count: words.count('how many answers, or an operation as x=4', 0, Number.MAX_SAFE_INTEGER) };
+}
+
+function consumeOccurrence(words: TokenReader, name: OccurrenceName): EventOccurrence {
+  const takes = OCCURRENCE_ARGUMENTS[name];
+  if (takes === 'pattern') return { name, who: null, slot: null, pattern: parseMessagePattern(words) };
+  const slot = takes === 'slot' ? words.slotIf() : null;
+  const next = words.peek();
+  const who = next === undefined || !/^(n\d+|c\d+|you)$/.test(next) ? null : words.address();
+  return { name, who, slot, pattern: null };
+}
+
+/** Formats a condition in the syntax that `parseCondition` accepts. */
+export function printCondition(c: Condition): string {
+  const node = (n: Address | null): string => (n === null ? '' : ` ${formatAddress(n)}`);
+  const where = (w: NodeScope): string => (w === 'somewhere' ? '' : w === 'everywhere' ? ' everywhere' : ` on ${formatAddress(w)}`);
+  const content = (held: { readonly content: string | null }): string => (held.content === null ? '' : ` ${held.content}`);
+  switch (c.kind) {
+    case 'leader':
+      return c.ballot === null ? `leader${node(c.node)}` : `ballot ${formatBallot(c.ballot)}`;
+    case 'no-leader':
+      return 'no leader';
+    case 'candidate':
+    case 'unsynced':
+      return `${c.kind}${node(c.node)}`;
+    case 'promised':
+      return `promised ${formatBallot(c.ballot)}${where(c.where)}`;
+    case 'voted':
+      return `${c.synced ? 'synced' : 'voted'} ${c.slot}${c.ballot === null ? '' : ` ${formatBallot(c.ballot)}`}${content(c)}${where(c.where)}`;
+    case 'chosen':
+      return `chosen ${c.slot}${content(c)}${where(c.where)}`;
+    case 'applied':
+      return `applied ${c.slot}${where(c.where)}`;
+    case 'chosen-in-fact':
+      return `chosen ${c.slot}${content(c)} in fact`;
+    case 'no-op':
+      return `no-op ${c.slot}`;
+    case 'gap':
+      return `gap${c.slot === null ? '' : ` ${c.slot}`}${where(c.where)}`;
+    case 'open':
+      return `open ${c.slots}`;
+    case 'in-flight':
+      return `in flight ${c.count} ${printPattern(c.pattern)}`;
+    case 'all-synced':
+      return `synced${node(c.node)}`;
+    case 'torn':
+      return `torn ${formatAddress(c.node)}`;
+    case 'status':
+      return `${c.status} ${formatAddress(c.node)}`;
+    case 'acknowledged':
+      return `acknowledged ${c.count}`;
+    case 'acknowledged-operation':
+      return `acknowledged ${c.operation}`;
+    case 'unknown-outcome':
+      return `unknown${node(c.client)}`;
+    case 'checkpoint':
+    case 'truncated':
+      return `${c.kind} ${c.slot}${where(c.where)}`;
+    case 'governs':
+      return `configuration {${c.members.map(formatAddress).join(' ')}} governs${where(c.where)}`;
+    case 'membership':
+      return `${c.is} ${formatAddress(c.node)}`;
+    case 'lease':
+      return `lease${node(c.node)}`;
+    case 'disk-is-full':
+      return `full ${formatAddress(c.node)}`;
+    case 'events':
+      return `event ${c.events}`;
+    case 'violation':
+      return c.invariant === null ? 'violation' : `violation ${c.invariant}`;
+    case 'moment':
+      return printOccurrence(c.moment);
+    case 'all':
+      return c.of.map(printCondition).join(' and ');
+    case 'any':
+      return c.of.map(printCondition).join(' or ');
+    default:
+      return assertNever(c);
+  }
+}
+
+function printOccurrence(m: EventOccurrence): string {
+  const parts: string[] = [m.name === 'no-op-chosen' ? 'no-op' : m.name];
+  if (m.slot !== null) parts.push(String(m.slot));
+  if (m.who !== null) parts.push(formatAddress(m.who));
+  if (m.pattern !== null) parts.push(printPattern(m.pattern));
+  return parts.join(' ');
+}

@@ -1,0 +1,17 @@
+// Goal descriptions use the terminology of each protocol.
+import { expect, it } from 'vitest';
+import { termTranslatorFor } from '../sim/terms.ts';
+import { parseCondition } from './condition.ts';
+import { describeCondition } from './describe-condition.ts';
+
+it.each([
+  ['chosen 3 slot=vote', 'slot=vote is chosen in slot 3', 'slot=vote is committed at index 3'],
+  ['applied 9 everywhere', 'Every node has applied slot 9', 'Every node has applied index 9'],
+  ['voted 2 x=1 on n2', 'n2 has voted for x=1 in slot 2', 'n2 stores x=1 at index 2'],
+  ['voted 2 on n2', 'n2 has voted in slot 2', 'n2 stores an entry at index 2'],
+  ['promised t3 on n1', 'n1 has promised ballot t3', 'n1 has reached term t3'],
+])('%s', (text, paxos, raft) => {
+  const read = parseCondition(text);
+  if (!read.ok) throw new Error(read.error);
+  expect([describeCondition(read.value), describeCondition(read.value, termTranslatorFor({ protocol: 'raft' }))]).toEqual([paxos, raft]);
+});

@@ -1,0 +1,82 @@
+// The events between two inputs, and the scenario line that advances exactly to their end. Prefers an occurrence that first happens at the
+// last event, then a duration, then an event count.
+import { formatAddress, type Micros } from '../../base/units.ts';
+import type { NormalizedRecord } from '../sim/reader.ts';
+import type { AnyWorld } from '../sim/world.ts';
+import { printCondition, type Condition } from './condition.ts';
+import { occursInEvent, type EventOccurrence, type OccurrenceName } from './occurrences.ts';
+import { printMicros } from './token-reader.ts';
+
+/** Longer intervals are expressed as a duration instead of an occurrence. */
+const MAX_EVENTS_FOR_CONDITION = 20_000;
+
+export class EventInterval {
+  private readonly from: Micros;
+  private readonly records: NormalizedRecord[] = [];
+
+  /** `from` is the scenario time at which the interval begins. */
+  constructor(from: Micros) {
+    this.from = from;
+  }
+
+  addEvent(record: NormalizedRecord): void {
+    this.records.push(record);
+  }
+
+  /** Returns the lines that execute all recorded events and reach time `at`. `world` is at that point, or one input later. */
+  lines(at: Micros, world: AnyWorld): readonly string[] {
+    const { records } = this;
+    const last = records.at(-1);
+    if (last === undefined) return at > this.from ? [`run ${printMicros(at - this.from)}`] : [];
+    const moment = at === last.at && records.length <= MAX_EVENTS_FOR_CONDITION ? this.moment(last) : null;
+    if (moment !== null) return [`run until ${printCondition(moment)}`];
+    const next = world.nextAt();
+    const isExact = at > this.from && (next === null || next > at);
+    return isExact ? [`run ${printMicros(at - this.from)}`] : this.stepLines(at, last.at);
+  }
+
+  private stepLines(at: Micros, lastAt: Micros): readonly string[] {
+    const { length } = this.records;
+    const steps = `step${length === 1 ? '' : ` ${length}`}`;
+    return at > lastAt ? [steps, `run ${printMicros(at - lastAt)}`] : [steps];
+  }
+
+  // Returns the first occurrence of the last event that no earlier event in the interval also caused.
+  private moment(last: NormalizedRecord): Condition | null {
+    for (const moment of candidateOccurrences(last))
+      if (occursInEvent(moment, last) && !this.records.some((r) => r !== last && occursInEvent(moment, r)))
+        return { kind: 'moment', moment };
+    return null;
+  }
+}
+
+const PREFERRED_OCCURRENCES: readonly OccurrenceName[] = [
+  'election',
+  'step-down',
+  'candidacy',
+  'installed',
+  'removal',
+  'truncation',
+  'checkpointed',
+  'recovery',
+];
+
+function candidateOccurrences(r: NormalizedRecord): EventOccurrence[] {
+  const blank = { who: null, slot: null, pattern: null };
+  const who = r.actor;
+  const candidates: EventOccurrence[] = PREFERRED_OCCURRENCES.map((name) => ({ ...blank, name, who }));
+  for (const n of r.notes) {
+    if (n.kind === 'propose' && n.why !== 'new')
+      candidates.push({ ...blank, name: n.why === 'filled' ? 'filling' : 'adoption', slot: n.slot, who });
+    if (n.kind === 'propose') candidates.push({ ...blank, name: 'proposal', slot: n.slot, who });
+    if (n.kind === 'vote') candidates.push({ ...blank, name: 'vote', slot: n.slot, who });
+    if (n.kind === 'chosen') candidates.push({ ...blank, name: 'choice', slot: n.slot, who });
+    if (n.kind === 'apply') candidates.push({ ...blank, name: 'application', slot: n.slot, who });
+  }
+  for (const name of ['promise', 'write', 'sync'] as const) candidates.push({ ...blank, name, who });
+  if (r.happening.kind === 'deliver') {
+    const { from, to, message } = r.happening.flight;
+    candidates.push({ ...blank, name: 'arrival', pattern: { type: message.type, slot: null, ballot: null, content: null, from, to } });
+  }
+  return candidates.filter((m) => m.who === null || formatAddress(m.who).startsWith('n'));
+}

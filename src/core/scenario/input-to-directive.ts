@@ -1,0 +1,48 @@
+// Converts an input to the equivalent directive. An in-flight message is identified by a pattern instead of its ID.
+import type { AnyFlight } from '../sim/events.ts';
+import type { FlightInput, WorldInput } from '../sim/inputs.ts';
+import { messageBallotOf, messageSlotOf } from '../sim/messages/table.ts';
+import type { AnyWorld } from '../sim/world.ts';
+import type { Directive } from './directive.ts';
+import { matchesPattern, type MessagePattern } from './message-pattern.ts';
+
+/** A directive that applies an input or acts on in-flight messages. */
+export type ActionDirective = Extract<Directive, { readonly kind: 'input' | 'message' }>;
+
+const isFlightInput = (i: WorldInput): i is FlightInput => 'flight' in i;
+
+/** `world` is the state just before the input. Returns null if the input refers to a message that is not in flight. */
+export function inputToDirective(input: WorldInput, world: AnyWorld): ActionDirective | null {
+  if (!isFlightInput(input)) return { kind: 'input', input };
+  const flights = world.flights();
+  const flight = flights.find((f) => f.id === input.flight);
+  if (flight === undefined) return null;
+  const { pattern, place } = findFlightPattern(flight, flights);
+  const byMicros = input.kind === 'delay' ? input.byMicros : 0;
+  return { kind: 'message', act: input.kind, which: place === 0 ? 'oldest' : place + 1, pattern, byMicros };
+}
+
+/**
+ * Finds the shortest pattern whose oldest match is this message. Otherwise returns the most specific pattern and the message's zero-based
+ * position among its matches.
+ */
+function findFlightPattern(flight: AnyFlight, flights: readonly AnyFlight[]): { readonly pattern: MessagePattern; readonly place: number } {
+  const patterns = patternsOf(flight);
+  const matchIndex = (p: MessagePattern): number => flights.filter((f) => matchesPattern(p, f)).indexOf(flight);
+  const pattern = patterns.find((p) => matchIndex(p) === 0) ?? patterns.at(-1)!;
+  return { pattern, place: matchIndex(pattern) };
+}
+
+function patternsOf(f: AnyFlight): readonly MessagePattern[] {
+  const { type } = f.message;
+  const link = { type, slot: null, ballot: null, content: null, from: f.from, to: f.to };
+  const slot = messageSlotOf(f.message) || null;
+  const ballot = messageBallotOf(f.message);
+  const ballotNamed = ballot !== null && ballot.round > 0 ? ballot : null;
+  return slot === null
+    ? [link, { ...link, ballot: ballotNamed }]
+    : [
+        { ...link, slot },
+        { ...link, slot, ballot: ballotNamed },
+      ];
+}

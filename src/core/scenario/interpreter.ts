@@ -1,0 +1,194 @@
+import { assertNever } from '../../base/assert.ts';
+import type { Violation, AnyEventRecord } from '../sim/events.ts';
+import type { WorldInput, RunHeader } from '../sim/inputs.ts';
+import type { AnyWorld } from '../sim/world.ts';
+import { describeEvent } from '../narration/describe.ts';
+import { ENGINE_VERSION } from '../trace/version.ts';
+import { conditionHolds, printCondition, type Condition } from './condition.ts';
+import type { Directive, TraceLevel } from './directive.ts';
+import { matchesPattern, printPattern } from './message-pattern.ts';
+import { MAX_WAIT_EVENTS, ScenarioRunner, type RunnerStopReason } from './runner.ts';
+import { showWorld, type ShowTopic } from './show.ts';
+import { printTimeInMillis, formatEventLine } from './format-event-line.ts';
+import { printMicros } from './token-reader.ts';
+
+/** Thrown when a scenario cannot continue. The message is shown to the user. */
+export class ScenarioStuckError extends Error {
+  override readonly name = 'Stuck';
+}
+
+/** Maximum number of output lines per block. */
+const MAX_LINES = 2_000;
+
+/** How much a scenario prints: everything (for golden files), only the output of its `show` and `trace` lines, or nothing. */
+export type ScenarioVerbosity = 'everything' | 'asked' | 'nothing';
+
+type MessageDirective = Extract<Directive, { kind: 'message' }>;
+
+/** Executes the directives of one scenario and collects their output. Mutable; do not share. */
+export class ScenarioInterpreter {
+  readonly runner: ScenarioRunner;
+  private readonly verbosity: ScenarioVerbosity;
+  private lines: string[] = [];
+  private level: TraceLevel;
+  /** Event descriptions since the last `show events`. Null if the scenario does not use that directive. */
+  private eventDescriptions: string[] | null;
+
+  /** A rejected input ends the scenario, unless `verbosity` is `everything`. */
+  constructor(header: RunHeader, verbosity: ScenarioVerbosity, recordsEvents: boolean, maxEvents?: number) {
+    this.verbosity = verbosity;
+    this.level = verbosity === 'everything' ? 'protocol' : 'none';
+    this.eventDescriptions = recordsEvents ? [] : null;
+    this.runner = new ScenarioRunner(header, verbosity === 'nothing' ? null : (record, world) => this.onEvent(record, world), maxEvents);
+  }
+
+  /** Sets whether subsequent events are recorded for `show events`. */
+  setEventRecording(enabled: boolean): void {
+    this.eventDescriptions = enabled ? [] : null;
+  }
+
+  /** Returns and clears the pending output lines. */
+  take(): string[] {
+    const { lines } = this;
+    this.lines = [];
+    return lines;
+  }
+
+  /**
+   * Executes one directive.
+   * @throws ScenarioStuckError
+   */
+  do(d: Directive): void {
+    switch (d.kind) {
+      case 'head':
+        if (d.name !== 'engine' || Number(d.text) === ENGINE_VERSION) return;
+        throw new ScenarioStuckError(`found engine ${d.text}; only engine ${ENGINE_VERSION} is available here.`);
+      case 'holds':
+        return;
+      case 'cluster':
+        return this.printVerbose(`${d.config.nodes} ${d.config.nodes === 1 ? 'node' : 'nodes'} up`);
+      case 'trace':
+        this.level = d.level;
+        return;
+      case 'input':
+        for (let n = 0; n < (d.times ?? 1); n++) this.input(d.input);
+        return;
+      case 'message':
+        return this.onMessage(d);
+      case 'crash-after-write':
+        this.checkStopReason(
+          this.runner.runUntilRecord((r) => r.actor === d.node && r.written.length > 0),
+          `n${d.node} did not write`,
+        );
+        return this.input({ kind: 'crash', node: d.node });
+      case 'run':
+        return this.checkStopReason(this.runner.runFor(d.micros), '');
+      case 'step':
+        for (let n = 0; n < d.events; n++) this.checkStopReason(this.runner.step(), '');
+        return;
+      case 'run-until':
+        return this.checkStopReason(this.runner.runUntil(d.condition, d.within), `“${d.text}” did not come`, d.within);
+      case 'expect':
+        if (conditionHolds(d.condition, this.runner.last, this.runner.world, this.runner.violation))
+          return this.printVerbose(`so it is: ${d.text}`);
+        throw new ScenarioStuckError(`“${d.text}” does not hold at ${printTimeInMillis(this.runner.clock)} ms.${this.hint(d.condition)}`);
+      case 'show':
+        return this.show(d.show, d.nodes);
+      default:
+        return assertNever(d);
+    }
+  }
+
+  // Users often write `chosen` for an entry that the votes have chosen before any node knows it. Suggest `chosen in fact` in that case.
+  private hint(c: Condition): string {
+    if (c.kind !== 'chosen') return '';
+    const inFact: Condition = { kind: 'chosen-in-fact', slot: c.slot, content: c.content };
+    const isChosenInFact = conditionHolds(inFact, this.runner.last, this.runner.world, this.runner.violation);
+    return isChosenInFact ? ` By the votes on the disks it is chosen; not every node knows it yet. “${printCondition(inFact)}” holds.` : '';
+  }
+
+  private input(input: WorldInput): void {
+    const rejection = this.runner.input(input);
+    if (rejection !== null && this.verbosity !== 'everything') throw new ScenarioStuckError(rejection);
+  }
+
+  private onMessage(d: MessageDirective): void {
+    const flights = d.which === 'next' ? [this.next(d)] : this.runner.world.flights().filter((f) => matchesPattern(d.pattern, f));
+    const nth = typeof d.which === 'number' ? d.which : 1;
+    if (flights.length < nth) {
+      const found = flights.length === 0 ? 'No message' : `Only ${flights.length} of ${nth} messages`;
+      throw new ScenarioStuckError(`${found} “${printPattern(d.pattern)}” is under way at ${printTimeInMillis(this.runner.clock)} ms.`);
+    }
+    for (const { id: flight } of d.which === 'all' ? flights : flights.slice(nth - 1, nth))
+      this.input(d.act === 'delay' ? { kind: 'delay', flight, byMicros: d.byMicros } : { kind: d.act, flight });
+  }
+
+  private next(d: MessageDirective): { readonly id: number } {
+    const sent = this.runner.runUntilSent(d.pattern);
+    if (typeof sent !== 'string') return sent;
+    this.checkStopReason(sent, `No message “${printPattern(d.pattern)}” was sent`);
+    throw new ScenarioStuckError(`No message “${printPattern(d.pattern)}” was sent.`);
+  }
+
+  // Throws if the runner stopped early. A violation is not an error: the scenario continues so that it can inspect the result.
+  private checkStopReason(stop: RunnerStopReason | null, subject: string, within: number | null = null): void {
+    if (stop === null || stop === 'violation') return;
+    const time = `${printTimeInMillis(this.runner.clock)} ms`;
+    if (stop === 'time') throw new ScenarioStuckError(`${subject} within ${printMicros(within!)}, up to ${time}.`);
+    if (stop === 'nothing')
+      throw new ScenarioStuckError(`${subject === '' ? 'The run ended' : subject}: nothing is scheduled any more after ${time}.`);
+    const { events, maxEvents } = this.runner;
+    const bound = events >= maxEvents ? `the ${maxEvents} events that a scenario may have` : `${MAX_WAIT_EVENTS} events`;
+    throw new ScenarioStuckError(`${subject === '' ? 'The run ended' : subject} within ${bound}, up to ${time}.`);
+  }
+
+  private show(show: ShowTopic, nodes: readonly number[]): void {
+    if (this.verbosity === 'nothing') return;
+    if (show === 'events') {
+      this.print(this.eventDescriptions ?? []);
+      if (this.eventDescriptions !== null) this.eventDescriptions = [];
+    } else if (show === 'checks') this.print(this.showChecks());
+    else this.print(showWorld(show, this.runner.world, nodes));
+  }
+
+  private showChecks(): string[] {
+    const { violation, checks } = this.runner;
+    if (violation !== null) return printViolationLines(violation);
+    const tried = Object.entries(checks.tried).filter(([, n]) => n > 0);
+    return [`no violation; tried: ${tried.map(([id]) => id).join(' ')}`];
+  }
+
+  private onEvent(record: AnyEventRecord, world: AnyWorld): void {
+    const line = formatEventLine(record, this.level, world.config.protocol);
+    if (line !== null) this.print([line]);
+    if (this.eventDescriptions !== null) this.recordEvent(record, world);
+    const { violation } = this.runner;
+    if (violation !== null && violation.event === record.number) this.printVerbose(...printViolationLines(violation));
+  }
+
+  private recordEvent(record: AnyEventRecord, world: AnyWorld): void {
+    const d = describeEvent(record, world);
+    if (this.level !== 'all' && d.interest === 'routine' && d.topics.includes('heartbeat')) return;
+    this.eventDescriptions!.push(`${printTimeInMillis(d.at)} ${d.text}${d.rules.length === 0 ? '' : ` [${d.rules.join(' ')}]`}`);
+  }
+
+  private printVerbose(...lines: readonly string[]): void {
+    if (this.verbosity === 'everything') this.print(lines);
+  }
+
+  private print(lines: readonly string[]): void {
+    for (const line of lines) {
+      if (this.lines.length < MAX_LINES) this.lines.push(line);
+      else if (this.verbosity === 'everything')
+        throw new ScenarioStuckError(`The block prints more than ${MAX_LINES} lines; expected “trace none” before a long run.`);
+      else if (this.lines.length === MAX_LINES) this.lines.push(`… The block prints more than ${MAX_LINES} lines; the rest is left out.`);
+    }
+  }
+}
+
+/** Prints the violated invariant and the two conflicting facts. */
+export const printViolationLines = (v: Violation): string[] => [
+  `violation of ${v.invariant}: ${v.says}`,
+  `  ${v.facts[0]}`,
+  `  ${v.facts[1]}`,
+];

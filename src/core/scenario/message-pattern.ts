@@ -1,0 +1,134 @@
+// Message patterns, such as `Accept 14 n1 -> n3`, `Accept 7..19`, `Promise 3.n2`, `Request x=4` and `any from n1`. An omitted field matches
+// anything.
+import { formatAddress, type Address, type Slot } from '../../base/units.ts';
+import { formatBallot, sameBallot, type Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
+import { formatEntry, formatOperation } from '../../protocols/common/entry.ts';
+import type { AnyFlight, AnyMessage } from '../sim/events.ts';
+import {
+  messageBallotOf,
+  messageEntryOf,
+  MESSAGE_TYPES,
+  messageSlotOf,
+  messageSpecOf,
+  type AnyMessageType,
+} from '../sim/messages/table.ts';
+import {
+  LineSettings,
+  NO_OP_KEYWORD,
+  readBallot,
+  readMemberSets,
+  tryReadOperationText,
+  throwUnexpected,
+  type TokenReader,
+} from './token-reader.ts';
+
+export interface MessagePattern {
+  readonly type: AnyMessageType | 'any';
+  readonly slot: Slot | null;
+  /** The last slot, if the pattern has a slot range. */
+  readonly lastSlot?: Slot;
+  readonly ballot: Ballot | null;
+  /** The printed entry or operation, such as `x=4` or `∅`. */
+  readonly content: string | null;
+  readonly from: Address | null;
+  readonly to: Address | null;
+}
+
+type Fields = Partial<Omit<MessagePattern, 'type'>>;
+
+/** Words that belong to the directive or condition around a pattern. */
+const END_WORDS = ['by', 'and', 'or', 'within'];
+const FIELD_LABELS = {
+  slot: 'slot or range of slots',
+  lastSlot: 'range of slots',
+  ballot: 'ballot',
+  content: 'content',
+  from: 'sender',
+  to: 'receiver',
+};
+
+/** Reads a message type and then its fields, in any order. */
+export function parseMessagePattern(words: TokenReader): MessagePattern {
+  const expected = `a kind of message: ${MESSAGE_TYPES.join(', ')}, or any`;
+  const first = words.take(expected);
+  const type =
+    first === 'any' ? 'any' : (MESSAGE_TYPES.find((t) => t.toLowerCase() === first.toLowerCase()) ?? throwUnexpected(first, expected));
+  let pattern: MessagePattern = { type, slot: null, ballot: null, content: null, from: null, to: null };
+  const settings = new LineSettings();
+  for (let word = words.peek(); word !== undefined && !END_WORDS.includes(word); word = words.peek()) {
+    const fields = takeFields(words);
+    for (const name of Object.keys(fields) as (keyof Fields)[]) {
+      if (!hasField(type, name)) throwUnexpected(word, `no ${name}, because ${type} messages cannot be selected by ${name}`);
+      settings.once(FIELD_LABELS[name], word, [fields[name], fields.lastSlot]);
+    }
+    pattern = { ...pattern, ...fields };
+  }
+  return pattern;
+}
+
+function hasField(type: MessagePattern['type'], name: keyof Fields): boolean {
+  if (type === 'any') return true;
+  if (name === 'slot') return messageSpecOf({ type }).slot !== undefined;
+  return name !== 'content' || type === 'Request' || messageSpecOf({ type }).entry !== undefined;
+}
+
+/** Reads one field, or the two fields of a range or a link. */
+function takeFields(words: TokenReader): Fields {
+  if (words.takeIf('to')) return { to: takeEndpoint(words) };
+  if (words.takeIf('from') || isArrow(words.peek(1))) {
+    const from = takeEndpoint(words);
+    return ARROWS.some((arrow) => words.takeIf(arrow)) ? { from, to: takeEndpoint(words) } : { from };
+  }
+  if (words.takeIf('slot') || words.takeIf('index') || /^\d+(\.\.\d+)?$/.test(words.peek()!)) {
+    if (!/^\d+\.\.\d+$/.test(words.peek() ?? '')) return { slot: words.slot() };
+    const [slot, lastSlot] = words.slots();
+    return { slot, lastSlot };
+  }
+  if (words.takeIf('ballot') || words.takeIf('term') || readBallot(words.peek()!) !== null) return { ballot: words.ballot() };
+  return { content: takeContent(words) };
+}
+
+const ARROWS = ['->', '→'];
+const isArrow = (word = ''): boolean => ARROWS.includes(word);
+const takeEndpoint = (words: TokenReader): Address | null => (words.takeIf('any') ? null : words.address());
+
+function takeContent(words: TokenReader): string {
+  const noOp = formatEntry({ type: 'noop' });
+  if ([noOp, NO_OP_KEYWORD, 'noop'].some((word) => words.takeIf(word))) return noOp;
+  if (words.peek()!.startsWith('{'))
+    return readMemberSets(words, 2)
+      .map((set) => `{${set.map(formatAddress).join(' ')}}`)
+      .join('+');
+  return (
+    tryReadOperationText(words) ??
+    throwUnexpected(words.peek(), 'a slot (14), a ballot (3.n1), a content (x=4, no-op) or a link (n1 -> n2, from n1, to n2)')
+  );
+}
+
+export function matchesPattern(p: MessagePattern, f: AnyFlight): boolean {
+  if (p.type !== 'any' && p.type !== f.message.type) return false;
+  if (p.from !== null && p.from !== f.from) return false;
+  if (p.to !== null && p.to !== f.to) return false;
+  if (p.slot !== null && !isWithin(messageSlotOf(f.message), p.slot, p.lastSlot ?? p.slot)) return false;
+  if (p.content !== null && p.content !== contentOf(f.message)) return false;
+  const ballot = messageBallotOf(f.message);
+  return p.ballot === null || (ballot !== null && sameBallot(p.ballot, ballot));
+}
+
+const isWithin = (slot: Slot, first: Slot, last: Slot): boolean => first <= slot && slot <= last;
+
+function contentOf(m: AnyMessage): string {
+  const entry = messageEntryOf(m);
+  if (entry !== undefined) return formatEntry(entry);
+  return m.type === 'Request' ? formatOperation(m.operation) : '';
+}
+
+export function printPattern(p: MessagePattern): string {
+  const parts: string[] = [p.type];
+  if (p.slot !== null) parts.push(p.lastSlot === undefined ? String(p.slot) : `${p.slot}..${p.lastSlot}`);
+  if (p.ballot !== null) parts.push(formatBallot(p.ballot));
+  if (p.content !== null) parts.push(p.content);
+  const name = (a: Address | null): string => (a === null ? 'any' : formatAddress(a));
+  if (p.from !== null || p.to !== null) parts.push(`${name(p.from)} -> ${name(p.to)}`);
+  return parts.join(' ');
+}

@@ -1,0 +1,414 @@
+// Generates the faults for one seed. It inspects the world to target weak points: a node with unsynced writes, a new leader, or all but one
+// of a slot's Accepts. Faults are ordinary inputs, so a run replays from its journal alone. Each seed omits some fault kinds (swarm
+// testing), so that no kind masks the others.
+import { randomBelow, randomChance, cloneStream, makeRandomStream, pickRandom, type RandomStream } from '../../base/prng.ts';
+import type { NodeId } from '../../base/units.ts';
+import type { EventRecord, Flight as FlightOf } from '../sim/events.ts';
+import type { WorldInput } from '../sim/inputs.ts';
+import type { AnyProtocol } from '../sim/protocol.ts';
+import type { SimNode as NodeOf } from '../sim/sim-node.ts';
+import type { AnySwitch } from '../sim/switches.ts';
+import type { AnyWorld } from '../sim/world.ts';
+import { chainPartitionInputs, randomPartitionGroups } from './network-faults.ts';
+import { lateHeartbeatScript, type FaultScript } from '../../protocols/paxos/search/late-heartbeat.ts';
+import { randomSettingInput } from './settings.ts';
+
+type SimNode = NodeOf<AnyProtocol>;
+type Flight = FlightOf<AnyProtocol>;
+
+/** Fault kinds and their relative weights. */
+const FAULT_WEIGHTS = [
+  ['crash', 10],
+  ['bounce', 10],
+  ['restart', 12],
+  ['pause', 4],
+  ['resume', 6],
+  ['partition', 5],
+  ['isolate', 5],
+  ['cut', 4],
+  ['deafen', 2],
+  ['chain', 1],
+  ['heal', 10],
+  ['flight', 14],
+  ['hold', 4],
+  ['thin', 8],
+  ['strand', 5],
+  ['usurp', 6],
+  ['power-failure', 2],
+  ['campaign', 10],
+  ['set', 6],
+  ['command', 8],
+  ['lose-disk', 3],
+  ['damage', 2],
+  ['add-node', 2],
+  ['reconfigure', 6],
+  ['reshape', 4],
+  ['depose', 5],
+  ['stall', 3],
+  ['fill-disk', 2],
+  ['free-disk', 3],
+] as const;
+
+/** Faults that are injected only when a rule switch needs them to expose a violation. */
+const RARE_FAULTS = ['alone', 'late-heartbeat'] as const;
+
+export type FaultKind = (typeof FAULT_WEIGHTS)[number][0] | (typeof RARE_FAULTS)[number];
+
+/** A protocol-specific multi-step fault. It may change the cluster membership. */
+export type FaultScriptFactory = (world: AnyWorld, s: RandomStream) => FaultScript;
+/** Probability, in parts per million, that a fault is a multi-step script, if the seed has any. */
+const SCRIPT_PPM = 200_000;
+
+/** Faults to favor for each rule switch that uniformly random faults rarely expose. */
+const FAULTS_BY_SWITCH: Partial<Record<AnySwitch, readonly FaultKind[]>> = {
+  'read-without-quorum': ['depose', 'heal'],
+  'no-drift-bound': ['depose', 'heal', 'campaign'],
+  'two-memberships': ['reshape', 'add-node'],
+  'forget-lease-holders': ['alone'],
+  'follow-old-leader': ['late-heartbeat'],
+};
+const FAVORED_WEIGHT_FACTOR = 6;
+/** Number of events to wait for a lease to expire and a new election to finish. */
+const LEASE_EVENTS = 300;
+
+/** Probability that a seed omits a fault kind. Recovery actions are never omitted. */
+const OMIT_PPM = 350_000;
+/** Probability that all failures are repaired instead of injecting another fault. */
+const REPAIR_PPM = 120_000;
+const RECOVERY_ACTIONS: readonly FaultKind[] = ['restart', 'resume', 'heal', 'free-disk'];
+/** Maximum cluster size, including added nodes. */
+const MAX_SEARCH_NODES = 9;
+
+/** Injects the random faults for one seed. Stateful; use one instance per run. */
+export class FaultInjector {
+  private readonly stream: RandomStream;
+  private readonly faults: readonly FaultKind[];
+  private readonly meanGap: number;
+  /** Probabilities, in parts per million, of targeting a node right after it writes, syncs or becomes leader. */
+  private readonly afterWrite: number;
+  private readonly afterSync: number;
+  private readonly afterLead: number;
+  private readonly harmed = new Set<NodeId>();
+  private reconfigured: boolean;
+  /** Prefer the node with the slowest clock as leader, so that it uses its lease after the lease expires elsewhere. */
+  private readonly prefersSlowLeader: boolean;
+  private gap: number;
+  /** The multi-step fault in progress. No other faults are injected until it ends. */
+  private script: FaultScript | null = null;
+  private readonly scripts: readonly FaultScriptFactory[];
+
+  /** `without` lists fault kinds that do not apply to the protocol. */
+  constructor(
+    seed: number,
+    switches: readonly AnySwitch[] = [],
+    without: readonly FaultKind[] = [],
+    scripts: readonly FaultScriptFactory[] = [],
+  ) {
+    this.scripts = scripts;
+    this.reconfigured = scripts.length > 0;
+    const s = makeRandomStream(seed, 'search faults');
+    this.prefersSlowLeader = switches.includes('no-drift-bound');
+    const favored = switches.flatMap((name) => FAULTS_BY_SWITCH[name] ?? []);
+    this.faults = FAULT_WEIGHTS.flatMap(([fault, weight]): FaultKind[] => {
+      const retained = !randomChance(s, OMIT_PPM) || RECOVERY_ACTIONS.includes(fault) || favored.includes(fault);
+      return retained && !without.includes(fault)
+        ? Array.from({ length: favored.includes(fault) ? weight * FAVORED_WEIGHT_FACTOR : weight }, () => fault)
+        : [];
+    }).concat(
+      RARE_FAULTS.flatMap((fault): FaultKind[] =>
+        favored.includes(fault) ? Array.from({ length: 10 * FAVORED_WEIGHT_FACTOR }, () => fault) : [],
+      ),
+    );
+    this.meanGap = pickRandom(s, [8, 20, 50, 120, 300]);
+    this.afterWrite = pickRandom(s, [0, 0, 3_000, 20_000, 60_000]);
+    this.afterSync = pickRandom(s, [0, 0, 3_000, 20_000]);
+    this.afterLead = pickRandom(s, [0, 100_000, 500_000]);
+    this.gap = 1 + randomBelow(s, 2 * this.meanGap);
+    this.stream = cloneStream(s);
+  }
+
+  /** Returns the inputs to apply after this event, in order. Usually empty. */
+  after(record: EventRecord<AnyProtocol>, world: AnyWorld): readonly WorldInput[] {
+    const next = this.script?.next();
+    if (next?.done === true) this.script = null;
+    else if (next !== undefined) return next.value;
+    const targeted = this.targetedFault(record, world);
+    if (targeted.length > 0) return targeted;
+    this.gap--;
+    if (this.gap > 0) return [];
+    this.gap = 1 + randomBelow(this.stream, 2 * this.meanGap);
+    if (this.scripts.length > 0 && randomChance(this.stream, SCRIPT_PPM)) {
+      this.script = pickRandom(this.stream, this.scripts)(world, this.stream);
+      return this.repairAll(world);
+    }
+    if (randomChance(this.stream, REPAIR_PPM)) return this.repairAll(world);
+    return this.faultInputs(pickRandom(this.stream, this.faults), world);
+  }
+
+  // Repairs all failures. A cluster without a connected majority does nothing that the checks could observe.
+  private repairAll(world: AnyWorld): readonly WorldInput[] {
+    const mended: WorldInput[] = world.network.cuts().length > 0 ? [{ kind: 'heal' }] : [];
+    const full = world.nodes.filter((n) => n.disk.full).map((n): WorldInput => ({ kind: 'free-disk', node: n.id }));
+    const down = world.nodes.filter((n) => n.status === 'crashed').map((n): WorldInput => ({ kind: 'restart', node: n.id }));
+    const paused = world.nodes.filter((n) => n.status === 'paused').map((n): WorldInput => ({ kind: 'resume', node: n.id }));
+    return [...mended, ...full, ...down, ...paused, ...heldFlights(world).map(deliverInput)];
+  }
+
+  private targetedFault(record: EventRecord<AnyProtocol>, world: AnyWorld): readonly WorldInput[] {
+    const n = world.nodes[record.actor - 1];
+    if (n === undefined || n.status !== 'up') return [];
+    const s = this.stream;
+    if (record.written.length > 0 && this.afterWrite > 0 && randomChance(s, this.afterWrite)) return this.crashNode(n.id);
+    if (record.happening.kind === 'sync' && this.afterSync > 0 && randomChance(s, this.afterSync)) return this.crashNode(n.id);
+    if (this.afterLead > 0 && record.notes.some((x) => x.kind === 'lead') && randomChance(s, this.afterLead))
+      return pickRandom(s, [() => this.crashNode(n.id), () => this.thin(world, n.id), () => [{ kind: 'isolate', node: n.id } as const]])();
+    return [];
+  }
+
+  // Crashes a node, and restarts it immediately half of the time.
+  private crashNode(node: NodeId): readonly WorldInput[] {
+    const crash: WorldInput = { kind: 'crash', node };
+    return randomChance(this.stream, 500_000) ? [crash, { kind: 'restart', node }] : [crash];
+  }
+
+  private faultInputs(fault: FaultKind, world: AnyWorld): readonly WorldInput[] {
+    const s = this.stream;
+    const up = world.nodes.filter((n) => n.status === 'up');
+    const someone = (): NodeId => pickRandom(s, world.nodes).id;
+    const target = this.target(up) ?? someone();
+    switch (fault) {
+      case 'crash':
+        return [{ kind: 'crash', node: target }];
+      case 'bounce':
+        return [
+          { kind: 'crash', node: target },
+          { kind: 'restart', node: target },
+        ];
+      case 'restart':
+        return pickNodeWithStatus(world, 'crashed', s).map((node) => ({ kind: 'restart', node }));
+      case 'pause':
+        return [{ kind: 'pause', node: target }];
+      case 'resume':
+        return pickNodeWithStatus(world, 'paused', s).map((node) => ({ kind: 'resume', node }));
+      case 'partition':
+        return [{ kind: 'partition', groups: randomPartitionGroups(world, s) }];
+      case 'isolate':
+        return [{ kind: 'isolate', node: target }];
+      case 'cut':
+        return [{ kind: randomChance(s, 700_000) ? 'cut' : 'mend', from: someone(), to: someone() }];
+      case 'deafen':
+        return world.nodes.filter((n) => n.id !== target).map((n) => ({ kind: 'cut', from: n.id, to: target }));
+      case 'chain':
+        return chainPartitionInputs(world.nodes.map((n) => n.id));
+      case 'heal':
+        return [{ kind: 'heal' }];
+      case 'power-failure':
+        return [{ kind: 'power-failure' }];
+      case 'campaign':
+        return [{ kind: 'campaign', node: this.prefersSlowLeader && randomChance(s, 700_000) ? slowest(world) : someone() }];
+      case 'set':
+        return [randomSettingInput(world, s)];
+      case 'hold':
+        return this.hold(world);
+      case 'flight':
+      case 'thin':
+      case 'strand':
+        return this.onFlights(fault, world, target);
+      case 'usurp':
+        return this.usurp(world, up);
+      case 'command':
+        return [
+          { kind: 'command', operation: { op: 'put', key: pickRandom(s, ['x', 'y']), value: String(randomBelow(s, 100)) }, to: someone() },
+        ];
+      case 'lose-disk':
+      case 'damage':
+        return this.damageDisk(fault, world);
+      case 'add-node':
+        return world.nodes.length < MAX_SEARCH_NODES ? [{ kind: 'add-node' }] : [];
+      case 'reconfigure':
+        return this.reconfigure(world);
+      case 'reshape':
+        return this.reshape(world, up);
+      case 'depose':
+        return this.depose(world, up);
+      case 'stall':
+        return [{ kind: 'stall', node: target, micros: 1 + randomBelow(s, 2 * world.config.electionTimeoutMicros) }];
+      case 'fill-disk':
+        return [{ kind: 'fill-disk', node: target }];
+      case 'free-disk':
+        return world.nodes.filter((n) => n.disk.full).map((n) => ({ kind: 'free-disk', node: n.id }));
+      case 'alone':
+        return [{ kind: 'partition', groups: [[target], world.nodes.map((n) => n.id).filter((n) => n !== target)] }];
+      case 'late-heartbeat':
+        this.script ??= lateHeartbeatScript(world);
+        return [];
+    }
+  }
+
+  // Picks a node to target, preferring nodes with unsynced writes, then leaders and candidates.
+  private target(up: readonly SimNode[]): NodeId | undefined {
+    if (up.length === 0) return undefined;
+    const s = this.stream;
+    const fragile = up.filter((n) => n.disk.durable < n.disk.rows.length);
+    const leaders = up.filter((n) => n.node.role !== 'follower');
+    const from = pickRandom(s, [fragile, fragile, leaders, up]);
+    return pickRandom(s, from.length > 0 ? from : up).id;
+  }
+
+  private onFlights(fault: 'flight' | 'thin' | 'strand', world: AnyWorld, node: NodeId): readonly WorldInput[] {
+    if (fault === 'thin') return this.thin(world, node);
+    if (fault === 'strand') return [...this.thin(world, node), { kind: 'isolate', node }];
+    const s = this.stream;
+    const flights = world.flights();
+    if (flights.length === 0) return [];
+    const important = flights.filter((f) =>
+      /^(Prepare|Promise|Accept|Accepted|RequestVote|Vote|AppendEntries|TimeoutNow)$/.test(f.message.type),
+    );
+    const { id } = pickRandom(s, important.length > 0 && randomChance(s, 700_000) ? important : flights);
+    const byMicros = 1 + randomBelow(s, 2 * world.config.electionTimeoutMicros);
+    return [
+      pickRandom(s, [
+        { kind: 'drop', flight: id },
+        { kind: 'delay', flight: id, byMicros },
+        { kind: 'delay', flight: id, byMicros },
+        { kind: 'duplicate', flight: id },
+      ] as const),
+    ];
+  }
+
+  // Holds a message at its receiver, or delivers a held message long after those sent with it.
+  private hold(world: AnyWorld): readonly WorldInput[] {
+    const s = this.stream;
+    const waiting = heldFlights(world);
+    if (waiting.length > 0 && randomChance(s, 500_000)) return [deliverInput(pickRandom(s, waiting))];
+    const others = world.flights().filter((f) => f.waits !== true && f.fate === 'arrive' && f.from !== f.to);
+    return others.length === 0 ? [] : [{ kind: 'hold', flight: pickRandom(s, others).id }];
+  }
+
+  // Drops or delays all but one of the node's in-flight messages for one slot or election.
+  private thin(world: AnyWorld, node: NodeId): readonly WorldInput[] {
+    const s = this.stream;
+    const mine = world.flights().filter((f) => f.from === node && proposedSlotOf(f) !== null);
+    if (mine.length === 0) return [];
+    const slots = new Set(mine.map(proposedSlotOf));
+    const slot = pickRandom(s, [...slots]);
+    const group = mine.filter((f) => proposedSlotOf(f) === slot);
+    const retained = pickRandom(s, group);
+    const byMicros = 1 + randomBelow(s, 4 * world.config.electionTimeoutMicros);
+    const late = randomChance(s, 400_000);
+    return group
+      .filter((f) => f !== retained)
+      .map((f) => (late ? { kind: 'delay', flight: f.id, byMicros } : { kind: 'drop', flight: f.id }));
+  }
+
+  // Isolates the leader, restarts a second node to drop its unsynced writes, and makes a third campaign. The remaining quorum must recover
+  // the chosen values.
+  private usurp(world: AnyWorld, up: readonly SimNode[]): readonly WorldInput[] {
+    const s = this.stream;
+    const leader = up.find((n) => n.node.role === 'leader');
+    const others = up.filter((n) => n !== leader);
+    if (leader === undefined || others.length < 2) return [];
+    const forgetful = pickRandom(s, others).id;
+    const usurper = pickRandom(
+      s,
+      others.filter((n) => n.id !== forgetful),
+    ).id;
+    const rest = others.filter((n) => n.id !== forgetful && n.id !== usurper).slice((world.nodes.length - 2) >> 1);
+    return [
+      { kind: 'isolate', node: leader.id },
+      ...rest.map((n): WorldInput => ({ kind: 'isolate', node: n.id })),
+      { kind: 'crash', node: forgetful },
+      { kind: 'restart', node: forgetful },
+      { kind: 'campaign', node: usurper },
+    ];
+  }
+
+  // Adds, removes or replaces a member, or picks a random membership. Uses only nodes with intact disks.
+  private reconfigure(world: AnyWorld): readonly WorldInput[] {
+    const s = this.stream;
+    const now = latestMembersOf(world);
+    const intact = world.nodes.map((n) => n.id).filter((n) => !this.harmed.has(n));
+    const others = intact.filter((n) => !now.includes(n));
+    const members = new Set(
+      randomChance(s, 800_000) ? now.filter((n) => intact.includes(n)) : intact.filter(() => randomChance(s, 500_000)),
+    );
+    if (others.length > 0 && randomChance(s, 700_000)) members.add(pickRandom(s, others));
+    if (members.size > 1 && randomChance(s, 500_000)) members.delete(pickRandom(s, [...members]));
+    if (members.size === 0) return [];
+    this.reconfigured = true;
+    return [
+      {
+        kind: 'reconfigure',
+        members: [...members].sort((a, b) => a - b),
+        policy: pickRandom(s, ['stop-the-world', 'alpha-window'] as const),
+      },
+    ];
+  }
+
+  // Creates two leaders: partitions the leader into a minority that clients can still reach, while the majority elects another.
+  private depose(world: AnyWorld, up: readonly SimNode[]): readonly WorldInput[] {
+    const s = this.stream;
+    const leader = up.find((n) => n.node.role === 'leader');
+    const others = up.filter((n) => n !== leader).map((n) => n.id);
+    if (leader === undefined || others.length < 2) return [];
+    const companion = world.nodes.length >= 5 && randomChance(s, 300_000) ? [others.splice(randomBelow(s, others.length), 1)[0]!] : [];
+    const groups = [[leader.id, ...companion], world.nodes.map((n) => n.id).filter((n) => n !== leader.id && !companion.includes(n))];
+    const campaign: WorldInput = { kind: 'campaign', node: pickRandom(s, others) };
+    if (this.prefersSlowLeader) this.gap = LEASE_EVENTS; // Inject nothing until the leases expire.
+    return [{ kind: 'partition', groups }, ...(randomChance(s, 500_000) ? [campaign] : [])];
+  }
+
+  // Starts a reconfiguration, then a second reconfiguration or a leader change before the first takes effect.
+  private reshape(world: AnyWorld, up: readonly SimNode[]): readonly WorldInput[] {
+    const s = this.stream;
+    const first = this.reconfigure(world);
+    const then = pickRandom<() => readonly WorldInput[]>(s, [
+      () => this.reconfigure(world),
+      () => this.depose(world, up),
+      () => this.usurp(world, up),
+    ])();
+    return [...first, ...then];
+  }
+
+  // Loses or corrupts a disk. Limited to a minority of members, since no protocol survives more.
+  private damageDisk(fault: 'lose-disk' | 'damage', world: AnyWorld): readonly WorldInput[] {
+    const s = this.stream;
+    const members = latestMembersOf(world);
+    const intact = world.nodes.filter((n) => !this.harmed.has(n.id) && n.disk.durable > 1);
+    const gone = members.filter((m) => this.harmed.has(m)).length;
+    // After a reconfiguration two majorities may be needed, so no more disks are harmed.
+    if (intact.length === 0 || gone + 1 > (members.length - 1) >> 1 || this.reconfigured) return [];
+    const n = pickRandom(s, intact);
+    this.harmed.add(n.id);
+    const lsn = n.disk.rows.get(1 + randomBelow(s, n.disk.durable - 1))!.lsn;
+    const crash: readonly WorldInput[] = n.status === 'crashed' ? [] : [{ kind: 'crash', node: n.id }];
+    return [...crash, fault === 'damage' ? { kind: fault, node: n.id, lsn } : { kind: fault, node: n.id }, { kind: 'restart', node: n.id }];
+  }
+}
+
+/** Returns the members of the newest configuration that any node has applied. */
+export function latestMembersOf(world: AnyWorld): readonly NodeId[] {
+  let newest = world.rules.membersBy(world.nodes[0]!.node);
+  for (const n of world.nodes) {
+    const c = world.rules.membersBy(n.node);
+    if (c.slot > newest.slot) newest = c;
+  }
+  return newest.members;
+}
+
+const slowest = (world: AnyWorld): NodeId => world.nodes.reduce((a, b) => (b.clock.driftPpm < a.clock.driftPpm ? b : a)).id;
+
+const heldFlights = (world: AnyWorld): readonly Flight[] => world.flights().filter((f) => f.waits === true);
+const deliverInput = ({ id }: Flight): WorldInput => ({ kind: 'deliver', flight: id });
+
+/** Returns the slot that the message proposes in, 0 for an election message, or null otherwise. */
+function proposedSlotOf({ message: m }: Flight): number | null {
+  if (m.type === 'Accept') return m.slot;
+  if (m.type === 'AppendEntries') return m.entries.length === 0 ? null : m.prevIndex + 1;
+  return m.type === 'Prepare' || m.type === 'RequestVote' ? 0 : null;
+}
+
+function pickNodeWithStatus(world: AnyWorld, status: SimNode['status'], s: RandomStream): readonly NodeId[] {
+  const found = world.nodes.filter((n) => n.status === status);
+  return found.length === 0 ? [] : [pickRandom(s, found).id];
+}

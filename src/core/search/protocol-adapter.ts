@@ -1,0 +1,34 @@
+// The protocol-specific hooks that the explorer needs in addition to the simulator. docs/reference/model-checker.md explains why each is
+// safe.
+import type { ProtocolName } from '../sim/config.ts';
+import type { AnyProtocol } from '../sim/protocol.ts';
+import type { SimNode } from '../sim/sim-node.ts';
+import type { AnyWorld, World } from '../sim/world.ts';
+import type { ExplorationBounds, ExplorerFault } from './bounds.ts';
+import { PAXOS_EXPLORER_ADAPTER } from '../../protocols/paxos/search/paxos-adapter.ts';
+import { RAFT_EXPLORER_ADAPTER } from '../../protocols/raft/search/raft-adapter.ts';
+
+export interface ExplorerProtocolAdapter<P extends AnyProtocol = AnyProtocol> {
+  /** Whether future behavior can depend on which nodes acknowledged a heartbeat, and when. */
+  acksMatter(world: World<P>, bounds: ExplorationBounds): boolean;
+  /** The node and message fields that can be ignored when `acksMatter` is false. */
+  readonly ackFields: readonly string[];
+  /** Whether a message that has no effect on the node now can never have one later. */
+  isSpent(node: SimNode<P>, message: P['message'], mayCrash: boolean, acksMatter: boolean): boolean;
+  /** Whether the message is a heartbeat or a heartbeat reply. */
+  keepsAlive(message: P['message']): boolean;
+  /** The number of log slots that elections themselves consume. */
+  slotsForElections?(world: World<P>, faults: Readonly<Record<ExplorerFault, number>>): number;
+  /**
+   * The clock does not advance in the explorer, so this makes the node behave as if enough time had passed. Called before every action,
+   * with the timer if one fires.
+   */
+  age?(node: P['node'], timer: P['timer'] | null): void;
+}
+
+const ADAPTERS: Readonly<Record<ProtocolName, ExplorerProtocolAdapter>> = {
+  'multi-paxos': PAXOS_EXPLORER_ADAPTER,
+  raft: RAFT_EXPLORER_ADAPTER,
+};
+
+export const explorerAdapterFor = (world: AnyWorld): ExplorerProtocolAdapter => ADAPTERS[world.config.protocol];

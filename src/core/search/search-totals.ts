@@ -1,0 +1,68 @@
+import type { ProtocolName } from '../sim/config.ts';
+import type { SeedOutcome } from './run-seed.ts';
+import { SEARCH_TARGETS } from './search-targets.ts';
+
+/** Running totals of a random search. Mutable. Totals from several processes can be merged. */
+export interface SearchTotals {
+  seeds: number;
+  events: number;
+  /** Number of faults and other inputs applied. */
+  inputs: number;
+  chosen: number;
+  tried: Record<string, number>;
+  /** Hit count for each coverage point. */
+  coverage: Record<string, number>;
+  /** Number of failing seeds and the lowest one, keyed by invariant, `stuck` or `failed`. */
+  found: Record<string, { count: number; seed: number }>;
+  /** The outcome of the lowest failing seed. */
+  worst: SeedOutcome | null;
+}
+
+export const emptySearchTotals = (): SearchTotals => ({
+  seeds: 0,
+  events: 0,
+  inputs: 0,
+  chosen: 0,
+  tried: {},
+  coverage: {},
+  found: {},
+  worst: null,
+});
+
+/** Adds a seed's outcome. `broken` means that a rule is disabled; such a cluster may get stuck, so only violations count as failures. */
+export function addSeedOutcome(t: SearchTotals, o: SeedOutcome, broken: boolean): void {
+  t.seeds++;
+  t.events += o.events;
+  t.inputs += o.journal.length;
+  t.chosen += o.chosen;
+  add(t.tried, o.tried);
+  add(t.coverage, o.coverage);
+  if (o.kind === 'held' || (broken && o.kind !== 'violation')) return;
+  const by = o.violation?.invariant ?? o.kind;
+  t.found[by] = { count: (t.found[by]?.count ?? 0) + 1, seed: Math.min(t.found[by]?.seed ?? o.seed, o.seed) };
+  if (t.worst === null || o.seed < t.worst.seed) t.worst = o;
+}
+
+function add(to: Record<string, number>, more: Readonly<Record<string, number>>): void {
+  for (const [name, n] of Object.entries(more)) to[name] = (to[name] ?? 0) + n;
+}
+
+export function mergeSearchTotals(totals: readonly SearchTotals[]): SearchTotals {
+  const all = emptySearchTotals();
+  for (const t of totals) {
+    all.seeds += t.seeds;
+    all.events += t.events;
+    all.inputs += t.inputs;
+    all.chosen += t.chosen;
+    add(all.tried, t.tried);
+    add(all.coverage, t.coverage);
+    for (const [by, f] of Object.entries(t.found))
+      all.found[by] = { count: (all.found[by]?.count ?? 0) + f.count, seed: Math.min(all.found[by]?.seed ?? f.seed, f.seed) };
+    if (t.worst !== null && (all.worst === null || t.worst.seed < all.worst.seed)) all.worst = t.worst;
+  }
+  return all;
+}
+
+/** Returns every coverage point with its hit count, rarest first. */
+export const coverageByCount = (t: SearchTotals, protocol: ProtocolName): readonly (readonly [mark: string, count: number])[] =>
+  SEARCH_TARGETS[protocol].coveragePoints.map((mark) => [mark, t.coverage[mark] ?? 0] as const).sort((a, b) => a[1] - b[1]);

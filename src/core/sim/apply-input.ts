@@ -1,0 +1,381 @@
+// Applies inputs to a world: faults, message manipulation, setting changes and user commands. An invalid input changes nothing and records
+// the reason.
+import { assertNever } from '../../base/assert.ts';
+import { formatAddress, USER_CLIENT_ID, type Address, type Micros, type NodeId } from '../../base/units.ts';
+import type { Operation } from '../../protocols/common/entry.ts';
+import type { ReadMode } from '../../protocols/paxos/algorithm/messages.ts';
+import { sendNewRequest } from './clients.ts';
+import { validateConfigField, type WorldConfig, type ConfigFieldName } from './config.ts';
+import { CONFIG_FIELDS } from './fields.ts';
+import { crashDisk, makeDisk } from './disk.ts';
+import { EVENT_RANK } from './event-queue.ts';
+import type { Flight } from './events.ts';
+import type { FlightInput, WorldInput } from './inputs.ts';
+import { driveNode, rescheduleDeferred, stallSync } from './node-host.ts';
+import type { AnyProtocol } from './protocol.ts';
+import { bootNode, makeSimNode, nodeSettingsOf, type SimNode } from './sim-node.ts';
+import type { AnyWorld } from './world.ts';
+
+/** Maximum manual message delay or disk stall: ten minutes. */
+const MAX_DELAY_MICROS: Micros = 600_000_000;
+
+/** Applies the input and returns the address of its actor. */
+export function applyWorldInput(world: AnyWorld, input: WorldInput): Address {
+  const rejection = validateInput(world, input);
+  if (rejection !== null) {
+    world.note({ kind: 'refused', why: rejection });
+    return 'node' in input ? input.node : 0;
+  }
+  return dispatchInput(world, input);
+}
+
+function dispatchInput(world: AnyWorld, input: WorldInput): Address {
+  switch (input.kind) {
+    case 'set':
+      return setField(world, input.field, input.value);
+    case 'set-node-sync':
+      return setNodeSync(world, input.node, input.micros);
+    case 'crash':
+    case 'restart':
+    case 'pause':
+    case 'resume':
+    case 'lose-disk':
+    case 'damage':
+    case 'campaign':
+    case 'stall':
+    case 'fill-disk':
+    case 'free-disk':
+    case 'battery-failure':
+      return applyNodeInput(world, input, world.node(input.node));
+    case 'add-node':
+      return addNode(world);
+    case 'transfer':
+    case 'reconfigure':
+    case 'cancel-reconfigure':
+      return sendToLeader(world, input);
+    case 'partition':
+    case 'cut':
+    case 'mend':
+    case 'isolate':
+    case 'heal':
+      return applyLinkInput(world, input);
+    case 'drop':
+    case 'delay':
+    case 'duplicate':
+    case 'hold':
+    case 'deliver':
+      return applyFlightInput(world, input);
+    case 'command':
+      return sendUserCommand(world, input.operation, input.to, input.mode ?? 'log');
+    case 'power-failure':
+      return powerFailure(world);
+    case 'go-on':
+      return 0;
+    default:
+      return assertNever(input);
+  }
+}
+
+function validateInput(world: AnyWorld, input: WorldInput): string | null {
+  const ids = world.nodes.map((n) => n.id);
+  const unknownNode = referencedNodes(input).find((n) => !ids.includes(n));
+  if (unknownNode !== undefined) return `There is no n${unknownNode}; expected ${ids.map(formatAddress).join(', ')}.`;
+  switch (input.kind) {
+    case 'set': {
+      if (!CONFIG_FIELDS[input.field].live) return `${CONFIG_FIELDS[input.field].label} takes effect in a new world only.`;
+      const checked = validateConfigField(input.field, input.value);
+      return checked.ok ? null : checked.error;
+    }
+    case 'set-node-sync': {
+      const checked = input.micros === null ? null : validateConfigField('syncMicros', input.micros);
+      return checked === null || checked.ok ? null : checked.error;
+    }
+    case 'crash':
+      return world.node(input.node).status === 'crashed' ? `n${input.node} is down already.` : null;
+    case 'restart':
+    case 'lose-disk':
+    case 'damage':
+      return requireCrashed(world, input.node);
+    case 'pause':
+    case 'campaign':
+      return world.node(input.node).status === 'up'
+        ? validateCampaign(world, input)
+        : `n${input.node} is ${world.node(input.node).status}; expected it to be up.`;
+    case 'delay':
+      return Number.isSafeInteger(input.byMicros) && input.byMicros > 0 && input.byMicros <= MAX_DELAY_MICROS
+        ? null
+        : `The delay is ${input.byMicros} µs; expected 1 to ${MAX_DELAY_MICROS}.`;
+    case 'free-disk':
+      return world.node(input.node).disk.full ? null : `The disk of n${input.node} is not full.`;
+    case 'stall':
+      return Number.isSafeInteger(input.micros) && input.micros > 0 && input.micros <= MAX_DELAY_MICROS
+        ? null
+        : `The stall is ${input.micros} µs; expected 1 to ${MAX_DELAY_MICROS}.`;
+    case 'battery-failure':
+      return world.config.battery ? null : 'No disk here has a battery-backed cache.';
+    case 'add-node':
+      return world.nodes.length < MAX_NODES ? null : `There are ${MAX_NODES} nodes already.`;
+    case 'reconfigure':
+      return input.members.length > 0 && new Set(input.members).size === input.members.length
+        ? null
+        : 'The members are missing or named twice.';
+    case 'resume':
+      return world.node(input.node).status === 'paused' ? null : `n${input.node} is not paused.`;
+    default:
+      return null;
+  }
+}
+
+const requireCrashed = (world: AnyWorld, node: NodeId): string | null =>
+  world.node(node).status === 'crashed' ? null : `n${node} is ${world.node(node).status}; expected it to be crashed.`;
+
+function referencedNodes(input: WorldInput): readonly NodeId[] {
+  if ('node' in input) return [input.node];
+  if (input.kind === 'transfer') return [input.to];
+  if (input.kind === 'partition') return input.groups.flat();
+  if (input.kind === 'reconfigure') return input.members;
+  if (input.kind === 'cut' || input.kind === 'mend') return [input.from, input.to];
+  return input.kind === 'command' && input.to !== undefined ? [input.to] : [];
+}
+
+function setField(world: AnyWorld, field: ConfigFieldName, value: number | string | boolean): Address {
+  world.config = { ...world.config, [field]: value } as WorldConfig;
+  world.applySettings();
+  if (field === 'clients' || field === 'load') world.reconcileClients();
+  if (field === 'byHand' && value === false) releaseHeldMessages(world);
+  return 0;
+}
+
+function setNodeSync(world: AnyWorld, node: NodeId, micros: Micros | null): Address {
+  const nodeSyncMicros = world.nodes.map((n) => (n.id === node ? micros : (world.config.nodeSyncMicros[n.id - 1] ?? null)));
+  world.config = { ...world.config, nodeSyncMicros };
+  return node;
+}
+
+type SingleNodeInput = Extract<
+  WorldInput,
+  {
+    kind:
+      | 'crash'
+      | 'restart'
+      | 'pause'
+      | 'resume'
+      | 'lose-disk'
+      | 'damage'
+      | 'campaign'
+      | 'stall'
+      | 'fill-disk'
+      | 'free-disk'
+      | 'battery-failure';
+  }
+>;
+
+function applyNodeInput(world: AnyWorld, input: SingleNodeInput, n: SimNode<AnyProtocol>): Address {
+  switch (input.kind) {
+    case 'crash':
+      crash(world, n, input.keeps ?? null);
+      break;
+    case 'restart':
+      bootNode(world, n);
+      break;
+    case 'pause':
+      n.status = 'paused';
+      break;
+    case 'resume': {
+      const { deferred } = n;
+      n.status = 'up';
+      n.deferred = [];
+      rescheduleDeferred(world, n, deferred);
+      break;
+    }
+    case 'lose-disk':
+      n.disk = { ...makeDisk([]), nextLsn: n.disk.nextLsn };
+      break;
+    case 'damage':
+      damage(world, n, input.lsn);
+      break;
+    case 'campaign':
+      driveNode(world, n, input);
+      break;
+    case 'stall':
+      stallSync(world, n, input.micros);
+      break;
+    case 'fill-disk':
+      n.disk.full = true;
+      break;
+    case 'free-disk':
+      n.disk.full = false;
+      if (n.status === 'damaged') bootNode(world, n);
+      break;
+    case 'battery-failure':
+      n.disk.batteryFailed = true;
+      break;
+    default:
+      assertNever(input);
+  }
+  return n.id;
+}
+
+function crash(world: AnyWorld, n: SimNode<AnyProtocol>, survivingRows: number | null): void {
+  const { lost, torn } = crashDisk(n.disk, world.config, world.faultStream, survivingRows);
+  n.status = 'crashed';
+  n.timers.clear();
+  n.deferred = [];
+  n.inbox = [];
+  world.note({ kind: 'crashed', node: n.id, lost, torn });
+}
+
+function damage(world: AnyWorld, n: SimNode<AnyProtocol>, lsn: number): void {
+  for (let i = 0; i < n.disk.rows.length; i++) {
+    const row = n.disk.rows.get(i)!;
+    if (row.lsn !== lsn) continue;
+    n.disk.rows.set(i, { ...row, flaw: 'damaged' });
+    return;
+  }
+  world.note({ kind: 'refused', why: `n${n.id}’s log has no record ${lsn}.` });
+}
+
+// Discards all volatile state: memory, write caches and in-flight messages. Clients are unaffected and keep waiting.
+function powerFailure(world: AnyWorld): Address {
+  world.recorder.trackNoteActors();
+  for (const f of world.flights()) world.agenda.takeFlight(f.id);
+  for (const n of world.nodes) if (n.status !== 'crashed') crash(world, n, 0);
+  for (const n of world.nodes) bootNode(world, n);
+  return 0;
+}
+
+function applyLinkInput(world: AnyWorld, input: Extract<WorldInput, { kind: 'partition' | 'cut' | 'mend' | 'isolate' | 'heal' }>): Address {
+  const { network } = world;
+  const ids = world.nodes.map((n) => n.id);
+  switch (input.kind) {
+    case 'partition':
+      for (const a of ids) for (const b of ids) network.setCut(a, b, !input.groups.some((g) => g.includes(a) && g.includes(b)));
+      return 0;
+    case 'cut':
+    case 'mend':
+      network.setCut(input.from, input.to, input.kind === 'cut');
+      return input.from;
+    case 'isolate':
+      network.isolate(input.node, [...ids, ...new Set(world.sessions.map((s) => s.client))]);
+      return input.node;
+    case 'heal':
+      network.heal();
+      return 0;
+    default:
+      return assertNever(input);
+  }
+}
+
+function applyFlightInput(world: AnyWorld, input: FlightInput): Address {
+  const flight = world.agenda.takeFlight(input.flight);
+  if (flight === undefined) {
+    world.note({ kind: 'refused', why: `Message ${input.flight} is not under way any more.` });
+    return 0;
+  }
+  switch (input.kind) {
+    case 'drop':
+      world.note({ kind: 'dropped', flight });
+      break;
+    case 'delay':
+      world.launch(delayFlight(flight, input.byMicros, world.now));
+      break;
+    case 'duplicate':
+      world.launch(flight);
+      world.launch(world.network.copy(world.config, flight, world.now));
+      break;
+    case 'hold':
+      world.launch({ ...flight, fate: 'arrive', waits: true });
+      break;
+    case 'deliver':
+      // Deliver before any other message that arrives at this instant.
+      world.launch(withArrivalAt(flight, world.now), EVENT_RANK.local);
+      break;
+    default:
+      assertNever(input);
+  }
+  return flight.from;
+}
+
+/** Returns a copy of the flight that arrives at `at`, regardless of its original fate. */
+function withArrivalAt(flight: Flight<AnyProtocol>, at: Micros): Flight<AnyProtocol> {
+  const { waits: _, ...rest } = flight;
+  return { ...rest, fate: 'arrive', endsAt: at, arrivesAt: at };
+}
+
+// Releases all held messages in the order in which they were sent.
+function releaseHeldMessages(world: AnyWorld): void {
+  for (const { id, endsAt } of world.agenda.held()) {
+    const flight = world.agenda.takeFlight(id)!;
+    world.launch(withArrivalAt(flight, Math.max(endsAt, world.now)));
+  }
+}
+
+// Delays a flight and releases it if it is held. A message that already reached a just-resumed node is delayed from `now`.
+function delayFlight({ waits: _, ...flight }: Flight<AnyProtocol>, byMicros: Micros, now: Micros): Flight<AnyProtocol> {
+  const endsAt = Math.max(flight.endsAt, now) + byMicros;
+  return { ...flight, endsAt, arrivesAt: Math.max(flight.arrivesAt, now) + byMicros };
+}
+
+/** Maximum number of nodes, including non-members, because votes are stored in a bitmask. */
+const MAX_NODES = 15;
+
+// M5: adds a node with an empty disk. It is not a member until a configuration entry includes it.
+function addNode(world: AnyWorld): Address {
+  const id = world.nodes.length + 1;
+  const n = makeSimNode(world.rules, id, world.config, nodeSettingsOf(world), undefined);
+  world.nodes = [...world.nodes, n];
+  world.note({ kind: 'added', node: id });
+  bootNode(world, n, true);
+  return id;
+}
+
+function sendToLeader(world: AnyWorld, input: Extract<WorldInput, { kind: 'transfer' | 'reconfigure' | 'cancel-reconfigure' }>): Address {
+  const leader = likelyLeader(world, 0);
+  if (leader === 0) {
+    const what = input.kind === 'transfer' ? 'a leadership transfer' : 'a change of members';
+    world.note({ kind: 'refused', why: `Nobody leads; ${what} is asked of the leader.` });
+    return 0;
+  }
+  driveNode(world, world.node(leader), input);
+  return leader;
+}
+
+/** Maximum number of sessions that the user may have open. */
+const MAX_USER_SESSIONS = 64;
+
+// S1: each of the user's outstanding commands has its own session.
+function sendUserCommand(world: AnyWorld, operation: Operation, to: NodeId | undefined, mode: ReadMode): Address {
+  let s = world.sessions.find((x) => x.client === USER_CLIENT_ID && x.state === 'idle');
+  if (s === undefined) {
+    const sessionCount = world.sessions.filter((x) => x.client === USER_CLIENT_ID).length;
+    if (sessionCount >= MAX_USER_SESSIONS) {
+      world.note({ kind: 'refused', why: `${MAX_USER_SESSIONS} commands of yours wait for an answer already.` });
+      return USER_CLIENT_ID;
+    }
+    s = world.open(USER_CLIENT_ID, sessionCount, world.nodes[0]!.id);
+  }
+  s.to = to ?? likelyLeader(world, s.to);
+  sendNewRequest(world, s, operation, mode);
+  return USER_CLIENT_ID;
+}
+
+// Returns the running node with the newest claim to leadership, or `fallback`. The protocol redirects a wrong guess.
+function likelyLeader(world: AnyWorld, fallback: NodeId): NodeId {
+  let best = fallback;
+  let latest = 0;
+  for (const n of world.nodes) {
+    const leaderRank = n.status === 'up' ? world.rules.reign(n.node) : 0;
+    if (leaderRank <= latest) continue;
+    best = n.id;
+    latest = leaderRank;
+  }
+  return best;
+}
+
+// E10: validates the `round` and `proposer` options of a campaign input.
+function validateCampaign(world: AnyWorld, input: WorldInput): string | null {
+  if (input.kind !== 'campaign' || (input.round === undefined && input.proposer === undefined)) return null;
+  const { node } = world.node(input.node);
+  if (!('roundSeen' in node)) return 'Raft has no ballots and no proposers; expected a plain time-out.';
+  return (input.round ?? Infinity) > node.roundSeen ? null : `n${node.id} has seen ballot ${node.roundSeen}; expected a higher number.`;
+}

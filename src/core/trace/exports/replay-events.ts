@@ -1,0 +1,67 @@
+// Replays a run for export, one event at a time with checks enabled. The world yielded with each event is live and changes at the next
+// event.
+import type { EventNumber } from '../../../base/units.ts';
+import type { Run } from '../../history/run.ts';
+import { makeInvariantChecks } from '../../checks/invariant-checks.ts';
+import type { EventRecord, Violation, AnyEventRecord } from '../../sim/events.ts';
+import type { JournalEntry, RunHeader } from '../../sim/inputs.ts';
+import type { MultiPaxos } from '../../../protocols/paxos/simulation/multi-paxos.ts';
+import type { AnyProtocol } from '../../sim/protocol.ts';
+import { makeAnyWorld, type World } from '../../sim/world.ts';
+import { describeEvent } from '../../narration/describe.ts';
+import type { DescribedEvent } from '../../narration/described-event.ts';
+
+/** The event data that every engine version can supply to an exporter. */
+export interface ExportEvent {
+  readonly record: AnyEventRecord;
+  /** Computes the event's description on demand. */
+  readonly getDescription: () => DescribedEvent;
+}
+
+/** An event from the current engine, with the world state after it. */
+export interface ExecutedEvent<P extends AnyProtocol = MultiPaxos> extends ExportEvent {
+  readonly record: EventRecord<P>;
+  readonly world: World<P>;
+  /** The violation detected at this event. Only the first violation of a run is reported. */
+  readonly violation: Violation | null;
+}
+
+/** A single branch flattened for replay: the header, all inputs and the event count. */
+export interface LinearRun {
+  readonly header: RunHeader;
+  readonly journal: readonly JournalEntry[];
+  readonly events: EventNumber;
+}
+
+/** Flattens a branch: its ancestors' inputs before each fork, then its own. */
+export function toLinearRun(run: Run, branch = run.current): LinearRun {
+  const last = run.branches.find((b) => b.id === branch);
+  const parts: (readonly JournalEntry[])[] = [];
+  let below = Infinity;
+  for (let b = last; b !== undefined; b = run.branches.find((other) => other.id === b!.parent)) {
+    const end = below;
+    parts.unshift((run.journal.get(b.id) ?? []).filter((e) => e.event < end));
+    below = Math.min(below, b.forkEvent);
+  }
+  return { header: run.header, journal: parts.flat(), events: last?.tip ?? 0 };
+}
+
+/**
+ * Replays a run to its end, or until nothing is scheduled. `P` must match the header's protocol.
+ * @throws AssertionFailure if the journal is inconsistent.
+ */
+export function* executeLinearRun<P extends AnyProtocol = MultiPaxos>(linearRun: LinearRun): Generator<ExecutedEvent<P>> {
+  const world = makeAnyWorld(linearRun.header) as World<P>;
+  const checks = makeInvariantChecks(world);
+  const { journal } = linearRun;
+  let next = 0;
+  let found = false;
+  while (world.events < linearRun.events) {
+    const entry = journal[next]?.event === world.events ? journal[next++] : undefined;
+    const record = entry === undefined ? world.step() : world.apply(entry.input, entry.at);
+    if (record === null) return;
+    const violation: Violation | null = found ? null : checks.observe(record, world);
+    found ||= violation !== null;
+    yield { record, getDescription: () => describeEvent(record, world), world, violation };
+  }
+}

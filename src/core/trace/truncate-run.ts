@@ -1,0 +1,28 @@
+// Truncates a run for an assignment, removing everything that would reveal what happens next.
+import type { EventNumber } from '../../base/units.ts';
+import { titleOnlyAnnotations, type Bookmark } from '../history/run-annotations.ts';
+import type { Run } from '../history/run.ts';
+import { toLinearRun } from './exports/replay-events.ts';
+
+const ROOT_BRANCH_ID = 1;
+
+/** Returns the first `event` events of one branch, without other branches, notes or bookmarks. The remaining inputs become scripted. */
+export function truncateRun(run: Run, branch: number, event: EventNumber, bookmarkText?: Pick<Bookmark, 'title' | 'text'>): Run {
+  const journal = toLinearRun(run, branch).journal.filter((e) => e.event < event);
+  const { scripted: _, ...header } = run.header;
+  return {
+    ...titleOnlyAnnotations(bookmarkText?.title ?? run.title),
+    bookmarks: bookmarkText === undefined ? [] : [{ branch: ROOT_BRANCH_ID, event, title: bookmarkText.title, text: bookmarkText.text }],
+    header: journal.length === 0 ? header : { ...header, scripted: journal.length },
+    branches: [{ id: ROOT_BRANCH_ID, name: 'First run', parent: null, forkEvent: 0, tip: event }],
+    journal: new Map([[ROOT_BRANCH_ID, journal]]),
+    current: ROOT_BRANCH_ID,
+  };
+}
+
+/** Returns the digest table for a truncated run. */
+export const truncatedRunDigests = (
+  digest: number,
+  event: EventNumber,
+): ReadonlyMap<number, readonly { event: EventNumber; digest: number }[]> =>
+  new Map([[ROOT_BRANCH_ID, event === 0 ? [] : [{ event, digest }]]]);

@@ -1,0 +1,91 @@
+// Routes messages to and from clients. Clients are stacked at the edge of the stage, so each path must clearly belong to one client.
+import {
+  makeObstructionScorer,
+  boxExitPoint,
+  pathEndGap,
+  inflateBox,
+  type RoutingArea,
+  type BezierPath,
+  type Point,
+} from './path-geometry.ts';
+import type { CenteredBox } from './stage-layout.ts';
+
+/** Candidate control points: fractions between the endpoints, and overshoots beyond them in node card sizes. */
+const CONTROL_FRACTIONS = [0, 0.15, 0.3, 0.5, 0.7, 0.85, 1] as const;
+const CONTROL_OVERSHOOTS = [0.3, 0.6, 1, 1.6, 2.4] as const;
+/** Unit vectors: right, left, down, up. */
+const SIDES = [
+  [1, 0],
+  [-1, 0],
+  [0, 1],
+  [0, -1],
+] as const;
+
+export const isClientLink = (from: CenteredBox, to: CenteredBox, { clients }: RoutingArea): boolean =>
+  clients.includes(from) || clients.includes(to);
+
+/**
+ * Routes a path from the midpoint of a side of the client card. Picks the least obstructed curve, then the curve closest to an arc that
+ * bends by `share`.
+ */
+export function routeClientPath(from: CenteredBox, to: CenteredBox, share: number, ground: RoutingArea): BezierPath {
+  const fromClient = ground.clients.includes(from);
+  const [client, node] = fromClient ? [from, to] : [to, from];
+  const preferred = offsetMidpoint(from, to, share);
+  const gap = pathEndGap(from, to, ground);
+  const [edge, cover] = [inflateBox(node, gap), makeObstructionScorer(from, to, ground)];
+  let best = { way: { x0: client.x, y0: client.y, cx: node.x, cy: node.y, x1: node.x, y1: node.y }, covered: Infinity, detour: Infinity };
+  const others = ground.boxes.filter((b) => b !== client && b !== node);
+  // Try likely candidates first so that most of the rest can be skipped.
+  for (const { x: x0, y: y0, away } of exitPoints(client, node, gap, others))
+    for (const cx of controlCandidates(x0, node.x, node.w, preferred.x))
+      for (const cy of controlCandidates(y0, node.y, node.h, preferred.y)) {
+        const detour = away + distance(cx, cy, preferred.x, preferred.y);
+        if (best.covered === 0 && detour >= best.detour) continue;
+        const { x: x1, y: y1 } = boxExitPoint(edge, node.x, node.y, cx, cy);
+        const way = { x0, y0, cx, cy, x1, y1 };
+        const covered = cover(way, best.covered);
+        if (covered < best.covered || (covered === best.covered && detour < best.detour)) best = { way, covered, detour };
+      }
+  const { x0, y0, cx, cy, x1, y1 } = best.way;
+  return fromClient ? best.way : { x0: x1, y0: y1, cx, cy, x1: x0, y1: y0 };
+}
+
+/** Returns the midpoint between two cards, offset to the left by `share` of their distance. */
+const offsetMidpoint = (from: CenteredBox, to: CenteredBox, share: number): Point => ({
+  x: (from.x + to.x) / 2 + (to.y - from.y) * share,
+  y: (from.y + to.y) / 2 - (to.x - from.x) * share,
+});
+
+const controlCandidates = (from: number, to: number, size: number, preferred: number): readonly number[] =>
+  [
+    ...CONTROL_FRACTIONS.map((share) => from + (to - from) * share),
+    ...CONTROL_OVERSHOOTS.flatMap((sizes) => [Math.min(from, to) - sizes * size, Math.max(from, to) + sizes * size]),
+  ].sort((a, b) => Math.abs(a - preferred) - Math.abs(b - preferred));
+
+/**
+ * Returns the exit points of a client card, nearest to the node first. Each is centered on a side, at most halfway to a neighboring card.
+ */
+function exitPoints(
+  client: CenteredBox,
+  node: CenteredBox,
+  gap: number,
+  others: readonly CenteredBox[],
+): readonly (Point & { readonly away: number })[] {
+  const sides = SIDES.map(([dx, dy]) => {
+    const reach = (b: CenteredBox): number => (b.w * Math.abs(dx) + b.h * Math.abs(dy)) / 2;
+    const width = (b: CenteredBox): number => (b.w * Math.abs(dy) + b.h * Math.abs(dx)) / 2;
+    const free = others
+      .filter((b) => Math.abs((b.x - client.x) * dy + (b.y - client.y) * dx) < width(b) + width(client))
+      .map((b) => (b.x - client.x) * dx + (b.y - client.y) * dy - reach(b) - reach(client))
+      .filter((room) => room >= 0);
+    const out = reach(client) + Math.min(gap, ...free.map((room) => room / 2));
+    return { x: client.x + dx * out, y: client.y + dy * out };
+  });
+  return sides.map(({ x, y }) => ({ x, y, away: distance(x, y, node.x, node.y) })).sort((a, b) => a.away - b.away);
+}
+
+function distance(x0: number, y0: number, x1: number, y1: number): number {
+  const [dx, dy] = [x1 - x0, y1 - y0];
+  return Math.sqrt(dx * dx + dy * dy);
+}

@@ -1,0 +1,143 @@
+// Text for the log grid: cell labels, and cell and row descriptions for screen readers and the line below the grid.
+import { formatAddress, type Slot } from '../../base/units.ts';
+import { formatNodeList } from '../../base/format.ts';
+import { termTranslatorFor, type TermTranslator } from '../sim/terms.ts';
+import type { CellFrame, LogFrame, NodeFrame } from './frame.ts';
+import { isTermLabel } from './labels.ts';
+
+/** Longer entries are truncated in a cell. The full text appears below the grid and in the inspector. */
+const MAX_CELL_CHARACTERS = 5;
+
+/** Abbreviates an entry to fit a cell: `x=9 if v2` becomes `x=9…`, and the batch `x=9 +11` becomes `x +11`. */
+export function abbreviateEntry(text: string): string {
+  if (isConfigurationText(text)) return abbreviateMembers(text);
+  if (text.length <= MAX_CELL_CHARACTERS) return text;
+  const more = / \+\d+$/.exec(text)?.[0];
+  if (more !== undefined) return `${text.slice(0, Math.max(1, MAX_CELL_CHARACTERS - more.length)).replace(/\W$/, '')}${more}`;
+  return `${text.slice(0, MAX_CELL_CHARACTERS - 1).trimEnd()}…`;
+}
+
+/** Whether the text is a configuration entry such as `{n1 n2 n4}` (M1). */
+export const isConfigurationText = (text: string): boolean => text.startsWith('{') && text.endsWith('}');
+
+/** Abbreviates members to their numbers, `{2 3 4}`, or to a count if there are too many, `{5 n}`. */
+function abbreviateMembers(text: string): string {
+  if (text.includes('+')) return 'joint';
+  const members = text.slice(1, -1).split(' ');
+  return members.length > 3 ? `{${members.length} n}` : `{${members.map((m) => m.slice(1)).join(' ')}}`;
+}
+
+const describeEntry = (cell: CellFrame): string =>
+  cell.noop ? 'a no-op (∅)' : isConfigurationText(cell.text) ? `the configuration ${cell.text}` : cell.text;
+
+// In Raft this is the term in which the entry was created. It may have been committed in a later term.
+const describeBallot = ({ ballot }: CellFrame): string =>
+  ballot === null ? '' : isTermLabel(ballot.text) ? ` (an entry of term ${ballot.round})` : ` in ballot ${ballot.text}`;
+
+/** Describes which members govern the slot. Returns '' unless the frame lists a membership change. */
+export function describeSlotMembers(log: Pick<LogFrame, 'members'>, slot: Slot): string {
+  const { members = [] } = log;
+  const current = members.findLast((m) => m.from <= slot) ?? members[0];
+  if (members.length < 2 || current === undefined) return '';
+  const since = current === members[0] ? '' : `, from slot ${current.from} on`;
+  return ` ${formatNodeList(current.members)} govern it${since}.`;
+}
+
+/** Returns the visible slots at which a new configuration takes effect (M3). */
+export const configurationStartSlots = ({ members = [], first, count }: Pick<LogFrame, 'members' | 'first' | 'count'>): readonly Slot[] =>
+  members.slice(1).flatMap((m) => (m.from >= first && m.from < first + count ? [m.from] : []));
+
+/** Describes a slot's ground truth according to the votes on all disks. */
+export function describeTruthCell(cell: CellFrame, slot: Slot, t: TermTranslator = termTranslatorFor()): string {
+  if (cell.state === 'folded') return t`In fact, slot ${slot}: chosen, and under a checkpoint.`;
+  if (cell.state === 'empty') return t`In fact, slot ${slot}: nothing is chosen yet.`;
+  const ballot = describeBallot(cell);
+  const applied = cell.state === 'applied' ? ', and it is applied' : '';
+  return t`In fact, slot ${slot}: ${describeEntry(cell)} is chosen${ballot}${applied}.`;
+}
+
+/** Describes a slot as one node sees it. */
+export function describeLogCell(cell: CellFrame, slot: Slot, node: number, t: TermTranslator = termTranslatorFor()): string {
+  const where = t`${formatAddress(node)}, slot ${slot}`;
+  const ballot = describeBallot(cell);
+  switch (cell.state) {
+    case 'empty':
+      return t`${where}: empty.`;
+    case 'gap':
+      return t`${where}: it holds nothing here, though a slot above is in use.`;
+    case 'written':
+      return t`${where}: its vote for ${describeEntry(cell)}${ballot} is written and not synced; a crash may take it.`;
+    case 'voted':
+      return t`${where}: voted for ${describeEntry(cell)}${ballot}; the vote is synced.`;
+    case 'chosen':
+      return t`${where}: knows that ${describeEntry(cell)} is chosen${ballot}; not applied yet.`;
+    case 'folded':
+      return t`${where}: under the checkpoint; its effect is in the state, and the row is cut.`;
+    case 'applied':
+      return t`${where}: has applied ${describeEntry(cell)}${ballot === '' ? '' : t`, chosen${ballot}`}.`;
+    default:
+      return where;
+  }
+}
+
+/** Describes a node's row in one sentence: its applied index and the pending slots above it. */
+export function describeLogRow(node: NodeFrame, log: LogFrame): string {
+  const cells = log.rows.find((r) => r.node === node.id)?.cells ?? [];
+  const open = cells.flatMap((c, i) => {
+    if (c.state === 'empty' || c.state === 'applied' || c.state === 'folded') return [];
+    const slot = log.first + i;
+    return [
+      c.state === 'gap'
+        ? `slot ${slot} holds nothing`
+        : termTranslatorFor(
+            node,
+          )`slot ${slot} ${termTranslatorFor(node)(c.state)} ${c.noop ? '∅' : c.text}${c.ballot === null ? '' : ` in ${c.ballot.text}`}`,
+    ];
+  });
+  const membershipText =
+    node.unaware === true
+      ? ', removed and not aware of it,'
+      : node.membership === undefined || node.membership === 'member'
+        ? ''
+        : `, ${node.membership},`;
+  const status = node.status === 'up' ? membershipText : ` is ${node.status},`;
+  return termTranslatorFor(
+    node,
+  )`${formatAddress(node.id)}${status} ${node.witness === true ? 'is a witness and has learned' : 'has applied'} up to slot ${node.appliedIndex}${open.length === 0 ? '' : `; ${open.join(', ')}`}.`;
+}
+
+/** Formats the window, such as `window 13–20`. */
+export function formatLogWindow(log: LogFrame): string {
+  if (log.windowEnd <= log.commitIndex) return `commit ${log.commitIndex}`;
+  return `window ${log.commitIndex + 1}–${log.windowEnd}`;
+}
+
+/** Returns the role or status shown next to a node's name in its row label. */
+export function logRowRoleLabel(node: NodeFrame, short: boolean): string {
+  if (node.status === 'crashed') return short ? 'down' : 'crashed';
+  if (node.status === 'damaged') return node.disk.full === true ? 'full' : short ? 'out' : 'damaged';
+  if (node.status === 'paused') return 'paused';
+  if (node.role === 'leader') return 'leads';
+  if (node.unaware === true) return short ? 'left' : 'removed';
+  if (node.membership === 'learner') return short ? 'learns' : 'learner';
+  if (node.membership === 'removed') return short ? 'left' : 'removed';
+  if (node.witness === true) return short ? 'votes' : 'witness';
+  return node.role === 'candidate' ? 'asks' : '';
+}
+
+/**
+ * Returns slots with votes in different ballots of the same proposer. These votes share a color but do not count toward the same quorum, so
+ * their cells must show the ballot.
+ */
+export function findAmbiguousBallotSlots({ first, rows }: Pick<LogFrame, 'first' | 'rows'>): ReadonlySet<Slot> {
+  const ambiguous = new Set<Slot>();
+  const known = new Map<string, string>();
+  for (const { cells } of rows)
+    for (const [i, { state, ballot }] of cells.entries()) {
+      if (ballot === null || (state !== 'voted' && state !== 'written')) continue;
+      const key = `${i} ${ballot.node}`;
+      if ((known.get(key) ?? ballot.text) !== ballot.text) ambiguous.add(first + i);
+      known.set(key, ballot.text);
+    }
+  return ambiguous;
+}

@@ -1,0 +1,169 @@
+// Text alternative of the stage, for screen readers and accessible names. Contains exactly the information that the stage shows.
+import { formatDuration, joinWords, formatNodeList, plural } from '../../base/format.ts';
+import { formatAddress, USER_CLIENT_ID, type Address, type Micros } from '../../base/units.ts';
+import { termTranslatorFor } from '../sim/terms.ts';
+import type { ClientFrame, FlightFrame, Frame, HeldMessageFrame, NodeFrame } from './frame.ts';
+import { formatBallotOrTerm } from './labels.ts';
+
+/** Maximum number of messages listed individually. */
+const MAX_LISTED_FLIGHTS = 12;
+
+/** Describes the current leader or election, for the panel header. */
+export function describeLeadership(frame: Frame): string {
+  const down = frame.nodes.filter((n) => n.status === 'crashed').length;
+  if (frame.leader !== null)
+    return `n${frame.leader.node} leads ${formatBallotOrTerm(frame.leader.ballot.text)}${describeStaleLeaders(frame)}`;
+  if (down === frame.nodes.length) return frame.nodes.length === 1 ? 'The node is down' : 'All nodes are down';
+  const candidates = frame.nodes.filter((n) => n.role === 'candidate' && n.status !== 'crashed');
+  if (candidates.length === 0) return 'Nobody leads';
+  if (candidates.length > 1) return `${formatNodeList(candidates.map((n) => n.id))} start an election`;
+  const [c] = candidates;
+  return termTranslatorFor(c)(`n${c!.id} asks for promises in ${c!.ballot?.text ?? 'a ballot'}${promiseCount(c!)}`);
+}
+
+/** Whether the node still considers itself leader although another node leads a higher ballot. */
+export const isStaleLeader = (n: NodeFrame, { leader }: Frame): boolean =>
+  n.role === 'leader' && n.status !== 'crashed' && leader !== null && n.id !== leader.node;
+
+export function describeStaleLeaders(frame: Frame): string {
+  const staleLeaders = frame.nodes.filter((n) => isStaleLeader(n, frame)).map((n) => n.id);
+  if (staleLeaders.length === 0) return '';
+  return `; ${formatNodeList(staleLeaders)} still ${staleLeaders.length === 1 ? 'believes that it leads' : 'believe that they lead'}`;
+}
+
+const promiseCount = (n: NodeFrame): string =>
+  n.promises === null ? '' : `: ${n.promises.from.length} of ${plural(n.promises.needed, 'promise')}`;
+
+/** Describes the whole stage as a list of sentences. */
+export function describeStage(frame: Frame): string[] {
+  return [
+    `${describeLeadership(frame)}.`,
+    ...frame.nodes.map((n) => describeNodeFrame(n, frame.at)),
+    ...cutSentences(frame),
+    flightsSentence(frame),
+    ...frame.clients.map((c) => describeClientFrame(c, frame.at)),
+  ].filter((s) => s !== '');
+}
+
+/** Returns a short description that rarely changes, used as the accessible name of a focused node during playback. */
+export const summarizeNode = (n: NodeFrame): string => `n${n.id}, ${describeNodeStatus(n)}.`;
+
+/** Describes a node in full, such as `n2, follower, has promised 3.n3. Chosen up to slot 12, applied up to slot 12.` */
+export function describeNodeFrame(n: NodeFrame, at: Micros | null = null): string {
+  const parts = [summarizeNode(n)];
+  if (n.region !== undefined) parts.push(`It is in ${n.region}.`);
+  if (n.status !== 'crashed' && n.witness === true) parts.push(`Chosen up to slot ${n.commitIndex}.`);
+  else if (n.status !== 'crashed')
+    parts.push(termTranslatorFor(n)`Chosen up to slot ${n.commitIndex}, applied up to slot ${n.appliedIndex}.`);
+  parts.push(...checkpointSentences(n), ...(at === null ? [] : leaseSentences(n, at)), ...diskSentences(n));
+  if (n.disk.battery === 'failed') parts.push('The battery behind its cache has failed.');
+  if (n.cutTo.length > 0) parts.push(`Its links to ${formatNodeList(n.cutTo)} are cut.`);
+  if (n.waitsFor !== '') parts.push(n.waitsFor);
+  return parts.join(' ');
+}
+
+export function describeNodeStatus(n: NodeFrame): string {
+  const ballot = n.ballot === null ? '' : ` ${n.ballot.text}`;
+  if (n.status === 'crashed') return n.disk.lost > 0 ? `crashed, ${plural(n.disk.lost, 'unsynced record')} lost` : 'crashed';
+  if (n.status === 'damaged') return n.disk.full === true ? 'its disk is full' : 'its disk is damaged';
+  const role =
+    n.role === 'leader'
+      ? `leads ballot${ballot}`
+      : n.role === 'candidate'
+        ? `candidate in ballot${ballot}${promiseCount(n)}`
+        : `${followerLabel(n)}, has promised${n.ballot === null ? ' nothing' : ballot}`;
+  return termTranslatorFor(n)(n.status === 'paused' ? `paused, ${role}` : role);
+}
+
+// M5, A4: names a follower by its membership status.
+const followerLabel = (n: NodeFrame): string =>
+  n.unaware === true
+    ? 'follower, removed without having heard of it'
+    : n.membership === 'learner'
+      ? 'learner, not a member yet'
+      : n.membership === 'removed'
+        ? 'removed, no member any more'
+        : n.witness === true
+          ? 'witness'
+          : 'follower';
+
+function checkpointSentences(n: NodeFrame): string[] {
+  const c = n.checkpoint;
+  if (c === undefined) return [];
+  const sentences =
+    c.index === 0
+      ? []
+      : [termTranslatorFor(n)`Its checkpoint is at slot ${c.index}${n.logFloor === c.index ? ', and its log is cut up to there' : ''}.`];
+  if (c.taking !== null) sentences.push(termTranslatorFor(n)`It takes one at slot ${c.taking.index}.`);
+  return sentences;
+}
+
+// Q3, Q4: describes the true time left on each lease at time `at`.
+function leaseSentences(n: NodeFrame, at: Micros): string[] {
+  return (n.leases ?? []).map((l) => {
+    const left = formatDuration(Math.max(0, l.until - at));
+    if (l.what === 'holder') return `The lease of n${l.node} counts for another ${left}.`;
+    if (l.what !== 'bound') return `It may answer reads alone for another ${left}.`;
+    return `It holds off ${l.node === 0 ? 'every candidate' : `candidates other than n${l.node}`} for another ${left}.`;
+  });
+}
+
+function diskSentences(n: NodeFrame): string[] {
+  const { disk } = n;
+  const sentences = [];
+  const unsynced = disk.written - disk.synced;
+  if (unsynced > 0)
+    sentences.push(
+      `${plural(unsynced, 'record is', 'records are')} written and not synced${disk.sync === null ? '' : '; a sync is under way'}.`,
+    );
+  if (disk.heldCount > 0)
+    sentences.push(
+      `Its disk holds back ${plural(disk.heldCount, 'message')}: ${joinWords(disk.held.slice(0, 3).map(describeHeldMessage))}${disk.heldCount > 3 ? ' and more' : ''}.`,
+    );
+  return sentences;
+}
+
+export const describeHeldMessage = (h: HeldMessageFrame): string => `${h.label} to ${formatAddress(h.to)}`;
+
+function cutSentences(frame: Frame): string[] {
+  const has = (a: Address, b: Address): boolean => frame.cuts.some(([from, to]) => from === a && to === b);
+  const twoWay = frame.cuts.filter(([a, b]) => a < b && has(b, a)).map(([a, b]) => `${formatAddress(a)} and ${formatAddress(b)}`);
+  const oneWay = frame.cuts.filter(([a, b]) => !has(b, a)).map(([a, b]) => `${formatAddress(a)} to ${formatAddress(b)}`);
+  return [
+    twoWay.length === 0 ? '' : `Cut, both ways: ${twoWay.join('; ')}.`,
+    oneWay.length === 0 ? '' : `Cut, one way: ${oneWay.join('; ')}.`,
+  ];
+}
+
+function flightsSentence(frame: Frame): string {
+  if (frame.flightCount === 0) return 'No message is under way.';
+  const listed = frame.flights.slice(0, MAX_LISTED_FLIGHTS).map(describeFlightFrame);
+  return `${plural(frame.flightCount, 'message is', 'messages are')} under way: ${listed.join('; ')}${frame.flightCount > listed.length ? '; and more' : ''}.`;
+}
+
+/** Describes a message, such as `Accept 14 ∅ from n3 to n2`. */
+export const describeFlightFrame = (f: FlightFrame): string =>
+  `${f.label}${f.ballot !== null && !f.label.includes(f.ballot.text) ? ` in ${f.ballot.text}` : ''} from ${formatAddress(f.from)} to ${formatAddress(f.to)}${f.duplicate ? ', a copy' : ''}${f.waits === undefined ? '' : ', waits to be delivered'}`;
+
+/** Formats a client's status, such as `waiting 31 ms`, `unknown · try 2` or `answered`. */
+export function formatClientStatus(c: ClientFrame, t: Micros): string {
+  const waited = Math.floor((t - c.since) / 1000) * 1000;
+  if (c.state === 'waiting') return `waiting ${waited < 1000 ? '0 ms' : formatDuration(waited)}`;
+  if (c.state === 'unknown') return `unknown · try ${c.attempt}`;
+  return c.last === '' ? 'has asked nothing' : 'answered';
+}
+
+/** Describes a client. Pass null for `t` to omit the constantly changing wait time. */
+export function describeClientFrame(c: ClientFrame, t: Micros | null): string {
+  const isUser = c.name === formatAddress(c.id) && c.id === USER_CLIENT_ID;
+  const clientName = isUser ? 'You' : c.name;
+  const request = `${c.operation}, request ${c.sequence}`;
+  if (c.state === 'idle')
+    return c.last === ''
+      ? `${clientName}: nothing asked yet.`
+      : `${clientName}: last answer: ${c.last}. ${plural(c.acknowledged, 'command')} acknowledged.`;
+  const since = t === null ? '' : formatDuration(Math.max(0, t - c.since));
+  if (c.state === 'waiting')
+    return `${clientName} ${isUser ? 'wait' : 'waits'} for ${request}, sent to n${c.to}${since === '' ? '' : ` ${since} ago`}.`;
+  return `${clientName}: ${request} has no answer${since === '' ? '' : ` after ${since}`}; its outcome is unknown. It was sent again, under the same number, to n${c.to}: attempt ${c.attempt}.`;
+}

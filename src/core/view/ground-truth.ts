@@ -1,0 +1,88 @@
+// Computes the ground truth row ("In fact"): the slots chosen by durable votes, regardless of which nodes know or are down. A slot is
+// chosen once a quorum has durable votes for it in one ballot; later votes do not undo that.
+import type { Slot } from '../../base/units.ts';
+import { compareBallots, sameBallot, type Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
+import { sameEntry, type Entry } from '../../protocols/common/entry.ts';
+import type { InvariantChecks } from '../checks/invariant-checks.ts';
+import { repliesBeforeSync, isUnsafeConfig, type WorldConfig } from '../sim/config.ts';
+import { configuredQuorumSize } from '../sim/quorums.ts';
+import type { SimNode } from '../sim/sim-node.ts';
+import type { World } from '../sim/world.ts';
+import { membersAtSlot } from './members.ts';
+import type { StoredVotes } from './stored-votes.ts';
+
+export interface SlotGroundTruth {
+  readonly entry: Entry;
+  /** The lowest ballot in which the slot was chosen, among the votes still on disk. */
+  readonly ballot: Ballot | null;
+  /** Whether any node has applied the slot. */
+  readonly applied: boolean;
+}
+
+/** Chosen values recorded by the invariant checker, which remembers quorums whose votes have since been replaced. */
+export type ChosenValueLookup = Partial<Pick<InvariantChecks, 'chosen'>>;
+
+/** Returns the value chosen in a slot, or null. `votes` has one item per node, in the world's order. */
+export function findGroundTruth(
+  world: World,
+  votes: readonly StoredVotes[],
+  slot: Slot,
+  counted: ChosenValueLookup | null = null,
+): SlotGroundTruth | null {
+  const members = membersAtSlot(world, slot);
+  const tally = tallyOf(
+    votes.filter((_, i) => members.includes(world.nodes[i]!.id)),
+    slot,
+  );
+  const needed = configuredQuorumSize(world.config, 'phase2', members.length);
+  const quorums = tally.filter((t) => t.count >= needed);
+  const first = quorums.reduce<Tally | null>((low, t) => (low === null || compareBallots(t.ballot, low.ballot) < 0 ? t : low), null);
+  if (first !== null) return { entry: first.entry, ballot: first.ballot, applied: isApplied(world, slot) };
+  const known = syncsFirst(world.config) ? counted?.chosen?.(slot) : undefined;
+  if (known !== undefined) return { entry: known.entry, ballot: known.ballot ?? null, applied: isApplied(world, slot) };
+  return inferFromLearned(world, tally, slot);
+}
+
+// The checker counts a vote when its Accepted is sent, which implies durability only if nodes sync first.
+const syncsFirst = (c: WorldConfig): boolean => !repliesBeforeSync(c) && !c.switches.includes('vote-before-sync');
+
+interface Tally {
+  readonly ballot: Ballot;
+  readonly entry: Entry;
+  count: number;
+}
+
+function tallyOf(votes: readonly StoredVotes[], slot: Slot): Tally[] {
+  const tally: Tally[] = [];
+  for (const node of votes) {
+    for (const v of node.get(slot) ?? []) {
+      if (!v.synced) continue;
+      const same = tally.find((t) => sameBallot(t.ballot, v.ballot) && sameEntry(t.entry, v.entry));
+      if (same === undefined) tally.push({ ballot: v.ballot, entry: v.entry, count: 1 });
+      else same.count++;
+    }
+  }
+  return tally;
+}
+
+// The quorum's votes may be outside the scanned rows or on a lost disk. A node that learned the slot proves that the quorum existed, but
+// only if no rules are switched off.
+function inferFromLearned(world: World, tally: readonly Tally[], slot: Slot): SlotGroundTruth | null {
+  if (isUnsafeConfig(world.config)) return null;
+  const informedNode = world.nodes.find((n) => n.status !== 'crashed' && n.node.log.chosen(slot) !== undefined);
+  const entry = informedNode?.node.log.chosen(slot) ?? knownBeforeCrash(world, slot);
+  if (entry === undefined) return null;
+  const largestTally = tally
+    .filter((t) => sameEntry(t.entry, entry))
+    .reduce<Tally | null>((a, t) => (a === null || t.count > a.count ? t : a), null);
+  return { entry, ballot: largestTally?.ballot ?? null, applied: isApplied(world, slot) };
+}
+
+// A slot stays chosen even if every node that learned it has crashed.
+const knownBeforeCrash = (world: World, slot: Slot): Entry | undefined =>
+  world.nodes.find((n) => n.status === 'crashed' && n.node.log.chosen(slot) !== undefined)?.node.log.chosen(slot);
+
+const isApplied = (world: World, slot: Slot): boolean => world.nodes.some((n) => hasApplied(n, slot));
+
+/** Whether the node had applied the slot when it was last running. */
+const hasApplied = (n: SimNode, slot: Slot): boolean => n.node.appliedIndex >= slot;

@@ -1,0 +1,129 @@
+// Draws a lecture cue as a slide in large type: the cluster, one sentence, the question and, once revealed, the answer.
+import type { Micros } from '../../../base/units.ts';
+import type { BookmarkQuestion } from '../../history/run-annotations.ts';
+import type { Frame } from '../frame.ts';
+import { describeStage } from '../describe-stage.ts';
+import { answerLetter } from '../labels.ts';
+import { THEME_COLORS, type ThemeColors, type ImageTheme } from './colors.ts';
+import { groupShape, lineShape, pathShape, rectShape, textShape, wrapToWidth, type ImageShape } from './shapes.ts';
+import { drawStageShapes } from './stage-shapes.ts';
+import type { VectorImage } from './to-svg.ts';
+
+export interface CueContent {
+  readonly sentence: string;
+  readonly question: BookmarkQuestion | null;
+  readonly revealed: boolean;
+}
+
+export interface CueSlideOptions {
+  readonly theme: ImageTheme;
+  readonly width: number;
+  readonly height: number;
+  /** Virtual time to draw, between two events. Defaults to the time of the frame's event. */
+  readonly t?: Micros;
+}
+
+/** Smallest text size as a fraction of the width: 24 px at a width of 1920 px. */
+const MIN_TEXT_FRACTION = 1 / 80;
+const QUESTION_WIDTH_FRACTION = 0.36;
+
+export function drawCueSlide(frame: Frame, shown: CueContent, { theme, width, height, t = frame.at }: CueSlideOptions): VectorImage {
+  const c = THEME_COLORS[theme];
+  const size = width * MIN_TEXT_FRACTION;
+  const { sentence, question, revealed } = shown;
+  const headerHeight = size * 5.2;
+  const side = question === null ? 0 : width * QUESTION_WIDTH_FRACTION;
+  const stage = { width: width - side, height: height - headerHeight, text: size, least: size };
+  const marks: ImageShape[] = [
+    rectShape(0, 0, width, height, 0, { fill: c.surface }),
+    ...drawSentence(sentence, width, headerHeight, size, c),
+    groupShape(0, headerHeight, drawStageShapes(frame, stage, t, c)),
+  ];
+  if (question !== null)
+    marks.push(
+      rectShape(width - side, headerHeight, side, height - headerHeight, 0, { fill: c.sunken }),
+      groupShape(width - side, headerHeight, drawQuestion(question, revealed, side, height - headerHeight, size, c)),
+    );
+  const questionTexts = question === null ? [] : [question.ask, ...question.answers.map((a, i) => `${answerLetter(i)}: ${a.text}`)];
+  const answer = question === null || !revealed ? [] : [...question.answers.filter((a) => a.right).map((a) => a.text), question.why];
+  const altText = [sentence, ...questionTexts, ...answer, ...describeStage({ ...frame, at: t })].filter(Boolean).join(' ');
+  return { width, height, title: sentence, says: altText, marks };
+}
+
+function drawSentence(sentence: string, width: number, height: number, size: number, c: ThemeColors): ImageShape[] {
+  const room = width - size * 2.4;
+  // Use the largest font size at which the sentence fits.
+  const [fontSize, lines] = [1.9, 1.5, 1.25]
+    .map((scale, i) => [size * scale, wrapToWidth(sentence, size * scale, room, i + 2)] as const)
+    .find(([, found], i) => i === 2 || !found.at(-1)?.endsWith('…'))!;
+  const step = fontSize * 1.25;
+  const top = (height - lines.length * step) / 2 + fontSize * 0.95;
+  return [
+    ...lines.map((lineText, i) => textShape(size * 1.2, top + i * step, lineText, fontSize, c.ink, { weight: 600 })),
+    lineShape(0, height, width, height, { stroke: c.line, width: 1.25 }),
+  ];
+}
+
+/** Font sizes to try, largest first, as multiples of the smallest text size. */
+const FONT_SCALES = [1.7, 1.45, 1.25, 1.1, 1];
+
+function drawQuestion(
+  question: BookmarkQuestion,
+  revealed: boolean,
+  width: number,
+  height: number,
+  size: number,
+  c: ThemeColors,
+): ImageShape[] {
+  const drawn = FONT_SCALES.map((scale) => layoutQuestion(question, revealed, width, size * scale, c));
+  const best = drawn.find((d) => d.height <= height - size * 2) ?? drawn.at(-1)!;
+  return [groupShape(0, Math.max(size, (height - best.height) / 2), best.marks)];
+}
+
+const MAX_LINES = 8;
+
+function layoutQuestion(
+  { ask, answers, why }: BookmarkQuestion,
+  revealed: boolean,
+  width: number,
+  size: number,
+  c: ThemeColors,
+): { readonly marks: ImageShape[]; readonly height: number } {
+  const marks: ImageShape[] = [];
+  const pad = size * 0.9;
+  const step = size * 1.28;
+  let y = 0;
+  for (const lineText of wrapToWidth(ask, size * 1.15, width - 2 * pad, MAX_LINES)) {
+    y += step * 1.15;
+    marks.push(textShape(pad, y - size * 0.35, lineText, size * 1.15, c.ink, { weight: 700 }));
+  }
+  y += size * 0.7;
+  answers.forEach((answer, i) => {
+    const right = revealed && answer.right;
+    const lines = wrapToWidth(answer.text, size * (right ? 1.04 : 1), width - 2 * pad - size * 2.8, MAX_LINES);
+    const height = lines.length * step + size * 0.75;
+    const ink = revealed && !right ? c.ink3 : c.ink;
+    marks.push(
+      rectShape(pad, y, width - 2 * pad, height, size * 0.4, { fill: c.surface, stroke: right ? c.ok : c.line, width: right ? 3 : 1.5 }),
+    );
+    const middle = y + size * 0.37 + step * 0.72;
+    marks.push(
+      right
+        ? pathShape(checkPath(pad + size * 0.6, middle - size * 0.72, size * 0.8), { stroke: c.ok, width: size * 0.16, round: true })
+        : textShape(pad + size, middle, answerLetter(i), size, revealed ? c.ink3 : c.ink2, { weight: 700, anchor: 'middle' }),
+    );
+    lines.forEach((lineText, k) =>
+      marks.push(textShape(pad + size * 2, middle + k * step, lineText, size, ink, { weight: right ? 700 : 400 })),
+    );
+    y += height + size * 0.5;
+  });
+  if (revealed && why !== '')
+    for (const lineText of wrapToWidth(why, size * 0.95, width - 2 * pad, MAX_LINES)) {
+      y += step * 0.95;
+      marks.push(textShape(pad, y, lineText, size * 0.95, c.ink));
+    }
+  return { marks, height: y + size * 0.4 };
+}
+
+const checkPath = (x: number, y: number, w: number): string =>
+  `M${x.toFixed(1)} ${(y + w * 0.5).toFixed(1)}L${(x + w * 0.36).toFixed(1)} ${(y + w * 0.86).toFixed(1)}L${(x + w).toFixed(1)} ${(y + w * 0.14).toFixed(1)}`;

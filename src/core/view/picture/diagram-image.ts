@@ -1,0 +1,72 @@
+// Draws the space-time diagram for a time range as an exportable image, with a title, time and legend.
+import { formatTime, type Micros } from '../../../base/units.ts';
+import { termTranslatorFor } from '../../sim/terms.ts';
+import type { Frame } from '../frame.ts';
+import { drawSpaceTime } from '../space-time/draw.ts';
+import { placeDiagramLabels } from '../space-time/labels.ts';
+import { layoutDiagram } from '../space-time/layout.ts';
+import { NO_HIGHLIGHT } from '../space-time/causes.ts';
+import { describeDiagramRange } from '../space-time/describe-diagram.ts';
+import type { SpaceTimeData } from '../space-time/model.ts';
+import { THEME_COLORS, type ImageTheme } from './colors.ts';
+import { drawImageHeader, SLIDE_SIZE } from './frame-image.ts';
+import { drawDiagramLegend } from './legend-shapes.ts';
+import { ShapeRecordingPen } from './shape-pen.ts';
+import { groupShape, rectShape } from './shapes.ts';
+import type { VectorImage } from './to-svg.ts';
+
+export interface DiagramImageOptions {
+  /** The run's name. */
+  readonly title: string;
+  readonly theme: ImageTheme;
+  /** The visible time range. */
+  readonly from: Micros;
+  readonly to: Micros;
+  /** The current virtual time. */
+  readonly t: Micros;
+  readonly heartbeats: boolean;
+  /** Whether each client has its own lane. */
+  readonly unfolded: boolean;
+}
+
+/** Size of small text in pixels, for a slide-width image. */
+const TEXT_SIZE = 13.5;
+const NO_SELECTION = { event: null, flight: null, slot: null, node: null, command: '' };
+
+export function drawDiagramImage(frame: Frame, stretch: SpaceTimeData, options: DiagramImageOptions): VectorImage {
+  const { theme, from, to, t, heartbeats, unfolded } = options;
+  const { width, height } = SLIDE_SIZE;
+  const c = THEME_COLORS[theme];
+  const pad = TEXT_SIZE * 2;
+  const inner = width - 2 * pad;
+  const [top, legend] = [pad + TEXT_SIZE * 3.9, drawDiagramLegend(TEXT_SIZE * 0.92, inner, c, termTranslatorFor(frame.config))];
+  const room = height - top - legend.height - pad * 1.5;
+  const layout = layoutDiagram(stretch, { width: inner, height: room, unit: TEXT_SIZE, unfolded });
+  const scale = ((inner - layout.gutter) / Math.max(1, to - from)) * 1000;
+  const pen = new ShapeRecordingPen();
+  drawSpaceTime(pen, {
+    data: stretch,
+    layout,
+    view: { scale, x: (-from / 1000) * scale },
+    highlight: NO_HIGHLIGHT,
+    selection: NO_SELECTION,
+    labels: placeDiagramLabels(stretch, layout, scale, new Set()),
+    colors: c,
+    now: t,
+    scrolled: 0,
+    heartbeats,
+  });
+  const description = describeDiagramRange(stretch, from, Math.min(to, t), heartbeats, termTranslatorFor(frame.config));
+  return {
+    width,
+    height: height + layout.height - room,
+    title: `${options.title === '' ? 'Synod' : options.title}: space–time diagram, ${formatTime(Math.max(0, from))} to ${formatTime(to)} ms`,
+    says: [description.summary, ...description.nodes, ...description.happenings].join(' '),
+    marks: [
+      rectShape(0, 0, width, height + layout.height - room, 0, { fill: c.surface }),
+      groupShape(pad, pad * 0.8, drawImageHeader(frame, options.title, t, inner, TEXT_SIZE, c)),
+      groupShape(pad, top, pen.marks),
+      groupShape(pad, top + layout.height + pad * 0.5, legend.marks),
+    ],
+  };
+}

@@ -1,0 +1,164 @@
+// Draws a frame as an image for slides and print: title, time, stage, optional log grid, event description and legend. Pure, so the output
+// is the same in the page, a worker and the CLI.
+import { plural } from '../../../base/format.ts';
+import { formatTime, type Micros } from '../../../base/units.ts';
+import { termTranslatorFor } from '../../sim/terms.ts';
+import type { Frame } from '../frame.ts';
+import { describeLeadership, describeStage } from '../describe-stage.ts';
+import { THEME_COLORS, type ThemeColors, type ImageTheme } from './colors.ts';
+import { drawCellLegend, drawMessageLegend } from './legend-shapes.ts';
+import { drawLogGrid } from './log-shapes.ts';
+import { truncateToWidth, groupShape, lineShape, rectShape, textShape, estimateTextWidth, wrapToWidth, type ImageShape } from './shapes.ts';
+import { drawStageShapes } from './stage-shapes.ts';
+import { toSvg, type VectorImage } from './to-svg.ts';
+
+export interface FrameImageOptions {
+  /** The run's name. */
+  readonly title: string;
+  readonly theme: ImageTheme;
+  /** Whether to draw the log grid next to the stage. */
+  readonly log: boolean;
+  readonly width?: number;
+  readonly height?: number;
+  /** Virtual time to draw, between two events. Defaults to the time of the frame's event. */
+  readonly t?: Micros;
+  /** Show the frame's first slots instead of its last slots. */
+  readonly logFromStart?: boolean;
+  /** Video progress from 0 to 1, drawn as a bar along the bottom edge. */
+  readonly progress?: number;
+}
+
+/** Smallest image size that fits all content. */
+export const MIN_IMAGE_SIZE = { width: 800, height: 450 } as const;
+/** Default image size: a 16:9 slide. */
+export const SLIDE_SIZE = { width: 1280, height: 720 } as const;
+
+/** Size of small text as a fraction of the image height. A lower bound keeps it legible on a projector. */
+const TEXT_HEIGHT_FRACTION = 0.0188;
+
+export function drawFrameImage(frame: Frame, options: FrameImageOptions): VectorImage {
+  const width = Math.max(MIN_IMAGE_SIZE.width, options.width ?? SLIDE_SIZE.width);
+  const height = Math.max(MIN_IMAGE_SIZE.height, options.height ?? SLIDE_SIZE.height);
+  const c = THEME_COLORS[options.theme];
+  const t = clampToFrame(frame, options.t ?? frame.at);
+  const size = Math.max(12, Math.min(width * 0.6, height) * TEXT_HEIGHT_FRACTION);
+  const pad = size * 2;
+  const header = drawImageHeader(frame, options.title, t, width - 2 * pad, size, c);
+  const footer = drawFooter(frame, options, width - 2 * pad, size, c);
+  const top = pad + size * 3.9;
+  const footerTop = height - pad * 0.85 - footer.height;
+  const marks: ImageShape[] = [
+    rectShape(0, 0, width, height, 0, { fill: c.surface }),
+    groupShape(pad, pad * 0.8, header),
+    ...body(frame, options, { x: pad, y: top, width: width - 2 * pad, height: footerTop - top - size * 0.6 }, size, t, c),
+    groupShape(pad, footerTop, footer.marks),
+  ];
+  if (options.progress !== undefined) marks.push(...drawProgressBar(options.progress, width, height, size, c));
+  const title = `${options.title === '' ? 'Synod' : options.title}, ${formatTime(t)} ms, ${plural(frame.event, 'event')}: ${describeLeadership(frame)}`;
+  return { width, height, title, says: [frame.sentence, ...describeStage({ ...frame, at: t })].join(' '), marks };
+}
+
+/** Returns the image as SVG source. */
+export const renderFrameSvg = (frame: Frame, options: FrameImageOptions): string => toSvg(drawFrameImage(frame, options));
+
+const clampToFrame = (frame: Frame, t: Micros): Micros => Math.max(frame.at, Math.min(t, frame.nextAt ?? t));
+
+/** Draws the title, the current leader and the time. */
+export function drawImageHeader(frame: Frame, title: string, t: Micros, width: number, size: number, c: ThemeColors): ImageShape[] {
+  const time = formatTime(t);
+  const unitWidth = estimateTextWidth(' ms', size);
+  const room = width - estimateTextWidth(time, size * 1.5) - unitWidth - size * 2;
+  return [
+    textShape(0, size * 1.5, truncateToWidth(title === '' ? 'Synod' : title, size * 1.65, room), size * 1.65, c.ink, { weight: 700 }),
+    textShape(0, size * 3.2, describeLeadership(frame), size * 1.1, c.ink2),
+    textShape(width - unitWidth, size * 1.5, time, size * 1.45, c.ink, { weight: 600, anchor: 'end', mono: true }),
+    textShape(width, size * 1.5, 'ms', size, c.ink3, { anchor: 'end' }),
+    textShape(width, size * 3.2, plural(frame.event, 'event'), size * 1.1, c.ink2, { anchor: 'end' }),
+  ];
+}
+
+interface Area {
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+}
+
+const LOG_SHARE = 0.37;
+
+function body(frame: Frame, options: FrameImageOptions, area: Area, size: number, t: Micros, c: ThemeColors): ImageShape[] {
+  const edge = { stroke: c.line, width: 1.25 };
+  const drawBorder = (w: number, h: number): ImageShape => rectShape(0, 0, w, h, size * 0.8, edge);
+  const stage = (w: number): ImageShape =>
+    groupShape(area.x, area.y, [
+      drawBorder(w, area.height),
+      ...drawStageShapes(frame, { width: w, height: area.height, text: size }, t, c),
+    ]);
+  if (!options.log) return [stage(area.width)];
+  const right = Math.round(area.width * LOG_SHARE);
+  const left = area.width - right - size;
+  const panel = logPanel(frame, options, right, area.height, size, c);
+  return [stage(left), groupShape(area.x + left + size, area.y, [drawBorder(right, panel.height), ...panel.marks])];
+}
+
+/** Draws the log panel, sized to fit its rows. */
+function logPanel(
+  frame: Frame,
+  options: FrameImageOptions,
+  width: number,
+  height: number,
+  size: number,
+  c: ThemeColors,
+): { readonly marks: ImageShape[]; readonly height: number } {
+  const pad = size * 1.1;
+  const inner = width - 2 * pad;
+  const folded = frame.log.rows.some((r) => r.cells.some((cell) => cell.state === 'folded'));
+  const legend = drawCellLegend(size * 0.92, inner, folded, c, termTranslatorFor(frame.config));
+  const top = pad + size * 1.9;
+  const grid = drawLogGrid(
+    frame,
+    { width: inner, height: height - top - legend.height - pad * 2, text: size },
+    options.logFromStart === true,
+    c,
+  );
+  const legendTop = top + grid.height + size * 0.9;
+  return {
+    height: Math.min(height, legendTop + legend.height + pad * 0.7),
+    marks: [
+      textShape(pad, pad + size * 0.9, 'Log', size * 1.1, c.ink, { weight: 700 }),
+      groupShape(pad, top, grid.marks),
+      groupShape(pad, legendTop, legend.marks),
+    ],
+  };
+}
+
+const CAPTION_LINES = 2;
+
+/** Draws the event description above the legend. The height is fixed so that the layout is stable across frames. */
+function drawFooter(
+  frame: Frame,
+  options: FrameImageOptions,
+  width: number,
+  size: number,
+  c: ThemeColors,
+): { readonly marks: ImageShape[]; readonly height: number } {
+  const caption = size * 1.25;
+  const lines = wrapToWidth(frame.sentence, caption, width, CAPTION_LINES);
+  const legend = drawMessageLegend(size * 0.92, width, c, termTranslatorFor(frame.config));
+  const below = caption * 1.4 * CAPTION_LINES + size * 0.7;
+  return {
+    marks: [
+      ...lines.map((l, i) => textShape(0, caption * (1 + i * 1.4), l, caption, c.ink, { weight: 500 })),
+      groupShape(0, below, legend.marks),
+      ...(options.title === '' ? [] : [textShape(width, below + size * 0.9, 'Synod', size * 0.92, c.ink3, { anchor: 'end', weight: 600 })]),
+    ],
+    height: below + legend.height,
+  };
+}
+
+function drawProgressBar(share: number, width: number, height: number, size: number, c: ThemeColors): ImageShape[] {
+  const h = Math.max(3, size * 0.28);
+  const y = height - h / 2;
+  const end = width * Math.max(0, Math.min(1, share));
+  return [lineShape(0, y, width, y, { stroke: c.lineSoft, width: h }), lineShape(0, y, end, y, { stroke: c.ink2, width: h })];
+}

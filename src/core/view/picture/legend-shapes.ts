@@ -1,0 +1,114 @@
+// Draws the legends of exported images. Each legend lists only the symbols that its kind of image can contain.
+import type { TermTranslator } from '../../sim/terms.ts';
+import { FLIGHT_SHAPE_LABELS, FLIGHT_SHAPES, flightShapePath } from '../palette.ts';
+import { drawCellSwatch } from './cell-shapes.ts';
+import type { ThemeColors } from './colors.ts';
+import { groupShape, lineShape, pathShape, rectShape, textShape, estimateTextWidth, type ShapeStyle, type ImageShape } from './shapes.ts';
+
+interface LegendEntry {
+  readonly sign: readonly ImageShape[];
+  /** Width of the symbol. */
+  readonly width: number;
+  readonly label: string;
+}
+
+const SIGN_GAP = 0.45;
+const ENTRY_GAP = 1.15;
+
+/** Lays out entries left to right with line wrapping. Returns the shapes and their total height. */
+function layoutEntries(
+  entries: readonly LegendEntry[],
+  size: number,
+  width: number,
+  c: ThemeColors,
+): { readonly marks: ImageShape[]; readonly height: number } {
+  const marks: ImageShape[] = [];
+  let [x, y] = [0, 0];
+  for (const e of entries) {
+    const entryWidth = e.width + (e.width > 0 ? SIGN_GAP * size : 0) + estimateTextWidth(e.label, size);
+    if (x > 0 && x + entryWidth > width) [x, y] = [0, y + size * 1.75];
+    if (e.sign.length > 0) marks.push(groupShape(x, y + size * 0.6, e.sign));
+    marks.push(textShape(x + entryWidth - estimateTextWidth(e.label, size), y + size * 0.95, e.label, size, c.ink3));
+    x += entryWidth + ENTRY_GAP * size;
+  }
+  return { marks, height: y + size * 1.2 };
+}
+
+export function drawMessageLegend(
+  size: number,
+  width: number,
+  c: ThemeColors,
+  t: TermTranslator,
+): { readonly marks: ImageShape[]; readonly height: number } {
+  const r = size * 0.4;
+  const shapes = FLIGHT_SHAPES.map((shape): LegendEntry => {
+    const wide = shape === 'client' ? r * 3 : r * 2.2;
+    const d = flightShapePath(shape, shape === 'heartbeat' ? r * 1.2 : r);
+    return {
+      sign: [groupShape(wide / 2, 0, [pathShape(d, { stroke: c.ink3, width: 1.6 })])],
+      width: wide,
+      label: t(FLIGHT_SHAPE_LABELS[shape]),
+    };
+  });
+  return layoutEntries(
+    [...shapes, { sign: [], width: 0, label: 'hollow asks, filled answers' }, { sign: [], width: 0, label: t('colour: whose ballot') }],
+    size,
+    width,
+    c,
+  );
+}
+
+const LEGEND_STATES = ['written', 'voted', 'chosen', 'applied'] as const;
+
+export function drawCellLegend(
+  size: number,
+  width: number,
+  folded: boolean,
+  c: ThemeColors,
+  t: TermTranslator,
+): { readonly marks: ImageShape[]; readonly height: number } {
+  const side = size * 0.95;
+  const raised = (marks: readonly ImageShape[]): ImageShape[] => [groupShape(0, -side / 2, marks)];
+  const states = LEGEND_STATES.map((state): LegendEntry => ({
+    sign: raised([drawCellSwatch(state, side, c)]),
+    width: side,
+    label: t(state),
+  }));
+  if (folded) states.push({ sign: raised([drawCellSwatch('folded', side, c)]), width: side, label: t('under a checkpoint') });
+  return layoutEntries(
+    [
+      ...states,
+      { sign: raised([lineShape(1, 0, 1, side, { stroke: c.ink2, width: 2 })]), width: 2, label: 'commit index' },
+      {
+        sign: raised([rectShape(0, 0, side, side, side * 0.2, { fill: c.sunken, stroke: c.line, width: 1 })]),
+        width: side,
+        label: 'window',
+      },
+    ],
+    size,
+    width,
+    c,
+  );
+}
+
+/** Draws the legend of the space-time diagram, with the same labels as the page. */
+export function drawDiagramLegend(
+  size: number,
+  width: number,
+  c: ThemeColors,
+  t: TermTranslator,
+): { readonly marks: ImageShape[]; readonly height: number } {
+  const w = size * 1.5;
+  const band = (h: number, style: ShapeStyle): readonly ImageShape[] => [rectShape(0, -h / 2, w, h, 0, style)];
+  const signs: readonly (readonly [readonly ImageShape[], string])[] = [
+    [[lineShape(0, 0, w, 0, { stroke: c.ink2, width: 1.5, dash: [4, 3] })], 'question'],
+    [[lineShape(0, 0, w, 0, { stroke: c.ink2, width: 1.5 })], 'answer'],
+    [band(size * 0.6, { fill: c.ink2 }), 'leads'],
+    [band(size * 0.6, { fill: c.ink2, opacity: 0.34 }), 'believes so'],
+    [band(size * 0.4, { stroke: c.ink3, width: 1, dash: [2, 1.5] }), 'written'],
+    [band(size * 0.4, { fill: c.ink3 }), 'sync'],
+    [[rectShape(0, -size / 2, size, size, 2, { fill: c.ink2 })], 'slot applied'],
+  ];
+  const entries = signs.map(([sign, words]): LegendEntry => ({ sign, width: words === 'slot applied' ? size : w, label: t(words) }));
+  return layoutEntries([...entries, { sign: [], width: 0, label: t('colour: whose ballot') }], size, width, c);
+}

@@ -1,0 +1,149 @@
+// Draws the log grid in an exported image: the ground truth, each node's row, the commit index, the window and configuration changes. Shows
+// as many slots as fit.
+import type { CellFrame, Frame, NodeFrame } from '../frame.ts';
+import { configurationStartSlots, logRowRoleLabel, findAmbiguousBallotSlots } from '../describe-log.ts';
+import { countFoldedCells, drawFoldedCells, drawGridCell } from './cell-shapes.ts';
+import { mixColors, nodeHexColor, type ThemeColors } from './colors.ts';
+import { groupShape, lineShape, pathShape, rectShape, textShape, estimateTextWidth, type ImageShape } from './shapes.ts';
+
+export interface LogGridSize {
+  readonly width: number;
+  readonly height: number;
+  readonly text: number;
+}
+
+interface Grid {
+  readonly frame: Frame;
+  readonly c: ThemeColors;
+  readonly text: number;
+  readonly label: number;
+  readonly column: number;
+  readonly row: number;
+  readonly offset: number;
+  readonly count: number;
+}
+
+/** Column width, row height range and slot number header height, in text heights. */
+const COLUMN_WIDTH = 3;
+const ROW_HEIGHT = { min: 1.3, max: 3.3 } as const;
+const HEADER_HEIGHT = 1.9;
+/** Number of empty slots shown after the last known slot. */
+const TRAILING_SLOTS = 2;
+
+/**
+ * Draws the log grid. If not all slots fit, shows the first slots when `fromStart` is set, and otherwise those around the last known slot.
+ */
+export function drawLogGrid(
+  frame: Frame,
+  size: LogGridSize,
+  fromStart: boolean,
+  c: ThemeColors,
+): { readonly marks: ImageShape[]; readonly height: number } {
+  const { log, nodes } = frame;
+  const label = Math.max(...nodes.map((n) => labelWidth(n, size.text)), estimateTextWidth('In fact', size.text)) + size.text * 0.8;
+  const room = Math.max(1, Math.floor((size.width - label) / (COLUMN_WIDTH * size.text)));
+  const count = Math.min(log.count, room);
+  const rows = nodes.length + 1;
+  const row = Math.max(ROW_HEIGHT.min * size.text, Math.min(ROW_HEIGHT.max * size.text, (size.height - HEADER_HEIGHT * size.text) / rows));
+  const preferredOffset = log.last + TRAILING_SLOTS - log.first + 1 - count;
+  const offset = fromStart ? 0 : Math.max(0, Math.min(log.count - count, preferredOffset));
+  const grid: Grid = { frame, c, text: size.text, label, column: (size.width - label) / count, row, offset, count };
+  const top = HEADER_HEIGHT * size.text;
+  const height = top + rows * row;
+  return {
+    height,
+    marks: [
+      ...drawWindowBand(grid, height),
+      ...drawSlotNumbers(grid),
+      drawRow(grid, log.truth, top, null),
+      ...nodes.map((n, i) => drawRow(grid, log.rows[i]?.cells ?? [], top + (i + 1) * row, n)),
+      ...drawBoundaries(grid, height),
+    ],
+  };
+}
+
+const labelWidth = (n: NodeFrame, size: number): number => estimateTextWidth(`n${n.id} ${logRowRoleLabel(n, false)}`, size) + size * 0.3;
+
+/** Returns the left edge of a slot's column. */
+const xOf = ({ frame, label, column, offset }: Grid, slot: number): number => label + (slot - frame.log.first - offset) * column;
+
+const isShown = ({ frame, offset, count }: Grid, slot: number): boolean =>
+  slot >= frame.log.first + offset && slot <= frame.log.first + offset + count;
+
+/** Draws the window's background, behind the cells. */
+function drawWindowBand(grid: Grid, height: number): ImageShape[] {
+  const { frame, c, offset, count } = grid;
+  const { commitIndex, windowEnd, first } = frame.log;
+  const from = Math.max(first + offset, commitIndex + 1);
+  const to = Math.min(first + offset + count - 1, windowEnd);
+  if (to < from) return [];
+  const top = grid.text * 1.35;
+  return [rectShape(xOf(grid, from), top, (to - from + 1) * grid.column, height - top, grid.text * 0.3, { fill: c.sunken })];
+}
+
+function drawSlotNumbers(grid: Grid): ImageShape[] {
+  const { frame, c, offset, count, column, text: size } = grid;
+  const { first, commitIndex, windowEnd } = frame.log;
+  const y = size * 1.42;
+  return Array.from({ length: count }, (_, i) => first + offset + i).flatMap((slot) => {
+    const x = xOf(grid, slot);
+    const committed = slot <= commitIndex;
+    const marks: ImageShape[] = [
+      textShape(x + column / 2, size * 0.95, String(slot), size * 0.92, committed ? c.ink : c.ink3, { anchor: 'middle' }),
+    ];
+    if (committed) marks.push(lineShape(x, y, x + column, y, { stroke: c.ink2, width: 3 }));
+    else if (slot <= windowEnd)
+      marks.push(
+        lineShape(x, y - 1, x + column, y - 1, { stroke: c.lineStrong, width: 1 }),
+        lineShape(x, y + 1.5, x + column, y + 1.5, { stroke: c.lineStrong, width: 1 }),
+      );
+    return marks;
+  });
+}
+
+function drawRow(grid: Grid, cells: readonly CellFrame[], y: number, node: NodeFrame | null): ImageShape {
+  const { c, offset, count, column, row, text: size, label } = grid;
+  const shown = cells.slice(offset, offset + count);
+  const down = node !== null && (node.status === 'crashed' || node.status === 'damaged');
+  const gap = Math.min(3, column * 0.05);
+  const [w, h] = [column - 2 * gap, row - 2 * gap];
+  const folded = countFoldedCells(shown);
+  const ambiguousSlots = node === null ? new Set<number>() : findAmbiguousBallotSlots(grid.frame.log);
+  const marks: ImageShape[] = rowLabel(node, label - size * 0.6, row / 2 + size * 0.36, size, c);
+  if (folded > 0) marks.push(...drawFoldedCells(label + gap, gap, folded * column - 2 * gap, h, size * 0.35, c));
+  shown.slice(folded).forEach((cell, i) => {
+    const x = label + (folded + i) * column + gap;
+    const showBallot = ambiguousSlots.has(grid.frame.log.first + offset + folded + i) && h > size * 2;
+    marks.push(...drawGridCell(cell, x, gap, w, h, size * 0.9, down, c, showBallot));
+  });
+  return groupShape(0, y, marks);
+}
+
+function rowLabel(node: NodeFrame | null, right: number, y: number, size: number, c: ThemeColors): ImageShape[] {
+  if (node === null) return [textShape(right, y, 'In fact', size, c.ink, { weight: 700, anchor: 'end' })];
+  const role = logRowRoleLabel(node, false);
+  const down = node.status === 'crashed' || node.status === 'damaged';
+  const name = node.status === 'crashed' ? mixColors(nodeHexColor(c, node.id), 0.65, c.ink3) : nodeHexColor(c, node.id);
+  const width = role === '' ? 0 : estimateTextWidth(role, size) + size * 0.35;
+  const marks: ImageShape[] = [textShape(right - width, y, `n${node.id}`, size, name, { weight: 700, anchor: 'end' })];
+  if (role !== '') marks.push(textShape(right, y, role, size, down ? c.ink3 : c.ink2, { anchor: 'end' }));
+  return marks;
+}
+
+/** Draws the commit boundary and configuration boundaries over the cells. */
+function drawBoundaries(grid: Grid, height: number): ImageShape[] {
+  const { frame, c, text: size, offset, count } = grid;
+  const { commitIndex, first } = frame.log;
+  const marks: ImageShape[] = [];
+  const edge = commitIndex + 1;
+  if (isShown(grid, edge) && edge > first + offset)
+    marks.push(lineShape(xOf(grid, edge), size * 1.3, xOf(grid, edge), height, { stroke: c.ink2, width: 2 }));
+  for (const slot of configurationStartSlots({ ...frame.log, first: first + offset, count })) {
+    const x = xOf(grid, slot);
+    marks.push(
+      lineShape(x, 0, x, height, { stroke: c.ink, width: 2, dash: [2, 3] }),
+      pathShape(`M${x} 0l${size * 0.5} ${size * 0.25}l${-size * 0.5} ${size * 0.25}z`, { fill: c.ink }),
+    );
+  }
+  return marks;
+}

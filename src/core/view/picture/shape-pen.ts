@@ -1,0 +1,48 @@
+import type { PenFillStyle, PenLineStyle, DrawingPen, PenTextStyle } from '../pen.ts';
+import { groupShape, pathShape, rectShape, roundCoordinate, textShape, type ShapeStyle, type ImageShape } from './shapes.ts';
+
+const toShapeStyle = ({ alpha, ...style }: PenFillStyle): ShapeStyle => ({
+  ...style,
+  ...(alpha === undefined || alpha === 1 ? {} : { opacity: alpha }),
+});
+
+/** A pen that records shapes, so that canvas drawing code can also produce image files. Mutable; do not share. */
+export class ShapeRecordingPen implements DrawingPen {
+  #marks: ImageShape[] = [];
+
+  get marks(): readonly ImageShape[] {
+    return this.#marks;
+  }
+
+  lines(points: readonly number[], style: PenLineStyle): void {
+    let d = '';
+    for (let i = 0; i + 3 < points.length; i += 4)
+      d += `M${roundCoordinate(points[i]!)} ${roundCoordinate(points[i + 1]!)}L${roundCoordinate(points[i + 2]!)} ${roundCoordinate(points[i + 3]!)}`;
+    if (d !== '') this.#marks.push(pathShape(d, toShapeStyle(style)));
+  }
+
+  rect(x: number, y: number, w: number, h: number, r: number, style: PenFillStyle): void {
+    this.#marks.push(rectShape(x, y, w, h, r, toShapeStyle(style)));
+  }
+
+  sign(outline: string, x: number, y: number, scale: number, style: PenFillStyle): void {
+    const drawn = pathShape(
+      outline,
+      toShapeStyle({ ...style, ...(style.stroke === undefined ? {} : { width: (style.width ?? 1) / scale }) }),
+    );
+    this.#marks.push(groupShape(x, y, [drawn], { scale }));
+  }
+
+  text(x: number, y: number, content: string, { size, fill, alpha = 1, ...more }: PenTextStyle): void {
+    const mark = textShape(x, y, content, size, fill, more);
+    this.#marks.push(alpha === 1 ? mark : groupShape(0, 0, [mark], { opacity: alpha }));
+  }
+
+  within(x: number, y: number, w: number, h: number, draw: () => void): void {
+    const before = this.#marks;
+    this.#marks = [];
+    draw();
+    before.push(groupShape(0, 0, this.#marks, { clip: { x, y, w, h } }));
+    this.#marks = before;
+  }
+}

@@ -1,0 +1,130 @@
+// Describes the space-time diagram in text, for screen readers and the hover status line.
+import { formatDuration, joinWords, plural } from '../../../base/format.ts';
+import { formatTime, formatAddress, type Micros } from '../../../base/units.ts';
+import { termTranslatorFor, type TermTranslator } from '../../sim/terms.ts';
+import type { CausalPast } from './causes.ts';
+import type { PastEvent, PastFlight, PastSync, SpaceTimeData, NodeStateSpan } from './model.ts';
+
+/** Maximum number of messages, syncs or events listed individually. */
+const MAX_LISTED = 40;
+
+/** Describes a message, such as `n1’s Accept 14 x=4 to n2: sent at 402.730 ms, arrived at 412.611 ms, after 9.88 ms.` */
+export function describePastFlight(f: PastFlight): string {
+  const subject = `${formatAddress(f.from)}’s ${f.label}${f.label.startsWith(f.type) ? '' : ` (${f.type})`} to ${formatAddress(f.to)}`;
+  const ballot = f.ballot === null || f.label.includes(f.ballot.text) ? '' : ` in ${f.ballot.text}`;
+  const copy = f.duplicate ? ', a copy' : '';
+  return `${subject}${ballot}${copy}: sent at ${formatTime(f.sentAt)} ms, ${describeOutcome(f)}.`;
+}
+
+function describeOutcome(f: PastFlight): string {
+  const at = `at ${formatTime(f.endsAt)} ms`;
+  switch (f.end) {
+    case 'arrived':
+      return `arrived ${at}, after ${formatDuration(f.endsAt - f.sentAt)}`;
+    case 'lost':
+      return `lost ${at}`;
+    case 'cut':
+      return `lost ${at}: the link was cut`;
+    case 'down':
+      return `lost ${at}: ${formatAddress(f.to)} was down`;
+    case 'dropped':
+      return `dropped ${at}`;
+    case 'under way':
+      return 'under way';
+  }
+}
+
+export const describePastSync = (s: PastSync): string => {
+  const rows = plural(s.rows, 'record');
+  const held = s.held === 0 ? '' : `; ${plural(s.held, 'message waited', 'messages waited')} for it`;
+  if (s.end === 'lost')
+    return `n${s.node} lost ${rows} that was not synced, at ${formatTime(s.endsAt)} ms.`.replace('records that was', 'records that were');
+  if (s.began === null) return `n${s.node} has written ${rows} and not begun to sync${held}.`;
+  if (s.end === 'under way')
+    return `n${s.node} syncs ${rows} since ${formatTime(s.began)} ms${held.replace('waited', s.held === 1 ? 'waits' : 'wait')}.`;
+  return `n${s.node} synced ${rows} from ${formatTime(s.began)} to ${formatTime(s.endsAt)} ms${held}.`;
+};
+
+/** Returns a short placeholder, such as `n2 at 412.611 ms`, shown until the event's full description loads. */
+export function summarizePastEvent(e: PastEvent, t: TermTranslator): string {
+  const marks = (e.marks ?? []).map((m) => m.text);
+  const learned = (e.learned ?? []).map((l) => t(`slot ${l.slot} ${l.applied ? 'applied' : 'known chosen'}`));
+  const actorName = e.actor === 0 ? 'The world' : formatAddress(e.actor);
+  return `${actorName} at ${formatTime(e.at)} ms${[...marks, ...learned].length === 0 ? '' : `: ${joinWords([...marks, ...learned])}`}.`;
+}
+
+/** Summarizes an event's causal past. Returns '' if it has no causes. */
+export function describeCausalPast({ events, flights, earlier }: Pick<CausalPast, 'events' | 'flights' | 'earlier'>): string {
+  const others = events.size - 1;
+  if (others < 1 && earlier.length === 0) return '';
+  const through = flights.size === 0 ? '' : ` and ${plural(flights.size, 'message')}`;
+  const before = earlier.length === 0 ? '' : '; it goes on before what is drawn';
+  return others < 1 ? 'What it follows from lies before what is drawn.' : `It follows from ${plural(others, 'event')}${through}${before}.`;
+}
+
+/** Explains which part of the range was truncated. Returns '' if none was. */
+export function describeTruncatedRange({ leftOut, from, to }: Pick<SpaceTimeData, 'leftOut' | 'from' | 'to'>): string {
+  if (!leftOut.earlier && !leftOut.later) return '';
+  const parts = [...(leftOut.earlier ? [`before ${formatTime(from)}`] : []), ...(leftOut.later ? [`after ${formatTime(to)}`] : [])];
+  return `Too much to draw at once: what happened ${joinWords(parts)} ms is left out. Zoom in to see it.`;
+}
+
+export interface DiagramDescription {
+  readonly summary: string;
+  readonly nodes: readonly string[];
+  readonly happenings: readonly string[];
+  readonly messages: readonly string[];
+  readonly syncs: readonly string[];
+}
+
+/** Describes the diagram between `from` and `to`. */
+export function describeDiagramRange(
+  s: SpaceTimeData,
+  from: Micros,
+  to: Micros,
+  heartbeats: boolean,
+  t: TermTranslator = termTranslatorFor(),
+): DiagramDescription {
+  const flights = s.flights.filter((f) => f.endsAt >= from && f.sentAt <= to && (heartbeats || f.shape !== 'heartbeat'));
+  const syncs = s.syncs.filter((x) => x.endsAt >= from && x.writtenAt <= to);
+  const events = s.events.filter((e) => e.at >= from && e.at <= to && (e.marks !== undefined || e.learned !== undefined));
+  const lost = flights.filter((f) => f.end !== 'arrived' && f.end !== 'under way').length;
+  const span = `From ${formatTime(Math.max(0, from))} to ${formatTime(Math.max(0, Math.min(to, s.to)))} ms`;
+  return {
+    summary:
+      `${span}: ${plural(flights.length, 'message')}${lost === 0 ? '' : `, ${lost} of them lost`}, ${plural(syncs.length, 'sync')}. ${describeTruncatedRange(s)}`.trim(),
+    nodes: s.nodes.map((n) =>
+      describeNodeHistory(
+        s.stretches.filter((x) => x.node === n && x.to >= from && x.from <= to),
+        n,
+      ),
+    ),
+    happenings: limitList(events.map((e) => summarizePastEvent(e, t))),
+    messages: limitList(flights.map(describePastFlight)),
+    syncs: limitList(syncs.map(describePastSync)),
+  };
+}
+
+function limitList(sentences: readonly string[]): readonly string[] {
+  const left = sentences.length - MAX_LISTED;
+  return left <= 0 ? sentences : [`${plural(left, 'earlier one')} left out.`, ...sentences.slice(-MAX_LISTED)];
+}
+
+/** Describes a node's history, such as `n2: follows n1; crashed from 402.000 ms`. */
+function describeNodeHistory(spans: readonly NodeStateSpan[], node: number): string {
+  const phrases: string[] = [];
+  for (const s of spans) {
+    const stateText = describeNodeSpan(s);
+    if (phrases.at(-1)?.startsWith(stateText) !== true)
+      phrases.push(phrases.length === 0 ? stateText : `${stateText} from ${formatTime(s.from)} ms`);
+  }
+  return `n${node}: ${phrases.length === 0 ? 'nothing known' : phrases.join('; ')}.`;
+}
+
+function describeNodeSpan({ status, role, leader, ballot, node }: NodeStateSpan): string {
+  if (status === 'crashed') return 'crashed';
+  const paused = status === 'paused' ? 'paused, ' : status === 'damaged' ? 'damaged, ' : '';
+  if (role === 'leader') return `${paused}leads ${ballot?.text ?? ''}`;
+  if (role === 'candidate') return `${paused}candidate in ${ballot?.text ?? ''}`;
+  return leader === 0 ? `${paused}knows no leader` : leader === node ? `${paused}follows itself` : `${paused}follows n${leader}`;
+}

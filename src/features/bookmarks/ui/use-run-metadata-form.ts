@@ -1,0 +1,37 @@
+// Form state for a run's title, author and notes. Several forms and tabs edit these fields, so a form holds only its own unsaved text.
+import { useState } from 'react';
+import { saveRunMetadata } from '../../../ui/state/bookmarks.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
+import type { RunFrame } from '../../../runtime/host/protocol.ts';
+import { useAutosave } from './use-autosave.ts';
+
+export type RunMetadataFields = Pick<RunFrame, 'title' | 'author' | 'notes'>;
+
+interface RunMetadataForm {
+  readonly values: RunMetadataFields;
+  readonly change: (fields: Partial<RunMetadataFields>) => void;
+  /** Saves at once. Afterwards the form shows the stored values again. */
+  readonly commit: () => Promise<void>;
+}
+
+export function useRunMetadataForm(run: RunFrame): RunMetadataForm {
+  const [typed, setTyped] = useState<Partial<RunMetadataFields>>({});
+  const save = async ({ title, author, notes }: Partial<RunMetadataFields>): Promise<boolean> => {
+    const now = useRunState.getState().run;
+    if (now === null || now.session !== run.session || now.readOnly) return false;
+    return saveRunMetadata(now, title ?? now.title, author ?? now.author, notes ?? now.notes);
+  };
+  const isClean = Object.keys(typed).length === 0;
+  useAutosave(typed, (fields) => void (isClean || save(fields)));
+  return {
+    values: { title: run.title, author: run.author, notes: run.notes, ...typed },
+    change: (fields) => {
+      // The first keystroke is saved at once, which protects the run from eviction.
+      if (isClean) void save(fields);
+      setTyped((before) => ({ ...before, ...fields }));
+    },
+    commit: async () => {
+      if (!isClean && (await save(typed))) setTyped((now) => (now === typed ? {} : now));
+    },
+  };
+}

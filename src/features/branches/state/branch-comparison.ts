@@ -1,0 +1,39 @@
+// State of the current branch comparison. Only one runs at a time, and each update replaces the whole state.
+import { create } from 'zustand';
+import type { BranchComparison } from '../../../runtime/host/protocol.ts';
+import { engine } from '../../../ui/state/engine-client.ts';
+
+export type BranchComparisonState =
+  | { readonly state: 'idle' }
+  | { readonly state: 'working'; readonly done: number; readonly total: number }
+  | { readonly state: 'done'; readonly comparison: BranchComparison }
+  | { readonly state: 'failed'; readonly why: string };
+
+export const useBranchComparison = create<BranchComparisonState>()(() => ({ state: 'idle' }));
+
+const set = (next: BranchComparisonState): void => useBranchComparison.setState(next, true);
+
+/** Identifies the latest comparison, so that stale results are ignored. */
+const latest = { generation: 0 };
+
+export async function compareBranches(first: number, second: number): Promise<void> {
+  const generation = ++latest.generation;
+  set({ state: 'working', done: 0, total: 0 });
+  try {
+    const comparison = await engine.request('compare-branches', { branches: [first, second] });
+    if (generation === latest.generation) set({ state: 'done', comparison });
+  } catch (error) {
+    if (generation === latest.generation) set({ state: 'failed', why: error instanceof Error ? error.message : String(error) });
+  }
+}
+
+/** Cancels any running comparison and clears the result. */
+export function stopComparing(): void {
+  latest.generation++;
+  if (useBranchComparison.getState().state === 'working') void engine.request('stop-comparing').catch(() => undefined);
+  set({ state: 'idle' });
+}
+
+export function setComparisonProgress(done: number, total: number): void {
+  if (useBranchComparison.getState().state === 'working') set({ state: 'working', done, total });
+}

@@ -1,0 +1,140 @@
+// Compares two branches: their common prefix, the action where they diverge, the first differing event, and their outcomes.
+import { ArrowLeft } from 'lucide-react';
+import { formatTime } from '../../../base/units.ts';
+import { showBranchEvent } from '../../../ui/state/actions.ts';
+import { closeDialog } from '../../../ui/state/ui-state.ts';
+import { stopComparing, type BranchComparisonState } from '../state/branch-comparison.ts';
+import type { DescribedEvent } from '../../../core/narration/described-event.ts';
+import type { ComparedBranch, BranchComparison } from '../../../runtime/host/protocol.ts';
+import { Button } from '../../../ui/kit/Button.tsx';
+import { Status } from '../../../ui/kit/Status.tsx';
+import { formatCount } from '../../../ui/kit/format.ts';
+import { OutcomeTable } from './OutcomeTable.tsx';
+
+type ActiveComparison = Exclude<BranchComparisonState, { state: 'idle' }>;
+
+export function BranchComparisonView({ comparing }: { readonly comparing: ActiveComparison }) {
+  return (
+    <>
+      <div className="compared-back">
+        <Button icon={ArrowLeft} variant="quiet" size="sm" onClick={stopComparing}>
+          {comparing.state === 'working' ? 'Stop, and back to the tree' : 'Back to the tree'}
+        </Button>
+      </div>
+      {comparing.state === 'working' && <ComparisonProgress done={comparing.done} total={comparing.total} />}
+      {comparing.state === 'failed' && <p role="alert">{comparing.why}</p>}
+      {comparing.state === 'done' && <ComparisonResult comparison={comparing.comparison} />}
+    </>
+  );
+}
+
+function ComparisonProgress({ done, total }: { readonly done: number; readonly total: number }) {
+  return (
+    <Status as="div" progress className="compared-working">
+      <p>
+        {total === 0
+          ? 'Both are executed again.'
+          : `Nothing different in ${formatCount(done)} events after the act, of ${formatCount(total)}.`}
+      </p>
+      <progress aria-label="Events compared" {...(total === 0 ? {} : { value: done, max: total })} />
+    </Status>
+  );
+}
+
+function ComparisonResult({ comparison }: { readonly comparison: BranchComparison }) {
+  const { sides, common } = comparison;
+  return (
+    <div className="compared">
+      <p className="compared-lead">{describeDivergence(comparison)}</p>
+      {common.last.length > 0 && (
+        <section className="compared-common" aria-label="The last events that both have">
+          {common.last.map((event) => (
+            <EventLine key={event.event} event={event} branch={sides[0].branch} />
+          ))}
+        </section>
+      )}
+      <div className="compared-sides">
+        {sides.map((side) => (
+          <BranchColumn key={side.branch} side={side} divergesAt={comparison.parts} />
+        ))}
+      </div>
+      <OutcomeTable comparison={comparison} />
+    </div>
+  );
+}
+
+function describeDivergence({ parts: divergesAt, common, sides: [a, b] }: BranchComparison): string {
+  const same = `“${a.name}” and “${b.name}” are the same run for ${formatCount(common.events)} events: executed on both, its digest is ${common.digest}.`;
+  if (divergesAt !== null) return `${same} Event ${formatCount(divergesAt)} is the first that differs.`;
+  const [shorter, longer] = a.end.event <= b.end.event ? [a, b] : [b, a];
+  return shorter.end.event === longer.end.event
+    ? `${same} Both end there.`
+    : `${same} “${shorter.name}” ends there, and “${longer.name}” goes on.`;
+}
+
+function BranchColumn({ side, divergesAt }: { readonly side: ComparedBranch; readonly divergesAt: number | null }) {
+  const { name, branch, acts, actCount, events, differs } = side;
+  return (
+    <section className="compared-side" aria-label={name}>
+      <h3>{name}</h3>
+      <p className="compared-acts">
+        {actCount === 0
+          ? 'Nothing was done: it just went on.'
+          : `Done here: ${acts.map((a) => a.text).join(', ')}${actCount > acts.length ? `, and ${formatCount(actCount - acts.length)} more` : ''}.`}
+      </p>
+      {events.length === 0 && <p className="compared-none">It ends where they part.</p>}
+      {events.map((event, i) => (
+        <SideEventLine key={event.event} event={event} before={events[i - 1]} side={side} divergesAt={divergesAt} />
+      ))}
+      {differs === null && events.length > 0 && divergesAt !== null && (
+        <p className="compared-none">As far as both go, nothing else differs.</p>
+      )}
+      {divergesAt !== null && (
+        <Button size="sm" onClick={() => jumpToEvent(branch, divergesAt + 1)}>
+          Show this side there
+        </Button>
+      )}
+    </section>
+  );
+}
+
+interface SideEventLineProps {
+  readonly event: DescribedEvent;
+  readonly before: DescribedEvent | undefined;
+  readonly side: ComparedBranch;
+  readonly divergesAt: number | null;
+}
+
+function SideEventLine({ event, before, side, divergesAt }: SideEventLineProps) {
+  const gap = before === undefined ? 0 : event.event - before.event - 1;
+  const mark = event.event === divergesAt ? 'parts' : event.event === side.differs ? 'differs' : undefined;
+  return (
+    <>
+      {gap > 0 && <p className="compared-gap">{gap === 1 ? '1 event' : `${formatCount(gap)} events`} as on the other side</p>}
+      {mark === 'differs' && <p className="compared-mark">What follows differs from here:</p>}
+      <EventLine event={event} branch={side.branch} {...(mark === undefined ? {} : { mark })} />
+    </>
+  );
+}
+
+function EventLine({ event, branch, mark }: { readonly event: DescribedEvent; readonly branch: number; readonly mark?: string }) {
+  return (
+    <button
+      type="button"
+      className="compared-event"
+      data-mark={mark}
+      data-event={event.event}
+      aria-label={`Event ${formatCount(event.event)}: ${event.text} Show it.`}
+      onClick={() => jumpToEvent(branch, event.event + 1)}
+    >
+      <span className="mono">{formatTime(event.at)}</span>
+      <span>{event.text}</span>
+    </button>
+  );
+}
+
+/** Closes the dialog so that the event is visible on the stage. */
+function jumpToEvent(branch: number, event: number): void {
+  closeDialog();
+  void showBranchEvent(branch, event);
+}

@@ -1,0 +1,101 @@
+// Table of two branches' outcomes, at a common time or at each branch's end. Differences are marked with text as well as color.
+import { formatTime } from '../../../base/units.ts';
+import { plural } from '../../../base/format.ts';
+import { useState } from 'react';
+import { termTranslatorFor, type TermTranslator } from '../../../core/sim/terms.ts';
+import { formatBallotOrTerm } from '../../../core/view/labels.ts';
+import type { BranchComparison, RunOutcomeSummary, NodeOutcomeSummary } from '../../../runtime/host/protocol.ts';
+import { useProtocolTerms } from '../../../ui/kit/ProtocolText.tsx';
+import { Segmented } from '../../../ui/kit/Segmented.tsx';
+import { formatCount } from '../../../ui/kit/format.ts';
+
+type Pair = readonly [string, string];
+
+export interface OutcomeRow {
+  readonly label: string;
+  readonly sides: Pair;
+}
+
+export function OutcomeTable({ comparison }: { readonly comparison: BranchComparison }) {
+  const t = useProtocolTerms();
+  const { sides, until } = comparison;
+  const [when, setWhen] = useState<'meanwhile' | 'end'>('meanwhile');
+  const unequal = sides[0].end.at !== sides[1].end.at;
+  const rows = buildOutcomeRows(sides[0][when], sides[1][when], t);
+  if (when === 'end' && comparison.slot !== null)
+    rows.push({ label: t`Chosen in slot ${comparison.slot.slot}, the first that differs`, sides: comparison.slot.chosen });
+  return (
+    <section className="outcomes" aria-label="What has come of each">
+      <div className="outcomes-head">
+        <h3>What has come of each</h3>
+        {unequal && (
+          <Segmented
+            bare
+            label="When"
+            value={when}
+            options={[
+              { value: 'meanwhile', label: `At ${formatTime(until)} ms in both` },
+              { value: 'end', label: 'At their ends' },
+            ]}
+            onChange={setWhen}
+          />
+        )}
+      </div>
+      <table>
+        <thead>
+          <tr>
+            <td />
+            {sides.map((s) => (
+              <th key={s.branch} scope="col">
+                {s.name}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map(({ label, sides: [a, b] }) => (
+            <tr key={label} data-differs={a !== b || undefined}>
+              <th scope="row">
+                {label}
+                {a !== b && <span className="outcomes-mark">differs</span>}
+              </th>
+              <td>{a}</td>
+              <td>{b}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </section>
+  );
+}
+
+/** Builds one table row per outcome field, formatted the same way for both branches. */
+export function buildOutcomeRows(a: RunOutcomeSummary, b: RunOutcomeSummary, t: TermTranslator = termTranslatorFor()): OutcomeRow[] {
+  const row = (label: string, format: (o: RunOutcomeSummary) => string): OutcomeRow => ({ label, sides: [format(a), format(b)] });
+  const nodes = [...new Set([...a.nodes, ...b.nodes].map((n) => n.node))].sort((x, y) => x - y);
+  return [
+    row('Last event', (o) => `${formatTime(o.at)} ms, after ${plural(o.event, 'event')}`),
+    row('Leads', (o) => (o.leader === null ? 'nobody' : `n${o.leader.node} in ${formatBallotOrTerm(o.leader.ballot)}`)),
+    row(t('Chosen up to'), (o) => (o.chosen === 0 ? 'nothing' : t`slot ${formatCount(o.chosen)}`)),
+    row('Answers', (o) => formatCount(o.acknowledged)),
+    row('Elections', (o) => formatCount(o.elections)),
+    row('Messages', (o) => formatCount(o.messages)),
+    ...nodes.map((node) =>
+      row(`n${node}`, (o) =>
+        describeNode(
+          o.nodes.find((n) => n.node === node),
+          t,
+        ),
+      ),
+    ),
+    row('Checks', (o) => (o.violation === '' ? 'hold' : o.violation)),
+  ];
+}
+
+function describeNode(n: NodeOutcomeSummary | undefined, t: TermTranslator): string {
+  if (n === undefined) return 'not there';
+  const promised = n.promised === '' ? 'nothing promised' : `promised ${n.promised}`;
+  if (n.status === 'crashed') return `crashed; ${promised}`;
+  const applied = n.applied === 0 ? 'nothing applied' : t`applied up to slot ${formatCount(n.applied)}, digest ${n.digest}`;
+  return `${n.status === 'up' ? '' : `${n.status}; `}${promised}; ${applied}`;
+}

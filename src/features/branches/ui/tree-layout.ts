@@ -1,0 +1,63 @@
+// Lays out the branch tree as rows. Parents precede children, and later forks come first so that no lines cross.
+import { formatTime } from '../../../base/units.ts';
+import { plural } from '../../../base/format.ts';
+import type { BranchFrame } from '../../../runtime/host/protocol.ts';
+import { formatCount } from '../../../ui/kit/format.ts';
+
+export interface BranchTreeRow {
+  readonly branch: BranchFrame;
+  readonly depth: number;
+  readonly row: number;
+  /** Row of the parent branch, or null for the root. */
+  readonly parentRow: number | null;
+  /** Fork time and tip time, as fractions of the longest branch's duration. */
+  readonly from: number;
+  readonly to: number;
+}
+
+export function layoutBranchTree(branches: readonly BranchFrame[]): readonly BranchTreeRow[] {
+  const end = Math.max(1, ...branches.map((b) => b.tipAt));
+  const rows: BranchTreeRow[] = [];
+  const add = (branch: BranchFrame, depth: number, parentRow: number | null): void => {
+    const row = rows.length;
+    rows.push({ branch, depth, row, parentRow, from: branch.forkAt / end, to: branch.tipAt / end });
+    const children = branches.filter((b) => b.parent === branch.id);
+    for (const child of children.sort((a, b) => b.forkAt - a.forkAt || b.id - a.id)) add(child, depth + 1, row);
+  };
+  for (const root of branches.filter((b) => b.parent === null)) add(root, 0, null);
+  return rows;
+}
+
+/** Returns the row that a navigation key moves to, or null. Left moves to the parent and Right to the first child. */
+export function findRowForKey(rows: readonly BranchTreeRow[], from: number, key: string): BranchTreeRow | null {
+  const currentRow = rows[from];
+  if (currentRow === undefined) return rows[0] ?? null;
+  if (key === 'ArrowUp') return rows[from - 1] ?? null;
+  if (key === 'ArrowDown') return rows[from + 1] ?? null;
+  if (key === 'ArrowLeft') return currentRow.parentRow === null ? null : rows[currentRow.parentRow]!;
+  if (key === 'ArrowRight') return rows.find((r) => r.parentRow === from) ?? null;
+  if (key === 'Home') return rows[0]!;
+  if (key === 'End') return rows.at(-1)!;
+  return null;
+}
+
+/** Example: `From event 75 of "First run" to 190: 181.564 to 767.815 ms.` */
+export function describeBranchRange({ branch, parentRow }: BranchTreeRow, rows: readonly BranchTreeRow[]): string {
+  const { forkEvent, forkAt, tipEvent, tipAt } = branch;
+  if (parentRow === null) return `From the beginning to ${formatTime(tipAt)} ms: ${plural(tipEvent, 'event')}.`;
+  const from = `From event ${formatCount(forkEvent)} of “${rows[parentRow]!.branch.name}”`;
+  return `${from} to ${formatCount(tipEvent)}: ${formatTime(forkAt)} to ${formatTime(tipAt)} ms.`;
+}
+
+/** Counts the descendants of a branch, which are deleted with it. */
+export function countDescendants(branches: readonly BranchFrame[], id: number): number {
+  return branches.filter((b) => b.parent === id).reduce((sum, b) => sum + 1 + countDescendants(branches, b.id), 0);
+}
+
+/** Returns the default branch to compare with: the current branch, else the parent, else any other branch. */
+export function defaultComparisonBranch(branches: readonly BranchFrame[], id: number): number | null {
+  const shown = branches.find((b) => b.current);
+  if (shown !== undefined && shown.id !== id) return shown.id;
+  const parent = branches.find((b) => b.id === id)?.parent ?? null;
+  return parent ?? branches.find((b) => b.id !== id)?.id ?? null;
+}

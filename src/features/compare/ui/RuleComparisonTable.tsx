@@ -1,0 +1,77 @@
+// Compares the rules of Multi-Paxos and Raft, with measurements if the current run uses Multi-Paxos. On narrow pages CSS displays the rows
+// as cards; explicit ARIA roles preserve the table semantics.
+import { formatTime } from '../../../base/units.ts';
+import { plural } from '../../../base/format.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
+import { measureRuleTopics, type TopicMeasurement } from './topic-measurements.ts';
+import { COMPARISON_TOPICS, type ComparisonTopic } from './comparison-topics.ts';
+import './raft.css';
+
+export function RuleComparisonTable() {
+  const frame = useRunState((s) => s.frame);
+  const paxos = frame?.config.protocol === 'raft' ? null : frame;
+  return (
+    <>
+      <h3>Rules that differ</h3>
+      {paxos !== null && (
+        <p className="raft-when">
+          The figures are from this run, up to the moment shown: {formatTime(paxos.at)} ms, {plural(paxos.event, 'event')}.
+        </p>
+      )}
+      <Table measured={paxos === null ? null : measureRuleTopics(paxos)} />
+      <p className="raft-source">
+        Raft by Ongaro and Ousterhout, <cite>In Search of an Understandable Consensus Algorithm</cite>, 2014, extended version. Rules such
+        as L3 are those of this laboratory’s own list.
+      </p>
+    </>
+  );
+}
+
+function Table({ measured }: { readonly measured: ReturnType<typeof measureRuleTopics> | null }) {
+  return (
+    <table className="raft" role="table">
+      <caption className="unseen">Rules that differ</caption>
+      <thead role="rowgroup">
+        <tr role="row">
+          <th scope="col" role="columnheader">
+            What
+          </th>
+          <th scope="col" role="columnheader">
+            Multi-Paxos
+          </th>
+          <th scope="col" role="columnheader">
+            Raft
+          </th>
+        </tr>
+      </thead>
+      <tbody role="rowgroup">
+        {COMPARISON_TOPICS.map((topic) => (
+          <Row key={topic.name} topic={topic} measured={measured?.[topic.name]} />
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+function Row({ topic, measured }: { readonly topic: ComparisonTopic; readonly measured: TopicMeasurement | undefined }) {
+  return (
+    <tr role="row" data-topic={topic.name}>
+      <th scope="row" role="rowheader">
+        {topic.title}
+      </th>
+      <td role="cell" data-column="Multi-Paxos">
+        <p>{topic.paxos}</p>
+        {measured !== undefined && (
+          <p className="raft-figure" data-seen={measured.figure !== null || undefined}>
+            <b>{measured.figure ?? 'Not seen yet.'} </b>
+            <span>{measured.explanation}</span>
+          </p>
+        )}
+      </td>
+      <td role="cell" data-column="Raft">
+        <p>{topic.raft}</p>
+        <p className="raft-rule">{topic.source}</p>
+      </td>
+    </tr>
+  );
+}

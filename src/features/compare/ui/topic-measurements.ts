@@ -1,0 +1,162 @@
+// Measurements for the "Rules that differ" table, taken from the current run up to the playhead. A topic that has not occurred yet gets a
+// hint on how to trigger it.
+import { formatDuration, plural } from '../../../base/format.ts';
+import type { ReadMode } from '../../../protocols/paxos/algorithm/messages.ts';
+import type { TakeoverStats } from '../../../core/metrics/protocol-stats.ts';
+import { repliesBeforeSync } from '../../../core/sim/config.ts';
+import type { Frame } from '../../../core/view/frame.ts';
+import { formatCount } from '../../../ui/kit/format.ts';
+import { formatRate } from '../../../ui/panels/numbers/model-comparison.ts';
+import type { ComparisonTopicName } from './comparison-topics.ts';
+
+export interface TopicMeasurement {
+  /** Null if the topic has not occurred in this run so far. */
+  readonly figure: string | null;
+  /** Explains the figure, or how to produce one. */
+  readonly explanation: string;
+}
+
+type MeasuredFrame = Pick<Frame, 'config' | 'counters' | 'nodes'>;
+
+const observed = (figure: string, explanation = ''): TopicMeasurement => ({ figure, explanation });
+const notObserved = (explanation: string): TopicMeasurement => ({ figure: null, explanation });
+const formatNodeList = (nodes: readonly number[]): string =>
+  nodes
+    .map((n) => `n${n}`)
+    .join(', ')
+    .replace(/, (?=n\d+$)/, ' and ');
+
+const NO_ELECTION = 'Nobody has led yet: play until somebody does.';
+
+export function measureRuleTopics(frame: MeasuredFrame): Readonly<Record<ComparisonTopicName, TopicMeasurement>> {
+  const { counters: c } = frame;
+  const t = c.beside?.takeOver ?? null;
+  const election = (of: (t: TakeoverStats) => TopicMeasurement): TopicMeasurement => (t === null ? notObserved(NO_ELECTION) : of(t));
+  return {
+    command: measureCommand(c),
+    election: election((last) => measureElection(last, c)),
+    who: election(measureEligibility),
+    carries: election(measurePromises),
+    repair: election(measureRepair),
+    holes: measureHoles(c),
+    chosen: measureReproposals(c),
+    'no-op': c.elections === 0 ? notObserved(NO_ELECTION) : observed(plural(c.noops, 'no-op'), `in ${plural(c.elections, 'election')}.`),
+    follower: measureCatchUp(c),
+    snapshots: measureCheckpoints(frame),
+    members:
+      typeof c.pauseMicros === 'number'
+        ? observed(c.pauseMicros === 0 ? 'no pause' : `${formatDuration(c.pauseMicros)} pause`, 'for commands, at the last change.')
+        : notObserved('The members have not changed: add a node, or remove one (Cluster).'),
+    reads: measureReads(c),
+    disk: measureDisk(frame),
+  };
+}
+
+// Uses recent replies under the current settings, like the Numbers panel. Falls back to the whole run if there are too few.
+function measureCommand(c: Frame['counters']): TopicMeasurement {
+  const recent = c.recent ?? null;
+  const { commands = 0, phase1, phase2, phase1Rounds = 0, phase2Rounds = 0 } = recent ?? c;
+  if (commands === 0) return notObserved('No command has been chosen: send one (N), or let clients send.');
+  const each = (n: number): string => formatRate(n / commands);
+  return observed(
+    `${each(phase2)} messages, ${formatRoundTrips(each(phase2Rounds))}`,
+    `of Phase 2 a command, over ${recent === null ? `the ${plural(commands, 'command')} of this run` : `the last ${plural(recent.answers, 'answer')}`}, with all that was proposed twice; of Phase 1 ${each(phase1)} messages, ${formatRoundTrips(each(phase1Rounds))}.`,
+  );
+}
+
+const formatRoundTrips = (n: string): string => `${n} round ${n === '1' ? 'trip' : 'trips'}`;
+
+function measureElection(t: TakeoverStats, { phase1Rounds = 0, elections }: Frame['counters']): TopicMeasurement {
+  return observed(
+    `${plural(t.asked, 'round trip')}, ${formatDuration(t.micros)}, ${plural(t.messages, 'message')}`,
+    `for n${t.node}’s ballot ${t.ballot}, the last to lead. Of ${plural(phase1Rounds, 'election')} in the whole run, ${formatCount(elections)} made a leader.`,
+  );
+}
+
+function measureEligibility(t: TakeoverStats): TopicMeasurement {
+  const others = t.quorum.filter((n) => n !== t.node);
+  if (t.ahead.length === 0)
+    return observed(
+      `none of ${others.length} ahead`,
+      `Nobody in n${t.node}’s quorum had a later last vote: by Raft’s comparison too it would have had them.`,
+    );
+  return observed(
+    `${t.ahead.length} of ${others.length} ahead`,
+    `In n${t.node}’s quorum, ${formatNodeList(t.ahead)} had a later last vote: by Raft’s comparison refused, here promised.`,
+  );
+}
+
+const measurePromises = (t: TakeoverStats): TopicMeasurement =>
+  observed(
+    `${plural(t.votes, 'vote')}, about ${formatCount(t.bytes)} bytes`,
+    `reported to n${t.node} by its quorum; in ${plural(t.learned, 'slot')} of them it had no vote itself.`,
+  );
+
+const measureRepair = (t: TakeoverStats): TopicMeasurement =>
+  observed(
+    `${plural(t.adopted, 'slot')} again, ${plural(t.filled, 'no-op')}`,
+    `proposed by n${t.node} when it took over; ${plural(t.fetched, 'entry', 'entries')} fetched.`,
+  );
+
+function measureHoles({ beside }: Frame['counters']): TopicMeasurement {
+  const above = beside?.aboveHole ?? 0;
+  if (above > 0) return observed(plural(above, 'slot'), 'known chosen by their leader while one below was not.');
+  return notObserved('Send two commands at once, pause, and drop the Accepts of the first (D).');
+}
+
+function measureReproposals({ beside }: Frame['counters']): TopicMeasurement {
+  const adopted = beside?.adopted ?? 0;
+  if (adopted > 0) return observed(plural(adopted, 'slot'), 'proposed again in a later leader’s ballot.');
+  return notObserved('No leader has taken over with slots open: crash one while commands are under way (X).');
+}
+
+function measureCatchUp({ beside }: Frame['counters']): TopicMeasurement {
+  const { copied = 0, copiedBytes = 0, checkpointsSent = 0, checkpointsSentBytes = 0 } = beside ?? {};
+  if (copied + checkpointsSent === 0) return notObserved('Nobody has lagged: crash a follower (K), wait for commands, restart it (R).');
+  return observed(
+    `${plural(copied, 'entry', 'entries')}, ${plural(checkpointsSent, 'checkpoint')}`,
+    `sent to nodes that lacked them: about ${formatCount(copiedBytes)} and ${formatCount(checkpointsSentBytes)} bytes.`,
+  );
+}
+
+function measureCheckpoints({ config, counters: { beside } }: MeasuredFrame): TopicMeasurement {
+  const taken = beside?.checkpoints ?? 0;
+  if (taken > 0) return observed(plural(taken, 'checkpoint'), 'saved on the nodes’ disks.');
+  return notObserved(
+    config.checkpointEvery === 0
+      ? 'Checkpoints are turned off in this world (Cluster).'
+      : `Each node saves one after ${formatCount(config.checkpointEvery)} applied slots.`,
+  );
+}
+
+const READ_MODE_LABELS: readonly (readonly [ReadMode, string])[] = [
+  ['log', 'through the log'],
+  ['quorum', 'by a round of heartbeats'],
+  ['leader-lease', 'by the leader’s lease'],
+  ['follower-lease', 'by a follower’s lease'],
+  ['stale', 'stale'],
+];
+
+function measureReads({ beside }: Frame['counters']): TopicMeasurement {
+  const usedModes = READ_MODE_LABELS.flatMap(([mode, how]) => {
+    const n = beside?.reads[mode] ?? 0;
+    return n === 0 ? [] : [{ n, text: `${formatCount(n)} ${how}` }];
+  });
+  if (usedModes.length === 0) return notObserved('Nothing has been read: let clients read, and choose how (Clients).');
+  return observed(
+    plural(
+      usedModes.reduce((sum, w) => sum + w.n, 0),
+      'read',
+    ),
+    `${usedModes.map((w) => w.text).join(', ')}.`,
+  );
+}
+
+function measureDisk({ config, nodes }: MeasuredFrame): TopicMeasurement {
+  const synced = nodes.reduce((sum, n) => sum + n.disk.synced, 0);
+  const early = repliesBeforeSync(config) || config.switches.some((s) => s === 'promise-before-sync' || s === 'vote-before-sync');
+  if (early) return observed(plural(synced, 'record'), 'on the disks; but in this world answers leave before their sync: a rule is off.');
+  return synced === 0
+    ? notObserved('Nothing is on a disk yet: play.')
+    : observed(plural(synced, 'record'), 'on the disks; no answer left before its own.');
+}

@@ -1,0 +1,174 @@
+// Executes one node or client action on the real engine, in isolation. Takes the previous state and returns the new state, the sent
+// messages and the events for the checks. Time does not advance, so the result depends only on the state and the action.
+import { assert } from '../../../base/assert.ts';
+import type { EventNumber, Micros } from '../../../base/units.ts';
+import { EventQueue, EVENT_RANK } from '../../../core/sim/event-queue.ts';
+import { cloneSession, type SimSession } from '../../../core/sim/clients.ts';
+import type { WorldConfig } from '../../../core/sim/config.ts';
+import type { AnyEventRecord, AnyFlight } from '../../../core/sim/events.ts';
+import { cloneSimNode, type AnySimNode } from '../../../core/sim/sim-node.ts';
+import type { AnyWorld } from '../../../core/sim/world.ts';
+import type { AnyProtocol } from '../../../core/sim/protocol.ts';
+import type { ExplorerClientAction, ExplorerMessage, ExplorerNodeAction } from './actions.ts';
+import { explorerAdapterFor } from '../../../core/search/protocol-adapter.ts';
+
+/** An event, and the acting node's state right after it. `after` is null for a client event. */
+export interface ObservedEvent {
+  readonly record: AnyEventRecord;
+  readonly after: AnySimNode | null;
+}
+
+export interface ActionOutcome<T> {
+  readonly after: T;
+  readonly sent: readonly ExplorerMessage[];
+  readonly seen: readonly ObservedEvent[];
+}
+
+/** Disables timing costs and randomness, because the explorer decides when things happen. */
+const TIMELESS_CONFIG: Partial<WorldConfig> = {
+  lossPpm: 0,
+  duplicatePpm: 0,
+  byHand: false,
+  bandwidthKibPerSecond: 0,
+  cardKibPerSecond: 0,
+  diskKibPerSecond: 0,
+  replayMicros: 0,
+  receiveMicros: 0,
+  sendMicros: 0,
+  groupMicros: 0,
+  stallPpm: 0,
+  clients: 0,
+};
+
+/** Mutable; do not share. */
+export class ActionExecutor {
+  readonly world: AnyWorld;
+  private readonly event: EventNumber;
+  private readonly start: Micros;
+  /** The duration of one `wait` action. */
+  private readonly step: Micros;
+
+  constructor(start: AnyWorld) {
+    this.world = start.clone();
+    this.world.config = { ...start.config, ...TIMELESS_CONFIG };
+    this.event = start.events;
+    this.start = start.now;
+    this.step = halfLeaseMicros(start.header.config);
+  }
+
+  onNode(before: AnySimNode, act: ExplorerNodeAction, waits: number): ActionOutcome<AnySimNode> {
+    const { world } = this;
+    const n = cloneSimNode(world.rules, before);
+    explorerAdapterFor(world).age?.(n.node, act.kind === 'timer' ? act.timer : null);
+    this.begin(waits);
+    world.nodes = world.nodes.map((other) => (other.id === n.id ? n : other));
+    const seen: ObservedEvent[] = [];
+    const recordEvent = (record: AnyEventRecord | null): void => {
+      assert(record !== null, 'an act is an event', { act: act.kind });
+      seen.push({ record, after: clearNodeTiming(cloneSimNode(world.rules, n)) });
+      world.events = this.event;
+    };
+    if (act.kind === 'deliver') this.arrive(act.letter);
+    else if (act.kind === 'sync') n.syncTag = this.schedule(EVENT_RANK.sync, { kind: 'sync', node: n.id });
+    else if (act.kind === 'timer') this.fire(n, act.timer);
+    else recordEvent(world.apply(act, world.now));
+    if (seen.length === 0) recordEvent(world.step());
+    while (this.hasImmediateEvent()) recordEvent(world.step());
+    explorerAdapterFor(world).age?.(n.node, null); // Normalize so that equivalent states compare equal.
+    return { after: clearNodeTiming(n), sent: sentMessages(seen), seen };
+  }
+
+  onClients(before: readonly SimSession[], act: ExplorerClientAction, waits: number): ActionOutcome<readonly SimSession[]> {
+    const { world } = this;
+    this.begin(waits);
+    world.sessions = before.map(cloneSession);
+    const record = this.applyClientAction(act);
+    assert(record !== null, 'an act is an event', { act: act.kind });
+    const seen = [{ record, after: null }];
+    return { after: world.sessions.map(clearSessionTiming), sent: sentMessages(seen), seen };
+  }
+
+  private applyClientAction(act: ExplorerClientAction): AnyEventRecord | null {
+    const { world } = this;
+    if (act.kind === 'command') return world.apply({ kind: 'command', operation: nthExplorerCommand(act.nth), to: act.to }, world.now);
+    if (act.kind === 'deliver') this.arrive(act.letter);
+    else world.session(act.session)!.timer = this.schedule(EVENT_RANK.other, { kind: 'client', session: act.session, what: 'timeout' });
+    return world.step();
+  }
+
+  private begin(waits: number): void {
+    this.world.agenda = new EventQueue<AnyProtocol>();
+    this.world.events = this.event;
+    this.world.now = this.start + waits * this.step;
+  }
+
+  private schedule(rank: number, what: Parameters<EventQueue<AnyProtocol>['schedule']>[3]): number {
+    const { agenda, now, events } = this.world;
+    return agenda.schedule(now, rank, events, what);
+  }
+
+  private arrive({ from, to, message }: ExplorerMessage): void {
+    const { now, events } = this.world;
+    const flight: AnyFlight = {
+      id: 0,
+      from,
+      to,
+      message,
+      sentAt: now,
+      endsAt: now,
+      arrivesAt: now,
+      fate: 'arrive',
+      sentBy: events,
+    };
+    this.schedule(EVENT_RANK.other, { kind: 'deliver', flight });
+  }
+
+  private fire(n: AnySimNode, timer: AnyProtocol['timer']): void {
+    const { now, events } = this.world;
+    const tag = this.schedule(EVENT_RANK.other, { kind: 'timer', node: n.id, timer });
+    n.timers.set(timer, { setAt: now, dueAt: now, cause: events, tag, queuedAt: now });
+  }
+
+  // Self-addressed messages released by a sync precede all other events at that instant.
+  private hasImmediateEvent(): boolean {
+    return hasPendingSelfMessage(this.world);
+  }
+}
+
+/** Whether the next event is a self-addressed message that a sync released at the current instant. */
+export function hasPendingSelfMessage(world: AnyWorld): boolean {
+  const next = world.agenda.peek();
+  return next !== undefined && next.at === world.now && next.what.kind === 'deliver' && next.what.flight.from === next.what.flight.to;
+}
+
+/** The nth new command. Each writes a distinct value. */
+export const nthExplorerCommand = (nth: number) => ({ op: 'put', key: 'x', value: `new${nth}` }) as const;
+
+/** Half of the longest lease duration, or 1 µs if leases are disabled. */
+export const halfLeaseMicros = (c: WorldConfig): Micros => Math.max(1, Math.ceil(Math.max(c.leaseMicros, c.followerLeaseMicros) / 2));
+
+const sentMessages = (seen: readonly ObservedEvent[]): ExplorerMessage[] =>
+  seen.flatMap(({ record }) =>
+    record.sent.filter((f) => f.from !== f.to && f.fate === 'arrive').map(({ from, to, message }) => ({ from, to, message })),
+  );
+
+const NORMALIZED_TIMER = { setAt: 0, dueAt: 0, cause: 0, tag: -1, queuedAt: 0 };
+
+/** Clears a node's timing state in place. Keeps which timers are set, but not their deadlines. */
+export function clearNodeTiming(n: AnySimNode): AnySimNode {
+  for (const name of n.timers.keys()) n.timers.set(name, NORMALIZED_TIMER);
+  if (n.disk.sync !== null) n.disk.sync = { ...n.disk.sync, began: 0, dueAt: 0, cause: 0 };
+  n.disk.groupDueAt = null;
+  n.disk.stall = 0;
+  n.busyUntil = n.readyAt = 0;
+  n.inbox = []; // Messages that were queued for the CPU count as in flight.
+  n.syncTag = n.groupTag = n.wakeTag = -1;
+  return n;
+}
+
+export const clearSessionTiming = (s: SimSession): SimSession => ({
+  ...s,
+  since: 0,
+  timer: -1,
+  last: s.last && { ...s.last, afterMicros: 0 },
+});

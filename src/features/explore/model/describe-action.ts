@@ -1,0 +1,32 @@
+import { formatAddress } from '../../../base/units.ts';
+import { formatOperation } from '../../../protocols/common/entry.ts';
+import { formatMessageName } from '../../../core/narration/describe-message.ts';
+import type { ExplorerAction } from './actions.ts';
+import { nthExplorerCommand } from './action-executor.ts';
+
+export function describeExplorerAction(action: ExplorerAction): string {
+  switch (action.kind) {
+    case 'deliver': {
+      const { from, to, message } = action.letter;
+      return `${formatMessageName(message, from)} reaches ${formatAddress(to)}${action.again ? ', and a copy of it is still under way' : ''}.`;
+    }
+    case 'sync':
+      return `What n${action.node} wrote is synced.`;
+    case 'campaign':
+      return `n${action.node} starts an election.`;
+    case 'timer':
+      return `n${action.node}’s timer “${action.timer}” fires.`;
+    case 'crash':
+      return action.keeps === 0
+        ? `n${action.node} crashes, without what was not synced.`
+        : `n${action.node} crashes, and ${action.keeps} ${action.keeps === 1 ? 'record' : 'records'} more than were synced are on its disk.`;
+    case 'restart':
+      return `n${action.node} comes back.`;
+    case 'command':
+      return `You send ${formatOperation(nthExplorerCommand(action.nth))} to n${action.to}.`;
+    case 'retry':
+      return 'A client waits no longer, and asks the next node.';
+    case 'wait':
+      return 'Half the time of a lease passes.';
+  }
+}

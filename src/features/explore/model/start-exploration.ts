@@ -1,0 +1,82 @@
+// Replays a run up to a given event and starts an exploration from that state.
+import { errorResult, ok, type Result } from '../../../base/result.ts';
+import type { EventNumber, Slot } from '../../../base/units.ts';
+import { Moment } from '../../../core/history/moment.ts';
+import { parseCondition, printCondition } from '../../../core/scenario/condition.ts';
+import type { InvariantChecks } from '../../../core/checks/invariant-checks.ts';
+import { explorerAdapterFor } from '../../../core/search/protocol-adapter.ts';
+import type { ProtocolName } from '../../../core/sim/config.ts';
+import type { JournalEntry, RunHeader } from '../../../core/sim/inputs.ts';
+import type { AnyWorld } from '../../../core/sim/world.ts';
+import { checkBounds, type ExplorationBounds } from '../../../core/search/bounds.ts';
+import { exploreStates, type ExplorationResult } from './explore.ts';
+import { ReachabilityQuery } from './reachability-query.ts';
+import { firstUnchosenSlot } from './state-space.ts';
+import { explainUnexplorable } from './unsupported.ts';
+
+export interface ExplorationRequest {
+  readonly header: RunHeader;
+  readonly journal: readonly JournalEntry[];
+  /** The number of events to replay before exploring. */
+  readonly event: EventNumber;
+  /**
+   * If `slots` is null, it defaults to the last used slot or the first unchosen slot, whichever is higher. Raft adds one slot per election.
+   */
+  readonly bounds: Omit<ExplorationBounds, 'slots'> & { readonly slots: Slot | null };
+  /** An optional condition to search for, in the scenario language. */
+  readonly condition: string | null;
+}
+
+/** A prepared exploration and its resolved parameters. */
+export interface PreparedExploration {
+  readonly protocol: ProtocolName;
+  readonly nodes: number;
+  readonly firstSlot: Slot;
+  readonly bounds: ExplorationBounds;
+  /** The condition in canonical form. */
+  readonly condition: string | null;
+  readonly work: Generator<ExplorationResult, ExplorationResult, boolean | undefined>;
+}
+
+const EVENTS_PER_YIELD = 1000;
+
+/**
+ * Replays to the requested event, yielding progress, then returns the prepared exploration. Fails if the bounds or the condition are
+ * invalid.
+ */
+export function* prepareExploration({
+  header,
+  journal,
+  event,
+  bounds,
+  condition,
+}: ExplorationRequest): Generator<EventNumber, Result<PreparedExploration>> {
+  const parsedCondition = condition === null ? null : parseCondition(condition);
+  if (parsedCondition !== null && !parsedCondition.ok) return parsedCondition;
+  const moment = Moment.first(header);
+  while (moment.event < event) {
+    if (moment.step(journal) === null) return errorResult(`The run ends at event ${moment.event}; expected ${event}.`);
+    if (moment.event % EVENTS_PER_YIELD === 0) yield moment.event;
+  }
+  if (moment.violation !== null && !moment.wentOn)
+    return errorResult('A check has failed here: nothing can happen any more. Step back before it.');
+  const { world, checks } = moment;
+  const unsupported = explainUnexplorable(world);
+  if (unsupported !== null) return errorResult(unsupported);
+  const checked = checkBounds({
+    ...bounds,
+    slots: bounds.slots ?? defaultSlotBound(world, checks) + (explorerAdapterFor(world).slotsForElections?.(world, bounds) ?? 0),
+  });
+  if (!checked.ok) return checked;
+  return ok({
+    protocol: header.config.protocol,
+    nodes: world.nodes.length,
+    firstSlot: firstUnchosenSlot(world, checks),
+    bounds: checked.value,
+    condition: parsedCondition === null ? null : printCondition(parsedCondition.value),
+    work: exploreStates(world, checks, checked.value, parsedCondition === null ? null : new ReachabilityQuery(parsedCondition.value)),
+  });
+}
+
+const defaultSlotBound = (world: AnyWorld, checks: InvariantChecks): Slot =>
+  Math.max(firstUnchosenSlot(world, checks), ...world.nodes.map((n) => n.node.log.last()));

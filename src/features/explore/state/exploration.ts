@@ -1,0 +1,159 @@
+// Page state for the model checker: options, progress and results. Each exploration runs in its own worker and continues if the drawer is
+// closed. Loaded with the drawer.
+import { create } from 'zustand';
+import type { EventNumber, Micros } from '../../../base/units.ts';
+import type { ExplorerFault } from '../../../core/search/bounds.ts';
+import type { ExplorationFrame, ExploreWorkerMessage, ExploredHistoryFrame, ExploreWorkerRequest } from '../job/explore-protocol.ts';
+import { tryWithNotice, play, errorMessageOf } from '../../../ui/state/actions.ts';
+import { useUiState } from '../../../ui/state/ui-state.ts';
+import { engine } from '../../../ui/state/engine-client.ts';
+import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
+import { BackgroundJob } from '../../../ui/state/background-job.ts';
+import { makeExploreWorker } from '../../../ui/state/worker-factories.ts';
+
+export interface ExplorationOptions {
+  readonly faults: Readonly<Record<ExplorerFault, number>>;
+  /** The condition to search for, or ''. */
+  readonly condition: string;
+}
+
+/** The point in the run at which an exploration starts. */
+export interface ExplorationStart {
+  readonly branch: number;
+  readonly event: EventNumber;
+  readonly at: Micros;
+}
+
+/** The data that a link needs to repeat an exploration. The run and the form may have changed since. */
+export interface ExplorationLinkData {
+  readonly trace: string;
+  readonly event: EventNumber;
+  readonly options: ExplorationOptions;
+}
+
+export interface ExplorationState {
+  readonly explored: ExplorationLinkData | null;
+  readonly options: ExplorationOptions;
+  readonly stage: 'idle' | 'going' | 'exploring' | 'done' | 'failed';
+  readonly from: ExplorationStart | null;
+  readonly frame: ExplorationFrame | null;
+  /** Error message if the exploration failed. */
+  readonly error: string;
+  /** True while a stop request is pending. */
+  readonly stopping: boolean;
+}
+
+/** Maximum states per exploration in a browser, about 0.5 GB. */
+const MAX_STATES = 1_500_000;
+
+const DEFAULT_OPTIONS: ExplorationOptions = {
+  faults: { candidacies: 1, crashes: 0, copies: 0, commands: 0, retries: 0, timers: 0, waits: 0 },
+  condition: '',
+};
+const IDLE = { stage: 'idle', explored: null, from: null, frame: null, error: '', stopping: false } as const;
+
+export const useExploration = create<ExplorationState>()(() => ({ options: DEFAULT_OPTIONS, ...IDLE }));
+
+export const isExploring = ({ stage }: Pick<ExplorationState, 'stage'>): boolean => stage === 'going' || stage === 'exploring';
+
+export const setExplorationFault = (fault: ExplorerFault, times: number): void =>
+  useExploration.setState(({ options }) => ({ options: { ...options, faults: { ...options.faults, [fault]: times } } }));
+
+export const setExplorationCondition = (condition: string): void =>
+  useExploration.setState(({ options }) => ({ options: { ...options, condition } }));
+
+/** The worker is considered dead after this long without a message. */
+const TIMEOUT_SECONDS = 60;
+
+const job = new BackgroundJob<ExploreWorkerRequest, ExploreWorkerMessage>(handleMessage, fail, TIMEOUT_SECONDS);
+/** Incremented when an exploration starts or is canceled during setup, to detect stale async work. */
+const latest = { generation: 0 };
+
+/** Pauses the run and explores from the displayed state. */
+export async function startExploring(makeWorker = makeExploreWorker): Promise<void> {
+  job.end();
+  const generation = ++latest.generation;
+  useExploration.setState({ ...IDLE, stage: 'going' });
+  try {
+    await engine.request('pause');
+    const { text: trace } = await engine.request('link');
+    const { frame, run } = useRunState.getState();
+    const branch = run?.branches.find((b) => b.current)?.id;
+    if (generation !== latest.generation) return; // Superseded or canceled.
+    if (frame === null || branch === undefined) return fail('No run is open yet');
+    const { options } = useExploration.getState();
+    const { event } = frame;
+    useExploration.setState({ from: { branch, event, at: frame.at }, explored: { trace, event, options } });
+    const condition = options.condition.trim() === '' ? null : options.condition;
+    job.start(makeWorker, {
+      type: 'explore',
+      trace,
+      branch,
+      event,
+      bounds: { ...options.faults, slots: null, states: MAX_STATES },
+      condition,
+    });
+  } catch (error) {
+    if (generation === latest.generation) fail(errorMessageOf(error));
+  }
+}
+
+/** Stops the exploration and keeps the results found so far. */
+export function stopExploring(): void {
+  if (!job.isRunning || useExploration.getState().stage === 'going') {
+    job.end();
+    latest.generation++;
+    useExploration.setState(IDLE);
+    return;
+  }
+  useExploration.setState({ stopping: true });
+  job.post({ type: 'stop' });
+}
+
+function handleMessage(message: ExploreWorkerMessage): void {
+  switch (message.type) {
+    case 'going':
+      return;
+    case 'progress':
+      return useExploration.setState({ stage: 'exploring', frame: message.frame });
+    case 'done':
+      job.end();
+      useExploration.setState({ stage: 'done', frame: message.frame, stopping: false });
+      return notifyIfDrawerClosed(message.frame);
+    case 'refused':
+      job.end();
+      return fail(message.error);
+  }
+}
+
+function fail(why: string): void {
+  useExploration.setState({ stage: 'failed', error: `${why.replace(/\.$/, '')}.`, stopping: false });
+}
+
+function notifyIfDrawerClosed({ histories }: ExplorationFrame): void {
+  if (useUiState.getState().drawer === 'explore') return;
+  showNotice({
+    id: 'explored',
+    tone: 'info',
+    title: 'What can still happen is known',
+    text: histories.length === 1 ? 'One thing can still come.' : `${histories.length} things can still come.`,
+    action: {
+      label: 'Show them',
+      run: () =>
+        useUiState.setState((c) => {
+          c.drawer = 'explore';
+        }),
+    },
+  });
+}
+
+/** Adds the history as a branch and plays it from the fork. Resolves to whether it succeeded. */
+export async function playExploredHistory(history: ExploredHistoryFrame, name: string): Promise<boolean> {
+  const { from } = useExploration.getState();
+  if (from === null) return false;
+  const { branch, event } = from;
+  const { journal, events: tip } = history;
+  const reply = await tryWithNotice('The history is not played', () => engine.request('add-branch', { branch, event, name, journal, tip }));
+  if (reply !== null) await play();
+  return reply !== null;
+}

@@ -1,0 +1,58 @@
+import { formatTime } from '../../../base/units.ts';
+import { termTranslatorFor } from '../../../core/sim/terms.ts';
+import type { ExplorationState, ExplorationStart } from '../state/exploration.ts';
+import type { ExplorationFrame, ExploredHistoryFrame } from '../job/explore-protocol.ts';
+import { formatCount } from '../../../ui/kit/format.ts';
+
+type EndReason = ExplorationFrame['end'];
+
+/** Status text for screen readers. It changes only when the stage changes. */
+export function describeExplorationStage({ stage, frame, stopping }: ExplorationState): string {
+  if (stopping) return 'Stopping.';
+  if (stage === 'going') return 'Getting the run.';
+  if (stage === 'exploring') return 'Trying every order.';
+  return stage === 'done' ? `${describeExplorationEnd(frame!)} ${formatCount(frame!.histories.length)} found.` : '';
+}
+
+export function describeExplorationEnd({ end }: ExplorationFrame): string {
+  switch (end) {
+    case null:
+      return 'Trying:';
+    case 'every':
+      return 'Complete: nothing else can come.';
+    case 'violation':
+      return 'A check can fail. It ended there.';
+    case 'states':
+    case 'asked':
+      return 'Not complete: more may be possible.';
+  }
+}
+
+export const describeExplorationStart = ({ event, at }: ExplorationStart): string =>
+  `From event ${formatCount(event)}, at ${formatTime(at)} ms`;
+
+export function describeSlotOutcomes(slot: number, entries: number, frame: ExplorationFrame): string {
+  const { end } = frame;
+  const t = termTranslatorFor(frame);
+  if (entries > 0) return t`Slot ${slot} can still hold`;
+  return end === 'every' ? t`Slot ${slot} stays open` : t`Slot ${slot}: nothing found${end === null ? ' yet' : ''}`;
+}
+
+export function describeConditionOutcome(condition: string, reachable: boolean, end: EndReason): string {
+  if (reachable) return `Can “${condition}” still come?`;
+  return end === 'every' ? `“${condition}” cannot come any more` : `“${condition}” has not come${end === null ? ' yet' : ''}`;
+}
+
+export function describeCheckOutcome(fails: boolean, end: EndReason): string {
+  if (fails) return 'A check can fail';
+  return end === 'every' ? 'No check can fail' : `No check has failed${end === null ? ' yet' : ''}`;
+}
+
+export const describeStepCount = (n: number): string =>
+  n === 0 ? 'It is so already' : `after ${formatCount(n)} ${n === 1 ? 'step' : 'steps'}`;
+
+export const describeUnconfirmed = (n: number): string =>
+  `${n === 1 ? 'One thing' : `${n} things`} more can come by the rules of the protocol, but not with the time-outs of this run.`;
+
+export const exploredBranchName = ({ kind, slot, text, invariant }: ExploredHistoryFrame, frame: ExplorationFrame): string =>
+  kind === 'chosen' ? termTranslatorFor(frame)`Slot ${slot}: ${text}` : kind === 'violation' ? `${invariant} fails` : text;

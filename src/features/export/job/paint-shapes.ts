@@ -1,0 +1,74 @@
+// Draws shapes on a canvas for raster exports, matching the SVG output. Fonts must be loaded first.
+import type { GroupShape, ImageShape, PathShape, TextShape } from '../../../core/view/picture/shapes.ts';
+import { IMAGE_FONT_FAMILY, IMAGE_MONO_FONT_FAMILY, type VectorImage } from '../../../core/view/picture/to-svg.ts';
+
+export type ExportCanvas = OffscreenCanvas;
+type Context = OffscreenCanvasRenderingContext2D;
+
+/** Creates an offscreen canvas and its 2D context. Throws if the browser does not support them. */
+export function makeCanvas(width: number, height: number): { readonly canvas: ExportCanvas; readonly context: Context } {
+  if (typeof OffscreenCanvas === 'undefined')
+    throw new Error('This browser cannot draw outside the page (OffscreenCanvas); export the picture as SVG, or use another browser.');
+  const canvas = new OffscreenCanvas(width, height);
+  const context = canvas.getContext('2d', { willReadFrequently: true });
+  if (context === null) throw new Error('This browser gives no canvas to draw on; export the picture as SVG, or use another browser.');
+  return { canvas, context };
+}
+
+export function paintImage(context: Context, { marks }: VectorImage, scale: number): void {
+  context.setTransform(scale, 0, 0, scale, 0, 0);
+  for (const shape of marks) paint(context, shape);
+}
+
+function paint(context: Context, shape: ImageShape): void {
+  if (shape.kind === 'path') paintPath(context, shape);
+  else if (shape.kind === 'text') paintText(context, shape);
+  else paintGroup(context, shape);
+}
+
+function paintGroup(context: Context, { x, y, scale = 1, clip, opacity, marks }: GroupShape): void {
+  context.save();
+  context.translate(x, y);
+  context.scale(scale, scale);
+  if (clip !== undefined) {
+    context.beginPath();
+    context.rect(clip.x, clip.y, clip.w, clip.h);
+    context.clip();
+  }
+  if (opacity !== undefined) context.globalAlpha *= opacity;
+  for (const shape of marks) paint(context, shape);
+  context.restore();
+}
+
+function paintPath(context: Context, p: PathShape): void {
+  const path = new Path2D(p.d);
+  const alpha = context.globalAlpha;
+  if (p.opacity !== undefined) context.globalAlpha = alpha * p.opacity;
+  if (p.fill !== undefined) {
+    context.fillStyle = p.fill;
+    context.fill(path);
+  }
+  if (p.stroke !== undefined) {
+    context.strokeStyle = p.stroke;
+    context.lineWidth = p.width ?? 1;
+    context.setLineDash([...(p.dash ?? [])]);
+    context.lineCap = p.round === true ? 'round' : 'butt';
+    context.lineJoin = p.round === true ? 'round' : 'miter';
+    context.stroke(path);
+  }
+  context.globalAlpha = alpha;
+}
+
+function paintText(context: Context, t: TextShape): void {
+  context.font = `${t.weight ?? 400} ${t.size}px ${t.mono === true ? IMAGE_MONO_FONT_FAMILY : IMAGE_FONT_FAMILY}`;
+  context.textAlign = t.anchor === 'middle' ? 'center' : t.anchor === 'end' ? 'right' : 'left';
+  if (t.halo !== undefined) {
+    context.strokeStyle = t.halo;
+    context.lineWidth = t.size * 0.36;
+    context.lineJoin = 'round';
+    context.setLineDash([]);
+    context.strokeText(t.text, t.x, t.y);
+  }
+  context.fillStyle = t.fill;
+  context.fillText(t.text, t.x, t.y);
+}

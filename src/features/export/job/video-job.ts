@@ -1,0 +1,108 @@
+// Renders an event range as a video. The run is replayed to each frame's virtual time, so the result does not depend on rendering speed.
+import { formatInteger, formatTime } from '../../../base/units.ts';
+import type { ProgressReporter, RunCursor } from '../../../runtime/engines/engine.ts';
+import {
+  CaptionScheduler,
+  MAX_VIDEO_FRAMES,
+  videoFrameTime,
+  countAnimatedFrames,
+  countVideoFrames,
+  type VideoPlan,
+} from '../model/video-timing.ts';
+import type { Frame } from '../../../core/view/frame.ts';
+import { drawFrameImage } from '../../../core/view/picture/frame-image.ts';
+import type { VectorImage } from '../../../core/view/picture/to-svg.ts';
+import type { VideoExportJob } from './export-protocol.ts';
+import { RejectedError } from '../../../runtime/host/rejected-error.ts';
+import { makeCanvas, paintImage, type ExportCanvas } from './paint-shapes.ts';
+import type { ExportedFile } from './text-job.ts';
+
+/** Encodes video frames in order. */
+export interface FrameEncoder {
+  /** Appends the current canvas contents, shown for `seconds`. */
+  add(seconds: number): Promise<void>;
+  end(): Promise<Blob>;
+}
+
+export type FrameEncoderFactory = (canvas: ExportCanvas, job: VideoExportJob) => Promise<FrameEncoder>;
+
+/** Narrower videos are drawn at this width and scaled down. */
+const MIN_DRAWING_WIDTH = 960;
+const MAX_DRAWING_WIDTH = 1280;
+const HEIGHT_RATIO = 9 / 16;
+
+export async function exportVideo(
+  job: VideoExportJob,
+  title: string,
+  walk: RunCursor,
+  report: ProgressReporter,
+  makeEncoder: FrameEncoderFactory,
+): Promise<ExportedFile> {
+  walk.to(job.from, report);
+  const plan = planVideo(walk, job, report);
+  const height = 2 * Math.round((job.width * HEIGHT_RATIO) / 2);
+  const drawingWidth = Math.min(MAX_DRAWING_WIDTH, Math.max(MIN_DRAWING_WIDTH, job.width));
+  const { canvas, context } = makeCanvas(job.width, height);
+  const encoder = await makeEncoder(canvas, job);
+  const moving = countAnimatedFrames(plan);
+  let k = 0;
+  for (const frame of generateVideoFrames(walk, plan)) {
+    const picture: VectorImage = drawFrameImage(frame.frame, {
+      title,
+      theme: job.theme,
+      log: job.log,
+      t: frame.t,
+      width: drawingWidth,
+      height: Math.round(drawingWidth * HEIGHT_RATIO),
+      progress: moving < 2 ? 1 : k / (moving - 1),
+    });
+    paintImage(context, picture, job.width / drawingWidth);
+    k++;
+    const held = k < moving ? 0 : countVideoFrames(plan) - moving;
+    await encoder.add((1 + held) / plan.fps);
+    report('Drawing and encoding', k + held, countVideoFrames(plan));
+  }
+  return {
+    file: await encoder.end(),
+    extension: `.${job.as}`,
+    note: `${(countVideoFrames(plan) / plan.fps).toFixed(1)} seconds, ${formatInteger(countVideoFrames(plan))} pictures.`,
+  };
+}
+
+/** Computes the video's time range. Throws if it would exceed the frame limit. */
+function planVideo(walk: RunCursor, job: VideoExportJob, report: ProgressReporter): VideoPlan {
+  const ahead = walk.fork();
+  ahead.to(job.to, report);
+  const plan: VideoPlan = { from: walk.at, to: ahead.at, speed: job.speed, fps: job.fps };
+  const count = countVideoFrames(plan);
+  const maxFrames = MAX_VIDEO_FRAMES[job.as];
+  if (count > maxFrames)
+    throw new RejectedError(
+      `The film would have ${formatInteger(count)} pictures (${Math.round(count / job.fps)} seconds); expected at most ${formatInteger(maxFrames)}. Choose fewer events, or a higher speed.`,
+    );
+  return plan;
+}
+
+/** Yields the video's frames in order, each with its virtual time and caption. No event after `end` is shown. */
+export function* generateVideoFrames(
+  walk: RunCursor,
+  plan: VideoPlan,
+  end = Infinity,
+): Generator<{ readonly frame: Frame; readonly t: number }> {
+  const captions = new CaptionScheduler();
+  const moving = countAnimatedFrames(plan);
+  let frame = walk.frame();
+  captions.add({ at: frame.at, text: frame.sentence, interest: 'routine' });
+  for (let k = 0; k < moving; k++) {
+    const t = videoFrameTime(plan, k);
+    const before = walk.event;
+    for (let next = walk.nextAt(); next !== null && next <= t; next = walk.nextAt()) {
+      if (walk.event >= end || walk.on() === null) break;
+      const { text, interest, at } = walk.said()!;
+      captions.add({ at, text, interest });
+    }
+    if (walk.event !== before) frame = walk.frame();
+    const caption = captions.at(k / plan.fps);
+    yield { frame: caption === null ? frame : { ...frame, sentence: `${formatTime(caption.at)} ms: ${caption.text}` }, t };
+  }
+}

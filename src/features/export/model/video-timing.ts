@@ -1,0 +1,106 @@
+// Video timing: maps video frames to virtual time and schedules captions. Independent of the encoder, so the duration can be shown before
+// rendering starts.
+import type { Micros } from '../../../base/units.ts';
+import type { Bookmark } from '../../../core/history/run-annotations.ts';
+import type { CueContent } from '../../../core/view/picture/cue-slide.ts';
+
+export interface VideoPlan {
+  readonly from: Micros;
+  readonly to: Micros;
+  /** Virtual seconds per second of video. */
+  readonly speed: number;
+  readonly fps: number;
+}
+
+/** How long the last frame is held, so that a looping video does not restart abruptly. */
+export const FINAL_HOLD_SECONDS = 1.5;
+
+const MICROS_PER_SECOND = 1_000_000;
+
+/** Number of video frames excluding the final hold. The last frame shows time `to`. */
+export const countAnimatedFrames = ({ from, to, speed, fps }: VideoPlan): number =>
+  Math.ceil(((to - from) * fps) / (speed * MICROS_PER_SECOND) - 1e-9) + 1;
+
+/** Number of video frames including the final hold. */
+export const countVideoFrames = (plan: VideoPlan): number => countAnimatedFrames(plan) + Math.round(FINAL_HOLD_SECONDS * plan.fps);
+
+export const videoDurationSeconds = (plan: VideoPlan): number => countVideoFrames(plan) / plan.fps;
+
+/** Returns the virtual time shown by video frame `k`. */
+export const videoFrameTime = ({ from, to, speed, fps }: VideoPlan, k: number): Micros =>
+  Math.min(to, from + Math.floor((k * speed * MICROS_PER_SECOND) / fps));
+
+export type VideoFormat = 'mp4' | 'webm' | 'gif';
+
+/** Frame limit per format. Longer videos take too long to encode or are too large for presentation software. */
+export const MAX_VIDEO_FRAMES: Readonly<Record<VideoFormat, number>> = { mp4: 9000, webm: 9000, gif: 900 };
+/** Maximum number of images in a ZIP export, per format. */
+export const MAX_SLIDE_IMAGES = { svg: 1000, png: 300 } as const;
+
+/** A pause in the video that displays a cue for `seconds`. */
+export interface CueStill {
+  readonly shown: CueContent;
+  readonly seconds: number;
+}
+
+const MIN_READING_SECONDS = 3;
+const MAX_READING_SECONDS = 14;
+const CHARACTERS_PER_SECOND = 16;
+
+const readingSeconds = (...texts: readonly string[]): number =>
+  Math.round(Math.min(MAX_READING_SECONDS, MIN_READING_SECONDS + texts.join(' ').length / CHARACTERS_PER_SECOND));
+
+/** Returns the stills for a cue: its title and question, followed by the answer if there is a question. */
+export function makeCueStills({ title, question }: Pick<Bookmark, 'title' | 'question'>): readonly CueStill[] {
+  const shown = { sentence: title, question: question ?? null, revealed: false };
+  if (question === undefined) return [{ shown, seconds: readingSeconds(title) }];
+  const questionSeconds = readingSeconds(title, question.ask, ...question.answers.map((a) => a.text));
+  return [
+    { shown, seconds: questionSeconds },
+    { shown: { ...shown, revealed: true }, seconds: readingSeconds(question.why) },
+  ];
+}
+
+/** An event description that may be shown as a video caption. */
+export interface VideoCaption {
+  readonly at: Micros;
+  readonly text: string;
+  readonly interest: 'routine' | 'notable' | 'landmark';
+}
+
+/** Minimum display time of a caption. A landmark replaces it immediately; a routine event waits for `STALE_SECONDS`. */
+const MIN_CAPTION_SECONDS = 1.6;
+const STALE_SECONDS = 3;
+
+/**
+ * Chooses the caption for each video frame. Prefers the newest notable event, keeps each caption long enough to read, and replaces stale
+ * captions.
+ */
+export class CaptionScheduler {
+  private shown: VideoCaption | null = null;
+  private since = Number.NEGATIVE_INFINITY;
+  private next: VideoCaption | null = null;
+  private routine: VideoCaption | null = null;
+
+  add(caption: VideoCaption): void {
+    if (caption.interest === 'routine') this.routine = caption;
+    else if (this.next?.interest !== 'landmark' || caption.interest === 'landmark') this.next = caption;
+  }
+
+  /** Returns the caption to show at the given video time. */
+  at(seconds: number): VideoCaption | null {
+    const { next, shown, routine } = this;
+    const age = seconds - this.since;
+    const atOnce = next?.interest === 'landmark' && shown?.interest !== 'landmark';
+    if (next !== null && (atOnce || age >= MIN_CAPTION_SECONDS)) this.show(next, seconds);
+    else if (next === null && routine !== null && age >= STALE_SECONDS) this.show(routine, seconds);
+    return this.shown;
+  }
+
+  private show(caption: VideoCaption, seconds: number): void {
+    this.shown = caption;
+    this.since = seconds;
+    this.next = null;
+    this.routine = null;
+  }
+}

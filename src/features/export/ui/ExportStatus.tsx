@@ -1,0 +1,38 @@
+// Export progress and result, shown in the dialog footer and announced to screen readers.
+import { cancelExport, useExportState, type ExportStage } from '../state/export-state.ts';
+import { Button } from '../../../ui/kit/Button.tsx';
+import { Status } from '../../../ui/kit/Status.tsx';
+import { formatBytes, formatCount } from '../../../ui/kit/format.ts';
+
+export function ExportStatus() {
+  const now = useExportState((s) => s.now);
+  return (
+    <div className="export-state" data-stage={now.stage}>
+      {now.stage === 'failed' ? (
+        <p className="export-says" role="alert">
+          {now.error}
+        </p>
+      ) : (
+        <Status progress={now.stage === 'working'} className="export-says">
+          {describeStage(now)}
+        </Status>
+      )}
+      {now.stage === 'working' && (
+        <progress aria-label="Progress of the export" {...(now.total === 0 ? {} : { value: now.done, max: now.total })} />
+      )}
+    </div>
+  );
+}
+
+export const CancelExportButton = () => <Button onClick={cancelExport}>Cancel the export</Button>;
+
+function describeStage(now: Exclude<ExportStage, { stage: 'failed' }>): string {
+  switch (now.stage) {
+    case 'idle':
+      return '';
+    case 'working':
+      return now.total === 0 ? `${now.says}.` : `${now.says}: ${formatCount(now.done)} of ${formatCount(now.total)}.`;
+    case 'done':
+      return `${now.name} is in your downloads: ${formatBytes(now.bytes)}.${now.note === '' ? '' : ` ${now.note}`}`;
+  }
+}

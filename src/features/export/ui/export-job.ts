@@ -1,0 +1,73 @@
+// Converts the export dialog's settings into a worker job or a standalone page.
+import { engine } from '../../../ui/state/engine-client.ts';
+import type { ExportDialogOptions } from '../state/export-state.ts';
+import type { Micros } from '../../../base/units.ts';
+import type { Bookmark } from '../../../core/history/run-annotations.ts';
+import type { Frame } from '../../../core/view/frame.ts';
+import type { VectorImage } from '../../../core/view/picture/to-svg.ts';
+import type { ExportJob } from '../job/export-protocol.ts';
+import type { EventRange } from './range.ts';
+
+export interface ExportSettings {
+  readonly ask: ExportDialogOptions;
+  readonly range: EventRange;
+  readonly theme: 'light' | 'dark';
+  readonly speed: number;
+  /** Frame at the playhead when the dialog opened. */
+  readonly frame: Frame;
+  readonly t: Micros;
+  /** True if the user had scrolled the log grid, so that the image keeps that position. */
+  readonly logFromStart: boolean;
+  /** Space-time diagram. Null unless that format is selected and its data has loaded. */
+  readonly diagram: VectorImage | null;
+  /** Cues of the current branch. */
+  readonly cues: readonly Bookmark[];
+}
+
+/** Returns null if the format does not use the worker, or its data is not ready. */
+export function buildExportJob({ ask, range, theme, speed, frame, t, logFromStart, diagram, cues }: ExportSettings): ExportJob | null {
+  const style = { theme, log: ask.log };
+  const { pictureAs, scale, filmAs } = ask;
+  switch (ask.format) {
+    case 'picture':
+      return { kind: 'picture', as: pictureAs, scale, frame, t, logFromStart, ...style };
+    case 'diagram':
+      return diagram === null ? null : { kind: 'drawn', as: pictureAs, scale, picture: diagram, name: 'space-time' };
+    case 'slides':
+      return { kind: 'slides', as: pictureAs, scale, messages: ask.messages, ...range, ...style };
+    case 'cues':
+      return { kind: 'cues', as: ask.cuesAs, theme, cues };
+    case 'film':
+      return {
+        kind: 'film',
+        as: filmAs,
+        speed,
+        fps: ask.fps[filmAs],
+        width: ask.width[filmAs],
+        ...range,
+        ...style,
+        ...(isCueVideo(ask, cues) ? { cues } : {}),
+      };
+    case 'page':
+      return null;
+    case 'lesson':
+      return { kind: 'lesson' };
+    default:
+      return { kind: 'text', format: ask.format, from: range.from, to: range.to, every: ask.every };
+  }
+}
+
+/** Whether the video is built from cues rather than from an event range. */
+export const isCueVideo = ({ filmFrom }: ExportDialogOptions, cues: readonly Bookmark[]): boolean => filmFrom === 'cues' && cues.length > 0;
+
+/** Builds a standalone HTML file of the open run. */
+export async function buildPageExport(
+  { ask, frame }: ExportSettings,
+  title: string,
+): Promise<{ readonly name: string; readonly file: Blob; readonly note: string }> {
+  const { makeStandalonePage } = await import('../state/standalone-export.ts');
+  const { name, text } = await engine.request('save');
+  const event = ask.opensAt === 'shown' ? frame.event : null;
+  const file = await makeStandalonePage(text, title, { event, embed: ask.embed });
+  return { name: name.replace(/\.synod\.json$/, '.html'), file, note: 'It needs nothing else: send it, or open it from where it lies.' };
+}

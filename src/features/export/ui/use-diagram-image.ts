@@ -1,0 +1,49 @@
+// Fetches and draws the space-time diagram for export.
+import { useEffect, useMemo, useState } from 'react';
+import type { Micros } from '../../../base/units.ts';
+import { useUiState } from '../../../ui/state/ui-state.ts';
+import { engine } from '../../../ui/state/engine-client.ts';
+import { useExportState, type ExportDialogOptions } from '../state/export-state.ts';
+import type { Frame } from '../../../core/view/frame.ts';
+import { drawDiagramImage } from '../../../core/view/picture/diagram-image.ts';
+import type { VectorImage } from '../../../core/view/picture/to-svg.ts';
+import { initialDiagramRange } from '../../../core/view/space-time/layout.ts';
+import type { SpaceTimeData } from '../../../core/view/space-time/model.ts';
+
+interface DiagramImageOptions {
+  readonly ask: ExportDialogOptions;
+  readonly frame: Frame;
+  readonly t: Micros;
+  readonly theme: 'light' | 'dark';
+  readonly title: string;
+}
+
+/** Returns null unless the diagram format is selected and its data has loaded. */
+export function useDiagramImage({ ask, frame, t, theme, title }: DiagramImageOptions): VectorImage | null {
+  const enabled = ask.format === 'diagram';
+  const { heartbeats, clients: unfolded } = useUiState((c) => c.diagram);
+  const [{ from, to }] = useState(() => ask.span ?? initialDiagramRange(frame.config, t));
+  // The requested time range applies only to this dialog, so clear it on close.
+  useEffect(() => () => useExportState.setState((s) => ({ options: { ...s.options, span: null } })), []);
+  const [spaceTime, setSpaceTime] = useState<SpaceTimeData | null>(null);
+  useEffect(() => {
+    if (!enabled) return undefined;
+    let stale = false;
+    const load = async (): Promise<void> => {
+      const query = { from: Math.max(0, Math.floor(from)), to: Math.max(0, Math.ceil(to)), about: Math.round(t), heartbeats };
+      // Retry on null, which means that a request from the page's diagram superseded this one.
+      for (let found = null; found === null && !stale;) {
+        found = await engine.request('space-time', query);
+        if (found !== null && !stale) setSpaceTime(found);
+      }
+    };
+    load().catch(() => undefined); // The engine reports the error in its own notice.
+    return () => {
+      stale = true;
+    };
+  }, [enabled, from, to, t, heartbeats]);
+  return useMemo(
+    () => (!enabled || spaceTime === null ? null : drawDiagramImage(frame, spaceTime, { title, theme, from, to, t, heartbeats, unfolded })),
+    [enabled, spaceTime, frame, title, theme, from, to, t, heartbeats, unfolded],
+  );
+}

@@ -1,0 +1,87 @@
+// Loads the assignment that submissions are graded against, from a challenge file or from a run that contains it (the handout or a
+// submission).
+import { chooseEngine, unknownEngineError } from '../../../runtime/engines/choose-engine.ts';
+import { isTrace } from '../../../runtime/engines/trace-engine.ts';
+import type { GradingChallenge } from '../../../runtime/engines/engine.ts';
+import { parseAssignment, type Assignment } from '../../../core/scenario/assignment.ts';
+import { parseChallenge, type ChallengeStart } from '../../../core/scenario/challenge.ts';
+import { appendEngineLine, declaredEngineVersion } from '../../../core/scenario/engine-line.ts';
+import { builtInScenarioText } from '../../../core/scenario/worlds.ts';
+import { truncateRun } from '../../../core/trace/truncate-run.ts';
+import { TRACE_FILE_VERSION, readTrace, writeTrace, type TraceFile } from '../../../core/trace/trace-file.ts';
+import { RejectedError } from '../../../runtime/host/rejected-error.ts';
+
+export interface GradingAssignment extends GradingChallenge, Assignment {
+  readonly title: string;
+  /** The engine that a challenge or its scenario names, or null. */
+  readonly engine: number | null;
+  /** A message for the user if the scenario only finishes on a legacy engine. */
+  readonly notice?: string | null;
+}
+
+/** Like `readGradingAssignment`, but also checks that an engine can run the challenge's scenario. */
+export async function loadAssignment(name: string, text: string, readOtherFile: (file: string) => string): Promise<GradingAssignment> {
+  const assignment = readGradingAssignment(name, text, readOtherFile);
+  const { scenario, world, engine } = assignment;
+  if (isTrace(scenario) || world !== null) return assignment;
+  const { fromLine } = unwrap(parseChallenge(text, name));
+  const { notice } = unwrap(
+    await chooseEngine([engine === null ? scenario : appendEngineLine(scenario, engine)]),
+    `${name}, line ${fromLine}: `,
+  );
+  return { ...assignment, notice };
+}
+
+/**
+ * Reads an assignment from a trace or challenge. `readOtherFile` returns a file that the challenge refers to. Throws an error naming the
+ * invalid line.
+ */
+export function readGradingAssignment(name: string, text: string, readOtherFile: (file: string) => string): GradingAssignment {
+  if (!isTrace(text)) return assignmentFromChallenge(name, text, readOtherFile);
+  const found = findAssignmentInTrace(unwrap(readTrace(text), `${name}: `));
+  if (found === null)
+    throw new RejectedError(`${name} is a run without an assignment; expected one with a question and goals, or a challenge.`);
+  return found;
+}
+
+/** Returns the assignment stored in a trace, or null if no bookmark has goals. */
+export function findAssignmentInTrace({ run, engine }: TraceFile): GradingAssignment | null {
+  for (const { branch, event, title, text } of run.bookmarks) {
+    const found = parseAssignment(text);
+    if (found === null) continue;
+    // Reading upgraded the run to the current file version, whichever engine made it.
+    return {
+      title,
+      ...found,
+      scenario: writeTrace(truncateRun(run, branch, event), new Map(), engine, TRACE_FILE_VERSION),
+      world: null,
+      engine: null,
+    };
+  }
+  return null;
+}
+
+function assignmentFromChallenge(name: string, text: string, readOtherFile: (file: string) => string): GradingAssignment {
+  const { title, question, goals, by, from, fromLine, engine: named } = unwrap(parseChallenge(text, name));
+  const scenario = readStartText(from, readOtherFile);
+  const inScenario = isTrace(scenario) || from.kind === 'world' ? null : declaredEngineVersion(scenario);
+  const engine = named ?? inScenario;
+  if (inScenario !== null && inScenario !== engine)
+    throw new RejectedError(
+      `${name}, line ${fromLine}: the scenario names engine ${inScenario}; expected the challenge’s engine ${engine}.`,
+    );
+  const unknown = engine === null ? null : unknownEngineError(engine);
+  if (unknown !== null) throw new RejectedError(`${name}: ${unknown}`);
+  return { title: title === '' ? name : title, question, goals, by, engine, scenario, world: from.kind === 'world' ? from.id : null };
+}
+
+function readStartText(from: ChallengeStart, readOtherFile: (file: string) => string): string {
+  if (from.kind === 'below') return from.text;
+  if (from.kind === 'file') return readOtherFile(from.name);
+  return unwrap(builtInScenarioText(from.id));
+}
+
+function unwrap<T>(read: { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: string }, where = ''): T {
+  if (!read.ok) throw new RejectedError(`${where}${read.error}`);
+  return read.value;
+}

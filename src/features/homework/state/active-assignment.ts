@@ -1,0 +1,49 @@
+// Detects whether the open run is an assignment, meaning that a bookmark has goals. This module is in the initial bundle, so it uses a
+// cheap pattern and loads the parser only on a match.
+import { useEffect, useState } from 'react';
+import type { BookmarkFrame, RunFrame } from '../../../runtime/host/protocol.ts';
+import { showGuideOnPhone, useUiState } from '../../../ui/state/ui-state.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
+
+const GOAL_LINE = /^goal +\S/m;
+
+const assignedBookmark = (run: RunFrame | null): BookmarkFrame | undefined => run?.bookmarks.find((b) => GOAL_LINE.test(b.text));
+
+/** Returns the bookmark that holds the open run's assignment, or null. */
+export function useAssignmentBookmark(): BookmarkFrame | null {
+  const bookmark = useRunState((s) => assignedBookmark(s.run));
+  const text = bookmark?.text ?? '';
+  const [parsedText, setParsedText] = useState('');
+  useEffect(() => {
+    if (text === '') return undefined;
+    let active = true;
+    void import('../../../core/scenario/assignment.ts').then(({ parseAssignment }) => {
+      if (active && parseAssignment(text) !== null) setParsedText(text);
+    });
+    return () => {
+      active = false;
+    };
+  }, [text]);
+  return bookmark === undefined || parsedText !== text ? null : bookmark;
+}
+
+/** The guide shown next to the cluster: lecture notes, an assignment sheet, a lesson or nothing. */
+export type GuideKind = 'lecture' | 'assignment' | 'lesson' | null;
+
+export function useGuideKind(): GuideKind {
+  const lecture = useUiState((c) => c.lecture !== 'off');
+  const lesson = useUiState((c) => c.lesson !== '');
+  const hidden = useUiState((c) => c.hiddenSheet);
+  const session = useRunState((s) => s.run?.session ?? '');
+  const assigned = useAssignmentBookmark() !== null && hidden !== session;
+  return lecture ? 'lecture' : assigned ? 'assignment' : lesson ? 'lesson' : null;
+}
+
+/** Shows or hides the open run's assignment sheet. */
+export function setAssignmentSheetShown(shown: boolean): void {
+  const session = useRunState.getState().run?.session ?? '';
+  useUiState.setState((c) => {
+    c.hiddenSheet = shown ? '' : session;
+  });
+  if (shown) showGuideOnPhone();
+}

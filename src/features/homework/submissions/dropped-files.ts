@@ -1,0 +1,56 @@
+// Collects dropped files, including those in folders, and detects class submissions.
+import { isUntouchedAssignment } from '../../../core/scenario/assignment.ts';
+import { readTrace } from '../../../core/trace/trace-file.ts';
+import { readSubmissions, splitPath, type SubmissionFile } from './read-submissions.ts';
+import { blobSource } from './zip-reader.ts';
+import { filePathOf, rememberFilePath } from './file-paths.ts';
+
+export async function collectDroppedFiles(files: readonly File[], folders: readonly FileSystemDirectoryEntry[]): Promise<readonly File[]> {
+  const inside = await Promise.all(folders.map(filesIn));
+  return [...files, ...inside.flat()];
+}
+
+async function filesIn(folder: FileSystemDirectoryEntry): Promise<readonly File[]> {
+  const entries = await entriesIn(folder.createReader());
+  const found = await Promise.all(
+    entries.map((entry) => (entry.isDirectory ? filesIn(entry as FileSystemDirectoryEntry) : fileOf(entry as FileSystemFileEntry))),
+  );
+  return found.flat();
+}
+
+/** `readEntries` returns entries in batches, and an empty batch at the end. */
+async function entriesIn(reader: FileSystemDirectoryReader): Promise<readonly FileSystemEntry[]> {
+  const all: FileSystemEntry[] = [];
+  for (;;) {
+    const batch = await new Promise<FileSystemEntry[]>((resolve, reject) => reader.readEntries(resolve, reject));
+    if (batch.length === 0) return all;
+    all.push(...batch);
+  }
+}
+
+async function fileOf(entry: FileSystemFileEntry): Promise<readonly File[]> {
+  const file = await new Promise<File>((resolve, reject) => entry.file(resolve, reject));
+  rememberFilePath(file, entry.fullPath.replace(/^\//, ''));
+  return [file];
+}
+
+export const readSubmissionFiles = (files: readonly File[]): Promise<readonly SubmissionFile[]> =>
+  readSubmissions(files.map((file) => ({ path: filePathOf(file), source: blobSource(file) })));
+
+/** Whether the files include a platform's download, a challenge, lesson answers or a run with an assignment. */
+export const containsSubmissions = (files: readonly SubmissionFile[]): boolean =>
+  files.some(({ kind, text, studentId }) => studentId !== '' || kind === 'answers' || kind === 'challenge' || HAS_GOALS.test(text ?? ''));
+
+/** Finds an assignment file that the teacher dropped alone, or beside the class's archive or folder. No student can put a file there. */
+export function findTeacherFile(files: readonly SubmissionFile[]): SubmissionFile | undefined {
+  const [file, another] = files.filter(
+    ({ path, studentKey, kind }) => splitPath(path).length === 1 && studentKey === '' && ['challenge', 'trace', 'embedded'].includes(kind),
+  );
+  if (file === undefined || another !== undefined) return undefined;
+  if (file.kind === 'challenge') return file;
+  const trace = readTrace(file.text!);
+  return trace.ok && isUntouchedAssignment(trace.value) ? file : undefined;
+}
+
+/** Matches a trace bookmark whose text has a `goal` line. */
+const HAS_GOALS = /"type":"bookmark"[^\n]*(\\n|"text":")goal +\S/;

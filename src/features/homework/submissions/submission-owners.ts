@@ -1,0 +1,216 @@
+// Decides which student each file belongs to: by the platform's ID, or else by a folder that holds one student's work.
+// When in doubt a file gets no owner, because a file without an owner has its own row and cannot be merged with another student's.
+import { parseCanvasName, parsePlatformName, withFullUserName, type ParsedSubmissionName } from './submission-names.ts';
+
+export interface PathPart {
+  readonly name: string;
+  /** A `parent` folder lies above the file or folder that the teacher selected. */
+  readonly kind: 'parent' | 'folder' | 'archive' | 'file';
+}
+
+export interface LocatedFile {
+  readonly parts: readonly PathPart[];
+  /** The name typed into the file, or null if the file is neither a trace nor lesson answers. */
+  readonly author: string | null;
+  readonly isSystem: boolean;
+}
+
+export interface SubmissionOwner {
+  /** The student's name, or '' if the path does not identify a student. */
+  readonly student: string;
+  /** The platform's ID, or ''. */
+  readonly studentId: string;
+  /** Equal for the files of one student, and '' for a file without an owner. */
+  readonly studentKey: string;
+  readonly late: boolean;
+}
+
+export const NO_OWNER: SubmissionOwner = { student: '', studentId: '', studentKey: '', late: false };
+
+interface TreeNode extends PathPart {
+  readonly path: string;
+  readonly children: Map<string, TreeNode>;
+  /** All files at or below this node. */
+  readonly files: LocatedFile[];
+  /** Several students have a folder of this name, such as `part1`. */
+  hasSharedName?: boolean;
+}
+
+/** Names that describe the content and not a person. Gradescope's `submission_4711` is one student's folder. */
+const GENERIC_NAME =
+  /^(?!submission_\d{3})(late|on.?time|(re)?submissions?|hand.?ins?|homework|hw|assignment|section|class|tutorial|seminar|lab|src|code|docs?|reports?|runs?|files|images|screenshots|solutions?)([ _-]*\d+|[ _-]+[a-z])?$/i;
+
+/** Returns the owner of each file, in the order of `files`. */
+export function findSubmissionOwners(files: readonly LocatedFile[]): readonly SubmissionOwner[] {
+  const owners = new Map<LocatedFile, SubmissionOwner>();
+  const visit = (folder: TreeNode, isSelection: boolean): void => {
+    const context = contextOf(folder, isSelection);
+    for (const node of folder.children.values()) {
+      // macOS mirrors the students' file names under these names.
+      if (node.name === '__MACOSX' || node.name.startsWith('._')) continue;
+      const owner = platformOwner(node, context) ?? canvasOwner(node, context) ?? folderOwner(node, context);
+      if (owner === null) visit(node, node.kind === 'parent');
+      else for (const file of node.files) owners.set(file, owner);
+    }
+  };
+  const root = buildTree(files);
+  markSharedNames(root);
+  visit(root, true);
+  return files.map((file) => owners.get(file) ?? NO_OWNER);
+}
+
+function buildTree(files: readonly LocatedFile[]): TreeNode {
+  const root: TreeNode = { name: '', kind: 'parent', path: '', children: new Map(), files: [...files] };
+  for (const file of files) {
+    let node = root;
+    for (const part of file.parts) {
+      const key = `${part.kind}/${part.name}`;
+      const child: TreeNode = node.children.get(key) ?? { ...part, path: `${node.path}/${part.name}`, children: new Map(), files: [] };
+      node.children.set(key, child);
+      child.files.push(file);
+      node = child;
+    }
+  }
+  return root;
+}
+
+function markSharedNames(root: TreeNode): void {
+  const foldersByName = new Map<string, TreeNode[]>();
+  const collect = (node: TreeNode): void => {
+    if (mayNameStudent(node)) {
+      const folders = foldersByName.get(displayName(node)) ?? [];
+      folders.push(node);
+      foldersByName.set(displayName(node), folders);
+    }
+    node.children.forEach(collect);
+  };
+  collect(root);
+  for (const folders of foldersByName.values())
+    if (folders.length > 1 && hasSeveralNamedAuthors(folders.flatMap(({ files }) => files)) && !folders.some(isNamedAfterAuthor))
+      for (const folder of folders) folder.hasSharedName = true;
+}
+
+/** Facts about a folder that help to interpret the names of its entries. */
+interface FolderContext {
+  readonly path: string;
+  /** The entries are the files and folders that the teacher selected. */
+  readonly isSelection: boolean;
+  readonly hasSeveralEntries: boolean;
+  /** At least half of the subfolders hold several students, so the others are probably sections too. */
+  readonly hasSections: boolean;
+  readonly blackboardTitles: ReadonlySet<string>;
+  readonly hasSeveralCanvasIds: boolean;
+  /** The archives of two courses, such as `cs_451_2026_a.zip` and `cs_452_2026_a.zip`, differ only in the apparent ID. */
+  readonly hasSeveralCanvasNames: boolean;
+  readonly hasCanvasFile: boolean;
+  readonly canvasFilesHaveSeveralAuthors: boolean;
+}
+
+function contextOf(folder: TreeNode, isSelection: boolean): FolderContext {
+  const canvasFiles = entriesOf(folder).filter((entry) => entry.kind === 'file' && canvasNameOf(entry) !== null);
+  const subfolders = entriesOf(folder).filter(mayNameStudent);
+  const sections = subfolders.filter((entry) => !isNamedAfterAuthor(entry) && containsClass(entry));
+  // An assignment file or a README beside the class's folder must not turn that folder into a student.
+  const mayBeSubmission = ({ kind, files }: TreeNode): boolean =>
+    isSelection ? kind === 'folder' : kind !== 'file' || files.some(({ author }) => author !== null);
+  return {
+    path: folder.path,
+    hasSections: 2 * sections.length >= subfolders.length,
+    isSelection,
+    hasSeveralEntries: entriesOf(folder).filter(mayBeSubmission).length > 1,
+    blackboardTitles: new Set(entriesOf(folder).flatMap((entry) => parsePlatformName(entry.name)?.title ?? [])),
+    hasSeveralCanvasIds: isCanvasDownload(folder),
+    hasSeveralCanvasNames: new Set(entriesOf(folder).flatMap((entry) => canvasNameOf(entry)?.name ?? [])).size > 1,
+    hasCanvasFile: canvasFiles.length > 0,
+    canvasFilesHaveSeveralAuthors: hasSeveralAuthors(canvasFiles.flatMap((entry) => entry.files)),
+  };
+}
+
+const ownerFrom = ({ name, id, key, late }: ParsedSubmissionName, scope = ''): SubmissionOwner => ({
+  student: name,
+  studentId: id,
+  studentKey: scope + key,
+  late,
+});
+
+function platformOwner(node: TreeNode, { blackboardTitles }: FolderContext): SubmissionOwner | null {
+  const parsed = parsePlatformName(node.name);
+  // A course folder such as `451 - Distributed Systems - 2026-03-01` has the form of a Brightspace name.
+  const isCourse = /^\d+ - /.test(node.name) && (node.kind === 'parent' || containsClass(node));
+  return parsed === null || isCourse ? null : ownerFrom(withFullUserName(parsed, blackboardTitles));
+}
+
+function canvasOwner(node: TreeNode, context: FolderContext): SubmissionOwner | null {
+  const parsed = canvasNameOf(node);
+  if (parsed === null) return null;
+  const { hasSeveralCanvasIds, hasSeveralCanvasNames, hasCanvasFile, canvasFilesHaveSeveralAuthors, isSelection, path } = context;
+  const isInDownload = !isSelection && (hasCanvasFile || (hasSeveralCanvasNames && !hasSeveralNamedAuthors(node.files)));
+  // Canvas writes names in lowercase, unlike `Screenshot_2026_03_01.png`.
+  const isStudent =
+    node.kind === 'file'
+      ? hasSeveralCanvasIds || (!canvasFilesHaveSeveralAuthors && !/^\p{Lu}/u.test(parsed.name))
+      : (isInDownload && !containsDownload(node)) || ((hasSeveralCanvasIds || hasCanvasFile) && !containsClass(node));
+  return isStudent ? ownerFrom(parsed, `${path}/`) : null;
+}
+
+function folderOwner(node: TreeNode, { isSelection, hasSeveralEntries, hasSections }: FolderContext): SubmissionOwner | null {
+  if (!mayNameStudent(node) || (node.kind === 'archive' && isSelection) || entriesOf(node).length === 0) return null;
+  const isStudent = isNamedAfterAuthor(node)
+    ? hasSeveralEntries || !containsClass(node)
+    : hasSeveralEntries &&
+      !hasSections &&
+      !containsClass(node) &&
+      !entriesOf(node).some((entry) => entry.kind === 'folder' && isNamedAfterAuthor(entry));
+  return isStudent && !containsDownload(node) ? { ...NO_OWNER, student: displayName(node), studentKey: node.path } : null;
+}
+
+const entriesOf = (node: TreeNode): readonly TreeNode[] =>
+  [...node.children.values()].filter(({ files }) => files.some((file) => !file.isSystem));
+
+const displayName = ({ name }: TreeNode): string => name.replace(/\.zip$/i, '').normalize();
+
+const mayNameStudent = (node: TreeNode): boolean =>
+  (node.kind === 'folder' || node.kind === 'archive') && node.hasSharedName !== true && !GENERIC_NAME.test(displayName(node));
+
+/** Canvas names files, never folders. `hw_1_2026_ada.json` only resembles a Canvas name. */
+function canvasNameOf({ kind, name }: TreeNode): ParsedSubmissionName | null {
+  const parsed = kind === 'file' || kind === 'archive' ? parseCanvasName(name) : null;
+  return parsed === null || GENERIC_NAME.test(parsed.name) ? null : parsed;
+}
+
+function isCanvasDownload(node: TreeNode): boolean {
+  const names = entriesOf(node).flatMap((entry) => canvasNameOf(entry) ?? []);
+  return new Set(names.map(({ id }) => id)).size > 1;
+}
+
+/** Photos such as `IMG_20260301_1200_a.jpg` also look like Canvas files, so a run must be among them. */
+const hasCanvasRun = (node: TreeNode): boolean =>
+  entriesOf(node).some((entry) => canvasNameOf(entry) !== null && entry.files.some(({ author }) => author !== null));
+
+const containsDownload = (node: TreeNode): boolean =>
+  (isCanvasDownload(node) && hasCanvasRun(node)) ||
+  entriesOf(node).some((entry) => parsePlatformName(entry.name) !== null || containsDownload(entry));
+
+function containsClass(node: TreeNode): boolean {
+  const branches = (folder: TreeNode): boolean => entriesOf(folder).filter(mayNameStudent).length > 1 || entriesOf(folder).some(branches);
+  return hasSeveralAuthors(node.files) || branches(node) || containsDownload(node);
+}
+
+/** Each run without a name counts as another author. */
+const hasSeveralAuthors = (files: readonly LocatedFile[]): boolean =>
+  new Set(files.flatMap(({ author }, i) => (author === null ? [] : [wordsOf(author).join(' ') || i]))).size > 1;
+
+const hasSeveralNamedAuthors = (files: readonly LocatedFile[]): boolean => hasSeveralAuthors(files.filter(({ author }) => author !== ''));
+
+/** `Lovelace` and `lovelace_ada` are both named after Ada Lovelace. */
+function isNamedAfterAuthor(node: TreeNode): boolean {
+  const words = wordsOf(displayName(node));
+  return words.length > 0 && node.files.some(({ author }) => author !== null && words.every((word) => wordsOf(author).includes(word)));
+}
+
+const wordsOf = (name: string): readonly string[] =>
+  name
+    .normalize('NFD')
+    .replace(/\p{M}/gu, '')
+    .toLowerCase()
+    .match(/[\p{L}\p{N}]+/gu) ?? [];

@@ -1,0 +1,81 @@
+// Splits a class's files into the rows of the grade table and the other files, for the page and the CLI. Each file is in exactly one list.
+import type { SubmissionFile } from './read-submissions.ts';
+
+export interface RosterEntry extends SubmissionFile {
+  /** The file's index in the class. */
+  readonly id: number;
+}
+
+export interface Roster {
+  /** Runs to grade, and the files of students who submitted no run. */
+  readonly submissions: readonly RosterEntry[];
+  /** Files that do not affect a grade. `refusal` gives the reason. */
+  readonly otherFiles: readonly RosterEntry[];
+}
+
+export const fileNameOf = (path: string): string => path.split(/[/\\]/).at(-1)!;
+
+/** Only a student's files of the best (lowest) rank get rows. */
+const RANK: Readonly<Record<SubmissionFile['kind'], number>> = {
+  trace: 0,
+  embedded: 1,
+  scenario: 1,
+  answers: 2,
+  challenge: 3,
+  unusable: 3,
+  system: 4,
+};
+
+/** `assignmentIds` are the files that define the assignment. */
+export function buildRoster(files: readonly SubmissionFile[], assignmentIds: readonly number[] = []): Roster {
+  const bestRank = new Map<string, number>();
+  for (const { studentKey, kind } of files) bestRank.set(studentKey, Math.min(RANK[kind], bestRank.get(studentKey) ?? Infinity));
+  const hasRuns = files.some(({ refusal }) => refusal === '');
+  const getsRow = ({ studentKey, kind }: SubmissionFile): boolean =>
+    studentKey === ''
+      ? kind !== 'system' && kind !== 'answers'
+      : RANK[kind] === bestRank.get(studentKey) && (kind !== 'answers' || hasRuns);
+
+  const submissions: RosterEntry[] = [];
+  const otherFiles: RosterEntry[] = [];
+  for (const [id, file] of withDistinctNames(files).entries()) {
+    const name = fileNameOf(file.path);
+    if (assignmentIds.includes(id)) otherFiles.push({ ...file, id, refusal: `${name} is part of the assignment.` });
+    else if (getsRow(file)) submissions.push({ ...file, id });
+    else
+      otherFiles.push({ ...file, id, refusal: file.refusal || `${name} is not graded, because the student also submitted a saved run.` });
+  }
+  return { submissions, otherFiles };
+}
+
+/** Adds the platform's ID to a name that several students share, and a number if that is not enough. */
+export function withDistinctNames(files: readonly SubmissionFile[]): readonly SubmissionFile[] {
+  const withIds = disambiguateNames(files, ({ student, studentId }) => (studentId === '' ? student : `${student} (${studentId})`));
+  return disambiguateNames(withIds, ({ student }, number) => `${student} #${number}`);
+}
+
+function disambiguateNames(
+  files: readonly SubmissionFile[],
+  rename: (file: SubmissionFile, number: number) => string,
+): readonly SubmissionFile[] {
+  const numbersByName = new Map<string, Map<string, number>>();
+  for (const { student, studentKey } of files) {
+    const numbers = numbersByName.get(student) ?? new Map<string, number>();
+    if (!numbers.has(studentKey)) numbers.set(studentKey, numbers.size + 1);
+    numbersByName.set(student, numbers);
+  }
+  return files.map((file) => {
+    const numbers = numbersByName.get(file.student)!;
+    return numbers.size === 1 ? file : { ...file, student: rename(file, numbers.get(file.studentKey)!) };
+  });
+}
+
+/** Adds files to a class. The same path alone does not replace a file, because two students may choose the same file name. */
+export function mergeSubmissions(existing: readonly SubmissionFile[], added: readonly SubmissionFile[]): readonly SubmissionFile[] {
+  const addedByPath = new Map(added.map((file) => [file.path, file]));
+  const isReplaced = (old: SubmissionFile): boolean => {
+    const next = addedByPath.get(old.path);
+    return next !== undefined && (old.studentId !== '' || (next.size === old.size && next.text === old.text));
+  };
+  return [...existing.filter((file) => !isReplaced(file)), ...added];
+}

@@ -1,0 +1,146 @@
+// Student's panel for an assignment: question, goals, written answer and submit button. The engine evaluates goals exactly as it does when
+// grading. The answer and name are saved with the run as they are typed.
+import { useEffect, useRef, useState } from 'react';
+import { ClipboardList, FileCheck, RotateCcw, X } from 'lucide-react';
+import { parseAssignment, type Assignment } from '../../../core/scenario/assignment.ts';
+import { setAssignmentSheetShown, useAssignmentBookmark } from '../state/active-assignment.ts';
+import { downloadSubmission } from '../state/assignment-actions.ts';
+import { isOnCurrentPath } from '../../../ui/state/bookmark-path.ts';
+import { goToBookmark } from '../../../ui/state/bookmarks.ts';
+import { useGrading } from '../state/grading.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
+import type { BookmarkFrame, RunFrame } from '../../../runtime/host/protocol.ts';
+import { Button, IconButton } from '../../../ui/kit/Button.tsx';
+import { TextArea, TextField } from '../../../ui/kit/Field.tsx';
+import { Status } from '../../../ui/kit/Status.tsx';
+import { focusIfFree } from '../../lessons/ui/focus.ts';
+import { useRunMetadataForm } from '../../bookmarks/ui/use-run-metadata-form.ts';
+import { GoalChecklist } from './GoalChecklist.tsx';
+import { SubmissionNavBar } from './SubmissionNavBar.tsx';
+import './homework.css';
+
+export function AssignmentPanel() {
+  const bookmark = useAssignmentBookmark();
+  const run = useRunState((s) => s.run);
+  const heading = useRef<HTMLHeadingElement>(null);
+  const shown = bookmark === null ? '' : run?.session;
+  useEffect(() => focusIfFree(heading.current), [shown]);
+  const assignment = bookmark === null ? null : parseAssignment(bookmark.text);
+  if (bookmark === null || run === null || assignment === null) return null;
+  return (
+    <section className="kit-panel task" aria-labelledby="task-title" data-part="lesson">
+      <header className="kit-panel-head task-head">
+        <ClipboardList className="kit-icon" aria-hidden />
+        <h2 id="task-title" ref={heading} tabIndex={-1}>
+          {bookmark.title}
+        </h2>
+        <IconButton
+          icon={RotateCcw}
+          label="Back to where the assignment begins"
+          tooltip="Back to where it begins; what you did stays as a branch"
+          variant="quiet"
+          size="sm"
+          onClick={() => void goToBookmark(bookmark)}
+        />
+        <IconButton
+          icon={X}
+          label="Close the assignment"
+          tooltip="Close the assignment; Assignments, behind Lessons, brings it back"
+          variant="quiet"
+          size="sm"
+          onClick={() => setAssignmentSheetShown(false)}
+        />
+      </header>
+      <SubmissionNavBar />
+      {/* Keyed by session, so that text typed for one run is never saved to another. */}
+      <AssignmentForm key={run.session} run={run} bookmark={bookmark} assignment={assignment} />
+    </section>
+  );
+}
+
+interface AssignmentFormProps {
+  readonly run: RunFrame;
+  readonly bookmark: BookmarkFrame;
+  readonly assignment: Assignment;
+}
+
+function AssignmentForm({ run, bookmark, assignment }: AssignmentFormProps) {
+  const { values, change, commit } = useRunMetadataForm(run);
+  const [nameError, setNameError] = useState('');
+  const isReviewing = useGrading((g) => g.open?.run === run.id);
+  const { author, notes } = values;
+  const readOnly = run.readOnly || isReviewing;
+  const isOffBranch = !isOnCurrentPath(run, bookmark);
+  const submit = async (): Promise<void> => {
+    if (author.trim() === '') return setNameError('Write your name first: the file bears it.');
+    await commit();
+    await downloadSubmission(bookmark, author);
+  };
+  return (
+    <form
+      className="task-form"
+      onSubmit={(e) => {
+        e.preventDefault();
+        void submit();
+      }}
+    >
+      <div className="task-body" tabIndex={0} role="group" aria-label="The assignment">
+        {assignment.question !== '' && (
+          <p className="task-question" dir="auto">
+            {assignment.question}
+          </p>
+        )}
+        {isOffBranch && <InvalidBranchWarning bookmark={bookmark} />}
+        <GoalChecklist assignment={assignment} from={bookmark.event} />
+        <TextArea
+          label={isReviewing ? 'The answer' : 'Your answer'}
+          rows={4}
+          maxLength={20_000}
+          dir="auto"
+          readOnly={readOnly}
+          value={notes}
+          onBlur={commit}
+          onChange={(e) => change({ notes: e.target.value })}
+        />
+      </div>
+      {!isReviewing && (
+        <footer className="task-foot">
+          <TextField
+            label="Your name"
+            maxLength={200}
+            readOnly={readOnly}
+            value={author}
+            error={nameError}
+            onBlur={commit}
+            onChange={(e) => {
+              setNameError('');
+              change({ author: e.target.value });
+            }}
+          />
+          <Button
+            type="submit"
+            variant="primary"
+            icon={FileCheck}
+            disabled={isOffBranch}
+            tooltip="Saves your run, your answer and your name as one file"
+          >
+            Hand in
+          </Button>
+          <p className="kit-sentence">Nothing is sent. You get a file, and give it to your teacher.</p>
+        </footer>
+      )}
+    </form>
+  );
+}
+
+/** Warns that the branch forked before the assignment's start and cannot be submitted. */
+function InvalidBranchWarning({ bookmark }: { readonly bookmark: BookmarkFrame }) {
+  return (
+    <Status className="task-astray">
+      You acted before the assignment begins. This branch cannot be handed in.{' '}
+      <Button size="sm" icon={RotateCcw} onClick={() => void goToBookmark(bookmark)}>
+        Back to the assignment
+      </Button>
+    </Status>
+  );
+}

@@ -1,0 +1,127 @@
+// Creates an assignment (question, goals, time limit) at the playhead, shared as a link or file. Later events are not included.
+import { useEffect, useState } from 'react';
+import { Download, Eye, Link, Trash2 } from 'lucide-react';
+import { formatTime } from '../../../base/units.ts';
+import {
+  copyAssignmentLink,
+  startAssignmentDraft,
+  downloadAssignment,
+  previewAssignment,
+  useAssignmentDraft,
+  type AssignmentDraft,
+} from '../state/assignment-actions.ts';
+import { closeDialog } from '../../../ui/state/ui-state.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
+import { queryCondition } from '../../../ui/state/run-until.ts';
+import { plural } from '../../../base/format.ts';
+import { Button, IconButton } from '../../../ui/kit/Button.tsx';
+import { Dialog } from '../../../ui/kit/Dialog.tsx';
+import { TextArea, TextField } from '../../../ui/kit/Field.tsx';
+import { useProtocolTerms } from '../../../ui/kit/ProtocolText.tsx';
+import { describeGoal } from './describe-goal.ts';
+import { GoalPicker } from './GoalPicker.tsx';
+import './homework.css';
+
+/** Limited because the question and goals are stored in a bookmark's text. */
+const MAX_QUESTION_LENGTH = 1_500;
+
+export function CreateAssignmentDialog() {
+  const draft = useAssignmentDraft();
+  const event = useRunState((s) => s.frame?.event ?? 0);
+  const at = useRunState((s) => s.frame?.at ?? 0);
+  const legacyEngine = useRunState((s) => s.earlierEngine);
+  useEffect(() => void startAssignmentDraft(), []);
+  const change = (part: Partial<AssignmentDraft>): void => useAssignmentDraft.setState(part);
+  const ready = draft.goals.length > 0;
+  if (legacyEngine !== null)
+    return (
+      <Dialog
+        open
+        onClose={closeDialog}
+        title="Make an assignment"
+        text={`This run goes by engine ${legacyEngine}. Move it to today’s engine first: This run, in the rail, has the button.`}
+      />
+    );
+  return (
+    <Dialog
+      open
+      onClose={closeDialog}
+      title="Make an assignment"
+      width="wide"
+      text={`Students begin at the moment shown: ${formatTime(at)} ms, after ${plural(event, 'event')}. What came later in your run is left out, and so are your notes and bookmarks.`}
+      actions={
+        <>
+          {!ready && <p className="assign-missing">Add at least one goal.</p>}
+          <Button
+            icon={Eye}
+            disabled={!ready}
+            tooltip="Opens it as your students will see it; your run stays among My runs"
+            onClick={() => void previewAssignment(draft).then((ok) => ok && closeDialog())}
+          >
+            Try it
+          </Button>
+          <Button icon={Link} disabled={!ready} onClick={() => void copyAssignmentLink(draft)}>
+            Copy a link
+          </Button>
+          <Button variant="primary" icon={Download} disabled={!ready} onClick={() => void downloadAssignment(draft)}>
+            Save as a file
+          </Button>
+        </>
+      }
+    >
+      <TextField label="Title" maxLength={120} value={draft.title} data-first onChange={(e) => change({ title: e.target.value })} />
+      <TextArea
+        label="Question"
+        rows={4}
+        maxLength={MAX_QUESTION_LENGTH}
+        dir="auto"
+        placeholder="What are they to do, and what are they to explain?"
+        value={draft.question}
+        onChange={(e) => change({ question: e.target.value })}
+      />
+      <section className="assign-goals" aria-label="Goals">
+        <h3 className="kit-choose-label">Goals</h3>
+        {draft.goals.length > 0 && (
+          <ul>
+            {draft.goals.map((goal) => (
+              <GoalRow key={goal} goal={goal} onRemove={() => change({ goals: draft.goals.filter((g) => g !== goal) })} />
+            ))}
+          </ul>
+        )}
+        <GoalPicker onAdd={(goal) => !draft.goals.includes(goal) && change({ goals: [...draft.goals, goal] })} />
+      </section>
+      <TextField
+        label="Time limit: ms after this moment"
+        inputMode="numeric"
+        className="assign-limit"
+        placeholder="none"
+        value={draft.within === null ? '' : String(Math.round(draft.within / 1000))}
+        onChange={(e) => {
+          const millis = Number(e.target.value.replace(/\D/g, ''));
+          change({ within: millis > 0 ? millis * 1000 : null });
+        }}
+      />
+    </Dialog>
+  );
+}
+
+function GoalRow({ goal, onRemove }: { readonly goal: string; readonly onRemove: () => void }) {
+  const [holds, setHolds] = useState(false);
+  useEffect(() => {
+    let isCurrent = true;
+    void queryCondition(goal).then((reply) => isCurrent && setHolds(reply.holds));
+    return () => {
+      isCurrent = false;
+    };
+  }, [goal]);
+  const description = describeGoal(goal, useProtocolTerms());
+  return (
+    <li>
+      <span>
+        {description} <code>{goal}</code>
+        {holds && <small>This holds already: it would be reached without doing anything.</small>}
+      </span>
+      <IconButton icon={Trash2} label={`Remove the goal “${description}”`} tooltip="Remove" variant="quiet" size="sm" onClick={onRemove} />
+    </li>
+  );
+}

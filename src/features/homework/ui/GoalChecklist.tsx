@@ -1,0 +1,99 @@
+// Shows the status of each goal, refreshed when the run changes. A goal stays reached while the branch contains the event that reached it.
+import { useEffect, useState } from 'react';
+import { Circle, CircleCheck } from 'lucide-react';
+import { formatTime } from '../../../base/units.ts';
+import type { Assignment } from '../../../core/scenario/assignment.ts';
+import type { GoalProgress } from '../../../core/scenario/goal-tracker.ts';
+import { seek, errorMessageOf } from '../../../ui/state/actions.ts';
+import { engine, EngineLostError } from '../../../ui/state/engine-client.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
+import { Button } from '../../../ui/kit/Button.tsx';
+import { Status } from '../../../ui/kit/Status.tsx';
+import { useProtocolTerms } from '../../../ui/kit/ProtocolText.tsx';
+import { describeGoal } from './describe-goal.ts';
+
+interface GoalChecklistProps {
+  readonly assignment: Assignment;
+  /** Number of events before the student's work starts. */
+  readonly from: number;
+}
+
+export function GoalChecklist({ assignment, from }: GoalChecklistProps) {
+  const { goals, by } = assignment;
+  const { reached, refusal } = useReachedGoals(assignment, from);
+  const tip = useRunState((s) => s.run?.tipAt ?? 0);
+  const late = by !== null && tip > by;
+  const remaining = goals.filter((_, i) => (reached[i]?.event ?? null) === null).length;
+  return (
+    <section className="task-goals" aria-label="Goals">
+      <h3>{goals.length === 1 ? 'Goal' : 'Goals'}</h3>
+      <ul>
+        {goals.map((goal, i) => (
+          <GoalItem key={i} goal={goal} reached={reached[i] ?? null} />
+        ))}
+      </ul>
+      {by !== null && (
+        <p className="kit-sentence" data-tone={late && remaining > 0 ? 'bad' : undefined}>
+          {late && remaining > 0 ? 'The time is over: go back and try again. ' : ''}Time limit: {formatTime(by).replace(/\.000$/, '')} ms on
+          the run’s clock.
+        </p>
+      )}
+      {refusal !== '' && (
+        <p className="kit-sentence" data-tone="bad">
+          {refusal}
+        </p>
+      )}
+      <Status skipInitial className="unseen">
+        {remaining === 0 ? 'All goals are reached.' : `${goals.length - remaining} of ${goals.length} goals reached.`}
+      </Status>
+    </section>
+  );
+}
+
+function GoalItem({ goal, reached }: { readonly goal: string; readonly reached: GoalProgress | null }) {
+  const description = describeGoal(goal, useProtocolTerms());
+  const event = reached?.event ?? null;
+  return (
+    <li className="task-goal" data-reached={event !== null || undefined}>
+      {event === null ? <Circle className="kit-icon" aria-hidden /> : <CircleCheck className="kit-icon" aria-hidden />}
+      <span>
+        {description}
+        <span className="unseen">{event === null ? ' (not reached)' : ' (reached)'}</span>
+      </span>
+      {event !== null && (
+        <Button size="sm" variant="quiet" tooltip="Show the moment" onClick={() => void seek(event + 1)}>
+          {formatTime(reached!.at!)} ms
+        </Button>
+      )}
+    </li>
+  );
+}
+
+const REFRESH_INTERVAL_MS = 300;
+
+function useReachedGoals({ goals, by }: Assignment, from: number): { readonly reached: readonly GoalProgress[]; readonly refusal: string } {
+  const [state, setState] = useState<{ readonly reached: readonly GoalProgress[]; readonly refusal: string }>({ reached: [], refusal: '' });
+  const queryKey = JSON.stringify([goals, by, from]);
+  useEffect(() => {
+    let timer: ReturnType<typeof setTimeout> | null = null;
+    let ended = false;
+    const [goalList, until, first] = JSON.parse(queryKey) as [string[], number | null, number];
+    const refresh = (): void => {
+      timer = null;
+      engine.request('goals', { goals: goalList, by: until, from: first }).then(
+        (reply) => !ended && setState({ reached: reply.goals, refusal: '' }),
+        (error: unknown) => !ended && !(error instanceof EngineLostError) && setState({ reached: [], refusal: errorMessageOf(error) }),
+      );
+    };
+    refresh();
+    const stop = useRunState.subscribe((now, before) => {
+      if (now.run !== before.run || now.frame?.event !== before.frame?.event) timer ??= setTimeout(refresh, REFRESH_INTERVAL_MS);
+    });
+    return () => {
+      ended = true;
+      stop();
+      if (timer !== null) clearTimeout(timer);
+    };
+  }, [queryKey]);
+  return state;
+}

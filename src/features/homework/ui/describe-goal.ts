@@ -1,0 +1,15 @@
+import { parseCondition } from '../../../core/scenario/condition.ts';
+import { describeCondition } from '../../../core/scenario/describe-condition.ts';
+import { termTranslatorFor, type TermTranslator } from '../../../core/sim/terms.ts';
+import type { GradeRow } from './grade-rows.ts';
+
+export function describeGoal(goal: string, t: TermTranslator): string {
+  const parsed = parseCondition(goal);
+  return parsed.ok ? describeCondition(parsed.value, t) : goal;
+}
+
+/** Describes the goals in the terminology of the protocol that the submissions use. */
+export function describeClassGoals(goals: readonly string[], rows: readonly GradeRow[]): readonly string[] {
+  const gradedRow = rows.find((r) => r.graded !== null && r.graded.grade.verdict !== 'refused');
+  return goals.map((goal) => describeGoal(goal, termTranslatorFor(gradedRow?.graded ?? undefined)));
+}

@@ -1,0 +1,140 @@
+// Builds the grade table: one row per submission, sorted by name, with its grade and any similar submissions.
+import type { GradingState } from '../state/grading.ts';
+import { buildRoster, fileNameOf } from '../submissions/submission-roster.ts';
+import type { GradedSubmission } from '../job/grading-protocol.ts';
+
+export interface GradeRow {
+  readonly id: number;
+  /** Student name from the learning platform, else the author in the file, else the file name. */
+  readonly name: string;
+  /** Author recorded in the file if it differs from the student's name, otherwise ''. */
+  readonly author: string;
+  readonly studentId: string;
+  readonly path: string;
+  /** Another row has the same name, so the table also shows the path. */
+  readonly sharesName: boolean;
+  /** Paths of the student's files that are not graded. */
+  readonly otherFiles: readonly string[];
+  /** A challenge that belongs to no known student, and so may be the teacher's. */
+  readonly mayBeAssignment: boolean;
+  readonly late: boolean;
+  /** Null if the submission is not graded yet, or is unreadable (see `refusal`). */
+  readonly graded: GradedSubmission | null;
+  readonly refusal: string;
+  /** Students whose runs have identical actions at identical times. */
+  readonly sameRun: readonly string[];
+  /** Students whose runs start with identical actions and then diverge. */
+  readonly sameStart: readonly string[];
+  /** Students with the same written answer. */
+  readonly sameAnswer: readonly string[];
+}
+
+/** Lists of similar submissions are truncated to `maxNames`, because a whole class may find the same short solution. */
+export function buildGradeRows(
+  { handIns, graded, assignmentIds }: Pick<GradingState, 'handIns' | 'graded' | 'assignmentIds'>,
+  maxNames = 5,
+): readonly GradeRow[] {
+  const { submissions, otherFiles } = buildRoster(handIns, assignmentIds);
+  const named = submissions.map((file) => {
+    const result = graded.get(file.id) ?? null;
+    return { ...file, graded: result, name: nameOf(file, result?.grade.author ?? ''), owner: file.studentKey || file.id };
+  });
+  const byName = groupBy(named, ({ name }) => name);
+  const otherFilesByStudent = groupBy(otherFiles, ({ studentKey }) => studentKey);
+  const sameRun = studentsBy(named, (g) => g.acts);
+  const sameStart = studentsBy(named, (g) => g.firstActs);
+  const sameAnswer = studentsBy(named, (g) => normalizeAnswer(g.answer));
+  return named
+    .map((file): GradeRow => {
+      const { id, name, studentId, studentKey, path, late, graded: result, refusal } = file;
+      const self: Students = new Map([[file.owner, name]]);
+      return {
+        id,
+        name,
+        author: isDifferentName(handIns[id]!.student || name, result?.grade.author ?? '') ? result!.grade.author : '',
+        studentId,
+        path,
+        sharesName: (byName.get(name)?.length ?? 0) > 1,
+        otherFiles: (otherFilesByStudent.get(studentKey) ?? []).map((other) => other.path),
+        mayBeAssignment: file.kind === 'challenge' && studentKey === '',
+        late,
+        graded: result,
+        refusal,
+        sameRun: namesExcept(sameRun(file), self, maxNames),
+        sameStart: namesExcept(sameStart(file), sameRun(file), maxNames),
+        sameAnswer: namesExcept(sameAnswer(file), self, maxNames),
+      };
+    })
+    .sort((a, b) => COLLATOR.compare(a.name, b.name) || a.id - b.id);
+}
+
+const COLLATOR = new Intl.Collator(undefined, { numeric: true });
+
+interface NamedSubmission {
+  /** The student's key, or the file's ID if the student is unknown. */
+  readonly owner: string | number;
+  readonly name: string;
+  readonly graded: GradedSubmission | null;
+}
+
+/** Student names, keyed by owner. */
+type Students = ReadonlyMap<NamedSubmission['owner'], string>;
+
+/** Items with the key '' are left out. */
+function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): ReadonlyMap<string, readonly T[]> {
+  const groups = new Map<string, T[]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    if (key !== '' && !groups.has(key)) groups.set(key, []);
+    groups.get(key)?.push(item);
+  }
+  return groups;
+}
+
+/** Returns a lookup of the students whose submissions have the same key as a given submission. */
+function studentsBy(all: readonly NamedSubmission[], keyOf: (graded: GradedSubmission) => string): (file: NamedSubmission) => Students {
+  const lookup = new Map<NamedSubmission, Students>();
+  for (const group of groupBy(all, ({ graded }) => (graded === null ? '' : keyOf(graded))).values()) {
+    const students = new Map(group.map(({ owner, name }) => [owner, name]));
+    for (const file of group) lookup.set(file, students);
+  }
+  return (file) => lookup.get(file) ?? new Map();
+}
+
+/** `excluded` must be a subset of `students`, unless `students` is empty. */
+function namesExcept(students: Students, excluded: Students, maxNames: number): readonly string[] {
+  const count = students.size - excluded.size;
+  const names: string[] = [];
+  for (const [owner, name] of students) {
+    if (names.length >= Math.min(count, maxNames)) break;
+    if (!excluded.has(owner)) names.push(name);
+  }
+  return count > maxNames ? [...names, `and ${count - maxNames} more`] : names;
+}
+
+/** Returns the reason that a submission cannot be graded, or '' if there is none. */
+export const gradingErrorOf = ({ graded, refusal }: GradeRow): string => (graded?.grade.verdict === 'refused' ? graded.grade.why : refusal);
+
+const nameOf = (h: { readonly student: string; readonly path: string }, author: string): string =>
+  h.student || author || fileNameOf(h.path).replace(/\.synod(\.json)?$/, '');
+
+/** Shorter answers are not compared, because they may match by chance. */
+const MIN_COMPARED_ANSWER_LENGTH = 40;
+const normalizeAnswer = (text: string): string => {
+  const plain = text.toLowerCase().replace(/\s+/g, ' ').trim();
+  return plain.length < MIN_COMPARED_ANSWER_LENGTH ? '' : plain;
+};
+
+/** Whether two names belong to different people. Names with the same letters, such as `lovelaceada` and `Ada Lovelace`, match. */
+function isDifferentName(name: string, author: string): boolean {
+  const letters = (text: string): string =>
+    [
+      ...text
+        .toLowerCase()
+        .normalize('NFKD')
+        .replace(/[^\p{L}\p{N}]/gu, ''),
+    ]
+      .sort()
+      .join('');
+  return author !== '' && author !== name && letters(name) !== letters(author);
+}

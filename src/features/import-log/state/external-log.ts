@@ -1,0 +1,21 @@
+// Shows a log imported from another program in a dialog, without changing the open run.
+import { create } from 'zustand';
+import { looksLikeExternalLog, parseExternalLog, type ExternalLog } from '../../../core/trace/external-log.ts';
+import { openDialog } from '../../../ui/state/ui-state.ts';
+import type { OpenRunResult } from '../../../ui/state/run-files.ts';
+import { showNotice } from '../../../ui/state/run-state.ts';
+
+export const useExternalLog = create<{ readonly name: string; readonly log: ExternalLog | null }>()(() => ({ name: '', log: null }));
+
+/** Returns null if the text is not an external log. */
+export function showExternalLog(name: string, text: string): OpenRunResult | null {
+  if (!looksLikeExternalLog(text)) return null;
+  const log = parseExternalLog(text);
+  if (!log.ok) {
+    showNotice({ id: 'open', tone: 'error', title: `${name} was not drawn`, text: log.error });
+    return log;
+  }
+  useExternalLog.setState({ name, log: log.value });
+  openDialog('other-log');
+  return { ok: true };
+}

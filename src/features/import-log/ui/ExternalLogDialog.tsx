@@ -1,0 +1,52 @@
+// Shows a log imported from another program as a space-time diagram that can be saved as SVG.
+import { useMemo } from 'react';
+import { Download } from 'lucide-react';
+import { plural } from '../../../base/format.ts';
+import { closeDialog } from '../../../ui/state/ui-state.ts';
+import { downloadText } from '../../../ui/state/run-files.ts';
+import { useExternalLog } from '../state/external-log.ts';
+import type { ExternalLog } from '../../../core/trace/external-log.ts';
+import { drawExternalLogImage } from '../model/external-log-image.ts';
+import { toSvg } from '../../../core/view/picture/to-svg.ts';
+import { ImagePreview } from '../../export/ui/ImagePreview.tsx';
+import { Button } from '../../../ui/kit/Button.tsx';
+import { Dialog } from '../../../ui/kit/Dialog.tsx';
+import './other-log.css';
+
+const pageTheme = (): 'light' | 'dark' => (document.documentElement.dataset['theme'] === 'dark' ? 'dark' : 'light');
+
+export function ExternalLogDialog() {
+  const { name, log } = useExternalLog();
+  return log === null ? null : <DiagramDialog name={name} log={log} />;
+}
+
+function DiagramDialog({ name, log }: { readonly name: string; readonly log: ExternalLog }) {
+  const picture = useMemo(() => drawExternalLogImage(log, name, pageTheme()), [log, name]);
+  return (
+    <Dialog
+      open
+      onClose={closeDialog}
+      title={name}
+      width="full"
+      text={`The log of another program: ${plural(log.events.length, 'event')} of ${plural(log.hosts.length, 'host')}. Time runs downwards; an arrow goes to the first event that knows of another host’s.`}
+      actions={
+        <Button icon={Download} onClick={() => downloadText(`${name.replace(/\.\w+$/, '')}.svg`, toSvg(picture), 'image/svg+xml')}>
+          Save as SVG
+        </Button>
+      }
+    >
+      <div className="other-log" tabIndex={0} role="region" aria-label="Diagram">
+        <div style={{ width: picture.width }}>
+          <ImagePreview picture={picture} className="other-log-picture" />
+        </div>
+        <ol className="unseen">
+          {log.events.map((e, i) => (
+            <li key={i}>
+              {e.host}: {e.says}
+            </li>
+          ))}
+        </ol>
+      </div>
+    </Dialog>
+  );
+}

@@ -1,0 +1,73 @@
+// Audience view: the cluster, a caption and the question. It reveals nothing after the playhead, and all text is at least 24 px at 1920 ×
+// 1080.
+import { ChevronLeft, ChevronRight, Expand, MonitorUp, Pause, Play, X } from 'lucide-react';
+import { togglePlay } from '../../../ui/state/actions.ts';
+import { useUiState } from '../../../ui/state/ui-state.ts';
+import { endLecture, stepLectureBack, advanceLecture, useAudienceView } from '../state/lecture.ts';
+import { startPresenting, toggleFullScreen } from '../state/projector-window.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
+import { IconButton } from '../../../ui/kit/Button.tsx';
+import { StageBody } from '../../../ui/panels/stage/Stage.tsx';
+import { describeCurrentFrame } from '../../../ui/panels/start/describe-status.ts';
+import { AudienceQuestion } from './AudienceQuestion.tsx';
+import './lecture.css';
+
+export function AudienceView() {
+  const frame = useRunState((s) => s.frame);
+  const playing = useRunState((s) => s.playing);
+  const isProjector = useUiState((c) => c.lecture === 'projector');
+  const { sentence, question, length, revealed, blank } = useAudienceView();
+  return (
+    <main className="hall" data-asks={question !== null || undefined} data-projects={isProjector || undefined}>
+      <Caption text={sentence ?? (frame === null ? 'The cluster is starting.' : describeCurrentFrame(frame, playing))} />
+      <div className="hall-stage">{frame !== null && !blank && <StageBody frame={frame} />}</div>
+      {question !== null && <AudienceQuestion question={question} length={length} revealed={revealed} />}
+      {isProjector ? <FullScreenButton /> : <LectureControls />}
+    </main>
+  );
+}
+
+/** Number of characters that fit in two lines at the large font size. */
+const MAX_SHORT_CAPTION_LENGTH = 110;
+
+const Caption = ({ text }: { readonly text: string }) => (
+  <p className="hall-sentence" data-long={text.length > MAX_SHORT_CAPTION_LENGTH || undefined}>
+    <span>{text}</span>
+  </p>
+);
+
+/** Visible only while the pointer is in the projector window. */
+const FullScreenButton = () => (
+  <button type="button" className="hall-full" onClick={() => void toggleFullScreen()}>
+    <Expand aria-hidden />
+    Full screen: F
+  </button>
+);
+
+/** Controls for single-window mode. Icons only, because the audience sees them too. */
+function LectureControls() {
+  const playing = useRunState((s) => s.playing);
+  return (
+    <div className="hall-acts" role="group" aria-label="Lecture">
+      <IconButton icon={ChevronLeft} label="Back" keys="cueBack" variant="quiet" onClick={() => void stepLectureBack()} />
+      <IconButton
+        icon={playing ? Pause : Play}
+        label={playing ? 'Pause' : 'Play up to the next cue'}
+        keys="play"
+        variant="quiet"
+        onClick={() => void togglePlay()}
+      />
+      <IconButton
+        icon={ChevronRight}
+        label="On: the answer, or the next cue"
+        keys="cueNext"
+        variant="quiet"
+        onClick={() => void advanceLecture()}
+      />
+      <span className="hall-space" />
+      <IconButton icon={Expand} label="Full screen" keys="present" variant="quiet" onClick={() => void toggleFullScreen()} />
+      <IconButton icon={MonitorUp} label="A second window, with your notes here" variant="quiet" onClick={() => startPresenting('two')} />
+      <IconButton icon={X} label="End the lecture" keys="clear" variant="quiet" onClick={endLecture} />
+    </div>
+  );
+}

@@ -1,0 +1,99 @@
+// Converts a lesson to a lecture with one cue per stop. The stop's title is shown to the class, its text becomes the presenter notes, and
+// its question becomes the cue's question.
+import { ANNOTATION_LIMITS, type Bookmark, type BookmarkQuestion } from '../../../core/history/run-annotations.ts';
+import type { Lesson } from './lesson.ts';
+import { blocksToPlainText, inlineToPlainText } from '../../../core/markdown/markup.ts';
+import { optionDisplayOrder } from './option-order.ts';
+import { rightAnswerOf } from './right-answer.ts';
+import { firstStopOfRun, lastStopOfEachRun } from './stop-scenario.ts';
+import { visitLessonStops } from './visit-stops.ts';
+
+export interface LessonCues {
+  readonly cues: readonly Omit<Bookmark, 'branch'>[];
+  /** Index of the run's last stop. The next stop starts another run. */
+  readonly last: number;
+}
+
+type Cue = Omit<Bookmark, 'branch'>;
+
+/** The cues of the run that contains the stop. `eventsAtStops` has an entry for each stop of the lesson; without it, the current engine is run. */
+export function lessonToCues(lesson: Lesson, stop: number, eventsAtStops?: readonly number[]): LessonCues {
+  const first = firstStopOfRun(lesson, stop);
+  const last = lastStopOfEachRun(lesson).find((s) => s >= stop)!;
+  const cues: Cue[] = [];
+  let at = first;
+  const events = eventsAtStops?.slice(first, last + 1) ?? Array.from(visitLessonStops(lesson, first, last), ({ runner }) => runner.events);
+  for (const event of events) {
+    const cue = cueAt(lesson, at++, event);
+    const before = cues.at(-1);
+    // An event can have only one cue, so further stops at the same event go into the presenter notes.
+    if (before?.event === cue.event) cues[cues.length - 1] = withNotes(before, cue);
+    else cues.push(cue);
+  }
+  return { cues, last };
+}
+
+function withNotes(cue: Cue, { title, text, question }: Cue): Cue {
+  return {
+    ...cue,
+    text: firstSentences([cue.text, `${title}.`, text, ...questionNotes(question)].join('\n\n'), ANNOTATION_LIMITS.bookmarkText),
+  };
+}
+
+/** Moves the question into the lecturer's notes, for engine 3, whose bookmarks have no questions. */
+export function withQuestionInNotes({ question, ...cue }: Cue): Cue {
+  return { ...cue, text: firstSentences([cue.text, ...questionNotes(question)].join('\n\n'), ANNOTATION_LIMITS.bookmarkText) };
+}
+
+const questionNotes = (question: BookmarkQuestion | undefined): string[] =>
+  question === undefined ? [] : [`Ask: ${question.ask} ${question.answers.find((a) => a.right)!.text}. ${question.why}`];
+
+function cueAt(lesson: Lesson, stop: number, event: number): Cue {
+  const { title, prose, look, question: stopQuestion } = lesson.stops[stop]!;
+  const question = cueQuestionAt(lesson, stop);
+  const show = look.map((l) => l.label).filter((l) => l !== '');
+  const fullQuestionText = stopQuestion === null ? '' : inlineToPlainText(stopQuestion.ask);
+  const notes = [
+    ...prose.map(blocksToPlainText),
+    ...(show.length === 0 ? [] : [`Show: ${show.map(inlineToPlainText).join('; ')}.`]),
+    ...(question === null || fullQuestionText === question.ask
+      ? []
+      : [`Before you ask: ${fullQuestionText.slice(0, -question.ask.length).trim()}`]),
+  ];
+  return {
+    event,
+    title: truncate(title, ANNOTATION_LIMITS.bookmarkTitle),
+    text: firstSentences(notes.join('\n\n'), ANNOTATION_LIMITS.bookmarkText),
+    ...(question === null ? {} : { question }),
+  };
+}
+
+function cueQuestionAt(lesson: Lesson, stop: number): BookmarkQuestion | null {
+  const { question } = lesson.stops[stop]!;
+  if (question === null) return null;
+  const answers = optionDisplayOrder(lesson, stop).map((i) => question.options[i]!);
+  return {
+    ask: lastSentences(inlineToPlainText(question.ask), ANNOTATION_LIMITS.ask),
+    answers: answers.map(({ text, right }) => ({ text: truncate(inlineToPlainText(text), ANNOTATION_LIMITS.answer), right })),
+    why: firstSentences(blocksToPlainText(rightAnswerOf(question).reason).replace(/\s+/g, ' '), ANNOTATION_LIMITS.why),
+  };
+}
+
+const truncate = (text: string, maxLength: number): string => (text.length <= maxLength ? text : `${text.slice(0, maxLength - 1)}…`);
+
+/** Keeps as many leading sentences as fit. */
+function firstSentences(text: string, maxLength: number): string {
+  if (text.length <= maxLength) return text;
+  const head = text.slice(0, maxLength);
+  // List items and table rows end with a line break instead of a full stop.
+  const end = Math.max(head.search(/(?<!^\d+)[.?!]\s[^.?!]*(?![^])/m) + 1, head.lastIndexOf('\n'));
+  return end > 0 ? head.slice(0, end).trimEnd() : truncate(text, maxLength);
+}
+
+/** Keeps as many trailing sentences as fit. */
+function lastSentences(text: string, maxLength: number): string {
+  if (text.length <= maxLength) return text;
+  const cut = text.length - maxLength;
+  const start = text.slice(cut).search(/(?<=[.?!]\s)/);
+  return text.slice(cut + (start >= 0 ? start : text.slice(cut).indexOf(' ') + 1));
+}

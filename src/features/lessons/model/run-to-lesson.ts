@@ -1,0 +1,135 @@
+// Exports a run with bookmarks as lesson text. Each bookmark becomes a stop with the bookmark's text and question, and the inputs between
+// bookmarks become the scenario lines between stops.
+import { ok, errorResult, type Result } from '../../../base/result.ts';
+import type { Bookmark, BookmarkQuestion } from '../../../core/history/run-annotations.ts';
+import type { Micros } from '../../../base/units.ts';
+import type { Run } from '../../../core/history/run.ts';
+import { printRunHeader } from '../../../core/scenario/print-directive.ts';
+import { ScenarioTranscriber } from '../../../core/scenario/scenario-transcriber.ts';
+import { tryParse } from '../../../core/scenario/token-reader.ts';
+import { toLinearRun, type LinearRun } from '../../../core/trace/exports/replay-events.ts';
+import { escapeInline, escapeParagraph } from './escape-markdown.ts';
+import { slugifyTitle } from './lesson-lines.ts';
+import type { Lesson, LessonStop, LessonQuestion } from './lesson.ts';
+import { writeLesson } from './write-lesson.ts';
+
+/** Virtual seconds per real second. At this speed a round trip on the default network takes two seconds. */
+const DEFAULT_PACE = 0.01;
+/** Maximum real playback time between two stops. */
+const MAX_SEGMENT_SECONDS = 10;
+
+/** Fails if the run has no bookmarks or contains something that the scenario language cannot express. */
+export function runToLesson(run: Run): Result<string> {
+  const cues = bookmarksOf(run);
+  if (cues.length === 0)
+    return errorResult('The run has no bookmarks; expected one for each stop of the lesson. B puts one at the moment that is shown.');
+  const written = tryParse('The run', () => segmentsTo(toLinearRun(run), cues));
+  if (!written.ok) return written;
+  const segments = written.value;
+  const stops = cues.map((cue, i) => ({
+    ...stopOf(cue, i === cues.length - 1),
+    ...(i === 0 ? {} : { script: segments[i]!.lines.join('\n'), ...paceFor(segments[i]!.micros) }),
+  }));
+  const lesson: Lesson = {
+    ...idAndTitle(run.title, 'Untitled lesson'),
+    intro: paragraphs(run.notes.split('\n')),
+    about: oneLine(run.notes),
+    teaches: [],
+    scenario: segments[0]!.lines.join('\n'),
+    pace: DEFAULT_PACE,
+    stops: withUniqueIds(stops),
+  };
+  return ok(writeLesson(lesson));
+}
+
+/** Returns the bookmarks of the current branch, and those of its ancestors up to each fork point. */
+function bookmarksOf({ bookmarks, branches, current }: Run): readonly Bookmark[] {
+  const collected: Bookmark[] = [];
+  let limit = Infinity;
+  for (let b = branches.find((x) => x.id === current); b !== undefined; b = branches.find((x) => x.id === b!.parent)) {
+    const { id } = b;
+    collected.push(...bookmarks.filter((m) => m.branch === id && m.event <= limit));
+    limit = Math.min(limit, b.forkEvent);
+  }
+  return collected.sort((a, b) => a.event - b.event);
+}
+
+interface Segment {
+  readonly lines: readonly string[];
+  readonly micros: Micros;
+}
+
+/** For each bookmark, returns the scenario lines that lead to it from the previous one. The first segment includes the cluster line. */
+function segmentsTo({ header, journal }: LinearRun, cues: readonly Bookmark[]): readonly Segment[] {
+  const run = new ScenarioTranscriber(header);
+  let next = 0;
+  return cues.map(({ event }, i) => {
+    const { now: from } = run.world;
+    for (let entry = journal[next]; entry !== undefined && entry.event < event; entry = journal[++next]) {
+      run.to(entry.event);
+      run.input(entry);
+    }
+    run.to(event);
+    const lines = [...(i === 0 ? printRunHeader(header) : []), ...run.take()];
+    return { lines, micros: run.world.now - from };
+  });
+}
+
+/** Speeds up long segments, in steps of 10 ms per second. */
+const paceFor = (micros: Micros): Pick<LessonStop, 'pace'> => {
+  const pace = Math.ceil(micros / MAX_SEGMENT_SECONDS / 10_000) / 100;
+  return pace > DEFAULT_PACE ? { pace } : {};
+};
+
+function stopOf({ title, text, question }: Bookmark, last: boolean): LessonStop {
+  const lessonQuestion = question === undefined ? null : toLessonQuestion(question, last);
+  const proseLines = [...text.split('\n'), ...(question === undefined || lessonQuestion !== null ? [] : openQuestion(question))];
+  return {
+    ...idAndTitle(title, 'Untitled stop'),
+    acts: [],
+    until: null,
+    prose: paragraphs(proseLines),
+    look: [],
+    question: lessonQuestion,
+    task: null,
+  };
+}
+
+/**
+ * The next stop, if any, reveals the answer. Returns null unless there are several answers and exactly one is right, as lessons require.
+ */
+function toLessonQuestion({ ask, answers, why }: BookmarkQuestion, last: boolean): LessonQuestion | null {
+  if (answers.length < 2 || answers.filter((a) => a.right).length !== 1) return null;
+  const options = answers.map(({ text, right }) => ({ text: inline(text), right, reply: right ? `Right. ${inline(why)}`.trim() : '' }));
+  return { ask: inline(ask), answered: last ? 'at-once' : 'as-it-happens', options };
+}
+
+/** Formats a question as prose, followed by its answer. */
+function openQuestion({ ask, answers, why }: BookmarkQuestion): readonly string[] {
+  const right = answers.filter((a) => a.right).map((a) => a.text);
+  return [ask, [right.join(', '), why].filter((t) => t !== '').join(': ')];
+}
+
+const oneLine = (text: string): string => text.replace(/[\s\u0085]+/g, ' ').trim();
+
+// A run's notes and bookmarks are plain text, so Markdown characters in them are escaped.
+const inline = (text: string): string => escapeInline(oneLine(text));
+const paragraphs = (lines: readonly string[]): readonly string[] =>
+  lines.map((line) => escapeParagraph(oneLine(line))).filter((p) => p !== '');
+
+function idAndTitle(text: string, fallback: string): Pick<Lesson, 'id' | 'title'> {
+  const title = oneLine(text) || fallback;
+  return { id: slugifyTitle(title), title };
+}
+
+/** Bookmarks may share a title, but stops need distinct names. An explicit name must be ASCII. */
+function withUniqueIds(stops: readonly LessonStop[]): readonly LessonStop[] {
+  const used = new Set<string>();
+  return stops.map((stop, i) => {
+    const base = /^[a-z0-9-]+$/.test(stop.id) ? stop.id : 'stop';
+    let { id } = stop;
+    for (let n = i + 2; used.has(id); n++) id = `${base}-${n}`.slice(-50);
+    used.add(id);
+    return { ...stop, id };
+  });
+}

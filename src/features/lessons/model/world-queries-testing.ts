@@ -1,0 +1,54 @@
+// Small world queries that keep the assertions of the lesson tests short.
+import { countEvent, makeCounters, type RunCounters } from '../../../core/metrics/counters.ts';
+import { computeRecentMetrics, type RecentMetrics } from '../../../core/metrics/recent-metrics.ts';
+import { formatBallot } from '../../../protocols/paxos/algorithm/ballot.ts';
+import { formatEntry } from '../../../protocols/common/entry.ts';
+import type { Message, MessageType } from '../../../protocols/paxos/algorithm/messages.ts';
+import { syncedVotes } from '../../../core/scenario/ground-truth.ts';
+import type { World } from '../../../core/sim/world.ts';
+import type { RunAtStop } from './testing.ts';
+
+export const chosenText = (w: World, node: number, slot: number): string => formatEntry(w.node(node).node.log.chosen(slot)!);
+export const knowsChosen = (w: World, node: number, slot: number): boolean => w.node(node).node.log.chosen(slot) !== undefined;
+/** Formats a node's vote, such as `1.n1 x=4`. Empty if the node has no vote in the slot. */
+export const printedVote = (w: World, node: number, slot: number): string => {
+  const v = w.node(node).node.log.vote(slot);
+  return v === undefined ? '' : `${formatBallot(v.ballot)} ${formatEntry(v.entry)}`;
+};
+export const syncedVoteTexts = (w: World, node: number, slot: number): string[] =>
+  syncedVotes(w.node(node), slot).map((v) => `${formatBallot(v.ballot)} ${formatEntry(v.entry)}`);
+export const leadsBallot = (w: World, node: number, ballot: string): boolean =>
+  w.node(node).status === 'up' && w.node(node).node.role === 'leader' && formatBallot(w.node(node).node.ballot) === ballot;
+export const appliedIndexes = (w: World, ...nodes: number[]): number[] => nodes.map((n) => w.node(n).node.appliedIndex);
+export const isNodeUp = (w: World, node: number): boolean => w.node(node).status === 'up';
+/** Lists the in-flight messages of one type as sender, receiver and slot, such as `n2>n1 4`. */
+export const inFlightOfType = (w: World, type: MessageType): string[] =>
+  w
+    .flights()
+    .filter((f) => f.message.type === type)
+    .map((f) => `n${f.from}>n${f.to}${slotText(f.message)}`);
+const slotText = (m: Message): string => ('slot' in m ? ` ${m.slot}` : '');
+export const countedVotes = (w: World, node: number, slot: number): number => {
+  const votes = w.node(node).node.leadership?.proposals.get(slot)?.votes ?? 0;
+  return [1, 2, 3, 4, 5].filter((n) => (votes & (1 << n)) !== 0).length;
+};
+export const hasEventText = (at: RunAtStop, pattern: RegExp): boolean => at.eventTexts.some((t) => pattern.test(t));
+export const everyNode = (w: World, predicate: (node: number) => boolean): boolean => w.nodes.every((n) => predicate(n.id));
+export const jsonEqual = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
+
+/**
+ * The counters that the Numbers drawer shows at the stop. `metricsAt` and `previousMetrics` cover the periods after and before the last
+ * setting change.
+ */
+export const countersAt = (at: RunAtStop): RunCounters => {
+  const c = makeCounters();
+  for (const r of at.records) countEvent(c, r);
+  return c;
+};
+export const metricsAt = (at: RunAtStop): RecentMetrics => computeRecentMetrics(countersAt(at), at.world.now)!;
+export const previousMetrics = (at: RunAtStop): RecentMetrics => {
+  const c = countersAt(at);
+  return computeRecentMetrics({ answers: c.before }, c.changedAt)!;
+};
+/** Rounds to three significant digits, as the page does. */
+export const roundTo3Digits = (n: number): number => Number(n.toPrecision(3));

@@ -1,0 +1,30 @@
+// Parses the user's lessons for the lesson player, caching the result until the text changes.
+import type { Lesson } from '../model/lesson.ts';
+import { parseLesson, type LessonParseResult } from '../model/parse-lesson.ts';
+import { scenarioForStop } from '../model/stop-scenario.ts';
+import { findUserLesson } from './user-lessons.ts';
+
+interface ParsedUserLesson extends LessonParseResult {
+  readonly text: string;
+}
+
+const cache = new Map<string, ParsedUserLesson>();
+
+/** Returns the parsed lesson, keeping the last valid version if the current text does not parse. Returns null if the ID is unknown. */
+export function parseUserLesson(id: string): ParsedUserLesson | null {
+  const own = findUserLesson(id);
+  if (own === undefined) return null;
+  const before = cache.get(id);
+  if (before?.text === own.text) return before;
+  const read = parseLesson(own.text);
+  const lesson = read.lesson === null ? (before?.lesson ?? null) : { ...read.lesson, id };
+  const now = { ...read, lesson, text: own.text };
+  cache.set(id, now);
+  return now;
+}
+
+/** Returns the scenario up to the stop. For a user's lesson, line numbers match the lesson text so that errors point to the right line. */
+export function ownScenarioForStop(lesson: Lesson, stop: number): string {
+  const own = parseUserLesson(lesson.id);
+  return own?.scenarios[stop] ?? scenarioForStop(lesson, stop);
+}

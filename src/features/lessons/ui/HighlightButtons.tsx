@@ -1,0 +1,88 @@
+// A stop's "look at" buttons. Hovering, focusing or clicking one highlights its target. The first is highlighted on arrival.
+import { useEffect } from 'react';
+import { Eye } from 'lucide-react';
+import type { LessonHighlight } from '../model/lesson.ts';
+import { openDialog, setPanelOpen, showSideView, showOnPhone, useUiState, type ActiveHighlight } from '../../../ui/state/ui-state.ts';
+import { openProtocolWhatIf } from '../../what-if/state/side-by-side.ts';
+import { useLesson } from './player.ts';
+import { InlineMarkdown } from './LessonProse.tsx';
+
+/** Maps a lesson's panel names to `data-part` values. */
+const PART_BY_PANEL: Readonly<Record<LessonHighlight['panel'], string>> = {
+  stage: 'stage',
+  clients: 'stage',
+  disks: 'stage',
+  log: 'log',
+  events: 'events',
+  timeline: 'time',
+  checks: 'checks',
+  numbers: 'numbers',
+  bands: 'bands',
+  raft: 'raft',
+  both: 'stage',
+  roles: 'roles',
+};
+
+export function HighlightButtons({ targets }: { readonly targets: readonly LessonHighlight[] }) {
+  const running = useLesson((l) => l.phase === 'running');
+  useEffect(() => {
+    setHighlight(targets[0] ?? null);
+    return () => setHighlight(null);
+  }, [targets]);
+  // Phones show one panel above the text: the first target, or the cluster during playback.
+  useEffect(() => {
+    const panel = targets[0]?.panel;
+    showOnPhone(!running && (panel === 'log' || panel === 'events') ? panel : 'stage');
+  }, [targets, running]);
+  if (targets.length === 0) return null;
+  return (
+    <ul className="lesson-looks" aria-label="Look at">
+      {targets.map((target) => (
+        <li key={target.label}>
+          <button
+            type="button"
+            className="lesson-look"
+            onPointerEnter={() => setHighlight(target)}
+            onFocus={() => setHighlight(target)}
+            onClick={() => revealTarget(target)}
+          >
+            <Eye className="kit-icon" aria-hidden />
+            <span>
+              <InlineMarkdown source={target.label} inButton />
+            </span>
+          </button>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function setHighlight(target: LessonHighlight | null): void {
+  const highlight: ActiveHighlight | null =
+    target === null
+      ? null
+      : { panel: PART_BY_PANEL[target.panel], nodes: target.nodes ?? [], slots: target.slots ?? [], clients: target.clients ?? [] };
+  useUiState.setState((c) => {
+    c.lit =
+      highlight === null
+        ? null
+        : { ...highlight, nodes: [...highlight.nodes], slots: [...highlight.slots], clients: [...highlight.clients] };
+  });
+}
+
+/** Opens the target's panel, drawer or dialog. On phones, shows it above the text. */
+function revealTarget(target: LessonHighlight): void {
+  setHighlight(target);
+  if (target.panel === 'raft') openDialog('raft');
+  if (target.panel === 'both') openProtocolWhatIf();
+  if (target.panel === 'numbers')
+    useUiState.setState((c) => {
+      c.drawer = 'numbers';
+    });
+  if (target.panel === 'timeline') document.getElementById('time')?.scrollIntoView({ block: 'nearest' });
+  if (PART_BY_PANEL[target.panel] === 'stage') showOnPhone('stage');
+  if (target.panel !== 'log' && target.panel !== 'events') return;
+  setPanelOpen(target.panel, true);
+  if (target.panel === 'log') showSideView('log');
+  else showOnPhone('events');
+}

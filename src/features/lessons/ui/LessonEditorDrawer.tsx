@@ -1,0 +1,195 @@
+// Lesson editor with a live preview. Reruns the scenario up to the stop at the cursor and lists errors by line.
+import { useEffect, useRef, useState, type ReactNode } from 'react';
+import { Download, FileText, Link, PencilLine, Play, TriangleAlert } from 'lucide-react';
+import { estimateLessonMinutes } from '../model/index.ts';
+import type { LessonDiagnostic, LessonParseResult } from '../model/parse-lesson.ts';
+import { closeDrawer, useUiState } from '../../../ui/state/ui-state.ts';
+import { editUserLesson } from '../state/lesson-edits.ts';
+import { useUserLessons, type UserLesson } from '../state/user-lessons.ts';
+import { copyLessonLink } from '../../../ui/state/share.ts';
+import { plural } from '../../../base/format.ts';
+import { Button } from '../../../ui/kit/Button.tsx';
+import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
+import { Status } from '../../../ui/kit/Status.tsx';
+import { useAutosave } from '../../bookmarks/ui/use-autosave.ts';
+import { useLayoutMode } from '../../../ui/kit/layout-mode.ts';
+import { openFilePicker } from '../../../ui/kit/HiddenFileInput.tsx';
+import { LineNumberedEditor } from './LineNumberedEditor.tsx';
+import { parseUserLesson } from '../state/parse-user-lesson.ts';
+import { useLesson } from './player.ts';
+import {
+  createLessonFromExample,
+  HOW_TO_WRITE,
+  isLessonOpening,
+  isStopPreviewed,
+  lessonNameFromText,
+  downloadLesson,
+  previewStop,
+  findStopAtLine,
+  withLessonEngine,
+} from './authoring.ts';
+import './writing.css';
+
+export function LessonEditorDrawer() {
+  const id = useUiState((c) => c.writing);
+  const { lessons, loaded } = useUserLessons();
+  const stored = lessons.find((lesson) => lesson.id === id);
+  if (!loaded) return null;
+  return stored === undefined ? <EmptyEditor /> : <LessonEditor key={id} stored={stored} />;
+}
+
+function EmptyEditor() {
+  return (
+    <EmptyState
+      icon={PencilLine}
+      title="Write a lesson of your own"
+      text="A lesson is a text: what to read, what the cluster does, and what to predict. It is shown beside the text while you write."
+      action={
+        <span className="writing-begin">
+          <Button variant="primary" onClick={() => void previewStop(createLessonFromExample(), 0)}>
+            Begin with an example
+          </Button>
+          <Button onClick={openFilePicker}>Open a file</Button>
+        </span>
+      }
+    />
+  );
+}
+
+/** Returns the line of the current stop if this lesson is open, so that opening the editor does not change the stop. */
+function currentStopLine(id: string): number {
+  return useUiState.getState().lesson === id ? (parseUserLesson(id)!.stopLines[useLesson.getState().stop] ?? 1) : 1;
+}
+
+/** Debounce delay for the preview, after typing or moving the cursor to another stop. */
+const PREVIEW_DEBOUNCE_MS = 700;
+
+/** Text that is not saved yet, with the stored version from which the user started typing. */
+interface Draft {
+  readonly base: UserLesson;
+  readonly text: string;
+}
+
+function LessonEditor({ stored }: { readonly stored: UserLesson }) {
+  const { id } = stored;
+  const [draft, setDraft] = useState<Draft | null>(null);
+  const [line, setLine] = useState(() => currentStopLine(id));
+  // Without a draft, the editor follows the stored text, which a dropped file or another tab may change.
+  const { text } = draft ?? stored;
+  const setText = (typed: string): void => setDraft((before) => ({ base: before?.base ?? stored, text: typed }));
+  const saveNow = useAutosave(draft, (unsaved) => {
+    if (unsaved === null) return;
+    editUserLesson(unsaved.base, lessonNameFromText(unsaved.text), unsaved.text);
+    setDraft(null);
+  });
+  const parsed = parseUserLesson(id)!;
+  const stop = findStopAtLine(parsed, line);
+  const runResult = useLivePreview(id, parsed, stop);
+  const mistakes = runResult === null ? parsed.mistakes : [...parsed.mistakes, runResult];
+  const phone = useLayoutMode() === 'phone';
+  const field = useRef<HTMLTextAreaElement>(null);
+  return (
+    <div className="writing">
+      <div className="writing-acts">
+        <Button size="sm" icon={Download} onClick={() => (saveNow(), downloadLesson(id))}>
+          Save as a file
+        </Button>
+        <Button size="sm" icon={Link} onClick={() => void copyLessonLink(withLessonEngine(id, text), () => downloadLesson(id))}>
+          Copy a link
+        </Button>
+        {phone && (
+          <Button size="sm" icon={Play} onClick={() => (saveNow(), void previewStop(id, stop).then(closeDrawer))}>
+            Show it
+          </Button>
+        )}
+      </div>
+      <LineNumberedEditor
+        label="The lesson’s text"
+        text={text}
+        bad={mistakes.map((m) => m.line)}
+        field={field}
+        onChange={setText}
+        onCursorLine={setLine}
+      />
+      <ProblemList mistakes={mistakes} warnings={parsed.warnings} onSelectLine={(to) => goToLine(field.current!, to)}>
+        {parsed.lesson !== null && (
+          <>
+            No mistakes. {plural(parsed.lesson.stops.length, 'stop')}, about {plural(estimateLessonMinutes(parsed.lesson), 'minute')}.
+          </>
+        )}
+      </ProblemList>
+      <details className="writing-help">
+        <summary>
+          <FileText className="kit-icon" aria-hidden />
+          How a lesson is written
+        </summary>
+        <pre>{HOW_TO_WRITE}</pre>
+      </details>
+    </div>
+  );
+}
+
+/** Previews the stop at the cursor and reruns it when its scenario changes. Returns any error from running it. */
+function useLivePreview(id: string, parsed: LessonParseResult, stop: number): LessonDiagnostic | null {
+  const [runResult, setRunResult] = useState<{ readonly of: string; readonly mistake: LessonDiagnostic | null }>({ of: '', mistake: null });
+  const scenario = parsed.scenarios[stop] ?? '';
+  const lines = scenario.split('\n');
+  const readable = parsed.lesson !== null && !parsed.mistakes.some((m) => (lines[m.line - 1] ?? '') !== '' || m.line === 1);
+  const phone = useLayoutMode() === 'phone';
+  useEffect(() => {
+    if (!readable || phone) return undefined;
+    const show = (): void => {
+      // Wait if a run is still opening, because it may be from an older text.
+      if (isLessonOpening(id)) timer = setTimeout(show, PREVIEW_DEBOUNCE_MS);
+      else if (!isStopPreviewed(id, stop)) void previewStop(id, stop).then((mistake) => setRunResult({ of: scenario, mistake }));
+    };
+    let timer = setTimeout(show, PREVIEW_DEBOUNCE_MS);
+    return () => clearTimeout(timer);
+  }, [id, stop, scenario, readable, phone]);
+  return runResult.of === scenario ? runResult.mistake : null;
+}
+
+interface ProblemListProps {
+  readonly mistakes: readonly LessonDiagnostic[];
+  readonly warnings: readonly LessonDiagnostic[];
+  readonly onSelectLine: (line: number) => void;
+  /** Shown if there are no errors or warnings. */
+  readonly children: ReactNode;
+}
+
+function ProblemList({ mistakes, warnings, onSelectLine, children }: ProblemListProps) {
+  const items = [...mistakes, ...warnings.map(({ line, says }) => ({ line, says: `Warning: ${says}` }))];
+  if (items.length === 0) return <Status className="writing-fine">{children}</Status>;
+  return (
+    <section
+      className="writing-mistakes"
+      aria-label={mistakes.length > 0 ? 'Mistakes' : 'Warnings'}
+      data-only-warnings={mistakes.length === 0 || undefined}
+    >
+      <Status>
+        <TriangleAlert className="kit-icon" aria-hidden />
+        {[mistakes.length > 0 && plural(mistakes.length, 'mistake'), warnings.length > 0 && plural(warnings.length, 'warning')]
+          .filter(Boolean)
+          .join(', ')}
+      </Status>
+      <ol>
+        {items.map(({ line, says }, i) => (
+          <li key={i}>
+            <button type="button" onClick={() => onSelectLine(line)}>
+              <b>Line {line}.</b> {says}
+            </button>
+          </li>
+        ))}
+      </ol>
+    </section>
+  );
+}
+
+/** Selects a line and scrolls it into view. */
+function goToLine(field: HTMLTextAreaElement, line: number): void {
+  const lines = field.value.split('\n');
+  const start = lines.slice(0, line - 1).reduce((sum, l) => sum + l.length + 1, 0);
+  field.focus({ preventScroll: true });
+  field.setSelectionRange(start, start + (lines[line - 1]?.length ?? 0));
+  field.parentElement?.querySelector(`[data-line="${line}"]`)?.scrollIntoView({ block: 'center' });
+}

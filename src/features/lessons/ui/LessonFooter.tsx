@@ -1,0 +1,103 @@
+// Always-visible lesson footer with a status hint and navigation buttons.
+import { useEffect, useRef, useState } from 'react';
+import { ArrowDown, ArrowLeft, ArrowRight, CornerUpLeft, FastForward } from 'lucide-react';
+import type { Lesson } from '../model/lesson.ts';
+import { useUiState } from '../../../ui/state/ui-state.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
+import { Button, IconButton } from '../../../ui/kit/Button.tsx';
+import { Status } from '../../../ui/kit/Status.tsx';
+import { focusIfFree } from './focus.ts';
+import { scrollToNextStep, useNextStepOffscreen } from './LessonNextStep.tsx';
+import { returnToStop, advanceLesson, hasRunChangedSince, openLessonStop, skipToNextStop, useLesson, type LessonState } from './player.ts';
+import { isAwaitingAnswer, EMPTY_LESSON_PROGRESS } from './progress.ts';
+
+const MISMATCH_DELAY_MS = 250;
+
+export function LessonFooter({ lesson }: { readonly lesson: Lesson }) {
+  const { stop, phase, place, left } = useLesson();
+  const progress = useUiState((c) => c.lessons[lesson.id]) ?? EMPTY_LESSON_PROGRESS;
+  const event = useRunState((s) => s.frame?.event ?? null);
+  const from = left ?? place;
+  const acted = useRunState(() => from !== null && hasRunChangedSince(from));
+  const last = stop === lesson.stops.length - 1;
+  const asking = isAwaitingAnswer(lesson, progress, stop);
+  const below = useNextStepOffscreen((b) => b.offscreen);
+  const isOffStop = useDelayedFlag(phase === 'there' && event !== null && (place === null || place.event !== event || acted));
+  const continueButton = useFocusOnceAnswered(stop, asking);
+  const skip = useRef<HTMLButtonElement>(null);
+  // The button that started playback is removed or disabled, so move focus to "Skip ahead".
+  useEffect(() => {
+    if (phase === 'running') focusIfFree(skip.current);
+  }, [phase]);
+  const back = (
+    <Button
+      icon={CornerUpLeft}
+      tooltip={acted ? 'Replays the lesson up to this stop. The run with your actions stays in My runs.' : 'To the moment of this stop'}
+      onClick={() => void returnToStop(lesson)}
+    >
+      Back to the stop
+    </Button>
+  );
+  return (
+    <footer className="lesson-foot">
+      {stop > 0 && phase === 'there' && (
+        <IconButton icon={ArrowLeft} label="The stop before" onClick={() => void openLessonStop(lesson, stop - 1)} />
+      )}
+      <Status className="lesson-note">{describePhase(phase, isOffStop, acted, asking, below)}</Status>
+      {phase === 'running' && (
+        <Button ref={skip} icon={FastForward} onClick={() => void skipToNextStop(lesson)}>
+          Skip ahead
+        </Button>
+      )}
+      {(isOffStop || phase === 'strayed') && back}
+      {phase === 'there' && !isOffStop && asking && below && (
+        <Button variant="primary" icon={ArrowDown} onClick={scrollToNextStep}>
+          Predict
+        </Button>
+      )}
+      {phase === 'strayed' && !acted && (
+        <Button variant="primary" icon={ArrowRight} onClick={() => void advanceLesson(lesson)}>
+          Go on
+        </Button>
+      )}
+      {phase === 'there' && !asking && !(last && progress.done) && (
+        <Button ref={continueButton} variant="primary" icon={ArrowRight} onClick={() => void advanceLesson(lesson)}>
+          {last ? 'Finish' : 'Go on'}
+        </Button>
+      )}
+    </footer>
+  );
+}
+
+/** Delays a change to true. The frame and the lesson position update separately, so brief mismatches are ignored. */
+function useDelayedFlag(now: boolean): boolean {
+  const [settled, setSettled] = useState(false);
+  useEffect(() => {
+    const timer = setTimeout(() => setSettled(now), now ? MISMATCH_DELAY_MS : 0);
+    return () => clearTimeout(timer);
+  }, [now]);
+  return now && settled;
+}
+
+/** Moves focus to the continue button once the question is answered. */
+function useFocusOnceAnswered(stop: number, asking: boolean) {
+  const continueButton = useRef<HTMLButtonElement>(null);
+  const before = useRef({ stop, asking });
+  useEffect(() => {
+    if (before.current.stop === stop && before.current.asking && !asking) focusIfFree(continueButton.current);
+    before.current = { stop, asking };
+  }, [stop, asking]);
+  return continueButton;
+}
+
+function describePhase(phase: LessonState['phase'], isOffStop: boolean, acted: boolean, asking: boolean, below: boolean): string {
+  if (phase === 'running') return 'Watch the cluster: the lesson goes on when it has happened.';
+  if (phase === 'strayed') return acted ? 'You acted on the way: this run is your own now.' : 'Stopped on the way to the next stop.';
+  if (phase === 'opening') return '';
+  if (isOffStop)
+    return acted
+      ? 'This run is your own now. The lesson waits at its stop.'
+      : 'You are looking at another moment. The lesson waits at its stop.';
+  if (asking) return below ? 'Read, then predict what happens next.' : 'Predict first: choose an option.';
+  return 'Look around, or try something. The lesson waits.';
+}

@@ -1,0 +1,30 @@
+// Highlights a lesson's targets with a generated style sheet, which survives panel re-renders. Selectors use existing attributes:
+// `data-part`, `data-card`, `data-client`, `data-slot` and a drawer's `aria-label`.
+import { useUiState, type ActiveHighlight } from '../../../ui/state/ui-state.ts';
+
+export function LessonHighlightStyle() {
+  const highlight = useUiState((c) => c.lit);
+  return highlight === null ? null : <style>{buildHighlightCss(highlight)}</style>;
+}
+
+export function buildHighlightCss({ panel, nodes, slots, clients }: ActiveHighlight): string {
+  if (panel === 'numbers') return `[aria-label='Numbers'] { box-shadow: inset 0 0 0 2px var(--ink); }`;
+  const part = `[data-part='${panel}']`;
+  const ring = 'stroke: var(--ink); stroke-dasharray: none;';
+  const cap = 'border-radius: var(--radius-1); background: var(--accent); color: var(--accent-ink);';
+  const rules = [
+    ...nodes.map((n) =>
+      panel === 'log'
+        ? `.log-label[data-node='${n}'] { ${cap} --node: var(--accent-ink); }`
+        : `[data-card='${n}']:not(:focus-visible) .stage-node-halo { ${ring} stroke-width: 5; stroke-opacity: 0.5; opacity: 1; }`,
+    ),
+    // In the log, highlight the slot number above its column.
+    ...slots.map((s) => `[data-row='0'][data-slot='${s}'] { ${cap} }`),
+    ...clients.map((c) => `[data-client='${c}']:not(:focus-visible) rect { ${ring} stroke-width: 3; }`),
+  ];
+  if (rules.length > 0) return rules.map((r) => `${part} ${r}`).join('\n');
+  // Draw the outline inside the panel and above its content, because the column's edge would clip an outer one.
+  const radius = panel === 'checks' ? 'pill' : '3';
+  const frame = `content: ''; position: absolute; inset: 0; z-index: 1; border: 2px solid var(--ink); border-radius: var(--radius-${radius});`;
+  return `${part} { position: relative; }\n${part}::after { ${frame} pointer-events: none; }`;
+}

@@ -1,0 +1,111 @@
+// Imports a lesson from a file, a link or the clipboard and starts it. A lesson with mistakes opens in the editor. Asks before replacing edits.
+import { useEffect, useState, type ReactNode } from 'react';
+import { flushSync } from 'react-dom';
+import { plural } from '../../../base/format.ts';
+import { LESSONS } from '../model/index.ts';
+import { MAX_LESSON_LENGTH, parseLesson } from '../model/parse-lesson.ts';
+import { closeDrawer, useUiState } from '../../../ui/state/ui-state.ts';
+import { addUserLesson, planLessonImport, replaceUserLesson, UNTITLED_LESSON_NAME } from '../state/lesson-edits.ts';
+import { usePendingLesson, useUserLessons, type PendingLesson as Lesson } from '../state/user-lessons.ts';
+import { showNotice } from '../../../ui/state/run-state.ts';
+import { parseUserLesson } from '../state/parse-user-lesson.ts';
+import { Button } from '../../../ui/kit/Button.tsx';
+import { Dialog } from '../../../ui/kit/Dialog.tsx';
+import { openLessonStop } from './player.ts';
+import { openLessonEditor } from './authoring.ts';
+
+type ConflictChoice = 'cancel' | 'replace' | 'keep-both';
+
+interface ConflictPrompt {
+  readonly source: string;
+  readonly title: string;
+  readonly answer: (choice: ConflictChoice) => void;
+}
+
+type ResolveConflict = (source: string, title: string) => Promise<ConflictChoice>;
+
+export function LessonImporter(): ReactNode {
+  const lesson = usePendingLesson((b) => b.lesson);
+  const loaded = useUserLessons((own) => own.loaded);
+  const [question, setQuestion] = useState<ConflictPrompt | null>(null);
+  useEffect(() => {
+    if (lesson === null || !loaded) return undefined;
+    const resolveConflict: ResolveConflict = (source, title) =>
+      new Promise<ConflictChoice>((answer) => setQuestion({ source, title, answer })).finally(() => setQuestion(null));
+    const done = (): void => usePendingLesson.setState((now) => (now.lesson === lesson ? { lesson: null } : now));
+    // `importLesson` renders synchronously, which React does not allow inside an effect.
+    const timer = setTimeout(() => void importLesson(lesson, resolveConflict).finally(done));
+    return () => clearTimeout(timer);
+  }, [lesson, loaded]);
+  if (question === null) return null;
+  const { source, title, answer } = question;
+  return (
+    <Dialog
+      open
+      onClose={() => answer('cancel')}
+      title={`Replace your version of “${title}”?`}
+      text={`${source} differs from the version in this browser. Replacing it discards any edits that you made here.`}
+      actions={
+        <>
+          <Button onClick={() => answer('cancel')}>Cancel</Button>
+          <Button variant="danger" onClick={() => answer('replace')}>
+            Replace
+          </Button>
+          <Button variant="primary" onClick={() => answer('keep-both')}>
+            Keep both
+          </Button>
+        </>
+      }
+    />
+  );
+}
+
+/** Stores the lesson and returns its ID, or null if the user canceled. */
+async function store(source: string, name: string, text: string, resolveConflict: ResolveConflict): Promise<string | null> {
+  const plan = planLessonImport(name, text);
+  if (plan.action === 'add') return addUserLesson({ name, text, imported: true });
+  if (plan.action === 'open') return plan.stored.id;
+  const choice = plan.action === 'ask' ? await resolveConflict(source, parseUserLesson(plan.stored.id)?.lesson?.title ?? name) : 'replace';
+  if (choice === 'cancel') return null;
+  return choice === 'replace' ? replaceUserLesson(plan.stored, text, source) : addUserLesson({ name, text, imported: true, copy: 'file' });
+}
+
+async function importLesson(pending: Lesson, resolveConflict: ResolveConflict): Promise<void> {
+  const { drawer } = useUiState.getState();
+  // Closing the editor saves its last keystrokes and stops its preview.
+  flushSync(closeDrawer);
+  if (pending.kind === 'course') {
+    const lesson = LESSONS.find((l) => l.id === pending.id);
+    if (lesson !== undefined) return void (await openLessonStop(lesson, 0));
+    return showImportError('There is no such lesson', `The link names “${pending.id.slice(0, 60)}”. Open Lessons to see all of them.`);
+  }
+  const { name, text } = pending;
+  const { lesson, mistakes, warnings } = parseLesson(text);
+  if (text.length > MAX_LESSON_LENGTH) return showImportError(`${name} was not opened`, mistakes[0]!.says);
+  const before = useUserLessons.getState().lessons;
+  const id = await store(name, lesson?.id ?? UNTITLED_LESSON_NAME, text, resolveConflict);
+  if (id === null) return useUiState.setState({ drawer });
+  const isNewText = before.find((own) => own.id === id)?.text !== parseUserLesson(id)?.text;
+  if (mistakes.length > 0) {
+    openLessonEditor(id);
+    const [{ line, says }] = mistakes as [(typeof mistakes)[number]];
+    return showImportError(
+      `${name} has ${mistakes.length === 1 ? 'a mistake' : `${mistakes.length} mistakes`}`,
+      `Line ${line}: ${says} Its text is open beside the cluster.`,
+    );
+  }
+  await openLessonStop(parseUserLesson(id)!.lesson!, 0);
+  if (drawer === 'writing' && isNewText && !pending.linked) openLessonEditor(id);
+  // Warnings are for the author, and links are mostly opened by students.
+  const [warning] = pending.linked ? [] : warnings;
+  if (warning !== undefined)
+    showNotice({
+      id: 'opened',
+      tone: 'warning',
+      title: `${name} has ${plural(warnings.length, 'warning')}`,
+      text: `Line ${warning.line}: ${warning.says}`,
+      action: { label: 'Edit the lesson', run: () => openLessonEditor(id) },
+    });
+}
+
+const showImportError = (title: string, text: string): void => showNotice({ id: 'open', tone: 'error', title, text });

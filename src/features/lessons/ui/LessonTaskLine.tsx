@@ -1,0 +1,48 @@
+// A hands-on task in a lesson. Its goal is checked whenever the playhead moves.
+import { useEffect, useState } from 'react';
+import { CircleCheck, Target } from 'lucide-react';
+import type { LessonTask } from '../model/lesson.ts';
+import { engine } from '../../../ui/state/engine-client.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
+import { InlineMarkdown } from './LessonProse.tsx';
+import { Status } from '../../../ui/kit/Status.tsx';
+
+const CHECK_INTERVAL_MS = 400;
+
+export function LessonTaskLine({ task }: { readonly task: LessonTask }) {
+  const done = useGoalAchieved(task.goal);
+  return (
+    <div className="lesson-task" data-done={done || undefined}>
+      {done ? <CircleCheck className="kit-icon" aria-hidden /> : <Target className="kit-icon" aria-hidden />}
+      <Status skipInitial>
+        <b>{done ? 'Done. ' : 'To try. '}</b>
+        <InlineMarkdown source={done ? task.done : task.ask} />
+      </Status>
+    </div>
+  );
+}
+
+/** Returns true once the goal has held at any point since mounting. */
+function useGoalAchieved(goal: string): boolean {
+  const [held, setHeld] = useState(false);
+  useEffect(() => {
+    if (held) return undefined;
+    let timer: ReturnType<typeof setTimeout> | null = null;
+    const checkGoal = (): void => {
+      timer = null;
+      engine.request('holds', { condition: goal }).then(
+        (reply) => reply.holds && setHeld(true),
+        // On failure, retry at the next change.
+        () => undefined,
+      );
+    };
+    const stop = useRunState.subscribe((now, before) => {
+      if (now.frame?.event !== before.frame?.event) timer ??= setTimeout(checkGoal, CHECK_INTERVAL_MS);
+    });
+    return () => {
+      stop();
+      if (timer !== null) clearTimeout(timer);
+    };
+  }, [goal, held]);
+  return held;
+}

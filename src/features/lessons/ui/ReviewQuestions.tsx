@@ -1,0 +1,62 @@
+// Asks review questions from earlier lessons, one at a time. Missed questions return after a later lesson.
+import { useEffect, useRef, useState } from 'react';
+import { ArrowRight } from 'lucide-react';
+import { useUiState } from '../../../ui/state/ui-state.ts';
+import { Button } from '../../../ui/kit/Button.tsx';
+import { PredictionQuestion, PredictionFeedback } from './PredictionQuestion.tsx';
+import { focusIfFree } from './focus.ts';
+import { withRecallAnswer, type RecallCard } from './recall.ts';
+
+interface ReviewQuestionsProps {
+  /** Must be fixed at mount, because answering changes which cards are due. */
+  readonly cards: readonly RecallCard[];
+  readonly onDone: () => void;
+}
+
+export function ReviewQuestions({ cards, onDone }: ReviewQuestionsProps) {
+  const [at, setAt] = useState(0);
+  const [chosen, setChosen] = useState<number | null>(null);
+  const card = cards[at]!;
+  const { lesson, question, order, key } = card;
+  const option = chosen === null ? null : question.options[chosen]!;
+  const last = at === cards.length - 1;
+  const continueButton = useRef<HTMLButtonElement>(null);
+  useEffect(() => {
+    if (chosen !== null) focusIfFree(continueButton.current);
+  }, [chosen]);
+  const choose = (index: number): void => {
+    setChosen(index);
+    useUiState.setState((c) => {
+      c.recalled = withRecallAnswer(c.recalled, card, question.options[index]!.right);
+    });
+  };
+  const advance = (): void => {
+    setChosen(null);
+    if (last) onDone();
+    else setAt(at + 1);
+  };
+  return (
+    <div className="lesson-recall" role="group" aria-label="From earlier lessons">
+      <p className="lesson-facts">
+        From “{lesson.title}”{cards.length > 1 && ` · question ${at + 1} of ${cards.length}`}
+      </p>
+      <PredictionQuestion
+        key={key}
+        question={question}
+        order={order}
+        chosen={option}
+        revealed={option !== null}
+        disabled={false}
+        onChoose={choose}
+      />
+      {option !== null && (
+        <>
+          <PredictionFeedback question={question} option={option} showAnswer={false} />
+          <Button ref={continueButton} variant="primary" icon={ArrowRight} onClick={advance}>
+            {last ? 'Done' : 'Next question'}
+          </Button>
+        </>
+      )}
+    </div>
+  );
+}

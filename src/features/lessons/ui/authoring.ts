@@ -1,0 +1,79 @@
+// Lesson editor support: the starter example, the stop at the cursor, and the live preview, which reloads when that stop's scenario
+// changes.
+import doc from '../../../../docs/reference/lessons.md?raw';
+import { withEngineField } from '../model/engine-field.ts';
+import { extractExampleLesson } from '../model/guide.ts';
+import { errorToDiagnostic } from '../model/lesson-scenarios.ts';
+import { slugifyTitle } from '../model/lesson-lines.ts';
+import { parseLesson, type LessonDiagnostic, type LessonParseResult } from '../model/parse-lesson.ts';
+import { useUiState } from '../../../ui/state/ui-state.ts';
+import { downloadText } from '../../../ui/state/run-files.ts';
+import { addUserLesson, UNTITLED_LESSON_NAME } from '../state/lesson-edits.ts';
+import { selectLessonEngine } from '../state/lesson-engine.ts';
+import { findUserLesson, useUserLessons } from '../state/user-lessons.ts';
+import { dismissNotice } from '../../../ui/state/run-state.ts';
+import { parseUserLesson } from '../state/parse-user-lesson.ts';
+import { currentStopScenario, tryOpenLessonStop, useLesson } from './player.ts';
+
+export { doc as HOW_TO_WRITE };
+
+/** The example lesson from the authoring guide. */
+export const EXAMPLE_LESSON_TEXT = withEngineField(extractExampleLesson(doc));
+
+export function openLessonEditor(id: string): void {
+  useUiState.setState((c) => {
+    c.writing = id;
+    c.drawer = 'writing';
+  });
+}
+
+/** Creates a lesson from the example under an unused title, opens it in the editor and returns its ID. */
+export function createLessonFromExample(): string {
+  const names = new Set(useUserLessons.getState().lessons.map((l) => l.name));
+  let n = 1;
+  while (names.has(slugifyTitle(defaultTitle(n)))) n++;
+  const text = EXAMPLE_LESSON_TEXT.replace(/^# .*/, `# ${defaultTitle(n)}`);
+  const id = addUserLesson({ name: lessonNameFromText(text), text });
+  openLessonEditor(id);
+  return id;
+}
+
+const defaultTitle = (n: number): string => (n === 1 ? 'My lesson' : `My lesson ${n}`);
+
+export const lessonNameFromText = (text: string): string => parseLesson(text).lesson?.id ?? UNTITLED_LESSON_NAME;
+
+export function downloadLesson(id: string): void {
+  const own = findUserLesson(id);
+  if (own !== undefined) void withLessonEngine(id, own.text).then((text) => downloadText(`${own.name}.md`, text, 'text/markdown'));
+}
+
+/** The text to save or share, naming the engine that the lesson runs on. */
+export const withLessonEngine = async (id: string, text: string): Promise<string> =>
+  withEngineField(text, (await selectLessonEngine(id)).engine);
+
+/** Index of the stop that contains the line, or 0 if the line is above all stops. */
+export const findStopAtLine = ({ stopLines }: LessonParseResult, line: number): number =>
+  Math.max(
+    0,
+    stopLines.findLastIndex((l) => l <= line),
+  );
+
+export const isLessonOpening = (id: string): boolean => useUiState.getState().lesson === id && useLesson.getState().phase === 'opening';
+
+/** Whether the preview shows the stop with an up-to-date scenario, or is playing toward the next stop. */
+export function isStopPreviewed(id: string, stop: number): boolean {
+  const { stop: at, phase } = useLesson.getState();
+  if (useUiState.getState().lesson !== id) return false;
+  return phase === 'running' || (at === stop && currentStopScenario() === parseUserLesson(id)?.scenarios[stop]);
+}
+
+/** Opens the stop in the preview. Returns the error found while running it, or null. */
+export async function previewStop(id: string, stop: number): Promise<LessonDiagnostic | null> {
+  const lesson = parseUserLesson(id)?.lesson ?? null;
+  if (lesson?.stops[stop] === undefined) return null;
+  const opened = await tryOpenLessonStop(lesson, stop);
+  if (opened.ok || opened.error === '') return null;
+  // The editor shows the error at its line instead.
+  dismissNotice('open');
+  return errorToDiagnostic(opened.error);
+}

@@ -1,0 +1,80 @@
+// End screen of a practice exercise: the first-try score, the rules to practice, and follow-up actions.
+import { useState } from 'react';
+import { ArrowRight, Eye, Link, RotateCcw } from 'lucide-react';
+import type { PracticeExercise } from '../model/exercise.ts';
+import { rulesToPractice } from '../model/score.ts';
+import { Button } from '../../../ui/kit/Button.tsx';
+import { Status } from '../../../ui/kit/Status.tsx';
+import { RuleText } from '../../../ui/panels/rules/RuleText.tsx';
+import { restartExercise, randomExerciseSeed, startExercise, exitExercise, usePracticeStore } from './practice-store.ts';
+import { PRACTICE_RULE_LABELS } from './rule-labels.ts';
+
+const MAX_RULES_SHOWN = 3;
+
+export function ExerciseSummary({ exercise }: { readonly exercise: PracticeExercise }) {
+  const { firstTries, tallies, showingSolution: solving } = usePracticeStore();
+  const wrong = rulesToPractice(tallies);
+  return (
+    <div className="practice-finish">
+      {!solving && (
+        <Status className="practice-score">
+          <b>
+            {firstTries.filter(Boolean).length} of {firstTries.length}
+          </b>{' '}
+          moves right at the first try.
+        </Status>
+      )}
+      {wrong.length > 0 && (
+        <>
+          <h3>What to practise</h3>
+          <ul className="practice-rules">
+            {wrong.slice(0, MAX_RULES_SHOWN).map((code) => (
+              <li key={code}>
+                <p>
+                  <b>{PRACTICE_RULE_LABELS[code]}</b>: {tallies[code]!.right} of {tallies[code]!.right + tallies[code]!.wrong} right
+                </p>
+                <RuleText code={code} />
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
+      <p className="practice-acts">
+        <Button variant="primary" icon={ArrowRight} onClick={() => startExercise(exercise.level, randomExerciseSeed())}>
+          Another one
+        </Button>
+        <Button icon={RotateCcw} onClick={() => restartExercise(false)}>
+          The same again
+        </Button>
+        <Button icon={Eye} onClick={() => restartExercise(true)}>
+          Go through the solution
+        </Button>
+        <Button onClick={exitExercise}>Another level</Button>
+      </p>
+      <ShareLink exercise={exercise} />
+    </div>
+  );
+}
+
+/** A link that gives a whole class the same exercise. */
+function ShareLink({ exercise }: { readonly exercise: PracticeExercise }) {
+  const [copied, setCopied] = useState(false);
+  const url = `${location.href.replace(/#.*/s, '')}#practise=${exercise.level.id}&seed=${exercise.seed}`;
+  const copy = async (): Promise<void> => {
+    try {
+      await navigator.clipboard.writeText(url);
+      setCopied(true);
+    } catch {
+      // Permission denied or no HTTPS. The URL is displayed and can be copied manually.
+    }
+  };
+  return (
+    <div className="practice-link">
+      <label htmlFor="practice-address">A link to this exercise, for a class</label>
+      <input id="practice-address" className="kit-input" readOnly value={url} onFocus={(e) => e.target.select()} />
+      <Button icon={Link} onClick={() => void copy()}>
+        {copied ? 'Copied' : 'Copy'}
+      </Button>
+    </div>
+  );
+}

@@ -1,0 +1,81 @@
+// Shows the node's local state and log, and nothing that only other nodes know.
+import { useMemo } from 'react';
+import { HardDrive } from 'lucide-react';
+import { describeNodeKnowledge, type NodeKnowledge, type SlotKnowledge } from '../model/node-knowledge.ts';
+import type { PracticeSituation } from '../model/situation.ts';
+
+export function NodeKnowledgeView({ situation }: { readonly situation: PracticeSituation }) {
+  const known = useMemo(() => describeNodeKnowledge(situation), [situation]);
+  const { id } = situation.node;
+  return (
+    <section className="practice-known" aria-label={`What n${id} knows`}>
+      <h3>What n{id} knows</h3>
+      <dl className="practice-facts">
+        {known.facts.map(([name, value]) => (
+          <div key={name}>
+            <dt>{name}</dt>
+            <dd>{value}</dd>
+          </div>
+        ))}
+      </dl>
+      {known.slots.length === 0 ? <p>Its log is empty.</p> : <Log slots={known.slots} />}
+      {known.promises !== null && <Promises promises={known.promises} />}
+    </section>
+  );
+}
+
+function Log({ slots }: { readonly slots: readonly SlotKnowledge[] }) {
+  const leads = slots.some((s) => s.votes !== null);
+  return (
+    <table className="practice-log">
+      <thead>
+        <tr>
+          <th scope="col">Slot</th>
+          <th scope="col">Its vote</th>
+          {leads && <th scope="col">Votes counted</th>}
+          <th scope="col">Chosen</th>
+        </tr>
+      </thead>
+      <tbody>
+        {slots.map((s) => (
+          <tr key={s.slot}>
+            <th scope="row">{s.slot}</th>
+            <td>
+              {s.entry === '' ? (
+                '–'
+              ) : (
+                <>
+                  <b>{s.entry}</b> in {s.ballot}
+                  {!s.synced && (
+                    <span className="practice-unsynced">
+                      <HardDrive className="kit-icon" aria-hidden /> not synced
+                    </span>
+                  )}
+                </>
+              )}
+            </td>
+            {leads && <td>{s.votes === null ? '' : s.votes.length === 0 ? 'none yet' : s.votes.join(', ')}</td>}
+            <td>{s.chosen === '' ? 'not known' : `${s.chosen}${s.applied ? ', applied' : ''}`}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+function Promises({ promises }: { readonly promises: NonNullable<NodeKnowledge['promises']> }) {
+  if (promises.length === 0) return <p>It has not counted any promise for its ballot yet.</p>;
+  return (
+    <>
+      <h4>Promises that it has</h4>
+      <ul className="practice-promises">
+        {promises.map((p) => (
+          <li key={p.from}>
+            <b>{p.from}</b> {p.votes === '' ? 'reports no vote' : `reports ${p.votes}`}
+            {p.chosenUpTo > 0 && `; chosen up to slot ${p.chosenUpTo}`}
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+}

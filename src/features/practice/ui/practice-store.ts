@@ -1,0 +1,140 @@
+// State of the current exercise. It outlives the dialog, so that the user can view the cluster and return.
+import { create } from 'zustand';
+import {
+  applicableQuestions,
+  engineAnswers,
+  isFullyAnswered,
+  gradePracticeAnswers,
+  NONE_CHOICE,
+  type PracticeMistake,
+  type PracticeAnswers,
+  type PracticeQuestion,
+} from '../model/decision.ts';
+import {
+  MAX_EXERCISE_SEED,
+  PRACTICE_LEVELS,
+  makeExercise,
+  type PracticeExercise,
+  type PracticeLevel,
+  type ExerciseStep,
+} from '../model/exercise.ts';
+import { recordFirstAttempt, type ScoresByRule } from '../model/score.ts';
+import { seek } from '../../../ui/state/actions.ts';
+import { openDialog, useUiState } from '../../../ui/state/ui-state.ts';
+import { openScenarioPaused } from '../../../ui/state/run-files.ts';
+import { showNotice } from '../../../ui/state/run-state.ts';
+
+export interface PracticeState {
+  /** Null if no exercise has been started. */
+  readonly exercise: PracticeExercise | null;
+  /** Index of the current step. Equals the step count once the exercise is finished. */
+  readonly at: number;
+  readonly move: PracticeAnswers;
+  /** `choosing`: composing a move. `wrong`: the move breaks a rule. `right`: the move is valid. `shown`: the answer was revealed. */
+  readonly stage: 'choosing' | 'wrong' | 'right' | 'shown';
+  readonly fault: PracticeMistake | null;
+  /** Whether the current step has been attempted. */
+  readonly tried: boolean;
+  /** For each attempted step, whether the first attempt was correct. */
+  readonly firstTries: readonly boolean[];
+  readonly tallies: ScoresByRule;
+  /** True while walking through the solution, with no questions asked. */
+  readonly showingSolution: boolean;
+}
+
+const INITIAL_STEP_STATE = { move: {}, stage: 'choosing', fault: null, tried: false } as const;
+const INITIAL_EXERCISE_STATE = { ...INITIAL_STEP_STATE, at: 0, firstTries: [], tallies: {}, showingSolution: false } as const;
+
+export const usePracticeStore = create<PracticeState>()(() => ({ exercise: null, ...INITIAL_EXERCISE_STATE }));
+
+export const randomExerciseSeed = (): number => 1 + Math.floor(Math.random() * MAX_EXERCISE_SEED);
+
+export function startExercise(level: PracticeLevel, seed: number): void {
+  usePracticeStore.setState({ exercise: makeExercise(level, seed), ...INITIAL_EXERCISE_STATE });
+}
+
+/** Starts the exercise named in a URL fragment such as `practise=leader&seed=7`. */
+export function startExerciseById(id: string, seed: number): void {
+  startExercise(PRACTICE_LEVELS.find((l) => l.id === id) ?? PRACTICE_LEVELS[0]!, Math.min(MAX_EXERCISE_SEED, Math.max(1, seed)));
+}
+
+export function restartExercise(showingSolution: boolean): void {
+  usePracticeStore.setState({ ...INITIAL_EXERCISE_STATE, showingSolution });
+  if (showingSolution) revealExerciseAnswer();
+}
+
+export function exitExercise(): void {
+  usePracticeStore.setState({ exercise: null, ...INITIAL_EXERCISE_STATE });
+}
+
+export const currentExerciseStep = ({ exercise, at }: Pick<PracticeState, 'exercise' | 'at'>): ExerciseStep | null =>
+  exercise?.steps[at] ?? null;
+
+/** The part that the number keys apply to: the first unanswered part, or else the last. */
+export function findActiveMovePart(parts: readonly PracticeQuestion[], move: PracticeAnswers): PracticeQuestion | undefined {
+  const shown = applicableQuestions(parts, move);
+  return shown.find((p) => (move[p.id] ?? []).length === 0) ?? shown.at(-1);
+}
+
+export function selectMoveChoice(part: PracticeQuestion, choice: string): void {
+  const { move, stage } = usePracticeStore.getState();
+  if (stage === 'right' || stage === 'shown') return;
+  const chosen = move[part.id] ?? [];
+  const next = part.multiple !== true ? [choice] : toggleChoice(chosen, choice);
+  usePracticeStore.setState({ move: { ...move, [part.id]: next }, stage: 'choosing', fault: null });
+}
+
+function toggleChoice(chosen: readonly string[], choice: string): readonly string[] {
+  if (chosen.includes(choice)) return chosen.filter((c) => c !== choice);
+  return choice === NONE_CHOICE.id ? [choice] : [...chosen.filter((c) => c !== NONE_CHOICE.id), choice];
+}
+
+export function checkExerciseMove(): void {
+  const state = usePracticeStore.getState();
+  const step = currentExerciseStep(state);
+  if (step === null || state.stage !== 'choosing' || !isFullyAnswered(step.parts, state.move)) return;
+  const fault = gradePracticeAnswers(step.situation, step.parts, state.move);
+  if (!state.tried) recordFirstTry(step, fault);
+  usePracticeStore.setState({ fault, tried: true, stage: fault === null ? 'right' : 'wrong' });
+}
+
+function recordFirstTry({ parts }: ExerciseStep, fault: PracticeMistake | null): void {
+  const { firstTries, tallies, move } = usePracticeStore.getState();
+  usePracticeStore.setState({ firstTries: [...firstTries, fault === null], tallies: recordFirstAttempt(tallies, parts, move, fault) });
+  useUiState.setState((c) => {
+    c.practised = { ...recordFirstAttempt(c.practised, parts, move, fault) };
+  });
+}
+
+/** Reveals the engine's move. A step that was not attempted counts as wrong. */
+export function revealExerciseAnswer(): void {
+  const state = usePracticeStore.getState();
+  const step = currentExerciseStep(state);
+  if (step === null || state.stage === 'right') return;
+  const firstTries = state.tried || state.showingSolution ? state.firstTries : [...state.firstTries, false];
+  usePracticeStore.setState({ move: engineAnswers(step.situation, step.parts), stage: 'shown', fault: null, tried: true, firstTries });
+}
+
+export function nextExerciseStep(): void {
+  const { at, showingSolution } = usePracticeStore.getState();
+  usePracticeStore.setState({ ...INITIAL_STEP_STATE, at: at + 1 });
+  if (showingSolution) revealExerciseAnswer();
+}
+
+/** Opens the exercise's run on the stage, just after the current step's event. */
+export async function openExerciseRun(): Promise<void> {
+  const state = usePracticeStore.getState();
+  const step = currentExerciseStep(state);
+  if (state.exercise === null || step === null) return;
+  const { level, seed, scenario } = state.exercise;
+  const opened = await openScenarioPaused(`Be the node: ${level.id} ${seed}`, scenario);
+  if (!opened.ok) return;
+  await seek(step.situation.event + 1);
+  showNotice({
+    id: 'practice',
+    tone: 'info',
+    title: 'The cluster at your move',
+    text: `Here you see what n${step.situation.node.id} could not know.`,
+    action: { label: 'Back to the exercise', run: () => openDialog('practice') },
+  });
+}

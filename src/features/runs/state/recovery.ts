@@ -1,0 +1,20 @@
+// Recovery actions for when the engine cannot open a run.
+import { engine } from '../../../ui/state/engine-client.ts';
+import { downloadText } from '../../../ui/state/run-files.ts';
+import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
+import { requestRunStorage } from './run-storage.ts';
+import { getEngineStartOptions } from '../../../ui/state/tab-state.ts';
+
+export async function downloadStoredRun(): Promise<void> {
+  const answer = await requestRunStorage({ type: 'trace', run: getEngineStartOptions(useRunState.getState().run, null).wanted ?? null });
+  if ('error' in answer) return showNotice({ id: 'saved', tone: 'error', title: 'The stored run was not saved', text: answer.error });
+  downloadText(answer.name, answer.text);
+  const text = 'The run can be opened from it again, here or in another browser.';
+  showNotice({ id: 'saved', tone: 'info', title: `Saved as ${answer.name}`, text });
+}
+
+/** Starts a new run. The run that failed to open stays in storage. */
+export const startFreshRun = (): Promise<void> => engine.restart({ fresh: true }).catch(() => undefined);
+export const retryEngineStart = (): Promise<void> => engine.restart().catch(() => undefined);
+/** Cancels opening a file and keeps the current run. */
+export const cancelOpeningRun = (): Promise<unknown> => engine.request('stop-opening').catch(() => undefined);

@@ -1,0 +1,86 @@
+// List of the runs stored in this browser. Fetched on demand and modified through the engine.
+import { create } from 'zustand';
+import type { StoredRunSummary } from '../../../runtime/host/protocol.ts';
+import { tryWithNotice } from '../../../ui/state/actions.ts';
+import { engine } from '../../../ui/state/engine-client.ts';
+import { downloadText, openStoredRun } from '../../../ui/state/run-files.ts';
+import { queryOtherTabs } from '../../../ui/state/other-tabs.ts';
+import { requestRunStorage } from './run-storage.ts';
+import { showNotice } from '../../../ui/state/run-state.ts';
+
+interface StoredRunsState {
+  /** Null until the first fetch. */
+  readonly runs: readonly StoredRunSummary[] | null;
+  /** Time of the last fetch, in ms since the Unix epoch. */
+  readonly fetchedAt: number;
+  /** ID of the run with an operation in progress. */
+  readonly busy: string | null;
+}
+
+export const useStoredRuns = create<StoredRunsState>()(() => ({ runs: null, fetchedAt: 0, busy: null }));
+
+export async function refreshStoredRuns(): Promise<void> {
+  queryOtherTabs();
+  const runs = await tryWithNotice('The list of runs cannot be read', () => engine.request('runs'));
+  if (runs !== null) useStoredRuns.setState({ runs, fetchedAt: Date.now() });
+}
+
+async function withRunBusy<T>({ id }: StoredRunSummary, operation: () => Promise<T>): Promise<T> {
+  useStoredRuns.setState({ busy: id });
+  try {
+    return await operation();
+  } finally {
+    useStoredRuns.setState({ busy: null });
+    await refreshStoredRuns();
+  }
+}
+
+/** Returns whether the run was opened. The previously open run stays in storage. */
+export const openListedRun = (run: StoredRunSummary): Promise<boolean> =>
+  withRunBusy(run, async () => (await openStoredRun(run.id, run.title)).ok);
+
+export const renameStoredRun = (run: StoredRunSummary, title: string): Promise<null> =>
+  withRunBusy(run, () => tryWithNotice('The run keeps its name', () => engine.request('rename-run', { run: run.id, title })));
+
+/** Deletes a run, which frees its space at once. The notice holds a copy for undo. If no copy can be made, the user must confirm again. */
+export const deleteRunWithUndo = (run: StoredRunSummary): Promise<void> =>
+  withRunBusy(run, async () => {
+    const copy = await requestRunStorage({ type: 'export', run: run.id });
+    const problem = 'error' in copy ? copy.error : copy.problems[0];
+    if (problem === undefined) return deleteRun(run, 'error' in copy ? [] : copy.records);
+    showNotice({
+      id: `deleted:${run.id}`,
+      tone: 'error',
+      title: 'The run was not deleted',
+      text: `Synod could not make a copy, so deleting the run could not be undone. ${problem}`,
+      action: { label: 'Delete without undo', run: () => void withRunBusy(run, () => deleteRun(run, [])) },
+    });
+  });
+
+async function deleteRun(run: StoredRunSummary, records: readonly unknown[]): Promise<void> {
+  const removed = await tryWithNotice('The run was not deleted', () => engine.request('remove-run', { run: run.id }).then(() => true));
+  if (removed === null) return;
+  showNotice({
+    id: `deleted:${run.id}`,
+    tone: 'info',
+    title: 'The run was deleted',
+    text: `“${run.title || 'Untitled run'}”.`,
+    action: records.length === 0 ? undefined : { label: 'Undo', run: () => void undoRemoval(run, records) },
+  });
+}
+
+async function undoRemoval(run: StoredRunSummary, records: readonly unknown[]): Promise<void> {
+  const reply = await requestRunStorage({ type: 'import', records });
+  const problem = 'error' in reply ? reply.error : reply.problems[0];
+  if (problem === undefined) return refreshStoredRuns();
+  const action = { label: 'Try again', run: () => void undoRemoval(run, records) };
+  showNotice({ id: `deleted:${run.id}`, tone: 'error', title: 'The run was not restored', text: problem, action });
+}
+
+/** Downloads a run as a trace file without opening it. Returns whether the download started. */
+export const downloadListedRun = (run: StoredRunSummary): Promise<boolean> =>
+  withRunBusy(run, async () => {
+    const file = await tryWithNotice('The run was not saved', () => engine.request('save-run', { run: run.id }));
+    if (file !== null) downloadText(file.name, file.text);
+    return file !== null;
+  });

@@ -1,0 +1,73 @@
+// Describes a search finding for the page and converts it to an openable form: a scenario of the minimized history or, if that cannot be
+// written, a trace of the original run.
+import type { Run } from '../../../core/history/run.ts';
+import { openScenario } from '../../../core/scenario/open-scenario.ts';
+import { shrunkRunTitle, violatingRunToScenario } from '../../../core/scenario/write-scenario.ts';
+import { replayRun, type SeedOutcome } from '../../../core/search/run-seed.ts';
+import type { FailingRun } from '../../../core/search/shrink.ts';
+import { titleOnlyAnnotations } from '../../../core/history/run-annotations.ts';
+import { writeTrace } from '../../../core/trace/trace-file.ts';
+import type { SearchFindingFrame, HistorySize, ReplayableRun } from './search-protocol.ts';
+
+/** Summarizes a seed that ended in a violation, failed or got stuck. */
+export function describeFinding(o: SeedOutcome): SearchFindingFrame {
+  const { seed, violation, header, journal } = o;
+  if (violation !== null) return toViolationFrame({ header, journal, violation }, seed);
+  const { nodes, clients } = header.config;
+  return {
+    seed,
+    kind: o.kind === 'failed' ? 'failed' : 'stuck',
+    invariant: '',
+    says: `${o.why[0]!.toUpperCase()}${o.why.slice(1)}.`,
+    facts: [],
+    event: o.events,
+    size: { events: o.events, inputs: journal.length, nodes, clients },
+  };
+}
+
+function toViolationFrame(found: FailingRun, seed: number): SearchFindingFrame {
+  const { invariant, says, facts, event } = found.violation;
+  return { seed, kind: 'violation', invariant, says, facts, event, size: historySizeOf(found) };
+}
+
+export function historySizeOf({ header, journal, violation }: FailingRun): HistorySize {
+  const { nodes, clients } = header.config;
+  return { events: violation.event + 1, inputs: journal.length, nodes, clients };
+}
+
+export interface PlayableFinding {
+  /** The minimized history, with events numbered as they appear once opened. Null if there is none. */
+  readonly small: SearchFindingFrame | null;
+  readonly play: ReplayableRun;
+}
+
+/** `small` is the minimized history, or null if no invariant was violated. */
+export function toPlayableFinding(o: SeedOutcome, small: FailingRun | null): PlayableFinding {
+  if (small === null) return { small: null, play: asTrace(o, `Seed ${o.seed}: ${o.kind}`, '') };
+  const title = shrunkRunTitle(small, o.seed);
+  const written = violatingRunToScenario(small, title);
+  const opened = written.ok ? openScenario(written.value) : written;
+  if (!written.ok || !opened.ok)
+    return { small: null, play: asTrace(o, title.replace(', made smaller', ''), opened.ok ? '' : opened.error) };
+  const { startAt, violation, header, journal } = opened.value;
+  return {
+    small: toViolationFrame(violation === null ? small : { header, journal, violation }, o.seed),
+    play: { title, scenario: written.value, trace: null, whyNot: '', at: startAt, stops: violation !== null },
+  };
+}
+
+// Writes the seed's original run as a trace. A failed run is written one event longer so that it fails again.
+function asTrace(o: SeedOutcome, title: string, whyNot: string): ReplayableRun {
+  const { header, journal, kind, violation } = o;
+  const events = violation === null ? o.events : violation.event + 1;
+  const tip = kind === 'failed' ? events + 1 : events;
+  const run: Run = {
+    ...titleOnlyAnnotations(title),
+    header,
+    branches: [{ id: 0, name: 'Main', parent: null, forkEvent: 0, tip }],
+    journal: new Map([[0, journal.filter((e) => e.event < tip)]]),
+    current: 0,
+  };
+  const digests = kind === 'failed' ? new Map() : new Map([[0, [{ event: events, digest: replayRun(header, journal, events).digest }]]]);
+  return { title, scenario: null, trace: writeTrace(run, digests), whyNot, at: null, stops: kind !== 'stuck' };
+}

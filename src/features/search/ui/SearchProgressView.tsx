@@ -1,0 +1,92 @@
+// Number of least-reached coverage points to list.
+import { useEffect, useRef } from 'react';
+import { termTranslatorFor } from '../../../core/sim/terms.ts';
+import { isSearching, type SearchState } from '../state/search.ts';
+import type { SearchProgress } from '../job/search-protocol.ts';
+import { formatCount } from '../../../ui/kit/format.ts';
+import { Section } from '../../../ui/kit/Panel.tsx';
+import {
+  summarizeSearchCoverage,
+  describeSearchFinding,
+  formatSearchRate,
+  formatHistorySize,
+  formatOccurrences,
+} from './describe-search.ts';
+
+const MAX_RARE_CASES = 12;
+
+export function SearchProgressView({ search, progress }: { readonly search: SearchState; readonly progress: SearchProgress }) {
+  const { activeRequest: asked, stage, found, smaller } = search;
+  const total = asked!.last - asked!.first + 1;
+  const top = useRef<HTMLDivElement>(null);
+  // Scroll into view, since the form above can fill a small drawer.
+  useEffect(() => {
+    if (stage === 'seeds') top.current?.scrollIntoView({ block: 'nearest' });
+  }, [stage]);
+  const rate = isSearching(search) && stage === 'seeds' ? formatSearchRate(progress) : '';
+  return (
+    <div ref={top} className="search-progress">
+      {stage === 'smaller' && found !== null && (
+        <Section title="Making it smaller">
+          <p>
+            <b>{describeSearchFinding(found)}</b> {found.says}
+          </p>
+          <Bar label="Made smaller" value={smaller?.attempts ?? 0} of={smaller?.most ?? 1} />
+          <p className="kit-sentence">
+            {smaller === null
+              ? `It has ${formatHistorySize(found.size)}.`
+              : `Attempt ${formatCount(smaller.attempts)} of ${formatCount(smaller.most)} at most: from ${formatHistorySize(found.size)} to ${formatHistorySize(smaller.size)}.`}
+          </p>
+        </Section>
+      )}
+      <Section title="Looked through" note={rate === '' ? undefined : `${rate.replace(' a second', '')} events a second`}>
+        {stage === 'seeds' && <Bar label="Seeds" value={progress.seeds} of={total} />}
+        <dl className="search-figures">
+          <Figure name="Seeds" value={`${formatCount(progress.seeds)} of ${formatCount(total)}`} />
+          <Figure name="Events" value={formatCount(progress.events)} />
+          <Figure name="Faults and other inputs" value={formatCount(progress.inputs)} />
+          <Figure name={termTranslatorFor(asked!)('Slots chosen')} value={formatCount(progress.chosen)} />
+        </dl>
+        <CoverageDetails progress={progress} />
+      </Section>
+    </div>
+  );
+}
+
+function Figure({ name, value }: { readonly name: string; readonly value: string }) {
+  return (
+    <div>
+      <dt>{name}</dt>
+      <dd>{value}</dd>
+    </div>
+  );
+}
+
+function Bar({ label, value, of }: { readonly label: string; readonly value: number; readonly of: number }) {
+  return (
+    <div className="search-bar" role="progressbar" aria-label={label} aria-valuemin={0} aria-valuemax={of} aria-valuenow={value}>
+      <i style={{ width: `${Math.min(100, (100 * value) / of)}%` }} />
+    </div>
+  );
+}
+
+/** Coverage of the rules' corner cases. The search proves nothing about a case that it never reached. */
+function CoverageDetails({ progress }: { readonly progress: SearchProgress }) {
+  const { reached, seldom } = summarizeSearchCoverage(progress, MAX_RARE_CASES);
+  return (
+    <details className="search-corners">
+      <summary>
+        Corners of the rules reached: {reached} of {progress.marks.length}
+      </summary>
+      <p className="kit-sentence">The seldom ones. About one that was never reached, these seeds prove nothing.</p>
+      <ul>
+        {seldom.map(([mark, n]) => (
+          <li key={mark}>
+            <span>{mark}</span>
+            <b data-never={n === 0 || undefined}>{formatOccurrences(n)}</b>
+          </li>
+        ))}
+      </ul>
+    </details>
+  );
+}

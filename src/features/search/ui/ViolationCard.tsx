@@ -1,0 +1,174 @@
+// Result cards of a violation search: the violation with its facts, minimized size and actions, or a report that nothing was found.
+import { CircleCheck, Copy, Download, OctagonAlert, Play, SkipBack } from 'lucide-react';
+import { useEffect, useRef, useState } from 'react';
+import {
+  updateSearchRequest,
+  copyCounterexample,
+  MAX_SEARCH_SEED,
+  playCounterexample,
+  downloadCounterexample,
+  startSearch,
+  type ViolationSearchRequest,
+} from '../state/search.ts';
+import type { SearchFindingFrame, ReplayableRun, SearchResult } from '../job/search-protocol.ts';
+import { Button } from '../../../ui/kit/Button.tsx';
+import { formatCount } from '../../../ui/kit/format.ts';
+import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
+import { toFuzzCommand, describeSearchCaveat, describeEmptySearch, describeSearchFinding, historySizeRows } from './describe-search.ts';
+
+export function ViolationCard({ result }: { readonly result: SearchResult }) {
+  const found = result.found!;
+  const shown = result.small ?? found;
+  const card = useRef<HTMLElement>(null);
+  useEffect(() => {
+    // Keep the braces: some browsers return a promise here, which React would treat as a cleanup function.
+    card.current?.scrollIntoView({ block: 'nearest' });
+  }, []);
+  return (
+    <section ref={card} className="search-found" aria-label={describeSearchFinding(found)}>
+      <h3>
+        <OctagonAlert className="kit-icon" aria-hidden />
+        {describeSearchFinding(found)}
+      </h3>
+      <p>{shown.says}</p>
+      {shown.facts.length > 0 && (
+        <ol className="search-facts">
+          {shown.facts.map((fact) => (
+            <li key={fact}>{fact}</li>
+          ))}
+        </ol>
+      )}
+      <SizeTable found={found} small={result.small} stopped={result.stopped} />
+      {result.play !== null && <ViolationActions play={result.play} found={found} />}
+    </section>
+  );
+}
+
+function SizeTable({
+  found,
+  small,
+  stopped,
+}: {
+  readonly found: SearchFindingFrame;
+  readonly small: SearchFindingFrame | null;
+  readonly stopped: boolean;
+}) {
+  return (
+    <table className="search-sizes">
+      <thead>
+        <tr>
+          <th scope="col">Its history</th>
+          <th scope="col">as found</th>
+          {small !== null && <th scope="col">{stopped ? 'smaller, so far' : 'made smaller'}</th>}
+        </tr>
+      </thead>
+      <tbody>
+        {historySizeRows(found.size, small?.size ?? null).map(([name, before, after]) => (
+          <tr key={name}>
+            <th scope="row">{name}</th>
+            <td>{before}</td>
+            {small !== null && <td>{after}</td>}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+function ViolationActions({ play, found }: { readonly play: ReplayableRun; readonly found: SearchFindingFrame }) {
+  const [errorMessage, setErrorMessage] = useState('');
+  const open = async (from: 'before' | 'start'): Promise<void> => {
+    const opened = await playCounterexample(from);
+    setErrorMessage(opened.ok ? '' : opened.error);
+    if (opened.ok) closeDrawerOnPhone();
+  };
+  return (
+    <>
+      {describeCaveat(play, found) !== '' && <p className="kit-sentence">{describeCaveat(play, found)}</p>}
+      <div className="search-acts">
+        <Button
+          variant="primary"
+          icon={Play}
+          data-key-target="found"
+          tooltip={
+            play.scenario === null
+              ? 'Opens the run at its end.'
+              : 'Opens it a little before the violation and plays it at the speed chosen.'
+          }
+          onClick={() => void open('before')}
+        >
+          {play.scenario === null ? 'Open it' : 'Play it'}
+        </Button>
+        {play.scenario !== null && (
+          <Button icon={SkipBack} tooltip="Plays it from its first event." onClick={() => void open('start')}>
+            From the start
+          </Button>
+        )}
+        <Button icon={Download} tooltip="A text that a person can read, and that gives the same again." onClick={downloadCounterexample}>
+          Save
+        </Button>
+        {play.scenario !== null && (
+          <Button icon={Copy} onClick={() => void copyCounterexample()}>
+            Copy
+          </Button>
+        )}
+      </div>
+      {errorMessage !== '' && (
+        <p className="kit-sentence" role="alert">
+          {errorMessage}
+        </p>
+      )}
+      {play.scenario !== null && (
+        <details className="search-text">
+          <summary>Its scenario</summary>
+          <pre tabIndex={0} aria-label="The scenario">
+            {play.scenario}
+          </pre>
+        </details>
+      )}
+    </>
+  );
+}
+
+/** A caveat to show before the result is opened. Usually ''. */
+function describeCaveat({ stops, scenario, whyNot }: ReplayableRun, { kind }: SearchFindingFrame): string {
+  if (kind === 'stuck') return 'No check is broken: the world is calm, and goes on without an answer.';
+  if (kind === 'failed') return 'The engine halts there, and says why.';
+  if (scenario === null) return `It cannot be written as a scenario${whyNot === '' ? '' : `: ${whyNot}`} The run itself can be opened.`;
+  return stops
+    ? ''
+    : 'No check stops this run: what the clients saw, taken together, is what no order explains. Under Checks, the whole history shows it.';
+}
+
+export function NoViolationCard({ result, query }: { readonly result: SearchResult; readonly query: ViolationSearchRequest }) {
+  const { progress, stopped } = result;
+  const from = stopped ? query.first + progress.seeds : query.last + 1;
+  const to = Math.min(MAX_SEARCH_SEED, stopped ? query.last : from + query.last - query.first);
+  const searchNextRange = (): void => {
+    updateSearchRequest({ ...query, first: from, last: to });
+    startSearch();
+  };
+  return (
+    <section className="search-nothing" aria-label="Nothing was found">
+      <h3>
+        <CircleCheck className="kit-icon" aria-hidden />
+        Nothing was found
+      </h3>
+      <p>{describeEmptySearch(progress, stopped)}</p>
+      <p className="kit-sentence">{describeSearchCaveat(query, stopped)}</p>
+      {from <= to && (
+        <Button size="sm" onClick={searchNextRange}>
+          Go on: seeds {formatCount(from)} to {formatCount(to)}
+        </Button>
+      )}
+      <p className="kit-sentence">
+        The same from the command line:{' '}
+        <code>
+          {toFuzzCommand(query)
+            .split(' ')
+            .flatMap((word, i) => [' ', <span key={i}>{word}</span>])}
+        </code>
+      </p>
+    </section>
+  );
+}

@@ -1,0 +1,55 @@
+import { describe, expect, it } from 'vitest';
+import { DEFAULT_SEARCH_REQUEST, useSearch } from '../state/search.ts';
+import type { SearchFindingFrame, SearchProgress } from '../job/search-protocol.ts';
+import {
+  toFuzzCommand,
+  summarizeSearchCoverage,
+  describeSearchFinding,
+  describeEmptySearch,
+  formatSearchRate,
+  describeSearchStage,
+  formatOccurrences,
+  historySizeRows,
+} from './describe-search.ts';
+
+const progress: SearchProgress = {
+  seeds: 1200,
+  events: 1_700_000,
+  inputs: 1,
+  chosen: 5,
+  millis: 10_000,
+  marks: [
+    ['never', 0],
+    ['once', 1],
+    ['often', 4000],
+  ],
+};
+const size = { events: 497, inputs: 56, nodes: 3, clients: 3 };
+const found: SearchFindingFrame = { seed: 1234, kind: 'violation', invariant: 'I9', says: 'It is gone.', facts: [], event: 496, size };
+
+describe('search descriptions', () => {
+  it('reports how much was searched, and whether the search was stopped', () => {
+    expect(describeEmptySearch(progress, false)).toBe('No check failed in 1,200 seeds: 1,700,000 events, 1 fault or other input.');
+    expect(describeEmptySearch({ ...progress, seeds: 1 }, true)).toMatch(/^No check failed in 1 seed: .* The search was stopped there\.$/);
+    expect(formatSearchRate(progress)).toBe('170,000 a second');
+    expect(formatSearchRate({ ...progress, millis: 10 })).toBe('');
+  });
+  it('reports the violation and its size before and after minimization', () => {
+    expect(describeSearchFinding(found)).toBe('I9 does not hold in seed 1,234.');
+    expect(describeSearchFinding({ ...found, kind: 'stuck' })).toBe('Seed 1,234 gets stuck.');
+    expect(historySizeRows(size, { ...size, inputs: 2 })[1]).toEqual(['Faults and other inputs', '56', '2']);
+    expect(historySizeRows(size, null)[0]).toEqual(['Events', '497', '']);
+  });
+  it('reports coverage, rarest cases first', () => {
+    expect(summarizeSearchCoverage(progress, 2)).toEqual({ reached: 2, seldom: progress.marks.slice(0, 2) });
+    expect([0, 1, 4000].map(formatOccurrences)).toEqual(['never', 'once', '4,000 times']);
+  });
+  it('describes the stage for screen readers, and gives the equivalent CLI command', () => {
+    const state = useSearch.getState();
+    expect(describeSearchStage(state)).toBe('');
+    expect(describeSearchStage({ ...state, stage: 'smaller', found })).toBe('I9 does not hold in seed 1,234. It is being made smaller.');
+    expect(describeSearchStage({ ...state, stage: 'failed', error: 'out of memory.' })).toBe('The search failed: out of memory.');
+    expect(toFuzzCommand(DEFAULT_SEARCH_REQUEST)).toBe('npm run fuzz -- --seeds 1..500 --switch promise-before-sync --minimize');
+    expect(toFuzzCommand({ protocol: 'multi-paxos', switchName: null, first: 2, last: 9 })).toBe('npm run fuzz -- --seeds 2..9 --minimize');
+  });
+});

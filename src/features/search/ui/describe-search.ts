@@ -1,0 +1,66 @@
+// Text that describes the progress and result of a violation search.
+import { plural } from '../../../base/format.ts';
+import type { ViolationSearchRequest, SearchState } from '../state/search.ts';
+import type { SearchFindingFrame, HistorySize, SearchProgress } from '../job/search-protocol.ts';
+import { formatCount } from '../../../ui/kit/format.ts';
+
+/** Status text for screen readers. Changes only when the stage does. */
+export function describeSearchStage({ stage, found, result, error, stopping }: SearchState): string {
+  if (stage === 'idle') return '';
+  if (stage === 'failed') return `The search failed: ${error}`;
+  if (stopping) return 'Stopping.';
+  if (stage === 'seeds') return 'Searching.';
+  if (stage === 'smaller') return `${describeSearchFinding(found!)} It is being made smaller.`;
+  return result!.found === null ? 'Nothing was found.' : `${describeSearchFinding(result!.found)} The search is over.`;
+}
+
+export function describeSearchFinding({ kind, invariant, seed }: SearchFindingFrame): string {
+  if (kind === 'violation') return `${invariant} does not hold in seed ${formatCount(seed)}.`;
+  return kind === 'stuck' ? `Seed ${formatCount(seed)} gets stuck.` : `The engine fails in seed ${formatCount(seed)}.`;
+}
+
+/** Reports exactly how much was searched without finding a violation. */
+export function describeEmptySearch({ seeds, events, inputs }: SearchProgress, stopped: boolean): string {
+  const summary = `No check failed in ${plural(seeds, 'seed')}: ${plural(events, 'event')}, ${plural(inputs, 'fault or other input', 'faults and other inputs')}.`;
+  return stopped ? `${summary} The search was stopped there.` : summary;
+}
+
+/** Explains what an empty search result does and does not prove. */
+export const describeSearchCaveat = ({ switchName }: ViolationSearchRequest, stopped: boolean): string =>
+  stopped
+    ? 'What lies beyond has not been looked at.'
+    : switchName === null
+      ? 'That is what should be. It proves nothing about other seeds.'
+      : 'The absence of this rule shows seldom: other seeds may come to it.';
+
+/** Formats events per second of wall-clock time. Returns '' until enough time has passed to measure it. */
+export function formatSearchRate({ events, millis }: SearchProgress): string {
+  return millis < 200 ? '' : `${formatCount(Math.round((events * 1000) / millis / 100) * 100)} a second`;
+}
+
+/** Counts the coverage points reached and lists up to `limit` of the rarest, unreached ones first. */
+export function summarizeSearchCoverage(
+  { marks }: SearchProgress,
+  limit: number,
+): { readonly reached: number; readonly seldom: SearchProgress['marks'] } {
+  return { reached: marks.filter(([, n]) => n > 0).length, seldom: marks.slice(0, limit) };
+}
+
+export const formatOccurrences = (n: number): string => (n === 0 ? 'never' : n === 1 ? 'once' : `${formatCount(n)} times`);
+
+/** Rows of name, original size and minimized size. Pass null for `after` if nothing was minimized. */
+export function historySizeRows(before: HistorySize, after: HistorySize | null): readonly (readonly [string, string, string])[] {
+  const row = (name: string, of: keyof HistorySize): readonly [string, string, string] => [
+    name,
+    formatCount(before[of]),
+    after === null ? '' : formatCount(after[of]),
+  ];
+  return [row('Events', 'events'), row('Faults and other inputs', 'inputs'), row('Nodes', 'nodes'), row('Clients', 'clients')];
+}
+
+export const formatHistorySize = ({ events, inputs, nodes, clients }: HistorySize): string =>
+  `${plural(events, 'event')}, ${plural(inputs, 'input')}, ${plural(nodes, 'node')}, ${plural(clients, 'client')}`;
+
+/** The CLI command that runs the same search. */
+export const toFuzzCommand = ({ protocol, switchName, first, last }: ViolationSearchRequest): string =>
+  `npm run fuzz --${protocol === 'multi-paxos' ? '' : ` --protocol ${protocol}`} --seeds ${first}..${last}${switchName === null ? '' : ` --switch ${switchName}`} --minimize`;

@@ -1,0 +1,142 @@
+// State of a parameter sweep. Each sweep runs in its own worker and continues when the dialog is closed. Loaded with the dialog.
+import { create } from 'zustand';
+import type { Micros } from '../../../base/units.ts';
+import type { WorldConfig, ConfigFieldName } from '../../../core/sim/config.ts';
+import { configWithSetting, type SettingValue, type Sweep, type SweepPoint } from '../model/sweep.ts';
+import { SATURATING_WORKLOAD, defaultSweepValues, type SweepPreset } from '../model/sweep-options.ts';
+import type { MeasureWorkerMessage, MeasureWorkerRequest } from '../job/measure-protocol.ts';
+import { openDialog, useUiState } from '../../../ui/state/ui-state.ts';
+import { openNewCluster, type OpenRunResult } from '../../../ui/state/run-files.ts';
+import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
+import { BackgroundJob } from '../../../ui/state/background-job.ts';
+import { makeMeasureWorker } from '../../../ui/state/worker-factories.ts';
+
+/** Sweep options, applied on top of the open run's settings. */
+export interface SweepRequest {
+  readonly field: ConfigFieldName;
+  /** Values to measure. Null selects the defaults, which may depend on the run's settings. */
+  readonly values: readonly SettingValue[] | null;
+  /** Whether to replace the run's clients with a workload that keeps the cluster busy. */
+  readonly busy: boolean;
+  /** Overrides of the run's other settings. */
+  readonly also: Partial<WorldConfig>;
+  readonly warmUpMicros: Micros;
+  readonly spanMicros: Micros;
+}
+
+/** A sweep and the points measured so far, in the order of its values. */
+export interface SweepResult {
+  readonly sweep: Sweep;
+  readonly points: readonly SweepPoint[];
+}
+
+export interface SweepState {
+  readonly request: SweepRequest;
+  readonly stage: 'idle' | 'working' | 'done' | 'stopped' | 'failed';
+  readonly now: SweepResult | null;
+  /** Previous sweep of the same setting, shown for comparison. */
+  readonly before: SweepResult | null;
+  /** Progress of the value being measured. */
+  readonly progress: { readonly value: SettingValue; readonly at: Micros; readonly end: Micros } | null;
+  /** Error message if the sweep failed. */
+  readonly error: string;
+  /** Value highlighted in all charts. */
+  readonly highlighted: SettingValue | null;
+}
+
+export const DEFAULT_SWEEP_REQUEST: SweepRequest = {
+  field: 'electionTimeoutMicros',
+  values: null,
+  busy: false,
+  also: { election: 'eager' },
+  warmUpMicros: 2_000_000,
+  spanMicros: 10_000_000,
+};
+
+export const useSweepStore = create<SweepState>()(() => ({
+  request: DEFAULT_SWEEP_REQUEST,
+  stage: 'idle',
+  now: null,
+  before: null,
+  progress: null,
+  error: '',
+  highlighted: null,
+}));
+
+export function updateSweepRequest(change: Partial<SweepRequest>): void {
+  useSweepStore.setState(({ request: ask }) => ({ request: { ...ask, ...change } }));
+}
+
+/** Applies a preset question to the request, keeping the durations. */
+export const applySweepQuestion = ({ field, busy, also }: SweepPreset): void => updateSweepRequest({ field, values: null, busy, also });
+
+export const highlightSweepValue = (looked: SettingValue | null): void => useSweepStore.setState({ highlighted: looked });
+
+/** Builds the sweep for a request and the run's settings. */
+export function buildSweep({ field, values, busy, also, warmUpMicros, spanMicros }: SweepRequest, run: WorldConfig): Sweep {
+  const base = { ...run, ...(busy ? SATURATING_WORKLOAD : {}), ...also };
+  return { base, field, values: values ?? defaultSweepValues(field, base), warmUpMicros, spanMicros };
+}
+
+/** The worker is considered dead after this many seconds without a message. */
+const WORKER_TIMEOUT_SECONDS = 40;
+
+const job = new BackgroundJob<MeasureWorkerRequest, MeasureWorkerMessage>(handleWorkerMessage, fail, WORKER_TIMEOUT_SECONDS);
+
+/** Starts a sweep and cancels any sweep in progress. The previous result is kept if it varied the same setting. */
+export function startSweep(sweep: Sweep, makeWorker = makeMeasureWorker): void {
+  useSweepStore.setState(({ now, before }) => ({
+    stage: 'working',
+    now: { sweep, points: [] },
+    before: [now, before].find((m) => m !== null && m.points.length > 1 && m.sweep.field === sweep.field) ?? null,
+    progress: null,
+    error: '',
+    highlighted: null,
+  }));
+  job.start(makeWorker, sweep);
+}
+
+/** Stops the sweep and keeps the points measured so far. */
+export function stopSweep(): void {
+  if (!job.isRunning) return;
+  job.end();
+  useSweepStore.setState({ stage: 'stopped', progress: null });
+}
+
+/** Opens a measured point as a run, positioned at the end of the warm-up. */
+export function openSweepPoint({ base, field }: Sweep, point: SweepPoint, title: string): Promise<OpenRunResult> {
+  return openNewCluster(title, configWithSetting(base, field, point.value), point.warmUpMicros);
+}
+
+export const clearPreviousSweep = (): void => useSweepStore.setState({ before: null });
+
+function handleWorkerMessage(message: MeasureWorkerMessage): void {
+  switch (message.type) {
+    case 'progress':
+      return useSweepStore.setState({ progress: message });
+    case 'point':
+      return useSweepStore.setState(({ now }) => ({ now: { ...now!, points: [...now!.points, message.point] } }));
+    case 'done':
+      job.end();
+      useSweepStore.setState({ stage: 'done', progress: null });
+      return notifyIfDialogClosed('info', 'The sweep is measured', 'Its figures are in Measure.');
+    case 'refused':
+      job.end();
+      return fail(message.error);
+  }
+}
+
+function fail(reason: string): void {
+  const error = `${reason.charAt(0).toUpperCase()}${reason.slice(1)}${reason.endsWith('.') ? '' : '.'}`;
+  useSweepStore.setState({ stage: 'failed', progress: null, error });
+  notifyIfDialogClosed('error', 'The sweep failed', error);
+}
+
+/** Shows a notice unless the sweep dialog is open. */
+function notifyIfDialogClosed(tone: 'info' | 'error', title: string, text: string): void {
+  if (useUiState.getState().dialog === 'measure') return;
+  showNotice({ id: 'measured', tone, title, text, action: { label: 'Show', run: () => openDialog('measure') } });
+}
+
+/** Returns the settings of the open run, on which sweeps are based. */
+export const useRunConfig = (): WorldConfig | null => useRunState((s) => s.frame?.config ?? null);

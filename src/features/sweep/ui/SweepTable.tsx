@@ -1,0 +1,135 @@
+// Sweep results as a table, for screen readers and export as well as reading. Each row can open its world.
+import { formatDuration } from '../../../base/format.ts';
+import { ClipboardCopy, Download, Link, Play } from 'lucide-react';
+import { describeHowToRepeat, sweepFragment } from '../../compare/model/links.ts';
+import { copyMeasurementLink } from '../../compare/state/measurement-links.ts';
+import { downloadText } from '../../../ui/state/run-files.ts';
+import type { SweepResult } from '../state/sweep-store.ts';
+import { highlightSweepValue } from '../state/sweep-store.ts';
+import { showNotice } from '../../../ui/state/run-state.ts';
+import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
+import type { SettingValue, SweepPoint } from '../model/sweep.ts';
+import { termTranslatorFor } from '../../../core/sim/terms.ts';
+import { Button } from '../../../ui/kit/Button.tsx';
+import { formatCount } from '../../../ui/kit/format.ts';
+import { formatRate } from '../../../ui/panels/numbers/model-comparison.ts';
+import { sweepToCsv } from './csv.ts';
+import { formatSweepValue } from './values.ts';
+
+interface SweepTableProps {
+  readonly measured: SweepResult;
+  readonly highlightedValue: SettingValue | null;
+  readonly onOpen: (value: SettingValue) => void;
+}
+
+const rate = (n: number | null): string => (n === null ? '–' : formatRate(n));
+const span = (n: number | null): string => (n === null ? '–' : formatDuration(n));
+
+const COLUMNS: readonly { readonly header: string; readonly model?: true; readonly of: (p: SweepPoint) => string }[] = [
+  { header: 'Answers per second', of: (p) => rate(p.perSecond) },
+  { header: 'model', model: true, of: (p) => rate(p.model.perSecond) },
+  { header: 'Half within', of: (p) => span(p.p50Micros) },
+  { header: 'model', model: true, of: (p) => span(p.model.latencyMicros) },
+  { header: '99 % within', of: (p) => span(p.p99Micros) },
+  { header: 'Phase 1 messages', of: (p) => rate(p.phase1) },
+  { header: 'Phase 2 messages', of: (p) => rate(p.phase2) },
+  { header: 'model', model: true, of: (p) => rate(p.model.phase2) },
+  { header: 'Other messages', of: (p) => rate(p.others) },
+  { header: 'Phase 1 share', of: (p) => (p.phase1Share === null ? '–' : `${rate(p.phase1Share * 100)} %`) },
+  { header: 'Elections started', of: (p) => formatCount(p.candidacies) },
+  { header: 'Elected', of: (p) => formatCount(p.elections) },
+  { header: 'A crash takes, records', of: (p) => rate(p.unsynced) },
+  { header: 'Answered, and gone', of: (p) => formatCount(p.gone) },
+];
+
+export function SweepTable({ measured, highlightedValue: looked, onOpen }: SweepTableProps) {
+  const { sweep, points } = measured;
+  const { label } = CONFIG_FIELDS[sweep.field];
+  const short = points.filter((p) => p.spanMicros < sweep.spanMicros);
+  const fragment = sweepFragment(sweep);
+  const saveWithLink = (): void =>
+    downloadText('measured.txt', `${sweepToCsv(measured)}\n${describeHowToRepeat(fragment)}\n`, 'text/plain');
+  return (
+    <section className="measure-figures" aria-label="Figures">
+      <div className="measure-figures-head">
+        <h3>Figures</h3>
+        <Button size="sm" icon={Link} onClick={() => void copyMeasurementLink(fragment, saveWithLink)}>
+          Copy a link
+        </Button>
+        <Button size="sm" icon={ClipboardCopy} onClick={() => void copyCsv(measured)}>
+          Copy as CSV
+        </Button>
+        <Button size="sm" icon={Download} onClick={() => downloadText('measured.csv', sweepToCsv(measured), 'text/csv')}>
+          Save as CSV
+        </Button>
+        <Button size="sm" icon={Download} onClick={() => downloadText('measured.csv', sweepToCsv(measured, '1,5'), 'text/csv')}>
+          CSV, decimal comma
+        </Button>
+      </div>
+      <div className="measure-table" tabIndex={0} role="group" aria-label="Figures, table">
+        <table>
+          <caption className="unseen">{label}, and what was measured at each value</caption>
+          <thead>
+            <tr>
+              <th scope="col">{label}</th>
+              {COLUMNS.map(({ header: head, model }, i) => (
+                <th key={i} scope="col" data-model={model}>
+                  {termTranslatorFor(sweep.base)(head)}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {points.map((p) => (
+              <tr
+                key={p.value}
+                data-looked={p.value === looked || undefined}
+                onPointerEnter={() => highlightSweepValue(p.value)}
+                onPointerLeave={() => highlightSweepValue(null)}
+                onFocus={() => highlightSweepValue(p.value)}
+              >
+                <th scope="row">
+                  <Button
+                    size="sm"
+                    variant="quiet"
+                    icon={Play}
+                    aria-label={`Open the world with ${formatSweepValue(sweep.field, p.value)}`}
+                    onClick={() => onOpen(p.value)}
+                  >
+                    {formatSweepValue(sweep.field, p.value)}
+                  </Button>
+                </th>
+                {COLUMNS.map(({ of, model }, i) => (
+                  <td key={i} className="mono" data-model={model}>
+                    {of(p)}
+                  </td>
+                ))}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </div>
+      {short.map((p) => (
+        <p key={p.value} className="kit-sentence">
+          {formatSweepValue(sweep.field, p.value)} was measured for {formatDuration(p.spanMicros)} only: so much happened that it was
+          enough.
+        </p>
+      ))}
+    </section>
+  );
+}
+
+async function copyCsv(measured: SweepResult): Promise<void> {
+  try {
+    await navigator.clipboard.writeText(sweepToCsv(measured));
+    showNotice({ id: 'copied', tone: 'info', title: 'The figures are copied', text: 'One row a value, as CSV: a spreadsheet takes them.' });
+  } catch {
+    // Clipboard permission was denied, or the page is not in a secure context.
+    showNotice({
+      id: 'copied',
+      tone: 'error',
+      title: 'The figures were not copied',
+      text: 'The browser does not let the page write to the clipboard. Save them as a file instead.',
+    });
+  }
+}

@@ -1,0 +1,40 @@
+// Converts a script action to the equivalent inputs in another world.
+import { isClient, type NodeId } from '../../../base/units.ts';
+import type { ActionDirective } from '../../../core/scenario/input-to-directive.ts';
+import { matchesPattern, printPattern } from '../../../core/scenario/message-pattern.ts';
+import type { WorldInput } from '../../../core/sim/inputs.ts';
+import type { AnyWorld } from '../../../core/sim/world.ts';
+
+/** Returns a node that the action refers to but the world lacks, or 0 if there is none. */
+export function findMissingNode(action: ActionDirective, { nodes }: AnyWorld): NodeId {
+  const target = action.kind === 'message' ? action.pattern : action.input;
+  const named = ['node' in target ? target.node : null, 'from' in target ? target.from : null, 'to' in target ? target.to : null];
+  return named.find((n) => n !== null && n !== undefined && !isClient(n) && n > nodes.length) ?? 0;
+}
+
+/** Whether the action targets a link or a message. Such an action is skipped if its node is missing. */
+export const isNetworkAction = (action: ActionDirective): boolean =>
+  action.kind === 'message' || action.input.kind === 'cut' || action.input.kind === 'mend';
+
+/** Returns an error message if no in-flight message matches. `nodes` is the size of the original cluster at that point. */
+export function actionToInputs(action: ActionDirective, world: AnyWorld, nodes: number): readonly WorldInput[] | string {
+  if (action.kind === 'input') return [action.input.kind === 'partition' ? withNewNodes(action.input, world, nodes) : action.input];
+  const matching = world.flights().filter((f) => matchesPattern(action.pattern, f));
+  const nth = typeof action.which === 'number' ? action.which : 1;
+  const flights = action.which === 'all' ? matching : matching.slice(nth - 1, nth);
+  if (flights.length === 0) return `No message “${printPattern(action.pattern)}” is under way then.`;
+  return flights.map(({ id: flight }): WorldInput =>
+    action.act === 'delay' ? { kind: 'delay', flight, byMicros: action.byMicros } : { kind: action.act, flight },
+  );
+}
+
+// Adds nodes that the original run lacked to the largest group, and removes nodes that this run lacks.
+function withNewNodes(input: Extract<WorldInput, { kind: 'partition' }>, world: AnyWorld, nodes: number): WorldInput {
+  const added = world.nodes.map((n) => n.id).filter((id) => id > nodes);
+  const largest = input.groups.reduce((a, b) => (b.length > a.length ? b : a));
+  const existingNodes = (g: readonly NodeId[]): readonly NodeId[] => g.filter((id) => id <= world.nodes.length);
+  return {
+    ...input,
+    groups: input.groups.map((g) => (g === largest ? [...existingNodes(g), ...added] : existingNodes(g))).filter((g) => g.length > 0),
+  };
+}

@@ -1,0 +1,50 @@
+// Serializes a comparison as one line for URLs: the configuration change, the start and end events, and the trigger conditions that the
+// user edited. Example: `sync=20ms window=1; from 120; to 900; act 2: in flight 1 Accept`.
+import { ok, errorResult, type Result } from '../../../base/result.ts';
+import type { EventNumber } from '../../../base/units.ts';
+import { parseCondition, printCondition, type Condition } from '../../../core/scenario/condition.ts';
+import { printConfigChange, parseConfigChange, type WhatIfConfigChange } from './config-change.ts';
+
+export interface ComparisonSpec {
+  readonly change: WhatIfConfigChange;
+  /** The event from which the change applies. 0 means from the start. */
+  readonly from: EventNumber;
+  /** The number of events of the run to compare, or null for all. */
+  readonly to: EventNumber | null;
+  /** Edited trigger conditions, keyed by the action's zero-based index in the script. */
+  readonly whens: ReadonlyMap<number, Condition>;
+}
+
+const MAX_TEXT_LENGTH = 4_000;
+
+export function printComparisonSpec({ change, from, to, whens }: ComparisonSpec): string {
+  const parts = [printConfigChange(change)];
+  if (from > 0) parts.push(`from ${from}`);
+  if (to !== null) parts.push(`to ${to}`);
+  for (const [step, when] of whens) parts.push(`act ${step + 1}: ${printCondition(when)}`);
+  return parts.join('; ');
+}
+
+/** Parses untrusted text from a URL. The error message gives the found and the expected text. */
+export function parseComparisonSpec(text: string): Result<ComparisonSpec> {
+  if (text.length > MAX_TEXT_LENGTH)
+    return errorResult(`The comparison has ${text.length} characters; expected at most ${MAX_TEXT_LENGTH}.`);
+  const [first = '', ...rest] = text.split(';').map((part) => part.trim());
+  const change = parseConfigChange(first);
+  if (!change.ok) return change;
+  let from = 0;
+  let to: EventNumber | null = null;
+  const whens = new Map<number, Condition>();
+  for (const part of rest) {
+    const bound = /^(from|to) (\d{1,9})$/.exec(part);
+    const actionMatch = /^act (\d{1,4}): (.+)$/.exec(part);
+    if (bound?.[1] === 'from') from = Number(bound[2]);
+    else if (bound !== null) to = Number(bound[2]);
+    else if (actionMatch !== null) {
+      const when = parseCondition(actionMatch[2]!);
+      if (!when.ok) return when;
+      whens.set(Number(actionMatch[1]) - 1, when.value);
+    } else return errorResult(`The comparison has “${part}”; expected “from” or “to” and an event, or “act”, its number and a condition.`);
+  }
+  return ok({ change: change.value, from, to, whens });
+}

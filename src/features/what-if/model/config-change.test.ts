@@ -1,0 +1,40 @@
+import { describe, expect, it } from 'vitest';
+import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
+import { printComparisonSpec, parseComparisonSpec } from './comparison-spec.ts';
+import { canChangeLive, configChangeToInputs, undoesConfigChange, applyConfigChange, type WhatIfConfigChange } from './config-change.ts';
+
+const CHANGES: readonly WhatIfConfigChange[] = [
+  { syncMicros: 20_000, window: 1 },
+  { nodes: 5, switches: ['own-value', 'reply-early'] },
+  { switches: [] },
+  { lossPpm: 50_000, fifo: true, syncPolicy: 'each' },
+];
+
+describe('configuration changes', () => {
+  it('round-trips through the URL text', () => {
+    for (const change of CHANGES) {
+      const spec = { change, from: 0, to: null, whens: new Map() };
+      expect(parseComparisonSpec(printComparisonSpec(spec))).toEqual({ ok: true, value: spec });
+    }
+    const text = 'window=1; from 120; to 900; act 2: in flight 1 Accept 14';
+    const read = parseComparisonSpec(text);
+    expect(read.ok && printComparisonSpec(read.value)).toBe(text);
+  });
+
+  it('rejects invalid text and says what was expected', () => {
+    for (const text of ['', 'window=0', 'nodes=12', 'sync', 'window=1; act 1: nonsense', 'window=1; until 3', 'x'.repeat(5_000)]) {
+      const read = parseComparisonSpec(text);
+      expect(read.ok ? 'read' : read.error, text.slice(0, 40)).toMatch(/expected .*\.$/);
+    }
+  });
+
+  it('applies to a running cluster only if every changed field allows it', () => {
+    expect(canChangeLive(DEFAULT_CONFIG, { syncMicros: 5_000, window: 8 })).toBe(true);
+    expect(canChangeLive(DEFAULT_CONFIG, { nodes: 3 })).toBe(false);
+    expect(canChangeLive(DEFAULT_CONFIG, { switches: ['own-value'] })).toBe(false);
+    expect(canChangeLive(DEFAULT_CONFIG, { window: 32 })).toBe(false);
+    expect(configChangeToInputs(DEFAULT_CONFIG, { syncMicros: 5_000 })).toEqual([{ kind: 'set', field: 'syncMicros', value: 5_000 }]);
+    expect(applyConfigChange(DEFAULT_CONFIG, { window: 32 })).toMatchObject({ window: 32, alpha: 32 });
+    expect(undoesConfigChange({ kind: 'set', field: 'syncMicros', value: 1 }, { syncMicros: 5_000 })).toBe(true);
+  });
+});

@@ -1,0 +1,85 @@
+// The configuration change of a what-if comparison, and its URL text, which uses the option syntax of the scenario language.
+import { errorResult, type Result } from '../../../base/result.ts';
+import { DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
+import { CONFIG_FIELD_NAMES, CONFIG_FIELDS } from '../../../core/sim/fields.ts';
+import type { WorldInput } from '../../../core/sim/inputs.ts';
+import { CONFIG_OPTION_NAMES, printOptionValue, parseConfigOption, applyConfigOption } from '../../../core/scenario/options.ts';
+import { tryParse, printMicros, throwUnexpected } from '../../../core/scenario/token-reader.ts';
+import { switchesOf } from '../../../core/sim/switches.ts';
+
+/** The configuration fields that differ in the alternative run. */
+export type WhatIfConfigChange = Partial<WorldConfig>;
+
+/** Returns the alternative run's configuration. Raises α to the window size, because α would otherwise cap the window [M3]. */
+export function applyConfigChange(config: WorldConfig, change: WhatIfConfigChange): WorldConfig {
+  const changed = { ...config, ...change };
+  const switches = changed.switches.filter((name) => switchesOf(changed.protocol).includes(name));
+  return { ...changed, switches, alpha: Math.max(changed.alpha, changed.window) };
+}
+
+/** Returns the fields whose values differ from `config`. */
+export function changedFields(config: WorldConfig, change: WhatIfConfigChange): readonly (keyof WorldConfig)[] {
+  return (Object.keys(change) as (keyof WorldConfig)[]).filter((name) => JSON.stringify(change[name]) !== JSON.stringify(config[name]));
+}
+
+/** Whether the change can be applied to a running world. If not, the alternative run must start from the beginning. */
+export const canChangeLive = (config: WorldConfig, change: WhatIfConfigChange): boolean =>
+  changedFields(config, change).every((name) =>
+    name === 'nodeSyncMicros'
+      ? true
+      : name === 'switches'
+        ? false
+        : CONFIG_FIELDS[name].live && (name !== 'window' || change.window! <= config.alpha),
+  );
+
+/** Returns the inputs that apply the change to a running world. */
+export function configChangeToInputs(config: WorldConfig, change: WhatIfConfigChange): readonly WorldInput[] {
+  return changedFields(config, change).flatMap((name): WorldInput[] => {
+    if (name === 'switches') return [];
+    if (name !== 'nodeSyncMicros') return [{ kind: 'set', field: name, value: change[name]! }];
+    return Array.from({ length: config.nodes }, (_, i): WorldInput => ({
+      kind: 'set-node-sync',
+      node: i + 1,
+      micros: change.nodeSyncMicros![i] ?? null,
+    }));
+  });
+}
+
+/** Whether the input sets a changed field, which would undo the change in the alternative run. */
+export const undoesConfigChange = (input: WorldInput, change: WhatIfConfigChange): boolean =>
+  (input.kind === 'set' && change[input.field] !== undefined) || (input.kind === 'set-node-sync' && change.nodeSyncMicros !== undefined);
+
+/** Prints a change as options, such as `sync=20ms window=1`. */
+export function printConfigChange(change: WhatIfConfigChange): string {
+  const words = CONFIG_FIELD_NAMES.flatMap((f) => {
+    const value = change[f];
+    return value === undefined ? [] : [`${f === 'nodes' ? 'nodes' : CONFIG_OPTION_NAMES[f]}=${printOptionValue(f, value)}`];
+  });
+  const nodeSyncs = (change.nodeSyncMicros ?? []).map((m, i) => `sync.n${i + 1}=${m === null ? 'same' : printMicros(m)}`);
+  const broken = change.switches === undefined ? [] : [`break=${change.switches.length === 0 ? 'none' : change.switches.join(',')}`];
+  return [...words, ...nodeSyncs, ...broken].join(' ');
+}
+
+/** The inverse of `printConfigChange`. */
+export function parseConfigChange(text: string): Result<WhatIfConfigChange> {
+  const words = text.split(/\s+/).filter((w) => w !== '');
+  const read = tryParse('What is to be different', () =>
+    words.reduce<WhatIfConfigChange>((change, word) => ({ ...change, ...parseChangeOption(word, change) }), {}),
+  );
+  if (read.ok && words.length === 0) return errorResult('What is to be different: found nothing; expected a setting, as sync=20ms.');
+  return read;
+}
+
+const MAX_NODES = 9;
+
+function parseChangeOption(word: string, change: WhatIfConfigChange): WhatIfConfigChange {
+  if (word === 'break=none') return { switches: [] };
+  if (word.startsWith('nodes=')) {
+    const nodes = Number(word.slice('nodes='.length));
+    return Number.isInteger(nodes) && nodes >= 1 && nodes <= MAX_NODES ? { nodes } : throwUnexpected(word, `nodes=1 to nodes=${MAX_NODES}`);
+  }
+  const option = parseConfigOption(word, MAX_NODES);
+  const { switches, nodeSyncMicros } = applyConfigOption({ ...DEFAULT_CONFIG, ...change, nodes: MAX_NODES }, option);
+  if (option.kind === 'field') return { [option.field]: option.value };
+  return option.kind === 'break' ? { switches } : { nodeSyncMicros };
+}

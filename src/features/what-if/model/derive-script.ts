@@ -1,0 +1,117 @@
+// Derives a what-if script by replaying a run's journal. For each action, it finds a condition that held at the action and had not held
+// earlier since the previous action. Each interval is executed twice: once to get the state at the action, and once to find when the
+// candidate conditions became true.
+import type { EventNumber, Micros } from '../../../base/units.ts';
+import { Moment } from '../../../core/history/moment.ts';
+import { conditionHolds, type Condition } from '../../../core/scenario/condition.ts';
+import { highestLogSlot, findCurrentLeader } from '../../../core/scenario/ground-truth.ts';
+import { inputToDirective, type ActionDirective } from '../../../core/scenario/input-to-directive.ts';
+import type { JournalEntry } from '../../../core/sim/inputs.ts';
+import { maxLinkDelay } from '../../../core/sim/regions.ts';
+import type { LinearRun } from '../../../core/trace/exports/replay-events.ts';
+import { mergeMessageInputs } from './merge-message-inputs.ts';
+import { findTriggerCandidates, replyCountCondition } from './trigger-conditions.ts';
+import type { WhatIfStep, WhatIfScript } from './what-if-script.ts';
+
+/** Longer runs would take too long to process (over about ten seconds). */
+export const MAX_WHAT_IF_EVENTS = 600_000;
+/** A leadership condition is preferred as a trigger only if it became true within this many round trips. */
+const RECENT_ROUND_TRIPS = 10;
+const EVENTS_PER_YIELD = 500;
+
+/** Yields the number of events executed. Rejected inputs changed nothing and are omitted. */
+export function* deriveWhatIfScript({ header, journal, events }: LinearRun): Generator<EventNumber, WhatIfScript> {
+  const script: WhatIfStep[] = [];
+  const moment = Moment.first(header);
+  const entries = journal.filter((e) => e.event < events);
+  let start = moment.clone();
+  let from: Micros = 0;
+  let slot = 0;
+  let reached = 0;
+  for (let i = 0; i < entries.length;) {
+    const entry = entries[i]!;
+    while (moment.event < entry.event) {
+      moment.step(journal);
+      if (moment.event % EVENTS_PER_YIELD === 0) yield moment.event;
+    }
+    const { world } = moment;
+    if (entry.at > from) slot = reached;
+    const context = { slot, leader: findCurrentLeader(world)?.id ?? 0, nodes: world.nodes.length, scripted: i < (header.scripted ?? 0) };
+    const merged = mergeMessageInputs(entries, i, world);
+    const act = merged?.act ?? inputToDirective(entry.input, world);
+    const candidates = act === null ? [] : candidatesOf(act, moment);
+    const count = merged?.count ?? 1;
+    const rejected = moment.step(journal)!.worldNotes.some((n) => n.kind === 'refused');
+    for (let more = 1; more < count; more++) moment.step(journal);
+    i += count;
+    if (act === null || rejected) continue;
+    const near = RECENT_ROUND_TRIPS * 2 * maxLinkDelay(world.config);
+    const { when, since, then } = yield* findTrigger({ start, from, entry, candidates, near, already: act.kind === 'message' }, journal);
+    const { event, at } = entry;
+    script.push({ when, after: at - since, then, act, event, at, waited: at - from, ...context });
+    start = moment.clone();
+    from = at;
+    reached = highestLogSlot(moment.world);
+  }
+  return script;
+}
+
+/**
+ * Lists the candidates in order of preference: each single condition, each activity condition combined with the reply count, then the reply
+ * count alone.
+ */
+function candidatesOf(act: ActionDirective, { world }: Moment): readonly Condition[] {
+  const { activity: underWay, leadership: led } = findTriggerCandidates(act, world);
+  const progress = replyCountCondition(world);
+  const singleConditions = led === null ? underWay : [...underWay, led];
+  if (progress === null) return singleConditions;
+  return [...singleConditions, ...underWay.map((c): Condition => ({ kind: 'all', of: [progress, c] })), progress];
+}
+
+/** The interval between two actions. */
+interface ActionInterval {
+  readonly start: Moment;
+  readonly from: Micros;
+  readonly entry: JournalEntry;
+  readonly candidates: readonly Condition[];
+  /** Maximum age of a leadership condition when another trigger is available. */
+  readonly near: Micros;
+  /** Whether a condition may already hold at the start of the interval. */
+  readonly already: boolean;
+}
+
+interface Trigger {
+  readonly when: Condition | null;
+  readonly since: Micros;
+  readonly then: number;
+}
+
+/** Returns the first candidate that became true once and still holds at the end of the interval. Falls back to the elapsed time. */
+function* findTrigger(
+  { start, from, entry, candidates, near, already }: ActionInterval,
+  journal: readonly JournalEntry[],
+): Generator<EventNumber, Trigger> {
+  const moment = start.clone();
+  /** Number of events so far at the action's timestamp. */
+  let instant = 0;
+  let remaining = candidates
+    .map((when) => ({ when, is: conditionHolds(when, null, moment.world, moment.violation), since: from, instant: 0 }))
+    .filter((c) => already || !c.is);
+  while (moment.event < entry.event) {
+    const record = moment.step(journal);
+    if (moment.at === entry.at) instant++;
+    for (const c of remaining) {
+      const is = conditionHolds(c.when, record, moment.world, moment.violation);
+      // Discard a condition that held and then stopped holding: it would trigger too early.
+      if (!is && c.is) remaining = remaining.filter((other) => other !== c);
+      else if (is && !c.is) Object.assign(c, { is, since: moment.at, instant });
+    }
+    if (moment.event % EVENTS_PER_YIELD === 0) yield moment.event;
+  }
+  const holding = remaining.filter((c) => c.is);
+  const found = holding.find(({ when, since }) => !isLeadershipCondition(when) || entry.at - since <= near) ?? holding[0];
+  if (found === undefined) return { when: null, since: from, then: instant };
+  return { when: found.when, since: found.since, then: instant - found.instant };
+}
+
+const isLeadershipCondition = ({ kind }: Condition): boolean => kind === 'leader' || kind === 'no-leader';

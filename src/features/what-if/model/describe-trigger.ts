@@ -1,0 +1,49 @@
+// Describes in English when a script action happens. For the editable scenario syntax, see `printTriggerCondition`.
+import { formatAddress } from '../../../base/units.ts';
+import { formatDuration, joinWords, plural } from '../../../base/format.ts';
+import { printCondition, type Condition } from '../../../core/scenario/condition.ts';
+import type { MessagePattern } from '../../../core/scenario/message-pattern.ts';
+import { protocolOfMessage } from '../../../core/sim/messages/table.ts';
+import { termTranslatorFor } from '../../../core/sim/terms.ts';
+import type { WhatIfStep } from './what-if-script.ts';
+
+export function describeStepTrigger({ when, after }: Pick<WhatIfStep, 'when' | 'after'>): string {
+  const later = after === 0 ? '' : `${formatDuration(after)} later`;
+  if (when === null) return later === '' ? 'At the same moment' : later;
+  return `When ${describeTriggerCondition(when)}${later === '' ? '' : `, ${later}`}`;
+}
+
+/** Returns a qualifier such as ` for slot 8 from n5 to n1`, or an empty string. */
+export function describePatternFields({ type, slot, from, to }: MessagePattern): string {
+  const t = termTranslatorFor({ protocol: protocolOfMessage(type) });
+  return [
+    slot === null ? '' : t` for slot ${slot}`,
+    from === null ? '' : ` from ${formatAddress(from)}`,
+    to === null ? '' : ` to ${formatAddress(to)}`,
+  ].join('');
+}
+
+/** Describes the kinds of condition that are derived from a run. Other conditions, written by the user, are quoted. */
+function describeTriggerCondition(c: Condition): string {
+  switch (c.kind) {
+    case 'in-flight': {
+      const { type } = c.pattern;
+      const subject = c.count === 1 ? `${/^[AEIO]/.test(type) ? 'an' : 'a'} ${type}` : `${c.count} ${type} messages`;
+      return `${subject}${describePatternFields(c.pattern)} ${c.count === 1 ? 'is' : 'are'} under way`;
+    }
+    case 'leader':
+      return 'a node leads';
+    case 'no-leader':
+      return 'no node leads';
+    case 'candidate':
+      return 'a node is a candidate';
+    case 'acknowledged':
+      return `the clients have ${plural(c.count, 'answer')}`;
+    case 'violation':
+      return 'a check fails';
+    case 'all':
+      return joinWords(c.of.map(describeTriggerCondition));
+    default:
+      return `“${printCondition(c)}” holds`;
+  }
+}

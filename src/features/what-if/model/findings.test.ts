@@ -1,0 +1,165 @@
+// Compares random pairs of runs and verifies each finding independently, by replaying both journals in a plain world and counting events or
+// reading the disks.
+import { describe, expect, it } from 'vitest';
+import { makeRandomStream, pickRandom } from '../../../base/prng.ts';
+import type { Micros } from '../../../base/units.ts';
+import { drainGenerator } from '../../../core/history/searching.ts';
+import type { PromiseMessage } from '../../../protocols/paxos/algorithm/messages.ts';
+import { formatCommandId, formatOperation, type Command, type Entry } from '../../../protocols/common/entry.ts';
+import { findChosenByQuorum } from '../../../core/scenario/ground-truth.ts';
+import { BUILT_IN_SCENARIOS } from '../../../core/scenario/worlds.ts';
+import type { EventRecord } from '../../../core/sim/events.ts';
+import { executeLinearRun, type LinearRun } from '../../../core/trace/exports/replay-events.ts';
+import type { World } from '../../../core/sim/world.ts';
+import type { WriteOutcome } from './run-outcome.ts';
+import { changedFields, applyConfigChange, type WhatIfConfigChange } from './config-change.ts';
+import { describeWhatIfFinding } from './describe-findings.ts';
+import { makeRandomWhatIfRun, runFromScenario, deriveScriptSync } from './testing.ts';
+import type { WhatIfFinding } from './findings.ts';
+import { runWhatIf, type WhatIfResult } from './what-if.ts';
+
+const CHANGES: readonly WhatIfConfigChange[] = [
+  { syncMicros: 20_000 },
+  { syncMicros: 100 },
+  { delayMicros: 1_000 },
+  { delayMicros: 25_000 },
+  { window: 1 },
+  { nodes: 3 },
+  { nodes: 5 },
+  { switches: ['reply-early'] },
+  { switches: ['own-value'] },
+  { switches: ['small-quorum'] },
+  { syncPolicy: 'background' },
+  { electionTimeoutMicros: 300_000 },
+];
+
+function runComparison(course: LinearRun, change: WhatIfConfigChange): WhatIfResult {
+  const answer = drainGenerator(runWhatIf({ course, story: deriveScriptSync(course), change, from: 0, whens: new Map() }));
+  if (!answer.ok) throw new Error(answer.error);
+  return answer.value;
+}
+
+/** The result of replaying one run without the comparison code. */
+interface PlainReplay {
+  readonly records: readonly EventRecord[];
+  readonly world: World;
+  readonly violated: string | null;
+}
+
+function replayPlainly({ sides, until }: WhatIfResult, side: 0 | 1): PlainReplay {
+  const { header, current } = sides[side].timeline;
+  const records: EventRecord[] = [];
+  let world: World | null = null;
+  let violated: string | null = null;
+  for (const e of executeLinearRun({ header, journal: current.journal, events: current.tipEvent })) {
+    records.push(e.record);
+    world = e.world;
+    violated ??= e.violation?.invariant ?? null;
+  }
+  expect(world!.now).toBeLessThanOrEqual(until);
+  return { records, world: world!, violated };
+}
+
+const answers = ({ records }: PlainReplay) =>
+  records.flatMap((r) => r.worldNotes.filter((n) => n.kind === 'answered').map((n) => ({ ...n, at: r.at })));
+
+/** The longest period without replies during which some client was waiting. */
+function longestSilence(b: PlainReplay, until: Micros): Micros {
+  const firstElectionAt = b.records.find((r) => r.notes.some((n) => n.kind === 'lead'))!.at;
+  const answered = answers(b);
+  const waits = b.records.flatMap((r) =>
+    r.worldNotes.flatMap((n) => {
+      if (n.kind !== 'invoke' || n.attempt > 1) return [];
+      const answer = answered.find((a) => a.session === n.session && a.sequence === n.sequence);
+      return [{ from: r.at, to: answer?.at ?? Infinity }];
+    }),
+  );
+  const ends = [...answered.map((a) => a.at), until];
+  return Math.max(
+    ...ends.map((end, i) => {
+      const open = waits.filter((w) => w.from <= end && w.to >= end).map((w) => w.from);
+      return open.length === 0 ? 0 : end - Math.max(firstElectionAt, ends[i - 1] ?? 0, Math.min(...open));
+    }),
+  );
+}
+
+const containsCommand = (entry: Entry, name: string): boolean =>
+  entry.type === 'commands' && entry.commands.some((c: Command) => formatCommandId(c.session, c.sequence) === name);
+
+function checkWriteOutcome(f: WriteOutcome, b: PlainReplay): void {
+  expect(answers(b).find((a) => formatCommandId(a.session, a.sequence) === f.name)?.at ?? null).toBe(f.answeredAt);
+  const last = Math.max(...b.world.nodes.map((n) => n.node.log.last()), 1);
+  const slots = Array.from({ length: last }, (_, i) => i + 1);
+  const entries = slots.flatMap((slot) => findChosenByQuorum(b.world, slot)?.entry ?? []);
+  if (f.end === 'kept' && b.violated === null) expect(entries.some((e) => containsCommand(e, f.name))).toBe(true);
+  if (f.end === 'lost' && b.violated === null) expect(entries.some((e) => containsCommand(e, f.name))).toBe(false);
+  for (const reporter of f.rescue?.reporters ?? []) {
+    const promises = b.records.flatMap(({ happening: h }) =>
+      h.kind === 'deliver' && h.flight.message.type === 'Promise' && h.flight.from === reporter && h.flight.to === f.rescue!.leader
+        ? [h.flight.message as PromiseMessage]
+        : [],
+    );
+    expect(promises.some((p) => p.votes.some((v) => containsCommand(v.entry, f.name)))).toBe(true);
+  }
+}
+
+function checkFinding(clause: WhatIfFinding, answer: WhatIfResult, both: readonly [PlainReplay, PlainReplay]): void {
+  switch (clause.kind) {
+    case 'ends':
+      return expect(answer.retold.done.every((d) => d.step < clause.step)).toBe(true);
+    case 'violation':
+      return expect(clause.found.map((v) => v?.invariant ?? null)).toEqual(both.map((b) => b.violated));
+    case 'fate':
+      return clause.found.forEach((fate, i) => checkWriteOutcome(fate, both[i]!));
+    case 'elections':
+      return expect(both.map(({ records }) => records.flatMap((r) => r.notes).filter((n) => n.kind === 'lead').length)).toEqual(
+        clause.found,
+      );
+    case 'silence':
+      return expect(both.map((b) => longestSilence(b, answer.until))).toEqual(clause.found);
+    case 'pace':
+      return expect(both.map((b) => answers(b).length)).toEqual(clause.found);
+    case 'latency':
+      return clause.found.forEach((found, i) => expect(answers(both[i]!).map((a) => a.afterMicros)).toContain(found));
+    case 'messages':
+      return clause.found.forEach((found, i) => {
+        const { counters } = answer.sides[i]!.timeline.live;
+        expect(found).toBeCloseTo((counters.phase1 + counters.phase2) / counters.commands, 6);
+      });
+  }
+}
+
+describe('comparing two runs', () => {
+  it('reports only true findings for random pairs of runs', { tags: ['slow'] }, () => {
+    const findingCounts = new Map<WhatIfFinding['kind'], number>();
+    for (let seed = 1; seed <= 60; seed++) {
+      const course = makeRandomWhatIfRun(seed);
+      const change = pickRandom(makeRandomStream(seed, 'changes'), CHANGES);
+      if (changedFields(course.header.config, change).length === 0) continue;
+      const answer = runComparison(course, change);
+      const both = [replayPlainly(answer, 0), replayPlainly(answer, 1)] as const;
+      expect(both[1].world.header.config).toEqual(applyConfigChange(course.header.config, change));
+      for (const clause of answer.verdict) {
+        findingCounts.set(clause.kind, (findingCounts.get(clause.kind) ?? 0) + 1);
+        checkFinding(clause, answer, both);
+        expect(describeWhatIfFinding(clause, answer.story), `seed ${seed}`).toMatch(/^[A-Z].*\.$/s);
+      }
+    }
+    // Make sure that each kind of finding was exercised.
+    for (const kind of ['ends', 'violation', 'fate', 'elections', 'silence', 'pace', 'messages'] as const)
+      expect(findingCounts.get(kind) ?? 0, kind).toBeGreaterThan(0);
+  });
+
+  it('explains why an acknowledged write survived a crash', () => {
+    const answer = runComparison(runFromScenario(BUILT_IN_SCENARIOS.find((w) => w.id === 'leader-dies')!.text), { syncMicros: 5_000 });
+    const fate = answer.verdict.find((c) => c.kind === 'fate');
+    expect(fate === undefined ? '' : describeWhatIfFinding(fate, answer.story)).toMatch(/because n\d .*(reported|voted)/);
+    expect(formatOperation(fate!.found[0].operation)).not.toBe('');
+  });
+
+  it('names the bottleneck', () => {
+    const course = runFromScenario('title Busy\ncluster n1 n2 n3 clients=16 think=0 delay=1ms jitter=0 window=32 alpha=32\nrun 1s');
+    const pace = runComparison(course, { window: 1 }).verdict.find((c) => c.kind === 'pace');
+    expect(describeWhatIfFinding(pace!, [])).toMatch(/times slower.*the window is now the limit\.$/);
+  });
+});

@@ -1,0 +1,233 @@
+// Replays a what-if script under other settings, performing each action when its trigger condition holds. The result is an ordinary run,
+// plus the actions that could not be performed and why.
+import type { EventNumber, Micros, NodeId, Slot } from '../../../base/units.ts';
+import { formatExactDuration } from '../../../base/format.ts';
+import { Moment } from '../../../core/history/moment.ts';
+import { conditionHolds, printCondition, type Condition } from '../../../core/scenario/condition.ts';
+import { highestLogSlot, findCurrentLeader } from '../../../core/scenario/ground-truth.ts';
+import type { ActionDirective } from '../../../core/scenario/input-to-directive.ts';
+import type { WorldInput, JournalEntry, RunHeader } from '../../../core/sim/inputs.ts';
+import { actionToInputs, isNetworkAction, findMissingNode } from './action-to-inputs.ts';
+import { applyRoleMapping, withSwappedRole, withSubstituteNode, type NodeRoleMapping } from './role-mapping.ts';
+import type { WhatIfStep } from './what-if-script.ts';
+
+/** An action that was performed in the alternative run. */
+export interface PerformedAction {
+  /** The action's index in the script. */
+  readonly step: number;
+  readonly event: EventNumber;
+  readonly at: Micros;
+}
+
+/** An action that could not be performed, with the reason. */
+export interface UnperformedAction {
+  readonly step: number;
+  readonly why: string;
+}
+
+export interface ScriptReplayResult {
+  readonly header: RunHeader;
+  readonly journal: readonly JournalEntry[];
+  readonly done: readonly PerformedAction[];
+  /** Actions that had no target in the alternative run. */
+  readonly skipped: readonly UnperformedAction[];
+  /** The action at which the replay had to stop, or null if the script completed. */
+  readonly ends: UnperformedAction | null;
+}
+
+/** The fork point at which the replay starts. Earlier events are the same as in the original run. */
+export interface ReplayForkPoint {
+  readonly moment: Moment;
+  readonly journal: readonly JournalEntry[];
+  readonly at: Micros;
+  /** The inputs that apply the configuration change at the fork point. */
+  readonly inputs: readonly WorldInput[];
+}
+
+/** `MAX_WAIT_EVENTS` limits the wait for a single action. */
+const EVENTS_PER_YIELD = 500;
+const MAX_WAIT_EVENTS = 300_000;
+/** The timeout for an action is this multiple of its wait in the original run, and at least `MIN_WAIT_MICROS`. */
+const TIMEOUT_FACTOR = 10;
+const MIN_WAIT_MICROS: Micros = 5_000_000;
+
+/** Skips null steps. Yields the number of events executed. */
+export function* replayWhatIfScript(
+  header: RunHeader,
+  script: readonly (WhatIfStep | null)[],
+  forkPoint?: ReplayForkPoint,
+): Generator<EventNumber, ScriptReplayResult> {
+  const replayer = new ScriptReplayer(forkPoint ?? { moment: Moment.first(header), journal: [], at: 0, inputs: [] });
+  const done: PerformedAction[] = [];
+  const skipped: UnperformedAction[] = [];
+  let ends: UnperformedAction | null = null;
+  for (const [step, scriptStep] of script.entries()) {
+    if (scriptStep === null) continue;
+    const result = yield* replayer.runStep(scriptStep);
+    if ('at' in result) done.push({ step, ...result });
+    else if (result.skippable) skipped.push({ step, why: result.why });
+    else {
+      ends = { step, why: result.why };
+      break;
+    }
+  }
+  return { header, journal: replayer.journal, done, skipped, ends };
+}
+
+type Outcome = Omit<PerformedAction, 'step'> | { readonly why: string; readonly skippable: boolean };
+
+/** Replays one script. Single use. */
+class ScriptReplayer {
+  readonly journal: JournalEntry[];
+  private moment: Moment;
+  private at: Micros;
+  private roleMapping: NodeRoleMapping = new Map();
+  /** The highest slot in any log after the last action. `shift` is the offset from the script's slots to this run's slots. */
+  private reached: Slot;
+  private shift = 0;
+
+  constructor({ moment, journal, at, inputs }: ReplayForkPoint) {
+    this.moment = moment.clone();
+    this.journal = [...journal];
+    this.at = at;
+    for (const input of inputs) this.act(input);
+    this.reached = highestLogSlot(moment.world);
+  }
+
+  /** Waits for the step's trigger, then performs its action. */
+  *runStep(step: WhatIfStep): Generator<EventNumber, Outcome> {
+    if (step.act.kind === 'input' && step.act.input.kind === 'go-on') return yield* this.continuePastViolation(step);
+    if (step.sameTime === true) return yield* this.atSameTime(step);
+    if (step.waited > 0) this.shift = this.reached - step.slot;
+    const missing = findMissingNode(applyRoleMapping(step.act, this.roleMappingFor(step.leader)), this.moment.world);
+    if (missing !== 0 && !this.replace(missing, step.act))
+      return { why: `There is no n${missing} there.`, skippable: isNetworkAction(step.act) };
+    const why = yield* this.wait(step);
+    if (why !== null) return { why, skippable: false };
+    return this.perform(step);
+  }
+
+  private *atSameTime(step: WhatIfStep): Generator<EventNumber, Outcome> {
+    this.shift = 0;
+    if (step.at > this.at) yield* this.waitForDelay({ ...step, when: null, after: step.at - this.at });
+    const from = { moment: this.moment.clone(), at: this.at };
+    const isMessage = step.act.kind === 'message';
+    const timeoutMicros = (isMessage ? 1 : TIMEOUT_FACTOR) * this.moment.world.config.electionTimeoutMicros;
+    if (step.when !== null && (yield* this.until(step, timeoutMicros)) !== null) {
+      this.rewindTo(from.moment.event, from);
+      return { why: isMessage ? 'The other protocol sends no such message then.' : 'Nobody leads there.', skippable: true };
+    }
+    const outcome = this.perform(step);
+    return 'why' in outcome ? { ...outcome, skippable: true } : outcome;
+  }
+
+  private perform(step: WhatIfStep): Outcome {
+    this.roleMapping = this.roleMappingFor(step.leader);
+    const inputs = actionToInputs(applyRoleMapping(step.act, this.roleMapping, this.shift), this.moment.world, step.nodes);
+    if (typeof inputs === 'string') return { why: inputs, skippable: false };
+    const { event } = this.moment;
+    for (const input of inputs) {
+      const rejection = this.act(input);
+      if (rejection !== null) return { why: rejection, skippable: false };
+    }
+    this.reached = highestLogSlot(this.moment.world);
+    return { event, at: this.at };
+  }
+
+  // A `go-on` action is skipped if no check fails in this run.
+  private *continuePastViolation(step: WhatIfStep): Generator<EventNumber, Outcome> {
+    const { moment, at } = this;
+    this.moment = moment.clone();
+    if (step.when !== null && (yield* this.until(step, TIMEOUT_FACTOR * step.waited)) === null) {
+      const { event } = this.moment;
+      this.act({ kind: 'go-on' });
+      return { event, at: this.at };
+    }
+    Object.assign(this, { moment, at });
+    return { why: 'No check fails there.', skippable: true };
+  }
+
+  private act(input: WorldInput): string | null {
+    if (input.kind !== 'go-on' && this.moment.stops(this.journal)) this.act({ kind: 'go-on' });
+    this.journal.push({ event: this.moment.event, at: this.at, input });
+    const rejection = this.moment.step(this.journal)!.worldNotes.find((n) => n.kind === 'refused');
+    return rejection?.kind === 'refused' ? rejection.why : null;
+  }
+
+  /** Maps the original run's leader to the current leader. Keeps the mapping if either run has no leader. */
+  private roleMappingFor(leader: NodeId): NodeRoleMapping {
+    const currentLeader = findCurrentLeader(this.moment.world)?.id ?? 0;
+    return leader === 0 || currentLeader === 0 ? this.roleMapping : withSwappedRole(this.roleMapping, leader, currentLeader);
+  }
+
+  /** In a smaller cluster, substitutes another follower for a missing node. Actions on links and messages get no substitute. */
+  private replace(missing: NodeId, act: ActionDirective): boolean {
+    const leader = findCurrentLeader(this.moment.world)?.id;
+    const free = this.moment.world.nodes.findLast((n) => n.status === 'up' && n.id !== leader);
+    if (free === undefined || isNetworkAction(act)) return false;
+    this.roleMapping = withSubstituteNode(this.roleMapping, missing, free.id);
+    return true;
+  }
+
+  private *wait(step: WhatIfStep): Generator<EventNumber, string | null> {
+    const missing = step.when === null ? null : yield* this.until(step, Math.max(MIN_WAIT_MICROS, TIMEOUT_FACTOR * step.waited));
+    if (missing === null) yield* this.waitForDelay(step);
+    return missing;
+  }
+
+  /** Executes events until the step's condition holds; none if it already holds. Returns an error message if it never does. */
+  private *until(step: WhatIfStep, timeoutMicros: Micros): Generator<EventNumber, string | null> {
+    const from = this.at;
+    const first = this.moment.event;
+    let satisfied = this.holds(step, true);
+    while (!satisfied) {
+      const next = this.moment.world.nextAt();
+      if (next === null) return `“${printCondition(this.mappedCondition(step))}” does not come: nothing happens there any more.`;
+      if (next > from + timeoutMicros || this.moment.event - first >= MAX_WAIT_EVENTS)
+        return `“${printCondition(this.mappedCondition(step))}” does not come within ${formatExactDuration(Math.min(timeoutMicros, next - from))}.`;
+      this.step();
+      satisfied = this.holds(step, false);
+      if (this.moment.event % EVENTS_PER_YIELD === 0) yield this.moment.event;
+    }
+    return null;
+  }
+
+  /** Waits for the step's delay, then for `step.then` events at that instant. Stops early before the condition would cease to hold. */
+  private *waitForDelay(step: WhatIfStep): Generator<EventNumber, void> {
+    const from = { moment: this.moment.clone(), at: this.at };
+    const end = this.at + step.after;
+    let remainingEvents = step.then;
+    for (;;) {
+      const next = this.moment.world.nextAt();
+      if (next === null || next > end || (next === end && remainingEvents-- === 0)) break;
+      this.step();
+      if (step.when !== null && !this.holds(step, false)) return this.rewindTo(this.moment.event - 1, from);
+      if (this.moment.event % EVENTS_PER_YIELD === 0) yield this.moment.event;
+    }
+    this.at = Math.max(this.at, Math.min(end, this.moment.world.nextAt() ?? end));
+  }
+
+  private rewindTo(event: EventNumber, from: { readonly moment: Moment; readonly at: Micros }): void {
+    Object.assign(this, from);
+    while (this.moment.event < event) this.step();
+    while ((this.journal.at(-1)?.event ?? -1) >= event) this.journal.pop();
+  }
+
+  // Continues past a violation, because its consequences are part of the comparison.
+  private step(): void {
+    if (this.moment.stops(this.journal)) this.act({ kind: 'go-on' });
+    this.moment.step(this.journal);
+    this.at = this.moment.at;
+  }
+
+  /** `before` is true if no event has occurred since the previous action. */
+  private holds(step: WhatIfStep, before: boolean): boolean {
+    const { record, world, violation } = this.moment;
+    return conditionHolds(this.mappedCondition(step), before ? null : record, world, violation);
+  }
+
+  /** Maps the step's condition to this run's node IDs and slots. */
+  private mappedCondition({ when, leader, own }: WhatIfStep): Condition {
+    return applyRoleMapping(when!, this.roleMappingFor(leader), own === true ? 0 : this.shift);
+  }
+}

@@ -1,0 +1,87 @@
+// Replaying a script with unchanged settings must reproduce the original journal exactly.
+import { describe, expect, it } from 'vitest';
+import { drainGenerator } from '../../../core/history/searching.ts';
+import { openScenario } from '../../../core/scenario/open-scenario.ts';
+import { parseCondition } from '../../../core/scenario/condition.ts';
+import { BUILT_IN_SCENARIOS } from '../../../core/scenario/worlds.ts';
+import type { LinearRun } from '../../../core/trace/exports/replay-events.ts';
+import { mappedNodeId, applyRoleMapping, withSwappedRole } from './role-mapping.ts';
+import { replayWhatIfScript } from './replay-script.ts';
+import { describeStepTrigger } from './describe-trigger.ts';
+import { describeStepAction, printTriggerCondition } from './what-if-script.ts';
+import { makeRandomWhatIfRun, runFromScenario, deriveScriptSync } from './testing.ts';
+import { whatIfScriptToScenario } from './to-scenario.ts';
+
+const replay = ({ header, journal, events }: LinearRun, story = deriveScriptSync({ header, journal, events })) =>
+  drainGenerator(replayWhatIfScript(header, story));
+describe('what-if script', () => {
+  it('reproduces every built-in scenario when replayed with the same settings', () => {
+    for (const world of BUILT_IN_SCENARIOS) {
+      const course = runFromScenario(world.text);
+      const replayed = replay(course);
+      expect(replayed.ends, world.id).toBeNull();
+      expect(replayed.journal, world.id).toEqual(course.journal);
+    }
+  });
+
+  it('reproduces random runs when replayed with the same settings', { tags: ['slow'] }, () => {
+    for (let seed = 1; seed <= 40; seed++) {
+      const course = makeRandomWhatIfRun(seed);
+      const replayed = replay(course);
+      expect(replayed.ends, `seed ${seed}`).toBeNull();
+      expect(replayed.journal, `seed ${seed}`).toEqual(course.journal);
+    }
+  });
+
+  it("describes each action's trigger and prints it in the scenario language", () => {
+    const course = runFromScenario(BUILT_IN_SCENARIOS.find((w) => w.id === 'leader-dies')!.text);
+    for (const step of deriveScriptSync(course)) {
+      expect(describeStepAction(step)).toMatch(/^[A-Z]/);
+      expect(describeStepTrigger(step)).toMatch(/^When [^“]*$|later$|^At the same moment$/);
+      if (printTriggerCondition(step) !== '')
+        expect(parseCondition(printTriggerCondition(step))).toMatchObject({ ok: true, value: step.when });
+    }
+  });
+
+  it('uses Raft terminology for a Raft run', () => {
+    const text =
+      'cluster 3 exact protocol=raft\ntimeout n1\nrun until in flight 1 AppendEntries 1 n1 -> n2\ndrop AppendEntries 1 n1 -> n2\nrun 1ms';
+    const drop = deriveScriptSync(runFromScenario(text)).at(-1)!;
+    for (const words of [describeStepAction(drop), describeStepTrigger(drop)]) expect(words).toContain('AppendEntries for index 1');
+  });
+
+  it('gives the same scenario whatever the key order of the journal', () => {
+    const course = runFromScenario(BUILT_IN_SCENARIOS.find((w) => w.id === 'race')!.text);
+    const reordered = { ...course, journal: course.journal.map(({ event, at, input }) => ({ input, at, event })) };
+    expect(whatIfScriptToScenario(reordered, deriveScriptSync(course), 'Race')).toEqual({
+      ok: true,
+      value: expect.not.stringContaining('different time'),
+    });
+  });
+
+  it('converts to a scenario that runs', () => {
+    for (let seed = 1; seed <= 20; seed++) {
+      const course = makeRandomWhatIfRun(seed);
+      const text = whatIfScriptToScenario(course, deriveScriptSync(course), 'What I did');
+      if (!text.ok) throw new Error(`seed ${seed}: ${text.error}`);
+      expect(text.value).toMatch(/^engine \d+$/m);
+      expect(openScenario(text.value)).toMatchObject({ ok: true });
+    }
+  });
+});
+
+describe('role mapping', () => {
+  it('swaps the roles of two nodes', () => {
+    const mapping = withSwappedRole(new Map(), 1, 2);
+    expect([1, 2, 3].map((n) => mappedNodeId(mapping, n))).toEqual([2, 1, 3]);
+    const next = withSwappedRole(mapping, 3, 1);
+    expect([1, 2, 3].map((n) => mappedNodeId(next, n))).toEqual([2, 3, 1]);
+  });
+
+  it('maps node IDs and leaves other numbers unchanged', () => {
+    const mapping = withSwappedRole(new Map(), 1, 2);
+    expect(applyRoleMapping({ kind: 'crash', node: 1, keeps: 1 }, mapping)).toEqual({ kind: 'crash', node: 2, keeps: 1 });
+    expect(applyRoleMapping({ kind: 'partition', groups: [[1, 3], [2]] }, mapping)).toEqual({ kind: 'partition', groups: [[2, 3], [1]] });
+    expect(applyRoleMapping({ slot: 1, from: 100, to: 1 }, mapping)).toEqual({ slot: 1, from: 100, to: 2 });
+  });
+});

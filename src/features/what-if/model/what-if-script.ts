@@ -1,0 +1,55 @@
+// A what-if script lists the actions of a run, each with a trigger condition, so that they can be replayed in another run. An action is
+// triggered when its condition first holds after the previous action.
+import type { EventNumber, Micros, NodeId, Slot } from '../../../base/units.ts';
+import { formatDuration } from '../../../base/format.ts';
+import { printCondition, type Condition } from '../../../core/scenario/condition.ts';
+import type { ActionDirective } from '../../../core/scenario/input-to-directive.ts';
+import { formatOrdinal } from '../../../core/scenario/print-directive.ts';
+import type { WorldInput } from '../../../core/sim/inputs.ts';
+import { describeInput } from '../../../core/narration/describe-input.ts';
+import { describePatternFields } from './describe-trigger.ts';
+
+export interface WhatIfStep {
+  /** The trigger condition, or null if the step only waits for time to pass. */
+  readonly when: Condition | null;
+  /** Delay after the trigger. It ends early if the condition stops holding. */
+  readonly after: Micros;
+  /** Number of events at the same instant that precede the action. */
+  readonly then: number;
+  readonly act: ActionDirective;
+  /** The action's event number and time in the original run, and the time since the previous action. */
+  readonly event: EventNumber;
+  readonly at: Micros;
+  readonly waited: Micros;
+  /** The highest slot in any log after the last earlier action. Slots in this step are relative to it. */
+  readonly slot: Slot;
+  /** Set if the user wrote the condition. Its slots are then absolute. */
+  readonly own?: true;
+  /** Perform the action at `at`, or as soon afterward as its condition holds. Skip the action if that is not possible. */
+  readonly sameTime?: true;
+  /** The leader (0 if none) and the cluster size at the time of the action. */
+  readonly leader: NodeId;
+  readonly nodes: number;
+  /** True if the action came from the run's scenario and not from the user. */
+  readonly scripted: boolean;
+}
+
+export type WhatIfScript = readonly WhatIfStep[];
+
+/** When these inputs target the leader, they apply to the leader of the alternative run. */
+const LEADER_TARGETED_INPUTS: readonly WorldInput['kind'][] = ['crash', 'pause', 'isolate'];
+
+/** Describes an action, such as "Crash n5, the leader" or "Drop the Accept for slot 8 from n5 to n1". */
+export function describeStepAction({ act, leader }: Pick<WhatIfStep, 'act' | 'leader'>): string {
+  if (act.kind === 'input') {
+    const { input } = act;
+    const onLeader = LEADER_TARGETED_INPUTS.includes(input.kind) && 'node' in input && input.node === leader;
+    return `${describeInput(input)}${onLeader ? ', the leader' : ''}`;
+  }
+  const which = act.which === 'all' ? 'every' : typeof act.which === 'number' ? `the ${formatOrdinal(act.which)}` : 'the';
+  const by = act.act === 'delay' ? ` by ${formatDuration(act.byMicros)}` : '';
+  return `${act.act[0]!.toUpperCase()}${act.act.slice(1)} ${which} ${act.pattern.type}${describePatternFields(act.pattern)}${by}`;
+}
+
+/** Prints the trigger in the scenario language, for the user to edit. Returns an empty string if the step has none. */
+export const printTriggerCondition = ({ when }: Pick<WhatIfStep, 'when'>): string => (when === null ? '' : printCondition(when));

@@ -1,0 +1,189 @@
+// Timeline for two runs: stacked tracks with leaders, markers and the first difference, and one playhead that controls both.
+import { useEffect, useLayoutEffect, useRef, type PointerEvent } from 'react';
+import { Flag, Pause, Play, SkipBack, StepBack, StepForward } from 'lucide-react';
+import { formatTime, type Micros } from '../../../base/units.ts';
+import {
+  seekBothRuns,
+  setDualPlaybackSpeed,
+  dualFrameSources,
+  stepBothRuns,
+  toggleDualPlayback,
+  useDualPlayback,
+} from '../state/dual-playback.ts';
+import type { WhatIfTrackFrame, WhatIfFrame } from '../job/what-if-protocol.ts';
+import { Button, IconButton } from '../../../ui/kit/Button.tsx';
+import { formatSpeed } from '../../../ui/kit/format.ts';
+import { Menu } from '../../../ui/kit/Menu.tsx';
+import { Tooltip } from '../../../ui/kit/Tooltip.tsx';
+import { useElementMetrics } from '../../../ui/kit/use-width.ts';
+import { useLayoutMode } from '../../../ui/kit/layout-mode.ts';
+import { layoutMarkers, layoutLeaderSpans, describeMarkerGroup, type TimeToPixels } from '../../../ui/panels/timeline/layout.ts';
+import { MarkerIcon } from '../../../ui/panels/timeline/marker-icons.tsx';
+import { describeSpeed, PLAYBACK_SPEEDS } from '../../../ui/panels/transport/SpeedControls.tsx';
+import '../../../ui/panels/timeline/timeline.css';
+import '../../../ui/panels/transport/transport.css';
+
+type Difference = WhatIfFrame['difference'];
+
+export function ComparisonTimeline({ sides, until, difference }: Pick<WhatIfFrame, 'sides' | 'until' | 'difference'>) {
+  return (
+    <>
+      <section className="two-tracks" aria-label="Time of both runs">
+        <Controls difference={difference} />
+        <Tracks sides={sides} until={until} difference={difference} />
+      </section>
+      {difference !== null && (
+        <p className="two-tracks-difference">
+          <Flag className="kit-icon" aria-hidden />
+          First difference. {difference.says}
+        </p>
+      )}
+    </>
+  );
+}
+
+function Controls({ difference }: { readonly difference: Difference }) {
+  const playing = useDualPlayback((s) => s.playing);
+  const speed = useDualPlayback((s) => s.speed);
+  return (
+    <div className="transport" role="group" aria-label="Time of both runs">
+      <IconButton icon={SkipBack} label="Both to the start" onClick={() => seekBothRuns(0)} />
+      <IconButton icon={StepBack} label="Both one event back" onClick={() => stepBothRuns(-1)} />
+      <button type="button" className="transport-play" aria-label={playing ? 'Pause both' : 'Play both'} onClick={toggleDualPlayback}>
+        {playing ? <Pause aria-hidden /> : <Play aria-hidden />}
+      </button>
+      <IconButton icon={StepForward} label="Both one event on" onClick={() => stepBothRuns(1)} />
+      {difference !== null && <SeekDifferenceButton at={difference.at} />}
+      <Menu
+        items={[
+          { heading: 'What one second shows of the clusters’ time' },
+          ...PLAYBACK_SPEEDS.map((s) => ({ label: formatSpeed(s), checked: s === speed, run: () => setDualPlaybackSpeed(s) })),
+        ]}
+      >
+        <Button className="mono" aria-label={`Speed ${formatSpeed(speed)}. ${describeSpeed(speed)}`}>
+          {formatSpeed(speed)}
+        </Button>
+      </Menu>
+      <span className="transport-space" />
+      <span className="clock-time mono">
+        <Time /> <span className="clock-unit">ms</span>
+      </span>
+    </div>
+  );
+}
+
+function SeekDifferenceButton({ at }: { readonly at: Micros }) {
+  const phone = useLayoutMode() === 'phone';
+  const go = (): void => seekBothRuns(at);
+  if (phone) return <IconButton icon={Flag} label="First difference" onClick={go} />;
+  return (
+    <Button icon={Flag} onClick={go}>
+      First difference
+    </Button>
+  );
+}
+
+/** Only the painter writes this element's text. */
+function Time() {
+  const ref = useRef<HTMLSpanElement>(null);
+  useLayoutEffect(
+    () =>
+      dualFrameSources[0].onPaint((_, t) => {
+        if (ref.current !== null) ref.current.textContent = formatTime(t);
+      }),
+    [],
+  );
+  return <span ref={ref} data-testid="time-of-both" />;
+}
+
+function Tracks({ sides, until, difference }: Pick<WhatIfFrame, 'sides' | 'until' | 'difference'>) {
+  const box = useRef<HTMLDivElement>(null);
+  const playhead = useRef<HTMLDivElement>(null);
+  const { width, rem } = useElementMetrics(box);
+  useEffect(() => {
+    // The focused "Compare" button has just unmounted. Take focus so that the playback keys control both runs.
+    if (document.activeElement === document.body || document.activeElement?.role === 'dialog') box.current?.focus({ preventScroll: true });
+  }, []);
+  // Frozen during playback, because a screen reader would announce every change.
+  const at = useDualPlayback((s) => (s.playing ? null : s.at));
+  const x: TimeToPixels = (time) => (time / Math.max(1, until)) * width;
+  useLayoutEffect(
+    () =>
+      dualFrameSources[0].onPaint((_, t) => {
+        if (playhead.current !== null) playhead.current.style.transform = `translateX(${Math.round((t / Math.max(1, until)) * width)}px)`;
+      }),
+    [until, width],
+  );
+  const scrub = (event: PointerEvent<HTMLDivElement>): void => {
+    const { left } = event.currentTarget.getBoundingClientRect();
+    seekBothRuns(((event.clientX - left) / Math.max(1, width)) * until);
+  };
+  return (
+    <div className="two-tracks-named">
+      <span>This run</span>
+      <span>The other</span>
+      <div
+        ref={box}
+        className="two-tracks-box"
+        role="slider"
+        tabIndex={0}
+        aria-label="Playhead of both runs"
+        aria-valuemin={0}
+        aria-valuemax={until}
+        aria-valuenow={at ?? 0}
+        aria-valuetext={at === null ? 'playing' : `${formatTime(at)} ms`}
+        onPointerDown={(event) => {
+          if (event.button !== 0) return;
+          event.currentTarget.setPointerCapture(event.pointerId);
+          scrub(event);
+        }}
+        onPointerMove={(event) => event.currentTarget.hasPointerCapture(event.pointerId) && scrub(event)}
+      >
+        {sides.map((side, i) => (
+          <Lane key={i} side={side} differsAt={difference?.each[i] ?? null} x={x} width={width} scale={rem / 16} />
+        ))}
+        <div ref={playhead} className="two-tracks-head" />
+      </div>
+    </div>
+  );
+}
+
+interface LaneProps {
+  readonly side: WhatIfTrackFrame;
+  /** Time of the first difference in this run. */
+  readonly differsAt: Micros | null;
+  readonly x: TimeToPixels;
+  readonly width: number;
+  readonly scale: number;
+}
+
+function Lane({ side, differsAt, x, width, scale }: LaneProps) {
+  return (
+    <div className="two-tracks-lane">
+      {differsAt !== null && <div className="two-tracks-mark" style={{ left: x(differsAt) }} />}
+      <div className="two-tracks-marks">
+        {layoutMarkers(side.marks, x, width, scale).map((group) => (
+          <Tooltip key={group.mark.event} text={`${formatTime(group.mark.at)} ms · ${describeMarkerGroup(group).join('; ')}`}>
+            <span className="mark" style={{ left: `max(0.5625rem, ${group.x}px)` }}>
+              <MarkerIcon kind={group.mark.kind} node={group.mark.actor} />
+              {group.marks.length > 1 && <span className="mark-count">+{group.marks.length - 1}</span>}
+            </span>
+          </Tooltip>
+        ))}
+      </div>
+      <div className="two-tracks-ground" style={{ width: x(side.endsAt satisfies Micros) }}>
+        {layoutLeaderSpans(side.leaderSpans, side.endsAt, x, width).map((r) => (
+          <div
+            key={`${r.from} ${r.node}`}
+            className="track-leader"
+            data-node={((r.node - 1) % 9) + 1}
+            style={{ left: r.x, width: r.width }}
+            title={r.title}
+          >
+            {r.label}
+          </div>
+        ))}
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,73 @@
+// Shows two clusters side by side, or one at a time on phones, each painted from its own frames at a shared time. Protocol-independent.
+import { useRef, useState } from 'react';
+import { dualFrameSources, useDualPlayback } from '../state/dual-playback.ts';
+import type { Frame } from '../../../core/view/frame.ts';
+import { describeLeadership, describeStage } from '../../../core/view/describe-stage.ts';
+import { Segmented } from '../../../ui/kit/Segmented.tsx';
+import { classifyNodeCount, useLayoutMode } from '../../../ui/kit/layout-mode.ts';
+import { explainFlowMode } from '../../../ui/panels/stage/MessageFlows.tsx';
+import { StageSvg } from '../../../ui/panels/stage/StageSvg.tsx';
+import { useStageSize } from '../../../ui/panels/stage/use-stage-size.ts';
+import '../../../ui/panels/stage/stage.css';
+import '../../../ui/panels/stage/flights.css';
+
+type Side = 0 | 1;
+
+export function SideBySideClusters({ names }: { readonly names: readonly [string, string] }) {
+  const phone = useLayoutMode() === 'phone';
+  const nodes = useDualPlayback((s) => Math.max(...s.frames.map((f) => f?.nodes.length ?? 0)));
+  const [shown, setShown] = useState<Side>(1);
+  const sides: readonly Side[] = phone ? [shown] : [0, 1];
+  return (
+    <>
+      {phone && (
+        <Segmented
+          label="Which run is shown"
+          bare
+          value={String(shown)}
+          options={[
+            { value: '0', label: 'This run' },
+            { value: '1', label: 'The other run' },
+          ]}
+          onChange={(value) => setShown(value === '0' ? 0 : 1)}
+        />
+      )}
+      <div className="two-clusters" data-nodes={classifyNodeCount(nodes)}>
+        {sides.map((side) => (
+          <Cluster key={side} side={side} name={names[side]} />
+        ))}
+      </div>
+    </>
+  );
+}
+
+function Cluster({ side, name }: { readonly side: Side; readonly name: string }) {
+  const frame = useDualPlayback((s) => s.frames[side]);
+  return (
+    <section className="two-clusters-one" aria-label={name}>
+      <header>
+        <h3>{name}</h3>
+        {frame !== null && <span>{describeLeadership(frame)}</span>}
+      </header>
+      {frame !== null && <ClusterStage frame={frame} side={side} />}
+    </section>
+  );
+}
+
+function ClusterStage({ frame, side }: { readonly frame: Frame; readonly side: Side }) {
+  const ref = useRef<HTMLDivElement>(null);
+  const size = useStageSize(ref);
+  const flows = useDualPlayback((s) => explainFlowMode(frame, s.playing, s.speed) !== '');
+  return (
+    <div ref={ref} className="stage-body">
+      {size !== null && size.width > 0 && size.height > 0 && (
+        <StageSvg frame={frame} size={size} flows={flows} source={dualFrameSources[side]} />
+      )}
+      <ul className="unseen">
+        {describeStage(frame).map((sentence, i) => (
+          <li key={i}>{sentence}</li>
+        ))}
+      </ul>
+    </div>
+  );
+}

@@ -1,0 +1,93 @@
+// Result of a what-if replay: a summary, both clusters on a shared timeline, and the time of each action in both runs.
+import { formatTime } from '../../../base/units.ts';
+import { PROTOCOL_TITLES } from '../../../core/sim/terms.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
+import type { WhatIfFrame } from '../job/what-if-protocol.ts';
+import type { WorldConfig, ConfigFieldName } from '../../../core/sim/config.ts';
+import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
+import { useWhatIf } from '../state/what-if.ts';
+import type { WhatIfConfigChange } from '../model/config-change.ts';
+import { formatFieldValue } from '../../../ui/panels/controls/field-values.ts';
+import { formatRuleName } from '../../../ui/panels/controls/rule-labels.ts';
+import { SideBySideClusters } from './SideBySideClusters.tsx';
+import { ComparisonTimeline } from './ComparisonTimeline.tsx';
+import { Status } from '../../../ui/kit/Status.tsx';
+
+export function WhatIfComparison({ frame, change }: { readonly frame: WhatIfFrame; readonly change: WhatIfConfigChange }) {
+  const protocol = useRunState((s) => s.frame?.config.protocol ?? 'multi-paxos');
+  const [first, ...rest] = frame.verdict;
+  return (
+    <>
+      <Status as="div" className="what-if-verdict">
+        <p className="what-if-lead">{first}</p>
+        {rest.length > 0 && (
+          <ul>
+            {rest.map((sentence) => (
+              <li key={sentence}>{sentence}</li>
+            ))}
+          </ul>
+        )}
+      </Status>
+      <SideBySideClusters
+        names={[
+          change.protocol === undefined ? 'This run' : `This run: ${PROTOCOL_TITLES[protocol]}`,
+          `What if: ${describeChange(change)}`,
+        ]}
+      />
+      <ComparisonTimeline sides={frame.sides} until={frame.until} difference={frame.difference} />
+      {change.protocol !== undefined && (
+        <p className="kit-sentence">
+          Pauses also depend on a choice that Synod made: its Multi-Paxos candidate keeps requests until it leads, while its Raft candidate
+          tells clients to try again.
+        </p>
+      )}
+      <ActionTimesTable frame={frame} />
+    </>
+  );
+}
+
+/** Formats a change, as in `sync latency 20 ms, window 1`. */
+function describeChange(change: WhatIfConfigChange): string {
+  return (Object.entries(change) as [keyof WorldConfig, unknown][])
+    .map(([name, value]) => {
+      if (name === 'switches')
+        return change.switches!.length === 0 ? 'every rule holds' : `without “${change.switches!.map(formatRuleName).join('”, “')}”`;
+      if (name === 'protocol') return PROTOCOL_TITLES[change.protocol!];
+      if (name === 'nodeSyncMicros') return 'other disks';
+      return `${CONFIG_FIELDS[name].label.toLowerCase()} ${formatFieldValue(name as ConfigFieldName, value as string)}`;
+    })
+    .join(', ');
+}
+
+function ActionTimesTable({ frame }: { readonly frame: WhatIfFrame }) {
+  const story = useWhatIf((s) => s.story) ?? [];
+  if (story.length === 0) return null;
+  return (
+    <details className="what-if-done">
+      <summary>What was done, and when it came in each run</summary>
+      <table>
+        <thead>
+          <tr>
+            <th scope="col">Act</th>
+            <th scope="col">This run</th>
+            <th scope="col">The other run</th>
+          </tr>
+        </thead>
+        <tbody>
+          {story.map((act, i) => {
+            const replayed = frame.acts[i];
+            return (
+              <tr key={i}>
+                <th scope="row">{act.act}</th>
+                <td className="mono">{formatTime(act.at)} ms</td>
+                <td className={(replayed?.at ?? null) === null ? undefined : 'mono'}>
+                  {replayed === undefined || replayed.at === null ? replayed?.not || 'not any more' : `${formatTime(replayed.at)} ms`}
+                </td>
+              </tr>
+            );
+          })}
+        </tbody>
+      </table>
+    </details>
+  );
+}

@@ -1,0 +1,150 @@
+// What-if setup form: the changed settings (common ones first), a rule to disable, when the change starts, and the actions to replay with
+// their conditions.
+import { useState } from 'react';
+import { ChevronRight } from 'lucide-react';
+import { formatTime } from '../../../base/units.ts';
+import { DEFAULT_CONFIG, type WorldConfig, type ConfigFieldName } from '../../../core/sim/config.ts';
+import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
+import { describeSwitch, switchesOf, type AnySwitch } from '../../../core/sim/switches.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
+import { updateWhatIfOptions, useWhatIf } from '../state/what-if.ts';
+import { canChangeLive, type WhatIfConfigChange } from '../model/config-change.ts';
+import { FieldControl } from '../../../ui/panels/controls/FieldControl.tsx';
+import { fieldsInGroup, formatFieldValue, type FieldGroup, type FieldValue } from '../../../ui/panels/controls/field-values.ts';
+import { formatRuleName } from '../../../ui/panels/controls/rule-labels.ts';
+import { Select } from '../../../ui/kit/ChoiceControls.tsx';
+import { Segmented } from '../../../ui/kit/Segmented.tsx';
+import { WhatIfScriptEditor } from './WhatIfScriptEditor.tsx';
+
+const COMMON_FIELDS: readonly ConfigFieldName[] = ['protocol', 'syncMicros', 'delayMicros', 'window', 'nodes'];
+const GROUPS: readonly (readonly [FieldGroup, string])[] = [
+  ['cluster', 'Cluster'],
+  ['network', 'Network'],
+  ['disks', 'Disks'],
+  ['clients', 'Clients'],
+];
+
+export function WhatIfForm() {
+  const run = useRunState((s) => s.frame?.config) ?? DEFAULT_CONFIG;
+  const { change, stage } = useWhatIf();
+  const busy = stage === 'comparing';
+  const set = (name: ConfigFieldName, value: FieldValue): void => updateWhatIfOptions({ change: withField(change, run, name, value) });
+  const control = (name: ConfigFieldName) => (
+    <FieldControl
+      key={name}
+      name={name}
+      value={change[name] ?? run[name]}
+      note={change[name] === undefined ? undefined : `here ${formatFieldValue(name, run[name])}`}
+      protocol={change.protocol}
+      disabled={busy}
+      onCommit={(value) => set(name, value)}
+    />
+  );
+  return (
+    <div className="what-if-choices">
+      <section className="what-if-settings" aria-label="What is different">
+        <h3>What is different</h3>
+        {COMMON_FIELDS.map(control)}
+        <RuleSelect change={change} run={run} busy={busy} />
+        <AllSettings control={control} />
+        <StartTimeSelect change={change} run={run} busy={busy} />
+      </section>
+      <WhatIfScriptEditor busy={busy} />
+    </div>
+  );
+}
+
+/** Sets a field of the change, or removes it if the value matches the run. */
+function withField(change: WhatIfConfigChange, run: WorldConfig, name: ConfigFieldName, value: FieldValue): WhatIfConfigChange {
+  const { switches: _rules, ...withoutRules } = change;
+  // Each protocol has its own rules.
+  const { [name]: _, ...rest } = name === 'protocol' ? withoutRules : change;
+  return value === run[name] ? rest : { ...rest, [name]: value };
+}
+
+const ALL_RULES = 'all';
+const UNCHANGED = 'here';
+
+function RuleSelect({ change, run, busy }: { readonly change: WhatIfConfigChange; readonly run: WorldConfig; readonly busy: boolean }) {
+  const value = change.switches === undefined ? UNCHANGED : (change.switches[0] ?? ALL_RULES);
+  const protocol = change.protocol ?? run.protocol;
+  const broken = run.switches.length > 0;
+  const options = [
+    {
+      value: UNCHANGED,
+      label: broken ? `As here: without “${run.switches.map(formatRuleName).join('”, “')}”` : 'None: every rule holds, as here',
+    },
+    ...(broken ? [{ value: ALL_RULES, label: 'None: every rule holds' }] : []),
+    ...switchesOf(protocol).map((name) => ({
+      value: name as string,
+      label: formatRuleName(name),
+      sentence: describeSwitch(protocol, name),
+    })),
+  ];
+  const choose = (chosen: string): void => {
+    const { switches: _, ...rest } = change;
+    const switches = chosen === ALL_RULES ? [] : [chosen as AnySwitch];
+    updateWhatIfOptions({ change: chosen === UNCHANGED ? rest : { ...rest, switches } });
+  };
+  const sentence =
+    value === UNCHANGED || value === ALL_RULES
+      ? 'Takes away one rule that keeps the protocol safe.'
+      : describeSwitch(protocol, value as AnySwitch);
+  return <Select label="Rule turned off" value={value} options={options} sentence={sentence} disabled={busy} onChange={choose} />;
+}
+
+function AllSettings({ control }: { readonly control: (name: ConfigFieldName) => React.ReactNode }) {
+  const [open, setOpen] = useState(false);
+  return (
+    <details className="controls-fold" open={open} onToggle={(e) => setOpen(e.currentTarget.open)}>
+      <summary>
+        <ChevronRight className="kit-icon" aria-hidden />
+        <h3>All settings</h3>
+      </summary>
+      {open &&
+        GROUPS.map(([group, title]) => (
+          <div key={group} className="controls-fold-body" role="group" aria-label={title}>
+            <h4>{title}</h4>
+            {[...fieldsInGroup(group, true), ...fieldsInGroup(group, false)].filter((name) => !COMMON_FIELDS.includes(name)).map(control)}
+          </div>
+        ))}
+    </details>
+  );
+}
+
+function StartTimeSelect({
+  change,
+  run,
+  busy,
+}: {
+  readonly change: WhatIfConfigChange;
+  readonly run: WorldConfig;
+  readonly busy: boolean;
+}) {
+  const { from } = useWhatIf();
+  const event = useRunState((s) => s.frame?.event ?? 0);
+  const at = useRunState((s) => s.frame?.at ?? 0);
+  const live = canChangeLive(run, change);
+  const blockingField = (Object.keys(change) as (keyof WorldConfig)[]).find((name) => !canChangeLive(run, { [name]: change[name] }));
+  const blockingLabel =
+    blockingField === undefined
+      ? ''
+      : blockingField === 'switches'
+        ? 'A rule'
+        : blockingField === 'nodeSyncMicros'
+          ? ''
+          : `“${CONFIG_FIELDS[blockingField].label}”`;
+  return (
+    <Segmented
+      label="It is different"
+      value={from === null || !live ? 'start' : 'here'}
+      options={[
+        { value: 'start', label: 'From the beginning' },
+        { value: 'here', label: `From ${formatTime(at)} ms on`, disabled: !live || event === 0 },
+      ]}
+      sentence={live ? undefined : `${blockingLabel} cannot change in a running cluster.`}
+      disabled={busy}
+      onChange={(value) => updateWhatIfOptions({ from: value === 'start' ? null : event })}
+    />
+  );
+}

@@ -1,0 +1,230 @@
+// Checks applied entries against the chosen entries: I6 (applied in order, without gaps, once each), I7 (equal digests at equal slots) and
+// the first half of I8 (a command takes effect once).
+import { ChunkedArray } from '../../../base/chunked-array.ts';
+import { formatDigest } from '../../../base/digest.ts';
+import type { NodeId, SessionId, Slot } from '../../../base/units.ts';
+import type { AppliedResult, NodeNote } from '../algorithm/effects.ts';
+import { formatEntry, type OperationResult, sameEntry } from '../../common/entry.ts';
+import type { ChoiceTracker } from './choice-tracker.ts';
+import type { ReadChecker } from '../../../core/checks/read-checker.ts';
+import {
+  makeFinding,
+  formatCommandRef,
+  formatOperationResult,
+  type InvariantFinding,
+  type CheckCounts,
+} from '../../../core/checks/findings.ts';
+
+/** The result reported by the first node to apply a slot. Immutable. */
+interface FirstApplyReport {
+  readonly digest: number;
+  /** Number of the slot's commands that took effect. */
+  readonly effects: number;
+  readonly by: NodeId;
+}
+
+/** A session's last command that took effect. Immutable. */
+export interface LastSessionEffect {
+  readonly sequence: number;
+  readonly slot: Slot;
+  readonly result: OperationResult;
+}
+
+/** Applied index of a node in a run that starts from existing disks, until the node reports one. */
+const UNKNOWN = -1;
+
+/** Mutable; copy with `clone()`. */
+export class ApplyChecker {
+  private upTo: Slot[];
+  private announced = new ChunkedArray<FirstApplyReport>();
+  private effects = new Map<SessionId, LastSessionEffect>();
+
+  constructor(nodes: number, known: boolean) {
+    this.upTo = Array.from({ length: nodes + 1 }, () => (known ? 0 : UNKNOWN));
+  }
+
+  /** Returns the applied index that the node has reported since it started. */
+  appliedIndexOf(node: NodeId): Slot {
+    return this.upTo[node]!;
+  }
+
+  effect(session: SessionId): LastSessionEffect | undefined {
+    return this.effects.get(session);
+  }
+
+  /** Resets the node's applied index to a checkpoint that it recovered from or installed. */
+  resetAppliedIndex(node: NodeId, index: Slot): void {
+    this.upTo[node] = index;
+  }
+
+  /** Returns the digest reported by the first node to apply the slot. */
+  digestAt(slot: Slot): number | undefined {
+    return this.announced.get(slot)?.digest;
+  }
+
+  /** Discards the slots that every node has in a durable checkpoint. */
+  forget(index: Slot): void {
+    this.announced.forget(Math.min(index, this.announced.length));
+  }
+
+  /** Seeds the checker from a checkpoint, for a run that starts from existing disks. */
+  assumeCheckpoint(index: Slot, digest: number, sessions: readonly (readonly [SessionId, number, OperationResult])[]): void {
+    for (const [session, sequence, result] of sessions) this.effects.set(session, { sequence, slot: index, result });
+    this.announced.set(index, { digest, effects: 0, by: 0 });
+  }
+
+  /** I6, I8, I7: checks a node's report that it applied a slot. */
+  onApply(
+    node: NodeId,
+    note: NodeNote & { readonly kind: 'apply' },
+    choices: ChoiceTracker,
+    reads: ReadChecker,
+    tried: CheckCounts,
+    out: InvariantFinding[],
+  ): void {
+    const orderFinding = this.checkOrder(node, note, choices, tried);
+    if (orderFinding !== null) out.push(orderFinding);
+    if (choices.isForgotten(note.slot)) return;
+    if (this.announced.get(note.slot) === undefined && note.entry.type === 'commands')
+      reads.onEffect(note.slot, note.entry.commands, note.results);
+    const slotFinding = this.checkSlotResult(node, note, tried);
+    if (slotFinding !== null) out.push(slotFinding);
+  }
+
+  /** Seeds the result of a chosen slot, for a run that starts from existing disks. */
+  assume(slot: Slot, digest: number, results: readonly AppliedResult[]): void {
+    for (const r of results) if (!r.repeated) this.effects.set(r.session, { sequence: r.sequence, slot, result: r.result });
+    this.announced.set(slot, { digest, effects: countEffects(results), by: 0 });
+  }
+
+  clone(): ApplyChecker {
+    const copy = new ApplyChecker(0, true);
+    copy.upTo = this.upTo.slice();
+    copy.announced = this.announced.clone();
+    copy.effects = new Map(this.effects);
+    return copy;
+  }
+
+  private checkOrder(
+    node: NodeId,
+    note: NodeNote & { readonly kind: 'apply' },
+    choices: ChoiceTracker,
+    tried: CheckCounts,
+  ): InvariantFinding | null {
+    tried.I6!++;
+    const { slot, entry } = note;
+    const before = this.upTo[node] ?? 0;
+    this.upTo[node] = slot;
+    if (slot !== before + 1 && before !== UNKNOWN) return outOfOrderFinding(node, slot, before);
+    const c = choices.get(slot);
+    if (c !== undefined && (c.entry === entry || sameEntry(c.entry, entry))) return null;
+    const applies = `n${node} applies ${formatEntry(entry)} in slot ${slot}.`;
+    if (c === undefined)
+      return makeFinding(
+        'I6',
+        [node],
+        slot,
+        `n${node} applies an entry that is not chosen.`,
+        applies,
+        `In slot ${slot} ${choices.describeVotes(slot)}: not a quorum.`,
+      );
+    return makeFinding(
+      'I6',
+      [node],
+      slot,
+      `n${node} applies another entry than the one that is chosen.`,
+      applies,
+      `Slot ${slot} is chosen otherwise: ${choices.describeVotes(slot)}.`,
+    );
+  }
+
+  private checkSlotResult(node: NodeId, note: NodeNote & { readonly kind: 'apply' }, tried: CheckCounts): InvariantFinding | null {
+    const { slot, digest, results } = note;
+    const first = this.announced.get(slot);
+    if (first === undefined) {
+      const found = this.checkFirstApply(node, slot, results, tried);
+      this.announced.set(slot, { digest, effects: countEffects(results), by: node });
+      return found;
+    }
+    if (results.length > 0) tried.I8!++;
+    if (countEffects(results) !== first.effects) return this.effectsDiffer(node, slot, results, first);
+    tried.I7!++;
+    return first.digest === digest ? null : digestMismatchFinding(node, slot, digest, first);
+  }
+
+  // I8: in slot order, a command takes effect if and only if its sequence number is above its session's last.
+  private checkFirstApply(node: NodeId, slot: Slot, results: readonly AppliedResult[], tried: CheckCounts): InvariantFinding | null {
+    for (const r of results) {
+      tried.I8!++;
+      const last = this.effects.get(r.session);
+      const isNew = last === undefined || r.sequence > last.sequence;
+      if (isNew === r.repeated) return wrongEffectFinding(node, slot, r, last);
+      if (isNew) this.effects.set(r.session, { sequence: r.sequence, slot, result: r.result });
+    }
+    return null;
+  }
+
+  private effectsDiffer(node: NodeId, slot: Slot, results: readonly AppliedResult[], first: FirstApplyReport): InvariantFinding {
+    const r = results.find((x) => !x.repeated && (this.effects.get(x.session)?.slot ?? slot) !== slot) ?? results[0];
+    const name = r === undefined ? 'A command' : formatCommandRef(r.session, r.sequence);
+    return makeFinding(
+      'I8',
+      first.by === 0 ? [node] : [first.by, node],
+      slot,
+      `${name} takes effect on one node and not on another.`,
+      `Where slot ${slot} was applied first${first.by === 0 ? '' : ` (n${first.by})`}, ${first.effects} of its commands took effect.`,
+      `On n${node} ${countEffects(results)} of them take effect.`,
+    );
+  }
+}
+
+function countEffects(results: readonly AppliedResult[]): number {
+  let n = 0;
+  for (const r of results) if (!r.repeated) n++;
+  return n;
+}
+
+function outOfOrderFinding(node: NodeId, slot: Slot, before: Slot): InvariantFinding {
+  const summary = slot <= before ? `n${node} applies slot ${slot} a second time.` : `n${node} applies past a gap.`;
+  return makeFinding(
+    'I6',
+    [node],
+    slot,
+    summary,
+    `n${node} has applied the slots up to ${before}.`,
+    `The next one that it applies is slot ${slot}; expected ${before + 1}.`,
+  );
+}
+
+function wrongEffectFinding(node: NodeId, slot: Slot, r: AppliedResult, last: LastSessionEffect | undefined): InvariantFinding {
+  const name = formatCommandRef(r.session, r.sequence);
+  if (last === undefined || r.sequence > last.sequence)
+    return makeFinding(
+      'I8',
+      [node],
+      slot,
+      `${name} is taken for a repetition, and is none.`,
+      `No command of that session with number ${r.sequence} or above took effect before slot ${slot}.`,
+      `n${node} applies ${name} in slot ${slot} without effect.`,
+    );
+  return makeFinding(
+    'I8',
+    [node],
+    slot,
+    `${name} takes effect a second time.`,
+    `Slot ${last.slot} gave effect to ${formatCommandRef(r.session, last.sequence)}, with ${formatOperationResult(last.result)}.`,
+    `n${node} gives effect to ${name} in slot ${slot}, with ${formatOperationResult(r.result)}.`,
+  );
+}
+
+function digestMismatchFinding(node: NodeId, slot: Slot, digest: number, first: FirstApplyReport): InvariantFinding {
+  const by = first.by === 0 ? 'the disks that this run began with' : `n${first.by}`;
+  return makeFinding(
+    'I7',
+    first.by === 0 ? [node] : [first.by, node],
+    slot,
+    `Two nodes have applied the slots up to ${slot} and differ in state.`,
+    `After slot ${slot} the digest of ${by} is ${formatDigest(first.digest)}.`,
+    `After slot ${slot} the digest of n${node} is ${formatDigest(digest)}.`,
+  );
+}

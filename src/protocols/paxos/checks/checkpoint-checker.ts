@@ -1,0 +1,105 @@
+// Checks I12 (a checkpoint contains only chosen slots, and the log is truncated only below a durable checkpoint) and I7 for checkpoints
+// (the digest matches the state at the checkpoint's index).
+import type { NodeId, Slot } from '../../../base/units.ts';
+import { formatDigest } from '../../../base/digest.ts';
+import type { NodeNote } from '../algorithm/effects.ts';
+import type { SimNode } from '../../../core/sim/sim-node.ts';
+import type { ChoiceTracker } from './choice-tracker.ts';
+import { makeFinding, type InvariantFinding, type CheckCounts } from '../../../core/checks/findings.ts';
+
+/** Returns the index of the newest readable checkpoint in the first `rows` rows of the node's disk, or 0 if there is none. */
+export function checkpointIndexOnDisk(n: SimNode, rows: number): Slot {
+  for (let i = rows - 1; i >= 0; i--) {
+    const row = n.disk.rows.get(i)!;
+    if (row.flaw === undefined && row.record.type === 'checkpoint') return row.record.checkpoint.index;
+  }
+  return 0;
+}
+
+/** Tracks how far each node's log is truncated. Mutable; copy with `clone()`. */
+export class CheckpointChecker {
+  private floors: Slot[];
+
+  constructor(nodes: number) {
+    this.floors = Array.from({ length: nodes + 1 }, () => 0);
+  }
+
+  /** I12, I7: checks a written or installed checkpoint. `expectedDigest` is undefined if unknown. */
+  onCheckpoint(
+    node: NodeId,
+    note: Extract<NodeNote, { kind: 'checkpoint' | 'install' }>,
+    choices: ChoiceTracker,
+    expectedDigest: number | undefined,
+    tried: CheckCounts,
+  ): InvariantFinding | null {
+    tried.I12!++;
+    const { index, digest } = note;
+    if (index > choices.chosenPrefix()) return pastChosenFinding(node, index, choices);
+    if (expectedDigest === undefined) return null;
+    tried.I7!++;
+    return expectedDigest === digest ? null : digestMismatchFinding(node, index, digest, expectedDigest);
+  }
+
+  /** I12: checks a log truncation that a node reports. */
+  onTruncate(n: SimNode, index: Slot, tried: CheckCounts): InvariantFinding | null {
+    tried.I12!++;
+    const durable = checkpointIndexOnDisk(n, n.disk.durable);
+    if (index <= durable) {
+      this.floors[n.id] = Math.max(this.floors[n.id] ?? 0, index);
+      return null;
+    }
+    const durableFact =
+      durable === 0
+        ? `No checkpoint on its disk is synced.`
+        : `The newest checkpoint on its disk that is synced covers slots up to ${durable}.`;
+    return makeFinding(
+      'I12',
+      [n.id],
+      index,
+      `n${n.id} cuts its log above its durable checkpoint.`,
+      `n${n.id} cuts its log up to slot ${index}.`,
+      durableFact,
+    );
+  }
+
+  /** Resets a node that is new or has lost its disk. */
+  reset(node: NodeId): void {
+    this.floors[node] = 0;
+  }
+
+  /** Returns the highest slot that every node has truncated under a durable checkpoint. */
+  commonFloor(nodes: number): Slot {
+    let min = this.floors[1] ?? 0;
+    for (let n = 2; n <= nodes; n++) min = Math.min(min, this.floors[n] ?? 0);
+    return min;
+  }
+
+  clone(): CheckpointChecker {
+    const copy = new CheckpointChecker(0);
+    copy.floors = this.floors.slice();
+    return copy;
+  }
+}
+
+function pastChosenFinding(node: NodeId, index: Slot, choices: ChoiceTracker): InvariantFinding {
+  const slot = choices.chosenPrefix() + 1;
+  return makeFinding(
+    'I12',
+    [node],
+    slot,
+    `n${node} takes a checkpoint past what is chosen.`,
+    `The checkpoint of n${node} holds the slots up to ${index}.`,
+    `In slot ${slot} ${choices.describeVotes(slot)}: not a quorum.`,
+  );
+}
+
+function digestMismatchFinding(node: NodeId, index: Slot, digest: number, expectedDigest: number): InvariantFinding {
+  return makeFinding(
+    'I7',
+    [node],
+    index,
+    `The checkpoint of n${node} holds another state than the log gives.`,
+    `After slot ${index} the digest of whoever applied it first is ${formatDigest(expectedDigest)}.`,
+    `The checkpoint of n${node} at slot ${index} has digest ${formatDigest(digest)}.`,
+  );
+}

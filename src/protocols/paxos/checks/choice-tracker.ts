@@ -1,0 +1,233 @@
+// Derives the chosen entries from votes, and checks I1 (agreement), I2 (one entry per ballot and slot) and I5 (a chosen entry stays
+// chosen). It observes Accept messages, vote records and Accepted messages, never a node's internal state.
+import { ChunkedArray } from '../../../base/chunked-array.ts';
+import type { EventNumber, NodeId, Slot } from '../../../base/units.ts';
+import { compareBallots, formatBallot, sameBallot, type Ballot } from '../algorithm/ballot.ts';
+import { formatEntry, sameEntry, type Entry } from '../../common/entry.ts';
+import type { MembershipTracker } from './membership-tracker.ts';
+import {
+  formatEventPrefix,
+  makeFinding,
+  nodesInBitmask,
+  formatNodesOrNobody,
+  type InvariantFinding,
+  type CheckCounts,
+} from '../../../core/checks/findings.ts';
+
+/** A slot's chosen entry, set by the first quorum of votes in one ballot. Immutable. */
+export interface ChosenEntry {
+  readonly ballot: Ballot;
+  readonly entry: Entry;
+  readonly event: EventNumber;
+  readonly voters: number;
+}
+
+/** One ballot's proposal in one slot, with a bitmask of its voters. Mutated only by `ChoiceTracker`. */
+interface Tally {
+  readonly ballot: Ballot;
+  readonly entry: Entry;
+  readonly by: NodeId;
+  readonly event: EventNumber;
+  voters: number;
+}
+
+/** Mutable; copy with `clone()`. */
+export class ChoiceTracker {
+  private chosen = new ChunkedArray<ChosenEntry>();
+  /** Tallies for slots that are not chosen yet or have proposals from several ballots. */
+  private open = new Map<Slot, Tally[]>();
+  private members: MembershipTracker;
+  /** Slots through this index are checkpointed on every node and have been discarded. */
+  private floor: Slot = 0;
+  private prefix: Slot = 0;
+
+  constructor(members: MembershipTracker) {
+    this.members = members;
+  }
+
+  /** The end of the contiguous chosen prefix. */
+  chosenPrefix(): Slot {
+    while (this.chosen.get(this.prefix + 1) !== undefined) this.prefix++;
+    return this.prefix;
+  }
+
+  /** Whether the slot was discarded because every node has it in a durable checkpoint. */
+  isForgotten(slot: Slot): boolean {
+    return slot <= this.floor;
+  }
+
+  /** Discards the slots through `index`, which every node must have in a durable checkpoint. */
+  forget(index: Slot): void {
+    this.chosenPrefix();
+    const upTo = Math.min(index, this.prefix);
+    if (upTo <= this.floor) return;
+    this.floor = upTo;
+    this.chosen.forget(upTo + 1);
+    for (const slot of this.open.keys()) if (slot <= upTo) this.open.delete(slot);
+  }
+
+  /** Marks all slots through `index` as chosen, even if their entries are gone. Used when a run starts from existing disks. */
+  assumePrefix(index: Slot): void {
+    this.prefix = Math.max(this.prefix, index);
+  }
+
+  /** Returns the membership history implied by the chosen configurations. */
+  memberships(): MembershipTracker {
+    return this.members;
+  }
+
+  get(slot: Slot): ChosenEntry | undefined {
+    return this.chosen.get(slot);
+  }
+
+  /** Returns the highest chosen slot. */
+  last(): Slot {
+    return Math.max(this.chosen.length - 1, 0);
+  }
+
+  /** I2, I5: checks an entry that node `by` proposed or wrote a vote for. */
+  onProposal(by: NodeId, ballot: Ballot, slot: Slot, entry: Entry, event: EventNumber, tried: CheckCounts): InvariantFinding | null {
+    tried.I2!++;
+    if (slot <= this.floor) return null;
+    const c = this.chosen.get(slot);
+    if (c !== undefined) {
+      tried.I5!++;
+      if (c.entry === entry) return null;
+      const order = compareBallots(ballot, c.ballot);
+      if (order >= 0 && sameEntry(c.entry, entry)) return null;
+      if (order === 0) return twoEntriesFinding(slot, { ...c, by: c.ballot.node }, by, entry, event);
+      const conflict = this.recordProposal(by, ballot, slot, entry, event); // I1 may still need to count this proposal's votes.
+      return order > 0 ? conflictingProposalFinding(slot, c, by, ballot, entry, event) : conflict;
+    }
+    return this.recordProposal(by, ballot, slot, entry, event);
+  }
+
+  /** I1: counts an `Accepted` sent by node `by`. Returns the chosen entry if this vote completes the first quorum. */
+  onVote(by: NodeId, ballot: Ballot, slot: Slot, event: EventNumber, tried: CheckCounts): InvariantFinding | ChosenEntry | null {
+    tried.I1!++;
+    if (slot <= this.floor) return null;
+    const c = this.chosen.get(slot);
+    if (c !== undefined && sameBallot(c.ballot, ballot)) return null;
+    const tally = this.tally(slot, ballot);
+    if (tally === undefined) return null; // A higher ballot re-proposed the chosen entry.
+    tally.voters |= 1 << by;
+    if (!this.members.isQuorum(slot, tally.voters)) return null;
+    if (c === undefined) return this.choose(slot, tally, event, tried);
+    return sameEntry(c.entry, tally.entry) ? null : twoChosenFinding(slot, c, tally, event);
+  }
+
+  /** Records a chosen entry that the initial disks prove without showing a quorum of votes. */
+  assume(slot: Slot, choice: ChosenEntry): void {
+    if (this.chosen.get(slot) !== undefined) return;
+    this.chosen.set(slot, choice);
+    if (choice.entry.type === 'configuration') this.members.onChosen(slot, choice.entry);
+  }
+
+  /** Describes the votes cast in a slot so far. */
+  describeVotes(slot: Slot): string {
+    const c = this.chosen.get(slot);
+    if (c !== undefined)
+      return `${formatNodesOrNobody(nodesInBitmask(c.voters))} voted for ${formatEntry(c.entry)} in ballot ${formatBallot(c.ballot)}`;
+    const voted = (this.open.get(slot) ?? []).filter((t) => t.voters !== 0);
+    if (voted.length === 0) return 'nobody has voted in it';
+    return voted
+      .map(
+        (t) =>
+          `only ${formatNodesOrNobody(nodesInBitmask(t.voters))} voted for ${formatEntry(t.entry)} in ballot ${formatBallot(t.ballot)}`,
+      )
+      .join('; ');
+  }
+
+  clone(): ChoiceTracker {
+    const copy = new ChoiceTracker(this.members.clone());
+    copy.floor = this.floor;
+    copy.prefix = this.prefix;
+    copy.chosen = this.chosen.clone();
+    for (const [slot, tallies] of this.open)
+      copy.open.set(
+        slot,
+        tallies.map((t) => ({ ...t })),
+      );
+    return copy;
+  }
+
+  private tally(slot: Slot, ballot: Ballot): Tally | undefined {
+    const tallies = this.open.get(slot);
+    if (tallies !== undefined) for (const t of tallies) if (sameBallot(t.ballot, ballot)) return t;
+    return undefined;
+  }
+
+  private recordProposal(by: NodeId, ballot: Ballot, slot: Slot, entry: Entry, event: EventNumber): InvariantFinding | null {
+    const known = this.tally(slot, ballot);
+    if (known !== undefined)
+      return known.entry === entry || sameEntry(known.entry, entry) ? null : twoEntriesFinding(slot, known, by, entry, event);
+    const tallies = this.open.get(slot);
+    const tally = { ballot, entry, by, event, voters: 0 };
+    if (tallies === undefined) this.open.set(slot, [tally]);
+    else tallies.push(tally);
+    return null;
+  }
+
+  private choose(slot: Slot, t: Tally, event: EventNumber, tried: CheckCounts): InvariantFinding | ChosenEntry {
+    const choice: ChosenEntry = { ballot: t.ballot, entry: t.entry, event, voters: t.voters };
+    this.chosen.set(slot, choice);
+    if (t.entry.type === 'configuration') this.members.onChosen(slot, t.entry);
+    const tallies = this.open.get(slot)!;
+    if (tallies.length === 1) this.open.delete(slot);
+    for (const other of tallies) {
+      tried.I5!++;
+      if (compareBallots(other.ballot, t.ballot) > 0 && !sameEntry(other.entry, t.entry))
+        return conflictingProposalFinding(slot, choice, other.by, other.ballot, other.entry, other.event);
+    }
+    return choice;
+  }
+}
+
+const chosenFact = (slot: Slot, c: ChosenEntry): string =>
+  `${formatEventPrefix(c.event)} ${formatEntry(c.entry)} was chosen in slot ${slot}: ${formatNodesOrNobody(nodesInBitmask(c.voters))} had voted for it in ballot ${formatBallot(c.ballot)}.`;
+
+function twoChosenFinding(slot: Slot, c: ChosenEntry, t: Tally, event: EventNumber): InvariantFinding {
+  return makeFinding(
+    'I1',
+    nodesInBitmask(c.voters | t.voters),
+    slot,
+    `Two entries are chosen in slot ${slot}: ${formatEntry(c.entry)} and ${formatEntry(t.entry)}.`,
+    chosenFact(slot, c),
+    chosenFact(slot, { ...t, event }),
+  );
+}
+
+function twoEntriesFinding(
+  slot: Slot,
+  known: { readonly ballot: Ballot; readonly entry: Entry; readonly by: NodeId; readonly event: EventNumber },
+  by: NodeId,
+  entry: Entry,
+  event: EventNumber,
+): InvariantFinding {
+  return makeFinding(
+    'I2',
+    [known.by, by],
+    slot,
+    `Ballot ${formatBallot(known.ballot)} stands for two entries in slot ${slot}.`,
+    `${formatEventPrefix(known.event)} n${known.by} had ${formatEntry(known.entry)} for slot ${slot} in ballot ${formatBallot(known.ballot)}.`,
+    `${formatEventPrefix(event)} n${by} has ${formatEntry(entry)} for the same slot in the same ballot.`,
+  );
+}
+
+function conflictingProposalFinding(
+  slot: Slot,
+  c: ChosenEntry,
+  by: NodeId,
+  ballot: Ballot,
+  entry: Entry,
+  event: EventNumber,
+): InvariantFinding {
+  return makeFinding(
+    'I5',
+    [by, ...nodesInBitmask(c.voters)],
+    slot,
+    `A higher ballot proposes another entry in slot ${slot} than the one that is chosen.`,
+    chosenFact(slot, c),
+    `${formatEventPrefix(event)} n${by} proposes ${formatEntry(entry)} in slot ${slot} in ballot ${formatBallot(ballot)}, which is higher.`,
+  );
+}

@@ -1,0 +1,252 @@
+// Invariants I1–I13, always enabled and independent of the protocol code. They observe sent messages, writes, crashes, applied entries,
+// replies and disks, but never a node's internal state. Each event costs amortized O(1). The checks are cloned at keyframes.
+import type { EventNumber, NodeId, Slot } from '../../../base/units.ts';
+import type { NodeNote } from '../algorithm/effects.ts';
+import type { Message } from '../algorithm/messages.ts';
+import type { EventRecord, Flight, Violation } from '../../../core/sim/events.ts';
+import { isConfiguredWitness, quorumSettings } from '../../../core/sim/quorums.ts';
+import type { World } from '../../../core/sim/world.ts';
+import { initialMembers } from '../../../core/sim/config.ts';
+import { ReplyChecker } from './reply-checker.ts';
+import { ApplyChecker } from './apply-checker.ts';
+import { CheckpointChecker, checkpointIndexOnDisk } from './checkpoint-checker.ts';
+import { ChoiceTracker, type ChosenEntry } from './choice-tracker.ts';
+import { seedChecksFromDisks } from './seed-from-disks.ts';
+import { MembershipTracker } from './membership-tracker.ts';
+import { PromiseChecker } from './promise-checker.ts';
+import { ReadChecker } from '../../../core/checks/read-checker.ts';
+import {
+  makeFinding,
+  emptyCheckCounts,
+  formatNodesOrNobody,
+  type InvariantFinding,
+  type CheckCounts,
+} from '../../../core/checks/findings.ts';
+
+export { PAXOS_CHECK_TITLES } from '../../../core/checks/findings.ts';
+
+/** Note kinds that at least one check uses. */
+const CHECKED_NOTE_KINDS: ReadonlySet<NodeNote['kind']> = new Set([
+  'apply',
+  'recover',
+  'lead',
+  'read',
+  'chosen',
+  'install',
+  'checkpoint',
+  'truncate',
+] as const);
+
+/** All Multi-Paxos checks for one run. Create them before the world's first event. Mutable; clone them whenever the world is cloned. */
+export class PaxosChecks {
+  private counts: CheckCounts = emptyCheckCounts();
+  private choices: ChoiceTracker;
+  private promises: PromiseChecker;
+  private applied: ApplyChecker;
+  private answers = new ReplyChecker();
+  private reads = new ReadChecker();
+  private checkpoints: CheckpointChecker;
+  /** Violations found in the current event. */
+  private found: InvariantFinding[] = [];
+  /** A violation already present on the initial disks, reported at the first event. */
+  private before: InvariantFinding | null = null;
+
+  constructor(world: World) {
+    const { nodes } = world;
+    const fresh = world.header.disks === undefined && world.events === 0;
+    this.choices = new ChoiceTracker(new MembershipTracker(initialMembers(world.header.config.nodes), quorumSettings(world.config)));
+    this.checkpoints = new CheckpointChecker(nodes.length);
+    this.promises = new PromiseChecker(nodes.length);
+    this.applied = new ApplyChecker(nodes.length, fresh);
+    const initialViolation = fresh ? null : seedChecksFromDisks(world, this.choices, this.promises, this.applied, this.answers, this.reads);
+    if (world.events === 0) this.before = initialViolation;
+  }
+
+  /** Number of times that each invariant has been checked: `{ I1: 812, … }`. */
+  get tried(): Readonly<Record<string, number>> {
+    return this.counts;
+  }
+
+  /** Checks the event just executed in `world` and returns the first safety violation, if any. */
+  observe(record: EventRecord, world: World): Violation | null {
+    if (this.found.length > 0) this.found = [];
+    this.report(this.before);
+    this.before = null;
+    this.inspectEvent(record, world);
+    return this.found.length === 0 ? null : { ...this.found[0]!, event: record.number };
+  }
+
+  /** Returns all violations of the last event, in the order found. */
+  allFound(event: EventNumber): readonly Violation[] {
+    return this.found.map((f) => ({ ...f, event }));
+  }
+
+  /** Returns the entry that the votes have chosen in a slot, even if no node knows it yet. */
+  chosen(slot: Slot): ChosenEntry | undefined {
+    return this.choices.get(slot);
+  }
+
+  /** Returns the highest chosen slot. */
+  lastChosen(): Slot {
+    return this.choices.last();
+  }
+
+  /** Returns the applied index that the node has reported since it started, or -1 if unknown. */
+  appliedBy(node: NodeId): Slot {
+    return this.applied.appliedIndexOf(node);
+  }
+
+  clone(): PaxosChecks {
+    const copy = Object.create(PaxosChecks.prototype) as PaxosChecks;
+    copy.found = [];
+    copy.before = this.before;
+    copy.counts = { ...this.counts };
+    copy.choices = this.choices.clone();
+    copy.promises = this.promises.clone();
+    copy.applied = this.applied.clone();
+    copy.answers = this.answers.clone();
+    copy.reads = this.reads.clone();
+    copy.checkpoints = this.checkpoints.clone();
+    return copy;
+  }
+
+  // Processes crashes, writes, notes and then sent messages, because later checks depend on earlier ones.
+  private inspectEvent(record: EventRecord, world: World): void {
+    const { number, actor, written, notes, noteActors, sent } = record;
+    if (record.happening.kind === 'input') this.onInput(record, world);
+    for (let i = 0; i < written.length; i++) {
+      const r = written[i]!.record;
+      if (r.type === 'vote') this.report(this.choices.onProposal(actor, r.ballot, r.slot, r.entry, number, this.counts));
+    }
+    for (let i = 0; i < notes.length; i++) {
+      const note = notes[i]!;
+      if (CHECKED_NOTE_KINDS.has(note.kind)) this.onNote(noteActors?.[i] ?? actor, note, number, world);
+    }
+    for (let i = 0; i < record.worldNotes.length; i++) this.reads.onWorldNote(record.worldNotes[i]!, number);
+    let last: Message | null = null; // A broadcast message is checked once.
+    for (let i = 0; i < sent.length; i++) {
+      const flight = sent[i]!;
+      if (flight.message !== last && flight.sentBy === number) this.report(this.onSend(flight, number));
+      last = flight.message;
+    }
+  }
+
+  private report(found: InvariantFinding | null): void {
+    if (found !== null) this.found.push(found);
+  }
+
+  private onInput(record: EventRecord, world: World): void {
+    const { happening, worldNotes, number } = record;
+    for (const n of worldNotes) {
+      if (n.kind === 'refused') return;
+      if (n.kind === 'added') {
+        this.promises.onAdded(n.node);
+        this.checkpoints.reset(n.node);
+      }
+      if (n.kind === 'crashed') this.onCrash(n.node, world, number);
+    }
+    if (happening.kind === 'input' && (happening.input.kind === 'lose-disk' || happening.input.kind === 'damage')) {
+      this.promises.onDiskDamaged(happening.input.node, number);
+      this.checkpoints.reset(happening.input.node);
+    }
+  }
+
+  private onCrash(node: NodeId, world: World, event: EventNumber): void {
+    const crashed = world.node(node);
+    this.report(this.promises.onCrash(node, crashed.disk, event, this.counts));
+    const harmed = (n: NodeId): boolean => this.promises.isDiskDamaged(n);
+    this.report(this.answers.onCrash(crashed, world.nodes, harmed, this.choices, event, this.counts));
+  }
+
+  private onNote(node: NodeId, note: NodeNote, event: EventNumber, world: World): void {
+    switch (note.kind) {
+      case 'apply':
+        return this.applied.onApply(node, note, this.choices, this.reads, this.counts, this.found);
+      case 'recover':
+        return this.onRecover(node, event, world);
+      case 'lead':
+        return this.onLead(note.ballot, note.quorum, event);
+      case 'read':
+        return this.report(this.reads.onLeaseRead(node, note, event, this.counts));
+      case 'chosen':
+        return note.how === 'quorum' ? this.onCounted(node, note.slot) : undefined;
+      case 'install':
+        this.applied.resetAppliedIndex(node, note.index);
+        return this.onCheckpoint(node, note, world);
+      case 'checkpoint':
+        if (note.stage === 'written') this.onCheckpoint(node, note, world);
+        return;
+      case 'truncate':
+        return this.onTruncate(node, note.index, world);
+      default:
+        return;
+    }
+  }
+
+  private onCheckpoint(node: NodeId, note: Extract<NodeNote, { kind: 'checkpoint' | 'install' }>, world: World): void {
+    const digest = isConfiguredWitness(world.config, node) ? undefined : this.applied.digestAt(note.index); // W2: a witness stores no state.
+    this.report(this.checkpoints.onCheckpoint(node, note, this.choices, digest, this.counts));
+  }
+
+  // Ignores a leader elected by an obsolete configuration, because it cannot propose in any slot.
+  private onLead(ballot: ChosenEntry['ballot'], quorum: readonly NodeId[], event: EventNumber): void {
+    const bits = quorum.reduce((b, n) => b | (1 << n), 0);
+    if (this.choices.memberships().isQuorum(this.choices.chosenPrefix() + 1, bits, 'phase1')) this.reads.onLead(ballot, event);
+  }
+
+  private onRecover(node: NodeId, event: EventNumber, world: World): void {
+    const n = world.node(node);
+    this.promises.onRestart(node);
+    this.applied.resetAppliedIndex(node, checkpointIndexOnDisk(n, n.disk.rows.length));
+    this.report(this.promises.onCrash(node, n.disk, event, this.counts));
+  }
+
+  private onTruncate(node: NodeId, index: Slot, world: World): void {
+    const found = this.checkpoints.onTruncate(world.node(node), index, this.counts);
+    this.report(found);
+    if (found !== null) return;
+    this.promises.onTruncate(node, index);
+    const truncatedIndex = this.checkpoints.commonFloor(world.nodes.length);
+    this.choices.forget(truncatedIndex);
+    this.applied.forget(truncatedIndex);
+  }
+
+  // I13: when a leader treats a slot as chosen, the sent votes must form a quorum of that slot's configuration.
+  private onCounted(node: NodeId, slot: Slot): void {
+    const members = this.choices.memberships();
+    if (!members.changed()) return;
+    this.counts.I13!++;
+    if (this.choices.isForgotten(slot) || this.choices.get(slot) !== undefined) return;
+    const summary = `n${node} takes slot ${slot} for chosen without a quorum of the members that govern it.`;
+    const governed = `Slot ${slot} is governed by ${formatNodesOrNobody(members.membersForSlot(slot))}.`;
+    this.report(makeFinding('I13', [node], slot, summary, governed, `In it ${this.choices.describeVotes(slot)}.`));
+  }
+
+  private onSend(flight: Flight, event: EventNumber): InvariantFinding | null {
+    const { from, message: m } = flight;
+    switch (m.type) {
+      case 'Prepare':
+        return this.promises.onOwnBallot(from, m.ballot, event, this.counts);
+      case 'Promise':
+        return this.promises.onPromise(from, m.ballot, event, this.counts);
+      case 'Accept':
+        this.report(this.promises.onOwnBallot(from, m.ballot, event, this.counts));
+        return this.choices.onProposal(from, m.ballot, m.slot, m.entry, event, this.counts);
+      case 'Accepted':
+        this.report(this.promises.onVote(from, m.ballot, m.slot, event, this.counts));
+        return this.onVote(from, m.ballot, m.slot, event);
+      case 'Reply':
+        if (m.mode === 'log') return this.answers.onReply(from, m, event, this.applied, this.counts);
+        return this.reads.onReply(from, m, event, this.counts);
+      default:
+        return null;
+    }
+  }
+
+  private onVote(node: NodeId, ballot: ChosenEntry['ballot'], slot: Slot, event: EventNumber): InvariantFinding | null {
+    const outcome = this.choices.onVote(node, ballot, slot, event, this.counts);
+    if (outcome === null || 'invariant' in outcome) return outcome;
+    this.answers.onChosen(outcome.entry, slot);
+    return null;
+  }
+}

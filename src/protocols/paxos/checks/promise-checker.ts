@@ -1,0 +1,266 @@
+// Checks I3 (no vote or promise below a sent promise), I4 (sent promises and votes are durable) and the second half of I2 (a node never
+// reuses a ballot after a restart). Observes sent messages and disks, never node memory.
+import { ChunkedArray } from '../../../base/chunked-array.ts';
+import type { EventNumber, NodeId, Slot } from '../../../base/units.ts';
+import { compareBallots, NO_BALLOT, formatBallot, sameBallot, type Ballot } from '../algorithm/ballot.ts';
+import type { SimDisk } from '../../../core/sim/disk.ts';
+import {
+  formatEventPrefix,
+  encodeBallot,
+  makeFinding,
+  formatEncodedBallot,
+  type InvariantFinding,
+  type CheckCounts,
+} from '../../../core/checks/findings.ts';
+
+/** The promises and votes that one node has sent. Mutable; copied by `clone`. */
+interface NodeCommitments {
+  /** The highest ballot in a sent promise or vote, and the event that sent it. */
+  ballot: Ballot;
+  event: EventNumber;
+  what: 'promise' | 'vote';
+  /** For each slot, the encoded highest ballot in a sent Accepted. */
+  votes: ChunkedArray<number>;
+  /** The highest own ballot that the node has used, with the `life` and event in which it did so. */
+  used: Ballot;
+  usedIn: number;
+  usedAt: EventNumber;
+  /** Number of times that the node has started. */
+  life: number;
+  /** D8: the event at which the disk was lost or damaged. The node must not promise or vote afterward. */
+  harmedAt: EventNumber | null;
+}
+
+const emptyCommitments = (): NodeCommitments => ({
+  ballot: NO_BALLOT,
+  event: -1,
+  what: 'promise',
+  votes: new ChunkedArray(),
+  used: NO_BALLOT,
+  usedIn: 1,
+  usedAt: -1,
+  life: 1,
+  harmedAt: null,
+});
+
+/** Mutable; copy with `clone()`. */
+export class PromiseChecker {
+  private words: NodeCommitments[];
+
+  constructor(nodes: number) {
+    this.words = Array.from({ length: nodes + 1 }, emptyCommitments);
+  }
+
+  clone(): PromiseChecker {
+    const copy = new PromiseChecker(0);
+    copy.words = this.words.map((w) => ({ ...w, votes: w.votes.clone() }));
+    return copy;
+  }
+
+  /** I3: checks a sent `Promise`. */
+  onPromise(node: NodeId, ballot: Ballot, event: EventNumber, tried: CheckCounts): InvariantFinding | null {
+    return this.checkCommitment(node, ballot, 'promise', 0, event, tried);
+  }
+
+  /** I3: checks a sent `Accepted`. */
+  onVote(node: NodeId, ballot: Ballot, slot: Slot, event: EventNumber, tried: CheckCounts): InvariantFinding | null {
+    const found = this.checkCommitment(node, ballot, 'vote', slot, event, tried);
+    if (found !== null) return found;
+    const { votes } = this.words[node]!;
+    const code = encodeBallot(ballot);
+    const before = votes.get(slot);
+    if (before === undefined || before < code) votes.set(slot, code);
+    return null;
+  }
+
+  /** I2: checks the ballot of a sent `Prepare` or `Accept`. */
+  onOwnBallot(node: NodeId, ballot: Ballot, event: EventNumber, tried: CheckCounts): InvariantFinding | null {
+    tried.I2!++;
+    const w = this.words[node]!;
+    if (sameBallot(ballot, w.used) && w.usedIn === w.life && ballot.node === node) return null;
+    if (ballot.node !== node) return foreignBallotFinding(node, ballot, event);
+    if (compareBallots(ballot, w.used) > 0) {
+      w.used = ballot;
+      w.usedIn = w.life;
+      w.usedAt = event;
+      return null;
+    }
+    return w.usedIn === w.life ? null : reusedBallotFinding(node, ballot, event, w);
+  }
+
+  onAdded(node: NodeId): void {
+    while (this.words.length <= node) this.words.push(emptyCommitments());
+  }
+
+  /** Discards the node's votes through `index`, which a durable checkpoint covers. */
+  onTruncate(node: NodeId, index: Slot): void {
+    const { votes } = this.words[node]!;
+    votes.forget(Math.min(index + 1, votes.length));
+  }
+
+  onRestart(node: NodeId): void {
+    this.words[node]!.life++;
+  }
+
+  /** D8: records that the node's disk was lost or damaged. */
+  onDiskDamaged(node: NodeId, event: EventNumber): void {
+    this.words[node]!.harmedAt ??= event;
+  }
+
+  isDiskDamaged(node: NodeId): boolean {
+    return this.words[node]!.harmedAt !== null;
+  }
+
+  /** Seeds a promised or used ballot from a row of the initial disks. */
+  seed(node: NodeId, ballot: Ballot, what: 'promise' | 'vote'): void {
+    const w = this.words[node]!;
+    if (compareBallots(ballot, w.ballot) > 0) Object.assign(w, { ballot, what });
+    if (ballot.node === node && compareBallots(ballot, w.used) > 0) Object.assign(w, { used: ballot, usedIn: 0 });
+  }
+
+  /**
+   * I4: compares the node's sent promises and votes with its disk at a crash or restart. Linear in the log size, like the restart itself.
+   */
+  onCrash(node: NodeId, disk: SimDisk, event: EventNumber, tried: CheckCounts): InvariantFinding | null {
+    const w = this.words[node]!;
+    if (w.harmedAt !== null) return null;
+    tried.I4!++;
+    const { promised, votes, covered } = summarizeDisk(disk);
+    if (promised < encodeBallot(w.ballot)) return lostPromiseFinding(node, w, promised, event);
+    for (let slot = covered + 1; slot < w.votes.length; slot++) {
+      const sent = w.votes.get(slot) ?? 0;
+      const stored = votes.get(slot) ?? 0;
+      if (stored < sent) return lostVoteFinding(node, slot, sent, stored, event);
+    }
+    return null;
+  }
+
+  private checkCommitment(
+    node: NodeId,
+    ballot: Ballot,
+    what: 'promise' | 'vote',
+    slot: Slot,
+    event: EventNumber,
+    tried: CheckCounts,
+  ): InvariantFinding | null {
+    tried.I3!++;
+    const w = this.words[node]!;
+    const order = compareBallots(ballot, w.ballot);
+    if (order < 0) return brokenPromiseFinding(node, ballot, what, slot, event, w);
+    if (w.harmedAt !== null) return lostDiskFinding(node, ballot, what, event, w.harmedAt);
+    if (order > 0) {
+      w.ballot = ballot;
+      w.event = event;
+      w.what = what;
+    }
+    return null;
+  }
+}
+
+/** Returns the highest promise, the highest vote per slot (both as encoded ballots) and the checkpoint index in a disk's readable rows. */
+export function summarizeDisk(disk: SimDisk): {
+  readonly promised: number;
+  readonly votes: ReadonlyMap<Slot, number>;
+  readonly covered: Slot;
+} {
+  const votes = new Map<Slot, number>();
+  let promised = 0;
+  let covered = 0;
+  for (let i = 0; i < disk.rows.length; i++) {
+    const row = disk.rows.get(i)!;
+    if (row.flaw !== undefined) continue;
+    const { record } = row;
+    if (record.type === 'identity' || record.type === 'learned') continue;
+    const code = encodeBallot(record.ballot);
+    if (code > promised) promised = code;
+    if (record.type === 'vote' && (votes.get(record.slot) ?? 0) < code) votes.set(record.slot, code);
+    if (record.type === 'checkpoint') covered = Math.max(covered, record.checkpoint.index);
+  }
+  return { promised, votes, covered };
+}
+
+const sentFact = (node: NodeId, w: NodeCommitments): string =>
+  w.what === 'promise'
+    ? `${formatEventPrefix(w.event)} n${node} sent its promise for ballot ${formatBallot(w.ballot)}.`
+    : `${formatEventPrefix(w.event)} n${node} sent its vote in ballot ${formatBallot(w.ballot)}, which promises as much.`;
+
+function brokenPromiseFinding(
+  node: NodeId,
+  ballot: Ballot,
+  what: 'promise' | 'vote',
+  slot: Slot,
+  event: EventNumber,
+  w: NodeCommitments,
+): InvariantFinding {
+  const low = formatBallot(ballot);
+  const action = what === 'promise' ? `promises ballot ${low}` : `votes in slot ${slot} in ballot ${low}`;
+  return makeFinding(
+    'I3',
+    [node],
+    what === 'vote' ? slot : null,
+    `n${node} ${what === 'vote' ? 'votes' : 'promises'} below a promise that it has sent.`,
+    sentFact(node, w),
+    `${formatEventPrefix(event)} it ${action}, and ${low} is below ${formatBallot(w.ballot)}.`,
+  );
+}
+
+function lostDiskFinding(
+  node: NodeId,
+  ballot: Ballot,
+  what: 'promise' | 'vote',
+  event: EventNumber,
+  harmedAt: EventNumber,
+): InvariantFinding {
+  return makeFinding(
+    'I4',
+    [node],
+    null,
+    `n${node} takes part under its old identity, though its disk has lost what it had promised.`,
+    `${formatEventPrefix(harmedAt)} the disk of n${node} was lost or damaged.`,
+    `${formatEventPrefix(event)} it sends a ${what} for ballot ${formatBallot(ballot)}.`,
+  );
+}
+
+function lostPromiseFinding(node: NodeId, w: NodeCommitments, promised: number, event: EventNumber): InvariantFinding {
+  return makeFinding(
+    'I4',
+    [node],
+    null,
+    `A crash took a promise that n${node} had already sent.`,
+    sentFact(node, w),
+    `${formatEventPrefix(event)} the highest ballot on its disk is ${formatEncodedBallot(promised)}.`,
+  );
+}
+
+function lostVoteFinding(node: NodeId, slot: Slot, sent: number, stored: number, event: EventNumber): InvariantFinding {
+  return makeFinding(
+    'I4',
+    [node],
+    slot,
+    `A crash took a vote in slot ${slot} that n${node} had already sent.`,
+    `n${node} sent Accepted for slot ${slot} in ballot ${formatEncodedBallot(sent)}.`,
+    `${formatEventPrefix(event)} its disk holds ${stored === 0 ? 'no vote in that slot' : `only a vote in ballot ${formatEncodedBallot(stored)} there`}.`,
+  );
+}
+
+function foreignBallotFinding(node: NodeId, ballot: Ballot, event: EventNumber): InvariantFinding {
+  return makeFinding(
+    'I2',
+    [node, ballot.node],
+    null,
+    `n${node} uses a ballot of n${ballot.node}.`,
+    `Ballot ${formatBallot(ballot)} belongs to n${ballot.node}.`,
+    `${formatEventPrefix(event)} n${node} sends a message in it as its own.`,
+  );
+}
+
+function reusedBallotFinding(node: NodeId, ballot: Ballot, event: EventNumber, w: NodeCommitments): InvariantFinding {
+  return makeFinding(
+    'I2',
+    [node],
+    null,
+    `n${node} uses ballot ${formatBallot(ballot)} again after a crash.`,
+    `${formatEventPrefix(w.usedAt)}, before it crashed, n${node} used ballot ${formatBallot(w.used)}.`,
+    `${formatEventPrefix(event)}, after it came back, it uses ${formatBallot(ballot)}, which is not above that.`,
+  );
+}

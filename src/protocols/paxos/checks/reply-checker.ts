@@ -1,0 +1,154 @@
+// Checks replies to clients: I9 (an answered command is chosen and survives every crash) and the second half of I8 (the reply matches the
+// result of the command's single execution).
+import type { EventNumber, NodeId, SessionId, Slot } from '../../../base/units.ts';
+import { formatBallot } from '../algorithm/ballot.ts';
+import { formatEntry, type Entry, type OperationResult } from '../../common/entry.ts';
+import type { ClientReply } from '../algorithm/messages.ts';
+import type { SimNode } from '../../../core/sim/sim-node.ts';
+import type { ApplyChecker } from './apply-checker.ts';
+import type { ChoiceTracker } from './choice-tracker.ts';
+import { summarizeDisk } from './promise-checker.ts';
+import {
+  formatEventPrefix,
+  encodeBallot,
+  makeFinding,
+  formatCommandRef,
+  formatNodesOrNobody,
+  formatOperationResult,
+  type InvariantFinding,
+  type CheckCounts,
+} from '../../../core/checks/findings.ts';
+
+/** A session's last chosen command. Immutable. */
+interface ChosenCommand {
+  readonly sequence: number;
+  readonly slot: Slot;
+}
+
+/** A session's last reply. Immutable. */
+interface SentReply {
+  readonly sequence: number;
+  readonly slot: Slot;
+  readonly event: EventNumber;
+}
+
+/** Mutable; copy with `clone()`. */
+export class ReplyChecker {
+  private chosen = new Map<SessionId, ChosenCommand>();
+  private answered = new Map<SessionId, SentReply>();
+
+  /** Records the commands of a chosen slot, which may then be answered. */
+  onChosen(entry: Entry, slot: Slot): void {
+    if (entry.type !== 'commands') return;
+    for (const { session, sequence } of entry.commands) {
+      const known = this.chosen.get(session);
+      if (known === undefined || known.sequence < sequence) this.chosen.set(session, { sequence, slot });
+    }
+  }
+
+  /** I9, I8: checks a reply as it is sent. */
+  onReply(node: NodeId, m: ClientReply, event: EventNumber, applied: ApplyChecker, tried: CheckCounts): InvariantFinding | null {
+    tried.I9!++;
+    const c = this.chosen.get(m.session);
+    if (c === undefined || c.sequence < m.sequence) return notChosenFinding(node, m, event, c);
+    if (c.sequence === m.sequence) this.answered.set(m.session, { sequence: m.sequence, slot: c.slot, event });
+    tried.I8!++;
+    const e = applied.effect(m.session);
+    if (e === undefined || e.sequence < m.sequence) return noEffectFinding(node, m, event);
+    return e.sequence > m.sequence || sameResult(e.result, m.result) ? null : wrongResultFinding(node, m, event, e.slot, e.result);
+  }
+
+  /** I9: after a crash, each session's last answered command must still be on a quorum of disks. Lost or damaged disks are exempt. */
+  onCrash(
+    crashed: SimNode,
+    nodes: readonly SimNode[],
+    harmed: (node: NodeId) => boolean,
+    choices: ChoiceTracker,
+    event: EventNumber,
+    tried: CheckCounts,
+  ): InvariantFinding | null {
+    tried.I9!++;
+    const disks = new Map<NodeId, ReturnType<typeof summarizeDisk>>();
+    const holds = (n: SimNode, slot: Slot, code: number): boolean => {
+      if (!disks.has(n.id)) disks.set(n.id, summarizeDisk(n.disk));
+      const contents = disks.get(n.id)!;
+      return harmed(n.id) || slot <= contents.covered || (contents.votes.get(slot) ?? 0) >= code;
+    };
+    for (const [session, answer] of this.answered) {
+      const c = choices.get(answer.slot);
+      // If the crashed disk still has the vote, nothing was lost, because the other disks are unchanged.
+      if (c === undefined || c.event < 0 || holds(crashed, answer.slot, encodeBallot(c.ballot))) continue;
+      const holders = nodes.filter((n) => holds(n, answer.slot, encodeBallot(c.ballot)));
+      if (
+        choices.memberships().isQuorum(
+          answer.slot,
+          holders.reduce((bits, n) => bits | (1 << n.id), 0),
+        ) ||
+        isCovered(holders, disks, answer.slot)
+      )
+        continue;
+      const name = formatCommandRef(session, answer.sequence);
+      const summary = `${name} was answered, and is not chosen any more.`;
+      const first = `${formatEventPrefix(answer.event)} ${name} was answered: slot ${answer.slot} was chosen in ballot ${formatBallot(c.ballot)}, for ${formatEntry(c.entry)}.`;
+      return makeFinding(
+        'I9',
+        nodes.map((n) => n.id),
+        answer.slot,
+        summary,
+        first,
+        `${formatEventPrefix(event)} only the disks of ${formatNodesOrNobody(holders.map((n) => n.id))} hold a vote for it.`,
+      );
+    }
+    return null;
+  }
+
+  clone(): ReplyChecker {
+    const copy = new ReplyChecker();
+    copy.chosen = new Map(this.chosen);
+    copy.answered = new Map(this.answered);
+    return copy;
+  }
+}
+
+// A checkpoint that covers the slot proves it chosen to any node that installs it. Members that joined later have no votes there.
+const isCovered = (nodes: readonly SimNode[], disks: ReadonlyMap<NodeId, ReturnType<typeof summarizeDisk>>, slot: Slot): boolean =>
+  nodes.some((n) => (disks.get(n.id)?.covered ?? 0) >= slot);
+
+const sameResult = (a: OperationResult, b: OperationResult): boolean =>
+  a === b || (a.version === b.version && a.value === b.value && a.ok === b.ok);
+
+const replyFact = (node: NodeId, m: ClientReply, event: EventNumber): string =>
+  `${formatEventPrefix(event)} n${node} answers ${formatCommandRef(m.session, m.sequence)} with ${formatOperationResult(m.result)}.`;
+
+function notChosenFinding(node: NodeId, m: ClientReply, event: EventNumber, c: ChosenCommand | undefined): InvariantFinding {
+  const name = formatCommandRef(m.session, m.sequence);
+  const known =
+    c === undefined
+      ? 'No command of that session is chosen in any slot.'
+      : `The last command of that session that is chosen is number ${c.sequence}, in slot ${c.slot}.`;
+  return makeFinding('I9', [node], null, `${name} is answered, and is not chosen.`, replyFact(node, m, event), known);
+}
+
+function noEffectFinding(node: NodeId, m: ClientReply, event: EventNumber): InvariantFinding {
+  const name = formatCommandRef(m.session, m.sequence);
+  return makeFinding(
+    'I8',
+    [node],
+    null,
+    `${name} is answered, and took effect nowhere.`,
+    replyFact(node, m, event),
+    `No node has applied ${name}.`,
+  );
+}
+
+function wrongResultFinding(node: NodeId, m: ClientReply, event: EventNumber, slot: Slot, result: OperationResult): InvariantFinding {
+  const name = formatCommandRef(m.session, m.sequence);
+  return makeFinding(
+    'I8',
+    [node],
+    slot,
+    `${name} is answered with a result that it did not have.`,
+    replyFact(node, m, event),
+    `In slot ${slot} it took effect with ${formatOperationResult(result)}.`,
+  );
+}

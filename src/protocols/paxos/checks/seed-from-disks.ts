@@ -1,0 +1,137 @@
+// Initializes the checks for a run that starts from the disks of an earlier run. The rows determine the votes, the chosen entries and the
+// resulting state. Node memory is never read.
+import type { Slot } from '../../../base/units.ts';
+import type { AppliedResult } from '../algorithm/effects.ts';
+import type { Entry } from '../../common/entry.ts';
+import { compareBallots } from '../algorithm/ballot.ts';
+import type { Checkpoint } from '../algorithm/checkpoint.ts';
+import { StateMachine } from '../../common/state-machine.ts';
+import { isConfiguredWitness } from '../../../core/sim/quorums.ts';
+import type { SimNode } from '../../../core/sim/sim-node.ts';
+import type { World } from '../../../core/sim/world.ts';
+import type { ReplyChecker } from './reply-checker.ts';
+import type { ApplyChecker } from './apply-checker.ts';
+import type { ChosenEntry, ChoiceTracker } from './choice-tracker.ts';
+import type { PromiseChecker } from './promise-checker.ts';
+import type { ReadChecker } from '../../../core/checks/read-checker.ts';
+import { emptyCheckCounts, type InvariantFinding } from '../../../core/checks/findings.ts';
+
+/** Event number for anything that happened before the run. */
+const BEFORE_RUN = -1;
+
+/** Seeds the checks. Returns a finding if the votes on the disks already violate an invariant, which no correct run can cause. */
+export function seedChecksFromDisks(
+  { nodes, config }: World,
+  choices: ChoiceTracker,
+  promises: PromiseChecker,
+  applied: ApplyChecker,
+  answers: ReplyChecker,
+  reads: ReadChecker,
+): InvariantFinding | null {
+  const checkpoints = checkpointsOf(nodes);
+  for (const c of checkpoints) for (const m of c.configurations) if (m.slot > 0) choices.memberships().assume(m.slot, m.from, m.members);
+  const findings = nodes.flatMap((n) => seedVotes(n, choices, promises));
+  for (const n of nodes) seedChosenMarks(n, choices);
+  seedCovered(nodes, checkpoints.at(-1)?.index ?? 0, choices);
+  const replicas = nodes.filter((n) => !isConfiguredWitness(config, n.id));
+  replay(replicas, checkpointsOf(replicas), choices, applied, answers, reads);
+  return findings[0] ?? null;
+}
+
+const checkpointsOf = (nodes: readonly SimNode[]): Checkpoint[] => nodes.flatMap(checkpointsOn).sort((a, b) => a.index - b.index);
+
+function checkpointsOn(n: SimNode): Checkpoint[] {
+  const found: Checkpoint[] = [];
+  for (let i = 0; i < n.disk.rows.length; i++) {
+    const { record, flaw } = n.disk.rows.get(i)!;
+    if (flaw === undefined && record.type === 'checkpoint') found.push(record.checkpoint);
+  }
+  return found;
+}
+
+// Every slot under the newest checkpoint is chosen. If a log still has such a slot, the highest-ballot vote holds the chosen entry.
+function seedCovered(nodes: readonly SimNode[], index: Slot, choices: ChoiceTracker): void {
+  const best = new Map<Slot, ChosenEntry>();
+  for (const n of nodes)
+    for (let i = 0; i < n.disk.rows.length; i++) {
+      const { record, flaw } = n.disk.rows.get(i)!;
+      if (flaw !== undefined || record.type !== 'vote' || record.slot > index) continue;
+      const known = best.get(record.slot);
+      if (known === undefined || compareBallots(record.ballot, known.ballot) > 0)
+        best.set(record.slot, { ballot: record.ballot, entry: record.entry, event: BEFORE_RUN, voters: 1 << n.id });
+    }
+  for (const [slot, choice] of best) choices.assume(slot, choice);
+  choices.assumePrefix(index);
+}
+
+// Replays chosen slots from the oldest state that any node starts from, skipping to the next checkpoint where no log has a slot.
+function replay(
+  nodes: readonly SimNode[],
+  checkpoints: readonly Checkpoint[],
+  choices: ChoiceTracker,
+  applied: ApplyChecker,
+  answers: ReplyChecker,
+  reads: ReadChecker,
+): void {
+  const machine = new StateMachine();
+  const bases = nodes.map((n) => checkpointsOn(n).at(-1)?.index ?? 0);
+  const load = (c: Checkpoint): Slot => {
+    machine.load(c.state);
+    reads.assumeState(c.index, c.state.items);
+    applied.assumeCheckpoint(c.index, c.digest, c.state.sessions);
+    return c.index + 1;
+  };
+  const first = checkpoints.find((c) => c.index === Math.min(...bases));
+  let slot = first === undefined ? 1 : load(first);
+  for (;;) {
+    const choice = choices.get(slot);
+    if (choice !== undefined) {
+      answers.onChosen(choice.entry, slot);
+      const results = applyEntry(machine, choice.entry);
+      if (choice.entry.type === 'commands') reads.onEffect(slot, choice.entry.commands, results);
+      applied.assume(slot++, machine.digest(), results);
+      continue;
+    }
+    const next = checkpoints.find((c) => c.index >= slot);
+    if (next === undefined) return;
+    slot = load(next);
+  }
+}
+
+// A synced vote counts, whether or not its message was sent.
+function seedVotes(n: SimNode, choices: ChoiceTracker, promises: PromiseChecker): readonly InvariantFinding[] {
+  const tried = emptyCheckCounts();
+  const findings: InvariantFinding[] = [];
+  for (let i = 0; i < n.disk.rows.length; i++) {
+    const { record, flaw } = n.disk.rows.get(i)!;
+    if (flaw !== undefined || record.type === 'identity' || record.type === 'learned') continue;
+    promises.seed(n.id, record.ballot, record.type === 'vote' ? 'vote' : 'promise');
+    if (record.type !== 'vote') continue;
+    const proposed = choices.onProposal(n.id, record.ballot, record.slot, record.entry, BEFORE_RUN, tried);
+    if (proposed?.invariant === 'I2') findings.push(proposed);
+    choices.onVote(n.id, record.ballot, record.slot, BEFORE_RUN, tried);
+    promises.onVote(n.id, record.ballot, record.slot, BEFORE_RUN, tried);
+  }
+  return findings;
+}
+
+// Every learned slot is chosen, as is every slot up to a recorded commit index. A learned entry takes precedence over a vote.
+function seedChosenMarks(n: SimNode, choices: ChoiceTracker): void {
+  const entries = new Map<Slot, { entry: Entry; learned: boolean; ballot: { round: number; node: number } }>();
+  let upTo = 0;
+  for (let i = 0; i < n.disk.rows.length; i++) {
+    const { record, flaw } = n.disk.rows.get(i)!;
+    if (flaw !== undefined || record.type === 'identity') continue;
+    upTo = Math.max(upTo, record.commitIndex);
+    if (record.type === 'learned') entries.set(record.slot, { entry: record.entry, learned: true, ballot: { round: 0, node: 0 } });
+    else if (record.type === 'vote' && entries.get(record.slot)?.learned !== true)
+      entries.set(record.slot, { entry: record.entry, learned: false, ballot: record.ballot });
+  }
+  for (const [slot, e] of entries)
+    if (slot <= upTo || e.learned) choices.assume(slot, { ballot: e.ballot, entry: e.entry, event: BEFORE_RUN, voters: 1 << n.id });
+}
+
+function applyEntry(machine: StateMachine, entry: Entry): AppliedResult[] {
+  if (entry.type !== 'commands') return [];
+  return entry.commands.map((c) => ({ session: c.session, sequence: c.sequence, ...machine.apply(c, true) }));
+}

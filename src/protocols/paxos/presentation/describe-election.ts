@@ -1,0 +1,236 @@
+// Describes elections and a new leader's first proposals (E1–E4, D1, L1–L7).
+import { joinWords, plural } from '../../../base/format.ts';
+import type { Slot } from '../../../base/units.ts';
+import { formatBallot } from '../algorithm/ballot.ts';
+import { formatShortEntry } from '../../common/entry.ts';
+import type { NotesOfKind } from './describe-acceptor.ts';
+import {
+  firstCommandName,
+  ownVoteCounts,
+  formatEntryPhrase,
+  formatNodeNames,
+  formatSlotRanges,
+  type NarrationContext,
+  type EventSentence,
+} from '../../../core/narration/narration-helpers.ts';
+
+export function describeCandidacy([n]: NotesOfKind<'candidate'>, c: NarrationContext): EventSentence | null {
+  if (c.record.notes.some((x) => x.kind === 'lead')) return null; // The node leads immediately because Phase 1 is disabled.
+  const after = c.record.notes.some((x) => x.kind === 'chosen'); // E4: one command has finished and the next election starts.
+  const rules = {
+    timeout: ['E1'],
+    retry: ['E2'],
+    request: [c.world.config.election === 'basic' ? 'E4' : 'E3'],
+    asked: ['E1'],
+    transfer: ['H2'],
+    elected: ['E8'],
+  }[n.why];
+  const prepares = c.record.held > 0 ? ' Its Prepare waits until its own promise is synced.' : '';
+  const where = n.firstSlot === 1 ? 'in every slot' : `from slot ${n.firstSlot} on: the slots below are chosen`;
+  return {
+    weight: after ? 9 : 75,
+    text: (s) =>
+      `${s.start} starts an election with ${formatBallot(n.ballot)}: ${candidacyReason(n.why, c)}. It will ask what the others have voted for ${where}.${prepares}`,
+    rules: [...rules, 'D1'],
+    topics: ['election', 'phase1'],
+    interest: 'landmark',
+  };
+}
+
+export function candidacyReason(why: NotesOfKind<'candidate'>[0]['why'], c: NarrationContext): string {
+  switch (why) {
+    case 'timeout':
+      return 'it has heard no leader for a whole time-out';
+    case 'retry':
+      return 'its wait after the last, failed attempt is over';
+    case 'request':
+      return c.world.config.election === 'basic'
+        ? 'in Basic mode every command runs Phase 1 first'
+        : 'a request waits, and it knows no leader';
+    case 'transfer':
+      return 'the leader has stepped down and told it to take over';
+    case 'elected':
+      return 'it has the highest ballot of the quorum-connected nodes that it hears';
+    case 'asked':
+      return 'it was asked to by hand';
+  }
+}
+
+export function describePromiseCounted([n]: NotesOfKind<'promised'>, c: NarrationContext): EventSentence | null {
+  if (c.record.notes.some((x) => x.kind === 'lead')) return null;
+  const own = n.by === c.record.actor;
+  // M4: a promise that arrives after the quorum is still recorded.
+  const tally = n.count > n.needed ? 'it leads already, and keeps what is reported' : `${n.count} of the ${n.needed} that it needs`;
+  return {
+    weight: 50,
+    text: (s) =>
+      own
+        ? `${s.own} own promise of ${formatBallot(n.ballot)} is synced: it counts, ${tally}.`
+        : `${s.start} counts n${n.by}’s promise of ${formatBallot(n.ballot)}: ${tally}.`,
+    rules: own ? ['D1', 'L1'] : ['L1'],
+    topics: ['phase1'],
+    interest: 'routine',
+  };
+}
+
+export function describeLeaderElected([n]: NotesOfKind<'lead'>): EventSentence {
+  const ballot = formatBallot(n.ballot);
+  return {
+    weight: 80,
+    text: (s) =>
+      n.quorum.length === 0
+        ? `${s.start} leads ${ballot} without any promise: that rule is switched off.`
+        : `${s.start} leads ${ballot}: ${formatNodeNames(n.quorum)} promised it, a quorum.`,
+    rules: ['L1'],
+    topics: ['election', 'phase1'],
+    interest: 'landmark',
+  };
+}
+
+export function describeStepDown([n]: NotesOfKind<'step-down'>): EventSentence {
+  const leader = n.was === 'leader';
+  const why = {
+    'higher-ballot': `it has met the higher ballot ${formatBallot(n.seen)}`,
+    overtaken: 'an entry is chosen that it neither proposes nor knew of when it came to lead',
+    'no-quorum': 'no quorum has answered it for two time-outs',
+    transfer: 'its successor is ready',
+  }[n.why];
+  return {
+    weight: leader ? 74 : 61,
+    text: (s) =>
+      leader ? `${s.start} stops leading ${formatBallot(n.ballot)}: ${why}.` : `${s.start} gives up ${formatBallot(n.ballot)}: ${why}.`,
+    rules: [n.why === 'no-quorum' ? 'E6' : n.why === 'transfer' ? 'H2' : 'L7'],
+    topics: ['election'],
+    interest: leader ? 'landmark' : 'notable',
+  };
+}
+
+export function describeAbdication([n]: NotesOfKind<'abdicate'>): EventSentence {
+  return {
+    weight: 10,
+    text: (s) => `${s.start} gives up ${formatBallot(n.ballot)}: in Basic mode nobody stays leader.`,
+    rules: ['E4'],
+    topics: ['election'],
+    interest: 'routine',
+  };
+}
+
+export function describeLeaderLost([n]: NotesOfKind<'lose-leader'>, c: NarrationContext): EventSentence {
+  const then = c.world.config.election === 'lazy' ? ' In this mode the next request starts an election.' : '';
+  return {
+    weight: 55,
+    text: (s) => `${s.start} has heard nothing from n${n.leader} for a whole time-out, and knows no leader now.${then}`,
+    rules: [c.world.config.election === 'ble' ? 'E8' : 'E3'],
+    topics: ['election'],
+    interest: 'notable',
+  };
+}
+
+export function describeBackoff([n]: NotesOfKind<'back-off'>, c: NarrationContext): EventSentence {
+  const timedOut = !c.record.notes.some((x) => x.kind === 'step-down');
+  const ble = c.world.config.election === 'ble';
+  const noQuorum = timedOut ? ' found no quorum in time and' : '';
+  return {
+    weight: 15,
+    text: (s) =>
+      `${s.start}${noQuorum} waits ${ble ? 'some rounds' : 'a random time'} before it starts another election: ${n.attempts === 1 ? 'one attempt has' : `${n.attempts} attempts in a row have`} failed.`,
+    rules: [ble ? 'E9' : 'E2'],
+    topics: ['election'],
+    interest: timedOut ? 'notable' : 'routine',
+  };
+}
+
+/** L3, L4: returns one sentence each for no-op, adopted and new proposals. */
+export function describeProposals(notes: NotesOfKind<'propose'>, c: NarrationContext): EventSentence[] {
+  const of = (why: 'new' | 'adopted' | 'filled'): NotesOfKind<'propose'>[0][] => notes.filter((n) => n.why === why);
+  const sentences: EventSentence[] = [];
+  const filled = of('filled');
+  const adopted = of('adopted');
+  const fresh = of('new');
+  if (filled.length > 0) sentences.push(describeNoopProposals(filled, c));
+  if (adopted.length > 0) sentences.push(describeAdoptedProposals(adopted, c));
+  if (fresh.length > 0) sentences.push(describeNewProposals(fresh, c));
+  return sentences;
+}
+
+function describeNoopProposals(notes: readonly NotesOfKind<'propose'>[0][], c: NarrationContext): EventSentence {
+  const slots = notes.map((n) => n.slot);
+  const ballot = formatBallot(notes[0]!.ballot);
+  const own = c.world.config.switches.includes('own-value');
+  const where = `In ${formatSlotRanges(slots)} no promise reported a vote`;
+  const noops = slots.length === 1 ? 'a no-op' : 'no-ops';
+  return {
+    weight: 70,
+    text: (s) =>
+      own
+        ? `${s.start} proposes ${noops} in ${formatSlotRanges(slots)} under ${ballot}, whatever was reported: that rule is switched off.`
+        : `${where}: ${s.inner} proposes ${noops} under ${ballot}.`,
+    rules: ['L3'],
+    topics: ['phase2'],
+    interest: 'landmark',
+    slot: slots[0]!,
+  };
+}
+
+function describeAdoptedProposals(notes: readonly NotesOfKind<'propose'>[0][], c: NarrationContext): EventSentence {
+  const first = notes[0]!;
+  const bySlot = (n: NotesOfKind<'propose'>[0]): string => `${formatEntryPhrase(n.entry)} in slot ${n.slot}`;
+  const what = notes.length <= 3 ? joinWords(notes.map(bySlot)) : `what was reported in ${formatSlotRanges(notes.map((n) => n.slot))}`;
+  const learning = c.record.happening.kind === 'timer';
+  return {
+    weight: 68,
+    text: (s) => `${s.start} adopts ${what}: ${describeHighestBallot(notes)}.`,
+    rules: learning ? ['L2', 'L3'] : ['L3'],
+    topics: ['phase2'],
+    interest: 'landmark',
+    slot: first.slot,
+    command: firstCommandName(first.entry),
+  };
+}
+
+// Example: "the highest ballot reported was 2.n1, by n2 and n4". If the slots differ, only the ballots are listed.
+function describeHighestBallot(notes: readonly NotesOfKind<'propose'>[0][]): string {
+  const of = (n: NotesOfKind<'propose'>[0]): string => `${formatBallot(n.from!)}, by ${formatNodeNames(n.reporters!)}`;
+  const all = new Set(notes.map(of));
+  if (all.size === 1) return `the highest ballot reported was ${of(notes[0]!)}`;
+  const ballots = [...new Set(notes.map((n) => formatBallot(n.from!)))];
+  return ballots.length === 1
+    ? `the highest ballot reported was ${ballots[0]!}`
+    : `the highest ballots reported were ${joinWords(ballots, 4)}`;
+}
+
+function describeNewProposals(notes: readonly NotesOfKind<'propose'>[0][], c: NarrationContext): EventSentence {
+  const first = notes[0]!;
+  const slots: Slot[] = notes.map((n) => n.slot);
+  const what =
+    notes.length <= 3
+      ? joinWords(notes.map((n) => `${formatShortEntry(n.entry)} in slot ${n.slot}`))
+      : `${plural(notes.length, 'command')} in ${formatSlotRanges(slots)}`;
+  const early = c.record.sent.some((f) => f.message.type === 'Reply') && !c.record.notes.some((n) => n.kind === 'apply');
+  return {
+    weight: c.record.notes.some((n) => n.kind === 'chosen') ? 39 : 57,
+    text: (s) =>
+      `${s.start} proposes ${what} under ${formatBallot(first.ballot)}: ${notes.length === 1 ? 'the next free slot' : 'the next free slots'}. ${describeOwnVote(slots, c)}` +
+      (early ? ' The client is told “done” at once, before anyone else has voted: that rule is switched off.' : ''),
+    rules: ['L4', 'D3'],
+    topics: ['phase2'],
+    interest: 'routine',
+    slot: first.slot,
+    command: firstCommandName(first.entry),
+  };
+}
+
+function describeOwnVote(slots: readonly Slot[], c: NarrationContext): string {
+  if (!slots.some((s) => ownVoteCounts(c, s))) return 'Its own vote counts for nothing: it is no member there.';
+  return c.world.config.switches.includes('vote-before-sync')
+    ? 'Its own vote counts before it is synced: that rule is switched off.'
+    : 'Its own vote counts once it is synced.';
+}
+
+export const describeThriftyQuorum = ([n]: NotesOfKind<'thrifty'>): EventSentence => ({
+  weight: 42,
+  text: (s) => `${s.start} will ask only the fastest quorum to vote: ${formatNodeNames(n.quorum)}.`,
+  rules: ['F4'],
+  topics: ['phase2'],
+  interest: 'notable',
+});

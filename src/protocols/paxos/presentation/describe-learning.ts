@@ -1,0 +1,226 @@
+// Describes vote counting, chosen and applied slots, queued requests and recovery (R1–R4, S2, L4, L6, D7, D8).
+import { formatExactDuration, joinWords, plural } from '../../../base/format.ts';
+import type { Slot } from '../../../base/units.ts';
+import { formatAddress } from '../../../base/units.ts';
+import { formatBallot } from '../algorithm/ballot.ts';
+import { clientOfSession, formatCommandId } from '../../common/entry.ts';
+import type { NotesOfKind } from './describe-acceptor.ts';
+import {
+  clientPossessive,
+  firstCommandName,
+  ownVoteCounts,
+  formatEntryPhrase,
+  formatNodeNames,
+  formatOrdinal,
+  formatSlotRanges,
+  type NarrationContext,
+  type SentenceSubject,
+  type EventSentence,
+} from '../../../core/narration/narration-helpers.ts';
+
+/** R1, D3. The vote that completes the quorum is described with the chosen slot. */
+export function describeVoteCounted([n]: NotesOfKind<'count'>, c: NarrationContext): EventSentence | null {
+  if (c.record.notes.some((x) => x.kind === 'chosen' && x.slot === n.slot)) return null;
+  const own = n.by === c.record.actor;
+  const entry = c.world.nodes[c.record.actor - 1]?.node.log.vote(n.slot)?.entry;
+  return {
+    weight: 50,
+    text: (s) =>
+      own
+        ? `${s.own} own vote in slot ${n.slot} is synced: ${ownVoteCounts(c, n.slot) ? 'it counts' : 'it counts for nothing, because it is no member there'}. ${n.count} of ${n.needed}.`
+        : `${s.start} counts n${n.by}’s vote in slot ${n.slot}: ${n.count} of ${n.needed}.`,
+    rules: own ? ['D3', 'R1'] : ['R1'],
+    topics: ['phase2'],
+    interest: 'routine',
+    slot: n.slot,
+    ...(entry === undefined ? {} : { command: firstCommandName(entry) }),
+  };
+}
+
+export function describeChosen(notes: NotesOfKind<'chosen'>, c: NarrationContext): EventSentence[] {
+  const n = notes[0];
+  const sentence: EventSentence = {
+    weight: n.how === 'commit-index' ? 56 : 65,
+    text: (s) => chosenText(notes, c, s),
+    rules: [n.how === 'quorum' ? 'R1' : 'R2'],
+    topics: n.how === 'catch-up' ? ['chosen', 'catch-up'] : ['chosen'],
+    interest: n.how === 'quorum' ? 'notable' : 'routine',
+    slot: n.slot,
+    command: firstCommandName(n.entry),
+  };
+  const gap = n.how === 'quorum' ? describeGap(n.slot, c) : null;
+  return gap === null ? [sentence] : [sentence, gap];
+}
+
+function chosenText(notes: NotesOfKind<'chosen'>, c: NarrationContext, s: SentenceSubject): string {
+  const n = notes[0];
+  const slots = notes.map((x) => x.slot);
+  const what = notes.length === 1 ? `${formatEntryPhrase(n.entry)} is chosen in slot ${n.slot}` : `${formatSlotRanges(slots)} are chosen`;
+  const who = s.start;
+  switch (n.how) {
+    case 'quorum': {
+      const count = c.record.notes.find((x) => x.kind === 'count');
+      const vote =
+        count === undefined
+          ? ''
+          : `: ${count.by === c.record.actor ? 'its own vote' : `n${count.by}’s vote`} in ${formatBallot(n.ballot)} is the ${formatOrdinal(count.count)}, a quorum`;
+      return `${who} knows that ${what}${vote}.`;
+    }
+    case 'commit-index':
+      return `${who} learns that ${what}: the leader’s commit index covers ${notes.length === 1 ? 'it, and its own vote there is' : 'them, and its own votes there are'} of ${formatBallot(n.ballot)}.`;
+    case 'catch-up': {
+      const h = c.record.happening;
+      return `${who} learns from ${h.kind === 'deliver' ? formatAddress(h.flight.from) : 'a peer'} that ${what}.`;
+    }
+  }
+}
+
+// R3: describes a slot chosen above slots that this node does not know to be chosen.
+function describeGap(slot: Slot, c: NarrationContext): EventSentence | null {
+  const node = c.world.nodes[c.record.actor - 1]?.node;
+  if (node === undefined || slot <= node.commitIndex) return null;
+  const missing: Slot[] = [];
+  for (let s = node.commitIndex + 1; s < slot && missing.length < 64; s++) if (node.log.chosen(s) === undefined) missing.push(s);
+  if (missing.length === 0) return null;
+  return {
+    weight: 64,
+    text: (s) =>
+      `${capitalize(formatSlotRanges(missing))} below it ${missing.length === 1 ? 'is' : 'are'} not chosen yet as far as ${s.inner} knows: nothing past the gap is applied.`,
+    rules: ['R3'],
+    topics: ['chosen'],
+    interest: 'notable',
+  };
+}
+
+export function describeApplied(notes: NotesOfKind<'apply'>, c: NarrationContext): EventSentence {
+  const n = notes[0];
+  const slots = notes.map((x) => x.slot);
+  const what = notes.length === 1 ? `${formatEntryPhrase(n.entry)} (slot ${n.slot})` : formatSlotRanges(slots);
+  const repeats = notes.flatMap((x) => x.results.filter((r) => r.repeated));
+  const replies = c.record.sent.filter((f) => f.message.type === 'Reply' && f.message.mode === 'log');
+  const answers = replies.length === 0 ? '' : ` and answers ${formatNodeNames([...new Set(replies.map((f) => f.to))])}`;
+  return {
+    weight: 40,
+    text: (s) => `${s.start} applies ${what}${answers}.${repeats.length === 0 ? '' : ` ${describeRepeats(repeats)}`}`,
+    rules: ['R3', ...(replies.length > 0 ? ['R4', 'D5'] : []), ...(repeats.length > 0 ? ['S2'] : [])],
+    topics: replies.length > 0 ? ['applied', 'client'] : ['applied'],
+    interest: repeats.length > 0 ? 'notable' : 'routine',
+    slot: n.slot,
+    command: firstCommandName(n.entry),
+  };
+}
+
+function describeRepeats(repeats: readonly { readonly session: number; readonly sequence: number }[]): string {
+  const which = joinWords(
+    repeats.map((r) => formatCommandId(r.session, r.sequence)),
+    4,
+  );
+  return `${which} had taken effect before: the session table gives the old answer and nothing changes.`;
+}
+
+export function describeQueuedRequest([n]: NotesOfKind<'queue'>, c: NarrationContext): EventSentence {
+  const command = formatCommandId(n.session, n.sequence);
+  const why = {
+    window: `the window of ${plural(c.world.config.window, 'slot')} beyond the commit index is full`,
+    'no-leader': 'it does not lead yet',
+    learning: 'it first learns which slots are chosen',
+    batch: 'it collects commands for one entry',
+    transfer: 'another node is about to take over',
+    membership: 'the members are about to change',
+  }[n.why];
+  return {
+    weight: 45,
+    text: (s) => `${s.start} keeps ${command} waiting: ${why}.`,
+    rules: [{ window: 'L4', learning: 'L2', 'no-leader': 'L1', batch: 'B1', membership: 'M2', transfer: 'H1' }[n.why]],
+    topics: ['client'],
+    interest: 'routine',
+    command,
+  };
+}
+
+export function describeDuplicateRequest([n]: NotesOfKind<'known'>): EventSentence {
+  const command = formatCommandId(n.session, n.sequence);
+  const own = clientPossessive(clientOfSession(n.session));
+  return {
+    weight: 45,
+    text: (s) =>
+      n.why === 'answered'
+        ? `${s.start} has applied ${command} before: it sends the answer that it has stored, and proposes nothing.`
+        : `${s.start} has proposed ${command} already: ${own} repeated request only waits for the answer.`,
+    rules: ['S2'],
+    topics: ['client'],
+    interest: 'notable',
+    command,
+  };
+}
+
+export function describeCatchUpRequest([n]: NotesOfKind<'ask'>, c: NarrationContext): EventSentence {
+  const leads = c.record.notes.some((x) => x.kind === 'lead');
+  return {
+    weight: leads ? 72 : 46,
+    text: (s) =>
+      `${s.start} asks n${n.from} for the chosen entries from slot ${n.fromSlot} on: it knows that up to slot ${n.upTo} all are chosen.`,
+    rules: [leads ? 'L2' : 'R2'],
+    topics: ['catch-up'],
+    interest: 'notable',
+    slot: n.fromSlot,
+  };
+}
+
+export function describeResend([n]: NotesOfKind<'resend'>, c: NarrationContext): EventSentence {
+  const what = n.what === 'Prepare' ? 'its Prepare' : `its ${n.slots.length === 1 ? 'Accept' : 'Accepts'} for ${formatSlotRanges(n.slots)}`;
+  const thrifty = n.what === 'Accept' && c.world.config.thrifty;
+  const they = n.to.length === 1 ? 'which has' : 'which have';
+  const held = c.record.held > 0 ? ' They wait for the sync of its promise.' : '';
+  return {
+    weight: 46,
+    text: (s) =>
+      thrifty
+        ? `${s.start} has waited too long for votes. It sends ${what} to all that have not voted: ${formatNodeNames(n.to)}.`
+        : `${s.start} sends ${what} again to ${formatNodeNames(n.to)}, ${they} not answered.${held}`,
+    rules: thrifty ? ['L6', 'F4'] : ['L6'],
+    topics: [n.what === 'Prepare' ? 'phase1' : 'phase2'],
+    interest: 'notable',
+    ...(n.slots.length > 0 ? { slot: n.slots[0]! } : {}),
+  };
+}
+
+export function describeNodeRecovery(notes: NotesOfKind<'recover'>, c: NarrationContext): EventSentence | null {
+  const n = notes[0];
+  if (c.record.noteActors !== null) return describeClusterRecovery(notes, c);
+  if (c.record.worldNotes.some((w) => w.kind === 'added')) return null; // A newly added node has nothing to recover.
+  const promised = n.promised.round === 0 ? 'It had promised nothing' : `It had promised ${formatBallot(n.promised)}`;
+  const known = n.applied === 0 ? 'and knows no slot to be chosen' : `and knows slots up to ${n.applied} to be chosen`;
+  const took = c.world.node(c.record.actor).readyAt - c.record.at;
+  return {
+    weight: 90,
+    text: (s) =>
+      n.damage === null
+        ? `${s.start} restarts from its disk: it replays ${plural(n.replayed, 'record')}${took === 0 ? '' : ` in ${formatExactDuration(took)}`}. ${promised}, ${known}.`
+        : `${s.start} restarts but takes no part, since ${n.damage}. It does not vote under its old name.`,
+    rules: n.damage === null ? ['D7'] : ['D7', 'D8'],
+    topics: ['fault', 'disk'],
+    interest: 'landmark',
+  };
+}
+
+function describeClusterRecovery(notes: NotesOfKind<'recover'>, c: NarrationContext): EventSentence {
+  const actors = c.record.notes.flatMap((x, i) => (x.kind === 'recover' ? [{ node: c.record.noteActors![i]!, damage: x.damage }] : []));
+  const intact = actors.filter((a) => a.damage === null).map((a) => a.node);
+  const damaged = actors.filter((a) => a.damage !== null).map((a) => a.node);
+  const records = notes.reduce((sum, n) => sum + n.replayed, 0);
+  const out =
+    damaged.length === 0
+      ? ''
+      : ` ${formatNodeNames(damaged)} cannot trust ${damaged.length === 1 ? 'its disk' : 'their disks'} and ${damaged.length === 1 ? 'takes' : 'take'} no part.`;
+  const back = intact.length === 0 ? '' : `${formatNodeNames(intact)} replay ${plural(records, 'record')} in all.`;
+  return {
+    weight: 90,
+    text: () => `${back}${out}`.trim(),
+    rules: damaged.length === 0 ? ['D7'] : ['D7', 'D8'],
+    topics: ['fault', 'disk'],
+    interest: 'landmark',
+  };
+}
+
+const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);

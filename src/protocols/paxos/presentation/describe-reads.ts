@@ -1,0 +1,146 @@
+// Describes reads that bypass the log, and the leases that support them (Q2–Q5).
+import { plural } from '../../../base/format.ts';
+import { formatTime, formatAddress } from '../../../base/units.ts';
+import { clientOfSession, formatCommandId } from '../../common/entry.ts';
+import { leaderLeaseExpiry } from '../algorithm/leases.ts';
+import type { ReadMode } from '../algorithm/messages.ts';
+import { localTime } from '../../../core/sim/clock.ts';
+import type { NotesOfKind } from './describe-acceptor.ts';
+import {
+  clientPossessive,
+  type NarrationContext,
+  type SentenceSubject,
+  type EventSentence,
+} from '../../../core/narration/narration-helpers.ts';
+
+type ReadNote = NotesOfKind<'read'>[0];
+
+const READ_MODE_RULES: Readonly<Record<ReadMode, string>> = {
+  log: 'Q1',
+  quorum: 'Q2',
+  'leader-lease': 'Q3',
+  'follower-lease': 'Q4',
+  stale: 'Q5',
+};
+
+/** Returns the ID of the rule that governs a read mode. */
+export const readModeRuleOf = (mode: ReadMode): string => READ_MODE_RULES[mode];
+
+/** Display names of the read modes. Empty for reads through the log. */
+export const READ_MODE_LABELS: Readonly<Record<ReadMode, string>> = {
+  log: '',
+  quorum: 'quorum read',
+  'leader-lease': 'read under the leader’s lease',
+  'follower-lease': 'read under a follower’s lease',
+  stale: 'stale read',
+};
+
+/** Returns one sentence per read stage. A read confirmed and answered in the same event gets a single sentence. */
+export function describeReads(notes: NotesOfKind<'read'>, c: NarrationContext): EventSentence[] {
+  const of = (stage: ReadNote['stage']): ReadNote[] => notes.filter((n) => n.stage === stage);
+  const answered = of('answered');
+  const atOnce = (n: ReadNote): boolean => answered.some((a) => a.session === n.session && a.sequence === n.sequence);
+  const later = answered.filter((a) => !of('confirmed').some((n) => n.session === a.session && n.sequence === a.sequence));
+  return [
+    ...stageSentences(of('asked'), c, 60, describeReadRequested),
+    ...stageSentences(of('confirmed'), c, 62, (n, s, ctx, reads) => describeReadConfirmed(n, s, ctx, reads, atOnce(n))),
+    ...stageSentences(later, c, later[0]?.mode === 'stale' ? 61 : 37, describeReadAnswered),
+  ];
+}
+
+type ReadDescriber = (n: ReadNote, s: SentenceSubject, c: NarrationContext, reads: string) => string;
+
+function stageSentences(notes: readonly ReadNote[], c: NarrationContext, weight: number, toText: ReadDescriber): EventSentence[] {
+  const n = notes[0];
+  if (n === undefined) return [];
+  const reads = `${readName(n, c)}${notes.length === 1 ? '' : ` and ${plural(notes.length - 1, 'other read')}`}`;
+  return [
+    {
+      weight,
+      text: (s) => toText(n, s, c, reads),
+      rules: [readModeRuleOf(n.mode)],
+      topics: ['client', 'read'],
+      interest: n.by === 'nothing' ? 'notable' : 'routine',
+      command: formatCommandId(n.session, n.sequence),
+    },
+  ];
+}
+
+// Formats "c2's read of x". The key comes from the client's outstanding operation.
+function readName(n: ReadNote, c: NarrationContext): string {
+  const session = c.world.session(n.session);
+  const key = session?.sequence === n.sequence ? session.operation?.key : undefined;
+  return `${clientPossessive(clientOfSession(n.session))} read${key === undefined ? '' : ` of ${key}`}`;
+}
+
+const describeReadRequested: ReadDescriber = (n, s, c, reads) =>
+  n.mode === 'follower-lease' && !leads(c)
+    ? `${s.start} holds no lease: it asks the leader for one before it answers ${reads}.`
+    : `${s.start} remembers its commit index, ${n.index}, for ${reads}, and asks a quorum whether it still leads.`;
+
+function describeReadConfirmed(n: ReadNote, s: SentenceSubject, c: NarrationContext, reads: string, answers: boolean): string {
+  const then = answers ? `it answers ${reads}` : `it answers ${reads} once slot ${n.index} is applied`;
+  if (n.by === 'nothing') return `${s.start} asks nobody whether it still leads, and ${then}: that rule is switched off.`;
+  if (n.by === 'quorum') return `A quorum has acknowledged a heartbeat that ${s.inner} sent after ${reads} came: it led then, and ${then}.`;
+  const alone = answers ? ' alone' : '';
+  const leaseDescribed = c.record.notes.some((x) => x.kind === 'lease' && x.what === 'held');
+  if (leaseDescribed) return `${s.start} ${then.slice('it '.length)}${alone}.`;
+  const until = leaseExpiryOf(n, c);
+  return `${s.own} ${n.mode === 'follower-lease' && !leads(c) ? '' : 'own '}lease lasts until ${formatTime(until)} on its clock: ${then}${alone}.`;
+}
+
+const leads = (c: NarrationContext): boolean => (c.world.nodes[c.record.actor - 1]?.node.leadership ?? null) !== null;
+
+function leaseExpiryOf(n: ReadNote, c: NarrationContext): number {
+  const sim = c.world.node(c.record.actor);
+  const { leadership } = sim.node;
+  return leadership === null || n.mode === 'quorum'
+    ? sim.node.followerLease.until
+    : leaderLeaseExpiry(sim.node, leadership, localTime(sim.clock, c.world.now));
+}
+
+const describeReadAnswered: ReadDescriber = (n, s, _c, reads) => {
+  if (n.mode !== 'stale') return `${s.start} answers ${reads}: slot ${n.index} is applied.`;
+  const behind = n.behind === 0 ? 'it has heard of nothing later' : `it has heard of ${plural(n.behind, 'slot')} more`;
+  return `${s.start} answers ${reads} at once, from what it has applied, slot ${n.index}: ${behind}.`;
+};
+
+/** Describes a lease event (Q3, Q4). Times are on the acting node's local clock. */
+export function describeLeaseEvent([n]: NotesOfKind<'lease'>, c: NarrationContext): EventSentence {
+  const until = `${formatTime(n.until)} on its clock`;
+  const base = { topics: ['read'], rules: [n.whose === 'leader' ? 'Q3' : 'Q4'] } as const;
+  if (n.what === 'held') return { ...base, weight: 63, text: (s) => `${s.start} holds a lease until ${until}.`, interest: 'routine' };
+  if (n.what === 'granted')
+    return {
+      ...base,
+      weight: 62,
+      text: (s) =>
+        `${s.start} grants ${formatAddress(n.node)} a lease and counts it as held until ${until}: until then it counts no slot as chosen without ${formatAddress(n.node)}’s vote.`,
+      interest: 'routine',
+    };
+  if (n.whose === 'follower')
+    return {
+      ...base,
+      weight: 62,
+      text: (s) => `${s.start} grants ${formatAddress(n.node)} no lease now; it can answer the reads itself.`,
+      interest: 'notable',
+    };
+  return { ...base, weight: 62, text: (s) => describeLeaseBlock(s, c, n, until), topics: ['read', 'phase1'], interest: 'notable' };
+}
+
+// Explains that a node bound by a lease rejects all candidates, including itself.
+function describeLeaseBlock(s: SentenceSubject, c: NarrationContext, n: NotesOfKind<'lease'>[0], until: string): string {
+  const h = c.record.happening;
+  const bound = n.node;
+  const why =
+    bound === 0
+      ? 'it may have acknowledged a heartbeat before it was restarted'
+      : bound === c.record.actor
+        ? 'it holds a lease of its own'
+        : `it has acknowledged ${formatAddress(bound)}’s heartbeat`;
+  const phrase =
+    h.kind === 'deliver' && h.flight.message.type === 'Prepare'
+      ? `refuses ${formatAddress(h.flight.from)}’s Prepare`
+      : 'does not start an election';
+  return `${s.start} ${phrase}: ${why} and waits until ${until}.`;
+}

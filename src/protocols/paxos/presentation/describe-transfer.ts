@@ -1,0 +1,35 @@
+// Describes the stages of a leadership transfer (H1–H3).
+import { formatAddress } from '../../../base/units.ts';
+import type { TransferRejectionReason } from '../algorithm/effects.ts';
+import type { NotesOfKind } from './describe-acceptor.ts';
+import type { EventSentence } from '../../../core/narration/narration-helpers.ts';
+
+const rejectionReasons = (to: string): Readonly<Record<TransferRejectionReason, string>> => ({
+  'no-leader': 'no node stays leader',
+  leads: `${to} leads already`,
+  'no-member': `${to} is not a member, or is about to be removed`,
+  witness: `${to} is a witness, and has no state`,
+  membership: 'a change of members is under way',
+  'too-slow': `${to} has not caught up in time, or slots are still open`,
+});
+
+export const describeLeaderTransfer = (notes: NotesOfKind<'transfer'>): EventSentence[] =>
+  notes.map((n) => {
+    const to = formatAddress(n.to);
+    const why = n.why === undefined ? '' : rejectionReasons(to)[n.why];
+    const phrase = {
+      asked: `is asked to transfer the leadership to ${to}. It first checks that ${to} answers and has caught up`,
+      preferred: `starts to transfer the leadership to ${to}, the preferred leader`,
+      refused: `does not transfer the leadership to ${to}: ${why}`,
+      draining: `proposes no new commands: ${to} will take over when the open slots are chosen`,
+      sent: `tells ${to} to take over`,
+      'given-up': `gives up the transfer to ${to} and stays leader: ${why}`,
+    }[n.stage];
+    return {
+      weight: 73,
+      text: (s) => `${s.start} ${phrase}.`,
+      rules: [n.stage === 'sent' ? 'H2' : n.stage === 'preferred' ? 'H3' : 'H1'],
+      topics: ['election'],
+      interest: n.stage === 'sent' ? 'landmark' : 'notable',
+    };
+  });

@@ -1,0 +1,46 @@
+import type { Ballot } from '../algorithm/ballot.ts';
+import type { Message } from '../algorithm/messages.ts';
+import type { MultiPaxos } from '../simulation/multi-paxos.ts';
+import type { SimNode } from '../../../core/sim/sim-node.ts';
+import type { World } from '../../../core/sim/world.ts';
+import type { ExplorationBounds } from '../../../core/search/bounds.ts';
+import type { ExplorerProtocolAdapter } from '../../../core/search/protocol-adapter.ts';
+
+export const PAXOS_EXPLORER_ADAPTER: ExplorerProtocolAdapter<MultiPaxos> = {
+  acksMatter,
+  ackFields: ['acks'],
+  isSpent,
+  keepsAlive: (m) => m.type === 'Heartbeat' || m.type === 'HeartbeatAck',
+};
+
+/** Returns the ballot that the message replies to, or null if it is not such a reply. */
+function repliedBallot(m: Message): Ballot | null {
+  if (m.type === 'Promise' || m.type === 'Accepted' || m.type === 'HeartbeatAck') return m.ballot;
+  return m.type === 'Reject' ? m.refused : null;
+}
+
+/**
+ * Whether a reply that has no effect on the node now can never have one later. This requires that the node never uses the ballot again,
+ * even after a crash: each new ballot exceeds every round that the node has seen or, after a crash, every round on its disk (D1, E1). In
+ * the node's current ballot, a promise or vote counts only once (L1, L5, R1).
+ */
+function isSpent(n: SimNode, m: Message, mayCrash: boolean, acksMatter: boolean): boolean {
+  const ballot = repliedBallot(m);
+  if (ballot === null || n.status !== 'up') return false;
+  if (n.node.ballot.round === ballot.round && n.node.ballot.node === ballot.node) return !acksMatter || m.type !== 'HeartbeatAck';
+  if (!mayCrash) return n.node.roundSeen >= ballot.round;
+  return n.disk.durable === n.disk.rows.length && n.node.promised.round >= ballot.round;
+}
+
+/**
+ * Whether heartbeat acknowledgments can still affect behavior, through a lease, a read that bypasses the log, a membership change (Q2, Q3,
+ * M5, M6) or a timer. The explorer never starts any of the first three.
+ */
+function acksMatter({ header, sessions, nodes }: World, bounds: ExplorationBounds): boolean {
+  const { leaseMicros, followerLeaseMicros, checkpointPolicy } = header.config;
+  if (bounds.timers > 0 || leaseMicros > 0 || followerLeaseMicros > 0 || checkpointPolicy === 'coordinated') return true;
+  if (sessions.some((s) => s.operation !== null && s.mode !== 'log')) return true;
+  return nodes.some(
+    ({ node }) => node.configurations.length > 1 || node.configurations[0]!.slot > 0 || (node.leadership?.change ?? null) !== null,
+  );
+}

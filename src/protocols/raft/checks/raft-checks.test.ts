@@ -1,0 +1,44 @@
+// Tests the Raft checks with keyframes and restored runs. Detection of broken rules is tested in `../search/raft-seeds.test.ts`.
+import { expect, it } from 'vitest';
+import { ChunkedArray } from '../../../base/chunked-array.ts';
+import { serializeGraph } from '../../../base/graph-serializer.ts';
+import { DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
+import { RAFT, type Raft } from '../simulation/raft.ts';
+import { makeWorld, type World } from '../../../core/sim/world.ts';
+import { RaftChecks } from './raft-checks.ts';
+import { ReadChecker } from '../../../core/checks/read-checker.ts';
+
+const config: WorldConfig = {
+  ...DEFAULT_CONFIG,
+  protocol: 'raft',
+  nodes: 3,
+  clients: 4,
+  keys: 1,
+  checkpointEvery: 10,
+  readPercent: 30,
+  readMode: 'stale',
+};
+const textOf = (checks: RaftChecks): string => serializeGraph(checks, { RaftChecks, Chunked: ChunkedArray, Reads: ReadChecker });
+
+function runTo(index: number, world: World<Raft>, checks = new RaftChecks(world)): RaftChecks {
+  while (checks.lastChosen() < index) expect(checks.observe(world.step()!, world)).toBeNull();
+  return checks;
+}
+
+it('a clone stays unchanged, and the checks use bounded memory', () => {
+  const world = makeWorld<Raft>({ config }, RAFT);
+  const checks = runTo(160, world);
+  const copy = checks.clone();
+  const before = textOf(copy);
+  runTo(480, world, checks);
+  expect(textOf(copy)).toBe(before);
+  expect([copy.chosen(160)?.term, checks.chosen(160)]).toEqual([1, undefined]);
+  expect(textOf(checks).length).toBeLessThan(1.3 * before.length);
+});
+
+it('a run that starts from the disks of another run reports no false violation', () => {
+  const former = makeWorld<Raft>({ config }, RAFT);
+  runTo(35, former);
+  const disks = former.nodes.map(({ disk }) => Array.from({ length: disk.durable }, (_, i) => disk.rows.get(i)!));
+  expect(runTo(70, makeWorld<Raft>({ config, disks }, RAFT)).tried['I10']).toBeGreaterThan(0);
+});

@@ -1,0 +1,315 @@
+// Checks Raft's five safety properties (Figure 3 of the paper) and I10 for reads, using only writes, sent messages and notes, never a
+// server's internal state. Data that grows with the run is shared between clones and discarded once every server has it in a snapshot.
+import { ChunkedArray } from '../../../base/chunked-array.ts';
+import type { EventNumber, NodeId, Slot } from '../../../base/units.ts';
+import { formatEntry, sameEntry, type Entry } from '../../common/entry.ts';
+import type { RaftNote } from '../algorithm/effects.ts';
+import type { RaftLogEntry } from '../algorithm/log.ts';
+import type { RaftSnapshot } from '../algorithm/snapshot.ts';
+import type { EventRecord, Flight, Violation } from '../../../core/sim/events.ts';
+import type { Raft } from '../simulation/raft.ts';
+import type { World } from '../../../core/sim/world.ts';
+import {
+  cloneWrittenLog,
+  logEntryAt,
+  lastLogIndex,
+  readableRecords,
+  readLogFromDisk,
+  logTermAt,
+  applyRecordToLog,
+  type WrittenLog,
+} from './raft-logs.ts';
+import { ReadChecker } from '../../../core/checks/read-checker.ts';
+import { makeFinding, RAFT_CHECK_TITLES, type InvariantFinding, type CheckCounts } from '../../../core/checks/findings.ts';
+
+/** An entry that a leader has committed. Immutable. */
+export interface CommittedEntry extends RaftLogEntry {
+  /** The leader that first committed the entry, and that leader's term. */
+  readonly by: NodeId;
+  readonly inTerm: number;
+  readonly event: EventNumber;
+}
+
+/** An entry seen in any log at a given index and term, with the term of the preceding entry. */
+interface ObservedEntry extends RaftLogEntry {
+  readonly before: number;
+}
+
+interface FirstApplyReport {
+  readonly entry: Entry;
+  readonly digest: number;
+  readonly by: NodeId;
+}
+
+/** A won election, and the highest term that had a leader at that point. */
+interface ElectionResult {
+  readonly term: number;
+  readonly node: NodeId;
+  readonly highest: number;
+}
+
+/** The observed state of one server. */
+interface ObservedServer {
+  log: WrittenLog;
+  /** The term in which the server claims to lead, or 0 if it does not. */
+  leads: number;
+  applied: Slot;
+  /** Index of the server's newest synced snapshot. */
+  saved: Slot;
+}
+
+const describeEntry = ({ term, entry }: RaftLogEntry): string => `${formatEntry(entry)} of term ${term}`;
+
+/** All Raft checks for one run. Create them before the world's first event. Mutable; clone them whenever the world is cloned. */
+export class RaftChecks {
+  private counts: CheckCounts = { R1: 0, R2: 0, R3: 0, R4: 0, R5: 0, I10: 0 };
+  private servers: ObservedServer[];
+  private elections = new ChunkedArray<ElectionResult>();
+  /** `known`, `committed` and `applied` are keyed by log index. */
+  private known = new ChunkedArray<readonly ObservedEntry[]>();
+  private committed = new ChunkedArray<CommittedEntry>();
+  private applied = new ChunkedArray<FirstApplyReport>();
+  private reads = new ReadChecker();
+  /** Index of the newest snapshot on the initial disks. Earlier entries are unknown. */
+  private base: Slot = 0;
+  /** Violations found in the current event. */
+  private found: InvariantFinding[] = [];
+
+  constructor(world: World<Raft>) {
+    this.servers = world.nodes.map((n) => makeObservedServer(readLogFromDisk(n.disk)));
+    this.servers.forEach(({ log }, i) => {
+      for (let index = log.floor + 1; index <= lastLogIndex(log); index++) this.checkMatching(i + 1, index, logEntryAt(log, index)!);
+    });
+    const snapshot = newestSnapshot(world);
+    if (snapshot === null) return;
+    this.base = snapshot.index;
+    this.reads.assumeState(snapshot.index, snapshot.state.items);
+  }
+
+  /** Number of times that each check has run: `{ R1: 812, … }`. */
+  get tried(): Readonly<Record<string, number>> {
+    return this.counts;
+  }
+
+  /** Checks the event just executed in `world` and returns the first violation, if any. */
+  observe(record: EventRecord<Raft>, world: World<Raft>): Violation | null {
+    const { number, actor, notes, noteActors, worldNotes } = record;
+    // Violations already present on the initial disks are reported at the first event.
+    if (number > 0 && this.found.length > 0) this.found = [];
+    for (const n of worldNotes) {
+      if (n.kind === 'added') this.servers.push(makeObservedServer(readLogFromDisk(world.node(n.node).disk)));
+      if (n.kind === 'invoke' || n.kind === 'answered') this.reads.onWorldNote(n, number);
+    }
+    this.onWritten(record);
+    for (let i = 0; i < notes.length; i++) this.onNote(noteActors?.[i] ?? actor, notes[i]!, number);
+    for (const flight of record.sent) if (flight.sentBy === number) this.onSend(flight, number);
+    // Crashes are handled last, because a server with a full disk stops in the middle of an event.
+    for (const n of worldNotes)
+      if (n.kind === 'crashed') Object.assign(this.server(n.node), { leads: 0, log: readLogFromDisk(world.node(n.node).disk) });
+    return this.found.length === 0 ? null : { ...this.found[0]!, event: number };
+  }
+
+  /** Returns all violations of the last event, in the order found. */
+  allFound(event: EventNumber): readonly Violation[] {
+    return this.found.map((f) => ({ ...f, event }));
+  }
+
+  /** Returns the entry committed at `index`, or undefined if there is none or only snapshots contain it. */
+  chosen(index: Slot): CommittedEntry | undefined {
+    return this.committed.get(index);
+  }
+
+  /** Returns the highest committed index. */
+  lastChosen(): Slot {
+    return Math.max(this.committed.length - 1, this.base);
+  }
+
+  /** Returns the applied index that the server has reported since it started. */
+  appliedBy(node: NodeId): Slot {
+    return this.server(node).applied;
+  }
+
+  clone(): RaftChecks {
+    const copy = Object.create(RaftChecks.prototype) as RaftChecks;
+    copy.counts = { ...this.counts };
+    copy.servers = this.servers.map((s) => ({ ...s, log: cloneWrittenLog(s.log) }));
+    copy.elections = this.elections.clone();
+    copy.known = this.known.clone();
+    copy.committed = this.committed.clone();
+    copy.applied = this.applied.clone();
+    copy.reads = this.reads.clone();
+    copy.base = this.base;
+    copy.found = this.found.slice();
+    return copy;
+  }
+
+  private server(node: NodeId): ObservedServer {
+    return this.servers[node - 1]!;
+  }
+
+  private report(id: string, nodes: readonly NodeId[], index: Slot | null, first: string, second: string): void {
+    this.found.push(makeFinding(id, nodes, index, `${RAFT_CHECK_TITLES[id]!.split(':')[0]} does not hold.`, first, second));
+  }
+
+  private onWritten({ actor, written, notes }: EventRecord<Raft>): void {
+    for (const { record: r } of written) {
+      const { log, leads } = this.server(actor);
+      if (r.type === 'append') {
+        // One message can depose a leader and replace its entries.
+        if (leads > 0 && !notes.some((n) => n.kind === 'resign')) this.checkAppendOnly(actor, r.index, r);
+        this.checkMatching(actor, r.index, r);
+      }
+      applyRecordToLog(log, r);
+    }
+  }
+
+  private onNote(node: NodeId, note: RaftNote, event: EventNumber): void {
+    const server = this.server(node);
+    switch (note.kind) {
+      case 'restart':
+        server.applied = note.applied;
+        return;
+      case 'resign':
+        server.leads = 0;
+        return;
+      case 'lead':
+        this.checkOneLeader(node, note.term);
+        server.leads = note.term;
+        return this.checkCompleteness(node);
+      case 'commit':
+        return note.how === 'majority' ? this.onCommit(node, note.index, event) : undefined;
+      case 'install':
+        return this.checkApplied(node, note.index, null, note.digest);
+      case 'apply':
+        return this.onApply(node, note);
+      case 'truncate':
+        server.saved = note.index;
+        return this.forget();
+      default:
+        return;
+    }
+  }
+
+  private onSend({ from, message: m }: Flight<Raft>, event: EventNumber): void {
+    if (m.type === 'AppendEntries' || m.type === 'InstallSnapshot') this.checkOneLeader(from, m.term);
+    const found = m.type === 'Reply' && m.appliedIndex >= this.base ? this.reads.onReply(from, m, event, this.counts) : null;
+    if (found !== null) this.found.push(found);
+  }
+
+  private onCommit(by: NodeId, upTo: Slot, event: EventNumber): void {
+    const { log, leads: inTerm } = this.server(by);
+    for (let index = Math.max(this.committed.length, log.floor + 1); index <= Math.min(upTo, lastLogIndex(log)); index++) {
+      const { term, entry } = logEntryAt(log, index)!;
+      this.committed.set(index, { term, entry, by, inTerm, event });
+    }
+    for (let node = 1; node <= this.servers.length; node++) if (this.server(node).leads > inTerm) this.checkCompleteness(node);
+  }
+
+  private onApply(node: NodeId, { slot, entry, digest, results }: Extract<RaftNote, { kind: 'apply' }>): void {
+    this.checkApplied(node, slot, entry, digest);
+    if (slot >= this.applied.length && slot > this.base && entry.type === 'commands') this.reads.onEffect(slot, entry.commands, results);
+    if (this.applied.get(slot) === undefined) this.applied.set(slot, { entry, digest, by: node });
+  }
+
+  private forget(): void {
+    const commonSnapshotIndex = Math.min(...this.servers.map((s) => s.saved));
+    for (const table of [this.known, this.committed, this.applied]) table.forget(commonSnapshotIndex);
+  }
+
+  // R1: Election Safety.
+  private checkOneLeader(node: NodeId, term: number): void {
+    this.counts.R1!++;
+    if (this.server(node).leads === term) return;
+    const { elections } = this;
+    for (let i = elections.length - 1; i >= 0 && elections.get(i)!.highest >= term; i--) {
+      const other = elections.get(i)!;
+      if (other.term !== term) continue;
+      if (other.node !== node)
+        this.report('R1', [other.node, node], null, `n${other.node} leads in term ${term}.`, `n${node} leads in term ${term}.`);
+      return;
+    }
+    elections.push({ term, node, highest: Math.max(term, elections.get(elections.length - 1)?.highest ?? 0) });
+  }
+
+  // R2: Leader Append-Only.
+  private checkAppendOnly(node: NodeId, index: Slot, written: RaftLogEntry): void {
+    this.counts.R2!++;
+    const { log, leads } = this.server(node);
+    if (index > lastLogIndex(log)) return;
+    const old = logEntryAt(log, index);
+    const leaderFact = `n${node} leads in term ${leads}, with ${old === undefined ? 'a snapshot' : describeEntry(old)} at index ${index}.`;
+    this.report('R2', [node], index, leaderFact, `It writes ${describeEntry(written)} there.`);
+  }
+
+  // R3: Log Matching. By induction, it is enough to check that the same entry always has the same predecessor.
+  private checkMatching(node: NodeId, index: Slot, { term, entry }: RaftLogEntry): void {
+    this.counts.R3!++;
+    const before = logTermAt(this.server(node).log, index - 1) ?? -1;
+    const all = this.known.get(index) ?? [];
+    const known = all.find((k) => k.term === term);
+    if (known === undefined)
+      this.known.set(
+        index,
+        [...all, { term, entry, before }].sort((a, b) => a.term - b.term),
+      );
+    else if (known.before !== before || !sameEntry(known.entry, entry))
+      this.report(
+        'R3',
+        [node],
+        index,
+        `One log has ${describeEntry(known)} at index ${index}, after an entry of term ${known.before}.`,
+        before < 0
+          ? `n${node} has nothing before it.`
+          : `n${node} has ${describeEntry({ term, entry })} there, after an entry of term ${before}.`,
+      );
+  }
+
+  // R4: Leader Completeness. Scans backward, because by R3 a log that has a committed entry has all earlier entries. R5 checks snapshots.
+  private checkCompleteness(node: NodeId): void {
+    this.counts.R4!++;
+    const { log, leads } = this.server(node);
+    let missing = 0;
+    for (let index = this.committed.length - 1; index > log.floor; index--) {
+      const c = this.committed.get(index);
+      if (c === undefined || c.term === logTermAt(log, index)) break;
+      if (c.inTerm < leads) missing = index;
+    }
+    if (missing === 0) return;
+    const c = this.committed.get(missing)!;
+    const own = logEntryAt(log, missing);
+    this.report(
+      'R4',
+      [c.by, node],
+      missing,
+      `n${c.by}, the leader of term ${c.inTerm}, has committed ${describeEntry(c)} at index ${missing}.`,
+      `n${node}, the leader of term ${leads}, has ${own === undefined ? 'nothing' : describeEntry(own)} there.`,
+    );
+  }
+
+  // R5: State Machine Safety. Compares the entry (null for an installed snapshot) and the resulting digest.
+  private checkApplied(node: NodeId, index: Slot, entry: Entry | null, digest: number): void {
+    this.counts.R5!++;
+    this.server(node).applied = index;
+    const first = this.applied.get(index);
+    if (first === undefined) return;
+    const same = entry === null || sameEntry(first.entry, entry);
+    if (same && first.digest === digest) return;
+    this.report(
+      'R5',
+      [first.by, node],
+      index,
+      `n${first.by} has applied ${formatEntry(first.entry)} at index ${index}.`,
+      `n${node} ${entry === null ? 'installs a snapshot' : `applies ${formatEntry(entry)}`} there${same ? ', and comes to another state' : ''}.`,
+    );
+  }
+}
+
+const makeObservedServer = (log: WrittenLog): ObservedServer => ({ log, leads: 0, applied: log.floor, saved: log.floor });
+
+function newestSnapshot(world: World<Raft>): RaftSnapshot | null {
+  let newest: RaftSnapshot | null = null;
+  for (const n of world.nodes)
+    for (const r of readableRecords(n.disk))
+      if (r.type === 'snapshot' && (newest === null || r.snapshot.index > newest.index)) newest = r.snapshot;
+  return newest;
+}

@@ -1,0 +1,140 @@
+// Describes Raft elections, leadership transfers and membership changes.
+import { formatMembers } from '../../../base/format.ts';
+import type { RaftNote } from '../algorithm/effects.ts';
+import type { Raft } from '../simulation/raft.ts';
+import {
+  formatNodeNames,
+  type NarrationContext,
+  type SentenceSubject,
+  type EventSentence,
+} from '../../../core/narration/narration-helpers.ts';
+
+export type RaftNoteOf<K extends RaftNote['kind']> = Extract<RaftNote, { kind: K }>;
+
+const electionSentence = (
+  weight: number,
+  interest: EventSentence['interest'],
+  rules: readonly string[],
+  text: (s: SentenceSubject) => string,
+): EventSentence => ({
+  weight,
+  interest,
+  rules,
+  text,
+  topics: ['election', 'phase1'],
+});
+
+export function describeRaftElectionStart({ term, pre, why }: RaftNoteOf<'start-election'>): EventSentence {
+  const because = { timeout: 'it has heard no leader in time', asked: 'it was asked to', transfer: 'the leader has told it to' }[why];
+  return pre
+    ? electionSentence(70, 'notable', ['RE6'], (s) => `${s.start} asks whether it would get the votes for term ${term}: ${because}.`)
+    : electionSentence(
+        85,
+        'landmark',
+        ['RE1', 'RP1'],
+        (s) => `${s.start} starts an election for term ${term} and votes for itself: ${because}.`,
+      );
+}
+
+export function describeRaftVoteDecision(
+  { term, pre, candidate, why }: RaftNoteOf<'ballot'>,
+  { world, record }: NarrationContext<Raft>,
+): EventSentence {
+  const { log, votedFor, term: own } = world.node(record.actor).node;
+  const [rule, because] = (
+    {
+      granted: ['RE4', `n${candidate}’s log is not behind its own`],
+      'old-term': ['RE3', `it is in term ${own} already`],
+      voted: ['RE3', `it has voted for n${votedFor} in this term`],
+      'log-behind': ['RE4', `n${candidate}’s log is behind its own, which ends at index ${log.last()} with term ${log.lastTerm()}`],
+      'hears-leader': [pre ? 'RE6' : 'RE8', 'a leader may still be at work'],
+      'not-member': ['RM8', `n${candidate} is no member`],
+    } as const
+  )[why];
+  const phrase = why === 'granted' ? (pre ? 'would vote' : 'votes') : pre ? 'would not vote' : 'does not vote';
+  const reason = why === 'granted' && world.config.switches.includes('any-log') ? 'it does not compare the logs' : because;
+  return electionSentence(
+    65,
+    pre ? 'routine' : 'notable',
+    [rule],
+    (s) => `${s.start} ${phrase} for n${candidate} in term ${term}: ${reason}.`,
+  );
+}
+
+export function describeRaftVoteCounted(
+  { term, pre, by, count, needed }: RaftNoteOf<'voted'>,
+  { record }: NarrationContext<Raft>,
+): EventSentence {
+  const whose = by === record.actor ? 'its own' : `n${by}’s`;
+  return electionSentence(
+    55,
+    'routine',
+    [pre ? 'RE6' : 'RE5'],
+    (s) => `${s.start} has ${whose} ${pre ? 'pre-vote' : 'vote'} for term ${term}: ${count} of ${needed}.`,
+  );
+}
+
+export const describeRaftElected = ({ term, quorum }: RaftNoteOf<'lead'>): EventSentence =>
+  electionSentence(90, 'landmark', ['RE5'], (s) => `${s.start} leads term ${term}: ${formatNodeNames(quorum)} voted for it.`);
+
+const STEP_DOWN_REASONS = {
+  'higher-term': ['RE3', 'it has heard of a higher term'],
+  'no-quorum': ['RE7', 'no majority has answered it for a time-out'],
+  removed: ['RM7', 'it is no member any more'],
+} as const;
+
+export const describeRaftStepDown = ({ term, why }: RaftNoteOf<'resign'>): EventSentence =>
+  electionSentence(
+    88,
+    'landmark',
+    [STEP_DOWN_REASONS[why][0]],
+    (s) => `${s.start} stops leading term ${term}: ${STEP_DOWN_REASONS[why][1]}.`,
+  );
+
+export const describeRaftFollow = ({ leader, term }: RaftNoteOf<'hear'>): EventSentence =>
+  electionSentence(45, 'routine', ['RE1'], (s) => `${s.start} follows n${leader}, the leader of term ${term}.`);
+
+export function describeRaftTransfer({ stage, to, why }: RaftNoteOf<'hand-over'>): EventSentence {
+  const phrase = {
+    begun: `begins to transfer the leadership to n${to}${why === 'preferred' ? ', the preferred leader' : ''}: new commands wait`,
+    sent: `tells n${to} to start an election now: n${to} has the whole log`,
+    'timed-out': `gives up the transfer to n${to}: it took longer than a time-out`,
+    refused: `cannot transfer the leadership to n${to} now`,
+  }[stage];
+  return electionSentence(80, 'notable', [why === 'preferred' ? 'RT4' : 'RT1'], (s) => `${s.start} ${phrase}.`);
+}
+
+const membershipSentence = (rule: string, phrase: string): EventSentence => ({
+  weight: 75,
+  interest: 'notable',
+  rules: [rule],
+  topics: ['membership'],
+  text: (s) => `${s.start} ${phrase}.`,
+});
+
+export function describeRaftConfiguration({ members, old, reverted }: RaftNoteOf<'use-configuration'>): EventSentence {
+  if (old !== null)
+    return membershipSentence(
+      'RM3',
+      `uses a joint configuration: a decision needs a majority of ${formatMembers(old)} and one of ${formatMembers(members)}`,
+    );
+  const why = reverted ? 'the newer configuration is gone from its log' : 'a configuration counts as soon as it is in the log';
+  return membershipSentence('RM1', `takes ${formatNodeNames(members)} for the members: ${why}`);
+}
+
+export function describeRaftMemberChange({ stage, members }: RaftNoteOf<'change'>): EventSentence {
+  const to = formatNodeNames(members);
+  const [rule, phrase] = (
+    {
+      asked: ['RM6', `is asked to make ${to} the members`],
+      refused: ['RM4', `refuses to change the members to ${to}: they are the members already, or another change is under way`],
+      'caught-up': ['RM6', `can change the members to ${to}: no new server is behind`],
+      cancelled: ['RM6', `cancels the change of members to ${to}`],
+      'not-cancelled': ['RM6', 'cancels nothing: no change of members waits'],
+      aborted: ['RM6', `gives up the change of members to ${to}`],
+      done: ['RM4', `has changed the members to ${to}: the configuration is committed`],
+      removed: ['RM8', `learns that it is no member: the members are ${to}`],
+    } as const
+  )[stage];
+  return membershipSentence(rule, phrase);
+}

@@ -1,0 +1,56 @@
+// Formats Raft notes compactly for golden scenario output.
+import { formatMembers, plural } from '../../../base/format.ts';
+import { formatCommandId, formatEntry } from '../../common/entry.ts';
+import type { RaftNote } from '../algorithm/effects.ts';
+import { formatPaxosNote } from '../../paxos/presentation/format-paxos-notes.ts';
+
+const vote = ({ pre }: { readonly pre: boolean }): string => (pre ? 'pre-vote' : 'vote');
+
+export function formatRaftNote(n: RaftNote): string {
+  switch (n.kind) {
+    case 'restart':
+      return n.damage === null
+        ? `recovers ${plural(n.replayed, 'record')}: term ${n.term}, applied up to ${n.applied}`
+        : `takes no part: ${n.damage}`;
+    case 'start-election':
+      return `asks for ${vote(n)}s in t${n.term} (${n.why})`;
+    case 'ballot':
+      return `${n.granted ? 'gives' : 'refuses'} n${n.candidate} its ${vote(n)} in t${n.term}${n.granted ? '' : ` (${n.why})`}`;
+    case 'voted':
+      return `has ${n.count} of ${n.needed} ${vote(n)}s`;
+    case 'lead':
+      return `leads t${n.term} by ${formatMembers(n.quorum)}`;
+    case 'resign':
+      return `steps down from t${n.term} (${n.why})`;
+    case 'hear':
+      return `follows n${n.leader} in t${n.term}`;
+    case 'append':
+      return `${n.removed === 0 ? '' : `removes ${n.removed}, `}appends ${n.index} t${n.term} ${formatEntry(n.entry)}`;
+    case 'mismatch':
+      return `no match at ${n.prevIndex}`;
+    case 'back-up':
+      return `goes back to ${n.next} for n${n.to}`;
+    case 'resend':
+      return `sends again from ${n.from} to n${n.to}`;
+    case 'commit':
+      return `commit ${n.index} (${n.how})`;
+    case 'install':
+      return `installs snapshot ${n.index} of n${n.from}`;
+    case 'use-configuration':
+      return `${n.reverted ? 'goes back to' : 'uses'} ${n.old === null ? '' : `${formatMembers(n.old)}+`}${formatMembers(n.members)}`;
+    case 'change':
+      return `change to ${formatMembers(n.members)}: ${n.stage}`;
+    case 'hand-over':
+      return `transfer to n${n.to}: ${n.stage}`;
+    case 'read':
+      return `read ${formatCommandId(n.session, n.sequence)} ${n.stage}${n.by === undefined ? '' : ` by ${n.by}`} at ${n.index}`;
+    case 'ignore':
+      return `ignores it (${n.why})`;
+    case 'checkpoint':
+      return `snapshot ${n.index} ${n.stage}`;
+    case 'offer':
+      return `sends snapshot ${n.index} to n${n.to}`;
+    default:
+      return formatPaxosNote(n);
+  }
+}

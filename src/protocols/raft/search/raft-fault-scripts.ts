@@ -1,0 +1,168 @@
+// Multi-step Raft faults that random faults rarely produce. Each script targets one rule. All of them also run with every rule enabled.
+import { randomBelow, randomChance, makeRandomStream, pickRandom, type RandomStream } from '../../../base/prng.ts';
+import type { NodeId } from '../../../base/units.ts';
+import type { WorldConfig } from '../../../core/sim/config.ts';
+import type { WorldInput } from '../../../core/sim/inputs.ts';
+import type { AnySwitch } from '../../../core/sim/switches.ts';
+import type { AnyWorld } from '../../../core/sim/world.ts';
+import { latestMembersOf, type FaultScriptFactory } from '../../../core/search/fault-injector.ts';
+import { LOW_LATENCY_CONFIG } from '../../../core/search/random-config.ts';
+import type { FaultScript } from '../../paxos/search/late-heartbeat.ts';
+
+/** Maximum number of events to wait for a condition. */
+const MAX_WAIT_EVENTS = 120;
+
+type Steps = Generator<readonly WorldInput[], boolean>;
+
+function* until(holds: () => boolean): Steps {
+  for (let i = 0; i < MAX_WAIT_EVENTS && !holds(); i++) yield [];
+  return holds();
+}
+
+const leads = (world: AnyWorld, id: NodeId): boolean => world.node(id).status === 'up' && world.node(id).node.role === 'leader';
+
+/** Returns the leader followed by the other members in random order, or an empty list if there is no leader. */
+function leaderThenMembers(world: AnyWorld, s: RandomStream): readonly NodeId[] {
+  const leader = latestMembersOf(world).find((id) => leads(world, id));
+  if (leader === undefined) return [];
+  const order = [leader];
+  for (const id of latestMembersOf(world)) if (id !== leader) order.splice(1 + randomBelow(s, order.length), 0, id);
+  return order;
+}
+
+function partitionOff(world: AnyWorld, group: readonly NodeId[]): WorldInput {
+  const rest = world.nodes.map((n) => n.id).filter((id) => !group.includes(id));
+  return { kind: 'partition', groups: [group, rest].filter((g) => g.length > 0) };
+}
+
+const changeTo = (members: readonly NodeId[]): WorldInput => ({
+  kind: 'reconfigure',
+  members: [...members].sort((a, b) => a - b),
+  policy: 'alpha-window',
+});
+
+const write = (to: NodeId): WorldInput => ({ kind: 'command', operation: { op: 'put', key: 'x', value: String(to) }, to });
+
+// A former leader must step down before it can campaign.
+function* elect(world: AnyWorld, node: NodeId): Steps {
+  if (!(yield* until(() => !leads(world, node)))) return false;
+  yield [{ kind: 'campaign', node }];
+  return yield* until(() => leads(world, node));
+}
+
+function* untilCommitted(world: AnyWorld, id: NodeId): Steps {
+  const last = world.node(id).node.log.last();
+  return yield* until(() => world.node(id).node.commitIndex >= last);
+}
+
+// RC2, figure 8 of the Raft paper: two leaders each append an unreplicated entry, then lead again in the same order.
+function* alternateLeaders(world: AnyWorld, s: RandomStream): FaultScript {
+  const [a, b] = leaderThenMembers(world, s);
+  if (a === undefined || b === undefined) return;
+  for (const [leader, next] of [
+    [a, b],
+    [b, a],
+  ] as const) {
+    yield [partitionOff(world, [leader]), write(leader)];
+    if (!(yield* elect(world, next))) return;
+  }
+  yield* untilCommitted(world, a);
+  yield [partitionOff(world, [a])];
+  yield* elect(world, b);
+}
+
+// RM3, RM4: a leader in a minority partition shrinks the cluster to that minority, at once or one server at a time. The majority elects
+// another leader.
+function* shrinkToMinority(world: AnyWorld, s: RandomStream): FaultScript {
+  const all = leaderThenMembers(world, s);
+  if (all.length < 3) return;
+  const minority = (all.length - 1) >> 1;
+  yield [partitionOff(world, all.slice(0, minority))];
+  for (let size = randomChance(s, 500_000) ? minority : all.length - 1; size >= minority; size--) yield [changeTo(all.slice(0, size))];
+  yield* elect(world, all.at(-1)!);
+}
+
+// RM5: two consecutive leaders remove each other. With an even number of members, the resulting majorities can be disjoint.
+function* removeEachOther(world: AnyWorld, s: RandomStream): FaultScript {
+  const [a, b, ...rest] = leaderThenMembers(world, s);
+  if (a === undefined || b === undefined) return;
+  yield [partitionOff(world, [a]), changeTo([a, ...rest])];
+  if (!(yield* elect(world, b))) return;
+  yield [partitionOff(world, [b, ...rest.slice(rest.length >> 1)]), changeTo([b, ...rest])];
+  yield* untilCommitted(world, b);
+  yield* elect(world, a);
+}
+
+// RT3: TimeoutNow arrives, possibly after the transfer timed out, and its sender never learns of the election.
+function* transferThenIsolate(world: AnyWorld, s: RandomStream): FaultScript {
+  const [a, b] = leaderThenMembers(world, s);
+  if (a === undefined || b === undefined) return;
+  yield [{ kind: 'transfer', to: b }];
+  const sent = (): number | undefined => world.flights().find((f) => f.message.type === 'TimeoutNow')?.id;
+  if (!(yield* until(() => sent() !== undefined))) return;
+  const flight = sent()!;
+  const due = world.now + pickRandom(s, [0, 2 * world.config.electionTimeoutMicros]);
+  yield [{ kind: 'hold', flight }];
+  yield* until(() => world.now >= due);
+  yield [{ kind: 'deliver', flight }];
+  yield [partitionOff(world, [a])];
+  if (!(yield* until(() => leads(world, b)))) return;
+  yield [write(b)];
+  yield* until(() => false);
+  yield [{ kind: 'command', operation: { op: 'get', key: 'x' }, mode: 'leader-lease', to: a }];
+}
+
+// RM6: adds a server, possibly replacing a member. The change may be canceled.
+function* join(world: AnyWorld, s: RandomStream): FaultScript {
+  const all = leaderThenMembers(world, s);
+  if (all.length === 0 || world.nodes.length >= 9) return;
+  yield [{ kind: 'add-node' }, changeTo([...all.slice(randomBelow(s, 2)), world.nodes.length + 1])];
+  if (randomChance(s, 300_000)) yield [{ kind: 'cancel-reconfigure' }];
+}
+
+// RT1: transfers leadership to a random node, so that the next fault overlaps the transfer.
+function* transfer(world: AnyWorld, s: RandomStream): FaultScript {
+  yield [{ kind: 'transfer', to: pickRandom(s, world.nodes).id }];
+}
+
+/** Settings under which any node that is told to campaign can win. */
+const EASY_ELECTION_CONFIG: Partial<WorldConfig> = {
+  ...LOW_LATENCY_CONFIG,
+  clients: 0,
+  lossPpm: 0,
+  preVote: false,
+  checkQuorum: false,
+  preferredLeader: 0,
+  leaseMicros: 0,
+  electionTimeoutMicros: 60_000,
+  clientTimeoutMicros: 1_000_000,
+};
+
+/** The fault scripts for a seed, and the settings that they require. */
+export interface FaultScriptSet {
+  readonly scripts: readonly FaultScriptFactory[];
+  readonly config: Partial<WorldConfig>;
+}
+
+const SCRIPTS_BY_SWITCH: Partial<Record<AnySwitch, FaultScriptSet>> = {
+  'commit-earlier-terms': { scripts: [alternateLeaders], config: EASY_ELECTION_CONFIG },
+  'no-joint-consensus': { scripts: [shrinkToMinority], config: EASY_ELECTION_CONFIG },
+  'overlapping-changes': { scripts: [shrinkToMinority], config: EASY_ELECTION_CONFIG },
+  'change-before-commit': { scripts: [removeEachOther], config: { ...EASY_ELECTION_CONFIG, nodes: 4 } },
+  'lease-after-transfer': {
+    scripts: [transferThenIsolate],
+    config: { ...EASY_ELECTION_CONFIG, leaseMicros: 400_000, electionTimeoutMicros: 20_000 },
+  },
+};
+
+export function pickRaftFaultScripts(seed: number, switches: readonly AnySwitch[]): FaultScriptSet {
+  const s = makeRandomStream(seed, 'search plots');
+  const all = Object.values(SCRIPTS_BY_SWITCH);
+  const favored = switches.flatMap((name) => SCRIPTS_BY_SWITCH[name] ?? []);
+  if (favored.length > 0) return pickRandom(s, favored);
+  if (switches.length === 0 && randomChance(s, 100_000)) return pickRandom(s, all);
+  return {
+    scripts: randomChance(s, 400_000) ? [join, join, transfer, transfer, ...all.flatMap((p) => p.scripts)] : [],
+    config: { preferredLeader: pickRandom(s, [0, 0, 0, 0, 1, 2]) },
+  };
+}

@@ -1,0 +1,39 @@
+// Handlers for inputs, undo and branch switching. Each change is persisted before the reply.
+import { describeInput } from '../../core/narration/describe-input.ts';
+import { queueMutation, unwrapOrReject } from './handler-context.ts';
+import type { RequestHandler } from './host.ts';
+import { assertRunWritable, type LiveRun } from './live-run.ts';
+
+export const handleInput: RequestHandler<'input'> = (context, { input: requested, joined = false }) =>
+  queueMutation(context, (run) => {
+    const action = unwrapOrReject(run.act(requested, context.playhead.at(), joined));
+    if (!context.playhead.playing) context.playhead.set(action.entry.at);
+    return { forked: action.forked ? action.branch.id : null };
+  });
+
+export const handleUndo: RequestHandler<'undo'> = (context) =>
+  queueMutation(context, async (run) => {
+    assertRunWritable(run);
+    await context.pump.pause();
+    const action = unwrapOrReject(run.timeline.undo());
+    const [first] = action;
+    if (first === undefined) return { undone: null };
+    context.playhead.set(Math.max(run.timeline.shown.at, Math.min(first.at, run.timeline.nextAt() ?? first.at)));
+    await persistBranchChange(run);
+    return { undone: action.map((e) => describeInput(e.input)).join('; ') };
+  });
+
+export const handleSwitchBranch: RequestHandler<'switch-branch'> = (context, { branch }) =>
+  queueMutation(context, async (run) => {
+    await context.pump.pause();
+    unwrapOrReject(run.timeline.switchTo(branch));
+    context.playhead.set(run.timeline.shown.at);
+    await persistBranchChange(run);
+    return null;
+  });
+
+// Persists a branch change and moves the stored cut, so that the run reopens on the current branch.
+export async function persistBranchChange({ recorder, timeline }: LiveRun): Promise<void> {
+  recorder.markBranchesChanged();
+  await recorder.commitAtTip(timeline);
+}

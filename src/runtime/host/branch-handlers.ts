@@ -1,0 +1,84 @@
+// Handlers that rename, remove, restore and compare branches. Removals and restores are persisted before the reply.
+import { restorePrunedBranches } from '../../core/history/restore.ts';
+import { beginComparison, type CompareProgress } from './compare-branches.ts';
+import { queueMutation, queueQuery, unwrapOrReject } from './handler-context.ts';
+import type { HandlerContext, RequestHandler } from './host.ts';
+import { assertRunWritable } from './live-run.ts';
+import { persistBranchChange } from './action-handlers.ts';
+import type { BranchComparison } from './protocol.ts';
+import { RejectedError } from './rejected-error.ts';
+
+const PROGRESS_INTERVAL_MS = 150;
+
+export const handleRenameBranch: RequestHandler<'rename-branch'> = (context, { branch, name }) =>
+  queueMutation(context, async (run) => {
+    assertRunWritable(run);
+    unwrapOrReject(run.timeline.rename(branch, name));
+    await persistBranchChange(run);
+    return null;
+  });
+
+export const handleRemoveBranch: RequestHandler<'remove-branch'> = (context, { branch }) =>
+  queueMutation(context, async (run) => {
+    assertRunWritable(run);
+    const before = run.timeline.current;
+    const pruned = unwrapOrReject(run.timeline.prune(branch));
+    run.pruned = pruned;
+    if (run.timeline.current !== before) await pauseAt(context, run.timeline.shown.at);
+    if (pruned.bookmarks.length > 0) run.recorder.markMetadataChanged();
+    await persistBranchChange(run);
+    return { removed: pruned.branches.length };
+  });
+
+// Moves the playhead after the displayed branch has been removed.
+async function pauseAt(context: HandlerContext, at: number): Promise<void> {
+  await context.pump.pause();
+  context.playhead.set(at);
+}
+
+export const handleRestoreBranches: RequestHandler<'restore-branches'> = (context) =>
+  queueMutation(context, async (run) => {
+    assertRunWritable(run);
+    const { pruned } = run;
+    if (pruned === null) throw new RejectedError('No branch was removed that could be had back.');
+    await context.pump.pause();
+    unwrapOrReject(await context.queue.drive(restorePrunedBranches(run.timeline, pruned)));
+    run.pruned = null;
+    run.recorder.recordRestoredBranches(pruned);
+    return null;
+  });
+
+/** Works on copies outside the queue, so the run can continue during the comparison. */
+export const handleCompareBranches: RequestHandler<'compare-branches'> = async (context, { branches: [first, second] }) => {
+  const generation = ++context.compareGeneration;
+  const work = await queueQuery(context, ({ timeline }) => {
+    const [a, b] = [timeline.branches.get(first), timeline.branches.get(second)];
+    if (a === undefined || b === undefined) throw new RejectedError(`There is no branch ${a === undefined ? first : second}.`);
+    if (a === b) throw new RejectedError(`“${a.name}” was to be compared with itself; expected two branches.`);
+    return beginComparison(timeline, a, b);
+  });
+  return runComparison(context, work, generation);
+};
+
+async function runComparison(
+  context: HandlerContext,
+  work: Generator<CompareProgress, BranchComparison>,
+  generation: number,
+): Promise<BranchComparison> {
+  const slice = context.queue.slice();
+  let lastReportAt = context.deps.now();
+  for (;;) {
+    const step = work.next();
+    if (step.done === true) return step.value;
+    if (slice.over()) await slice.pause();
+    if (context.compareGeneration !== generation) throw new RejectedError('The comparison was stopped.');
+    if (context.deps.now() - lastReportAt < PROGRESS_INTERVAL_MS) continue;
+    lastReportAt = context.deps.now();
+    context.deps.post({ type: 'comparing', ...step.value });
+  }
+}
+
+export const handleStopComparing: RequestHandler<'stop-comparing'> = (context) => {
+  context.compareGeneration++;
+  return Promise.resolve(null);
+};

@@ -1,0 +1,169 @@
+// Compares two branches by replaying both, to find the divergence point, the first differing event and each outcome. `beginComparison`
+// copies the state it needs, so the run can continue during the comparison.
+import { formatDigest } from '../../base/digest.ts';
+import type { EventNumber, Micros } from '../../base/units.ts';
+import type { Branch } from '../../core/history/branch.ts';
+import type { Moment } from '../../core/history/moment.ts';
+import { branchInputsFrom, findDivergenceEvent } from '../../core/history/divergence.ts';
+import type { Timeline } from '../../core/history/timeline.ts';
+import type { JournalEntry } from '../../core/sim/inputs.ts';
+import type { DescribedEvent } from '../../core/narration/described-event.ts';
+import { describeInput } from '../../core/narration/describe-input.ts';
+import { findFirstDifferingSlot, summarizeOutcome } from './outcome.ts';
+import type { ComparedBranch, BranchComparison } from './protocol.ts';
+import { describeCheckedEvent } from './describe-checked-event.ts';
+
+/** Number of events shown before the divergence, after it, and around the first differing event. */
+const EVENTS_BEFORE_FORK = 3;
+const EVENTS_AFTER_FORK = 4;
+const CONTEXT_EVENTS = 3;
+const MAX_ACTIONS_SHOWN = 5;
+/** Maximum events shown per side, excluding those around the first differing event. */
+const MAX_EVENTS_SHOWN = 12;
+/** Events replayed per side between yields. */
+const EVENTS_PER_YIELD = 100;
+
+export interface CompareProgress {
+  readonly done: number;
+  readonly total: number;
+}
+
+/** Replay state of one of the compared branches. */
+interface BranchCursor {
+  readonly branch: Branch;
+  readonly journal: readonly JournalEntry[];
+  readonly tip: EventNumber;
+  readonly moment: Moment;
+  readonly events: DescribedEvent[];
+  /** The most recent events not yet added to `events`. */
+  recent: DescribedEvent[];
+  readonly end: Moment;
+  readonly meanwhile: Moment;
+}
+
+/** Copies the required state from the timeline, so the returned generator is independent of it. */
+export function beginComparison(t: Timeline, a: Branch, b: Branch): Generator<CompareProgress, BranchComparison> {
+  const divergence = findDivergenceEvent(a, b);
+  const until = Math.min(a.tipAt, b.tipAt);
+  const makeCursor = (branch: Branch): BranchCursor => ({
+    branch,
+    journal: [...branch.journal],
+    tip: branch.tipEvent,
+    moment: t.momentOf(branch, Math.max(0, divergence - EVENTS_BEFORE_FORK)),
+    events: [],
+    recent: [],
+    end: t.momentOf(branch, branch.tipEvent),
+    meanwhile: t.momentOfTime(branch, until),
+  });
+  return compare([makeCursor(a), makeCursor(b)], divergence, until);
+}
+
+function* compare(
+  sides: readonly [BranchCursor, BranchCursor],
+  divergence: EventNumber,
+  until: Micros,
+): Generator<CompareProgress, BranchComparison> {
+  const [a, b] = sides;
+  const common = stepTo(a, divergence);
+  stepTo(b, divergence);
+  const digest = a.moment.world.digest();
+  // A mismatch here means that the engine is not deterministic.
+  if (digest !== b.moment.world.digest())
+    throw new Error(`the branches differ before event ${divergence}, where neither has an input of its own`);
+  const ends = divergence >= Math.min(a.tip, b.tip);
+  const divergesAt = Math.min(...sides.map((s) => s.moment.nextAt(s.journal) ?? s.moment.at));
+  const found = yield* findFirstDifference(a, b, divergence);
+  for (const s of sides) recordNextEvents(s, CONTEXT_EVENTS);
+  return {
+    parts: ends ? null : divergence,
+    partsAt: ends ? until : divergesAt,
+    common: { events: divergence, digest: formatDigest(digest), last: common },
+    sides: [sideOf(a, divergence, found?.[0] ?? null), sideOf(b, divergence, found?.[1] ?? null)],
+    slot: findFirstDifferingSlot(a.end, b.end),
+    until,
+  };
+}
+
+const sideOf = (s: BranchCursor, divergence: EventNumber, differs: EventNumber | null): ComparedBranch => {
+  const acts = branchInputsFrom({ ...s.branch, journal: [...s.journal], tipEvent: s.tip }, divergence);
+  return {
+    branch: s.branch.id,
+    name: s.branch.name,
+    acts: acts.slice(0, MAX_ACTIONS_SHOWN).map(({ event, at, input }) => ({ event, at, text: describeInput(input) })),
+    actCount: acts.length,
+    events: s.events,
+    differs,
+    end: summarizeOutcome(s.end),
+    meanwhile: summarizeOutcome(s.meanwhile),
+  };
+};
+
+/** Returns the numbers of the first events that differ, ignoring user actions, or null if none differ. */
+function* findFirstDifference(
+  a: BranchCursor,
+  b: BranchCursor,
+  divergence: EventNumber,
+): Generator<CompareProgress, [EventNumber, EventNumber] | null> {
+  const total = Math.min(a.tip, b.tip) - divergence;
+  for (let n = 1; ; n++) {
+    const left = nextSimulatedEvent(a);
+    const right = nextSimulatedEvent(b);
+    if (left === null || right === null) return null;
+    if (!sameEvent(left, right)) {
+      recordEvent(a, left);
+      recordEvent(b, right);
+      return [left.event, right.event];
+    }
+    recordCommonEvent(a, left, divergence);
+    recordCommonEvent(b, right, divergence);
+    if (n % EVENTS_PER_YIELD === 0) yield { done: a.moment.event - divergence, total };
+  }
+}
+
+// Compares only visible fields, because a user action shifts event and message numbers.
+const sameEvent = (a: DescribedEvent, b: DescribedEvent): boolean => a.at === b.at && a.actor === b.actor && a.text === b.text;
+
+// Advances to the next event that is not a user action, recording any actions passed.
+function nextSimulatedEvent(s: BranchCursor): DescribedEvent | null {
+  for (;;) {
+    if (s.moment.event >= s.tip) return null;
+    const acts = s.moment.actsNext(s.journal);
+    const event = step(s);
+    if (event === null || !acts) return event;
+    if (s.events.length < MAX_EVENTS_SHOWN) recordEvent(s, event);
+  }
+}
+
+// Records an event common to both sides: permanently if near the divergence, otherwise in the `recent` buffer.
+function recordCommonEvent(s: BranchCursor, event: DescribedEvent, divergence: EventNumber): void {
+  if (event.event < divergence + EVENTS_AFTER_FORK && s.events.length < EVENTS_AFTER_FORK) s.events.push(event);
+  else s.recent = [...s.recent.slice(1 - CONTEXT_EVENTS), event];
+}
+
+function recordEvent(s: BranchCursor, event: DescribedEvent): void {
+  s.events.push(...s.recent, event);
+  s.recent = [];
+}
+
+function recordNextEvents(s: BranchCursor, count: number): void {
+  for (let n = 0; n < count && s.moment.event < s.tip; n++) {
+    const event = step(s);
+    if (event === null) return;
+    recordEvent(s, event);
+  }
+}
+
+function stepTo(s: BranchCursor, event: EventNumber): DescribedEvent[] {
+  const seen: DescribedEvent[] = [];
+  while (s.moment.event < event) {
+    const next = step(s);
+    if (next === null) break;
+    seen.push(next);
+  }
+  return seen;
+}
+
+function step({ moment, journal }: BranchCursor): DescribedEvent | null {
+  const record = moment.step(journal);
+  return record === null ? null : describeCheckedEvent(record, moment);
+}

@@ -1,0 +1,18 @@
+import type { Moment } from '../../core/history/moment.ts';
+import type { AnyEventRecord } from '../../core/sim/events.ts';
+import { describeEvent } from '../../core/narration/describe.ts';
+import type { DescribedEvent } from '../../core/narration/described-event.ts';
+
+/** Describes an event, including any invariant violation found at it. `moment` is the state just after the event. */
+export function describeCheckedEvent(record: AnyEventRecord, moment: Moment): DescribedEvent {
+  const described = describeEvent(record, moment.world);
+  const { violation } = moment;
+  if (violation === null || violation.event !== record.number) return described;
+  return {
+    ...described,
+    text: `${violation.invariant} does not hold: ${violation.says} ${described.text}`,
+    rules: [violation.invariant, ...described.rules],
+    interest: 'landmark',
+    topics: ['violation', ...described.topics],
+  };
+}

@@ -1,0 +1,64 @@
+// One host's view of the stored runs. A host that opens a run alongside another host starts with an unstored blank run, and takes over the
+// page when it replaces that run.
+import { openEphemeralLibrary } from '../storage/ephemeral-library.ts';
+import type { RunLibrary } from '../storage/library.ts';
+import type { OpenedStore, RunStore } from '../storage/store.ts';
+
+export class HostLibrary {
+  /** Called when a run replaces the blank one, before it is displayed. */
+  onTakeover: () => Promise<void> = () => Promise.resolve();
+  private readonly engine: number;
+  private startsBlank: boolean;
+  private blank: string | null = null;
+  private readonly open = new Set<RunStore>();
+
+  constructor(engine: number, startsBlank: boolean) {
+    this.engine = engine;
+    this.startsBlank = startsBlank;
+  }
+
+  libraryOf(library: RunLibrary): RunLibrary {
+    return withOverrides(library, {
+      create: async (options) => {
+        if (!this.startsBlank) return this.trackStore(await library.create({ ...options, engine: this.engine }));
+        this.startsBlank = false;
+        const opened = await openEphemeralLibrary().create(options);
+        this.blank = opened.id;
+        return opened;
+      },
+      open: async (wanted, options) => this.trackStore(await library.open(wanted, { ...options, engine: this.engine })),
+      // Hosts of every engine list runs with `all`.
+      all: () => library.reviewed(),
+      note: (id, facts) => (id === this.blank ? this.onTakeover() : library.note(id, facts)),
+      tidy: (id) => (id === this.blank ? Promise.resolve() : library.tidy(id)),
+    });
+  }
+
+  /** Closes all open stores. */
+  async close(): Promise<void> {
+    for (const store of this.open) await store.close();
+  }
+
+  private trackStore<T extends OpenedStore>(opened: T): T {
+    const { store } = opened;
+    const tracked: RunStore = withOverrides(store, {
+      close: () => {
+        this.open.delete(tracked);
+        return store.close();
+      },
+    });
+    this.open.add(tracked);
+    return { ...opened, store: tracked };
+  }
+}
+
+/** Returns a proxy of `target` with some members overridden. */
+function withOverrides<T extends object>(target: T, overrides: Partial<T>): T {
+  return new Proxy(target, {
+    get: (_, key) => {
+      if (key in overrides) return Reflect.get(overrides, key);
+      const found: unknown = Reflect.get(target, key);
+      return typeof found === 'function' ? found.bind(target) : found;
+    },
+  });
+}

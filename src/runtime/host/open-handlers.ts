@@ -1,0 +1,206 @@
+// Handlers that open a scenario, configuration or trace, and save the open run. The new run replaces the old one only once it is ready, so
+// a failed open changes nothing.
+import { ok, type Result } from '../../base/result.ts';
+import { ANNOTATION_LIMITS, titleOnlyAnnotations } from '../../core/history/run-annotations.ts';
+import { Timeline } from '../../core/history/timeline.ts';
+import type { RunHeader, JournalEntry } from '../../core/sim/inputs.ts';
+import { printAssignment } from '../../core/scenario/assignment.ts';
+import { isChallenge, parseChallenge } from '../../core/scenario/challenge.ts';
+import { openScenario as readScenario } from '../../core/scenario/open-scenario.ts';
+import { KeyframeStore } from '../storage/keyframe-store.ts';
+import type { OpenedStore, OpenStoreOptions } from '../storage/store.ts';
+import { isScenarioFile } from '../../core/scenario/detect-format.ts';
+import { BUILT_IN_SCENARIOS } from '../../core/scenario/worlds.ts';
+import { readTrace, writeTrace } from '../../core/trace/trace-file.ts';
+import { unwrapOrReject, requireOpenRun } from './handler-context.ts';
+import { titleToFileName } from './file-name.ts';
+import { replayTraceFile, prepareRunForTrace } from './replay-trace.ts';
+import type { HandlerContext, RequestHandler } from './host.ts';
+import { LiveRun, makeTimelineOptions, RunObserver } from './live-run.ts';
+import { RunRecorder } from './recorder.ts';
+import { RejectedError } from './rejected-error.ts';
+
+/** Limit on digests per branch in a link, because digests do not compress. */
+const MAX_LINK_DIGESTS = 8;
+
+/** A newly created timeline, positioned at the first state to display. */
+export interface NewTimeline {
+  readonly timeline: Timeline;
+  readonly watch: RunObserver;
+  /** Initial playhead time. */
+  readonly at: number;
+}
+
+export const handleOpenScenario: RequestHandler<'open-scenario'> = (context, { title, scenario }) =>
+  queueReplacement(context, async () => {
+    await installNewRun(context, await timelineFromScenario(context, title, scenario));
+    return null;
+  });
+
+export const handleOpenConfig: RequestHandler<'open-config'> = (context, { title, config, at = 0 }) =>
+  queueReplacement(context, async () => {
+    await installNewRun(context, await timelineFromHeader(context, title, { config }, [], (t) => (t.nextAt() ?? Infinity) > at, at));
+    return null;
+  });
+
+/** Opens a file that contains a trace, a scenario or a challenge. A challenge opens as an assignment. */
+export const handleOpenTrace: RequestHandler<'open-trace'> = (context, { name, text }) =>
+  queueReplacement(context, async () => {
+    if (isChallenge(text)) {
+      await installNewRun(context, await timelineFromChallenge(context, name, text));
+      return { note: null };
+    }
+    if (isScenarioFile(text)) {
+      await installNewRun(context, await timelineFromScenario(context, '', text));
+      return { note: null };
+    }
+    const { created, note } = unwrapOrReject(await timelineFromTrace(context, name, text));
+    await installNewRun(context, created);
+    return { note };
+  });
+
+export const handleStopOpening: RequestHandler<'stop-opening'> = (context) => {
+  context.openGeneration++;
+  return Promise.resolve(null);
+};
+
+export const handleSave: RequestHandler<'save'> = (context) =>
+  context.queue.run(() => {
+    return timelineToTraceFile(requireOpenRun(context).timeline);
+  });
+
+/** Serializes a timeline as a trace file. */
+export function timelineToTraceFile(timeline: Timeline): { readonly name: string; readonly text: string } {
+  const { run, digests } = prepareRunForTrace(timeline);
+  return { name: `${titleToFileName(timeline.annotations.title)}.synod.json`, text: writeTrace(run, digests) };
+}
+
+/** Replays a trace as far as it can be verified. `note` explains any part that could not be. */
+export async function timelineFromTrace(
+  context: HandlerContext,
+  name: string,
+  text: string,
+): Promise<Result<{ readonly created: NewTimeline; readonly note: string | null }>> {
+  const file = readTrace(text);
+  if (!file.ok) return file;
+  const generation = context.openGeneration;
+  const stopped = (): boolean => context.openGeneration !== generation;
+  const replayed = await replayTraceFile(context.queue, file.value, name, (progress) => context.sender.opening(progress), stopped);
+  context.sender.opened();
+  if (!replayed.ok) return replayed;
+  const { timeline, watch, note } = replayed.value;
+  return ok({ created: { timeline, watch, at: timeline.shown.at }, note });
+}
+
+export const handleCreateLink: RequestHandler<'link'> = (context) =>
+  context.queue.run(() => {
+    const { timeline } = requireOpenRun(context);
+    const { run, digests } = prepareRunForTrace(timeline, MAX_LINK_DIGESTS);
+    return { text: writeTrace(run, digests), event: timeline.shown.event };
+  });
+
+/** Opens a challenge at its start, with its question and goals in a bookmark. Throws an error naming the invalid line. */
+async function timelineFromChallenge(context: HandlerContext, name: string, text: string): Promise<NewTimeline> {
+  const { title, from, ...assignment } = unwrapOrReject(parseChallenge(text, name));
+  if (from.kind === 'file')
+    throw new RejectedError(`${name} starts from another file, ${from.name}; expected that text below, or a ready world.`);
+  const start = from.kind === 'below' ? from.text : BUILT_IN_SCENARIOS.find((w) => w.id === from.id)?.text;
+  if (start === undefined)
+    throw new RejectedError(`${name}: found world:${from.kind === 'world' ? from.id : ''}; expected the id of a ready world.`);
+  const created = isScenarioFile(start)
+    ? await timelineFromScenario(context, title, start)
+    : unwrapOrReject(await timelineFromTrace(context, name, start)).created;
+  const { timeline } = created;
+  timeline.annotations.title = title || timeline.annotations.title;
+  const bookmarkText = { title: timeline.annotations.title.slice(0, ANNOTATION_LIMITS.bookmarkTitle), text: printAssignment(assignment) };
+  unwrapOrReject(timeline.putBookmark({ branch: timeline.current.id, event: timeline.shown.event, ...bookmarkText }));
+  return created;
+}
+
+/** Executes a scenario up to its first displayed state. Throws an error naming the invalid line. */
+export async function timelineFromScenario(context: HandlerContext, title: string, text: string): Promise<NewTimeline> {
+  const s = unwrapOrReject(readScenario(text));
+  return timelineFromHeader(
+    context,
+    title === '' ? s.title || 'A scenario' : title,
+    s.header,
+    s.journal,
+    (t) => t.tipEvent >= s.startEvent,
+    s.startAt,
+  );
+}
+
+async function timelineFromHeader(
+  context: HandlerContext,
+  title: string,
+  header: RunHeader,
+  script: readonly JournalEntry[],
+  isAtStart: (timeline: Timeline) => boolean,
+  at: number,
+): Promise<NewTimeline> {
+  const watch = new RunObserver();
+  const timeline = new Timeline(header, script, { ...makeTimelineOptions(watch), about: titleOnlyAnnotations(title) });
+  const slice = context.queue.slice();
+  while (!isAtStart(timeline) && timeline.forward() !== null) if (timeline.tipEvent % 256 === 0 && slice.over()) await slice.pause();
+  // If the run stopped early, its next event is before `at`.
+  return { timeline, watch, at: Math.min(at, timeline.nextAt() ?? at) };
+}
+
+/**
+ * Makes the timeline the open run, in a new store. The previous run stays in the library. `opened` is an empty store to use instead of
+ * creating one.
+ */
+export async function installNewRun(
+  context: HandlerContext,
+  { timeline, watch, at }: NewTimeline,
+  opened?: OpenedStore & { readonly id: string },
+): Promise<void> {
+  const library = context.library!;
+  const { store, id } = opened ?? (await library.create({ ...baseStoreOptions(context), replay: noReplay }));
+  const before = context.run;
+  if (before !== null) await updateRunListEntry(context);
+  const recorder = new RunRecorder(store, (notice) => context.sender.notice(notice), id);
+  await recorder.begin(timeline);
+  const run = new LiveRun(timeline, watch, recorder);
+  setActiveRun(context, run, at);
+  void store.past.keepWhole(timeline, (branch) => watch.track.of(branch));
+  await before?.recorder.store.close();
+  await updateRunListEntry(context);
+  await library.tidy(id);
+}
+
+const noReplay: OpenStoreOptions['replay'] = () => Promise.resolve({ ok: false, why: 'A new store is empty.' });
+
+/** Returns the options common to all stores: keyframe persistence and notification callbacks. */
+export const baseStoreOptions = (context: HandlerContext): Omit<OpenStoreOptions, 'replay'> => ({
+  pastOf: (table, mayWrite) => new KeyframeStore(table, mayWrite),
+  notice: (notice) => context.sender.notice(notice),
+  lost: () => context.deps.post({ type: 'taken' }),
+});
+
+/** Updates the open run's entry in the run list. */
+export async function updateRunListEntry({ run, library }: HandlerContext): Promise<void> {
+  if (run === null || run.recorder.readOnly) return;
+  const { timeline: t, recorder } = run;
+  const { title, author, notes, bookmarks } = t.annotations.about();
+  const touched = t.userInputCount > 0 || t.branches.size > 1 || author !== '' || notes !== '' || bookmarks.length > 0;
+  await library?.note(recorder.id, { title, events: t.tipEvent, at: t.live.at, bytes: recorder.store.bytes(), touched });
+}
+
+/** Makes `run` the run that the page displays. */
+export function setActiveRun(context: HandlerContext, run: LiveRun, at: number): void {
+  context.run = run;
+  context.playhead.set(at);
+  context.sender.show(run);
+  context.sender.view = { ...context.sender.view, firstSlot: null };
+  context.sender.changed(true);
+}
+
+// Queues a task that replaces the open run, pausing playback first.
+function queueReplacement<T>(context: HandlerContext, task: () => Promise<T>): Promise<T> {
+  return context.queue.run(async () => {
+    requireOpenRun(context);
+    await context.pump.pause();
+    return task();
+  });
+}

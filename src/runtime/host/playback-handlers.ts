@@ -1,0 +1,192 @@
+// Handlers for playing, stepping, seeking and running until a condition holds. Stepping and seeking pause playback.
+import type { EventNumber } from '../../base/units.ts';
+import { findStepBackTarget, findStepForwardTarget } from '../../core/history/searching.ts';
+import { isSlotNewlyChosen, isDelivery, isAnyEvent, isPhaseStart, type EventPredicate } from '../../core/history/step-units.ts';
+import { conditionHolds, parseCondition, type Condition } from '../../core/scenario/condition.ts';
+import { describeEvent } from '../../core/narration/describe.ts';
+import { queueMutation, queueQuery, unwrapOrReject } from './handler-context.ts';
+import type { HandlerContext, RequestHandler } from './host.ts';
+import type { LiveRun } from './live-run.ts';
+import { RejectedError } from './rejected-error.ts';
+import type { EngineReplies, StepUnit } from './protocol.ts';
+import { MAX_RUN_UNTIL_EVENTS, type PlaybackStopCondition } from './playback-loop.ts';
+import { EVENTS_PER_CLOCK_READ } from './serial-queue.ts';
+
+/** Maximum events searched for the target of one step. */
+const MAX_STEP_EVENTS = 20_000;
+
+const STEP_PREDICATES: Readonly<Record<StepUnit, EventPredicate>> = {
+  event: isAnyEvent,
+  message: isDelivery,
+  commit: isSlotNewlyChosen,
+  phase: isPhaseStart,
+  landmark: (record, world) => describeEvent(record, world).interest === 'landmark',
+};
+
+const NOT_FOUND_MESSAGES: Readonly<Record<StepUnit, string>> = {
+  event: 'No event',
+  message: 'No delivery',
+  commit: 'No slot newly chosen',
+  phase: 'No change of phase',
+  landmark: 'Nothing out of the ordinary',
+};
+
+export const handlePlay: RequestHandler<'play'> = (context, { speed: at, toTip = false, until, mayStand = false }) =>
+  queueMutation(context, (run) => {
+    const stuck = run.blockedReason();
+    if (stuck !== null && mayStand) return null;
+    if (stuck !== null) throw new RejectedError(stuck);
+    const { atTip, shown } = run.timeline;
+    if (until !== undefined && until > shown.event)
+      context.pump.play(
+        at,
+        stopWhen((r) => r.timeline.shown.event >= until),
+      );
+    else context.pump.play(at, toTip && !atTip ? stopWhen((r) => r.timeline.atTip) : null);
+    return null;
+  });
+
+/** Builds a stop condition with no event limit, for targets that are already recorded. */
+const stopWhen = (isTarget: (run: LiveRun) => boolean): PlaybackStopCondition => ({
+  holds: (_record, run) => isTarget(run),
+  done: () => undefined,
+  maxEvents: Infinity,
+  events: 0,
+});
+
+export const handlePause: RequestHandler<'pause'> = (context) =>
+  queueMutation(context, async () => {
+    await context.pump.pause();
+    return null;
+  });
+
+export const handleSetSpeed: RequestHandler<'speed'> = (context, { speed: at }) => {
+  context.pump.setSpeed(at);
+  return Promise.resolve(null);
+};
+
+export const handleStep: RequestHandler<'step'> = (context, { unit, direction }) => {
+  const generation = context.cancelGeneration;
+  return queueMutation(context, async (run) => {
+    await context.pump.pause();
+    const { timeline } = run;
+    const from = { event: timeline.shown.event, at: Math.floor(context.playhead.at()) };
+    if (direction === 1) await stepToNextTarget(context, run, unit, generation);
+    else timeline.seek(await context.queue.drive(findStepBackTarget(timeline, STEP_PREDICATES[unit])));
+    context.playhead.set(timeline.shown.at);
+    await run.recorder.commitAtTip(timeline);
+    return from;
+  });
+};
+
+// Finds the target before advancing, so that a failed search leaves the run unchanged.
+async function stepToNextTarget(context: HandlerContext, run: LiveRun, unit: StepUnit, generation: number): Promise<void> {
+  const stuck = run.blockedReason();
+  if (stuck !== null) throw new RejectedError(stuck);
+  const to = await context.queue.drive(findStepForwardTarget(run.timeline, STEP_PREDICATES[unit], MAX_STEP_EVENTS));
+  if (to === null)
+    throw new RejectedError(
+      `${NOT_FOUND_MESSAGES[unit]} within the next ${MAX_STEP_EVENTS.toLocaleString('en')} events; the run was left where it is.`,
+    );
+  await advanceUntil(context, run, () => run.timeline.shown.event >= to, generation, MAX_STEP_EVENTS);
+}
+
+// Advances until `isTarget` holds, `bound` events have passed or a newer request cancels. Returns whether the target was reached.
+async function advanceUntil(
+  context: HandlerContext,
+  run: LiveRun,
+  isTarget: () => boolean,
+  generation: number,
+  bound: number,
+): Promise<boolean> {
+  const slice = context.queue.slice();
+  for (let n = 1; n <= bound && context.cancelGeneration === generation; n++) {
+    if (run.forward() === null) return false;
+    if (isTarget()) return true;
+    if (n % EVENTS_PER_CLOCK_READ === 0 && slice.over()) await slice.pause();
+  }
+  return false;
+}
+
+export const handleSeek: RequestHandler<'seek'> = (context, { event, at = null }) => seekBy(context, (run) => run.timeline.seek(event), at);
+
+export const handleSeekTime: RequestHandler<'seek-time'> = (context, { at }) => seekBy(context, (run) => run.timeline.seekTime(at), at);
+
+// The latest seek wins: a superseded seek is skipped.
+function seekBy(context: HandlerContext, go: (run: LiveRun) => void, at: number | null): Promise<null> {
+  const generation = context.cancelGeneration;
+  return queueMutation(context, async (run) => {
+    await context.pump.pause();
+    if (context.cancelGeneration !== generation) return null;
+    go(run);
+    const { shown } = run.timeline;
+    context.playhead.set(at === null ? shown.at : Math.max(shown.at, Math.min(at, run.timeline.nextAt() ?? at)));
+    return null;
+  });
+}
+
+export const handleCheckCondition: RequestHandler<'holds'> = (context, { condition: text }) =>
+  queueQuery(context, (run) => ({ holds: holdsNow(parseRunCondition(run, text), run) }));
+
+/** Replies when the condition holds or the wait is interrupted. The queue stays free during playback. */
+export const handleRunUntil: RequestHandler<'run-until'> = async (context, { condition: text, speed: at, from }) => {
+  const generation = context.cancelGeneration;
+  const waiting = await queueMutation(context, async (run) => {
+    const condition = parseRunCondition(run, text);
+    await context.pump.pause();
+    const ended = (reached: boolean): EngineReplies['run-until'] => ({ reached, event: run.timeline.shown.event });
+    if (from === undefined ? holdsInState(condition, run) : await heldSince(context, run, condition, from, generation))
+      return { reply: ended(true) };
+    if (at === null) return { reply: ended(await runUntilUnpaced(context, run, condition, generation)) };
+    const reply = new Promise<EngineReplies['run-until']>((resolve) =>
+      context.pump.play(at, {
+        holds: (_record, r) => holdsNow(condition, r),
+        done: (reached) => resolve(ended(reached)),
+        maxEvents: MAX_RUN_UNTIL_EVENTS,
+        events: 0,
+      }),
+    );
+    return { reply };
+  });
+  context.sender.flush(true);
+  const reply = await waiting.reply;
+  return context.queue.run(() => reply); // Reply after the playback loop's pending writes.
+};
+
+/** Checks the displayed state only. A condition on an event can only be met by a later event. */
+function holdsInState(condition: Condition, { timeline }: LiveRun): boolean {
+  const { world, violation } = timeline.shown;
+  return conditionHolds(condition, null, world, violation);
+}
+
+// Replays the events after `from` and stops at the first one where the condition held. Returns whether there was one.
+async function heldSince(
+  context: HandlerContext,
+  run: LiveRun,
+  condition: Condition,
+  from: EventNumber,
+  generation: number,
+): Promise<boolean> {
+  const { timeline } = run;
+  const seen = timeline.shown.event;
+  if (seen === from) return holdsInState(condition, run);
+  timeline.seek(from);
+  const held = holdsInState(condition, run) || (await advanceUntil(context, run, () => holdsNow(condition, run), generation, seen - from));
+  if (held || seen < from) context.playhead.set(timeline.shown.at);
+  return held;
+}
+
+async function runUntilUnpaced(context: HandlerContext, run: LiveRun, condition: Condition, generation: number): Promise<boolean> {
+  const reached = await advanceUntil(context, run, () => holdsNow(condition, run), generation, MAX_RUN_UNTIL_EVENTS);
+  context.playhead.set(run.timeline.shown.at);
+  await run.recorder.commitAtTip(run.timeline);
+  return reached;
+}
+
+const parseRunCondition = (run: LiveRun, text: string): Condition =>
+  unwrapOrReject(parseCondition(text, run.timeline.shown.world.nodes.length));
+
+function holdsNow(condition: Condition, { timeline }: LiveRun): boolean {
+  const { record, world, violation } = timeline.shown;
+  return conditionHolds(condition, record, world, violation);
+}

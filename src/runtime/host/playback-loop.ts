@@ -1,0 +1,167 @@
+// The playback loop. Executes the events that the playhead has passed, in time slices of a few milliseconds, then sleeps until the next
+// event is due. The wall clock affects how many events a slice runs, never which ones (T5). If the speed cannot be sustained, the playhead
+// is held back. Playback also waits if storage lags too far behind.
+import type { Micros } from '../../base/units.ts';
+import type { AnyEventRecord } from '../../core/sim/events.ts';
+import type { LiveRun } from './live-run.ts';
+import type { Playhead } from './playhead.ts';
+import type { UpdateSender } from './update-sender.ts';
+import { EVENTS_PER_CLOCK_READ, type SerialQueue } from './serial-queue.ts';
+
+/** Maximum sleep. A speed change or an action wakes the loop earlier. */
+const MAX_SLEEP_MS = 500;
+/** Interval between commits when no frame triggers one, such as in a hidden page. */
+const COMMIT_INTERVAL_MS = 100;
+/** Playback waits for a commit that takes longer than this. */
+const MAX_COMMIT_LAG_MS = 300;
+/** Maximum lag, in real time, that playback tries to catch up on. */
+const MAX_LAG_MS = 500;
+/** Maximum events executed by one run-until request. */
+export const MAX_RUN_UNTIL_EVENTS = 100_000;
+
+/** Stops playback when `holds` returns true. `done` is called exactly once, even if playback is interrupted. */
+export interface PlaybackStopCondition {
+  readonly holds: (record: AnyEventRecord, run: LiveRun) => boolean;
+  readonly done: (reached: boolean) => void;
+  /** Give up after this many events. */
+  readonly maxEvents: number;
+  /** Events executed so far. */
+  events: number;
+}
+
+interface PlaybackLoopDeps {
+  readonly queue: SerialQueue;
+  readonly playhead: Playhead;
+  readonly sender: UpdateSender;
+  readonly sleep: (millis: number) => Promise<void>;
+  readonly run: () => LiveRun | null;
+  readonly now: () => number;
+  /** Reports an internal error. */
+  readonly failed: (error: unknown) => void;
+}
+
+export class PlaybackLoop {
+  private readonly parts: PlaybackLoopDeps;
+  private until: PlaybackStopCondition | null = null;
+  private running = false;
+  private committedAt = Number.NEGATIVE_INFINITY;
+  private wake: () => void = () => undefined;
+
+  constructor(parts: PlaybackLoopDeps) {
+    this.parts = parts;
+  }
+
+  /** Starts playback from the displayed state. Call only from the queue. */
+  play(speed: number, until: PlaybackStopCondition | null = null): void {
+    this.endUntil(false);
+    this.until = until;
+    this.parts.playhead.play(speed);
+    this.notifyPage();
+    this.nudge();
+    if (!this.running) this.loop().catch(this.parts.failed);
+  }
+
+  /** Pauses playback and persists the tip as the cut. Call only from the queue. */
+  async pause(): Promise<void> {
+    this.stop(false);
+    const run = this.parts.run();
+    if (run !== null) await run.recorder.commitAtTip(run.timeline);
+  }
+
+  setSpeed(speed: number): void {
+    this.parts.playhead.setSpeed(speed);
+    this.notifyPage();
+    this.nudge();
+  }
+
+  /** Wakes the loop after a change that could make an event due earlier. */
+  nudge(): void {
+    this.wake();
+  }
+
+  private stop(reached: boolean): void {
+    const { playhead } = this.parts;
+    if (playhead.playing) {
+      playhead.pause();
+      const next = this.parts.run()?.timeline.nextAt() ?? null;
+      if (next !== null) playhead.set(Math.min(playhead.at(), next)); // Do not leave the playhead past an unexecuted event.
+      this.notifyPage();
+    }
+    this.endUntil(reached);
+  }
+
+  private endUntil(reached: boolean): void {
+    const { until } = this;
+    this.until = null;
+    until?.done(reached);
+  }
+
+  private notifyPage(): void {
+    this.parts.sender.changed(true);
+  }
+
+  private async loop(): Promise<void> {
+    const { queue, playhead, sleep } = this.parts;
+    this.running = true;
+    while (playhead.playing) {
+      const millis = await queue.run(() => this.slice());
+      const nudged = new Promise<void>((resolve) => (this.wake = resolve));
+      if (playhead.playing) await (millis <= 0 ? sleep(0) : Promise.race([sleep(millis), nudged]));
+    }
+    this.running = false;
+  }
+
+  // Runs one time slice and returns the ms until the next event is due.
+  private async slice(): Promise<number> {
+    const { queue, playhead, sender } = this.parts;
+    const run = this.parts.run();
+    if (run === null || !playhead.playing) return 0;
+    await this.commitIfDue(run);
+    const clock = queue.slice();
+    const { timeline } = run;
+    const horizon = playhead.at();
+    let behind = false;
+    for (let n = 1; playhead.playing && !behind; n++) {
+      if (run.blockedReason() !== null) await this.pause();
+      else if (timeline.nextAt()! > horizon) break;
+      else {
+        const record = run.forward();
+        if (record === null) await this.pause();
+        else if (this.until !== null) {
+          const reached = this.until.holds(record, run);
+          if (reached || ++this.until.events >= this.until.maxEvents) await this.finishUntil(run, reached);
+        }
+        behind = n % EVENTS_PER_CLOCK_READ === 0 && clock.over();
+      }
+    }
+    if (playhead.playing && behind) this.limitLag(timeline.nextAt() ?? horizon, horizon);
+    sender.changed(true);
+    sender.flush(false);
+    const next = timeline.nextAt();
+    return behind || next === null ? 0 : Math.min(MAX_SLEEP_MS, playhead.millisTo(next));
+  }
+
+  // Holds the playhead back so that the lag never exceeds `MAX_LAG_MS`.
+  private limitLag(executed: Micros, horizon: Micros): void {
+    const { playhead } = this.parts;
+    const maxLagMicros = MAX_LAG_MS * 1000 * playhead.speed;
+    if (horizon - executed > maxLagMicros) playhead.set(executed + maxLagMicros);
+  }
+
+  // Starts a commit periodically, and waits for one that is taking too long.
+  private async commitIfDue({ recorder, timeline }: LiveRun): Promise<void> {
+    const { now } = this.parts;
+    if (recorder.busy) {
+      if (now() - this.committedAt > MAX_COMMIT_LAG_MS) await recorder.commit(timeline);
+    } else if (!recorder.isSafe && now() - this.committedAt > COMMIT_INTERVAL_MS) {
+      this.committedAt = now();
+      recorder.commit(timeline).catch(this.parts.failed);
+    }
+  }
+
+  private async finishUntil(run: LiveRun, reached: boolean): Promise<void> {
+    this.parts.playhead.set(run.timeline.shown.at);
+    this.stop(reached);
+    await run.recorder.commitAtTip(run.timeline);
+  }
+}

@@ -1,0 +1,144 @@
+// Read-only handlers for events, slots, stored rows and the digest. Events are recovered by replay.
+import { formatDigest } from '../../base/digest.ts';
+import type { EventNumber, NodeId } from '../../base/units.ts';
+import type { Moment } from '../../core/history/moment.ts';
+import { replayEventRange } from '../../core/history/searching.ts';
+import type { Timeline } from '../../core/history/timeline.ts';
+import type { AnyEventRecord } from '../../core/sim/events.ts';
+import type { AnyWorld } from '../../core/sim/world.ts';
+import { encodeStoredRow } from '../storage/row-codec.ts';
+import type { RunStore } from '../storage/store.ts';
+import type { DescribedEvent } from '../../core/narration/described-event.ts';
+import { protocolViewOf } from '../../core/view/protocol-view.ts';
+import { queueQuery } from './handler-context.ts';
+import type { HandlerContext, RequestHandler } from './host.ts';
+import type { LiveRun } from './live-run.ts';
+import type { EventFilter, EngineReplies } from './protocol.ts';
+import { describeCheckedEvent } from './describe-checked-event.ts';
+
+/** Real-time budget for one search request, after which it returns partial results. */
+const SEARCH_BUDGET_MS = 120;
+/** Events searched between deadline checks. */
+const SEARCH_BATCH_EVENTS = 300;
+/** Rows read per batch when comparing disks with the store. */
+const COMPARE_BATCH_ROWS = 2000;
+
+export const handleSetLogView: RequestHandler<'view'> = (context, { firstSlot, slots }) => {
+  context.sender.view = { firstSlot, slots };
+  context.sender.changed(false);
+  return Promise.resolve(null);
+};
+
+export const handleSlotDetail: RequestHandler<'slot-detail'> = (context, { slot }) =>
+  queueQuery(context, ({ timeline }) => protocolViewOf(timeline.shown.world).slot(timeline.shown.world, slot, timeline.shown.checks));
+
+export const handleListEvents: RequestHandler<'events'> = (context, { from, count }) =>
+  queueQuery(context, async ({ timeline }) => {
+    const found: DescribedEvent[] = [];
+    await context.queue.drive(
+      replayEventRange(timeline, from, count, (record, moment) => found.push(describeCheckedEvent(record, moment))),
+    );
+    return found;
+  });
+
+/** Finds events that match a filter, newest first. */
+export const handleFindEvents: RequestHandler<'find-events'> = (context, { filter, before, limit }) =>
+  queueQuery(context, ({ timeline }) => search(context, timeline, filter, before ?? timeline.shown.event, limit));
+
+async function search(
+  context: HandlerContext,
+  t: Timeline,
+  filter: EventFilter,
+  before: EventNumber,
+  limit: number,
+): Promise<EngineReplies['find-events']> {
+  const match = makeEventMatcher(filter);
+  const until = context.deps.now() + SEARCH_BUDGET_MS;
+  const { interactiveRequests: requestsAtStart } = context;
+  const found: DescribedEvent[] = [];
+  const top = Math.min(before, t.tipEvent);
+  let end = top;
+  while (
+    end > 0 &&
+    found.length < limit &&
+    context.deps.now() < until &&
+    (context.interactiveRequests === requestsAtStart || end === top)
+  ) {
+    const start = Math.max(t.keyframeBefore(end), end - SEARCH_BATCH_EVENTS);
+    const batch: DescribedEvent[] = [];
+    await context.queue.drive(
+      replayEventRange(t, start, end - start, (record, moment) => {
+        const described = match(record, moment);
+        if (described !== null) batch.push(described);
+      }),
+    );
+    found.push(...batch.reverse());
+    end = start;
+  }
+  const results = found.slice(0, limit);
+  const back = results.length < found.length ? results.at(-1)!.event : end;
+  return { events: results, searchedBackTo: back, done: back === 0 };
+}
+
+// Returns a function that describes an event if it matches the filter. The actor is checked first because describing an event is expensive.
+function makeEventMatcher(filter: EventFilter): (record: AnyEventRecord, moment: Moment) => DescribedEvent | null {
+  const text = filter.text.trim().toLowerCase();
+  return (record, moment) => {
+    if (filter.actor !== 0 && record.actor !== filter.actor) return null;
+    const d = describeCheckedEvent(record, moment);
+    if (filter.notableOnly && d.interest === 'routine') return null;
+    if (filter.topics.length > 0 && !d.topics.some((t) => filter.topics.includes(t))) return null;
+    if (text !== '' && !d.text.toLowerCase().includes(text) && d.command.toLowerCase() !== text) return null;
+    return d;
+  };
+}
+
+/** Returns the stored rows, followed by rows that are only in the disk's write cache. */
+export const handleStoredRows: RequestHandler<'stored-rows'> = (context, { node, from, count }) =>
+  queueQuery(context, async (run) => {
+    const { store } = run.recorder;
+    const stored = store.counts().rowsOf[node - 1] ?? 0;
+    const rows = await store.rows(node, from, count);
+    const cached = cachedRows(run, node);
+    const first = Math.max(0, from - stored);
+    return {
+      kind: store.kind,
+      total: stored + cached.length,
+      rows: [
+        ...rows.map(({ lsn, text, sum }) => ({ lsn, text, sum, synced: true })),
+        ...cached.slice(first, first + count - rows.length).map(({ lsn, text, sum }) => ({ lsn, text, sum, synced: false })),
+      ],
+    };
+  });
+
+function cachedRows({ timeline }: LiveRun, node: NodeId): ReturnType<typeof encodeStoredRow>[] {
+  const disk = timeline.live.world.nodes[node - 1]?.disk;
+  if (disk === undefined) return [];
+  const rows: ReturnType<typeof encodeStoredRow>[] = [];
+  for (let i = disk.durable; i < disk.rows.length; i++)
+    rows.push(encodeStoredRow(node - 1, disk.rows.get(i - 1)?.lsn ?? 0, disk.rows.get(i)!));
+  return rows;
+}
+
+export const handleDigest: RequestHandler<'digest'> = (context) =>
+  queueQuery(context, async ({ timeline, recorder }) => {
+    await recorder.commitAtTip(timeline);
+    const { world, event } = timeline.shown;
+    return { digest: formatDigest(world.digest()), event, disksMatchStore: await disksMatch(timeline.live.world, recorder.store) };
+  });
+
+/** Returns whether every disk's durable rows match the stored rows in text and checksum. */
+async function disksMatch(world: AnyWorld, store: RunStore): Promise<boolean> {
+  for (const { id, disk } of world.nodes) {
+    if ((store.counts().rowsOf[id - 1] ?? 0) !== disk.durable) return false;
+    for (let from = 0; from < disk.durable; from += COMPARE_BATCH_ROWS) {
+      const stored = await store.rows(id, from, COMPARE_BATCH_ROWS);
+      for (const [i, row] of stored.entries()) {
+        if (from + i >= disk.durable) return false; // Another tab is still writing.
+        const expected = encodeStoredRow(id - 1, disk.rows.get(from + i - 1)?.lsn ?? 0, disk.rows.get(from + i)!);
+        if (row.lsn !== expected.lsn || row.text !== expected.text || row.sum !== expected.sum) return false;
+      }
+    }
+  }
+  return true;
+}

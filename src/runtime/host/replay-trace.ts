@@ -1,0 +1,186 @@
+// Opens a trace by replaying it and verifying its digests. On a mismatch, the run is truncated at the last matching digest. The user is
+// notified of truncation and of long ranges without digests. Also collects a timeline's digests for writing a trace.
+import { ok, errorResult, type Result } from '../../base/result.ts';
+import type { Branch } from '../../core/history/branch.ts';
+import type { Moment } from '../../core/history/moment.ts';
+import { restoreTimeline, type RestoreProgress } from '../../core/history/restore.ts';
+import type { Run, RunBranch } from '../../core/history/run.ts';
+import type { Timeline } from '../../core/history/timeline.ts';
+import { describeEngineMismatch } from '../../core/trace/engine-mismatch.ts';
+import { MAX_DIGEST_GAP, type TraceDigest, type TraceFile } from '../../core/trace/version.ts';
+import type { SerialQueue } from './serial-queue.ts';
+import { makeTimelineOptions, RunObserver } from './live-run.ts';
+
+export interface ReplayedTrace {
+  readonly timeline: Timeline;
+  readonly watch: RunObserver;
+  /** Explains which part of the run could not be replayed or verified, or null. */
+  readonly note: string | null;
+}
+
+type ProgressCallback = (progress: RestoreProgress) => void;
+
+/** Replays a trace file. Fails if its first digest differs. `stopped` returns true once the user has canceled. */
+export async function replayTraceFile(
+  queue: SerialQueue,
+  file: TraceFile,
+  name: string,
+  onProgress: ProgressCallback = () => undefined,
+  stopped: () => boolean = () => false,
+): Promise<Result<ReplayedTrace>> {
+  const full = await replayAndVerify(queue, file, file.run, onProgress, stopped);
+  if (!full.ok) return errorResult(`${name}: ${full.error}`);
+  const { timeline, watch, comparison: verifier } = full.value;
+  const reached = verifier.reached();
+  if (reached.size === 0) return ok({ timeline, watch, note: describeEarlyEnd(file, timeline) ?? describeMissingDigests(file) });
+  const root = file.run.branches[0]!;
+  if (reached.get(root.id) === 0) return errorResult(`${name}: ${describeNoMatch(file, root)}`);
+  const run = truncateRun(file.run, reached);
+  const part = await replayAndVerify(queue, file, run, onProgress, stopped);
+  return part.ok
+    ? ok({ ...part.value, note: describeTruncation(file, run, part.value.timeline, reached) })
+    : errorResult(`${name}: ${part.error}`);
+}
+
+async function replayAndVerify(
+  queue: SerialQueue,
+  file: TraceFile,
+  run: Run,
+  onProgress: ProgressCallback,
+  stopped: () => boolean,
+): Promise<Result<Omit<ReplayedTrace, 'note'> & { comparison: DigestVerifier }>> {
+  const watch = new RunObserver();
+  const verifier = new DigestVerifier(file);
+  watch.extraListener = (branch, _record, moment) => verifier.verify(branch, moment);
+  const restored = await queue.drive(
+    restoreTimeline(run, makeTimelineOptions(watch), () => verifier.hasMismatch || stopped()),
+    onProgress,
+  );
+  if (stopped()) return errorResult('the opening was stopped.');
+  return restored.ok ? ok({ timeline: restored.value, watch, comparison: verifier }) : restored;
+}
+
+/** Compares replayed states with the digests in the file. */
+class DigestVerifier {
+  /** True once the branch being replayed has a mismatch, so its replay can stop. */
+  hasMismatch = false;
+  private readonly file: TraceFile;
+  private readonly expected: ReadonlyMap<number, ReadonlyMap<number, number>>;
+  /** Last event with a matching digest, by branch ID. */
+  private readonly equal = new Map<number, number>();
+  private readonly different = new Set<number>();
+  private branch = -1;
+
+  constructor(file: TraceFile) {
+    this.file = file;
+    this.expected = new Map([...file.digests].map(([id, list]) => [id, new Map(list.map((d) => [d.event, d.digest]))]));
+  }
+
+  verify({ id }: Branch, moment: Moment): void {
+    if (id !== this.branch) {
+      this.branch = id;
+      this.hasMismatch = false;
+    }
+    const digest = this.expected.get(id)?.get(moment.event);
+    if (digest === undefined) return;
+    if (digest === moment.world.digest()) this.equal.set(id, moment.event);
+    else {
+      this.different.add(id);
+      this.hasMismatch = true;
+    }
+  }
+
+  /** Returns the last verified event of each branch that has a mismatch. */
+  reached(): ReadonlyMap<number, number> {
+    const reached = new Map<number, number>();
+    for (const b of this.file.run.branches) if (this.different.has(b.id)) reached.set(b.id, this.equal.get(b.id) ?? b.forkEvent);
+    return reached;
+  }
+}
+
+// Truncates the run to its verified events. Drops branches that fork after that point or become empty.
+function truncateRun(run: Run, reached: ReadonlyMap<number, number>): Run {
+  const retained = new Map<number, RunBranch>();
+  for (const b of run.branches) {
+    const parent = b.parent === null ? null : retained.get(b.parent);
+    const tip = reached.get(b.id) ?? b.tip;
+    const survives = parent === null || (parent !== undefined && b.forkEvent <= parent.tip && (!reached.has(b.id) || tip > b.forkEvent));
+    if (survives) retained.set(b.id, { ...b, tip });
+  }
+  const journal = new Map([...retained.values()].map((b) => [b.id, (run.journal.get(b.id) ?? []).filter((e) => e.event < b.tip)]));
+  let { current } = run;
+  while (!retained.has(current)) current = run.branches.find((b) => b.id === current)!.parent!;
+  return { ...run, branches: [...retained.values()], journal, current };
+}
+
+function describeNoMatch(file: TraceFile, root: RunBranch): string {
+  const first = file.digests.get(root.id)?.[0];
+  const found =
+    first === undefined
+      ? `no digest of “${root.name}”`
+      : `another digest of “${root.name}” after event ${first.event} than this version of Synod comes to`;
+  return `found ${found}; expected one that confirms what the file says.${describeEngineMismatch(file)}`;
+}
+
+function describeTruncation(file: TraceFile, run: Run, t: Timeline, reached: ReadonlyMap<number, number>): string {
+  const first = file.run.branches.find((b) => reached.has(b.id))!;
+  const dropped = file.run.branches.length - run.branches.length;
+  const branches =
+    dropped === 0 ? '' : ` ${dropped === 1 ? 'One branch' : `${dropped} branches`} that left it later could not be followed.`;
+  const orphaned = file.run.bookmarks.length - t.annotations.bookmarks().length;
+  const bookmarks =
+    orphaned === 0 ? '' : ` ${orphaned === 1 ? 'One bookmark lies' : `${orphaned} bookmarks lie`} beyond: what it says is in the notes.`;
+  return `“${first.name}” is the same up to event ${reached.get(first.id)!} and then goes another way than the file says; it was opened up to there.${branches}${bookmarks}${describeEngineMismatch(file)}`;
+}
+
+function describeMissingDigests({ run, digests }: TraceFile): string | null {
+  for (const b of run.branches) {
+    const last = digests.get(b.id)?.at(-1)?.event ?? b.forkEvent;
+    if (b.tip - last <= MAX_DIGEST_GAP) continue;
+    const from = last === 0 ? '' : ` after event ${last}`;
+    return `The file has no digests of “${b.name}”${from}, so that nothing confirms this part. It was executed from what was done in it.`;
+  }
+  return null;
+}
+
+function describeEarlyEnd(file: TraceFile, t: Timeline): string | null {
+  const short = file.run.branches.find((b) => (t.branches.get(b.id)?.tipEvent ?? -1) < b.tip);
+  if (short === undefined) return null;
+  const branch = t.branches.get(short.id);
+  if (branch !== undefined && (branch.halt !== null || branch.violated)) return null; // The trace was saved to show this failure.
+  return `“${short.name}” ends at event ${branch?.tipEvent ?? short.forkEvent}; the file says ${short.tip}.${describeEngineMismatch(file)}`;
+}
+
+/**
+ * Returns the run and digests to write to a trace: periodic digests, thinned toward `maxDigests` per branch, and one at each tip. A halted
+ * branch is written one event longer so that it halts again on replay.
+ */
+export function prepareRunForTrace(
+  t: Timeline,
+  maxDigests = Infinity,
+): { readonly run: Run; readonly digests: ReadonlyMap<number, readonly TraceDigest[]> } {
+  const run = t.run();
+  const digests = new Map<number, readonly TraceDigest[]>();
+  const branches: RunBranch[] = [];
+  const journal = new Map<number, Run['journal'] extends ReadonlyMap<number, infer E> ? E : never>();
+  for (const b of run.branches) {
+    const branch = t.branches.get(b.id)!;
+    const tip = branch.halt === null ? b.tip : b.tip + 1;
+    branches.push({ ...b, tip });
+    journal.set(
+      b.id,
+      (run.journal.get(b.id) ?? []).filter((e) => e.event < tip),
+    );
+    digests.set(b.id, digestsOf(branch, t.endOf(branch), maxDigests));
+  }
+  return { run: { ...run, branches, journal }, digests };
+}
+
+function digestsOf(branch: Branch, tip: Moment, maxDigests: number): readonly TraceDigest[] {
+  const before = branch.digests.filter((d) => d.event < tip.event);
+  // Stay within `MAX_DIGEST_GAP`, allowing for the tip being up to one more interval after the last digest.
+  const distance = before.length < 2 ? MAX_DIGEST_GAP : before[1]!.event - before[0]!.event;
+  const every = Math.max(1, Math.min(Math.ceil(before.length / maxDigests), Math.floor(MAX_DIGEST_GAP / distance) - 1));
+  const retained = before.filter((_, i) => (i + 1) % every === 0);
+  return tip.event === 0 || tip.event === branch.forkEvent ? retained : [...retained, { event: tip.event, digest: tip.world.digest() }];
+}

@@ -1,0 +1,150 @@
+// Handles the `start` request and reopens stored runs. A stored run is replayed from its latest persisted keyframe to its cut, and
+// src/runtime/storage compares the result with the stored rows. If nothing is stored, the fallback is opened.
+// With `triggerPowerFailure`, every node then loses its memory and recovers from its durable rows, which were just verified against storage. This
+// is an ordinary input, so clients continue and undo reverts it.
+import { PERSIST_INTERVAL_EVENTS } from '../../core/history/keyframes.ts';
+import { restoreTimeline } from '../../core/history/restore.ts';
+import type { Run } from '../../core/history/run.ts';
+import type { Timeline } from '../../core/history/timeline.ts';
+import type { KeyframeStore } from '../storage/keyframe-store.ts';
+import type { OpenedStore, OpenStoreOptions, StoreReplayFunction, StoreReplayResult } from '../storage/store.ts';
+import type { HandlerContext, RequestHandler } from './host.ts';
+import { LiveRun, makeTimelineOptions, RunObserver } from './live-run.ts';
+import { durableRows } from './disk-mirror.ts';
+import {
+  timelineFromScenario,
+  timelineFromTrace,
+  installNewRun,
+  setActiveRun,
+  baseStoreOptions,
+  type NewTimeline,
+} from './open-handlers.ts';
+import type { FallbackRun, LastViewedPosition } from './protocol.ts';
+import { RunRecorder } from './recorder.ts';
+
+export interface ReplayedRun {
+  readonly timeline: Timeline;
+  readonly watch: RunObserver;
+}
+
+export const handleStart: RequestHandler<'start'> = (
+  context,
+  { fallback, powerFailure, home = '', wanted = null, fresh = false, left, take, look, shown = null },
+) =>
+  context.queue.run(async () => {
+    const library = (context.library = context.deps.openLibrary(home));
+    const tabOptions = {
+      ...(left === undefined ? {} : { left }),
+      ...(take === undefined ? {} : { take }),
+      ...(look === undefined ? {} : { look }),
+    };
+    const { opened, executed } = await openAndReplay(context, (options) =>
+      fresh ? library.create(options) : library.open(wanted, { ...options, ...tabOptions }),
+    );
+    if (opened.found.kind === 'run' && executed !== null) resumeStoredRun(context, executed, opened, powerFailure, shown);
+    else await installNewRun(context, await openFallback(context, fallback), opened);
+    for (const notice of opened.found.notices) context.sender.notice(notice);
+    return null;
+  });
+
+/** Opens a store and replays the run found in it, if any. */
+export async function openAndReplay<T extends OpenedStore>(
+  context: HandlerContext,
+  open: (options: OpenStoreOptions) => Promise<T>,
+): Promise<{ readonly opened: T; readonly executed: ReplayedRun | null }> {
+  let executed: ReplayedRun | null = null;
+  const replay: StoreReplayFunction = async (run, branch, event, past) => {
+    const made = await restoreFromKeyframes(context, run, branch, event, past);
+    if ('why' in made) return { ok: false, why: made.why };
+    executed = made;
+    return disksOf(made.timeline);
+  };
+  const opened = await open({ ...baseStoreOptions(context), replay });
+  return { opened, executed };
+}
+
+// Opens the fallback. If its trace cannot be opened, notifies the user and opens its scenario instead.
+async function openFallback(context: HandlerContext, { title, scenario, trace }: FallbackRun): Promise<NewTimeline> {
+  if (trace === undefined) return timelineFromScenario(context, title, scenario);
+  const { name, text, event } = trace;
+  const opened = await timelineFromTrace(context, name, text);
+  if (!opened.ok) {
+    const error = `${opened.error} “${title}” begins in its place.`;
+    context.sender.notice({ id: 'open', tone: 'error', title: `${name} was not opened`, text: error });
+    return timelineFromScenario(context, title, scenario);
+  }
+  const { created: made, note } = opened.value;
+  if (note !== null) context.sender.notice({ id: 'opened', tone: 'warning', title: `${name} was opened in part`, text: note });
+  if (event === null) return made;
+  made.timeline.seek(event);
+  return { ...made, at: made.timeline.shown.at };
+}
+
+// Falls back to a full replay if the persisted keyframes are unusable.
+async function restoreFromKeyframes(...[context, run, branch, event, past]: Parameters<typeof restoreRun>): ReturnType<typeof restoreRun> {
+  try {
+    return await restoreRun(context, run, branch, event, past);
+  } catch (error) {
+    if (!past.isUsed) throw error;
+    console.warn('The moments that were kept of the run cannot be used:', error);
+    past.doubt();
+    return restoreRun(context, run, branch, event, past);
+  }
+}
+
+// Restores the run with all its branches, making `branch` current with its tip at `event`.
+async function restoreRun(
+  context: HandlerContext,
+  run: Run,
+  branch: number,
+  event: number,
+  past: KeyframeStore,
+): Promise<ReplayedRun | { readonly why: string }> {
+  const watch = new RunObserver();
+  watch.past = past;
+  const branches = run.branches.map((b) => (b.id === branch ? { ...b, tip: event } : b));
+  const fullRun = { ...run, branches, current: branch };
+  const restored = await context.queue.drive(
+    restoreTimeline(fullRun, makeTimelineOptions(watch), undefined, past.known(fullRun)),
+    (progress) => context.sender.opening(progress),
+  );
+  context.sender.opened();
+  if (!restored.ok) return { why: restored.error };
+  const timeline = restored.value;
+  if (timeline.current.id !== branch) return { why: `The branch ${branch} is not there any more.` };
+  if (timeline.tipEvent < event)
+    return { why: timeline.stopped() ?? `It ends at event ${timeline.tipEvent}; the stored disks are those of event ${event}.` };
+  return { timeline, watch };
+}
+
+const disksOf = (t: Timeline): StoreReplayResult => ({
+  ok: true,
+  cut: { branch: t.current.id, event: t.live.event, at: t.live.at },
+  disks: durableRows(t.live.world),
+});
+
+/** Continues a stored run. `shown` is the position that the page displayed when it was closed. */
+export function resumeStoredRun(
+  context: HandlerContext,
+  { timeline, watch }: ReplayedRun,
+  opened: OpenedStore & { readonly id: string },
+  powerFailure: boolean,
+  shown: LastViewedPosition | null,
+): void {
+  const recorder = new RunRecorder(opened.store, (notice) => context.sender.notice(notice), opened.id);
+  const run = new LiveRun(timeline, watch, recorder);
+  recorder.resume(timeline, opened.found.kind === 'run' ? opened.found.run.session : '');
+  // Apply any input that was persisted but not yet executed.
+  while (!recorder.readOnly && timeline.live.actsNext(timeline.current.journal)) if (run.forward() === null) break;
+  if (shown !== null && shown.session === recorder.session && shown.branch === timeline.current.id) advanceToTime(run, shown.at);
+  if (powerFailure) run.act({ kind: 'power-failure' }, timeline.live.at);
+  setActiveRun(context, run, timeline.live.at);
+  // Load the history as the next queued task, so that requests that need it wait.
+  void context.queue.run(() => opened.store.past.recall(timeline));
+}
+
+// Replays the events that were displayed beyond the stored cut when the page was closed.
+function advanceToTime(run: LiveRun, at: number): void {
+  const { timeline } = run;
+  for (let n = 0; n < PERSIST_INTERVAL_EVENTS && run.blockedReason() === null && timeline.nextAt()! <= at; n++) run.forward();
+}

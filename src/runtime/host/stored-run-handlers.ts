@@ -1,0 +1,93 @@
+// Handlers that list, open, rename, remove and export the runs stored in this browser.
+import { pickAnnotations } from '../../core/history/run-annotations.ts';
+import type { Timeline } from '../../core/history/timeline.ts';
+import type { StoredRun } from '../storage/run-database.ts';
+import type { RunLibrary } from '../storage/library.ts';
+import type { OpenedStore } from '../storage/store.ts';
+import type { HandlerContext, RequestHandler } from './host.ts';
+import { openAndReplay, resumeStoredRun } from './start-handler.ts';
+import { updateRunListEntry, timelineToTraceFile } from './open-handlers.ts';
+import { RejectedError } from './rejected-error.ts';
+
+const libraryOf = (context: HandlerContext): RunLibrary => {
+  if (context.library === null) throw new RejectedError('No run is open yet.');
+  return context.library;
+};
+
+export const handleListRuns: RequestHandler<'runs'> = async (context) => {
+  await updateRunListEntry(context);
+  return libraryOf(context).all();
+};
+
+export const handleOpenRun: RequestHandler<'open-run'> = (context, { run: runId }) =>
+  context.queue.run(async () => {
+    const before = context.run;
+    if (before?.recorder.id === runId) return null;
+    await context.pump.pause();
+    const { opened, executed } = await openAndReplay(context, (options) => libraryOf(context).open(runId, options));
+    if (opened.id !== runId || opened.found.kind !== 'run' || executed === null) {
+      await opened.store.close();
+      throw new RejectedError('That run is not there any more.');
+    }
+    await updateRunListEntry(context);
+    resumeStoredRun(context, executed, opened, false, null);
+    await before?.recorder.store.close();
+    for (const notice of opened.found.notices) context.sender.notice(notice);
+    return null;
+  });
+
+/** Always rejects: the router migrates legacy runs before the request reaches this host. */
+export const handleMigrateRun: RequestHandler<'move-run'> = () => {
+  throw new RejectedError('This run goes by today’s engine already.');
+};
+
+export const handleRenameRun: RequestHandler<'rename-run'> = (context, { run: id, title }) =>
+  context.queue.run(async () => {
+    const { run } = context;
+    if (run?.recorder.id === id) {
+      run.timeline.annotations.title = title;
+      run.recorder.markMetadataChanged();
+      context.sender.changed(true);
+    } else
+      await withStoredRun(context, id, ({ opened, run: found }) =>
+        opened.store.commit({ ...EMPTY_COMMIT, cut: found.cut, about: { ...pickAnnotations(found), title } }),
+      );
+    await libraryOf(context).rename(id, title);
+    return null;
+  });
+
+const EMPTY_COMMIT = { rows: [], journal: [], branches: [] } as const;
+
+/** Opens a stored run that is not displayed, runs `task` on it and closes the store. */
+async function withStoredRun<T>(
+  context: HandlerContext,
+  id: string,
+  task: (found: { opened: OpenedStore; run: StoredRun; timeline: Timeline }) => Promise<T> | T,
+): Promise<T> {
+  const { opened, executed } = await openAndReplay(context, (options) => libraryOf(context).open(id, options));
+  try {
+    if (opened.id !== id || opened.found.kind !== 'run' || executed === null) throw new RejectedError('That run is not there any more.');
+    if (opened.store.readOnly) throw new RejectedError('That run is open in another tab.');
+    return await task({ opened, run: opened.found.run, timeline: executed.timeline });
+  } finally {
+    await opened.store.close();
+  }
+}
+
+export const handleRemoveRun: RequestHandler<'remove-run'> = (context, { run: id }) =>
+  context.queue.run(async () => {
+    if (context.run?.recorder.id === id) throw new RejectedError('The run that is open cannot be deleted; open another one first.');
+    // A run whose store does not open can still be deleted.
+    const inUse = libraryOf(context).isInUse(id);
+    if (await inUse.catch(() => false)) throw new RejectedError('That run is open in another tab.');
+    await libraryOf(context).remove(id);
+    return null;
+  });
+
+/** Returns the trace of a stored run, whether or not it is open. */
+export const handleSaveRun: RequestHandler<'save-run'> = (context, { run: id }) =>
+  context.queue.run(() =>
+    context.run?.recorder.id === id
+      ? timelineToTraceFile(context.run.timeline)
+      : withStoredRun(context, id, ({ timeline }) => timelineToTraceFile(timeline)),
+  );

@@ -1,0 +1,144 @@
+// Collects each branch's timeline markers and leader spans as events occur. Both are bounded: the least important markers are dropped
+// first, and their number is reported.
+import type { EventNumber, Micros, NodeId } from '../../base/units.ts';
+import type { Branch } from '../../core/history/branch.ts';
+import type { Moment } from '../../core/history/moment.ts';
+import { formatBallot } from '../../protocols/paxos/algorithm/ballot.ts';
+import type { NodeNote } from '../../protocols/paxos/algorithm/effects.ts';
+import type { AnyEventRecord } from '../../core/sim/events.ts';
+import { protocolReaderOf, type NormalizedRecord } from '../../core/sim/reader.ts';
+import type { TimelineMarker } from '../../core/narration/described-event.ts';
+import { timelineMarkersOf } from '../../core/narration/timeline-markers.ts';
+import type { LeaderSpan } from './protocol.ts';
+
+const MAX_MARKS = 600;
+const MAX_LEADER_SPANS = 400;
+
+/** Marker kinds, most important first. */
+const MARKER_PRIORITY: readonly TimelineMarker['kind'][] = [
+  'violation',
+  'power-failure',
+  'crash',
+  'election',
+  'restart',
+  'cut',
+  'healed',
+  'filled',
+  'adopted',
+  'membership',
+  'installed',
+  'input',
+  'lost',
+];
+
+interface OpenLeaderSpan extends LeaderSpan {
+  readonly fromEvent: EventNumber;
+  readonly toEvent: EventNumber | null;
+}
+
+export interface BranchTimeTrack {
+  marks: TimelineMarker[];
+  omitted: number;
+  leaderSpans: OpenLeaderSpan[];
+}
+
+const makeTrack = (): BranchTimeTrack => ({ marks: [], omitted: 0, leaderSpans: [] });
+
+export class TimeTrackBuilder {
+  private readonly branches = new Map<number, BranchTimeTrack>();
+
+  onEvent(branch: Branch, event: AnyEventRecord, moment: Moment): void {
+    const record = protocolReaderOf(moment.world).common(event);
+    const violated = moment.violation !== null && moment.violation.event === record.number;
+    if (!violated && !mayMark(record)) return;
+    const track = this.of(branch);
+    track.marks.push(...timelineMarkersOf(event, moment.world));
+    if (violated) track.marks.push(violationMark(record, moment));
+    if (track.marks.length > MAX_MARKS) dropMarkers(track);
+    updateLeaderSpans(track, record);
+  }
+
+  onFork(child: Branch, parent: Branch): void {
+    const { marks, omitted, leaderSpans } = this.of(parent);
+    const before = child.forkEvent;
+    this.branches.set(child.id, {
+      marks: marks.filter((m) => m.event < before),
+      omitted,
+      leaderSpans: leaderSpans
+        .filter((r) => r.fromEvent < before)
+        .map((r) => (r.toEvent !== null && r.toEvent < before ? r : { ...r, to: null, toEvent: null })),
+    });
+  }
+
+  onGone(branch: Branch): void {
+    this.branches.delete(branch.id);
+  }
+
+  /** Returns a branch's track data, which can be persisted and later passed to `restore`. */
+  of(branch: Branch): BranchTimeTrack {
+    let track = this.branches.get(branch.id);
+    if (track === undefined) this.branches.set(branch.id, (track = makeTrack()));
+    return track;
+  }
+
+  restore(branch: Branch, track: BranchTimeTrack): void {
+    this.branches.set(branch.id, track);
+  }
+
+  /** Returns a branch's track data in the form sent to the page. */
+  frameOf(branch: Branch): {
+    readonly marks: readonly TimelineMarker[];
+    readonly marksOmitted: number;
+    readonly leaderSpans: readonly LeaderSpan[];
+  } {
+    const { marks, omitted, leaderSpans } = this.of(branch);
+    return { marks, marksOmitted: omitted, leaderSpans: leaderSpans.map(({ from, to, node, ballot }) => ({ from, to, node, ballot })) };
+  }
+}
+
+// Fast path: most events add no marker and end no leader span, which can be checked without allocating.
+/** Note kinds that add a marker or end a leader span. */
+const MARKER_NOTE_KINDS: ReadonlySet<string> = new Set(['lead', 'step-down', 'abdicate', 'install', 'configuration', 'membership']);
+
+function mayMark({ happening, notes, worldNotes }: NormalizedRecord): boolean {
+  if (happening.kind === 'lose' || happening.kind === 'input') return true;
+  for (const n of notes) if (MARKER_NOTE_KINDS.has(n.kind) || (n.kind === 'propose' && n.why !== 'new')) return true;
+  return worldNotes.some((n) => n.kind === 'crashed' || n.kind === 'dropped');
+}
+
+function violationMark({ number, at, actor }: AnyEventRecord, moment: Moment): TimelineMarker {
+  const { invariant, says } = moment.violation!;
+  return { event: number, at, kind: 'violation', actor, text: `${invariant}: ${says}` };
+}
+
+// Drops the older half of the markers of the least important kind.
+function dropMarkers(track: BranchTimeTrack): void {
+  const kind = MARKER_PRIORITY.findLast((k) => track.marks.filter((m) => m.kind === k).length > 1) ?? 'lost';
+  let toDrop = track.marks.filter((m) => m.kind === kind).length >> 1;
+  const before = track.marks.length;
+  track.marks = track.marks.filter((m) => m.kind !== kind || toDrop-- <= 0);
+  track.omitted += before - track.marks.length;
+}
+
+function updateLeaderSpans(track: BranchTimeTrack, record: NormalizedRecord): void {
+  const { number, at, actor, notes, worldNotes } = record;
+  for (const n of worldNotes) if (n.kind === 'crashed') endLeaderSpan(track, n.node, number, at);
+  for (const n of notes) {
+    if (n.kind === 'lead') {
+      endLeaderSpan(track, 0, number, at);
+      const leaderSpan = { from: at, to: null, fromEvent: number, toEvent: null, node: actor, ballot: formatBallot(n.ballot) };
+      track.leaderSpans.push(leaderSpan);
+      if (track.leaderSpans.length > MAX_LEADER_SPANS) track.leaderSpans.shift();
+    } else if (endsLeadership(n)) endLeaderSpan(track, actor, number, at);
+  }
+}
+
+const endsLeadership = (n: NodeNote): boolean =>
+  (n.kind === 'step-down' && n.was === 'leader') || n.kind === 'abdicate' || (n.kind === 'membership' && n.stage === 'handed-over');
+
+// Ends the open leader span if it belongs to `node`. Node 0 matches any leader.
+function endLeaderSpan(track: BranchTimeTrack, node: NodeId, event: EventNumber, at: Micros): void {
+  const last = track.leaderSpans.at(-1);
+  if (last === undefined || last.to !== null || (node !== 0 && last.node !== node)) return;
+  track.leaderSpans[track.leaderSpans.length - 1] = { ...last, to: at, toEvent: event };
+}

@@ -1,0 +1,171 @@
+// Pushes frames, run updates and notices to the page. During playback, the next frame is built only after the page has painted the last, so
+// a slow page gets fewer frames and never stale ones. A message is sent only after the state it describes is stored.
+import type { Micros } from '../../base/units.ts';
+import { computeRecentMetrics } from '../../core/metrics/recent-metrics.ts';
+import type { Timeline } from '../../core/history/timeline.ts';
+import type { Frame } from '../../core/view/frame.ts';
+import { projectFrame, type LogViewport } from '../../core/view/project-frame.ts';
+import { toBranchFrame } from './branch-frame.ts';
+import type { LiveRun } from './live-run.ts';
+import type { Playhead } from './playhead.ts';
+import type { EngineWorkerMessage, Notice, OpeningProgress, RunFrame } from './protocol.ts';
+import { describeCheckedEvent } from './describe-checked-event.ts';
+
+/** Minimum interval between run updates during playback. */
+const RUN_UPDATE_INTERVAL_MS = 200;
+const INITIAL_DESCRIPTION = 'Nothing has happened yet.';
+
+interface UpdateSenderDeps {
+  readonly post: (message: EngineWorkerMessage) => void;
+  readonly now: () => number;
+  readonly failed: (error: unknown) => void;
+}
+
+export class UpdateSender {
+  /** The slots shown in the log grid. */
+  view: LogViewport = { firstSlot: null, slots: 16 };
+  private readonly deps: UpdateSenderDeps;
+  private readonly playhead: Playhead;
+  private run: LiveRun | null = null;
+  private frameDue = false;
+  private unpainted = false;
+  /** Set while messages are waiting for a commit. */
+  private waiting: Promise<void> | null = null;
+  /** The `playing` value of the last frame sent. */
+  private sentPlaying = false;
+  private runDue = false;
+  private runSentAt = Number.NEGATIVE_INFINITY;
+  private openingSentAt = Number.NEGATIVE_INFINITY;
+
+  constructor(deps: UpdateSenderDeps, playhead: Playhead) {
+    this.deps = deps;
+    this.playhead = playhead;
+  }
+
+  show(run: LiveRun): void {
+    this.run = run;
+  }
+
+  notice(notice: Notice): void {
+    this.deps.post({ type: 'notice', notice });
+  }
+
+  /** Reports replay progress for a run that is being opened. Throttled. */
+  opening(progress: OpeningProgress): void {
+    const tick = this.deps.now();
+    if (tick - this.openingSentAt < RUN_UPDATE_INTERVAL_MS) return;
+    this.openingSentAt = tick;
+    this.deps.post({ type: 'opening', progress });
+  }
+
+  opened(): void {
+    this.deps.post({ type: 'opening', progress: null });
+  }
+
+  /** Schedules a new frame and, if the argument is true, a run update. */
+  changed(whole: boolean): void {
+    this.frameDue = true;
+    this.runDue ||= whole;
+  }
+
+  painted(): void {
+    this.unpainted = false;
+    this.flush(false);
+  }
+
+  /**
+   * Resolves once the current state has been sent, even if the page is not painting. Does not force extra frames during continuous
+   * playback.
+   */
+  async catchUp(): Promise<void> {
+    const keepsPlaying = (): boolean => this.sentPlaying && this.playhead.playing;
+    while (this.waiting !== null && !keepsPlaying()) await this.waiting;
+    if (this.frameDue && !keepsPlaying()) this.unpainted = false;
+    this.flush(true);
+    if (!keepsPlaying()) await this.waiting;
+  }
+
+  /** Sends the pending messages that are ready. `now` bypasses the throttle on run updates. */
+  flush(now: boolean): void {
+    const { run } = this;
+    if (now) this.runSentAt = Number.NEGATIVE_INFINITY;
+    if (run === null || this.waiting !== null) return;
+    const messages = this.due(run);
+    if (messages.length === 0) return;
+    const send = (): void => messages.forEach((message) => this.deps.post(message()));
+    const { recorder, timeline } = run;
+    if (recorder.isSafe && !recorder.busy) return send();
+    this.waiting = recorder
+      .commit(timeline)
+      .then(() => {
+        this.waiting = null;
+        send();
+        this.flush(false);
+      })
+      .catch((error: unknown) => {
+        this.waiting = null;
+        this.deps.failed(error);
+      });
+  }
+
+  // Captures the current state. The playhead position is read later, when each message is sent.
+  private due(run: LiveRun): (() => EngineWorkerMessage)[] {
+    const messages: (() => EngineWorkerMessage)[] = [];
+    const tick = this.deps.now();
+    if (this.runDue && tick - this.runSentAt >= RUN_UPDATE_INTERVAL_MS) {
+      this.runDue = false;
+      this.runSentAt = tick;
+      const whole = runFrame(run);
+      messages.push(() => ({ type: 'run', run: { ...whole, storage: run.recorder.state() } }));
+    }
+    if (!this.frameDue || this.unpainted) return messages;
+    this.frameDue = false;
+    this.unpainted = true;
+    const frame = buildDisplayedFrame(run.timeline, this.view);
+    const live = run.timeline.atTip;
+    const { playing, speed } = this.playhead;
+    messages.push(() => {
+      this.sentPlaying = playing;
+      return { type: 'frame', frame, shownAt: clampToFrame(frame, this.playhead.at()), playing, speed, live };
+    });
+    return messages;
+  }
+}
+
+/** Builds a frame of the timeline's displayed state. */
+export function buildDisplayedFrame(t: Timeline, view: LogViewport): Frame {
+  const { shown } = t;
+  const { world, record, violation } = shown;
+  const { answers, before, changedAt, ...counted } = shown.counters;
+  const counters = {
+    ...counted,
+    changedAt,
+    recent: computeRecentMetrics({ answers }, world.now),
+    before: computeRecentMetrics({ answers: before }, changedAt),
+  };
+  const sentence = record === null ? INITIAL_DESCRIPTION : describeCheckedEvent(record, shown).text;
+  return { ...projectFrame(world, view, shown.checks, sentence, { violation, counters }), nextAt: t.nextAt(), wentOn: shown.wentOn };
+}
+
+const clampToFrame = (frame: Frame, at: Micros): Micros => Math.max(frame.at, Math.min(at, frame.nextAt ?? at));
+
+function runFrame({ timeline: t, watch, recorder }: LiveRun): RunFrame {
+  return {
+    id: recorder.id,
+    token: recorder.store.token,
+    title: t.annotations.title,
+    author: t.annotations.author,
+    notes: t.annotations.notes,
+    bookmarks: t.annotations.bookmarks(),
+    session: recorder.session,
+    tipEvent: t.tipEvent,
+    tipAt: t.live.at,
+    branches: [...t.branches.all()].map((b) => toBranchFrame(t, b)),
+    ...watch.track.frameOf(t.current),
+    storage: recorder.state(),
+    readOnly: recorder.readOnly,
+    canUndo: t.lastAction().length > 0,
+    acts: t.userInputCount,
+    halted: t.current.halt === null ? null : t.stopped(),
+  };
+}

@@ -1,0 +1,218 @@
+// The backup journal: a copy of a run's header, journal, branches and metadata in files outside IndexedDB. Each change is appended and
+// flushed before it takes effect, and a separate file records the last acknowledged commit.
+// Two journal files alternate. A new base is complete before the old file is emptied, so a crash always leaves one intact copy.
+import { assert } from '../../base/assert.ts';
+import type { StorageCommit, CommitPoint, CommitCounts, StoredRun } from './run-database.ts';
+import type { ByteFile, FileDirectory } from './files.ts';
+import {
+  applyBackupChange,
+  encodeBackupBase,
+  encodeBackupChange,
+  toBackupContents,
+  COMMIT_RECORD_BYTES,
+  encodeCommitRecord,
+  parseBackupFile,
+  readLatestCommitRecord,
+  type BackupChange,
+  type BackupContents,
+  type CommitRecord,
+  type ParsedBackupFile,
+} from './backup-format.ts';
+
+/** The result of reading the backup journal. */
+export interface LoadedBackup {
+  readonly copy: BackupContents;
+  /** Counts of the last commit known to have been acknowledged. */
+  readonly acknowledged: CommitCounts;
+  /** Whether the journal contains every acknowledged change. */
+  readonly whole: boolean;
+  /** The last acknowledged commit point if the journal is complete; otherwise the last point before any missing change. */
+  readonly cut: CommitPoint;
+  readonly damage: readonly string[];
+}
+
+export interface BackupJournal {
+  /** Contents of the files when they were opened. */
+  readonly found: LoadedBackup | null;
+  /** Replaces the contents with this run. */
+  begin(run: StoredRun, progress: CommitCounts): void;
+  /** Appends and flushes a change. Call before the change takes effect. */
+  append(commit: StorageCommit, progress: CommitCounts): void;
+  /** Undoes the last `append` after its commit failed in the database. */
+  retract(): void;
+  /** Records an acknowledged commit. The write survives a browser crash immediately but is flushed to disk only periodically. */
+  mark(cut: CommitPoint, progress: CommitCounts): void;
+  /** Empties and closes the files so that a stale backup is never used. Never throws. */
+  abandon(): void;
+  close(): void;
+}
+
+/** The two journal files, used alternately. */
+export const BACKUP_JOURNAL_FILES = ['journal-a', 'journal-b'] as const;
+export const ALL_BACKUP_FILES = [...BACKUP_JOURNAL_FILES, 'mark'] as const;
+/** A file is compacted when it exceeds twice its base size plus this many bytes. */
+const COMPACTION_SLACK_BYTES = 1_000_000;
+/** Maximum number of commit records written between flushes. */
+const COMMITS_PER_FLUSH = 256;
+
+interface BackupWriterState {
+  readonly journals: readonly [ByteFile, ByteFile];
+  readonly mark: ByteFile;
+  /** Index of the current journal file. */
+  turn: 0 | 1;
+  generation: number;
+  lines: number;
+  size: number;
+  baseSize: number;
+  /** Current contents, from which the next base is written. */
+  copy: BackupContents | null;
+  unflushedMarks: number;
+  /** State before the last append, kept until that commit is acknowledged. */
+  before: { readonly size: number; readonly copy: BackupContents } | null;
+}
+
+/** Opens and reads the backup files. Platform errors propagate. */
+export async function openBackupJournal(files: FileDirectory): Promise<BackupJournal> {
+  const opened: ByteFile[] = [];
+  try {
+    for (const name of ALL_BACKUP_FILES) opened.push(await files.open(name));
+  } catch (thrown) {
+    for (const file of opened) file.close();
+    throw thrown;
+  }
+  const [a, b, mark] = opened as [ByteFile, ByteFile, ByteFile];
+  const read = [parseBackupFile(textOf(a)), parseBackupFile(textOf(b))] as const;
+  const newest = (read[1]?.generation ?? 0) > (read[0]?.generation ?? 0) ? 1 : 0;
+  const newestRead = read[newest];
+  const state: BackupWriterState = {
+    journals: [a, b],
+    mark,
+    turn: newest,
+    generation: newestRead?.generation ?? 0,
+    lines: 0,
+    size: 0,
+    baseSize: 0,
+    copy: null,
+    unflushedMarks: 0,
+    before: null,
+  };
+  const found =
+    newestRead === null || newestRead === undefined ? null : checkCompleteness(newestRead, readLatestCommitRecord(slotsOf(mark)));
+  return {
+    found,
+    begin: (run, progress) => {
+      writeBase(state, toBackupContents(run, progress));
+      writeCommitRecord(state, run.cut, progress);
+      state.mark.flush();
+    },
+    append: (commit, progress) => append(state, commit, progress),
+    retract: () => retract(state),
+    mark: (cut, progress) => acknowledge(state, cut, progress),
+    abandon: () => opened.forEach(truncateAndClose),
+    close: () => opened.forEach((file) => file.close()),
+  };
+}
+
+// If the commit record counts more changes than the journal file has, some are missing.
+function checkCompleteness(read: ParsedBackupFile, mark: CommitRecord | null): LoadedBackup {
+  const { copy, damage } = read;
+  const own = mark !== null && mark.session === copy.head.session ? mark : null;
+  const missing = own !== null && own.progress.changes > copy.progress.changes;
+  const messages = damage === null ? [] : [damage];
+  if (missing) messages.push(`The second copy has ${copy.progress.changes} of ${own.progress.changes} changes of the journal.`);
+  const branchExists = own !== null && copy.branches.some((b) => b.id === own.cut.branch);
+  const whole = damage === null && !missing;
+  const cut = whole && branchExists ? own.cut : copy.cut;
+  // Without a commit record, only the commit before the last line is known to have been acknowledged.
+  const acknowledged = own?.progress ?? { ...copy.progress, commits: Math.max(0, copy.progress.commits - 1) };
+  return { copy, acknowledged, whole, cut, damage: messages };
+}
+
+function writeBase(state: BackupWriterState, copy: BackupContents): void {
+  const next = state.turn === 0 ? 1 : 0;
+  const file = state.journals[next];
+  const generation = state.generation + 1;
+  const { text, lines } = encodeBackupBase(generation, copy);
+  const bytes = new TextEncoder().encode(text);
+  file.truncate(0);
+  file.write(bytes, 0);
+  file.flush();
+  const old = state.journals[state.turn];
+  Object.assign(state, { turn: next, generation, lines, size: bytes.length, baseSize: bytes.length, copy, before: null });
+  old.truncate(0);
+}
+
+function append(state: BackupWriterState, commit: StorageCommit, progress: CommitCounts): void {
+  const { copy } = state;
+  assert(copy !== null, 'a run has been begun before it is changed');
+  const change = {
+    drop: commit.dropJournal ?? [],
+    journal: commit.journal,
+    branches: commit.branches,
+    cut: commit.cut,
+    progress,
+    ...(commit.about === undefined ? {} : { about: commit.about }),
+  };
+  const bytes = new TextEncoder().encode(encodeBackupChange(state.generation, state.lines, change));
+  const file = state.journals[state.turn];
+  state.before = { size: state.size, copy: snapshot(copy, change) };
+  file.write(bytes, state.size);
+  file.flush();
+  state.lines++;
+  state.size += bytes.length;
+  applyBackupChange(copy, change);
+}
+
+// Copies only the entry lists that the change affects. The entries themselves are shared.
+function snapshot(copy: BackupContents, change: BackupChange): BackupContents {
+  const touched = new Set(change.drop.length + change.branches.length > 0 ? copy.journal.keys() : change.journal.map((j) => j.branch));
+  const journal = new Map([...copy.journal].map(([branch, own]) => [branch, touched.has(branch) ? own.slice() : own]));
+  return { ...copy, journal };
+}
+
+function retract(state: BackupWriterState): void {
+  const { before } = state;
+  if (before === null) return;
+  const file = state.journals[state.turn];
+  file.truncate(before.size);
+  file.flush();
+  Object.assign(state, { size: before.size, lines: state.lines - 1, copy: before.copy, before: null });
+}
+
+function acknowledge(state: BackupWriterState, cut: CommitPoint, progress: CommitCounts): void {
+  assert(state.copy !== null, 'a run has been begun before it is marked');
+  state.before = null;
+  writeCommitRecord(state, cut, progress);
+  if (state.size > state.baseSize * 2 + COMPACTION_SLACK_BYTES) writeBase(state, state.copy);
+}
+
+function writeCommitRecord(state: BackupWriterState, cut: CommitPoint, progress: CommitCounts): void {
+  const { session } = state.copy!.head;
+  state.mark.write(new TextEncoder().encode(encodeCommitRecord({ session, progress, cut })), (progress.commits % 2) * COMMIT_RECORD_BYTES);
+  if (++state.unflushedMarks < COMMITS_PER_FLUSH) return;
+  state.mark.flush();
+  state.unflushedMarks = 0;
+}
+
+// Errors are ignored because the file may already be gone.
+function truncateAndClose(file: ByteFile): void {
+  tryIgnoringErrors(() => file.truncate(0));
+  tryIgnoringErrors(() => file.flush());
+  tryIgnoringErrors(() => file.close());
+}
+
+function tryIgnoringErrors(operation: () => void): boolean {
+  try {
+    operation();
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+const textOf = (file: ByteFile): string => new TextDecoder().decode(file.readAll());
+
+function slotsOf(file: ByteFile): readonly string[] {
+  const bytes = file.readAll();
+  return [0, 1].map((n) => new TextDecoder().decode(bytes.slice(n * COMMIT_RECORD_BYTES, (n + 1) * COMMIT_RECORD_BYTES)));
+}

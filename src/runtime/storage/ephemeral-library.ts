@@ -1,0 +1,45 @@
+// Non-persistent storage for the standalone page. Uses no browser storage and shows no storage notices.
+import { makeStorageFailure } from './failure.ts';
+import { PersistentStore } from './persistent-store.ts';
+import { makeMemoryDatabase } from './memory-database.ts';
+import { ENGINE_VERSION } from '../../core/trace/version.ts';
+import { RunLibrary, makeMemoryRunList } from './library.ts';
+import { makeRandomToken, NOOP_TAB_COORDINATOR } from './tab-ownership.ts';
+import { KeyframeStore } from './keyframe-store.ts';
+import type { OpenedStore, OpenStoreOptions } from './store.ts';
+
+/** Returns a run library that persists nothing. */
+export const openEphemeralLibrary = (): RunLibrary =>
+  new RunLibrary({
+    list: makeMemoryRunList(),
+    stores: () => Promise.resolve([]),
+    open: (_id, options) => openInMemory(options),
+    engineOf: () => Promise.resolve(null),
+    read: () => Promise.resolve(null),
+    write: () => Promise.reject(makeStorageFailure('unavailable')),
+    isInUse: () => Promise.resolve(false),
+    acceptsId: () => false,
+    drop: () => Promise.resolve(),
+    newId: makeRandomToken,
+    now: () => 0,
+  });
+
+function openInMemory({ notice = () => undefined, engine = ENGINE_VERSION }: OpenStoreOptions): Promise<OpenedStore> {
+  const store = new PersistentStore({
+    durable: makeMemoryDatabase(),
+    why: 'A stand-alone page keeps nothing; save the run as a file to keep it.',
+    engine,
+    token: 'alone',
+    tabs: NOOP_TAB_COORDINATOR,
+    lost: () => undefined,
+    second: null,
+    secondWords: 'There is no second copy: a stand-alone page keeps nothing.',
+    marker: null,
+    past: new KeyframeStore(null),
+    reopen: () => Promise.resolve(makeMemoryDatabase()),
+    notice,
+    session: '00000000-0000000000000000',
+    progress: { commits: 0, changes: 0 },
+  });
+  return Promise.resolve({ store, found: { kind: 'nothing', notices: [] } });
+}

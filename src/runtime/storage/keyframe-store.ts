@@ -1,0 +1,228 @@
+// Persists keyframes at regular intervals, so that opening and seeking are fast however long the run is. When there are too many, every
+// other keyframe is dropped. The journal is always kept, so a full replay remains possible.
+import { digestValue, makeDigest, mixText, formatDigest } from '../../base/digest.ts';
+import { deserializeGraph, serializeGraph } from '../../base/graph-serializer.ts';
+import type { EventNumber } from '../../base/units.ts';
+import type { Branch } from '../../core/history/branch.ts';
+import { PERSIST_INTERVAL_EVENTS, type Keyframe } from '../../core/history/keyframes.ts';
+import {
+  captureBranchMetadata,
+  type BranchMetadata,
+  type SavedBranchState,
+  type SavedBranchStates,
+} from '../../core/history/saved-branch.ts';
+import type { Moment } from '../../core/history/moment.ts';
+import { fullJournalOf, type Run } from '../../core/history/run.ts';
+import { deserializeMoment, SNAPSHOT_STAMP, serializeMoment } from '../../core/history/snapshot.ts';
+import type { Timeline } from '../../core/history/timeline.ts';
+import type { JournalEntry } from '../../core/sim/inputs.ts';
+import { ENGINE_VERSION } from '../../core/trace/version.ts';
+import { toStorageFailure } from './failure.ts';
+import type { KeyframeTableChange, KeyframeTable, KeyframeKey, PersistedBranchFacts, PersistedKeyframe } from './keyframe-table.ts';
+
+/** Maximum persisted keyframes per run, excluding the latest of each branch. */
+const MAX_KEYFRAMES = 256;
+const BYTES_PER_KEYFRAME = 100_000;
+
+export class KeyframeStore {
+  private readonly table: KeyframeTable | null;
+  private readonly maxKeyframes: number;
+  private stamp = '';
+  private latest: readonly PersistedKeyframe[] = [];
+  /** Facts as of each branch's latest keyframe. */
+  private readonly facts = new Map<number, PersistedBranchFacts>();
+  /** Keys of all keyframes except the latest of each branch. */
+  private older: KeyframeKey[] = [];
+  private interval = 1;
+  private sum = new InputDigest([]);
+  /** Whether the run was restored from a persisted keyframe. */
+  isUsed = false;
+  /** Resolves when the run is stored up to its tip. A keyframe ahead of the stored run would be useless. */
+  stored: () => Promise<void> = () => Promise.resolve();
+
+  private readonly mayWrite: boolean;
+
+  /** With a null `table`, nothing is persisted. */
+  constructor(table: KeyframeTable | null, mayWrite = true, limit = MAX_KEYFRAMES) {
+    this.table = table;
+    this.mayWrite = mayWrite;
+    this.maxKeyframes = limit;
+  }
+
+  /** Approximate size of the table. */
+  get bytes(): number {
+    return (this.older.length + this.facts.size) * BYTES_PER_KEYFRAME;
+  }
+
+  /** Loads the latest keyframes of a session. Never rejects: without keyframes, the run replays from the start. */
+  async open(session: string): Promise<void> {
+    this.resetState(session);
+    try {
+      const found = await this.table?.latest();
+      if (found === undefined) return;
+      this.latest = found.latest.filter((m) => m.stamp === this.stamp);
+      for (const facts of found.facts) if (this.latest.some((m) => m.branch === facts.branch)) this.facts.set(facts.branch, facts);
+      this.older = found.places.filter(([branch, event]) => this.facts.get(branch)?.event !== event);
+    } catch (thrown) {
+      this.logFailure(thrown);
+    }
+  }
+
+  /** Clears the table and starts persisting keyframes for a new session. */
+  begin(session: string): void {
+    this.resetState(session);
+    if (this.mayWrite) this.table?.clear().catch((thrown: unknown) => this.logFailure(thrown));
+  }
+
+  private resetState(session: string): void {
+    this.stamp = `${session} ${ENGINE_VERSION}.${SNAPSHOT_STAMP}`;
+    this.latest = [];
+    this.facts.clear();
+    this.older = [];
+    this.interval = 1;
+  }
+
+  /** Returns each branch's latest keyframe, provided that its inputs match the journal and it is not beyond the tip. */
+  known(run: Run): SavedBranchStates {
+    const known = new Map<number, SavedBranchState>();
+    for (const { id, tip } of run.branches) {
+      const saved = this.facts.get(id);
+      if (saved === undefined || saved.event > tip) continue;
+      const latest = this.latest.find((m) => m.branch === id)!;
+      if (latest.inputs !== new InputDigest(fullJournalOf(run, id)).before(latest.event)) continue;
+      known.set(id, { facts: deserializeGraph(saved.text, {}) as BranchMetadata, keyframe: keyframeOf(latest) });
+    }
+    this.isUsed = known.size > 0;
+    return known;
+  }
+
+  /** Loads the older keyframes into the timeline. This is deferred because they are most of the data and are not needed to show the tip. */
+  async recall(t: Timeline): Promise<void> {
+    if (!this.isUsed || this.older.length === 0) return;
+    const { stamp } = this;
+    try {
+      const found = (await this.table!.load()).moments.filter((m) => m.stamp === stamp);
+      for (const branch of t.branches.all()) {
+        const sum = new InputDigest(branch.journal);
+        const branchKeyframes = found.filter(
+          (m) => m.branch === branch.id && m.event <= branch.tipEvent && m.inputs === sum.before(m.event),
+        );
+        t.addPersistedKeyframes(branch, branchKeyframes.map(keyframeOf));
+      }
+    } catch (thrown) {
+      this.logFailure(thrown);
+    }
+  }
+
+  /** Persists a keyframe at a branch's tip, with the observer's state `observerState`. Resolves even if the write fails. */
+  async keep(t: Timeline, branch: Branch, observerState: unknown): Promise<void> {
+    const { id, journal, tipEvent } = branch;
+    const before = this.facts.get(id)?.event;
+    if (this.table === null || !this.mayWrite || before === tipEvent) return;
+    if (this.sum.journal !== journal) this.sum = new InputDigest(journal);
+    const moment = this.save(id, t.endOf(branch));
+    const facts = savedFacts(id, captureBranchMetadata(t, branch, observerState));
+    this.facts.set(id, facts);
+    const gone = before === undefined ? [] : this.demote([id, before]);
+    await this.write({ moments: [moment], facts: [facts], gone });
+  }
+
+  /** Persists the times of bookmarks after they change. Otherwise finding them would require a replay. */
+  async keepBookmarks(t: Timeline): Promise<void> {
+    if (this.table === null || !this.mayWrite) return;
+    const changed: PersistedBranchFacts[] = [];
+    for (const [id, { event, text }] of this.facts) {
+      const branch = t.branches.get(id);
+      if (branch === undefined) continue;
+      const bookmarks = captureBranchMetadata(t, branch, null).bookmarks.filter((b) => b[0] <= event);
+      const facts = savedFacts(id, { ...(deserializeGraph(text, {}) as BranchMetadata), bookmarks });
+      this.facts.set(id, facts);
+      changed.push(facts);
+    }
+    await this.write({ moments: [], facts: changed, gone: [] });
+  }
+
+  /** Persists the tips and earlier keyframes of all branches. Used for an imported run. */
+  async keepWhole(t: Timeline, observerState: (branch: Branch) => unknown): Promise<void> {
+    if (this.table === null || !this.mayWrite) return;
+    for (const branch of t.branches.all()) {
+      this.sum = new InputDigest(branch.journal);
+      const past = branch.keyframes.filter((k) => k.event > 0 && k.event < branch.tipEvent && k.event % PERSIST_INTERVAL_EVENTS === 0);
+      const moments = past.map((k) => this.save(branch.id, k.moment()));
+      this.older.push(...past.map((k): KeyframeKey => [branch.id, k.event]));
+      if (moments.length > 0) await this.write({ moments, facts: [], gone: [] });
+      if (branch.tipEvent > PERSIST_INTERVAL_EVENTS) await this.keep(t, branch, observerState(branch));
+    }
+  }
+
+  private save(branch: number, moment: Moment): PersistedKeyframe {
+    const { event, at } = moment;
+    return { branch, event, at, stamp: this.stamp, inputs: this.sum.before(event), text: serializeMoment(moment) };
+  }
+
+  private async write(change: KeyframeTableChange): Promise<void> {
+    const { stamp } = this;
+    try {
+      await this.stored();
+      if (this.stamp === stamp) await this.table!.write(change);
+    } catch (thrown) {
+      this.logFailure(thrown);
+    }
+  }
+
+  /** Discards the loaded keyframes because replaying from them did not reproduce the stored rows. */
+  doubt(): void {
+    this.latest = [];
+    this.facts.clear();
+    this.isUsed = false;
+  }
+
+  close(): void {
+    this.table?.close();
+  }
+
+  // Moves a keyframe that is not the latest of its branch to `older`, and returns the keys to delete. On overflow the interval doubles,
+  // which keeps the spacing even. An off-interval keyframe at a former tip stays until then.
+  private demote(key: KeyframeKey): readonly KeyframeKey[] {
+    if (this.interval > 1 && key[1] % this.interval !== 0) return [key];
+    this.older.push(key);
+    const gone: KeyframeKey[] = [];
+    while (this.older.length > this.maxKeyframes) {
+      this.interval = Math.max(PERSIST_INTERVAL_EVENTS, this.interval) * 2;
+      const isOnInterval = ([, event]: KeyframeKey): boolean => event % this.interval === 0;
+      gone.push(...this.older.filter((p) => !isOnInterval(p)));
+      this.older = this.older.filter(isOnInterval);
+    }
+    return gone;
+  }
+
+  private logFailure(thrown: unknown): void {
+    console.warn(`Moments of the run are not kept; it is executed again when it is opened: ${toStorageFailure(thrown).message}`);
+  }
+}
+
+const keyframeOf = ({ event, at, text }: PersistedKeyframe): Keyframe => ({ event, at, moment: () => deserializeMoment(text) });
+
+const savedFacts = (branch: number, facts: BranchMetadata): PersistedBranchFacts => ({
+  branch,
+  event: facts.event,
+  text: serializeGraph(facts, {}),
+});
+
+/** Incremental digest of a journal's inputs. Relies on the journal being append-only. */
+class InputDigest {
+  readonly journal: readonly JournalEntry[];
+  private count = 0;
+  private readonly digest = makeDigest();
+
+  constructor(journal: readonly JournalEntry[]) {
+    this.journal = journal;
+  }
+
+  /** Returns the digest of the inputs before `event`, which must not decrease between calls. */
+  before(event: EventNumber): string {
+    for (; this.count < this.journal.length && this.journal[this.count]!.event < event; this.count++)
+      mixText(this.digest, JSON.stringify(this.journal[this.count]));
+    return `${this.count} ${formatDigest(digestValue(this.digest))}`;
+  }
+}

@@ -1,0 +1,86 @@
+// In-memory run database, used when IndexedDB is unavailable. Its data is lost when the tab closes.
+import type { StorageCommit, RunDatabase, LoadedRun, CommitCounts, StoredRow, StoredRun } from './run-database.ts';
+import { makeStorageFailure } from './failure.ts';
+import { makeStoreIndex, planCommit, planReset, type TransactionPlan } from './store-index.ts';
+import { RunAssembler, type StoredJournalEntry, type StoredMetaRecord } from './store-layout.ts';
+
+/** The database's contents, exposed so that tests can corrupt them. */
+export interface MemoryTables {
+  readonly meta: Map<string, StoredMetaRecord>;
+  /** Journal entries in order, keyed by branch. */
+  readonly journal: Map<number, StoredJournalEntry[]>;
+  /** Rows in LSN order, indexed by node. */
+  readonly rows: StoredRow[][];
+  owner: string;
+}
+
+export const makeMemoryTables = (): MemoryTables => ({ meta: new Map(), journal: new Map(), rows: [], owner: '' });
+
+/** Tests pass existing `tables` to simulate reopening. `load` rebuilds the index from them. */
+export function makeMemoryDatabase(tables: MemoryTables = makeMemoryTables()): RunDatabase {
+  const ledger = makeStoreIndex();
+  let token = '';
+  const assertOwner = (): void => {
+    if (tables.owner !== token) throw makeStorageFailure('taken');
+  };
+  return {
+    kind: 'memory',
+    owner: () => Promise.resolve(tables.owner),
+    claim: async (newToken) => void (tables.owner = token = newToken),
+    load: () => Promise.resolve(load(tables, ledger)),
+    commit: async (commit: StorageCommit, progress: CommitCounts) => {
+      assertOwner();
+      executePlan(tables, planCommit(ledger, commit, progress));
+    },
+    reset: async (run: StoredRun, progress: CommitCounts) => {
+      assertOwner();
+      const plan = planReset(ledger, run, progress);
+      tables.meta.clear();
+      tables.journal.clear();
+      tables.rows.length = 0;
+      executePlan(tables, plan);
+    },
+    rows: (node, from, count) => Promise.resolve((tables.rows[node] ?? []).slice(from, from + count)),
+    counts: () => ledger.lsns.map((l) => l.length),
+    close: () => undefined,
+  };
+}
+
+function load(tables: MemoryTables, ledger: ReturnType<typeof makeStoreIndex>): LoadedRun | { readonly unreadable: string } | null {
+  const entries = [...tables.journal.values()].flat();
+  const assembly = new RunAssembler([...tables.meta.values()], entries);
+  for (const rows of tables.rows) assembly.addRows(rows);
+  const found = assembly.finish();
+  if (found === null || 'unreadable' in found) return found;
+  ledger.lsns.splice(0, ledger.lsns.length, ...tables.rows.map((rows) => rows.map((r) => r.lsn)));
+  ledger.about = tables.meta.get('about')?.sum ?? null;
+  ledger.journal.clear();
+  for (const [branch, branchEntries] of found.run.journal)
+    ledger.journal.set(
+      branch,
+      branchEntries.map((e) => e.event),
+    );
+  return found;
+}
+
+function executePlan(tables: MemoryTables, plan: TransactionPlan): void {
+  for (const { node, from, to } of plan.deleteRows) tables.rows[node] = (tables.rows[node] ?? []).filter((r) => r.lsn < from || r.lsn > to);
+  for (const { branch, from } of plan.deleteJournal) tables.journal.set(branch, (tables.journal.get(branch) ?? []).slice(0, from));
+  for (const text of plan.meta) tables.meta.set(text.key, text);
+  for (const entry of plan.journal) {
+    if (!tables.journal.has(entry.branch)) tables.journal.set(entry.branch, []);
+    tables.journal.get(entry.branch)!.push(entry);
+  }
+  for (const row of plan.rows) putRow(tables, row);
+  plan.settle();
+}
+
+function putRow(tables: MemoryTables, row: StoredRow): void {
+  while (tables.rows.length <= row.node) tables.rows.push([]);
+  const rows = tables.rows[row.node]!;
+  if (rows.length === 0 || row.lsn > rows.at(-1)!.lsn) rows.push(row);
+  else {
+    const at = rows.findIndex((r) => r.lsn >= row.lsn);
+    rows.splice(at, rows[at]!.lsn === row.lsn ? 1 : 0, row);
+  }
+}

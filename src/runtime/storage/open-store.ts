@@ -1,0 +1,259 @@
+// Opens a run's store: claims ownership, reads the database, backup journal and marker, and executes the recovery plan from recover.ts.
+// Damaged copies are rewritten, and every recovery step produces a notice.
+import type { RunDatabase, StoredRun } from './run-database.ts';
+import { toStorageFailure } from './failure.ts';
+import type { FileDirectory } from './files.ts';
+import { PersistentStore, nextStorageSessionId, BACKUP_ACTIVE_MESSAGE, type PersistentStoreParts } from './persistent-store.ts';
+import type { RunMarkerData, RunMarker } from './marker.ts';
+import { makeMemoryDatabase } from './memory-database.ts';
+import type { KeyframeTable } from './keyframe-table.ts';
+import { STORAGE_NOTICES, type StorageNotice } from './notices.ts';
+import { makeRandomToken, type TabCoordinator } from './tab-ownership.ts';
+import { KeyframeStore } from './keyframe-store.ts';
+import {
+  planRecovery,
+  restartFromDisks,
+  evaluateReplay,
+  type PrimaryState,
+  type RecoveryPlan,
+  type BackupState,
+  type ReplayDecision,
+} from './recover.ts';
+import { openBackupJournal, type BackupJournal } from './backup-journal.ts';
+import { ENGINE_VERSION } from '../../core/trace/version.ts';
+import type { StoreContents, OpenedStore, OpenStoreOptions, StoreReplayFunction } from './store.ts';
+
+/** The storage backends of one run, provided by the browser or a test double. */
+export interface StoragePlatform {
+  /** @throws StorageFailure */
+  readonly durable: () => Promise<RunDatabase>;
+  /** Returns null if no file system is available. May throw. */
+  readonly files: () => Promise<FileDirectory | null>;
+  readonly marker: RunMarker | null;
+  /** May throw. */
+  readonly moments: () => Promise<KeyframeTable>;
+  readonly tabs: TabCoordinator;
+}
+
+/** The backends opened at startup and the data found in them. */
+interface OpenedBackends {
+  durable: RunDatabase;
+  why: string | null;
+  readonly first: PrimaryState;
+  readonly second: BackupJournal | null;
+  readonly secondState: BackupState;
+  readonly marked: RunMarkerData | null;
+  readonly past: KeyframeStore;
+  /** This tab's ownership token, or null if another tab owns the run. */
+  readonly token: string | null;
+}
+
+export async function openRunStore(platform: StoragePlatform, options: OpenStoreOptions): Promise<OpenedStore> {
+  const backends = await openBackends(platform, options);
+  if (backends.token === null) return openReadOnly(platform, backends, options);
+  const planned = planRecovery({ first: backends.first, second: backends.secondState, marker: backends.marked });
+  const outcome = await executeRecovery(planned, options.replay, backends);
+  const store = new PersistentStore({
+    ...partsOf(platform, backends, options),
+    ...(outcome.act === 'resume' ? { session: outcome.run.session, progress: outcome.progress } : {}),
+  });
+  const notices = [...outcome.notices, ...persistentNotices(backends)];
+  if (outcome.act === 'nothing') return { store, found: { kind: 'nothing', notices } };
+  const { run, lostDisks } = outcome;
+  const rebuilt = outcome.write;
+  if (rebuilt || backends.durable.kind === 'memory') await writeRecoveredRun(store, run, notices);
+  else await store.writeBackup(run);
+  return { store, found: { kind: 'run', run, notices, rebuilt, lostDisks } };
+}
+
+type RecoveryOutcome =
+  | { readonly act: 'nothing'; readonly notices: readonly StorageNotice[] }
+  | (Extract<ReplayDecision, { act: 'resume' }> & { readonly lostDisks: readonly number[] });
+
+// Each plan either succeeds or yields a fallback that trusts less data. The last resort is a restart from the disks, or no run at all.
+async function executeRecovery(first: RecoveryPlan, replay: StoreReplayFunction, backends: OpenedBackends): Promise<RecoveryOutcome> {
+  const { past } = backends;
+  let planned = first;
+  for (;;) {
+    if (planned.act === 'nothing') return { act: 'nothing', notices: planned.notices };
+    if (planned.act === 'restart') return restart(planned, replay, backends);
+    const { run, cut } = planned;
+    let settled = evaluateReplay(planned, await replay(run, cut.branch, cut.event, past));
+    if (settled.act === 'instead' && past.isUsed) {
+      past.doubt();
+      settled = evaluateReplay(planned, await replay(run, cut.branch, cut.event, past));
+    }
+    if (settled.act === 'resume') return { ...settled, lostDisks: [] };
+    planned = settled.plan;
+  }
+}
+
+async function restart(
+  planned: Extract<RecoveryPlan, { act: 'restart' }>,
+  replay: StoreReplayFunction,
+  backends: OpenedBackends,
+): Promise<RecoveryOutcome> {
+  const { run, lostDisks } = restartFromDisks(planned);
+  const session = nextStorageSessionId(sessionsOf(backends));
+  backends.past.begin(session);
+  const { cut } = run;
+  const replayed = await replay({ ...run, current: cut.branch }, cut.branch, cut.event, backends.past);
+  const notices = lostDisks.length === 0 ? planned.notices : [...planned.notices, STORAGE_NOTICES.diskLost(lostDisks)];
+  if (!replayed.ok) return { act: 'nothing', notices: [...notices, STORAGE_NOTICES.notReplayed(replayed.why)] };
+  const restarted: StoredRun = { ...run, session, disks: replayed.disks, cut: replayed.cut };
+  return { act: 'resume', run: restarted, progress: { commits: 0, changes: 0 }, write: true, notices, lostDisks };
+}
+
+async function openBackends(platform: StoragePlatform, options: OpenStoreOptions): Promise<OpenedBackends> {
+  const opened = await openPrimary(platform, options);
+  const isOwner = opened.token !== null;
+  const [files, marked] = [isOwner ? await openBackup(platform) : null, await readMarker(platform.marker)];
+  const second = files !== null && 'second' in files ? files.second : null;
+  const secondState: BackupState =
+    second === null
+      ? { kind: 'unavailable', why: files !== null && 'why' in files ? files.why : '' }
+      : second.found === null
+        ? { kind: 'nothing' }
+        : { kind: 'run', found: second.found };
+  const { pastOf = () => new KeyframeStore(null) } = options;
+  const past = pastOf(opened.durable.kind === 'memory' ? null : await tryOpenKeyframeTable(platform), isOwner);
+  const session = opened.first.kind === 'run' ? opened.first.loaded.run.session : second?.found?.copy.head.session;
+  if (session !== undefined) await past.open(session);
+  return { ...opened, second, secondState, marked, past };
+}
+
+async function openPrimary(
+  platform: StoragePlatform,
+  options: OpenStoreOptions,
+): Promise<Pick<OpenedBackends, 'durable' | 'why' | 'first' | 'token'>> {
+  const token = makeRandomToken();
+  try {
+    const durable = await platform.durable();
+    const isOwner = await claim(durable, platform.tabs, token, options);
+    return { durable, why: null, first: await loadPrimary(durable), token: isOwner ? token : null };
+  } catch (thrown) {
+    const why = toStorageFailure(thrown).message;
+    return { durable: makeMemoryDatabase(), why, first: { kind: 'unavailable', why }, token };
+  }
+}
+
+/** Tries to take ownership of the run. A live owner keeps it unless the user asked to take over. */
+async function claim(
+  durable: RunDatabase,
+  tabs: TabCoordinator,
+  token: string,
+  { left = [], take = false, look = false }: OpenStoreOptions,
+): Promise<boolean> {
+  if (look) return false;
+  const holder = await durable.owner();
+  if (holder !== '' && !left.includes(holder)) {
+    if (take) await tabs.take(holder);
+    else if (await tabs.isThere(holder)) return false;
+  }
+  await durable.claim(token);
+  // Start answering other tabs immediately, because replaying the run may take a while.
+  tabs.hold(token, () => Promise.resolve());
+  return true;
+}
+
+async function loadPrimary(durable: RunDatabase): Promise<PrimaryState> {
+  try {
+    const loaded = await durable.load();
+    if (loaded === null) return { kind: 'nothing' };
+    return 'unreadable' in loaded ? { kind: 'unreadable', why: loaded.unreadable } : { kind: 'run', loaded };
+  } catch (thrown) {
+    return { kind: 'unreadable', why: toStorageFailure(thrown).message };
+  }
+}
+
+async function openBackup(platform: StoragePlatform): Promise<{ readonly second: BackupJournal } | { readonly why: string }> {
+  try {
+    const files = await platform.files();
+    if (files === null)
+      return {
+        why: 'This browser gives the page no files of its own here: they need a page that was served securely, and some browsers have none in a private window.',
+      };
+    return { second: await openBackupJournal(files) };
+  } catch (thrown) {
+    return { why: toStorageFailure(thrown).message };
+  }
+}
+
+async function tryOpenKeyframeTable(platform: StoragePlatform): Promise<KeyframeTable | null> {
+  try {
+    return await platform.moments();
+  } catch (thrown) {
+    console.warn(`No moments of the run are kept: ${toStorageFailure(thrown).message}`);
+    return null;
+  }
+}
+
+async function readMarker(marker: RunMarker | null): Promise<RunMarkerData | null> {
+  try {
+    return (await marker?.read()) ?? null;
+  } catch (thrown) {
+    console.warn(`The marker of the run could not be read: ${toStorageFailure(thrown).message}`);
+    return null;
+  }
+}
+
+const sessionsOf = ({ first, secondState, marked }: OpenedBackends): readonly (string | undefined)[] => [
+  first.kind === 'run' ? first.loaded.run.session : undefined,
+  secondState.kind === 'run' ? secondState.found.copy.head.session : undefined,
+  marked?.session,
+];
+
+function partsOf(
+  platform: StoragePlatform,
+  backends: OpenedBackends,
+  { notice = () => undefined, lost = () => undefined, engine = ENGINE_VERSION }: OpenStoreOptions,
+): PersistentStoreParts {
+  const { durable, token, why, second, secondState, first } = backends;
+  const newest = sessionsOf(backends).reduce<string>((best, s) => (s !== undefined && s > best ? s : best), '');
+  return {
+    durable,
+    why,
+    token,
+    engine,
+    second,
+    secondWords:
+      second !== null ? BACKUP_ACTIVE_MESSAGE : secondState.kind === 'unavailable' ? `There is no second copy: ${secondState.why}` : '',
+    marker: platform.marker,
+    past: backends.past,
+    reopen: platform.durable,
+    lost,
+    notice,
+    tabs: platform.tabs,
+    session: newest === '' ? '00000000-0000000000000000' : newest,
+    progress: first.kind === 'run' ? first.loaded.progress : { commits: 0, changes: 0 },
+  };
+}
+
+/** Returns notices about conditions that last as long as this tab is open. */
+function persistentNotices({ why, secondState }: OpenedBackends): StorageNotice[] {
+  if (why !== null) return [STORAGE_NOTICES.inMemory(why)];
+  return secondState.kind === 'unavailable' ? [STORAGE_NOTICES.noBackup(secondState.why)] : [];
+}
+
+// Writes the rebuilt run to IndexedDB. On failure, falls back to memory and adds a notice.
+async function writeRecoveredRun(store: PersistentStore, run: StoredRun, notices: StorageNotice[]): Promise<void> {
+  try {
+    await store.place(run);
+  } catch (thrown) {
+    const why = toStorageFailure(thrown).message;
+    await store.retreat(run, why);
+    notices.push(STORAGE_NOTICES.inMemory(why));
+  }
+}
+
+async function openReadOnly(platform: StoragePlatform, backends: OpenedBackends, options: OpenStoreOptions): Promise<OpenedStore> {
+  const store = new PersistentStore(partsOf(platform, backends, options));
+  const { first } = backends;
+  const nothing: StoreContents = { kind: 'nothing', notices: [STORAGE_NOTICES.readOnly()] };
+  if (first.kind !== 'run') return { store, found: nothing };
+  const { run } = first.loaded;
+  const { cut } = run;
+  const replayed = await options.replay({ ...run, current: cut.branch }, cut.branch, cut.event, backends.past);
+  if (!replayed.ok) return { store, found: nothing };
+  return { store, found: { kind: 'run', run, notices: [STORAGE_NOTICES.readOnly()], rebuilt: false, lostDisks: [] } };
+}

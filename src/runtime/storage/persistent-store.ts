@@ -1,0 +1,226 @@
+// An open run store. Writes inputs to the backup journal first, then commits to IndexedDB, then records the commit point. Inputs take
+// effect only after that. open-store.ts handles data loss found at startup.
+import { assert } from '../../base/assert.ts';
+import type { NodeId } from '../../base/units.ts';
+import { makeStorageFailure, toStorageFailure } from './failure.ts';
+import type { StorageCommit, RunDatabase, CommitCounts, StoredRow, StoredRun } from './run-database.ts';
+import type { RunMarker } from './marker.ts';
+import { makeMemoryDatabase } from './memory-database.ts';
+import { STORAGE_NOTICES, type StorageNotice } from './notices.ts';
+import type { KeyframeStore } from './keyframe-store.ts';
+import type { TabCoordinator } from './tab-ownership.ts';
+import type { BackupJournal } from './backup-journal.ts';
+import type { NewStoredRun, RunStore } from './store.ts';
+
+/** Dependencies and initial state of a `PersistentStore`. */
+export interface PersistentStoreParts {
+  durable: RunDatabase;
+  /** Reason why the run is stored only in memory, or null. */
+  why: string | null;
+  /** This tab's ownership token, or null if another tab owns the run. */
+  token: string | null;
+  readonly tabs: TabCoordinator;
+  second: BackupJournal | null;
+  secondWords: string;
+  readonly marker: RunMarker | null;
+  readonly past: KeyframeStore;
+  /** Reopens the database after the connection is lost. */
+  readonly reopen: () => Promise<RunDatabase>;
+  /** Called when another tab takes over the run. */
+  readonly lost: () => void;
+  readonly notice: (notice: StorageNotice) => void;
+  /** Version of the engine that executes the run. */
+  readonly engine: number;
+  session: string;
+  progress: CommitCounts;
+}
+
+/** Estimated size on disk of one row with its checksum. */
+const BYTES_PER_ROW = 300;
+
+export const BACKUP_ACTIVE_MESSAGE = 'The journal is kept a second time in a file, each input before it takes effect.';
+
+/** Returns a session ID that sorts after all known IDs. */
+export function nextStorageSessionId(known: readonly (string | undefined)[]): string {
+  const epoch = Math.max(0, ...known.map((s) => (s === undefined ? 0 : Number.parseInt(s, 10)))) + 1;
+  const random = crypto.getRandomValues(new Uint8Array(8));
+  return `${String(epoch).padStart(8, '0')}-${[...random].map((b) => b.toString(16).padStart(2, '0')).join('')}`;
+}
+
+export class PersistentStore implements RunStore {
+  private readonly parts: PersistentStoreParts;
+  /** True while a commit is in progress. Callers must await each commit. */
+  private busy = false;
+  private settled: Promise<void> = Promise.resolve();
+
+  constructor(parts: PersistentStoreParts) {
+    this.parts = parts;
+    if (parts.token !== null) parts.tabs.hold(parts.token, () => this.handOver());
+  }
+
+  get kind(): 'memory' | 'indexeddb' {
+    return this.parts.durable.kind;
+  }
+  get why(): string | null {
+    return this.parts.why;
+  }
+  get readOnly(): boolean {
+    return this.parts.token === null;
+  }
+  get token(): string {
+    return this.parts.token ?? '';
+  }
+  get past(): KeyframeStore {
+    return this.parts.past;
+  }
+  get secondCopy(): { readonly kept: boolean; readonly words: string } {
+    return { kept: this.parts.second !== null, words: this.parts.secondWords };
+  }
+
+  begin(run: NewStoredRun): Promise<string> {
+    return this.runExclusive(async () => {
+      const session = nextStorageSessionId([this.parts.session]);
+      await this.writeEntireRun({ ...run, session, damage: [] }, { commits: 0, changes: 0 });
+      return session;
+    });
+  }
+
+  commit(commit: StorageCommit): Promise<void> {
+    return this.runExclusive(async () => {
+      const { parts } = this;
+      const changes = commit.journal.length + commit.branches.length + (commit.dropJournal?.length ?? 0) > 0 || commit.about !== undefined;
+      const next = { commits: parts.progress.commits + 1, changes: parts.progress.changes + (changes ? 1 : 0) };
+      if (changes) this.withBackup((second) => second.append(commit, next));
+      try {
+        await parts.durable.commit(commit, next);
+      } catch (thrown) {
+        if (changes) this.withBackup((second) => second.retract());
+        throw thrown;
+      }
+      parts.progress = next;
+      this.withBackup((second) => second.mark(commit.cut, next));
+      if (commit.about !== undefined) await this.mark({ session: parts.session, title: commit.about.title });
+    });
+  }
+
+  rewrite(run: NewStoredRun): Promise<void> {
+    return this.runExclusive(async () => {
+      const { parts } = this;
+      if (parts.durable.kind === 'indexeddb') {
+        parts.durable.close();
+        parts.durable = await parts.reopen();
+        await parts.durable.claim(parts.token!);
+      }
+      await this.writeEntireRun({ ...run, session: parts.session, damage: [] }, { ...parts.progress, commits: parts.progress.commits + 1 });
+    });
+  }
+
+  retreat(run: NewStoredRun, why: string): Promise<void> {
+    return this.runExclusive(async () => {
+      const { parts } = this;
+      parts.durable.close();
+      parts.durable = makeMemoryDatabase();
+      await parts.durable.claim(parts.token!);
+      parts.why = why;
+      await this.writeEntireRun({ ...run, session: parts.session, damage: [] }, { ...parts.progress, commits: parts.progress.commits + 1 });
+    });
+  }
+
+  rows(node: NodeId, from: number, count: number): Promise<readonly StoredRow[]> {
+    return this.parts.durable.rows(node - 1, from, count);
+  }
+
+  counts(): { readonly commits: number; readonly rows: number; readonly rowsOf: readonly number[] } {
+    const rowsOf = this.parts.durable.counts();
+    return { commits: this.parts.progress.commits, rows: rowsOf.reduce((sum, n) => sum + n, 0), rowsOf };
+  }
+
+  bytes(): number {
+    return this.counts().rows * BYTES_PER_ROW + this.parts.past.bytes;
+  }
+
+  lost(): void {
+    this.parts.lost();
+  }
+
+  /** Releases ownership so that any tab can take over the run. */
+  async close(): Promise<void> {
+    const { durable, second, past, token } = this.parts;
+    this.parts.token = null;
+    this.parts.second = null;
+    second?.close();
+    past.close();
+    try {
+      if (token !== null) await durable.claim('');
+    } finally {
+      durable.close();
+    }
+  }
+
+  // Hands the run to another tab after the write in progress completes.
+  private async handOver(): Promise<void> {
+    await this.settled;
+    await this.close();
+    this.parts.lost();
+  }
+
+  /** Writes the backup journal for a run that is already in IndexedDB. Used while opening. */
+  writeBackup(run: StoredRun): Promise<void> {
+    this.withBackup((second) => second.begin(run, this.parts.progress));
+    return this.mark(run);
+  }
+
+  /** Writes the run to IndexedDB and then to the backup journal. Used while opening. */
+  async place(run: StoredRun): Promise<void> {
+    await this.writeEntireRun(run, this.parts.progress);
+  }
+
+  private async writeEntireRun(found: StoredRun, progress: CommitCounts): Promise<void> {
+    const run = { ...found, engine: this.parts.engine };
+    if (run.session !== this.parts.session) this.parts.past.begin(run.session);
+    await this.parts.durable.reset(run, progress);
+    this.parts.session = run.session;
+    this.parts.progress = progress;
+    await this.writeBackup(run);
+  }
+
+  // The marker only helps detect data loss, so a failed write is not an error.
+  private async mark({ session, title }: Pick<StoredRun, 'session' | 'title'>): Promise<void> {
+    try {
+      await this.parts.marker?.write({ session, title });
+    } catch (thrown) {
+      console.warn(`The marker of the run could not be written: ${toStorageFailure(thrown).message}`);
+    }
+  }
+
+  private withBackup(operation: (second: BackupJournal) => void): void {
+    const { parts } = this;
+    if (parts.second === null) return;
+    try {
+      operation(parts.second);
+    } catch (thrown) {
+      if (thrown instanceof Error && thrown.name === 'AssertionFailure') throw thrown;
+      const why = toStorageFailure(thrown).message;
+      parts.second.abandon();
+      parts.second = null;
+      parts.secondWords = `There is no second copy: ${why}`;
+      parts.notice(STORAGE_NOTICES.backupLost(why));
+    }
+  }
+
+  private async runExclusive<T>(operation: () => Promise<T>): Promise<T> {
+    if (this.parts.token === null) throw makeStorageFailure('read-only');
+    assert(!this.busy, 'one commit at a time: each is awaited');
+    this.busy = true;
+    const done = operation();
+    this.settled = done.then(
+      () => undefined,
+      () => undefined,
+    );
+    try {
+      return await done;
+    } finally {
+      this.busy = false;
+    }
+  }
+}

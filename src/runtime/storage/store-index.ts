@@ -1,0 +1,204 @@
+// An in-memory index of a store: row LSNs per node and journal event numbers per branch. It lets a commit be planned as puts and deletes
+// without reading the store, and is updated only after the transaction completes.
+import { assert } from '../../base/assert.ts';
+import { pickAnnotations } from '../../core/history/run-annotations.ts';
+import type { EventNumber, Lsn } from '../../base/units.ts';
+import type { StorageCommit, DiskChange, CommitCounts, StoredRow, StoredRun } from './run-database.ts';
+import {
+  encodeMetadataRecord,
+  encodeBranchesRecord,
+  encodeCommitPointRecord,
+  encodeHeaderRecord,
+  encodeStoredEntry,
+  type StoredJournalEntry,
+  type StoredMetaRecord,
+} from './store-layout.ts';
+import { encodeStoredRow } from './row-codec.ts';
+
+/** Mutable; owned by its store. */
+export interface StoreIndex {
+  readonly lsns: Lsn[][];
+  readonly journal: Map<number, EventNumber[]>;
+  /** Checksum of the stored run metadata, or null if there is none. */
+  about: string | null;
+}
+
+export const makeStoreIndex = (): StoreIndex => ({ lsns: [], journal: new Map(), about: null });
+
+/** The deletes and puts of one transaction. Deletes are applied first. */
+export interface TransactionPlan {
+  /** Inclusive LSN ranges to delete. */
+  readonly deleteRows: readonly { readonly node: number; readonly from: Lsn; readonly to: Lsn }[];
+  /** Deletes a branch's journal entries from zero-based index `from` onward. */
+  readonly deleteJournal: readonly { readonly branch: number; readonly from: number }[];
+  readonly rows: readonly StoredRow[];
+  readonly journal: readonly StoredJournalEntry[];
+  readonly meta: readonly StoredMetaRecord[];
+  /** Updates the index. Call after the transaction completes. */
+  readonly settle: () => void;
+}
+
+interface PlanDraft {
+  readonly deleteRows: TransactionPlan['deleteRows'][number][];
+  readonly deleteJournal: { branch: number; from: number }[];
+  readonly rows: StoredRow[];
+  readonly journal: StoredJournalEntry[];
+  readonly settle: (() => void)[];
+  /** Row and entry counts after the transaction. */
+  readonly nodes: { count: number; last: Lsn }[];
+  readonly entries: Map<number, number>;
+}
+
+/** @throws AssertionFailure if rows or entries are out of order, which is a bug in the caller. */
+export function planCommit(storeIndex: StoreIndex, commit: StorageCommit, progress: CommitCounts): TransactionPlan {
+  const draft = makeDraft(storeIndex);
+  assert(new Set(commit.rows.map((c) => c.node)).size === commit.rows.length, 'a commit has one change for each node');
+  for (const change of commit.rows) planDisk(storeIndex, change, draft);
+  if (commit.disks !== undefined) resizeDisks(commit.disks, draft);
+  for (const { branch, from } of commit.dropJournal ?? []) dropEntries(storeIndex, branch, from, draft);
+  if (commit.branches.length > 0)
+    for (const branch of storeIndex.journal.keys())
+      if (!commit.branches.some((b) => b.id === branch)) removeBranch(storeIndex, branch, draft);
+  for (const { branch, entry } of commit.journal) {
+    const n = draft.entries.get(branch) ?? 0;
+    draft.journal.push(encodeStoredEntry(branch, n, entry));
+    draft.entries.set(branch, n + 1);
+    draft.settle.push(() => eventsOf(storeIndex, branch).push(entry.event));
+  }
+  const about = commit.about === undefined ? null : encodeMetadataRecord(commit.about);
+  const meta = [encodeCommitPointRecord(commit.cut, progress, draft.nodes, draft.entries, about?.sum ?? storeIndex.about)];
+  if (about !== null) {
+    meta.push(about);
+    draft.settle.push(() => (storeIndex.about = about.sum));
+  }
+  if (commit.branches.length > 0) meta.push(encodeBranchesRecord(commit.branches));
+  return { ...draft, meta, settle: () => draft.settle.forEach((settle) => settle()) };
+}
+
+/** Plans writing a whole run. The caller must clear the store first. */
+export function planReset(storeIndex: StoreIndex, run: StoredRun, progress: CommitCounts): TransactionPlan {
+  const fresh = makeStoreIndex();
+  const plan = planCommit(fresh, toFullCommit(run), progress);
+  const settle = (): void => {
+    plan.settle();
+    storeIndex.lsns.splice(0, storeIndex.lsns.length, ...fresh.lsns);
+    storeIndex.about = fresh.about;
+    storeIndex.journal.clear();
+    for (const [branch, events] of fresh.journal) storeIndex.journal.set(branch, events);
+  };
+  return { ...plan, meta: [encodeHeaderRecord(run), ...plan.meta], settle };
+}
+
+function toFullCommit(run: StoredRun): StorageCommit {
+  const journal = [...run.journal].flatMap(([branch, entries]) => entries.map((entry) => ({ branch, entry })));
+  const rows = run.disks.map((add, node) => ({ node, add, remove: [] }));
+  return { rows, disks: run.disks.length, journal, branches: run.branches, cut: run.cut, about: pickAnnotations(run) };
+}
+
+function makeDraft(storeIndex: StoreIndex): PlanDraft {
+  const nodes = storeIndex.lsns.map((l) => ({ count: l.length, last: l.at(-1) ?? 0 }));
+  const entries = new Map([...storeIndex.journal].map(([branch, events]) => [branch, events.length]));
+  return { deleteRows: [], deleteJournal: [], rows: [], journal: [], settle: [], nodes, entries };
+}
+
+// Resizes the disk list. The number of nodes can change on a branch switch or when a node is added.
+function resizeDisks(disks: number, { nodes, deleteRows }: PlanDraft): void {
+  assert(
+    nodes.slice(disks).every((n) => n.count === 0),
+    'a disk that is not there has no rows',
+    { disks, deleteRows: deleteRows.length },
+  );
+  nodes.length = Math.min(nodes.length, disks);
+  while (nodes.length < disks) nodes.push({ count: 0, last: 0 });
+}
+
+function planDisk(storeIndex: StoreIndex, change: DiskChange, draft: PlanDraft): void {
+  const { node, add } = change;
+  const lsns = lsnsOf(storeIndex, node);
+  while (draft.nodes.length <= node) draft.nodes.push({ count: 0, last: 0 });
+  const last = lsns.at(-1) ?? 0;
+  const appendOnly = change.truncate === undefined && change.remove.length === 0 && (add[0]?.lsn ?? Infinity) > last;
+  if (!appendOnly) return planRewrite(lsns, change, draft);
+  let before = last;
+  for (const row of add) {
+    assert(row.lsn > before, 'rows are in order', { node, lsn: row.lsn, before });
+    draft.rows.push(encodeStoredRow(node, before, row));
+    before = row.lsn;
+  }
+  draft.nodes[node] = { count: lsns.length + add.length, last: before };
+  draft.settle.push(() => add.forEach((row) => lsns.push(row.lsn)));
+}
+
+// Plans removals and overwrites. Each row links to its predecessor, so a row whose predecessor changes must be rewritten.
+function planRewrite(lsns: Lsn[], change: DiskChange, draft: PlanDraft): void {
+  const { node, truncate = Infinity, remove, add } = change;
+  const removed = new Set(remove);
+  const isRetained = (lsn: Lsn): boolean => lsn < truncate && !removed.has(lsn);
+  const added = new Map(add.map((row) => [row.lsn, row]));
+  const after = [...new Set([...lsns.filter(isRetained), ...added.keys()])].sort((a, b) => a - b);
+  after.forEach((lsn, i) => {
+    const before = after[i - 1] ?? 0;
+    const row = added.get(lsn);
+    if (row !== undefined) draft.rows.push(encodeStoredRow(node, before, row));
+    else
+      assert((lsns[lowerBound(lsns, lsn, lsns.length) - 1] ?? 0) === before, 'a row comes anew where the one before it is another', {
+        node,
+        lsn,
+        before,
+      });
+  });
+  draft.deleteRows.push(...rangesOf(node, lsns, (lsn) => !isRetained(lsn) && !added.has(lsn)));
+  draft.nodes[node] = { count: after.length, last: after.at(-1) ?? 0 };
+  draft.settle.push(() => lsns.splice(0, lsns.length, ...after));
+}
+
+// Merges adjacent deleted rows into ranges.
+function rangesOf(node: number, lsns: readonly Lsn[], shouldDelete: (lsn: Lsn) => boolean): TransactionPlan['deleteRows'][number][] {
+  const ranges: { node: number; from: Lsn; to: Lsn }[] = [];
+  let open = false;
+  for (const lsn of lsns) {
+    const isDeleted = shouldDelete(lsn);
+    if (isDeleted && open) ranges[ranges.length - 1]!.to = lsn;
+    else if (isDeleted) ranges.push({ node, from: lsn, to: lsn });
+    open = isDeleted;
+  }
+  return ranges;
+}
+
+/** Binary search for the first index below `end` whose value is at least `lsn`. */
+function lowerBound(lsns: readonly number[], lsn: number, end: number): number {
+  let low = 0;
+  let high = end;
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if (lsns[middle]! < lsn) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+function dropEntries(storeIndex: StoreIndex, branch: number, from: EventNumber, draft: PlanDraft): void {
+  const events = eventsOf(storeIndex, branch);
+  const keep = lowerBound(events, from, events.length);
+  if (keep === events.length) return;
+  draft.deleteJournal.push({ branch, from: keep });
+  draft.entries.set(branch, keep);
+  draft.settle.push(() => (events.length = keep));
+}
+
+function removeBranch(storeIndex: StoreIndex, branch: number, draft: PlanDraft): void {
+  draft.deleteJournal.push({ branch, from: 0 });
+  draft.entries.delete(branch);
+  draft.settle.push(() => storeIndex.journal.delete(branch));
+}
+
+function lsnsOf(storeIndex: StoreIndex, node: number): Lsn[] {
+  while (storeIndex.lsns.length <= node) storeIndex.lsns.push([]);
+  return storeIndex.lsns[node]!;
+}
+
+function eventsOf(storeIndex: StoreIndex, branch: number): EventNumber[] {
+  let events = storeIndex.journal.get(branch);
+  if (events === undefined) storeIndex.journal.set(branch, (events = []));
+  return events;
+}

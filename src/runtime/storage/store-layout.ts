@@ -1,0 +1,285 @@
+// Storage layout of a run: four metadata records (header, branches, about, cut), one row per journal entry and one row per disk record.
+// Each has a checksum, and the counts in the `cut` record reveal missing rows.
+import * as v from 'valibot';
+import { pickAnnotations, titleOnlyAnnotations, type RunAnnotations } from '../../core/history/run-annotations.ts';
+import type { Result } from '../../base/result.ts';
+import type { DiskRow, JournalEntry, RunHeader } from '../../core/sim/inputs.ts';
+import {
+  annotationsSchema,
+  branchSchema,
+  parseJsonWithSchema,
+  legacyHeaderSchema,
+  eventNumberSchema,
+  headerSchema,
+  journalEntrySchema,
+  RUN_DATA_LIMITS,
+  microsSchema,
+  titleSchema,
+} from '../../core/trace/schema.ts';
+import { ENGINE_VERSION } from '../../core/trace/version.ts';
+import type { CommitPoint, LoadedRun, CommitCounts, StoredBranch, StoredRow, StoredRun } from './run-database.ts';
+import { decodeStoredRow, storageChecksum } from './row-codec.ts';
+
+/** A checksummed record in the meta table. */
+export interface StoredMetaRecord {
+  readonly key: 'header' | 'branches' | 'about' | 'cut';
+  readonly text: string;
+  readonly sum: string;
+}
+
+export interface StoredJournalEntry {
+  readonly branch: number;
+  /** Zero-based index in the branch's journal. */
+  readonly n: number;
+  readonly text: string;
+  readonly sum: string;
+}
+
+/** Storage format version. Increment it when the layout changes; other versions are rejected. */
+const LAYOUT_VERSION = 1;
+
+const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(RUN_DATA_LIMITS.events));
+export const storageSessionSchema = v.pipe(v.string(), v.regex(/^\d{8}-[0-9a-f]{16}$/));
+export const branchesSchema: v.GenericSchema<unknown, StoredBranch[]> = v.pipe(
+  v.array(branchSchema),
+  v.minLength(1),
+  v.maxLength(RUN_DATA_LIMITS.branches),
+);
+export const commitPointSchema: v.GenericSchema<unknown, CommitPoint> = v.strictObject({
+  branch: count,
+  event: eventNumberSchema,
+  at: microsSchema,
+});
+export const commitCountsSchema: v.GenericSchema<unknown, CommitCounts> = v.strictObject({ commits: count, changes: count });
+
+export interface StoredHeader {
+  readonly layout: number;
+  /** Version of the engine that executed the run. */
+  readonly engine: number;
+  readonly session: string;
+  /** The run's title when it was created. */
+  readonly title: string;
+  readonly header: RunHeader;
+  /** See `StoredRun.needsReplay`. */
+  readonly needsReplay?: true;
+}
+const makeHeaderSchema = (header: typeof headerSchema): v.GenericSchema<unknown, StoredHeader> =>
+  v.strictObject({
+    layout: v.literal(LAYOUT_VERSION),
+    engine: count,
+    session: storageSessionSchema,
+    title: titleSchema,
+    header,
+    needsReplay: v.exactOptional(v.literal(true)),
+  });
+const [currentEngineSchema, legacyEngineSchema] = [makeHeaderSchema(headerSchema), makeHeaderSchema(legacyHeaderSchema)];
+const isLegacyHeader = (found: unknown): boolean =>
+  typeof found === 'object' && found !== null && 'engine' in found && Number(found.engine) < ENGINE_VERSION;
+export const storedHeaderSchema: v.GenericSchema<unknown, StoredHeader> = v.lazy((found) =>
+  isLegacyHeader(found) ? legacyEngineSchema : currentEngineSchema,
+);
+
+interface StoredCut {
+  readonly cut: CommitPoint;
+  readonly progress: CommitCounts;
+  /** Row count and last LSN per node, indexed by node ID - 1. */
+  readonly nodes: readonly { readonly count: number; readonly last: number }[];
+  /** Number of entries in each branch's own journal. */
+  readonly journal: readonly { readonly branch: number; readonly count: number }[];
+  /** Checksum of the run metadata. Absent in older stores, which have only a title. */
+  readonly about?: string;
+}
+const storedCutSchema: v.GenericSchema<unknown, StoredCut> = v.strictObject({
+  cut: commitPointSchema,
+  progress: commitCountsSchema,
+  nodes: v.pipe(v.array(v.strictObject({ count, last: count })), v.maxLength(RUN_DATA_LIMITS.nodes)),
+  journal: v.pipe(v.array(v.strictObject({ branch: count, count })), v.maxLength(RUN_DATA_LIMITS.branches)),
+  about: v.exactOptional(v.pipe(v.string(), v.maxLength(14))),
+});
+
+const encodeMetaRecord = (key: StoredMetaRecord['key'], value: unknown): StoredMetaRecord => {
+  const text = JSON.stringify(value);
+  return { key, text, sum: storageChecksum(key, text) };
+};
+
+export const toStoredHeader = (run: Pick<StoredRun, 'session' | 'title' | 'header' | 'engine'>): StoredHeader => ({
+  layout: LAYOUT_VERSION,
+  engine: run.engine ?? ENGINE_VERSION,
+  session: run.session,
+  title: run.title,
+  header: run.header,
+});
+export const encodeHeaderRecord = (run: StoredRun): StoredMetaRecord =>
+  encodeMetaRecord('header', { ...toStoredHeader(run), needsReplay: run.needsReplay });
+export const encodeMetadataRecord = (about: RunAnnotations): StoredMetaRecord => encodeMetaRecord('about', pickAnnotations(about));
+export const encodeBranchesRecord = (branches: readonly StoredBranch[]): StoredMetaRecord => encodeMetaRecord('branches', branches);
+export const encodeCommitPointRecord = (
+  cut: CommitPoint,
+  progress: CommitCounts,
+  nodes: StoredCut['nodes'],
+  journal: ReadonlyMap<number, number>,
+  about: string | null,
+): StoredMetaRecord =>
+  encodeMetaRecord('cut', {
+    cut,
+    progress,
+    nodes,
+    journal: [...journal].map(([branch, n]) => ({ branch, count: n })),
+    ...(about === null ? {} : { about }),
+  });
+
+export function encodeStoredEntry(branch: number, n: number, entry: JournalEntry): StoredJournalEntry {
+  const text = JSON.stringify(entry);
+  return { branch, n, text, sum: storageChecksum(`journal ${branch} ${n}`, text) };
+}
+
+/** Reassembles a run from its stored records and reports any damage. Disk rows are added in pages. */
+export class RunAssembler {
+  private readonly damage: string[] = [];
+  private readonly damaged = new Set<number>();
+  private readonly disks: DiskRow[][] = [];
+  private readonly last: number[] = [];
+  private journalWhole = true;
+  private aboutWhole = true;
+  private readonly texts: readonly StoredMetaRecord[];
+  private readonly entries: readonly StoredJournalEntry[];
+
+  constructor(texts: readonly StoredMetaRecord[], entries: readonly StoredJournalEntry[]) {
+    this.texts = texts;
+    this.entries = entries;
+  }
+
+  /** Adds one page of rows. Rows must be ordered by node and LSN across all pages. */
+  addRows(rows: readonly StoredRow[]): void {
+    for (const row of rows) {
+      const { node, lsn, after } = row;
+      if (!isNodeIndex(node)) {
+        this.reportDamage(`There are records of a node ${String(node)}, which no cluster has.`);
+        continue;
+      }
+      while (this.disks.length <= node) this.disks.push([]);
+      const before = this.last[node] ?? 0;
+      const read = decodeStoredRow(row);
+      if (read.why !== null) this.damageNode(node, read.why);
+      else if (after !== before)
+        this.damageNode(node, `n${node + 1}’s record ${lsn} follows record ${before || 'none'}; it should follow ${after || 'none'}.`);
+      this.disks[node]!.push(read.row);
+      this.last[node] = lsn;
+    }
+  }
+
+  /** Returns the assembled run, or null if the store is empty. */
+  finish(): LoadedRun | { readonly unreadable: string } | null {
+    if (this.texts.length === 0 && this.entries.length === 0 && this.disks.length === 0) return null;
+    const header = this.read('header', storedHeaderSchema, 'The stored header');
+    if (!header.ok) return { unreadable: header.error };
+    const cut = this.read('cut', storedCutSchema, 'The stored cut');
+    if (!cut.ok) return { unreadable: cut.error };
+    const branches = this.read('branches', branchesSchema, 'The stored list of branches');
+    if (!branches.ok) return { unreadable: branches.error };
+    const disks = Math.max(header.value.header.config.nodes, cut.value.nodes.length);
+    for (let node = 0; node < disks; node++) this.countRows(node, cut.value.nodes[node]);
+    const { session, title } = header.value;
+    const about = this.readAbout(cut.value.about ?? null) ?? titleOnlyAnnotations(title);
+    const journal = this.readJournal(cut.value, branches.value);
+    const run: StoredRun = {
+      session,
+      engine: header.value.engine,
+      ...about,
+      header: header.value.header,
+      branches: advanceTipToCommit(branches.value, cut.value.cut),
+      journal,
+      cut: cut.value.cut,
+      disks: this.disks.slice(0, disks),
+      damage: this.damage,
+      ...(header.value.needsReplay === true ? { needsReplay: true } : {}),
+    };
+    if (!branches.value.some((b) => b.id === run.cut.branch))
+      this.damageJournal(`The stored cut is on branch ${run.cut.branch}, which is not stored.`);
+    return {
+      run,
+      progress: cut.value.progress,
+      journalWhole: this.journalWhole,
+      aboutWhole: this.aboutWhole,
+      damagedNodes: [...this.damaged].sort(),
+    };
+  }
+
+  private read<T>(key: StoredMetaRecord['key'], schema: v.GenericSchema<unknown, T>, label: string): Result<T> {
+    const found = this.texts.find((t) => t.key === key);
+    if (found === undefined) return { ok: false, error: `${label} is missing.` };
+    if (found.sum !== storageChecksum(key, String(found.text))) return { ok: false, error: `${label} does not fit its checksum.` };
+    return parseJsonWithSchema(schema, label, found.text);
+  }
+
+  /** Returns null if the metadata is absent or unreadable. */
+  private readAbout(sum: string | null): RunAnnotations | null {
+    if (sum === null) return null;
+    const label = 'What was written about the run';
+    const read = this.read('about', annotationsSchema, label);
+    if (read.ok && this.texts.find((t) => t.key === 'about')!.sum === sum) return read.value;
+    this.aboutWhole = false;
+    this.reportDamage(read.ok ? `${label} is of another moment than the rest.` : read.error);
+    return null;
+  }
+
+  private countRows(node: number, expected: StoredCut['nodes'][number] | undefined): void {
+    while (this.disks.length <= node) this.disks.push([]);
+    const found = this.disks[node]!.length;
+    const required = expected ?? { count: 0, last: 0 };
+    if (found !== required.count) this.damageNode(node, `n${node + 1} has ${found} of its ${required.count} records.`);
+    else if ((this.last[node] ?? 0) !== required.last) this.damageNode(node, `n${node + 1}’s last record is not record ${required.last}.`);
+  }
+
+  private readJournal(cut: StoredCut, branches: readonly StoredBranch[]): Map<number, readonly JournalEntry[]> {
+    const journal = new Map<number, JournalEntry[]>(branches.map((b) => [b.id, []]));
+    for (const entry of this.entries) {
+      const branchEntries = journal.get(entry.branch);
+      if (branchEntries === undefined || entry.n !== branchEntries.length) {
+        this.damageJournal(`The journal of branch ${entry.branch} has an entry ${entry.n + 1} that does not follow the one before it.`);
+        continue;
+      }
+      const read = readEntry(entry);
+      if (read.ok) branchEntries.push(read.value);
+      else this.damageJournal(read.error);
+    }
+    for (const { branch, count: required } of cut.journal) {
+      const found = journal.get(branch)?.length ?? 0;
+      if (found !== required) this.damageJournal(`The journal of branch ${branch} has ${found} of its ${required} entries.`);
+    }
+    return journal;
+  }
+
+  private damageNode(node: number, why: string): void {
+    this.damaged.add(node);
+    this.reportDamage(why);
+  }
+
+  private damageJournal(why: string): void {
+    this.journalWhole = false;
+    this.reportDamage(why);
+  }
+
+  // Caps the number of messages, since a long list does not help the user.
+  private reportDamage(why: string): void {
+    if (this.damage.length < MAX_DAMAGE_MESSAGES) this.damage.push(why);
+    else if (this.damage.length === MAX_DAMAGE_MESSAGES) this.damage.push('More is damaged than is listed here.');
+  }
+}
+
+const MAX_DAMAGE_MESSAGES = 20;
+
+/** Whether the value is a valid zero-based node index. */
+export const isNodeIndex = (node: unknown): node is number =>
+  Number.isInteger(node) && (node as number) >= 0 && (node as number) < RUN_DATA_LIMITS.nodes;
+
+function readEntry(entry: StoredJournalEntry): Result<JournalEntry> {
+  const label = `Entry ${entry.n + 1} of the journal of branch ${entry.branch}`;
+  if (entry.sum !== storageChecksum(`journal ${entry.branch} ${entry.n}`, String(entry.text)))
+    return { ok: false, error: `${label} does not fit its checksum.` };
+  return parseJsonWithSchema(journalEntrySchema, label, entry.text);
+}
+
+/** Advances the tip of the committed branch to at least the commit point. */
+export const advanceTipToCommit = (branches: readonly StoredBranch[], cut: CommitPoint): StoredBranch[] =>
+  branches.map((b) => (b.id === cut.branch && b.tip < cut.event ? { ...b, tip: cut.event } : b));

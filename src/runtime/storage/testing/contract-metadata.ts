@@ -1,0 +1,73 @@
+// Storage contract cases for run metadata: title, author, notes and bookmarks.
+import { pickAnnotations, titleOnlyAnnotations, type RunAnnotations } from '../../../core/history/run-annotations.ts';
+import {
+  makeCommitCounts,
+  openWithRun,
+  makeCommit,
+  reopenAndLoad,
+  assertJsonEqual,
+  sampleRun,
+  voteRow,
+  type StorageContractCase,
+} from './contract-fixtures.ts';
+import { encodeMetadataRecord, encodeCommitPointRecord } from '../store-layout.ts';
+
+export const METADATA_CONTRACT_CASES: readonly StorageContractCase[] = [
+  {
+    name: 'what is written about the run changes with a commit, and stays through those that say nothing of it',
+    run: async (subject) => {
+      const durable = await openWithRun(subject);
+      const about: RunAnnotations = {
+        title: 'Other',
+        author: '',
+        notes: 'n',
+        bookmarks: [{ branch: 0, event: 3, title: 'b', text: '\t' }],
+      };
+      await durable.commit(makeCommit({ about }), makeCommitCounts(1, 1));
+      await durable.commit(makeCommit({ rows: [{ node: 0, add: [voteRow(3, 1)], remove: [] }] }), makeCommitCounts(2, 1));
+      const first = await reopenAndLoad(subject);
+      assertJsonEqual([pickAnnotations(first.run), first.aboutWhole], [about, true], 'what is written');
+      const reopened = await subject.open();
+      await reopened.load();
+      await reopened.commit(makeCommit({}), makeCommitCounts(3, 1));
+      assertJsonEqual(pickAnnotations((await reopenAndLoad(subject)).run), about, 'what is written, later');
+    },
+  },
+  {
+    name: 'what was written about the run and is missing, changed or of another moment is noticed; the run is there all the same',
+    run: async (subject) => {
+      const texts = [
+        undefined,
+        encodeMetadataRecord({ ...titleOnlyAnnotations('Other') }),
+        { ...encodeMetadataRecord(sampleRun()), sum: '00000000000000' },
+      ];
+      for (const text of texts) {
+        await openWithRun(subject);
+        await subject.tamper('meta', 'about', text);
+        const found = await reopenAndLoad(subject);
+        assertJsonEqual([found.aboutWhole, found.journalWhole, found.run.damage.length], [false, true, 1], 'what is said of it');
+        assertJsonEqual([found.run.title, found.run.bookmarks], [sampleRun().title, []], 'the run');
+      }
+    },
+  },
+  {
+    name: 'a run that was stored when there was only its title is found with it',
+    run: async (subject) => {
+      await openWithRun(subject);
+      const { cut, disks, journal } = sampleRun();
+      const nodes = disks.map((d) => ({ count: d.length, last: d.at(-1)!.lsn }));
+      await subject.tamper('meta', 'about', undefined);
+      await subject.tamper(
+        'meta',
+        'cut',
+        encodeCommitPointRecord(cut, makeCommitCounts(0), nodes, new Map([...journal].map(([b, own]) => [b, own.length])), null),
+      );
+      const found = await reopenAndLoad(subject);
+      assertJsonEqual(
+        [pickAnnotations(found.run), found.aboutWhole, found.run.damage],
+        [titleOnlyAnnotations(sampleRun().title), true, []],
+        'the run',
+      );
+    },
+  },
+];

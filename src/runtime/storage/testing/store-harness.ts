@@ -1,0 +1,145 @@
+// Test harness that drives a store like the worker does, without playback, frames or branching. Runs a real world with the sync barrier,
+// journals inputs before applying them, and can restart from damaged storage.
+import { assert } from '../../../base/assert.ts';
+import type { EventNumber } from '../../../base/units.ts';
+import { titleOnlyAnnotations } from '../../../core/history/run-annotations.ts';
+import { fullJournalOf, type Run } from '../../../core/history/run.ts';
+import type { DiskRow, WorldInput, JournalEntry, RunHeader } from '../../../core/sim/inputs.ts';
+import { makeAnyWorld, type AnyWorld } from '../../../core/sim/world.ts';
+import type { StorageCommit, DiskChange } from '../run-database.ts';
+import { type StoreContents, type OpenedStore, type OpenStoreOptions, type StoreReplayResult, type RunStore } from '../store.ts';
+
+/** Returns each node's durable rows. */
+export const durableRowsByNode = (world: AnyWorld): DiskRow[][] =>
+  world.nodes.map((n) => Array.from({ length: n.disk.durable }, (_, i) => n.disk.rows.get(i)!));
+
+/** Replays the journal and returns the world after exactly `events` events. */
+export function replayWorld(header: RunHeader, journal: readonly JournalEntry[], events: EventNumber): AnyWorld {
+  const world = makeAnyWorld(header);
+  let next = journal.findIndex((e) => e.event >= 0);
+  while (world.events < events) {
+    const entry = next < 0 ? undefined : journal[next];
+    if (entry?.event === world.events) {
+      world.apply(entry.input, entry.at);
+      next++;
+    } else if (world.step() === null) break;
+  }
+  return world;
+}
+
+export class StoreHarness {
+  readonly store: RunStore;
+  readonly found: StoreContents;
+  readonly header: RunHeader;
+  world: AnyWorld;
+  readonly journal: JournalEntry[] = [];
+  private stored: DiskRow[][] = [];
+
+  private constructor(opened: OpenedStore, header: RunHeader, world: AnyWorld) {
+    this.store = opened.store;
+    this.found = opened.found;
+    this.header = header;
+    this.world = world;
+  }
+
+  /** Resumes the stored run, or starts a new run from `header` if there is none. */
+  static async start(
+    header: RunHeader,
+    open: (options: OpenStoreOptions) => Promise<OpenedStore>,
+    options: Partial<OpenStoreOptions> = {},
+  ): Promise<StoreHarness> {
+    const opened = await open({ replay: replayStoredRun, ...options });
+    const { found } = opened;
+    if (found.kind === 'run') return StoreHarness.resume(opened, found.run.header, found.run);
+    const lab = new StoreHarness(opened, header, makeAnyWorld(header));
+    lab.stored = durableRowsByNode(lab.world);
+    if (!opened.store.readOnly) await lab.begin();
+    return lab;
+  }
+
+  private static resume(opened: OpenedStore, header: RunHeader, run: Extract<StoreContents, { kind: 'run' }>['run']): StoreHarness {
+    const journal = fullJournalOf(run, run.cut.branch);
+    const lab = new StoreHarness(opened, header, replayWorld(header, journal, run.cut.event));
+    lab.journal.push(...journal);
+    lab.stored = run.disks.map((d) => [...d]);
+    lab.applyPendingInputs();
+    return lab;
+  }
+
+  private async begin(): Promise<void> {
+    const branches = [{ id: 0, name: 'main', parent: null, forkEvent: 0, tip: 0 }];
+    await this.store.begin({
+      ...titleOnlyAnnotations('Lab'),
+      header: this.header,
+      branches,
+      journal: new Map([[0, []]]),
+      cut: this.cut(0),
+      disks: this.stored,
+    });
+  }
+
+  /** Executes `events` events, committing to storage before each disk sync. */
+  async run(events: number): Promise<void> {
+    for (let n = 0; n < events; n++) {
+      if (this.world.nextKind() === 'sync' && this.world.nextAt() !== this.safeAt) await this.barrier();
+      assert(this.world.step() !== null, 'the world goes on');
+    }
+  }
+
+  /** Commits an input and then applies it. */
+  async applyInput(input: WorldInput): Promise<void> {
+    const entry = { event: this.world.events, at: this.world.now, input };
+    await this.store.commit({ rows: [], journal: [{ branch: 0, entry }], branches: [], cut: this.cut(0) });
+    this.journal.push(entry);
+    this.world.apply(input, entry.at);
+  }
+
+  /** Builds the commit for all rows that the syncs at the next instant make durable. */
+  nextCommit(): StorageCommit {
+    const ahead = this.world.clone();
+    const at = ahead.nextAt();
+    while (ahead.nextAt() === at && ahead.nextKind() === 'sync') ahead.step();
+    const target = durableRowsByNode(ahead);
+    const rows = target.flatMap((to, node) => diffRows(node, this.stored[node] ?? [], to));
+    this.stored = target;
+    return { rows, journal: [], branches: [], cut: { branch: 0, event: ahead.events, at: ahead.now } };
+  }
+
+  private safeAt: number | null = null;
+
+  private async barrier(): Promise<void> {
+    this.safeAt = this.world.nextAt();
+    await this.store.commit(this.nextCommit());
+  }
+
+  private cut(branch: number) {
+    return { branch, event: this.world.events, at: this.world.now };
+  }
+
+  // Applies inputs that were journaled but had not yet taken effect.
+  private applyPendingInputs(): void {
+    const last = this.journal.at(-1);
+    if (last !== undefined && last.event >= this.world.events) this.world = replayWorld(this.header, this.journal, last.event + 1);
+  }
+}
+
+function diffRows(node: number, from: readonly DiskRow[], to: readonly DiskRow[]): DiskChange[] {
+  let commonLength = 0;
+  while (
+    commonLength < from.length &&
+    commonLength < to.length &&
+    from[commonLength]!.lsn === to[commonLength]!.lsn &&
+    from[commonLength]!.flaw === to[commonLength]!.flaw
+  )
+    commonLength++;
+  const add = to.slice(commonLength);
+  if (commonLength === from.length) return add.length === 0 ? [] : [{ node, remove: [], add }];
+  return [{ node, truncate: Math.min(from[commonLength]!.lsn, to[commonLength]?.lsn ?? Infinity), remove: [], add }];
+}
+
+/** Replays a run to an event, as the worker does. */
+export function replayStoredRun(run: Run, branch: number, event: EventNumber): Promise<StoreReplayResult> {
+  const world = replayWorld(run.header, fullJournalOf(run, branch), event);
+  if (world.events < event) return Promise.resolve({ ok: false, why: `The run ends at event ${world.events}.` });
+  return Promise.resolve({ ok: true, cut: { branch, event, at: world.now }, disks: durableRowsByNode(world) });
+}

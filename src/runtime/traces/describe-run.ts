@@ -1,0 +1,60 @@
+// Describes a run as text: its metadata, its landmarks or all events, its scenario's output and the final node states.
+import type { OutputChunk, ShowTraceResult, TraceSource, ChunkedTask } from '../engines/engine.ts';
+import { formatBookmarkQuestion } from '../../core/history/run-annotations.ts';
+import { showWorld } from '../../core/scenario/show.ts';
+import { printTimeInMillis } from '../../core/scenario/format-event-line.ts';
+import type { Violation } from '../../core/sim/events.ts';
+import type { AnyWorld } from '../../core/sim/world.ts';
+import { describeEvent } from '../../core/narration/describe.ts';
+import { sanitizeForTerminal } from '../../core/trace/sanitize-terminal.ts';
+import { describeEngineMismatch } from '../../core/trace/engine-mismatch.ts';
+import { hasDigestMismatch, executeChecked, openRunSource, type OpenedRunSource } from './open-source.ts';
+
+export const formatViolationLine = (v: Violation): string => `Event ${v.event} breaks ${v.invariant}: ${v.says} ${v.facts.join(' ')}`;
+
+export function* describeRunAsText(source: TraceSource, { events }: { readonly events: boolean }): ChunkedTask<ShowTraceResult> {
+  const printed: string[] = [];
+  const opened = openRunSource(source, (line) => printed.push(line));
+  const { course, digests, file } = opened;
+  let broken: Violation | null = null;
+  let different: number | null = null;
+  let last: AnyWorld | null = null;
+  const toPart = (text: string): OutputChunk => ({ text, done: last?.events ?? 0, total: course.events });
+  yield toPart(sanitizeForTerminal(formatHeader(opened)));
+  for (const { record, world, violation } of executeChecked(course)) {
+    last = world;
+    broken ??= violation;
+    if (different === null && hasDigestMismatch(digests, world)) different = world.events;
+    const { text, interest } = describeEvent(record, world);
+    yield toPart(
+      events || interest === 'landmark' ? `${record.number} ${printTimeInMillis(record.at)} ${sanitizeForTerminal(text)}\n` : '',
+    );
+  }
+  for (const line of printed) yield toPart(`${sanitizeForTerminal(line)}\n`);
+  if (last !== null) for (const line of showWorld('nodes', last, [])) yield toPart(`${line}\n`);
+  if (broken !== null) yield toPart(`${formatViolationLine(broken)}\n`);
+  if (different !== null)
+    yield toPart(
+      `The file has another digest after event ${different}: from there on this is not the run that was saved.${describeEngineMismatch(file!)}\n`,
+    );
+  return { sound: broken === null && different === null };
+}
+
+/** Formats the run's title, size, notes, branches and bookmarks. */
+function formatHeader({ title, course, file }: OpenedRunSource): string {
+  const { config } = course.header;
+  const inputs = course.journal.length;
+  const summary = `${config.nodes} nodes, seed ${config.seed}, ${course.events} events, ${inputs} input${inputs === 1 ? '' : 's'}`;
+  const lines = [title, summary];
+  if (file === null) return `${lines.join('\n')}\n`;
+  const { author, notes, bookmarks, branches, current } = file.run;
+  if (author !== '') lines.splice(1, 0, `by ${author}`);
+  if (notes !== '') lines.push('', notes, '');
+  for (const b of branches)
+    lines.push(`branch ${b.name}: from event ${b.forkEvent} to ${b.tip}${b.id === current ? ', the current one' : ''}`);
+  for (const b of bookmarks) {
+    const entry = [`bookmark after event ${b.event}: ${b.title}`, b.text, formatBookmarkQuestion(b)].filter(Boolean).join('\n');
+    lines.push(entry.replaceAll('\n', '\n  '));
+  }
+  return `${lines.join('\n')}\n`;
+}

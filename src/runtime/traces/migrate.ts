@@ -1,0 +1,235 @@
+// Migrates a run from a legacy engine by executing its inputs on both engines in lockstep. While the runs agree, each input keeps its event
+// number. After they diverge, it keeps its virtual time.
+import type { EventNumber } from '../../base/units.ts';
+import type { TraceSource, TraceOperations, RunCursor, ChunkedTask } from '../engines/engine.ts';
+import { pickAnnotations, moveBookmarksToNotes, type Bookmark } from '../../core/history/run-annotations.ts';
+import { Moment } from '../../core/history/moment.ts';
+import type { Run, RunBranch } from '../../core/history/run.ts';
+import type { AnyEventRecord } from '../../core/sim/events.ts';
+import type { JournalEntry } from '../../core/sim/inputs.ts';
+import { ENGINE_VERSION, writeTrace, type TraceDigest } from '../../core/trace/trace-file.ts';
+import { readTraceOrThrow } from './open-source.ts';
+
+export interface MigrationResult {
+  /** Text of the migrated trace. */
+  readonly text: string;
+  /** The first event that differs in any branch, or null if the run is unchanged. */
+  readonly parts: EventNumber | null;
+  /** Summary of the differences, for the user. */
+  readonly says: string;
+}
+
+const EVENTS_PER_DIGEST = 500;
+
+/** Migrates a trace to the current engine. `from` is the engine that recorded it. */
+export function* migrateTrace(source: TraceSource, from: TraceOperations): ChunkedTask<MigrationResult> {
+  const { run } = readTraceOrThrow(source);
+  const total = run.branches.reduce((sum, b) => sum + b.tip - b.forkEvent, 0);
+  const migrated = new Map<number, BranchMigration>();
+  let before = 0;
+  for (const b of run.branches) {
+    const parent = b.parent === null ? null : migrated.get(b.parent)!;
+    const walker = from.walk({ ...source, branch: b.id });
+    walker.to(b.forkEvent, () => undefined);
+    const branch = new BranchMigration(
+      run,
+      b,
+      walker,
+      parent?.forks.get(b.id) ?? { moment: Moment.first(run.header), journal: [], parts: null },
+    );
+    migrated.set(b.id, branch);
+    for (const done of branch.follow()) yield { text: '', done: before + done, total };
+    before += b.tip - b.forkEvent;
+  }
+  return buildResult(run, [...migrated.values()]);
+}
+
+/** The parent branch's state at a fork. */
+interface BranchStart {
+  readonly moment: Moment;
+  readonly journal: readonly JournalEntry[];
+  readonly parts: EventNumber | null;
+}
+
+/** An action to perform when the old branch reaches `event`. */
+interface ScheduledAction {
+  readonly event: EventNumber;
+  readonly act: () => void;
+}
+
+/** Migration state of one branch. */
+class BranchMigration {
+  readonly old: RunBranch;
+  readonly forkEvent: EventNumber;
+  readonly forks = new Map<number, BranchStart>();
+  readonly digests: TraceDigest[] = [];
+  readonly bookmarks: Bookmark[] = [];
+  /** Bookmarks that have no corresponding event in the new run. */
+  readonly orphanedBookmarks: Bookmark[] = [];
+  /** This branch's own inputs. `scripted` counts those from the scenario. */
+  readonly own: JournalEntry[] = [];
+  scripted = 0;
+  skippedInputs = 0;
+  parts: EventNumber | null;
+  private readonly walker: RunCursor;
+  private readonly moment: Moment;
+  private readonly journal: JournalEntry[];
+  private readonly stops: readonly ScheduledAction[];
+  /** True once the current engine cannot continue. */
+  private ended = false;
+
+  constructor(run: Run, old: RunBranch, walker: RunCursor, { moment, journal, parts }: BranchStart) {
+    this.old = old;
+    this.walker = walker;
+    this.moment = moment;
+    this.journal = [...journal];
+    this.parts = parts;
+    this.forkEvent = moment.event;
+    const scripted = old.parent === null ? (run.header.scripted ?? 0) : 0;
+    // Within one event, handle bookmarks and forks before inputs.
+    this.stops = [
+      ...run.bookmarks.filter((b) => b.branch === old.id).map((b) => ({ event: b.event, act: () => this.migrateBookmark(b) })),
+      ...run.branches.filter((b) => b.parent === old.id).map((b) => ({ event: b.forkEvent, act: () => this.fork(b.id) })),
+      ...(run.journal.get(old.id) ?? []).map((e, i) => ({ event: e.event, act: () => this.input(e, i < scripted) })),
+    ].sort((a, b) => a.event - b.event);
+  }
+
+  get tip(): EventNumber {
+    return this.moment.event;
+  }
+
+  /** Executes the branch to its tip, yielding the number of old events processed. */
+  *follow(): Generator<number> {
+    for (const { event, act } of [...this.stops, { event: this.old.tip, act: () => this.end() }]) {
+      while (this.walker.event < event && this.stepBoth()) yield this.walker.event - this.old.forkEvent;
+      if (this.parts !== null) this.advanceTo(this.walker.at, true);
+      act();
+    }
+  }
+
+  // Steps the old run and, until they diverge, the new run. Returns false at the end of the old run.
+  private stepBoth(): boolean {
+    const oldEvent = nullOnAssertion(() => this.walker.on());
+    if (this.parts === null) {
+      const event = this.moment.event;
+      const newEvent = this.step();
+      if (oldEvent === null ? newEvent !== null : newEvent === null || !isSame(oldEvent, newEvent)) this.parts = event;
+    }
+    return oldEvent !== null;
+  }
+
+  private step(): AnyEventRecord | null {
+    if (this.ended || this.moment.stops(this.journal)) return null;
+    const record = nullOnAssertion(() => this.moment.step(this.journal));
+    if (record === null) this.ended = true;
+    else if (this.tip % EVENTS_PER_DIGEST === 0) this.digests.push({ event: this.tip, digest: this.moment.world.digest() });
+    return record;
+  }
+
+  /** Advances the new run to virtual time `at`. With `inclusive`, also executes the events at that time. */
+  private advanceTo(at: number, inclusive: boolean): void {
+    for (
+      let next = this.moment.nextAt(this.journal);
+      next !== null && (inclusive ? next <= at : next < at);
+      next = this.moment.nextAt(this.journal)
+    )
+      if (this.step() === null) return;
+  }
+
+  private input(entry: JournalEntry, isScripted: boolean): void {
+    if (this.parts !== null) this.advanceTo(entry.at, false);
+    const now = { ...entry, event: this.tip, at: Math.max(entry.at, this.moment.at) };
+    if (this.parts !== null && !this.isPossible(now)) {
+      this.skippedInputs++;
+      return;
+    }
+    this.journal.push(now);
+    this.own.push(now);
+    if (isScripted) this.scripted++;
+    if (this.parts === null) this.stepBoth();
+    else this.step();
+  }
+
+  // Inputs refer to messages by number, and after divergence a number identifies a different message.
+  private isPossible({ input, at }: JournalEntry): boolean {
+    if ('flight' in input || this.ended) return false;
+    if (this.moment.stops(this.journal) !== (input.kind === 'go-on')) return false;
+    const tried = nullOnAssertion(() => this.moment.world.clone().apply(input, at));
+    return tried !== null && !tried.worldNotes.some((n) => n.kind === 'refused');
+  }
+
+  private migrateBookmark(bookmark: Bookmark): void {
+    const last = this.bookmarks.at(-1)?.event ?? (this.old.parent === null ? -1 : this.forkEvent);
+    while (this.tip <= last && this.step() !== null);
+    if (this.tip > last) this.bookmarks.push({ ...bookmark, event: this.tip });
+    else this.orphanedBookmarks.push(bookmark);
+  }
+
+  private fork(id: number): void {
+    this.forks.set(id, { moment: this.moment.clone(), journal: [...this.journal], parts: this.parts });
+  }
+
+  private end(): void {
+    const { tip } = this;
+    if (tip > this.forkEvent && this.digests.at(-1)?.event !== tip) this.digests.push({ event: tip, digest: this.moment.world.digest() });
+  }
+}
+
+// Returns null on an engine assertion failure, which ends the run.
+function nullOnAssertion<T>(act: () => T): T | null {
+  try {
+    return act();
+  } catch (error) {
+    if (error instanceof Error && error.name === 'AssertionFailure') return null;
+    throw error;
+  }
+}
+
+/** Compares two events, using only the fields that the old engine records. */
+const isSame = (oldEvent: AnyEventRecord, newEvent: AnyEventRecord): boolean =>
+  oldEvent.at === newEvent.at &&
+  oldEvent.actor === newEvent.actor &&
+  containsDeep(newEvent.happening, oldEvent.happening) &&
+  containsDeep(newEvent.sent, oldEvent.sent);
+
+/** Returns whether `actual` deeply contains `part`. It may have extra fields. */
+function containsDeep(actual: unknown, part: unknown): boolean {
+  if (typeof part !== 'object' || part === null) return Object.is(actual, part);
+  if (typeof actual !== 'object' || actual === null || Array.isArray(actual) !== Array.isArray(part)) return false;
+  if (Array.isArray(part) && part.length !== (actual as unknown[]).length) return false;
+  return Object.entries(part).every(([key, value]) => containsDeep((actual as Record<string, unknown>)[key], value));
+}
+
+function buildResult(run: Run, branches: readonly BranchMigration[]): MigrationResult {
+  const first = branches.reduce<BranchMigration | null>(
+    (earliest, b) => ((b.parts ?? Infinity) < (earliest?.parts ?? Infinity) ? b : earliest),
+    null,
+  );
+  const leftOut = branches.reduce((sum, b) => sum + b.skippedInputs, 0);
+  const header = { ...run.header, scripted: branches[0]!.scripted };
+  const bookmarks = branches.flatMap((b) => b.bookmarks);
+  const { about } = moveBookmarksToNotes(
+    { ...pickAnnotations(run), bookmarks },
+    branches.flatMap((b) => b.orphanedBookmarks),
+  );
+  const migrated: Run = {
+    ...run,
+    ...about,
+    header,
+    branches: branches.map(({ old, forkEvent, tip }) => ({ ...old, forkEvent, tip })),
+    journal: new Map(branches.map((b) => [b.old.id, b.own])),
+  };
+  const summary =
+    first === null
+      ? `On engine ${ENGINE_VERSION} every event is the same.`
+      : `On engine ${ENGINE_VERSION} “${first.old.name}” goes another way from event ${first.parts} on.`;
+  const acts =
+    leftOut === 0
+      ? ''
+      : ` ${leftOut === 1 ? 'One input' : `${leftOut} inputs`} could not take effect there and ${leftOut === 1 ? 'is' : 'are'} left out.`;
+  return {
+    text: writeTrace(migrated, new Map(branches.map((b) => [b.old.id, b.digests]))),
+    parts: first?.parts ?? null,
+    says: summary + acts,
+  };
+}

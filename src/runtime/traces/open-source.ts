@@ -1,0 +1,79 @@
+// Opens trace or scenario text as a run, and executes one of its branches.
+import type { TraceSource } from '../engines/engine.ts';
+import { isTrace } from '../engines/trace-engine.ts';
+import { openScenario, type LinePrinter } from '../../core/scenario/open-scenario.ts';
+import type { AnyWorld } from '../../core/sim/world.ts';
+import { toLinearRun, executeLinearRun, type LinearRun, type ExecutedEvent } from '../../core/trace/exports/replay-events.ts';
+import { sanitizeForTerminal } from '../../core/trace/sanitize-terminal.ts';
+import { readTrace, type TraceFile } from '../../core/trace/trace-file.ts';
+import { looksLikeExternalLog } from '../../core/trace/external-log.ts';
+import { RejectedError } from '../host/rejected-error.ts';
+
+export interface OpenedRunSource {
+  readonly title: string;
+  readonly course: LinearRun;
+  /** Null if the source is a scenario. */
+  readonly file: TraceFile | null;
+  /** The file's digests for this branch, by event number. */
+  readonly digests: ReadonlyMap<number, number>;
+}
+
+/** Opens a trace or scenario. `print` receives a scenario's output. Throws if the text is invalid. */
+export function openRunSource({ name, text, branch = null }: TraceSource, print?: LinePrinter): OpenedRunSource {
+  if (isTrace(text)) return openedBranch(name, readTraceOrThrow({ name, text }), branch);
+  if (looksLikeExternalLog(text))
+    throw new RejectedError(`${name} is the log of another program; expected a run. "export ${name} --format svg" draws it.`);
+  if (branch !== null) throw new RejectedError(`${name} is a scenario and has no branches; expected a trace for --branch.`);
+  const opened = openScenario(text, undefined, print);
+  if (!opened.ok) throw new RejectedError(`${name}: ${opened.error}`);
+  const { title, header, journal, startEvent } = opened.value;
+  return { title, course: { header, journal, events: startEvent }, file: null, digests: new Map() };
+}
+
+/** Parses a trace, throwing an error that names the file. */
+export function readTraceOrThrow({ name, text }: TraceSource): TraceFile {
+  const read = readTrace(text);
+  if (!read.ok) throw new RejectedError(`${name}: ${read.error}`);
+  return read.value;
+}
+
+function openedBranch(name: string, file: TraceFile, branch: string | number | null): OpenedRunSource {
+  const { run } = file;
+  const found =
+    branch === null ? run.current : run.branches.find((b) => b.id === branch || b.name === branch || String(b.id) === branch)?.id;
+  if (found === undefined) {
+    const names = run.branches.map((b) => `${b.id} “${b.name}”`).join(', ');
+    throw new RejectedError(`${name} has no branch ${branch}; expected one of ${sanitizeForTerminal(names)}.`);
+  }
+  return { title: run.title, course: toLinearRun(run, found), file, digests: digestsOf(file, found) };
+}
+
+/** Returns the digests of a branch, including its ancestors' digests up to each fork. */
+function digestsOf({ run, digests }: TraceFile, branch: number): ReadonlyMap<number, number> {
+  const all = new Map<number, number>();
+  let below = Infinity;
+  for (let b = run.branches.find((x) => x.id === branch); b !== undefined; b = run.branches.find((x) => x.id === b!.parent)) {
+    for (const { event, digest } of digests.get(b.id) ?? []) if (event <= below) all.set(event, digest);
+    below = Math.min(below, b.forkEvent);
+  }
+  return all;
+}
+
+/** Returns whether the file has a digest for this event that differs from the world's. */
+export function hasDigestMismatch(digests: ReadonlyMap<number, number>, world: AnyWorld): boolean {
+  const digest = digests.get(world.events);
+  return digest !== undefined && digest !== world.digest();
+}
+
+/** Executes a branch event by event. Throws if its journal is impossible. */
+export const executeChecked = (course: LinearRun): Generator<ExecutedEvent> => rejectOnAssertion(executeLinearRun(course));
+
+/** Yields `items`, converting an engine assertion failure, as caused by an impossible journal, to a user-facing error. */
+export function* rejectOnAssertion<T>(items: Iterable<T>): Generator<T> {
+  try {
+    yield* items;
+  } catch (error) {
+    if (error instanceof Error && error.name === 'AssertionFailure') throw new RejectedError(`The run stops: ${error.message}.`);
+    throw error;
+  }
+}

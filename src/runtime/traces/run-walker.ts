@@ -1,0 +1,79 @@
+// Replays a run for image exports: seeks forward to an event, then steps event by event. Reports progress because a seek can take a long
+// time.
+import { assert } from '../../base/assert.ts';
+import type { EventNumber, Micros } from '../../base/units.ts';
+import type { ProgressReporter, TraceSource, RunCursor } from '../engines/engine.ts';
+import { Moment } from '../../core/history/moment.ts';
+import type { AnyEventRecord } from '../../core/sim/events.ts';
+import type { LinearRun } from '../../core/trace/exports/replay-events.ts';
+import type { DescribedEvent } from '../../core/narration/described-event.ts';
+import type { Frame } from '../../core/view/frame.ts';
+import { projectFrame } from '../../core/view/project-frame.ts';
+import { RejectedError } from '../host/rejected-error.ts';
+import { describeCheckedEvent } from '../host/describe-checked-event.ts';
+import { openRunSource } from './open-source.ts';
+
+/** Maximum log slots shown in an image. */
+const MAX_LOG_SLOTS = 16;
+const EVENTS_PER_REPORT = 500;
+const INITIAL_DESCRIPTION = 'Nothing has happened yet.';
+
+export function makeRunWalker(source: TraceSource): RunCursor {
+  const { title, course } = openRunSource(source);
+  return new RunWalker(title, course);
+}
+
+class RunWalker implements RunCursor {
+  readonly title: string;
+  readonly course: LinearRun;
+  readonly moment: Moment;
+
+  constructor(title: string, course: LinearRun, moment = Moment.first(course.header)) {
+    this.title = title;
+    this.course = course;
+    this.moment = moment;
+  }
+
+  get event(): EventNumber {
+    return this.moment.event;
+  }
+
+  get at(): Micros {
+    return this.moment.at;
+  }
+
+  get end(): EventNumber {
+    return this.course.events;
+  }
+
+  to(event: EventNumber, report: ProgressReporter): void {
+    assert(event >= this.event, 'a walk goes on, never back', { event, at: this.event });
+    while (this.event < event) {
+      if (this.event % EVENTS_PER_REPORT === 0) report('Executing the run again', this.event, event);
+      if (this.on() === null) throw new RejectedError(`The run ends at event ${this.event}; expected it to go on to event ${event}.`);
+    }
+  }
+
+  on(): AnyEventRecord | null {
+    return this.moment.step(this.course.journal);
+  }
+
+  said(): DescribedEvent | null {
+    const { moment } = this;
+    return moment.record === null ? null : describeCheckedEvent(moment.record, moment);
+  }
+
+  nextAt(): Micros | null {
+    return this.moment.nextAt(this.course.journal);
+  }
+
+  frame(): Frame {
+    const { world, checks, violation } = this.moment;
+    const sentence = this.said()?.text ?? INITIAL_DESCRIPTION;
+    return { ...projectFrame(world, { firstSlot: null, slots: MAX_LOG_SLOTS }, checks, sentence, { violation }), nextAt: this.nextAt() };
+  }
+
+  fork(): RunCursor {
+    return new RunWalker(this.title, this.course, this.moment.clone());
+  }
+}

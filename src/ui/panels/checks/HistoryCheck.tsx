@@ -1,0 +1,98 @@
+// On-demand linearizability check of the client history. Shows the result, its scope, and the smallest set of operations that cannot be
+// linearized.
+import { useEffect, useRef } from 'react';
+import { Check, CircleDashed, OctagonAlert, ScanSearch, ZoomIn } from 'lucide-react';
+import { formatTime } from '../../../base/units.ts';
+import { seek } from '../../state/actions.ts';
+import { currentBranchKey, runHistoryCheck, showWindowOnTimeline, useHistoryCheck } from '../../state/history-check.ts';
+import { useRunState } from '../../state/run-state.ts';
+import type { LinearizabilityReport, NonlinearizableWindow } from '../../../runtime/host/protocol.ts';
+import { Button } from '../../kit/Button.tsx';
+import { Section } from '../../kit/Panel.tsx';
+import { Status } from '../../kit/Status.tsx';
+import { describeHistoryScope, formatHistoryResult, classifyHistoryReport } from './history-report.ts';
+import { HistoryWindowDiagram } from './HistoryWindowDiagram.tsx';
+
+export function HistoryCheck({ at }: { readonly at: number }) {
+  const { report, branchKey: of, errorMessage: refusal, busy } = useHistoryCheck();
+  const currentKey = useRunState((s) => currentBranchKey(s.run));
+  return (
+    <Section title="The clients’ history" note="up to this moment">
+      <p className="kit-sentence">
+        Looks for one order of all operations, key by key, in which every answer is right and none comes before it was asked for (Wing and
+        Gong, Lowe).
+      </p>
+      <div className="checks-acts">
+        <Button size="sm" icon={ScanSearch} disabled={busy} onClick={() => void runHistoryCheck()}>
+          {busy ? 'Checking' : 'Check the whole history'}
+        </Button>
+      </div>
+      <Status as="div">
+        {refusal !== '' && (
+          <p className="kit-sentence" data-tone="bad">
+            {refusal}
+          </p>
+        )}
+        {report !== null && of === currentKey && <HistoryCheckResult report={report} at={at} />}
+      </Status>
+    </Section>
+  );
+}
+
+const ICONS = { linearizable: Check, not: OctagonAlert, undecided: CircleDashed, empty: CircleDashed } as const;
+
+function HistoryCheckResult({ report, at }: { readonly report: LinearizabilityReport; readonly at: number }) {
+  const verdict = classifyHistoryReport(report);
+  const Icon = ICONS[verdict];
+  const box = useRef<HTMLDivElement>(null);
+  // The result appears at the bottom of a long drawer.
+  useEffect(() => {
+    box.current?.scrollIntoView({ block: 'nearest' });
+  }, [report]);
+  return (
+    <div ref={box} className="checks-verdict" data-verdict={verdict}>
+      <p className="checks-verdict-word">
+        <Icon className="kit-icon" aria-hidden />
+        {formatHistoryResult(report)}
+      </p>
+      <p className="kit-sentence">
+        {describeHistoryScope(report)} {report.event !== at && 'The moment shown is another one now.'}
+      </p>
+      {report.window !== null && <ViolationWindow window={report.window} />}
+    </div>
+  );
+}
+
+/** Shows the offending operations as a diagram of their overlaps and as a list. Operations that do not overlap have a fixed order. */
+function ViolationWindow({ window }: { readonly window: NonlinearizableWindow }) {
+  return (
+    <>
+      <p>{window.says}</p>
+      <HistoryWindowDiagram window={window} />
+      <div className="checks-acts">
+        <Button size="sm" icon={ZoomIn} tooltip="Zooms the time track to these operations" onClick={showWindowOnTimeline}>
+          Show it on the time track
+        </Button>
+      </div>
+      <ol className="checks-window" aria-label={`Operations on ${window.key}, by the time of asking`}>
+        {window.operations.map((o) => (
+          <li key={o.command} data-wrong={o.wrong || undefined}>
+            <span className="checks-operation">
+              <b className="mono">{o.command}</b>
+              <Button
+                size="sm"
+                variant="quiet"
+                tooltip={o.answered === null ? 'To the moment at which it was sent' : 'To the moment of its answer'}
+                onClick={() => void seek((o.answered ?? o.invoked) + 1)}
+              >
+                {formatTime(o.answeredAt ?? o.invokedAt)} ms
+              </Button>
+            </span>
+            <span className="checks-operation-text">{o.text}</span>
+            {o.wrong && <span className="checks-wrong">This answer fits no order.</span>}
+          </li>
+        ))}
+      </ol>
+    </>
+  );
+}

@@ -1,0 +1,127 @@
+// Timeline diagram of the non-linearizable operations, with leaders and faults. Each bar runs from request to response, and is open-ended
+// if the outcome is unknown.
+import { useRef } from 'react';
+import { formatTime } from '../../../base/units.ts';
+import { useRunState } from '../../state/run-state.ts';
+import type { TimelineMarker } from '../../../core/narration/described-event.ts';
+import type { NonlinearizableWindow, RunFrame } from '../../../runtime/host/protocol.ts';
+import { layoutMarkers, layoutLeaderSpans, describeMarkerGroup, type TimeToPixels } from '../timeline/layout.ts';
+import { MarkerIcon } from '../timeline/marker-icons.tsx';
+import { useElementMetrics } from '../../kit/use-width.ts';
+import '../timeline/timeline.css';
+import { layoutOperationBars, formatOperationLabel, operationTimeRange, type OperationTimeRange } from './history-report.ts';
+
+/** Marker kinds that may explain an incorrect response. */
+const RELEVANT_MARKERS: ReadonlySet<TimelineMarker['kind']> = new Set<TimelineMarker['kind']>([
+  'violation',
+  'power-failure',
+  'crash',
+  'restart',
+  'election',
+  'cut',
+  'healed',
+  'membership',
+]);
+/** Marker kinds that also get a vertical line through the in-progress operations. */
+const MARKERS_WITH_LINE: ReadonlySet<TimelineMarker['kind']> = new Set<TimelineMarker['kind']>(['power-failure', 'crash', 'cut', 'healed']);
+
+export function HistoryWindowDiagram({ window }: { readonly window: NonlinearizableWindow }) {
+  const run = useRunState((s) => s.run);
+  const box = useRef<HTMLDivElement>(null);
+  const { width, rem } = useElementMetrics(box);
+  const span = operationTimeRange(window);
+  const x: TimeToPixels = (at) => ((at - span.from) * width) / (span.until - span.from);
+  return (
+    <div ref={box} className="window-picture">
+      {run !== null && width > 0 && <RunContext run={run} span={span} x={x} width={width} scale={rem / 16} />}
+      <OperationLanes window={window} span={span} />
+      {run !== null && <MarkerLines run={run} span={span} x={x} />}
+      <div className="window-times">
+        <span>{formatTime(span.from)} ms</span>
+        <span>{formatTime(span.until)} ms</span>
+      </div>
+    </div>
+  );
+}
+
+interface RunContextProps {
+  readonly run: RunFrame;
+  readonly span: OperationTimeRange;
+  readonly x: TimeToPixels;
+  readonly width: number;
+  readonly scale: number;
+}
+
+const isInRange = ({ from, until }: OperationTimeRange, at: number): boolean => at >= from && at <= until;
+
+function RunContext({ run, span, x, width, scale }: RunContextProps) {
+  const marks = layoutMarkers(
+    run.marks.filter((m) => RELEVANT_MARKERS.has(m.kind) && isInRange(span, m.at)),
+    x,
+    width,
+    scale,
+  );
+  return (
+    <>
+      <div className="window-marks">
+        {marks.map((group) => (
+          <span
+            key={group.mark.event}
+            className="window-mark"
+            style={{ left: Math.max(7, Math.min(width - 7, group.x)) }}
+            title={describeMarkerGroup(group).join('; ')}
+          >
+            <MarkerIcon kind={group.mark.kind} node={group.mark.actor} />
+            {group.marks.length > 1 && <span className="mark-count">{group.marks.length}</span>}
+          </span>
+        ))}
+      </div>
+      <div className="window-leaders">
+        {layoutLeaderSpans(run.leaderSpans, run.tipAt, x, width).map((r) => (
+          <div
+            key={`${r.from} ${r.node}`}
+            className="track-leader"
+            data-node={((r.node - 1) % 9) + 1}
+            style={{ left: r.x, width: r.width }}
+            title={r.title}
+          >
+            {r.label}
+          </div>
+        ))}
+      </div>
+    </>
+  );
+}
+
+function OperationLanes({ window, span }: { readonly window: NonlinearizableWindow; readonly span: OperationTimeRange }) {
+  const bars = layoutOperationBars(window, span);
+  return (
+    <div className="window-lanes" role="img" aria-label={`The operations on ${window.key}, on one line of time`}>
+      {window.operations.map((o, i) => {
+        const { left, width, open } = bars[i]!;
+        const labelPosition = left > 50 ? { right: `${Math.max(0, 100 - left - width)}%` } : { left: `${left}%` };
+        return (
+          <div key={o.command} className="window-lane" data-wrong={o.wrong || undefined}>
+            <span className="window-label mono" style={labelPosition}>
+              {formatOperationLabel(o)}
+            </span>
+            <i className="window-bar" data-open={open || undefined} style={{ left: `${left}%`, width: `${width}%` }} />
+          </div>
+        );
+      })}
+    </div>
+  );
+}
+
+function MarkerLines({ run, span, x }: { readonly run: RunFrame; readonly span: OperationTimeRange; readonly x: TimeToPixels }) {
+  const now = useRunState((s) => s.frame?.at ?? null);
+  const lines = run.marks.filter((m) => MARKERS_WITH_LINE.has(m.kind) && isInRange(span, m.at));
+  return (
+    <>
+      {lines.map((m) => (
+        <span key={`${m.event} ${m.kind}`} className="window-line" data-kind={m.kind} style={{ left: x(m.at) }} />
+      ))}
+      {now !== null && isInRange(span, now) && <span className="window-line" data-kind="now" style={{ left: x(now) }} />}
+    </>
+  );
+}

@@ -1,0 +1,76 @@
+// Formats the client history check result and lays out its operations as bars.
+import { plural } from '../../../base/format.ts';
+import { formatAddress, type Micros } from '../../../base/units.ts';
+import type { HistoryOperation, LinearizabilityReport, NonlinearizableWindow } from '../../../runtime/host/protocol.ts';
+import { formatCount } from '../../kit/format.ts';
+
+export function classifyHistoryReport({
+  window,
+  undecided,
+  operations,
+}: LinearizabilityReport): 'linearizable' | 'not' | 'undecided' | 'empty' {
+  if (window !== null) return 'not';
+  if (undecided.length > 0) return 'undecided';
+  return operations === 0 ? 'empty' : 'linearizable';
+}
+
+const VERDICTS = {
+  linearizable: 'Linearizable',
+  not: 'Not linearizable',
+  undecided: 'Undecided',
+  empty: 'No client has asked anything yet',
+} as const;
+
+export const formatHistoryResult = (report: LinearizabilityReport): string => VERDICTS[classifyHistoryReport(report)];
+
+/** Describes which operations were checked and which were excluded. */
+export function describeHistoryScope({ operations, keys, unknown, stale, forgotten, undecided, event }: LinearizabilityReport): string {
+  if (operations === 0) return `Up to event ${formatCount(event)} no request has been sent.`;
+  const parts = [`${plural(operations, 'operation')} on ${plural(keys, 'key')}, up to event ${formatCount(event)}.`];
+  if (unknown > 0)
+    parts.push(
+      `${unknown === 1 ? 'One has' : `${formatCount(unknown)} have`} no answer: ${unknown === 1 ? 'it' : 'each'} may have taken effect at any time since, or not at all.`,
+    );
+  if (stale > 0)
+    parts.push(`${plural(stale, 'was', 'were')} answered stale and not judged: a stale read promises a state of the past (Q5).`);
+  if (forgotten > 0)
+    parts.push(`${plural(forgotten, 'operation')} of long ago ${forgotten === 1 ? 'is' : 'are'} not kept; judged is what came after.`);
+  if (undecided.length > 0) parts.push(`Too many at once on ${undecided.join(', ')} to be judged.`);
+  return parts.join(' ');
+}
+
+export interface OperationTimeRange {
+  readonly from: Micros;
+  readonly until: Micros;
+}
+
+/** Returns the time range of a window's operations, padded at both ends. */
+export function operationTimeRange({ operations }: Pick<NonlinearizableWindow, 'operations'>): OperationTimeRange {
+  const times = operations.flatMap((o) => (o.answeredAt === null ? [o.invokedAt] : [o.invokedAt, o.answeredAt]));
+  const [first, last] = [Math.min(...times), Math.max(...times)];
+  const padding = Math.max(1, Math.round((last - first) * 0.04));
+  return { from: Math.max(0, first - padding), until: last + padding };
+}
+
+/** Position of an operation's bar, in percent of the time range. `open` means that the operation has no response. */
+export interface OperationBar {
+  readonly left: number;
+  readonly width: number;
+  readonly open: boolean;
+}
+
+export function layoutOperationBars(
+  { operations }: Pick<NonlinearizableWindow, 'operations'>,
+  { from, until }: OperationTimeRange,
+): readonly OperationBar[] {
+  const toPercent = (t: Micros): number => ((t - from) * 100) / (until - from);
+  return operations.map(({ invokedAt, answeredAt }) => {
+    const left = Math.min(98, toPercent(invokedAt));
+    const right = answeredAt === null ? 100 : toPercent(answeredAt);
+    return { left, width: Math.max(2, right - left), open: answeredAt === null };
+  });
+}
+
+/** Example: `c1 x? → 1 (version 1)`. An operation without a response is labeled "unknown". */
+export const formatOperationLabel = ({ client, operation, told }: HistoryOperation): string =>
+  `${formatAddress(client)} ${operation} → ${told === '' ? 'unknown' : told}`;

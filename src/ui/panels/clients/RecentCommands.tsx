@@ -1,0 +1,82 @@
+// Lists the user's recent commands and their results.
+import { useEffect, useRef, useState } from 'react';
+import { Check, CircleDashed, Hourglass } from 'lucide-react';
+import { USER_CLIENT_ID } from '../../../base/units.ts';
+import { engine } from '../../state/engine-client.ts';
+import { useRunState, type RunState } from '../../state/run-state.ts';
+import { choiceLabel } from '../controls/field-values.ts';
+import { updateRecentCommands, type RecentCommand } from './command-history.ts';
+
+const ICONS = { waiting: Hourglass, unknown: CircleDashed, answered: Check } as const;
+
+export function RecentCommands() {
+  const recent = useRecent();
+  const answers = useAnswers(recent);
+  if (recent.length === 0) return <p className="kit-sentence">Your commands and their answers are listed here.</p>;
+  return (
+    <ul className="command-recent" aria-label="Your latest commands">
+      {recent.map((r) => {
+        const Icon = ICONS[r.state];
+        return (
+          <li key={r.id} data-state={r.state}>
+            <Icon className="kit-icon" aria-hidden />
+            <span className="mono">{r.operation}</span>
+            {r.mode !== undefined && <span className="command-mode">{choiceLabel('readMode', r.mode)}</span>}
+            <span className="command-state">{describeCommandStatus(r.answer === '' ? { ...r, answer: answers[r.id] ?? '' } : r)}</span>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+interface RecentState {
+  readonly session: string | undefined;
+  readonly recent: readonly RecentCommand[];
+}
+
+function updateRecentState(tracked: RecentState, { run, frame }: Pick<RunState, 'run' | 'frame'>): RecentState {
+  const session = run?.session;
+  const before = tracked.session === session ? tracked.recent : [];
+  const recent = frame === null ? before : updateRecentCommands(before, frame);
+  return tracked.session === session && tracked.recent === recent ? tracked : { session, recent };
+}
+
+/** Tracks recent commands. The list resets when another run opens or the drawer closes. */
+function useRecent(): readonly RecentCommand[] {
+  const [tracked, setTracked] = useState<RecentState>(() => updateRecentState({ session: undefined, recent: [] }, useRunState.getState()));
+  useEffect(() => useRunState.subscribe((now) => setTracked((k) => updateRecentState(k, now))), []);
+  return tracked.recent;
+}
+
+/** Fetches responses that are missing from the frame out of the event log, keyed by command ID. */
+function useAnswers(recent: readonly RecentCommand[]): Readonly<Record<string, string>> {
+  const [answers, setAnswers] = useState<Readonly<Record<string, string>>>({});
+  const requested = useRef(new Set<string>());
+  useEffect(() => {
+    for (const { id, state, answer } of recent) {
+      if (state !== 'answered' || answer !== '' || requested.current.has(id)) continue;
+      requested.current.add(id);
+      const filter = { text: id, topics: ['client' as const], actor: USER_CLIENT_ID, notableOnly: false };
+      engine
+        .request('find-events', { filter, before: null, limit: 1 })
+        .then(({ events }) => setAnswers((known) => ({ ...known, [id]: extractResponse(events[0]?.text ?? '') })))
+        .catch(() => requested.current.delete(id)); // Retry on the next frame.
+    }
+  }, [recent]);
+  return answers;
+}
+
+/** Extracts the response from an event description such as `You have the answer to you#3 after 40 ms: x=4 is done, version 3.` */
+export function extractResponse(description: string): string {
+  const response = /the answer to \S+ after [^:]+: (.+?)\.(?: |$)/.exec(description);
+  return (response?.[1] ?? '').replace(/, at least (\d+ slots?) ago$/, '; at least $1 behind');
+}
+
+export function describeCommandStatus({ state, to, attempt, answer, operation }: RecentCommand): string {
+  // Omit the operation, which is already displayed next to the status.
+  const response = answer.startsWith(`${operation} is `) ? answer.slice(operation.length + 4) : answer;
+  if (state === 'answered') return response === '' ? 'answered' : response;
+  if (state === 'waiting') return attempt > 1 ? `waiting for n${to}` : `waiting for n${to}’s answer`;
+  return `unknown: no answer in time, sent again to n${to} (attempt ${attempt})`;
+}

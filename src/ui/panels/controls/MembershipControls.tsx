@@ -1,0 +1,149 @@
+// Membership form: add a node as a learner, select the members, and request the change from the leader. Shows the progress of a pending
+// change.
+import { useState } from 'react';
+import { CirclePlus, Replace, UserCheck } from 'lucide-react';
+import { formatAddress, type NodeId } from '../../../base/units.ts';
+import type { MembershipPolicy } from '../../../protocols/paxos/algorithm/effects.ts';
+import { addNode, cancelReconfigure, reconfigure, replaceDamagedNode } from '../../state/actions.ts';
+import { useRunState } from '../../state/run-state.ts';
+import type { Frame } from '../../../core/view/frame.ts';
+import { Button } from '../../kit/Button.tsx';
+import { Segmented } from '../../kit/ChoiceControls.tsx';
+import { Section } from '../../kit/Panel.tsx';
+import { Status } from '../../kit/Status.tsx';
+import { APPLIES_IMMEDIATELY_NOTE } from './LiveFields.tsx';
+import {
+  describePendingChange,
+  formatMemberList,
+  findLostMembers,
+  currentMembers,
+  validateMemberChange,
+  describeMember,
+} from './membership.ts';
+
+/** Limited because votes are counted in a bit mask (core/sim/apply-input.ts). */
+const MAX_NODES = 15;
+
+const POLICIES: readonly { readonly value: MembershipPolicy; readonly label: string; readonly says: string }[] = [
+  {
+    value: 'alpha-window',
+    label: 'α-window',
+    says: 'The new members govern α slots after the entry that names them; commands go on meanwhile.',
+  },
+  {
+    value: 'stop-the-world',
+    label: 'Stop the world',
+    says: 'The leader takes no new commands until all open slots are chosen; the new members govern from the next slot on.',
+  },
+];
+
+/** The form is keyed by the member list, so the selection resets when the membership changes. */
+export function MembershipControls() {
+  const frame = useRunState((s) => s.frame);
+  const readOnly = useRunState((s) => s.run?.readOnly ?? false);
+  return frame === null ? null : <MembershipForm key={currentMembers(frame).join()} frame={frame} disabled={readOnly} />;
+}
+
+function MembershipForm({ frame, disabled }: { readonly frame: Frame; readonly disabled: boolean }) {
+  const [edited, setEdited] = useState<readonly NodeId[] | null>(null);
+  const [policy, setPolicy] = useState<MembershipPolicy>('alpha-window');
+  const current = currentMembers(frame);
+  const selected = (edited ?? current).filter((m) => frame.nodes.some((n) => n.id === m));
+  const error = validateMemberChange(selected, frame);
+  const change = describePendingChange(frame);
+  const requestChange = (): void => {
+    void reconfigure(selected, policy);
+  };
+  const toggle = (id: NodeId, on: boolean): void =>
+    setEdited([...selected.filter((m) => m !== id), ...(on ? [id] : [])].sort((a, b) => a - b));
+  return (
+    <Section title="Members" note={APPLIES_IMMEDIATELY_NOTE}>
+      <ul className="controls-members" aria-label="Nodes, and which of them shall be members">
+        {frame.nodes.map((n) => (
+          <li key={n.id} data-node={n.id}>
+            <label>
+              <input
+                type="checkbox"
+                checked={selected.includes(n.id)}
+                disabled={disabled}
+                onChange={(e) => toggle(n.id, e.currentTarget.checked)}
+              />
+              <b>{formatAddress(n.id)}</b>
+              <span>{describeMember(n, frame)}</span>
+            </label>
+          </li>
+        ))}
+      </ul>
+      <LostMembers frame={frame} policy={policy} disabled={disabled} />
+      {frame.config.protocol === 'raft' ? (
+        <p className="kit-sentence">Raft adds or removes one server directly. Any other change goes through joint consensus.</p>
+      ) : (
+        <Segmented
+          label="How the change is made"
+          value={policy}
+          options={POLICIES}
+          disabled={disabled}
+          sentence={POLICIES.find((p) => p.value === policy)!.says}
+          onChange={setPolicy}
+        />
+      )}
+      <div className="controls-acts">
+        <Button
+          size="sm"
+          icon={CirclePlus}
+          disabled={disabled || frame.nodes.length >= MAX_NODES}
+          tooltip="A node with an empty disk: a learner, until it is ticked and the members are changed."
+          onClick={() => void addNode()}
+        >
+          Add a node
+        </Button>
+        <Button size="sm" variant="primary" icon={UserCheck} disabled={disabled || error !== ''} onClick={requestChange}>
+          Change members
+        </Button>
+        {change !== '' && (
+          <Button size="sm" variant="quiet" disabled={disabled} onClick={() => void cancelReconfigure()}>
+            Give the change up
+          </Button>
+        )}
+        {edited !== null && (
+          <Button size="sm" variant="quiet" onClick={() => setEdited(null)}>
+            As they are
+          </Button>
+        )}
+      </div>
+      <Status skipInitial className="kit-sentence" data-live={change !== '' || undefined}>
+        {change !== ''
+          ? change
+          : error !== ''
+            ? error
+            : `The leader is asked for ${formatMemberList(selected)}, in place of ${formatMemberList(current)}.`}
+      </Status>
+    </Section>
+  );
+}
+
+interface LostMembersProps {
+  readonly frame: Frame;
+  readonly policy: MembershipPolicy;
+  readonly disabled: boolean;
+}
+
+/** D8: offers to replace members that lost their disks. Without its promises and votes, a node must not vote under its old identity. */
+function LostMembers({ frame, policy, disabled }: LostMembersProps) {
+  const changing = describePendingChange(frame) !== '';
+  const stuck = frame.leader === null || changing || frame.nodes.length >= MAX_NODES;
+  return findLostMembers(frame).map((id) => (
+    <div key={id} className="controls-lost">
+      <p>
+        {formatAddress(id)} may have promised or voted what its disk no longer says, so it takes no part (D8). Everything chosen can be
+        learned again{' '}
+        {changing
+          ? 'by another; a change of members is under way.'
+          : `under a new identity: n${frame.nodes.length + 1} comes in its place.`}
+      </p>
+      <Button size="sm" icon={Replace} disabled={disabled || stuck} onClick={() => void replaceDamagedNode(id, policy)}>
+        Rejoin {formatAddress(id)} under a new identity
+      </Button>
+    </div>
+  ));
+}

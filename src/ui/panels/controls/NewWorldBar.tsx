@@ -1,0 +1,92 @@
+// Drawer footer that lists pending settings and starts a new world with them. A world with a disabled rule needs confirmation.
+import { useState } from 'react';
+import { Hammer, Play } from 'lucide-react';
+import { repliesBeforeSync, isUnsafeConfig, type WorldConfig } from '../../../core/sim/config.ts';
+import { describeUnsafeQuorums } from '../../../core/sim/quorums.ts';
+import { describeSwitch } from '../../../core/sim/switches.ts';
+import { termTranslatorFor } from '../../../core/sim/terms.ts';
+import { openNewCluster } from '../../state/actions.ts';
+import { useRunState } from '../../state/run-state.ts';
+import { Button } from '../../kit/Button.tsx';
+import { Dialog } from '../../kit/Dialog.tsx';
+import { clearWorldDraft, describeDraftChanges, applyDraftToConfig, useWorldDraft, formatWorldTitle } from './world-draft.ts';
+
+export function NewWorldBar() {
+  const running = useRunState((s) => s.frame?.config ?? null);
+  const readOnly = useRunState((s) => s.run?.readOnly ?? false);
+  const draft = useWorldDraft();
+  const [confirming, setConfirming] = useState(false);
+  const [error, setError] = useState('');
+  if (running === null || readOnly) return null;
+  const changes = describeDraftChanges(running, draft);
+  if (changes.length === 0) return null;
+  const config = applyDraftToConfig(running, draft);
+  const broken = isUnsafeConfig(config);
+  const begin = async (): Promise<void> => {
+    setConfirming(false);
+    const opened = await openNewCluster(formatWorldTitle(config), config);
+    setError(opened.ok ? '' : opened.error);
+    if (opened.ok) clearWorldDraft();
+  };
+  return (
+    <div className="controls-new" data-broken={broken || undefined} role="region" aria-label="A new world">
+      <p>
+        <b>{broken ? 'A broken world' : 'A new world'}</b>: {changes.join('; ')}. Everything else stays as it is set now.{' '}
+        {describeUnsafeQuorums(config)}
+      </p>
+      {error !== '' && (
+        <p className="kit-sentence" role="alert">
+          {error}
+        </p>
+      )}
+      <div className="controls-new-acts">
+        <Button size="sm" variant="quiet" onClick={clearWorldDraft}>
+          Discard
+        </Button>
+        <Button
+          size="sm"
+          variant={broken ? 'danger' : 'primary'}
+          icon={broken ? Hammer : Play}
+          onClick={() => (broken ? setConfirming(true) : void begin())}
+        >
+          {broken ? 'Begin the broken world' : 'Begin the new world'}
+        </Button>
+      </div>
+      <ConfirmBrokenWorld open={confirming} config={config} onClose={() => setConfirming(false)} onBegin={() => void begin()} />
+    </div>
+  );
+}
+
+interface ConfirmBrokenWorldProps {
+  readonly open: boolean;
+  readonly config: WorldConfig;
+  readonly onClose: () => void;
+  readonly onBegin: () => void;
+}
+
+function ConfirmBrokenWorld({ open, config, onClose, onBegin }: ConfirmBrokenWorldProps) {
+  return (
+    <Dialog
+      open={open}
+      onClose={onClose}
+      title={termTranslatorFor(config)('Begin a world that is not Paxos')}
+      text="With a rule off, the cluster can lose or change what it has acknowledged. The page marks the world as broken for as long as it runs, and the run stops at the first check that fails."
+      actions={
+        <>
+          <Button onClick={onClose}>Keep the run at hand</Button>
+          <Button variant="danger" icon={Hammer} onClick={onBegin}>
+            Begin it
+          </Button>
+        </>
+      }
+    >
+      <ul className="controls-off">
+        {config.switches.map((name) => (
+          <li key={name}>{describeSwitch(config.protocol, name)}</li>
+        ))}
+        {repliesBeforeSync(config) && <li>Answers leave before their records are synced (sync policy: {config.syncPolicy}).</li>}
+        {describeUnsafeQuorums(config) !== null && <li>{describeUnsafeQuorums(config)}</li>}
+      </ul>
+    </Dialog>
+  );
+}

@@ -1,0 +1,63 @@
+// Pending settings that apply only to a new world. They survive opening and closing drawers.
+import { create } from 'zustand';
+import type { WorldConfig, ConfigFieldName } from '../../../core/sim/config.ts';
+import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
+import { ALL_SWITCHES, switchesOf, type AnySwitch } from '../../../core/sim/switches.ts';
+import { formatRuleName } from './rule-labels.ts';
+import { formatFieldValue, type FieldValue } from './field-values.ts';
+
+export interface WorldDraft {
+  readonly fields: Partial<Record<ConfigFieldName, FieldValue>>;
+  /** Null keeps the running world's rule switches. */
+  readonly switches: readonly AnySwitch[] | null;
+}
+
+const EMPTY: WorldDraft = { fields: {}, switches: null };
+
+export const useWorldDraft = create<WorldDraft>()(() => EMPTY);
+
+export const clearWorldDraft = (): void => useWorldDraft.setState(EMPTY, true);
+
+export function setDraftField(name: ConfigFieldName, value: FieldValue): void {
+  useWorldDraft.setState(({ fields }) => ({ fields: { ...fields, [name]: value } }));
+}
+
+export function setDraftSwitch(name: AnySwitch, on: boolean, running: readonly AnySwitch[]): void {
+  useWorldDraft.setState(({ switches }) => {
+    const now = (switches ?? running).filter((s) => s !== name);
+    return { switches: ALL_SWITCHES.filter((s) => now.includes(s) || (on && s === name)) };
+  });
+}
+
+/** Returns the new world's config: the running config with the draft applied. */
+export function applyDraftToConfig(running: WorldConfig, { fields, switches }: WorldDraft): WorldConfig {
+  const config: WorldConfig = { ...running, ...(fields as Partial<WorldConfig>) };
+  return {
+    ...config,
+    switches: (switches ?? running.switches).filter((name) => switchesOf(config.protocol).includes(name)),
+    nodeSyncMicros: running.nodeSyncMicros.slice(0, config.nodes),
+  };
+}
+
+/** Lists the differences between the draft and the running world as text. */
+export function describeDraftChanges(running: WorldConfig, draft: WorldDraft): readonly string[] {
+  const changes: string[] = [];
+  for (const [name, value] of Object.entries(draft.fields) as [ConfigFieldName, FieldValue][])
+    if (value !== running[name]) changes.push(`${CONFIG_FIELDS[name].label.toLowerCase()} ${formatFieldValue(name, value)}`);
+  const drafted = applyDraftToConfig(running, draft).switches;
+  const off = drafted.filter((s) => !running.switches.includes(s));
+  const on = running.switches.filter((s) => !drafted.includes(s));
+  if (off.length > 0) changes.push(`${formatRules(off)} off`);
+  if (on.length > 0) changes.push(`${formatRules(on)} on again`);
+  return changes;
+}
+
+const formatRules = (names: readonly AnySwitch[]): string =>
+  `the rule${names.length === 1 ? '' : 's'} ${names.map((name) => `“${formatRuleName(name)}”`).join(', ')}`;
+
+export function formatWorldTitle(config: WorldConfig): string {
+  const size = config.nodes === 1 ? '1 node' : `${config.nodes} nodes`;
+  if (config.switches.length > 0) return `Broken: ${config.switches.join(', ')} (${size}, seed ${config.seed})`;
+  if (config.protocol === 'raft') return `Raft: ${size}, seed ${config.seed}`;
+  return `${size}, seed ${config.seed}${config.election === 'eager' ? '' : `, ${config.election}`}`;
+}

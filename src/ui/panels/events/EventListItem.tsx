@@ -1,0 +1,101 @@
+// Renders each kind of row in the event list, and the button that resumes following the playhead.
+import { ArrowUp, LocateFixed } from 'lucide-react';
+import { formatTime } from '../../../base/units.ts';
+import { useUiState } from '../../state/ui-state.ts';
+import { useRunState } from '../../state/run-state.ts';
+import { Button } from '../../kit/Button.tsx';
+import { formatCount } from '../../kit/format.ts';
+import { EventRow } from './EventRow.tsx';
+import { MAX_EMPTY_PAGES, type EventFeed, type LoadedEventRange } from './feed.ts';
+import type { FollowPlayheadState } from './follow.ts';
+import type { EventListRow } from './rows.ts';
+import { describeMessageRole, type MessagePath } from './message-path.ts';
+
+interface EventListItemProps {
+  readonly row: EventListRow;
+  readonly tabStop: number | null;
+  readonly range: LoadedEventRange;
+  readonly feed: EventFeed;
+  /** Events that sent and ended the selected message. */
+  readonly messagePath: MessagePath;
+  /** Expands the rows collapsed after this event. */
+  readonly onOpen: (first: number) => void;
+}
+
+export function EventListItem({ row, tabStop, range, feed, messagePath, onOpen }: EventListItemProps) {
+  const item = row.type === 'event' ? row.item : null;
+  const highlighted = useUiState((c) => item !== null && item.command !== '' && item.command === c.hoverCommand);
+  const selected = useUiState((c) => item !== null && c.selection?.kind === 'event' && c.selection.event === item.event);
+  const query = useUiState((c) => c.eventFilter.text.trim());
+  if (row.type === 'event')
+    return (
+      <EventRow
+        item={row.item}
+        shown={row.shown}
+        later={row.later}
+        selected={selected}
+        highlighted={highlighted}
+        messageRole={describeMessageRole(messagePath, row.item)}
+        isTabStop={tabStop === row.item.event}
+        query={query}
+      />
+    );
+  if (row.type === 'more')
+    return (
+      <div className="events-more">
+        <button type="button" className="event-link" onClick={() => onOpen(row.first)}>
+          and {row.count} more like it at this moment
+        </button>
+      </div>
+    );
+  return row.type === 'moment' ? <PlayheadRow /> : <ListEnd range={range} feed={feed} />;
+}
+
+/** Marks the playhead when it lies between two listed events. */
+function PlayheadRow() {
+  const frame = useRunState((s) => s.frame);
+  const paused = useRunState((s) => !s.playing);
+  if (frame === null) return null;
+  return (
+    <div className="events-moment" data-shown="">
+      <span className="event-time mono">{formatTime(frame.at)}</span>
+      <span className="event-actor">
+        <LocateFixed className="kit-icon" aria-label="shown" />
+      </span>
+      <span className="event-text">{paused ? frame.sentence : `event ${formatCount(frame.event - 1)}`}</span>
+    </div>
+  );
+}
+
+function ListEnd({ range, feed }: { readonly range: LoadedEventRange; readonly feed: EventFeed }) {
+  if (range.error !== '')
+    return (
+      <div className="events-end">
+        {range.error}
+        <Button size="sm" onClick={() => feed.loadEarlierPage(true)}>
+          Ask again
+        </Button>
+      </div>
+    );
+  if (range.low <= 0) return <div className="events-end">The run begins here.</div>;
+  if (range.emptyPages < MAX_EMPTY_PAGES) return <div className="events-end">Loading earlier events</div>;
+  return (
+    <div className="events-end">
+      Searched back to event {formatCount(range.low)}.
+      <Button size="sm" onClick={() => feed.loadEarlierPage(true)}>
+        Search further
+      </Button>
+    </div>
+  );
+}
+
+/** Button that returns to the newest event, or to the playhead, after the user has scrolled away. */
+export function ResumeFollowButton({ range, follow }: { readonly range: LoadedEventRange; readonly follow: FollowPlayheadState }) {
+  const live = useRunState((s) => s.live);
+  const newer = useRunState((s) => Math.max(s.run?.tipEvent ?? 0, s.frame?.event ?? 0) - range.high);
+  return (
+    <Button className="events-back" size="sm" icon={live ? ArrowUp : LocateFixed} onClick={() => follow.set(true)}>
+      {!live ? 'The moment shown' : newer > 0 ? `${formatCount(newer)} newer events` : 'Newest'}
+    </Button>
+  );
+}

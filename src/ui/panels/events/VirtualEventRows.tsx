@@ -1,0 +1,136 @@
+// Virtualized body of the event list. Rows are keyed by event, so the scroll position holds when rows are added at either end.
+import { useMemo, useRef, useState } from 'react';
+import { formatTime } from '../../../base/units.ts';
+import { hoverCommand } from '../../state/actions.ts';
+import { useUiState } from '../../state/ui-state.ts';
+import { useRunState } from '../../state/run-state.ts';
+import type { EventFeed, LoadedEventRange } from './feed.ts';
+import { isFilterActive } from './filter.ts';
+import type { FollowPlayheadState } from './follow.ts';
+import { handleEventRowClick, handleEventRowKey, type EventRowActions } from './row-handlers.ts';
+import { EventListItem, ResumeFollowButton } from './EventListItem.tsx';
+import { collapseEventRows, buildEventRows, type EventListRow, type EventListRows } from './rows.ts';
+import { useLoadMoreEvents, useEventVirtualizer, useKeepPlayheadVisible } from './use-list-scroll.ts';
+import { useSelectedEvent, useScrollToTargetEvent, type EventScrollTarget } from './scroll-target.ts';
+import { useSelectedMessagePath } from './message-path.ts';
+
+interface VirtualEventRowsProps {
+  readonly feed: EventFeed;
+  readonly range: LoadedEventRange;
+  readonly follow: FollowPlayheadState;
+  readonly scrollTarget: EventScrollTarget;
+}
+
+export function VirtualEventRows({ feed, range, follow, scrollTarget }: VirtualEventRowsProps) {
+  const [open, setOpen] = useState<ReadonlySet<number>>(new Set());
+  const { rows, playheadIndex: shownAt } = useRows(range, open);
+  const box = useRef<HTMLDivElement>(null);
+  const [active, setActive] = useState<number | null>(null);
+  const activeAt = active === null ? -1 : indexOfEvent(rows, active);
+  const virtual = useEventVirtualizer(box, rows, follow.follows, activeAt);
+  const total = virtual.getTotalSize();
+  useKeepPlayheadVisible(virtual, box, shownAt, follow.follows, `${total} ${shownAt} ${range.high}`);
+  useLoadMoreEvents(virtual, feed, range, rows.length, follow.follows);
+  const jumpedTo = useRef<number | null>(null);
+  useScrollToTargetEvent(scrollTarget, { virtual, rows, feed, stretch: range, follow, jumpedTo });
+  const messagePath = useSelectedMessagePath();
+  const digits = useRunState((s) => formatTime(s.run?.tipAt ?? s.frame?.at ?? 0).length);
+  const tabStop = activeAt >= 0 ? active : firstEvent(rows, Math.max(0, shownAt));
+  const actions: EventRowActions = {
+    follow: (event) => {
+      jumpedTo.current = event;
+      follow.set(true);
+    },
+    activate: setActive,
+    moveTo: (event, by) => {
+      const to = nextEvent(rows, indexOfEvent(rows, event), by);
+      if (to === null) return;
+      follow.set(false);
+      setActive(to.event);
+      virtual.scrollToIndex(to.place, { align: 'auto' });
+      requestAnimationFrame(() =>
+        box.current?.querySelector<HTMLElement>(`[data-event="${to.event}"] .event-main`)?.focus({ preventScroll: true }),
+      );
+    },
+  };
+  return (
+    <div className="events-frame" style={{ '--events-digits': digits }}>
+      <div
+        ref={box}
+        className="events-scroll"
+        // Make the container focusable for keyboard scrolling if no row is.
+        tabIndex={tabStop === null ? 0 : undefined}
+        onWheel={follow.markUserScroll}
+        onTouchMove={follow.markUserScroll}
+        onPointerDown={(e) => e.target === e.currentTarget && follow.markUserScroll()}
+        onPointerMove={(e) => e.target === e.currentTarget && e.buttons > 0 && follow.markUserScroll()}
+        onScroll={(e) => follow.wasUserScroll() && follow.set(isAtNewest(e.currentTarget, range))}
+        onKeyDown={(e) => handleEventRowKey(actions, e)}
+        onClick={(e) => handleEventRowClick(actions, e)}
+        onPointerOver={(e) => hoverCommand((e.target as Element).closest<HTMLElement>('[data-event]')?.dataset['command'] ?? '')}
+        onPointerLeave={() => hoverCommand('')}
+      >
+        <ol className="events-rows" style={{ height: total }} aria-label="Events, newest first">
+          {virtual.getVirtualItems().map((item) => (
+            <li
+              key={item.key}
+              ref={virtual.measureElement}
+              data-index={item.index}
+              className="events-row"
+              style={{ transform: `translateY(${item.start}px)` }}
+              aria-setsize={-1}
+              aria-posinset={item.index + 1}
+            >
+              <EventListItem
+                row={rows[item.index]!}
+                tabStop={tabStop}
+                range={range}
+                feed={feed}
+                messagePath={messagePath}
+                onOpen={(first) => setOpen(new Set([...open, first]))}
+              />
+            </li>
+          ))}
+        </ol>
+      </div>
+      {!follow.follows && <ResumeFollowButton range={range} follow={follow} />}
+    </div>
+  );
+}
+
+/** Builds the rows for the current playhead position. */
+function useRows(range: LoadedEventRange, open: ReadonlySet<number>): EventListRows {
+  const shown = useRunState((s) => (s.frame?.event ?? 0) - 1);
+  const live = useRunState((s) => s.live);
+  const playing = useRunState((s) => s.playing);
+  // Search results omit the playhead row, which is not a match.
+  const searching = useUiState((c) => isFilterActive(c.eventFilter));
+  const showPlayhead = !playing && !searching;
+  const selected = useSelectedEvent();
+  return useMemo(() => {
+    const { rows, playheadIndex: shownAt } = buildEventRows(range, shown, live, showPlayhead);
+    const folded = collapseEventRows(rows, selected, open);
+    return { rows: folded, playheadIndex: shownAt < 0 ? shownAt : folded.indexOf(rows[shownAt]!) };
+  }, [range, shown, live, showPlayhead, selected, open]);
+}
+
+/** Whether the list is scrolled to the top of a live run, with the newest events loaded. */
+function isAtNewest(box: HTMLElement, range: LoadedEventRange): boolean {
+  const { run, frame, live } = useRunState.getState();
+  return box.scrollTop < 4 && live && range.high >= Math.max(run?.tipEvent ?? 0, frame?.event ?? 0) - 1;
+}
+
+const indexOfEvent = (rows: readonly EventListRow[], event: number): number =>
+  rows.findIndex((r) => r.type === 'event' && r.item.event === event);
+
+function nextEvent(rows: readonly EventListRow[], place: number, by: 1 | -1): { readonly event: number; readonly place: number } | null {
+  let to = place + by;
+  while (rows[to]?.type === 'moment' || rows[to]?.type === 'more') to += by;
+  const row = rows[to];
+  return row?.type === 'event' ? { event: row.item.event, place: to } : null;
+}
+
+function firstEvent(rows: readonly EventListRow[], from: number): number | null {
+  const row = rows.slice(from, from + 2).find((r) => r.type === 'event');
+  return row?.type === 'event' ? row.item.event : null;
+}

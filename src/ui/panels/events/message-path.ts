@@ -1,0 +1,30 @@
+// Finds the events that sent and ended the selected message, for highlighting in the event list.
+import { useMemo } from 'react';
+import type { EventNumber } from '../../../base/units.ts';
+import { useUiState } from '../../state/ui-state.ts';
+import { useMessageDetails } from '../../state/message-details.ts';
+import type { DescribedEvent } from '../../../core/narration/described-event.ts';
+
+export interface MessagePath {
+  readonly sentBy: EventNumber | null;
+  readonly endedBy: EventNumber | null;
+  readonly lost: boolean;
+}
+
+export function useSelectedMessagePath(): MessagePath {
+  const flight = useUiState((c) => (c.selection?.kind === 'flight' ? c.selection.flight : null));
+  const sentBy = useUiState((c) => (c.selection?.kind === 'flight' ? (c.selection.sentBy ?? null) : null));
+  const ended = useMessageDetails(flight, sentBy)?.ended ?? null;
+  return useMemo(() => ({ sentBy, endedBy: ended?.event ?? null, lost: ended?.lost === true }), [sentBy, ended]);
+}
+
+/** Describes an event's relation to the selected message, or returns '' if there is none. */
+export function describeMessageRole(
+  { sentBy, endedBy, lost }: MessagePath,
+  { event, cause }: Pick<DescribedEvent, 'event' | 'cause'>,
+): string {
+  if (event === sentBy) return 'sends the selected message';
+  if (endedBy === null) return '';
+  if (event === endedBy) return lost ? 'the selected message is lost' : 'the selected message arrives';
+  return cause === endedBy ? 'comes of the selected message' : '';
+}

@@ -1,0 +1,30 @@
+// Row of action buttons for the selected item. Each tooltip shows the action's effect and shortcut.
+import { Button } from '../../kit/Button.tsx';
+import type { StageAction } from '../stage/stage-actions.ts';
+
+interface InspectorActionsProps {
+  readonly label: string;
+  readonly actions: readonly StageAction[];
+  readonly disabled: boolean;
+}
+
+export function InspectorActions({ label, actions, disabled }: InspectorActionsProps) {
+  return (
+    <div className="inspector-acts" role="group" aria-label={label}>
+      {actions.map((action) => (
+        <Button
+          key={action.label}
+          icon={action.icon}
+          size="sm"
+          variant={action.look ?? 'plain'}
+          keys={action.keys}
+          disabled={disabled || action.disabled === true}
+          tooltip={action.description}
+          onClick={() => void action.run()}
+        >
+          {action.label}
+        </Button>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,47 @@
+// Inspector building blocks: an aligned name/value list, colored ballot and node labels, and a summary line.
+import type { ReactNode } from 'react';
+import type { BallotFrame } from '../../../core/view/frame.ts';
+import { ProtocolText } from '../../kit/ProtocolText.tsx';
+
+export type PropertyEntry = readonly [name: ReactNode, value: ReactNode];
+
+/** `short` narrows the name column for names of a few characters. */
+export function PropertyList({ entries, short = false }: { readonly entries: readonly PropertyEntry[]; readonly short?: boolean }) {
+  return (
+    <dl className="inspector-facts" data-short={short || undefined}>
+      {entries.map(([name, value], i) => (
+        <div key={i}>
+          <dt>{typeof name === 'string' ? <ProtocolText>{name}</ProtocolText> : name}</dt>
+          <dd>{value}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+/** Shows a ballot in its owner's color. */
+export function BallotLabel({ of: ballot, none = 'none' }: { readonly of: BallotFrame | null; readonly none?: string }) {
+  if (ballot === null) return <span className="inspector-none">{none}</span>;
+  return (
+    <b className="mono inspector-hue" data-node={ballot.node}>
+      {ballot.text}
+    </b>
+  );
+}
+
+export function NodeName({ id }: { readonly id: number }) {
+  return (
+    <b className="inspector-hue" data-node={id}>
+      n{id}
+    </b>
+  );
+}
+
+/** The most important sentence of an inspector view. */
+export function InspectorSummary({ tone = 'plain', children }: { readonly tone?: 'plain' | 'warn' | 'bad'; readonly children: ReactNode }) {
+  return (
+    <p className="inspector-lead" data-tone={tone}>
+      {children}
+    </p>
+  );
+}

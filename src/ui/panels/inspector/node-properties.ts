@@ -1,0 +1,73 @@
+// Optional inspector entries for a node: membership, checkpoint, leases, clock, processor and network card.
+import { formatDuration, plural } from '../../../base/format.ts';
+import { formatTime, formatAddress } from '../../../base/units.ts';
+import type { CheckpointFrame, Frame, LeaseFrame, NodeFrame } from '../../../core/view/frame.ts';
+import { formatCount } from '../../kit/format.ts';
+
+type Entry = readonly [name: string, value: string];
+
+export function optionalNodeProperties(n: NodeFrame, frame: Frame): Entry[] {
+  return [
+    ...membershipEntries(n, frame),
+    ...(n.checkpoint === undefined ? [] : checkpointEntries(n, n.checkpoint)),
+    ...(n.leases ?? []).map((l) => leaseEntry(l, frame.at)),
+    ...(n.clock === undefined || n.clock === '' ? [] : ([['Its clock shows', `${n.clock} beside true time`]] as const)),
+    ...processorEntries(n, frame.at),
+    ...networkCardEntries(n, frame.at),
+  ];
+}
+
+// M1, M5, A4: shown only if the membership has ever changed.
+function membershipEntries({ membership, unaware }: NodeFrame, { log, nodes }: Frame): Entry[] {
+  const changed = log.members !== undefined || nodes.some((n) => n.membership !== undefined && n.membership !== 'member');
+  if (unaware === true) return [['Membership', 'removed; it has not heard of that, and takes itself for a member']];
+  if (!changed || membership === undefined) return [];
+  return [['Membership', MEMBERSHIP_LABELS[membership]]];
+}
+
+const MEMBERSHIP_LABELS = {
+  member: 'a member, by its own account',
+  learner: 'a learner: it is taught what is chosen, and its vote does not count yet',
+  removed: 'no member any more: it takes no part in what comes after',
+} as const;
+
+// C1, C5, D6.
+function checkpointEntries(n: NodeFrame, c: CheckpointFrame): Entry[] {
+  const facts: Entry[] = [];
+  if (c.index > 0) facts.push(['Checkpoint', `slot ${c.index}, ${formatCount(c.bytes)} bytes, on its disk`]);
+  if (c.taking !== null) {
+    const { index, bytes, until } = c.taking;
+    const stage = until === null ? 'written, waits for its sync' : `serialised until ${formatTime(until)} ms`;
+    facts.push(['Takes a checkpoint', `slot ${index}, ${formatCount(bytes)} bytes: ${stage}`]);
+  }
+  if (c.installingFrom !== 0) facts.push(['Installs', `the checkpoint that ${formatAddress(c.installingFrom)} sent`]);
+  if ((n.logFloor ?? 0) > 0) facts.push(['Log cut up to', `slot ${n.logFloor}`]);
+  return facts;
+}
+
+// Q3, Q4.
+function leaseEntry(l: LeaseFrame, at: number): Entry {
+  const until = `until ${formatTime(l.until)} ms, ${formatDuration(Math.max(0, l.until - at))} left`;
+  switch (l.what) {
+    case 'leader':
+      return ['Lease as leader', `${until}: it answers reads alone (Q3)`];
+    case 'follower':
+      return ['Lease as follower', `${until}: it answers reads alone (Q4)`];
+    case 'holder':
+      return ['Granted a lease', `to ${formatAddress(l.node)}, ${until}: its vote is waited for (Q4)`];
+    case 'bound':
+      return ['Holds off', `${l.node === 0 ? 'every candidate' : `candidates other than ${formatAddress(l.node)}`}, ${until} (Q3)`];
+  }
+}
+
+function processorEntries({ processor, status }: NodeFrame, at: number): Entry[] {
+  if (processor === undefined || status === 'crashed' || (processor.waiting === 0 && processor.busyUntil <= at)) return [];
+  const busy = processor.busyUntil > at ? `busy for another ${formatDuration(processor.busyUntil - at)}` : 'free';
+  return [['Processor', processor.waiting === 0 ? busy : `${busy}; ${plural(processor.waiting, 'event waits', 'events wait')}`]];
+}
+
+function networkCardEntries({ cardBusyUntil = 0, status }: NodeFrame, at: number): Entry[] {
+  return status === 'crashed' || cardBusyUntil <= at
+    ? []
+    : [['Network card', `has something to send for another ${formatDuration(cardBusyUntil - at)}`]];
+}

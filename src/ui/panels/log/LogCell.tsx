@@ -1,0 +1,79 @@
+// A memoized cell of the log grid. The grid handles clicks and keys by event delegation.
+import { memo } from 'react';
+import type { Slot } from '../../../base/units.ts';
+import type { TermTranslator } from '../../../core/sim/terms.ts';
+import type { CellFrame } from '../../../core/view/frame.ts';
+import { isConfigurationText, describeLogCell, describeTruthCell, abbreviateEntry } from '../../../core/view/describe-log.ts';
+
+interface LogCellProps {
+  readonly cell: CellFrame;
+  readonly slot: Slot;
+  readonly row: number;
+  /** Node ID of the row, or null for the ground-truth ("In fact") row. */
+  readonly node: number | null;
+  /** Show the ballot as text, because another ballot in this slot has the same color. */
+  readonly showBallot: boolean;
+  /** Whether the cell holds the hovered command. */
+  readonly highlighted: boolean;
+  readonly selected: boolean;
+  /** Whether the cell is the grid's tab stop. */
+  readonly isTabStop: boolean;
+  readonly terms: TermTranslator;
+}
+
+/** Text longer than this uses a smaller font. */
+const MAX_FULL_SIZE_CHARS = 4;
+
+export const LogCell = memo(function LogCell({
+  cell,
+  slot,
+  row,
+  node,
+  showBallot: alike,
+  highlighted: lit,
+  selected,
+  isTabStop: stop,
+  terms: t,
+}: LogCellProps) {
+  const text = cell.state === 'gap' ? 'none' : cell.noop ? '∅' : abbreviateEntry(cell.text);
+  return (
+    <div
+      role="gridcell"
+      aria-colindex={slot + 1}
+      className="log-cell"
+      data-state={cell.state}
+      data-node={cell.ballot?.node}
+      data-noop={cell.noop || undefined}
+      data-configuration={isConfigurationText(cell.text) || undefined}
+      data-long={text.length > MAX_FULL_SIZE_CHARS || undefined}
+      data-lit={lit || undefined}
+      data-slot={slot}
+      data-row={row}
+      aria-selected={selected}
+      aria-label={node === null ? describeTruthCell(cell, slot, t) : describeLogCell(cell, slot, node, t)}
+      tabIndex={stop ? 0 : -1}
+    >
+      {text}
+      {alike && cell.ballot !== null && <small>{cell.ballot.text}</small>}
+    </div>
+  );
+}, arePropsEqual);
+
+function arePropsEqual(a: LogCellProps, b: LogCellProps): boolean {
+  return (
+    areCellsEqual(a.cell, b.cell) &&
+    a.slot === b.slot &&
+    a.row === b.row &&
+    a.node === b.node &&
+    a.showBallot === b.showBallot &&
+    a.highlighted === b.highlighted &&
+    a.selected === b.selected &&
+    a.isTabStop === b.isTabStop &&
+    a.terms === b.terms
+  );
+}
+
+/** Compares cells by value, since every frame has new objects. */
+export function areCellsEqual(a: CellFrame, b: CellFrame): boolean {
+  return a.state === b.state && a.text === b.text && a.noop === b.noop && a.command === b.command && a.ballot?.text === b.ballot?.text;
+}

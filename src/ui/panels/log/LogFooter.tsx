@@ -1,0 +1,70 @@
+// Shows the legend, or a description of the hovered cell. Its height is fixed to avoid layout shift.
+import { termTranslatorFor } from '../../../core/sim/terms.ts';
+import type { Frame } from '../../../core/view/frame.ts';
+import { ProtocolText } from '../../kit/ProtocolText.tsx';
+import type { LogGridPosition } from './columns.ts';
+import { logCellAt } from './SlotGrid.tsx';
+import { configurationStartSlots, describeLogCell, describeSlotMembers, describeTruthCell } from '../../../core/view/describe-log.ts';
+
+const LEGEND_STATES = ['written', 'voted', 'chosen', 'applied'] as const;
+
+export function LogFooter({ frame, place }: { readonly frame: Frame; readonly place: LogGridPosition | null }) {
+  const description = place === null ? '' : describePosition(frame, place);
+  return (
+    <div className="log-foot">
+      {description !== '' ? (
+        <p className="log-readout">{description}</p>
+      ) : (
+        <ul className="log-legend" aria-label="Legend">
+          {LEGEND_STATES.map((state) => (
+            <li key={state}>
+              <span className="log-sign" data-state={state} aria-hidden />
+              <ProtocolText>{state}</ProtocolText>
+            </li>
+          ))}
+          {hasFolded(frame) && (
+            <li>
+              <span className="log-sign" data-state="folded" aria-hidden />
+              <ProtocolText>under a checkpoint</ProtocolText>
+            </li>
+          )}
+          {configurationStartSlots(frame.log).length > 0 && (
+            <li>
+              <span className="log-sign" data-sign="govern" aria-hidden />
+              other members
+            </li>
+          )}
+          <li>
+            <span className="log-sign" data-sign="commit" aria-hidden />
+            leader’s commit index
+          </li>
+          <li>
+            <span className="log-sign" data-sign="window" aria-hidden />
+            window
+          </li>
+          <li>
+            <ProtocolText>colour: whose ballot</ProtocolText>
+          </li>
+        </ul>
+      )}
+    </div>
+  );
+}
+
+const hasFolded = ({ log }: Frame): boolean => log.rows.some((r) => r.cells.some((c) => c.state === 'folded'));
+
+function describePosition(frame: Frame, place: LogGridPosition): string {
+  const { row, slot } = place;
+  const t = termTranslatorFor(frame.config);
+  if (row === 0) return t(describeSlot(frame, slot) + describeSlotMembers(frame.log, slot));
+  const cell = logCellAt(frame, place);
+  const node = frame.nodes[row - 2];
+  if (cell === undefined) return '';
+  return node === undefined ? describeTruthCell(cell, slot, t) : describeLogCell(cell, slot, node.id, t);
+}
+
+function describeSlot({ log }: Frame, slot: number): string {
+  if (slot <= log.commitIndex) return `Slot ${slot}: at or below the commit index ${log.commitIndex}.`;
+  if (slot <= log.windowEnd) return `Slot ${slot}: in the window; the leader may have it open.`;
+  return `Slot ${slot}: beyond the window; nothing is proposed here before the commit index moves on.`;
+}

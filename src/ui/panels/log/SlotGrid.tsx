@@ -1,0 +1,141 @@
+// Grid of slots by nodes, with delegated event handlers and memoized cells. Arrow keys move a roving tab stop and scroll the visible slots
+// at the edges.
+import { useRef, type KeyboardEvent } from 'react';
+import { termTranslatorFor } from '../../../core/sim/terms.ts';
+import { hoverCommand, selectItem } from '../../state/actions.ts';
+import { useUiState } from '../../state/ui-state.ts';
+import type { CellFrame, Frame } from '../../../core/view/frame.ts';
+import { findAmbiguousBallotSlots } from '../../../core/view/describe-log.ts';
+import { LogCell } from './LogCell.tsx';
+import { firstSlotToReveal, moveGridFocus, nodeOfRow, visibleSlotRange, type LogGridPosition } from './columns.ts';
+import { LogBands, SlotNumberRow, LogRowLabel } from './GridParts.tsx';
+import { useGridFocus } from './use-grid-focus.ts';
+import type { GridSize } from './use-grid-size.ts';
+import { scrollLogTo } from './use-log-view.ts';
+
+interface SlotGridProps {
+  readonly frame: Frame;
+  readonly size: GridSize;
+  /** Reports the hovered or focused cell, which the footer describes. */
+  readonly onActiveCellChange: (place: LogGridPosition | null) => void;
+}
+
+/** Rows are spaced more tightly above this node count. */
+const MANY_NODES = 6;
+
+export function SlotGrid({ frame, size, onActiveCellChange: onPlace }: SlotGridProps) {
+  const selection = useUiState((c) => c.selection);
+  const hoveredCommand = useUiState((c) => c.hoverCommand);
+  const follows = useUiState((c) => c.logFirst === null);
+  const { log, nodes } = frame;
+  const part = visibleSlotRange(log.first, log.count, size.columns, follows);
+  const first = log.first + part.offset;
+  const slots = Array.from({ length: part.count }, (_, i) => first + i);
+  const grid = useRef<HTMLDivElement>(null);
+  const focus = useGridFocus(grid, nodes.length + 2, first, part.count);
+  const selectedSlot = selection?.kind === 'slot' ? selection.slot : null;
+  const selectedNode = selection?.kind === 'slot' ? selection.node : null;
+  const ambiguousSlots = findAmbiguousBallotSlots(log);
+  const rowOf = (cells: readonly CellFrame[], row: number, node: number | null) =>
+    slots.map((slot, i) => (
+      <LogCell
+        key={slot}
+        terms={termTranslatorFor(frame.config)}
+        cell={cells[i + part.offset]!}
+        slot={slot}
+        row={row}
+        node={node}
+        showBallot={node !== null && ambiguousSlots.has(slot)}
+        highlighted={hoveredCommand !== '' && cells[i + part.offset]!.command === hoveredCommand}
+        selected={selectedSlot === slot && selectedNode === node}
+        isTabStop={focus.place.row === row && focus.place.slot === slot}
+      />
+    ));
+  const place = (target: EventTarget): LogGridPosition | null => gridPositionOf(target as Element);
+  const selectCell = (at: LogGridPosition): void =>
+    selectItem({
+      kind: 'slot',
+      slot: at.slot,
+      node: nodeOfRow(
+        at.row,
+        nodes.map((n) => n.id),
+      ),
+    });
+  const onKeyDown = (e: KeyboardEvent): void => {
+    if (e.metaKey || e.altKey) return;
+    if (!e.ctrlKey && (e.key === 'Enter' || e.key === ' ')) selectCell(focus.place);
+    else {
+      const shown = { rows: nodes.length + 2, first, columns: part.count, last: log.last };
+      const next = moveGridFocus(focus.place, e.key, shown, e.ctrlKey);
+      if (next === null) return;
+      const from = firstSlotToReveal(next.slot, first, part.count);
+      const step = Math.abs(next.slot - focus.place.slot) === 1 ? Math.sign(from - first) : from - first;
+      if (from !== first) scrollLogTo(Math.max(1, first + step));
+      focus.moveTo(next);
+    }
+    e.preventDefault();
+  };
+  return (
+    <div
+      ref={grid}
+      role="grid"
+      aria-label="Log: slots by nodes"
+      aria-colcount={Math.max(log.last, first + part.count - 1) + 1}
+      aria-rowcount={nodes.length + 2}
+      className="log-grid"
+      data-many={nodes.length > MANY_NODES || undefined}
+      style={{ '--log-label': `${size.label}px`, '--log-columns': part.count, '--log-rows': nodes.length + 2 }}
+      onClick={(e) => {
+        const at = place(e.target);
+        if (at === null) return;
+        selectCell(at);
+        focus.moveTo(at);
+      }}
+      onKeyDown={onKeyDown}
+      onFocus={(e) => {
+        onPlace(place(e.target));
+        focus.handleFocus(e.target);
+      }}
+      onBlur={(e) => {
+        onPlace(null);
+        if (!e.currentTarget.contains(e.relatedTarget)) focus.handleBlur();
+      }}
+      onPointerOver={(e) => {
+        const at = place(e.target);
+        onPlace(at);
+        hoverCommand(at === null ? '' : commandAt(frame, at));
+      }}
+      onPointerLeave={() => {
+        onPlace(null);
+        hoverCommand('');
+      }}
+    >
+      <LogBands frame={frame} first={first} count={part.count} selected={selectedSlot} />
+      <SlotNumberRow frame={frame} slots={slots} selected={selectedSlot} tabStopSlot={focus.place.row === 0 ? focus.place.slot : null} />
+      <div role="row" className="log-row" data-truth="" aria-rowindex={2} style={{ gridRow: 2 }}>
+        <div role="rowheader" aria-colindex={1} className="log-label">
+          <b>In fact</b>
+        </div>
+        {rowOf(log.truth, 1, null)}
+      </div>
+      {nodes.map((n, r) => (
+        <div key={n.id} role="row" className="log-row" data-status={n.status} aria-rowindex={r + 3} style={{ gridRow: r + 3 }}>
+          <LogRowLabel node={n} short={size.narrow} />
+          {rowOf(log.rows[r]?.cells ?? [], r + 2, n.id)}
+        </div>
+      ))}
+    </div>
+  );
+}
+
+function gridPositionOf(target: Element): LogGridPosition | null {
+  const cell = target.closest<HTMLElement>('[data-slot]');
+  return cell === null ? null : { row: Number(cell.dataset['row']), slot: Number(cell.dataset['slot']) };
+}
+
+/** The cell at a grid position. Undefined for the header row and for slots outside the frame. */
+export function logCellAt({ log }: Frame, { row, slot }: LogGridPosition): CellFrame | undefined {
+  return row === 1 ? log.truth[slot - log.first] : log.rows[row - 2]?.cells[slot - log.first];
+}
+
+const commandAt = (frame: Frame, place: LogGridPosition): string => logCellAt(frame, place)?.command ?? '';

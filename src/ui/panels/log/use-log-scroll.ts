@@ -1,0 +1,64 @@
+import { useEffect, type RefObject } from 'react';
+import { useUiState } from '../../state/ui-state.ts';
+import { useRunState } from '../../state/run-state.ts';
+import { scrollFirstSlot } from './columns.ts';
+import { scrollLogTo } from './use-log-view.ts';
+
+const PIXELS_PER_SLOT = 36;
+const PIXELS_PER_LINE = 20;
+
+/** Scrolls the visible slots by wheel or touch drag. Vertical wheel motion counts only if the rows themselves do not scroll. */
+export function useLogScrollGestures(box: RefObject<HTMLDivElement | null>, columns: number): void {
+  useEffect(() => {
+    const element = box.current?.parentElement ?? null;
+    if (element === null) return undefined;
+    const scroller = makeScroller(columns);
+    const onWheel = (e: WheelEvent): void => {
+      const pixels = wheelPixels(e, element.scrollHeight > element.clientHeight + 1);
+      if (pixels === 0 || e.ctrlKey) return;
+      e.preventDefault();
+      scroller.move(pixels);
+    };
+    const onStart = (e: TouchEvent): void => scroller.grab(e.touches[0]?.clientX ?? 0);
+    const onMove = (e: TouchEvent): void => scroller.dragTo(e.touches[0]?.clientX ?? 0);
+    element.addEventListener('wheel', onWheel, { passive: false });
+    element.addEventListener('touchstart', onStart, { passive: true });
+    element.addEventListener('touchmove', onMove, { passive: true });
+    return () => {
+      element.removeEventListener('wheel', onWheel);
+      element.removeEventListener('touchstart', onStart);
+      element.removeEventListener('touchmove', onMove);
+    };
+  }, [box, columns]);
+}
+
+function wheelPixels(e: WheelEvent, rowsScroll: boolean): number {
+  const sideways = e.shiftKey && e.deltaX === 0 ? e.deltaY : e.deltaX;
+  const delta = sideways !== 0 ? sideways : rowsScroll ? 0 : e.deltaY;
+  return delta * (e.deltaMode === WheelEvent.DOM_DELTA_LINE ? PIXELS_PER_LINE : 1);
+}
+
+/** Converts pixels to whole slots, carrying the remainder over to the next event. */
+function makeScroller(columns: number) {
+  let remainder = 0;
+  let touchX = 0;
+  const move = (pixels: number): void => {
+    remainder += pixels;
+    const by = Math.trunc(remainder / PIXELS_PER_SLOT);
+    if (by === 0) return;
+    remainder -= by * PIXELS_PER_SLOT;
+    const log = useRunState.getState().frame?.log;
+    if (log !== undefined) scrollLogTo(scrollFirstSlot(useUiState.getState().logFirst ?? log.first, by, log.last, columns));
+  };
+  return {
+    move,
+    grab(x: number): void {
+      touchX = x;
+      remainder = 0;
+    },
+    dragTo(x: number): void {
+      move(touchX - x);
+      touchX = x;
+    },
+  };
+}

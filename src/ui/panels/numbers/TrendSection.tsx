@@ -1,0 +1,104 @@
+// Charts and a table of leader, throughput, latency, queue length and messages per time bin. The engine replays the run on demand to
+// compute them. Clicking a chart seeks to that time.
+import { formatDuration } from '../../../base/format.ts';
+import { useEffect, useState } from 'react';
+import { formatTime, formatAddress } from '../../../base/units.ts';
+import { useRunState } from '../../state/run-state.ts';
+import { subscribeToTrend, useTrend } from '../../state/trend.ts';
+import type { LeaderSpan, TrendFrame } from '../../../runtime/host/protocol.ts';
+import { Section } from '../../kit/Panel.tsx';
+import { trendBinAt, lastLeaderInRange, formatTrendBin, TREND_CHARTS } from './trend-rows.ts';
+import { TrendCharts } from './TrendCharts.tsx';
+import './over-time.css';
+
+const NO_LEADER_SPANS: readonly LeaderSpan[] = [];
+
+export function TrendSection() {
+  const { trend, error } = useTrend();
+  const leaderSpans = useRunState((s) => s.run?.leaderSpans ?? NO_LEADER_SPANS);
+  useEffect(subscribeToTrend, []);
+  return (
+    <Section title="Over time" note={trend === null ? '' : `bins of ${formatDuration(trend.binMicros)}`}>
+      {error !== '' && (
+        <p className="kit-sentence" data-tone="bad" role="alert">
+          {error}
+        </p>
+      )}
+      {trend === null ? (
+        error === '' && <p className="kit-sentence">The run is executed again.</p>
+      ) : (
+        <Charts trend={trend} leaderSpans={leaderSpans} />
+      )}
+    </Section>
+  );
+}
+
+function Charts({ trend, leaderSpans }: { readonly trend: TrendFrame; readonly leaderSpans: readonly LeaderSpan[] }) {
+  const at = useRunState((s) => s.frame?.at ?? 0);
+  const [hoveredBin, setHoveredBin] = useState<number | null>(null);
+  const bin = hoveredBin ?? trendBinAt(trend, at);
+  if (bin === null) return <p className="kit-sentence">Nothing has happened yet.</p>;
+  return (
+    <div className="trend">
+      <TrendCharts trend={trend} leaderSpans={leaderSpans} bin={bin} onHoverBin={setHoveredBin} />
+      <p className="kit-sentence">
+        The branch from its start to its tip, in virtual time; beside each title, the figures{' '}
+        {hoveredBin === null ? 'of the moment shown' : `from ${formatTime(bin * trend.binMicros)} ms on`}. Press to go there.
+      </p>
+      <TrendTable trend={trend} leaderSpans={leaderSpans} />
+    </div>
+  );
+}
+
+function TrendTable({ trend, leaderSpans }: { readonly trend: TrendFrame; readonly leaderSpans: readonly LeaderSpan[] }) {
+  const [open, setOpen] = useState(false);
+  return (
+    <details onToggle={(e) => setOpen(e.currentTarget.open)}>
+      <summary>As a table</summary>
+      {open && (
+        <div className="trend-table" tabIndex={0} role="group" aria-label="The run over time, table">
+          <table>
+            <caption className="unseen">The run over time, in bins of {formatDuration(trend.binMicros)}</caption>
+            <thead>
+              <tr>
+                <th scope="col">From, ms</th>
+                <th scope="col">Leader</th>
+                {TREND_CHARTS.map((r) => (
+                  <th key={r.id} scope="col">
+                    {r.title}
+                  </th>
+                ))}
+              </tr>
+            </thead>
+            <tbody>
+              {trend.bins.map((_, i) => (
+                <TrendTableRow
+                  key={i}
+                  trend={trend}
+                  bin={i}
+                  leader={lastLeaderInRange(leaderSpans, i * trend.binMicros, (i + 1) * trend.binMicros)}
+                />
+              ))}
+            </tbody>
+          </table>
+        </div>
+      )}
+    </details>
+  );
+}
+
+function TrendTableRow({ trend, bin, leader }: { readonly trend: TrendFrame; readonly bin: number; readonly leader: number }) {
+  return (
+    <tr>
+      <th scope="row" className="mono">
+        {formatTime(bin * trend.binMicros)}
+      </th>
+      <td>{leader === 0 ? 'nobody' : formatAddress(leader)}</td>
+      {TREND_CHARTS.map((r) => (
+        <td key={r.id} className="mono">
+          {formatTrendBin(r, trend, bin)}
+        </td>
+      ))}
+    </tr>
+  );
+}

@@ -1,0 +1,122 @@
+// Compares measured metrics with the analytical model's predictions, in the same units. The model uses the configured cluster, network and
+// disks.
+import { formatDuration } from '../../../base/format.ts';
+import type { RecentMetrics } from '../../../core/metrics/recent-metrics.ts';
+import type { ReadMode } from '../../../protocols/paxos/algorithm/messages.ts';
+import type { WorldConfig } from '../../../core/sim/config.ts';
+import { predictSteadyLoad, predictCapacity, findUnmodeledFeature } from '../../../core/metrics/performance-model.ts';
+import type { Frame } from '../../../core/view/frame.ts';
+
+export interface MetricComparison {
+  readonly name: string;
+  readonly measured: string;
+  /** Value measured before the last setting change, or '' if there is none. */
+  readonly before: string;
+  /** '–' if the model has no prediction. */
+  readonly model: string;
+  /** Optional one-sentence explanation. */
+  readonly says?: string;
+}
+
+type MetricsFrame = Pick<Frame, 'config' | 'counters' | 'members' | 'leader'>;
+
+const NONE = '–';
+
+/** Formats a rate with about three significant digits: `8`, `12.4`, `0.25`. */
+export const formatRate = (n: number): string =>
+  n >= 1000 ? Math.round(n).toLocaleString('en') : String(Number(n.toPrecision(n < 1 ? 2 : 3)));
+
+/** Returns null if too few commands have been answered since the last setting change. */
+export function compareWithModel(
+  frame: MetricsFrame,
+): { readonly cost: readonly MetricComparison[]; readonly speed: readonly MetricComparison[] } | null {
+  const recent = frame.counters.recent ?? null;
+  if (recent === null) return null;
+  const { config } = frame;
+  const { before = null } = frame.counters;
+  const model = modelOf(frame);
+  const figure = (name: string, of: (f: RecentMetrics) => string, predicted: string): MetricComparison => ({
+    name,
+    measured: of(recent),
+    before: before === null ? '' : of(before),
+    model: predicted,
+  });
+  return {
+    cost: [
+      figure('Phase 1 messages', (f) => perCommand(f, f.phase1), model.phase1),
+      figure('Phase 2 messages', (f) => perCommand(f, f.phase2), model.phase2),
+      figure(
+        'Phase 1 round trips',
+        (f) => perCommand(f, f.phase1Rounds),
+        config.election === 'basic' && config.protocol !== 'raft' ? '1' : '0',
+      ),
+      figure('Phase 2 round trips', (f) => perCommand(f, f.phase2Rounds), config.batchSize > 1 ? model.rounds : '1'),
+    ],
+    speed: [
+      figure('Answers per second', (f) => formatRate(f.perSecond), model.perSecond),
+      figure('Latency, half of them within', (f) => formatDuration(f.p50Micros), model.latency),
+      figure('Latency, 99 % within', (f) => formatDuration(f.p99Micros), NONE),
+    ],
+  };
+}
+
+const perCommand = ({ commands }: RecentMetrics, n: number): string => (commands === 0 ? NONE : formatRate(n / commands));
+
+/** The config as the model expects it: the current members only, with the leader's disk first. */
+export function toModelConfig({ config, members, leader }: MetricsFrame): WorldConfig {
+  const nodes = members ?? Array.from({ length: config.nodes }, (_, i) => i + 1);
+  const order = leader === null ? nodes : [leader.node, ...nodes.filter((n) => n !== leader.node)];
+  return { ...config, nodes: Math.max(1, nodes.length), nodeSyncMicros: order.map((n) => config.nodeSyncMicros[n - 1] ?? null) };
+}
+
+interface ModelPredictions {
+  readonly phase1: string;
+  readonly phase2: string;
+  readonly rounds: string;
+  readonly perSecond: string;
+  readonly latency: string;
+}
+
+function modelOf(frame: MetricsFrame): ModelPredictions {
+  const c = toModelConfig(frame);
+  const { phase1, phase2, perSecond, latencyMicros } = predictSteadyLoad(c);
+  const others = 2 * (c.nodes - 1);
+  return {
+    phase1: phase1 === null ? NONE : String(phase1),
+    phase2: phase2 !== null ? String(phase2) : phase1 === null ? NONE : `${formatRate(others / c.batchSize)} to ${others}`,
+    rounds: `${formatRate(1 / c.batchSize)} to 1`,
+    perSecond: perSecond === null ? NONE : formatRate(perSecond),
+    latency: latencyMicros === null ? NONE : formatDuration(latencyMicros),
+  };
+}
+
+/**
+ * Describes the predicted throughput for one command at a time and for a full window. Exceeding the first requires pipelining or batching.
+ */
+export function describeThroughputLimits(frame: MetricsFrame): string {
+  const unknown = findUnmodeledFeature(frame.config);
+  if (unknown !== null) return `The model does not know ${unknown}, so it gives no throughput and no latency here.`;
+  const { onePerSecond, fullPerSecond, leaderMessages } = predictCapacity(toModelConfig(frame));
+  const upperLimit =
+    frame.config.election === 'basic' ? 'and in Basic mode there are no more' : `a full window ${formatRate(fullPerSecond)}`;
+  return (
+    `By the model, one command at a time makes ${formatRate(onePerSecond)} a second, ${upperLimit}; ` +
+    `the leader sends and receives ${leaderMessages} messages for each.`
+  );
+}
+
+/** Q1–Q5: describes the messages that a read in this mode needs between nodes. */
+export function describeReadCost(mode: ReadMode, members: number): string {
+  const round = `${2 * (members - 1)} messages`;
+  switch (mode) {
+    case 'log':
+      return `takes a slot, and ${round}`;
+    case 'quorum':
+      return `takes ${round}, once for all that wait`;
+    case 'leader-lease':
+    case 'follower-lease':
+      return 'takes no message while the lease lasts';
+    case 'stale':
+      return 'takes no message';
+  }
+}

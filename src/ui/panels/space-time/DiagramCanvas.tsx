@@ -1,0 +1,167 @@
+// Canvas of the space-time diagram, with its pointer and keyboard handling and its hover tooltip.
+import { useEffect, useLayoutEffect, useRef, useState, type KeyboardEvent, type PointerEvent, type RefObject } from 'react';
+import { Waypoints } from 'lucide-react';
+import { hoverCommand } from '../../state/actions.ts';
+import { requestRepaint } from '../../state/frame-source.ts';
+import { hitTestDiagram, type DiagramHit } from '../../../core/view/space-time/hit-test.ts';
+import { EmptyState } from '../../kit/EmptyState.tsx';
+import { diagramKeyAction, toggleDiagramSelection, seekToDiagramHit } from './diagram-actions.ts';
+import type { DiagramController } from './diagram-controller.ts';
+import { commandOfDiagramHit, eventOfDiagramHit, isSameDiagramHit, describeDiagramHit, useEventDescription } from './describe-hit.ts';
+import { useDiagramPainter } from './use-diagram.ts';
+import { usePanZoom } from './use-pan-zoom.ts';
+
+interface DiagramCanvasProps {
+  readonly diagram: DiagramController;
+  readonly reducedMotion: boolean;
+  readonly surface: RefObject<HTMLDivElement | null>;
+  /** Error message shown when there is nothing to draw, or ''. */
+  readonly error: string;
+}
+
+interface HoverState {
+  readonly hit: DiagramHit;
+  readonly x: number;
+  readonly y: number;
+  /** The side of the pointer with more room. `room` is its width in px. */
+  readonly side: 'left' | 'right';
+  readonly room: number;
+  readonly above: boolean;
+}
+
+export function DiagramCanvas({ diagram, reducedMotion, surface, error }: DiagramCanvasProps) {
+  const canvas = useRef<HTMLCanvasElement>(null);
+  const box = useRef<HTMLDivElement>(null);
+  const spacer = useRef<HTMLDivElement>(null);
+  useSize(box, canvas, diagram);
+  useDiagramPainter(canvas, box, diagram, reducedMotion);
+  usePanZoom(surface, diagram);
+  useScrollSpacer(spacer, diagram);
+  const [hover, setHover] = useState<HoverState | null>(null);
+  const pointer = usePointer(box, diagram, setHover);
+  const onKeyDown = (e: KeyboardEvent): void => {
+    if (e.ctrlKey || e.metaKey || e.altKey) return;
+    const action = diagramKeyAction(diagram, e.key, e.shiftKey);
+    if (action === undefined) return;
+    e.preventDefault();
+    action();
+  };
+  return (
+    <div ref={box} className="space-time-box" onScroll={(e) => diagram.scrollTo(e.currentTarget.scrollTop)}>
+      <div ref={spacer} className="space-time-ground">
+        <div
+          ref={surface}
+          className="space-time-surface"
+          role="application"
+          aria-roledescription="diagram"
+          aria-label="Space–time diagram"
+          aria-describedby="space-time-keys"
+          tabIndex={0}
+          data-own-keys=""
+          data-key-target="space-time"
+          onKeyDown={onKeyDown}
+          {...pointer}
+        >
+          <canvas ref={canvas} className="space-time-canvas" aria-hidden />
+          {hover !== null && <HoverTooltip hover={hover} />}
+          {error !== '' && (
+            <div className="space-time-over">
+              <EmptyState icon={Waypoints} title="The messages did not come" text={error} />
+            </div>
+          )}
+          <span id="space-time-keys" className="unseen">
+            Left and Right go from event to event, Up and Down from lane to lane, Shift and Left back to what made it happen, Enter shows
+            the moment. Plus and minus zoom, 0 shows a few round trips, Page Up and Page Down move along. The same in words follows.
+          </span>
+        </div>
+      </div>
+    </div>
+  );
+}
+
+function HoverTooltip({ hover }: { readonly hover: HoverState }) {
+  const { hit, x, y, side, room, above } = hover;
+  const sentence = useEventDescription(eventOfDiagramHit(hit), '');
+  if (hit.kind === 'node') return null;
+  return (
+    <div
+      className="space-time-card"
+      style={{ left: x, top: y, '--room': `${room}px` }}
+      data-side={side}
+      data-above={above || undefined}
+      aria-hidden
+    >
+      {describeDiagramHit(hit, sentence)}
+    </div>
+  );
+}
+
+/** Hovering highlights and shows a tooltip. A click selects; Shift+click or a double click seeks to the event. */
+function usePointer(box: RefObject<HTMLDivElement | null>, diagram: DiagramController, setHover: (hover: HoverState | null) => void) {
+  const last = useRef<DiagramHit | null>(null);
+  const at = (e: { clientX: number; clientY: number }): { x: number; y: number; hit: DiagramHit | null } => {
+    const rect = box.current!.getBoundingClientRect();
+    const [x, y] = [e.clientX - rect.left, e.clientY - rect.top];
+    return { x, y, hit: diagram.scene === null ? null : hitTestDiagram(diagram.scene, x, y + diagram.scene.scrolled) };
+  };
+  const point = (hit: DiagramHit | null, x: number, y: number): void => {
+    if (isSameDiagramHit(hit, last.current)) return;
+    last.current = hit;
+    hoverCommand(commandOfDiagramHit(hit));
+    const { width = 0, height = 0 } = box.current?.getBoundingClientRect() ?? {};
+    const side = x > width / 2 ? 'left' : 'right';
+    setHover(hit === null ? null : { hit, x, y, side, room: side === 'left' ? x : width - x, above: y > height / 2 });
+    requestRepaint();
+  };
+  return {
+    onPointerMove: (e: PointerEvent): void => {
+      if (e.buttons !== 0) return point(null, 0, 0);
+      const { x, y, hit } = at(e);
+      point(hit, x, y);
+      (e.currentTarget as HTMLElement).style.cursor = hit === null ? '' : 'pointer';
+    },
+    onPointerLeave: (): void => point(null, 0, 0),
+    onClick: (e: { clientX: number; clientY: number; shiftKey: boolean; detail: number }): void => {
+      const { hit } = at(e);
+      if (e.shiftKey || e.detail === 2) seekToDiagramHit(hit);
+      else if (e.detail < 2) toggleDiagramSelection(hit);
+    },
+  };
+}
+
+/** Keeps the canvas the size of its visible container, regardless of the scrollable height. */
+function useSize(box: RefObject<HTMLDivElement | null>, canvas: RefObject<HTMLCanvasElement | null>, diagram: DiagramController): void {
+  useLayoutEffect(() => {
+    const [holder, element] = [box.current, canvas.current];
+    if (holder === null || element === null) return undefined;
+    const measure = (): void => {
+      const { clientWidth: width, clientHeight: height } = holder;
+      const ratio = window.devicePixelRatio;
+      element.width = Math.round(width * ratio);
+      element.height = Math.round(height * ratio);
+      element.style.width = `${width}px`;
+      element.style.height = `${height}px`;
+      diagram.resize({ width, height, unit: parseFloat(getComputedStyle(holder).fontSize) });
+    };
+    const observer = new ResizeObserver(measure);
+    observer.observe(holder);
+    const attributes = new MutationObserver(measure);
+    attributes.observe(document.documentElement, { attributes: true, attributeFilter: ['data-presenter'] });
+    measure();
+    return () => {
+      observer.disconnect();
+      attributes.disconnect();
+    };
+  }, [box, canvas, diagram]);
+}
+
+/** Sizes the scroll spacer to the total height of the lanes. */
+function useScrollSpacer(spacer: RefObject<HTMLDivElement | null>, diagram: DiagramController): void {
+  useEffect(
+    () =>
+      diagram.subscribeToHeight((height) => {
+        if (spacer.current !== null) spacer.current.style.height = `${height}px`;
+      }),
+    [spacer, diagram],
+  );
+}

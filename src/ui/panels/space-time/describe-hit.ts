@@ -1,0 +1,54 @@
+// Describes the hovered or selected diagram item. Messages are described locally; event descriptions are fetched from the engine.
+import { useEffect, useState } from 'react';
+import type { EventNumber } from '../../../base/units.ts';
+import { engine } from '../../state/engine-client.ts';
+import type { DiagramHit } from '../../../core/view/space-time/hit-test.ts';
+import { summarizePastEvent, describePastFlight } from '../../../core/view/space-time/describe-diagram.ts';
+import { currentProtocolTerms } from '../../kit/ProtocolText.tsx';
+
+/** Debounce delay, so that a passing pointer sends no requests. */
+const DEBOUNCE_MS = 70;
+
+/** Fetches an event's description, returning '' until it arrives. `key` identifies the run. */
+export function useEventDescription(event: EventNumber | null, key: string): string {
+  const requestKey = event === null ? '' : `${key} ${event}`;
+  const [found, setFound] = useState({ of: '', text: '' });
+  useEffect(() => {
+    if (event === null) return undefined;
+    let stale = false;
+    const timer = setTimeout(() => {
+      engine.request('events', { from: event, count: 1 }).then(
+        ([e]) => !stale && e !== undefined && setFound({ of: `${key} ${event}`, text: e.text }),
+        () => undefined, // keep the brief description
+      );
+    }, DEBOUNCE_MS);
+    return () => {
+      stale = true;
+      clearTimeout(timer);
+    };
+  }, [event, key]);
+  return found.of === requestKey ? found.text : '';
+}
+
+/** Describes a diagram item. An event gets a brief local description until `sentence` arrives. */
+export function describeDiagramHit(hit: DiagramHit, sentence: string): string {
+  if (hit.kind === 'flight') return describePastFlight(hit.flight);
+  if (hit.kind === 'node') return `n${hit.node}`;
+  return sentence === '' ? summarizePastEvent(hit.event, currentProtocolTerms()) : sentence;
+}
+
+/** The event number of an event item, otherwise null. */
+export const eventOfDiagramHit = (hit: DiagramHit | null): EventNumber | null => (hit?.kind === 'event' ? hit.event.event : null);
+
+export function isSameDiagramHit(a: DiagramHit | null, b: DiagramHit | null): boolean {
+  if (a === null || b === null) return a === b;
+  if (a.kind === 'flight') return b.kind === 'flight' && a.flight.id === b.flight.id;
+  if (a.kind === 'event') return b.kind === 'event' && a.event.event === b.event.event;
+  return b.kind === 'node' && a.node === b.node;
+}
+
+/** The item's command ID, such as `c1#7`, or ''. */
+export function commandOfDiagramHit(hit: DiagramHit | null): string {
+  if (hit?.kind === 'flight') return hit.flight.command;
+  return hit?.kind === 'event' ? (hit.event.command ?? '') : '';
+}

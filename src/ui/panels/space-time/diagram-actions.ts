@@ -1,0 +1,142 @@
+// Click and keyboard actions of the space-time diagram: select, seek, step between events, pan and zoom. The selection is shared by all
+// views.
+import { seek, selectWithoutTabSwitch } from '../../state/actions.ts';
+import { openDialog, useUiState } from '../../state/ui-state.ts';
+import { updateExportOptions } from '../../../features/export/state/export-state.ts';
+import { latestFrame, virtualNow } from '../../state/frame-source.ts';
+import { visibleTimeRange } from '../../../core/view/space-time/layout.ts';
+import type { PastEvent, PastFlight } from '../../../core/view/space-time/model.ts';
+import { findEventOnAdjacentLane, findAdjacentEvent, navigableEvents, type DiagramHit } from '../../../core/view/space-time/hit-test.ts';
+import type { DiagramController } from './diagram-controller.ts';
+import { saveDiagramScale } from './use-pan-zoom.ts';
+
+export const DIAGRAM_ZOOM_STEP = 1.6;
+const PAGE_PAN_FRACTION = 0.8;
+
+/** Selects the item, or deselects it if it is already selected and `keepSelected` is false. */
+export function toggleDiagramSelection(hit: DiagramHit | null, keepSelected = false): void {
+  const { selection: s } = useUiState.getState();
+  if (hit === null) return selectWithoutTabSwitch(null);
+  if (hit.kind === 'node') {
+    const deselect = s?.kind === 'node' && s.node === hit.node && !keepSelected;
+    return selectWithoutTabSwitch(deselect ? null : { kind: 'node', node: hit.node });
+  }
+  if (hit.kind === 'event') {
+    const deselect = s?.kind === 'event' && s.event === hit.event.event && !keepSelected;
+    return selectWithoutTabSwitch(deselect ? null : { kind: 'event', event: hit.event.event });
+  }
+  const { id, sentBy } = hit.flight;
+  const deselect = s?.kind === 'flight' && s.flight === id && !keepSelected;
+  selectWithoutTabSwitch(deselect ? null : { kind: 'flight', flight: id, ...(sentBy === null ? {} : { sentBy }) });
+}
+
+/** Seeks to just after the event, or to just after the message was sent. */
+export function seekToDiagramHit(hit: DiagramHit | null): void {
+  if (hit === null || hit.kind === 'node') return;
+  toggleDiagramSelection(hit, true);
+  const event = hit.kind === 'event' ? hit.event.event : hit.flight.sentBy;
+  if (event !== null) void seek(event + 1);
+}
+
+/** The current selection as a diagram item, or null if the diagram does not contain it. */
+export function findSelectedDiagramHit(diagram: DiagramController): DiagramHit | null {
+  const { selection } = useUiState.getState();
+  const scene = diagram.scene;
+  if (selection === null || scene === null) return null;
+  if (selection.kind === 'event') {
+    const event = scene.data.events.find((e) => e.event === selection.event);
+    return event === undefined ? null : { kind: 'event', event };
+  }
+  if (selection.kind !== 'flight') return null;
+  const flight = scene.data.flights.find((f) => f.id === selection.flight);
+  return flight === undefined ? null : { kind: 'flight', flight };
+}
+
+/** Returns the diagram's action for a key, or undefined for an unhandled key. */
+export function diagramKeyAction(diagram: DiagramController, key: string, shift: boolean): (() => void) | undefined {
+  switch (key) {
+    case 'ArrowRight':
+      return () => stepInTime(diagram, 1);
+    case 'ArrowLeft':
+      return shift ? () => selectCause(diagram) : () => stepInTime(diagram, -1);
+    case 'ArrowUp':
+      return () => stepAcrossLanes(diagram, -1);
+    case 'ArrowDown':
+      return () => stepAcrossLanes(diagram, 1);
+    case 'PageDown':
+      return () => diagram.pan(PAGE_PAN_FRACTION);
+    case 'PageUp':
+      return () => diagram.pan(-PAGE_PAN_FRACTION);
+    case 'Enter':
+      return () => seekToDiagramHit(findSelectedDiagramHit(diagram));
+    case '+':
+    case '=':
+      return () => zoomDiagram(diagram, DIAGRAM_ZOOM_STEP);
+    case '-':
+      return () => zoomDiagram(diagram, 1 / DIAGRAM_ZOOM_STEP);
+    case '0':
+      return () => resetDiagramView(diagram);
+    default:
+      return undefined;
+  }
+}
+
+export function zoomDiagram(diagram: DiagramController, factor: number): void {
+  diagram.zoom(factor, virtualNow());
+  saveDiagramScale(diagram.view?.scale ?? null);
+}
+
+export function resetDiagramView(diagram: DiagramController): void {
+  const frame = latestFrame();
+  saveDiagramScale(null);
+  if (frame !== null) diagram.reset(frame);
+}
+
+/** Opens the export dialog for the visible time range. */
+export function exportDiagram({ scene }: DiagramController): void {
+  updateExportOptions({ format: 'diagram', span: scene === null ? null : visibleTimeRange(scene.layout, scene.view) });
+  openDialog('export');
+}
+
+const navigationStops = (diagram: DiagramController): readonly PastEvent[] => {
+  const scene = diagram.scene;
+  return scene === null ? [] : navigableEvents(scene.data, scene.heartbeats);
+};
+
+function stepInTime(diagram: DiagramController, by: 1 | -1): void {
+  const { selection } = useUiState.getState();
+  const hit = findSelectedDiagramHit(diagram);
+  const event = hit?.kind === 'flight' ? endOf(hit.flight, by) : selection?.kind === 'event' ? selection.event : null;
+  // If the selection is outside the loaded range, start from the playhead.
+  const { first = 0, end = 0 } = diagram.scene?.data ?? {};
+  const known = event !== null && event >= first && event < end;
+  const from = !known ? null : hit?.kind === 'flight' ? event - by : event;
+  selectAndReveal(diagram, findAdjacentEvent(navigationStops(diagram), from, virtualNow(), by));
+}
+
+/** Stepping forward from a message goes to the event that ended it; stepping back goes to the event that sent it. */
+const endOf = (f: PastFlight, by: 1 | -1): number | null => (by === 1 ? f.endedBy : f.sentBy);
+
+function stepAcrossLanes(diagram: DiagramController, by: 1 | -1): void {
+  const hit = findSelectedDiagramHit(diagram);
+  const scene = diagram.scene;
+  if (scene === null) return;
+  if (hit?.kind !== 'event') return stepInTime(diagram, by);
+  selectAndReveal(diagram, findEventOnAdjacentLane(navigationStops(diagram), scene.layout, hit.event, by));
+}
+
+/** Selects the cause of the selected item. */
+function selectCause(diagram: DiagramController): void {
+  const hit = findSelectedDiagramHit(diagram);
+  const cause = hit?.kind === 'flight' ? hit.flight.sentBy : hit?.kind === 'event' ? (hit.event.because[0] ?? null) : null;
+  if (cause === null) return;
+  const found = diagram.scene?.data.events.find((e) => e.event === cause);
+  if (found === undefined) selectWithoutTabSwitch({ kind: 'event', event: cause });
+  else selectAndReveal(diagram, found);
+}
+
+function selectAndReveal(diagram: DiagramController, event: PastEvent | null): void {
+  if (event === null) return;
+  selectWithoutTabSwitch({ kind: 'event', event: event.event });
+  diagram.reveal(event.at);
+}

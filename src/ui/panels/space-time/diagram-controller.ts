@@ -1,0 +1,293 @@
+// View state and rendering of the space-time diagram, outside React. On each paint it updates the view, requests the needed data and draws
+// on the canvas. React is notified only of infrequent changes.
+import type { Micros } from '../../../base/units.ts';
+import { requestRepaint } from '../../state/frame-source.ts';
+import type { Frame } from '../../../core/view/frame.ts';
+import type { ThemeColors } from '../../../core/view/picture/colors.ts';
+import { computeHighlight, type DiagramSelection, type DiagramHighlight } from '../../../core/view/space-time/causes.ts';
+import { drawSpaceTime } from '../../../core/view/space-time/draw.ts';
+import { placeDiagramLabels, type DiagramLabel } from '../../../core/view/space-time/labels.ts';
+import {
+  panToRangeEnd,
+  initialDiagramScale,
+  followPlayhead,
+  layoutDiagram,
+  isTooFastToFollow,
+  panTimeIntoView,
+  visibleTimeRange,
+  clampViewportToRun,
+  clampDiagramScale,
+  zoomViewport,
+  type DiagramLayout,
+  type DiagramViewport,
+} from '../../../core/view/space-time/layout.ts';
+import type { SpaceTimeData } from '../../../core/view/space-time/model.ts';
+import type { DiagramHit } from '../../../core/view/space-time/hit-test.ts';
+import { extendToFrame } from '../../../core/view/space-time/extend-to-frame.ts';
+import type { DiagramScene } from '../../../core/view/space-time/scene.ts';
+import { CanvasPen, type Canvas2D } from './canvas-pen.ts';
+import type { DiagramDataLoader } from './diagram-loader.ts';
+
+export interface DiagramSize {
+  readonly width: number;
+  readonly height: number;
+  /** Font size of small text, in px. */
+  readonly unit: number;
+}
+
+export interface DiagramOptions {
+  readonly chosen: DiagramSelection;
+  readonly heartbeats: boolean;
+  readonly unfolded: boolean;
+  /** Scroll page by page instead of smoothly. */
+  readonly reducedMotion: boolean;
+}
+
+/** The playback state that the diagram depends on. */
+export interface DiagramPlayback {
+  readonly key: string;
+  readonly playing: boolean;
+  readonly speed: number;
+  readonly tip: number;
+}
+
+const NO_SELECTION: DiagramSelection = { event: null, flight: null, slot: null, node: null, command: '' };
+const MAX_CACHED_OUTLINES = 200;
+
+export class DiagramController {
+  /** Called when state that React renders may have changed. */
+  onChange: () => void = () => undefined;
+  /** Called when the view is moved by anything other than d3-zoom. */
+  onMoved: (view: DiagramViewport) => void = () => undefined;
+  follows = true;
+  /** True when playback is too fast to follow, so the diagram shows one loaded range at a time. */
+  fast = false;
+  #onHeight: (height: number) => void = () => undefined;
+  #feed: DiagramDataLoader;
+  #view: DiagramViewport | null = null;
+  #size: DiagramSize | null = null;
+  #scrolled = 0;
+  #height = 0;
+  #scene: DiagramScene | null = null;
+  #outlines = new Map<string, Path2D>();
+  #data: SpaceTimeData | null = null;
+  #memo = {
+    layout: memoizeLast(layoutOf),
+    labels: memoizeLast(labelsOf),
+    lit: memoizeLast(computeHighlight),
+    present: memoizeLast(extendToFrame),
+  };
+
+  constructor(feed: DiagramDataLoader, scale: number | null) {
+    this.#feed = feed;
+    if (scale !== null) this.#view = { scale: clampDiagramScale(scale), x: 0 };
+  }
+
+  /** The most recently drawn scene, used for hit testing, keyboard navigation and the text alternative. */
+  get scene(): DiagramScene | null {
+    return this.#scene;
+  }
+
+  get view(): DiagramViewport | null {
+    return this.#view;
+  }
+
+  /** The items that are highlighted when `hit` is selected. */
+  highlightFor(hit: DiagramHit): DiagramHighlight | null {
+    const chosen = {
+      ...NO_SELECTION,
+      ...(hit.kind === 'event' ? { event: hit.event.event } : hit.kind === 'flight' ? { flight: hit.flight.id } : {}),
+    };
+    return this.#data === null ? null : computeHighlight(this.#data, chosen);
+  }
+
+  /** Calls `listener` with the total lane height in px whenever it changes. Returns an unsubscribe function. */
+  subscribeToHeight(listener: (height: number) => void): () => void {
+    this.#onHeight = listener;
+    this.#height = 0;
+    return () => {
+      this.#onHeight = () => undefined;
+    };
+  }
+
+  resize(size: DiagramSize): void {
+    this.#size = size;
+    if (this.#outlines.size > MAX_CACHED_OUTLINES) this.#outlines.clear();
+    requestRepaint();
+  }
+
+  scrollTo(top: number): void {
+    this.#scrolled = top;
+    requestRepaint();
+  }
+
+  /** Called by d3-zoom. Does not trigger `onMoved`. */
+  setView(view: DiagramViewport): void {
+    this.#view = view;
+    requestRepaint();
+  }
+
+  follow(on: boolean): void {
+    if (this.follows === on) return;
+    this.follows = on;
+    this.onChange();
+    requestRepaint();
+  }
+
+  /** Zooms around the playhead if it is visible, otherwise around the center. */
+  zoom(factor: number, now: Micros): void {
+    const scene = this.#scene;
+    if (scene === null || this.#view === null) return;
+    const { gutter, width } = scene.layout;
+    const head = gutter + this.#view.x + (now / 1000) * this.#view.scale;
+    this.#move(zoomViewport(scene.layout, this.#view, factor, head > gutter && head < width ? head : (gutter + width) / 2));
+  }
+
+  /** Pans by a fraction of the visible width. */
+  pan(fraction: number): void {
+    const scene = this.#scene;
+    if (scene === null || this.#view === null) return;
+    this.follow(false);
+    this.#move({ ...this.#view, x: this.#view.x - fraction * (scene.layout.width - scene.layout.gutter) });
+  }
+
+  /** Restores the default view, which spans a few round trips. */
+  reset(frame: Frame): void {
+    this.#view = null;
+    this.follows = true;
+    this.#begin(frame);
+    this.onChange();
+    requestRepaint();
+  }
+
+  /** Scrolls a time into view. */
+  reveal(t: Micros): void {
+    if (this.#scene === null || this.#view === null) return;
+    const view = panTimeIntoView(this.#scene.layout, this.#view, t);
+    if (view === this.#view) return;
+    this.follow(false);
+    this.#move(view);
+  }
+
+  /** Builds the scene for time `t`. Returns null if there is nothing to draw yet. */
+  prepare(frame: Frame, t: Micros, options: DiagramOptions, playback: DiagramPlayback, colours: ThemeColors): DiagramScene | null {
+    const size = this.#size;
+    if (size === null || size.width <= 0) return null;
+    if (this.#view === null || this.#view.x === 0) this.#begin(frame);
+    const loaded = this.#feed.stretch;
+    const stretch = this.#memo.present(loaded ?? emptyDiagramData(frame), frame);
+    const layout = this.#memo.layout(stretch.nodes.join(' '), stretch.clients.join(' '), size, options.unfolded);
+    this.#look(layout, frame, t, options, playback, loaded !== null && loaded !== this.#data ? loaded : null);
+    this.#data = loaded;
+    const view = this.#view!;
+    if (layout.height !== this.#height) {
+      this.#height = layout.height;
+      this.#onHeight(layout.height);
+    }
+    this.#need(layout, t, options, playback);
+    const now = this.fast && loaded !== null ? Math.min(t, loaded.to) : t;
+    // Expensive results are recomputed when new data arrives, not on every frame.
+    const lit = this.#memo.lit(loaded ?? stretch, options.chosen);
+    const labels = this.#memo.labels(loaded ?? stretch, layout, view.scale, lit);
+    this.#scene = {
+      data: stretch,
+      layout,
+      view,
+      highlight: lit,
+      selection: options.chosen,
+      labels,
+      colors: colours,
+      now,
+      scrolled: this.#scrolled,
+      heartbeats: options.heartbeats,
+    };
+    return this.#scene;
+  }
+
+  draw(context: Canvas2D, family: string): void {
+    if (this.#scene !== null) drawSpaceTime(new CanvasPen(context, family, this.#outlines), this.#scene);
+  }
+
+  #begin(frame: Frame): void {
+    const scale = this.#view?.scale ?? initialDiagramScale(frame.config, this.#size?.width ?? 0);
+    this.#view = { scale, x: -(frame.at / 1000) * scale + (this.#size?.width ?? 0) * 0.5 };
+    this.onMoved(this.#view);
+  }
+
+  #look(
+    layout: DiagramLayout,
+    frame: Frame,
+    t: Micros,
+    options: DiagramOptions,
+    playback: DiagramPlayback,
+    fresh: SpaceTimeData | null,
+  ): void {
+    const before = this.#view!;
+    const fast = this.follows && playback.playing && isTooFastToFollow(layout, before, playback.speed);
+    if (fast !== this.fast) {
+      this.fast = fast;
+      this.onChange();
+    }
+    let view = before;
+    if (fast) view = fresh === null ? view : panToRangeEnd(layout, view, fresh.to);
+    else if (this.follows) view = followPlayhead(layout, view, t, playback.playing, options.reducedMotion);
+    view = clampViewportToRun(layout, view, Math.max(frame.at, t, this.#feed.stretch?.to ?? 0));
+    if (view !== before) this.#move(view);
+  }
+
+  #need(layout: DiagramLayout, t: Micros, options: DiagramOptions, playback: DiagramPlayback): void {
+    const { from, to } = visibleTimeRange(layout, this.#view!);
+    // When playback outruns drawing, request the range that has just passed.
+    const shift = this.fast ? t - from - (to - from) * 0.9 : 0;
+    this.#feed.need({
+      key: playback.key,
+      from: from + shift,
+      to: to + shift,
+      about: t,
+      tip: playback.tip,
+      heartbeats: options.heartbeats,
+      fast: this.fast,
+    });
+  }
+
+  #move(view: DiagramViewport): void {
+    this.#view = view;
+    this.onMoved(view);
+    requestRepaint();
+  }
+}
+
+// Takes the IDs as strings, so that memoization holds across frames with the same nodes.
+const layoutOf = (nodes: string, clients: string, size: DiagramSize, unfolded: boolean): DiagramLayout =>
+  layoutDiagram({ nodes: numbers(nodes), clients: numbers(clients) }, { ...size, unfolded });
+
+const numbers = (text: string): readonly number[] => (text === '' ? [] : text.split(' ').map(Number));
+
+const labelsOf = (s: SpaceTimeData, layout: DiagramLayout, scale: number, lit: DiagramHighlight): readonly DiagramLabel[] =>
+  placeDiagramLabels(s, layout, scale, lit.flights);
+
+/** Empty lanes, shown until the first data arrives. */
+const emptyDiagramData = (frame: Frame): SpaceTimeData => ({
+  from: frame.at,
+  to: frame.at,
+  first: frame.event,
+  end: frame.event,
+  nodes: frame.nodes.map((n) => n.id),
+  clients: [...new Set(frame.clients.map((c) => c.id))],
+  flights: [],
+  events: [],
+  stretches: [],
+  syncs: [],
+  operations: [],
+  leftOut: { earlier: false, later: false },
+  heartbeats: false,
+});
+
+/** Memoizes the most recent call, comparing arguments by identity. */
+function memoizeLast<A extends readonly unknown[], R>(make: (...from: A) => R): (...from: A) => R {
+  let last: { readonly from: A; readonly result: R } | null = null;
+  return (...from) => {
+    if (last === null || from.some((x, i) => x !== last!.from[i])) last = { from, result: make(...from) };
+    return last.result;
+  };
+}

@@ -1,0 +1,26 @@
+// Legend of message shapes, shown in the stage's header.
+import type { FlightShape } from '../../../core/view/frame.ts';
+import { FLIGHT_SHAPE_LABELS, FLIGHT_SHAPES, flightShapePath } from '../../../core/view/palette.ts';
+import { ProtocolText } from '../../kit/ProtocolText.tsx';
+
+export function StageLegend() {
+  return (
+    <ul className="stage-legend" aria-label="Shapes of messages">
+      {FLIGHT_SHAPES.map((shape) => (
+        <li key={shape} data-shape={shape}>
+          <MessageShapeIcon shape={shape} />
+          <ProtocolText>{FLIGHT_SHAPE_LABELS[shape]}</ProtocolText>
+        </li>
+      ))}
+      <li className="stage-legend-sides">hollow asks, filled answers</li>
+    </ul>
+  );
+}
+
+export function MessageShapeIcon({ shape, answer = false }: { readonly shape: FlightShape; readonly answer?: boolean }) {
+  return (
+    <svg className="stage-sign" viewBox="-8 -8 16 16" aria-hidden data-kind={answer ? 'answer' : 'question'}>
+      <path d={flightShapePath(shape, shape === 'client' ? 4.6 : shape === 'heartbeat' ? 6 : 5)} />
+    </svg>
+  );
+}

@@ -1,0 +1,212 @@
+// One panel-sized SVG with links, messages, node cards and clients. React renders the static parts, and painters animate the rest.
+import { useLayoutEffect, useMemo, useState, type KeyboardEvent, type MouseEvent, type PointerEvent } from 'react';
+import { hoverCommand, selectItem } from '../../state/actions.ts';
+import { useUiState } from '../../state/ui-state.ts';
+import { frameSource, latestFrame, NO_ANIMATION_SPEED, type FrameSource } from '../../state/frame-source.ts';
+import { useRunState } from '../../state/run-state.ts';
+import { isCutOff } from '../../../core/view/node-card.ts';
+import { heldMessagesOffset, isUnrelatedToHover, messageSizeUnit } from '../../../core/view/flight-layout.ts';
+import type { Frame } from '../../../core/view/frame.ts';
+import { layoutStage, type StageSize } from '../../../core/view/stage-layout.ts';
+import { isStaleLeader, describeLeadership } from '../../../core/view/describe-stage.ts';
+import { useReducedMotion } from '../../kit/reduced-motion.ts';
+import { PendingRequestLines, StageClients } from './StageClients.tsx';
+import { paintCards } from './cards-painter.ts';
+import { MessagePainter } from './message-painter.ts';
+import { MessageFlows } from './MessageFlows.tsx';
+import { HeldMessagesChip } from './HeldMessagesChip.tsx';
+import { NetworkLinks } from './NetworkLinks.tsx';
+import { NodeCard } from './NodeCard.tsx';
+import { NodeTags } from './NodeTags.tsx';
+import { tagTextSize } from '../../../core/view/tags.ts';
+import { groupClients } from '../../../core/view/stage-positions.ts';
+import { createStageScene, sceneLayerRef, type StageScene } from './scene.ts';
+import { findStageTarget } from './stage-menu.ts';
+
+export interface StageSvgProps {
+  readonly frame: Frame;
+  readonly size: StageSize;
+  readonly flows: boolean;
+  /** Defaults to the page's own run, the only source that supports selection. */
+  readonly source?: FrameSource;
+}
+
+export function StageSvg({ frame, size, flows, source = frameSource }: StageSvgProps) {
+  const [scene] = useState(() => createStageScene(source));
+  const isPageRun = source === frameSource;
+  const brief = useRunState((s) => !isPageRun || s.playing);
+  const selection = useUiState((c) => (isPageRun ? c.selection : null));
+  const highlightedCommand = useUiState((c) => (isPageRun ? c.hoverCommand : ''));
+  const hovered = useUiState((c) => (isPageRun ? c.hoverFlight : null));
+  const groups = useMemo(() => groupClients(frame.clients), [frame.clients]);
+  const nodeIds = frame.nodes.map((n) => n.id).join();
+  const clientIds = groups.map((g) => g.client).join();
+  const layout = useMemo(
+    () => layoutStage(size, nodeIds.split(',').map(Number), clientIds === '' ? 0 : clientIds.split(',').length),
+    [size, nodeIds, clientIds],
+  );
+  const still = useReducedMotion();
+  const unforeseen = useUiState((c) => c.lecture === 'hall' || c.lecture === 'projector');
+  const selectedFlight = selection?.kind === 'flight' ? selection.flight : null;
+  const activeFlight = frame.flights.find((f) => f.id === hovered) ?? frame.flights.find((f) => f.id === selectedFlight) ?? null;
+  const pointedFlight = activeFlight?.id ?? null;
+  useLayoutEffect(() => {
+    // Depends only on the set of clients, not on their state.
+    const clientIndex = new Map(clientIds === '' ? [] : clientIds.split(',').map((client, i) => [Number(client), i]));
+    Object.assign(scene, { layout, clientIndex, version: scene.version + 1 });
+    scene.source.invalidate();
+  }, [scene, layout, clientIds]);
+  useLayoutEffect(() => {
+    Object.assign(scene, { flows, still, unforeseen, selectedFlight, pointedFlight, highlightedCommand });
+    scene.source.invalidate();
+  }, [scene, flows, still, unforeseen, selectedFlight, pointedFlight, highlightedCommand]);
+  usePainters(scene, frame);
+  const unit = messageSizeUnit(layout);
+  return (
+    <svg
+      className="stage-picture"
+      width={size.width}
+      height={size.height}
+      role="group"
+      aria-label={`Cluster: ${describeLeadership(frame)}`}
+      data-points={(activeFlight !== null && !flows) || undefined}
+      {...(isPageRun ? handlers : {})}
+    >
+      <Defs />
+      <NetworkLinks frame={frame} layout={layout} unit={unit} />
+      <PendingRequestLines groups={groups} layout={layout} />
+      {flows && <MessageFlows frame={frame} groups={groups} layout={layout} unit={unit} part="lines" />}
+      <g ref={sceneLayerRef(scene, 'ways')} aria-hidden />
+      <g role="group" aria-label="Nodes">
+        {frame.nodes.map((n) => (
+          <NodeCard
+            key={n.id}
+            node={n}
+            cells={frame.strip?.rows.find((r) => r.node === n.id)?.cells ?? []}
+            box={layout.nodes.get(n.id)!}
+            unit={layout.unit}
+            detail={layout.detail}
+            selected={selection?.kind === 'node' && selection.node === n.id}
+            highlightedCommand={highlightedCommand}
+            cutOff={isCutOff(n, frame.nodes.length)}
+            deposed={isStaleLeader(n, frame)}
+            dimmed={isUnrelatedToHover(activeFlight, n.id)}
+            brief={brief}
+            scene={scene}
+          />
+        ))}
+      </g>
+      <StageClients
+        frame={frame}
+        groups={groups}
+        layout={layout}
+        selected={selection?.kind === 'client' ? selection.client : null}
+        highlightedCommand={highlightedCommand}
+        activeFlight={activeFlight}
+        brief={brief}
+        scene={scene}
+      />
+      {flows && <MessageFlows frame={frame} groups={groups} layout={layout} unit={unit} part="counts" />}
+      <g ref={sceneLayerRef(scene, 'flights')} className="stage-flights" role="group" aria-label="Messages under way" />
+      {/* Drawn above the messages, so that a departing or arriving message does not cover a tag. */}
+      <g className="stage-tags">
+        {frame.nodes
+          .filter((n) => n.disk.heldCount > 0)
+          .map((n) => (
+            <HeldMessagesChip
+              key={n.id}
+              node={n}
+              box={layout.nodes.get(n.id)!}
+              unit={layout.unit}
+              verbose={layout.detail === 'full'}
+              offset={heldMessagesOffset(layout.nodes.get(n.id)!, layout)}
+            />
+          ))}
+        {frame.nodes.map((n) => (
+          <NodeTags
+            key={n.id}
+            node={n}
+            box={layout.nodes.get(n.id)!}
+            unit={tagTextSize(layout.unit, size.text)}
+            detail={layout.detail}
+            scene={scene}
+          />
+        ))}
+      </g>
+    </svg>
+  );
+}
+
+/** Call after the layout effects that update the scene, since the painters read it. */
+function usePainters(scene: StageScene, drawn: Frame): void {
+  useLayoutEffect(() => {
+    const flights = new MessagePainter();
+    return scene.source.onPaint((frame, t) => flights.paint(frame, t, scene));
+  }, [scene]);
+  // At very high speed the animated bars would flicker, so update them only when their cards render.
+  const veryFast = useRunState((s) => scene.source === frameSource && s.playing && s.speed >= NO_ANIMATION_SPEED);
+  useLayoutEffect(() => (veryFast ? undefined : scene.source.onPaint((frame, t) => paintCards(frame, t, scene))), [scene, veryFast]);
+  useLayoutEffect(() => {
+    if (veryFast) paintCards(drawn, drawn.at, scene);
+  });
+}
+
+function Defs() {
+  return (
+    <defs>
+      <pattern id="stage-hatch" width="5" height="5" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+        <rect className="stage-hatch-ground" width="5" height="5" />
+        <rect className="stage-hatch-line" width="2.2" height="5" />
+      </pattern>
+    </defs>
+  );
+}
+
+// Delegated handlers for the whole stage. The target is identified from the element's data attributes.
+const handlers = {
+  onClick(e: MouseEvent) {
+    const target = findStageTarget(resolveEventTarget(e));
+    selectItem(target?.kind === 'link' ? null : target);
+  },
+  onKeyDown(e: KeyboardEvent) {
+    const target = findStageTarget(e.target);
+    if (target === null || target.kind === 'link' || (e.key !== 'Enter' && e.key !== ' ')) return;
+    e.preventDefault();
+    e.stopPropagation();
+    selectItem(target);
+  },
+  onPointerOver: handlePointerMove,
+  onPointerMove: handlePointerMove,
+  onPointerLeave() {
+    hoverCommand('');
+  },
+};
+
+const pointer = { x: Number.NaN, y: Number.NaN };
+
+/** A message that passes under a stationary pointer does not count as hovered. */
+function handlePointerMove(e: PointerEvent): void {
+  const { clientX: x, clientY: y } = e;
+  const stationary = x === pointer.x && y === pointer.y;
+  Object.assign(pointer, { x, y });
+  const target = findStageTarget(resolveEventTarget(e));
+  const flight = target?.kind === 'flight' ? target.flight : null;
+  if (stationary && flight !== null && flight !== useUiState.getState().hoverFlight) hoverCommand('');
+  else hoverCommand(commandUnder(target), flight);
+}
+
+/** A tag can cover a departing message. If both are under the pointer, prefer the message. */
+function resolveEventTarget({ target, clientX, clientY }: MouseEvent): EventTarget | null {
+  if (!(target instanceof Element) || target.closest('[data-tag-of]') === null) return target;
+  return document.elementsFromPoint(clientX, clientY).find((e) => e.closest('[data-flight]') !== null) ?? target;
+}
+
+/** The command of the hovered message or client, which all views then highlight. */
+function commandUnder(target: ReturnType<typeof findStageTarget>): string {
+  const frame = latestFrame();
+  if (target === null || frame === null) return '';
+  if (target.kind === 'flight') return frame.flights.find((f) => f.id === target.flight)?.command ?? '';
+  if (target.kind !== 'client') return '';
+  const c = frame.clients.find((x) => x.id === target.client && x.state !== 'idle');
+  return c === undefined ? '' : `${c.name}#${c.sequence}`;
+}

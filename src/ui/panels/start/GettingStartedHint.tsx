@@ -1,0 +1,35 @@
+// Points first-time visitors to the first lesson. Disappears once a lesson has been started or the hint is dismissed.
+import { GraduationCap, X } from 'lucide-react';
+import { standalonePage } from '../../state/standalone.ts';
+import { useGuideKind } from '../../../features/homework/state/active-assignment.ts';
+import { useUiState } from '../../state/ui-state.ts';
+import { queueLessonImport, useUserLessons } from '../../../features/lessons/state/user-lessons.ts';
+import { Button, IconButton } from '../../kit/Button.tsx';
+import './start.css';
+
+/** The lesson with no prerequisites. */
+const FIRST_LESSON_ID = 'one-log';
+
+export function GettingStartedHint() {
+  const isNewUser = useUiState((c) => !c.knowsStart && c.lesson === '' && Object.keys(c.lessons).length === 0);
+  // A standalone page or an assignment provides its own instructions.
+  const guided = useGuideKind() !== null || standalonePage !== null;
+  const loaded = useUserLessons((own) => own.loaded);
+  if (!loaded || !isNewUser || guided) return null;
+  return (
+    <div className="first-step" role="group" aria-label="Where to start">
+      <GraduationCap className="kit-icon" aria-hidden />
+      <p>New to this? The first lesson begins from zero.</p>
+      <Button size="sm" variant="primary" onClick={() => queueLessonImport({ kind: 'course', id: FIRST_LESSON_ID })}>
+        Start here
+      </Button>
+      <IconButton icon={X} label="I know my way" variant="quiet" size="sm" onClick={dismiss} />
+    </div>
+  );
+}
+
+function dismiss(): void {
+  useUiState.setState((c) => {
+    c.knowsStart = true;
+  });
+}

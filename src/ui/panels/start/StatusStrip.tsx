@@ -1,0 +1,119 @@
+// Strip below the stage with a description of the current state and one suggestion. Suggestions can be dismissed, and restored from the
+// Panels menu.
+import { lazy, Suspense, useState } from 'react';
+import { Lightbulb, X } from 'lucide-react';
+import * as actions from '../../state/actions.ts';
+import { termTranslatorFor } from '../../../core/sim/terms.ts';
+import { useGuideKind } from '../../../features/homework/state/active-assignment.ts';
+import { useUiState, type DrawerName } from '../../state/ui-state.ts';
+import { useRunState } from '../../state/run-state.ts';
+import { Button, IconButton } from '../../kit/Button.tsx';
+import { KeyHint } from '../../kit/KeyHint.tsx';
+import { describeCurrentFrame, describeOpeningProgress } from './describe-status.ts';
+import { suggestNextAction, type SuggestedAction } from './suggest.ts';
+import './start.css';
+
+const BookmarkCard = lazy(async () => ({ default: (await import('../../../features/bookmarks/ui/BookmarkCard.tsx')).BookmarkCard }));
+
+/** Shows the bookmark at the playhead, if there is one. */
+export function CurrentBookmark() {
+  const hasBookmarks = useRunState((s) => (s.run?.bookmarks.length ?? 0) > 0);
+  const guide = useGuideKind();
+  // Assignment sheets and lecture notes already show the bookmark's text.
+  return <Suspense fallback={null}>{hasBookmarks && (guide === null || guide === 'lesson') && <BookmarkCard />}</Suspense>;
+}
+
+/** Number of characters that reliably fit on two lines next to a suggestion. */
+const MAX_TWO_LINE_CHARS = 115;
+
+export function StatusStrip() {
+  const frame = useRunState((s) => s.frame);
+  const playing = useRunState((s) => s.playing);
+  const engine = useRunState((s) => s.engine);
+  const opening = useRunState((s) => s.opening);
+  const fallback = engine === 'stopped' ? 'The engine is not running.' : 'The cluster is starting.';
+  const sentence = opening !== null ? describeOpeningProgress(opening) : frame === null ? fallback : describeCurrentFrame(frame, playing);
+  return (
+    <div className="now" data-part="now">
+      <Sentence key={sentence} text={sentence} />
+      <SuggestionHint />
+    </div>
+  );
+}
+
+/** Not a live region, because the page has its own throttled one. On phones, tapping expands truncated text. */
+function Sentence({ text }: { readonly text: string }) {
+  const [expanded, setExpanded] = useState(false);
+  return (
+    <p
+      className="now-sentence"
+      data-long={text.length > MAX_TWO_LINE_CHARS || undefined}
+      data-whole={expanded || undefined}
+      onClick={() => setExpanded(!expanded)}
+    >
+      <span>{text}</span>
+    </p>
+  );
+}
+
+function SuggestionHint() {
+  const hints = useUiState((c) => c.hints);
+  const frame = useRunState((s) => s.frame);
+  const run = useRunState((s) => s.run);
+  const live = useRunState((s) => s.live);
+  // Lessons have their own suggestions, and assignments must be solved without any.
+  const guide = useGuideKind();
+  if (guide !== null || !hints || frame === null || run === null) return null;
+  const suggestion = suggestNextAction(frame, run, live);
+  if (suggestion === null) return null;
+  const { act, label, keys } = suggestion;
+  const says = termTranslatorFor(useRunState.getState().frame?.config)(suggestion.says);
+  return (
+    <div className="now-try" role="group" aria-label="Something to try">
+      <Lightbulb className="kit-icon now-bulb" aria-hidden />
+      <span className="now-says">{says}</span>
+      <Button keys={keys} tooltip={says} onClick={() => perform(act)}>
+        {label}
+        {keys !== undefined && <KeyHint shortcut={keys} />}
+      </Button>
+      <IconButton
+        icon={X}
+        label="Put suggestions away"
+        tooltip="Put suggestions away; the Panels menu brings them back"
+        variant="quiet"
+        size="sm"
+        onClick={hideSuggestions}
+      />
+    </div>
+  );
+}
+
+function perform(act: SuggestedAction): void {
+  if ('node' in act) void NODE_ACTIONS[act.kind](act.node);
+  else if (act.kind === 'deliver') void actions.deliverFlight(act.flight);
+  else if (act.kind === 'heal') void actions.healNetwork();
+  else if (act.kind === 'hurry') void actions.stepToNextLandmark();
+  else if (act.kind === 'tip') void actions.seekToTip();
+  else openDrawer(act.kind === 'command' ? 'clients' : act.kind);
+}
+
+const NODE_ACTIONS = {
+  crash: actions.crashNode,
+  campaign: actions.startElection,
+  restart: actions.restartNode,
+  free: actions.freeDisk,
+  resume: actions.resumeNode,
+  isolate: actions.isolateNode,
+} as const;
+
+function openDrawer(drawer: DrawerName): void {
+  useUiState.setState((c) => {
+    c.drawer = drawer;
+  });
+}
+
+function hideSuggestions(): void {
+  useUiState.setState((c) => {
+    c.hints = false;
+  });
+}

@@ -1,0 +1,77 @@
+// Describes the current frame. While paused, this is the last event. Events pass too fast to read during playback, so the cluster's state
+// is described instead.
+import { hasFlexibleQuorums } from '../../../core/sim/quorums.ts';
+import { termTranslatorFor } from '../../../core/sim/terms.ts';
+import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
+import type { RunOpeningStatus } from '../../state/run-state.ts';
+import { formatBallotOrTerm } from '../../../core/view/labels.ts';
+import { formatCount } from '../../kit/format.ts';
+import { getActiveMembership } from './active-membership.ts';
+
+export function describeCurrentFrame(frame: Frame, playing: boolean): string {
+  const { violation } = frame;
+  if (!playing)
+    return violation !== null && violation.event === frame.event - 1
+      ? `${violation.invariant} does not hold: ${violation.says}`
+      : frame.sentence;
+  return termTranslatorFor(frame.config)(describeClusterState(frame));
+}
+
+/** Describes the progress of opening a file. Files are not trusted, so the run is re-executed before it is shown. */
+export const describeOpeningProgress = ({ done, total, leftMillis }: RunOpeningStatus): string =>
+  `The run is executed again before it is shown: ${formatCount(done)} of ${formatCount(total)} events.${describeTimeLeft(leftMillis)}`;
+
+function describeTimeLeft(millis: number | null): string {
+  if (millis === null || millis < 2_000) return '';
+  const seconds = Math.round(millis / 1000);
+  return seconds < 90 ? ` About ${seconds} seconds are left.` : ` About ${Math.round(seconds / 60)} minutes are left.`;
+}
+
+/** Names the leader or explains why there is none, then lists any gaps, cut links and down nodes. */
+export function describeClusterState(frame: Frame): string {
+  const down = frame.nodes.filter((n) => n.status === 'crashed' || n.status === 'damaged');
+  const { members, quorum } = getActiveMembership(frame);
+  if (members.filter((n) => !down.includes(n)).length < quorum)
+    return `${describeDownNodes(down)} ${quorum} of ${members.length} are needed: nothing can be chosen.`;
+  const parts = [describeLeader(frame)];
+  if (frame.log.gaps.length > 0) parts.push(describeGaps(frame));
+  if (frame.cuts.length > 0) parts.push('Links are cut.');
+  if (down.length > 0) parts.push(describeDownNodes(down));
+  if (parts.length === 1 && frame.leader !== null) parts.push(describeWorkload(frame));
+  return parts.slice(0, 3).join(' ');
+}
+
+function describeLeader(frame: Frame): string {
+  const { leader, nodes } = frame;
+  const candidate = nodes.find((n) => n.status === 'up' && n.role === 'candidate');
+  if (leader !== null && (candidate === undefined || candidate.ballot === null || candidate.ballot.round <= leader.ballot.round))
+    return `n${leader.node} leads in ${formatBallotOrTerm(leader.ballot.text)}.`;
+  if (nodes.every((n) => n.status !== 'up' || n.witness === true) && nodes.some((n) => n.status === 'up'))
+    return 'Nobody leads: only witnesses are up.';
+  if (candidate === undefined && frame.config.protocol === 'multi-paxos' && frame.config.election === 'ble')
+    return 'Nobody leads: the nodes find out who reaches a quorum.';
+  if (candidate === undefined)
+    return frame.config.election === 'eager'
+      ? 'Nobody leads: the first follower whose time-out ends will start an election.'
+      : 'Nobody leads: a request will start an election.';
+  const { promises, ballot } = candidate;
+  return `n${candidate.id} asks for promises in ${formatBallotOrTerm(ballot?.text ?? '')}${promises === null ? '' : `: ${promises.from.length} of ${promises.needed}`}.`;
+}
+
+function describeGaps({ log }: Frame): string {
+  const [first, second] = log.gaps;
+  return second === undefined
+    ? `Slot ${first} is open below one that is chosen.`
+    : `${log.gaps.length} slots are open below one that is chosen.`;
+}
+
+function describeWorkload({ log, clients, config }: Frame): string {
+  const waiting = clients.filter((c) => c.state === 'waiting').length;
+  if (waiting === 0 && log.last <= log.commitIndex) return 'It waits for a command.';
+  return `Each command takes a ${hasFlexibleQuorums(config) ? 'Phase 2 quorum' : 'majority'} of synced votes.`;
+}
+
+function describeDownNodes(down: readonly NodeFrame[]): string {
+  const names = down.map((n) => `n${n.id}`);
+  return names.length === 1 ? `${names[0]} is down.` : `${names.slice(0, -1).join(', ')} and ${names.at(-1)} are down.`;
+}

@@ -1,0 +1,102 @@
+// Draws each other branch as a bar below the track, from its fork point to its tip. Clicking switches to it. Branches without a lane appear
+// only in the branch tree.
+import { formatTime } from '../../../base/units.ts';
+import { plural } from '../../../base/format.ts';
+import { useState } from 'react';
+import { CornerDownLeft, Ellipsis, GitCompareArrows, Pencil, Trash2 } from 'lucide-react';
+import { removeBranch, renameBranch, switchBranch } from '../../state/actions.ts';
+import { openDialog } from '../../state/ui-state.ts';
+import { compareBranches } from '../../../features/branches/state/branch-comparison.ts';
+import { useRunState } from '../../state/run-state.ts';
+import type { BranchFrame } from '../../../runtime/host/protocol.ts';
+import { Menu } from '../../kit/Menu.tsx';
+import type { MenuItem } from '../../kit/menu.ts';
+import { Tooltip } from '../../kit/Tooltip.tsx';
+import { formatCount } from '../../kit/format.ts';
+import { MAX_BRANCH_LANES, type BranchBarLayout } from './layout.ts';
+import { RenameField } from './RenameField.tsx';
+
+export function BranchBars({ boxes, readOnly }: { readonly boxes: readonly BranchBarLayout[]; readonly readOnly: boolean }) {
+  const drawn = boxes.filter((b) => b.lane < MAX_BRANCH_LANES);
+  if (boxes.length === 0) return null;
+  return (
+    <div className="branches">
+      <ul aria-label="Branches">
+        {drawn.map((box) => (
+          <BranchBar key={box.branch.id} box={box} readOnly={readOnly} />
+        ))}
+      </ul>
+      <AllBranchesButton count={boxes.length + 1} />
+    </div>
+  );
+}
+
+/** Describes where a branch forks and how many events it has. */
+const describeBranch = ({ branch, leaves }: BranchBarLayout): string =>
+  `“${branch.name}” leaves at ${formatTime(leaves)} ms and ends after ${plural(branch.tipEvent, 'event')}.`;
+
+function BranchBar({ box, readOnly }: { readonly box: BranchBarLayout; readonly readOnly: boolean }) {
+  const { branch, x, width, lane } = box;
+  const [renaming, setRenaming] = useState(false);
+  const rename = (name: string | null): void => {
+    setRenaming(false);
+    if (name !== null) void renameBranch(branch.id, name);
+  };
+  return (
+    <li className="branch" style={{ left: x, '--lane': lane }}>
+      {renaming ? (
+        <RenameField name={branch.name} onDone={rename} />
+      ) : (
+        <>
+          <Tooltip text={`${describeBranch(box)} Press to return to it.`}>
+            <button
+              type="button"
+              className="branch-bar"
+              aria-label={`Return to the branch “${branch.name}”`}
+              onClick={() => void switchBranch(branch.id)}
+            >
+              <span className="branch-line" style={{ width }} />
+              <span className="branch-name">{branch.name}</span>
+            </button>
+          </Tooltip>
+          {!readOnly && <BranchMenu branch={branch} onRename={() => setRenaming(true)} />}
+        </>
+      )}
+    </li>
+  );
+}
+
+function BranchMenu({ branch, onRename }: { readonly branch: BranchFrame; readonly onRename: () => void }) {
+  const items: readonly MenuItem[] = [
+    { label: 'Return to it', icon: CornerDownLeft, run: () => void switchBranch(branch.id) },
+    { label: 'Rename', icon: Pencil, run: onRename },
+    { label: 'Compare with the one shown', icon: GitCompareArrows, run: () => compareWithShown(branch) },
+    'line',
+    { label: 'Remove', sentence: 'With all that leave from it.', icon: Trash2, danger: true, run: () => void removeBranch(branch.id) },
+  ];
+  return (
+    <Menu items={items}>
+      <button type="button" className="branch-more" aria-label={`More about “${branch.name}”`}>
+        <Ellipsis className="kit-icon" aria-hidden />
+      </button>
+    </Menu>
+  );
+}
+
+function compareWithShown(branch: BranchFrame): void {
+  const shown = useRunState.getState().run?.branches.find((b) => b.current);
+  if (shown === undefined) return;
+  void compareBranches(Math.min(shown.id, branch.id), Math.max(shown.id, branch.id));
+  openDialog('branches');
+}
+
+/** Button that opens the branch tree. */
+function AllBranchesButton({ count }: { readonly count: number }) {
+  return (
+    <Tooltip text="The tree of branches: walked, named, two of them compared" keys="branches">
+      <button type="button" className="branches-rest" onClick={() => openDialog('branches')}>
+        All {formatCount(count)} branches
+      </button>
+    </Tooltip>
+  );
+}

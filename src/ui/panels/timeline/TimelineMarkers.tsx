@@ -1,0 +1,39 @@
+// Event markers above the track. Hovering describes the event, and clicking seeks to it.
+import { formatTime } from '../../../base/units.ts';
+import { seek } from '../../state/actions.ts';
+import { Tooltip } from '../../kit/Tooltip.tsx';
+import { formatCount } from '../../kit/format.ts';
+import { describeMarkerGroup, type MarkerGroup } from './layout.ts';
+import { MarkerIcon } from './marker-icons.tsx';
+
+export function TimelineMarkers({ groups, omitted }: { readonly groups: readonly MarkerGroup[]; readonly omitted: number }) {
+  return (
+    <div className="marks">
+      {groups.map((group) => (
+        <MarkButton key={group.mark.event} group={group} />
+      ))}
+      {omitted > 0 && <span className="marks-omitted">{formatCount(omitted)} marks not drawn</span>}
+    </div>
+  );
+}
+
+function MarkButton({ group }: { readonly group: MarkerGroup }) {
+  const { mark, marks, x } = group;
+  const text = `${formatTime(mark.at)} ms · ${describeMarkerGroup(group).join('; ')}`;
+  return (
+    <Tooltip text={text}>
+      {/* Not in the tab order: the track has keys for stepping between markers, and the text alternative lists them. */}
+      <button
+        type="button"
+        className="mark"
+        tabIndex={-1}
+        style={{ left: `max(0.5625rem, ${x}px)` }}
+        aria-label={text}
+        onClick={() => void seek(mark.event + 1)}
+      >
+        <MarkerIcon kind={mark.kind} node={mark.actor} />
+        {marks.length > 1 && <span className="mark-count">+{marks.length - 1}</span>}
+      </button>
+    </Tooltip>
+  );
+}

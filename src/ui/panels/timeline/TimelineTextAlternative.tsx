@@ -1,0 +1,42 @@
+// Maximum leaders and markers listed for screen readers.
+import { formatTime } from '../../../base/units.ts';
+import { bookmarksOnPath } from '../../state/bookmark-path.ts';
+import { formatBallotOrTerm } from '../../../core/view/labels.ts';
+import type { RunFrame } from '../../../runtime/host/protocol.ts';
+
+const MAX_LISTED = 20;
+
+export function TimelineTextAlternative({ run }: { readonly run: RunFrame }) {
+  return (
+    <div className="unseen">
+      <h2>The run in words</h2>
+      <p>{describeLeaderSpans(run)}</p>
+      <p>{describeBookmarks(run)}</p>
+      <ol>
+        {run.marks.slice(-MAX_LISTED).map((m) => (
+          <li key={`${m.event} ${m.kind} ${m.text}`}>
+            {formatTime(m.at)} ms: {m.text}
+          </li>
+        ))}
+      </ol>
+    </div>
+  );
+}
+
+const describeBookmarks = (run: RunFrame): string =>
+  bookmarksOnPath(run)
+    .map((b) => `Bookmark at ${formatTime(b.at)} ms: ${b.title}.`)
+    .join(' ');
+
+/** Describes the most recent leadership periods, one sentence each. */
+export function describeLeaderSpans({ leaderSpans }: Pick<RunFrame, 'leaderSpans'>): string {
+  if (leaderSpans.length === 0) return 'Nobody has led so far.';
+  const sentences = leaderSpans
+    .slice(-MAX_LISTED)
+    .map(
+      (r) =>
+        `n${r.node} led in ${formatBallotOrTerm(r.ballot)} from ${formatTime(r.from)} ms ${r.to === null ? 'and still leads' : `to ${formatTime(r.to)} ms`}.`,
+    );
+  const omitted = leaderSpans.length - sentences.length;
+  return `${omitted > 0 ? `${omitted} earlier leaders are left out. ` : ''}${sentences.join(' ')}`;
+}

@@ -1,0 +1,192 @@
+// The timeline's track, colored by leader, with the playhead. Acts as a slider for keyboards and screen readers.
+import { formatTime } from '../../../base/units.ts';
+import { plural } from '../../../base/format.ts';
+import { useLayoutEffect, useRef, useState, type KeyboardEvent, type PointerEvent } from 'react';
+import type { ScaleLinear } from 'd3-scale';
+import { seekTime, step, stepBack, seekToTip, seek } from '../../state/actions.ts';
+import { onPaint, virtualNow } from '../../state/frame-source.ts';
+import { useRunState } from '../../state/run-state.ts';
+import { formatCount } from '../../kit/format.ts';
+import type { LeaderSpanBox } from './layout.ts';
+import { TIMELINE_ZOOM_STEP, type TimelineZoom } from './use-timeline-zoom.ts';
+
+type Scale = ScaleLinear<number, number>;
+
+interface TimelineTrackProps {
+  readonly x: Scale;
+  readonly width: number;
+  readonly leaderSpans: readonly LeaderSpanBox[];
+  /** X coordinate of the branch's tip. */
+  readonly tipX: number;
+  readonly zoom: TimelineZoom;
+}
+
+export function TimelineTrack({ x, width, leaderSpans, tipX, zoom }: TimelineTrackProps) {
+  const slider = useRef<HTMLDivElement>(null);
+  const hoverLabel = useRef<HTMLDivElement>(null);
+  const end = Math.max(0, Math.min(width, tipX));
+  usePlayhead(slider, x, width, end);
+  const scrub = useScrub(slider, hoverLabel, x, tipX);
+  return (
+    <div
+      ref={slider}
+      className="track"
+      role="slider"
+      tabIndex={0}
+      aria-label="Playhead"
+      aria-orientation="horizontal"
+      aria-describedby="track-keys"
+      data-own-keys=""
+      {...useSliderValues()}
+      {...scrub}
+      onKeyDown={(event) => onKey(event, zoom, x, width)}
+    >
+      {/* The painter sets the width of this element and of the ongoing leader span, since they grow with the playhead. */}
+      <div className="track-ground" />
+      {leaderSpans.map((r) => (
+        <div
+          key={`${r.from} ${r.node}`}
+          className="track-leader"
+          data-node={((r.node - 1) % 9) + 1}
+          data-open={r.open || undefined}
+          style={{ left: r.x, width: r.open ? 'auto' : r.width }}
+          title={r.title}
+        >
+          {r.label}
+        </div>
+      ))}
+      <div className="track-future" />
+      <div className="track-head">
+        <span className="track-knob" />
+      </div>
+      {/* Updated only by the pointer handler. */}
+      <div ref={hoverLabel} className="track-pointed mono" aria-hidden />
+      <span id="track-keys" className="unseen">
+        Arrows step one event, Page Up and Page Down go from mark to mark, Home and End to the start and to now. Plus and minus zoom, 0
+        shows the whole run.
+      </span>
+    </div>
+  );
+}
+
+/** ARIA values are frozen during playback, because a screen reader would announce every change. */
+function useSliderValues() {
+  const now = useRunState(({ playing, frame, run }) => (playing ? '' : [frame?.event ?? 0, run?.tipEvent ?? 0, frame?.at ?? 0].join(' ')));
+  const [reported, setReported] = useState('0 0 0');
+  if (now !== '' && now !== reported) setReported(now);
+  const [event = 0, tip = 0, at = 0] = reported.split(' ').map(Number);
+  const last = Math.max(tip, event);
+  return {
+    'aria-valuemin': 0,
+    'aria-valuemax': last,
+    'aria-valuenow': event,
+    'aria-valuetext': now === '' ? 'playing' : `${formatTime(at)} ms, ${formatCount(event)} of ${plural(last, 'event')}`,
+  };
+}
+
+/** Updates the playhead, the elements that grow with it and the overlay on future events, outside React. */
+function usePlayhead(slider: { readonly current: HTMLDivElement | null }, x: Scale, width: number, end: number): void {
+  useLayoutEffect(
+    () =>
+      onPaint((_, t) => {
+        const track = slider.current;
+        if (track === null) return;
+        const at = Math.round(x(t));
+        const within = Math.max(0, Math.min(width, at));
+        const grown = Math.max(end, within);
+        paint(track, '.track-head', { transform: `translateX(${at}px)`, visibility: at < -1 || at > width + 1 ? 'hidden' : 'visible' });
+        paint(track, '.track-future', { transform: `translateX(${within}px)`, width: `${grown - within}px` });
+        paint(track, '.track-ground', { width: `${grown}px` });
+        paint(track, '.track-leader[data-open]', { right: `${width - grown}px` });
+      }),
+    [slider, x, width, end],
+  );
+}
+
+type PaintedProperty = 'transform' | 'visibility' | 'width' | 'right';
+
+// Skips unchanged values to avoid a reflow.
+function paint(track: HTMLElement, part: string, style: Partial<Record<PaintedProperty, string>>): void {
+  const of = track.querySelector<HTMLElement>(part)?.style;
+  if (of === undefined) return;
+  for (const [name, value] of Object.entries(style) as [PaintedProperty, string][]) if (of[name] !== value) of[name] = value;
+}
+
+/** Clicking or dragging seeks to the pointer, and the latest position wins. Hovering shows the time. */
+function useScrub(
+  slider: { readonly current: HTMLDivElement | null },
+  hoverLabel: { readonly current: HTMLDivElement | null },
+  x: Scale,
+  tipX: number,
+) {
+  const pointerX = (event: PointerEvent): number => event.clientX - (slider.current?.getBoundingClientRect().left ?? 0);
+  const seekToPointer = (event: PointerEvent): void => {
+    const at = pointerX(event);
+    if (at >= tipX) void seekToTip();
+    else void seekTime(Math.max(0, x.invert(at)));
+  };
+  const showHoverTime = (at: number | null): void => {
+    const label = hoverLabel.current;
+    if (label === null) return;
+    label.style.visibility = at === null || at > tipX ? 'hidden' : 'visible';
+    if (at === null) return;
+    const left = at > tipX / 2;
+    label.style.transform = `translateX(${at}px)${left ? ' translateX(-100%)' : ''}`;
+    label.dataset['side'] = left ? 'left' : 'right';
+    label.textContent = `${formatTime(Math.max(0, x.invert(at)))} ms`;
+  };
+  return {
+    onPointerDown: (event: PointerEvent<HTMLDivElement>) => {
+      if (event.button !== 0) return;
+      event.currentTarget.setPointerCapture(event.pointerId);
+      seekToPointer(event);
+    },
+    onPointerMove: (event: PointerEvent<HTMLDivElement>) => {
+      showHoverTime(pointerX(event));
+      if (event.currentTarget.hasPointerCapture(event.pointerId)) seekToPointer(event);
+    },
+    onPointerLeave: () => showHoverTime(null),
+  };
+}
+
+function onKey(event: KeyboardEvent, zoom: TimelineZoom, x: Scale, width: number): void {
+  if (event.ctrlKey || event.metaKey || event.altKey) return;
+  const action = KEY_ACTIONS[event.key] ?? zoomActionFor(event.key, zoom, x, width);
+  if (action === undefined) return;
+  event.preventDefault();
+  action();
+}
+
+/** X coordinate of the playhead, or undefined if it is out of view. */
+export function visiblePlayheadX(x: Scale, width: number): number | undefined {
+  const head = x(virtualNow());
+  return head >= 0 && head <= width ? head : undefined;
+}
+
+/** Zooms around the playhead if it is visible. */
+function zoomActionFor(key: string, zoom: TimelineZoom, x: Scale, width: number): (() => void) | undefined {
+  const center = visiblePlayheadX(x, width);
+  if (key === '+' || key === '=') return () => zoom.by(TIMELINE_ZOOM_STEP, center);
+  if (key === '-') return () => zoom.by(1 / TIMELINE_ZOOM_STEP, center);
+  return key === '0' ? zoom.reset : undefined;
+}
+
+const KEY_ACTIONS: Readonly<Record<string, () => void>> = {
+  ArrowRight: () => void step('event', 1),
+  ArrowUp: () => void step('event', 1),
+  ArrowLeft: () => void stepBack(),
+  ArrowDown: () => void stepBack(),
+  PageUp: () => void seekToMarker(1),
+  PageDown: () => void seekToMarker(-1),
+  Home: () => void seek(0),
+  End: () => void seekToTip(),
+};
+
+/** Seeks to the next or previous marker. */
+function seekToMarker(direction: 1 | -1): void {
+  const { run, frame } = useRunState.getState();
+  if (run === null || frame === null) return;
+  const here = frame.event - 1;
+  const mark = direction === 1 ? run.marks.find((m) => m.event > here) : run.marks.findLast((m) => m.event < here);
+  if (mark !== undefined) void seek(mark.event + 1);
+}

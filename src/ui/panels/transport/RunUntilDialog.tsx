@@ -1,0 +1,102 @@
+// Runs until a condition holds, either a preset or one written in the scenario language. The user can jump there or watch at the current
+// speed.
+import { useState } from 'react';
+import { Goal, Play } from 'lucide-react';
+import { closeDialog } from '../../state/ui-state.ts';
+import { useRunState } from '../../state/run-state.ts';
+import { queryCondition, runUntilCondition } from '../../state/run-until.ts';
+import { Button } from '../../kit/Button.tsx';
+import { Dialog } from '../../kit/Dialog.tsx';
+import { TextField } from '../../kit/Field.tsx';
+import { ProtocolText } from '../../kit/ProtocolText.tsx';
+import { RUN_UNTIL_TARGETS, toRunUntilCondition, type RunUntilTarget } from './until-targets.ts';
+import './until.css';
+
+export function RunUntilDialog() {
+  const next = useRunState((s) => (s.frame?.log.commitIndex ?? 0) + 1);
+  const [target, setTarget] = useState<RunUntilTarget>('leader');
+  const [slot, setSlot] = useState(String(next));
+  const [text, setText] = useState('');
+  const [errorMessage, setErrorMessage] = useState('');
+  const start = async (watch: boolean): Promise<void> => {
+    const condition = toRunUntilCondition(target, { next, slot, text });
+    const { refusal: reason } = await queryCondition(condition);
+    setErrorMessage(reason);
+    if (reason !== '') return;
+    closeDialog();
+    void runUntilCondition(condition, watch);
+  };
+  return (
+    <Dialog
+      open
+      onClose={closeDialog}
+      title="Go on until"
+      actions={
+        <>
+          <Button onClick={closeDialog}>Stay here</Button>
+          <Button icon={Play} tooltip="Plays at the speed that is set, and stands still there" onClick={() => void start(true)}>
+            Watch it come
+          </Button>
+          <Button variant="primary" icon={Goal} tooltip="Everything on the way is executed at once" onClick={() => void start(false)}>
+            Go there
+          </Button>
+        </>
+      }
+    >
+      <div
+        className="until"
+        role="radiogroup"
+        aria-label="What is waited for"
+        onKeyDown={(e) => {
+          if (e.key === 'Enter') void start(false);
+        }}
+      >
+        {RUN_UNTIL_TARGETS.map((a) => (
+          <label key={a.name} className="until-aim">
+            <input
+              type="radio"
+              name="until"
+              checked={target === a.name}
+              data-first={a.name === target || undefined}
+              onChange={() => {
+                setTarget(a.name);
+                setErrorMessage('');
+              }}
+            />
+            <span>
+              <ProtocolText>{a.label}</ProtocolText>
+              <small>
+                <ProtocolText>{a.says}</ProtocolText>
+              </small>
+            </span>
+          </label>
+        ))}
+        {target === 'slot' && (
+          <TextField
+            label="Slot"
+
+            inputMode="numeric"
+            value={slot}
+            error={errorMessage}
+            onChange={(e) => setSlot(e.target.value)}
+          />
+        )}
+        {target === 'own' && (
+          <TextField
+            label="Condition"
+
+            placeholder="applied 14 everywhere and leader n3"
+            value={text}
+            error={errorMessage}
+            onChange={(e) => setText(e.target.value)}
+          />
+        )}
+        {target !== 'own' && target !== 'slot' && errorMessage !== '' && (
+          <p className="kit-sentence" role="alert">
+            {errorMessage}
+          </p>
+        )}
+      </div>
+    </Dialog>
+  );
+}

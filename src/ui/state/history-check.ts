@@ -1,0 +1,45 @@
+// Latest result of the client history check, used by the checks panel and the timeline. A result is shown only for the run and branch that
+// were checked.
+import { create } from 'zustand';
+import type { LinearizabilityReport, NonlinearizableWindow, RunFrame } from '../../runtime/host/protocol.ts';
+import { errorMessageOf } from './actions.ts';
+import { engine } from './engine-client.ts';
+import { useRunState } from './run-state.ts';
+
+export interface HistoryCheckState {
+  readonly report: LinearizabilityReport | null;
+  /** Key of the run and branch that were checked. */
+  readonly branchKey: string;
+  readonly errorMessage: string;
+  readonly busy: boolean;
+  /** Incremented to make the timeline reveal the reported window. */
+  readonly revealCount: number;
+}
+
+export const useHistoryCheck = create<HistoryCheckState>()(() => ({
+  report: null,
+  branchKey: '',
+  errorMessage: '',
+  busy: false,
+  revealCount: 0,
+}));
+
+export const currentBranchKey = (run: Pick<RunFrame, 'session' | 'branches'> | null): string =>
+  run === null ? '' : `${run.session} ${run.branches.find((b) => b.current)?.id ?? ''}`;
+
+/** Checks the client history up to the playhead. */
+export async function runHistoryCheck(): Promise<void> {
+  const of = currentBranchKey(useRunState.getState().run);
+  useHistoryCheck.setState({ busy: true });
+  try {
+    useHistoryCheck.setState({ report: await engine.request('check-history'), branchKey: of, errorMessage: '', busy: false });
+  } catch (error) {
+    useHistoryCheck.setState({ report: null, branchKey: of, errorMessage: errorMessageOf(error), busy: false });
+  }
+}
+
+/** Returns the window of the latest report, or null if the report is for another run or branch. */
+export const historyWindowFor = ({ report, branchKey: of }: HistoryCheckState, run: RunFrame | null): NonlinearizableWindow | null =>
+  run !== null && of === currentBranchKey(run) ? (report?.window ?? null) : null;
+
+export const showWindowOnTimeline = (): void => useHistoryCheck.setState(({ revealCount: shows }) => ({ revealCount: shows + 1 }));

@@ -1,0 +1,29 @@
+// Fetches the full details of an in-flight, delivered or lost message from the engine, identified by the event that sent it.
+import { useEffect, useState } from 'react';
+import type { EventNumber } from '../../base/units.ts';
+import type { EngineReplies } from '../../runtime/host/protocol.ts';
+import { engine } from './engine-client.ts';
+import { useRunState } from './run-state.ts';
+
+export type MessageDetails = EngineReplies['past-flight'];
+
+/**
+ * Returns null while loading, if no message is given, or if the message is in another branch. Refetches when the message is delivered or
+ * lost.
+ */
+export function useMessageDetails(flight: number | null, sentBy: EventNumber | null): MessageDetails | null {
+  const isInFlight = useRunState((s) => flight !== null && s.frame?.flights.some((f) => f.id === flight) === true);
+  const [found, setFound] = useState<MessageDetails | null>(null);
+  useEffect(() => {
+    if (flight === null || sentBy === null) return undefined;
+    let isCurrent = true;
+    engine.request('past-flight', { flight, sentBy }).then(
+      (past) => isCurrent && setFound(past),
+      () => undefined, // Fall back to the data in the frame.
+    );
+    return () => {
+      isCurrent = false;
+    };
+  }, [flight, sentBy, isInFlight]);
+  return found !== null && found.flight.id === flight ? found : null;
+}

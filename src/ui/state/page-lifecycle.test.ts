@@ -1,0 +1,18 @@
+import { describe, expect, it } from 'vitest';
+import { currentPlaybackPosition } from './page-lifecycle.ts';
+import { useRunState } from './run-state.ts';
+import type { RunFrame } from '../../runtime/host/protocol.ts';
+
+const run = { id: 'r', session: 's', branches: [{ id: 2, current: true }] } as unknown as RunFrame;
+
+describe('position saved when the page is hidden', () => {
+  it('is the playback time of a live, playing run, and null when paused or in the past', () => {
+    useRunState.setState({ run, live: true, playing: true });
+    expect(currentPlaybackPosition()).toMatchObject({ session: 's', branch: 2 });
+    // A paused run is already stored exactly. A time alone is ambiguous, because the next event may share it.
+    useRunState.setState({ playing: false });
+    expect(currentPlaybackPosition()).toBeNull();
+    useRunState.setState({ playing: true, live: false });
+    expect(currentPlaybackPosition()).toBeNull();
+  });
+});

@@ -1,0 +1,190 @@
+// Opens scenarios, configurations and trace files as runs, and saves the open run to a file.
+import { errorResult, type Result } from '../../base/result.ts';
+import type { Micros } from '../../base/units.ts';
+import { looksLikeLesson } from '../../core/scenario/detect-format.ts';
+import type { WorldConfig } from '../../core/sim/config.ts';
+import { engine, EngineLostError } from './engine-client.ts';
+import { leaveLesson, useUiState } from './ui-state.ts';
+import { downloadText } from './download.ts';
+import { queueLessonImport } from '../../features/lessons/state/user-lessons.ts';
+import { confirmReplaceRun, markRunSaved } from './confirm-replace.ts';
+import { dismissNotice, showNotice, useRunState } from './run-state.ts';
+
+export { downloadText, downloadFile } from './download.ts';
+
+/** Result of opening a run. On failure, `error` is a message for the caller to display. */
+export type OpenRunResult = { readonly ok: true } | { readonly ok: false; readonly error: string };
+
+/** Traces contain only inputs and are small, so a larger file cannot be one. */
+const MAX_FILE_BYTES = 64 * 1024 * 1024;
+
+interface OpenRunOptions {
+  /** Whether to ask for confirmation if replacing the open run could lose work. */
+  readonly confirm?: boolean;
+  /** Keeps the current lesson open. Opening any other run closes it. */
+  readonly forLesson?: boolean;
+}
+
+async function replaceRun(
+  label: string,
+  request: () => Promise<unknown>,
+  { confirm: ask = true, forLesson = false }: OpenRunOptions = {},
+): Promise<OpenRunResult> {
+  const answer = ask ? await confirmReplaceRun(label) : 'replace';
+  if (answer === 'keep') return { ok: false, error: 'The run at hand was kept.' };
+  if (answer === 'save-first') await saveRunAsFile();
+  dismissNotice('engine');
+  try {
+    await request();
+  } catch (error) {
+    const text = error instanceof Error ? error.message : String(error);
+    if (!(error instanceof EngineLostError)) showNotice({ id: 'open', tone: 'error', title: `${label} was not opened`, text });
+    return { ok: false, error: text };
+  }
+  forgetOldRun();
+  if (!forLesson) leaveLesson();
+  return { ok: true };
+}
+
+/** Clears the selection, scroll position and notices of the previous run. */
+function forgetOldRun(): void {
+  useUiState.setState((c) => {
+    c.selection = null;
+    c.hoverCommand = '';
+    c.hoverFlight = null;
+    c.logFirst = null;
+    c.dialog = null;
+  });
+  useRunState.setState((state) => ({
+    notices: state.notices.filter((n) => !['open', 'forked', 'undo', 'removed', 'power-failure', 'bookmark'].includes(n.id.split(':')[0]!)),
+  }));
+}
+
+/** Returns whether the page is being presented to a class. Runs then open paused. */
+export const isPresentingToClass = ({ presenter, lecture } = useUiState.getState()): boolean => presenter || lecture !== 'off';
+
+// Plays the newly opened run, unless presenting. A finished run stays at its end.
+const playUnlessPresenting = (): Promise<null> =>
+  isPresentingToClass() ? engine.request('pause') : engine.request('play', { speed: useRunState.getState().speed, mayStand: true });
+
+/** Opens a scenario and plays it at the selected speed. It stays paused when presenting. */
+export async function openAndPlayScenario(title: string, text: string): Promise<OpenRunResult> {
+  return replaceRun(`“${title}”`, async () => {
+    await engine.request('open-scenario', { title, scenario: text });
+    await playUnlessPresenting();
+  });
+}
+
+/** Opens a scenario, seeks back to virtual time `at` and plays toward its end. */
+export async function openScenarioAtTime(title: string, text: string, at: Micros): Promise<OpenRunResult> {
+  return replaceRun(`“${title}”`, async () => {
+    await engine.request('open-scenario', { title, scenario: text });
+    await engine.request('seek-time', { at });
+    await playUnlessPresenting();
+  });
+}
+
+/** Opens a built-in scenario, or a lesson's run up to a stop, and leaves it paused. */
+export async function openScenarioPaused(title: string, text: string, options?: OpenRunOptions): Promise<OpenRunResult> {
+  return replaceRun(
+    `“${title}”`,
+    async () => {
+      await engine.request('open-scenario', { title, scenario: text });
+      await engine.request('pause');
+    },
+    options,
+  );
+}
+
+/** Opens a stored run, paused where it was left. */
+export const openStoredRun = (run: string, title: string, options?: OpenRunOptions): Promise<OpenRunResult> =>
+  replaceRun(`“${title}”`, () => engine.request('open-run', { run }), options);
+
+/** Opens a new cluster at virtual time `at` and plays it. */
+export async function openNewCluster(title: string, config: WorldConfig, at: Micros = 0): Promise<OpenRunResult> {
+  return replaceRun('The new world', async () => {
+    await engine.request('open-config', { title, config, at });
+    await playUnlessPresenting();
+  });
+}
+
+type ImportedFile = File | { readonly name: string; readonly text: string };
+
+/**
+ * Opens a trace, scenario, lesson, backup or another program's log. A trace is replayed and verified against its digests; a notice reports
+ * a partial match.
+ */
+export async function openTraceFile(file: ImportedFile): Promise<OpenRunResult> {
+  // A link never restores a backup: following one must not change stored answers or preferences. An unreadable file is reported below.
+  if (
+    file instanceof Blob &&
+    (await import('../../features/runs/state/backup-file.ts').then(({ isBackup }) => isBackup(file)).catch(() => false))
+  ) {
+    const error = await (await import('../../features/runs/state/backup.ts')).restoreBackup(file, file.name);
+    return error === null ? { ok: true } : { ok: false, error };
+  }
+  if (file instanceof Blob && file.size > MAX_FILE_BYTES) {
+    const error = `${file.name} has ${Math.round(file.size / 1024 / 1024)} MB; expected a trace of at most ${MAX_FILE_BYTES / 1024 / 1024} MB.`;
+    showNotice({ id: 'open', tone: 'error', title: `${file.name} was not opened`, text: error });
+    return { ok: false, error };
+  }
+  const read = await readText(file);
+  if (read.ok && looksLikeLesson(read.value)) {
+    queueLessonImport({ kind: 'text', name: file.name, text: read.value });
+    return { ok: true };
+  }
+  const otherLogResult = read.ok
+    ? (await import('../../features/import-log/state/external-log.ts')).showExternalLog(file.name, read.value)
+    : null;
+  if (otherLogResult !== null) return otherLogResult;
+  return replaceRun(file.name, async () => {
+    if (!read.ok) throw new Error(read.error);
+    const { note } = await engine.request('open-trace', { name: file.name, text: read.value });
+    markRunSaved();
+    if (note !== null) showNotice({ id: 'opened', tone: 'warning', title: `${file.name} was opened in part`, text: note });
+  });
+}
+
+async function readText(file: ImportedFile): Promise<Result<string>> {
+  try {
+    const { cleanImportedText, decodeTextFile } = await import('./file-text.ts');
+    return file instanceof Blob
+      ? decodeTextFile(new Uint8Array(await file.arrayBuffer()), file.name)
+      : cleanImportedText(file.text, file.name);
+  } catch (error) {
+    // The file was moved or deleted, or is not readable.
+    return errorResult(error instanceof Error ? error.message : String(error));
+  }
+}
+
+/** Migrates the open run to the current engine as a new run, keeping the original. */
+export async function migrateToCurrentEngine(): Promise<OpenRunResult> {
+  const title = useRunState.getState().run?.title ?? '';
+  return replaceRun(`“${title}” by today’s engine`, async () => {
+    const { says } = await engine.request('move-run');
+    showNotice({
+      id: 'moved',
+      tone: 'info',
+      title: 'The run goes by today’s engine now',
+      text: `${says} As it was, it stays among My runs.`,
+    });
+  });
+}
+
+/** Downloads the run as a trace file. */
+export async function saveRunAsFile(): Promise<void> {
+  try {
+    const { name, text } = await engine.request('save');
+    downloadText(name, text);
+    markRunSaved();
+    showNotice({
+      id: 'saved',
+      tone: 'info',
+      title: `Saved as ${name}`,
+      text: 'The file holds what the run started from and everything that was done. Opened again, here or elsewhere, it gives the same run to the byte.',
+    });
+  } catch (error) {
+    const text = error instanceof Error ? error.message : String(error);
+    showNotice({ id: 'saved', tone: 'error', title: 'The run was not saved', text });
+  }
+}

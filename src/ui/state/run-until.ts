@@ -1,0 +1,45 @@
+// Advances the run until a scenario-language condition holds. An unmet or invalid condition is reported to the user.
+import { formatAddress, type NodeId } from '../../base/units.ts';
+import { crashNode, errorMessageOf } from './actions.ts';
+import { engine, EngineLostError } from './engine-client.ts';
+import { showNotice, useRunState } from './run-state.ts';
+
+/** Evaluates a condition at the playhead, or returns the error message if the condition is invalid. */
+export async function queryCondition(condition: string): Promise<{ readonly holds: boolean; readonly refusal: string }> {
+  try {
+    return { holds: (await engine.request('holds', { condition })).holds, refusal: '' };
+  } catch (error) {
+    return { holds: false, refusal: error instanceof EngineLostError ? '' : errorMessageOf(error) };
+  }
+}
+
+/**
+ * Advances until the condition holds: at the selected speed if `watch` is set, otherwise immediately. Returns whether the condition was
+ * reached.
+ */
+export async function runUntilCondition(condition: string, watch: boolean): Promise<boolean> {
+  const speed = watch ? useRunState.getState().speed : null;
+  try {
+    const { reached } = await engine.request('run-until', { condition, speed });
+    if (!reached) notifyNotReached(condition);
+    return reached;
+  } catch (error) {
+    if (!(error instanceof EngineLostError))
+      showNotice({ id: 'until', tone: 'error', title: 'It does not go on', text: errorMessageOf(error) });
+    return false;
+  }
+}
+
+function notifyNotReached(condition: string): void {
+  const { violation } = useRunState.getState().frame ?? { violation: null };
+  const reason =
+    violation === null
+      ? 'Something else has ended the waiting, or 100,000 events have passed without it.'
+      : `The run stopped before it: ${violation.invariant} does not hold.`;
+  showNotice({ id: 'until', tone: 'info', title: `“${condition}” did not come`, text: reason });
+}
+
+/** D1–D3: advances to the node's next write and crashes the node before the write is synced. */
+export async function crashAtNextWrite(node: NodeId): Promise<void> {
+  if (await runUntilCondition(`write ${formatAddress(node)}`, false)) await crashNode(node);
+}

@@ -1,0 +1,47 @@
+// Reads the data embedded in a standalone page: its run, its opening options and its own HTML, from which other pages are exported. Read
+// once before rendering.
+import type { EventNumber } from '../../base/units.ts';
+import { EMBEDDED_RUN_ELEMENT_ID } from '../../core/trace/standalone-page.ts';
+
+export interface StandalonePageData {
+  /** The embedded trace text, or null if the page has none. */
+  readonly trace: string | null;
+  /** The event to open at. Null starts playback from the beginning. */
+  readonly event: EventNumber | null;
+  /** Whether to open in embed mode, with only the stage and timeline. */
+  readonly embed: boolean;
+  /** The page's original HTML. */
+  readonly source: string;
+}
+
+function readStandalonePage(): StandalonePageData | null {
+  const element = document.getElementById(EMBEDDED_RUN_ELEMENT_ID);
+  if (element === null) return null;
+  const { event = '', embed } = element.dataset;
+  const trace = element.textContent;
+  return {
+    trace: trace.trim() === '' ? null : trace,
+    event: /^\d{1,12}$/.test(event) ? Number(event) : null,
+    embed: embed !== undefined,
+    source: sourceOf(document.documentElement),
+  };
+}
+
+/** Serializes the page without the code and styles that were unpacked at startup. */
+function sourceOf(root: HTMLElement): string {
+  const copy = root.cloneNode(true) as HTMLElement;
+  for (const unpacked of copy.querySelectorAll('[data-unpacked]')) unpacked.remove();
+  // The parser moves trailing whitespace into the body, where it would accumulate with each export.
+  return `<!doctype html>\n${copy.outerHTML.replace(/\s*<\/body>\s*<\/html>$/, '\n</body>\n</html>')}\n`;
+}
+
+/** Returns whether a URL fragment requests embed mode (`#embed`). */
+export const isEmbedFragment = (hash: string): boolean => new URLSearchParams(hash.replace(/^#/, '')).has('embed');
+
+export const standalonePage: StandalonePageData | null = typeof document === 'undefined' ? null : readStandalonePage();
+
+/** URL fragment of the projector window (projector-window.ts). */
+export const PROJECTOR_HASH = '#projector';
+export const opensAsProjector: boolean = typeof location !== 'undefined' && location.hash === PROJECTOR_HASH;
+
+export const opensEmbedded: boolean = standalonePage?.embed === true || (typeof location !== 'undefined' && isEmbedFragment(location.hash));

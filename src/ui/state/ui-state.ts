@@ -1,0 +1,248 @@
+// UI state: selection, hover, panels and theme. Preferences are persisted on this device and validated when read; invalid values are
+// ignored.
+import { create } from 'zustand';
+import { immer } from 'zustand/middleware/immer';
+import type { ClientId, EventNumber, NodeId, Slot } from '../../base/units.ts';
+import type { EventFilter } from '../../runtime/host/protocol.ts';
+import { opensAsProjector, opensEmbedded } from './standalone.ts';
+import type { ContentItem } from '../../features/lessons/state/content-items.ts';
+import { readPreferences, savePreferences, type StoredPreferences } from './preferences.ts';
+
+/** The item selected in all views. It is identified by ID, so it stays selected while stepping. */
+export type SelectedItem =
+  | { readonly kind: 'node'; readonly node: NodeId }
+  /** `sentBy` locates the message once it is no longer in flight. */
+  | { readonly kind: 'flight'; readonly flight: number; readonly sentBy?: EventNumber }
+  | { readonly kind: 'slot'; readonly slot: Slot; readonly node: NodeId | null }
+  | { readonly kind: 'event'; readonly event: EventNumber }
+  | { readonly kind: 'client'; readonly client: ClientId }
+  /** A node's recovery from disk at `event`. */
+  | { readonly kind: 'recovery'; readonly node: NodeId; readonly event: EventNumber };
+
+/** Name of a drawer opened from the side rail. */
+export type DrawerName = NonNullable<StoredPreferences['drawer']>;
+export const DRAWERS: readonly DrawerName[] = [
+  'lessons',
+  'worlds',
+  'cluster',
+  'network',
+  'disks',
+  'clients',
+  'checks',
+  'numbers',
+  'notes',
+  'runs',
+  'help',
+];
+
+/** A closable panel next to the stage. */
+export type PanelName = 'log' | 'events' | 'inspector';
+export const PANELS: readonly PanelName[] = ['log', 'events', 'inspector'];
+
+/** The tab below the stage on a phone. Without an active lesson, `lesson` shows the log. */
+export type PhoneTab = 'lesson' | 'log' | 'space-time' | 'events' | 'inspector';
+/** The view above a lesson on a phone. */
+export type PhoneView = 'stage' | 'log' | 'space-time' | 'events';
+
+/** A highlighted panel, and the nodes, slots or clients highlighted in it. Empty lists highlight the whole panel. */
+export interface ActiveHighlight {
+  readonly panel: string;
+  readonly nodes: readonly NodeId[];
+  readonly slots: readonly Slot[];
+  readonly clients: readonly ClientId[];
+}
+
+export interface UiState extends StoredPreferences {
+  /** These four fields are user content. content.ts loads them and saves their changes. */
+  lessons: Record<string, ContentItem<'progress'>>;
+  lessonRuns: Record<string, ContentItem<'position'>>;
+  recalled: Record<string, ContentItem<'recall'>>;
+  practised: Record<string, ContentItem<'practice'>>;
+  selection: SelectedItem | null;
+  /** The hovered command, such as `c1#7`, whose path is highlighted in all views. '' if none. */
+  hoverCommand: string;
+  /** The message under the pointer. */
+  hoverFlight: number | null;
+  eventFilter: EventFilter;
+  /** First slot of the log grid, or null: follow the tip. */
+  logFirst: Slot | null;
+  phoneTab: PhoneTab;
+  phoneView: PhoneView;
+  /** Zoom of the space-time diagram in pixels per millisecond. Null means automatic. */
+  diagramScale: number | null;
+  /** Embed mode: show only the stage and timeline, for slides. */
+  embed: boolean;
+  /**
+   * `desk`: presenter view, with notes next to the stage. `hall`: audience view. `projector`: audience view controlled by another window.
+   */
+  lecture: 'off' | 'desk' | 'hall' | 'projector';
+  dialog:
+    | 'keys'
+    | 'until'
+    | 'link'
+    | 'export'
+    | 'branches'
+    | 'bookmark'
+    | 'measure'
+    | 'compare'
+    | 'raft'
+    | 'rules'
+    | 'what-if'
+    | 'assign'
+    | 'grades'
+    | 'practice'
+    | 'handouts'
+    | 'other-log'
+    | null;
+  /** Session ID of the run whose assignment sheet was closed, or ''. */
+  hiddenSheet: string;
+  /** Contents of the `link` and `rules` dialogs. */
+  link: string;
+  rules: readonly string[];
+  /** The what-if comparison in URL syntax (features/what-if/model/comparison-spec.ts), or ''. */
+  whatIf: string;
+  /** The elements that the lesson highlights. */
+  lit: ActiveHighlight | null;
+  /** True if the lesson's current stop explains the violation, so the violation is expected. */
+  told: boolean;
+}
+
+export const useUiState = create<UiState>()(
+  immer((): UiState => ({
+    selection: null,
+    hoverCommand: '',
+    hoverFlight: null,
+    drawer: null,
+    theme: 'system',
+    presenter: false,
+    eventFilter: { text: '', topics: [], actor: 0, notableOnly: true },
+    logFirst: null,
+    closed: [],
+    beside: 'log',
+    diagram: { heartbeats: false, clients: false },
+    layout: {},
+    hints: true,
+    letterKeys: true,
+    warned: false,
+    playOnStart: true,
+    lessons: {},
+    lessonRuns: {},
+    recalled: {},
+    knowsStart: false,
+    practised: {},
+    phoneTab: 'lesson',
+    phoneView: 'stage',
+    diagramScale: null,
+    embed: opensEmbedded,
+    lecture: opensAsProjector ? 'projector' : 'off',
+    dialog: null,
+    hiddenSheet: '',
+    link: '',
+    rules: [],
+    whatIf: '',
+    lesson: '',
+    lessonAt: null,
+    lit: null,
+    told: false,
+    writing: '',
+    ...readPreferences(),
+  })),
+);
+useUiState.subscribe(savePreferences);
+
+/** Opens the drawer, or closes it if it is already open. */
+export function toggleDrawer(drawer: DrawerName): void {
+  useUiState.setState((c) => {
+    c.drawer = c.drawer === drawer ? null : drawer;
+  });
+}
+
+export function closeDrawer(): void {
+  useUiState.setState((c) => {
+    c.drawer = null;
+  });
+}
+
+/** Closes the lesson. The user's progress is kept. */
+export function leaveLesson(): void {
+  useUiState.setState((c) => {
+    c.lesson = '';
+    c.lit = null;
+  });
+}
+
+export function openDialog(dialog: NonNullable<UiState['dialog']>): void {
+  useUiState.setState((c) => {
+    c.dialog = dialog;
+  });
+}
+
+/** Formats a what-if comparison as a URL parameter. */
+export const formatWhatIfParam = (whatIf: string): string => (whatIf === '' ? '' : `&what-if=${encodeURIComponent(whatIf)}`);
+
+/** Opens the dialog that explains the rules with these codes. */
+export function openRulesDialog(codes: readonly string[]): void {
+  useUiState.setState((c) => {
+    c.rules = [...codes];
+    c.dialog = 'rules';
+  });
+}
+
+export function closeDialog(): void {
+  useUiState.setState((c) => {
+    c.dialog = null;
+  });
+}
+
+/** Shows the log or the space-time diagram next to the stage. */
+export function showSideView(beside: UiState['beside']): void {
+  useUiState.setState((c) => {
+    c.beside = beside;
+  });
+  showOnPhone(beside);
+}
+
+/** On a phone, shows the view above the lesson, or in its own tab if there is no lesson. */
+export function showOnPhone(view: PhoneView): void {
+  useUiState.setState((c) => {
+    c.phoneView = view;
+    if (view !== 'stage') c.phoneTab = view;
+  });
+}
+
+/** On a phone, selects the lesson tab with the stage above it. */
+export function showGuideOnPhone(): void {
+  useUiState.setState((c) => {
+    c.phoneTab = 'lesson';
+    c.phoneView = 'stage';
+  });
+}
+
+export function setPanelOpen(panel: PanelName, open: boolean): void {
+  useUiState.setState((c) => {
+    c.closed = c.closed.filter((p) => p !== panel);
+    if (!open) c.closed.push(panel);
+  });
+}
+
+const THEMES = ['system', 'light', 'dark'] as const;
+
+/** Cycles through the system, light and dark themes. */
+export function cycleTheme(): void {
+  useUiState.setState((c) => {
+    c.theme = THEMES[(THEMES.indexOf(c.theme) + 1) % THEMES.length]!;
+  });
+}
+
+export function togglePresenter(): void {
+  useUiState.setState((c) => {
+    c.presenter = !c.presenter;
+  });
+}
+
+/** Turns embed mode, which shows only the stage and timeline, on or off. */
+export function setEmbed(embed: boolean): void {
+  useUiState.setState((c) => {
+    c.embed = embed;
+  });
+}
