@@ -241,7 +241,7 @@ export function formatCommandHelp(name: CliCommandName, invocation: CliInvocatio
   const explained = words.length === 0 ? [] : [formatPlaceholders(words), ''];
   return [
     `${invocation} ${name} ${usage}`,
-    `  ${does}`,
+    `  ${description}`,
     '',
     ...explained,
     ...formats,

@@ -29,7 +29,8 @@ export const SNAPSHOT_VERSION = 3;
 /** Layout version plus the number of settings. Settings are append-only, so the count identifies the set. */
 export const SNAPSHOT_STAMP = `${SNAPSHOT_VERSION}.${CONFIG_FIELD_NAMES.length}`;
 
-// The classes reachable from a `Moment`. The cast is needed because its constructor is private.
+// The classes reachable from a `Moment`. The keys are written into stored keyframes, so changing one needs a new `SNAPSHOT_VERSION`.
+// The cast is needed because the constructor of `Moment` is private.
 const CLASSES: ClassRegistry = {
   Agenda: EventQueue,
   Answers: ReplyChecker,

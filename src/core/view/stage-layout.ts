@@ -82,7 +82,9 @@ const FITS: readonly CardFit[] = [
   ...[1.1, 1, 0.94, 0.88, 0.83].map((scale) => ({ detail: 'medium' as const, scale })),
   ...[1.08, 1, 0.92, 0.84, 0.76].map((scale) => ({ detail: 'small' as const, scale })),
   ...[1.08, 1, 0.92, 0.84, 0.76].map((scale) => ({ detail: 'least' as const, scale })),
-  ...[1.08, 1, 0.92, 0.84, 0.76, 0.68].flatMap((scale) => [1, 2, 0, 3].map((aside) => ({ detail: 'least' as const, scale, aside }))),
+  ...[1.08, 1, 0.92, 0.84, 0.76, 0.68].flatMap((scale) =>
+    [1, 2, 0, 3].map((nodesPerSide) => ({ detail: 'least' as const, scale, nodesPerSide })),
+  ),
 ];
 
 /** Returns the largest layout that fits the nodes and clients. If none fits, returns the smallest layout even though it is crowded. */

@@ -1,6 +1,7 @@
 // Screenshot states of every dialog and its variations.
 import { expect, type Locator } from '@playwright/test';
 import type { ScreenshotSetups, PageDriver } from '../page-driver.ts';
+import { createBranchedRun } from './branched-run.ts';
 import { openWithoutIndexedDb } from './storage.ts';
 
 async function openExportDialog(t: PageDriver, format: string): Promise<Locator> {
@@ -18,22 +19,6 @@ async function openExportDialog(t: PageDriver, format: string): Promise<Locator>
 }
 
 const scrollToEnd = (dialog: Locator): Promise<void> => dialog.locator('.kit-dialog-body').evaluate((e) => e.scrollTo(0, e.scrollHeight));
-
-/** Creates a run with four branches, two of which fork from other branches. */
-export async function createBranchedRun(t: PageDriver): Promise<void> {
-  await t.world('leader-dies');
-  await t.until('acknowledged 12');
-  const event = await t.event();
-  await t.seek(event - 150);
-  await t.act({ kind: 'crash', node: 4 });
-  await t.until('acknowledged 14');
-  await t.seek(event - 220);
-  await t.act({ kind: 'isolate', node: 2 });
-  await t.step(60);
-  await t.seek(event - 180);
-  await t.act({ kind: 'pause', node: 3 });
-  await t.step(60);
-}
 
 async function openBranchComparison(t: PageDriver): Promise<Locator> {
   await createBranchedRun(t);

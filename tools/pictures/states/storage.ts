@@ -1,7 +1,7 @@
 // Screenshot states for the timeline, branches, bookmarks, storage notices, and the standalone and embedded pages.
 import { expect } from '@playwright/test';
 import type { ScreenshotSetups, PageDriver } from '../page-driver.ts';
-import { createBranchedRun } from './dialogs.ts';
+import { createBranchedRun } from './branched-run.ts';
 
 async function addBookmark(t: PageDriver, title: string, text: string): Promise<void> {
   const dialog = await t.dialog('b');
