@@ -1,7 +1,6 @@
 // Keeps the page title and URL fragment in sync with the playhead: `#world=the-leader-dies&event=1204`. At the tip of the run the fragment
 // includes `&now`, so a reload resumes instead of seeking. Updates are throttled and never add history entries, so Back leaves the page. A
 // fragment that contains a run (`#trace=…&event=1204`, state/share-link.ts) is replaced once the run has opened, so that a reload resumes.
-import { formatTime } from '../base/units.ts';
 import { seek } from '../ui/state/actions.ts';
 import { isEmbedFragment } from '../ui/state/standalone.ts';
 import { isMeasurementUrl } from '../features/compare/state/measurement-url.ts';
@@ -11,7 +10,7 @@ import { openStoredRun } from '../ui/state/run-files.ts';
 import { isSafari } from '../ui/state/storage-persistence.ts';
 import { showNotice, useRunState, type RunState } from '../ui/state/run-state.ts';
 import { wasTabReloaded } from '../ui/state/tab-state.ts';
-import { formatCount } from '../ui/kit/format.ts';
+import { formatInteger, formatTime } from '../base/units.ts';
 import type { StoredRunSummary } from '../runtime/host/protocol.ts';
 
 export interface UrlState {
@@ -57,7 +56,7 @@ export function formatUrlFragment({ world, event, now, embed }: UrlState): strin
 export function formatPageTitle(state: Pick<RunState, 'frame' | 'run'>): string {
   const { frame, run } = state;
   if (run === null || frame === null) return 'Synod';
-  return `${run.title} · ${formatTime(frame.at)} ms, event ${formatCount(frame.event)} · Synod`;
+  return `${run.title} · ${formatTime(frame.at)} ms, event ${formatInteger(frame.event)} · Synod`;
 }
 
 /** Returns the `what-if` parameter of a URL fragment, or ''. */
@@ -168,8 +167,8 @@ function notifyEventOutOfRange(requestedEvent: number, tip: number): void {
   showNotice({
     id: 'address',
     tone: 'info',
-    title: `Event ${formatCount(requestedEvent)} has not happened yet`,
-    text: `The address names it, and this run has ${formatCount(tip)} events so far. Shown is its end.`,
+    title: `Event ${formatInteger(requestedEvent)} has not happened yet`,
+    text: `The address names it, and this run has ${formatInteger(tip)} events so far. Shown is its end.`,
   });
 }
 

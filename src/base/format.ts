@@ -1,9 +1,11 @@
-// Number and list formatting shared by the page, event descriptions and the CLI.
+// Number, word and list formatting shared by the page, event descriptions and the CLI.
 import { formatInteger, formatAddress, type Micros, type NodeId } from './units.ts';
 
 /** Formats a count with its noun: `1 vote`, `2,400 votes`. */
 export const plural = (n: number, singular: string, pluralForm = `${singular}s`): string =>
   `${formatInteger(n)} ${n === 1 ? singular : pluralForm}`;
+
+export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 /** Joins words as `a, b and c`, or as `a, b, c and 4 more` if there are more than `limit`. */
 export function joinWords(words: readonly string[], limit = Infinity): string {

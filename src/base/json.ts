@@ -6,6 +6,7 @@ export function sortKeys(_key: string, value: unknown): unknown {
   return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-export const canonicalJson = (value: unknown): string => JSON.stringify(value, sortKeys);
+/** Serializes a value with sorted keys. `undefined` counts as null. */
+export const canonicalJson = (value: unknown): string => JSON.stringify(value ?? null, sortKeys);
 
 export const sameJson = (a: unknown, b: unknown): boolean => a === b || canonicalJson(a) === canonicalJson(b);

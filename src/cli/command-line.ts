@@ -1,6 +1,7 @@
 // Parses command-line arguments into options, help text or a usage error.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { plural } from '../base/format.ts';
 import { readMicros } from '../core/scenario/token-reader.ts';
 import {
   hasHelpFlag,
@@ -121,7 +122,7 @@ function findUsageProblem({ command, files, format, branch }: CliOptions, { file
   if (command === 'handout' && !HANDOUT_KINDS.includes(files[0] ?? ''))
     return `${files[0] ?? 'Nothing'} is no handout; expected one of ${HANDOUT_KINDS.join(', ')}.`;
   if (files.length < min || files.length > max)
-    return `${command} has ${files.length} ${files.length === 1 ? 'file' : 'files'}; expected ${min}${max > min ? ' or more' : ''}.`;
+    return `${command} has ${plural(files.length, 'file')}; expected ${min}${max > min ? ' or more' : ''}.`;
   if (files.filter((f) => f === '-').length > 1) return 'Standard input is named twice; it can be read once.';
   if (format === HTML_FORMAT && branch !== null) return '--branch is no option of html: the page has every branch.';
   if (format === LESSON_FORMAT && branch !== null) return '--branch is no option of lesson: its bookmarks are those of the current branch.';

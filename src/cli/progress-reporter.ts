@@ -1,7 +1,7 @@
 // Progress reporting and cancellation for long CLI tasks. A task prints progress to stderr and yields periodically so that signals are
 // handled. Outside a task, signals keep their default behavior.
 import { setImmediate } from 'node:timers/promises';
-import type { Micros } from '../base/units.ts';
+import { formatInteger, type Micros } from '../base/units.ts';
 
 /** Thrown inside a task after SIGINT or SIGTERM. */
 export class InterruptedError extends Error {
@@ -71,8 +71,8 @@ export class ProgressReporter {
   }
 
   private text(done: number, total: number | null, at: Micros | null, until: Micros | null): string {
-    const events = done.toLocaleString('en');
-    if (total !== null && total !== Infinity) return `${this.label}: ${events} of ${total.toLocaleString('en')} events`;
+    const events = formatInteger(done);
+    if (total !== null && total !== Infinity) return `${this.label}: ${events} of ${formatInteger(total)} events`;
     const time = at === null ? '' : `, ${formatSeconds(at)}${until === null ? '' : ` of ${formatSeconds(until)}`}`;
     return `${this.label}: ${events} events${time}`;
   }

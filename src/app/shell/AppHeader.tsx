@@ -24,7 +24,7 @@ import { NoticeBoundary } from '../../ui/kit/Boundaries.tsx';
 import { Button, IconButton } from '../../ui/kit/Button.tsx';
 import { HeaderButton } from './HeaderButton.tsx';
 import { Menu } from '../../ui/kit/Menu.tsx';
-import { formatCount } from '../../ui/kit/format.ts';
+import { formatInteger } from '../../base/units.ts';
 import { openFilePicker } from '../../ui/kit/HiddenFileInput.tsx';
 import { ChecksChip, StorageChip } from './StatusChips.tsx';
 import { Logo } from './Logo.tsx';
@@ -50,7 +50,7 @@ export function AppHeader({ mode }: { readonly mode: LayoutMode }) {
         <h1>Synod</h1>
       </span>
       <WorldMenu />
-      {seed !== undefined && !phone && <span className="shell-seed">seed {formatCount(seed).replaceAll(',', ' ')}</span>}
+      {seed !== undefined && !phone && <span className="shell-seed">seed {formatInteger(seed).replaceAll(',', ' ')}</span>}
       <span className="shell-space" />
       <ChecksChip short={phone} />
       {!small && <StorageChip />}

@@ -3,7 +3,7 @@ import { isMeasurementUrl } from '../../features/compare/state/measurement-url.t
 import { useUiState } from '../../ui/state/ui-state.ts';
 import { describeChatLinkLimits } from '../../ui/state/link-length.ts';
 import { Dialog } from '../../ui/kit/Dialog.tsx';
-import { formatCount } from '../../ui/kit/format.ts';
+import { formatInteger } from '../../base/units.ts';
 import './link-dialog.css';
 
 export function LinkDialog() {
@@ -20,7 +20,7 @@ export function LinkDialog() {
       open
       onClose={close}
       title={`Link to this ${subject}`}
-      text={`The browser does not let the page copy. The link is selected: copy it with Ctrl C or ⌘ C. It has ${formatCount(link.length)} characters, which hold the whole ${subject}. ${describeChatLinkLimits(link.length)}`.trimEnd()}
+      text={`The browser does not let the page copy. The link is selected: copy it with Ctrl C or ⌘ C. It has ${formatInteger(link.length)} characters, which hold the whole ${subject}. ${describeChatLinkLimits(link.length)}`.trimEnd()}
     >
       <textarea
         className="link-field"

@@ -11,7 +11,7 @@ import { useUiState } from '../../ui/state/ui-state.ts';
 import { takeOverRun, useOtherTabs } from '../../ui/state/other-tabs.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
 import { Button, IconButton } from '../../ui/kit/Button.tsx';
-import { formatCount } from '../../ui/kit/format.ts';
+import { formatInteger } from '../../base/units.ts';
 
 export function StatusBanners() {
   return (
@@ -63,7 +63,7 @@ function ViolationBanner() {
     <Banner
       tone="bad"
       icon={OctagonAlert}
-      title={`${violation.invariant} ${continued ? 'did' : 'does'} not hold at event ${formatCount(violation.event)}.`}
+      title={`${violation.invariant} ${continued ? 'did' : 'does'} not hold at event ${formatInteger(violation.event)}.`}
       action={
         event !== violation.event + 1 ? (
           <Button size="sm" onClick={() => void seek(violation.event + 1)}>

@@ -6,7 +6,7 @@ import { useRunState } from '../../ui/state/run-state.ts';
 import type { RunFrame } from '../../runtime/host/protocol.ts';
 import { Chip } from '../../ui/kit/Chip.tsx';
 import { Tooltip } from '../../ui/kit/Tooltip.tsx';
-import { formatCount } from '../../ui/kit/format.ts';
+import { formatInteger } from '../../base/units.ts';
 
 export function ChecksChip({ short }: { readonly short: boolean }) {
   const checks = useRunState((s) => s.frame?.checks);
@@ -27,7 +27,7 @@ export function ChecksChip({ short }: { readonly short: boolean }) {
         {!short && ' does not hold'}
       </Chip>
     );
-  const label = `${checks.length} checks hold, tried ${formatCount(tried)} times. Open the checks.`;
+  const label = `${checks.length} checks hold, tried ${formatInteger(tried)} times. Open the checks.`;
   return (
     <Chip tone="ok" icon={Check} onClick={open} aria-label={label} className="shell-checks" data-part="checks">
       {checks.length}
@@ -38,7 +38,7 @@ export function ChecksChip({ short }: { readonly short: boolean }) {
             <>checks, nothing tried yet</>
           ) : (
             <>
-              checks hold <span className="shell-faint">{formatCount(tried)} tries</span>
+              checks hold <span className="shell-faint">{formatInteger(tried)} tries</span>
             </>
           )}
         </>
@@ -81,7 +81,7 @@ export function describeStorage(run: Pick<RunFrame, 'readOnly' | 'storage'>) {
   return {
     icon: HardDrive,
     words: 'saved on this device',
-    tip: `${formatCount(rows)} rows of the nodes’ disks are in IndexedDB, written in ${formatCount(commits)} transactions. A killed browser finds them again.`,
+    tip: `${formatInteger(rows)} rows of the nodes’ disks are in IndexedDB, written in ${formatInteger(commits)} transactions. A killed browser finds them again.`,
     tone: 'plain',
   } as const;
 }

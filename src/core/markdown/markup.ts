@@ -1,4 +1,5 @@
 // Converts a lesson's Markdown to a tree of allowed elements. The page, the handouts and plain text are all rendered from this tree.
+import { capitalize } from '../../base/format.ts';
 import { MarkdownLimitError, parseBlockTokens, parseInlineTokens, type LinkDefinitions, type TokenNode } from './markdown-parser.ts';
 
 const PLAIN_TAGS = ['p', 'em', 'strong', 's', 'ul', 'li', 'table', 'thead', 'tbody', 'tr', 'hr', 'blockquote'] as const;
@@ -97,9 +98,7 @@ const image = (src: string, alt: string): readonly MarkupNode[] =>
 
 const imageLabel = (alt: string): string => (alt === '' ? '[Image]' : `[Image: ${alt}]`);
 
-const calloutLabel = (kind: string): readonly MarkupNode[] => [
-  element('strong', [`${kind[0]!.toUpperCase()}${kind.slice(1).toLowerCase()}:`]),
-];
+const calloutLabel = (kind: string): readonly MarkupNode[] => [element('strong', [`${capitalize(kind.toLowerCase())}:`])];
 
 /** Replaces a marker at the start of the first paragraph. `replace` receives the pattern's first group. */
 function replacePrefix(

@@ -1,3 +1,4 @@
+import { plural } from '../../base/format.ts';
 import { assertNever } from '../../base/assert.ts';
 import type { Violation, AnyEventRecord } from '../sim/events.ts';
 import type { WorldInput, RunHeader } from '../sim/inputs.ts';
@@ -66,7 +67,7 @@ export class ScenarioInterpreter {
       case 'holds':
         return;
       case 'cluster':
-        return this.printVerbose(`${d.config.nodes} ${d.config.nodes === 1 ? 'node' : 'nodes'} up`);
+        return this.printVerbose(`${plural(d.config.nodes, 'node')} up`);
       case 'trace':
         this.level = d.level;
         return;

@@ -1,5 +1,5 @@
 // Handlers for playing, stepping, seeking and running until a condition holds. Stepping and seeking pause playback.
-import type { EventNumber } from '../../base/units.ts';
+import { formatInteger, type EventNumber } from '../../base/units.ts';
 import { findStepBackTarget, findStepForwardTarget } from '../../core/history/searching.ts';
 import { isSlotNewlyChosen, isDelivery, isAnyEvent, isPhaseStart, type EventPredicate } from '../../core/history/step-units.ts';
 import { conditionHolds, parseCondition, type Condition } from '../../core/scenario/condition.ts';
@@ -86,7 +86,7 @@ async function stepToNextTarget(context: HandlerContext, run: LiveRun, unit: Ste
   const to = await context.queue.drive(findStepForwardTarget(run.timeline, STEP_PREDICATES[unit], MAX_STEP_EVENTS));
   if (to === null)
     throw new RejectedError(
-      `${NOT_FOUND_MESSAGES[unit]} within the next ${MAX_STEP_EVENTS.toLocaleString('en')} events; the run was left where it is.`,
+      `${NOT_FOUND_MESSAGES[unit]} within the next ${formatInteger(MAX_STEP_EVENTS)} events; the run was left where it is.`,
     );
   await advanceUntil(context, run, () => run.timeline.shown.event >= to, generation, MAX_STEP_EVENTS);
 }

@@ -1,5 +1,5 @@
 // Decides from a stored run's content whether Synod may delete the run without asking.
-import { equalJson } from '../../base/fingerprint.ts';
+import { sameJson } from '../../base/json.ts';
 import { Timeline } from '../../core/history/timeline.ts';
 import { openScenario } from '../../core/scenario/open-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../../core/scenario/worlds.ts';
@@ -15,7 +15,7 @@ export function hasUserChanges({ author, notes, bookmarks, branches, journal, he
 /** Whether opening a built-in world and playing it produces exactly this run. */
 export function isRecreatableRun(run: RunContent): boolean {
   if (run.engine !== ENGINE_VERSION || hasUserChanges(run)) return false;
-  return BUILT_IN_SCENARIOS.some(({ title, text }) => title === run.title && equalJson(setupOfWorld(text), setupOf(run)));
+  return BUILT_IN_SCENARIOS.some(({ title, text }) => title === run.title && sameJson(setupOfWorld(text), setupOf(run)));
 }
 
 const setupOf = ({ header, branches, journal }: Pick<RunContent, 'header' | 'branches' | 'journal'>): unknown => [

@@ -1,6 +1,7 @@
 // Exports stored runs as JSON records and merges such records back in. Nothing is executed, so this works for runs of every engine.
 import * as v from 'valibot';
-import { equalJson, fingerprint } from '../../base/fingerprint.ts';
+import { sameJson } from '../../base/json.ts';
+import { fingerprint } from '../../base/fingerprint.ts';
 import { ANNOTATION_LIMITS, pickAnnotations } from '../../core/history/run-annotations.ts';
 import { annotationsSchema, validateWithSchema, journalEntrySchema } from '../../core/trace/schema.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
@@ -115,12 +116,12 @@ function contains(stored: RunContent, run: RunContent): boolean {
     stored.title === run.title &&
     stored.author.includes(run.author) &&
     stored.notes.includes(run.notes) &&
-    run.bookmarks.every((bookmark) => stored.bookmarks.some((other) => equalJson(other, bookmark))) &&
+    run.bookmarks.every((bookmark) => stored.bookmarks.some((other) => sameJson(other, bookmark))) &&
     run.branches.every((branch) => {
       const other = stored.branches.find((b) => b.id === branch.id);
       const inputs = run.journal.get(branch.id) ?? [];
       return (
-        equalJson({ ...other, tip: branch.tip }, branch) && equalJson((stored.journal.get(branch.id) ?? []).slice(0, inputs.length), inputs)
+        sameJson({ ...other, tip: branch.tip }, branch) && sameJson((stored.journal.get(branch.id) ?? []).slice(0, inputs.length), inputs)
       );
     })
   );

@@ -1,5 +1,6 @@
 // Number, text and multiline inputs. Validation errors appear below the field.
 import { useId, useState, type ComponentPropsWithRef } from 'react';
+import { formatInteger } from '../../base/units.ts';
 import './field.css';
 
 export interface NumberFieldProps {
@@ -64,7 +65,7 @@ export function NumberField({ label, value, min, max, unit = '', sentence, note,
 export function validateIntegerInput(text: string, min: number, max: number, unit: string): string {
   const n = Number(text);
   if (text.trim() !== '' && Number.isSafeInteger(n) && n >= min && n <= max) return '';
-  const range = `a whole number from ${min.toLocaleString('en')} to ${max.toLocaleString('en')}${unit === '' ? '' : ` ${unit}`}`;
+  const range = `a whole number from ${formatInteger(min)} to ${formatInteger(max)}${unit === '' ? '' : ` ${unit}`}`;
   return `Found ${text.trim() === '' ? 'nothing' : `“${text}”`}; expected ${range}.`;
 }
 

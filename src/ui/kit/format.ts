@@ -1,15 +1,11 @@
 // Shared number formatting, so that values look the same in every view.
-
-const COUNT = new Intl.NumberFormat('en');
-
-/** Formats an integer with thousands separators: `12,431`. */
-export const formatCount = (n: number): string => COUNT.format(n);
+import { formatInteger } from '../../base/units.ts';
 
 /** Examples: `812 bytes`, `34 kB`, `1.2 MB`. */
 export function formatBytes(bytes: number): string {
   if (bytes < 1000) return `${bytes} bytes`;
   const [n, unit] = bytes < 1_000_000 ? [bytes / 1000, 'kB'] : [bytes / 1_000_000, 'MB'];
-  return `${n >= 100 ? formatCount(Math.round(n)) : n.toFixed(1).replace(/\.0$/, '')} ${unit}`;
+  return `${n >= 100 ? formatInteger(Math.round(n)) : n.toFixed(1).replace(/\.0$/, '')} ${unit}`;
 }
 
 /** Examples: `1/20×`, `0.7×`, `1×`, `25×`. */
@@ -22,3 +18,5 @@ const trimSpeed = (n: number): string => (n >= 9.5 ? String(Math.round(n)) : Str
 
 /** Returns the CSS color of a node, also used for its ballots. */
 export const nodeCssColor = (node: number): string => `var(--n${((node - 1) % 9) + 1})`;
+
+export const formatCount = formatInteger;

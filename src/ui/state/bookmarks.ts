@@ -1,7 +1,7 @@
 // Navigates and edits bookmarks and run notes. Edits are saved as the user types, and a removal can be undone from its notice. Loaded
 // lazily.
 import { create } from 'zustand';
-import type { EventNumber } from '../../base/units.ts';
+import { formatInteger, type EventNumber } from '../../base/units.ts';
 import { pickBookmarkFields, type Bookmark, type BookmarkQuestion } from '../../core/history/run-annotations.ts';
 import type { RunFrame } from '../../runtime/host/protocol.ts';
 import { tryWithNotice, seek, switchBranch } from './actions.ts';
@@ -110,7 +110,7 @@ export async function removeBookmark({ branch, event }: BookmarkLocation): Promi
     id: `bookmark:${branch}:${event}`,
     tone: 'info',
     title: 'The bookmark was removed',
-    text: `“${removed.title}”, at event ${event.toLocaleString('en')}.`,
+    text: `“${removed.title}”, at event ${formatInteger(event)}.`,
     action: {
       label: 'Put it back',
       run: () => void tryWithNotice('The bookmark was not put back', () => engine.request('put-bookmark', { bookmark })),

@@ -1,5 +1,7 @@
 // Asks for confirmation before replacing a run that is not persisted and has unsaved changes.
 import { create } from 'zustand';
+import { joinWords } from '../../base/format.ts';
+import { formatInteger } from '../../base/units.ts';
 import type { RunFrame } from '../../runtime/host/protocol.ts';
 import { useRunState } from './run-state.ts';
 
@@ -28,11 +30,11 @@ export function describeUnsavedChanges(run: RunFrame | null, saved: string): str
   if (run === null || run.readOnly || contentFingerprint(run) === saved) return '';
   const hasAnnotations = run.author !== '' || run.notes !== '' || run.bookmarks.length > 0;
   if (run.acts === 0 && run.branches.length < 2 && !hasAnnotations) return '';
-  const parts = [`${run.tipEvent.toLocaleString('en')} events`];
+  const parts = [`${formatInteger(run.tipEvent)} events`];
   if (run.acts > 0) parts.push('what you did in it');
   if (hasAnnotations) parts.push('what is written about it');
   if (run.branches.length > 1) parts.push(`${run.branches.length} branches`);
-  return parts.length === 1 ? parts[0]! : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)!}`;
+  return joinWords(parts);
 }
 
 /** Resolves with the user's answer, or immediately with 'replace' if nothing would be lost. */

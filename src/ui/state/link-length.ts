@@ -1,3 +1,5 @@
+import { formatInteger } from '../../base/units.ts';
+
 /** RFC 9110 §4.1 recommends supporting URLs of 8,000 characters. Browsers accept more, but link rewriters often do not. */
 export const MAX_LINK_LENGTH = 8_000;
 
@@ -11,6 +13,6 @@ const CHAT_LIMITS = [
 export function describeChatLinkLimits(length: number): string {
   const exceeded = CHAT_LIMITS.filter((c) => c.maxLength < length);
   if (exceeded.length === 0) return '';
-  const limitList = exceeded.map((c, i) => `${c.name} takes ${c.maxLength.toLocaleString('en')}${i === 0 ? ' characters' : ''}`).join(', ');
+  const limitList = exceeded.map((c, i) => `${c.name} takes ${formatInteger(c.maxLength)}${i === 0 ? ' characters' : ''}`).join(', ');
   return `Some chat programs cut or refuse a link of this length (${limitList}): send a file there.`;
 }

@@ -1,7 +1,8 @@
 // Sends typed notes and bookmarks to the engine. A closing tab stops its engine at once, so each text stays in localStorage until the engine
 // confirms it, and is sent again when the run is next opened.
 import * as v from 'valibot';
-import { equalJson, fingerprint } from '../../base/fingerprint.ts';
+import { sameJson } from '../../base/json.ts';
+import { fingerprint } from '../../base/fingerprint.ts';
 import { pickBookmarkFields, type RunAnnotations, type Bookmark } from '../../core/history/run-annotations.ts';
 import type { RunFrame } from '../../runtime/host/protocol.ts';
 import { engine, EngineLostError } from './engine-client.ts';
@@ -33,7 +34,7 @@ export async function saveRunText(run: RunFrame, text: RunText): Promise<true> {
     replaces: [storedVersion(run, text), ...(v.is(Draft, earlier) ? [...earlier.replaces, fingerprint(earlier.text)] : [])],
   };
   const discard = (): void => {
-    if (equalJson(readLocalJson(key), draft)) removeLocalItem(key);
+    if (sameJson(readLocalJson(key), draft)) removeLocalItem(key);
   };
   writeLocalJson(key, draft);
   try {

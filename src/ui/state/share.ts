@@ -1,13 +1,12 @@
 // Copies a link to a run, assignment or lesson, or shows it in a dialog if the clipboard is unavailable. The link builder loads on demand,
 // but the clipboard write starts at once, within the user gesture.
+import { formatInteger } from '../../base/units.ts';
 import { useUiState } from './ui-state.ts';
 import { EngineLostError } from './engine-client.ts';
 import { saveRunAsFile } from './run-files.ts';
 import type { ShareLinkResult } from './share-link.ts';
 import { MAX_LINK_LENGTH, describeChatLinkLimits } from './link-length.ts';
 import { showNotice } from './run-state.ts';
-
-const formatCount = (n: number): string => n.toLocaleString('en');
 
 /** Notice text for a shared item: its name, a description of the link's contents, and a fallback action to save it as a file. */
 export interface ShareLinkOptions {
@@ -72,7 +71,7 @@ function notifyCopied({ length }: string, options: ShareLinkOptions): void {
     id: 'link',
     tone: 'info',
     title: 'The link is copied',
-    text: `Its ${formatCount(length)} characters ${options.copied} Nothing is sent to a server. ${chatWarning}`.trimEnd(),
+    text: `Its ${formatInteger(length)} characters ${options.copied} Nothing is sent to a server. ${chatWarning}`.trimEnd(),
     action: chatWarning === '' ? undefined : options.save,
   });
 }
@@ -93,7 +92,7 @@ function notifyTooLong({ length }: Extract<ShareLinkResult, { ok: false }>, { wh
     id: 'link',
     tone: 'warning',
     title: `The ${what} does not fit into a link`,
-    text: `The link would have ${formatCount(length)} characters; more than ${formatCount(MAX_LINK_LENGTH)} do not pass everywhere. A file has room for any ${what}.`,
+    text: `The link would have ${formatInteger(length)} characters; more than ${formatInteger(MAX_LINK_LENGTH)} do not pass everywhere. A file has room for any ${what}.`,
     action,
   });
 }

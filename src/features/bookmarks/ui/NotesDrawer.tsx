@@ -1,5 +1,4 @@
 // Drawer for a run's title, author, notes and bookmarks, which are all stored and exported with the run.
-import { formatTime } from '../../../base/units.ts';
 import { plural } from '../../../base/format.ts';
 import { Bookmark, BookmarkPlus, ChevronLeft, ChevronRight, Pencil, Trash2 } from 'lucide-react';
 import { findAdjacentBookmark, bookmarksOffPath, bookmarksOnPath } from '../../../ui/state/bookmark-path.ts';
@@ -16,7 +15,7 @@ import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
 import { TextArea, TextField } from '../../../ui/kit/Field.tsx';
 import { Section } from '../../../ui/kit/Panel.tsx';
-import { formatCount } from '../../../ui/kit/format.ts';
+import { formatInteger, formatTime } from '../../../base/units.ts';
 import { MigrateRunPrompt } from '../../../ui/panels/start/MigrateRunPrompt.tsx';
 import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
 import { useRunMetadataForm, type RunMetadataFields } from './use-run-metadata-form.ts';
@@ -66,7 +65,7 @@ function Bookmarks({ run }: { readonly run: RunFrame }) {
   const elsewhere = bookmarksOffPath(run);
   const names = new Map(run.branches.map((b) => [b.id, b.name]));
   return (
-    <Section title="Bookmarks" note={run.bookmarks.length === 0 ? undefined : formatCount(run.bookmarks.length)}>
+    <Section title="Bookmarks" note={run.bookmarks.length === 0 ? undefined : formatInteger(run.bookmarks.length)}>
       {run.bookmarks.length === 0 ? <NoBookmarks readOnly={run.readOnly} /> : <BookmarkToolbar run={run} />}
       {here.length > 0 && <BookmarkList bookmarks={here} readOnly={run.readOnly} label="Bookmarks of the branch that is shown" />}
       {elsewhere.length > 0 && (

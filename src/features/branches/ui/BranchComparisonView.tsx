@@ -1,6 +1,6 @@
 // Compares two branches: their common prefix, the action where they diverge, the first differing event, and their outcomes.
 import { ArrowLeft } from 'lucide-react';
-import { formatTime } from '../../../base/units.ts';
+import { plural } from '../../../base/format.ts';
 import { showBranchEvent } from '../../../ui/state/actions.ts';
 import { closeDialog } from '../../../ui/state/ui-state.ts';
 import { stopComparing, type BranchComparisonState } from '../state/branch-comparison.ts';
@@ -8,7 +8,7 @@ import type { DescribedEvent } from '../../../core/narration/described-event.ts'
 import type { ComparedBranch, BranchComparison } from '../../../runtime/host/protocol.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
-import { formatCount } from '../../../ui/kit/format.ts';
+import { formatInteger, formatTime } from '../../../base/units.ts';
 import { OutcomeTable } from './OutcomeTable.tsx';
 
 type ActiveComparison = Exclude<BranchComparisonState, { state: 'idle' }>;
@@ -34,7 +34,7 @@ function ComparisonProgress({ done, total }: { readonly done: number; readonly t
       <p>
         {total === 0
           ? 'Both are executed again.'
-          : `Nothing different in ${formatCount(done)} events after the act, of ${formatCount(total)}.`}
+          : `Nothing different in ${formatInteger(done)} events after the act, of ${formatInteger(total)}.`}
       </p>
       <progress aria-label="Events compared" {...(total === 0 ? {} : { value: done, max: total })} />
     </Status>
@@ -64,8 +64,8 @@ function ComparisonResult({ comparison }: { readonly comparison: BranchCompariso
 }
 
 function describeDivergence({ parts: divergesAt, common, sides: [a, b] }: BranchComparison): string {
-  const same = `“${a.name}” and “${b.name}” are the same run for ${formatCount(common.events)} events: executed on both, its digest is ${common.digest}.`;
-  if (divergesAt !== null) return `${same} Event ${formatCount(divergesAt)} is the first that differs.`;
+  const same = `“${a.name}” and “${b.name}” are the same run for ${formatInteger(common.events)} events: executed on both, its digest is ${common.digest}.`;
+  if (divergesAt !== null) return `${same} Event ${formatInteger(divergesAt)} is the first that differs.`;
   const [shorter, longer] = a.end.event <= b.end.event ? [a, b] : [b, a];
   return shorter.end.event === longer.end.event
     ? `${same} Both end there.`
@@ -80,7 +80,7 @@ function BranchColumn({ side, divergesAt }: { readonly side: ComparedBranch; rea
       <p className="compared-acts">
         {actCount === 0
           ? 'Nothing was done: it just went on.'
-          : `Done here: ${acts.map((a) => a.text).join(', ')}${actCount > acts.length ? `, and ${formatCount(actCount - acts.length)} more` : ''}.`}
+          : `Done here: ${acts.map((a) => a.text).join(', ')}${actCount > acts.length ? `, and ${formatInteger(actCount - acts.length)} more` : ''}.`}
       </p>
       {events.length === 0 && <p className="compared-none">It ends where they part.</p>}
       {events.map((event, i) => (
@@ -110,7 +110,7 @@ function SideEventLine({ event, before, side, divergesAt }: SideEventLineProps) 
   const mark = event.event === divergesAt ? 'parts' : event.event === side.differs ? 'differs' : undefined;
   return (
     <>
-      {gap > 0 && <p className="compared-gap">{gap === 1 ? '1 event' : `${formatCount(gap)} events`} as on the other side</p>}
+      {gap > 0 && <p className="compared-gap">{plural(gap, 'event')} as on the other side</p>}
       {mark === 'differs' && <p className="compared-mark">What follows differs from here:</p>}
       <EventLine event={event} branch={side.branch} {...(mark === undefined ? {} : { mark })} />
     </>
@@ -124,7 +124,7 @@ function EventLine({ event, branch, mark }: { readonly event: DescribedEvent; re
       className="compared-event"
       data-mark={mark}
       data-event={event.event}
-      aria-label={`Event ${formatCount(event.event)}: ${event.text} Show it.`}
+      aria-label={`Event ${formatInteger(event.event)}: ${event.text} Show it.`}
       onClick={() => jumpToEvent(branch, event.event + 1)}
     >
       <span className="mono">{formatTime(event.at)}</span>

@@ -2,10 +2,9 @@
 // and Enter switches to a branch.
 import { useEffect, useRef, type KeyboardEvent, type RefObject } from 'react';
 import { OctagonAlert } from 'lucide-react';
-import { formatTime } from '../../../base/units.ts';
 import { switchBranch } from '../../../ui/state/actions.ts';
 import { Chip } from '../../../ui/kit/Chip.tsx';
-import { formatCount } from '../../../ui/kit/format.ts';
+import { formatInteger, formatTime } from '../../../base/units.ts';
 import { RenameField } from '../../../ui/panels/timeline/RenameField.tsx';
 import { describeBranchRange, findRowForKey, type BranchTreeRow } from './tree-layout.ts';
 
@@ -91,7 +90,7 @@ function BranchLabel({ row: { branch } }: { readonly row: BranchTreeRow }) {
       <b>{name}</b>
       {current && <Chip>shown</Chip>}
       {did !== '' && did !== name && <span className="tree-did">{did}</span>}
-      {acts > 0 && <span className="tree-acts">{acts === 1 ? '1 act' : `${formatCount(acts)} acts`}</span>}
+      {acts > 0 && <span className="tree-acts">{acts === 1 ? '1 act' : `${formatInteger(acts)} acts`}</span>}
       {stops !== null && (
         <Chip tone="bad" icon={OctagonAlert}>
           {stops === 'violation' ? 'a check fails' : 'halted'}

@@ -1,5 +1,4 @@
 // Table of two branches' outcomes, at a common time or at each branch's end. Differences are marked with text as well as color.
-import { formatTime } from '../../../base/units.ts';
 import { plural } from '../../../base/format.ts';
 import { useState } from 'react';
 import { termTranslatorFor, type TermTranslator } from '../../../core/sim/terms.ts';
@@ -7,7 +6,7 @@ import { formatBallotOrTerm } from '../../../core/view/labels.ts';
 import type { BranchComparison, RunOutcomeSummary, NodeOutcomeSummary } from '../../../runtime/host/protocol.ts';
 import { useProtocolTerms } from '../../../ui/kit/ProtocolText.tsx';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
-import { formatCount } from '../../../ui/kit/format.ts';
+import { formatInteger, formatTime } from '../../../base/units.ts';
 
 type Pair = readonly [string, string];
 
@@ -76,10 +75,10 @@ export function buildOutcomeRows(a: RunOutcomeSummary, b: RunOutcomeSummary, t: 
   return [
     row('Last event', (o) => `${formatTime(o.at)} ms, after ${plural(o.event, 'event')}`),
     row('Leads', (o) => (o.leader === null ? 'nobody' : `n${o.leader.node} in ${formatBallotOrTerm(o.leader.ballot)}`)),
-    row(t('Chosen up to'), (o) => (o.chosen === 0 ? 'nothing' : t`slot ${formatCount(o.chosen)}`)),
-    row('Answers', (o) => formatCount(o.acknowledged)),
-    row('Elections', (o) => formatCount(o.elections)),
-    row('Messages', (o) => formatCount(o.messages)),
+    row(t('Chosen up to'), (o) => (o.chosen === 0 ? 'nothing' : t`slot ${formatInteger(o.chosen)}`)),
+    row('Answers', (o) => formatInteger(o.acknowledged)),
+    row('Elections', (o) => formatInteger(o.elections)),
+    row('Messages', (o) => formatInteger(o.messages)),
     ...nodes.map((node) =>
       row(`n${node}`, (o) =>
         describeNode(
@@ -96,6 +95,6 @@ function describeNode(n: NodeOutcomeSummary | undefined, t: TermTranslator): str
   if (n === undefined) return 'not there';
   const promised = n.promised === '' ? 'nothing promised' : `promised ${n.promised}`;
   if (n.status === 'crashed') return `crashed; ${promised}`;
-  const applied = n.applied === 0 ? 'nothing applied' : t`applied up to slot ${formatCount(n.applied)}, digest ${n.digest}`;
+  const applied = n.applied === 0 ? 'nothing applied' : t`applied up to slot ${formatInteger(n.applied)}, digest ${n.digest}`;
   return `${n.status === 'up' ? '' : `${n.status}; `}${promised}; ${applied}`;
 }

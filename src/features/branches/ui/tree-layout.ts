@@ -1,8 +1,7 @@
 // Lays out the branch tree as rows. Parents precede children, and later forks come first so that no lines cross.
-import { formatTime } from '../../../base/units.ts';
 import { plural } from '../../../base/format.ts';
 import type { BranchFrame } from '../../../runtime/host/protocol.ts';
-import { formatCount } from '../../../ui/kit/format.ts';
+import { formatInteger, formatTime } from '../../../base/units.ts';
 
 export interface BranchTreeRow {
   readonly branch: BranchFrame;
@@ -45,8 +44,8 @@ export function findRowForKey(rows: readonly BranchTreeRow[], from: number, key:
 export function describeBranchRange({ branch, parentRow }: BranchTreeRow, rows: readonly BranchTreeRow[]): string {
   const { forkEvent, forkAt, tipEvent, tipAt } = branch;
   if (parentRow === null) return `From the beginning to ${formatTime(tipAt)} ms: ${plural(tipEvent, 'event')}.`;
-  const from = `From event ${formatCount(forkEvent)} of “${rows[parentRow]!.branch.name}”`;
-  return `${from} to ${formatCount(tipEvent)}: ${formatTime(forkAt)} to ${formatTime(tipAt)} ms.`;
+  const from = `From event ${formatInteger(forkEvent)} of “${rows[parentRow]!.branch.name}”`;
+  return `${from} to ${formatInteger(tipEvent)}: ${formatTime(forkAt)} to ${formatTime(tipAt)} ms.`;
 }
 
 /** Counts the descendants of a branch, which are deleted with it. */

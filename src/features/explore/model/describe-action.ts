@@ -1,3 +1,4 @@
+import { plural } from '../../../base/format.ts';
 import { formatAddress } from '../../../base/units.ts';
 import { formatOperation } from '../../../protocols/common/entry.ts';
 import { formatMessageName } from '../../../core/narration/describe-message.ts';
@@ -19,7 +20,7 @@ export function describeExplorerAction(action: ExplorerAction): string {
     case 'crash':
       return action.keeps === 0
         ? `n${action.node} crashes, without what was not synced.`
-        : `n${action.node} crashes, and ${action.keeps} ${action.keeps === 1 ? 'record' : 'records'} more than were synced are on its disk.`;
+        : `n${action.node} crashes, and ${plural(action.keeps, 'record')} more than were synced are on its disk.`;
     case 'restart':
       return `n${action.node} comes back.`;
     case 'command':

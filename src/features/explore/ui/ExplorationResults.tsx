@@ -5,7 +5,7 @@ import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { playExploredHistory, type ExplorationOptions, type ExplorationStart } from '../state/exploration.ts';
 import type { ExplorationFrame, ExploredHistoryFrame } from '../job/explore-protocol.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
-import { formatCount } from '../../../ui/kit/format.ts';
+import { formatInteger } from '../../../base/units.ts';
 import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
 import {
   exploredBranchName,
@@ -37,7 +37,7 @@ export function ExplorationResults({ from, frame, request }: ExplorationResultsP
   return (
     <section ref={top} className="explore-found" aria-label="What can still happen">
       <p className="explore-end" data-end={frame.end ?? 'busy'}>
-        <b>{describeExplorationEnd(frame)}</b> {formatCount(frame.states)} states
+        <b>{describeExplorationEnd(frame)}</b> {formatInteger(frame.states)} states
       </p>
       <p className="explore-root">{describeExplorationStart(from)}</p>
       <ul className="explore-tree">

@@ -1,8 +1,8 @@
-import { formatTime } from '../../../base/units.ts';
+import { plural } from '../../../base/format.ts';
 import { termTranslatorFor } from '../../../core/sim/terms.ts';
 import type { ExplorationState, ExplorationStart } from '../state/exploration.ts';
 import type { ExplorationFrame, ExploredHistoryFrame } from '../job/explore-protocol.ts';
-import { formatCount } from '../../../ui/kit/format.ts';
+import { formatInteger, formatTime } from '../../../base/units.ts';
 
 type EndReason = ExplorationFrame['end'];
 
@@ -11,7 +11,7 @@ export function describeExplorationStage({ stage, frame, stopping }: Exploration
   if (stopping) return 'Stopping.';
   if (stage === 'going') return 'Getting the run.';
   if (stage === 'exploring') return 'Trying every order.';
-  return stage === 'done' ? `${describeExplorationEnd(frame!)} ${formatCount(frame!.histories.length)} found.` : '';
+  return stage === 'done' ? `${describeExplorationEnd(frame!)} ${formatInteger(frame!.histories.length)} found.` : '';
 }
 
 export function describeExplorationEnd({ end }: ExplorationFrame): string {
@@ -29,7 +29,7 @@ export function describeExplorationEnd({ end }: ExplorationFrame): string {
 }
 
 export const describeExplorationStart = ({ event, at }: ExplorationStart): string =>
-  `From event ${formatCount(event)}, at ${formatTime(at)} ms`;
+  `From event ${formatInteger(event)}, at ${formatTime(at)} ms`;
 
 export function describeSlotOutcomes(slot: number, entries: number, frame: ExplorationFrame): string {
   const { end } = frame;
@@ -48,8 +48,7 @@ export function describeCheckOutcome(fails: boolean, end: EndReason): string {
   return end === 'every' ? 'No check can fail' : `No check has failed${end === null ? ' yet' : ''}`;
 }
 
-export const describeStepCount = (n: number): string =>
-  n === 0 ? 'It is so already' : `after ${formatCount(n)} ${n === 1 ? 'step' : 'steps'}`;
+export const describeStepCount = (n: number): string => (n === 0 ? 'It is so already' : `after ${plural(n, 'step')}`);
 
 export const describeUnconfirmed = (n: number): string =>
   `${n === 1 ? 'One thing' : `${n} things`} more can come by the rules of the protocol, but not with the time-outs of this run.`;

@@ -1,3 +1,4 @@
+import { plural } from '../../../base/format.ts';
 import type { ProgressReporter, RunCursor } from '../../../runtime/engines/engine.ts';
 import { makeCueStills } from '../model/video-timing.ts';
 import { drawCueSlide } from '../../../core/view/picture/cue-slide.ts';
@@ -39,7 +40,7 @@ export async function exportLectureSlides(
       report('Drawing', slideNumber, count);
     }
   }
-  const note = `${count} ${count === 1 ? 'slide' : 'slides'} from ${cues.length} ${cues.length === 1 ? 'cue' : 'cues'}.`;
+  const note = `${plural(count, 'slide')} from ${plural(cues.length, 'cue')}.`;
   return { file: writer.end(), extension: writer.extension, note };
 }
 

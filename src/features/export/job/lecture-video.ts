@@ -1,4 +1,5 @@
 // Renders a lecture as a video that pauses at each cue for reading time. A question is shown, then its answer, and then the run continues.
+import { plural } from '../../../base/format.ts';
 import { formatInteger } from '../../../base/units.ts';
 import type { ProgressReporter, RunCursor } from '../../../runtime/engines/engine.ts';
 import { MAX_VIDEO_FRAMES, countAnimatedFrames, makeCueStills, type VideoPlan } from '../model/video-timing.ts';
@@ -54,7 +55,7 @@ export async function exportLectureVideo(
   return {
     file: await encoder.end(),
     extension: `.${job.as}`,
-    note: `${(count / job.fps).toFixed(1)} seconds, from ${formatInteger(cues.length)} ${cues.length === 1 ? 'cue' : 'cues'}.`,
+    note: `${(count / job.fps).toFixed(1)} seconds, from ${plural(cues.length, 'cue')}.`,
   };
 }
 

@@ -7,7 +7,7 @@ import { MAX_VIDEO_FRAMES, makeCueStills } from '../model/video-timing.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { drawCueSlide } from '../../../core/view/picture/cue-slide.ts';
 import { plural } from '../../../base/format.ts';
-import { formatCount } from '../../../ui/kit/format.ts';
+import { formatInteger } from '../../../base/units.ts';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
 import { VideoSettingsFields } from './VideoFields.tsx';
 import { ImagePreview } from './ImagePreview.tsx';
@@ -74,8 +74,8 @@ function useDurationText(cues: readonly Bookmark[], speed: number): string {
   const readingSeconds = cues.flatMap(makeCueStills).reduce((sum, s) => sum + s.seconds, 0);
   const seconds = readingSeconds + ((times.at(-1) ?? 0) - (times[0] ?? 0)) / 1_000_000 / speed;
   const maxSeconds = MAX_VIDEO_FRAMES[as] / fps[as];
-  const length = `From ${plural(cues.length, 'cue')}: a film of about ${formatCount(Math.round(seconds))} seconds.`;
-  return seconds <= maxSeconds ? length : `${length} At most ${formatCount(Math.floor(maxSeconds))} are made: choose a higher speed.`;
+  const length = `From ${plural(cues.length, 'cue')}: a film of about ${formatInteger(Math.round(seconds))} seconds.`;
+  return seconds <= maxSeconds ? length : `${length} At most ${formatInteger(Math.floor(maxSeconds))} are made: choose a higher speed.`;
 }
 
 /** Previews the slide of the cue at the playhead, if there is one. */

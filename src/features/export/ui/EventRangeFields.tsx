@@ -1,10 +1,9 @@
 // Inputs for the range of events to export, with three presets.
 import { useEffect, useState } from 'react';
 import { engine } from '../../../ui/state/engine-client.ts';
-import { formatTime, type Micros } from '../../../base/units.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { NumberField } from '../../../ui/kit/Field.tsx';
-import { formatCount } from '../../../ui/kit/format.ts';
+import { formatInteger, formatTime, type Micros } from '../../../base/units.ts';
 import { updateEventRange, eventRangeEndingAt, fullEventRange, type EventRange } from './range.ts';
 
 interface EventRangeFieldsProps {
@@ -40,8 +39,8 @@ export function EventRangeFields({ range, shown, tip, canEditStart, onChange }: 
       </div>
       <p className="kit-sentence">
         {canEditStart
-          ? `The current branch has ${formatCount(tip)} events; shown is the moment after event ${formatCount(shown)}.`
-          : `It always begins with the run: the tools that read it need that. The current branch has ${formatCount(tip)} events.`}
+          ? `The current branch has ${formatInteger(tip)} events; shown is the moment after event ${formatInteger(shown)}.`
+          : `It always begins with the run: the tools that read it need that. The current branch has ${formatInteger(tip)} events.`}
       </p>
     </fieldset>
   );

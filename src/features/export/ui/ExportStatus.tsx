@@ -2,7 +2,8 @@
 import { cancelExport, useExportState, type ExportStage } from '../state/export-state.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
-import { formatBytes, formatCount } from '../../../ui/kit/format.ts';
+import { formatInteger } from '../../../base/units.ts';
+import { formatBytes } from '../../../ui/kit/format.ts';
 
 export function ExportStatus() {
   const now = useExportState((s) => s.now);
@@ -31,7 +32,7 @@ function describeStage(now: Exclude<ExportStage, { stage: 'failed' }>): string {
     case 'idle':
       return '';
     case 'working':
-      return now.total === 0 ? `${now.says}.` : `${now.says}: ${formatCount(now.done)} of ${formatCount(now.total)}.`;
+      return now.total === 0 ? `${now.says}.` : `${now.says}: ${formatInteger(now.done)} of ${formatInteger(now.total)}.`;
     case 'done':
       return `${now.name} is in your downloads: ${formatBytes(now.bytes)}.${now.note === '' ? '' : ` ${now.note}`}`;
   }

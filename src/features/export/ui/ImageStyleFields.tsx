@@ -1,7 +1,7 @@
 // Image export options: format, scale, theme and whether to include the log.
 import { updateExportOptions, useExportState } from '../state/export-state.ts';
 import { SLIDE_SIZE } from '../../../core/view/picture/frame-image.ts';
-import { formatCount } from '../../../ui/kit/format.ts';
+import { formatInteger } from '../../../base/units.ts';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
 
 /** `size` is the image size before scaling. */
@@ -28,7 +28,7 @@ export function ImageFormatFields({ size = SLIDE_SIZE }: { readonly size?: { rea
           label="Size"
           value={String(scale) as '1' | '2' | '3'}
           options={([1, 2, 3] as const).map((n) => ({ value: String(n) as '1' | '2' | '3', label: `${n}×` }))}
-          sentence={`${formatCount(Math.round(size.width * scale))} × ${formatCount(Math.round(size.height * scale))} pixels${scale === 3 ? ': enough for print' : ''}.`}
+          sentence={`${formatInteger(Math.round(size.width * scale))} × ${formatInteger(Math.round(size.height * scale))} pixels${scale === 3 ? ': enough for print' : ''}.`}
           onChange={(n) => updateExportOptions({ scale: Number(n) as 1 | 2 | 3 })}
         />
       )}

@@ -1,10 +1,10 @@
 // Video export options: format, speed, frame rate and size, with the resulting duration.
 import { useEffect } from 'react';
-import type { Micros } from '../../../base/units.ts';
 import { updateExportOptions, useExportState } from '../state/export-state.ts';
 import { MAX_VIDEO_FRAMES, countVideoFrames, videoDurationSeconds, type VideoFormat } from '../model/video-timing.ts';
 import { Select } from '../../../ui/kit/ChoiceControls.tsx';
-import { formatCount, formatSpeed } from '../../../ui/kit/format.ts';
+import { formatInteger, type Micros } from '../../../base/units.ts';
+import { formatSpeed } from '../../../ui/kit/format.ts';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
 import { VIDEO_FRAME_RATES, VIDEO_SPEEDS, VIDEO_WIDTHS } from './formats.ts';
 import { formatExportTimeRange } from './EventRangeFields.tsx';
@@ -81,10 +81,10 @@ function describeLength(times: VideoFieldsProps['times'], speed: number, fps: nu
   if (times === null) return 'How long it will be is being asked.';
   const plan = { ...times, speed, fps };
   const frameCount = countVideoFrames(plan);
-  const length = `${formatExportTimeRange(times)}: a film of ${videoDurationSeconds(plan).toFixed(1)} seconds, ${formatCount(frameCount)} pictures.`;
+  const length = `${formatExportTimeRange(times)}: a film of ${videoDurationSeconds(plan).toFixed(1)} seconds, ${formatInteger(frameCount)} pictures.`;
   return frameCount <= MAX_VIDEO_FRAMES[as]
     ? length
-    : `${length} At most ${formatCount(MAX_VIDEO_FRAMES[as])} are made: choose fewer events, or a higher speed.`;
+    : `${length} At most ${formatInteger(MAX_VIDEO_FRAMES[as])} are made: choose fewer events, or a higher speed.`;
 }
 
 /** Returns a warning if the browser has no video encoder, otherwise null. */

@@ -1,5 +1,6 @@
 // Parses a lesson's scenario blocks. A block with a `cluster` line starts a new run; any other block continues from the previous stop. A
 // block of inputs with at most one final `run until` becomes `acts` and `until`; anything more complex is kept verbatim as `script`.
+import { capitalize } from '../../../base/format.ts';
 import { normalizeImportedText } from '../../../core/scenario/clean-text.ts';
 import { parseDirective, type Directive } from '../../../core/scenario/directive.ts';
 import { declaredEngineVersion } from '../../../core/scenario/engine-line.ts';
@@ -109,5 +110,5 @@ export function findScenarioErrors(text: string, maxCount: number): { readonly l
 export function errorToDiagnostic(error: string): { readonly line: number; readonly says: string } {
   const [, line, says] = /^Line (\d+): (.*)$/s.exec(error) ?? [];
   const message = says ?? error;
-  return { line: Number(line ?? 1), says: message.charAt(0).toUpperCase() + message.slice(1) };
+  return { line: Number(line ?? 1), says: capitalize(message) };
 }

@@ -1,6 +1,7 @@
 // User content other than runs, as items under keys such as `lesson/own-3`, and the rules that merge concurrent changes to an item.
 import * as v from 'valibot';
-import { equalJson, fingerprint } from '../../../base/fingerprint.ts';
+import { sameJson } from '../../../base/json.ts';
+import { fingerprint } from '../../../base/fingerprint.ts';
 import { CountSchema, LessonPosition } from '../../../ui/state/preferences.ts';
 
 /** Item schemas by kind. The kind is the part of a key before the first slash. */
@@ -63,7 +64,7 @@ function itemAt<Kind extends ContentItemKind>(items: ContentItemMap, key: string
 export function applyEdit(items: Map<string, unknown>, key: string, before: unknown, after: unknown): void {
   const current = itemAt(items, key);
   const kind = itemKindOf(key);
-  if (current === null || equalJson(current, before)) return void items.set(key, after);
+  if (current === null || sameJson(current, before)) return void items.set(key, after);
   // The user did not see the current version, so it is not deleted.
   if (after === null) return;
   if (kind === 'progress') items.set(key, mergeProgress(...([current, before ?? NO_PROGRESS, after] as Versions<'progress'>)));

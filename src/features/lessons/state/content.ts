@@ -1,5 +1,5 @@
 // Connects the content store to the page: shows its items in the zustand stores, saves changes to progress, and reports failures.
-import { equalJson } from '../../../base/fingerprint.ts';
+import { sameJson } from '../../../base/json.ts';
 import { standalonePage } from '../../../ui/state/standalone.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { CONTENT_STATE_FIELDS, itemsOfKind, type ContentItemMap } from './content-items.ts';
@@ -30,7 +30,7 @@ export async function initContentStore(): Promise<void> {
       if (now[field] === before[field]) continue;
       for (const id of Object.keys({ ...before[field], ...now[field] })) {
         const [from = null, to = null] = [before[field][id], now[field][id]];
-        if (!equalJson(from, to)) contentStore.edit(`${kind}/${id}`, from, to);
+        if (!sameJson(from, to)) contentStore.edit(`${kind}/${id}`, from, to);
       }
     }
   });
@@ -72,7 +72,7 @@ function showItems(items: ContentItemMap): void {
   showing = true;
   for (const [kind, field] of CONTENT_STATE_FIELDS) {
     const values = Object.fromEntries(itemsOfKind(items, kind));
-    if (!equalJson(values, useUiState.getState()[field])) useUiState.setState({ [field]: values });
+    if (!sameJson(values, useUiState.getState()[field])) useUiState.setState({ [field]: values });
   }
   showing = false;
 }

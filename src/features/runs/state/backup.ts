@@ -1,6 +1,6 @@
 // "Back up everything" and restore: all runs, lessons, answers and preferences in one file.
 import { create } from 'zustand';
-import { equalJson } from '../../../base/fingerprint.ts';
+import { sameJson } from '../../../base/json.ts';
 import { joinWords, plural } from '../../../base/format.ts';
 import { MAX_BACKUP_BYTES, readBackup, writeBackup, type Backup } from './backup-file.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
@@ -63,7 +63,7 @@ export const restoreBackup = (file: Blob, name: string): Promise<string | null> 
     const before = contentStore.items;
     if (!(await contentStore.import(remapLessonIds(items))))
       problems.push('The lessons and answers could not be stored. Keep the backup file.');
-    const changed = [...contentStore.items].filter(([key, value]) => isValidItem(key, value) && !equalJson(before.get(key), value));
+    const changed = [...contentStore.items].filter(([key, value]) => isValidItem(key, value) && !sameJson(before.get(key), value));
     useUiState.setState({ ...preferences, ...sharedPreferences(readPreferences()) });
     const imported = runs.length === 0 ? { added: 0, problems: [] } : await requestRunStorage({ type: 'import', records: runs });
     problems.push(...('error' in imported ? [imported.error] : imported.problems));

@@ -1,5 +1,6 @@
 // Describes a search finding for the page and converts it to an openable form: a scenario of the minimized history or, if that cannot be
 // written, a trace of the original run.
+import { capitalize } from '../../../base/format.ts';
 import type { Run } from '../../../core/history/run.ts';
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
 import { shrunkRunTitle, violatingRunToScenario } from '../../../core/scenario/write-scenario.ts';
@@ -18,7 +19,7 @@ export function describeFinding(o: SeedOutcome): SearchFindingFrame {
     seed,
     kind: o.kind === 'failed' ? 'failed' : 'stuck',
     invariant: '',
-    says: `${o.why[0]!.toUpperCase()}${o.why.slice(1)}.`,
+    says: `${capitalize(o.why)}.`,
     facts: [],
     event: o.events,
     size: { events: o.events, inputs: journal.length, nodes, clients },

@@ -20,7 +20,7 @@ import { formatRuleName } from '../../../ui/panels/controls/rule-labels.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Select } from '../../../ui/kit/ChoiceControls.tsx';
 import { validateIntegerInput, TextField } from '../../../ui/kit/Field.tsx';
-import { formatCount } from '../../../ui/kit/format.ts';
+import { formatInteger } from '../../../base/units.ts';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
 
 const NONE = 'none';
@@ -136,7 +136,7 @@ function validateSeedRange(first: string, last: string): { readonly first: strin
       : span < 1
         ? `Found ${last}; expected a seed not below ${first}.`
         : span > MAX_SEARCH_SEED_COUNT
-          ? `Found ${formatCount(span)} seeds; expected at most ${formatCount(MAX_SEARCH_SEED_COUNT)}.`
+          ? `Found ${formatInteger(span)} seeds; expected at most ${formatInteger(MAX_SEARCH_SEED_COUNT)}.`
           : '';
   return { first: firstError, last: lastError || rangeError, any: firstError !== '' || lastError !== '' || rangeError !== '' };
 }

@@ -3,7 +3,7 @@ import { useEffect, useRef } from 'react';
 import { termTranslatorFor } from '../../../core/sim/terms.ts';
 import { isSearching, type SearchState } from '../state/search.ts';
 import type { SearchProgress } from '../job/search-protocol.ts';
-import { formatCount } from '../../../ui/kit/format.ts';
+import { formatInteger } from '../../../base/units.ts';
 import { Section } from '../../../ui/kit/Panel.tsx';
 import {
   summarizeSearchCoverage,
@@ -35,17 +35,17 @@ export function SearchProgressView({ search, progress }: { readonly search: Sear
           <p className="kit-sentence">
             {smaller === null
               ? `It has ${formatHistorySize(found.size)}.`
-              : `Attempt ${formatCount(smaller.attempts)} of ${formatCount(smaller.most)} at most: from ${formatHistorySize(found.size)} to ${formatHistorySize(smaller.size)}.`}
+              : `Attempt ${formatInteger(smaller.attempts)} of ${formatInteger(smaller.most)} at most: from ${formatHistorySize(found.size)} to ${formatHistorySize(smaller.size)}.`}
           </p>
         </Section>
       )}
       <Section title="Looked through" note={rate === '' ? undefined : `${rate.replace(' a second', '')} events a second`}>
         {stage === 'seeds' && <Bar label="Seeds" value={progress.seeds} of={total} />}
         <dl className="search-figures">
-          <Figure name="Seeds" value={`${formatCount(progress.seeds)} of ${formatCount(total)}`} />
-          <Figure name="Events" value={formatCount(progress.events)} />
-          <Figure name="Faults and other inputs" value={formatCount(progress.inputs)} />
-          <Figure name={termTranslatorFor(asked!)('Slots chosen')} value={formatCount(progress.chosen)} />
+          <Figure name="Seeds" value={`${formatInteger(progress.seeds)} of ${formatInteger(total)}`} />
+          <Figure name="Events" value={formatInteger(progress.events)} />
+          <Figure name="Faults and other inputs" value={formatInteger(progress.inputs)} />
+          <Figure name={termTranslatorFor(asked!)('Slots chosen')} value={formatInteger(progress.chosen)} />
         </dl>
         <CoverageDetails progress={progress} />
       </Section>

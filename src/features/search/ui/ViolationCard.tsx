@@ -12,7 +12,7 @@ import {
 } from '../state/search.ts';
 import type { SearchFindingFrame, ReplayableRun, SearchResult } from '../job/search-protocol.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
-import { formatCount } from '../../../ui/kit/format.ts';
+import { formatInteger } from '../../../base/units.ts';
 import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
 import { toFuzzCommand, describeSearchCaveat, describeEmptySearch, describeSearchFinding, historySizeRows } from './describe-search.ts';
 
@@ -158,7 +158,7 @@ export function NoViolationCard({ result, query }: { readonly result: SearchResu
       <p className="kit-sentence">{describeSearchCaveat(query, stopped)}</p>
       {from <= to && (
         <Button size="sm" onClick={searchNextRange}>
-          Go on: seeds {formatCount(from)} to {formatCount(to)}
+          Go on: seeds {formatInteger(from)} to {formatInteger(to)}
         </Button>
       )}
       <p className="kit-sentence">

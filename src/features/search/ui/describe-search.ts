@@ -2,7 +2,7 @@
 import { plural } from '../../../base/format.ts';
 import type { ViolationSearchRequest, SearchState } from '../state/search.ts';
 import type { SearchFindingFrame, HistorySize, SearchProgress } from '../job/search-protocol.ts';
-import { formatCount } from '../../../ui/kit/format.ts';
+import { formatInteger } from '../../../base/units.ts';
 
 /** Status text for screen readers. Changes only when the stage does. */
 export function describeSearchStage({ stage, found, result, error, stopping }: SearchState): string {
@@ -15,8 +15,8 @@ export function describeSearchStage({ stage, found, result, error, stopping }: S
 }
 
 export function describeSearchFinding({ kind, invariant, seed }: SearchFindingFrame): string {
-  if (kind === 'violation') return `${invariant} does not hold in seed ${formatCount(seed)}.`;
-  return kind === 'stuck' ? `Seed ${formatCount(seed)} gets stuck.` : `The engine fails in seed ${formatCount(seed)}.`;
+  if (kind === 'violation') return `${invariant} does not hold in seed ${formatInteger(seed)}.`;
+  return kind === 'stuck' ? `Seed ${formatInteger(seed)} gets stuck.` : `The engine fails in seed ${formatInteger(seed)}.`;
 }
 
 /** Reports exactly how much was searched without finding a violation. */
@@ -35,7 +35,7 @@ export const describeSearchCaveat = ({ switchName }: ViolationSearchRequest, sto
 
 /** Formats events per second of wall-clock time. Returns '' until enough time has passed to measure it. */
 export function formatSearchRate({ events, millis }: SearchProgress): string {
-  return millis < 200 ? '' : `${formatCount(Math.round((events * 1000) / millis / 100) * 100)} a second`;
+  return millis < 200 ? '' : `${formatInteger(Math.round((events * 1000) / millis / 100) * 100)} a second`;
 }
 
 /** Counts the coverage points reached and lists up to `limit` of the rarest, unreached ones first. */
@@ -46,14 +46,14 @@ export function summarizeSearchCoverage(
   return { reached: marks.filter(([, n]) => n > 0).length, seldom: marks.slice(0, limit) };
 }
 
-export const formatOccurrences = (n: number): string => (n === 0 ? 'never' : n === 1 ? 'once' : `${formatCount(n)} times`);
+export const formatOccurrences = (n: number): string => (n === 0 ? 'never' : n === 1 ? 'once' : `${formatInteger(n)} times`);
 
 /** Rows of name, original size and minimized size. Pass null for `after` if nothing was minimized. */
 export function historySizeRows(before: HistorySize, after: HistorySize | null): readonly (readonly [string, string, string])[] {
   const row = (name: string, of: keyof HistorySize): readonly [string, string, string] => [
     name,
-    formatCount(before[of]),
-    after === null ? '' : formatCount(after[of]),
+    formatInteger(before[of]),
+    after === null ? '' : formatInteger(after[of]),
   ];
   return [row('Events', 'events'), row('Faults and other inputs', 'inputs'), row('Nodes', 'nodes'), row('Clients', 'clients')];
 }

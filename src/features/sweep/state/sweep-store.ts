@@ -1,5 +1,6 @@
 // State of a parameter sweep. Each sweep runs in its own worker and continues when the dialog is closed. Loaded with the dialog.
 import { create } from 'zustand';
+import { capitalize } from '../../../base/format.ts';
 import type { Micros } from '../../../base/units.ts';
 import type { WorldConfig, ConfigFieldName } from '../../../core/sim/config.ts';
 import { configWithSetting, type SettingValue, type Sweep, type SweepPoint } from '../model/sweep.ts';
@@ -127,7 +128,7 @@ function handleWorkerMessage(message: MeasureWorkerMessage): void {
 }
 
 function fail(reason: string): void {
-  const error = `${reason.charAt(0).toUpperCase()}${reason.slice(1)}${reason.endsWith('.') ? '' : '.'}`;
+  const error = `${capitalize(reason)}${reason.endsWith('.') ? '' : '.'}`;
   useSweepStore.setState({ stage: 'failed', progress: null, error });
   notifyIfDialogClosed('error', 'The sweep failed', error);
 }

@@ -2,7 +2,7 @@
 import { line } from 'd3-shape';
 import type { SettingValue } from '../model/sweep.ts';
 import type { ChartDimensions, ChartXAxis, ChartYAxis } from '../../../ui/kit/axis.ts';
-import { formatCount } from '../../../ui/kit/format.ts';
+import { formatInteger } from '../../../base/units.ts';
 import type { SweepChartData, SweepChartPoint } from './sweep-charts.ts';
 import { placeLineLabels } from './line-labels.ts';
 
@@ -69,7 +69,7 @@ function Points({
     if (yAxis.cap === null || v <= yAxis.cap) return <circle key={value} className="sweep-point" cx={place.x} cy={place.y} r={r} />;
     const showLabel = place.x - lastLabelX >= ARROW_LABEL_WIDTH * em;
     if (showLabel) lastLabelX = place.x;
-    return <Arrow key={value} {...place} text={showLabel ? formatCount(Math.round(v)) : ''} em={em} />;
+    return <Arrow key={value} {...place} text={showLabel ? formatInteger(Math.round(v)) : ''} em={em} />;
   });
 }
 

@@ -11,7 +11,7 @@ import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import type { SettingValue, SweepPoint } from '../model/sweep.ts';
 import { termTranslatorFor } from '../../../core/sim/terms.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
-import { formatCount } from '../../../ui/kit/format.ts';
+import { formatInteger } from '../../../base/units.ts';
 import { formatRate } from '../../../ui/panels/numbers/model-comparison.ts';
 import { sweepToCsv } from './csv.ts';
 import { formatSweepValue } from './values.ts';
@@ -36,10 +36,10 @@ const COLUMNS: readonly { readonly header: string; readonly model?: true; readon
   { header: 'model', model: true, of: (p) => rate(p.model.phase2) },
   { header: 'Other messages', of: (p) => rate(p.others) },
   { header: 'Phase 1 share', of: (p) => (p.phase1Share === null ? '–' : `${rate(p.phase1Share * 100)} %`) },
-  { header: 'Elections started', of: (p) => formatCount(p.candidacies) },
-  { header: 'Elected', of: (p) => formatCount(p.elections) },
+  { header: 'Elections started', of: (p) => formatInteger(p.candidacies) },
+  { header: 'Elected', of: (p) => formatInteger(p.elections) },
   { header: 'A crash takes, records', of: (p) => rate(p.unsynced) },
-  { header: 'Answered, and gone', of: (p) => formatCount(p.gone) },
+  { header: 'Answered, and gone', of: (p) => formatInteger(p.gone) },
 ];
 
 export function SweepTable({ measured, highlightedValue: looked, onOpen }: SweepTableProps) {

@@ -1,9 +1,9 @@
 // Builds the chart data of a sweep (measured values, model, previous sweep and Basic Paxos reference), and its text summaries.
-import { formatDuration } from '../../../base/format.ts';
+import { joinWords, formatDuration } from '../../../base/format.ts';
 import type { SweepResult } from '../state/sweep-store.ts';
 import type { SettingValue, SweepPoint } from '../model/sweep.ts';
 import { termTranslatorFor } from '../../../core/sim/terms.ts';
-import { formatCount } from '../../../ui/kit/format.ts';
+import { formatInteger } from '../../../base/units.ts';
 import { formatRate } from '../../../ui/panels/numbers/model-comparison.ts';
 
 export type SweepChartPoint = readonly [value: SettingValue, y: number | null];
@@ -46,9 +46,9 @@ export const SWEEP_METRICS: readonly MetricSpec[] = [
   { id: 'p50', title: 'Latency, half within', of: (p) => p.p50Micros, model: (p) => p.model.latencyMicros, format: formatLatency },
   { id: 'p99', title: 'Latency, 99 % within', of: (p) => p.p99Micros, format: formatLatency },
   { id: 'phase1', title: 'Phase 1 share of messages', of: (p) => p.phase1Share, model: (p) => modelPhase1Share(p), format: percent },
-  { id: 'elections', title: 'Leaders elected', of: (p) => p.elections, format: formatCount, integerTicks: true },
+  { id: 'elections', title: 'Leaders elected', of: (p) => p.elections, format: formatInteger, integerTicks: true },
   { id: 'unsynced', title: 'A crash takes, records', of: (p) => p.unsynced, format: formatRate },
-  { id: 'gone', title: 'Answered, and gone', of: (p) => p.gone, format: formatCount, integerTicks: true },
+  { id: 'gone', title: 'Answered, and gone', of: (p) => p.gone, format: formatInteger, integerTicks: true },
 ];
 
 function modelPhase1Share({ model }: SweepPoint): number | null {
@@ -101,15 +101,12 @@ export function summarizeSweep({ sweep, points }: SweepResult, format: (value: S
   ];
   if (churned.length > 0)
     sentences.push(
-      `At ${joinWithAnd(churned.map((p) => format(p.value)))} elections cost as much as commands, or more${sweep.base.protocol === 'raft' ? '' : ': Phase 1 is paid again and again, as in Basic Paxos'}.`,
+      `At ${joinWords(churned.map((p) => format(p.value)))} elections cost as much as commands, or more${sweep.base.protocol === 'raft' ? '' : ': Phase 1 is paid again and again, as in Basic Paxos'}.`,
     );
   if (gone.length > 0)
-    sentences.push(`At ${joinWithAnd(gone.map((p) => format(p.value)))} a power failure would have taken back what clients had been told.`);
+    sentences.push(`At ${joinWords(gone.map((p) => format(p.value)))} a power failure would have taken back what clients had been told.`);
   return sentences.join(' ');
 }
-
-const joinWithAnd = (words: readonly string[]): string =>
-  words.length < 2 ? (words[0] ?? '') : `${words.slice(0, -1).join(', ')} and ${words.at(-1)!}`;
 
 /** Describes a chart as text, for its accessible label. */
 export function describeSweepChart({ title, format, measured }: SweepChartData, formatSetting: (value: SettingValue) => string): string {

@@ -1,4 +1,5 @@
 // Formats and parses a sweep's values as a comma-separated list in the setting's display unit.
+import { capitalize } from '../../../base/format.ts';
 import { errorResult, type Result } from '../../../base/result.ts';
 import type { ConfigFieldName } from '../../../core/sim/config.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
@@ -60,5 +61,3 @@ function describeExpected(field: ConfigFieldName): string {
 /** Hint about valid input, shown below the values field. */
 export const sweepValuesHint = (field: ConfigFieldName): string =>
   `${capitalize(describeExpected(field))}, at most ${MAX_SWEEP_VALUES} of them.`;
-
-const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);

@@ -1,7 +1,7 @@
 // A what-if script lists the actions of a run, each with a trigger condition, so that they can be replayed in another run. An action is
 // triggered when its condition first holds after the previous action.
 import type { EventNumber, Micros, NodeId, Slot } from '../../../base/units.ts';
-import { formatDuration } from '../../../base/format.ts';
+import { capitalize, formatDuration } from '../../../base/format.ts';
 import { printCondition, type Condition } from '../../../core/scenario/condition.ts';
 import type { ActionDirective } from '../../../core/scenario/input-to-directive.ts';
 import { formatOrdinal } from '../../../core/scenario/print-directive.ts';
@@ -48,7 +48,7 @@ export function describeStepAction({ act, leader }: Pick<WhatIfStep, 'act' | 'le
   }
   const which = act.which === 'all' ? 'every' : typeof act.which === 'number' ? `the ${formatOrdinal(act.which)}` : 'the';
   const by = act.act === 'delay' ? ` by ${formatDuration(act.byMicros)}` : '';
-  return `${act.act[0]!.toUpperCase()}${act.act.slice(1)} ${which} ${act.pattern.type}${describePatternFields(act.pattern)}${by}`;
+  return `${capitalize(act.act)} ${which} ${act.pattern.type}${describePatternFields(act.pattern)}${by}`;
 }
 
 /** Prints the trigger in the scenario language, for the user to edit. Returns an empty string if the step has none. */

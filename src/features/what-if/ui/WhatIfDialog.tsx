@@ -16,7 +16,7 @@ import {
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
-import { formatCount } from '../../../ui/kit/format.ts';
+import { formatInteger } from '../../../base/units.ts';
 import { MigrateRunPrompt } from '../../../ui/panels/start/MigrateRunPrompt.tsx';
 import { useLayoutMode, usePhoneLayout } from '../../../ui/kit/layout-mode.ts';
 import { WhatIfForm } from './WhatIfForm.tsx';
@@ -74,7 +74,7 @@ function SetupActions() {
   return (
     <>
       <Status progress className="what-if-progress">
-        {busy && progress !== null && `${progress.says}: ${formatCount(progress.events)} events`}
+        {busy && progress !== null && `${progress.says}: ${formatInteger(progress.events)} events`}
         {!busy && unchanged && 'Change a setting first.'}
       </Status>
       <Button

@@ -1,13 +1,12 @@
 // Shows which invariants hold at the playhead, how often each was evaluated, and the two conflicting facts of a violation.
 import { Check, CircleDashed, OctagonAlert } from 'lucide-react';
-import { formatAddress } from '../../../base/units.ts';
 import { seek, selectItem } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { Violation } from '../../../core/sim/events.ts';
 import type { InvariantCheckFrame } from '../../../core/view/frame.ts';
 import { Button } from '../../kit/Button.tsx';
 import { EmptyState } from '../../kit/EmptyState.tsx';
-import { formatCount } from '../../kit/format.ts';
+import { formatInteger, formatAddress } from '../../../base/units.ts';
 import { Section } from '../../kit/Panel.tsx';
 import { closeDrawerOnPhone } from '../../kit/layout-mode.ts';
 import { HistoryCheck } from './HistoryCheck.tsx';
@@ -25,7 +24,7 @@ export function ChecksPanel() {
     <>
       {violation !== null && <ViolationDetails violation={violation} at={frame.event} />}
       <HistoryCheck at={frame.event} />
-      <Section title={violation === null ? `All ${checks.length} hold` : 'All of them'} note={`${formatCount(tried)} tries`}>
+      <Section title={violation === null ? `All ${checks.length} hold` : 'All of them'} note={`${formatInteger(tried)} tries`}>
         <p className="kit-sentence">
           They stand outside the protocol: they see messages, disks and replies, never what a node believes of itself. The run stops at the
           event that breaks one.
@@ -47,7 +46,7 @@ function CheckRow({ check, broken }: { readonly check: InvariantCheckFrame; read
   const statusText = {
     broken: 'broken',
     untried: 'nothing to check so far',
-    holds: check.tried === 1 ? 'tried once' : `tried ${formatCount(check.tried)} times`,
+    holds: check.tried === 1 ? 'tried once' : `tried ${formatInteger(check.tried)} times`,
   }[state];
   return (
     <li className="checks-row" data-state={state}>
@@ -62,7 +61,7 @@ function CheckRow({ check, broken }: { readonly check: InvariantCheckFrame; read
 function ViolationDetails({ violation, at }: { readonly violation: Violation; readonly at: number }) {
   const { invariant, event, nodes, slot, says, facts } = violation;
   const where = [
-    `event ${formatCount(event)}`,
+    `event ${formatInteger(event)}`,
     ...(nodes.length === 0 ? [] : [nodes.map(formatAddress).join(', ')]),
     ...(slot === null ? [] : [`slot ${slot}`]),
   ];

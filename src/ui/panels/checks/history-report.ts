@@ -1,8 +1,7 @@
 // Formats the client history check result and lays out its operations as bars.
 import { plural } from '../../../base/format.ts';
-import { formatAddress, type Micros } from '../../../base/units.ts';
 import type { HistoryOperation, LinearizabilityReport, NonlinearizableWindow } from '../../../runtime/host/protocol.ts';
-import { formatCount } from '../../kit/format.ts';
+import { formatInteger, formatAddress, type Micros } from '../../../base/units.ts';
 
 export function classifyHistoryReport({
   window,
@@ -25,11 +24,11 @@ export const formatHistoryResult = (report: LinearizabilityReport): string => VE
 
 /** Describes which operations were checked and which were excluded. */
 export function describeHistoryScope({ operations, keys, unknown, stale, forgotten, undecided, event }: LinearizabilityReport): string {
-  if (operations === 0) return `Up to event ${formatCount(event)} no request has been sent.`;
-  const parts = [`${plural(operations, 'operation')} on ${plural(keys, 'key')}, up to event ${formatCount(event)}.`];
+  if (operations === 0) return `Up to event ${formatInteger(event)} no request has been sent.`;
+  const parts = [`${plural(operations, 'operation')} on ${plural(keys, 'key')}, up to event ${formatInteger(event)}.`];
   if (unknown > 0)
     parts.push(
-      `${unknown === 1 ? 'One has' : `${formatCount(unknown)} have`} no answer: ${unknown === 1 ? 'it' : 'each'} may have taken effect at any time since, or not at all.`,
+      `${unknown === 1 ? 'One has' : `${formatInteger(unknown)} have`} no answer: ${unknown === 1 ? 'it' : 'each'} may have taken effect at any time since, or not at all.`,
     );
   if (stale > 0)
     parts.push(`${plural(stale, 'was', 'were')} answered stale and not judged: a stale read promises a state of the past (Q5).`);

@@ -1,11 +1,11 @@
 // Display units, scales and steps of config fields. The fields and their ranges are defined in core/sim/config.ts, and values keep that
 // table's units.
-import { formatDuration } from '../../../base/format.ts';
+import { capitalize, formatDuration } from '../../../base/format.ts';
 import type { WorldConfig, ConfigFieldName, ProtocolName } from '../../../core/sim/config.ts';
 import type { FieldSpec } from '../../../core/sim/field-spec.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import { PROTOCOL_TITLES } from '../../../core/sim/terms.ts';
-import { formatCount } from '../../kit/format.ts';
+import { formatInteger } from '../../../base/units.ts';
 
 export type FieldValue = number | string | boolean;
 export type FieldGroup = FieldSpec['group'];
@@ -46,7 +46,7 @@ export function formatFieldNumber(name: ConfigFieldName, value: number): string 
   if (name === 'preferredLeader') return `n${value}`;
   if (spec.unit === 'µs') return formatDuration(value);
   if (spec.unit === 'ppm') return `${Number((value / PPM_PER_PERCENT).toPrecision(3))} %`;
-  return spec.unit === '%' ? `${value} %` : formatCount(value);
+  return spec.unit === '%' ? `${value} %` : formatInteger(value);
 }
 
 export function formatFieldValue(name: ConfigFieldName, value: FieldValue): string {
@@ -85,8 +85,7 @@ const CHOICE_TEXTS: Partial<Record<ConfigFieldName, Readonly<Record<string, Choi
   },
 };
 
-export const choiceLabel = (name: ConfigFieldName, choice: string): string =>
-  CHOICE_TEXTS[name]?.[choice]?.label ?? choice[0]!.toUpperCase() + choice.slice(1);
+export const choiceLabel = (name: ConfigFieldName, choice: string): string => CHOICE_TEXTS[name]?.[choice]?.label ?? capitalize(choice);
 export const describeChoice = (name: ConfigFieldName, choice: string): string => CHOICE_TEXTS[name]?.[choice]?.description ?? '';
 
 export interface FieldSliderRange {

@@ -2,13 +2,12 @@
 // button to return.
 import { useMemo } from 'react';
 import { History, ListX } from 'lucide-react';
-import { USER_CLIENT_ID } from '../../../base/units.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { Button } from '../../kit/Button.tsx';
 import { EmptyState } from '../../kit/EmptyState.tsx';
-import { formatCount } from '../../kit/format.ts';
+import { formatInteger, USER_CLIENT_ID } from '../../../base/units.ts';
 import { Panel } from '../../kit/Panel.tsx';
 import { Status } from '../../kit/Status.tsx';
 import type { EventFeed, LoadedEventRange } from './feed.ts';
@@ -84,7 +83,7 @@ function HiddenSelectionNote({ range, scrollTarget }: { readonly range: LoadedEv
   return (
     <div className="events-found">
       <p>
-        Event {formatCount(selected)}, selected, is not among the {describeEventFilter(filter)}.
+        Event {formatInteger(selected)}, selected, is not among the {describeEventFilter(filter)}.
       </p>
       <Button size="sm" variant="quiet" onClick={revealSelected}>
         Show it
@@ -120,7 +119,7 @@ function EmptyEventList({
     <EmptyState
       icon={ListX}
       title={`No ${describeEventFilter(filter)}`}
-      text={range.low > 0 ? `Searched back to event ${range.low.toLocaleString('en')}.` : 'The whole run was searched.'}
+      text={range.low > 0 ? `Searched back to event ${formatInteger(range.low)}.` : 'The whole run was searched.'}
       action={
         <div className="events-ways">
           {range.low > 0 && <Button onClick={() => feed.loadEarlierPage(true)}>Search further</Button>}

@@ -1,10 +1,9 @@
 // Renders each kind of row in the event list, and the button that resumes following the playhead.
 import { ArrowUp, LocateFixed } from 'lucide-react';
-import { formatTime } from '../../../base/units.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { Button } from '../../kit/Button.tsx';
-import { formatCount } from '../../kit/format.ts';
+import { formatInteger, formatTime } from '../../../base/units.ts';
 import { EventRow } from './EventRow.tsx';
 import { MAX_EMPTY_PAGES, type EventFeed, type LoadedEventRange } from './feed.ts';
 import type { FollowPlayheadState } from './follow.ts';
@@ -62,7 +61,7 @@ function PlayheadRow() {
       <span className="event-actor">
         <LocateFixed className="kit-icon" aria-label="shown" />
       </span>
-      <span className="event-text">{paused ? frame.sentence : `event ${formatCount(frame.event - 1)}`}</span>
+      <span className="event-text">{paused ? frame.sentence : `event ${formatInteger(frame.event - 1)}`}</span>
     </div>
   );
 }
@@ -81,7 +80,7 @@ function ListEnd({ range, feed }: { readonly range: LoadedEventRange; readonly f
   if (range.emptyPages < MAX_EMPTY_PAGES) return <div className="events-end">Loading earlier events</div>;
   return (
     <div className="events-end">
-      Searched back to event {formatCount(range.low)}.
+      Searched back to event {formatInteger(range.low)}.
       <Button size="sm" onClick={() => feed.loadEarlierPage(true)}>
         Search further
       </Button>
@@ -95,7 +94,7 @@ export function ResumeFollowButton({ range, follow }: { readonly range: LoadedEv
   const newer = useRunState((s) => Math.max(s.run?.tipEvent ?? 0, s.frame?.event ?? 0) - range.high);
   return (
     <Button className="events-back" size="sm" icon={live ? ArrowUp : LocateFixed} onClick={() => follow.set(true)}>
-      {!live ? 'The moment shown' : newer > 0 ? `${formatCount(newer)} newer events` : 'Newest'}
+      {!live ? 'The moment shown' : newer > 0 ? `${formatInteger(newer)} newer events` : 'Newest'}
     </Button>
   );
 }

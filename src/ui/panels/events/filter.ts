@@ -1,8 +1,7 @@
 // Topic labels and status text for the event filter.
-import { formatAddress } from '../../../base/units.ts';
 import type { EventTopic } from '../../../core/narration/described-event.ts';
 import type { EventFilter } from '../../../runtime/host/protocol.ts';
-import { formatCount } from '../../kit/format.ts';
+import { formatInteger, formatAddress } from '../../../base/units.ts';
 import type { LoadedEventRange } from './feed.ts';
 
 export const EVENT_TOPIC_LABELS: readonly (readonly [EventTopic, string])[] = [
@@ -34,10 +33,10 @@ export const eventFilterKey = (f: EventFilter): string =>
 
 /** Describes the match count and the searched range, such as `3 found in the whole run`. */
 export function describeMatchCount({ items, low, high }: Pick<LoadedEventRange, 'items' | 'low' | 'high'>, tip: number): string {
-  const found = items.length === 0 ? 'None found' : `${formatCount(items.length)} found`;
+  const found = items.length === 0 ? 'None found' : `${formatInteger(items.length)} found`;
   if (low <= 0 && high >= tip) return `${found} in the whole run`;
-  if (high >= tip) return `${found}, searched back to event ${formatCount(low)}`;
-  return `${found} in events ${formatCount(low)} to ${formatCount(Math.max(low, high - 1))}`;
+  if (high >= tip) return `${found}, searched back to event ${formatInteger(low)}`;
+  return `${found} in events ${formatInteger(low)} to ${formatInteger(Math.max(low, high - 1))}`;
 }
 
 /** Describes the filter as a noun phrase, such as `notable events of n3`. */

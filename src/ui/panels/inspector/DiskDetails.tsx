@@ -1,12 +1,11 @@
 // Inspector view of a node's disk: synced rows, the sync in progress, messages waiting for it, and sync latency.
 import { formatDuration, plural } from '../../../base/format.ts';
-import { formatAddress } from '../../../base/units.ts';
 import { setNodeSync } from '../../state/actions.ts';
 import type { WorldConfig } from '../../../core/sim/config.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import type { NodeFrame } from '../../../core/view/frame.ts';
 import { ballotCssColor } from '../../../core/view/palette.ts';
-import { formatCount } from '../../kit/format.ts';
+import { formatInteger, formatAddress } from '../../../base/units.ts';
 import { Section } from '../../kit/Panel.tsx';
 import { Slider } from '../../kit/Slider.tsx';
 import { InspectorActions } from './InspectorActions.tsx';
@@ -26,7 +25,7 @@ export function DiskDetails({
 }) {
   const { disk } = node;
   return (
-    <Section title="Its disk" note={`${plural(disk.written, 'record')}, ${formatCount(disk.synced)} synced`}>
+    <Section title="Its disk" note={`${plural(disk.written, 'record')}, ${formatInteger(disk.synced)} synced`}>
       <PropertyList entries={diskFacts(node)} />
       {disk.heldCount > 0 && <HeldMessages node={node} />}
       <InspectorActions label={`Acts on the disk of n${node.id}`} actions={getDiskActions(node)} disabled={disabled} />

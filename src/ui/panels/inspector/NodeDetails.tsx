@@ -1,4 +1,5 @@
 // Inspector view of a node: status, actions, protocol state, disk and stored log.
+import { capitalize } from '../../../base/format.ts';
 import { termTranslatorFor } from '../../../core/sim/terms.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
@@ -42,8 +43,6 @@ export function NodeDetails({ id, frame }: { readonly id: number; readonly frame
     </div>
   );
 }
-
-const capitalize = (s: string): string => s.charAt(0).toUpperCase() + s.slice(1);
 
 function protocolStateEntries(n: NodeFrame, frame: Frame): PropertyEntry[] {
   const facts: PropertyEntry[] = [['Has promised', <BallotLabel key="b" of={n.promised} none="nothing yet" />]];

@@ -6,7 +6,7 @@ import { errorMessageOf } from '../../state/actions.ts';
 import { engine } from '../../state/engine-client.ts';
 import type { EngineReplies } from '../../../runtime/host/protocol.ts';
 import { IconButton } from '../../kit/Button.tsx';
-import { formatCount } from '../../kit/format.ts';
+import { formatInteger } from '../../../base/units.ts';
 import { Section } from '../../kit/Panel.tsx';
 import { formatStoredRow } from './format-stored-row.ts';
 
@@ -108,7 +108,7 @@ function Pager({ from, total, pageStart, onPageChange }: PagerProps) {
         onClick={() => onPageChange(Math.max(0, from - PAGE_SIZE))}
       />
       <span>
-        {formatCount(from + 1)} to {formatCount(last)} of {formatCount(total)}
+        {formatInteger(from + 1)} to {formatInteger(last)} of {formatInteger(total)}
       </span>
       <IconButton
         icon={ChevronRight}

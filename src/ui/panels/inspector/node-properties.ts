@@ -1,8 +1,7 @@
 // Optional inspector entries for a node: membership, checkpoint, leases, clock, processor and network card.
 import { formatDuration, plural } from '../../../base/format.ts';
-import { formatTime, formatAddress } from '../../../base/units.ts';
 import type { CheckpointFrame, Frame, LeaseFrame, NodeFrame } from '../../../core/view/frame.ts';
-import { formatCount } from '../../kit/format.ts';
+import { formatInteger, formatTime, formatAddress } from '../../../base/units.ts';
 
 type Entry = readonly [name: string, value: string];
 
@@ -34,11 +33,11 @@ const MEMBERSHIP_LABELS = {
 // C1, C5, D6.
 function checkpointEntries(n: NodeFrame, c: CheckpointFrame): Entry[] {
   const facts: Entry[] = [];
-  if (c.index > 0) facts.push(['Checkpoint', `slot ${c.index}, ${formatCount(c.bytes)} bytes, on its disk`]);
+  if (c.index > 0) facts.push(['Checkpoint', `slot ${c.index}, ${formatInteger(c.bytes)} bytes, on its disk`]);
   if (c.taking !== null) {
     const { index, bytes, until } = c.taking;
     const stage = until === null ? 'written, waits for its sync' : `serialised until ${formatTime(until)} ms`;
-    facts.push(['Takes a checkpoint', `slot ${index}, ${formatCount(bytes)} bytes: ${stage}`]);
+    facts.push(['Takes a checkpoint', `slot ${index}, ${formatInteger(bytes)} bytes: ${stage}`]);
   }
   if (c.installingFrom !== 0) facts.push(['Installs', `the checkpoint that ${formatAddress(c.installingFrom)} sent`]);
   if ((n.logFloor ?? 0) > 0) facts.push(['Log cut up to', `slot ${n.logFloor}`]);

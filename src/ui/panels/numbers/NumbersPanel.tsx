@@ -3,7 +3,6 @@
 import { formatDuration } from '../../../base/format.ts';
 import { lazy, Suspense } from 'react';
 import { ChartNoAxesColumn, Columns2 } from 'lucide-react';
-import { formatTime, formatAddress } from '../../../base/units.ts';
 import type { RecentMetrics } from '../../../core/metrics/recent-metrics.ts';
 import { openDialog } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
@@ -12,7 +11,7 @@ import { choiceLabel } from '../controls/field-values.ts';
 import { Button } from '../../kit/Button.tsx';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { ProtocolText } from '../../kit/ProtocolText.tsx';
-import { formatCount } from '../../kit/format.ts';
+import { formatInteger, formatTime, formatAddress } from '../../../base/units.ts';
 import { Section } from '../../kit/Panel.tsx';
 import { currentMembers } from '../controls/membership.ts';
 import { describeReadCost, compareWithModel, describeThroughputLimits, type MetricComparison } from './model-comparison.ts';
@@ -68,7 +67,7 @@ function ModelComparison({ frame }: { readonly frame: Frame }) {
     );
   return (
     <>
-      <Section title="Cost of a command" note={`last ${formatCount(recent.answers)} answers, ${formatDuration(recent.spanMicros)}`}>
+      <Section title="Cost of a command" note={`last ${formatInteger(recent.answers)} answers, ${formatDuration(recent.spanMicros)}`}>
         <Table caption="Cost of a command" figures={figures.cost} />
       </Section>
       <Section title="Throughput and latency" note="of virtual time">
@@ -133,7 +132,7 @@ function Reads({ reads, members }: { readonly reads: RecentMetrics['reads']; rea
           {reads.map((r) => (
             <tr key={r.mode}>
               <th scope="row">
-                {choiceLabel('readMode', r.mode)} <small>× {formatCount(r.answers)}</small>
+                {choiceLabel('readMode', r.mode)} <small>× {formatInteger(r.answers)}</small>
                 <small className="numbers-cost">{describeReadCost(r.mode, members)}</small>
               </th>
               <td className="mono">{formatDuration(r.p50Micros)}</td>
@@ -154,9 +153,9 @@ function LeaderQueues({ frame }: { readonly frame: Frame }) {
         <p className="kit-sentence">Requests wait at the clients until somebody leads.</p>
       ) : (
         <dl className="numbers-facts">
-          <Fact name="Requests that wait for a slot" value={formatCount(leader.queued)} />
-          <Fact name="Messages that wait for its disk" value={formatCount(leader.disk.heldCount)} />
-          <Fact name="Messages that wait for its processor" value={formatCount(leader.processor?.waiting ?? 0)} />
+          <Fact name="Requests that wait for a slot" value={formatInteger(leader.queued)} />
+          <Fact name="Messages that wait for its disk" value={formatInteger(leader.disk.heldCount)} />
+          <Fact name="Messages that wait for its processor" value={formatInteger(leader.processor?.waiting ?? 0)} />
           {leader.cardBusyUntil !== undefined && (
             <Fact name="Its network card has something to send for" value={formatDuration(Math.max(0, leader.cardBusyUntil - frame.at))} />
           )}
@@ -189,7 +188,7 @@ function CrashCostSection({ frame }: { readonly frame: Frame }) {
           {nodes.map((n) => (
             <li key={n.id} data-node={n.id}>
               <b>{formatAddress(n.id)}</b>
-              <span className="mono">{n.status === 'crashed' ? 'down' : formatCount(n.disk.written - n.disk.synced)}</span>
+              <span className="mono">{n.status === 'crashed' ? 'down' : formatInteger(n.disk.written - n.disk.synced)}</span>
             </li>
           ))}
         </ul>
@@ -199,13 +198,13 @@ function CrashCostSection({ frame }: { readonly frame: Frame }) {
           <>
             <Fact
               name="All nodes: commands acknowledged, and gone"
-              value={formatCount(crashCost.acknowledged)}
+              value={formatInteger(crashCost.acknowledged)}
               bad={crashCost.acknowledged > 0}
             />
-            <Fact name="All nodes: commands not acknowledged, and gone" value={formatCount(crashCost.unacknowledged)} />
+            <Fact name="All nodes: commands not acknowledged, and gone" value={formatInteger(crashCost.unacknowledged)} />
           </>
         )}
-        <Fact name="Requests whose outcome their client would not know" value={formatCount(waiting)} />
+        <Fact name="Requests whose outcome their client would not know" value={formatInteger(waiting)} />
       </dl>
       {failed.length > 0 && (
         <p className="kit-sentence" data-tone="bad">
@@ -220,13 +219,13 @@ function RunTotals({ frame: { counters: c } }: { readonly frame: Frame }) {
   return (
     <Section title="Since the run began">
       <dl className="numbers-facts">
-        <Fact name="Commands answered" value={formatCount(c.acknowledged)} />
-        <Fact name="Messages sent" value={formatCount(c.messages)} />
-        <Fact name="of these in Phase 1" value={formatCount(c.phase1)} />
-        <Fact name="of these in Phase 2" value={formatCount(c.phase2)} />
-        <Fact name="Elections started" value={formatCount(c.phase1Rounds ?? 0)} />
-        <Fact name="Leaders elected" value={formatCount(c.elections)} />
-        <Fact name="Slots filled with a no-op" value={formatCount(c.noops)} />
+        <Fact name="Commands answered" value={formatInteger(c.acknowledged)} />
+        <Fact name="Messages sent" value={formatInteger(c.messages)} />
+        <Fact name="of these in Phase 1" value={formatInteger(c.phase1)} />
+        <Fact name="of these in Phase 2" value={formatInteger(c.phase2)} />
+        <Fact name="Elections started" value={formatInteger(c.phase1Rounds ?? 0)} />
+        <Fact name="Leaders elected" value={formatInteger(c.elections)} />
+        <Fact name="Slots filled with a no-op" value={formatInteger(c.noops)} />
         {typeof c.pauseMicros === 'number' && (
           <Fact
             name="The last change of members paused commands for"

@@ -1,9 +1,8 @@
 // Definitions of the trend charts: the metrics that each plots, their step paths and their text form.
 import { formatDuration } from '../../../base/format.ts';
-import type { Micros } from '../../../base/units.ts';
 import type { TrendBin, TrendSeries } from '../../../core/metrics/trend.ts';
 import type { LeaderSpan } from '../../../runtime/host/protocol.ts';
-import { formatCount } from '../../kit/format.ts';
+import { formatInteger, type Micros } from '../../../base/units.ts';
 import { formatRate } from './model-comparison.ts';
 
 export type TimedTrend = TrendSeries & { readonly at: Micros };
@@ -38,7 +37,7 @@ export const TREND_CHARTS: readonly TrendChartSpec[] = [
     ],
     format: (y) => (y === 0 ? '0' : formatDuration(y)),
   },
-  { id: 'queued', title: 'Waiting at the leader', lines: [{ name: '', of: (b) => b.queued }], format: formatCount },
+  { id: 'queued', title: 'Waiting at the leader', lines: [{ name: '', of: (b) => b.queued }], format: formatInteger },
   {
     id: 'messages',
     title: 'Messages per command',

@@ -1,11 +1,12 @@
 // Describes the current frame. While paused, this is the last event. Events pass too fast to read during playback, so the cluster's state
 // is described instead.
+import { formatNodeList } from '../../../base/format.ts';
 import { hasFlexibleQuorums } from '../../../core/sim/quorums.ts';
 import { termTranslatorFor } from '../../../core/sim/terms.ts';
 import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
 import type { RunOpeningStatus } from '../../state/run-state.ts';
 import { formatBallotOrTerm } from '../../../core/view/labels.ts';
-import { formatCount } from '../../kit/format.ts';
+import { formatInteger } from '../../../base/units.ts';
 import { getActiveMembership } from './active-membership.ts';
 
 export function describeCurrentFrame(frame: Frame, playing: boolean): string {
@@ -19,7 +20,7 @@ export function describeCurrentFrame(frame: Frame, playing: boolean): string {
 
 /** Describes the progress of opening a file. Files are not trusted, so the run is re-executed before it is shown. */
 export const describeOpeningProgress = ({ done, total, leftMillis }: RunOpeningStatus): string =>
-  `The run is executed again before it is shown: ${formatCount(done)} of ${formatCount(total)} events.${describeTimeLeft(leftMillis)}`;
+  `The run is executed again before it is shown: ${formatInteger(done)} of ${formatInteger(total)} events.${describeTimeLeft(leftMillis)}`;
 
 function describeTimeLeft(millis: number | null): string {
   if (millis === null || millis < 2_000) return '';
@@ -72,6 +73,5 @@ function describeWorkload({ log, clients, config }: Frame): string {
 }
 
 function describeDownNodes(down: readonly NodeFrame[]): string {
-  const names = down.map((n) => `n${n.id}`);
-  return names.length === 1 ? `${names[0]} is down.` : `${names.slice(0, -1).join(', ')} and ${names.at(-1)} are down.`;
+  return `${formatNodeList(down.map((n) => n.id))} ${down.length === 1 ? 'is' : 'are'} down.`;
 }

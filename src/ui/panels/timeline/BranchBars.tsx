@@ -1,6 +1,5 @@
 // Draws each other branch as a bar below the track, from its fork point to its tip. Clicking switches to it. Branches without a lane appear
 // only in the branch tree.
-import { formatTime } from '../../../base/units.ts';
 import { plural } from '../../../base/format.ts';
 import { useState } from 'react';
 import { CornerDownLeft, Ellipsis, GitCompareArrows, Pencil, Trash2 } from 'lucide-react';
@@ -12,7 +11,7 @@ import type { BranchFrame } from '../../../runtime/host/protocol.ts';
 import { Menu } from '../../kit/Menu.tsx';
 import type { MenuItem } from '../../kit/menu.ts';
 import { Tooltip } from '../../kit/Tooltip.tsx';
-import { formatCount } from '../../kit/format.ts';
+import { formatInteger, formatTime } from '../../../base/units.ts';
 import { MAX_BRANCH_LANES, type BranchBarLayout } from './layout.ts';
 import { RenameField } from './RenameField.tsx';
 
@@ -95,7 +94,7 @@ function AllBranchesButton({ count }: { readonly count: number }) {
   return (
     <Tooltip text="The tree of branches: walked, named, two of them compared" keys="branches">
       <button type="button" className="branches-rest" onClick={() => openDialog('branches')}>
-        All {formatCount(count)} branches
+        All {formatInteger(count)} branches
       </button>
     </Tooltip>
   );

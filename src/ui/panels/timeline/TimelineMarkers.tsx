@@ -1,8 +1,7 @@
 // Event markers above the track. Hovering describes the event, and clicking seeks to it.
-import { formatTime } from '../../../base/units.ts';
 import { seek } from '../../state/actions.ts';
 import { Tooltip } from '../../kit/Tooltip.tsx';
-import { formatCount } from '../../kit/format.ts';
+import { formatInteger, formatTime } from '../../../base/units.ts';
 import { describeMarkerGroup, type MarkerGroup } from './layout.ts';
 import { MarkerIcon } from './marker-icons.tsx';
 
@@ -12,7 +11,7 @@ export function TimelineMarkers({ groups, omitted }: { readonly groups: readonly
       {groups.map((group) => (
         <MarkButton key={group.mark.event} group={group} />
       ))}
-      {omitted > 0 && <span className="marks-omitted">{formatCount(omitted)} marks not drawn</span>}
+      {omitted > 0 && <span className="marks-omitted">{formatInteger(omitted)} marks not drawn</span>}
     </div>
   );
 }

@@ -1,12 +1,11 @@
 // The timeline's track, colored by leader, with the playhead. Acts as a slider for keyboards and screen readers.
-import { formatTime } from '../../../base/units.ts';
 import { plural } from '../../../base/format.ts';
 import { useLayoutEffect, useRef, useState, type KeyboardEvent, type PointerEvent } from 'react';
 import type { ScaleLinear } from 'd3-scale';
 import { seekTime, step, stepBack, seekToTip, seek } from '../../state/actions.ts';
 import { onPaint, virtualNow } from '../../state/frame-source.ts';
 import { useRunState } from '../../state/run-state.ts';
-import { formatCount } from '../../kit/format.ts';
+import { formatInteger, formatTime } from '../../../base/units.ts';
 import type { LeaderSpanBox } from './layout.ts';
 import { TIMELINE_ZOOM_STEP, type TimelineZoom } from './use-timeline-zoom.ts';
 
@@ -80,7 +79,7 @@ function useSliderValues() {
     'aria-valuemin': 0,
     'aria-valuemax': last,
     'aria-valuenow': event,
-    'aria-valuetext': now === '' ? 'playing' : `${formatTime(at)} ms, ${formatCount(event)} of ${plural(last, 'event')}`,
+    'aria-valuetext': now === '' ? 'playing' : `${formatTime(at)} ms, ${formatInteger(event)} of ${plural(last, 'event')}`,
   };
 }
 

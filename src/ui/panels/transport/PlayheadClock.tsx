@@ -1,10 +1,9 @@
 // Shows the playhead's virtual time, updated by a painter, and its event number.
-import { formatTime } from '../../../base/units.ts';
 import { plural } from '../../../base/format.ts';
 import { useLayoutEffect, useRef } from 'react';
 import { onPaint } from '../../state/frame-source.ts';
 import { useRunState } from '../../state/run-state.ts';
-import { formatCount } from '../../kit/format.ts';
+import { formatInteger, formatTime } from '../../../base/units.ts';
 
 export function PlayheadClock({ short }: { readonly short: boolean }) {
   const event = useRunState((s) => s.frame?.event ?? 0);
@@ -16,7 +15,7 @@ export function PlayheadClock({ short }: { readonly short: boolean }) {
       </span>
       {!short && (
         <span className="clock-event">
-          {formatCount(event)}
+          {formatInteger(event)}
           <span className="clock-of"> of {plural(tip, 'event')}</span>
         </span>
       )}
