@@ -1,7 +1,7 @@
 // Invariant titles and formatting helpers for violations. A violation is written for students: one summary sentence, then the two
 // conflicting facts.
 import { formatAddress, type EventNumber, type NodeId, type Slot } from '../../base/units.ts';
-import type { Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
+import type { Ballot } from '../../protocols/common/ballot.ts';
 import { formatSession, type OperationResult } from '../../protocols/common/entry.ts';
 import type { Violation } from '../sim/events.ts';
 

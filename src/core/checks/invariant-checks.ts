@@ -1,5 +1,5 @@
 import type { EventNumber, NodeId, Slot } from '../../base/units.ts';
-import type { Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
+import type { Ballot } from '../../protocols/common/ballot.ts';
 import type { Entry } from '../../protocols/common/entry.ts';
 import type { AnyEventRecord, Violation } from '../sim/events.ts';
 import type { Raft } from '../../protocols/raft/simulation/raft.ts';

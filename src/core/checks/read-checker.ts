@@ -2,7 +2,7 @@
 // any state returned before the request was sent. (The full linearizability check is in `linearizability/` and runs on demand.) I11: no
 // read is confirmed under a lease after another node has been elected with a higher ballot.
 import type { EventNumber, NodeId, SessionId, Slot } from '../../base/units.ts';
-import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
+import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../protocols/common/ballot.ts';
 import type { AppliedResult, NodeNote } from '../../protocols/paxos/algorithm/effects.ts';
 import type { Command, OperationResult } from '../../protocols/common/entry.ts';
 import type { ClientReply } from '../../protocols/paxos/algorithm/messages.ts';

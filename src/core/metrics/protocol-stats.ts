@@ -1,7 +1,7 @@
 // Statistics for the "Rules that differ" table, which compares Multi-Paxos with Raft. Values are immutable so that keyframes can share
 // them.
 import type { Micros, NodeId, Slot } from '../../base/units.ts';
-import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
+import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../protocols/common/ballot.ts';
 import type { NodeNote } from '../../protocols/paxos/algorithm/effects.ts';
 import type { PromiseMessage, ReadMode } from '../../protocols/paxos/algorithm/messages.ts';
 import type { NormalizedRecord } from '../sim/reader.ts';

@@ -2,7 +2,7 @@
 import { joinWords } from '../../base/format.ts';
 import type { NodeNote } from '../../protocols/paxos/algorithm/effects.ts';
 import { formatAddress } from '../../base/units.ts';
-import { formatBallot } from '../../protocols/paxos/algorithm/ballot.ts';
+import { formatBallot } from '../../protocols/common/ballot.ts';
 import type { WorldNote, AnyEventRecord } from '../sim/events.ts';
 import type { WorldInput } from '../sim/inputs.ts';
 import { isHeartbeat } from '../sim/messages/table.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { compareBallots, type Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
+import { compareBallots, type Ballot } from '../../protocols/common/ballot.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import { makeWorld, type World } from '../sim/world.ts';
 import { openScenario } from './open-scenario.ts';

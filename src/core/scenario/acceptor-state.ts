@@ -3,7 +3,7 @@
 import { sameJson } from '../../base/json.ts';
 import { USER_CLIENT_ID, type NodeId, type Slot } from '../../base/units.ts';
 import { formatNodeList } from '../../base/format.ts';
-import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
+import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../protocols/common/ballot.ts';
 import { formatEntry, formatOperation, makeSessionId, type Entry, type Operation } from '../../protocols/common/entry.ts';
 import type { DiskRecord } from '../../protocols/paxos/algorithm/records.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';

@@ -3,7 +3,7 @@ import { assertNever } from '../../base/assert.ts';
 import { nearestWord } from '../../base/nearest-word.ts';
 import type { Result } from '../../base/result.ts';
 import { formatAddress, type Address, type Slot } from '../../base/units.ts';
-import { formatBallot } from '../../protocols/paxos/algorithm/ballot.ts';
+import { formatBallot } from '../../protocols/common/ballot.ts';
 import { formatOperation } from '../../protocols/common/entry.ts';
 import type { Condition, NodeScope } from './condition.ts';
 import { OCCURRENCE_ARGUMENTS, type EventOccurrence, type OccurrenceName } from './occurrences.ts';

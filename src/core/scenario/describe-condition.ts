@@ -2,7 +2,7 @@
 import { assertNever } from '../../base/assert.ts';
 import { joinWords, formatNodeList, plural } from '../../base/format.ts';
 import { formatInteger, formatAddress, type Address } from '../../base/units.ts';
-import { formatBallot } from '../../protocols/paxos/algorithm/ballot.ts';
+import { formatBallot } from '../../protocols/common/ballot.ts';
 import { termTranslatorFor, type TermTranslator } from '../sim/terms.ts';
 import type { Condition, NodeScope } from './condition.ts';
 import type { EventOccurrence } from './occurrences.ts';

@@ -1,6 +1,6 @@
 // Global facts about a world, read directly from the disks and memory of all nodes. Used by conditions and by `show`.
 import type { Slot } from '../../base/units.ts';
-import { compareBallots, type Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
+import { compareBallots, type Ballot } from '../../protocols/common/ballot.ts';
 import { configurationForSlot } from '../../protocols/paxos/algorithm/configuration.ts';
 import type { Entry } from '../../protocols/common/entry.ts';
 import { localTime } from '../sim/clock.ts';

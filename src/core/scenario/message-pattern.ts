@@ -1,7 +1,7 @@
 // Message patterns, such as `Accept 14 n1 -> n3`, `Accept 7..19`, `Promise 3.n2`, `Request x=4` and `any from n1`. An omitted field matches
 // anything.
 import { formatAddress, type Address, type Slot } from '../../base/units.ts';
-import { formatBallot, sameBallot, type Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
+import { formatBallot, sameBallot, type Ballot } from '../../protocols/common/ballot.ts';
 import { formatEntry, formatOperation } from '../../protocols/common/entry.ts';
 import type { AnyFlight, AnyMessage } from '../sim/events.ts';
 import {

@@ -1,7 +1,7 @@
 // Implements `show`: formats the current state of the world as text, without modifying it.
 import { assertNever } from '../../base/assert.ts';
 import { formatAddress, type NodeId } from '../../base/units.ts';
-import { formatBallot } from '../../protocols/paxos/algorithm/ballot.ts';
+import { formatBallot } from '../../protocols/common/ballot.ts';
 import { formatEntry, formatOperation, formatSession } from '../../protocols/common/entry.ts';
 import { localTime } from '../sim/clock.ts';
 import { printResult } from '../sim/messages/client.ts';

@@ -2,7 +2,7 @@
 // `ParseError`, which `tryParse` converts to a `Result` before it leaves this folder.
 import { errorResult, ok, type Result } from '../../base/result.ts';
 import { ms, USER_CLIENT_ID, type Address, type Micros, type NodeId, type Slot } from '../../base/units.ts';
-import { termBallot, type Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
+import { termBallot, type Ballot } from '../../protocols/common/ballot.ts';
 import { formatOperation, type Operation } from '../../protocols/common/entry.ts';
 
 /** Thrown for invalid scenario text. The message gives the found and the expected text. */

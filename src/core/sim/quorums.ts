@@ -1,6 +1,6 @@
 // Derives quorum sizes and witnesses from a `WorldConfig`, for code that counts votes outside the protocol.
 import type { NodeId } from '../../base/units.ts';
-import { isWitness, quorumSize, type QuorumPhase, type QuorumSettings } from '../../protocols/paxos/algorithm/quorums.ts';
+import { isWitness, quorumSize, type QuorumPhase, type QuorumSettings } from '../../protocols/common/quorums.ts';
 import type { WorldConfig } from './config.ts';
 
 /** Extracts the quorum settings. Protocols other than Multi-Paxos get majorities and no witnesses. */

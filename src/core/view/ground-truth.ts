@@ -1,7 +1,7 @@
 // Computes the ground truth row ("In fact"): the slots chosen by durable votes, regardless of which nodes know or are down. A slot is
 // chosen once a quorum has durable votes for it in one ballot; later votes do not undo that.
 import type { Slot } from '../../base/units.ts';
-import { compareBallots, sameBallot, type Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
+import { compareBallots, sameBallot, type Ballot } from '../../protocols/common/ballot.ts';
 import { sameEntry, type Entry } from '../../protocols/common/entry.ts';
 import type { InvariantChecks } from '../checks/invariant-checks.ts';
 import { repliesBeforeSync, isUnsafeConfig, type WorldConfig } from '../sim/config.ts';

@@ -1,5 +1,5 @@
 // Short labels for ballots, commands and answer options. Event descriptions are in core/narration/describe.ts.
-import { formatBallot, type Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
+import { formatBallot, type Ballot } from '../../protocols/common/ballot.ts';
 import { formatCommandId, type Entry } from '../../protocols/common/entry.ts';
 import type { BallotFrame } from './frame.ts';
 

@@ -1,7 +1,7 @@
 // Projects an in-flight message into a frame: shape, direction, color, label and formatted fields.
 import { formatDuration } from '../../base/format.ts';
 import { isClient, formatAddress } from '../../base/units.ts';
-import { NO_BALLOT, sameBallot } from '../../protocols/paxos/algorithm/ballot.ts';
+import { NO_BALLOT, sameBallot } from '../../protocols/common/ballot.ts';
 import { formatCommandId } from '../../protocols/common/entry.ts';
 import type { Reject } from '../../protocols/paxos/algorithm/messages.ts';
 import type { AnyFlight, AnyMessage } from '../sim/events.ts';

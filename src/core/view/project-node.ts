@@ -1,6 +1,6 @@
 // Projects one node and its disk into a frame. A crashed node shows only its disk state.
 import { formatDuration } from '../../base/format.ts';
-import { NO_BALLOT } from '../../protocols/paxos/algorithm/ballot.ts';
+import { NO_BALLOT } from '../../protocols/common/ballot.ts';
 import { findCurrentLeader } from '../scenario/ground-truth.ts';
 import { localTime } from '../sim/clock.ts';
 import { protocolReaderOf } from '../sim/reader.ts';

@@ -1,7 +1,7 @@
 // Describes one Multi-Paxos slot: the votes in each ballot, the chosen value, the reason for it, and which nodes know it.
 import { formatNodeList, plural } from '../../base/format.ts';
 import type { NodeId, Slot } from '../../base/units.ts';
-import { compareBallots, formatBallot, type Ballot } from '../../protocols/paxos/algorithm/ballot.ts';
+import { compareBallots, formatBallot, type Ballot } from '../../protocols/common/ballot.ts';
 import { formatEntry, sameEntry, type Entry } from '../../protocols/common/entry.ts';
 import { isConfiguredWitness, configuredQuorumSize } from '../sim/quorums.ts';
 import type { World } from '../sim/world.ts';

@@ -1,7 +1,7 @@
 // Describes in one sentence why a node is waiting, or returns '' if it is not. Only the most informative reason is given.
 import { formatNodeList, plural } from '../../base/format.ts';
 import type { Message } from '../../protocols/paxos/algorithm/messages.ts';
-import { formatBallot } from '../../protocols/paxos/algorithm/ballot.ts';
+import { formatBallot } from '../../protocols/common/ballot.ts';
 import { responsiveNodeBits } from '../../protocols/paxos/algorithm/leader.ts';
 import type { LeaderState } from '../../protocols/paxos/algorithm/node.ts';
 import {

@@ -3,7 +3,7 @@
 import type { EventNumber, Micros, NodeId } from '../../base/units.ts';
 import type { Branch } from '../../core/history/branch.ts';
 import type { Moment } from '../../core/history/moment.ts';
-import { formatBallot } from '../../protocols/paxos/algorithm/ballot.ts';
+import { formatBallot } from '../../protocols/common/ballot.ts';
 import type { NodeNote } from '../../protocols/paxos/algorithm/effects.ts';
 import type { AnyEventRecord } from '../../core/sim/events.ts';
 import { protocolReaderOf, type NormalizedRecord } from '../../core/sim/reader.ts';

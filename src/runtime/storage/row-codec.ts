@@ -3,7 +3,7 @@
 import { assertNever } from '../../base/assert.ts';
 import { digestText, formatDigest } from '../../base/digest.ts';
 import type { Lsn } from '../../base/units.ts';
-import { NO_BALLOT } from '../../protocols/paxos/algorithm/ballot.ts';
+import { NO_BALLOT } from '../../protocols/common/ballot.ts';
 import type { Checkpoint } from '../../protocols/paxos/algorithm/checkpoint.ts';
 import { NOOP, type Entry, type Operation, type OperationResult } from '../../protocols/common/entry.ts';
 import type { RaftSnapshot } from '../../protocols/raft/algorithm/snapshot.ts';

@@ -1,6 +1,6 @@
 // Defines how a message type is classified and displayed, plus shared formatting helpers.
 import type { Slot } from '../../../base/units.ts';
-import type { Ballot } from '../../../protocols/paxos/algorithm/ballot.ts';
+import type { Ballot } from '../../../protocols/common/ballot.ts';
 import { formatEntry, formatSession, type Entry } from '../../../protocols/common/entry.ts';
 
 /** Message category, used for counting, filtering and the shape in diagrams. `phase1` is leader election and `phase2` is replication. */

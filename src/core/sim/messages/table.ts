@@ -1,6 +1,6 @@
 // Registry of the message types of all protocols. All code that counts, names, matches or draws messages uses it.
 import type { Slot } from '../../../base/units.ts';
-import { termBallot, type Ballot } from '../../../protocols/paxos/algorithm/ballot.ts';
+import { termBallot, type Ballot } from '../../../protocols/common/ballot.ts';
 import type { Entry } from '../../../protocols/common/entry.ts';
 import type { ProtocolName } from '../config.ts';
 import type { AnyMessage } from '../events.ts';

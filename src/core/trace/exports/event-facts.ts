@@ -2,7 +2,7 @@
 // in-memory changes, writes, sends. `event-lines.ts` numbers them.
 import { formatDigest } from '../../../base/digest.ts';
 import { isClient, formatAddress, type Address, type NodeId } from '../../../base/units.ts';
-import { formatBallot } from '../../../protocols/paxos/algorithm/ballot.ts';
+import { formatBallot } from '../../../protocols/common/ballot.ts';
 import type { NodeNote } from '../../../protocols/paxos/algorithm/effects.ts';
 import type { EventRecord, WorldNote } from '../../sim/events.ts';
 import type { DiskRow, WorldInput } from '../../sim/inputs.ts';

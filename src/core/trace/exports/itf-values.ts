@@ -1,7 +1,7 @@
 // Encodes values in the Informal Trace Format (Apalache ADR-015; see docs/reference/exports.md). Encoders return JSON text rather than
 // objects, so that states can reuse unchanged strings.
 import { formatAddress } from '../../../base/units.ts';
-import type { Ballot } from '../../../protocols/paxos/algorithm/ballot.ts';
+import type { Ballot } from '../../../protocols/common/ballot.ts';
 import { formatEntry, formatOperation, formatSession, type Entry } from '../../../protocols/common/entry.ts';
 import type { Flight } from '../../sim/events.ts';
 

@@ -1,7 +1,7 @@
 // Exports a run in the Informal Trace Format for TLA+ tools, with one state per change of a Paxos variable. Only durable data counts,
 // matching a specification whose acceptors never forget. Heartbeats, reads and clients are omitted.
 import { formatAddress, type NodeId } from '../../../base/units.ts';
-import { compareBallots, NO_BALLOT, type Ballot } from '../../../protocols/paxos/algorithm/ballot.ts';
+import { compareBallots, NO_BALLOT, type Ballot } from '../../../protocols/common/ballot.ts';
 import type { EventRecord } from '../../sim/events.ts';
 import type { RunHeader } from '../../sim/inputs.ts';
 

@@ -1,5 +1,5 @@
 import { formatEntry } from '../../../protocols/common/entry.ts';
-import { formatBallot } from '../../../protocols/paxos/algorithm/ballot.ts';
+import { formatBallot } from '../../../protocols/common/ballot.ts';
 import type { ReportedVote } from '../../../protocols/paxos/algorithm/messages.ts';
 import type { AnyMessage } from '../../sim/events.ts';
 import { messageSpecOf } from '../../sim/messages/table.ts';

@@ -1,7 +1,7 @@
 // Exports a run as a Mermaid sequence diagram. Delivered and lost messages are arrows; crashes, elections and chosen slots are notes.
 // Heartbeats and self-messages are omitted, and output stops at Mermaid's size limit.
 import { formatAddress, type EventNumber } from '../../../base/units.ts';
-import { formatBallot } from '../../../protocols/paxos/algorithm/ballot.ts';
+import { formatBallot } from '../../../protocols/common/ballot.ts';
 import { formatEntry } from '../../../protocols/common/entry.ts';
 import { initialMembers, type WorldConfig } from '../../sim/config.ts';
 import type { AnyFlight } from '../../sim/events.ts';

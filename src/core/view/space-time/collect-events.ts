@@ -1,7 +1,7 @@
 // Collects the events of a time range for the diagram, with their actors, effects and causes. When a quorum chooses a slot or elects a
 // leader, every counted response is a cause, not only the last.
 import type { EventNumber } from '../../../base/units.ts';
-import type { Ballot } from '../../../protocols/paxos/algorithm/ballot.ts';
+import type { Ballot } from '../../../protocols/common/ballot.ts';
 import type { NodeNote } from '../../../protocols/paxos/algorithm/effects.ts';
 import type { Moment } from '../../history/moment.ts';
 import { formatCommandId } from '../../../protocols/common/entry.ts';

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Run } from '../../../core/history/run.ts';
-import { formatBallot } from '../../../protocols/paxos/algorithm/ballot.ts';
+import { formatBallot } from '../../../protocols/common/ballot.ts';
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
 import { runSeed } from '../../../core/search/run-seed.ts';
 import { makeWorld } from '../../../core/sim/world.ts';

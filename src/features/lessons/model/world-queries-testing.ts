@@ -1,7 +1,7 @@
 // Small world queries that keep the assertions of the lesson tests short.
 import { countEvent, makeCounters, type RunCounters } from '../../../core/metrics/counters.ts';
 import { computeRecentMetrics, type RecentMetrics } from '../../../core/metrics/recent-metrics.ts';
-import { formatBallot } from '../../../protocols/paxos/algorithm/ballot.ts';
+import { formatBallot } from '../../../protocols/common/ballot.ts';
 import { formatEntry } from '../../../protocols/common/entry.ts';
 import type { Message, MessageType } from '../../../protocols/paxos/algorithm/messages.ts';
 import { syncedVotes } from '../../../core/scenario/ground-truth.ts';

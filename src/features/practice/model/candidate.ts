@@ -1,7 +1,7 @@
 // Exercise questions for a candidate or leader: its ballot, when it sends Prepares, whether it is elected, what it proposes first and when
 // it steps down (E1, D1, L1, L3, L7).
 import type { Slot } from '../../../base/units.ts';
-import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../../protocols/paxos/algorithm/ballot.ts';
+import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../../protocols/common/ballot.ts';
 import { isMember, activeMembers } from '../../../protocols/paxos/algorithm/configuration.ts';
 import type { Effect } from '../../../protocols/paxos/algorithm/effects.ts';
 import { formatEntry, type Entry } from '../../../protocols/common/entry.ts';

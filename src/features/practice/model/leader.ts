@@ -2,7 +2,7 @@
 // with a command (R1, R3, L4, L5, S2).
 import type { Slot } from '../../../base/units.ts';
 import { nodeBit } from '../../../protocols/paxos/algorithm/configuration.ts';
-import { sameBallot } from '../../../protocols/paxos/algorithm/ballot.ts';
+import { sameBallot } from '../../../protocols/common/ballot.ts';
 import { formatEntry, formatOperation } from '../../../protocols/common/entry.ts';
 import type { ClientRequest } from '../../../protocols/paxos/algorithm/messages.ts';
 import type { LeaderState } from '../../../protocols/paxos/algorithm/node.ts';

@@ -1,6 +1,6 @@
 // Formats a node's local state (memory and disk only) at a decision point, for display.
 import { formatAddress, type Slot } from '../../../base/units.ts';
-import { formatBallot } from '../../../protocols/paxos/algorithm/ballot.ts';
+import { formatBallot } from '../../../protocols/common/ballot.ts';
 import { nodeBit, activeMembers } from '../../../protocols/paxos/algorithm/configuration.ts';
 import { formatEntry } from '../../../protocols/common/entry.ts';
 import type { PaxosNode } from '../../../protocols/paxos/algorithm/node.ts';

@@ -1,7 +1,7 @@
 // An independent implementation of SPEC.md, used as an oracle in the grading tests. It uses neither the engine nor the questions' own
 // logic.
 import type { Slot } from '../../../base/units.ts';
-import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../../protocols/paxos/algorithm/ballot.ts';
+import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../../protocols/common/ballot.ts';
 import { formatEntry } from '../../../protocols/common/entry.ts';
 import type {
   Accept,

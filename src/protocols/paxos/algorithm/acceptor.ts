@@ -1,6 +1,6 @@
 // Acceptor rules: promises, votes, and the records that must be synced before replying (A1–A5, D2–D4).
 import type { Address, Micros, Slot } from '../../../base/units.ts';
-import { compareBallots, sameBallot, type Ballot } from './ballot.ts';
+import { compareBallots, sameBallot, type Ballot } from '../../common/ballot.ts';
 import { isRemoved, newestConfiguration } from './configuration.ts';
 import type { Effect } from './effects.ts';
 import { learnCommitIndex } from './learner.ts';

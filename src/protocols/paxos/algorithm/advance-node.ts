@@ -9,7 +9,7 @@ import type { Entry } from '../../common/entry.ts';
 import { abdicateIfServed, proposeRecovered, becomeLeader } from './leader.ts';
 import { applyConfiguration, stepDownIfRemoved, advanceMembershipChange } from './membership.ts';
 import type { PaxosNode } from './node.ts';
-import { isWitness } from './quorums.ts';
+import { isWitness } from '../../common/quorums.ts';
 import { serveReadyReads } from './reads.ts';
 import { replyAfterApply } from './replies.ts';
 import { proposeQueued } from './requests.ts';

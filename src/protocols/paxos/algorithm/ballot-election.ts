@@ -2,7 +2,7 @@
 // quorum, the node with the highest ballot runs Phase 1. This only decides who tries to lead; safety does not depend on it.
 import type { Address, Micros, NodeId } from '../../../base/units.ts';
 import { replyToRemovedNode } from './acceptor.ts';
-import { compareBallots, higherBallot, NO_BALLOT, type Ballot } from './ballot.ts';
+import { compareBallots, higherBallot, NO_BALLOT, type Ballot } from '../../common/ballot.ts';
 import { startCampaign } from './candidate.ts';
 import { nodeBit, nodeBitmask, isMember, isQuorumOfAll, isRemoved, mayLead, activeMembers } from './configuration.ts';
 import type { Effect } from './effects.ts';

@@ -2,7 +2,7 @@
 // `leader.ts`.
 import type { Address, Micros } from '../../../base/units.ts';
 import { makePromise, trackHighestRound } from './acceptor.ts';
-import { compareBallots, sameBallot, type Ballot } from './ballot.ts';
+import { compareBallots, sameBallot, type Ballot } from '../../common/ballot.ts';
 import { nodeBitmask, countMembers, activeConfigurations, isQuorumOfAll, activeMembers, requiredVotes } from './configuration.ts';
 import type { Effect, CandidacyReason } from './effects.ts';
 import { isBoundByLease, blockingLease } from './leases.ts';

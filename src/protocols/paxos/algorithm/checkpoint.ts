@@ -1,7 +1,7 @@
 // Checkpoints (C1–C6, D6, R5) are taken at an applied index, either independently or at an index set by the leader. The log is truncated
 // only after the checkpoint is synced. A node whose next slot has been truncated receives the checkpoint instead.
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
-import { compareBallots } from './ballot.ts';
+import { compareBallots } from '../../common/ballot.ts';
 import {
   nodeBit,
   nodeBitmask,
@@ -16,7 +16,7 @@ import type { Effect } from './effects.ts';
 import { StateMachine, type StateMachineDump } from '../../common/state-machine.ts';
 import type { CheckpointAt, InstallCheckpoint, Truncate } from './messages.ts';
 import type { PaxosNode } from './node.ts';
-import { isWitness } from './quorums.ts';
+import { isWitness } from '../../common/quorums.ts';
 import { replyAfterInstall } from './replies.ts';
 import { usesCoordinatedCheckpoints } from './settings.ts';
 

@@ -1,7 +1,7 @@
 // Cluster membership (M1–M7). Configurations are immutable, are chosen through the log, and each take effect from a given slot.
 import type { NodeId, Slot } from '../../../base/units.ts';
 import type { PaxosNode } from './node.ts';
-import { isWitness, quorumSize, type QuorumPhase } from './quorums.ts';
+import { isWitness, quorumSize, type QuorumPhase } from '../../common/quorums.ts';
 
 export interface Configuration {
   /** The first slot that uses this configuration. */

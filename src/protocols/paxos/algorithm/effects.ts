@@ -1,6 +1,6 @@
 // The inputs of a node and the effects that it returns. `step` performs no I/O; the caller executes the effects.
 import type { Address, Micros, NodeId, SessionId, Slot } from '../../../base/units.ts';
-import type { Ballot } from './ballot.ts';
+import type { Ballot } from '../../common/ballot.ts';
 import type { Entry, OperationResult } from '../../common/entry.ts';
 import type { Message, MessageType, OutgoingMessage, ReadMode } from './messages.ts';
 import type { DiskRecord } from './records.ts';

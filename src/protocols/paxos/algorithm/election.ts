@@ -2,7 +2,7 @@
 // node runs a pre-vote, so that a partitioned or unneeded node cannot depose a working leader.
 import type { Address, Micros } from '../../../base/units.ts';
 import { replyToRemovedNode, trackHighestRound } from './acceptor.ts';
-import type { Ballot } from './ballot.ts';
+import type { Ballot } from '../../common/ballot.ts';
 import { startCampaign, waitForLeaseExpiry } from './candidate.ts';
 import {
   nodeBit,
@@ -20,7 +20,7 @@ import type { Effect, CandidacyReason, NodeInput } from './effects.ts';
 import { isBoundByLease } from './leases.ts';
 import type { PreVote, PreVoteReply } from './messages.ts';
 import type { PaxosNode } from './node.ts';
-import { isWitness } from './quorums.ts';
+import { isWitness } from '../../common/quorums.ts';
 import { redirectQueue } from './replies.ts';
 import { backoffFactor, setElectionTimer } from './role.ts';
 

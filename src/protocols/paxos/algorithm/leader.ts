@@ -2,7 +2,7 @@
 import { assert } from '../../../base/assert.ts';
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
 import { writeThenSend, writeVote } from './acceptor.ts';
-import { compareBallots, NO_BALLOT, sameBallot } from './ballot.ts';
+import { compareBallots, NO_BALLOT, sameBallot } from '../../common/ballot.ts';
 import { startCampaign, campaignForQueue } from './candidate.ts';
 import { recordMemberCheckpoint } from './checkpoint.ts';
 import {
@@ -22,7 +22,7 @@ import { advanceCommitIndex, requestChosenEntries, markChosen } from './learner.
 import { grantLease, leasesAllowCommit } from './leases.ts';
 import type { Accept, Accepted, Heartbeat, HeartbeatAck, PromiseMessage } from './messages.ts';
 import type { LeaderState, PaxosNode, HighestReportedVote } from './node.ts';
-import { isWitness } from './quorums.ts';
+import { isWitness } from '../../common/quorums.ts';
 import { becomeFollower, stepDown } from './role.ts';
 import { recordFastestQuorum, acceptRecipients } from './thrifty.ts';
 

@@ -1,14 +1,14 @@
 // The learner role: discovers chosen entries from votes, the leader's commit index and peers (R1, R2, R5). It never affects which entries
 // are chosen.
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
-import { sameBallot, type Ballot } from './ballot.ts';
+import { sameBallot, type Ballot } from '../../common/ballot.ts';
 import { installCheckpoint, offerCheckpoint } from './checkpoint.ts';
 import { isMember, activeReplicas } from './configuration.ts';
 import type { Effect, NodeNote } from './effects.ts';
 import type { Entry } from '../../common/entry.ts';
 import type { CatchUpReply, CatchUpRequest, InstallCheckpoint } from './messages.ts';
 import type { PaxosNode } from './node.ts';
-import { isWitness } from './quorums.ts';
+import { isWitness } from '../../common/quorums.ts';
 import { resetElectionTimer, stepDownIfOvertaken } from './role.ts';
 
 /** R2: maximum number of slots beyond its commit index that a follower scans at once. */

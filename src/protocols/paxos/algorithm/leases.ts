@@ -2,7 +2,7 @@
 // ballot for the lease period, so the leader can serve reads locally. The leader in turn promises a follower that nothing is chosen without
 // its vote, so that follower can serve reads too. Both rely on ε, the bound on clock drift.
 import type { Micros, NodeId } from '../../../base/units.ts';
-import { compareBallots, type Ballot } from './ballot.ts';
+import { compareBallots, type Ballot } from '../../common/ballot.ts';
 import { nodeBit, activeConfigurations, requiredVotes, type Configuration } from './configuration.ts';
 import type { Effect } from './effects.ts';
 import type { LeaderState, PaxosNode, Proposal } from './node.ts';

@@ -2,7 +2,7 @@
 // again.
 import { ChunkedArray } from '../../../base/chunked-array.ts';
 import type { Slot } from '../../../base/units.ts';
-import type { Ballot } from './ballot.ts';
+import type { Ballot } from '../../common/ballot.ts';
 import type { Entry } from '../../common/entry.ts';
 
 export interface Vote {

@@ -17,7 +17,7 @@ import { responsiveNodeBits, isConfigAcknowledged, learnChosenPrefix, mayPropose
 import { requestChosenEntries } from './learner.ts';
 import type { MembersMessage, Prepare, PromiseMessage } from './messages.ts';
 import type { LeaderState, MembershipChange, PaxosNode } from './node.ts';
-import { isWitness } from './quorums.ts';
+import { isWitness } from '../../common/quorums.ts';
 import { redirectQueue } from './replies.ts';
 import { becomeFollower, resetElectionTimer } from './role.ts';
 

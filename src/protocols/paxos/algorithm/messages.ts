@@ -1,6 +1,6 @@
 // Protocol messages. They are immutable, because the sender, network and receiver share the same object.
 import type { Address, Micros, NodeId, SessionId, Slot } from '../../../base/units.ts';
-import type { Ballot } from './ballot.ts';
+import type { Ballot } from '../../common/ballot.ts';
 import type { Checkpoint } from './checkpoint.ts';
 import type { Entry, Operation, OperationResult } from '../../common/entry.ts';
 

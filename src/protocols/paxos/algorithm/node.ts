@@ -1,6 +1,6 @@
 // The state that a Paxos node keeps between inputs. `step.ts` updates it.
 import type { Address, ClientId, Micros, NodeId, SessionId, Slot } from '../../../base/units.ts';
-import type { Ballot } from './ballot.ts';
+import type { Ballot } from '../../common/ballot.ts';
 import type { Checkpoint } from './checkpoint.ts';
 import type { Configuration } from './configuration.ts';
 import type { MembershipPolicy, CandidacyReason } from './effects.ts';

@@ -1,7 +1,7 @@
 // Reads that bypass the log (Q2–Q5): quorum-confirmed, lease-based or stale. They never affect which entries are chosen.
 import { assertNever } from '../../../base/assert.ts';
 import type { Address, Micros, Slot } from '../../../base/units.ts';
-import { NO_BALLOT, sameBallot, type Ballot } from './ballot.ts';
+import { NO_BALLOT, sameBallot, type Ballot } from '../../common/ballot.ts';
 import { nodeBit, activeConfigurations, isQuorum } from './configuration.ts';
 import type { Effect } from './effects.ts';
 import { isPhase1Complete, sendHeartbeat } from './leader.ts';

@@ -1,7 +1,7 @@
 // An immutable record in a node's on-disk log. Records carry the commit index, so chosen slots are persisted lazily without a separate
 // write; they can be learned again if lost.
 import type { NodeId, Slot } from '../../../base/units.ts';
-import type { Ballot } from './ballot.ts';
+import type { Ballot } from '../../common/ballot.ts';
 import type { Checkpoint } from './checkpoint.ts';
 import type { Entry } from '../../common/entry.ts';
 

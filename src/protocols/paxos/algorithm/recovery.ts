@@ -1,6 +1,6 @@
 // Rebuilds a node by replaying its disk records (D7). A node whose disk is damaged or lost does not vote (D7, D8).
 import type { NodeId, Slot } from '../../../base/units.ts';
-import { compareBallots, NO_BALLOT, type Ballot } from './ballot.ts';
+import { compareBallots, NO_BALLOT, type Ballot } from '../../common/ballot.ts';
 import { restoreCheckpoint, type Checkpoint } from './checkpoint.ts';
 import { SlotLog } from './log.ts';
 import { StateMachine } from '../../common/state-machine.ts';

@@ -7,7 +7,7 @@ import type { Command } from '../../common/entry.ts';
 import { mayPropose, propose } from './leader.ts';
 import type { ClientRequest } from './messages.ts';
 import type { LeaderState, PaxosNode, WaitingRequest } from './node.ts';
-import { isWitness } from './quorums.ts';
+import { isWitness } from '../../common/quorums.ts';
 import { onRead } from './reads.ts';
 import { sendRedirect, sendReply } from './replies.ts';
 

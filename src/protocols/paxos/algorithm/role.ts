@@ -1,6 +1,6 @@
 // Role transitions, leader tracking and election timers (E1, E2, L7).
 import type { Micros, NodeId, Slot } from '../../../base/units.ts';
-import { compareBallots, NO_BALLOT, sameBallot, type Ballot } from './ballot.ts';
+import { compareBallots, NO_BALLOT, sameBallot, type Ballot } from '../../common/ballot.ts';
 import type { Effect } from './effects.ts';
 import { sameEntry, type Entry } from '../../common/entry.ts';
 import type { PaxosNode } from './node.ts';

@@ -1,6 +1,6 @@
 // Cluster and timing settings. All nodes share one object, which is replaced when a setting changes.
 import type { Micros, NodeId } from '../../../base/units.ts';
-import type { QuorumSettings } from './quorums.ts';
+import type { QuorumSettings } from '../../common/quorums.ts';
 import type { PaxosSwitchName } from './switches.ts';
 
 /** The set of disabled rules, identified by switch name. */

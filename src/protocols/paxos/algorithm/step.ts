@@ -5,7 +5,7 @@ import { assertNever } from '../../../base/assert.ts';
 import type { Address, Micros } from '../../../base/units.ts';
 import { acknowledgeHeartbeat, onAccept, onHeartbeat, onPrepare } from './acceptor.ts';
 import { onProbe, onProbeTimer, startBallotElection } from './ballot-election.ts';
-import { sameBallot } from './ballot.ts';
+import { sameBallot } from '../../common/ballot.ts';
 import { onCandidacyTimeout, onPromise, onReject, resendPrepare } from './candidate.ts';
 import {
   onCheckpointAt,

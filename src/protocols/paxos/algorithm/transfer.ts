@@ -3,7 +3,7 @@
 import type { Address, Micros, NodeId } from '../../../base/units.ts';
 import { trackHighestRound } from './acceptor.ts';
 import { sendProbes } from './ballot-election.ts';
-import { compareBallots, NO_BALLOT } from './ballot.ts';
+import { compareBallots, NO_BALLOT } from '../../common/ballot.ts';
 import { startCampaign } from './candidate.ts';
 import { nodeBit, activeConfigurations, isQuorumOfAll, mayLead } from './configuration.ts';
 import type { Effect, TransferRejectionReason } from './effects.ts';
@@ -12,7 +12,7 @@ import { learnCommitIndex } from './learner.ts';
 import { releaseLease } from './leases.ts';
 import type { TakeOver } from './messages.ts';
 import type { LeaderState, PaxosNode, LeadershipTransfer } from './node.ts';
-import { isWitness } from './quorums.ts';
+import { isWitness } from '../../common/quorums.ts';
 import { sendRedirect, redirectQueue } from './replies.ts';
 import { becomeFollower, resetElectionTimer } from './role.ts';
 

@@ -2,7 +2,7 @@
 // chosen). It observes Accept messages, vote records and Accepted messages, never a node's internal state.
 import { ChunkedArray } from '../../../base/chunked-array.ts';
 import type { EventNumber, NodeId, Slot } from '../../../base/units.ts';
-import { compareBallots, formatBallot, sameBallot, type Ballot } from '../algorithm/ballot.ts';
+import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../common/ballot.ts';
 import { formatEntry, sameEntry, type Entry } from '../../common/entry.ts';
 import type { MembershipTracker } from './membership-tracker.ts';
 import {

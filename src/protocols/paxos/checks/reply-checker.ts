@@ -1,7 +1,7 @@
 // Checks replies to clients: I9 (an answered command is chosen and survives every crash) and the second half of I8 (the reply matches the
 // result of the command's single execution).
 import type { EventNumber, NodeId, SessionId, Slot } from '../../../base/units.ts';
-import { formatBallot } from '../algorithm/ballot.ts';
+import { formatBallot } from '../../common/ballot.ts';
 import { formatEntry, type Entry, type OperationResult } from '../../common/entry.ts';
 import type { ClientReply } from '../algorithm/messages.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';

@@ -3,7 +3,7 @@
 import type { Slot } from '../../../base/units.ts';
 import type { AppliedResult } from '../algorithm/effects.ts';
 import type { Entry } from '../../common/entry.ts';
-import { compareBallots } from '../algorithm/ballot.ts';
+import { compareBallots } from '../../common/ballot.ts';
 import type { Checkpoint } from '../algorithm/checkpoint.ts';
 import { StateMachine } from '../../common/state-machine.ts';
 import { isConfiguredWitness } from '../../../core/sim/quorums.ts';

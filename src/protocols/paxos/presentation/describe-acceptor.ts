@@ -1,6 +1,6 @@
 // Describes acceptor events: promises, votes and rejections (A1–A5, D2–D4).
 import { formatAddress } from '../../../base/units.ts';
-import { formatBallot, sameBallot } from '../algorithm/ballot.ts';
+import { formatBallot, sameBallot } from '../../common/ballot.ts';
 import type { NodeNote, NodeNoteKind } from '../algorithm/effects.ts';
 import type { PromiseMessage } from '../algorithm/messages.ts';
 import { messageTypeTopicOf } from '../../../core/narration/describe-message.ts';

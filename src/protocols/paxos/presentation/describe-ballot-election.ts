@@ -1,5 +1,5 @@
 // Describes rounds of ballot leader election (E7, E8).
-import { formatBallot } from '../algorithm/ballot.ts';
+import { formatBallot } from '../../common/ballot.ts';
 import type { NotesOfKind } from './describe-acceptor.ts';
 import type { NarrationContext, EventSentence } from '../../../core/narration/narration-helpers.ts';
 

@@ -1,7 +1,7 @@
 // Describes checkpoint events: creation, sync, log truncation and transfer to a lagging node (C1–C6, D6, R5).
 import { plural } from '../../../base/format.ts';
 import { formatInteger, formatAddress } from '../../../base/units.ts';
-import { formatBallot } from '../algorithm/ballot.ts';
+import { formatBallot } from '../../common/ballot.ts';
 import { usesCoordinatedCheckpoints } from '../algorithm/settings.ts';
 import { isConfiguredWitness } from '../../../core/sim/quorums.ts';
 import type { NotesOfKind } from './describe-acceptor.ts';

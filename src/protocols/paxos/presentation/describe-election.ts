@@ -1,7 +1,7 @@
 // Describes elections and a new leader's first proposals (E1–E4, D1, L1–L7).
 import { joinWords, plural } from '../../../base/format.ts';
 import type { Slot } from '../../../base/units.ts';
-import { formatBallot } from '../algorithm/ballot.ts';
+import { formatBallot } from '../../common/ballot.ts';
 import { formatShortEntry } from '../../common/entry.ts';
 import type { NotesOfKind } from './describe-acceptor.ts';
 import {

@@ -2,7 +2,7 @@
 import { formatExactDuration, joinWords, plural } from '../../../base/format.ts';
 import type { Slot } from '../../../base/units.ts';
 import { formatAddress } from '../../../base/units.ts';
-import { formatBallot } from '../algorithm/ballot.ts';
+import { formatBallot } from '../../common/ballot.ts';
 import { clientOfSession, formatCommandId } from '../../common/entry.ts';
 import type { NotesOfKind } from './describe-acceptor.ts';
 import {

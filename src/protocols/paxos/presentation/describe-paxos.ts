@@ -3,7 +3,7 @@ import { joinWords, plural } from '../../../base/format.ts';
 import { formatAddress } from '../../../base/units.ts';
 import type { NodeNoteKind } from '../algorithm/effects.ts';
 import type { Message } from '../algorithm/messages.ts';
-import { formatBallot } from '../algorithm/ballot.ts';
+import { formatBallot } from '../../common/ballot.ts';
 import type { EventRecord, Flight, EventTrigger } from '../../../core/sim/events.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import { isConfiguredWitness } from '../../../core/sim/quorums.ts';

@@ -1,6 +1,6 @@
 // Describes pre-vote requests and replies (E5).
 import { formatAddress } from '../../../base/units.ts';
-import { formatBallot } from '../algorithm/ballot.ts';
+import { formatBallot } from '../../common/ballot.ts';
 import { localTime } from '../../../core/sim/clock.ts';
 import type { NotesOfKind } from './describe-acceptor.ts';
 import { candidacyReason } from './describe-election.ts';

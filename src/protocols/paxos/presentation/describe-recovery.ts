@@ -3,7 +3,7 @@
 // recovery.
 import { plural } from '../../../base/format.ts';
 import { formatAddress, type Lsn, type NodeId, type Slot } from '../../../base/units.ts';
-import { compareBallots, formatBallot } from '../algorithm/ballot.ts';
+import { compareBallots, formatBallot } from '../../common/ballot.ts';
 import { beginDiskReplay, replayRecord, type DiskReplayState } from '../algorithm/recovery.ts';
 import type { DiskRecord } from '../algorithm/records.ts';
 import type { EventRecord, AnyNote, AnyEventRecord } from '../../../core/sim/events.ts';

@@ -1,6 +1,6 @@
 import { assertNever } from '../../../base/assert.ts';
 import { formatAddress } from '../../../base/units.ts';
-import { formatBallot } from '../algorithm/ballot.ts';
+import { formatBallot } from '../../common/ballot.ts';
 import { formatEntry } from '../../common/entry.ts';
 import { printCheckpoint } from '../simulation/messages.ts';
 import type { AnyProtocol } from '../../../core/sim/protocol.ts';

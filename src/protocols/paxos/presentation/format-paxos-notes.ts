@@ -1,7 +1,7 @@
 // Formats Multi-Paxos notes compactly for golden scenario output.
 import { assertNever } from '../../../base/assert.ts';
 import { formatAddress, type NodeId, type Slot } from '../../../base/units.ts';
-import { formatBallot } from '../algorithm/ballot.ts';
+import { formatBallot } from '../../common/ballot.ts';
 import type { AppliedResult, NodeNote } from '../algorithm/effects.ts';
 import { formatEntry, formatSession } from '../../common/entry.ts';
 

@@ -3,7 +3,7 @@
 import type { Slot } from '../../../base/units.ts';
 import { configurationForSlot, mayLead, requiredVotes } from '../algorithm/configuration.ts';
 import { sameEntry, type Entry } from '../../common/entry.ts';
-import { isWitness } from '../algorithm/quorums.ts';
+import { isWitness } from '../../common/quorums.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { World } from '../../../core/sim/world.ts';

@@ -1,4 +1,4 @@
-import type { Ballot } from '../algorithm/ballot.ts';
+import type { Ballot } from '../../common/ballot.ts';
 import type { Message } from '../algorithm/messages.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';

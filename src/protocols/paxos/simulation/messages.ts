@@ -1,6 +1,6 @@
 import { formatAddress } from '../../../base/units.ts';
 import { formatDuration, formatNodeList, formatMembers, plural } from '../../../base/format.ts';
-import { formatBallot } from '../algorithm/ballot.ts';
+import { formatBallot } from '../../common/ballot.ts';
 import type { Checkpoint } from '../algorithm/checkpoint.ts';
 import { formatShortEntry, formatEntry } from '../../common/entry.ts';
 import type { Message, PromiseMessage } from '../algorithm/messages.ts';

@@ -1,4 +1,4 @@
-import { sameBallot } from '../algorithm/ballot.ts';
+import { sameBallot } from '../../common/ballot.ts';
 import { configurationForSlot, isMember } from '../algorithm/configuration.ts';
 import { leaderLeaseExpiry } from '../algorithm/leases.ts';
 import type { PaxosNode } from '../algorithm/node.ts';

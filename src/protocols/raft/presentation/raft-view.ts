@@ -1,7 +1,7 @@
 // Raft implementation of `ProtocolView` (protocol-view.ts): server cards, each server's log, and the ground truth. Colors identify terms.
 import type { Slot } from '../../../base/units.ts';
 import { formatNodeList, plural } from '../../../base/format.ts';
-import { termBallot } from '../../paxos/algorithm/ballot.ts';
+import { termBallot } from '../../common/ballot.ts';
 import type { Configuration } from '../../paxos/algorithm/configuration.ts';
 import { countVotes, votersOf } from '../algorithm/configuration.ts';
 import { recoverServer } from '../algorithm/recovery.ts';

@@ -1,6 +1,6 @@
 import type { Slot } from '../../../base/units.ts';
 import { formatNodeList } from '../../../base/format.ts';
-import { termBallot } from '../../paxos/algorithm/ballot.ts';
+import { termBallot } from '../../common/ballot.ts';
 import { formatShortEntry, formatEntry } from '../../common/entry.ts';
 import type { AppendEntries, RaftMessage } from '../algorithm/messages.ts';
 import type { RaftSnapshot } from '../algorithm/snapshot.ts';

@@ -1,5 +1,5 @@
 // `ProtocolReader` for Raft. Maps Raft state and notes to their Multi-Paxos equivalents.
-import { NO_BALLOT, termBallot } from '../../paxos/algorithm/ballot.ts';
+import { NO_BALLOT, termBallot } from '../../common/ballot.ts';
 import type { NodeNote } from '../../paxos/algorithm/effects.ts';
 import { isVoter, votersOf } from '../algorithm/configuration.ts';
 import type { RaftNote } from '../algorithm/effects.ts';

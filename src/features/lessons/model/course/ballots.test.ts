@@ -1,6 +1,6 @@
 // Checks every statement in "Ballots and ties" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
-import { compareBallots, formatBallot } from '../../../../protocols/paxos/algorithm/ballot.ts';
+import { compareBallots, formatBallot } from '../../../../protocols/common/ballot.ts';
 import { courseLesson } from '../index.ts';
 import { chosenText, inFlightOfType, knowsChosen, leadsBallot, jsonEqual, hasEventText, printedVote } from '../world-queries-testing.ts';
 import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';

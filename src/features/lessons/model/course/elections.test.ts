@@ -1,6 +1,6 @@
 // Checks every statement in "Who may lead" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
-import { formatBallot } from '../../../../protocols/paxos/algorithm/ballot.ts';
+import { formatBallot } from '../../../../protocols/common/ballot.ts';
 import type { MessageType } from '../../../../protocols/paxos/algorithm/messages.ts';
 import { step } from '../../../../protocols/paxos/algorithm/step.ts';
 import { findChosenByQuorum } from '../../../../core/scenario/ground-truth.ts';

@@ -1,6 +1,6 @@
 // Checks every statement in "The leader dies" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
-import { formatBallot } from '../../../../protocols/paxos/algorithm/ballot.ts';
+import { formatBallot } from '../../../../protocols/common/ballot.ts';
 import { formatEntry } from '../../../../protocols/common/entry.ts';
 import { findChosenByQuorum } from '../../../../core/scenario/ground-truth.ts';
 import { courseLesson } from '../index.ts';

@@ -1,6 +1,6 @@
 // Checks every statement in "One value, agreed on" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
-import { formatBallot } from '../../../../protocols/paxos/algorithm/ballot.ts';
+import { formatBallot } from '../../../../protocols/common/ballot.ts';
 import { courseLesson } from '../index.ts';
 import {
   countedVotes,

@@ -1,6 +1,6 @@
 // Checks every statement in "Why Phase 1 is paid once" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
-import { compareBallots, formatBallot } from '../../../../protocols/paxos/algorithm/ballot.ts';
+import { compareBallots, formatBallot } from '../../../../protocols/common/ballot.ts';
 import type { MessageType } from '../../../../protocols/paxos/algorithm/messages.ts';
 import type { EventRecord } from '../../../../core/sim/events.ts';
 import type { World } from '../../../../core/sim/world.ts';

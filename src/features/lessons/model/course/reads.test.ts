@@ -1,6 +1,6 @@
 // Checks every statement and figure in "Five ways to read" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
-import { formatBallot } from '../../../../protocols/paxos/algorithm/ballot.ts';
+import { formatBallot } from '../../../../protocols/common/ballot.ts';
 import { leaderLeaseExpiry } from '../../../../protocols/paxos/algorithm/leases.ts';
 import type { ReadMode } from '../../../../protocols/paxos/algorithm/messages.ts';
 import { holdsLease } from '../../../../core/scenario/ground-truth.ts';

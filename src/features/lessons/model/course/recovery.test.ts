@@ -1,6 +1,6 @@
 // Checks every statement in "Back from the disk" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
-import { formatBallot } from '../../../../protocols/paxos/algorithm/ballot.ts';
+import { formatBallot } from '../../../../protocols/common/ballot.ts';
 import { isMember } from '../../../../protocols/paxos/algorithm/configuration.ts';
 import { findChosenByQuorum } from '../../../../core/scenario/ground-truth.ts';
 import type { World } from '../../../../core/sim/world.ts';

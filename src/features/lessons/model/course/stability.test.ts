@@ -1,6 +1,6 @@
 // Checks every statement in "Why a stable leader" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
-import { formatBallot } from '../../../../protocols/paxos/algorithm/ballot.ts';
+import { formatBallot } from '../../../../protocols/common/ballot.ts';
 import type { NodeNoteKind } from '../../../../protocols/paxos/algorithm/effects.ts';
 import type { MessageType } from '../../../../protocols/paxos/algorithm/messages.ts';
 import {

@@ -1,5 +1,5 @@
 // Quorum sizes for the two phases (F1), and witness assignment (W1).
-import type { NodeId } from '../../../base/units.ts';
+import type { NodeId } from '../../base/units.ts';
 
 /** The purpose of a quorum. `both` must be large enough to elect a leader and to choose entries. */
 export type QuorumPhase = 'phase1' | 'phase2' | 'both';

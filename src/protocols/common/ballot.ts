@@ -1,5 +1,5 @@
 // A ballot is an immutable (round, node) pair, ordered by round and then by node, and displayed as `3.n2`.
-import type { NodeId } from '../../../base/units.ts';
+import type { NodeId } from '../../base/units.ts';
 
 export interface Ballot {
   readonly round: number;
