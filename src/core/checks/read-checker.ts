@@ -3,9 +3,10 @@
 // read is confirmed under a lease after another node has been elected with a higher ballot.
 import type { EventNumber, NodeId, SessionId, Slot } from '../../base/units.ts';
 import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../protocols/common/ballot.ts';
-import type { AppliedResult, NodeNote } from '../../protocols/paxos/algorithm/effects.ts';
+import type { AppliedResult } from '../../protocols/common/effects.ts';
+import type { NodeNote } from '../../protocols/paxos/algorithm/effects.ts';
 import type { Command, OperationResult } from '../../protocols/common/entry.ts';
-import type { ClientReply } from '../../protocols/paxos/algorithm/messages.ts';
+import type { ClientReply } from '../../protocols/common/client-messages.ts';
 import type { WorldNote } from '../sim/events.ts';
 import {
   formatEventPrefix,

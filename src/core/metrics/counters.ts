@@ -2,7 +2,7 @@
 // react quickly to setting changes.
 import { isClient, type Micros, type Slot } from '../../base/units.ts';
 import type { NodeNote } from '../../protocols/paxos/algorithm/effects.ts';
-import type { ReadMode } from '../../protocols/paxos/algorithm/messages.ts';
+import type { ReadMode } from '../../protocols/common/client-messages.ts';
 import type { WorldNote, AnyMessage } from '../sim/events.ts';
 import { classifyFlight, type MessageClass } from './message-class.ts';
 import { countNewCommands } from './meter.ts';

@@ -1,7 +1,7 @@
 // Collects run metrics from events: messages by class, answered commands, latencies and elections. Only the newest latencies are retained.
 import { percentileOf } from '../../base/percentile.ts';
 import type { Micros, Slot } from '../../base/units.ts';
-import type { AppliedResult } from '../../protocols/paxos/algorithm/effects.ts';
+import type { AppliedResult } from '../../protocols/common/effects.ts';
 import type { AnyEventRecord } from '../sim/events.ts';
 import { classifyFlight, type MessageClass } from './message-class.ts';
 

@@ -3,7 +3,8 @@
 import type { Micros, NodeId, Slot } from '../../base/units.ts';
 import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../protocols/common/ballot.ts';
 import type { NodeNote } from '../../protocols/paxos/algorithm/effects.ts';
-import type { PromiseMessage, ReadMode } from '../../protocols/paxos/algorithm/messages.ts';
+import type { ReadMode } from '../../protocols/common/client-messages.ts';
+import type { PromiseMessage } from '../../protocols/paxos/algorithm/messages.ts';
 import type { NormalizedRecord } from '../sim/reader.ts';
 import { messageBytes } from '../sim/sizes.ts';
 

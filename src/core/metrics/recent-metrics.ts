@@ -2,7 +2,7 @@
 // this is cheap enough to compute per frame.
 import { percentileOf } from '../../base/percentile.ts';
 import type { Micros } from '../../base/units.ts';
-import type { ReadMode } from '../../protocols/paxos/algorithm/messages.ts';
+import type { ReadMode } from '../../protocols/common/client-messages.ts';
 import { MIN_REPLY_SAMPLES, type ReplySample } from './counters.ts';
 
 export interface ReadMetrics {

@@ -2,7 +2,7 @@ import { assertNever } from '../../base/assert.ts';
 import { formatTime, formatAddress, type NodeId } from '../../base/units.ts';
 import { formatExactDuration } from '../../base/format.ts';
 import { formatShortOperation } from '../../protocols/common/entry.ts';
-import type { ReadMode } from '../../protocols/paxos/algorithm/messages.ts';
+import type { ReadMode } from '../../protocols/common/client-messages.ts';
 import { type ConfigFieldName } from '../sim/config.ts';
 import { CONFIG_FIELDS } from '../sim/fields.ts';
 import type { FlightInput, WorldInput } from '../sim/inputs.ts';

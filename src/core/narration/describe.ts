@@ -11,7 +11,7 @@ import { describeWorldNote } from './describe-world-notes.ts';
 import { describeHappening } from './describe-happening.ts';
 import { PAXOS_NARRATOR } from '../../protocols/paxos/presentation/describe-paxos.ts';
 import { RAFT_NARRATOR } from '../../protocols/raft/presentation/describe-raft.ts';
-import { isRecoveryNote, recoveredNodes } from '../../protocols/paxos/presentation/describe-recovery.ts';
+import { isRecoveryNote, recoveredNodes } from './recovery.ts';
 import { PRONOUN_SUBJECT, namedSubject, type NarrationContext, type ProtocolNarrator, type EventSentence } from './narration-helpers.ts';
 import { isClient } from '../../base/units.ts';
 

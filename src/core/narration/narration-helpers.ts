@@ -2,7 +2,7 @@
 import { joinWords } from '../../base/format.ts';
 import type { Address, ClientId, EventNumber, Slot } from '../../base/units.ts';
 import { formatInteger, formatAddress, USER_CLIENT_ID } from '../../base/units.ts';
-import { configurationForSlot } from '../../protocols/paxos/algorithm/configuration.ts';
+import { configurationForSlot } from '../../protocols/common/members.ts';
 import { formatCommandId, formatShortEntry, type Entry } from '../../protocols/common/entry.ts';
 import type { EventRecord, Flight, EventTrigger } from '../sim/events.ts';
 import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';

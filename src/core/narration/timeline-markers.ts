@@ -13,7 +13,7 @@ import type { AnyWorld } from '../sim/world.ts';
 import type { TimelineMarker } from './described-event.ts';
 import { describeInput } from './describe-input.ts';
 import { formatMessageName } from './describe-message.ts';
-import { recoveredNodes } from '../../protocols/paxos/presentation/describe-recovery.ts';
+import { recoveredNodes } from './recovery.ts';
 import { formatEntryPhrase, formatNodeNames, formatSlotRanges } from './narration-helpers.ts';
 
 /** Returns an event's markers, at most one per kind. `world` is the state after the event. */

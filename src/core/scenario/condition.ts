@@ -3,9 +3,8 @@
 // and can inspect everything, including every node's disk.
 import { assertNever } from '../../base/assert.ts';
 import type { Address, EventNumber, NodeId, Slot } from '../../base/units.ts';
-import { sameBallot, type Ballot } from '../../protocols/common/ballot.ts';
 import { formatOperation, type Entry } from '../../protocols/common/entry.ts';
-import type { Vote } from '../../protocols/paxos/algorithm/log.ts';
+import { type Vote, sameBallot, type Ballot } from '../../protocols/common/ballot.ts';
 import type { Violation, AnyEventRecord } from '../sim/events.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import { isConfiguredWitness } from '../sim/quorums.ts';

@@ -1,6 +1,6 @@
 // Parses one scenario line into a directive without running it. docs/reference/scenarios.md documents the directives in the same order.
 import type { Micros, NodeId } from '../../base/units.ts';
-import type { ReadMode } from '../../protocols/paxos/algorithm/messages.ts';
+import type { ReadMode } from '../../protocols/common/client-messages.ts';
 import { validateConfigConsistency, DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import { CONFIG_FIELDS } from '../sim/fields.ts';
 import type { FlightInput, WorldInput } from '../sim/inputs.ts';

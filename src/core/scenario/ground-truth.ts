@@ -1,7 +1,7 @@
 // Global facts about a world, read directly from the disks and memory of all nodes. Used by conditions and by `show`.
 import type { Slot } from '../../base/units.ts';
 import { compareBallots, type Ballot } from '../../protocols/common/ballot.ts';
-import { configurationForSlot } from '../../protocols/paxos/algorithm/configuration.ts';
+import { configurationForSlot } from '../../protocols/common/members.ts';
 import type { Entry } from '../../protocols/common/entry.ts';
 import { localTime } from '../sim/clock.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';

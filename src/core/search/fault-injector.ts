@@ -10,49 +10,13 @@ import type { SimNode as NodeOf } from '../sim/sim-node.ts';
 import type { AnySwitch } from '../sim/switches.ts';
 import type { AnyWorld } from '../sim/world.ts';
 import { chainPartitionInputs, randomPartitionGroups } from './network-faults.ts';
-import { lateHeartbeatScript, type FaultScript } from '../../protocols/paxos/search/late-heartbeat.ts';
+import type { FaultScript } from './fault-script.ts';
+import { lateHeartbeatScript } from '../../protocols/paxos/search/late-heartbeat.ts';
 import { randomSettingInput } from './settings.ts';
+import { FAULT_WEIGHTS, RARE_FAULTS, type FaultKind } from './fault-kinds.ts';
 
 type SimNode = NodeOf<AnyProtocol>;
 type Flight = FlightOf<AnyProtocol>;
-
-/** Fault kinds and their relative weights. */
-const FAULT_WEIGHTS = [
-  ['crash', 10],
-  ['bounce', 10],
-  ['restart', 12],
-  ['pause', 4],
-  ['resume', 6],
-  ['partition', 5],
-  ['isolate', 5],
-  ['cut', 4],
-  ['deafen', 2],
-  ['chain', 1],
-  ['heal', 10],
-  ['flight', 14],
-  ['hold', 4],
-  ['thin', 8],
-  ['strand', 5],
-  ['usurp', 6],
-  ['power-failure', 2],
-  ['campaign', 10],
-  ['set', 6],
-  ['command', 8],
-  ['lose-disk', 3],
-  ['damage', 2],
-  ['add-node', 2],
-  ['reconfigure', 6],
-  ['reshape', 4],
-  ['depose', 5],
-  ['stall', 3],
-  ['fill-disk', 2],
-  ['free-disk', 3],
-] as const;
-
-/** Faults that are injected only when a rule switch needs them to expose a violation. */
-const RARE_FAULTS = ['alone', 'late-heartbeat'] as const;
-
-export type FaultKind = (typeof FAULT_WEIGHTS)[number][0] | (typeof RARE_FAULTS)[number];
 
 /** A protocol-specific multi-step fault. It may change the cluster membership. */
 export type FaultScriptFactory = (world: AnyWorld, s: RandomStream) => FaultScript;

@@ -3,7 +3,7 @@
 import { assertNever } from '../../base/assert.ts';
 import { formatAddress, USER_CLIENT_ID, type Address, type Micros, type NodeId } from '../../base/units.ts';
 import type { Operation } from '../../protocols/common/entry.ts';
-import type { ReadMode } from '../../protocols/paxos/algorithm/messages.ts';
+import type { ReadMode } from '../../protocols/common/client-messages.ts';
 import { sendNewRequest } from './clients.ts';
 import { validateConfigField, type WorldConfig, type ConfigFieldName } from './config.ts';
 import { CONFIG_FIELDS } from './fields.ts';

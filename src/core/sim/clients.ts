@@ -4,7 +4,7 @@ import { randomBelow, randomChance, pickRandom, type RandomStream } from '../../
 import type { ClientId, Micros, NodeId, SessionId } from '../../base/units.ts';
 import { USER_CLIENT_ID } from '../../base/units.ts';
 import { makeSessionId, type Operation, type OperationResult } from '../../protocols/common/entry.ts';
-import type { ReadMode, Redirect, ClientReply } from '../../protocols/paxos/algorithm/messages.ts';
+import type { ReadMode, Redirect, ClientReply } from '../../protocols/common/client-messages.ts';
 import type { WorldConfig } from './config.ts';
 import type { AnyWorld } from './world.ts';
 

@@ -2,7 +2,7 @@
 // them; any range of a run can be recreated by re-execution.
 import type { Address, ClientId, EventNumber, Lsn, Micros, NodeId, SessionId } from '../../base/units.ts';
 import type { Operation, OperationResult } from '../../protocols/common/entry.ts';
-import type { ReadMode } from '../../protocols/paxos/algorithm/messages.ts';
+import type { ReadMode } from '../../protocols/common/client-messages.ts';
 import type { DiskRow, WorldInput } from './inputs.ts';
 import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 import type { AnyProtocol } from './protocol.ts';

@@ -1,8 +1,8 @@
 // External inputs to a world. Each input is journaled before it takes effect (T6), so the header and the journal fully determine a run.
 import type { EventNumber, Lsn, Micros, NodeId } from '../../base/units.ts';
-import type { MembershipPolicy } from '../../protocols/paxos/algorithm/effects.ts';
+import type { MembershipPolicy } from '../../protocols/common/effects.ts';
 import type { Operation } from '../../protocols/common/entry.ts';
-import type { ReadMode } from '../../protocols/paxos/algorithm/messages.ts';
+import type { ReadMode } from '../../protocols/common/client-messages.ts';
 import type { WorldConfig, ConfigFieldName } from './config.ts';
 import type { AnyProtocol } from './protocol.ts';
 

@@ -1,13 +1,13 @@
 // The interface between the simulator and a consensus protocol. Nodes recover from disk records, handle one input at a time and return
 // effects. The network, disks, clocks, clients and faults depend only on this interface.
 import type { Digest } from '../../base/digest.ts';
-import type { Address, Micros, NodeId, SessionId, Slot } from '../../base/units.ts';
-import type { NodeInput as PaxosInput } from '../../protocols/paxos/algorithm/effects.ts';
+import type { Micros, NodeId, SessionId, Slot } from '../../base/units.ts';
 import type { PaxosSettings } from '../../protocols/paxos/algorithm/settings.ts';
 import type { RaftSettings } from '../../protocols/raft/algorithm/settings.ts';
 import type { ProtocolName } from './config.ts';
 import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 import type { Raft } from '../../protocols/raft/simulation/raft.ts';
+import type { HostEffect, NodeInputOf, Outgoing } from '../../protocols/common/effects.ts';
 
 /** The supported protocols, each described by its node, message, note, record and timer types. */
 export type AnyProtocol = MultiPaxos | Raft;
@@ -15,28 +15,12 @@ export type AnyProtocol = MultiPaxos | Raft;
 /** Settings passed to every node. Each protocol reads only the fields it knows. */
 export type NodeSettings = PaxosSettings & RaftSettings;
 
-export interface OutgoingMessage<P extends AnyProtocol> {
-  readonly to: Address;
-  readonly message: P['message'];
-}
+export type OutgoingMessage<P extends AnyProtocol> = Outgoing<P['message']>;
 
-/** An input to a node. Start, campaign and operator inputs are the same in every protocol. */
-export type NodeInput<P extends AnyProtocol> =
-  | Exclude<PaxosInput, { readonly kind: 'message' | 'timer' }>
-  | { readonly kind: 'message'; readonly from: Address; readonly message: P['message'] }
-  | { readonly kind: 'timer'; readonly timer: P['timer'] };
+export type NodeInput<P extends AnyProtocol> = NodeInputOf<P['message'], P['timer']>;
 
-/**
- * An action that a node asks its host to perform, or a note reporting an in-memory change. See `protocols/paxos/algorithm/effects.ts` for
- * the guarantees.
- */
-export type Effect<P extends AnyProtocol> =
-  | ({ readonly kind: 'send' } & OutgoingMessage<P>)
-  | { readonly kind: 'write'; readonly record: P['record'] | null; readonly then: readonly OutgoingMessage<P>[]; readonly lazy?: boolean }
-  | { readonly kind: 'timer'; readonly timer: P['timer']; readonly min: Micros; readonly max: Micros }
-  | { readonly kind: 'cancel'; readonly timer: P['timer'] }
-  | { readonly kind: 'busy'; readonly micros: Micros }
-  | P['note'];
+/** An action that a node asks its host to perform, or a note reporting an in-memory change. */
+export type Effect<P extends AnyProtocol> = HostEffect<P['message'], P['record'], P['timer']> | P['note'];
 
 /** A protocol implementation. Stateless, so worlds can share it. */
 export interface Protocol<P extends AnyProtocol> {

@@ -1,10 +1,9 @@
 // Protocol-independent, read-only view of a node, used by counters, conditions, markers and diagrams. It uses Multi-Paxos terms: a Raft
 // term is a ballot without an owner, a log entry is a vote, and committed means chosen.
 import type { Micros, NodeId, Slot } from '../../base/units.ts';
-import type { Ballot } from '../../protocols/common/ballot.ts';
 import type { NodeNote } from '../../protocols/paxos/algorithm/effects.ts';
 import type { Entry } from '../../protocols/common/entry.ts';
-import type { Vote } from '../../protocols/paxos/algorithm/log.ts';
+import type { Vote, Ballot } from '../../protocols/common/ballot.ts';
 import type { WorldConfig, ProtocolName } from './config.ts';
 import type { AnyEventRecord, EventRecord } from './events.ts';
 import type { AnyProtocol } from './protocol.ts';

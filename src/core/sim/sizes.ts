@@ -1,6 +1,7 @@
 // Approximate sizes of messages and disk records, and transfer times. Shared by the network, disks, recovery and the performance model.
 import type { Entry, Operation } from '../../protocols/common/entry.ts';
-import type { Message, ClientReply, ClientRequest } from '../../protocols/paxos/algorithm/messages.ts';
+import type { ClientReply, ClientRequest } from '../../protocols/common/client-messages.ts';
+import type { Message } from '../../protocols/paxos/algorithm/messages.ts';
 import type { DiskRecord } from '../../protocols/paxos/algorithm/records.ts';
 
 /** Fixed overhead of a message or record: type, ballot, slot, commit index and checksum. */

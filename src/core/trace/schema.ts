@@ -6,7 +6,7 @@ import { ANNOTATION_LIMITS } from '../history/run-annotations.ts';
 import type { RunBranch } from '../history/run.ts';
 import type { Checkpoint } from '../../protocols/paxos/algorithm/checkpoint.ts';
 import type { Entry, Operation } from '../../protocols/common/entry.ts';
-import type { ReadMode } from '../../protocols/paxos/algorithm/messages.ts';
+import type { ReadMode } from '../../protocols/common/client-messages.ts';
 import { parseWorldConfig, type WorldConfig } from '../sim/config.ts';
 import { CONFIG_FIELD_NAMES } from '../sim/fields.ts';
 import type { DiskRow, WorldInput, JournalEntry, RunHeader } from '../sim/inputs.ts';

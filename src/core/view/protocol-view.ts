@@ -1,6 +1,6 @@
 // The protocol-specific parts of a frame: node cards, log rows and slot details. The rest of a frame is the same for all protocols.
 import type { NodeId, Slot } from '../../base/units.ts';
-import type { Configuration } from '../../protocols/paxos/algorithm/configuration.ts';
+import type { Configuration } from '../../protocols/common/members.ts';
 import type { ProtocolName } from '../sim/config.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import type { SimNode } from '../sim/sim-node.ts';

@@ -4,9 +4,8 @@ import type { Message } from '../../protocols/paxos/algorithm/messages.ts';
 import { formatBallot } from '../../protocols/common/ballot.ts';
 import { responsiveNodeBits } from '../../protocols/paxos/algorithm/leader.ts';
 import type { LeaderState } from '../../protocols/paxos/algorithm/node.ts';
+import { countMembers, configurationForSlot } from '../../protocols/common/members.ts';
 import {
-  countMembers,
-  configurationForSlot,
   activeConfigurations,
   isMember,
   isQuorum,

@@ -1,5 +1,7 @@
-// A ballot is an immutable (round, node) pair, ordered by round and then by node, and displayed as `3.n2`.
+// A ballot identifies a period of leadership: an immutable (round, node) pair, ordered by round and then by node. In Paxos each ballot
+// has an owner and is displayed as `3.n2`. In a protocol with terms, the ballot has no owner and is displayed as `t3`.
 import type { NodeId } from '../../base/units.ts';
+import type { Entry } from './entry.ts';
 
 export interface Ballot {
   readonly round: number;
@@ -21,3 +23,9 @@ export const termBallot = (term: number): Ballot => ({ round: term, node: 0 });
 
 /** Formats a ballot as `3.n2`, a Raft term as `t3`, and `NO_BALLOT` as `none`. */
 export const formatBallot = (b: Ballot): string => (b.round === 0 ? 'none' : b.node === 0 ? `t${b.round}` : `${b.round}.n${b.node}`);
+
+/** An entry that a node stores in a slot, with the ballot or term in which it was proposed. */
+export interface Vote {
+  readonly ballot: Ballot;
+  readonly entry: Entry;
+}

@@ -149,3 +149,13 @@ export class StateMachine {
     this.sum.low ^= part.low;
   }
 }
+
+/** Fixed overhead per checkpoint and per row (excluding key and value), in bytes. */
+const HEADER_BYTES = 256;
+const ROW_BYTES = 24;
+
+export function checkpointBytes(state: StateMachineDump): number {
+  let bytes = HEADER_BYTES;
+  for (const [key, value] of state.items) bytes += ROW_BYTES + key.length + (value?.length ?? 0);
+  return bytes + state.sessions.length * ROW_BYTES;
+}

@@ -6,7 +6,7 @@ import type { TrendSeries } from '../../core/metrics/trend.ts';
 import type { GoalProgress } from '../../core/scenario/goal-tracker.ts';
 import type { WorldInput, JournalEntry } from '../../core/sim/inputs.ts';
 import type { DescribedEvent, EventTopic, TimelineMarker } from '../../core/narration/described-event.ts';
-import type { RecoveryStep } from '../../protocols/paxos/presentation/describe-recovery.ts';
+import type { RecoveryStep } from '../../core/narration/recovery.ts';
 import type { FlightFrame, Frame, NodeStatus, SlotDetail } from '../../core/view/frame.ts';
 import type { SpaceTimeData } from '../../core/view/space-time/model.ts';
 import type { OpeningProgress, RunReplies, RunRequest } from './protocol-runs.ts';

@@ -1,8 +1,8 @@
 // User actions. Each sends an engine request and resolves when it completes. None of them rejects: an error is shown as a notice.
 import type { EventNumber, Lsn, Micros, NodeId } from '../../base/units.ts';
-import type { MembershipPolicy } from '../../protocols/paxos/algorithm/effects.ts';
+import type { MembershipPolicy } from '../../protocols/common/effects.ts';
 import type { Operation } from '../../protocols/common/entry.ts';
-import type { ReadMode } from '../../protocols/paxos/algorithm/messages.ts';
+import type { ReadMode } from '../../protocols/common/client-messages.ts';
 import type { ConfigFieldName } from '../../core/sim/config.ts';
 import type { WorldInput } from '../../core/sim/inputs.ts';
 import type { StepUnit } from '../../runtime/host/protocol.ts';

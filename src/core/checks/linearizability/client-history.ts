@@ -2,7 +2,7 @@
 // an unknown outcome. The history is bounded; the oldest answered operations are discarded and counted.
 import type { ClientId, EventNumber, Micros, SessionId } from '../../../base/units.ts';
 import type { Operation, OperationResult } from '../../../protocols/common/entry.ts';
-import type { ReadMode } from '../../../protocols/paxos/algorithm/messages.ts';
+import type { ReadMode } from '../../../protocols/common/client-messages.ts';
 import type { EventRecord } from '../../sim/events.ts';
 import type { AnyProtocol } from '../../sim/protocol.ts';
 import type { AnyWorld } from '../../sim/world.ts';

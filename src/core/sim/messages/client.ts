@@ -2,10 +2,8 @@
 import { formatAddress } from '../../../base/units.ts';
 import { plural } from '../../../base/format.ts';
 import { formatCommandId, formatOperation, formatSession, type OperationResult } from '../../../protocols/common/entry.ts';
-import type { Redirect, ClientReply, ClientRequest, ReadMode } from '../../../protocols/paxos/algorithm/messages.ts';
 import { describeSlotBound, type MessageTable } from './spec.ts';
-
-export type ClientMessage = ClientRequest | ClientReply | Redirect;
+import type { ReadMode, ClientMessage } from '../../../protocols/common/client-messages.ts';
 
 export const CLIENT_MESSAGES: MessageTable<ClientMessage> = {
   Request: {

@@ -3,7 +3,7 @@
 // sent the incorrect reply.
 import type { EventNumber, Micros } from '../../../base/units.ts';
 import type { Operation, OperationResult } from '../../../protocols/common/entry.ts';
-import type { ReadMode, ClientReply } from '../../../protocols/paxos/algorithm/messages.ts';
+import type { ReadMode, ClientReply } from '../../../protocols/common/client-messages.ts';
 import type { ExportEvent } from './replay-events.ts';
 import type { ExportWriter } from './writer.ts';
 

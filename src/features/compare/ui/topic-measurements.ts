@@ -1,7 +1,7 @@
 // Measurements for the "Rules that differ" table, taken from the current run up to the playhead. A topic that has not occurred yet gets a
 // hint on how to trigger it.
 import { formatDuration, plural } from '../../../base/format.ts';
-import type { ReadMode } from '../../../protocols/paxos/algorithm/messages.ts';
+import type { ReadMode } from '../../../protocols/common/client-messages.ts';
 import type { TakeoverStats } from '../../../core/metrics/protocol-stats.ts';
 import { repliesBeforeSync } from '../../../core/sim/config.ts';
 import type { Frame } from '../../../core/view/frame.ts';

@@ -1,10 +1,10 @@
 // Exercise questions for a leader that receives a vote or a request: whether the slot is chosen, which slots it may apply and what it does
 // with a command (R1, R3, L4, L5, S2).
 import type { Slot } from '../../../base/units.ts';
-import { nodeBit } from '../../../protocols/paxos/algorithm/configuration.ts';
+import { nodeBit } from '../../../protocols/common/members.ts';
 import { sameBallot } from '../../../protocols/common/ballot.ts';
 import { formatEntry, formatOperation } from '../../../protocols/common/entry.ts';
-import type { ClientRequest } from '../../../protocols/paxos/algorithm/messages.ts';
+import type { ClientRequest } from '../../../protocols/common/client-messages.ts';
 import type { LeaderState } from '../../../protocols/paxos/algorithm/node.ts';
 import { toSlotChoiceIds, slotsBetween, slotChoice } from './acceptor.ts';
 import { NONE_CHOICE, type PracticeChoice, type PracticeDecision, type PracticeQuestion } from './decision.ts';

@@ -1,7 +1,8 @@
 // Formats a node's local state (memory and disk only) at a decision point, for display.
 import { formatAddress, type Slot } from '../../../base/units.ts';
 import { formatBallot } from '../../../protocols/common/ballot.ts';
-import { nodeBit, activeMembers } from '../../../protocols/paxos/algorithm/configuration.ts';
+import { nodeBit } from '../../../protocols/common/members.ts';
+import { activeMembers } from '../../../protocols/paxos/algorithm/configuration.ts';
 import { formatEntry } from '../../../protocols/common/entry.ts';
 import type { PaxosNode } from '../../../protocols/paxos/algorithm/node.ts';
 import { incomingMessage, type PracticeSituation } from './situation.ts';

@@ -3,15 +3,8 @@
 import type { Slot } from '../../../base/units.ts';
 import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../../protocols/common/ballot.ts';
 import { formatEntry } from '../../../protocols/common/entry.ts';
-import type {
-  Accept,
-  Accepted,
-  Heartbeat,
-  Prepare,
-  PromiseMessage,
-  Reject,
-  ClientRequest,
-} from '../../../protocols/paxos/algorithm/messages.ts';
+import type { ClientRequest } from '../../../protocols/common/client-messages.ts';
+import type { Accept, Accepted, Heartbeat, Prepare, PromiseMessage, Reject } from '../../../protocols/paxos/algorithm/messages.ts';
 import type { PracticeAnswers } from './decision.ts';
 import { incomingSender, type PracticeSituation } from './situation.ts';
 

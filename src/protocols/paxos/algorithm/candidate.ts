@@ -3,7 +3,8 @@
 import type { Address, Micros } from '../../../base/units.ts';
 import { makePromise, trackHighestRound } from './acceptor.ts';
 import { compareBallots, sameBallot, type Ballot } from '../../common/ballot.ts';
-import { nodeBitmask, countMembers, activeConfigurations, isQuorumOfAll, activeMembers, requiredVotes } from './configuration.ts';
+import { nodeBitmask, countMembers } from '../../common/members.ts';
+import { activeConfigurations, isQuorumOfAll, activeMembers, requiredVotes } from './configuration.ts';
 import type { Effect, CandidacyReason } from './effects.ts';
 import { isBoundByLease, blockingLease } from './leases.ts';
 import type { Message, OutgoingMessage, Prepare, PromiseMessage, Reject } from './messages.ts';

@@ -2,23 +2,15 @@
 // only after the checkpoint is synced. A node whose next slot has been truncated receives the checkpoint instead.
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
 import { compareBallots } from '../../common/ballot.ts';
-import {
-  nodeBit,
-  nodeBitmask,
-  configurationForSlot,
-  isQuorum,
-  activeMembers,
-  newestConfiguration,
-  activeReplicas,
-  type Configuration,
-} from './configuration.ts';
+import { nodeBit, nodeBitmask, configurationForSlot, type Configuration } from '../../common/members.ts';
+import { isQuorum, activeMembers, newestConfiguration, activeReplicas } from './configuration.ts';
 import type { Effect } from './effects.ts';
-import { StateMachine, type StateMachineDump } from '../../common/state-machine.ts';
 import type { CheckpointAt, InstallCheckpoint, Truncate } from './messages.ts';
 import type { PaxosNode } from './node.ts';
 import { isWitness } from '../../common/quorums.ts';
 import { replyAfterInstall } from './replies.ts';
 import { usesCoordinatedCheckpoints } from './settings.ts';
+import { StateMachine, type StateMachineDump, checkpointBytes } from '../../common/state-machine.ts';
 
 /** C2: a snapshot of the applied state. Immutable; shared by disk, memory and messages. */
 export interface Checkpoint {
@@ -34,9 +26,6 @@ export interface Checkpoint {
   readonly bytes: number;
 }
 
-/** Fixed overhead per checkpoint and per row (excluding key and value), in bytes. */
-const HEADER_BYTES = 256;
-const ROW_BYTES = 24;
 /** Number of resend intervals for which a sent checkpoint is assumed to be in flight. */
 const OFFER_TICKS = 10;
 
@@ -76,12 +65,6 @@ function applyUnchosenVotes(node: PaxosNode, machine: PaxosNode['machine']): Slo
     slot++;
   }
   return slot;
-}
-
-export function checkpointBytes(state: StateMachineDump): number {
-  let bytes = HEADER_BYTES;
-  for (const [key, value] of state.items) bytes += ROW_BYTES + key.length + (value?.length ?? 0);
-  return bytes + state.sessions.length * ROW_BYTES;
 }
 
 /**

@@ -1,23 +1,8 @@
 // Cluster membership (M1–M7). Configurations are immutable, are chosen through the log, and each take effect from a given slot.
-import type { NodeId, Slot } from '../../../base/units.ts';
+import type { NodeId } from '../../../base/units.ts';
 import type { PaxosNode } from './node.ts';
 import { isWitness, quorumSize, type QuorumPhase } from '../../common/quorums.ts';
-
-export interface Configuration {
-  /** The first slot that uses this configuration. */
-  readonly from: Slot;
-  /** The slot that contains the configuration entry; 0 for the initial configuration. */
-  readonly slot: Slot;
-  readonly members: readonly NodeId[];
-}
-
-/** Returns the last configuration known to this node that starts at or before `slot`. */
-export function configurationForSlot(node: Pick<PaxosNode, 'configurations'>, slot: Slot): Configuration {
-  const { configurations } = node;
-  let i = configurations.length - 1;
-  while (i > 0 && configurations[i]!.from > slot) i--;
-  return configurations[i]!;
-}
+import { configurationForSlot, countMembers, type Configuration } from '../../common/members.ts';
 
 /** Returns the configurations for the next unchosen slot and all later slots. A leader needs a quorum of each (L1). */
 export function activeConfigurations(node: PaxosNode): readonly Configuration[] {
@@ -31,21 +16,6 @@ export function activeMembers(node: PaxosNode): readonly NodeId[] {
   const all = activeConfigurations(node);
   if (all.length === 1) return all[0]!.members;
   return [...new Set(all.flatMap((c) => c.members))].sort((a, b) => a - b);
-}
-
-export const nodeBit = (node: NodeId): number => 1 << node;
-
-export function nodeBitmask(nodes: Iterable<NodeId>): number {
-  let bits = 0;
-  for (const n of nodes) bits |= nodeBit(n);
-  return bits;
-}
-
-/** Counts the members whose bit is set. */
-export function countMembers(members: readonly NodeId[], bits: number): number {
-  let n = 0;
-  for (const m of members) if ((bits & nodeBit(m)) !== 0) n++;
-  return n;
 }
 
 /** Returns the quorum size, reduced by one if `small-quorum` is set. */

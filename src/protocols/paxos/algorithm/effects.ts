@@ -1,9 +1,11 @@
 // The inputs of a node and the effects that it returns. `step` performs no I/O; the caller executes the effects.
-import type { Address, Micros, NodeId, SessionId, Slot } from '../../../base/units.ts';
+import type { Micros, NodeId, SessionId, Slot } from '../../../base/units.ts';
 import type { Ballot } from '../../common/ballot.ts';
-import type { Entry, OperationResult } from '../../common/entry.ts';
-import type { Message, MessageType, OutgoingMessage, ReadMode } from './messages.ts';
+import type { Entry } from '../../common/entry.ts';
+import type { Message, MessageType } from './messages.ts';
 import type { DiskRecord } from './records.ts';
+import type { CommonNote, HostEffect, NodeInputOf } from '../../common/effects.ts';
+import type { ReadMode } from '../../common/client-messages.ts';
 
 export type TimerName =
   | 'election'
@@ -19,50 +21,16 @@ export type TimerName =
   | 'checkpoint-bound'
   | 'lease';
 
-export type NodeInput =
-  /** `isNew` is true on the first start with a fresh disk. */
-  | { readonly kind: 'start'; readonly isNew: boolean }
-  | { readonly kind: 'message'; readonly from: Address; readonly message: Message }
-  | { readonly kind: 'timer'; readonly timer: TimerName }
-  /** A user or scenario forces an election. */
-  | { readonly kind: 'campaign'; readonly round?: number; readonly proposer?: true }
-  /** An operator requests a leadership transfer (H1). */
-  | { readonly kind: 'transfer'; readonly to: NodeId }
-  /** An operator requests a membership change (M1). `policy` selects M2 or M3. */
-  | { readonly kind: 'reconfigure'; readonly members: readonly NodeId[]; readonly policy: MembershipPolicy }
-  /** An operator cancels the membership change in progress (M7). */
-  | { readonly kind: 'cancel-reconfigure' };
+export type NodeInput = NodeInputOf<Message, TimerName>;
 
 export type CandidacyReason = 'timeout' | 'retry' | 'request' | 'asked' | 'transfer' | 'elected';
 export type TransferRejectionReason = 'no-leader' | 'leads' | 'no-member' | 'witness' | 'membership' | 'too-slow';
-export type MembershipPolicy = 'stop-the-world' | 'alpha-window';
 
-export type Effect =
-  | { readonly kind: 'send'; readonly to: Address; readonly message: Message }
-  /**
-   * Appends `record` to the log. The messages in `then` are held until this record and all earlier records are synced. A message to the
-   * node itself is delivered at the sync, bypassing the network. A null `record` only waits for earlier writes. A `lazy` record may be
-   * included in a later sync.
-   */
-  | { readonly kind: 'write'; readonly record: DiskRecord | null; readonly then: readonly OutgoingMessage[]; readonly lazy?: boolean }
-  /** Sets a one-shot timer with a random delay in [min, max], replacing any timer with the same name. */
-  | { readonly kind: 'timer'; readonly timer: TimerName; readonly min: Micros; readonly max: Micros }
-  | { readonly kind: 'cancel'; readonly timer: TimerName }
-  /** C5: blocks the node for this duration. */
-  | { readonly kind: 'busy'; readonly micros: Micros }
-  | NodeNote;
-
-/** The outcome of one command in an applied slot. */
-export interface AppliedResult {
-  readonly session: SessionId;
-  readonly sequence: number;
-  readonly result: OperationResult;
-  /** S2: true for a duplicate that was answered from the session table without changing state. */
-  readonly repeated: boolean;
-}
+export type Effect = HostEffect<Message, DiskRecord, TimerName> | NodeNote;
 
 /** Describes an in-memory state change of a node, for the event list, exports and invariant checks. */
 export type NodeNote =
+  | CommonNote
   | {
       readonly kind: 'recover';
       readonly replayed: number;
@@ -157,28 +125,8 @@ export type NodeNote =
       readonly entry: Entry;
       readonly how: 'quorum' | 'commit-index' | 'catch-up';
     }
-  /** R3: the node applied a slot. `digest` covers the resulting state and sessions. */
-  | {
-      readonly kind: 'apply';
-      readonly slot: Slot;
-      readonly entry: Entry;
-      readonly digest: number;
-      readonly results: readonly AppliedResult[];
-    }
-  /** C1, C5: checkpoint progress: `begun` (captured and being serialized), `written` (in the write cache) or `saved` (synced). */
-  | {
-      readonly kind: 'checkpoint';
-      readonly index: Slot;
-      readonly digest: number;
-      readonly bytes: number;
-      readonly stage: 'begun' | 'written' | 'saved';
-    }
   /** C4: the leader announced the index of a coordinated checkpoint. */
   | { readonly kind: 'name-checkpoint'; readonly index: Slot }
-  /** D6: the log was truncated through `index`. The caller must delete the corresponding rows. */
-  | { readonly kind: 'truncate'; readonly index: Slot }
-  /** R5: the node sent its checkpoint to a peer that needs a truncated slot. */
-  | { readonly kind: 'offer'; readonly to: NodeId; readonly index: Slot; readonly bytes: number }
   /** C6: the node installed a checkpoint from a peer. */
   | { readonly kind: 'install'; readonly index: Slot; readonly digest: number; readonly from: NodeId; readonly members: readonly NodeId[] }
   /** M1: `members` take effect at slot `from`. */
@@ -227,16 +175,6 @@ export type NodeNote =
       readonly node: NodeId;
       readonly until: Micros;
     }
-  /** A request was queued until the window has room (L4), this node leads, a batch fills (B1), or a membership change completes (M2). */
-  | {
-      readonly kind: 'queue';
-      readonly session: SessionId;
-      readonly sequence: number;
-      readonly why: 'window' | 'no-leader' | 'learning' | 'batch' | 'membership' | 'transfer';
-      readonly length: number;
-    }
-  /** The request is a duplicate that was already proposed or answered (S2). */
-  | { readonly kind: 'known'; readonly session: SessionId; readonly sequence: number; readonly why: 'in-flight' | 'answered' }
   /** R2, L2: the node requested chosen entries from a peer. */
   | { readonly kind: 'ask'; readonly from: NodeId; readonly fromSlot: Slot; readonly upTo: Slot }
   /** L6: the node resent a message to peers that have not replied. */

@@ -4,9 +4,8 @@ import type { Address, Micros } from '../../../base/units.ts';
 import { replyToRemovedNode, trackHighestRound } from './acceptor.ts';
 import type { Ballot } from '../../common/ballot.ts';
 import { startCampaign, waitForLeaseExpiry } from './candidate.ts';
+import { nodeBit, countMembers } from '../../common/members.ts';
 import {
-  nodeBit,
-  countMembers,
   activeConfigurations,
   isMember,
   isQuorumOfAll,

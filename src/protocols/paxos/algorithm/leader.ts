@@ -5,17 +5,8 @@ import { writeThenSend, writeVote } from './acceptor.ts';
 import { compareBallots, NO_BALLOT, sameBallot } from '../../common/ballot.ts';
 import { startCampaign, campaignForQueue } from './candidate.ts';
 import { recordMemberCheckpoint } from './checkpoint.ts';
-import {
-  nodeBit,
-  countMembers,
-  configurationForSlot,
-  isQuorum,
-  isQuorumOfAll,
-  activeMembers,
-  requiredVotes,
-  newestConfiguration,
-  type Configuration,
-} from './configuration.ts';
+import { nodeBit, countMembers, configurationForSlot, type Configuration } from '../../common/members.ts';
+import { isQuorum, isQuorumOfAll, activeMembers, requiredVotes, newestConfiguration } from './configuration.ts';
 import type { Effect } from './effects.ts';
 import { NOOP, type Entry } from '../../common/entry.ts';
 import { advanceCommitIndex, requestChosenEntries, markChosen } from './learner.ts';

@@ -3,7 +3,8 @@
 // its vote, so that follower can serve reads too. Both rely on ε, the bound on clock drift.
 import type { Micros, NodeId } from '../../../base/units.ts';
 import { compareBallots, type Ballot } from '../../common/ballot.ts';
-import { nodeBit, activeConfigurations, requiredVotes, type Configuration } from './configuration.ts';
+import { nodeBit, type Configuration } from '../../common/members.ts';
+import { activeConfigurations, requiredVotes } from './configuration.ts';
 import type { Effect } from './effects.ts';
 import type { LeaderState, PaxosNode, Proposal } from './node.ts';
 

@@ -2,13 +2,8 @@
 // again.
 import { ChunkedArray } from '../../../base/chunked-array.ts';
 import type { Slot } from '../../../base/units.ts';
-import type { Ballot } from '../../common/ballot.ts';
 import type { Entry } from '../../common/entry.ts';
-
-export interface Vote {
-  readonly ballot: Ballot;
-  readonly entry: Entry;
-}
+import type { Vote } from '../../common/ballot.ts';
 
 /** The log, indexed by slot number. Mutable; copy with `clone()`. */
 export class SlotLog {

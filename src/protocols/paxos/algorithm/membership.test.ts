@@ -1,6 +1,7 @@
 // Tests membership changes (M1–M7, A4) and batching (B1, B2) by driving a leader directly.
 import { describe, expect, it } from 'vitest';
-import type { Effect, MembershipPolicy } from './effects.ts';
+import type { MembershipPolicy } from '../../common/effects.ts';
+import type { Effect } from './effects.ts';
 import type { PaxosNode } from './node.ts';
 import { step } from './step.ts';
 import {

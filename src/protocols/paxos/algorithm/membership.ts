@@ -1,17 +1,10 @@
 // Membership changes go through the log (M1–M7, A4). The leader proposes a requested change once the new members have caught up. The change
 // takes effect when it is applied and a quorum of the new members has promised the leader's ballot.
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
-import {
-  nodeBit,
-  countMembers,
-  configurationForSlot,
-  activeConfigurations,
-  isMember,
-  isQuorum,
-  requiredVotes,
-  newestConfiguration,
-} from './configuration.ts';
-import type { Effect, MembershipPolicy } from './effects.ts';
+import { nodeBit, countMembers, configurationForSlot } from '../../common/members.ts';
+import { activeConfigurations, isMember, isQuorum, requiredVotes, newestConfiguration } from './configuration.ts';
+import type { MembershipPolicy } from '../../common/effects.ts';
+import type { Effect } from './effects.ts';
 import type { Entry } from '../../common/entry.ts';
 import { responsiveNodeBits, isConfigAcknowledged, learnChosenPrefix, mayPropose, mergePromise, propose, sendHeartbeat } from './leader.ts';
 import { requestChosenEntries } from './learner.ts';

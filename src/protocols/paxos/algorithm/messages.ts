@@ -1,8 +1,10 @@
 // Protocol messages. They are immutable, because the sender, network and receiver share the same object.
-import type { Address, Micros, NodeId, SessionId, Slot } from '../../../base/units.ts';
+import type { Micros, NodeId, Slot } from '../../../base/units.ts';
 import type { Ballot } from '../../common/ballot.ts';
 import type { Checkpoint } from './checkpoint.ts';
-import type { Entry, Operation, OperationResult } from '../../common/entry.ts';
+import type { Entry } from '../../common/entry.ts';
+import type { ClientMessage } from '../../common/client-messages.ts';
+import type { Outgoing } from '../../common/effects.ts';
 
 /** A vote included in a Promise. */
 export interface ReportedVote {
@@ -162,32 +164,6 @@ export interface LeaseGrant {
   /** During the lease, slots above this index cannot be chosen without the holder's vote. */
   readonly upTo: Slot;
 }
-/** Q1–Q5: how a read is served. Writes always go through the log. */
-export type ReadMode = 'log' | 'quorum' | 'leader-lease' | 'follower-lease' | 'stale';
-export interface ClientRequest {
-  readonly type: 'Request';
-  readonly session: SessionId;
-  readonly sequence: number;
-  readonly operation: Operation;
-  readonly mode: ReadMode;
-}
-export interface ClientReply {
-  readonly type: 'Reply';
-  readonly session: SessionId;
-  readonly sequence: number;
-  readonly result: OperationResult;
-  readonly appliedIndex: Slot;
-  readonly mode: ReadMode;
-  /** Q5: how many slots the replying node lagged behind the highest commit index that it knew of. */
-  readonly behind: number;
-}
-export interface Redirect {
-  readonly type: 'Redirect';
-  readonly session: SessionId;
-  readonly sequence: number;
-  /** The leader known to the sender, or 0 if unknown. */
-  readonly leader: NodeId;
-}
 
 export type Message =
   | PreVote
@@ -213,14 +189,8 @@ export type Message =
   | MembersMessage
   | LeaseRequest
   | LeaseGrant
-  | ClientRequest
-  | ClientReply
-  | Redirect;
+  | ClientMessage;
 
 export type MessageType = Message['type'];
 
-/** A message and its recipient. The sender is the node that produced it. */
-export interface OutgoingMessage {
-  readonly to: Address;
-  readonly message: Message;
-}
+export type OutgoingMessage = Outgoing<Message>;

@@ -2,12 +2,14 @@
 import type { Address, ClientId, Micros, NodeId, SessionId, Slot } from '../../../base/units.ts';
 import type { Ballot } from '../../common/ballot.ts';
 import type { Checkpoint } from './checkpoint.ts';
-import type { Configuration } from './configuration.ts';
-import type { MembershipPolicy, CandidacyReason } from './effects.ts';
+import type { Configuration } from '../../common/members.ts';
+import type { MembershipPolicy } from '../../common/effects.ts';
+import type { CandidacyReason } from './effects.ts';
 import type { Entry, Operation } from '../../common/entry.ts';
 import type { SlotLog } from './log.ts';
 import type { StateMachine } from '../../common/state-machine.ts';
-import type { ProbeReply, PromiseMessage, ReadMode } from './messages.ts';
+import type { ReadMode } from '../../common/client-messages.ts';
+import type { ProbeReply, PromiseMessage } from './messages.ts';
 import type { PaxosSettings } from './settings.ts';
 
 export type Role = 'follower' | 'candidate' | 'leader';

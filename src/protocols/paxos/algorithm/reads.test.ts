@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Effect } from './effects.ts';
-import type { Message, ReadMode } from './messages.ts';
+import type { ReadMode } from '../../common/client-messages.ts';
+import type { Message } from './messages.ts';
 import type { PaxosNode } from './node.ts';
 import { step } from './step.ts';
 import {

@@ -2,12 +2,14 @@
 import { assertNever } from '../../../base/assert.ts';
 import type { Address, Micros, Slot } from '../../../base/units.ts';
 import { NO_BALLOT, sameBallot, type Ballot } from '../../common/ballot.ts';
-import { nodeBit, activeConfigurations, isQuorum } from './configuration.ts';
+import { nodeBit } from '../../common/members.ts';
+import { activeConfigurations, isQuorum } from './configuration.ts';
 import type { Effect } from './effects.ts';
 import { isPhase1Complete, sendHeartbeat } from './leader.ts';
 import { highestChosenSlot } from './learner.ts';
 import { leaderLeaseExpiry, followerLeaseExpiry, subtractClockDrift } from './leases.ts';
-import type { LeaseGrant, LeaseRequest, ReadMode, ClientRequest } from './messages.ts';
+import type { ReadMode, ClientRequest } from '../../common/client-messages.ts';
+import type { LeaseGrant, LeaseRequest } from './messages.ts';
 import type { FollowerRead, LeaderRead, LeaderState, PaxosNode } from './node.ts';
 import { sendRedirect } from './replies.ts';
 

@@ -1,6 +1,7 @@
 // Replies and redirects for client requests that go through the log (R4, S2, L7).
 import type { Address, Slot } from '../../../base/units.ts';
-import type { AppliedResult, Effect } from './effects.ts';
+import type { AppliedResult } from '../../common/effects.ts';
+import type { Effect } from './effects.ts';
 import type { PaxosNode } from './node.ts';
 
 interface RequestId {

@@ -5,7 +5,7 @@ import { isMember } from './configuration.ts';
 import type { Effect } from './effects.ts';
 import type { Command } from '../../common/entry.ts';
 import { mayPropose, propose } from './leader.ts';
-import type { ClientRequest } from './messages.ts';
+import type { ClientRequest } from '../../common/client-messages.ts';
 import type { LeaderState, PaxosNode, WaitingRequest } from './node.ts';
 import { isWitness } from '../../common/quorums.ts';
 import { onRead } from './reads.ts';

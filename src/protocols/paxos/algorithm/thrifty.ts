@@ -1,6 +1,7 @@
 // A thrifty leader (F4) sends each Accept only to the quorum that voted fastest. Other members learn the entry after it is chosen (R2).
 import type { NodeId, Slot } from '../../../base/units.ts';
-import { nodeBit, configurationForSlot, isQuorum } from './configuration.ts';
+import { nodeBit, configurationForSlot } from '../../common/members.ts';
+import { isQuorum } from './configuration.ts';
 import type { Effect } from './effects.ts';
 import type { LeaderState, PaxosNode } from './node.ts';
 

@@ -3,7 +3,8 @@
 import { ChunkedArray } from '../../../base/chunked-array.ts';
 import { formatDigest } from '../../../base/digest.ts';
 import type { NodeId, SessionId, Slot } from '../../../base/units.ts';
-import type { AppliedResult, NodeNote } from '../algorithm/effects.ts';
+import type { AppliedResult } from '../../common/effects.ts';
+import type { NodeNote } from '../algorithm/effects.ts';
 import { formatEntry, type OperationResult, sameEntry } from '../../common/entry.ts';
 import type { ChoiceTracker } from './choice-tracker.ts';
 import type { ReadChecker } from '../../../core/checks/read-checker.ts';

@@ -3,7 +3,7 @@
 import type { EventNumber, NodeId, SessionId, Slot } from '../../../base/units.ts';
 import { formatBallot } from '../../common/ballot.ts';
 import { formatEntry, type Entry, type OperationResult } from '../../common/entry.ts';
-import type { ClientReply } from '../algorithm/messages.ts';
+import type { ClientReply } from '../../common/client-messages.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { ApplyChecker } from './apply-checker.ts';
 import type { ChoiceTracker } from './choice-tracker.ts';

@@ -1,7 +1,7 @@
 // Initializes the checks for a run that starts from the disks of an earlier run. The rows determine the votes, the chosen entries and the
 // resulting state. Node memory is never read.
 import type { Slot } from '../../../base/units.ts';
-import type { AppliedResult } from '../algorithm/effects.ts';
+import type { AppliedResult } from '../../common/effects.ts';
 import type { Entry } from '../../common/entry.ts';
 import { compareBallots } from '../../common/ballot.ts';
 import type { Checkpoint } from '../algorithm/checkpoint.ts';

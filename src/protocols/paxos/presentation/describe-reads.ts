@@ -3,7 +3,7 @@ import { plural } from '../../../base/format.ts';
 import { formatTime, formatAddress } from '../../../base/units.ts';
 import { clientOfSession, formatCommandId } from '../../common/entry.ts';
 import { leaderLeaseExpiry } from '../algorithm/leases.ts';
-import type { ReadMode } from '../algorithm/messages.ts';
+import type { ReadMode } from '../../common/client-messages.ts';
 import { localTime } from '../../../core/sim/clock.ts';
 import type { NotesOfKind } from './describe-acceptor.ts';
 import {

@@ -5,7 +5,8 @@ import { DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
 import type { EventRecord } from '../../../core/sim/events.ts';
 import type { WorldInput } from '../../../core/sim/inputs.ts';
 import { makeWorld, type World } from '../../../core/sim/world.ts';
-import { recoveredNodes, rowsAtRecovery, describePaxosRecovery, type RecoveryStep } from './describe-recovery.ts';
+import { recoveredNodes, rowsAtRecovery, type RecoveryStep } from '../../../core/narration/recovery.ts';
+import { describePaxosRecovery } from './describe-recovery.ts';
 
 /** Runs `events` events, applies the inputs, and returns the recovery steps of each node that the last input restarted. */
 function recoveryStepsAfter(config: Partial<WorldConfig>, events: number, ...inputs: WorldInput[]): Map<number, readonly RecoveryStep[]> {

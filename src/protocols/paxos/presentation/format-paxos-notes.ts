@@ -2,8 +2,9 @@
 import { assertNever } from '../../../base/assert.ts';
 import { formatAddress, type NodeId, type Slot } from '../../../base/units.ts';
 import { formatBallot } from '../../common/ballot.ts';
-import type { AppliedResult, NodeNote } from '../algorithm/effects.ts';
+import type { NodeNote } from '../algorithm/effects.ts';
 import { formatEntry, formatSession } from '../../common/entry.ts';
+import { formatCommonNote } from '../../../core/scenario/format-common-note.ts';
 
 const names = (nodes: readonly NodeId[]): string => nodes.map(formatAddress).join(' ');
 const slots = (list: readonly Slot[]): string => (list.length === 0 ? '' : ` ${list.join(' ')}`);
@@ -60,17 +61,7 @@ function formatPreVote(n: Extract<NodeNote, { kind: 'pre-vote' }>): string {
   return n.stage === 'granted' ? `would promise ${formatBallot(n.ballot)}` : `would not promise ${formatBallot(n.ballot)}`;
 }
 
-const EXTENSION_NOTE_KINDS = [
-  'checkpoint',
-  'name-checkpoint',
-  'truncate',
-  'offer',
-  'install',
-  'configuration',
-  'membership',
-  'read',
-  'lease',
-] as const;
+const EXTENSION_NOTE_KINDS = ['checkpoint', 'name-checkpoint', 'offer', 'install', 'configuration', 'membership', 'read', 'lease'] as const;
 type ExtensionNote = Extract<NodeNote, { kind: (typeof EXTENSION_NOTE_KINDS)[number] }>;
 const isExtensionNote = (n: NodeNote): n is ExtensionNote => (EXTENSION_NOTE_KINDS as readonly string[]).includes(n.kind);
 
@@ -80,8 +71,6 @@ function formatExtensionNote(n: ExtensionNote): string {
       return `checkpoint ${n.index} ${n.stage}${n.stage === 'begun' ? ` (${n.bytes} bytes)` : ''}`;
     case 'name-checkpoint':
       return `names checkpoint ${n.index}`;
-    case 'truncate':
-      return `cuts its log up to ${n.index}`;
     case 'offer':
       return `gives ${formatAddress(n.to)} checkpoint ${n.index}`;
     case 'install':
@@ -166,12 +155,6 @@ function formatSlotNote(n: SlotNote): string {
       return `${n.count} of ${n.needed} votes for ${n.slot}`;
     case 'chosen':
       return `${n.slot} is chosen (${n.how})`;
-    case 'apply':
-      return `applies ${n.slot}${n.results.map(formatResult).join('')}`;
-    case 'queue':
-      return `keeps ${formatSession(n.session)}#${n.sequence} waiting (${n.why})`;
-    case 'known':
-      return `knows ${formatSession(n.session)}#${n.sequence} (${n.why})`;
     case 'ask':
       return `asks ${formatAddress(n.from)} for ${n.fromSlot === n.upTo ? n.upTo : `${n.fromSlot} to ${n.upTo}`}`;
     case 'resend':
@@ -179,8 +162,6 @@ function formatSlotNote(n: SlotNote): string {
     case 'ignore':
       return `ignores it (${n.why})`;
     default:
-      return assertNever(n);
+      return formatCommonNote(n);
   }
 }
-
-const formatResult = (r: AppliedResult): string => (r.repeated ? ' (repeated: no effect)' : '');

@@ -1,7 +1,8 @@
 // Multi-Paxos implementation of `ProtocolView` (protocol-view.ts): node cards, each node's log, and the ground truth. Cost is proportional
 // to the visible slots, not to the log length.
 import type { Slot } from '../../../base/units.ts';
-import { configurationForSlot, mayLead, requiredVotes } from '../algorithm/configuration.ts';
+import { configurationForSlot } from '../../common/members.ts';
+import { mayLead, requiredVotes } from '../algorithm/configuration.ts';
 import { sameEntry, type Entry } from '../../common/entry.ts';
 import { isWitness } from '../../common/quorums.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';

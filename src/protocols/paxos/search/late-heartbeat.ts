@@ -4,12 +4,10 @@ import type { WorldInput } from '../../../core/sim/inputs.ts';
 import type { AnyProtocol } from '../../../core/sim/protocol.ts';
 import type { SimNode as NodeOf } from '../../../core/sim/sim-node.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
+import type { FaultScript } from '../../../core/search/fault-script.ts';
 
 type SimNode = NodeOf<AnyProtocol>;
 type Flight = FlightOf<AnyProtocol>;
-
-/** A multi-step fault. Yields the inputs to apply after each event. */
-export type FaultScript = Generator<readonly WorldInput[], void>;
 
 /** Maximum number of events to wait for a condition. */
 const MAX_WAIT_EVENTS = 400;

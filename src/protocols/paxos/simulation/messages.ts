@@ -4,7 +4,7 @@ import { formatBallot } from '../../common/ballot.ts';
 import type { Checkpoint } from '../algorithm/checkpoint.ts';
 import { formatShortEntry, formatEntry } from '../../common/entry.ts';
 import type { Message, PromiseMessage } from '../algorithm/messages.ts';
-import type { ClientMessage } from '../../../core/sim/messages/client.ts';
+import type { ClientMessage } from '../../common/client-messages.ts';
 import {
   describeSlotBound,
   describeLogEntry,

@@ -1,7 +1,8 @@
 // Adapts the Multi-Paxos implementation in `paxos/` to the simulator's `Protocol` interface.
 import { mixInteger, type Digest } from '../../../base/digest.ts';
 import type { Micros, NodeId, SessionId, Slot } from '../../../base/units.ts';
-import { newestConfiguration, type Configuration } from '../algorithm/configuration.ts';
+import type { Configuration } from '../../common/members.ts';
+import { newestConfiguration } from '../algorithm/configuration.ts';
 import type { Effect, NodeInput, NodeNote, TimerName } from '../algorithm/effects.ts';
 import type { Message } from '../algorithm/messages.ts';
 import { cloneNode, type PaxosNode } from '../algorithm/node.ts';

@@ -1,5 +1,6 @@
 import { sameBallot } from '../../common/ballot.ts';
-import { configurationForSlot, isMember } from '../algorithm/configuration.ts';
+import { configurationForSlot } from '../../common/members.ts';
+import { isMember } from '../algorithm/configuration.ts';
 import { leaderLeaseExpiry } from '../algorithm/leases.ts';
 import type { PaxosNode } from '../algorithm/node.ts';
 import type { MultiPaxos } from './multi-paxos.ts';

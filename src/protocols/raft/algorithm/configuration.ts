@@ -1,6 +1,6 @@
 // Immutable Raft configurations and majority calculations (RM1, RM3).
 import type { NodeId, Slot } from '../../../base/units.ts';
-import { countMembers } from '../../paxos/algorithm/configuration.ts';
+import { countMembers } from '../../common/members.ts';
 
 export interface RaftConfiguration {
   /** Log index of the configuration entry; 0 for the initial configuration. */

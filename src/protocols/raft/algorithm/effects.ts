@@ -1,29 +1,16 @@
 // The inputs of a Raft server and the effects that it returns. The caller executes the effects.
-import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
-import type { NodeInput, NodeNote as PaxosNote } from '../../paxos/algorithm/effects.ts';
+import type { NodeId, Slot } from '../../../base/units.ts';
 import type { Entry } from '../../common/entry.ts';
 import type { RaftConfiguration } from './configuration.ts';
-import type { RaftMessage, RaftMessageType, RaftOutgoingMessage } from './messages.ts';
+import type { RaftMessage, RaftMessageType } from './messages.ts';
 import type { RaftRecord } from './records.ts';
+import type { CommonNote, HostEffect, NodeInputOf } from '../../common/effects.ts';
 
 export type RaftTimer = 'election' | 'heartbeat' | 'resend' | 'checkpoint';
 
-export type RaftInput =
-  | Exclude<NodeInput, { readonly kind: 'message' | 'timer' }>
-  | { readonly kind: 'message'; readonly from: Address; readonly message: RaftMessage }
-  | { readonly kind: 'timer'; readonly timer: RaftTimer };
+export type RaftInput = NodeInputOf<RaftMessage, RaftTimer>;
 
-/** Each effect has the same meaning as in Multi-Paxos (`protocols/paxos/algorithm/effects.ts`). */
-export type RaftEffect =
-  | { readonly kind: 'send'; readonly to: Address; readonly message: RaftMessage }
-  | { readonly kind: 'write'; readonly record: RaftRecord | null; readonly then: readonly RaftOutgoingMessage[] }
-  | { readonly kind: 'timer'; readonly timer: RaftTimer; readonly min: Micros; readonly max: Micros }
-  | { readonly kind: 'cancel'; readonly timer: RaftTimer }
-  | { readonly kind: 'busy'; readonly micros: Micros }
-  | RaftNote;
-
-/** Notes shared with Multi-Paxos, for applied entries, snapshots and requests. */
-type SharedNote = Extract<PaxosNote, { readonly kind: 'apply' | 'checkpoint' | 'truncate' | 'offer' | 'queue' | 'known' }>;
+export type RaftEffect = HostEffect<RaftMessage, RaftRecord, RaftTimer> | RaftNote;
 
 export type RaftMembershipStage =
   | 'asked'
@@ -45,7 +32,7 @@ export type RaftMembershipStage =
 
 /** Describes an in-memory state change of a server, for event lists and invariant checks. */
 export type RaftNote =
-  | SharedNote
+  | CommonNote
   | { readonly kind: 'restart'; readonly replayed: number; readonly term: number; readonly applied: Slot; readonly damage: string | null }
   /** RE1: the server requested votes, or pre-votes if `pre` is set. */
   | { readonly kind: 'start-election'; readonly term: number; readonly pre: boolean; readonly why: 'timeout' | 'asked' | 'transfer' }

@@ -1,6 +1,6 @@
 // Raft elections (RE1–RE9): starting an election, voting, becoming leader and stepping down.
 import type { Address, Micros } from '../../../base/units.ts';
-import { nodeBit } from '../../paxos/algorithm/configuration.ts';
+import { nodeBit } from '../../common/members.ts';
 import { NOOP } from '../../common/entry.ts';
 import { countVotes, isVoter, votersOf } from './configuration.ts';
 import type { RaftEffect } from './effects.ts';

@@ -1,9 +1,9 @@
-// Raft messages. Client messages are the same as in Multi-Paxos. Messages are immutable, because the sender, network and receiver share the
-// same object.
-import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
-import type { Redirect, ClientReply, ClientRequest } from '../../paxos/algorithm/messages.ts';
+// Raft messages. They are immutable, because the sender, network and receiver share the same object.
+import type { Micros, NodeId, Slot } from '../../../base/units.ts';
+import type { ClientMessage } from '../../common/client-messages.ts';
 import type { RaftLogEntry } from './log.ts';
 import type { RaftSnapshot } from './snapshot.ts';
+import type { Outgoing } from '../../common/effects.ts';
 
 export interface RequestVote {
   readonly type: 'RequestVote';
@@ -85,14 +85,8 @@ export type RaftMessage =
   | AppendReply
   | AppendedMessage
   | SnapshotSaved
-  | ClientRequest
-  | ClientReply
-  | Redirect;
+  | ClientMessage;
 
 export type RaftMessageType = RaftMessage['type'];
 
-/** A message and its recipient. The sender is the server that produced it. */
-export interface RaftOutgoingMessage {
-  readonly to: Address;
-  readonly message: RaftMessage;
-}
+export type RaftOutgoingMessage = Outgoing<RaftMessage>;

@@ -1,7 +1,7 @@
 // Replies and redirects to clients, and append acknowledgments to the leader.
 import type { Address, Slot } from '../../../base/units.ts';
-import type { AppliedResult } from '../../paxos/algorithm/effects.ts';
-import type { ReadMode } from '../../paxos/algorithm/messages.ts';
+import type { AppliedResult } from '../../common/effects.ts';
+import type { ReadMode } from '../../common/client-messages.ts';
 import type { RaftEffect } from './effects.ts';
 import type { AppendEntries, InstallSnapshot } from './messages.ts';
 import type { RaftServer } from './server.ts';

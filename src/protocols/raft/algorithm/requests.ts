@@ -1,6 +1,6 @@
 // Client requests, which the leader deduplicates and answers after applying them (RQ1, RQ2), and reads that bypass the log (RR1–RR3).
 import type { Address, Micros } from '../../../base/units.ts';
-import type { ClientRequest } from '../../paxos/algorithm/messages.ts';
+import type { ClientRequest } from '../../common/client-messages.ts';
 import type { RaftEffect } from './effects.ts';
 import { sendHeartbeats } from './leader.ts';
 import { raftLeaseExpiry } from './leases.ts';

@@ -1,33 +1,10 @@
-// Raft settings: the applicable Multi-Paxos settings, plus rule switches that show which invariant check detects each bug.
-import type { PaxosSettings, DisabledRules } from '../../paxos/algorithm/settings.ts';
+// Raft settings, and rule switches that show which invariant check detects each bug.
+import type { CommonSettings, DisabledRules } from '../../common/settings.ts';
 
-export type RaftSettings = Pick<
-  PaxosSettings,
-  | 'members'
-  /** RE1: the election timeout is drawn from [T, 2T). */
-  | 'electionTimeoutMicros'
-  | 'heartbeatMicros'
-  | 'resendMicros'
-  /** RE6: run a pre-vote before an election. */
-  | 'preVote'
-  /** RE7, RE8: a leader steps down without a quorum, and servers with a live leader deny votes. */
-  | 'checkQuorum'
-  /** RL1: maximum uncommitted entries, and maximum commands per entry. */
-  | 'window'
-  | 'batchSize'
-  /** RS1: applied entries between snapshots; 0 disables snapshots. */
-  | 'checkpointEvery'
-  | 'checkpointMode'
-  | 'serialiseMicrosPerKib'
-  /** RR2: lease duration (0 disables leases), and the bound on clock drift. */
-  | 'leaseMicros'
-  | 'driftBoundPpm'
-  /** RT4: the server that should lead whenever it can. */
-  | 'preferredLeader'
-> & {
+export interface RaftSettings extends CommonSettings {
   /** Disabled rules. Empty for correct Raft. */
   readonly broken: DisabledRules<RaftSwitchName>;
-};
+}
 
 /** Maps each switch name to a one-sentence description of the broken rule. */
 export const RAFT_SWITCHES = {

@@ -1,6 +1,6 @@
 // A snapshot holds the state machine and session table at an applied index, and replaces the log through that index (RS1, RS2).
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
-import { checkpointBytes } from '../../paxos/algorithm/checkpoint.ts';
+import { checkpointBytes } from '../../common/state-machine.ts';
 import type { StateMachineDump } from '../../common/state-machine.ts';
 import type { RaftConfiguration } from './configuration.ts';
 import type { RaftEffect } from './effects.ts';

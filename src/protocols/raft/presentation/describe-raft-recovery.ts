@@ -5,7 +5,7 @@ import { beginRaftReplay, replayRaftRecord } from '../algorithm/recovery.ts';
 import type { RaftServer } from '../algorithm/server.ts';
 import type { DiskRow } from '../../../core/sim/inputs.ts';
 import type { Raft } from '../simulation/raft.ts';
-import type { RecoveryStep } from '../../paxos/presentation/describe-recovery.ts';
+import type { RecoveryStep } from '../../../core/narration/recovery.ts';
 import { formatEntryPhrase } from '../../../core/narration/narration-helpers.ts';
 
 const KINDS = { identity: 'identity', term: 'promise', append: 'vote', snapshot: 'checkpoint' } as const;

@@ -2,7 +2,7 @@
 import { formatMembers, plural } from '../../../base/format.ts';
 import { formatCommandId, formatEntry } from '../../common/entry.ts';
 import type { RaftNote } from '../algorithm/effects.ts';
-import { formatPaxosNote } from '../../paxos/presentation/format-paxos-notes.ts';
+import { formatCommonNote } from '../../../core/scenario/format-common-note.ts';
 
 const vote = ({ pre }: { readonly pre: boolean }): string => (pre ? 'pre-vote' : 'vote');
 
@@ -51,6 +51,6 @@ export function formatRaftNote(n: RaftNote): string {
     case 'offer':
       return `sends snapshot ${n.index} to n${n.to}`;
     default:
-      return formatPaxosNote(n);
+      return formatCommonNote(n);
   }
 }

@@ -2,7 +2,7 @@
 import type { Slot } from '../../../base/units.ts';
 import { formatNodeList, plural } from '../../../base/format.ts';
 import { termBallot } from '../../common/ballot.ts';
-import type { Configuration } from '../../paxos/algorithm/configuration.ts';
+import type { Configuration } from '../../common/members.ts';
 import { countVotes, votersOf } from '../algorithm/configuration.ts';
 import { recoverServer } from '../algorithm/recovery.ts';
 import { isMembershipSettled, mayCampaign, type RaftServer } from '../algorithm/server.ts';

@@ -7,7 +7,7 @@ import type { AnySwitch } from '../../../core/sim/switches.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
 import { latestMembersOf, type FaultScriptFactory } from '../../../core/search/fault-injector.ts';
 import { LOW_LATENCY_CONFIG } from '../../../core/search/random-config.ts';
-import type { FaultScript } from '../../paxos/search/late-heartbeat.ts';
+import type { FaultScript } from '../../../core/search/fault-script.ts';
 
 /** Maximum number of events to wait for a condition. */
 const MAX_WAIT_EVENTS = 120;

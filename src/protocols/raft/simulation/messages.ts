@@ -4,7 +4,7 @@ import { termBallot } from '../../common/ballot.ts';
 import { formatShortEntry, formatEntry } from '../../common/entry.ts';
 import type { AppendEntries, RaftMessage } from '../algorithm/messages.ts';
 import type { RaftSnapshot } from '../algorithm/snapshot.ts';
-import type { ClientMessage } from '../../../core/sim/messages/client.ts';
+import type { ClientMessage } from '../../common/client-messages.ts';
 import {
   describeLogEntry,
   MAX_LISTED_ENTRIES,

@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import { Send } from 'lucide-react';
 import type { Operation } from '../../../protocols/common/entry.ts';
-import type { ReadMode } from '../../../protocols/paxos/algorithm/messages.ts';
+import type { ReadMode } from '../../../protocols/common/client-messages.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import { sendCommand } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';

@@ -1,7 +1,7 @@
 // Accumulates the user's recent commands from frames, which hold only the last command of each session. Commands later than the playhead
 // are dropped.
 import { USER_CLIENT_ID, type Micros } from '../../../base/units.ts';
-import type { ReadMode } from '../../../protocols/paxos/algorithm/messages.ts';
+import type { ReadMode } from '../../../protocols/common/client-messages.ts';
 import type { ClientFrame, Frame } from '../../../core/view/frame.ts';
 
 export interface RecentCommand {

@@ -1,7 +1,7 @@
 // Validates the command form and converts it to an operation.
 import { ok, errorResult, type Result } from '../../../base/result.ts';
 import type { Operation } from '../../../protocols/common/entry.ts';
-import type { ReadMode } from '../../../protocols/paxos/algorithm/messages.ts';
+import type { ReadMode } from '../../../protocols/common/client-messages.ts';
 
 export const MAX_TYPED_KEY_LENGTH = 16;
 export const MAX_TYPED_VALUE_LENGTH = 64;

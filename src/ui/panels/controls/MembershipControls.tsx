@@ -3,7 +3,7 @@
 import { useState } from 'react';
 import { CirclePlus, Replace, UserCheck } from 'lucide-react';
 import { formatAddress, type NodeId } from '../../../base/units.ts';
-import type { MembershipPolicy } from '../../../protocols/paxos/algorithm/effects.ts';
+import type { MembershipPolicy } from '../../../protocols/common/effects.ts';
 import { addNode, cancelReconfigure, reconfigure, replaceDamagedNode } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { Frame } from '../../../core/view/frame.ts';

@@ -4,7 +4,7 @@ import { useEffect, useRef, useState, type KeyboardEvent } from 'react';
 import { ChevronFirst, ChevronLast, ChevronLeft, ChevronRight } from 'lucide-react';
 import { formatTime } from '../../../base/units.ts';
 import { seek, selectItem } from '../../state/actions.ts';
-import type { RecoveredState, RecoveryStep } from '../../../protocols/paxos/presentation/describe-recovery.ts';
+import type { RecoveredState, RecoveryStep } from '../../../core/narration/recovery.ts';
 import { Button, IconButton } from '../../kit/Button.tsx';
 import { ProtocolText } from '../../kit/ProtocolText.tsx';
 import { Status } from '../../kit/Status.tsx';

@@ -2,7 +2,7 @@
 // disks.
 import { formatDuration } from '../../../base/format.ts';
 import type { RecentMetrics } from '../../../core/metrics/recent-metrics.ts';
-import type { ReadMode } from '../../../protocols/paxos/algorithm/messages.ts';
+import type { ReadMode } from '../../../protocols/common/client-messages.ts';
 import type { WorldConfig } from '../../../core/sim/config.ts';
 import { predictSteadyLoad, predictCapacity, findUnmodeledFeature } from '../../../core/metrics/performance-model.ts';
 import type { Frame } from '../../../core/view/frame.ts';

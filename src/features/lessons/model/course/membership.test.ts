@@ -1,6 +1,7 @@
 // Checks every statement in "Who counts" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
-import { configurationForSlot, isMember, activeMembers } from '../../../../protocols/paxos/algorithm/configuration.ts';
+import { configurationForSlot } from '../../../../protocols/common/members.ts';
+import { isMember, activeMembers } from '../../../../protocols/paxos/algorithm/configuration.ts';
 import { findChosenByQuorum } from '../../../../core/scenario/ground-truth.ts';
 import { membershipOf } from '../../../../protocols/paxos/simulation/paxos-reader.ts';
 import type { World } from '../../../../core/sim/world.ts';

@@ -4,7 +4,8 @@ import { formatBallot } from '../../../../protocols/common/ballot.ts';
 import { isMember } from '../../../../protocols/paxos/algorithm/configuration.ts';
 import { findChosenByQuorum } from '../../../../core/scenario/ground-truth.ts';
 import type { World } from '../../../../core/sim/world.ts';
-import { describePaxosRecovery, rowsAtRecovery } from '../../../../protocols/paxos/presentation/describe-recovery.ts';
+import { rowsAtRecovery } from '../../../../core/narration/recovery.ts';
+import { describePaxosRecovery } from '../../../../protocols/paxos/presentation/describe-recovery.ts';
 import { courseLesson } from '../index.ts';
 import {
   appliedIndexes,

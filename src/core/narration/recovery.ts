@@ -1,0 +1,45 @@
+// Finds the nodes that recovered in an event, and defines the steps in which a protocol explains a recovery.
+import type { Lsn, NodeId, Slot } from '../../base/units.ts';
+import type { AnyEventRecord, AnyNote } from '../sim/events.ts';
+import type { DiskRow } from '../sim/inputs.ts';
+import type { AnyProtocol } from '../sim/protocol.ts';
+import type { World } from '../sim/world.ts';
+
+/** The node state recovered up to a given step. */
+export interface RecoveredState {
+  /** The promised ballot, such as `2.n1`, or ''. */
+  readonly promised: string;
+  /** Last slot covered by the newest checkpoint, or 0. */
+  readonly checkpoint: Slot;
+  /** Number of slots above the checkpoint that have a vote. */
+  readonly votes: number;
+  readonly chosenUpTo: Slot;
+  readonly appliedUpTo: Slot;
+}
+
+export interface RecoveryStep {
+  /** `cut` and `damage`: a record with a bad checksum. `covered`: a record superseded by the checkpoint. `applied`: a reapplied slot. */
+  readonly kind: 'cut' | 'damage' | 'identity' | 'checkpoint' | 'promise' | 'vote' | 'learned' | 'covered' | 'applied' | 'end';
+  /** LSN of the record described, or 0. */
+  readonly lsn: Lsn;
+  readonly text: string;
+  readonly rules: readonly string[];
+  /** The recovered state after this step. */
+  readonly then: RecoveredState;
+}
+
+export const isRecoveryNote = ({ kind }: AnyNote): boolean => kind === 'recover' || kind === 'restart';
+
+/** Returns the nodes that recovered from disk in an event, excluding newly added nodes. */
+export function recoveredNodes(record: AnyEventRecord): readonly NodeId[] {
+  if (record.worldNotes.some((n) => n.kind === 'added')) return [];
+  return record.notes.flatMap((n, i) => (isRecoveryNote(n) ? [record.noteActors?.[i] ?? record.actor] : []));
+}
+
+/** Returns the disk rows that a node read on restart. `before` is the world before the event `record`. */
+export function rowsAtRecovery<P extends AnyProtocol>(before: World<P>, record: AnyEventRecord, node: NodeId): readonly DiskRow<P>[] {
+  const { rows } = before.node(node).disk;
+  const crash = record.worldNotes.find((n) => n.kind === 'crashed' && n.node === node); // A power failure crashes and restarts a node in the same event.
+  const lost = new Set(crash?.kind === 'crashed' ? crash.lost : []);
+  return Array.from({ length: rows.length }, (_, i) => rows.get(i)!).filter((row) => !lost.has(row.lsn));
+}

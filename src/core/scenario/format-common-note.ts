@@ -1,0 +1,16 @@
+import { formatCommandId } from '../../protocols/common/entry.ts';
+import type { CommonNote } from '../../protocols/common/effects.ts';
+
+/** Formats the notes that read the same in every protocol, for golden scenario output. */
+export function formatCommonNote(n: Exclude<CommonNote, { kind: 'checkpoint' | 'offer' }>): string {
+  switch (n.kind) {
+    case 'apply':
+      return `applies ${n.slot}${n.results.map((r) => (r.repeated ? ' (repeated: no effect)' : '')).join('')}`;
+    case 'truncate':
+      return `cuts its log up to ${n.index}`;
+    case 'queue':
+      return `keeps ${formatCommandId(n.session, n.sequence)} waiting (${n.why})`;
+    case 'known':
+      return `knows ${formatCommandId(n.session, n.sequence)} (${n.why})`;
+  }
+}

@@ -1,0 +1,83 @@
+// The inputs, effects and notes that all protocols have in common. A node performs no I/O: it returns effects, and its host executes them.
+// Rule IDs refer to the Multi-Paxos specification.
+import type { Address, Micros, NodeId, SessionId, Slot } from '../../base/units.ts';
+import type { Entry, OperationResult } from './entry.ts';
+
+export type MembershipPolicy = 'stop-the-world' | 'alpha-window';
+
+export type NodeInputOf<Message, Timer> =
+  /** `isNew` is true on the first start with a fresh disk. */
+  | { readonly kind: 'start'; readonly isNew: boolean }
+  | { readonly kind: 'message'; readonly from: Address; readonly message: Message }
+  | { readonly kind: 'timer'; readonly timer: Timer }
+  /** A user or scenario forces an election. */
+  | { readonly kind: 'campaign'; readonly round?: number; readonly proposer?: true }
+  /** An operator requests a leadership transfer (H1). */
+  | { readonly kind: 'transfer'; readonly to: NodeId }
+  /** An operator requests a membership change (M1). `policy` selects M2 or M3. */
+  | { readonly kind: 'reconfigure'; readonly members: readonly NodeId[]; readonly policy: MembershipPolicy }
+  /** An operator cancels the membership change in progress (M7). */
+  | { readonly kind: 'cancel-reconfigure' };
+
+/** A message and its recipient. The sender is the node that produced it. */
+export interface Outgoing<Message> {
+  readonly to: Address;
+  readonly message: Message;
+}
+
+/** An action that a node asks its host to perform. */
+export type HostEffect<Message, Record, Timer> =
+  | { readonly kind: 'send'; readonly to: Address; readonly message: Message }
+  /**
+   * Appends `record` to the log. The messages in `then` are held until this record and all earlier records are synced. A message to the
+   * node itself is delivered at the sync, bypassing the network. A null `record` only waits for earlier writes. A `lazy` record may be
+   * included in a later sync.
+   */
+  | { readonly kind: 'write'; readonly record: Record | null; readonly then: readonly Outgoing<Message>[]; readonly lazy?: boolean }
+  /** Sets a one-shot timer with a random delay in [min, max], replacing any timer with the same name. */
+  | { readonly kind: 'timer'; readonly timer: Timer; readonly min: Micros; readonly max: Micros }
+  | { readonly kind: 'cancel'; readonly timer: Timer }
+  /** C5: blocks the node for this duration. */
+  | { readonly kind: 'busy'; readonly micros: Micros };
+
+/** The outcome of one command in an applied slot. */
+export interface AppliedResult {
+  readonly session: SessionId;
+  readonly sequence: number;
+  readonly result: OperationResult;
+  /** S2: true for a duplicate that was answered from the session table without changing state. */
+  readonly repeated: boolean;
+}
+
+/** Notes about applied entries, checkpoints and client requests. A note describes a change of a node's in-memory state. */
+export type CommonNote =
+  /** R3: the node applied a slot. `digest` covers the resulting state and sessions. */
+  | {
+      readonly kind: 'apply';
+      readonly slot: Slot;
+      readonly entry: Entry;
+      readonly digest: number;
+      readonly results: readonly AppliedResult[];
+    }
+  /** C1, C5: checkpoint progress: `begun` (captured and being serialized), `written` (in the write cache) or `saved` (synced). */
+  | {
+      readonly kind: 'checkpoint';
+      readonly index: Slot;
+      readonly digest: number;
+      readonly bytes: number;
+      readonly stage: 'begun' | 'written' | 'saved';
+    }
+  /** D6: the log was truncated through `index`. The caller must delete the corresponding rows. */
+  | { readonly kind: 'truncate'; readonly index: Slot }
+  /** R5: the node sent its checkpoint to a peer that needs a truncated slot. */
+  | { readonly kind: 'offer'; readonly to: NodeId; readonly index: Slot; readonly bytes: number }
+  /** A request was queued until the window has room (L4), this node leads, a batch fills (B1), or a membership change completes (M2). */
+  | {
+      readonly kind: 'queue';
+      readonly session: SessionId;
+      readonly sequence: number;
+      readonly why: 'window' | 'no-leader' | 'learning' | 'batch' | 'membership' | 'transfer';
+      readonly length: number;
+    }
+  /** The request is a duplicate that was already proposed or answered (S2). */
+  | { readonly kind: 'known'; readonly session: SessionId; readonly sequence: number; readonly why: 'in-flight' | 'answered' };
