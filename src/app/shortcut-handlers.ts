@@ -5,7 +5,6 @@ import type * as Lecture from '../features/lecture/state/lecture.ts';
 import type * as Windows from '../features/lecture/state/projector-window.ts';
 import {
   closeDrawer,
-  DRAWERS,
   cycleTheme,
   openDialog,
   setPanelOpen,
@@ -25,6 +24,7 @@ import type { FlightFrame, NodeFrame } from '../core/view/frame.ts';
 import { openFilePicker } from '../ui/kit/HiddenFileInput.tsx';
 import { nextSpeed } from '../ui/panels/transport/SpeedControls.tsx';
 import { focusWhenRendered, focusNextRegion } from './focus.ts';
+import { listRailItems } from './shell/drawer-groups.ts';
 
 const fireAndForget = (done: Promise<unknown>): void => void done;
 
@@ -134,7 +134,7 @@ export function toggleNodeSelection(node: number): void {
 }
 
 export function toggleDrawerAt(index: number): void {
-  const drawer = DRAWERS[index];
+  const drawer = listRailItems(false)[index]?.drawer;
   if (drawer !== undefined) toggleDrawer(drawer);
 }
 

@@ -1,5 +1,4 @@
 // Page header: the world's name, check status, storage status, and actions on the whole run.
-import { lazy } from 'react';
 import {
   CircleQuestionMark,
   Download,
@@ -31,9 +30,10 @@ import { Logo } from './Logo.tsx';
 import { PanelsMenu } from './PanelsMenu.tsx';
 import { WorldMenu } from './WorldMenu.tsx';
 import type { LayoutMode } from '../../ui/kit/layout-mode.ts';
+import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import './header.css';
 
-const PresentMenu = lazy(async () => ({ default: (await import('../../features/lecture/ui/PresentMenu.tsx')).PresentMenu }));
+const PresentMenu = lazyComponent(async () => (await import('../../features/lecture/ui/PresentMenu.tsx')).PresentMenu);
 
 const THEME_ICON = { system: SunMoon, light: Sun, dark: Moon } as const;
 const THEME_LABELS = { system: 'as the system', light: 'light', dark: 'dark' } as const;

@@ -1,6 +1,6 @@
 // Main area on a phone: the stage and one tabbed panel. While a guide (lesson, assignment or lecture notes) is open, it replaces the panel,
 // and tabs above it switch between stage, log and events. An open drawer also replaces the panel. See phone.css for the layout.
-import { lazy, type ComponentType } from 'react';
+import type { ComponentType } from 'react';
 import { Tabs } from 'radix-ui';
 import { useGuideKind, type GuideKind } from '../../features/homework/state/active-assignment.ts';
 import { useUiState, type PhoneTab, type PhoneView } from '../../ui/state/ui-state.ts';
@@ -12,12 +12,13 @@ import { CurrentBookmark, StatusStrip } from '../../ui/panels/start/StatusStrip.
 import { StatusBanners } from './StatusBanners.tsx';
 import { Drawer } from './Drawer.tsx';
 import { classifyNodeCount, usePhoneLayout } from '../../ui/kit/layout-mode.ts';
-import { CONTROL_DRAWERS } from './NavigationRail.tsx';
 import { EventList, GuidePanel, Inspector, PanelPlaceholder } from './Workspace.tsx';
+import { firstTabOf } from './drawer-groups.ts';
+import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import './phone.css';
 
-const LogGrid = lazy(async () => ({ default: (await import('../../ui/panels/log/LogGrid.tsx')).LogGrid }));
-const SpaceTime = lazy(async () => ({ default: (await import('../../ui/panels/space-time/SpaceTimePanel.tsx')).SpaceTimePanel }));
+const LogGrid = lazyComponent(async () => (await import('../../ui/panels/log/LogGrid.tsx')).LogGrid);
+const SpaceTime = lazyComponent(async () => (await import('../../ui/panels/space-time/SpaceTimePanel.tsx')).SpaceTimePanel);
 
 type PanelName = Exclude<PhoneTab, 'lesson'> | PhoneView;
 
@@ -39,7 +40,7 @@ export function PhoneMain() {
   const nodes = useRunState((s) => s.frame?.nodes.length ?? 0);
   const landscape = usePhoneLayout() === 'lying';
   // Control drawers leave the stage visible so that their effect can be seen; other drawers cover it. In landscape there is room for both.
-  const covered = !landscape && drawer !== null && !CONTROL_DRAWERS.includes(drawer);
+  const covered = !landscape && drawer !== null && firstTabOf(drawer, true) !== 'cluster';
   return (
     <div className="phone" data-covered={covered || undefined} data-nodes={classifyNodeCount(nodes)}>
       {landscape && <StatusBanners />}

@@ -1,5 +1,5 @@
 // Application shell: header, rail, drawer, main area and timeline.
-import { lazy, useEffect, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { useUiState } from '../../ui/state/ui-state.ts';
 import { useReplacePrompt } from '../../ui/state/confirm-replace.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
@@ -13,20 +13,21 @@ import { AppHeader } from './AppHeader.tsx';
 import { useLayoutMode, usePhoneLayout, type LayoutMode } from '../../ui/kit/layout-mode.ts';
 import { NoticeArea } from './NoticeArea.tsx';
 import { HiddenFileInput } from '../../ui/kit/HiddenFileInput.tsx';
-import { PhoneNavigationBar, NavigationRail } from './NavigationRail.tsx';
+import { NavigationRail } from './NavigationRail.tsx';
 import { Workspace } from './Workspace.tsx';
+import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import './shell.css';
 
-const LiveRegion = lazy(async () => ({ default: (await import('./LiveRegion.tsx')).LiveRegion }));
-const LazyAudienceView = lazy(async () => ({ default: (await import('../../features/lecture/ui/AudienceView.tsx')).AudienceView }));
-const LazyStatusBanners = lazy(async () => ({ default: (await import('./StatusBanners.tsx')).StatusBanners }));
-const Drawer = lazy(async () => ({ default: (await import('./Drawer.tsx')).Drawer }));
-const LazyRecoveryPanel = lazy(async () => ({ default: (await import('./OpenRecoveryPanel.tsx')).OpenRecoveryPanel }));
-const PhoneMain = lazy(async () => ({ default: (await import('./PhoneMain.tsx')).PhoneMain }));
-const Timeline = lazy(async () => ({ default: (await import('../../ui/panels/timeline/Timeline.tsx')).Timeline }));
-const MenuPopup = lazy(async () => ({ default: (await import('../../ui/kit/MenuPopup.tsx')).MenuPopup }));
-const TooltipPopup = lazy(async () => ({ default: (await import('../../ui/kit/TooltipPopup.tsx')).TooltipPopup }));
-const LazyReplaceRunDialog = lazy(async () => ({ default: (await import('./ReplaceRunDialog.tsx')).ReplaceRunDialog }));
+const LiveRegion = lazyComponent(async () => (await import('./LiveRegion.tsx')).LiveRegion);
+const LazyAudienceView = lazyComponent(async () => (await import('../../features/lecture/ui/AudienceView.tsx')).AudienceView);
+const LazyStatusBanners = lazyComponent(async () => (await import('./StatusBanners.tsx')).StatusBanners);
+const Drawer = lazyComponent(async () => (await import('./Drawer.tsx')).Drawer);
+const LazyRecoveryPanel = lazyComponent(async () => (await import('./OpenRecoveryPanel.tsx')).OpenRecoveryPanel);
+const PhoneMain = lazyComponent(async () => (await import('./PhoneMain.tsx')).PhoneMain);
+const Timeline = lazyComponent(async () => (await import('../../ui/panels/timeline/Timeline.tsx')).Timeline);
+const MenuPopup = lazyComponent(async () => (await import('../../ui/kit/MenuPopup.tsx')).MenuPopup);
+const TooltipPopup = lazyComponent(async () => (await import('../../ui/kit/TooltipPopup.tsx')).TooltipPopup);
+const LazyReplaceRunDialog = lazyComponent(async () => (await import('./ReplaceRunDialog.tsx')).ReplaceRunDialog);
 
 export function Shell() {
   const embed = useUiState((c) => c.embed);
@@ -53,7 +54,7 @@ export function Shell() {
       <div className="shell" data-mode={mode} data-shape={phone ? shape : undefined} data-embed={embed || undefined}>
         {!embed && <AppHeader mode={mode} />}
         {phone && shape === 'lying' ? (
-          <PhoneNavigationBar />
+          <NavigationRail phone />
         ) : (
           <NoticeBoundary>
             <LazyStatusBanners />
@@ -68,7 +69,7 @@ export function Shell() {
             <Timeline />
           </NoticeBoundary>
         </footer>
-        {phone && shape !== 'lying' && <PhoneNavigationBar />}
+        {phone && shape !== 'lying' && <NavigationRail phone />}
       </div>
       <NoticeBoundary>
         <LiveRegion />

@@ -1,7 +1,7 @@
 // Main area on larger screens: the guide (lesson, assignment or lecture notes), then the stage, then the log above the events. On a
 // portrait tablet the stage is on top. The inspector sits next to the events if there is room, replaces them otherwise, and floats in a
 // corner if they are closed, so selecting never shifts the layout. Panels can be resized, closed, and reopened from the right edge.
-import { lazy, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { Group, Panel, Separator } from 'react-resizable-panels';
 import { selectItem } from '../../ui/state/actions.ts';
 import { setAssignmentSheetShown, useGuideKind, type GuideKind } from '../../features/homework/state/active-assignment.ts';
@@ -14,18 +14,17 @@ import { CurrentBookmark, StatusStrip } from '../../ui/panels/start/StatusStrip.
 import type { LayoutMode } from '../../ui/kit/layout-mode.ts';
 import { PANEL_TITLES } from './PanelsMenu.tsx';
 import { usePanelLayout } from './use-panel-layout.ts';
+import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import './workspace.css';
 
 // Loaded lazily, so that the shell and stage render first.
-const LogPanel = lazy(async () => ({ default: (await import('../../ui/panels/log/LogPanel.tsx')).LogPanel }));
-export const EventList = lazy(async () => ({ default: (await import('../../ui/panels/events/EventList.tsx')).EventList }));
-export const Inspector = lazy(async () => ({ default: (await import('../../ui/panels/inspector/Inspector.tsx')).Inspector }));
-const LazyPresenterView = lazy(async () => ({ default: (await import('../../features/lecture/ui/PresenterView.tsx')).PresenterView }));
-const FloatingInspector = lazy(async () => ({
-  default: (await import('../../ui/panels/inspector/FloatingInspector.tsx')).FloatingInspector,
-}));
-const LessonPlayer = lazy(async () => ({ default: (await import('../../features/lessons/ui/LessonPlayer.tsx')).LessonPlayer }));
-const TaskSheet = lazy(async () => ({ default: (await import('../../features/homework/ui/AssignmentPanel.tsx')).AssignmentPanel }));
+const LogPanel = lazyComponent(async () => (await import('../../ui/panels/log/LogPanel.tsx')).LogPanel);
+export const EventList = lazyComponent(async () => (await import('../../ui/panels/events/EventList.tsx')).EventList);
+export const Inspector = lazyComponent(async () => (await import('../../ui/panels/inspector/Inspector.tsx')).Inspector);
+const LazyPresenterView = lazyComponent(async () => (await import('../../features/lecture/ui/PresenterView.tsx')).PresenterView);
+const FloatingInspector = lazyComponent(async () => (await import('../../ui/panels/inspector/FloatingInspector.tsx')).FloatingInspector);
+const LessonPlayer = lazyComponent(async () => (await import('../../features/lessons/ui/LessonPlayer.tsx')).LessonPlayer);
+const TaskSheet = lazyComponent(async () => (await import('../../features/homework/ui/AssignmentPanel.tsx')).AssignmentPanel);
 
 interface OpenPanels {
   readonly log: boolean;

@@ -1,6 +1,7 @@
 // Preferences and page layout, stored in localStorage. User content is stored by content-store.ts.
 import * as v from 'valibot';
 import { readLocalState, writeLocalJson } from './local-storage.ts';
+import type { DrawerName } from './feature-registry.ts';
 
 export const PREFERENCES_KEY = 'synod.choices';
 /** Key under which earlier releases stored all of the user's lessons. */
@@ -29,25 +30,8 @@ export type LessonPosition = v.InferOutput<typeof LessonPosition>;
 const PreferencesSchema = {
   theme: v.picklist(['system', 'light', 'dark']),
   presenter: v.boolean(),
-  drawer: v.nullable(
-    v.picklist([
-      'lessons',
-      'homework',
-      'writing',
-      'worlds',
-      'cluster',
-      'network',
-      'disks',
-      'clients',
-      'checks',
-      'search',
-      'explore',
-      'numbers',
-      'notes',
-      'runs',
-      'help',
-    ]),
-  ),
+  /** app/features.ts checks that a drawer of this name exists. */
+  drawer: v.nullable(v.custom<DrawerName>((name) => typeof name === 'string')),
   /** Panels that the user has closed. */
   closed: v.array(v.picklist(['log', 'events', 'inspector'])),
   /** Content of the panel next to the stage. */

@@ -7,6 +7,7 @@ import type { EventFilter } from '../../runtime/host/protocol.ts';
 import { opensAsProjector, opensEmbedded } from './standalone.ts';
 import type { ContentItem } from '../../features/lessons/state/content-items.ts';
 import { readPreferences, savePreferences, type StoredPreferences } from './preferences.ts';
+import type { DialogName, DrawerName } from './feature-registry.ts';
 
 /** The item selected in all views. It is identified by ID, so it stays selected while stepping. */
 export type SelectedItem =
@@ -18,22 +19,6 @@ export type SelectedItem =
   | { readonly kind: 'client'; readonly client: ClientId }
   /** A node's recovery from disk at `event`. */
   | { readonly kind: 'recovery'; readonly node: NodeId; readonly event: EventNumber };
-
-/** Name of a drawer opened from the side rail. */
-export type DrawerName = NonNullable<StoredPreferences['drawer']>;
-export const DRAWERS: readonly DrawerName[] = [
-  'lessons',
-  'worlds',
-  'cluster',
-  'network',
-  'disks',
-  'clients',
-  'checks',
-  'numbers',
-  'notes',
-  'runs',
-  'help',
-];
 
 /** A closable panel next to the stage. */
 export type PanelName = 'log' | 'events' | 'inspector';
@@ -76,24 +61,7 @@ export interface UiState extends StoredPreferences {
    * `desk`: presenter view, with notes next to the stage. `hall`: audience view. `projector`: audience view controlled by another window.
    */
   lecture: 'off' | 'desk' | 'hall' | 'projector';
-  dialog:
-    | 'keys'
-    | 'until'
-    | 'link'
-    | 'export'
-    | 'branches'
-    | 'bookmark'
-    | 'measure'
-    | 'compare'
-    | 'raft'
-    | 'rules'
-    | 'what-if'
-    | 'assign'
-    | 'grades'
-    | 'practice'
-    | 'handouts'
-    | 'other-log'
-    | null;
+  dialog: DialogName | null;
   /** Session ID of the run whose assignment sheet was closed, or ''. */
   hiddenSheet: string;
   /** Contents of the `link` and `rules` dialogs. */
@@ -157,6 +125,10 @@ export function toggleDrawer(drawer: DrawerName): void {
   });
 }
 
+export function openDrawer(drawer: DrawerName): void {
+  useUiState.setState({ drawer });
+}
+
 export function closeDrawer(): void {
   useUiState.setState((c) => {
     c.drawer = null;
@@ -171,7 +143,7 @@ export function leaveLesson(): void {
   });
 }
 
-export function openDialog(dialog: NonNullable<UiState['dialog']>): void {
+export function openDialog(dialog: DialogName): void {
   useUiState.setState((c) => {
     c.dialog = dialog;
   });

@@ -1,13 +1,14 @@
 // Shows either the log or the space-time diagram, as selected in the header. The choice is persisted, but a lesson that highlights the log
 // overrides it.
-import { lazy, useEffect, useRef, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { showSideView, useUiState, type UiState } from '../../state/ui-state.ts';
 import { PanelBoundary } from '../../kit/Boundaries.tsx';
 import { KeyHint } from '../../kit/KeyHint.tsx';
 import { Segmented } from '../../kit/Segmented.tsx';
 import { LogGrid } from './LogGrid.tsx';
+import { lazyComponent } from '../../kit/lazy-component.ts';
 
-const SpaceTime = lazy(async () => ({ default: (await import('../space-time/SpaceTimePanel.tsx')).SpaceTimePanel }));
+const SpaceTime = lazyComponent(async () => (await import('../space-time/SpaceTimePanel.tsx')).SpaceTimePanel);
 
 export function LogPanel() {
   const view = useUiState((c) => (c.lit?.panel === 'log' ? 'log' : c.beside));

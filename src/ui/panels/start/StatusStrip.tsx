@@ -1,19 +1,20 @@
 // Strip below the stage with a description of the current state and one suggestion. Suggestions can be dismissed, and restored from the
 // Panels menu.
-import { lazy, Suspense, useState } from 'react';
+import { Suspense, useState } from 'react';
 import { Lightbulb, X } from 'lucide-react';
 import * as actions from '../../state/actions.ts';
 import { termTranslatorFor } from '../../../core/sim/terms.ts';
 import { useGuideKind } from '../../../features/homework/state/active-assignment.ts';
-import { useUiState, type DrawerName } from '../../state/ui-state.ts';
+import { useUiState, openDrawer } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { Button, IconButton } from '../../kit/Button.tsx';
 import { KeyHint } from '../../kit/KeyHint.tsx';
 import { describeCurrentFrame, describeOpeningProgress } from './describe-status.ts';
 import { suggestNextAction, type SuggestedAction } from './suggest.ts';
+import { lazyComponent } from '../../kit/lazy-component.ts';
 import './start.css';
 
-const BookmarkCard = lazy(async () => ({ default: (await import('../../../features/bookmarks/ui/BookmarkCard.tsx')).BookmarkCard }));
+const BookmarkCard = lazyComponent(async () => (await import('../../../features/bookmarks/ui/BookmarkCard.tsx')).BookmarkCard);
 
 /** Shows the bookmark at the playhead, if there is one. */
 export function CurrentBookmark() {
@@ -105,12 +106,6 @@ const NODE_ACTIONS = {
   resume: actions.resumeNode,
   isolate: actions.isolateNode,
 } as const;
-
-function openDrawer(drawer: DrawerName): void {
-  useUiState.setState((c) => {
-    c.drawer = drawer;
-  });
-}
 
 function hideSuggestions(): void {
   useUiState.setState((c) => {

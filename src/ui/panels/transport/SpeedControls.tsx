@@ -1,13 +1,13 @@
 // Playback speed controls. The scale is logarithmic from 1/100 to 100, with real time in the middle.
-import { lazy } from 'react';
 import { MAX_SPEED, MIN_SPEED, setSpeed } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { NoticeBoundary } from '../../kit/Boundaries.tsx';
 import { Menu } from '../../kit/Menu.tsx';
 import { formatSpeed } from '../../kit/format.ts';
+import { lazyComponent } from '../../kit/lazy-component.ts';
 
 // The slider library is large, so the page is drawn before it loads.
-const SpeedTrack = lazy(async () => ({ default: (await import('./SpeedTrack.tsx')).SpeedTrack }));
+const SpeedTrack = lazyComponent(async () => (await import('./SpeedTrack.tsx')).SpeedTrack);
 
 /** Round speed values that the slider and the [ and ] keys snap to. */
 export const PLAYBACK_SPEEDS = [0.01, 0.02, 0.03, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100] as const;

@@ -1,0 +1,24 @@
+// Groups drawers into rail buttons and tabs, as their manifests specify.
+import type { DrawerName, RailButtonSpec } from '../../ui/state/feature-registry.ts';
+import { DRAWERS } from '../features.ts';
+
+/** Returns the drawer whose rail button also stands for `name`: the first of its tabs. */
+export function firstTabOf(name: DrawerName, phone: boolean): DrawerName {
+  const { tabOf, phoneTabOf } = DRAWERS.get(name)!;
+  return (phone ? phoneTabOf : undefined) ?? tabOf ?? name;
+}
+
+/** Returns the drawers that share a rail button with `name`, including `name`. */
+export const listDrawerTabs = (name: DrawerName, phone: boolean): readonly DrawerName[] =>
+  [...DRAWERS.keys()].filter((other) => firstTabOf(other, phone) === firstTabOf(name, phone));
+
+export interface RailItem extends RailButtonSpec {
+  readonly drawer: DrawerName;
+  readonly label: string;
+}
+
+export const listRailItems = (phone: boolean): readonly RailItem[] =>
+  [...DRAWERS].flatMap(([drawer, { title, railButton, phoneButton }]) => {
+    const button = (phone ? phoneButton : undefined) ?? railButton;
+    return button === undefined || firstTabOf(drawer, phone) !== drawer ? [] : [{ drawer, label: title, ...button }];
+  });

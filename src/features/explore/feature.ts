@@ -1,0 +1,14 @@
+// Explores the states that are reachable from the playhead.
+import { lazyComponent } from '../../ui/kit/lazy-component.ts';
+import type { Feature } from '../../ui/state/feature-registry.ts';
+
+export const exploreFeature: Feature<{ drawers: 'explore' }> = {
+  drawers: {
+    explore: {
+      title: 'What can still happen?',
+      Content: lazyComponent(async () => (await import('./ui/ExploreDrawer.tsx')).ExploreDrawer),
+      tabOf: 'checks',
+      tabLabel: 'What next?',
+    },
+  },
+};

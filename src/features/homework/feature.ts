@@ -1,0 +1,17 @@
+// Assignments: creating, solving and grading them.
+import { lazyComponent } from '../../ui/kit/lazy-component.ts';
+import type { Feature } from '../../ui/state/feature-registry.ts';
+
+export const homeworkFeature: Feature<{ dialogs: 'assign' | 'grades'; drawers: 'homework' }> = {
+  dialogs: {
+    assign: lazyComponent(async () => (await import('./ui/CreateAssignmentDialog.tsx')).CreateAssignmentDialog),
+    grades: lazyComponent(async () => (await import('./ui/GradesDialog.tsx')).GradesDialog),
+  },
+  drawers: {
+    homework: {
+      title: 'Assignments',
+      Content: lazyComponent(async () => (await import('./ui/HomeworkDrawer.tsx')).HomeworkDrawer),
+      tabOf: 'lessons',
+    },
+  },
+};

@@ -1,0 +1,7 @@
+// Draws another program's log as a space-time diagram.
+import { lazyComponent } from '../../ui/kit/lazy-component.ts';
+import type { Feature } from '../../ui/state/feature-registry.ts';
+
+export const importLogFeature: Feature<{ dialogs: 'other-log' }> = {
+  dialogs: { 'other-log': lazyComponent(async () => (await import('./ui/ExternalLogDialog.tsx')).ExternalLogDialog) },
+};

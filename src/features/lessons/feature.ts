@@ -1,0 +1,19 @@
+// Lessons on a running cluster, and the lesson editor.
+import { GraduationCap } from 'lucide-react';
+import { lazyComponent } from '../../ui/kit/lazy-component.ts';
+import type { Feature } from '../../ui/state/feature-registry.ts';
+
+export const lessonsFeature: Feature<{ drawers: 'lessons' | 'writing' }> = {
+  drawers: {
+    lessons: {
+      title: 'Lessons',
+      Content: lazyComponent(async () => (await import('./ui/LessonsDrawer.tsx')).LessonsDrawer),
+      railButton: { icon: GraduationCap, tooltip: 'Lessons on a running cluster, and assignments', keys: 'lessons' },
+      before: 'worlds',
+    },
+    writing: {
+      title: 'Write a lesson',
+      Content: lazyComponent(async () => (await import('./ui/LessonEditorDrawer.tsx')).LessonEditorDrawer),
+    },
+  },
+};

@@ -1,0 +1,16 @@
+// The list of stored runs, and backups.
+import { FolderClock } from 'lucide-react';
+import { lazyComponent } from '../../ui/kit/lazy-component.ts';
+import type { Feature } from '../../ui/state/feature-registry.ts';
+
+export const runsFeature: Feature<{ drawers: 'runs' }> = {
+  drawers: {
+    runs: {
+      title: 'My runs',
+      Content: lazyComponent(async () => (await import('./ui/RunsDrawer.tsx')).RunsDrawer),
+      railButton: { icon: FolderClock, tooltip: 'All runs that this browser keeps for you', keys: 'runs' },
+      before: 'help',
+      phoneTabOf: 'notes',
+    },
+  },
+};

@@ -1,0 +1,7 @@
+// Replays a run with other settings and shows both runs side by side.
+import { lazyComponent } from '../../ui/kit/lazy-component.ts';
+import type { Feature } from '../../ui/state/feature-registry.ts';
+
+export const whatIfFeature: Feature<{ dialogs: 'what-if' }> = {
+  dialogs: { 'what-if': lazyComponent(async () => (await import('./ui/WhatIfDialog.tsx')).WhatIfDialog) },
+};
