@@ -22,7 +22,7 @@ const resolvePath = (path: string): string => fileURLToPath(new URL(path, import
 const ENTRIES = {
   'bench-page': resolvePath('./bench-page.ts'),
   'bench-worker': resolvePath('./bench-worker.ts'),
-  stored: resolvePath('../src/app/engine-worker.ts'),
+  stored: resolvePath('../src/app/main-worker.ts'),
   unstored: resolvePath('./bench-without-storage.ts'),
 };
 const SEEKS = 300;

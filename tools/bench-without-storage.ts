@@ -1,3 +1,3 @@
 // The engine worker without persistent storage, as in a private window. Benchmarks use it to isolate the cost of IndexedDB.
 import './bench-no-storage.ts';
-import '../src/app/engine-worker.ts';
+import '../src/app/main-worker.ts';

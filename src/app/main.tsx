@@ -15,7 +15,7 @@ import { markStartupComplete } from './console.ts';
 import { renderApp } from './render-app.tsx';
 import { startAutoplay } from './autoplay.ts';
 
-const makeWorker = (): WorkerLike => new Worker(new URL('./engine-worker.ts', import.meta.url), { type: 'module', name: 'synod engine' });
+const makeWorker = (): WorkerLike => new Worker(new URL('./main-worker.ts', import.meta.url), { type: 'module', name: 'synod engine' });
 
 /** `trace` is opened at its end if there is no stored run. */
 async function startEngine(trace: string | null = null): Promise<void> {

@@ -1,10 +1,10 @@
 // Worker entry point of the standalone page. The worker's name selects a background job or the engine with non-persistent storage, so the
 // page embeds the simulator only once.
 import { openEphemeralLibrary } from '../runtime/storage/ephemeral-library.ts';
-import { serveExports } from '../features/export/job/serve-exports.ts';
+import { serveExports } from '../features/export/job/export.ts';
 import { makeExploreHandler } from '../features/explore/job/explore.ts';
 import { makeGradingHandler } from '../features/homework/job/grading.ts';
-import { makeMeasureHandler } from '../features/sweep/job/measure.ts';
+import { makeMeasureHandler } from '../features/sweep/job/sweep.ts';
 import { makeSearchHandler } from '../features/search/job/search.ts';
 import { serveBackgroundJob } from '../runtime/jobs/serve-job.ts';
 import { serveEngine } from '../runtime/host/serve-engine.ts';

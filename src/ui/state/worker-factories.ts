@@ -1,12 +1,12 @@
 // Factories for background workers. The entry point registers them, because a standalone page embeds its workers. Part of the initial
 // bundle, so keep it small.
-import type { ExploreWorkerMessage, ExploreWorkerRequest } from '../../features/explore/job/explore-protocol.ts';
-import type { ExportRequest, ExportWorkerMessage } from '../../features/export/job/export-protocol.ts';
-import type { GradingWorkerMessage, GradingRequest } from '../../features/homework/job/grading-protocol.ts';
+import type { ExploreWorkerMessage, ExploreWorkerRequest } from '../../features/explore/job/explore-types.ts';
+import type { ExportRequest, ExportWorkerMessage } from '../../features/export/job/export-types.ts';
+import type { GradingWorkerMessage, GradingRequest } from '../../features/homework/job/grading-types.ts';
 import type { MeasureWorkerMessage, MeasureWorkerRequest } from '../../features/sweep/job/measure-protocol.ts';
 import type { RescueWorkerReply, RescueWorkerRequest } from '../../features/runs/job/rescue-protocol.ts';
-import type { SearchWorkerMessage, SearchWorkerRequest } from '../../features/search/job/search-protocol.ts';
-import type { WhatIfWorkerMessage, WhatIfWorkerRequest } from '../../features/what-if/job/what-if-protocol.ts';
+import type { SearchWorkerMessage, SearchWorkerRequest } from '../../features/search/job/search-types.ts';
+import type { WhatIfWorkerMessage, WhatIfWorkerRequest } from '../../features/what-if/job/what-if-types.ts';
 
 /** The subset of `Worker` that background jobs use. */
 export interface BackgroundWorker<To, From> {

@@ -4,7 +4,7 @@ import { NO_FAULTS } from '../../../core/search/bounds.ts';
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
 import { titleOnlyAnnotations } from '../../../core/history/run-annotations.ts';
 import { writeTrace } from '../../../core/trace/trace-file.ts';
-import type { ExploreWorkerMessage, ExploreWorkerRequest } from './explore-protocol.ts';
+import type { ExploreWorkerMessage, ExploreWorkerRequest } from './explore-types.ts';
 import { makeExploreHandler } from './explore.ts';
 
 const opened = openScenario('cluster 3 clients=0\ntimeout n1\nrun until leader n1\ncommand x=1 to n1');

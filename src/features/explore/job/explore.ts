@@ -9,7 +9,7 @@ import { describeExplorerAction } from '../model/describe-action.ts';
 import { toLinearRun } from '../../../core/trace/exports/replay-events.ts';
 import { validateWithSchema } from '../../../core/trace/schema.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';
-import type { ExplorationFrame, ExploreWorkerMessage, ExploredHistoryFrame, ExploreWorkerRequest } from './explore-protocol.ts';
+import type { ExplorationFrame, ExploreWorkerMessage, ExploredHistoryFrame, ExploreWorkerRequest } from './explore-types.ts';
 import { SerialQueue } from '../../../runtime/host/serial-queue.ts';
 import type { BackgroundJobHandler, BackgroundJobDeps } from '../../../runtime/jobs/serve-job.ts';
 

@@ -3,7 +3,7 @@
 import { create } from 'zustand';
 import type { EventNumber, Micros } from '../../../base/units.ts';
 import type { ExplorerFault } from '../../../core/search/bounds.ts';
-import type { ExplorationFrame, ExploreWorkerMessage, ExploredHistoryFrame, ExploreWorkerRequest } from '../job/explore-protocol.ts';
+import type { ExplorationFrame, ExploreWorkerMessage, ExploredHistoryFrame, ExploreWorkerRequest } from '../job/explore-types.ts';
 import { tryWithNotice, play, errorMessageOf } from '../../../ui/state/actions.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';

@@ -3,7 +3,7 @@
 import { OctagonAlert, Play } from 'lucide-react';
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { playExploredHistory, type ExplorationOptions, type ExplorationStart } from '../state/exploration.ts';
-import type { ExplorationFrame, ExploredHistoryFrame } from '../job/explore-protocol.ts';
+import type { ExplorationFrame, ExploredHistoryFrame } from '../job/explore-types.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { formatInteger } from '../../../base/units.ts';
 import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';

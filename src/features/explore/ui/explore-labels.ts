@@ -1,7 +1,7 @@
 import { plural } from '../../../base/format.ts';
 import { termTranslatorFor } from '../../../core/sim/terms.ts';
 import type { ExplorationState, ExplorationStart } from '../state/exploration.ts';
-import type { ExplorationFrame, ExploredHistoryFrame } from '../job/explore-protocol.ts';
+import type { ExplorationFrame, ExploredHistoryFrame } from '../job/explore-types.ts';
 import { formatInteger, formatTime } from '../../../base/units.ts';
 
 type EndReason = ExplorationFrame['end'];

@@ -8,7 +8,7 @@ import type { ProgressReporter, TraceSource } from '../../../runtime/engines/eng
 import { writeTrace } from '../../../core/trace/trace-file.ts';
 import { videoFrameTime, countAnimatedFrames } from '../model/video-timing.ts';
 import { THEME_COLORS } from '../../../core/view/picture/colors.ts';
-import type { TextExportJob } from './export-protocol.ts';
+import type { TextExportJob } from './export-types.ts';
 import { writeRunExport } from '../../../runtime/traces/write.ts';
 import { makeRunWalker as walkOf } from '../../../runtime/traces/run-walker.ts';
 import { generateVideoFrames } from './video-job.ts';

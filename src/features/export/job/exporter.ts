@@ -1,4 +1,4 @@
 // Entry point of the export worker.
-import { serveExports } from './serve-exports.ts';
+import { serveExports } from './export.ts';
 
 serveExports();

@@ -1,6 +1,6 @@
 // Loads the page's fonts into the worker so that raster images match the page. If a font fails to load, the next one in the font stack is
 // used.
-import type { FontSource } from './export-protocol.ts';
+import type { FontSource } from './export-types.ts';
 
 const scope = self as unknown as { readonly fonts?: FontFaceSet };
 

@@ -3,7 +3,7 @@ import type { ProgressReporter, RunCursor } from '../../../runtime/engines/engin
 import { makeCueStills } from '../model/video-timing.ts';
 import { drawCueSlide } from '../../../core/view/picture/cue-slide.ts';
 import type { VectorImage } from '../../../core/view/picture/to-svg.ts';
-import type { LectureSlidesJob } from './export-protocol.ts';
+import type { LectureSlidesJob } from './export-types.ts';
 import { RejectedError } from '../../../runtime/host/rejected-error.ts';
 import { PdfFile } from './pdf.ts';
 import { rasterizeImage, encodeImage } from './image-job.ts';

@@ -7,7 +7,7 @@ import { isHeartbeat } from '../../../core/sim/messages/table.ts';
 import { MAX_SLIDE_IMAGES } from '../model/video-timing.ts';
 import { drawFrameImage } from '../../../core/view/picture/frame-image.ts';
 import { formatInteger } from '../../../base/units.ts';
-import type { MessageSlidesJob } from './export-protocol.ts';
+import type { MessageSlidesJob } from './export-types.ts';
 import { RejectedError } from '../../../runtime/host/rejected-error.ts';
 import { renderHtmlIndex, renderMarkdownIndex, type SlideIndexEntry } from './index-pages.ts';
 import { encodeImage } from './image-job.ts';

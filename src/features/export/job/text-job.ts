@@ -2,7 +2,7 @@
 // memory.
 import type { OutputChunk, ProgressReporter } from '../../../runtime/engines/engine.ts';
 import { findExportFormat } from '../../../core/trace/exports/exports.ts';
-import type { TextExportJob } from './export-protocol.ts';
+import type { TextExportJob } from './export-types.ts';
 
 const CHUNK_CHARS = 1_000_000;
 

@@ -12,7 +12,7 @@ import {
 import type { Frame } from '../../../core/view/frame.ts';
 import { drawFrameImage } from '../../../core/view/picture/frame-image.ts';
 import type { VectorImage } from '../../../core/view/picture/to-svg.ts';
-import type { VideoExportJob } from './export-protocol.ts';
+import type { VideoExportJob } from './export-types.ts';
 import { RejectedError } from '../../../runtime/host/rejected-error.ts';
 import { makeCanvas, paintImage, type ExportCanvas } from './paint-shapes.ts';
 import type { ExportedFile } from './text-job.ts';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { ExportRequest, ExportWorkerMessage, ExportJob } from '../job/export-protocol.ts';
+import type { ExportRequest, ExportWorkerMessage, ExportJob } from '../job/export-types.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import type { ExportWorker } from '../../../ui/state/worker-factories.ts';

@@ -4,7 +4,7 @@ import { create } from 'zustand';
 import type { Micros } from '../../../base/units.ts';
 import type { ExportId } from '../../../core/trace/exports/formats.ts';
 import type { VideoFormat } from '../model/video-timing.ts';
-import type { ExportWorkerMessage, ExportJob } from '../job/export-protocol.ts';
+import type { ExportWorkerMessage, ExportJob } from '../job/export-types.ts';
 import { errorMessageOf } from '../../../ui/state/actions.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';

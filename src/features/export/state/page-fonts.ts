@@ -1,6 +1,6 @@
 // Lists the URLs of the page's Latin fonts, so that a worker can draw with the same fonts. They are read from the style sheets to keep a
 // single definition.
-import type { FontSource } from '../job/export-protocol.ts';
+import type { FontSource } from '../job/export-types.ts';
 
 /** Matches the `unicode-range` of the first 256 code points, in any notation that a build may produce. */
 const LATIN_RANGE = /U\+(0{1,4}-0{0,2}FF|\?\?)/i;

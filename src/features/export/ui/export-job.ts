@@ -5,7 +5,7 @@ import type { Micros } from '../../../base/units.ts';
 import type { Bookmark } from '../../../core/history/run-annotations.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { VectorImage } from '../../../core/view/picture/to-svg.ts';
-import type { ExportJob } from '../job/export-protocol.ts';
+import type { ExportJob } from '../job/export-types.ts';
 import type { EventRange } from './range.ts';
 
 export interface ExportSettings {

@@ -1,6 +1,6 @@
 // Tests an assignment's life cycle: creation from a run, solving with live goal indicators, submission and grading.
 import { describe, expect, it } from 'vitest';
-import type { GradingWorkerMessage, GradedSubmission } from './grading-protocol.ts';
+import type { GradingWorkerMessage, GradedSubmission } from './grading-types.ts';
 import { gradeClass } from './grading.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';
 import { TestPage } from '../../../runtime/host/testing.ts';

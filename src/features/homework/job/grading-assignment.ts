@@ -3,7 +3,7 @@ import { canonicalJson } from '../../../base/json.ts';
 import { isUntouchedAssignment } from '../../../core/scenario/assignment.ts';
 import { isChallenge } from '../../../core/scenario/challenge.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';
-import type { UploadedClassFile, GradingRequest } from './grading-protocol.ts';
+import type { UploadedClassFile, GradingRequest } from './grading-types.ts';
 import { isRejectedError, RejectedError } from '../../../runtime/host/rejected-error.ts';
 import { findAssignmentInTrace, readGradingAssignment, loadAssignment, type GradingAssignment } from './load-assignment.ts';
 import { readChallengeStart } from '../../../runtime/traces/grade.ts';

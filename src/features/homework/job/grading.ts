@@ -8,7 +8,7 @@ import { describeInput } from '../../../core/narration/describe-input.ts';
 import { toLinearRun } from '../../../core/trace/exports/replay-events.ts';
 import { readTrace, type TraceFile } from '../../../core/trace/trace-file.ts';
 import { chooseAssignment, assignmentTextKey, type ChosenAssignment } from './grading-assignment.ts';
-import type { GradingWorkerMessage, GradedSubmission, GradingCriteria, GradingRequest } from './grading-protocol.ts';
+import type { GradingWorkerMessage, GradedSubmission, GradingCriteria, GradingRequest } from './grading-types.ts';
 import { isRejectedError } from '../../../runtime/host/rejected-error.ts';
 import { SerialQueue } from '../../../runtime/host/serial-queue.ts';
 import { findAssignmentInTrace, type GradingAssignment } from './load-assignment.ts';

@@ -2,7 +2,7 @@
 import { create } from 'zustand';
 import { fingerprint } from '../../../base/fingerprint.ts';
 import { pickBookmarkFields } from '../../../core/history/run-annotations.ts';
-import type { GradingWorkerMessage, GradedSubmission, GradingCriteria, GradingRequest } from '../job/grading-protocol.ts';
+import type { GradingWorkerMessage, GradedSubmission, GradingCriteria, GradingRequest } from '../job/grading-types.ts';
 import type { RunFrame } from '../../../runtime/host/protocol.ts';
 import { seek } from '../../../ui/state/actions.ts';
 import { readAnswersFile, type LessonAnswersFile } from '../../lessons/state/answers.ts';

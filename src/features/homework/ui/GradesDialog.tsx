@@ -5,7 +5,7 @@ import { plural } from '../../../base/format.ts';
 import { closeDialog } from '../../../ui/state/ui-state.ts';
 import { useGrading } from '../state/grading.ts';
 import { buildRoster } from '../submissions/submission-roster.ts';
-import type { GradingCriteria } from '../job/grading-protocol.ts';
+import type { GradingCriteria } from '../job/grading-types.ts';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';

@@ -5,7 +5,7 @@ import { formatTime } from '../../../base/units.ts';
 import { plural } from '../../../base/format.ts';
 import { chooseAsAssignment, openSubmission } from '../state/grading.ts';
 import { fileNameOf } from '../submissions/submission-roster.ts';
-import type { GradedSubmission } from '../job/grading-protocol.ts';
+import type { GradedSubmission } from '../job/grading-types.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Tooltip } from '../../../ui/kit/Tooltip.tsx';
 import { describeClassGoals } from './describe-goal.ts';

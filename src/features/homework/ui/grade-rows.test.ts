@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { SubmissionFile } from '../submissions/read-submissions.ts';
-import type { GradedSubmission } from '../job/grading-protocol.ts';
+import type { GradedSubmission } from '../job/grading-types.ts';
 import { formatGradesCsv, formatLessonAnswersCsv } from './grades-csv.ts';
 import { gradingErrorOf, buildGradeRows, type GradeRow } from './grade-rows.ts';
 

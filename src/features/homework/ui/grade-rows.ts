@@ -1,7 +1,7 @@
 // Builds the grade table: one row per submission, sorted by name, with its grade and any similar submissions.
 import type { GradingState } from '../state/grading.ts';
 import { buildRoster, fileNameOf } from '../submissions/submission-roster.ts';
-import type { GradedSubmission } from '../job/grading-protocol.ts';
+import type { GradedSubmission } from '../job/grading-types.ts';
 
 export interface GradeRow {
   readonly id: number;

@@ -2,7 +2,7 @@
 // students who chose it.
 import { tallyClassAnswers, type LessonAnswersFile } from '../../lessons/state/answers.ts';
 import { formatCsv, type CsvDecimalStyle } from '../../../ui/kit/csv.ts';
-import type { GradingCriteria } from '../job/grading-protocol.ts';
+import type { GradingCriteria } from '../job/grading-types.ts';
 import { describeClassGoals } from './describe-goal.ts';
 import type { GradeRow } from './grade-rows.ts';
 

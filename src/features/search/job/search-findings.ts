@@ -8,7 +8,7 @@ import { replayRun, type SeedOutcome } from '../../../core/search/run-seed.ts';
 import type { FailingRun } from '../../../core/search/shrink.ts';
 import { titleOnlyAnnotations } from '../../../core/history/run-annotations.ts';
 import { writeTrace } from '../../../core/trace/trace-file.ts';
-import type { SearchFindingFrame, HistorySize, ReplayableRun } from './search-protocol.ts';
+import type { SearchFindingFrame, HistorySize, ReplayableRun } from './search-types.ts';
 
 /** Summarizes a seed that ended in a violation, failed or got stuck. */
 export function describeFinding(o: SeedOutcome): SearchFindingFrame {

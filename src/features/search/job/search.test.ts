@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
 import { PAXOS_COVERAGE_POINTS } from '../../../core/search/coverage.ts';
-import type { SearchWorkerMessage, SearchResult, SearchWorkerRequest } from './search-protocol.ts';
+import type { SearchWorkerMessage, SearchResult, SearchWorkerRequest } from './search-types.ts';
 import { makeSearchHandler } from './search.ts';
 
 /** Test client for the search worker. The fake clock advances 50 ms on each read. */

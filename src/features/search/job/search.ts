@@ -9,7 +9,7 @@ import { ALL_SWITCHES, PROTOCOLS, switchesOf, type AnySwitch } from '../../../co
 import { validateWithSchema } from '../../../core/trace/schema.ts';
 import { describeFinding, historySizeOf, toPlayableFinding } from './search-findings.ts';
 import { SerialQueue } from '../../../runtime/host/serial-queue.ts';
-import type { SearchWorkerMessage, SearchProgress, SearchWorkerRequest } from './search-protocol.ts';
+import type { SearchWorkerMessage, SearchProgress, SearchWorkerRequest } from './search-types.ts';
 import type { BackgroundJobHandler, BackgroundJobDeps } from '../../../runtime/jobs/serve-job.ts';
 
 /** Maximum number of seeds in one search. */

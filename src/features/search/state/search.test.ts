@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { SearchWorkerMessage, SearchProgress, SearchResult, SearchWorkerRequest } from '../job/search-protocol.ts';
+import type { SearchWorkerMessage, SearchProgress, SearchResult, SearchWorkerRequest } from '../job/search-types.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { updateSearchRequest, DEFAULT_SEARCH_REQUEST, isSearching, startSearch, stopSearch, useSearch } from './search.ts';

@@ -9,7 +9,7 @@ import type {
   SearchProgress,
   SearchResult,
   SearchWorkerRequest,
-} from '../job/search-protocol.ts';
+} from '../job/search-types.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { downloadText, openScenarioAtTime, openTraceFile, type OpenRunResult } from '../../../ui/state/run-files.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';

@@ -2,7 +2,7 @@
 import { useEffect, useRef } from 'react';
 import { termTranslatorFor } from '../../../core/sim/terms.ts';
 import { isSearching, type SearchState } from '../state/search.ts';
-import type { SearchProgress } from '../job/search-protocol.ts';
+import type { SearchProgress } from '../job/search-types.ts';
 import { formatInteger } from '../../../base/units.ts';
 import { Section } from '../../../ui/kit/Panel.tsx';
 import {

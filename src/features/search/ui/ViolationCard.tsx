@@ -10,7 +10,7 @@ import {
   startSearch,
   type ViolationSearchRequest,
 } from '../state/search.ts';
-import type { SearchFindingFrame, ReplayableRun, SearchResult } from '../job/search-protocol.ts';
+import type { SearchFindingFrame, ReplayableRun, SearchResult } from '../job/search-types.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { formatInteger } from '../../../base/units.ts';
 import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_SEARCH_REQUEST, useSearch } from '../state/search.ts';
-import type { SearchFindingFrame, SearchProgress } from '../job/search-protocol.ts';
+import type { SearchFindingFrame, SearchProgress } from '../job/search-types.ts';
 import {
   toFuzzCommand,
   summarizeSearchCoverage,

@@ -1,5 +1,5 @@
 // Entry point of the measurement worker.
-import { makeMeasureHandler } from './measure.ts';
+import { makeMeasureHandler } from './sweep.ts';
 import { serveBackgroundJob } from '../../../runtime/jobs/serve-job.ts';
 
 serveBackgroundJob(makeMeasureHandler);

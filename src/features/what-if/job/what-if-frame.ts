@@ -5,7 +5,7 @@ import { describeStepTrigger } from '../model/describe-trigger.ts';
 import { describeStepAction, printTriggerCondition, type WhatIfScript } from '../model/what-if-script.ts';
 import type { WhatIfResult } from '../model/what-if.ts';
 import type { TimeTrackBuilder } from '../../../runtime/host/time-track.ts';
-import type { ScriptActionFrame, ReplayedActionFrame, WhatIfTrackFrame, WhatIfFrame } from './what-if-protocol.ts';
+import type { ScriptActionFrame, ReplayedActionFrame, WhatIfTrackFrame, WhatIfFrame } from './what-if-types.ts';
 
 export const toScriptFrames = (story: WhatIfScript): readonly ScriptActionFrame[] =>
   story.map((s) => ({ act: describeStepAction(s), says: describeStepTrigger(s), when: printTriggerCondition(s), at: s.at }));

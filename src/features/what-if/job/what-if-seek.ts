@@ -4,7 +4,7 @@ import type { Timeline } from '../../../core/history/timeline.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { WhatIfResult } from '../model/what-if.ts';
 import { buildDisplayedFrame } from '../../../runtime/host/update-sender.ts';
-import type { WhatIfWorkerMessage, WhatIfWorkerRequest } from './what-if-protocol.ts';
+import type { WhatIfWorkerMessage, WhatIfWorkerRequest } from './what-if-types.ts';
 
 /** The node cards show only a few slots, and there is no log grid. */
 const VIEW = { firstSlot: null, slots: 8 };

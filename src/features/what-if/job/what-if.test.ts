@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { titleOnlyAnnotations } from '../../../core/history/run-annotations.ts';
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
 import { writeTrace, readTrace } from '../../../core/trace/trace-file.ts';
-import type { WhatIfWorkerMessage, WhatIfWorkerRequest } from './what-if-protocol.ts';
+import type { WhatIfWorkerMessage, WhatIfWorkerRequest } from './what-if-types.ts';
 import { makeWhatIfHandler } from './what-if.ts';
 
 const opened = openScenario(

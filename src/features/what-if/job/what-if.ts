@@ -17,7 +17,7 @@ import { SerialQueue } from '../../../runtime/host/serial-queue.ts';
 import { TimeTrackBuilder } from '../../../runtime/host/time-track.ts';
 import { toScriptFrames, toWhatIfFrame } from './what-if-frame.ts';
 import { seekBothRuns } from './what-if-seek.ts';
-import type { WhatIfWorkerMessage, WhatIfWorkerRequest } from './what-if-protocol.ts';
+import type { WhatIfWorkerMessage, WhatIfWorkerRequest } from './what-if-types.ts';
 import type { BackgroundJobHandler, BackgroundJobDeps } from '../../../runtime/jobs/serve-job.ts';
 
 const PROGRESS_INTERVAL_MS = 150;

@@ -5,7 +5,7 @@ import type { EventNumber } from '../../../base/units.ts';
 import { printCondition } from '../../../core/scenario/condition.ts';
 import { printConfigChange, type WhatIfConfigChange } from '../model/config-change.ts';
 import { parseComparisonSpec } from '../model/comparison-spec.ts';
-import type { ScriptActionFrame, WhatIfWorkerMessage, WhatIfWorkerRequest, WhatIfFrame } from '../job/what-if-protocol.ts';
+import type { ScriptActionFrame, WhatIfWorkerMessage, WhatIfWorkerRequest, WhatIfFrame } from '../job/what-if-types.ts';
 import { errorMessageOf } from '../../../ui/state/actions.ts';
 import { closeDialog, useUiState } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';

@@ -10,7 +10,7 @@ import {
   toggleDualPlayback,
   useDualPlayback,
 } from '../state/dual-playback.ts';
-import type { WhatIfTrackFrame, WhatIfFrame } from '../job/what-if-protocol.ts';
+import type { WhatIfTrackFrame, WhatIfFrame } from '../job/what-if-types.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { formatSpeed } from '../../../ui/kit/format.ts';
 import { Menu } from '../../../ui/kit/Menu.tsx';

@@ -2,7 +2,7 @@
 import { formatTime } from '../../../base/units.ts';
 import { PROTOCOL_TITLES } from '../../../core/sim/terms.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import type { WhatIfFrame } from '../job/what-if-protocol.ts';
+import type { WhatIfFrame } from '../job/what-if-types.ts';
 import type { WorldConfig, ConfigFieldName } from '../../../core/sim/config.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import { useWhatIf } from '../state/what-if.ts';

@@ -4,7 +4,7 @@ import { Pencil, Undo2 } from 'lucide-react';
 import { formatTime } from '../../../base/units.ts';
 import { parseCondition } from '../../../core/scenario/condition.ts';
 import { updateWhatIfOptions, useWhatIf } from '../state/what-if.ts';
-import type { ScriptActionFrame } from '../job/what-if-protocol.ts';
+import type { ScriptActionFrame } from '../job/what-if-types.ts';
 import { IconButton } from '../../../ui/kit/Button.tsx';
 import { TextField } from '../../../ui/kit/Field.tsx';
 

@@ -2,7 +2,7 @@
 // neither the page nor the engine. The page cancels by terminating the worker.
 import type { ProgressReporter } from '../../../runtime/engines/engine.ts';
 import { titleToFileName } from '../../../runtime/host/file-name.ts';
-import type { ExportRequest, ExportWorkerMessage } from './export-protocol.ts';
+import type { ExportRequest, ExportWorkerMessage } from './export-types.ts';
 import { loadTraceOperations } from '../../../runtime/traces/load-trace-ops.ts';
 import { exportLectureVideo } from './lecture-video.ts';
 import { exportLectureSlides } from './lecture-slides.ts';

@@ -5,7 +5,7 @@ import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import { measureSweepPoint, type Sweep } from '../model/sweep.ts';
 import { makeWorld } from '../../../core/sim/world.ts';
 import type { MeasureWorkerMessage } from './measure-protocol.ts';
-import { runMeasurement } from './measure.ts';
+import { runMeasurement } from './sweep.ts';
 import { TestPage } from '../../../runtime/host/testing.ts';
 
 const SWEEP: Sweep = {
