@@ -1,4 +1,4 @@
-// Generates the files of a corpus with the current engine. docs/reference/trace-format.md describes the layout.
+// Generates the files of a corpus with the current engine. docs/reference/compatibility.md describes the layout.
 import type { TraceSource } from '../src/runtime/engines/engine.ts';
 import { titleOnlyAnnotations } from '../src/core/history/run-annotations.ts';
 import { LESSONS } from '../src/features/lessons/model/index.ts';

@@ -1,4 +1,4 @@
-// Files saved with a released version must keep working. released/engine-N/ is the corpus of engine N (docs/reference/trace-format.md).
+// Files saved with a released version must keep working. released/engine-N/ is the corpus of engine N (docs/reference/compatibility.md).
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
@@ -130,7 +130,7 @@ it('released lessons run without mistakes', async () => {
 
 describe('the corpus of the current engine', () => {
   it('has traces of both protocols, scenarios, lessons and a submission for each built-in assignment', () => {
-    const help = `Engine ${ENGINE_VERSION} needs a complete corpus: npx tsx tools/save-corpus.ts (docs/reference/trace-format.md, Engines).`;
+    const help = `Engine ${ENGINE_VERSION} needs a complete corpus: npx tsx tools/save-corpus.ts (docs/reference/compatibility.md).`;
     const traces = runsOf(ENGINE_VERSION);
     const submissions = filesOf(ENGINE_VERSION, '.synod', 'assignments/');
     for (const protocol of ['multi-paxos', 'raft'])

@@ -124,7 +124,7 @@ function searchFrom(first: number, { protocol, name }: ProtocolSwitch): { readon
 }
 
 function formatTable(rows: readonly SwitchResult[], searches: number): string {
-  const headings = ['switch', 'caught by', 'seeds until found: median', 'most', 'smallest history: events', 'inputs', 'by', 'seed'];
+  const headings = ['Switch', 'Caught By', 'Median Seeds', 'Maximum Seeds', 'Events', 'Inputs', 'Invariant', 'Seed'];
   const cells = rows.map((r) => {
     const by = Object.entries(r.caughtBy).sort((a, b) => b[1] - a[1]);
     const { smallest: s } = r;

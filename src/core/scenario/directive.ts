@@ -1,4 +1,4 @@
-// Parses one scenario line into a directive without running it. docs/reference/scenarios.md documents the directives in the same order.
+// Parses one scenario line into a directive without running it. docs/reference/scenarios.md documents the directives.
 import type { Micros, NodeId } from '../../base/units.ts';
 import type { ReadMode } from '../../protocols/common/client-messages.ts';
 import { validateConfigConsistency, DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';

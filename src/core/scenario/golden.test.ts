@@ -2,6 +2,7 @@
 // explains it.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { PAXOS_SWITCH_NAMES } from '../../protocols/paxos/algorithm/switches.ts';
 import { makeAnyWorld } from '../sim/world.ts';
 import { runScenario } from './run-scenario.ts';
 
@@ -9,6 +10,10 @@ const folder = new URL('./testdata/', import.meta.url);
 const files = readdirSync(folder).filter((f) => f.endsWith('.txt'));
 
 describe('golden scenarios', () => {
+  it('cover every Multi-Paxos rule switch', () => {
+    for (const name of PAXOS_SWITCH_NAMES) expect(files).toContain(`broken-${name}.txt`);
+  });
+
   it.each(files)('%s', (file) => {
     const path = new URL(file, folder);
     const text = readFileSync(path, 'utf8');

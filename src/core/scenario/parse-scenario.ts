@@ -1,4 +1,4 @@
-// Parses scenario text into blocks of lines, each with its expected output (docs/reference/scenarios.md, Form). The text is untrusted, so
+// Parses scenario text into blocks of lines, each with its expected output (docs/reference/scenarios.md, Syntax). The text is untrusted, so
 // its size is limited.
 import { ok, errorResult, type Result } from '../../base/result.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';

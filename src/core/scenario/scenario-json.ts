@@ -1,4 +1,4 @@
-// The JSON form of a scenario (docs/reference/scenarios.md, In JSON), for programs that generate scenarios. The reader validates the JSON,
+// The JSON form of a scenario (docs/reference/scenarios.md), for programs that generate scenarios. The reader validates the JSON,
 // converts it to scenario lines and parses those, so both forms share the same limits, errors and behavior.
 import * as v from 'valibot';
 import { ok, errorResult, type Result } from '../../base/result.ts';

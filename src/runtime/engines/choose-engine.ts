@@ -1,4 +1,4 @@
-// Decides which engine runs a scenario text. This is the only place that knows the fallback policy (docs/reference/scenarios.md, Engines).
+// Decides which engine runs a scenario text. This is the only place that knows the fallback policy (docs/reference/compatibility.md).
 import { ok, errorResult, type Result } from '../../base/result.ts';
 import { declaredEngineVersion } from '../../core/scenario/engine-line.ts';
 import { executeScenario, type LinePrinter } from '../../core/scenario/open-scenario.ts';
