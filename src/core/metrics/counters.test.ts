@@ -5,6 +5,7 @@ import { RunMeter } from './meter.ts';
 import { makeWorld } from '../sim/world.ts';
 import { countEvent, makeCounters } from './counters.ts';
 import { TrendCollector } from './trend.ts';
+import { PAXOS_READER } from '../../protocols/paxos/simulation/paxos-reader.ts';
 
 const WORLDS: readonly (readonly [string, Partial<WorldConfig>])[] = [
   ['time-outs that are too short', { electionTimeoutMicros: 30_000 }],
@@ -22,7 +23,7 @@ describe('messages and commands', () => {
     while (world.now < 5_000_000) {
       const record = world.step()!;
       meter.observe(record);
-      countEvent(counters, record);
+      countEvent(counters, PAXOS_READER.common(record));
       trend.observe(record, world);
       for (const n of record.notes)
         if (n.kind === 'apply') for (const r of n.results) if (!r.repeated) done.add(`${r.session}#${r.sequence}`);

@@ -1,13 +1,11 @@
 // Cumulative run statistics, updated per event and stored in every keyframe. Recent replies are also sampled, so that the displayed metrics
 // react quickly to setting changes.
 import { isClient, type Micros, type Slot } from '../../base/units.ts';
-import type { NodeNote } from '../../protocols/paxos/algorithm/effects.ts';
 import type { ReadMode } from '../../protocols/common/client-messages.ts';
 import type { WorldNote, AnyMessage } from '../sim/events.ts';
 import { classifyFlight, type MessageClass } from './message-class.ts';
 import { countNewCommands } from './meter.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
-import type { NormalizedRecord } from '../sim/reader.ts';
 import {
   EMPTY_PROTOCOL_STATS,
   addCatchUpStats,
@@ -16,6 +14,7 @@ import {
   addReadStats,
   type ProtocolStats,
 } from './protocol-stats.ts';
+import type { NormalizedRecord, NodeEvent } from '../sim/node-event.ts';
 
 /** Number of recent reply samples retained. */
 export const MAX_REPLY_SAMPLES = 256;
@@ -118,26 +117,26 @@ function countSent(c: RunCounters, record: NormalizedRecord): void {
   }
 }
 
-function countNote(c: RunCounters, n: NodeNote, record: NormalizedRecord): void {
+function countNote(c: RunCounters, n: NodeEvent, record: NormalizedRecord): void {
   switch (n.kind) {
-    case 'vote':
-    case 'count':
+    case 'appended':
+    case 'counted':
       return;
     case 'apply':
       if (n.slot > c.appliedUpTo) c.commands += countNewCommands(n.results);
       c.appliedUpTo = Math.max(c.appliedUpTo, n.slot);
       return;
-    case 'chosen':
+    case 'committed':
       if (n.how === 'commit-index') return;
       if (n.how === 'quorum') c.phase2Rounds++;
       break;
-    case 'propose':
+    case 'proposed':
       if (n.why === 'filled') c.noops++;
       break;
-    case 'candidate':
+    case 'campaigned':
       c.phase1Rounds++;
       break;
-    case 'lead':
+    case 'elected':
       c.elections++;
       c.drainingSince = null;
       break;
@@ -157,7 +156,7 @@ function resetSamples(c: RunCounters, at: Micros): void {
 }
 
 // Measures how long a stop-the-world reconfiguration blocks requests. An alpha-window change has no pause.
-function countPause(c: RunCounters, at: Micros, stage: Extract<NodeNote, { kind: 'membership' }>['stage']): void {
+function countPause(c: RunCounters, at: Micros, stage: Extract<NodeEvent, { kind: 'membership' }>['stage']): void {
   if (stage === 'draining') c.drainingSince = at;
   else if (stage === 'proposed' && c.drainingSince === null) c.pauseMicros = 0;
   else if (stage === 'resumed' && c.drainingSince !== null) {

@@ -2,11 +2,10 @@
 // them.
 import type { Micros, NodeId, Slot } from '../../base/units.ts';
 import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../protocols/common/ballot.ts';
-import type { NodeNote } from '../../protocols/paxos/algorithm/effects.ts';
 import type { ReadMode } from '../../protocols/common/client-messages.ts';
 import type { PromiseMessage } from '../../protocols/paxos/algorithm/messages.ts';
-import type { NormalizedRecord } from '../sim/reader.ts';
 import { messageBytes } from '../sim/sizes.ts';
+import type { NormalizedRecord, NodeEvent } from '../sim/node-event.ts';
 
 /** Statistics of the most recent successful election. */
 export interface TakeoverStats {
@@ -95,22 +94,22 @@ export function addCatchUpStats(
 }
 
 /** Updates the statistics for a note, or returns them unchanged. `phase1` is the Phase 1 message count including this event. */
-export function addNoteStats(b: ProtocolStats, n: NodeNote, record: NormalizedRecord, phase1: number): ProtocolStats {
+export function addNoteStats(b: ProtocolStats, n: NodeEvent, record: NormalizedRecord, phase1: number): ProtocolStats {
   const { actor, at } = record;
   switch (n.kind) {
-    case 'candidate': {
+    case 'campaigned': {
       const candidacies: Candidacy = { node: actor, ballot: n.ballot, at, phase1, asked: 1, promises: [] };
       return { ...b, candidacies: [...b.candidacies.filter((s) => s.node !== actor), candidacies] };
     }
-    case 'lead':
+    case 'elected':
       return { ...b, takeOver: takeOver(b, actor, n, at, phase1), candidacies: b.candidacies.filter((s) => s.node !== actor) };
-    case 'resend':
-      return n.what === 'Prepare'
+    case 'resent':
+      return n.phase === 'election'
         ? { ...b, candidacies: b.candidacies.map((s) => (s.node === actor ? { ...s, asked: s.asked + 1 } : s)) }
         : b;
-    case 'propose':
+    case 'proposed':
       return addProposalStats(b, actor, n);
-    case 'chosen':
+    case 'committed':
       return addChosenStats(b, n, record);
     case 'offer':
       return { ...b, checkpointsSent: b.checkpointsSent + 1, checkpointsSentBytes: b.checkpointsSentBytes + n.bytes };
@@ -121,7 +120,7 @@ export function addNoteStats(b: ProtocolStats, n: NodeNote, record: NormalizedRe
   }
 }
 
-function addProposalStats(b: ProtocolStats, node: NodeId, n: NodeNote & { kind: 'propose' }): ProtocolStats {
+function addProposalStats(b: ProtocolStats, node: NodeId, n: NodeEvent & { kind: 'proposed' }): ProtocolStats {
   const t = b.takeOver;
   if (n.why === 'new') return b;
   const own = t !== null && t.node === node && t.ballot === formatBallot(n.ballot);
@@ -131,14 +130,14 @@ function addProposalStats(b: ProtocolStats, node: NodeId, n: NodeNote & { kind: 
 }
 
 // R3: a slot that is chosen but not applied in the same event lies above a gap.
-function addChosenStats(b: ProtocolStats, n: NodeNote & { kind: 'chosen' }, record: NormalizedRecord): ProtocolStats {
+function addChosenStats(b: ProtocolStats, n: NodeEvent & { kind: 'committed' }, record: NormalizedRecord): ProtocolStats {
   const { takeOver: t } = b;
   if (n.how === 'catch-up' && t?.node === record.actor) return { ...b, takeOver: { ...t, fetched: t.fetched + 1 } };
   if (n.how !== 'quorum' || record.notes.some((x) => x.kind === 'apply' && x.slot === n.slot)) return b;
   return { ...b, aboveHole: b.aboveHole + 1 };
 }
 
-function takeOver(b: ProtocolStats, node: NodeId, n: NodeNote & { kind: 'lead' }, at: Micros, phase1: number): TakeoverStats {
+function takeOver(b: ProtocolStats, node: NodeId, n: NodeEvent & { kind: 'elected' }, at: Micros, phase1: number): TakeoverStats {
   const s = b.candidacies.find((x) => x.node === node && sameBallot(x.ballot, n.ballot));
   const promises = s?.promises ?? [];
   const own = promises.find(([by]) => by === node)?.[1];

@@ -3,12 +3,13 @@ import { DEFAULT_CONFIG } from '../sim/config.ts';
 import { makeWorld } from '../sim/world.ts';
 import { cloneCounters, countEvent, makeCounters, MAX_REPLY_SAMPLES } from './counters.ts';
 import { computeRecentMetrics } from './recent-metrics.ts';
+import { PAXOS_READER } from '../../protocols/paxos/simulation/paxos-reader.ts';
 
 const run = (events: number) => {
   const world = makeWorld({ config: { ...DEFAULT_CONFIG, thinkMicros: 0, jitterMicros: 0 } });
   const counters = makeCounters();
   const advance = (more: number): void => {
-    for (let i = 0; i < more; i++) countEvent(counters, world.step()!);
+    for (let i = 0; i < more; i++) countEvent(counters, PAXOS_READER.common(world.step()!));
   };
   advance(events);
   return { world, counters, go: advance };
@@ -36,8 +37,8 @@ describe('recent performance metrics', () => {
   test.each(['stop-the-world', 'alpha-window'] as const)('M2, M3: measure how long a reconfiguration pauses commands: %s', (policy) => {
     const { world, counters, go: advance } = run(2_000);
     expect(counters.pauseMicros).toBeNull();
-    countEvent(counters, world.apply({ kind: 'add-node' }, world.now));
-    countEvent(counters, world.apply({ kind: 'reconfigure', members: [1, 2, 3, 4, 5, 6], policy }, world.now));
+    countEvent(counters, PAXOS_READER.common(world.apply({ kind: 'add-node' }, world.now)));
+    countEvent(counters, PAXOS_READER.common(world.apply({ kind: 'reconfigure', members: [1, 2, 3, 4, 5, 6], policy }, world.now)));
     advance(2_000);
     if (policy === 'alpha-window') expect(counters.pauseMicros).toBe(0);
     // The pause lasts at least the round trip that chooses the configuration.
@@ -48,7 +49,7 @@ describe('recent performance metrics', () => {
   test('retain the previous samples for comparison when a setting changes', () => {
     const { world, counters, go: advance } = run(4_000);
     const set = (value: number): void => {
-      countEvent(counters, world.apply({ kind: 'set', field: 'syncMicros', value }, world.now));
+      countEvent(counters, PAXOS_READER.common(world.apply({ kind: 'set', field: 'syncMicros', value }, world.now)));
     };
     const previous = computeRecentMetrics(counters, world.now)!;
     set(20_000);
@@ -72,7 +73,7 @@ describe('recent performance metrics', () => {
 
   test('are reset by a setting change', () => {
     const { world, counters } = run(6_000);
-    countEvent(counters, world.apply({ kind: 'set', field: 'syncMicros', value: 8_000 }, world.now));
+    countEvent(counters, PAXOS_READER.common(world.apply({ kind: 'set', field: 'syncMicros', value: 8_000 }, world.now)));
     expect(computeRecentMetrics(counters, world.now)).toBeNull();
     expect(counters.acknowledged).toBeGreaterThan(0);
   });

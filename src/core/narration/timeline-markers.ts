@@ -1,6 +1,5 @@
 // Timeline markers for significant events. Violation markers are added by the code that runs the checks.
 import { joinWords } from '../../base/format.ts';
-import type { NodeNote } from '../../protocols/paxos/algorithm/effects.ts';
 import { formatAddress } from '../../base/units.ts';
 import { formatBallot } from '../../protocols/common/ballot.ts';
 import type { WorldNote, AnyEventRecord } from '../sim/events.ts';
@@ -15,6 +14,7 @@ import { describeInput } from './describe-input.ts';
 import { formatMessageName } from './describe-message.ts';
 import { recoveredNodes } from './recovery.ts';
 import { formatEntryPhrase, formatNodeNames, formatSlotRanges } from './narration-helpers.ts';
+import type { NodeEvent } from '../sim/node-event.ts';
 
 /** Returns an event's markers, at most one per kind. `world` is the state after the event. */
 export function timelineMarkersOf(record: AnyEventRecord, world: AnyWorld): TimelineMarker[] {
@@ -28,17 +28,17 @@ export function timelineMarkersOf(record: AnyEventRecord, world: AnyWorld): Time
   return found.map(([kind, text]) => ({ event, at, kind, actor, text }));
 }
 
-function markersFromNotes(notes: readonly NodeNote[], actor: number, t: TermTranslator): [TimelineMarker['kind'], string][] {
+function markersFromNotes(notes: readonly NodeEvent[], actor: number, t: TermTranslator): [TimelineMarker['kind'], string][] {
   const found: [TimelineMarker['kind'], string][] = [];
-  for (const n of notes) if (n.kind === 'lead') found.push(['election', `${formatAddress(actor)} leads ${formatBallot(n.ballot)}`]);
+  for (const n of notes) if (n.kind === 'elected') found.push(['election', `${formatAddress(actor)} leads ${formatBallot(n.ballot)}`]);
   for (const n of notes) {
-    if (n.kind === 'install')
+    if (n.kind === 'installed')
       found.push(['installed', t`${formatAddress(actor)} installs ${formatAddress(n.from)}’s checkpoint of slot ${n.index}`]);
-    if (n.kind === 'configuration' && isFirstToLearn(notes))
+    if (n.kind === 'configured' && isFirstToLearn(notes))
       found.push(['membership', t`Members from slot ${n.from} on: ${formatNodeNames(n.members)}`]);
     if (n.kind === 'membership' && n.stage === 'handed-over') found.push(['membership', t`${formatAddress(actor)} hands over`]);
   }
-  const proposed = notes.filter((n) => n.kind === 'propose');
+  const proposed = notes.filter((n) => n.kind === 'proposed');
   const filled = proposed.filter((n) => n.why === 'filled');
   const adopted = proposed.filter((n) => n.why === 'adopted');
   if (filled.length > 0) found.push(['filled', t(`No-op in ${formatSlotRanges(filled.map((n) => n.slot))}`)]);
@@ -54,7 +54,7 @@ function markersFromNotes(notes: readonly NodeNote[], actor: number, t: TermTran
 }
 
 // Every node applies the entry, but only the node that first saw it chosen creates a marker.
-const isFirstToLearn = (notes: readonly NodeNote[]): boolean => notes.some((n) => n.kind === 'chosen' && n.how === 'quorum');
+const isFirstToLearn = (notes: readonly NodeEvent[]): boolean => notes.some((n) => n.kind === 'committed' && n.how === 'quorum');
 
 function markersFromWorldNotes(notes: readonly WorldNote<AnyProtocol>[]): [TimelineMarker['kind'], string][] {
   const found: [TimelineMarker['kind'], string][] = [];

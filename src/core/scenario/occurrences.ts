@@ -1,9 +1,8 @@
 // Occurrences are conditions that hold only right after the event that caused them. Each is evaluated on a single event record.
 import { assertNever } from '../../base/assert.ts';
 import type { Address, Slot } from '../../base/units.ts';
-import type { NodeNote } from '../../protocols/paxos/algorithm/effects.ts';
-import type { NormalizedRecord } from '../sim/reader.ts';
 import { matchesPattern, type MessagePattern } from './message-pattern.ts';
+import type { NormalizedRecord, NodeEvent } from '../sim/node-event.ts';
 
 /** The arguments that each occurrence accepts: a node or client (`who`), a slot followed by a node (`slot`), or a message pattern. */
 export const OCCURRENCE_ARGUMENTS = {
@@ -84,41 +83,46 @@ export function occursInEvent(m: EventOccurrence, record: NormalizedRecord): boo
 }
 
 const matchesActor = (m: EventOccurrence, who: Address): boolean => m.who === null || m.who === who;
-const matchesSlot = (m: EventOccurrence, n: NodeNote): boolean => m.slot === null || ('slot' in n && n.slot === m.slot);
+const matchesSlot = (m: EventOccurrence, n: NodeEvent): boolean => m.slot === null || ('slot' in n && n.slot === m.slot);
 
-function matchesNote(m: EventOccurrence, n: NodeNote): boolean {
+function matchesNote(m: EventOccurrence, n: NodeEvent): boolean {
   switch (m.name) {
     case 'election':
-      return n.kind === 'lead';
+      return n.kind === 'elected';
     case 'candidacy':
-      return n.kind === 'candidate';
+      return n.kind === 'campaigned';
     case 'step-down':
+      return n.kind === 'stepped-down';
     case 'back-off':
+      return n.kind === 'backed-off';
     case 'follow':
+      return n.kind === 'followed';
     case 'promise':
+      return n.kind === 'supported';
     case 'vote':
+      return n.kind === 'appended';
     case 'resend':
-      return n.kind === m.name;
+      return n.kind === 'resent';
     case 'refusal':
-      return n.kind === 'refuse';
+      return n.kind === 'rejected';
     case 'proposal':
-      return n.kind === 'propose';
+      return n.kind === 'proposed';
     case 'adoption':
-      return n.kind === 'propose' && n.why === 'adopted';
+      return n.kind === 'proposed' && n.why === 'adopted';
     case 'filling':
-      return n.kind === 'propose' && n.why === 'filled';
+      return n.kind === 'proposed' && n.why === 'filled';
     case 'choice':
-      return n.kind === 'chosen';
+      return n.kind === 'committed';
     case 'no-op-chosen':
-      return n.kind === 'chosen' && n.entry.type === 'noop';
+      return n.kind === 'committed' && n.entry.type === 'noop';
     case 'catch-up':
-      return n.kind === 'chosen' && n.how === 'catch-up';
+      return n.kind === 'committed' && n.how === 'catch-up';
     case 'application':
       return n.kind === 'apply';
     case 'asking':
-      return n.kind === 'ask';
+      return n.kind === 'requested-entries';
     case 'recovery':
-      return n.kind === 'recover';
+      return n.kind === 'recovered';
     case 'checkpointing':
       return n.kind === 'checkpoint' && n.stage === 'begun';
     case 'checkpointed':
@@ -128,9 +132,9 @@ function matchesNote(m: EventOccurrence, n: NodeNote): boolean {
     case 'offer':
       return n.kind === 'offer';
     case 'installed':
-      return n.kind === 'install';
+      return n.kind === 'installed';
     case 'configuration':
-      return n.kind === 'configuration';
+      return n.kind === 'configured';
     case 'removal':
       return n.kind === 'membership' && n.stage === 'removed';
     case 'handover':
@@ -140,9 +144,9 @@ function matchesNote(m: EventOccurrence, n: NodeNote): boolean {
     case 'late-promises':
       return n.kind === 'membership' && n.stage === 'promises';
     case 'lease-refusal':
-      return n.kind === 'lease' && n.what === 'refused';
+      return n.kind === 'lease-refused';
     case 'read':
-      return n.kind === 'read' && n.stage === 'answered';
+      return n.kind === 'read-answered';
     case 'duplicate':
       return n.kind === 'apply' && n.results.some((r) => r.repeated);
     case 'write':

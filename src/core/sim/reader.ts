@@ -1,19 +1,16 @@
-// Protocol-independent, read-only view of a node, used by counters, conditions, markers and diagrams. It uses Multi-Paxos terms: a Raft
-// term is a ballot without an owner, a log entry is a vote, and committed means chosen.
+// Protocol-independent, read-only view of a node, used by counters, conditions, markers and diagrams. A term is a ballot without
+// an owner, a log entry is a vote, and committed means chosen.
 import type { Micros, NodeId, Slot } from '../../base/units.ts';
-import type { NodeNote } from '../../protocols/paxos/algorithm/effects.ts';
 import type { Entry } from '../../protocols/common/entry.ts';
 import type { Vote, Ballot } from '../../protocols/common/ballot.ts';
 import type { WorldConfig, ProtocolName } from './config.ts';
-import type { AnyEventRecord, EventRecord } from './events.ts';
+import type { EventRecord } from './events.ts';
 import type { AnyProtocol } from './protocol.ts';
 import { PAXOS_READER } from '../../protocols/paxos/simulation/paxos-reader.ts';
 import { RAFT_READER } from '../../protocols/raft/simulation/raft-reader.ts';
+import type { NormalizedRecord } from './node-event.ts';
 
 export type Membership = 'member' | 'learner' | 'removed';
-
-/** An event record with its notes translated to their Multi-Paxos equivalents. */
-export type NormalizedRecord = Omit<AnyEventRecord, 'notes'> & { readonly notes: readonly NodeNote[] };
 
 export interface ProtocolReader<P extends AnyProtocol> {
   /** The node's own ballot if it is a leader or candidate, otherwise its promised ballot. */
@@ -37,6 +34,7 @@ export interface ProtocolReader<P extends AnyProtocol> {
   checkpoint(node: P['node']): { readonly index: Slot; readonly bytes: number } | null;
   /** Local time until which the node may answer reads without contacting other nodes. */
   leaseUntil(node: P['node'], now: Micros): Micros;
+  /** Maps the record's notes to protocol-independent events. */
   common(record: EventRecord<P>): NormalizedRecord;
 }
 

@@ -4,12 +4,12 @@ import type { EventNumber, Micros, NodeId } from '../../base/units.ts';
 import type { Branch } from '../../core/history/branch.ts';
 import type { Moment } from '../../core/history/moment.ts';
 import { formatBallot } from '../../protocols/common/ballot.ts';
-import type { NodeNote } from '../../protocols/paxos/algorithm/effects.ts';
 import type { AnyEventRecord } from '../../core/sim/events.ts';
-import { protocolReaderOf, type NormalizedRecord } from '../../core/sim/reader.ts';
+import { protocolReaderOf } from '../../core/sim/reader.ts';
 import type { TimelineMarker } from '../../core/narration/described-event.ts';
 import { timelineMarkersOf } from '../../core/narration/timeline-markers.ts';
 import type { LeaderSpan } from './protocol.ts';
+import type { NormalizedRecord, NodeEvent } from '../../core/sim/node-event.ts';
 
 const MAX_MARKS = 600;
 const MAX_LEADER_SPANS = 400;
@@ -53,7 +53,7 @@ export class TimeTrackBuilder {
     if (!violated && !mayMark(record)) return;
     const track = this.of(branch);
     track.marks.push(...timelineMarkersOf(event, moment.world));
-    if (violated) track.marks.push(violationMark(record, moment));
+    if (violated) track.marks.push(violationMark(event, moment));
     if (track.marks.length > MAX_MARKS) dropMarkers(track);
     updateLeaderSpans(track, record);
   }
@@ -98,11 +98,18 @@ export class TimeTrackBuilder {
 
 // Fast path: most events add no marker and end no leader span, which can be checked without allocating.
 /** Note kinds that add a marker or end a leader span. */
-const MARKER_NOTE_KINDS: ReadonlySet<string> = new Set(['lead', 'step-down', 'abdicate', 'install', 'configuration', 'membership']);
+const MARKER_NOTE_KINDS: ReadonlySet<NodeEvent['kind']> = new Set([
+  'elected',
+  'stepped-down',
+  'abdicated',
+  'installed',
+  'configured',
+  'membership',
+]);
 
 function mayMark({ happening, notes, worldNotes }: NormalizedRecord): boolean {
   if (happening.kind === 'lose' || happening.kind === 'input') return true;
-  for (const n of notes) if (MARKER_NOTE_KINDS.has(n.kind) || (n.kind === 'propose' && n.why !== 'new')) return true;
+  for (const n of notes) if (MARKER_NOTE_KINDS.has(n.kind) || (n.kind === 'proposed' && n.why !== 'new')) return true;
   return worldNotes.some((n) => n.kind === 'crashed' || n.kind === 'dropped');
 }
 
@@ -124,7 +131,7 @@ function updateLeaderSpans(track: BranchTimeTrack, record: NormalizedRecord): vo
   const { number, at, actor, notes, worldNotes } = record;
   for (const n of worldNotes) if (n.kind === 'crashed') endLeaderSpan(track, n.node, number, at);
   for (const n of notes) {
-    if (n.kind === 'lead') {
+    if (n.kind === 'elected') {
       endLeaderSpan(track, 0, number, at);
       const leaderSpan = { from: at, to: null, fromEvent: number, toEvent: null, node: actor, ballot: formatBallot(n.ballot) };
       track.leaderSpans.push(leaderSpan);
@@ -133,8 +140,8 @@ function updateLeaderSpans(track: BranchTimeTrack, record: NormalizedRecord): vo
   }
 }
 
-const endsLeadership = (n: NodeNote): boolean =>
-  (n.kind === 'step-down' && n.was === 'leader') || n.kind === 'abdicate' || (n.kind === 'membership' && n.stage === 'handed-over');
+const endsLeadership = (n: NodeEvent): boolean =>
+  (n.kind === 'stepped-down' && n.was === 'leader') || n.kind === 'abdicated' || (n.kind === 'membership' && n.stage === 'handed-over');
 
 // Ends the open leader span if it belongs to `node`. Node 0 matches any leader.
 function endLeaderSpan(track: BranchTimeTrack, node: NodeId, event: EventNumber, at: Micros): void {

@@ -7,7 +7,8 @@ import { initialMembers, type WorldConfig } from '../../sim/config.ts';
 import type { AnyFlight } from '../../sim/events.ts';
 import type { RunHeader } from '../../sim/inputs.ts';
 import { isHeartbeat } from '../../sim/messages/table.ts';
-import { protocolReaderOf, type NormalizedRecord } from '../../sim/reader.ts';
+import type { NormalizedRecord } from '../../sim/node-event.ts';
+import { protocolReaderOf } from '../../sim/reader.ts';
 import { termTranslatorFor, type TermTranslator } from '../../sim/terms.ts';
 import type { ExportEvent } from './replay-events.ts';
 import { exportedMessageLabel } from './labels.ts';
@@ -59,9 +60,9 @@ function linesOf(r: NormalizedRecord, t: TermTranslator): readonly string[] {
   for (const n of r.worldNotes) if (n.kind === 'crashed') lines.push(note(n.node, `crashes, ${n.lost.length} records lost`));
   r.notes.forEach((n, i) => {
     const by = r.noteActors?.[i] ?? r.actor;
-    if (n.kind === 'recover') lines.push(note(by, t`restarts with promise ${formatBallot(n.promised)}`));
-    else if (n.kind === 'lead') lines.push(note(by, t`leads in ${formatBallot(n.ballot)}`));
-    else if (n.kind === 'chosen' && n.how === 'quorum') lines.push(note(by, t`slot ${n.slot} chosen: ${formatEntry(n.entry)}`));
+    if (n.kind === 'recovered') lines.push(note(by, t`restarts with promise ${formatBallot(n.ballot)}`));
+    else if (n.kind === 'elected') lines.push(note(by, t`leads in ${formatBallot(n.ballot)}`));
+    else if (n.kind === 'committed' && n.how === 'quorum') lines.push(note(by, t`slot ${n.slot} chosen: ${formatEntry(n.entry)}`));
   });
   return lines;
 }

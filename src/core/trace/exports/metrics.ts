@@ -1,7 +1,8 @@
 // Exports run metrics as CSV (RFC 4180). All values are integers, and latencies are in microseconds.
 import type { Micros } from '../../../base/units.ts';
 import type { AnyProtocol } from '../../sim/protocol.ts';
-import type { NormalizedRecord, ProtocolReader } from '../../sim/reader.ts';
+import type { NormalizedRecord } from '../../sim/node-event.ts';
+import type { ProtocolReader } from '../../sim/reader.ts';
 import type { ExportEvent } from './replay-events.ts';
 import type { ExportWriter } from './writer.ts';
 
@@ -74,8 +75,8 @@ function count(row: Row, r: NormalizedRecord, chosen: Set<number>): void {
   }
   if (h.kind === 'client' && h.what === 'timeout') row.timeouts++;
   for (const n of r.notes) {
-    if (n.kind === 'candidate') row.elections++;
-    if (n.kind === 'chosen' && !chosen.has(n.slot)) row.slots_chosen += chosen.add(n.slot).size > 0 ? 1 : 0;
+    if (n.kind === 'campaigned') row.elections++;
+    if (n.kind === 'committed' && !chosen.has(n.slot)) row.slots_chosen += chosen.add(n.slot).size > 0 ? 1 : 0;
   }
   countClients(row, r);
 }

@@ -2,7 +2,6 @@
 // leader, every counted response is a cause, not only the last.
 import type { EventNumber } from '../../../base/units.ts';
 import type { Ballot } from '../../../protocols/common/ballot.ts';
-import type { NodeNote } from '../../../protocols/paxos/algorithm/effects.ts';
 import type { Moment } from '../../history/moment.ts';
 import { formatCommandId } from '../../../protocols/common/entry.ts';
 import type { AnyEventRecord } from '../../sim/events.ts';
@@ -13,6 +12,7 @@ import { timelineMarkersOf } from '../../narration/timeline-markers.ts';
 import type { BallotFrame } from '../frame.ts';
 import type { LearnedSlot, PastEvent } from './model.ts';
 import { toBallotFrame } from '../labels.ts';
+import type { NodeEvent } from '../../sim/node-event.ts';
 
 /** Maximum number of quorums whose responses are tracked. The oldest is evicted first. */
 const MAX_TRACKED_QUORUMS = 2000;
@@ -30,7 +30,7 @@ export class DiagramEventCollector {
     this.count(actorNotes, record);
     const learned = learnedOf(actorNotes);
     const marks = collectMarkers(record, moment);
-    const roleNote = actorNotes.findLast((n) => n.kind === 'candidate' || n.kind === 'lead');
+    const roleNote = actorNotes.findLast((n) => n.kind === 'campaigned' || n.kind === 'elected');
     const command = commandAt(record);
     const quiet = learned.length === 0 && marks.length === 0 && roleNote === undefined;
     this.all.push({
@@ -52,10 +52,10 @@ export class DiagramEventCollector {
     return this.all;
   }
 
-  private count(notes: readonly NodeNote[], { number, actor }: AnyEventRecord): void {
+  private count(notes: readonly NodeEvent[], { number, actor }: AnyEventRecord): void {
     for (const n of notes) {
-      if (n.kind !== 'count' && n.kind !== 'promised') continue;
-      const key = quorumKey(actor, n.ballot, n.kind === 'count' ? n.slot : 0);
+      if (n.kind !== 'counted') continue;
+      const key = quorumKey(actor, n.ballot, n.slot ?? 0);
       const events = this.counted.get(key);
       if (events === undefined) this.counted.set(key, [number]);
       else events.push(number);
@@ -63,13 +63,13 @@ export class DiagramEventCollector {
     }
   }
 
-  private because(record: AnyEventRecord, notes: readonly NodeNote[]): EventNumber[] {
+  private because(record: AnyEventRecord, notes: readonly NodeEvent[]): EventNumber[] {
     const cause = causingEventOf(record);
     const found = new Set<EventNumber>(cause === null ? [] : [cause]);
     for (const n of notes) {
-      const slot = n.kind === 'lead' ? 0 : n.kind === 'chosen' && n.how === 'quorum' ? n.slot : -1;
-      if (slot < 0 || !('ballot' in n)) continue;
-      for (const e of this.counted.get(quorumKey(record.actor, n.ballot as Ballot, slot)) ?? []) if (e !== record.number) found.add(e);
+      if (!(n.kind === 'elected' || (n.kind === 'committed' && n.how === 'quorum')) || n.ballot === null) continue;
+      const slot = n.kind === 'elected' ? 0 : n.slot;
+      for (const e of this.counted.get(quorumKey(record.actor, n.ballot, slot)) ?? []) if (e !== record.number) found.add(e);
     }
     return [...found];
   }
@@ -77,11 +77,11 @@ export class DiagramEventCollector {
 
 const quorumKey = (actor: number, ballot: Ballot, slot: number): string => `${actor} ${ballot.round}.${ballot.node} ${slot}`;
 
-function learnedOf(notes: readonly NodeNote[]): LearnedSlot[] {
+function learnedOf(notes: readonly NodeEvent[]): LearnedSlot[] {
   const found = new Map<number, LearnedSlot>();
   for (const n of notes) {
-    if (n.kind === 'chosen')
-      found.set(n.slot, { slot: n.slot, ballot: toBallotFrame(n.ballot), applied: false, noop: n.entry.type === 'noop' });
+    if (n.kind === 'committed')
+      found.set(n.slot, { slot: n.slot, ballot: n.ballot && toBallotFrame(n.ballot), applied: false, noop: n.entry.type === 'noop' });
     if (n.kind === 'apply')
       found.set(n.slot, { slot: n.slot, ballot: found.get(n.slot)?.ballot ?? null, applied: true, noop: n.entry.type === 'noop' });
   }
@@ -98,10 +98,10 @@ function collectMarkers(
   return marks;
 }
 
-function roleChangeFields(n: NodeNote): { becomes: 'candidate' | 'leader'; ballot: BallotFrame } | Record<string, never> {
-  if (n.kind !== 'candidate' && n.kind !== 'lead') return {};
+function roleChangeFields(n: NodeEvent): { becomes: 'candidate' | 'leader'; ballot: BallotFrame } | Record<string, never> {
+  if (n.kind !== 'campaigned' && n.kind !== 'elected') return {};
   const ballot = toBallotFrame(n.ballot);
-  return ballot === null ? {} : { becomes: n.kind === 'lead' ? 'leader' : 'candidate', ballot };
+  return ballot === null ? {} : { becomes: n.kind === 'elected' ? 'leader' : 'candidate', ballot };
 }
 
 function isRoutine({ happening: h, worldNotes }: AnyEventRecord): boolean {

@@ -10,10 +10,11 @@ import { makeWorld, type World } from '../../../core/sim/world.ts';
 import { projectFrame } from '../../../core/view/project-frame.ts';
 import { measureRuleTopics } from './topic-measurements.ts';
 import { COMPARISON_TOPICS } from './comparison-topics.ts';
+import { PAXOS_READER } from '../../../protocols/paxos/simulation/paxos-reader.ts';
 
 function measured(world: World, records: readonly EventRecord[]) {
   const counters = makeCounters();
-  for (const r of records) countEvent(counters, r);
+  for (const r of records) countEvent(counters, PAXOS_READER.common(r));
   const { answers, before: _before, ...counted } = counters;
   return measureRuleTopics(
     projectFrame(world, { firstSlot: null, slots: 8 }, null, '', {

@@ -7,6 +7,7 @@ import type { Message, MessageType } from '../../../protocols/paxos/algorithm/me
 import { syncedVotes } from '../../../core/scenario/ground-truth.ts';
 import type { World } from '../../../core/sim/world.ts';
 import type { RunAtStop } from './testing.ts';
+import { PAXOS_READER } from '../../../protocols/paxos/simulation/paxos-reader.ts';
 
 export const chosenText = (w: World, node: number, slot: number): string => formatEntry(w.node(node).node.log.chosen(slot)!);
 export const knowsChosen = (w: World, node: number, slot: number): boolean => w.node(node).node.log.chosen(slot) !== undefined;
@@ -42,7 +43,7 @@ export const jsonEqual = (a: unknown, b: unknown): boolean => JSON.stringify(a) 
  */
 export const countersAt = (at: RunAtStop): RunCounters => {
   const c = makeCounters();
-  for (const r of at.records) countEvent(c, r);
+  for (const r of at.records) countEvent(c, PAXOS_READER.common(r));
   return c;
 };
 export const metricsAt = (at: RunAtStop): RecentMetrics => computeRecentMetrics(countersAt(at), at.world.now)!;

@@ -2,7 +2,6 @@
 // invariant checks determine which entries are chosen.
 import { USER_CLIENT_ID, type EventNumber, type Micros, type NodeId, type SessionId, type Slot } from '../../../base/units.ts';
 import type { Moment } from '../../../core/history/moment.ts';
-import type { NodeNote } from '../../../protocols/paxos/algorithm/effects.ts';
 import {
   clientOfSession,
   formatCommandId,
@@ -15,6 +14,7 @@ import type { ProtocolName } from '../../../core/sim/config.ts';
 import type { AnyEventRecord } from '../../../core/sim/events.ts';
 import { RunMeter } from '../../../core/metrics/meter.ts';
 import { protocolReaderOf } from '../../../core/sim/reader.ts';
+import type { NodeEvent } from '../../../core/sim/node-event.ts';
 
 /** A successful election. */
 export interface ElectionRecord {
@@ -66,9 +66,9 @@ export class RunOutcomeTracker {
 
   observe(event: AnyEventRecord, moment: Moment): void {
     const record = protocolReaderOf(moment.world).common(event);
-    this.meter.observe(record);
+    this.meter.observe(event);
     if (moment.violation !== null) this.violatedAt ??= record.at;
-    for (const n of record.notes) this.note(n, record);
+    for (const n of record.notes) this.note(n, event);
     for (const n of record.worldNotes) {
       if (n.kind === 'invoke') {
         this.waiting.add(n.session);
@@ -81,8 +81,8 @@ export class RunOutcomeTracker {
         if (write !== undefined) write.answeredAt = record.at;
       }
     }
-    if (record.sent.some((f) => f.message.type === 'Accepted') || record.notes.some((n) => n.kind === 'chosen'))
-      this.resolveOpenSlots(record, moment);
+    if (record.sent.some((f) => f.message.type === 'Accepted') || record.notes.some((n) => n.kind === 'committed'))
+      this.resolveOpenSlots(event, moment);
   }
 
   /** Call when the run ends, to close the current period without replies. */
@@ -104,9 +104,9 @@ export class RunOutcomeTracker {
     if (this.writes.size > MAX_TRACKED_WRITES) this.writes.delete(this.writes.keys().next().value!);
   }
 
-  private note(n: NodeNote, { number: event, at, actor: node }: AnyEventRecord): void {
-    if (n.kind === 'lead') this.elected.push({ event, at, node });
-    if (n.kind !== 'propose') return;
+  private note(n: NodeEvent, { number: event, at, actor: node }: AnyEventRecord): void {
+    if (n.kind === 'elected') this.elected.push({ event, at, node });
+    if (n.kind !== 'proposed') return;
     const proposed = this.open.get(n.slot) ?? new Set();
     if (!this.choices.has(n.slot)) this.open.set(n.slot, proposed);
     for (const write of this.writesIn(n.entry)) {

@@ -1,11 +1,11 @@
-// `ProtocolReader` for Raft. Maps Raft state and notes to their Multi-Paxos equivalents.
-import { NO_BALLOT, termBallot } from '../../common/ballot.ts';
-import type { NodeNote } from '../../paxos/algorithm/effects.ts';
+import { termBallot } from '../../common/ballot.ts';
 import { isVoter, votersOf } from '../algorithm/configuration.ts';
 import type { RaftNote } from '../algorithm/effects.ts';
 import { raftLeaseExpiry } from '../algorithm/leases.ts';
 import type { Raft } from './raft.ts';
 import type { ProtocolReader } from '../../../core/sim/reader.ts';
+import { normalizeRecord, type NodeEvent } from '../../../core/sim/node-event.ts';
+import { assertNever } from '../../../base/assert.ts';
 
 export const RAFT_READER: ProtocolReader<Raft> = {
   ballot: (s) => termBallot(s.term),
@@ -28,67 +28,62 @@ export const RAFT_READER: ProtocolReader<Raft> = {
   },
   checkpoint: (s) => s.snapshot,
   leaseUntil: (s, now) => (s.leadership === null ? 0 : raftLeaseExpiry(s, s.leadership, now)),
-  common(record) {
-    const translated = record.notes.map((n) => toPaxosNotes(n, record.notes));
-    return { ...record, notes: translated.flat(), noteActors: record.noteActors?.flatMap((by, i) => translated[i]!.map(() => by)) ?? null };
-  },
+  common: (record) => normalizeRecord(record, mapNote),
 };
 
-/** Translates a Raft note into Multi-Paxos notes. `all` holds all notes of the same event. Unknown ballots become `NO_BALLOT`. */
-function toPaxosNotes(n: RaftNote, all: readonly RaftNote[]): readonly NodeNote[] {
-  const ballot = 'term' in n ? termBallot(n.term) : NO_BALLOT;
+function mapNote(n: RaftNote, events: NodeEvent[], notes: readonly RaftNote[]): unknown {
   switch (n.kind) {
-    case 'restart':
-      return [{ kind: 'recover', replayed: n.replayed, promised: ballot, applied: n.applied, damage: n.damage }];
-    case 'start-election':
-      return n.pre ? [] : [{ kind: 'candidate', ballot, firstSlot: 0, why: n.why === 'timeout' ? 'timeout' : 'asked' }];
-    case 'ballot':
-      if (n.pre) return [];
-      return [
-        n.granted
-          ? { kind: 'promise', ballot, previous: NO_BALLOT, votes: 0 }
-          : { kind: 'refuse', what: 'Prepare', ballot, promised: NO_BALLOT },
-      ];
-    case 'voted':
-      return n.pre ? [] : [{ kind: 'promised', ballot, by: n.by, count: n.count, needed: n.needed }];
-    case 'lead':
-      return [{ kind: 'lead', ballot, quorum: n.quorum }];
-    case 'resign':
-      if (n.why === 'removed') return [{ kind: 'membership', stage: 'handed-over', members: [] }];
-      return [{ kind: 'step-down', ballot, seen: NO_BALLOT, was: 'leader', why: n.why === 'no-quorum' ? n.why : 'higher-ballot' }];
-    case 'hear':
-      return [{ kind: 'follow', leader: n.leader, ballot }];
     case 'append': {
-      const logged = { slot: n.index, ballot, entry: n.entry };
-      const vote: NodeNote = { kind: 'vote', ...logged, again: false };
-      return n.why === 'copied' ? [vote] : [{ kind: 'propose', ...logged, why: n.why === 'first' ? 'filled' : 'new' }, vote];
+      const { index: slot, entry } = n;
+      const why = n.why === 'first' ? 'filled' : 'new';
+      if (n.why !== 'copied') events.push({ kind: 'proposed', slot, ballot: termBallot(n.term), entry, why, reporters: undefined });
+      return events.push({ kind: 'appended', slot });
     }
-    case 'mismatch':
-      return [{ kind: 'refuse', what: 'Accept', ballot, promised: NO_BALLOT, slot: n.prevIndex + 1 }];
-    case 'resend':
-      return [{ kind: 'resend', what: 'Accept', slots: [n.from], to: [n.to] }];
     // RC3: the log has no gaps, so an entry is applied in the same event in which the server learns that it is committed.
     case 'apply': {
       const { slot, entry } = n;
-      const how = all.some((c) => c.kind === 'commit' && c.how === 'majority') ? 'quorum' : 'commit-index';
-      const notes: NodeNote[] = [{ kind: 'chosen', slot, ballot, entry, how }, n];
-      if (entry.type === 'configuration' && entry.old === undefined)
-        notes.push({ kind: 'configuration', slot, from: slot, members: entry.members });
-      return notes;
+      const how = notes.some((c) => c.kind === 'commit' && c.how === 'majority') ? 'quorum' : 'commit-index';
+      events.push({ kind: 'committed', slot, ballot: null, entry, how }, n);
+      const isFinal = entry.type === 'configuration' && entry.old === undefined;
+      return isFinal && events.push({ kind: 'configured', slot, from: slot, members: entry.members });
     }
-    case 'install':
-      return [{ ...n, members: [] }];
-    case 'change':
-      return n.stage === 'removed' ? [{ kind: 'membership', stage: 'removed', members: n.members }] : [];
-    case 'read':
-      return [{ ...n, mode: 'quorum', behind: 0 }];
     case 'checkpoint':
     case 'truncate':
     case 'offer':
+      return events.push(n);
+    case 'restart':
+      return events.push({ kind: 'recovered', ballot: termBallot(n.term) });
+    case 'start-election':
+      return !n.pre && events.push({ kind: 'campaigned', ballot: termBallot(n.term) });
+    case 'ballot':
+      return !n.pre && events.push(n.granted ? { kind: 'supported' } : { kind: 'rejected', slot: null });
+    case 'voted':
+      return !n.pre && events.push({ kind: 'counted', ballot: termBallot(n.term), slot: null });
+    case 'lead':
+      return events.push({ kind: 'elected', ballot: termBallot(n.term), quorum: n.quorum });
+    case 'resign':
+      return events.push(n.why === 'removed' ? { kind: 'membership', stage: 'handed-over' } : { kind: 'stepped-down', was: 'leader' });
+    case 'hear':
+      return events.push({ kind: 'followed' });
+    case 'mismatch':
+      return events.push({ kind: 'rejected', slot: n.prevIndex + 1 });
+    case 'resend':
+      return events.push({ kind: 'resent', phase: 'replication' });
+    case 'install':
+      return events.push({ kind: 'installed', index: n.index, from: n.from });
+    case 'change':
+      return n.stage === 'removed' && events.push({ kind: 'membership', stage: 'removed' });
+    case 'read':
+      return n.stage === 'answered' && events.push({ kind: 'read-answered' });
+    case 'commit':
+    case 'back-up':
+    case 'use-configuration':
+    case 'hand-over':
     case 'queue':
     case 'known':
-      return [n];
+    case 'ignore':
+      return;
     default:
-      return [];
+      return assertNever(n);
   }
 }

@@ -6,13 +6,14 @@ import { computeRecentMetrics } from '../../../core/metrics/recent-metrics.ts';
 import { makeWorld } from '../../../core/sim/world.ts';
 import { projectFrame } from '../../../core/view/project-frame.ts';
 import { describeReadCost, compareWithModel, formatRate, toModelConfig, describeThroughputLimits } from './model-comparison.ts';
+import { PAXOS_READER } from '../../../protocols/paxos/simulation/paxos-reader.ts';
 
 function measured(change: Partial<WorldConfig>, events: number) {
   const world = makeWorld({
     config: { ...DEFAULT_CONFIG, jitterMicros: 0, syncJitterPercent: 0, readPercent: 0, checkpointEvery: 0, ...change },
   });
   const counters = makeCounters();
-  for (let i = 0; i < events; i++) countEvent(counters, world.step()!);
+  for (let i = 0; i < events; i++) countEvent(counters, PAXOS_READER.common(world.step()!));
   const recent = computeRecentMetrics(counters, world.now);
   return projectFrame(world, { firstSlot: null, slots: 8 }, null, '', { counters: { recent } });
 }

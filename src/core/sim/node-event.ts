@@ -1,0 +1,80 @@
+// Protocol-independent node events. Each protocol maps its own notes to these events, which counters, conditions, markers, diagrams and
+// exports consume.
+import type { NodeId, Slot } from '../../base/units.ts';
+import type { Ballot } from '../../protocols/common/ballot.ts';
+import type { CommonNote } from '../../protocols/common/effects.ts';
+import type { Entry } from '../../protocols/common/entry.ts';
+import type { AnyEventRecord, EventRecord } from './events.ts';
+import type { AnyProtocol } from './protocol.ts';
+
+export type NodeEvent =
+  | Extract<CommonNote, { readonly kind: 'apply' | 'checkpoint' | 'truncate' | 'offer' }>
+  /** The node started from its disk, which holds `ballot` as its highest ballot or term. */
+  | { readonly kind: 'recovered'; readonly ballot: Ballot }
+  /** The node started an election. Pre-votes do not count. */
+  | { readonly kind: 'campaigned'; readonly ballot: Ballot }
+  /** The node gave its support to a candidate. */
+  | { readonly kind: 'supported' }
+  /** The node rejected a candidate, or an entry for `slot`. */
+  | { readonly kind: 'rejected'; readonly slot: Slot | null }
+  /** The node counted a reply toward a quorum for `slot`, or for its election if `slot` is null. */
+  | { readonly kind: 'counted'; readonly ballot: Ballot; readonly slot: Slot | null }
+  | { readonly kind: 'elected'; readonly ballot: Ballot; readonly quorum: readonly NodeId[] }
+  | { readonly kind: 'stepped-down'; readonly was: 'leader' | 'candidate' }
+  /** The leader finished its work and gave up its ballot. */
+  | { readonly kind: 'abdicated' }
+  /** The node learned of a new leader. */
+  | { readonly kind: 'followed' }
+  /** The node postponed its next election. */
+  | { readonly kind: 'backed-off' }
+  /** The leader assigned a slot to a new entry, to an entry that `reporters` reported (`adopted`), or to a no-op (`filled`). */
+  | {
+      readonly kind: 'proposed';
+      readonly slot: Slot;
+      readonly ballot: Ballot;
+      readonly entry: Entry;
+      readonly why: 'new' | 'adopted' | 'filled';
+      readonly reporters: readonly NodeId[] | undefined;
+    }
+  /** The node added an entry to its log. The entry is durable only after the next sync. */
+  | { readonly kind: 'appended'; readonly slot: Slot }
+  /** The node learned that the slot is committed. `ballot` is null if the protocol does not report it. */
+  | {
+      readonly kind: 'committed';
+      readonly slot: Slot;
+      readonly ballot: Ballot | null;
+      readonly entry: Entry;
+      readonly how: 'quorum' | 'commit-index' | 'catch-up';
+    }
+  | { readonly kind: 'resent'; readonly phase: 'election' | 'replication' }
+  | { readonly kind: 'requested-entries' }
+  /** The node installed a checkpoint from a peer. */
+  | { readonly kind: 'installed'; readonly index: Slot; readonly from: NodeId }
+  /** The node applied a configuration entry. `members` take effect at slot `from`. */
+  | { readonly kind: 'configured'; readonly slot: Slot; readonly from: Slot; readonly members: readonly NodeId[] }
+  /** Progress of a membership change. At `promises`, the leader has gained the support of a quorum of the new members. */
+  | { readonly kind: 'membership'; readonly stage: 'draining' | 'proposed' | 'resumed' | 'promises' | 'removed' | 'handed-over' }
+  | { readonly kind: 'lease-refused' }
+  /** The node answered a read without using the log. */
+  | { readonly kind: 'read-answered' };
+
+/** An event record whose notes are protocol-independent. */
+export type NormalizedRecord = Omit<AnyEventRecord, 'notes'> & { readonly notes: readonly NodeEvent[] };
+
+/** Appends the events for one note to `events`. `notes` holds all notes of the same record. */
+export type NoteMapper<Note> = (note: Note, events: NodeEvent[], notes: readonly Note[]) => unknown;
+
+const hasNoNotes = <R extends AnyEventRecord>(record: R): record is R & { readonly notes: readonly never[] } => record.notes.length === 0;
+
+/** Maps a record's notes to node events. This runs for every event, so it avoids spreads and intermediate arrays. */
+export function normalizeRecord<P extends AnyProtocol>(record: EventRecord<P>, mapNote: NoteMapper<P['note']>): NormalizedRecord {
+  if (hasNoNotes(record)) return record;
+  const { number, at, cause, actor, happening, worldNotes, sent, written, held } = record;
+  const notes: NodeEvent[] = [];
+  const noteActors: NodeId[] | null = record.noteActors === null ? null : [];
+  for (let i = 0; i < record.notes.length; i++) {
+    mapNote(record.notes[i]!, notes, record.notes);
+    while (noteActors !== null && noteActors.length < notes.length) noteActors.push(record.noteActors![i]!);
+  }
+  return { number, at, cause, actor, happening, notes, noteActors, worldNotes, sent, written, held };
+}
