@@ -28,7 +28,7 @@ function inspectLayout(): string[] {
   if (document.documentElement.scrollWidth > innerWidth) problems.add(`the page is ${document.documentElement.scrollWidth} px wide`);
 
   const body = root.querySelector('.stage-body')?.getBoundingClientRect();
-  const cards = [...root.querySelectorAll('.stage-node-ground, .stage-client > rect')].map((e) => ({
+  const cards = [...root.querySelectorAll('.stage-node-ground, .stage-client-ground')].map((e) => ({
     name: nameOf(e.parentElement!),
     box: e.getBoundingClientRect(),
   }));

@@ -141,3 +141,6 @@ export function findAmbiguousBallotSlots({ first, rows }: Pick<LogFrame, 'first'
     }
   return ambiguous;
 }
+
+/** Returns the text shown in a cell of the log grid. */
+export const logCellLabel = (cell: CellFrame): string => (cell.state === 'gap' ? 'none' : cell.noop ? '∅' : abbreviateEntry(cell.text));

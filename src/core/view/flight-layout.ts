@@ -1,23 +1,34 @@
-// Layout of in-flight messages, shared by the stage and exported images: sizes, obstacles for paths and labels, and aggregation into flows.
+// Layout of in-flight messages, shared by the stage and exported images: sizes, and obstacles for paths and labels.
 import type { Address } from '../../base/units.ts';
 import type { FlightFrame, Frame } from './frame.ts';
 import type { RoutingArea, Point } from './path-geometry.ts';
 import type { Rect } from './label-placement.ts';
+import { flightShapePath } from './palette.ts';
 import type { CenteredBox, StageLayout } from './stage-layout.ts';
 import { fitNodeTags } from './tags.ts';
 
 /** Radius of a message shape, in small-text units. A checkpoint transfer is drawn larger and fills as it progresses. */
-export const FLIGHT_RADIUS = 0.68;
-export const TRANSFER_RADIUS = 1.15;
+const FLIGHT_RADIUS = 0.68;
+const TRANSFER_RADIUS = 1.15;
 const END_GAP = 0.95;
 /** Above this count, individual messages cannot be distinguished and are drawn as flows. */
 export const MAX_INDIVIDUAL_FLIGHTS = 60;
-/** Curvature of a flow's arc. */
-export const FLOW_BEND = 0.11;
 
 /** Size unit for messages, in pixels: the small text height, slightly more on large cards. */
 export const messageSizeUnit = ({ unit, text }: Pick<StageLayout, 'unit' | 'text'>): number =>
   Math.max(10.5, Math.min(unit, Math.max(22, text)));
+
+export const isCheckpointTransfer = (f: FlightFrame): boolean => f.type === 'InstallCheckpoint';
+
+/** Returns the SVG path of a message's symbol, centered on the origin. */
+export const flightSymbolPath = (f: FlightFrame, unit: number): string =>
+  flightShapePath(f.shape, unit * (isCheckpointTransfer(f) ? TRANSFER_RADIUS : FLIGHT_RADIUS));
+
+/** Returns the filled part of a checkpoint transfer's square, which grows from the bottom. */
+export function transferProgressRect(unit: number, progress: number): Record<'x' | 'y' | 'width' | 'height', number> {
+  const half = unit * TRANSFER_RADIUS * 0.9;
+  return { x: -half, y: half - 2 * half * progress, width: 2 * half, height: 2 * half * progress };
+}
 
 /** Whether a message is hovered and this node or client is neither its sender nor its receiver. */
 export const isUnrelatedToHover = (hovered: Pick<FlightFrame, 'from' | 'to'> | null, address: Address): boolean =>
@@ -98,29 +109,3 @@ function cardDecorationRects(frame: Frame, layout: StageLayout): Rect[] {
     return rects;
   });
 }
-
-/** All in-flight messages in one direction of one link. */
-export interface MessageFlow {
-  readonly from: number;
-  readonly to: number;
-  count: number;
-  /** The first message with a ballot. Determines the flow's color. */
-  first: FlightFrame;
-}
-
-export function groupIntoFlows(flights: readonly FlightFrame[]): MessageFlow[] {
-  const flows = new Map<string, MessageFlow>();
-  for (const f of flights) {
-    const key = `${f.from}>${f.to}`;
-    const flow = flows.get(key);
-    if (flow === undefined) flows.set(key, { from: f.from, to: f.to, count: 1, first: f });
-    else {
-      flow.count++;
-      if (flow.first.ballot === null) flow.first = f;
-    }
-  }
-  return [...flows.values()];
-}
-
-/** Stroke width for a flow of `count` messages. */
-export const flowStrokeWidth = (count: number): number => Math.min(7, 1 + count * 0.8);

@@ -1,22 +1,10 @@
-// Text, tones and dimensions of a node card, shared by the stage and exported images. Lengths are in units of the card's small text height.
+// Text, status and progress values of a node card. picture/card-shapes.ts draws them.
+import type { Micros } from '../../base/units.ts';
 import { termTranslatorFor } from '../sim/terms.ts';
+import { elapsedFraction } from './flight-motion.ts';
 import type { DiskFrame, FlightShape, HeldMessageFrame, NodeFrame } from './frame.ts';
 
-/** Card layout for each detail level. A `cell` height of 0 omits the log cells and the line below them. */
-export const CARD_DIMENSIONS = {
-  full: { pad: 1.05, name: 2.12, chip: 0.78, cells: 3.05, cell: 1.4, bar: 5.05, barHeight: 0.5, status: 6.78, big: 1.34 },
-  medium: { pad: 0.85, name: 1.86, chip: 0.55, cells: 2.55, cell: 1.2, bar: 4.15, barHeight: 0.42, status: 5.82, big: 1.24 },
-  small: { pad: 0.7, name: 1.72, chip: 0.42, cells: 0, cell: 0, bar: 2.62, barHeight: 0.42, status: 3.1, big: 1.24 },
-  least: { pad: 0.45, name: 1.28, chip: 1.66, cells: 0, cell: 0, bar: 3.47, barHeight: 0.2, status: 3.8, big: 1.1 },
-} as const;
-
-/** Vertical center of the "paused" bar. The bar covers the card's last line so that the log and disk stay visible. */
-export const PAUSED_BAR_Y = { full: 6.45, medium: 5.45, small: 3.9, least: 3.8 } as const;
-export const PAUSED_BAR_HEIGHT = 1.6;
-/** Height of the election timeout bar on the card's bottom edge. */
-export const TIMEOUT_BAR_HEIGHT = 0.2;
-
-export type StatusTone = 'plain' | 'strong' | 'warn' | 'bad';
+type StatusTone = 'plain' | 'strong' | 'warn' | 'bad';
 
 /** Returns the role or status label shown next to the node's name. */
 export function nodeRoleLabel(n: NodeFrame): string {
@@ -69,8 +57,23 @@ export function diskBarSegments({ synced, written, sync }: DiskFrame): {
   return { solid: solid / rows, written: (written - synced) / rows, covered: sync === null ? 0 : (sync.covers - synced) / rows };
 }
 
-/** Maximum number of messages awaiting a disk sync that are drawn individually. */
-export const MAX_HELD_MESSAGES_SHOWN = 3;
+/** Returns the elapsed fraction of the node's current disk sync. */
+export const syncProgress = ({ disk: { sync } }: NodeFrame, t: Micros): number =>
+  sync === null ? 0 : elapsedFraction(sync.began, sync.dueAt, t);
+
+/** Returns the remaining fraction of the node's election timeout. */
+export const timeoutRemaining = ({ timeout }: NodeFrame, t: Micros): number =>
+  timeout === null ? 0 : 1 - elapsedFraction(timeout.setAt, timeout.dueAt, t);
+
+/** Remaining fraction below which an election timeout is emphasized. */
+export const TIMEOUT_WARNING_FRACTION = 0.28;
+
+/** Returns the serialized fraction of the node's checkpoint. The value stays at 1 while the checkpoint waits for a sync. */
+export function checkpointProgress(n: NodeFrame, t: Micros): number {
+  const taking = n.checkpoint?.taking ?? null;
+  return taking === null || taking.until === null ? 1 : elapsedFraction(taking.setAt, taking.until, t);
+}
+
 const MAX_LABEL_LENGTH = 13;
 
 export function formatHeldMessages(held: readonly HeldMessageFrame[], count: number, verbose: boolean): string {

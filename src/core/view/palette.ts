@@ -3,7 +3,7 @@ import type { NodeId } from '../../base/units.ts';
 import type { BallotFrame, FlightShape } from './frame.ts';
 
 /** Number of node colors. A tenth node would reuse the first color. */
-const NODE_COLOR_COUNT = 9;
+export const NODE_COLOR_COUNT = 9;
 
 /** Returns the CSS variable for a node's color. */
 export const nodeCssColor = (node: NodeId): string => `var(--n${((node - 1) % NODE_COLOR_COUNT) + 1})`;
@@ -45,5 +45,9 @@ export function flightShapePath(shape: FlightShape, r: number): string {
       return circle(r * 0.45);
   }
 }
+
+/** Returns the path of a message shape in a legend, where the shapes have similar sizes. */
+export const legendShapePath = (shape: FlightShape, r: number): string =>
+  flightShapePath(shape, r * (shape === 'client' ? 0.92 : shape === 'heartbeat' ? 1.2 : 1));
 
 const circle = (r: number): string => `M${-r} 0A${r} ${r} 0 1 1 ${r} 0A${r} ${r} 0 1 1 ${-r} 0Z`;

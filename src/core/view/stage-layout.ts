@@ -61,7 +61,7 @@ const CARD_SIZES: Readonly<Record<CardDetail, { readonly w: number; readonly h: 
   small: { w: 7.9, h: 3.9, clearance: 1.8 },
   least: { w: 4.9, h: 3.8, clearance: 0.8 },
 };
-const CLIENT_SIZES: Readonly<Record<ClientDetail, { readonly w: number; readonly h: number }>> = {
+export const CLIENT_SIZES: Readonly<Record<ClientDetail, { readonly w: number; readonly h: number }>> = {
   box: { w: 10.4, h: 3.7 },
   chip: { w: 8.4, h: 2 },
 };

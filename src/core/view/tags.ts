@@ -1,5 +1,4 @@
-// Status tags on the top edge of a node card, most severe first. Computes only text and widths; `NodeTags` draws them and the card painter
-// animates countdowns and progress.
+// Status tags on the top edge of a node card, most severe first. Computes only text and widths; picture/tag-shapes.ts draws them.
 import { formatDuration, plural } from '../../base/format.ts';
 import { termTranslatorFor } from '../sim/terms.ts';
 import type { LeaseFrame, NodeFrame } from './frame.ts';
@@ -21,12 +20,8 @@ export interface NodeTag {
 const CHARACTER_WIDTH = 0.59;
 const PAD = 1.1;
 export const TAG_GAP = 0.35;
-export const TAG_HEIGHT = 1.45;
 /** Reserves a fixed width so that the countdown does not resize its tag. */
 const WIDEST_LEASE_TEXT = 'lease 888 ms';
-
-/** Returns the tag text height: the small text size, slightly more on large cards and less on small cards. */
-export const tagTextSize = (unit: number, text: number): number => Math.max(Math.min(unit, text), unit * 0.82, 10);
 
 /** Returns the tags that fit in `room`, abbreviated if the full texts do not all fit. */
 export function fitNodeTags(n: NodeFrame, detail: CardDetail, room: number): readonly NodeTag[] {

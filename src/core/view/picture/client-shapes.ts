@@ -1,66 +1,78 @@
-// Draws clients in an exported image, each with its command and status. The last box summarizes the clients that do not fit.
-import type { Micros } from '../../../base/units.ts';
-import type { CenteredBox } from '../stage-layout.ts';
+// Draws the clients at the edge of the stage, each with its command and status. Clients that do not fit are counted in the last box.
+import { abbreviateEntry } from '../describe-log.ts';
+import { formatClientStatus } from '../describe-stage.ts';
+import { CLIENT_SIZES, type CenteredBox } from '../stage-layout.ts';
 import type { ClientSessionGroup } from '../stage-positions.ts';
-import { describeClientFrame, formatClientStatus } from '../describe-stage.ts';
-import type { ThemeColors } from './colors.ts';
-import { truncateToWidth, groupShape, pathShape, rectShape, textShape, estimateTextWidth, type ImageShape } from './shapes.ts';
+import { boxShape, rectShape, textShape, type ImageShape } from './shapes.ts';
+import type { StageContext } from './stage-context.ts';
 
-type ClientDisplayState = 'idle' | 'waiting' | 'unknown' | 'answered';
+/** Left padding, average character width and word gap, in text heights. */
+const PADDING = 0.85;
+const CHARACTER_WIDTH = 0.57;
+const WORD_GAP = 0.45;
+/** The operation is omitted if fewer characters than this fit. */
+const MIN_OPERATION_CHARACTERS = 4;
 
-const stateOf = ({ shown }: ClientSessionGroup): ClientDisplayState =>
-  shown.state === 'idle' && shown.last !== '' ? 'answered' : shown.state;
+/** Returns the clients that have their own box. Their indexes match `layout.clients`. */
+export const visibleClients = ({ clients, layout }: StageContext): readonly ClientSessionGroup[] =>
+  clients.slice(0, layout.clients.length - (layout.hiddenClients > 0 ? 1 : 0));
 
-export function drawClientCard(
-  g: ClientSessionGroup,
-  box: CenteredBox,
-  unit: number,
-  brief: boolean,
-  t: Micros,
-  c: ThemeColors,
-): ImageShape {
-  const state = stateOf(g);
-  const edge = state === 'unknown' ? { stroke: c.warn, dash: [4, 3] } : { stroke: c.line };
-  const marks: ImageShape[] = [rectShape(0, 0, box.w, box.h, brief ? box.h / 2 : unit * 0.85, { fill: c.raised, width: 1.25, ...edge })];
-  const y = brief ? box.h / 2 + unit * 0.35 : unit * 1.55;
-  marks.push(...nameAndOperation(g, box.w - unit * (brief ? 1.75 : 0.6), y, unit, c));
-  const tone = state === 'unknown' ? c.warn : state === 'answered' ? c.ok : c.ink3;
-  if (brief)
-    marks.push(
-      pathShape(
-        circle(box.w - unit * 0.95, box.h / 2, unit * 0.34),
-        state === 'idle' ? { stroke: c.lineStrong, width: 1.5 } : { fill: tone },
-      ),
-    );
-  else
-    marks.push(
-      textShape(unit * 0.85, unit * 2.95, formatClientStatus(g.shown, t), unit, tone, { weight: state === 'unknown' ? 600 : 400 }),
-    );
-  return groupShape(box.x - box.w / 2, box.y - box.h / 2, marks, { says: describeClientFrame(g.shown, t) });
-}
+const textSizeOf = ({ layout }: StageContext, box: CenteredBox): number => box.h / CLIENT_SIZES[layout.clientDetail].h;
 
-function nameAndOperation({ shown, waiting }: ClientSessionGroup, end: number, y: number, unit: number, c: ThemeColors): ImageShape[] {
+/** Returns the client's shapes, relative to the top left corner of `box`. */
+export function drawClientCard(stage: StageContext, { shown, waiting }: ClientSessionGroup, box: CenteredBox): ImageShape[] {
+  const { t, c } = stage;
+  const size = textSizeOf(stage, box);
+  const chip = stage.layout.clientDetail === 'chip';
+  const state = shown.state === 'idle' && shown.last !== '' ? 'answered' : shown.state;
+  const color = state === 'unknown' ? c.warn : state === 'answered' ? c.ok : c.ink3;
+  const border = state === 'unknown' ? { stroke: c.warn, dash: [4, 3] } : { stroke: c.line };
   const name = shown.name.split('/')[0]!;
-  const more = waiting > 1 ? ` +${waiting - 1}` : '';
-  const x = unit * 0.85;
-  const after = x + estimateTextWidth(name, unit) * 1.1 + unit * 0.45;
-  const operation = truncateToWidth(shown.operation, unit, end - after - estimateTextWidth(more, unit));
-  return [textShape(x, y, name, unit, c.ink, { weight: 700 }), textShape(after, y, `${operation}${more}`, unit, c.ink2)];
-}
-
-export function drawClientOverflow(groups: readonly ClientSessionGroup[], box: CenteredBox, unit: number, c: ThemeColors): ImageShape {
-  const waiting = groups.filter((g) => g.waiting > 0).length;
-  const label =
-    waiting === 0
-      ? `${groups.length} more`
-      : waiting === groups.length
-        ? `${groups.length} more wait`
-        : `${waiting} of ${groups.length} wait`;
-  const marks = [
-    rectShape(0, 0, box.w, box.h, Math.min(box.h / 2, unit * 0.95), { fill: c.surface, stroke: c.line, width: 1.25, dash: [2, 3] }),
-    textShape(unit * 0.85, box.h / 2 + unit * 0.35, label, unit, c.ink2),
+  const others = waiting > 1 ? ` +${waiting - 1}` : '';
+  const operationX = PADDING + name.length * CHARACTER_WIDTH + WORD_GAP;
+  const room = Math.floor((box.w / size - operationX - (chip ? 1.75 : 0.6)) / CHARACTER_WIDTH) - others.length;
+  const [x, y] = [size * PADDING, chip ? box.h / 2 + size * 0.35 : size * 1.55];
+  const r = size * 0.34;
+  const light = state === 'idle' ? { stroke: c.lineStrong, width: 1.5 } : { fill: color };
+  return [
+    rectShape(0, 0, box.w, box.h, chip ? box.h / 2 : size * 0.85, {
+      className: 'stage-client-ground',
+      fill: c.raised,
+      width: 1.25,
+      ...border,
+    }),
+    textShape(x, y, name, size, c.ink, { weight: 700 }),
+    textShape(size * operationX, y, `${truncateOperation(shown.operation, room)}${others}`, size, c.ink2),
+    chip
+      ? rectShape(box.w - size * 0.95 - r, box.h / 2 - r, 2 * r, 2 * r, r, light)
+      : textShape(x, size * 2.95, formatClientStatus(shown, t), size, color, {
+          animated: 'clientStatus',
+          ...(state === 'unknown' && { weight: 500 }),
+        }),
   ];
-  return groupShape(box.x - box.w / 2, box.y - box.h / 2, marks, { says: `${groups.length} more clients, ${waiting} of which wait.` });
 }
 
-const circle = (x: number, y: number, r: number): string => `M${x - r} ${y}A${r} ${r} 0 1 1 ${x + r} ${y}A${r} ${r} 0 1 1 ${x - r} ${y}Z`;
+/** Truncates like a log cell: `x=27…`, never `x=27 i…`. */
+function truncateOperation(text: string, room: number): string {
+  if (text.length <= room) return text;
+  if (room < MIN_OPERATION_CHARACTERS) return '';
+  const short = abbreviateEntry(text);
+  return short.length <= room ? short : `${text.slice(0, room - 1).trimEnd()}…`;
+}
+
+/** Draws the box that counts the clients that do not fit. Returns no shapes if all clients fit. */
+export function drawClientOverflow(stage: StageContext): ImageShape[] {
+  const { clients, layout, c } = stage;
+  if (layout.hiddenClients === 0) return [];
+  const box = layout.clients.at(-1)!;
+  const size = textSizeOf(stage, box);
+  const hidden = clients.slice(layout.clients.length - 1);
+  const [count, waiting] = [hidden.length, hidden.filter((g) => g.waiting > 0).length];
+  const label = waiting === 0 ? `${count} more` : waiting === count ? `${count} more wait` : `${waiting} of ${count} wait`;
+  const style = { className: 'stage-client-ground', fill: c.surface, stroke: c.line, width: 1.25, dash: [2, 3] };
+  const shapes = [
+    rectShape(0, 0, box.w, box.h, Math.min(box.h / 2, size * 0.95), style),
+    textShape(size * PADDING, box.h / 2 + size * 0.35, label, size, c.ink2),
+  ];
+  return [boxShape(box, shapes, `${count} more clients, ${waiting} of which wait.`)];
+}

@@ -1,7 +1,8 @@
 // Draws the legends of exported images. Each legend lists only the symbols that its kind of image can contain.
 import type { TermTranslator } from '../../sim/terms.ts';
-import { FLIGHT_SHAPE_LABELS, FLIGHT_SHAPES, flightShapePath } from '../palette.ts';
-import { drawCellSwatch } from './cell-shapes.ts';
+import type { CellState } from '../frame.ts';
+import { FLIGHT_SHAPE_LABELS, FLIGHT_SHAPES, legendShapePath } from '../palette.ts';
+import { logCellStyle } from './cell-shapes.ts';
 import type { ThemeColors } from './colors.ts';
 import { groupShape, lineShape, pathShape, rectShape, textShape, estimateTextWidth, type ShapeStyle, type ImageShape } from './shapes.ts';
 
@@ -43,7 +44,7 @@ export function drawMessageLegend(
   const r = size * 0.4;
   const shapes = FLIGHT_SHAPES.map((shape): LegendEntry => {
     const wide = shape === 'client' ? r * 3 : r * 2.2;
-    const d = flightShapePath(shape, shape === 'heartbeat' ? r * 1.2 : r);
+    const d = legendShapePath(shape, r);
     return {
       sign: [groupShape(wide / 2, 0, [pathShape(d, { stroke: c.ink3, width: 1.6 })])],
       width: wide,
@@ -69,12 +70,14 @@ export function drawCellLegend(
 ): { readonly marks: ImageShape[]; readonly height: number } {
   const side = size * 0.95;
   const raised = (marks: readonly ImageShape[]): ImageShape[] => [groupShape(0, -side / 2, marks)];
+  const swatch = (state: CellState): ImageShape[] =>
+    raised([rectShape(0, 0, side, side, side * 0.22, logCellStyle(state, c.ink2, c, 0.22))]);
   const states = LEGEND_STATES.map((state): LegendEntry => ({
-    sign: raised([drawCellSwatch(state, side, c)]),
+    sign: swatch(state),
     width: side,
     label: t(state),
   }));
-  if (folded) states.push({ sign: raised([drawCellSwatch('folded', side, c)]), width: side, label: t('under a checkpoint') });
+  if (folded) states.push({ sign: swatch('folded'), width: side, label: t('under a checkpoint') });
   return layoutEntries(
     [
       ...states,

@@ -1,10 +1,10 @@
 // Draws the log grid in an exported image: the ground truth, each node's row, the commit index, the window and configuration changes. Shows
 // as many slots as fit.
 import type { CellFrame, Frame, NodeFrame } from '../frame.ts';
-import { configurationStartSlots, logRowRoleLabel, findAmbiguousBallotSlots } from '../describe-log.ts';
-import { countFoldedCells, drawFoldedCells, drawGridCell } from './cell-shapes.ts';
-import { mixColors, nodeHexColor, type ThemeColors } from './colors.ts';
-import { groupShape, lineShape, pathShape, rectShape, textShape, estimateTextWidth, type ImageShape } from './shapes.ts';
+import { configurationStartSlots, isConfigurationText, logCellLabel, logRowRoleLabel, findAmbiguousBallotSlots } from '../describe-log.ts';
+import { countFoldedCells, drawFoldedCells, logCellStyle } from './cell-shapes.ts';
+import { mixColors, nodeColor, type ThemeColors } from './colors.ts';
+import { groupShape, lineShape, pathShape, rectShape, textShape, estimateTextWidth, type ImageShape, type ShapeStyle } from './shapes.ts';
 
 export interface LogGridSize {
   readonly width: number;
@@ -119,11 +119,48 @@ function drawRow(grid: Grid, cells: readonly CellFrame[], y: number, node: NodeF
   return groupShape(0, y, marks);
 }
 
+/** Draws a log grid cell. `faded` is for a node that is down. `showBallot` adds the ballot below the entry. */
+function drawGridCell(
+  cell: CellFrame,
+  x: number,
+  y: number,
+  w: number,
+  h: number,
+  size: number,
+  faded: boolean,
+  c: ThemeColors,
+  showBallot = false,
+): ImageShape[] {
+  const color = cell.ballot === null ? c.ink2 : nodeColor(c, cell.ballot.node);
+  const r = Math.min(w, h) * 0.18;
+  const style = logCellStyle(cell.state, color, c, 0.2);
+  const background = rectShape(x, y, w, h, r, faded && cell.state !== 'empty' ? fadedStyle(style, color, c) : style);
+  const label = logCellLabel(cell);
+  if (label === '') return [background];
+  const fill = faded ? c.ink3 : cell.state === 'applied' ? c.onNode : cell.state === 'gap' ? c.bad : color;
+  const bold = cell.noop || isConfigurationText(cell.text);
+  const fontSize = Math.min(size, (w * 0.9 * size) / estimateTextWidth(label, size));
+  const ballot = showBallot ? cell.ballot?.text : undefined;
+  const middle = y + h / 2 + fontSize * 0.36;
+  const entry = textShape(x + w / 2, ballot === undefined ? middle : middle - size * 0.5, label, fontSize, fill, {
+    weight: bold ? 700 : 600,
+    anchor: 'middle',
+  });
+  if (ballot === undefined) return [background, entry];
+  return [background, entry, textShape(x + w / 2, middle + size * 0.55, ballot, size * 0.8, fill, { anchor: 'middle' })];
+}
+
+const fadedStyle = (style: ShapeStyle, color: string, c: ThemeColors): ShapeStyle => ({
+  ...style,
+  fill: mixColors(c.cell, 0.55, c.surface),
+  stroke: mixColors(color, 0.38, c.surface),
+});
+
 function rowLabel(node: NodeFrame | null, right: number, y: number, size: number, c: ThemeColors): ImageShape[] {
   if (node === null) return [textShape(right, y, 'In fact', size, c.ink, { weight: 700, anchor: 'end' })];
   const role = logRowRoleLabel(node, false);
   const down = node.status === 'crashed' || node.status === 'damaged';
-  const name = node.status === 'crashed' ? mixColors(nodeHexColor(c, node.id), 0.65, c.ink3) : nodeHexColor(c, node.id);
+  const name = node.status === 'crashed' ? mixColors(nodeColor(c, node.id), 0.65, c.ink3) : nodeColor(c, node.id);
   const width = role === '' ? 0 : estimateTextWidth(role, size) + size * 0.35;
   const marks: ImageShape[] = [textShape(right - width, y, `n${node.id}`, size, name, { weight: 700, anchor: 'end' })];
   if (role !== '') marks.push(textShape(right, y, role, size, down ? c.ink3 : c.ink2, { anchor: 'end' }));

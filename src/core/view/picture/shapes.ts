@@ -1,16 +1,41 @@
-// Scene graph for exported images: paths, text and groups as plain data. to-svg.ts writes it as SVG and the video renderer draws it on a
-// canvas. Colors are resolved, and coordinates are relative to the enclosing group.
+// Scene graph of paths, rectangles, text and groups as plain data. `SvgShapes` renders it on the page, `toSvg` writes it to a file and
+// `paintImage` draws it on a canvas. Coordinates are relative to the enclosing group.
+import type { CenteredBox } from '../stage-layout.ts';
 
-export interface PathShape {
-  readonly kind: 'path';
-  readonly d: string;
+/** A part of the stage that the page updates between frames. Exported images show its state at one time. */
+export type AnimatedPart = 'sync' | 'timeout' | 'checkpoint' | 'lease' | 'clientStatus';
+
+export interface ShapeStyle {
   readonly fill?: string;
+  readonly fillOpacity?: number;
   readonly stroke?: string;
+  readonly strokeOpacity?: number;
+  /** Stroke width. Defaults to 1. */
   readonly width?: number;
   readonly dash?: readonly number[];
   readonly opacity?: number;
   /** Use round line caps and joins. */
   readonly round?: boolean;
+  /** CSS class for hover and selection styles on the page. Exported images ignore it. */
+  readonly className?: string;
+}
+
+export interface PathShape extends ShapeStyle {
+  readonly kind: 'path';
+  readonly d: string;
+}
+
+export interface RectShape extends ShapeStyle {
+  readonly kind: 'rect';
+  readonly x: number;
+  readonly y: number;
+  readonly w: number;
+  readonly h: number;
+  /** Corner radius. */
+  readonly r: number;
+  /** Fraction of the width that is drawn. Defaults to 1. */
+  readonly progress?: number;
+  readonly animated?: AnimatedPart;
 }
 
 export interface TextShape {
@@ -26,6 +51,8 @@ export interface TextShape {
   readonly mono?: boolean;
   /** Color of an outline around the glyphs, usually the background color, which separates the text from lines behind it. */
   readonly halo?: string;
+  readonly className?: string;
+  readonly animated?: AnimatedPart;
 }
 
 export interface GroupShape {
@@ -39,13 +66,11 @@ export interface GroupShape {
   readonly opacity?: number;
   /** Description used as alt text and as the tooltip. */
   readonly says?: string;
+  readonly className?: string;
   readonly marks: readonly ImageShape[];
 }
 
-export type ImageShape = PathShape | TextShape | GroupShape;
-
-/** Fill and stroke attributes of a path. */
-export type ShapeStyle = Omit<PathShape, 'kind' | 'd'>;
+export type ImageShape = PathShape | RectShape | TextShape | GroupShape;
 
 export const pathShape = (d: string, style: ShapeStyle): PathShape => ({ kind: 'path', d, ...style });
 export const groupShape = (
@@ -74,19 +99,31 @@ export const lineShape = (x0: number, y0: number, x1: number, y1: number, style:
   pathShape(`M${roundCoordinate(x0)} ${roundCoordinate(y0)}L${roundCoordinate(x1)} ${roundCoordinate(y1)}`, style);
 
 /** Creates a rectangle with corner radius `r`. */
-export function rectShape(x: number, y: number, w: number, h: number, r: number, style: ShapeStyle): PathShape {
-  return pathShape(roundedRectPath(x, y, w, h, r), style);
-}
+export const rectShape = (x: number, y: number, w: number, h: number, r: number, style: ShapeStyle): RectShape => ({
+  kind: 'rect',
+  x,
+  y,
+  w,
+  h,
+  r,
+  ...style,
+});
 
-export function roundedRectPath(x: number, y: number, w: number, h: number, r: number): string {
-  const c = Math.max(0, Math.min(r, w / 2, h / 2));
-  if (c === 0)
-    return `M${roundCoordinate(x)} ${roundCoordinate(y)}H${roundCoordinate(x + w)}V${roundCoordinate(y + h)}H${roundCoordinate(x)}Z`;
-  const [a, left, right, top, bottom] = [c, x, x + w, y, y + h].map(roundCoordinate);
-  const [l, r1, t, b] = [x + c, x + w - c, y + c, y + h - c].map(roundCoordinate);
-  const arc = (to: string): string => `A${a} ${a} 0 0 1 ${to}`;
-  return `M${l} ${top}H${r1}${arc(`${right} ${t}`)}V${b}${arc(`${r1} ${bottom}`)}H${l}${arc(`${left} ${b}`)}V${t}${arc(`${l} ${top}`)}Z`;
-}
+/** Creates a bar that is filled to `progress`. The bar has its own group, so that scaling it keeps its left edge in place. */
+export const progressBarShape = (
+  animated: AnimatedPart,
+  progress: number,
+  x: number,
+  y: number,
+  w: number,
+  h: number,
+  r: number,
+  style: ShapeStyle,
+): GroupShape => groupShape(x, y, [{ ...rectShape(0, 0, w, h, r, style), animated, progress }]);
+
+/** Places shapes at the top left corner of a box. */
+export const boxShape = (box: CenteredBox, marks: readonly ImageShape[], says: string): GroupShape =>
+  groupShape(box.x - box.w / 2, box.y - box.h / 2, marks, { says });
 
 /** Rounds a coordinate to two decimal places for output. */
 export const roundCoordinate = (n: number): number => Math.round(n * 100) / 100;

@@ -1,6 +1,6 @@
 // Serializes shapes to a standalone SVG file with no style sheets, variables or external references. Text stays text. Avoids SVG 2 features
 // so that drawing and presentation programs render the file as browsers do.
-import { roundCoordinate, type GroupShape, type ImageShape, type PathShape, type TextShape } from './shapes.ts';
+import { roundCoordinate, type GroupShape, type ImageShape, type PathShape, type RectShape, type TextShape } from './shapes.ts';
 
 /** Line wrapping assumes Inter. `system-ui` is omitted because on Linux it can be a much wider font that overflows the image. */
 export const IMAGE_FONT_FAMILY = "'Inter Variable', Inter, 'Segoe UI', Roboto, 'Helvetica Neue', Arial, 'DejaVu Sans', sans-serif";
@@ -20,13 +20,16 @@ export function toSvg({ width, height, title, says, marks }: VectorImage): strin
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img" aria-labelledby="title says" font-family="${escapeXml(IMAGE_FONT_FAMILY)}">`,
     `<title id="title">${escapeXml(title)}</title>`,
     `<desc id="says">${escapeXml(says)}</desc>`,
-    ...marks.map(print),
+    ...marks.filter(isVisible).map(print),
     '</svg>\n',
   ].join('\n');
 }
 
+// A rectangle without fill or stroke is a pointer target or selection ring of the page.
+const isVisible = (shape: ImageShape): boolean => shape.kind !== 'rect' || shape.fill !== undefined || shape.stroke !== undefined;
+
 function print(shape: ImageShape): string {
-  if (shape.kind === 'path') return printPath(shape);
+  if (shape.kind === 'path' || shape.kind === 'rect') return printPath(shape);
   return shape.kind === 'text' ? printText(shape) : printGroup(shape);
 }
 
@@ -38,7 +41,7 @@ function printGroup({ x, y, scale = 1, clip, opacity, says, marks }: GroupShape)
   const transform = transforms.filter((m) => m !== '').join(' ');
   const place = transform === '' ? '' : ` transform="${transform}"`;
   const title = says === undefined ? '' : `<title>${escapeXml(says)}</title>\n`;
-  return `<g${place}${opacity === undefined ? '' : ` opacity="${roundCoordinate(opacity)}"`}>\n${title}${clipped(marks.map(print).join('\n'), clip)}\n</g>`;
+  return `<g${place}${opacityAttribute('opacity', opacity)}>\n${title}${clipped(marks.filter(isVisible).map(print).join('\n'), clip)}\n</g>`;
 }
 
 // Clips with a nested `<svg>`, which unlike `<clipPath>` needs no ID.
@@ -48,13 +51,32 @@ function clipped(inner: string, clip: GroupShape['clip']): string {
   return `<svg x="${x}" y="${y}" width="${w}" height="${h}" viewBox="${x} ${y} ${w} ${h}">\n${inner}\n</svg>`;
 }
 
-function printPath(p: PathShape): string {
+/** Returns the SVG path data of a shape. */
+export function shapePathData(shape: PathShape | RectShape): string {
+  if (shape.kind === 'path') return shape.d;
+  const { x, y, h, r } = shape;
+  const w = shape.w * (shape.progress ?? 1);
+  const c = Math.max(0, Math.min(r, w / 2, h / 2));
+  if (c === 0)
+    return `M${roundCoordinate(x)} ${roundCoordinate(y)}H${roundCoordinate(x + w)}V${roundCoordinate(y + h)}H${roundCoordinate(x)}Z`;
+  const [a, left, right, top, bottom] = [c, x, x + w, y, y + h].map(roundCoordinate);
+  const [l, r1, t, b] = [x + c, x + w - c, y + c, y + h - c].map(roundCoordinate);
+  const arc = (to: string): string => `A${a} ${a} 0 0 1 ${to}`;
+  return `M${l} ${top}H${r1}${arc(`${right} ${t}`)}V${b}${arc(`${r1} ${bottom}`)}H${l}${arc(`${left} ${b}`)}V${t}${arc(`${l} ${top}`)}Z`;
+}
+
+const opacityAttribute = (name: string, value = 1): string => (value === 1 ? '' : ` ${name}="${roundCoordinate(value)}"`);
+
+function printPath(p: PathShape | RectShape): string {
   const stroke =
     p.stroke === undefined
       ? ''
       : ` stroke="${p.stroke}" stroke-width="${roundCoordinate(p.width ?? 1)}"${p.dash === undefined ? '' : ` stroke-dasharray="${p.dash.map(roundCoordinate).join(' ')}"`}${p.round === true ? ' stroke-linecap="round" stroke-linejoin="round"' : ''}`;
-  const opacity = p.opacity === undefined ? '' : ` opacity="${roundCoordinate(p.opacity)}"`;
-  return `<path d="${p.d}" fill="${p.fill ?? 'none'}"${stroke}${opacity}/>`;
+  const opacity =
+    opacityAttribute('opacity', p.opacity) +
+    opacityAttribute('fill-opacity', p.fillOpacity) +
+    opacityAttribute('stroke-opacity', p.strokeOpacity);
+  return `<path d="${shapePathData(p)}" fill="${p.fill ?? 'none'}"${stroke}${opacity}/>`;
 }
 
 // The halo is a separate text element underneath, because renderers without `paint-order` would draw it over the glyphs.

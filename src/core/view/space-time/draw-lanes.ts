@@ -3,7 +3,7 @@
 import { isClient } from '../../../base/units.ts';
 import { MARKER_ICONS, type MarkerKind, type MarkerIcon } from '../marker-icons.ts';
 import type { DrawingPen } from '../pen.ts';
-import { nodeHexColor, type ThemeColors } from '../picture/colors.ts';
+import { nodeColor, type ThemeColors } from '../picture/colors.ts';
 import { estimateTextWidth } from '../picture/shapes.ts';
 import { candidateLabel } from './labels.ts';
 import { OPERATION_HALF_HEIGHT, type DiagramLane } from './layout.ts';
@@ -34,7 +34,7 @@ function drawLaneBackgrounds(pen: DrawingPen, { layout, colors: colours, selecti
   for (const lane of layout.lanes) {
     if (lane.node !== null && lane.node === chosen.node)
       pen.rect(layout.gutter, lane.top, layout.width - layout.gutter, lane.height, 0, {
-        fill: nodeHexColor(colours, lane.node),
+        fill: nodeColor(colours, lane.node),
         alpha: 0.08,
       });
     if (lane.node === null) pen.lines([layout.gutter, lane.y, layout.width, lane.y], { stroke: colours.line, width: 1 });
@@ -57,7 +57,7 @@ function drawNodeSpan(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxi
   const alpha = s.status === 'paused' ? PAUSED_ALPHA : leads ? 1 : FOLLOWER_ALPHA;
   if (s.role === 'candidate') drawCandidateBand(pen, scene, lane, left, right);
   else if (owner === 0) pen.rect(left, lane.y - h / 2, right - left, h, 0, { fill: colours.lineStrong, alpha: 0.4 });
-  else pen.rect(left, lane.y - h, right - left, 2 * h, 0, { fill: nodeHexColor(colours, owner), alpha });
+  else pen.rect(left, lane.y - h, right - left, 2 * h, 0, { fill: nodeColor(colours, owner), alpha });
   if (s.status === 'damaged') pen.lines([left, lane.y, right, lane.y], { stroke: colours.bad, width: 2, dash: [2, 3] });
   if (s.status === 'paused') drawPausedBars(pen, scene, lane, left, right);
   if (leads) drawBallotLabel(pen, scene, lane, left, right, s);
@@ -70,7 +70,7 @@ function drawCandidateBand(
   left: number,
   right: number,
 ): void {
-  const color = nodeHexColor(colours, lane.node!);
+  const color = nodeColor(colours, lane.node!);
   pen.rect(left, lane.y - layout.band, right - left, 2 * layout.band, 0, {
     fill: colours.surface,
     stroke: color,
@@ -96,7 +96,7 @@ function drawBallotLabel(pen: DrawingPen, scene: DiagramScene, lane: DiagramLane
   if (!begins || left <= layout.gutter || right - left < estimateTextWidth(label, size) + size) return;
   pen.text(left + size * 0.8, lane.y - layout.band - size * 0.32, label, {
     size,
-    fill: nodeHexColor(colours, s.node),
+    fill: nodeColor(colours, s.node),
     weight: 600,
     halo: colours.surface,
     alpha: lit.any ? 0.6 : 1,
@@ -257,7 +257,7 @@ function drawLearned(
   const h = layout.unit * 1.12;
   const y = lane.y - layout.band - h - 2;
   const owner = learned.find((l) => l.ballot !== null)?.ballot ?? null;
-  const color = owner === null ? colours.ink3 : nodeHexColor(colours, owner.node);
+  const color = owner === null ? colours.ink3 : nodeColor(colours, owner.node);
   const alpha = highlightAlpha(lit, isHighlighted);
   const applied = learned.some((l) => l.applied);
   pen.rect(x - w / 2, y, w, h, 2, { fill: colours.surface });
@@ -269,7 +269,7 @@ function drawLearned(
 
 function drawCandidate(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, lane: DiagramLane, e: PastEvent): void {
   const { colors: colours, layout, highlight: lit } = scene;
-  const color = nodeHexColor(colours, e.ballot!.node);
+  const color = nodeColor(colours, e.ballot!.node);
   const alpha = highlightAlpha(lit, lit.events.has(e.event));
   drawIcon(pen, scene, axis.x(e.at), lane.y, { d: OUTLINE.diamond, filled: false }, color, alpha);
   const label = candidateLabel(layout, lane, e.ballot!);
@@ -302,7 +302,7 @@ function drawMarker(
 }
 
 function markerColor(c: ThemeColors, { colour: color }: MarkerIcon, e: PastEvent): string {
-  if (color === null) return e.actor === 0 || isClient(e.actor) ? c.ink2 : nodeHexColor(c, e.actor);
+  if (color === null) return e.actor === 0 || isClient(e.actor) ? c.ink2 : nodeColor(c, e.actor);
   return color === 'ink-2' ? c.ink2 : c[color];
 }
 

@@ -3,7 +3,7 @@
 import { MARKER_ICONS } from '../marker-icons.ts';
 import { flightShapePath } from '../palette.ts';
 import type { DrawingPen } from '../pen.ts';
-import { nodeHexColor, ballotHexColor } from '../picture/colors.ts';
+import { nodeColor, ballotColor } from '../picture/colors.ts';
 import { estimateTextWidth } from '../picture/shapes.ts';
 import { formatTick, computeTimeTicks } from '../ticks.ts';
 import { drawLanes, drawEventMarkers, drawOperationLabels, drawCausalWaits } from './draw-lanes.ts';
@@ -107,14 +107,14 @@ function drawLaneNames(pen: DrawingPen, scene: DiagramScene): void {
     if (lane.y < scrolled + layout.axis - size) continue;
     pen.text(layout.gutter - layout.unit * 0.55, lane.y + size * (ballotLabel === '' ? 0.36 : -0.06), lane.name, {
       size: lane.node === null ? layout.unit : size,
-      fill: lane.node === null ? colours.ink2 : nodeHexColor(colours, lane.node),
+      fill: lane.node === null ? colours.ink2 : nodeColor(colours, lane.node),
       weight: lane.node !== null && lane.node === chosen.node ? 700 : lane.node === null ? 400 : 600,
       anchor: 'end',
     });
     if (ballotLabel !== '')
       pen.text(layout.gutter - layout.unit * 0.55, lane.y + layout.unit * 1.06, ballotLabel, {
         size: layout.unit,
-        fill: nodeHexColor(colours, lane.node!),
+        fill: nodeColor(colours, lane.node!),
         anchor: 'end',
       });
   }
@@ -167,7 +167,7 @@ function lineStyleOf(
   const faint = f.shape === 'heartbeat';
   const thin = Math.max(1, layout.unit * 0.1);
   return {
-    stroke: ballotHexColor(colours, f.ballot),
+    stroke: ballotColor(colours, f.ballot),
     width: isHighlighted ? thin * 2.2 : faint ? thin * 0.8 : thin * 1.15,
     ...(f.answer ? {} : { dash: faint ? [1.5, 3] : [4, 3] }),
     alpha: highlightAlpha(lit, isHighlighted) * (faint && !isHighlighted ? HEARTBEAT_ALPHA : 1),
@@ -197,7 +197,7 @@ function drawFlightIcon(
   r: number,
   isHighlighted: boolean,
 ): void {
-  const color = ballotHexColor(colours, f.ballot);
+  const color = ballotColor(colours, f.ballot);
   const alpha = highlightAlpha(lit, isHighlighted) * (f.shape === 'heartbeat' && !isHighlighted ? HEARTBEAT_ALPHA : 1);
   pen.sign(flightShapePath(f.shape, r), at.x, at.y, 1, {
     fill: f.answer ? color : colours.surface,
@@ -254,7 +254,7 @@ export function drawFlightLabels(pen: DrawingPen, scene: DiagramScene, axis: Dia
     pen.text(s.x, s.y, s.flight.label, {
       size,
       // Future messages use a muted color instead of the overlay, which would make them unreadable.
-      fill: s.flight.sentAt > now ? colours.ink3 : s.flight.ballot === null ? colours.ink2 : ballotHexColor(colours, s.flight.ballot),
+      fill: s.flight.sentAt > now ? colours.ink3 : s.flight.ballot === null ? colours.ink2 : ballotColor(colours, s.flight.ballot),
       weight: lit.flights.has(s.flight.id) ? 600 : 500,
       anchor: 'middle',
       halo: colours.surface,

@@ -1,6 +1,6 @@
 // Draws shapes on a canvas for raster exports, matching the SVG output. Fonts must be loaded first.
-import type { GroupShape, ImageShape, PathShape, TextShape } from '../../../core/view/picture/shapes.ts';
-import { IMAGE_FONT_FAMILY, IMAGE_MONO_FONT_FAMILY, type VectorImage } from '../../../core/view/picture/to-svg.ts';
+import type { GroupShape, ImageShape, PathShape, RectShape, TextShape } from '../../../core/view/picture/shapes.ts';
+import { IMAGE_FONT_FAMILY, IMAGE_MONO_FONT_FAMILY, shapePathData, type VectorImage } from '../../../core/view/picture/to-svg.ts';
 
 export type ExportCanvas = OffscreenCanvas;
 type Context = OffscreenCanvasRenderingContext2D;
@@ -21,7 +21,7 @@ export function paintImage(context: Context, { marks }: VectorImage, scale: numb
 }
 
 function paint(context: Context, shape: ImageShape): void {
-  if (shape.kind === 'path') paintPath(context, shape);
+  if (shape.kind === 'path' || shape.kind === 'rect') paintPath(context, shape);
   else if (shape.kind === 'text') paintText(context, shape);
   else paintGroup(context, shape);
 }
@@ -40,15 +40,17 @@ function paintGroup(context: Context, { x, y, scale = 1, clip, opacity, marks }:
   context.restore();
 }
 
-function paintPath(context: Context, p: PathShape): void {
-  const path = new Path2D(p.d);
+function paintPath(context: Context, p: PathShape | RectShape): void {
+  const path = new Path2D(shapePathData(p));
   const alpha = context.globalAlpha;
-  if (p.opacity !== undefined) context.globalAlpha = alpha * p.opacity;
+  const { opacity = 1, fillOpacity = 1, strokeOpacity = 1 } = p;
   if (p.fill !== undefined) {
+    context.globalAlpha = alpha * opacity * fillOpacity;
     context.fillStyle = p.fill;
     context.fill(path);
   }
   if (p.stroke !== undefined) {
+    context.globalAlpha = alpha * opacity * strokeOpacity;
     context.strokeStyle = p.stroke;
     context.lineWidth = p.width ?? 1;
     context.setLineDash([...(p.dash ?? [])]);

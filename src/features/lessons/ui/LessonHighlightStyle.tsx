@@ -16,11 +16,11 @@ export function buildHighlightCss({ panel, nodes, slots, clients }: ActiveHighli
     ...nodes.map((n) =>
       panel === 'log'
         ? `.log-label[data-node='${n}'] { ${cap} --node: var(--accent-ink); }`
-        : `[data-card='${n}']:not(:focus-visible) .stage-node-halo { ${ring} stroke-width: 5; stroke-opacity: 0.5; opacity: 1; }`,
+        : `[data-card='${n}']:not(:focus-visible) .stage-node-halo { ${ring} stroke-width: 5; stroke-opacity: 0.5; }`,
     ),
     // In the log, highlight the slot number above its column.
     ...slots.map((s) => `[data-row='0'][data-slot='${s}'] { ${cap} }`),
-    ...clients.map((c) => `[data-client='${c}']:not(:focus-visible) rect { ${ring} stroke-width: 3; }`),
+    ...clients.map((c) => `[data-client='${c}']:not(:focus-visible) .stage-client-ground { ${ring} stroke-width: 3; }`),
   ];
   if (rules.length > 0) return rules.map((r) => `${part} ${r}`).join('\n');
   // Draw the outline inside the panel and above its content, because the column's edge would clip an outer one.

@@ -5,7 +5,7 @@ import type { Frame } from '../../../core/view/frame.ts';
 import { describeLeadership, describeStage } from '../../../core/view/describe-stage.ts';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
 import { classifyNodeCount, useLayoutMode } from '../../../ui/kit/layout-mode.ts';
-import { explainFlowMode } from '../../../ui/panels/stage/MessageFlows.tsx';
+import { explainFlowMode } from '../../../ui/panels/stage/flow-mode.ts';
 import { StageSvg } from '../../../ui/panels/stage/StageSvg.tsx';
 import { useStageSize } from '../../../ui/panels/stage/use-stage-size.ts';
 import '../../../ui/panels/stage/stage.css';

@@ -3,7 +3,7 @@ import { memo } from 'react';
 import type { Slot } from '../../../base/units.ts';
 import type { TermTranslator } from '../../../core/sim/terms.ts';
 import type { CellFrame } from '../../../core/view/frame.ts';
-import { isConfigurationText, describeLogCell, describeTruthCell, abbreviateEntry } from '../../../core/view/describe-log.ts';
+import { isConfigurationText, describeLogCell, describeTruthCell, logCellLabel } from '../../../core/view/describe-log.ts';
 
 interface LogCellProps {
   readonly cell: CellFrame;
@@ -35,7 +35,7 @@ export const LogCell = memo(function LogCell({
   isTabStop: stop,
   terms: t,
 }: LogCellProps) {
-  const text = cell.state === 'gap' ? 'none' : cell.noop ? '∅' : abbreviateEntry(cell.text);
+  const text = logCellLabel(cell);
   return (
     <div
       role="gridcell"

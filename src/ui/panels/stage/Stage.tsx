@@ -10,7 +10,7 @@ import { EmptyState } from '../../kit/EmptyState.tsx';
 import { ProtocolText } from '../../kit/ProtocolText.tsx';
 import { ContextMenu } from '../../kit/Menu.tsx';
 import { Panel } from '../../kit/Panel.tsx';
-import { explainFlowMode } from './MessageFlows.tsx';
+import { explainFlowMode } from './flow-mode.ts';
 import { StageLegend } from './StageLegend.tsx';
 import { buildStageMenu, findStageTarget } from './stage-menu.ts';
 import { StageSvg } from './StageSvg.tsx';

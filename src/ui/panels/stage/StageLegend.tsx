@@ -1,6 +1,6 @@
 // Legend of message shapes, shown in the stage's header.
 import type { FlightShape } from '../../../core/view/frame.ts';
-import { FLIGHT_SHAPE_LABELS, FLIGHT_SHAPES, flightShapePath } from '../../../core/view/palette.ts';
+import { FLIGHT_SHAPE_LABELS, FLIGHT_SHAPES, legendShapePath } from '../../../core/view/palette.ts';
 import { ProtocolText } from '../../kit/ProtocolText.tsx';
 
 export function StageLegend() {
@@ -20,7 +20,7 @@ export function StageLegend() {
 export function MessageShapeIcon({ shape, answer = false }: { readonly shape: FlightShape; readonly answer?: boolean }) {
   return (
     <svg className="stage-sign" viewBox="-8 -8 16 16" aria-hidden data-kind={answer ? 'answer' : 'question'}>
-      <path d={flightShapePath(shape, shape === 'client' ? 4.6 : shape === 'heartbeat' ? 6 : 5)} />
+      <path d={legendShapePath(shape, 5)} />
     </svg>
   );
 }

@@ -1,27 +1,29 @@
-// One panel-sized SVG with links, messages, node cards and clients. React renders the static parts, and painters animate the rest.
+// One panel-sized SVG with links, messages, node cards and clients. React renders the same shapes as exported images and adds
+// interaction; painters animate the rest.
 import { useLayoutEffect, useMemo, useState, type KeyboardEvent, type MouseEvent, type PointerEvent } from 'react';
 import { hoverCommand, selectItem } from '../../state/actions.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import { frameSource, latestFrame, NO_ANIMATION_SPEED, type FrameSource } from '../../state/frame-source.ts';
 import { useRunState } from '../../state/run-state.ts';
-import { isCutOff } from '../../../core/view/node-card.ts';
-import { heldMessagesOffset, isUnrelatedToHover, messageSizeUnit } from '../../../core/view/flight-layout.ts';
+import { isUnrelatedToHover } from '../../../core/view/flight-layout.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { layoutStage, type StageSize } from '../../../core/view/stage-layout.ts';
-import { isStaleLeader, describeLeadership } from '../../../core/view/describe-stage.ts';
+import { describeLeadership } from '../../../core/view/describe-stage.ts';
+import { CSS_THEME_COLORS } from '../../../core/view/picture/colors.ts';
+import { drawMessageFlows, drawNetworkLinks, drawPendingRequests } from '../../../core/view/picture/link-shapes.ts';
+import type { ImageShape } from '../../../core/view/picture/shapes.ts';
+import type { StageContext } from '../../../core/view/picture/stage-context.ts';
+import { drawHeldMessages, drawNodeTags } from '../../../core/view/picture/tag-shapes.ts';
+import { SvgShapes } from '../../kit/SvgShapes.tsx';
 import { useReducedMotion } from '../../kit/reduced-motion.ts';
-import { PendingRequestLines, StageClients } from './StageClients.tsx';
+import { StageClients } from './StageClients.tsx';
 import { paintCards } from './cards-painter.ts';
 import { MessagePainter } from './message-painter.ts';
-import { MessageFlows } from './MessageFlows.tsx';
-import { HeldMessagesChip } from './HeldMessagesChip.tsx';
-import { NetworkLinks } from './NetworkLinks.tsx';
 import { NodeCard } from './NodeCard.tsx';
-import { NodeTags } from './NodeTags.tsx';
-import { tagTextSize } from '../../../core/view/tags.ts';
 import { groupClients } from '../../../core/view/stage-positions.ts';
-import { createStageScene, sceneLayerRef, type StageScene } from './scene.ts';
+import { animationRefs, createStageScene, sceneLayerRef, type StageScene } from './scene.ts';
 import { findStageTarget } from './stage-menu.ts';
+import './cards.css';
 
 export interface StageSvgProps {
   readonly frame: Frame;
@@ -61,7 +63,8 @@ export function StageSvg({ frame, size, flows, source = frameSource }: StageSvgP
     scene.source.invalidate();
   }, [scene, flows, still, unforeseen, selectedFlight, pointedFlight, highlightedCommand]);
   usePainters(scene, frame);
-  const unit = messageSizeUnit(layout);
+  const stage: StageContext = { frame, layout, clients: groups, t: frame.at, c: CSS_THEME_COLORS };
+  const flowShapes = flows ? drawMessageFlows(stage) : null;
   return (
     <svg
       className="stage-picture"
@@ -72,24 +75,25 @@ export function StageSvg({ frame, size, flows, source = frameSource }: StageSvgP
       data-points={(activeFlight !== null && !flows) || undefined}
       {...(isPageRun ? handlers : {})}
     >
-      <Defs />
-      <NetworkLinks frame={frame} layout={layout} unit={unit} />
-      <PendingRequestLines groups={groups} layout={layout} />
-      {flows && <MessageFlows frame={frame} groups={groups} layout={layout} unit={unit} part="lines" />}
+      <g className="stage-links" aria-hidden>
+        {drawNetworkLinks(stage).map(({ name, cut, d, shapes }) => (
+          <g key={name} data-cut={cut}>
+            <SvgShapes shapes={shapes} />
+            <path className="stage-link-hit" data-link={name} d={d} />
+          </g>
+        ))}
+        <SvgShapes shapes={drawPendingRequests(stage)} />
+      </g>
+      {flowShapes !== null && <FlowLayer shapes={flowShapes.lines} />}
       <g ref={sceneLayerRef(scene, 'ways')} aria-hidden />
       <g role="group" aria-label="Nodes">
         {frame.nodes.map((n) => (
           <NodeCard
             key={n.id}
+            stage={stage}
             node={n}
-            cells={frame.strip?.rows.find((r) => r.node === n.id)?.cells ?? []}
-            box={layout.nodes.get(n.id)!}
-            unit={layout.unit}
-            detail={layout.detail}
             selected={selection?.kind === 'node' && selection.node === n.id}
             highlightedCommand={highlightedCommand}
-            cutOff={isCutOff(n, frame.nodes.length)}
-            deposed={isStaleLeader(n, frame)}
             dimmed={isUnrelatedToHover(activeFlight, n.id)}
             brief={brief}
             scene={scene}
@@ -97,42 +101,21 @@ export function StageSvg({ frame, size, flows, source = frameSource }: StageSvgP
         ))}
       </g>
       <StageClients
-        frame={frame}
-        groups={groups}
-        layout={layout}
+        stage={stage}
         selected={selection?.kind === 'client' ? selection.client : null}
         highlightedCommand={highlightedCommand}
         activeFlight={activeFlight}
         brief={brief}
         scene={scene}
       />
-      {flows && <MessageFlows frame={frame} groups={groups} layout={layout} unit={unit} part="counts" />}
+      {flowShapes !== null && <FlowLayer shapes={flowShapes.counts} />}
       <g ref={sceneLayerRef(scene, 'flights')} className="stage-flights" role="group" aria-label="Messages under way" />
-      {/* Drawn above the messages, so that a departing or arriving message does not cover a tag. */}
-      <g className="stage-tags">
-        {frame.nodes
-          .filter((n) => n.disk.heldCount > 0)
-          .map((n) => (
-            <HeldMessagesChip
-              key={n.id}
-              node={n}
-              box={layout.nodes.get(n.id)!}
-              unit={layout.unit}
-              verbose={layout.detail === 'full'}
-              offset={heldMessagesOffset(layout.nodes.get(n.id)!, layout)}
-            />
-          ))}
-        {frame.nodes.map((n) => (
-          <NodeTags
-            key={n.id}
-            node={n}
-            box={layout.nodes.get(n.id)!}
-            unit={tagTextSize(layout.unit, size.text)}
-            detail={layout.detail}
-            scene={scene}
-          />
-        ))}
-      </g>
+      {frame.nodes.map((n) => (
+        <CardDecoration key={n.id} node={n.id} shapes={drawHeldMessages(stage, n)} scene={scene} />
+      ))}
+      {frame.nodes.map((n) => (
+        <CardDecoration key={n.id} node={n.id} shapes={drawNodeTags(stage, n)} scene={scene} />
+      ))}
     </svg>
   );
 }
@@ -151,14 +134,27 @@ function usePainters(scene: StageScene, drawn: Frame): void {
   });
 }
 
-function Defs() {
+const FlowLayer = ({ shapes }: { readonly shapes: readonly ImageShape[] }) => (
+  <g className="stage-flows" aria-hidden>
+    <SvgShapes shapes={shapes} />
+  </g>
+);
+
+/** Shapes outside a card that select the card's node when clicked. */
+function CardDecoration({
+  node,
+  shapes,
+  scene,
+}: {
+  readonly node: number;
+  readonly shapes: readonly ImageShape[];
+  readonly scene: StageScene;
+}) {
+  if (shapes.length === 0) return null;
   return (
-    <defs>
-      <pattern id="stage-hatch" width="5" height="5" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
-        <rect className="stage-hatch-ground" width="5" height="5" />
-        <rect className="stage-hatch-line" width="2.2" height="5" />
-      </pattern>
-    </defs>
+    <g data-tag-of={node}>
+      <SvgShapes shapes={shapes} animate={animationRefs(scene, node)} />
+    </g>
   );
 }
 

@@ -1,47 +1,28 @@
-// Animates the cards: sync progress, election timeout, checkpoint progress, remaining lease time and client wait time. The painter owns
-// these elements' transform, opacity and time text; React owns everything else.
-import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
-import { elapsedFraction } from '../../../core/view/flight-motion.ts';
+// Animates the cards between frames: sync progress, election timeout, checkpoint progress, remaining lease time and client wait time.
 import { formatClientStatus } from '../../../core/view/describe-stage.ts';
-import type { StageScene } from './scene.ts';
+import type { Frame } from '../../../core/view/frame.ts';
+import { checkpointProgress, syncProgress, timeoutRemaining, TIMEOUT_WARNING_FRACTION } from '../../../core/view/node-card.ts';
 import { findReadLease, formatLeaseTag } from '../../../core/view/tags.ts';
+import type { StageScene } from './scene.ts';
 
-/** Elapsed fraction above which a timeout is styled as about to fire. */
-const TIMEOUT_WARNING_FRACTION = 0.72;
-
-export function paintCards(frame: Frame, t: number, scene: StageScene): void {
+export function paintCards(frame: Frame, t: number, { animated }: StageScene): void {
   for (const n of frame.nodes) {
-    const sync = scene.syncs.get(n.id);
-    if (sync !== undefined) {
-      const { sync: s } = n.disk;
-      sync.setAttribute('transform', `scale(${(s === null ? 0 : elapsedFraction(s.began, s.dueAt, t)).toFixed(4)} 1)`);
-    }
-    const timeout = scene.timeouts.get(n.id);
-    if (timeout !== undefined) {
-      const elapsed = n.timeout === null ? 1 : elapsedFraction(n.timeout.setAt, n.timeout.dueAt, t);
-      timeout.setAttribute('transform', `scale(${(1 - elapsed).toFixed(4)} 1)`);
-      timeout.toggleAttribute('data-nearly', elapsed > TIMEOUT_WARNING_FRACTION);
-    }
-    paintTags(n, t, scene);
+    setProgress(animated.sync.get(n.id), syncProgress(n, t));
+    setProgress(animated.checkpoint.get(n.id), checkpointProgress(n, t));
+    const [timeout, remaining] = [animated.timeout.get(n.id), timeoutRemaining(n, t)];
+    setProgress(timeout, remaining);
+    timeout?.toggleAttribute('data-nearly', remaining < TIMEOUT_WARNING_FRACTION);
+    const [countdown, lease] = [animated.lease.get(n.id), findReadLease(n)];
+    if (countdown !== undefined && lease !== null) setTextIfChanged(countdown, formatLeaseTag(lease, t));
   }
   for (const c of frame.clients) {
-    const time = scene.clientTimes.get(c.session);
-    if (time === undefined) continue;
-    setTextIfChanged(time, formatClientStatus(c, t));
+    const status = animated.clientStatus.get(c.session);
+    if (status !== undefined) setTextIfChanged(status, formatClientStatus(c, t));
   }
 }
 
-function paintTags(n: NodeFrame, t: number, scene: StageScene): void {
-  const taking = n.checkpoint?.taking ?? null;
-  const done = scene.checkpoints.get(n.id);
-  if (done !== undefined && taking !== null) {
-    // Once serialized, the checkpoint waits for the next sync and the bar stays full.
-    const share = taking.until === null ? 1 : elapsedFraction(taking.setAt, taking.until, t);
-    done.setAttribute('transform', `scale(${share.toFixed(4)} 1)`);
-  }
-  const left = scene.leases.get(n.id);
-  const lease = findReadLease(n);
-  if (left !== undefined && lease !== null) setTextIfChanged(left, formatLeaseTag(lease, t));
+function setProgress(bar: SVGElement | undefined, fraction: number): void {
+  bar?.setAttribute('transform', `scale(${fraction.toFixed(4)} 1)`);
 }
 
 function setTextIfChanged(element: SVGElement, text: string): void {

@@ -1,11 +1,18 @@
 // Animates in-flight messages by creating, moving and removing elements in an SVG group that React does not manage. Each message keeps one
 // element; its position and opacity depend only on the frame and virtual time. Labels are placed last, so that they avoid each other.
-import { FLIGHT_RADIUS, routingAreaOf, labelObstacles, messageSizeUnit, TRANSFER_RADIUS } from '../../../core/view/flight-layout.ts';
+import {
+  flightSymbolPath,
+  isCheckpointTransfer,
+  routingAreaOf,
+  labelObstacles,
+  messageSizeUnit,
+  transferProgressRect,
+} from '../../../core/view/flight-layout.ts';
 import { describeFlightFrame } from '../../../core/view/describe-stage.ts';
 import type { FlightFrame, Frame } from '../../../core/view/frame.ts';
 import { pointOnPath, toSvgPathData, type BezierPath } from '../../../core/view/path-geometry.ts';
 import { flightProgress, snapFlightProgress, flightOpacity } from '../../../core/view/flight-motion.ts';
-import { ballotCssColor, flightShapePath } from '../../../core/view/palette.ts';
+import { ballotCssColor } from '../../../core/view/palette.ts';
 import { placeLabels, type MessageLabel } from '../../../core/view/label-placement.ts';
 import { findStageBox } from '../../../core/view/stage-positions.ts';
 import { routeFlightPath } from '../../../core/view/flight-paths.ts';
@@ -101,7 +108,7 @@ export class MessagePainter {
     const hit = appendSvgElement('circle', 'stage-flight-hit', body);
     const ring = appendSvgElement('circle', 'stage-flight-ring', body);
     const sign = appendSvgElement('path', 'stage-flight-sign', body);
-    const progress = f.type === 'InstallCheckpoint' ? appendSvgElement('rect', 'stage-flight-over', body) : null;
+    const progress = isCheckpointTransfer(f) ? appendSvgElement('rect', 'stage-flight-over', body) : null;
     const label = appendSvgElement('text', 'stage-flight-label', this.#labels!);
     label.style.setProperty('--flight', color);
     label.textContent = f.label;
@@ -172,7 +179,7 @@ export class MessagePainter {
     item.root.removeAttribute('display');
     item.trail.removeAttribute('display');
     item.trail.setAttribute('d', toSvgPathData(item.path));
-    item.sign.setAttribute('d', flightShapePath(f.shape, unit * (item.progress === null ? FLIGHT_RADIUS : TRANSFER_RADIUS)));
+    item.sign.setAttribute('d', flightSymbolPath(f, unit));
     item.ring.setAttribute('r', String(unit * (item.progress === null ? 1.15 : 1.9)));
     item.hit.setAttribute('r', String(unit * HIT_RADIUS));
     item.label.style.fontSize = `${unit}px`;
@@ -208,13 +215,8 @@ export class MessagePainter {
 const sameMessage = (a: FlightFrame, b: FlightFrame): boolean =>
   a === b || (a.sentAt === b.sentAt && a.from === b.from && a.to === b.to && a.type === b.type && a.label === b.label);
 
-/** Fills a square to the transferred fraction. */
-function setTransferProgress(progress: SVGRectElement, unit: number, share: number): void {
-  const half = unit * TRANSFER_RADIUS * 0.9;
-  progress.setAttribute('x', String(-half));
-  progress.setAttribute('y', (half - 2 * half * share).toFixed(1));
-  progress.setAttribute('width', String(2 * half));
-  progress.setAttribute('height', (2 * half * share).toFixed(1));
+function setTransferProgress(rect: SVGRectElement, unit: number, progress: number): void {
+  for (const [name, value] of Object.entries(transferProgressRect(unit, progress))) rect.setAttribute(name, value.toFixed(1));
 }
 
 function appendSvgElement<K extends keyof SVGElementTagNameMap>(tag: K, className: string, parent: SVGElement): SVGElementTagNameMap[K] {

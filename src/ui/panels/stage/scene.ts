@@ -1,6 +1,6 @@
 // State shared by React and the stage's painters: the layout, the animated elements and the highlights. React writes it and painters read
 // it. Frames come from the frame source instead.
-import type { NodeId } from '../../../base/units.ts';
+import type { AnimatedPart } from '../../../core/view/picture/shapes.ts';
 import type { FrameSource } from '../../state/frame-source.ts';
 import type { StageLayout } from '../../../core/view/stage-layout.ts';
 
@@ -21,12 +21,8 @@ export interface StageScene {
   unforeseen: boolean;
   /** Maps each displayed client to the index of its box. */
   clientIndex: ReadonlyMap<number, number>;
-  readonly syncs: Map<NodeId, SVGElement>;
-  readonly timeouts: Map<NodeId, SVGElement>;
-  /** Elements that show checkpoint progress and remaining lease time. */
-  readonly checkpoints: Map<NodeId, SVGElement>;
-  readonly leases: Map<NodeId, SVGElement>;
-  readonly clientTimes: Map<number, SVGElement>;
+  /** Animated elements, by node ID or client session. */
+  readonly animated: Readonly<Record<AnimatedPart, Map<number, SVGElement>>>;
   flights: SVGGElement | null;
   /** Layer for message paths. It is below the cards, so that a path never crosses their text. */
   ways: SVGGElement | null;
@@ -43,28 +39,22 @@ export const createStageScene = (source: FrameSource): StageScene => ({
   highlightedCommand: '',
   unforeseen: false,
   clientIndex: new Map(),
-  syncs: new Map(),
-  timeouts: new Map(),
-  checkpoints: new Map(),
-  leases: new Map(),
-  clientTimes: new Map(),
+  animated: { sync: new Map(), timeout: new Map(), checkpoint: new Map(), lease: new Map(), clientStatus: new Map() },
   flights: null,
   ways: null,
 });
 
-type AnimatedKind = 'syncs' | 'timeouts' | 'checkpoints' | 'leases' | 'clientTimes';
-
-/** Creates a ref callback that registers an animated element. Requests a repaint, so that a new element is painted even while paused. */
-export function sceneElementRef(scene: StageScene, kind: AnimatedKind, key: number) {
-  const elements: Map<number, SVGElement> = scene[kind];
-  return (element: SVGElement | null): void => {
-    if (element === null) elements.delete(key);
+/** Creates the refs that register a card's animated elements. Each requests a repaint, so that a new element is painted even while paused. */
+export const animationRefs =
+  (scene: StageScene, key: number) =>
+  (part: AnimatedPart) =>
+  (element: SVGElement | null): void => {
+    if (element === null) scene.animated[part].delete(key);
     else {
-      elements.set(key, element);
+      scene.animated[part].set(key, element);
       scene.source.invalidate();
     }
   };
-}
 
 /** Creates a ref callback for an SVG group that the message painter fills. */
 export function sceneLayerRef(scene: StageScene, layer: 'flights' | 'ways') {

@@ -4,7 +4,7 @@ import { makeWorld } from '../../../core/sim/world.ts';
 import type { ClientFrame, Frame } from '../../../core/view/frame.ts';
 import { layoutStage } from '../../../core/view/stage-layout.ts';
 import { projectFrame } from '../../../core/view/project-frame.ts';
-import { explainFlowMode } from './MessageFlows.tsx';
+import { explainFlowMode } from './flow-mode.ts';
 import { placeLabels, type MessageLabel } from '../../../core/view/label-placement.ts';
 import { findStageBox, clientBoxIndexes, groupClients } from '../../../core/view/stage-positions.ts';
 import { formatLeaseTag, fitNodeTags } from '../../../core/view/tags.ts';

@@ -1,0 +1,109 @@
+// Draws the lines between cards: network links, pending client requests, and message flows.
+import { cutBarPosition, messageSizeUnit, routingAreaOf } from '../flight-layout.ts';
+import { routeClientRequest, routeCurvedPath } from '../flight-paths.ts';
+import type { FlightFrame } from '../frame.ts';
+import { pointOnPath, toSvgPathData } from '../path-geometry.ts';
+import { boxesOverlap, type CenteredBox } from '../stage-layout.ts';
+import { clientBoxIndexes, findStageBox } from '../stage-positions.ts';
+import { ballotColor } from './colors.ts';
+import { groupShape, lineShape, pathShape, rectShape, textShape, type ImageShape, type ShapeStyle } from './shapes.ts';
+import type { StageContext } from './stage-context.ts';
+
+export interface DrawnLink {
+  /** The two node IDs, such as `1-2`. */
+  readonly name: string;
+  /** The direction that is cut. `there` is from the first node to the second. */
+  readonly cut: 'none' | 'both' | 'there' | 'back';
+  /** Path data of the line between the nodes. */
+  readonly d: string;
+  readonly shapes: readonly ImageShape[];
+}
+
+export function drawNetworkLinks(stage: StageContext): DrawnLink[] {
+  const { frame, layout, c } = stage;
+  const cuts = new Set(frame.cuts.map(([a, b]) => `${a}>${b}`));
+  const pairs = frame.nodes.flatMap((a, i) => frame.nodes.slice(i + 1).map((b) => [a, b] as const));
+  return pairs.map(([a, b]) => {
+    const [from, to] = [layout.nodes.get(a.id)!, layout.nodes.get(b.id)!];
+    const [there, back] = [cuts.has(`${a.id}>${b.id}`), cuts.has(`${b.id}>${a.id}`)];
+    const cut = there && back ? 'both' : there ? 'there' : back ? 'back' : 'none';
+    const down = a.status === 'crashed' || b.status === 'crashed';
+    const intact = down ? { stroke: c.lineSoft, dash: [3, 5] } : { stroke: c.line };
+    const style = cut === 'none' ? intact : { stroke: c.bad, strokeOpacity: 0.55, width: 1.5, dash: [1, 6], round: true };
+    const line = lineShape(from.x, from.y, to.x, to.y, { className: 'stage-link', ...style });
+    const bar = cut === 'none' ? [] : drawCutBar(stage, there ? from : to, there ? to : from, cut !== 'both');
+    return { name: `${a.id}-${b.id}`, cut, d: line.d, shapes: [line, ...bar] };
+  });
+}
+
+/** Draws a bar across the link. A one-way cut also has an arrow in the blocked direction. */
+function drawCutBar({ layout, c }: StageContext, from: CenteredBox, to: CenteredBox, oneWay: boolean): ImageShape[] {
+  const [dx, dy] = [to.x - from.x, to.y - from.y];
+  const scale = (messageSizeUnit(layout) * 0.85) / Math.max(1, Math.sqrt(dx * dx + dy * dy));
+  const { x, y } = cutBarPosition(from, to, oneWay);
+  // Offsets along and across the link are in half bar lengths.
+  const point = (along: number, across: number): string =>
+    `${(x + (dx * along - dy * across) * scale).toFixed(1)} ${(y + (dy * along + dx * across) * scale).toFixed(1)}`;
+  const bar = pathShape(`M${point(0, -1)}L${point(0, 1)}`, { stroke: c.bad, width: 3, round: true });
+  if (!oneWay) return [bar];
+  return [bar, pathShape(`M${point(-1.5, -0.55)}L${point(-0.55, 0)}L${point(-1.5, 0.55)}`, { stroke: c.bad, width: 2, round: true })];
+}
+
+/** Draws a thin line from each waiting client to the node it contacted, along the request's path. */
+export function drawPendingRequests({ clients, layout, c }: StageContext): ImageShape[] {
+  const indexes = clientBoxIndexes(clients);
+  const style: ShapeStyle = { stroke: c.lineStrong, dash: [1, 6], round: true, opacity: 0.7 };
+  return clients.flatMap((g) => {
+    const [from, to] = [findStageBox(layout, indexes, g.client), layout.nodes.get(g.shown.to)];
+    if (g.waiting === 0 || from === undefined || to === undefined) return [];
+    return [pathShape(toSvgPathData(routeClientRequest(from, to, routingAreaOf(layout))), style)];
+  });
+}
+
+/** Curvature of a flow's arc. */
+const FLOW_BEND = 0.11;
+
+/**
+ * Draws one line and one message count per link direction, in place of individual messages. A count is omitted if it would overlap a card
+ * or a larger count; the line width still indicates it.
+ */
+export function drawMessageFlows({ frame, clients, layout, c }: StageContext): { lines: ImageShape[]; counts: ImageShape[] } {
+  const indexes = clientBoxIndexes(clients);
+  const unit = messageSizeUnit(layout);
+  const flows = groupByDirection(frame.flights).flatMap((flights) => {
+    const [from, to] = [findStageBox(layout, indexes, flights[0]!.from), findStageBox(layout, indexes, flights[0]!.to)];
+    if (from === undefined || to === undefined) return [];
+    const color = ballotColor(c, flights.find((f) => f.ballot !== null)?.ballot ?? null);
+    return [{ count: flights.length, color, path: routeCurvedPath(from, to, FLOW_BEND, routingAreaOf(layout)) }];
+  });
+  const lines = flows.map(({ count, color, path }) =>
+    pathShape(toSvgPathData(path), { stroke: color, width: Math.min(7, 1 + count * 0.8), opacity: 0.45, round: true }),
+  );
+  const taken = [...layout.nodes.values()];
+  const counts: ImageShape[] = [];
+  for (const { count, color, path } of flows.sort((a, b) => b.count - a.count)) {
+    const { x, y } = pointOnPath(path, 0.5);
+    const digits = { x, y, w: unit * (String(count).length * 0.6 + 0.4), h: unit };
+    if (taken.some((box) => boxesOverlap(digits, box))) continue;
+    const [w, h] = [digits.w + unit / 2, unit * 1.6];
+    taken.push({ x, y, w, h });
+    counts.push(
+      groupShape(x, y, [
+        rectShape(-w / 2, -h / 2, w, h, h / 2, { fill: c.surface, stroke: color, width: 1.4 }),
+        textShape(0, unit * 0.36, String(count), unit, color, { weight: 700, anchor: 'middle' }),
+      ]),
+    );
+  }
+  return { lines, counts };
+}
+
+function groupByDirection(flights: readonly FlightFrame[]): FlightFrame[][] {
+  const groups = new Map<string, FlightFrame[]>();
+  for (const f of flights) {
+    const key = `${f.from}>${f.to}`;
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, [f]);
+    else group.push(f);
+  }
+  return [...groups.values()];
+}

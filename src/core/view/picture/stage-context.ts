@@ -1,0 +1,15 @@
+import type { Micros } from '../../../base/units.ts';
+import type { Frame } from '../frame.ts';
+import type { StageLayout } from '../stage-layout.ts';
+import type { ClientSessionGroup } from '../stage-positions.ts';
+import type { ThemeColors } from './colors.ts';
+
+/** Input of the functions that draw the parts of the stage, for both the page and exported images. */
+export interface StageContext {
+  readonly frame: Frame;
+  readonly layout: StageLayout;
+  readonly clients: readonly ClientSessionGroup[];
+  /** Virtual time for progress bars and countdowns. */
+  readonly t: Micros;
+  readonly c: ThemeColors;
+}

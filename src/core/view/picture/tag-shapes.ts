@@ -1,0 +1,83 @@
+// Draws the status tags on a card's top edge and the chip of held messages below the card. Both are layered above in-flight messages, so
+// that a departing or arriving message does not cover them.
+import { heldMessagesOffset } from '../flight-layout.ts';
+import type { NodeFrame } from '../frame.ts';
+import { checkpointProgress, formatHeldMessages, heldMessageShape, isHeldRequest } from '../node-card.ts';
+import { flightShapePath } from '../palette.ts';
+import { findReadLease, fitNodeTags, formatLeaseTag, TAG_GAP, type NodeTag } from '../tags.ts';
+import { ballotColor } from './colors.ts';
+import { groupShape, lineShape, pathShape, progressBarShape, rectShape, textShape, type ImageShape, type ShapeStyle } from './shapes.ts';
+import type { StageContext } from './stage-context.ts';
+
+/** Tag height and offset from the card's left edge, in tag text heights. */
+const TAG_HEIGHT = 1.45;
+const TAGS_LEFT = 0.6;
+
+export function drawNodeTags(stage: StageContext, node: NodeFrame): ImageShape[] {
+  const { nodes, unit, text, detail } = stage.layout;
+  const box = nodes.get(node.id)!;
+  // Tags use the small text size, slightly more on large cards and less on small cards.
+  const size = Math.max(Math.min(unit, text), unit * 0.82, 10);
+  let x = box.x - box.w / 2 + TAGS_LEFT * size;
+  return fitNodeTags(node, detail, box.w / size - 2 * TAGS_LEFT).map((tag) => {
+    const shape = groupShape(x, box.y - box.h / 2 - size, drawTag(stage, node, tag, size), { says: tag.says, className: 'stage-tag' });
+    x += (tag.width + TAG_GAP) * size;
+    return shape;
+  });
+}
+
+// A tag is muted unless it reports a problem.
+function drawTag({ t, c }: StageContext, node: NodeFrame, tag: NodeTag, size: number): ImageShape[] {
+  const [w, h] = [tag.width * size, TAG_HEIGHT * size];
+  const color = { bad: c.bad, warn: c.warn, quiet: c.ink2 }[tag.tone];
+  const shapes: ImageShape[] = [
+    rectShape(0, 0, w, h, h / 2, { fill: tag.tone === 'bad' ? c.badSoft : c.raised, stroke: tag.tone === 'quiet' ? c.lineStrong : color }),
+  ];
+  if (tag.key === 'checkpoint') {
+    const inset = size * 0.6;
+    const progress = checkpointProgress(node, t);
+    shapes.push(progressBarShape('checkpoint', progress, inset, h - size * 0.26, w - 2 * inset, size * 0.2, 0, { fill: c.warn }));
+  }
+  const lease = tag.moves === true ? findReadLease(node) : null;
+  shapes.push(
+    textShape(w / 2, h * 0.72, lease === null ? tag.text : formatLeaseTag(lease, t), size, color, {
+      anchor: 'middle',
+      ...(tag.tone === 'bad' && { weight: 500 }),
+      ...(lease !== null && { animated: 'lease' }),
+    }),
+  );
+  return shapes;
+}
+
+/** Maximum number of held messages that are drawn individually. */
+const MAX_HELD_MESSAGES_SHOWN = 3;
+/** Distance between their symbols, in layout units. */
+const SYMBOL_PITCH = 1.15;
+
+/** Draws the messages that wait for the node's disk sync. Returns no shapes if there are none. */
+export function drawHeldMessages({ layout, c }: StageContext, node: NodeFrame): ImageShape[] {
+  const { held, heldCount } = node.disk;
+  if (heldCount === 0) return [];
+  const { unit } = layout;
+  const box = layout.nodes.get(node.id)!;
+  const drop = heldMessagesOffset(box, layout) * unit;
+  const shown = held.slice(0, MAX_HELD_MESSAGES_SHOWN);
+  const label = formatHeldMessages(held, heldCount, layout.detail === 'full');
+  const width = unit * (0.9 + shown.length * SYMBOL_PITCH + label.length * 0.56);
+  const r = unit * 0.95;
+  const stem: ShapeStyle = { stroke: c.warn, width: 1.4, dash: [2, 2] };
+  const symbols = shown.map((message, i) => {
+    const color = ballotColor(c, message.ballot);
+    const style = { fill: isHeldRequest(message) ? c.surface : color, stroke: color, width: 1.6 };
+    return groupShape(r + unit * i * SYMBOL_PITCH, 0, [pathShape(flightShapePath(heldMessageShape(message), unit * 0.42), style)]);
+  });
+  return [
+    groupShape(box.x + box.w / 2 - width - unit * 0.7, box.y + box.h / 2 + drop, [
+      lineShape(unit, -drop, unit, -r, stem),
+      lineShape(width - unit, -drop, width - unit, -r, stem),
+      rectShape(0, -r, width, 2 * r, r, { ...stem, fill: c.raised, dash: [3.5, 2.5] }),
+      ...symbols,
+      textShape(unit * (0.5 + shown.length * SYMBOL_PITCH), unit * 0.35, label, unit, c.warn, { weight: 500 }),
+    ]),
+  ];
+}
