@@ -1,4 +1,5 @@
 // Protocol comparisons for `npm run measure`: the reports of the "Compare" dialog, as Markdown.
+import { parseFragment } from '../src/base/url-fragment.ts';
 import { ok, errorResult, type Result } from '../src/base/result.ts';
 import { measureComparison } from '../src/features/compare/model/compare.ts';
 import { COMPARISON_TOPICS } from '../src/features/compare/model/comparison.ts';
@@ -8,9 +9,7 @@ import { drainGenerator } from '../src/core/history/searching.ts';
 
 /** Runs the comparison given by a topic name or link, and returns its report. */
 export function runComparisonReport(topicOrLink: string): Result<string> {
-  const params = new URLSearchParams(
-    COMPARISON_TOPICS.some((t) => t === topicOrLink) ? { compare: topicOrLink } : topicOrLink.slice(topicOrLink.indexOf('#') + 1),
-  );
+  const params = parseFragment(COMPARISON_TOPICS.some((t) => t === topicOrLink) ? `compare=${topicOrLink}` : topicOrLink);
   if (!params.has('compare'))
     return errorResult(`Found “${topicOrLink}”; expected ${COMPARISON_TOPICS.join(', ')}, or a link copied in Compare.`);
   const comparison = parseComparisonFragment(params);

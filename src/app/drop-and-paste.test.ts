@@ -1,18 +1,30 @@
 import { expect, test } from 'vitest';
 import { classifyImportedText } from './drop-and-paste.ts';
-import { buildTraceFragment } from '../ui/state/share-link.ts';
 
 const PAGE = 'https://example.org/courses/synod/';
 
+const linkWith = (params: Record<string, string>): unknown => ({ kind: 'link', params: new Map(Object.entries(params)) });
+
 test('finds a link on its own, inside a sentence, or wrapped across lines', () => {
-  const link = { kind: 'link', packed: 'abc-_123', event: 1204 };
-  const url = `${PAGE}#${buildTraceFragment('abc-_123', 1204)}`;
-  for (const text of [url, `  ${url}\n`, `Look at this: ${url} – what happens next?`, `#${buildTraceFragment('abc-_123', 1204)}`])
+  const link = linkWith({ trace: 'abc-_123', event: '1204' });
+  const url = `${PAGE}#trace=abc-_123&event=1204`;
+  for (const text of [url, `  ${url}\n`, `Look at this: ${url} – what happens next?`, `(${url})`, `See ${url}.`, '#trace=abc-_123&event=1204'])
     expect(classifyImportedText(text)).toEqual(link);
   expect(classifyImportedText(`${url.slice(0, 50)}\n${url.slice(50)}`)).toEqual(link);
-  expect(classifyImportedText(`${PAGE}#trace=abc`)).toEqual({ kind: 'link', packed: 'abc', event: null });
+  expect(classifyImportedText(`${PAGE}#trace=abc`)).toEqual(linkWith({ trace: 'abc' }));
   // The payload is not validated until it is decompressed.
-  expect(classifyImportedText(`${PAGE}#trace=%20!`)).toMatchObject({ kind: 'link', packed: '%20!' });
+  expect(classifyImportedText(`${PAGE}#trace=%20!`)).toEqual(linkWith({ trace: ' !' }));
+});
+
+test('finds the links of features', () => {
+  expect(classifyImportedText(`Start with ${PAGE}#lesson=majority.`)).toEqual(linkWith({ lesson: 'majority' }));
+  expect(classifyImportedText(`${PAGE}#practise=leader&seed=7`)).toEqual(linkWith({ practise: 'leader', seed: '7' }));
+  expect(classifyImportedText(`${PAGE}#compare=costs&with=nodes=3+delay=5ms`)).toEqual(linkWith({ compare: 'costs', with: 'nodes=3 delay=5ms' }));
+});
+
+test('opens a lesson or a trace that contains a link, instead of following the link', () => {
+  for (const text of [`# Mine\n\nFirst take ${PAGE}#lesson=majority\n\n## A stop`, `{"format":"synod-trace","notes":"${PAGE}#trace=abc"}`])
+    expect(classifyImportedText(text)).toEqual({ kind: 'trace', text });
 });
 
 test('recognizes a trace by its first character', () => {
@@ -36,6 +48,7 @@ test('rejects a URL or file name that does not contain the run, with an explanat
     kind: 'refused',
     why: expect.stringMatching(/does not carry the run/),
   });
+  expect(classifyImportedText(`${PAGE}#world=a&event=3&what-if=window%3D1`)).toMatchObject({ kind: 'refused' });
   expect(classifyImportedText('leader-dies.synod.json')).toMatchObject({ kind: 'refused', why: expect.stringMatching(/name of a file/) });
 });
 

@@ -1,14 +1,13 @@
-// Handles dropped and pasted content. Opens a run, a lesson or a link to either, reports unusable input, and ignores unrelated text. Loaded
-// on demand.
+// Handles dropped and pasted content. Opens a run, a lesson or a link, reports unusable input, and ignores unrelated text. Loaded on demand.
+import { findFragments, type FragmentParams } from '../base/url-fragment.ts';
 import { looksLikeLesson, looksLikeScenario } from '../core/scenario/detect-format.ts';
 import { normalizeImportedText } from '../core/scenario/clean-text.ts';
 import { looksLikeExternalLog } from '../core/trace/external-log.ts';
-import { isMeasurementUrl } from '../features/compare/state/measurement-url.ts';
 import { useUiState } from '../ui/state/ui-state.ts';
 import { openTraceFile } from '../ui/state/run-files.ts';
-import { parseLessonUrl, openLessonLink, openRunLink, type LinkedLesson } from '../ui/state/share-link.ts';
 import { useReplacePrompt } from '../ui/state/confirm-replace.ts';
 import { showNotice } from '../ui/state/run-state.ts';
+import { isSelfContainedLink, navigate } from './router.ts';
 
 /** Contents of a drop or paste, captured during the event because the browser revokes access afterward. */
 export interface TransferredContent {
@@ -18,8 +17,7 @@ export interface TransferredContent {
 }
 
 export type ImportedText =
-  | { readonly kind: 'link'; readonly packed: string; readonly event: number | null }
-  | { readonly kind: 'lesson-link'; readonly lesson: LinkedLesson }
+  | { readonly kind: 'link'; readonly params: FragmentParams }
   /** Also covers scenarios, lessons and logs from other programs, which all open through the same path. */
   | { readonly kind: 'trace'; readonly text: string }
   | { readonly kind: 'refused'; readonly why: string }
@@ -67,10 +65,7 @@ export async function importPastedContent(pasted: TransferredContent): Promise<v
   if (pasted.files.length + pasted.folders.length > 0) return importDroppedFiles(pasted);
   const classified = classifyImportedText(pasted.text);
   if (isConfirmationOpen()) return;
-  if (classified.kind === 'link' && !(await openRunLink(classified.packed, classified.event)).ok) return;
-  const url = pasted.text.trim();
-  if (!/\s/.test(url) && isMeasurementUrl(url)) (await import('../features/compare/state/measurement-links.ts')).followMeasurementLink(url);
-  else if (classified.kind === 'lesson-link') await openLessonLink(classified.lesson);
+  if (classified.kind === 'link') await navigate(classified.params);
   else if (classified.kind === 'trace') await openTraceFile({ name: 'The pasted text', text: classified.text });
   else if (classified.kind === 'refused') showImportError(classified.why);
 }
@@ -78,14 +73,14 @@ export async function importPastedContent(pasted: TransferredContent): Promise<v
 /** Classifies text by its syntax only. The content is validated when it is opened. */
 export function classifyImportedText(text: string): ImportedText {
   const trimmed = text.trim();
-  const link = /[#&]trace=([^&#\s]*)(?:&event=(\d{1,12})\b)?/.exec(unwrapUrl(trimmed));
-  if (link !== null) return { kind: 'link', packed: link[1]!, event: link[2] === undefined ? null : Number(link[2]) };
-  const lesson = parseLessonUrl(unwrapUrl(trimmed));
-  if (lesson !== null) return { kind: 'lesson-link', lesson };
   if (looksLikeLesson(trimmed) || looksLikeExternalLog(trimmed)) return { kind: 'trace', text: trimmed };
   const plain = normalizeImportedText(trimmed).trim();
   if (plain.startsWith('{') || looksLikeScenario(plain)) return { kind: 'trace', text: plain };
-  if (/^(https?:\/\/|file:\/\/)?\S*#\S*\bevent=\d+\S*$/.test(trimmed))
+  // Links are checked after documents, because a lesson or a run's notes may contain a link.
+  const fragments = findFragments(trimmed);
+  const params = fragments.find(isSelfContainedLink);
+  if (params !== undefined) return { kind: 'link', params };
+  if (!/\s/.test(trimmed) && fragments.some((fragment) => fragment.has('event')))
     return {
       kind: 'refused',
       why: `The address names a moment of a run and does not carry the run. ${EXPECTED_INPUT_HINT} “Copy a link to this run” makes such a link.`,
@@ -97,9 +92,6 @@ export function classifyImportedText(text: string): ImportedText {
     };
   return { kind: 'nothing' };
 }
-
-// Rejoins a long URL that an email client wrapped across lines.
-const unwrapUrl = (text: string): string => (/^(https?|file):\/\/[^ \t]*$/.test(text) ? text.replace(/\s+/g, '') : text);
 
 // Imports are ignored while a confirmation dialog is open, so that its subject cannot change.
 const isConfirmationOpen = (): boolean => useReplacePrompt.getState().question !== null;

@@ -9,7 +9,7 @@ import type { FromProjectorMessage, ToProjectorMessage } from '../features/lectu
 import { PROJECTOR_HELLO } from '../features/lecture/state/projector-listener.ts';
 import { toggleFullScreen } from '../features/lecture/state/projector-window.ts';
 import { useRunState } from '../ui/state/run-state.ts';
-import { AUDIENCE_PAGE_TITLE, slugifyTitle, formatUrlFragment } from './url-sync.ts';
+import { AUDIENCE_PAGE_TITLE, formatPageHash } from './url-sync.ts';
 
 const HELLO_INTERVAL_MS = 400;
 /** The connection counts as lost after this time. The presenter window sends a heartbeat every 500 ms. */
@@ -66,13 +66,9 @@ function applyMessage(message: ToProjectorMessage): void {
 
 /** Starts a local engine and continues the lecture from the same position. */
 function continueWithOwnEngine(start: (trace: string | null) => Promise<void>, trace: string | null): void {
-  const { run, frame, live } = useRunState.getState();
+  const { run } = useRunState.getState();
   const { revealed } = useAudienceView.getState();
-  const fragment =
-    run === null || frame === null
-      ? ''
-      : formatUrlFragment({ world: slugifyTitle(run.title), event: frame.event, now: live, embed: false });
-  history.replaceState(history.state, '', fragment === '' ? location.pathname : fragment);
+  history.replaceState(history.state, '', formatPageHash() ?? location.pathname);
   preferenceSaving.on = true;
   useUiState.setState({ lecture: run === null ? 'off' : 'hall' });
   if (run !== null) takeOverLecture(revealed);

@@ -1,34 +1,22 @@
 import { describe, expect, it } from 'vitest';
 import type { Frame } from '../core/view/frame.ts';
 import type { RunFrame } from '../runtime/host/protocol.ts';
-import { parseUrlFragment, slugifyTitle, formatPageTitle, getTraceParam, formatUrlFragment } from './url-sync.ts';
+import { formatPageHash, formatPageTitle } from './url-sync.ts';
+import { useRunState } from '../ui/state/run-state.ts';
+import { setEmbed } from '../ui/state/ui-state.ts';
+import { setUrlParam } from '../ui/state/url-params.ts';
 
-describe('URL fragment', () => {
-  it('round-trips through formatting and parsing', () => {
-    const states = [
-      { world: 'the-leader-dies', event: 1204, now: false, embed: false },
-      { world: 'a', event: 0, now: true, embed: true },
-      { world: '', event: null, now: false, embed: false },
-    ];
-    for (const state of states) expect(parseUrlFragment(formatUrlFragment(state))).toEqual(state);
-    expect(formatUrlFragment(states[0]!)).toBe('#world=the-leader-dies&event=1204');
-    expect(formatUrlFragment(states[2]!)).toBe('');
-  });
-  it('ignores invalid values', () => {
-    expect(parseUrlFragment('#event=-3').event).toBeNull();
-    expect(parseUrlFragment('#event=1e9').event).toBeNull();
-    expect(parseUrlFragment('#event=12345678901234567890').event).toBeNull();
-    expect(parseUrlFragment('#nonsense')).toEqual({ world: '', event: null, now: false, embed: false });
-    expect(parseUrlFragment('#world=<script>')).toEqual({ world: 'script', event: null, now: false, embed: false });
-  });
-  it('may contain a packed trace', () => {
-    expect(getTraceParam('#trace=abc-_&event=7')).toBe('abc-_');
-    expect(parseUrlFragment('#trace=abc-_&event=7').event).toBe(7);
-    expect(getTraceParam('#world=a&event=7&now')).toBeNull();
-  });
-  it('converts a title to a slug', () => {
-    expect(slugifyTitle('The leader dies with 3 slots open')).toBe('the-leader-dies-with-3-slots-open');
-    expect(slugifyTitle('  Élan — “quoted”  ')).toBe('elan-quoted');
+describe('page URL', () => {
+  it.each([
+    ['The leader dies', false, false, null, '#world=the-leader-dies&event=1204'],
+    ['A', true, true, null, '#world=a&event=1204&now&embed'],
+    ['合意', false, false, null, '#event=1204'],
+    ['A', true, false, 'protocol=raft; from 3', '#world=a&event=1204&now&what-if=protocol%3Draft%3B%20from%203'],
+  ])('has the released format for the title %s', (title, live, embed, whatIf, hash) => {
+    useRunState.setState({ run: { title } as RunFrame, frame: { event: 1204 } as Frame, live });
+    setEmbed(embed);
+    setUrlParam('what-if', whatIf);
+    expect(formatPageHash()).toBe(hash);
   });
 });
 

@@ -1,5 +1,6 @@
 // Tracks an element's width, its font size and the root font size, in pixels.
 import { useEffect, useState, type RefObject } from 'react';
+import { fontSizeOf, observeSize } from './observe-size.ts';
 
 export interface ElementMetrics {
   readonly width: number;
@@ -12,13 +13,9 @@ export function useElementMetrics(ref: RefObject<HTMLElement | null>): ElementMe
   useEffect(() => {
     const element = ref.current;
     if (element === null) return undefined;
-    const observer = new ResizeObserver(() =>
-      setMeasured({ width: element.clientWidth, rem: fontSize(document.documentElement), em: fontSize(element) }),
+    return observeSize([element], () =>
+      setMeasured({ width: element.clientWidth, rem: fontSizeOf(document.documentElement), em: fontSizeOf(element) }),
     );
-    observer.observe(element);
-    return () => observer.disconnect();
   }, [ref]);
   return measured;
 }
-
-const fontSize = (element: HTMLElement): number => parseFloat(getComputedStyle(element).fontSize);

@@ -1,7 +1,8 @@
 // Copies a link to a run, assignment or lesson, or shows it in a dialog if the clipboard is unavailable. The link builder loads on demand,
 // but the clipboard write starts at once, within the user gesture.
 import { formatInteger } from '../../base/units.ts';
-import { useUiState } from './ui-state.ts';
+import { create } from 'zustand';
+import { openDialog } from './ui-state.ts';
 import { EngineLostError } from './engine-client.ts';
 import { saveRunAsFile } from './run-files.ts';
 import type { ShareLinkResult } from './share-link.ts';
@@ -25,25 +26,16 @@ const RUN_SHARE_OPTIONS: ShareLinkOptions = {
 export const copyRunLink = (): Promise<void> =>
   copyShareLink(async (page) => (await import('./share-link.ts')).makeRunLink(page), RUN_SHARE_OPTIONS);
 
-/** Copies a link that contains the lesson's text. */
-export const copyLessonLink = (text: Promise<string>, saveLesson: () => void): Promise<void> =>
-  copyShareLink(async (page) => (await import('./share-link.ts')).makeLessonLink(page, await text), {
-    what: 'lesson',
-    copied: 'hold the whole lesson: whoever opens it can take it at once, and has a copy of their own.',
-    save: { label: 'Save the lesson as a file', run: saveLesson },
-  });
-
 export async function copyShareLink(buildLink: (page: string) => Promise<ShareLinkResult>, options: ShareLinkOptions): Promise<void> {
   if (location.protocol === 'file:') return notifyLocalFile(options);
-  const page = location.href.replace(/#.*/s, '');
-  const pendingLink = buildLink(page);
-  const url = pendingLink.then((link) => (link.ok ? link.address : Promise.reject(new Error('The link is too long.'))));
+  const pendingLink = buildLink(location.href);
+  const url = pendingLink.then((link) => (link.ok ? link.url : Promise.reject(new Error('The link is too long.'))));
   const copied = writeToClipboard(url);
   try {
     const link = await pendingLink;
     if (!link.ok) notifyTooLong(link, options);
-    else if (await copied) notifyCopied(link.address, options);
-    else showLink(link.address);
+    else if (await copied) notifyCopied(link.url, options);
+    else showLink(link.url, options.what);
   } catch (error) {
     if (error instanceof EngineLostError) return;
     showNotice({ id: 'link', tone: 'error', title: 'No link was made', text: error instanceof Error ? error.message : String(error) });
@@ -97,9 +89,10 @@ function notifyTooLong({ length }: Extract<ShareLinkResult, { ok: false }>, { wh
   });
 }
 
-function showLink(url: string): void {
-  useUiState.setState((c) => {
-    c.link = url;
-    c.dialog = 'link';
-  });
+/** The link that the link dialog offers for manual copying, and the kind of item that the link contains. */
+export const useUncopiedLink = create(() => ({ url: '', subject: '' }));
+
+function showLink(url: string, subject: string): void {
+  useUncopiedLink.setState({ url, subject });
+  openDialog('link');
 }

@@ -1,5 +1,6 @@
 // Reads the data embedded in a standalone page: its run, its opening options and its own HTML, from which other pages are exported. Read
 // once before rendering.
+import { parseEventNumber, parseFragment } from '../../base/url-fragment.ts';
 import type { EventNumber } from '../../base/units.ts';
 import { EMBEDDED_RUN_ELEMENT_ID } from '../../core/trace/standalone-page.ts';
 
@@ -17,11 +18,11 @@ export interface StandalonePageData {
 function readStandalonePage(): StandalonePageData | null {
   const element = document.getElementById(EMBEDDED_RUN_ELEMENT_ID);
   if (element === null) return null;
-  const { event = '', embed } = element.dataset;
+  const { event, embed } = element.dataset;
   const trace = element.textContent;
   return {
     trace: trace.trim() === '' ? null : trace,
-    event: /^\d{1,12}$/.test(event) ? Number(event) : null,
+    event: parseEventNumber(event),
     embed: embed !== undefined,
     source: sourceOf(document.documentElement),
   };
@@ -35,13 +36,10 @@ function sourceOf(root: HTMLElement): string {
   return `<!doctype html>\n${copy.outerHTML.replace(/\s*<\/body>\s*<\/html>$/, '\n</body>\n</html>')}\n`;
 }
 
-/** Returns whether a URL fragment requests embed mode (`#embed`). */
-export const isEmbedFragment = (hash: string): boolean => new URLSearchParams(hash.replace(/^#/, '')).has('embed');
-
 export const standalonePage: StandalonePageData | null = typeof document === 'undefined' ? null : readStandalonePage();
 
 /** URL fragment of the projector window (projector-window.ts). */
 export const PROJECTOR_HASH = '#projector';
 export const opensAsProjector: boolean = typeof location !== 'undefined' && location.hash === PROJECTOR_HASH;
 
-export const opensEmbedded: boolean = standalonePage?.embed === true || (typeof location !== 'undefined' && isEmbedFragment(location.hash));
+export const opensEmbedded: boolean = standalonePage?.embed === true || (typeof location !== 'undefined' && parseFragment(location.hash).has('embed'));

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { parseFragment } from '../../../base/url-fragment.ts';
 import { ok } from '../../../base/result.ts';
 import { NO_FAULTS } from '../../../core/search/bounds.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
@@ -15,8 +16,6 @@ import {
   sweepFragment,
 } from './links.ts';
 
-const params = (fragment: string): URLSearchParams => new URLSearchParams(fragment);
-
 it('round-trips a comparison', () => {
   const custom: ProtocolComparison = {
     topic: 'leader',
@@ -24,14 +23,14 @@ it('round-trips a comparison', () => {
     cluster: toComparisonCluster({ regions: 'site-a,east-us', roundTrips: 'site-a:east-us:300.5ms' }),
   };
   for (const request of [custom, ...COMPARISON_TOPICS.map(defaultComparison)])
-    expect(parseComparisonFragment(params(comparisonFragment(request)))).toEqual(ok(request));
+    expect(parseComparisonFragment(parseFragment(comparisonFragment(request)))).toEqual(ok(request));
 });
 
 it('round-trips a sweep of any setting', () => {
   const base = { ...DEFAULT_CONFIG, protocol: 'raft', lossPpm: 15_000, switches: ['any-log'] } as const;
   for (const field of SWEEPABLE_FIELDS) {
     const sweep: Sweep = { base, field, values: defaultSweepValues(field, base), warmUpMicros: 0, spanMicros: 1_500_000 };
-    expect(parseSweepFragment(params(sweepFragment(sweep)))).toEqual(ok(sweep));
+    expect(parseSweepFragment(parseFragment(sweepFragment(sweep)))).toEqual(ok(sweep));
   }
 });
 
@@ -40,7 +39,7 @@ it('round-trips an exploration', () => {
     { faults: NO_FAULTS, condition: '' },
     { faults: { ...NO_FAULTS, crashes: 2, timers: 1 }, condition: 'chosen 1 x=a&b+#' },
   ])
-    expect(parseExplorationFragment(params(explorationFragment(request)))).toEqual(ok(request));
+    expect(parseExplorationFragment(parseFragment(explorationFragment('abc', 12, request)))).toEqual(ok(request));
 });
 
 it.each([
@@ -52,10 +51,10 @@ it.each([
   [parseSweepFragment, 'measure=window&values=1&warm-up=1s&span=9999s', 'span=9999s'],
   [parseExplorationFragment, 'explore=crashes:99', 'counts up to 15'],
 ])('rejects a malformed link %#', (read, fragment, expectedError) => {
-  expect(read(params(fragment))).toEqual({ ok: false, error: expect.stringContaining(expectedError) as string });
+  expect(read(parseFragment(fragment))).toEqual({ ok: false, error: expect.stringContaining(expectedError) as string });
 });
 
 it('warns about a link from a different engine version', () => {
-  expect(engineMismatchWarning(params(comparisonFragment(defaultComparison('costs'))))).toBeNull();
-  expect(engineMismatchWarning(params('engine=99'))).toContain('engine 99');
+  expect(engineMismatchWarning(parseFragment(comparisonFragment(defaultComparison('costs'))))).toBeNull();
+  expect(engineMismatchWarning(parseFragment('engine=99'))).toContain('engine 99');
 });

@@ -1,5 +1,6 @@
 // Encodes comparisons, sweeps and explorations as URL fragments. A fragment contains only the parameters, so opening it repeats the
 // measurement.
+import { escapeReadably, formatFragment, type FragmentParams, type FragmentValues } from '../../../base/url-fragment.ts';
 import { ok, errorResult, type Result } from '../../../base/result.ts';
 import { EXPLORER_FAULTS, MAX_FAULT_COUNT, NO_FAULTS, type ExplorerFault } from '../../../core/search/bounds.ts';
 import { printMicros, readMicros } from '../../../core/scenario/token-reader.ts';
@@ -17,21 +18,7 @@ import {
   type ProtocolComparison,
 } from './comparison.ts';
 
-/** The subset of `URLSearchParams` that the parsers need. */
-export interface FragmentParams {
-  get(name: string): string | null;
-}
-
-// Leaves characters that are legal in a fragment unescaped, for readability.
-const escapeValue = (text: string): string =>
-  encodeURIComponent(text)
-    .replace(/%2C|%3A|%3D/g, decodeURIComponent)
-    .replaceAll('%20', '+');
-
-const fragmentOf = (parts: Readonly<Record<string, string | number>>): string =>
-  Object.entries({ ...parts, engine: ENGINE_VERSION })
-    .flatMap(([name, value]) => (String(value) === '' ? [] : [`${name}=${escapeValue(String(value))}`]))
-    .join('&');
+const fragmentOf = (values: FragmentValues): string => formatFragment({ ...values, engine: ENGINE_VERSION }, escapeReadably);
 
 const invalidParam = <T>(params: FragmentParams, name: string, expected: string): Result<T> =>
   errorResult(`The link has ${name}=${(params.get(name) ?? '').slice(0, 40)}; expected ${expected}.`);
@@ -45,12 +32,12 @@ export function engineMismatchWarning(params: FragmentParams): string | null {
   return engine === ENGINE_VERSION ? null : `The link was made with engine ${engine}, and this is engine ${ENGINE_VERSION}.`;
 }
 
-const printSettings = (config: WorldConfig): string =>
-  printConfigChange(Object.fromEntries(changedFields(DEFAULT_CONFIG, config).map((name) => [name, config[name]])));
+const printSettings = (config: WorldConfig): string | null =>
+  printConfigChange(Object.fromEntries(changedFields(DEFAULT_CONFIG, config).map((name) => [name, config[name]]))) || null;
 
 function readSettings(params: FragmentParams, fallback: WorldConfig): Result<WorldConfig> {
   const text = params.get('with');
-  if (text === null) return ok(fallback);
+  if (text === undefined) return ok(fallback);
   const change = parseConfigChange(text);
   return change.ok ? parseWorldConfig(change.value) : change;
 }
@@ -113,9 +100,9 @@ export interface ExplorationLinkParams {
   readonly condition: string;
 }
 
-/** In a link, this fragment follows the part that identifies the run and the point in it. */
-export const explorationFragment = ({ faults, condition }: ExplorationLinkParams): string =>
-  fragmentOf({ explore: EXPLORER_FAULTS.flatMap((f) => (faults[f] === 0 ? [] : [`${f}:${faults[f]}`])).join() || 'none', condition });
+/** `trace` is the packed run, and `event` is the point at which the exploration starts. */
+export const explorationFragment = (trace: string, event: number, { faults, condition }: ExplorationLinkParams): string =>
+  fragmentOf({ trace, event, explore: EXPLORER_FAULTS.flatMap((f) => (faults[f] === 0 ? [] : [`${f}:${faults[f]}`])).join() || 'none', condition: condition || null });
 
 export function parseExplorationFragment(params: FragmentParams): Result<ExplorationLinkParams> {
   const text = params.get('explore') ?? '';

@@ -1,5 +1,6 @@
 // Copies and opens links that reproduce a comparison, a sweep or an exploration. The link format is defined in
 // features/compare/model/links.ts.
+import { withFragment, type FragmentParams } from '../../../base/url-fragment.ts';
 import type { Result } from '../../../base/result.ts';
 import {
   explorationFragment,
@@ -23,36 +24,38 @@ import { copyShareLink } from '../../../ui/state/share.ts';
 
 /** `save` is the fallback for a page that has no shareable URL. */
 export const copyMeasurementLink = (fragment: string, save: () => void): Promise<void> =>
-  copyShareLink((page) => Promise.resolve({ ok: true, address: `${page}#${fragment}` }), {
+  copyShareLink((page) => Promise.resolve({ ok: true, url: withFragment(page, fragment) }), {
     what: 'measurement',
     copied: 'hold all settings: whoever opens it measures again, and gets the same figures.',
     save: { label: 'Save the figures as a file', run: save },
   });
 
-export const copyExplorationLink = ({ trace, event, options: ask }: ExplorationLinkData): Promise<void> =>
-  copyShareLink((page) => makePackedLink(page, trace, (packed) => `trace=${packed}&event=${event}&${explorationFragment(ask)}`), {
+export const copyExplorationLink = ({ trace, event, options }: ExplorationLinkData): Promise<void> =>
+  copyShareLink((page) => makePackedLink(page, trace, (packed) => explorationFragment(packed, event, options)), {
     what: 'run',
     copied: 'hold the run, the moment and the bounds: whoever opens it explores the same states.',
     save: { label: 'Save the run as a file', run: () => downloadText(`explored-from-event-${event}.synod.json`, trace) },
   });
 
-/** Starts the measurement that the URL describes. Any run in the URL must already be open. */
-export function followMeasurementLink(url: string): void {
-  const params = new URLSearchParams(url.slice(url.indexOf('#') + 1));
-  const follow = <T>(read: Result<T>, begin: (options: T) => void): void => {
-    if (!read.ok) return showNotice({ id: 'open', tone: 'error', title: 'The linked measurement was not started', text: read.error });
-    begin(read.value);
-    const other = engineMismatchWarning(params);
-    if (other !== null) showNotice({ id: 'open', tone: 'warning', title: 'The figures may differ', text: other });
+/** Makes a route handler that parses a measurement's parameters and starts the measurement. */
+const measurementRoute =
+  <T>(parse: (params: FragmentParams) => Result<T>, start: (request: T) => void) =>
+  (_value: string, params: FragmentParams): boolean => {
+    const request = parse(params);
+    if (request.ok) {
+      start(request.value);
+      const warning = engineMismatchWarning(params);
+      if (warning !== null) showNotice({ id: 'open', tone: 'warning', title: 'The figures may differ', text: warning });
+    } else showNotice({ id: 'open', tone: 'error', title: 'The linked measurement was not started', text: request.error });
+    return true;
   };
-  if (params.has('measure')) follow(parseSweepFragment(params), showSweep);
-  else if (params.has('explore')) follow(parseExplorationFragment(params), showExploration);
-  else
-    follow(parseComparisonFragment(params), (comparison) => {
-      startComparison(comparison);
-      openDialog('compare');
-    });
-}
+
+export const openSweepLink = measurementRoute(parseSweepFragment, showSweep);
+export const openExplorationLink = measurementRoute(parseExplorationFragment, showExploration);
+export const openComparisonLink = measurementRoute(parseComparisonFragment, (comparison) => {
+  startComparison(comparison);
+  openDialog('compare');
+});
 
 function showSweep(sweep: Sweep): void {
   const { base, ...options } = sweep;
@@ -62,8 +65,8 @@ function showSweep(sweep: Sweep): void {
   openDialog('measure');
 }
 
-function showExploration(ask: ExplorationLinkParams): void {
-  useExploration.setState({ options: ask });
+function showExploration(options: ExplorationLinkParams): void {
+  useExploration.setState({ options });
   useUiState.setState((c) => {
     c.drawer = 'explore';
   });

@@ -1,5 +1,6 @@
 // Creates, shares and submits assignments. The engine produces the trace; this module downloads it, links to it or opens it.
 import { create } from 'zustand';
+import { replaceUnsafeFileNameCharacters } from '../../../base/slug.ts';
 import type { Micros } from '../../../base/units.ts';
 import { parseAssignment, printAssignment, type Assignment } from '../../../core/scenario/assignment.ts';
 import type { BookmarkFrame, EngineReplies } from '../../../runtime/host/protocol.ts';
@@ -76,8 +77,7 @@ export async function downloadSubmission(assigned: BookmarkFrame, author: string
 
 /** Reduces text to characters that are valid in file names on every system. */
 const sanitizeFileName = (text: string): string =>
-  text
-    .replace(/[^\p{L}\p{M}\p{N} .-]+/gu, ' ')
+  replaceUnsafeFileNameCharacters(text)
     .replace(/\s+/g, ' ')
     .replace(/^[ .-]+|[ .-]+$/g, '')
     .slice(0, 60) || 'run';

@@ -1,4 +1,5 @@
 // Classifies the content of one submitted file. A text or link submission may carry a run; links are decoded here and never fetched.
+import { findPackedTraces } from '../../../base/url-fragment.ts';
 import { isTrace } from '../../../runtime/engines/trace-engine.ts';
 import { isChallenge } from '../../../core/scenario/challenge.ts';
 import { looksLikeScenario } from '../../../core/scenario/detect-format.ts';
@@ -62,10 +63,9 @@ function readEmbedded(raw: string, name: string): readonly SubmissionContent[] {
 }
 
 function readLinks(text: string, name: string): readonly SubmissionContent[] {
-  // Mail scanners percent-encode the links that they wrap.
-  const payloads = new Set(Array.from(text.matchAll(/(?:[#&;]|%23)trace(?:=|%3D)([\w-]+)/gi), (match) => match[1]!));
-  if (payloads.size > MAX_LINKS) return [unusableContent(`${name} has links to ${payloads.size} runs; expected at most ${MAX_LINKS}.`)];
-  const results = [...payloads].map((payload) => decodeLink(payload, `The link in ${name}`));
+  const payloads = findPackedTraces(text);
+  if (payloads.length > MAX_LINKS) return [unusableContent(`${name} has links to ${payloads.length} runs; expected at most ${MAX_LINKS}.`)];
+  const results = payloads.map((payload) => decodeLink(payload, `The link in ${name}`));
   // The visible text of a link is often a shortened copy of its URL.
   const runs = results.filter(({ kind }) => kind === 'embedded');
   return runs.length > 0 ? runs : results.slice(0, 1);

@@ -11,6 +11,7 @@ import { Button } from '../../../ui/kit/Button.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { useProtocolTerms } from '../../../ui/kit/ProtocolText.tsx';
 import { describeGoal } from './describe-goal.ts';
+import { makeThrottle } from '../../../ui/state/throttle.ts';
 
 interface GoalChecklistProps {
   readonly assignment: Assignment;
@@ -75,24 +76,23 @@ function useReachedGoals({ goals, by }: Assignment, from: number): { readonly re
   const [state, setState] = useState<{ readonly reached: readonly GoalProgress[]; readonly refusal: string }>({ reached: [], refusal: '' });
   const queryKey = JSON.stringify([goals, by, from]);
   useEffect(() => {
-    let timer: ReturnType<typeof setTimeout> | null = null;
     let ended = false;
     const [goalList, until, first] = JSON.parse(queryKey) as [string[], number | null, number];
     const refresh = (): void => {
-      timer = null;
       engine.request('goals', { goals: goalList, by: until, from: first }).then(
         (reply) => !ended && setState({ reached: reply.goals, refusal: '' }),
         (error: unknown) => !ended && !(error instanceof EngineLostError) && setState({ reached: [], refusal: errorMessageOf(error) }),
       );
     };
     refresh();
+    const throttle = makeThrottle(refresh, REFRESH_INTERVAL_MS);
     const stop = useRunState.subscribe((now, before) => {
-      if (now.run !== before.run || now.frame?.event !== before.frame?.event) timer ??= setTimeout(refresh, REFRESH_INTERVAL_MS);
+      if (now.run !== before.run || now.frame?.event !== before.frame?.event) throttle.schedule();
     });
     return () => {
       ended = true;
       stop();
-      if (timer !== null) clearTimeout(timer);
+      throttle.cancel();
     };
   }, [queryKey]);
   return state;

@@ -1,6 +1,7 @@
 // Saves the student's name and lesson answers as a file to submit to a teacher.
 import { useState } from 'react';
 import { FileCheck } from 'lucide-react';
+import { replaceUnsafeFileNameCharacters } from '../../../base/slug.ts';
 import type { Lesson } from '../../lessons/model/lesson.ts';
 import { inlineToPlainText } from '../../../core/markdown/markup.ts';
 import { writeAnswersFile } from '../../lessons/state/answers.ts';
@@ -27,7 +28,7 @@ export function SubmitLessonAnswers({ lesson, progress }: { readonly lesson: Les
         e.preventDefault();
         if (author !== '')
           downloadText(
-            `${author.replace(/[^\p{L}\p{M}\p{N} .-]+/gu, ' ')} - ${lesson.id}.synod-answers.json`,
+            `${replaceUnsafeFileNameCharacters(author)} - ${lesson.id}.synod-answers.json`,
             serializeAnswers(lesson, progress, author),
           );
       }}

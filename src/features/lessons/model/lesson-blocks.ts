@@ -12,7 +12,8 @@ import {
   type LessonField,
   type LessonSection,
 } from './lesson-fields.ts';
-import { slugifyTitle, parseOptionItem, parseQuestionHeading, splitHeading, type QuestionKind, type SourceLine } from './lesson-lines.ts';
+import { titleToLessonId } from '../../../base/slug.ts';
+import { parseOptionItem, parseQuestionHeading, splitHeading, type QuestionKind, type SourceLine } from './lesson-lines.ts';
 import { isScenarioCode } from './lesson-scenarios.ts';
 import { indentOf, outdent, prepareLessonSource } from './lesson-source.ts';
 import {
@@ -60,7 +61,7 @@ function withFrontMatter(body: readonly LessonBlock[], values: ReadonlyMap<strin
   const title = values.get('title');
   const blocks = [...body];
   if (title !== undefined && !body.some((b) => b.kind === 'title'))
-    blocks.unshift({ kind: 'title', ...title, id: slugifyTitle(title.text) });
+    blocks.unshift({ kind: 'title', ...title, id: titleToLessonId(title.text) });
   const fields = LESSON_HEADER_FIELDS.flatMap((field): LessonBlock[] => {
     const value = values.get(field) ?? (field === 'language' ? values.get('lang') : undefined);
     return value === undefined ? [] : [{ kind: 'field', field, ...value }];

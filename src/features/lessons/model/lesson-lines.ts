@@ -25,13 +25,3 @@ export function parseOptionItem(item: string): { readonly text: string; readonly
   const match = /^\[\s*(?:([xX✓✔])\s*)?\]\s*(.*)$/s.exec(item);
   return match === null ? null : { text: match[2]!, right: match[1] !== undefined };
 }
-
-/** Derives an ID such as `the-leader-dies` from a title that has no explicit ID. */
-export const slugifyTitle = (title: string): string =>
-  title
-    .toLowerCase()
-    .normalize('NFKD')
-    .replace(/\p{M}+/gu, '')
-    .replace(/[^\p{L}\p{N}]+/gu, '-')
-    .replace(/^-|-$/g, '')
-    .slice(0, 50);

@@ -9,7 +9,7 @@ import { ScenarioTranscriber } from '../../../core/scenario/scenario-transcriber
 import { tryParse } from '../../../core/scenario/token-reader.ts';
 import { toLinearRun, type LinearRun } from '../../../core/trace/exports/replay-events.ts';
 import { escapeInline, escapeParagraph } from './escape-markdown.ts';
-import { slugifyTitle } from './lesson-lines.ts';
+import { titleToLessonId } from '../../../base/slug.ts';
 import type { Lesson, LessonStop, LessonQuestion } from './lesson.ts';
 import { writeLesson } from './write-lesson.ts';
 
@@ -119,7 +119,7 @@ const paragraphs = (lines: readonly string[]): readonly string[] =>
 
 function idAndTitle(text: string, fallback: string): Pick<Lesson, 'id' | 'title'> {
   const title = oneLine(text) || fallback;
-  return { id: slugifyTitle(title), title };
+  return { id: titleToLessonId(title), title };
 }
 
 /** Bookmarks may share a title, but stops need distinct names. An explicit name must be ASCII. */

@@ -4,7 +4,7 @@ import { printMicros } from '../../../core/scenario/token-reader.ts';
 import { ENGINE_VERSION } from '../../../core/trace/version.ts';
 import { escapeInline } from './escape-markdown.ts';
 import type { Lesson, LessonStop, LessonHighlight, LessonQuestion } from './lesson.ts';
-import { slugifyTitle } from './lesson-lines.ts';
+import { titleToLessonId } from '../../../base/slug.ts';
 import { printLessonAction } from './stop-scenario.ts';
 
 /** Target line width in characters. Words are never split. */
@@ -30,7 +30,7 @@ export function writeLesson(lesson: Lesson): string {
 }
 
 const heading = (marks: string, { title, id }: { readonly title: string; readonly id: string }): string =>
-  `${marks} ${escapeInline(title)}${id === slugifyTitle(title) ? '' : ` {#${id}}`}`;
+  `${marks} ${escapeInline(title)}${id === titleToLessonId(title) ? '' : ` {#${id}}`}`;
 
 const printPace = (pace: number): string => `${printMicros(Math.round(pace * 1_000_000)).replace(/(?<=\d)(?=[a-z])/, ' ')} a second`;
 

@@ -6,7 +6,7 @@ import type { LessonDiagnostic, LessonParseResult } from '../model/parse-lesson.
 import { closeDrawer, useUiState } from '../../../ui/state/ui-state.ts';
 import { editUserLesson } from '../state/lesson-edits.ts';
 import { useUserLessons, type UserLesson } from '../state/user-lessons.ts';
-import { copyLessonLink } from '../../../ui/state/share.ts';
+import { copyLessonLink } from '../state/lesson-links.ts';
 import { plural } from '../../../base/format.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { EmptyState } from '../../../ui/kit/EmptyState.tsx';

@@ -2,6 +2,7 @@
 // otherwise it scrolls with the text and the footer links to it.
 import { useLayoutEffect, useRef, type ReactNode, type RefObject } from 'react';
 import { create } from 'zustand';
+import { observeSize } from '../../../ui/kit/observe-size.ts';
 
 /** Maximum fraction of the body's height that the sticky container may take. */
 const MAX_STICKY_FRACTION = 0.62;
@@ -64,13 +65,11 @@ function useStickyLayout(ref: RefObject<HTMLDivElement | null>): void {
     const next = ref.current!;
     const body = next.parentElement!;
     const update = (): void => updateLayout(next);
-    const sizes = new ResizeObserver(update);
-    sizes.observe(next);
-    sizes.observe(body);
+    const stopObserving = observeSize([next, body], update);
     body.addEventListener('scroll', update, { passive: true });
     update();
     return () => {
-      sizes.disconnect();
+      stopObserving();
       body.removeEventListener('scroll', update);
       body.style.scrollPaddingBottom = '';
       useNextStepOffscreen.setState({ offscreen: false });

@@ -6,6 +6,7 @@ import { engine } from '../../../ui/state/engine-client.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { InlineMarkdown } from './LessonProse.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
+import { makeThrottle } from '../../../ui/state/throttle.ts';
 
 const CHECK_INTERVAL_MS = 400;
 
@@ -27,21 +28,19 @@ function useGoalAchieved(goal: string): boolean {
   const [held, setHeld] = useState(false);
   useEffect(() => {
     if (held) return undefined;
-    let timer: ReturnType<typeof setTimeout> | null = null;
-    const checkGoal = (): void => {
-      timer = null;
+    const check = makeThrottle(() => {
       engine.request('holds', { condition: goal }).then(
         (reply) => reply.holds && setHeld(true),
         // On failure, retry at the next change.
         () => undefined,
       );
-    };
+    }, CHECK_INTERVAL_MS);
     const stop = useRunState.subscribe((now, before) => {
-      if (now.frame?.event !== before.frame?.event) timer ??= setTimeout(checkGoal, CHECK_INTERVAL_MS);
+      if (now.frame?.event !== before.frame?.event) check.schedule();
     });
     return () => {
       stop();
-      if (timer !== null) clearTimeout(timer);
+      check.cancel();
     };
   }, [goal, held]);
   return held;

@@ -4,7 +4,7 @@ import doc from '../../../../docs/reference/lessons.md?raw';
 import { withEngineField } from '../model/engine-field.ts';
 import { extractExampleLesson } from '../model/guide.ts';
 import { errorToDiagnostic } from '../model/lesson-scenarios.ts';
-import { slugifyTitle } from '../model/lesson-lines.ts';
+import { titleToLessonId } from '../../../base/slug.ts';
 import { parseLesson, type LessonDiagnostic, type LessonParseResult } from '../model/parse-lesson.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { downloadText } from '../../../ui/state/run-files.ts';
@@ -31,7 +31,7 @@ export function openLessonEditor(id: string): void {
 export function createLessonFromExample(): string {
   const names = new Set(useUserLessons.getState().lessons.map((l) => l.name));
   let n = 1;
-  while (names.has(slugifyTitle(defaultTitle(n)))) n++;
+  while (names.has(titleToLessonId(defaultTitle(n)))) n++;
   const text = EXAMPLE_LESSON_TEXT.replace(/^# .*/, `# ${defaultTitle(n)}`);
   const id = addUserLesson({ name: lessonNameFromText(text), text });
   openLessonEditor(id);

@@ -1,5 +1,6 @@
 // State of the current exercise. It outlives the dialog, so that the user can view the cluster and return.
 import { create } from 'zustand';
+import type { FragmentParams } from '../../../base/url-fragment.ts';
 import {
   applicableQuestions,
   engineAnswers,
@@ -53,9 +54,12 @@ export function startExercise(level: PracticeLevel, seed: number): void {
   usePracticeStore.setState({ exercise: makeExercise(level, seed), ...INITIAL_EXERCISE_STATE });
 }
 
-/** Starts the exercise named in a URL fragment such as `practise=leader&seed=7`. */
-export function startExerciseById(id: string, seed: number): void {
-  startExercise(PRACTICE_LEVELS.find((l) => l.id === id) ?? PRACTICE_LEVELS[0]!, Math.min(MAX_EXERCISE_SEED, Math.max(1, seed)));
+/** Opens the exercise in a URL such as `#practise=leader&seed=7`. Returns false, because the open run is not affected. */
+export function openExerciseLink(levelId: string, params: FragmentParams): boolean {
+  const seed = Math.min(MAX_EXERCISE_SEED, Math.max(1, Number(params.get('seed')) || 1));
+  startExercise(PRACTICE_LEVELS.find((l) => l.id === levelId) ?? PRACTICE_LEVELS[0]!, seed);
+  openDialog('practice');
+  return false;
 }
 
 export function restartExercise(showingSolution: boolean): void {

@@ -1,11 +1,18 @@
-// Opens the what-if dialog to replay the run's actions on the other protocol.
-import { useUiState } from '../../../ui/state/ui-state.ts';
+// Opens the what-if dialog with a given comparison. Separate from what-if.ts, so that the page can load that module on demand.
+import { openDialog } from '../../../ui/state/ui-state.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
+import { setUrlParam } from '../../../ui/state/url-params.ts';
 
+/** Opens the comparison in a `what-if` URL parameter. model/comparison-spec.ts defines its syntax. */
+export function openWhatIfLink(spec: string): boolean {
+  if (spec === '') return false;
+  setUrlParam('what-if', spec);
+  openDialog('what-if');
+  return true;
+}
+
+/** Replays the run's actions on the other protocol. */
 export function openProtocolWhatIf(): void {
   const isRaft = useRunState.getState().frame?.config.protocol === 'raft';
-  useUiState.setState((c) => {
-    c.whatIf = `protocol=${isRaft ? 'multi-paxos' : 'raft'}`;
-    c.dialog = 'what-if';
-  });
+  openWhatIfLink(`protocol=${isRaft ? 'multi-paxos' : 'raft'}`);
 }

@@ -2,6 +2,7 @@
 // presenter mode and late font loading.
 import { useLayoutEffect, useState, type RefObject } from 'react';
 import { columnsThatFit } from './columns.ts';
+import { fontSizeOf, observeSize } from '../../kit/observe-size.ts';
 
 export interface GridSize {
   readonly columns: number;
@@ -22,16 +23,13 @@ export function useGridSize(box: Probe, label: Probe, cell: Probe): GridSize {
   useLayoutEffect(() => {
     const elements = [box.current, label.current, cell.current].filter((e) => e !== null);
     if (elements.length < 3) return undefined;
-    const measure = (): void => {
-      const rem = parseFloat(getComputedStyle(document.documentElement).fontSize);
+    return observeSize(elements, () => {
+      const rem = fontSizeOf(document.documentElement);
       const width = box.current?.clientWidth ?? 0;
       const labels = Math.ceil(label.current?.getBoundingClientRect().width ?? 0);
       const columns = columnsThatFit(width, labels, cell.current?.getBoundingClientRect().width ?? 0);
       setSize({ columns, label: labels, width, narrow: width < NARROW_BELOW_REM * rem });
-    };
-    const observer = new ResizeObserver(measure);
-    for (const e of elements) observer.observe(e);
-    return () => observer.disconnect();
+    });
   }, [box, label, cell]);
   return size;
 }

@@ -10,6 +10,7 @@ import type { DiagramController } from './diagram-controller.ts';
 import { commandOfDiagramHit, eventOfDiagramHit, isSameDiagramHit, describeDiagramHit, useEventDescription } from './describe-hit.ts';
 import { useDiagramPainter } from './use-diagram.ts';
 import { usePanZoom } from './use-pan-zoom.ts';
+import { fontSizeOf, observeSize } from '../../kit/observe-size.ts';
 
 interface DiagramCanvasProps {
   readonly diagram: DiagramController;
@@ -141,17 +142,10 @@ function useSize(box: RefObject<HTMLDivElement | null>, canvas: RefObject<HTMLCa
       element.height = Math.round(height * ratio);
       element.style.width = `${width}px`;
       element.style.height = `${height}px`;
-      diagram.resize({ width, height, unit: parseFloat(getComputedStyle(holder).fontSize) });
+      diagram.resize({ width, height, unit: fontSizeOf(holder) });
     };
-    const observer = new ResizeObserver(measure);
-    observer.observe(holder);
-    const attributes = new MutationObserver(measure);
-    attributes.observe(document.documentElement, { attributes: true, attributeFilter: ['data-presenter'] });
     measure();
-    return () => {
-      observer.disconnect();
-      attributes.disconnect();
-    };
+    return observeSize([holder], measure);
   }, [box, canvas, diagram]);
 }
 

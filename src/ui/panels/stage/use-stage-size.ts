@@ -2,6 +2,7 @@
 // and on touch screens, that font size is also the minimum.
 import { useLayoutEffect, useState, type RefObject } from 'react';
 import type { StageSize } from '../../../core/view/stage-layout.ts';
+import { fontSizeOf, observeSize } from '../../kit/observe-size.ts';
 
 export function useStageSize(ref: RefObject<HTMLElement | null>): StageSize | null {
   const [size, setSize] = useState<StageSize | null>(null);
@@ -10,7 +11,7 @@ export function useStageSize(ref: RefObject<HTMLElement | null>): StageSize | nu
     if (element === null) return;
     const measure = (): void => {
       const { width, height } = element.getBoundingClientRect();
-      const text = parseFloat(getComputedStyle(element).fontSize);
+      const text = fontSizeOf(element);
       const least = document.documentElement.hasAttribute('data-presenter') || matchMedia('(pointer: coarse)').matches ? text : 0;
       setSize((old) =>
         old !== null && old.width === width && old.height === height && old.text === text && old.least === least
@@ -18,15 +19,8 @@ export function useStageSize(ref: RefObject<HTMLElement | null>): StageSize | nu
           : { width, height, text, least },
       );
     };
-    const observer = new ResizeObserver(measure);
-    observer.observe(element);
-    const attributes = new MutationObserver(measure);
-    attributes.observe(document.documentElement, { attributes: true, attributeFilter: ['data-presenter'] });
     measure();
-    return () => {
-      observer.disconnect();
-      attributes.disconnect();
-    };
+    return observeSize([element], measure);
   }, [ref]);
   return size;
 }

@@ -1,0 +1,99 @@
+// Opens the content that a URL fragment names, at page load, on `hashchange` and for a pasted link. The router itself opens the run:
+// `trace` contains a whole run, `world` names a stored run, and `event` is the position. Every other parameter belongs to a feature's route.
+import { titleToUrlSlug } from '../base/slug.ts';
+import { formatInteger } from '../base/units.ts';
+import { parseEventNumber, parseFragment, type FragmentParams } from '../base/url-fragment.ts';
+import type { StoredRunSummary } from '../runtime/host/protocol.ts';
+import { seek } from '../ui/state/actions.ts';
+import { engine } from '../ui/state/engine-client.ts';
+import { openStoredRun } from '../ui/state/run-files.ts';
+import { showNotice, useRunState } from '../ui/state/run-state.ts';
+import { isSafari } from '../ui/state/storage-persistence.ts';
+import { wasTabReloaded } from '../ui/state/tab-state.ts';
+import { setEmbed } from '../ui/state/ui-state.ts';
+import { ROUTES } from './routes.ts';
+import { startUrlSync, withUrlSyncPaused } from './url-sync.ts';
+
+/** Follows the page's URL, then keeps the URL up to date. Returns whether the URL led away from the resumed position. */
+export async function startRouter(): Promise<boolean> {
+  const navigated = await navigate(parseFragment(location.hash), wasTabReloaded);
+  startUrlSync();
+  window.addEventListener('hashchange', ({ newURL }) => {
+    // Use the event's URL, because playback may already have overwritten `location.hash`.
+    const params = parseFragment(new URL(newURL).hash);
+    setEmbed(params.has('embed'));
+    void navigate(params);
+  });
+  return navigated;
+}
+
+/** Whether a link works in any browser. A link to an event works only where the run is stored, unless the link contains the run. */
+export const isSelfContainedLink = (params: FragmentParams): boolean =>
+  params.has('trace') || (!params.has('event') && Object.keys(ROUTES).some((name) => params.has(name)));
+
+/** Opens the run, then calls the route of each parameter. Returns whether the fragment led away from the current position. */
+export async function navigate(params: FragmentParams, isReload = false): Promise<boolean> {
+  const packed = params.get('trace');
+  let navigated = await (packed === undefined ? openPosition(params, isReload) : openPackedRun(packed, params));
+  // The other parameters refer to the linked run, so they must not be applied to a different run.
+  if (packed !== undefined && !navigated) return false;
+  for (const [name, loadHandler] of Object.entries(ROUTES)) {
+    const value = params.get(name);
+    if (value !== undefined && (await (await loadHandler())(value, params))) navigated = true;
+  }
+  return navigated;
+}
+
+const openPackedRun = (packed: string, params: FragmentParams): Promise<boolean> =>
+  withUrlSyncPaused(async () => {
+    const { openRunLink } = await import('../ui/state/share-link.ts');
+    return (await openRunLink(packed, parseEventNumber(params.get('event')))).ok;
+  });
+
+async function openPosition(params: FragmentParams, isReload: boolean): Promise<boolean> {
+  const { run } = useRunState.getState();
+  if (run === null) return false;
+  let { tipEvent: tip } = run;
+  const slug = titleToUrlSlug(params.get('world') ?? '');
+  if (slug !== '' && slug !== titleToUrlSlug(run.title)) {
+    // After a reload, trust the tab's record of its run, because URL updates lag behind.
+    if (isReload) return false;
+    const other = await openRunBySlug(slug);
+    if (other === null) return false;
+    tip = other.events;
+  }
+  const event = parseEventNumber(params.get('event'));
+  if (event === null || params.has('now')) return false;
+  if (event > tip) notifyEventOutOfRange(event, tip);
+  await seek(Math.min(event, tip));
+  return true;
+}
+
+/** Opens the most recently used stored run with this title slug. */
+async function openRunBySlug(slug: string): Promise<StoredRunSummary | null> {
+  const runs = await engine.request('runs').catch(() => []);
+  const named = runs.find((r) => titleToUrlSlug(r.title) === slug);
+  if (named === undefined) notifyRunNotFound(slug);
+  return named !== undefined && (await openStoredRun(named.id, named.title)).ok ? named : null;
+}
+
+function notifyRunNotFound(slug: string): void {
+  const reason = isSafari()
+    ? 'Safari deletes what a site has stored when you have not used the site for about a week.'
+    : 'It was made in another browser, or the data of this site was deleted.';
+  showNotice({
+    id: 'address',
+    tone: 'info',
+    title: `This browser does not keep the run “${slug.replaceAll('-', ' ')}”`,
+    text: `${reason} If you have the run as a file, open the file. Ready worlds and lessons can be begun again.`,
+  });
+}
+
+function notifyEventOutOfRange(requestedEvent: number, tip: number): void {
+  showNotice({
+    id: 'address',
+    tone: 'info',
+    title: `Event ${formatInteger(requestedEvent)} has not happened yet`,
+    text: `The address names it, and this run has ${formatInteger(tip)} events so far. Shown is its end.`,
+  });
+}

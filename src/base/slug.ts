@@ -1,0 +1,19 @@
+// Derives URL slugs, IDs and file names from titles. The results are in released URLs, stored progress and file names, so the three slug
+// variants must keep their differences.
+
+const stripAccents = (text: string): string => text.normalize('NFKD').replace(/\p{M}+/gu, '');
+
+const hyphenate = (text: string, separators: RegExp, maxLength: number): string =>
+  text.replace(separators, '-').replace(/^-|-$/g, '').slice(0, maxLength);
+
+/** `Élan 2` becomes `elan-2`. Letters of other alphabets are dropped. */
+export const titleToUrlSlug = (title: string): string => hyphenate(stripAccents(title.toLowerCase()), /[^a-z0-9]+/g, 60);
+
+/** Returns the ID of a lesson or stop that has no explicit ID. Letters of all alphabets are kept. */
+export const titleToLessonId = (title: string): string => hyphenate(stripAccents(title.toLowerCase()), /[^\p{L}\p{N}]+/gu, 50);
+
+/** Returns a portable file name without an extension. Accented letters are dropped. */
+export const titleToFileName = (title: string): string => hyphenate(title.toLowerCase(), /[^a-z0-9]+/g, 60) || 'run';
+
+/** Replaces the characters that some file systems reject with spaces, and keeps the spelling of a person's name. */
+export const replaceUnsafeFileNameCharacters = (text: string): string => text.replace(/[^\p{L}\p{M}\p{N} .-]+/gu, ' ');
