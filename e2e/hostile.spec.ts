@@ -20,6 +20,13 @@ async function openExpectingError(lab: LabPage, name: string, buffer: Buffer): P
   return (await notice.textContent()) ?? '';
 }
 
+/** Lists the properties of `Object.prototype` in the page and in the engine worker, which parses the files. */
+async function objectPrototypeKeys({ page }: LabPage): Promise<string[][]> {
+  const list = (): string[] => Object.getOwnPropertyNames(Object.prototype);
+  const engine = page.workers().find((worker) => worker.url().includes('engine-worker'))!;
+  return [await page.evaluate(list), await engine.evaluate(list)];
+}
+
 test('hostile files are rejected, and the open run is unchanged', { tag: '@soak' }, async ({ lab, page }) => {
   await lab.openWorld(CALM_SCENARIO);
   const downloading = page.waitForEvent('download');
@@ -29,18 +36,20 @@ test('hostile files are rejected, and the open run is unchanged', { tag: '@soak'
   const files = [...hostileFiles(good)].filter(
     ({ name }, i) =>
       !ACCEPTED_VARIANTS.test(name) &&
-      (i % SAMPLE_INTERVAL === 0 || /list of a million|a lie every|lies every 9,999|million lists deep/.test(name)),
+      (i % SAMPLE_INTERVAL === 0 || /list of a million|a lie every|lies every 9,999|million lists deep|^line 1 has __proto__/.test(name)),
   );
-  const buffers = [
-    ...files.map(({ text }) => Buffer.from(text)),
-    Buffer.from(good.replace('"author":""', '"author":"é"'), 'latin1'),
-  ].filter((buffer) => buffer.length < MAX_BYTES);
-  expect(buffers.length).toBeGreaterThan(15);
-  for (const [i, buffer] of buffers.entries()) {
+  const cases = [
+    ...files.map(({ name, text }) => ({ name, buffer: Buffer.from(text) })),
+    { name: 'Latin-1 text', buffer: Buffer.from(good.replace('"author":""', '"author":"é"'), 'latin1') },
+  ].filter(({ buffer }) => buffer.length < MAX_BYTES);
+  expect(cases.length).toBeGreaterThan(15);
+  expect(cases.map(({ name }) => name)).toContain('line 1 has __proto__');
+  const prototypeKeys = await objectPrototypeKeys(lab);
+  for (const [i, { name, buffer }] of cases.entries()) {
     const message = await openExpectingError(lab, `h${i}.synod`, buffer);
-    expect(message, files[i]?.name ?? '').toMatch(/expected|ends too soon/i);
-    expect(message.length).toBeLessThan(800);
+    expect(message, name).toMatch(/expected|ends too soon/i);
+    expect(message.length, name).toBeLessThan(800);
   }
   expect([await lab.digest(), (await lab.frame()).event]).toEqual(before);
-  expect(await page.evaluate(() => ({}) as Record<string, unknown>)).toEqual({});
+  expect(await objectPrototypeKeys(lab)).toEqual(prototypeKeys);
 });

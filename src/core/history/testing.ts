@@ -22,7 +22,7 @@ export function applyUserInput(t: Timeline, input: WorldInput, at = t.shown.at):
   t.forward();
 }
 
-/** Reference digest after `event` events, computed from a fresh world without keyframes. */
+/** Reference digest after `event` events, from a fresh world. The loop is independent of the product's replay code on purpose. */
 export function referenceDigest(t: Timeline, event: number): number {
   const w = makeWorld(t.header);
   let next = 0;

@@ -1,5 +1,6 @@
 // Runs a scenario for the golden tests. Returns the source with each block's output below it, so that a file can be compared with its own
 // result.
+import { appendAll } from '../../base/arrays.ts';
 import { ok, type Result } from '../../base/result.ts';
 import type { EventNumber } from '../../base/units.ts';
 import type { Violation } from '../sim/events.ts';
@@ -32,11 +33,11 @@ function run(scenario: Scenario): ScenarioRun {
   let stuck: string | null = null;
   for (const block of scenario.blocks) {
     if (output.length > 0) output.push('');
-    output.push(...block.source);
+    appendAll(output, block.source);
     if (stuck !== null || block.steps.length === 0) continue;
     stuck = runScenarioBlock(script, block);
     const lines = [...script.take(), ...(stuck === null ? [] : [`stuck: ${stuck}`])];
-    if (lines.length > 0 || block.expected !== null) output.push('----', ...lines);
+    if (lines.length > 0 || block.expected !== null) appendAll(output, ['----', ...lines]);
   }
   const { header, journal, events, violation } = script.runner;
   return { output: `${output.join('\n')}\n`, header, journal, events, violation, stuck };

@@ -19,6 +19,7 @@ import { checkLivenessSeed } from './liveness.ts';
 import { recoveryInputs } from './settings.ts';
 import { SEARCH_TARGETS, type CoverageCounter } from './search-targets.ts';
 import { usesPaxosVariants, VariantInjector } from '../../protocols/paxos/search/variants.ts';
+import { replayJournal } from '../history/replay-journal.ts';
 
 export interface SearchOptions {
   /** Defaults to Multi-Paxos. */
@@ -237,12 +238,7 @@ export function replayRun(
 ): { readonly violation: Violation | null; readonly digest: number } {
   const world = makeAnyWorld(header);
   const checks = makeInvariantChecks(world);
-  let next = 0;
-  while (world.events < events) {
-    const entry = journal[next];
-    const record = entry !== undefined && entry.event === world.events ? world.apply(entry.input, entry.at) : world.step();
-    if (entry !== undefined && record !== null && record.number === entry.event) next++;
-    if (record === null) break;
+  for (const record of replayJournal(world, journal, events)) {
     const violation = checks.observe(record, world);
     if (violation !== null) return { violation, digest: world.digest() };
   }

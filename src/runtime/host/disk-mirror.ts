@@ -1,5 +1,6 @@
 // Tracks the stored copy of the simulated disks and computes the changes for each commit. Rows are normally only appended. Log compaction,
 // a crash, a corrupted row or a branch switch forces a full comparison.
+import { appendAll } from '../../base/arrays.ts';
 import type { Lsn } from '../../base/units.ts';
 import type { SimDisk } from '../../core/sim/disk.ts';
 import type { DiskRow } from '../../core/sim/inputs.ts';
@@ -59,7 +60,7 @@ export class DiskMirror {
     }
     if (durable === mirrored.length) return null;
     const add = rowsFrom(mirrored.length);
-    mirrored.push(...add);
+    appendAll(mirrored, add);
     return { node, remove: [], add };
   }
 }

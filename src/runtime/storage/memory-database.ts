@@ -52,7 +52,7 @@ function load(tables: MemoryTables, ledger: ReturnType<typeof makeStoreIndex>): 
   for (const rows of tables.rows) assembly.addRows(rows);
   const found = assembly.finish();
   if (found === null || 'unreadable' in found) return found;
-  ledger.lsns.splice(0, ledger.lsns.length, ...tables.rows.map((rows) => rows.map((r) => r.lsn)));
+  ledger.lsns = tables.rows.map((rows) => rows.map((r) => r.lsn));
   ledger.about = tables.meta.get('about')?.sum ?? null;
   ledger.journal.clear();
   for (const [branch, branchEntries] of found.run.journal)

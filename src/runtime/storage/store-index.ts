@@ -1,5 +1,6 @@
 // An in-memory index of a store: row LSNs per node and journal event numbers per branch. It lets a commit be planned as puts and deletes
 // without reading the store, and is updated only after the transaction completes.
+import { appendAll } from '../../base/arrays.ts';
 import { assert } from '../../base/assert.ts';
 import { pickAnnotations } from '../../core/history/run-annotations.ts';
 import type { EventNumber, Lsn } from '../../base/units.ts';
@@ -17,7 +18,7 @@ import { encodeStoredRow } from './row-codec.ts';
 
 /** Mutable; owned by its store. */
 export interface StoreIndex {
-  readonly lsns: Lsn[][];
+  lsns: Lsn[][];
   readonly journal: Map<number, EventNumber[]>;
   /** Checksum of the stored run metadata, or null if there is none. */
   about: string | null;
@@ -81,7 +82,7 @@ export function planReset(storeIndex: StoreIndex, run: StoredRun, progress: Comm
   const plan = planCommit(fresh, toFullCommit(run), progress);
   const settle = (): void => {
     plan.settle();
-    storeIndex.lsns.splice(0, storeIndex.lsns.length, ...fresh.lsns);
+    storeIndex.lsns = fresh.lsns;
     storeIndex.about = fresh.about;
     storeIndex.journal.clear();
     for (const [branch, events] of fresh.journal) storeIndex.journal.set(branch, events);
@@ -118,7 +119,7 @@ function planDisk(storeIndex: StoreIndex, change: DiskChange, draft: PlanDraft):
   while (draft.nodes.length <= node) draft.nodes.push({ count: 0, last: 0 });
   const last = lsns.at(-1) ?? 0;
   const appendOnly = change.truncate === undefined && change.remove.length === 0 && (add[0]?.lsn ?? Infinity) > last;
-  if (!appendOnly) return planRewrite(lsns, change, draft);
+  if (!appendOnly) return planRewrite(storeIndex, change, draft);
   let before = last;
   for (const row of add) {
     assert(row.lsn > before, 'rows are in order', { node, lsn: row.lsn, before });
@@ -130,8 +131,9 @@ function planDisk(storeIndex: StoreIndex, change: DiskChange, draft: PlanDraft):
 }
 
 // Plans removals and overwrites. Each row links to its predecessor, so a row whose predecessor changes must be rewritten.
-function planRewrite(lsns: Lsn[], change: DiskChange, draft: PlanDraft): void {
+function planRewrite(storeIndex: StoreIndex, change: DiskChange, draft: PlanDraft): void {
   const { node, truncate = Infinity, remove, add } = change;
+  const lsns = lsnsOf(storeIndex, node);
   const removed = new Set(remove);
   const isRetained = (lsn: Lsn): boolean => lsn < truncate && !removed.has(lsn);
   const added = new Map(add.map((row) => [row.lsn, row]));
@@ -147,9 +149,9 @@ function planRewrite(lsns: Lsn[], change: DiskChange, draft: PlanDraft): void {
         before,
       });
   });
-  draft.deleteRows.push(...rangesOf(node, lsns, (lsn) => !isRetained(lsn) && !added.has(lsn)));
+  appendAll(draft.deleteRows, rangesOf(node, lsns, (lsn) => !isRetained(lsn) && !added.has(lsn)));
   draft.nodes[node] = { count: after.length, last: after.at(-1) ?? 0 };
-  draft.settle.push(() => lsns.splice(0, lsns.length, ...after));
+  draft.settle.push(() => (storeIndex.lsns[node] = after));
 }
 
 // Merges adjacent deleted rows into ranges.

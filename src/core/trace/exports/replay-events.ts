@@ -10,6 +10,7 @@ import type { AnyProtocol } from '../../sim/protocol.ts';
 import { makeAnyWorld, type World } from '../../sim/world.ts';
 import { describeEvent } from '../../narration/describe.ts';
 import type { DescribedEvent } from '../../narration/described-event.ts';
+import { replayJournal } from '../../history/replay-journal.ts';
 
 /** The event data that every engine version can supply to an exporter. */
 export interface ExportEvent {
@@ -53,13 +54,8 @@ export function toLinearRun(run: Run, branch = run.current): LinearRun {
 export function* executeLinearRun<P extends AnyProtocol = MultiPaxos>(linearRun: LinearRun): Generator<ExecutedEvent<P>> {
   const world = makeAnyWorld(linearRun.header) as World<P>;
   const checks = makeInvariantChecks(world);
-  const { journal } = linearRun;
-  let next = 0;
   let found = false;
-  while (world.events < linearRun.events) {
-    const entry = journal[next]?.event === world.events ? journal[next++] : undefined;
-    const record = entry === undefined ? world.step() : world.apply(entry.input, entry.at);
-    if (record === null) return;
+  for (const record of replayJournal(world, linearRun.journal, linearRun.events)) {
     const violation: Violation | null = found ? null : checks.observe(record, world);
     found ||= violation !== null;
     yield { record, getDescription: () => describeEvent(record, world), world, violation };

@@ -1,4 +1,5 @@
 // Collects dropped files, including those in folders, and detects class submissions.
+import { appendAll } from '../../../base/arrays.ts';
 import { isUntouchedAssignment } from '../../../core/scenario/assignment.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';
 import { readSubmissions, splitPath, type SubmissionFile } from './read-submissions.ts';
@@ -24,7 +25,7 @@ async function entriesIn(reader: FileSystemDirectoryReader): Promise<readonly Fi
   for (;;) {
     const batch = await new Promise<FileSystemEntry[]>((resolve, reject) => reader.readEntries(resolve, reject));
     if (batch.length === 0) return all;
-    all.push(...batch);
+    appendAll(all, batch);
   }
 }
 

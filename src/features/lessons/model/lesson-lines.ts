@@ -1,4 +1,5 @@
 // The lesson syntax within a single heading or list item.
+import { titleToLessonId } from '../../../base/slug.ts';
 
 export interface SourceLine {
   /** Line number in the lesson's file, counted from 1. */
@@ -9,7 +10,7 @@ export interface SourceLine {
 /** Splits `Title {#name}`. */
 export function splitHeading(heading: string): { readonly text: string; readonly id: string } {
   const match = /(?<!\\)\{#([A-Za-z0-9-]{1,50})\}$/.exec(heading);
-  return match === null ? { text: heading, id: slugifyTitle(heading) } : { text: heading.slice(0, match.index).trimEnd(), id: match[1]! };
+  return match === null ? { text: heading, id: titleToLessonId(heading) } : { text: heading.slice(0, match.index).trimEnd(), id: match[1]! };
 }
 
 export type QuestionKind = 'predict' | 'question' | 'recall';

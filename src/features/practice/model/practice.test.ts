@@ -16,7 +16,7 @@ import {
 import { PRACTICE_LEVELS, makeExercise, type ExerciseStep } from './exercise.ts';
 import { describeNodeKnowledge } from './node-knowledge.ts';
 import { recordFirstAttempt, rulesToPractice } from './score.ts';
-import { engineEffects, firstWrittenRecord } from './situation.ts';
+import { isSynced, engineEffects, firstWrittenRecord } from './situation.ts';
 
 const SEEDS = Array.from({ length: 12 }, (_, i) => i + 1);
 const exercises = PRACTICE_LEVELS.flatMap((level) => SEEDS.map((seed) => makeExercise(level, seed)));
@@ -93,8 +93,11 @@ group('the judge', () => {
     for (const { situation, parts } of stepsFor(decision)) {
       const move = answersFromEffects(parts, engineEffects(situation, [name]));
       const fault = gradePracticeAnswers(situation, parts, move);
+      // An accepted answer is the engine's own, except that a reply may leave at once if the node's state is already synced.
+      const correct = engineAnswers(situation, parts);
+      const acceptable = isSynced(situation) && 'leave' in correct ? [correct, { ...correct, leave: ['now'] }] : [correct];
       if (fault !== null) expect(fault.rule).toBe(rule);
-      else expect(engineEffects(situation).filter((e) => e.kind === 'send').length).toBeGreaterThanOrEqual(0);
+      else expect(acceptable).toContainEqual(move);
       rejected += fault === null ? 0 : 1;
     }
     expect(rejected).toBeGreaterThan(0);

@@ -1,5 +1,6 @@
 // Candidate conditions that identify when an action happened, most distinctive first. They describe protocol activity, never time, and name
 // nodes only to identify a message, so they keep their meaning under other settings.
+import { maxOf } from '../../../base/arrays.ts';
 import type { Slot } from '../../../base/units.ts';
 import type { Condition } from '../../../core/scenario/condition.ts';
 import type { ActionDirective } from '../../../core/scenario/input-to-directive.ts';
@@ -61,7 +62,7 @@ function activityConditions(world: AnyWorld): Condition[] {
   for (const type of DISTINCTIVE_MESSAGE_TYPES) {
     const slots: Slot[] = flights.filter((f) => f.message.type === type && !isHeartbeat(f.message)).map((f) => messageSlotOf(f.message));
     if (slots.length === 0) continue;
-    const slot = Math.max(...slots);
+    const slot = maxOf(slots);
     conditions.push(inFlight({ type, slot: slot === 0 ? null : slot, ballot: null, content: null, from: null, to: null }));
   }
   if (world.nodes.some((n) => n.status === 'up' && n.node.role === 'candidate')) conditions.push({ kind: 'candidate', node: null });

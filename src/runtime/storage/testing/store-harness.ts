@@ -8,6 +8,7 @@ import type { DiskRow, WorldInput, JournalEntry, RunHeader } from '../../../core
 import { makeAnyWorld, type AnyWorld } from '../../../core/sim/world.ts';
 import type { StorageCommit, DiskChange } from '../run-database.ts';
 import { type StoreContents, type OpenedStore, type OpenStoreOptions, type StoreReplayResult, type RunStore } from '../store.ts';
+import { replayJournal } from '../../../core/history/replay-journal.ts';
 
 /** Returns each node's durable rows. */
 export const durableRowsByNode = (world: AnyWorld): DiskRow[][] =>
@@ -16,14 +17,7 @@ export const durableRowsByNode = (world: AnyWorld): DiskRow[][] =>
 /** Replays the journal and returns the world after exactly `events` events. */
 export function replayWorld(header: RunHeader, journal: readonly JournalEntry[], events: EventNumber): AnyWorld {
   const world = makeAnyWorld(header);
-  let next = journal.findIndex((e) => e.event >= 0);
-  while (world.events < events) {
-    const entry = next < 0 ? undefined : journal[next];
-    if (entry?.event === world.events) {
-      world.apply(entry.input, entry.at);
-      next++;
-    } else if (world.step() === null) break;
-  }
+  for (const _ of replayJournal(world, journal.filter((e) => e.event >= 0), events));
   return world;
 }
 

@@ -1,0 +1,20 @@
+import type { EventNumber } from '../../base/units.ts';
+import type { EventRecord } from '../sim/events.ts';
+import type { JournalEntry } from '../sim/inputs.ts';
+import type { AnyProtocol } from '../sim/protocol.ts';
+import type { World } from '../sim/world.ts';
+
+/**
+ * Advances a new world until it has executed `events` events or nothing is scheduled, and applies each journal entry at its event number.
+ * Use `Moment` instead for a replay that must be paused and cloned.
+ * @throws AssertionFailure if the journal is inconsistent.
+ */
+export function* replayJournal<P extends AnyProtocol>(world: World<P>, journal: readonly JournalEntry[], events: EventNumber): Generator<EventRecord<P>> {
+  let next = 0;
+  while (world.events < events) {
+    const entry = journal[next]?.event === world.events ? journal[next++] : undefined;
+    const record = entry === undefined ? world.step() : world.apply(entry.input, entry.at);
+    if (record === null) return;
+    yield record;
+  }
+}
