@@ -8,7 +8,14 @@ const linkWith = (params: Record<string, string>): unknown => ({ kind: 'link', p
 test('finds a link on its own, inside a sentence, or wrapped across lines', () => {
   const link = linkWith({ trace: 'abc-_123', event: '1204' });
   const url = `${PAGE}#trace=abc-_123&event=1204`;
-  for (const text of [url, `  ${url}\n`, `Look at this: ${url} – what happens next?`, `(${url})`, `See ${url}.`, '#trace=abc-_123&event=1204'])
+  for (const text of [
+    url,
+    `  ${url}\n`,
+    `Look at this: ${url} – what happens next?`,
+    `(${url})`,
+    `See ${url}.`,
+    '#trace=abc-_123&event=1204',
+  ])
     expect(classifyImportedText(text)).toEqual(link);
   expect(classifyImportedText(`${url.slice(0, 50)}\n${url.slice(50)}`)).toEqual(link);
   expect(classifyImportedText(`${PAGE}#trace=abc`)).toEqual(linkWith({ trace: 'abc' }));
@@ -19,7 +26,9 @@ test('finds a link on its own, inside a sentence, or wrapped across lines', () =
 test('finds the links of features', () => {
   expect(classifyImportedText(`Start with ${PAGE}#lesson=majority.`)).toEqual(linkWith({ lesson: 'majority' }));
   expect(classifyImportedText(`${PAGE}#practise=leader&seed=7`)).toEqual(linkWith({ practise: 'leader', seed: '7' }));
-  expect(classifyImportedText(`${PAGE}#compare=costs&with=nodes=3+delay=5ms`)).toEqual(linkWith({ compare: 'costs', with: 'nodes=3 delay=5ms' }));
+  expect(classifyImportedText(`${PAGE}#compare=costs&with=nodes=3+delay=5ms`)).toEqual(
+    linkWith({ compare: 'costs', with: 'nodes=3 delay=5ms' }),
+  );
 });
 
 test('opens a lesson or a trace that contains a link, instead of following the link', () => {

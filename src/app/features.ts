@@ -46,6 +46,7 @@ registerFeatures(FEATURES);
 
 export const DIALOGS = collectEntries('dialogs');
 export const DRAWERS = collectEntries('drawers');
+export const ROUTES = collectEntries('routes');
 
 // The preferences are read before features are registered, so the stored drawer name is validated here.
 const storedDrawer = useUiState.getState().drawer;

@@ -1,7 +1,15 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { titleToFileName, titleToLessonId, titleToUrlSlug } from './slug.ts';
-import { escapeReadably, findPackedTraces, formatFragment, parseEventNumber, parseFragment, withFragment, type FragmentValues } from './url-fragment.ts';
+import {
+  escapeReadably,
+  findPackedTraces,
+  formatFragment,
+  parseEventNumber,
+  parseFragment,
+  withFragment,
+  type FragmentValues,
+} from './url-fragment.ts';
 
 const SEEDED = { seed: 21, numRuns: 150 };
 
@@ -39,7 +47,9 @@ it('round-trips any values with both escape functions', () => {
   fc.assert(
     fc.property(fc.dictionary(fc.stringMatching(/^[a-z][a-z-]*$/), value), (values) => {
       for (const escape of [encodeURIComponent, escapeReadably])
-        expect(parseFragment(new URL(withFragment('https://example.org/#old', formatFragment(values, escape))).hash)).toEqual(asParams(values));
+        expect(parseFragment(new URL(withFragment('https://example.org/#old', formatFragment(values, escape))).hash)).toEqual(
+          asParams(values),
+        );
     }),
     SEEDED,
   );
@@ -69,7 +79,10 @@ it('accepts only plain event numbers', () => {
 });
 
 it('finds packed traces in HTML and in wrapped links', () => {
-  expect(findPackedTraces('<a href="x#trace=a-1&amp;event=2">x#trace=a-1</a> https://scan/?url=x%23trace%3Db_2%26event')).toEqual(['a-1', 'b_2']);
+  expect(findPackedTraces('<a href="x#trace=a-1&amp;event=2">x#trace=a-1</a> https://scan/?url=x%23trace%3Db_2%26event')).toEqual([
+    'a-1',
+    'b_2',
+  ]);
 });
 
 it.each([

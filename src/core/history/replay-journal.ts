@@ -9,7 +9,11 @@ import type { World } from '../sim/world.ts';
  * Use `Moment` instead for a replay that must be paused and cloned.
  * @throws AssertionFailure if the journal is inconsistent.
  */
-export function* replayJournal<P extends AnyProtocol>(world: World<P>, journal: readonly JournalEntry[], events: EventNumber): Generator<EventRecord<P>> {
+export function* replayJournal<P extends AnyProtocol>(
+  world: World<P>,
+  journal: readonly JournalEntry[],
+  events: EventNumber,
+): Generator<EventRecord<P>> {
   let next = 0;
   while (world.events < events) {
     const entry = journal[next]?.event === world.events ? journal[next++] : undefined;

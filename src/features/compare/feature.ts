@@ -5,6 +5,7 @@ import type { Feature } from '../../ui/state/feature-registry.ts';
 
 const CompareDialog = lazyComponent(async () => (await import('./ui/CompareDialog.tsx')).CompareDialog);
 
-export const compareFeature: Feature<{ dialogs: 'compare' | 'raft' }> = {
+export const compareFeature: Feature<{ dialogs: 'compare' | 'raft'; routes: 'compare' }> = {
   dialogs: { compare: CompareDialog, raft: () => createElement(CompareDialog, { first: 'costs' }) },
+  routes: { compare: async () => (await import('./state/measurement-links.ts')).openComparisonLink },
 };

@@ -2,7 +2,7 @@
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import type { Feature } from '../../ui/state/feature-registry.ts';
 
-export const exploreFeature: Feature<{ drawers: 'explore' }> = {
+export const exploreFeature: Feature<{ drawers: 'explore'; routes: 'explore' }> = {
   drawers: {
     explore: {
       title: 'What can still happen?',
@@ -11,4 +11,5 @@ export const exploreFeature: Feature<{ drawers: 'explore' }> = {
       tabLabel: 'What next?',
     },
   },
+  routes: { explore: async () => (await import('../compare/state/measurement-links.ts')).openExplorationLink },
 };

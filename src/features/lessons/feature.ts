@@ -3,7 +3,7 @@ import { GraduationCap } from 'lucide-react';
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import type { Feature } from '../../ui/state/feature-registry.ts';
 
-export const lessonsFeature: Feature<{ drawers: 'lessons' | 'writing' }> = {
+export const lessonsFeature: Feature<{ drawers: 'lessons' | 'writing'; routes: 'lesson' | 'lesson-text' }> = {
   drawers: {
     lessons: {
       title: 'Lessons',
@@ -15,5 +15,9 @@ export const lessonsFeature: Feature<{ drawers: 'lessons' | 'writing' }> = {
       title: 'Write a lesson',
       Content: lazyComponent(async () => (await import('./ui/LessonEditorDrawer.tsx')).LessonEditorDrawer),
     },
+  },
+  routes: {
+    lesson: async () => (await import('./state/lesson-links.ts')).openCourseLessonLink,
+    'lesson-text': async () => (await import('./state/lesson-links.ts')).openPackedLessonLink,
   },
 };

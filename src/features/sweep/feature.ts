@@ -2,6 +2,7 @@
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import type { Feature } from '../../ui/state/feature-registry.ts';
 
-export const sweepFeature: Feature<{ dialogs: 'measure' }> = {
+export const sweepFeature: Feature<{ dialogs: 'measure'; routes: 'measure' }> = {
   dialogs: { measure: lazyComponent(async () => (await import('./ui/MeasureDialog.tsx')).MeasureDialog) },
+  routes: { measure: async () => (await import('../compare/state/measurement-links.ts')).openSweepLink },
 };

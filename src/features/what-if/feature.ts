@@ -2,6 +2,7 @@
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import type { Feature } from '../../ui/state/feature-registry.ts';
 
-export const whatIfFeature: Feature<{ dialogs: 'what-if' }> = {
+export const whatIfFeature: Feature<{ dialogs: 'what-if'; routes: 'what-if' }> = {
   dialogs: { 'what-if': lazyComponent(async () => (await import('./ui/WhatIfDialog.tsx')).WhatIfDialog) },
+  routes: { 'what-if': async () => (await import('./state/side-by-side.ts')).openWhatIfLink },
 };

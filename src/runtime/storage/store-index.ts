@@ -149,7 +149,10 @@ function planRewrite(storeIndex: StoreIndex, change: DiskChange, draft: PlanDraf
         before,
       });
   });
-  appendAll(draft.deleteRows, rangesOf(node, lsns, (lsn) => !isRetained(lsn) && !added.has(lsn)));
+  appendAll(
+    draft.deleteRows,
+    rangesOf(node, lsns, (lsn) => !isRetained(lsn) && !added.has(lsn)),
+  );
   draft.nodes[node] = { count: after.length, last: after.at(-1) ?? 0 };
   draft.settle.push(() => (storeIndex.lsns[node] = after));
 }

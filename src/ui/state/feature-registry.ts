@@ -1,6 +1,7 @@
 // The manifest type of a feature (features/*/feature.ts), and the registry through which src/ui uses features without importing them.
 import type { ComponentType } from 'react';
 import type { LucideIcon } from 'lucide-react';
+import type { FragmentParams } from '../../base/url-fragment.ts';
 import type { ShortcutName } from './shortcuts.ts';
 
 export interface RailButtonSpec {
@@ -29,10 +30,18 @@ export interface DrawerSpec {
   readonly tabLabel?: string;
 }
 
+/**
+ * Opens the content of a URL parameter, after the router has opened the URL's run. Returns true if the page now shows the linked content
+ * instead of the resumed run, which suppresses autoplay.
+ */
+type RouteHandler = (value: string, params: FragmentParams) => boolean | Promise<boolean>;
+
 /** The manifest fields that are tables, and the type of their entries. Drawer names are persisted in the preferences. */
 interface FeatureTables {
   readonly dialogs: ComponentType;
   readonly drawers: DrawerSpec;
+  /** Loads the handler of a URL fragment parameter. The keys are in released URLs. */
+  readonly routes: () => Promise<RouteHandler>;
 }
 
 type TableName = keyof FeatureTables;

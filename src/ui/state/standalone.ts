@@ -42,4 +42,5 @@ export const standalonePage: StandalonePageData | null = typeof document === 'un
 export const PROJECTOR_HASH = '#projector';
 export const opensAsProjector: boolean = typeof location !== 'undefined' && location.hash === PROJECTOR_HASH;
 
-export const opensEmbedded: boolean = standalonePage?.embed === true || (typeof location !== 'undefined' && parseFragment(location.hash).has('embed'));
+export const opensEmbedded: boolean =
+  standalonePage?.embed === true || (typeof location !== 'undefined' && parseFragment(location.hash).has('embed'));

@@ -102,7 +102,12 @@ export interface ExplorationLinkParams {
 
 /** `trace` is the packed run, and `event` is the point at which the exploration starts. */
 export const explorationFragment = (trace: string, event: number, { faults, condition }: ExplorationLinkParams): string =>
-  fragmentOf({ trace, event, explore: EXPLORER_FAULTS.flatMap((f) => (faults[f] === 0 ? [] : [`${f}:${faults[f]}`])).join() || 'none', condition: condition || null });
+  fragmentOf({
+    trace,
+    event,
+    explore: EXPLORER_FAULTS.flatMap((f) => (faults[f] === 0 ? [] : [`${f}:${faults[f]}`])).join() || 'none',
+    condition: condition || null,
+  });
 
 export function parseExplorationFragment(params: FragmentParams): Result<ExplorationLinkParams> {
   const text = params.get('explore') ?? '';

@@ -10,7 +10,9 @@ export interface SourceLine {
 /** Splits `Title {#name}`. */
 export function splitHeading(heading: string): { readonly text: string; readonly id: string } {
   const match = /(?<!\\)\{#([A-Za-z0-9-]{1,50})\}$/.exec(heading);
-  return match === null ? { text: heading, id: titleToLessonId(heading) } : { text: heading.slice(0, match.index).trimEnd(), id: match[1]! };
+  return match === null
+    ? { text: heading, id: titleToLessonId(heading) }
+    : { text: heading.slice(0, match.index).trimEnd(), id: match[1]! };
 }
 
 export type QuestionKind = 'predict' | 'question' | 'recall';

@@ -17,7 +17,11 @@ export const durableRowsByNode = (world: AnyWorld): DiskRow[][] =>
 /** Replays the journal and returns the world after exactly `events` events. */
 export function replayWorld(header: RunHeader, journal: readonly JournalEntry[], events: EventNumber): AnyWorld {
   const world = makeAnyWorld(header);
-  for (const _ of replayJournal(world, journal.filter((e) => e.event >= 0), events));
+  for (const _ of replayJournal(
+    world,
+    journal.filter((e) => e.event >= 0),
+    events,
+  ));
   return world;
 }
 
