@@ -1,0 +1,106 @@
+// The wording that differs between protocols. Each protocol implements these interfaces in its `presentation` folder. Members are named
+// after the Multi-Paxos term, like the fields of a frame; the comments give the Raft text as a second example.
+import type { ConfigFieldName } from '../sim/config.ts';
+import type { BallotFrame } from '../view/frame.ts';
+import type { MarkerKind } from '../view/marker-icons.ts';
+
+/** Short texts for every view. They are part of the first page load. Look them up with `textsOf`. */
+export interface ProtocolTexts {
+  readonly title: string;
+  /** The algorithm that a broken run no longer implements, as in "this is not Paxos". */
+  readonly family: string;
+
+  /** "term" */
+  readonly ballot: string;
+  /** A log position, before its number: "index". */
+  readonly slot: string;
+  /** "at index" */
+  readonly inSlot: string;
+  /** A log position as something to count: "entry". */
+  readonly entry: string;
+  readonly anEntry: string;
+  readonly entries: string;
+  /** "committed" */
+  readonly chosen: string;
+  /** "snapshot" */
+  readonly checkpoint: string;
+  readonly checkpoints: string;
+  readonly checkpointAbbreviation: string;
+  /** A node's support for a candidate: "vote". */
+  readonly promise: string;
+  readonly promises: string;
+  /** A node's stored copy of an entry: "copy". */
+  readonly vote: string;
+  readonly votes: string;
+  /** "stored" */
+  readonly voted: string;
+  /** "Election" and "Replication", capitalized. */
+  readonly phase1: string;
+  readonly phase2: string;
+  /** Completes "messages sent …": "for elections". */
+  readonly inPhase1: string;
+  readonly inPhase2: string;
+
+  /** Names a ballot, given its short label: `t3` becomes "term 3". */
+  readonly nameBallot: (label: string) => string;
+  /** Follows an entry in a sentence: "(an entry of term 3)". */
+  readonly describeEntryBallot: (ballot: BallotFrame) => string;
+  /** The highest ballot that a node has seen. Each text but `none` and `noneStatus` precedes that ballot. */
+  readonly promised: Readonly<Record<'label' | 'none' | 'status' | 'noneStatus' | 'condition' | 'restart', string>>;
+  /** A node's stored entry. `noun` and `status` precede the entry, and `ballot` precedes its ballot. */
+  readonly stored: Readonly<Record<'noun' | 'status' | 'ballot', string>>;
+  /** Predicates of goal conditions, whose subject is a node. */
+  readonly goals: {
+    readonly promises: string;
+    readonly votes: string;
+    readonly votesInBallot: string;
+    readonly hasVoted: (entry: string | null, slot: number) => string;
+  };
+  /** Names of disk records in the recovery view. */
+  readonly records: Readonly<Record<'promise' | 'vote' | 'votes', string>>;
+  /** IDs of the SPEC.md rules that shared texts cite. */
+  readonly rules: Readonly<Record<'lease' | 'staleRead' | 'lostDisk' | 'oneChangeAtATime', string>>;
+
+  /** Legend entry for the color of messages and log cells. */
+  readonly colorLegend: string;
+  /** Label of the no-op counter. */
+  readonly noopsLabel: string;
+  /** Examples of the events at which "step one phase" stops. */
+  readonly phaseChanges: string;
+  /** Tooltip of a candidate's timeout bar. */
+  readonly candidateTimeout: string;
+  /** Explains what a node does when it starts an election. */
+  readonly electionHint: string;
+  /** Clauses on the consequence of a full disk and of an emptied disk. */
+  readonly diskFull: string;
+  readonly diskEmptied: string;
+}
+
+type Definitions = readonly (readonly [term: string, definition: string])[];
+
+/** Long texts, which only lazily loaded drawers and dialogs may import. Look them up with `helpOf`. */
+export interface ProtocolHelp {
+  /** Path of the specification, relative to `src/protocols`. */
+  readonly specFile: string;
+  /** Legend of the message shapes and colors. */
+  readonly election: string;
+  readonly replication: string;
+  readonly colors: string;
+  /** Legend of the log cells, by cell state. */
+  readonly cells: Definitions;
+  /** Completes "The row “In fact” shows …". */
+  readonly inFact: string;
+  /** Replaces the default description of a timeline marker. Null hides a marker that the protocol lacks. */
+  readonly marks: Partial<Record<MarkerKind, string | null>>;
+  readonly glossary: Definitions;
+  /** Replaces descriptions in the settings table. */
+  readonly settings: Partial<Record<ConfigFieldName, string>>;
+  /** Describes the cost of a read through the log. */
+  readonly logRead: string;
+  /** Follows a node's name: why the node must not take part after losing its disk. */
+  readonly lostDisk: string;
+  /** Completes "Broken now by the sync policy:". */
+  readonly earlyReplies: string;
+  /** Real systems that had the bug of a rule switch, by switch name. */
+  readonly realWorldBugs: Readonly<Partial<Record<string, string>>>;
+}

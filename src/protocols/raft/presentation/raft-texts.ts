@@ -1,0 +1,55 @@
+import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
+
+export const RAFT_TEXTS: ProtocolTexts = {
+  title: 'Raft',
+  family: 'Raft',
+
+  ballot: 'term',
+  slot: 'index',
+  inSlot: 'at index',
+  entry: 'entry',
+  anEntry: 'an entry',
+  entries: 'entries',
+  chosen: 'committed',
+  checkpoint: 'snapshot',
+  checkpoints: 'snapshots',
+  checkpointAbbreviation: 'snap',
+  promise: 'vote',
+  promises: 'votes',
+  vote: 'copy',
+  votes: 'copies',
+  voted: 'stored',
+  phase1: 'Election',
+  phase2: 'Replication',
+  inPhase1: 'for elections',
+  inPhase2: 'for replication',
+
+  nameBallot: (label) => `term ${label.slice(1)}`,
+  // The term in which the entry was created. The entry may have been committed in a later term.
+  describeEntryBallot: ({ round }) => `(an entry of term ${round})`,
+  promised: {
+    label: 'term',
+    none: 'no term yet',
+    status: 'in term',
+    noneStatus: 'in no term yet',
+    condition: 'has reached term',
+    restart: 'restarts in term',
+  },
+  stored: { noun: 'copy of', status: 'stores', ballot: 'of term' },
+  goals: {
+    promises: 'votes for a candidate',
+    votes: 'stores an entry',
+    votesInBallot: 'stores a command of a term',
+    hasVoted: (entry, index) => `stores ${entry ?? 'an entry'} at index ${index}`,
+  },
+  records: { promise: 'term', vote: 'entry', votes: 'entries' },
+  rules: { lease: 'RR2', staleRead: 'RR3', lostDisk: 'RP2', oneChangeAtATime: 'RM4' },
+
+  colorLegend: 'colour: which term',
+  noopsLabel: 'No-ops that began a term',
+  phaseChanges: 'an election starts, or is won',
+  candidateTimeout: 'Its time-out: when this has run down and too few have voted for it, it starts another election, with a higher term.',
+  electionHint: 'It asks the others for votes, and gets them only if its log is not behind.',
+  diskFull: 'votes and entries cannot be written',
+  diskEmptied: 'its term, its vote and its log are lost',
+};

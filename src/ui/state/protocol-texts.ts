@@ -1,0 +1,9 @@
+// The texts of the open run's protocol.
+import type { ProtocolTexts } from '../../core/narration/protocol-texts.ts';
+import { textsOf } from '../../protocols/texts.ts';
+import { useRunState } from './run-state.ts';
+
+export const useProtocolTexts = (): ProtocolTexts => useRunState((s) => textsOf(s.frame?.config));
+
+/** For use outside rendering. */
+export const currentProtocolTexts = (): ProtocolTexts => textsOf(useRunState.getState().frame?.config);
