@@ -1,6 +1,6 @@
 // `synod explore`: model-checks every ordering of events from a point in a scenario. Prints the result as text or JSON, and can write each
 // history as a branch of a trace.
-import { plural } from '../base/format.ts';
+import { capitalize, plural } from '../base/format.ts';
 import { titleOnlyAnnotations } from '../core/history/run-annotations.ts';
 import type { Run } from '../core/history/run.ts';
 import { isTrace } from '../runtime/engines/trace-engine.ts';
@@ -8,11 +8,12 @@ import { DEFAULT_STATE_LIMIT, FAULT_LABELS, EXPLORER_FAULTS, NO_FAULTS, type Exp
 import type { ExplorationResult, ExplorerFinding } from '../features/explore/model/explore.ts';
 import { prepareExploration, type PreparedExploration } from '../features/explore/model/start-exploration.ts';
 import { describeExplorerAction } from '../features/explore/model/describe-action.ts';
-import { termTranslatorFor, type TermTranslator } from '../core/sim/terms.ts';
 import type { LinearRun } from '../core/trace/exports/replay-events.ts';
 import { ENGINE_VERSION, writeTrace } from '../core/trace/trace-file.ts';
 import { RejectedError } from '../runtime/host/rejected-error.ts';
 import { openRunSource, type OpenedRunSource } from '../runtime/traces/open-source.ts';
+import { textsOf } from '../protocols/texts.ts';
+import type { ProtocolTexts } from '../core/narration/protocol-texts.ts';
 import { EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
 import { EXPLORE_BOUND_OPTIONS, type BoundOptionName } from './help.ts';
 import { printStdout, writeOutput } from './output.ts';
@@ -82,9 +83,7 @@ function formatReport(title: string, search: PreparedExploration, result: Explor
     const entries = result.shown.filter((s) => s.what.kind === 'chosen' && s.what.slot === slot);
     lines.push(
       '',
-      termTranslatorFor(
-        search,
-      )`Slot ${slot} can still hold${entries.length === 0 ? ` ${result.end === 'every' ? 'nothing' : 'nothing that was found yet'}` : ''}`,
+      `${capitalize(textsOf(search).slot)} ${slot} can still hold${entries.length === 0 ? ` ${result.end === 'every' ? 'nothing' : 'nothing that was found yet'}` : ''}`,
     );
     for (const s of entries) lines.push(...formatFinding(s, steps));
   }
@@ -134,7 +133,7 @@ function toRunWithBranches(title: string, { header, journal }: LinearRun, event:
   const first = { id: 0, name: 'main', parent: null, forkEvent: 0, tip: event };
   const branches = shown.map(({ what, replayed }, i) => ({
     id: i + 1,
-    name: branchNameOf(what, termTranslatorFor(header.config)),
+    name: branchNameOf(what, textsOf(header.config)),
     parent: 0,
     forkEvent: event,
     tip: replayed.events,
@@ -149,7 +148,7 @@ function toRunWithBranches(title: string, { header, journal }: LinearRun, event:
   };
 }
 
-function branchNameOf(what: ExplorerFinding['what'], t: TermTranslator): string {
-  if (what.kind === 'chosen') return t`Slot ${what.slot}: ${what.entry}`;
+function branchNameOf(what: ExplorerFinding['what'], t: ProtocolTexts): string {
+  if (what.kind === 'chosen') return `${capitalize(t.slot)} ${what.slot}: ${what.entry}`;
   return what.kind === 'violation' ? `${what.violation.invariant} fails` : 'As asked';
 }

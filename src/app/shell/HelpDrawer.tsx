@@ -4,19 +4,19 @@ import { Columns2, Keyboard } from 'lucide-react';
 import { openDialog } from '../../ui/state/ui-state.ts';
 import { useOfflineReady } from '../../ui/state/offline.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
-import { useProtocolTerms } from '../../ui/kit/ProtocolText.tsx';
 import { Button } from '../../ui/kit/Button.tsx';
 import { Section } from '../../ui/kit/Panel.tsx';
 import { MarkerIcon, MARKER_DESCRIPTIONS } from '../../ui/panels/timeline/marker-icons.tsx';
-import { PROTOCOL_HELP_TEXT } from './help-text.ts';
 import { EssentialShortcuts } from './ShortcutList.tsx';
 import { useLayoutMode } from '../../ui/kit/layout-mode.ts';
+import { helpOf } from '../../protocols/help.ts';
+import { useProtocolTexts } from '../../ui/state/protocol-texts.ts';
 import './help.css';
 
 export function HelpDrawer() {
   const offline = useOfflineReady();
-  const help = useRunState((s) => PROTOCOL_HELP_TEXT[s.frame?.config.protocol ?? 'multi-paxos']);
-  const t = useProtocolTerms();
+  const help = useRunState((s) => helpOf(s.frame?.config));
+  const t = useProtocolTexts();
   const phone = useLayoutMode() === 'phone';
   return (
     <>
@@ -48,7 +48,7 @@ export function HelpDrawer() {
         <ul className="help-signs">
           {help.cells.map(([kind, description]) => (
             <LegendItem key={kind} symbol={<span className="help-cell" data-cell={kind} />}>
-              <b>{t(kind)}</b> {description}
+              <b>{kind === 'voted' || kind === 'chosen' ? t[kind] : kind}</b> {description}
             </LegendItem>
           ))}
         </ul>
@@ -60,7 +60,7 @@ export function HelpDrawer() {
         <ul className="help-signs">
           {MARKER_DESCRIPTIONS.filter(([kind]) => help.marks[kind] !== null).map(([kind, description]) => (
             <LegendItem key={kind} symbol={<MarkerIcon kind={kind} node={3} />}>
-              {help.marks[kind] ?? t(description)}
+              {help.marks[kind] ?? description}
             </LegendItem>
           ))}
         </ul>

@@ -5,13 +5,13 @@ import { useState, type ReactNode } from 'react';
 import { repliesBeforeSync } from '../../core/sim/config.ts';
 import { describeUnsafeQuorums } from '../../core/sim/quorums.ts';
 import { describeSwitch } from '../../core/sim/switches.ts';
-import { termTranslatorFor } from '../../core/sim/terms.ts';
 import { continuePastViolation, saveRunAsFile, seek } from '../../ui/state/actions.ts';
 import { useUiState } from '../../ui/state/ui-state.ts';
 import { takeOverRun, useOtherTabs } from '../../ui/state/other-tabs.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
 import { Button, IconButton } from '../../ui/kit/Button.tsx';
 import { formatInteger } from '../../base/units.ts';
+import { textsOf } from '../../protocols/texts.ts';
 
 export function StatusBanners() {
   return (
@@ -35,12 +35,12 @@ function BrokenWorldBanner() {
   const early = repliesBeforeSync(config) ? [EARLY_REPLY_WARNINGS[config.syncPolicy === 'early' ? 'early' : 'background']] : [];
   const warnings = [
     ...config.switches.map((name) => describeSwitch(config.protocol, name)),
-    ...early.map((text) => termTranslatorFor(config)(text)),
+    ...early,
     describeUnsafeQuorums(config),
   ].filter((s) => s !== null);
   if (warnings.length === 0) return null;
   return (
-    <Banner tone="bad" icon={Hammer} title={termTranslatorFor(config)('Broken on purpose: this is not Paxos.')} broken>
+    <Banner tone="bad" icon={Hammer} title={`Broken on purpose: this is not ${textsOf(config).family}.`} broken>
       {warnings.join(' ')}
     </Banner>
   );

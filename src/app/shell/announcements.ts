@@ -1,6 +1,5 @@
 // Screen reader announcements for a run. While paused, the last event is announced. Playback is too fast for that, so only chosen slots,
 // inputs and faults are. Leader changes are always announced.
-import { termTranslatorFor } from '../../core/sim/terms.ts';
 import { bookmarkAt } from '../../ui/state/bookmark-path.ts';
 import type { SelectedItem } from '../../ui/state/ui-state.ts';
 import type { RunState } from '../../ui/state/run-state.ts';
@@ -9,9 +8,10 @@ import type { TimelineMarker } from '../../core/narration/described-event.ts';
 import { sortByArrival } from '../../core/view/flight-layout.ts';
 import type { Frame } from '../../core/view/frame.ts';
 import { describeFlightFrame, describeNodeFrame } from '../../core/view/describe-stage.ts';
-import { formatBallotOrTerm } from '../../core/view/labels.ts';
 import { formatSpeed } from '../../ui/kit/format.ts';
 import { describeCurrentFrame } from '../../ui/panels/start/describe-status.ts';
+import { textsOf } from '../../protocols/texts.ts';
+import { capitalize } from '../../base/format.ts';
 
 export type AnnouncedRunState = Pick<RunState, 'frame' | 'run' | 'playing' | 'speed'>;
 
@@ -45,8 +45,8 @@ export function announceRunChange(now: AnnouncedRunState, before: AnnouncedRunSt
   if (playing && pendingMarkers(now).length > 0) queueAnnouncement('act', markersAnnouncement);
 }
 
-const describeLeader = ({ leader }: Frame): string =>
-  leader === null ? 'Nobody leads.' : `n${leader.node} leads ${formatBallotOrTerm(leader.ballot.text)}.`;
+const describeLeader = ({ leader, config }: Frame): string =>
+  leader === null ? 'Nobody leads.' : `n${leader.node} leads ${textsOf(config).nameBallot(leader.ballot.text)}.`;
 
 /** Whether the current event's description already contains the text. */
 function isInEventDescription(phrase: string): boolean {
@@ -64,14 +64,16 @@ function leaderAnnouncement(): string {
 
 function chosenAnnouncement(): string {
   const { log, config } = latest.state!.frame!;
-  const t = termTranslatorFor(config);
+  const t = textsOf(config);
   const first = announced.chosen + 1;
   const last = log.commitIndex;
   announced.chosen = last;
   if (first > last) return '';
-  if (first < last) return t`Slots ${first} to ${last} are chosen.`;
+  if (first < last) return `${capitalize(t.entries)} ${first} to ${last} are ${t.chosen}.`;
   const entryText = log.truth[last - log.first]?.text ?? '';
-  return isInEventDescription(t`slot ${last}`) ? '' : t`Slot ${last} is chosen${entryText === '' ? '' : `: ${entryText}`}.`;
+  return isInEventDescription(`${t.slot} ${last}`)
+    ? ''
+    : `${capitalize(t.slot)} ${last} is ${t.chosen}${entryText === '' ? '' : `: ${entryText}`}.`;
 }
 
 function eventAnnouncement(): string {

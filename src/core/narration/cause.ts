@@ -3,7 +3,7 @@
 import { formatTime, formatAddress, USER_CLIENT_ID, type EventNumber } from '../../base/units.ts';
 import type { TimerName } from '../../protocols/paxos/algorithm/effects.ts';
 import type { AnyEventRecord } from '../sim/events.ts';
-import type { TermTranslator } from '../sim/terms.ts';
+import type { ProtocolTexts } from './protocol-texts.ts';
 import { clientPossessive } from './narration-helpers.ts';
 
 /** Returns the number of the causing event. Null for inputs, and for timers and commands scheduled before the first event. */
@@ -13,7 +13,7 @@ export function causingEventOf(record: AnyEventRecord): EventNumber | null {
 }
 
 /** Returns '' if no event in the run caused this one. */
-export function causeText(record: AnyEventRecord, t: TermTranslator): string {
+export function causeText(record: AnyEventRecord, t: ProtocolTexts): string {
   const { happening: h } = record;
   const cause = causingEventOf(record);
   if (cause === null) return '';
@@ -27,7 +27,7 @@ export function causeText(record: AnyEventRecord, t: TermTranslator): string {
     case 'group':
       return 'a record written before';
     case 'timer':
-      return t(TIMERS[h.timer]);
+      return h.timer === 'checkpoint' ? `the ${t.checkpoint} that it began` : TIMERS[h.timer];
     case 'client':
       return h.what === 'timeout' ? `${clientPossessive(h.client)} unanswered request` : `${clientPossessive(h.client)} wait`;
     case 'input':
@@ -38,7 +38,7 @@ export function causeText(record: AnyEventRecord, t: TermTranslator): string {
 const sentText = (f: { readonly from: number; readonly message: { readonly type: string }; readonly sentAt: number }): string =>
   `${f.from === USER_CLIENT_ID ? 'your' : `${formatAddress(f.from)}’s`} ${f.message.type} at ${formatTime(f.sentAt)}`;
 
-const TIMERS: Readonly<Record<TimerName, string>> = {
+const TIMERS: Readonly<Record<Exclude<TimerName, 'checkpoint'>, string>> = {
   election: 'its election time-out',
   candidacy: 'its time-out as a candidate',
   heartbeat: 'its heartbeat timer',
@@ -47,7 +47,7 @@ const TIMERS: Readonly<Record<TimerName, string>> = {
   'catch-up': 'its catch-up timer',
   learn: 'its wait for what is chosen',
   batch: 'the batch that it began',
-  checkpoint: 'the checkpoint that it began',
+
   'checkpoint-idle': 'its wait for a quiet moment',
   'checkpoint-bound': 'its wait for the others’ checkpoints',
   lease: 'the lease that it had noted',

@@ -1,6 +1,6 @@
 import { assertNever } from '../../base/assert.ts';
 import { formatTime, formatAddress, type NodeId } from '../../base/units.ts';
-import { formatExactDuration } from '../../base/format.ts';
+import { capitalize, formatExactDuration } from '../../base/format.ts';
 import { formatShortOperation } from '../../protocols/common/entry.ts';
 import type { ReadMode } from '../../protocols/common/client-messages.ts';
 import { type ConfigFieldName } from '../sim/config.ts';
@@ -8,10 +8,11 @@ import { CONFIG_FIELDS } from '../sim/fields.ts';
 import type { FlightInput, WorldInput } from '../sim/inputs.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import { isConfiguredWitness } from '../sim/quorums.ts';
-import { termTranslatorFor } from '../sim/terms.ts';
 import type { EventTopic } from './described-event.ts';
 import { formatMessageName } from './describe-message.ts';
 import { READ_MODE_LABELS } from '../../protocols/paxos/presentation/describe-reads.ts';
+import { textsOf } from '../../protocols/texts.ts';
+import type { ProtocolTexts } from './protocol-texts.ts';
 import { formatNodeNames, type NarrationContext, type EventSentence } from './narration-helpers.ts';
 
 /** Returns an imperative label for an input, such as "Crash n1". Used for undo and branch names. */
@@ -144,7 +145,7 @@ const TOPICS: Readonly<Record<WorldInput['kind'], EventTopic>> = {
 function inputEventText(input: WorldInput, c: NarrationContext<AnyProtocol>): string | null {
   switch (input.kind) {
     case 'set':
-      return `“${CONFIG_FIELDS[input.field].label}” is ${typeof input.value === 'boolean' ? 'switched' : 'set to'} ${formatSettingValue(input.field, input.value)}.`;
+      return `“${settingLabel(input.field, textsOf(c.world.config))}” is ${typeof input.value === 'boolean' ? 'switched' : 'set to'} ${formatSettingValue(input.field, input.value)}.`;
     case 'set-node-sync':
       return input.micros === null
         ? `n${input.node}’s syncs take as long as the others’ again.`
@@ -173,7 +174,7 @@ function inputEventText(input: WorldInput, c: NarrationContext<AnyProtocol>): st
     case 'resume':
       return `n${input.node} is resumed: it handles what has waited.`;
     case 'lose-disk':
-      return termTranslatorFor(c.world.config)`n${input.node}’s disk is emptied: what it had promised and voted is lost.`;
+      return `n${input.node}’s disk is emptied: ${textsOf(c.world.config).diskEmptied}.`;
     case 'damage':
       return `Record ${input.lsn} of n${input.node}’s log is damaged where it lies.`;
     case 'partition':
@@ -214,6 +215,10 @@ function describeFlightInput(input: Exclude<FlightInput, { kind: 'drop' }>, c: N
 }
 
 const groupsText = (groups: readonly (readonly number[])[]): string => groups.map((g) => g.map(formatAddress).join(' ')).join(' | ');
+
+/** Returns a setting's label in the protocol's terms. */
+export const settingLabel = (field: ConfigFieldName, t: ProtocolTexts): string =>
+  field === 'checkpointEvery' ? `${capitalize(t.checkpoint)} every` : CONFIG_FIELDS[field].label;
 
 /** Formats a setting's value with its unit: `20 ms`, `1.5 %`, `on`. */
 export function formatSettingValue(field: ConfigFieldName, value: number | string | boolean): string {

@@ -4,10 +4,11 @@ import { formatAddress, USER_CLIENT_ID, type Address } from '../../base/units.ts
 import { formatCommandId, formatShortOperation, type Operation, type OperationResult } from '../../protocols/common/entry.ts';
 import type { WorldNote } from '../sim/events.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
-import { termTranslatorFor, type TermTranslator } from '../sim/terms.ts';
 import type { DescribedEvent } from './described-event.ts';
 import { describeInput } from './describe-input.ts';
 import { readModeRuleOf } from '../../protocols/paxos/presentation/describe-reads.ts';
+import { textsOf } from '../../protocols/texts.ts';
+import type { ProtocolTexts } from './protocol-texts.ts';
 import { messageSlotAndCommand, formatMessageName } from './describe-message.ts';
 import { clientWithVerb, formatSlotRanges, type NarrationContext, type EventSentence } from './narration-helpers.ts';
 
@@ -19,7 +20,7 @@ export function describeWorldNote(n: WorldNote<AnyProtocol>, c: NarrationContext
     case 'invoke':
       return describeInvoke(n, c);
     case 'answered':
-      return describeAnswered(n, termTranslatorFor(c.world.config));
+      return describeAnswered(n, textsOf(c.world.config));
     case 'redirected':
       return describeRedirected(n, c);
     case 'crashed':
@@ -73,12 +74,12 @@ function describeInvoke(n: WorldNoteOf<'invoke'>, c: NarrationContext<AnyProtoco
   };
 }
 
-function describeAnswered(n: WorldNoteOf<'answered'>, t: TermTranslator): EventSentence {
+function describeAnswered(n: WorldNoteOf<'answered'>, t: ProtocolTexts): EventSentence {
   const command = formatCommandId(n.session, n.sequence);
   return {
     weight: 50,
     text: () =>
-      `${clientWithVerb(n.client, 'has', 'have')} the answer to ${command} after ${formatExactDuration(n.afterMicros)}: ${describeClientResult(n.operation, n.result)}${t(staleText(n))}.`,
+      `${clientWithVerb(n.client, 'has', 'have')} the answer to ${command} after ${formatExactDuration(n.afterMicros)}: ${describeClientResult(n.operation, n.result)}${staleText(n, t)}.`,
     rules: n.mode === 'log' ? ['R4', 'D5'] : [readModeRuleOf(n.mode)],
     topics: ['client'],
     interest: n.client === USER_CLIENT_ID ? 'notable' : 'routine',
@@ -86,8 +87,8 @@ function describeAnswered(n: WorldNoteOf<'answered'>, t: TermTranslator): EventS
   };
 }
 
-const staleText = (n: WorldNoteOf<'answered'>): string =>
-  n.mode !== 'stale' ? '' : n.behind === 0 ? ', as far as that node knew' : `, at least ${plural(n.behind, 'slot')} ago`;
+const staleText = (n: WorldNoteOf<'answered'>, t: ProtocolTexts): string =>
+  n.mode !== 'stale' ? '' : n.behind === 0 ? ', as far as that node knew' : `, at least ${plural(n.behind, t.entry, t.entries)} ago`;
 
 /** Describes an operation's result: `x=4 is done, version 3`. */
 export function describeClientResult(o: Operation, r: OperationResult): string {

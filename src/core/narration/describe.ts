@@ -3,7 +3,6 @@
 import type { ProtocolName } from '../sim/config.ts';
 import type { AnyNote, AnyEventRecord } from '../sim/events.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
-import { termTranslatorFor } from '../sim/terms.ts';
 import type { AnyWorld } from '../sim/world.ts';
 import { causingEventOf, causeText } from './cause.ts';
 import type { DescribedEvent, EventTopic } from './described-event.ts';
@@ -14,6 +13,7 @@ import { RAFT_NARRATOR } from '../../protocols/raft/presentation/describe-raft.t
 import { isRecoveryNote, recoveredNodes } from './recovery.ts';
 import { PRONOUN_SUBJECT, namedSubject, type NarrationContext, type ProtocolNarrator, type EventSentence } from './narration-helpers.ts';
 import { isClient } from '../../base/units.ts';
+import { textsOf } from '../../protocols/texts.ts';
 
 export { describeInput } from './describe-input.ts';
 export { timelineMarkersOf } from './timeline-markers.ts';
@@ -36,7 +36,7 @@ export function describeEvent(record: AnyEventRecord, world: AnyWorld): Describe
     text: joinSentences(parts, record),
     rules: [...new Set(parts.flatMap((s) => s.rules).flatMap(narratorOf(world).rulesFor))],
     cause: causingEventOf(record),
-    causeText: causeText(record, termTranslatorFor(world.config)),
+    causeText: causeText(record, textsOf(world.config)),
     interest: highestInterest(parts),
     topics: topicsOf(parts),
     command: parts.find((s) => s.command)?.command ?? '',

@@ -16,6 +16,8 @@ export interface ProtocolTexts {
   readonly slot: string;
   /** "at index" */
   readonly inSlot: string;
+  /** "at an index" */
+  readonly inAnySlot: string;
   /** A log position as something to count: "entry". */
   readonly entry: string;
   readonly anEntry: string;
@@ -41,6 +43,8 @@ export interface ProtocolTexts {
   readonly inPhase1: string;
   readonly inPhase2: string;
 
+  /** A short ballot label for placeholders: "t3". */
+  readonly exampleBallot: string;
   /** Names a ballot, given its short label: `t3` becomes "term 3". */
   readonly nameBallot: (label: string) => string;
   /** Follows an entry in a sentence: "(an entry of term 3)". */

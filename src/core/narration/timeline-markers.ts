@@ -7,7 +7,6 @@ import type { WorldInput } from '../sim/inputs.ts';
 import { isHeartbeat } from '../sim/messages/table.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import { protocolReaderOf } from '../sim/reader.ts';
-import { termTranslatorFor, type TermTranslator } from '../sim/terms.ts';
 import type { AnyWorld } from '../sim/world.ts';
 import type { TimelineMarker } from './described-event.ts';
 import { describeInput } from './describe-input.ts';
@@ -15,38 +14,41 @@ import { formatMessageName } from './describe-message.ts';
 import { recoveredNodes } from './recovery.ts';
 import { formatEntryPhrase, formatNodeNames, formatSlotRanges } from './narration-helpers.ts';
 import type { NodeEvent } from '../sim/node-event.ts';
+import { textsOf } from '../../protocols/texts.ts';
+import type { ProtocolTexts } from './protocol-texts.ts';
 
 /** Returns an event's markers, at most one per kind. `world` is the state after the event. */
 export function timelineMarkersOf(record: AnyEventRecord, world: AnyWorld): TimelineMarker[] {
   const { number: event, at, actor } = record;
   const refused = record.worldNotes.some((n) => n.kind === 'refused');
   const found: [TimelineMarker['kind'], string][] = [
-    ...markersFromNotes(protocolReaderOf(world).common(record).notes, actor, termTranslatorFor(world.config)),
+    ...markersFromNotes(protocolReaderOf(world).common(record).notes, actor, textsOf(world.config)),
     ...markersFromTrigger(record, refused),
   ];
   if (record.noteActors === null) found.push(...markersFromWorldNotes(record.worldNotes));
   return found.map(([kind, text]) => ({ event, at, kind, actor, text }));
 }
 
-function markersFromNotes(notes: readonly NodeEvent[], actor: number, t: TermTranslator): [TimelineMarker['kind'], string][] {
+function markersFromNotes(notes: readonly NodeEvent[], actor: number, t: ProtocolTexts): [TimelineMarker['kind'], string][] {
   const found: [TimelineMarker['kind'], string][] = [];
   for (const n of notes) if (n.kind === 'elected') found.push(['election', `${formatAddress(actor)} leads ${formatBallot(n.ballot)}`]);
   for (const n of notes) {
     if (n.kind === 'installed')
-      found.push(['installed', t`${formatAddress(actor)} installs ${formatAddress(n.from)}’s checkpoint of slot ${n.index}`]);
+      found.push(['installed', `${formatAddress(actor)} installs ${formatAddress(n.from)}’s ${t.checkpoint} of ${t.slot} ${n.index}`]);
     if (n.kind === 'configured' && isFirstToLearn(notes))
-      found.push(['membership', t`Members from slot ${n.from} on: ${formatNodeNames(n.members)}`]);
-    if (n.kind === 'membership' && n.stage === 'handed-over') found.push(['membership', t`${formatAddress(actor)} hands over`]);
+      found.push(['membership', `Members from ${t.slot} ${n.from} on: ${formatNodeNames(n.members)}`]);
+    if (n.kind === 'membership' && n.stage === 'handed-over') found.push(['membership', `${formatAddress(actor)} hands over`]);
   }
   const proposed = notes.filter((n) => n.kind === 'proposed');
   const filled = proposed.filter((n) => n.why === 'filled');
   const adopted = proposed.filter((n) => n.why === 'adopted');
-  if (filled.length > 0) found.push(['filled', t(`No-op in ${formatSlotRanges(filled.map((n) => n.slot))}`)]);
+  if (filled.length === 1) found.push(['filled', `No-op ${t.inSlot} ${filled[0]!.slot}`]);
+  if (filled.length > 1) found.push(['filled', `No-op in ${formatSlotRanges(filled.map((n) => n.slot))}`]);
   if (adopted.length > 0)
     found.push([
       'adopted',
       `Adopted: ${joinWords(
-        adopted.map((n) => `${formatEntryPhrase(n.entry)} in slot ${n.slot}`),
+        adopted.map((n) => `${formatEntryPhrase(n.entry)} ${t.inSlot} ${n.slot}`),
         3,
       )}`,
     ]);

@@ -10,10 +10,10 @@ import type { AnyProtocol } from '../sim/protocol.ts';
 import { isConfiguredWitness } from '../sim/quorums.ts';
 import { protocolReaderOf, type ProtocolReader } from '../sim/reader.ts';
 import type { AnySimNode } from '../sim/sim-node.ts';
-import { termTranslatorFor } from '../sim/terms.ts';
 import type { AnyWorld } from '../sim/world.ts';
 import { findChosenByQuorum } from './ground-truth.ts';
 import { formatDiskRecord } from '../../protocols/paxos/presentation/format-disk-record.ts';
+import { textsOf } from '../../protocols/texts.ts';
 import { printTimeInMillis } from './format-event-line.ts';
 
 export const SHOW_TOPICS = ['nodes', 'log', 'disks', 'flights', 'clients', 'state', 'clocks', 'events', 'checks'] as const;
@@ -52,7 +52,7 @@ const orNone = (lines: string[]): string[] => (lines.length === 0 ? ['none'] : l
 
 function showNode(world: AnyWorld, n: AnySimNode): string {
   const reader = protocolReaderOf(world);
-  const t = termTranslatorFor(world.config);
+  const t = textsOf(world.config);
   const { node } = n;
   if (n.status === 'crashed') return `n${n.id} crashed`;
   if (n.status === 'damaged') return `n${n.id} damaged: ${node.damage!}`;
@@ -63,13 +63,13 @@ function showNode(world: AnyWorld, n: AnySimNode): string {
   const parts = [
     role,
     ...[reader.membership(node)].filter((is) => is !== 'member'),
-    t`promised ${formatBallot(reader.promised(node))}`,
+    `${t.promised.label} ${formatBallot(reader.promised(node))}`,
     `commit ${node.commitIndex}`,
     isConfiguredWitness(world.config, n.id) ? 'witness' : `applied ${node.appliedIndex}`,
   ];
   if (n.disk.durable < n.disk.rows.length) parts.push(`${n.disk.rows.length - n.disk.durable} unsynced`);
   const checkpoint = reader.checkpoint(node);
-  if (checkpoint !== null) parts.push(t`checkpoint ${checkpoint.index}`);
+  if (checkpoint !== null) parts.push(`${t.checkpoint} ${checkpoint.index}`);
   if (n.status === 'paused') parts.push('paused');
   return `n${n.id} ${parts.join(', ')}`;
 }
@@ -77,7 +77,7 @@ function showNode(world: AnyWorld, n: AnySimNode): string {
 /** One row per slot: the entry chosen by the votes on disk, then a cell for each node. */
 function showLog(world: AnyWorld, nodes: readonly AnySimNode[]): string[] {
   const last = Math.max(0, ...world.nodes.map((n) => n.node.log.last()));
-  const rows = [[termTranslatorFor(world.config)('slot'), 'in fact', ...nodes.map((n) => formatAddress(n.id))]];
+  const rows = [[textsOf(world.config).slot, 'in fact', ...nodes.map((n) => formatAddress(n.id))]];
   for (let slot = 1; slot <= last; slot++) {
     const fact = findChosenByQuorum(world, slot);
     const cut = nodes.some((n) => slot <= n.node.log.floor);
@@ -110,7 +110,7 @@ function showCell(world: AnyWorld, n: AnySimNode, slot: number): string {
   if (chosen !== undefined)
     return `${formatEntry(chosen)} ${slot <= n.node.appliedIndex && !isConfiguredWitness(world.config, n.id) ? 'applied' : 'chosen'}`;
   if (vote === undefined) return '-';
-  return `${formatEntry(vote.entry)} ${formatBallot(vote.ballot)} ${isSynced(reader, n, slot) ? termTranslatorFor(world.config)('voted') : 'written'}`;
+  return `${formatEntry(vote.entry)} ${formatBallot(vote.ballot)} ${isSynced(reader, n, slot) ? textsOf(world.config).voted : 'written'}`;
 }
 
 function isSynced(reader: ProtocolReader<AnyProtocol>, n: AnySimNode, slot: number): boolean {

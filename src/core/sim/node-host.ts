@@ -1,6 +1,7 @@
 // Hosts a pure protocol node: feeds it inputs and executes its effects (messages, writes, timers) on the simulated CPU, disk and clock.
 import { randomBetween, randomChance } from '../../base/prng.ts';
 import type { EventNumber, Micros } from '../../base/units.ts';
+import { textsOf } from '../../protocols/texts.ts';
 import { EVENT_RANK, type ScheduledEvent as ScheduledOf } from './event-queue.ts';
 import { repliesBeforeSync } from './config.ts';
 import { beginSync, drawSyncLatency, dropUnsynced, endSync, holdUntilSync, syncReadiness, truncateRows, writeDiskRow } from './disk.ts';
@@ -75,7 +76,7 @@ function sendFrom(world: AnyWorld, n: SimNode, { to, message }: OutgoingMessage<
 // Stops a node after a failed write. Its memory is ahead of its disk, so no dependent effect may run.
 function stopOnFullDisk(world: AnyWorld, n: SimNode): void {
   n.status = 'damaged';
-  n.node = { ...n.node, damage: 'its disk is full: what it would promise cannot be written' };
+  n.node = { ...n.node, damage: `its disk is full: ${textsOf(world.config).diskFull}` };
   n.timers.clear();
   n.inbox = [];
   const lost = dropUnsynced(n.disk);

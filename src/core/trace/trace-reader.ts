@@ -9,7 +9,7 @@ import { findRaftLogGap, RAFT_RECORD_TYPES, type RaftRecord } from '../../protoc
 import { maxSessionsPerClient } from '../sim/disk.ts';
 import { MULTI_PAXOS } from '../../protocols/paxos/simulation/multi-paxos.ts';
 import type { DiskRow, JournalEntry } from '../sim/inputs.ts';
-import { PROTOCOL_TITLES } from '../sim/terms.ts';
+import { PROTOCOL_TEXTS } from '../../protocols/texts.ts';
 import { quoteForError, type JsonObject } from './read-lines.ts';
 import { branchSchema, validateWithSchema, RUN_DATA_LIMITS, diskRowSchema, tracedEntrySchema } from './schema.ts';
 import { bookmarkLineSchema, parseTraceHeader, digestLineSchema, diskLineSchema, endLineSchema, type TraceHeader } from './trace-lines.ts';
@@ -148,7 +148,7 @@ export class TraceReader {
     const { protocol } = this.header!.config;
     const { type } = row.value.record;
     if (type !== 'identity' && RAFT_RECORD_TYPES.includes(type) !== (protocol === 'raft'))
-      return errorResult(`${location}: found a record of type ${type}; expected one that ${PROTOCOL_TITLES[protocol]} writes.`);
+      return errorResult(`${location}: found a record of type ${type}; expected one that ${PROTOCOL_TEXTS[protocol].title} writes.`);
     rows.push(row.value);
     return ok(null);
   }

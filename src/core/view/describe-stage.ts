@@ -1,24 +1,24 @@
 // Text alternative of the stage, for screen readers and accessible names. Contains exactly the information that the stage shows.
-import { formatDuration, joinWords, formatNodeList, plural } from '../../base/format.ts';
+import { capitalize, formatDuration, joinWords, formatNodeList, plural } from '../../base/format.ts';
 import { formatAddress, USER_CLIENT_ID, type Address, type Micros } from '../../base/units.ts';
-import { termTranslatorFor } from '../sim/terms.ts';
+import { textsOf } from '../../protocols/texts.ts';
+import type { ProtocolTexts } from '../narration/protocol-texts.ts';
 import type { ClientFrame, FlightFrame, Frame, HeldMessageFrame, NodeFrame } from './frame.ts';
-import { formatBallotOrTerm } from './labels.ts';
 
 /** Maximum number of messages listed individually. */
 const MAX_LISTED_FLIGHTS = 12;
 
 /** Describes the current leader or election, for the panel header. */
 export function describeLeadership(frame: Frame): string {
+  const t = textsOf(frame.config);
   const down = frame.nodes.filter((n) => n.status === 'crashed').length;
-  if (frame.leader !== null)
-    return `n${frame.leader.node} leads ${formatBallotOrTerm(frame.leader.ballot.text)}${describeStaleLeaders(frame)}`;
+  if (frame.leader !== null) return `n${frame.leader.node} leads ${t.nameBallot(frame.leader.ballot.text)}${describeStaleLeaders(frame)}`;
   if (down === frame.nodes.length) return frame.nodes.length === 1 ? 'The node is down' : 'All nodes are down';
   const candidates = frame.nodes.filter((n) => n.role === 'candidate' && n.status !== 'crashed');
   if (candidates.length === 0) return 'Nobody leads';
   if (candidates.length > 1) return `${formatNodeList(candidates.map((n) => n.id))} start an election`;
   const [c] = candidates;
-  return termTranslatorFor(c)(`n${c!.id} asks for promises in ${c!.ballot?.text ?? 'a ballot'}${promiseCount(c!)}`);
+  return `n${c!.id} asks for ${t.promises} in ${c!.ballot?.text ?? `a ${t.ballot}`}${promiseCount(c!, t)}`;
 }
 
 /** Whether the node still considers itself leader although another node leads a higher ballot. */
@@ -31,8 +31,8 @@ export function describeStaleLeaders(frame: Frame): string {
   return `; ${formatNodeList(staleLeaders)} still ${staleLeaders.length === 1 ? 'believes that it leads' : 'believe that they lead'}`;
 }
 
-const promiseCount = (n: NodeFrame): string =>
-  n.promises === null ? '' : `: ${n.promises.from.length} of ${plural(n.promises.needed, 'promise')}`;
+const promiseCount = (n: NodeFrame, t: ProtocolTexts): string =>
+  n.promises === null ? '' : `: ${n.promises.from.length} of ${plural(n.promises.needed, t.promise, t.promises)}`;
 
 /** Describes the whole stage as a list of sentences. */
 export function describeStage(frame: Frame): string[] {
@@ -50,11 +50,12 @@ export const summarizeNode = (n: NodeFrame): string => `n${n.id}, ${describeNode
 
 /** Describes a node in full, such as `n2, follower, has promised 3.n3. Chosen up to slot 12, applied up to slot 12.` */
 export function describeNodeFrame(n: NodeFrame, at: Micros | null = null): string {
+  const t = textsOf(n);
   const parts = [summarizeNode(n)];
   if (n.region !== undefined) parts.push(`It is in ${n.region}.`);
-  if (n.status !== 'crashed' && n.witness === true) parts.push(`Chosen up to slot ${n.commitIndex}.`);
+  if (n.status !== 'crashed' && n.witness === true) parts.push(`${capitalize(t.chosen)} up to ${t.slot} ${n.commitIndex}.`);
   else if (n.status !== 'crashed')
-    parts.push(termTranslatorFor(n)`Chosen up to slot ${n.commitIndex}, applied up to slot ${n.appliedIndex}.`);
+    parts.push(`${capitalize(t.chosen)} up to ${t.slot} ${n.commitIndex}, applied up to ${t.slot} ${n.appliedIndex}.`);
   parts.push(...checkpointSentences(n), ...(at === null ? [] : leaseSentences(n, at)), ...diskSentences(n));
   if (n.disk.battery === 'failed') parts.push('The battery behind its cache has failed.');
   if (n.cutTo.length > 0) parts.push(`Its links to ${formatNodeList(n.cutTo)} are cut.`);
@@ -63,16 +64,17 @@ export function describeNodeFrame(n: NodeFrame, at: Micros | null = null): strin
 }
 
 export function describeNodeStatus(n: NodeFrame): string {
+  const t = textsOf(n);
   const ballot = n.ballot === null ? '' : ` ${n.ballot.text}`;
   if (n.status === 'crashed') return n.disk.lost > 0 ? `crashed, ${plural(n.disk.lost, 'unsynced record')} lost` : 'crashed';
   if (n.status === 'damaged') return n.disk.full === true ? 'its disk is full' : 'its disk is damaged';
   const role =
     n.role === 'leader'
-      ? `leads ballot${ballot}`
+      ? `leads ${t.ballot}${ballot}`
       : n.role === 'candidate'
-        ? `candidate in ballot${ballot}${promiseCount(n)}`
-        : `${followerLabel(n)}, has promised${n.ballot === null ? ' nothing' : ballot}`;
-  return termTranslatorFor(n)(n.status === 'paused' ? `paused, ${role}` : role);
+        ? `candidate in ${t.ballot}${ballot}${promiseCount(n, t)}`
+        : `${followerLabel(n)}, ${n.ballot === null ? t.promised.noneStatus : t.promised.status}${ballot}`;
+  return n.status === 'paused' ? `paused, ${role}` : role;
 }
 
 // M5, A4: names a follower by its membership status.
@@ -88,13 +90,14 @@ const followerLabel = (n: NodeFrame): string =>
           : 'follower';
 
 function checkpointSentences(n: NodeFrame): string[] {
+  const t = textsOf(n);
   const c = n.checkpoint;
   if (c === undefined) return [];
   const sentences =
     c.index === 0
       ? []
-      : [termTranslatorFor(n)`Its checkpoint is at slot ${c.index}${n.logFloor === c.index ? ', and its log is cut up to there' : ''}.`];
-  if (c.taking !== null) sentences.push(termTranslatorFor(n)`It takes one at slot ${c.taking.index}.`);
+      : [`Its ${t.checkpoint} is at ${t.slot} ${c.index}${n.logFloor === c.index ? ', and its log is cut up to there' : ''}.`];
+  if (c.taking !== null) sentences.push(`It takes one at ${t.slot} ${c.taking.index}.`);
   return sentences;
 }
 

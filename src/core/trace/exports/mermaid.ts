@@ -9,7 +9,8 @@ import type { RunHeader } from '../../sim/inputs.ts';
 import { isHeartbeat } from '../../sim/messages/table.ts';
 import type { NormalizedRecord } from '../../sim/node-event.ts';
 import { protocolReaderOf } from '../../sim/reader.ts';
-import { termTranslatorFor, type TermTranslator } from '../../sim/terms.ts';
+import { textsOf } from '../../../protocols/texts.ts';
+import type { ProtocolTexts } from '../../narration/protocol-texts.ts';
 import type { ExportEvent } from './replay-events.ts';
 import { exportedMessageLabel } from './labels.ts';
 import type { ExportWriter } from './writer.ts';
@@ -35,7 +36,7 @@ export class MermaidWriter implements ExportWriter {
 
   *take({ record }: ExportEvent): Generator<string> {
     if (record.number < this.from) return;
-    for (const line of linesOf(protocolReaderOf({ config: this.config }).common(record), termTranslatorFor(this.config))) {
+    for (const line of linesOf(protocolReaderOf({ config: this.config }).common(record), textsOf(this.config))) {
       this.size += line.length + 3;
       if (this.isFull()) return yield `  Note over n1: The run goes on after event ${record.number}.`;
       yield `  ${line}`;
@@ -51,7 +52,7 @@ export class MermaidWriter implements ExportWriter {
   }
 }
 
-function linesOf(r: NormalizedRecord, t: TermTranslator): readonly string[] {
+function linesOf(r: NormalizedRecord, t: ProtocolTexts): readonly string[] {
   const { happening: h } = r;
   const lines: string[] = [];
   const waits = r.worldNotes.some((n) => n.kind === 'deferred' || n.kind === 'busy');
@@ -60,9 +61,9 @@ function linesOf(r: NormalizedRecord, t: TermTranslator): readonly string[] {
   for (const n of r.worldNotes) if (n.kind === 'crashed') lines.push(note(n.node, `crashes, ${n.lost.length} records lost`));
   r.notes.forEach((n, i) => {
     const by = r.noteActors?.[i] ?? r.actor;
-    if (n.kind === 'recovered') lines.push(note(by, t`restarts with promise ${formatBallot(n.ballot)}`));
-    else if (n.kind === 'elected') lines.push(note(by, t`leads in ${formatBallot(n.ballot)}`));
-    else if (n.kind === 'committed' && n.how === 'quorum') lines.push(note(by, t`slot ${n.slot} chosen: ${formatEntry(n.entry)}`));
+    if (n.kind === 'recovered') lines.push(note(by, `${t.promised.restart} ${formatBallot(n.ballot)}`));
+    else if (n.kind === 'elected') lines.push(note(by, `leads in ${formatBallot(n.ballot)}`));
+    else if (n.kind === 'committed' && n.how === 'quorum') lines.push(note(by, `${t.slot} ${n.slot} ${t.chosen}: ${formatEntry(n.entry)}`));
   });
   return lines;
 }

@@ -1,12 +1,11 @@
 // Table of two branches' outcomes, at a common time or at each branch's end. Differences are marked with text as well as color.
-import { plural } from '../../../base/format.ts';
+import { capitalize, plural } from '../../../base/format.ts';
 import { useState } from 'react';
-import { termTranslatorFor, type TermTranslator } from '../../../core/sim/terms.ts';
-import { formatBallotOrTerm } from '../../../core/view/labels.ts';
 import type { BranchComparison, RunOutcomeSummary, NodeOutcomeSummary } from '../../../runtime/host/protocol.ts';
-import { useProtocolTerms } from '../../../ui/kit/ProtocolText.tsx';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
 import { formatInteger, formatTime } from '../../../base/units.ts';
+import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
+import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
 
 type Pair = readonly [string, string];
 
@@ -16,13 +15,16 @@ export interface OutcomeRow {
 }
 
 export function OutcomeTable({ comparison }: { readonly comparison: BranchComparison }) {
-  const t = useProtocolTerms();
+  const t = useProtocolTexts();
   const { sides, until } = comparison;
   const [when, setWhen] = useState<'meanwhile' | 'end'>('meanwhile');
   const unequal = sides[0].end.at !== sides[1].end.at;
   const rows = buildOutcomeRows(sides[0][when], sides[1][when], t);
   if (when === 'end' && comparison.slot !== null)
-    rows.push({ label: t`Chosen in slot ${comparison.slot.slot}, the first that differs`, sides: comparison.slot.chosen });
+    rows.push({
+      label: `${capitalize(t.chosen)} ${t.inSlot} ${comparison.slot.slot}, the first that differs`,
+      sides: comparison.slot.chosen,
+    });
   return (
     <section className="outcomes" aria-label="What has come of each">
       <div className="outcomes-head">
@@ -69,13 +71,13 @@ export function OutcomeTable({ comparison }: { readonly comparison: BranchCompar
 }
 
 /** Builds one table row per outcome field, formatted the same way for both branches. */
-export function buildOutcomeRows(a: RunOutcomeSummary, b: RunOutcomeSummary, t: TermTranslator = termTranslatorFor()): OutcomeRow[] {
+export function buildOutcomeRows(a: RunOutcomeSummary, b: RunOutcomeSummary, t: ProtocolTexts): OutcomeRow[] {
   const row = (label: string, format: (o: RunOutcomeSummary) => string): OutcomeRow => ({ label, sides: [format(a), format(b)] });
   const nodes = [...new Set([...a.nodes, ...b.nodes].map((n) => n.node))].sort((x, y) => x - y);
   return [
     row('Last event', (o) => `${formatTime(o.at)} ms, after ${plural(o.event, 'event')}`),
-    row('Leads', (o) => (o.leader === null ? 'nobody' : `n${o.leader.node} in ${formatBallotOrTerm(o.leader.ballot)}`)),
-    row(t('Chosen up to'), (o) => (o.chosen === 0 ? 'nothing' : t`slot ${formatInteger(o.chosen)}`)),
+    row('Leads', (o) => (o.leader === null ? 'nobody' : `n${o.leader.node} in ${t.nameBallot(o.leader.ballot)}`)),
+    row(`${capitalize(t.chosen)} up to`, (o) => (o.chosen === 0 ? 'nothing' : `${t.slot} ${formatInteger(o.chosen)}`)),
     row('Answers', (o) => formatInteger(o.acknowledged)),
     row('Elections', (o) => formatInteger(o.elections)),
     row('Messages', (o) => formatInteger(o.messages)),
@@ -91,10 +93,10 @@ export function buildOutcomeRows(a: RunOutcomeSummary, b: RunOutcomeSummary, t: 
   ];
 }
 
-function describeNode(n: NodeOutcomeSummary | undefined, t: TermTranslator): string {
+function describeNode(n: NodeOutcomeSummary | undefined, t: ProtocolTexts): string {
   if (n === undefined) return 'not there';
-  const promised = n.promised === '' ? 'nothing promised' : `promised ${n.promised}`;
+  const promised = n.promised === '' ? t.promised.none : `${t.promised.label} ${n.promised}`;
   if (n.status === 'crashed') return `crashed; ${promised}`;
-  const applied = n.applied === 0 ? 'nothing applied' : t`applied up to slot ${formatInteger(n.applied)}, digest ${n.digest}`;
+  const applied = n.applied === 0 ? 'nothing applied' : `applied up to ${t.slot} ${formatInteger(n.applied)}, digest ${n.digest}`;
   return `${n.status === 'up' ? '' : `${n.status}; `}${promised}; ${applied}`;
 }

@@ -1,8 +1,8 @@
-import { plural } from '../../../base/format.ts';
-import { termTranslatorFor } from '../../../core/sim/terms.ts';
+import { capitalize, plural } from '../../../base/format.ts';
 import type { ExplorationState, ExplorationStart } from '../state/exploration.ts';
 import type { ExplorationFrame, ExploredHistoryFrame } from '../job/explore-types.ts';
 import { formatInteger, formatTime } from '../../../base/units.ts';
+import { textsOf } from '../../../protocols/texts.ts';
 
 type EndReason = ExplorationFrame['end'];
 
@@ -33,9 +33,9 @@ export const describeExplorationStart = ({ event, at }: ExplorationStart): strin
 
 export function describeSlotOutcomes(slot: number, entries: number, frame: ExplorationFrame): string {
   const { end } = frame;
-  const t = termTranslatorFor(frame);
-  if (entries > 0) return t`Slot ${slot} can still hold`;
-  return end === 'every' ? t`Slot ${slot} stays open` : t`Slot ${slot}: nothing found${end === null ? ' yet' : ''}`;
+  const position = `${capitalize(textsOf(frame).slot)} ${slot}`;
+  if (entries > 0) return `${position} can still hold`;
+  return end === 'every' ? `${position} stays open` : `${position}: nothing found${end === null ? ' yet' : ''}`;
 }
 
 export function describeConditionOutcome(condition: string, reachable: boolean, end: EndReason): string {
@@ -54,4 +54,4 @@ export const describeUnconfirmed = (n: number): string =>
   `${n === 1 ? 'One thing' : `${n} things`} more can come by the rules of the protocol, but not with the time-outs of this run.`;
 
 export const exploredBranchName = ({ kind, slot, text, invariant }: ExploredHistoryFrame, frame: ExplorationFrame): string =>
-  kind === 'chosen' ? termTranslatorFor(frame)`Slot ${slot}: ${text}` : kind === 'violation' ? `${invariant} fails` : text;
+  kind === 'chosen' ? `${capitalize(textsOf(frame).slot)} ${slot}: ${text}` : kind === 'violation' ? `${invariant} fails` : text;

@@ -1,11 +1,8 @@
 // Form that starts and stops a violation search, given a protocol, an optional rule to disable, and a seed range.
 import { useState } from 'react';
 import { Hammer, Search, Square } from 'lucide-react';
-import { PAXOS_REAL_WORLD_BUGS } from '../../../protocols/paxos/algorithm/real-world-bugs.ts';
-import type { PaxosSwitchName } from '../../../protocols/paxos/algorithm/switches.ts';
 import type { ProtocolName } from '../../../core/sim/config.ts';
 import { describeSwitch, PROTOCOLS, switchesOf, type AnySwitch } from '../../../core/sim/switches.ts';
-import { PROTOCOL_TITLES } from '../../../core/sim/terms.ts';
 import {
   updateSearchRequest,
   MAX_SEARCH_SEED,
@@ -22,6 +19,8 @@ import { Select } from '../../../ui/kit/ChoiceControls.tsx';
 import { validateIntegerInput, TextField } from '../../../ui/kit/Field.tsx';
 import { formatInteger } from '../../../base/units.ts';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
+import { PROTOCOL_TEXTS } from '../../../protocols/texts.ts';
+import { helpOf } from '../../../protocols/help.ts';
 
 const NONE = 'none';
 const ruleOptionsOf = (protocol: ProtocolName) => [
@@ -62,7 +61,7 @@ export function SearchForm({ search }: { readonly search: SearchState }) {
       <Segmented
         label="Protocol"
         value={ask.protocol}
-        options={PROTOCOLS.map((value) => ({ value, label: PROTOCOL_TITLES[value] }))}
+        options={PROTOCOLS.map((value) => ({ value, label: PROTOCOL_TEXTS[value].title }))}
         disabled={busy}
         onChange={(protocol) => updateSearchRequest({ protocol })}
       />
@@ -114,13 +113,14 @@ function RuleSwitchDescription({ ask: { protocol, switchName } }: { readonly ask
         Every rule is on: nothing should be found. Should something be, it is a fault of this engine, and its file shows it again.
       </p>
     );
+  const realWorldBug = helpOf({ protocol }).realWorldBugs[switchName];
   return (
     <div className="search-rule">
       <p>
         <Hammer className="kit-icon" aria-hidden />
         {describeSwitch(protocol, switchName)}
       </p>
-      {protocol === 'multi-paxos' && <p className="kit-sentence">{PAXOS_REAL_WORLD_BUGS[switchName as PaxosSwitchName]}</p>}
+      {realWorldBug !== undefined && <p className="kit-sentence">{realWorldBug}</p>}
     </div>
   );
 }

@@ -1,10 +1,11 @@
 // Number of least-reached coverage points to list.
 import { useEffect, useRef } from 'react';
-import { termTranslatorFor } from '../../../core/sim/terms.ts';
 import { isSearching, type SearchState } from '../state/search.ts';
 import type { SearchProgress } from '../job/search-types.ts';
 import { formatInteger } from '../../../base/units.ts';
 import { Section } from '../../../ui/kit/Panel.tsx';
+import { textsOf } from '../../../protocols/texts.ts';
+import { capitalize } from '../../../base/format.ts';
 import {
   summarizeSearchCoverage,
   describeSearchFinding,
@@ -17,6 +18,7 @@ const MAX_RARE_CASES = 12;
 
 export function SearchProgressView({ search, progress }: { readonly search: SearchState; readonly progress: SearchProgress }) {
   const { activeRequest: asked, stage, found, smaller } = search;
+  const t = textsOf(asked!);
   const total = asked!.last - asked!.first + 1;
   const top = useRef<HTMLDivElement>(null);
   // Scroll into view, since the form above can fill a small drawer.
@@ -45,7 +47,7 @@ export function SearchProgressView({ search, progress }: { readonly search: Sear
           <Figure name="Seeds" value={`${formatInteger(progress.seeds)} of ${formatInteger(total)}`} />
           <Figure name="Events" value={formatInteger(progress.events)} />
           <Figure name="Faults and other inputs" value={formatInteger(progress.inputs)} />
-          <Figure name={termTranslatorFor(asked!)('Slots chosen')} value={formatInteger(progress.chosen)} />
+          <Figure name={`${capitalize(t.entries)} ${t.chosen}`} value={formatInteger(progress.chosen)} />
         </dl>
         <CoverageDetails progress={progress} />
       </Section>

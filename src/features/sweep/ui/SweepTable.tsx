@@ -7,12 +7,13 @@ import { downloadText } from '../../../ui/state/run-files.ts';
 import type { SweepResult } from '../state/sweep-store.ts';
 import { highlightSweepValue } from '../state/sweep-store.ts';
 import { showNotice } from '../../../ui/state/run-state.ts';
-import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import type { SettingValue, SweepPoint } from '../model/sweep.ts';
-import { termTranslatorFor } from '../../../core/sim/terms.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { formatInteger } from '../../../base/units.ts';
 import { formatRate } from '../../../ui/panels/numbers/model-comparison.ts';
+import { textsOf } from '../../../protocols/texts.ts';
+import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
+import { settingLabel } from '../../../core/narration/describe-input.ts';
 import { sweepToCsv } from './csv.ts';
 import { formatSweepValue } from './values.ts';
 
@@ -25,17 +26,19 @@ interface SweepTableProps {
 const rate = (n: number | null): string => (n === null ? '–' : formatRate(n));
 const span = (n: number | null): string => (n === null ? '–' : formatDuration(n));
 
-const COLUMNS: readonly { readonly header: string; readonly model?: true; readonly of: (p: SweepPoint) => string }[] = [
+const columnsFor = (
+  t: ProtocolTexts,
+): readonly { readonly header: string; readonly model?: true; readonly of: (p: SweepPoint) => string }[] => [
   { header: 'Answers per second', of: (p) => rate(p.perSecond) },
   { header: 'model', model: true, of: (p) => rate(p.model.perSecond) },
   { header: 'Half within', of: (p) => span(p.p50Micros) },
   { header: 'model', model: true, of: (p) => span(p.model.latencyMicros) },
   { header: '99 % within', of: (p) => span(p.p99Micros) },
-  { header: 'Phase 1 messages', of: (p) => rate(p.phase1) },
-  { header: 'Phase 2 messages', of: (p) => rate(p.phase2) },
+  { header: `${t.phase1} messages`, of: (p) => rate(p.phase1) },
+  { header: `${t.phase2} messages`, of: (p) => rate(p.phase2) },
   { header: 'model', model: true, of: (p) => rate(p.model.phase2) },
   { header: 'Other messages', of: (p) => rate(p.others) },
-  { header: 'Phase 1 share', of: (p) => (p.phase1Share === null ? '–' : `${rate(p.phase1Share * 100)} %`) },
+  { header: `${t.phase1} share`, of: (p) => (p.phase1Share === null ? '–' : `${rate(p.phase1Share * 100)} %`) },
   { header: 'Elections started', of: (p) => formatInteger(p.candidacies) },
   { header: 'Elected', of: (p) => formatInteger(p.elections) },
   { header: 'A crash takes, records', of: (p) => rate(p.unsynced) },
@@ -44,7 +47,9 @@ const COLUMNS: readonly { readonly header: string; readonly model?: true; readon
 
 export function SweepTable({ measured, highlightedValue: looked, onOpen }: SweepTableProps) {
   const { sweep, points } = measured;
-  const { label } = CONFIG_FIELDS[sweep.field];
+  const t = textsOf(sweep.base);
+  const columns = columnsFor(t);
+  const label = settingLabel(sweep.field, t);
   const short = points.filter((p) => p.spanMicros < sweep.spanMicros);
   const fragment = sweepFragment(sweep);
   const saveWithLink = (): void =>
@@ -72,9 +77,9 @@ export function SweepTable({ measured, highlightedValue: looked, onOpen }: Sweep
           <thead>
             <tr>
               <th scope="col">{label}</th>
-              {COLUMNS.map(({ header: head, model }, i) => (
+              {columns.map(({ header: head, model }, i) => (
                 <th key={i} scope="col" data-model={model}>
-                  {termTranslatorFor(sweep.base)(head)}
+                  {head}
                 </th>
               ))}
             </tr>
@@ -99,7 +104,7 @@ export function SweepTable({ measured, highlightedValue: looked, onOpen }: Sweep
                     {formatSweepValue(sweep.field, p.value)}
                   </Button>
                 </th>
-                {COLUMNS.map(({ of, model }, i) => (
+                {columns.map(({ of, model }, i) => (
                   <td key={i} className="mono" data-model={model}>
                     {of(p)}
                   </td>

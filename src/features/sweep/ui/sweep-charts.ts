@@ -2,9 +2,10 @@
 import { joinWords, formatDuration } from '../../../base/format.ts';
 import type { SweepResult } from '../state/sweep-store.ts';
 import type { SettingValue, SweepPoint } from '../model/sweep.ts';
-import { termTranslatorFor } from '../../../core/sim/terms.ts';
 import { formatInteger } from '../../../base/units.ts';
 import { formatRate } from '../../../ui/panels/numbers/model-comparison.ts';
+import { textsOf } from '../../../protocols/texts.ts';
+import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
 
 export type SweepChartPoint = readonly [value: SettingValue, y: number | null];
 
@@ -40,12 +41,12 @@ const messages = ({ phase1, phase2 }: SweepPoint): number | null => (phase1 === 
 const modelMessages = ({ model }: SweepPoint): number | null =>
   model.phase1 === null || model.phase2 === null ? null : model.phase1 + model.phase2;
 
-export const SWEEP_METRICS: readonly MetricSpec[] = [
+export const sweepMetrics = (t: ProtocolTexts): readonly MetricSpec[] => [
   { id: 'throughput', title: 'Answers per second', of: (p) => p.perSecond, model: (p) => p.model.perSecond, format: formatRate },
   { id: 'messages', title: 'Messages per command', of: messages, model: modelMessages, format: formatRate },
   { id: 'p50', title: 'Latency, half within', of: (p) => p.p50Micros, model: (p) => p.model.latencyMicros, format: formatLatency },
   { id: 'p99', title: 'Latency, 99 % within', of: (p) => p.p99Micros, format: formatLatency },
-  { id: 'phase1', title: 'Phase 1 share of messages', of: (p) => p.phase1Share, model: (p) => modelPhase1Share(p), format: percent },
+  { id: 'phase1', title: `${t.phase1} share of messages`, of: (p) => p.phase1Share, model: (p) => modelPhase1Share(p), format: percent },
   { id: 'elections', title: 'Leaders elected', of: (p) => p.elections, format: formatInteger, integerTicks: true },
   { id: 'unsynced', title: 'A crash takes, records', of: (p) => p.unsynced, format: formatRate },
   { id: 'gone', title: 'Answered, and gone', of: (p) => p.gone, format: formatInteger, integerTicks: true },
@@ -64,9 +65,9 @@ const MESSAGE_CAP_FACTOR = 3;
 export function buildSweepCharts({ sweep, points }: SweepResult, before: SweepResult | null): readonly SweepChartData[] {
   const basic: readonly SweepChartPoint[] = points.map((p) => [p.value, basicMessages(nodesAt(sweep, p.value))]);
   const highest = Math.max(0, ...basic.map(([, y]) => y ?? 0));
-  return SWEEP_METRICS.map(({ id, title, of, model, format, integerTicks = false }) => ({
+  return sweepMetrics(textsOf(sweep.base)).map(({ id, title, of, model, format, integerTicks = false }) => ({
     id,
-    title: termTranslatorFor(sweep.base)(title),
+    title,
     format,
     integerTicks,
     measured: points.map((p) => [p.value, of(p)] as const),

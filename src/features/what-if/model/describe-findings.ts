@@ -5,8 +5,8 @@ import { formatDuration, plural } from '../../../base/format.ts';
 import { formatOperation } from '../../../protocols/common/entry.ts';
 import type { Violation } from '../../../core/sim/events.ts';
 import type { Bottleneck } from '../../../core/metrics/performance-model.ts';
-import { PROTOCOL_TITLES } from '../../../core/sim/terms.ts';
 import { formatNodeNames } from '../../../core/narration/narration-helpers.ts';
+import { PROTOCOL_TEXTS } from '../../../protocols/texts.ts';
 import type { WriteOutcome } from './run-outcome.ts';
 import type { RunDifference } from './difference.ts';
 import { describeStepAction, type WhatIfScript } from './what-if-script.ts';
@@ -54,7 +54,7 @@ const formatOneDecimal = (n: number): string => String(Math.round(n * 10) / 10);
 
 function describeSummary({ protocol, answered, latency, silence, elections }: ProtocolRunSummary): string {
   const times = latency === null ? '' : `, median ${formatDuration(latency)}, longest pause ${formatDuration(silence)}`;
-  return `${PROTOCOL_TITLES[protocol]}: ${plural(answered, 'answer')}${times}, ${plural(elections, 'leader')}.`;
+  return `${PROTOCOL_TEXTS[protocol].title}: ${plural(answered, 'answer')}${times}, ${plural(elections, 'leader')}.`;
 }
 
 function describeViolations([original, alternative]: RunPair<Violation | null>): string {

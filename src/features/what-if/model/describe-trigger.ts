@@ -4,7 +4,7 @@ import { formatDuration, joinWords, plural } from '../../../base/format.ts';
 import { printCondition, type Condition } from '../../../core/scenario/condition.ts';
 import type { MessagePattern } from '../../../core/scenario/message-pattern.ts';
 import { protocolOfMessage } from '../../../core/sim/messages/table.ts';
-import { termTranslatorFor } from '../../../core/sim/terms.ts';
+import { textsOf } from '../../../protocols/texts.ts';
 import type { WhatIfStep } from './what-if-script.ts';
 
 export function describeStepTrigger({ when, after }: Pick<WhatIfStep, 'when' | 'after'>): string {
@@ -15,9 +15,9 @@ export function describeStepTrigger({ when, after }: Pick<WhatIfStep, 'when' | '
 
 /** Returns a qualifier such as ` for slot 8 from n5 to n1`, or an empty string. */
 export function describePatternFields({ type, slot, from, to }: MessagePattern): string {
-  const t = termTranslatorFor({ protocol: protocolOfMessage(type) });
+  const t = textsOf({ protocol: protocolOfMessage(type) });
   return [
-    slot === null ? '' : t` for slot ${slot}`,
+    slot === null ? '' : ` for ${t.slot} ${slot}`,
     from === null ? '' : ` from ${formatAddress(from)}`,
     to === null ? '' : ` to ${formatAddress(to)}`,
   ].join('');

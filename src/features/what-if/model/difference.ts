@@ -1,7 +1,7 @@
 // Finds where two runs first differ. A difference in outcome takes priority over a difference in timing. Leaders are compared in election
 // order, and chosen entries slot by slot.
 import { formatAddress, type Micros, type Slot } from '../../../base/units.ts';
-import { termTranslatorFor } from '../../../core/sim/terms.ts';
+import { textsOf } from '../../../protocols/texts.ts';
 import type { RunOutcomeTracker, ChosenSlotRecord } from './run-outcome.ts';
 
 export interface RunDifference {
@@ -55,5 +55,7 @@ function* slotDifferences(a: RunOutcomeTracker, b: RunOutcomeTracker): Generator
   }
 }
 
-const describeChoice = (slot: Slot, { entry, protocol }: ChosenSlotRecord): string =>
-  termTranslatorFor({ protocol })`${entry === '∅' ? 'a no-op' : entry} is chosen in slot ${slot}`;
+function describeChoice(slot: Slot, { entry, protocol }: ChosenSlotRecord): string {
+  const t = textsOf({ protocol });
+  return `${entry === '∅' ? 'a no-op' : entry} is ${t.chosen} ${t.inSlot} ${slot}`;
+}

@@ -20,17 +20,23 @@ import { useLayoutMode } from '../../../ui/kit/layout-mode.ts';
 import { layoutMarkers, layoutLeaderSpans, describeMarkerGroup, type TimeToPixels } from '../../../ui/panels/timeline/layout.ts';
 import { MarkerIcon } from '../../../ui/panels/timeline/marker-icons.tsx';
 import { describeSpeed, PLAYBACK_SPEEDS } from '../../../ui/panels/transport/SpeedControls.tsx';
+import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
 import '../../../ui/panels/timeline/timeline.css';
 import '../../../ui/panels/transport/transport.css';
 
 type Difference = WhatIfFrame['difference'];
 
-export function ComparisonTimeline({ sides, until, difference }: Pick<WhatIfFrame, 'sides' | 'until' | 'difference'>) {
+interface ComparisonTimelineProps extends Pick<WhatIfFrame, 'sides' | 'until' | 'difference'> {
+  /** The texts of each side's protocol. */
+  readonly texts: readonly [ProtocolTexts, ProtocolTexts];
+}
+
+export function ComparisonTimeline({ sides, until, difference, texts }: ComparisonTimelineProps) {
   return (
     <>
       <section className="two-tracks" aria-label="Time of both runs">
         <Controls difference={difference} />
-        <Tracks sides={sides} until={until} difference={difference} />
+        <Tracks texts={texts} sides={sides} until={until} difference={difference} />
       </section>
       {difference !== null && (
         <p className="two-tracks-difference">
@@ -96,7 +102,7 @@ function Time() {
   return <span ref={ref} data-testid="time-of-both" />;
 }
 
-function Tracks({ sides, until, difference }: Pick<WhatIfFrame, 'sides' | 'until' | 'difference'>) {
+function Tracks({ sides, until, difference, texts }: ComparisonTimelineProps) {
   const box = useRef<HTMLDivElement>(null);
   const playhead = useRef<HTMLDivElement>(null);
   const { width, rem } = useElementMetrics(box);
@@ -140,7 +146,7 @@ function Tracks({ sides, until, difference }: Pick<WhatIfFrame, 'sides' | 'until
         onPointerMove={(event) => event.currentTarget.hasPointerCapture(event.pointerId) && scrub(event)}
       >
         {sides.map((side, i) => (
-          <Lane key={i} side={side} differsAt={difference?.each[i] ?? null} x={x} width={width} scale={rem / 16} />
+          <Lane key={i} side={side} texts={texts[i]!} differsAt={difference?.each[i] ?? null} x={x} width={width} scale={rem / 16} />
         ))}
         <div ref={playhead} className="two-tracks-head" />
       </div>
@@ -150,6 +156,7 @@ function Tracks({ sides, until, difference }: Pick<WhatIfFrame, 'sides' | 'until
 
 interface LaneProps {
   readonly side: WhatIfTrackFrame;
+  readonly texts: ProtocolTexts;
   /** Time of the first difference in this run. */
   readonly differsAt: Micros | null;
   readonly x: TimeToPixels;
@@ -157,7 +164,7 @@ interface LaneProps {
   readonly scale: number;
 }
 
-function Lane({ side, differsAt, x, width, scale }: LaneProps) {
+function Lane({ side, texts, differsAt, x, width, scale }: LaneProps) {
   return (
     <div className="two-tracks-lane">
       {differsAt !== null && <div className="two-tracks-mark" style={{ left: x(differsAt) }} />}
@@ -172,7 +179,7 @@ function Lane({ side, differsAt, x, width, scale }: LaneProps) {
         ))}
       </div>
       <div className="two-tracks-ground" style={{ width: x(side.endsAt satisfies Micros) }}>
-        {layoutLeaderSpans(side.leaderSpans, side.endsAt, x, width).map((r) => (
+        {layoutLeaderSpans(side.leaderSpans, side.endsAt, x, width, texts).map((r) => (
           <div
             key={`${r.from} ${r.node}`}
             className="track-leader"

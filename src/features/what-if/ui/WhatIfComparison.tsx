@@ -1,6 +1,5 @@
 // Result of a what-if replay: a summary, both clusters on a shared timeline, and the time of each action in both runs.
 import { formatTime } from '../../../base/units.ts';
-import { PROTOCOL_TITLES } from '../../../core/sim/terms.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { WhatIfFrame } from '../job/what-if-types.ts';
 import type { WorldConfig, ConfigFieldName } from '../../../core/sim/config.ts';
@@ -12,6 +11,7 @@ import { formatRuleName } from '../../../ui/panels/controls/rule-labels.ts';
 import { SideBySideClusters } from './SideBySideClusters.tsx';
 import { ComparisonTimeline } from './ComparisonTimeline.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
+import { PROTOCOL_TEXTS } from '../../../protocols/texts.ts';
 
 export function WhatIfComparison({ frame, change }: { readonly frame: WhatIfFrame; readonly change: WhatIfConfigChange }) {
   const protocol = useRunState((s) => s.frame?.config.protocol ?? 'multi-paxos');
@@ -30,11 +30,16 @@ export function WhatIfComparison({ frame, change }: { readonly frame: WhatIfFram
       </Status>
       <SideBySideClusters
         names={[
-          change.protocol === undefined ? 'This run' : `This run: ${PROTOCOL_TITLES[protocol]}`,
+          change.protocol === undefined ? 'This run' : `This run: ${PROTOCOL_TEXTS[protocol].title}`,
           `What if: ${describeChange(change)}`,
         ]}
       />
-      <ComparisonTimeline sides={frame.sides} until={frame.until} difference={frame.difference} />
+      <ComparisonTimeline
+        texts={[PROTOCOL_TEXTS[protocol], PROTOCOL_TEXTS[change.protocol ?? protocol]]}
+        sides={frame.sides}
+        until={frame.until}
+        difference={frame.difference}
+      />
       {change.protocol !== undefined && (
         <p className="kit-sentence">
           Pauses also depend on a choice that Synod made: its Multi-Paxos candidate keeps requests until it leads, while its Raft candidate
@@ -52,7 +57,7 @@ function describeChange(change: WhatIfConfigChange): string {
     .map(([name, value]) => {
       if (name === 'switches')
         return change.switches!.length === 0 ? 'every rule holds' : `without “${change.switches!.map(formatRuleName).join('”, “')}”`;
-      if (name === 'protocol') return PROTOCOL_TITLES[change.protocol!];
+      if (name === 'protocol') return PROTOCOL_TEXTS[change.protocol!].title;
       if (name === 'nodeSyncMicros') return 'other disks';
       return `${CONFIG_FIELDS[name].label.toLowerCase()} ${formatFieldValue(name as ConfigFieldName, value as string)}`;
     })

@@ -7,6 +7,7 @@ export const PAXOS_TEXTS: ProtocolTexts = {
   ballot: 'ballot',
   slot: 'slot',
   inSlot: 'in slot',
+  inAnySlot: 'in a slot',
   entry: 'slot',
   anEntry: 'a slot',
   entries: 'slots',
@@ -24,6 +25,7 @@ export const PAXOS_TEXTS: ProtocolTexts = {
   inPhase1: 'in Phase 1',
   inPhase2: 'in Phase 2',
 
+  exampleBallot: '3.n1',
   nameBallot: (label) => `ballot ${label}`,
   describeEntryBallot: ({ text }) => `in ballot ${text}`,
   promised: {

@@ -7,6 +7,7 @@ export const RAFT_TEXTS: ProtocolTexts = {
   ballot: 'term',
   slot: 'index',
   inSlot: 'at index',
+  inAnySlot: 'at an index',
   entry: 'entry',
   anEntry: 'an entry',
   entries: 'entries',
@@ -24,6 +25,7 @@ export const RAFT_TEXTS: ProtocolTexts = {
   inPhase1: 'for elections',
   inPhase2: 'for replication',
 
+  exampleBallot: 't3',
   nameBallot: (label) => `term ${label.slice(1)}`,
   // The term in which the entry was created. The entry may have been committed in a later term.
   describeEntryBallot: ({ round }) => `(an entry of term ${round})`,

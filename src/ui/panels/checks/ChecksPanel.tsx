@@ -9,6 +9,8 @@ import { EmptyState } from '../../kit/EmptyState.tsx';
 import { formatInteger, formatAddress } from '../../../base/units.ts';
 import { Section } from '../../kit/Panel.tsx';
 import { closeDrawerOnPhone } from '../../kit/layout-mode.ts';
+import { useProtocolTexts } from '../../state/protocol-texts.ts';
+import { capitalize } from '../../../base/format.ts';
 import { HistoryCheck } from './HistoryCheck.tsx';
 import './checks.css';
 
@@ -59,11 +61,12 @@ function CheckRow({ check, broken }: { readonly check: InvariantCheckFrame; read
 }
 
 function ViolationDetails({ violation, at }: { readonly violation: Violation; readonly at: number }) {
+  const t = useProtocolTexts();
   const { invariant, event, nodes, slot, says, facts } = violation;
   const where = [
     `event ${formatInteger(event)}`,
     ...(nodes.length === 0 ? [] : [nodes.map(formatAddress).join(', ')]),
-    ...(slot === null ? [] : [`slot ${slot}`]),
+    ...(slot === null ? [] : [`${t.slot} ${slot}`]),
   ];
   return (
     <section className="checks-broken" aria-label={`${invariant} does not hold`}>
@@ -108,7 +111,7 @@ function ViolationDetails({ violation, at }: { readonly violation: Violation; re
               closeDrawerOnPhone();
             }}
           >
-            Slot {slot} in detail
+            {capitalize(t.slot)} {slot} in detail
           </Button>
         )}
       </div>

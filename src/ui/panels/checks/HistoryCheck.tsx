@@ -10,6 +10,7 @@ import type { LinearizabilityReport, NonlinearizableWindow } from '../../../runt
 import { Button } from '../../kit/Button.tsx';
 import { Section } from '../../kit/Panel.tsx';
 import { Status } from '../../kit/Status.tsx';
+import { currentProtocolTexts } from '../../state/protocol-texts.ts';
 import { describeHistoryScope, formatHistoryResult, classifyHistoryReport } from './history-report.ts';
 import { HistoryWindowDiagram } from './HistoryWindowDiagram.tsx';
 
@@ -56,7 +57,7 @@ function HistoryCheckResult({ report, at }: { readonly report: LinearizabilityRe
         {formatHistoryResult(report)}
       </p>
       <p className="kit-sentence">
-        {describeHistoryScope(report)} {report.event !== at && 'The moment shown is another one now.'}
+        {describeHistoryScope(report, currentProtocolTexts())} {report.event !== at && 'The moment shown is another one now.'}
       </p>
       {report.window !== null && <ViolationWindow window={report.window} />}
     </div>

@@ -8,6 +8,7 @@ import type { NonlinearizableWindow, RunFrame } from '../../../runtime/host/prot
 import { layoutMarkers, layoutLeaderSpans, describeMarkerGroup, type TimeToPixels } from '../timeline/layout.ts';
 import { MarkerIcon } from '../timeline/marker-icons.tsx';
 import { useElementMetrics } from '../../kit/use-width.ts';
+import { currentProtocolTexts } from '../../state/protocol-texts.ts';
 import '../timeline/timeline.css';
 import { layoutOperationBars, formatOperationLabel, operationTimeRange, type OperationTimeRange } from './history-report.ts';
 
@@ -77,7 +78,7 @@ function RunContext({ run, span, x, width, scale }: RunContextProps) {
         ))}
       </div>
       <div className="window-leaders">
-        {layoutLeaderSpans(run.leaderSpans, run.tipAt, x, width).map((r) => (
+        {layoutLeaderSpans(run.leaderSpans, run.tipAt, x, width, currentProtocolTexts()).map((r) => (
           <div
             key={`${r.from} ${r.node}`}
             className="track-leader"

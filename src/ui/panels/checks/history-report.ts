@@ -2,6 +2,7 @@
 import { plural } from '../../../base/format.ts';
 import type { HistoryOperation, LinearizabilityReport, NonlinearizableWindow } from '../../../runtime/host/protocol.ts';
 import { formatInteger, formatAddress, type Micros } from '../../../base/units.ts';
+import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
 
 export function classifyHistoryReport({
   window,
@@ -23,7 +24,10 @@ const VERDICTS = {
 export const formatHistoryResult = (report: LinearizabilityReport): string => VERDICTS[classifyHistoryReport(report)];
 
 /** Describes which operations were checked and which were excluded. */
-export function describeHistoryScope({ operations, keys, unknown, stale, forgotten, undecided, event }: LinearizabilityReport): string {
+export function describeHistoryScope(
+  { operations, keys, unknown, stale, forgotten, undecided, event }: LinearizabilityReport,
+  t: ProtocolTexts,
+): string {
   if (operations === 0) return `Up to event ${formatInteger(event)} no request has been sent.`;
   const parts = [`${plural(operations, 'operation')} on ${plural(keys, 'key')}, up to event ${formatInteger(event)}.`];
   if (unknown > 0)
@@ -31,7 +35,9 @@ export function describeHistoryScope({ operations, keys, unknown, stale, forgott
       `${unknown === 1 ? 'One has' : `${formatInteger(unknown)} have`} no answer: ${unknown === 1 ? 'it' : 'each'} may have taken effect at any time since, or not at all.`,
     );
   if (stale > 0)
-    parts.push(`${plural(stale, 'was', 'were')} answered stale and not judged: a stale read promises a state of the past (Q5).`);
+    parts.push(
+      `${plural(stale, 'was', 'were')} answered stale and not judged: a stale read promises a state of the past (${t.rules.staleRead}).`,
+    );
   if (forgotten > 0)
     parts.push(`${plural(forgotten, 'operation')} of long ago ${forgotten === 1 ? 'is' : 'are'} not kept; judged is what came after.`);
   if (undecided.length > 0) parts.push(`Too many at once on ${undecided.join(', ')} to be judged.`);

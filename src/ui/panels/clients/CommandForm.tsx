@@ -55,6 +55,7 @@ interface ReadModeSelectProps {
 
 /** Read mode selector (Q1–Q5). Leases are fixed when a world starts, so the help text explains the fallback if there are none. */
 function ReadModeSelect({ mode, disabled, onChange }: ReadModeSelectProps) {
+  const protocol = useRunState((s) => s.frame?.config.protocol ?? 'multi-paxos');
   const leader = useRunState((s) => s.frame?.config.leaseMicros ?? 0) > 0;
   const follower = useRunState((s) => s.frame?.config.followerLeaseMicros ?? 0) > 0;
   return (
@@ -62,8 +63,8 @@ function ReadModeSelect({ mode, disabled, onChange }: ReadModeSelectProps) {
       label="How it is read"
       value={mode}
       disabled={disabled}
-      options={READ_MODES.map((m) => ({ value: m, label: choiceLabel('readMode', m), sentence: describeChoice('readMode', m) }))}
-      sentence={`${describeChoice('readMode', mode)}${describeMissingLease(mode, leader, follower)}`}
+      options={READ_MODES.map((m) => ({ value: m, label: choiceLabel('readMode', m), sentence: describeChoice('readMode', m, protocol) }))}
+      sentence={`${describeChoice('readMode', mode, protocol)}${describeMissingLease(mode, leader, follower)}`}
       onChange={onChange}
     />
   );

@@ -3,14 +3,23 @@ import { useCallback, useEffect, useRef, useState } from 'react';
 import { Dices, RotateCcw } from 'lucide-react';
 import { validateConfigField, DEFAULT_CONFIG, type ConfigFieldName, type ProtocolName } from '../../../core/sim/config.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
-import { termTranslatorFor } from '../../../core/sim/terms.ts';
 import { setConfigField } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { IconButton } from '../../kit/Button.tsx';
 import { Segmented, Select, Switch } from '../../kit/ChoiceControls.tsx';
 import { NumberField, TextField } from '../../kit/Field.tsx';
 import { Slider } from '../../kit/Slider.tsx';
-import { choiceLabel, describeChoice, formatFieldNumber, isFieldUsedBy, sliderRangeFor, type FieldValue } from './field-values.ts';
+import { textsOf } from '../../../protocols/texts.ts';
+import { settingLabel } from '../../../core/narration/describe-input.ts';
+import {
+  describeSetting,
+  choiceLabel,
+  describeChoice,
+  formatFieldNumber,
+  isFieldUsedBy,
+  sliderRangeFor,
+  type FieldValue,
+} from './field-values.ts';
 import './controls.css';
 
 interface FieldControlProps {
@@ -28,18 +37,18 @@ const MAX_SHORT_LABEL_LENGTH = 5;
 
 export function FieldControl({ name, value, note, disabled = false, protocol: protocolProp, onCommit }: FieldControlProps) {
   const protocol = useRunState((s) => protocolProp ?? s.frame?.config.protocol ?? 'multi-paxos');
-  const t = termTranslatorFor({ protocol });
+
   const spec = CONFIG_FIELDS[name];
   if (!isFieldUsedBy(name, protocol)) return null;
-  const shared = { label: t(spec.label), sentence: t(spec.does), note, disabled };
+  const shared = { label: settingLabel(name, textsOf({ protocol })), sentence: describeSetting(name, protocol), note, disabled };
   if (spec.type === 'flag') return <Switch {...shared} checked={value === true} onChange={onCommit} />;
   if (spec.type === 'choice') {
-    const options = spec.choices.map((c) => ({ value: c, label: choiceLabel(name, c), sentence: t(describeChoice(name, c)) }));
+    const options = spec.choices.map((c) => ({ value: c, label: choiceLabel(name, c), sentence: describeChoice(name, c, protocol) }));
     if (options.length > 3 && options.some((o) => o.label.length > MAX_SHORT_LABEL_LENGTH))
       return (
         <Select
           {...shared}
-          sentence={t(describeChoice(name, String(value)) || spec.does)}
+          sentence={describeChoice(name, String(value), protocol) || shared.sentence}
           value={String(value)}
           options={options}
           onChange={onCommit}

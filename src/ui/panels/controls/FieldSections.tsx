@@ -4,8 +4,9 @@ import { useState, type ReactNode } from 'react';
 import { ChevronRight } from 'lucide-react';
 import { DEFAULT_CONFIG, type WorldConfig, type ConfigFieldName, type ProtocolName } from '../../../core/sim/config.ts';
 import { REGIONS_SECTION } from '../../../core/sim/region-fields.ts';
-import { termTranslatorFor } from '../../../core/sim/terms.ts';
 import { useRunState } from '../../state/run-state.ts';
+import { textsOf } from '../../../protocols/texts.ts';
+import { capitalize } from '../../../base/format.ts';
 import { setDraftField, useWorldDraft } from './world-draft.ts';
 import { FieldControl, LiveField } from './FieldControl.tsx';
 import { formatFieldValue, isFieldUsedBy, sectionsInGroup, type FieldGroup } from './field-values.ts';
@@ -39,7 +40,7 @@ function CollapsibleSection({ title, note, fields, children }: CollapsibleSectio
     <details className="controls-fold" open={open} onToggle={(e) => setOpen(e.currentTarget.open)}>
       <summary>
         <ChevronRight className="kit-icon" aria-hidden />
-        <h3>{termTranslatorFor(config)(title)}</h3>
+        <h3>{fields.includes('checkpointEvery') ? capitalize(textsOf(config).checkpoints) : title}</h3>
         <span className="controls-fold-note">{open ? note : summarizeChangedFields(config, fields)}</span>
       </summary>
       {open && <div className="controls-fold-body">{children}</div>}

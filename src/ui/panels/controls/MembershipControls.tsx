@@ -11,6 +11,8 @@ import { Button } from '../../kit/Button.tsx';
 import { Segmented } from '../../kit/ChoiceControls.tsx';
 import { Section } from '../../kit/Panel.tsx';
 import { Status } from '../../kit/Status.tsx';
+import { textsOf } from '../../../protocols/texts.ts';
+import { helpOf } from '../../../protocols/help.ts';
 import { APPLIES_IMMEDIATELY_NOTE } from './LiveFields.tsx';
 import {
   describePendingChange,
@@ -130,13 +132,14 @@ interface LostMembersProps {
 
 /** D8: offers to replace members that lost their disks. Without its promises and votes, a node must not vote under its old identity. */
 function LostMembers({ frame, policy, disabled }: LostMembersProps) {
+  const t = textsOf(frame.config);
   const changing = describePendingChange(frame) !== '';
   const stuck = frame.leader === null || changing || frame.nodes.length >= MAX_NODES;
   return findLostMembers(frame).map((id) => (
     <div key={id} className="controls-lost">
       <p>
-        {formatAddress(id)} may have promised or voted what its disk no longer says, so it takes no part (D8). Everything chosen can be
-        learned again{' '}
+        {formatAddress(id)} {helpOf(frame.config).lostDisk}, so it takes no part ({t.rules.lostDisk}). Everything {t.chosen} can be learned
+        again{' '}
         {changing
           ? 'by another; a change of members is under way.'
           : `under a new identity: n${frame.nodes.length + 1} comes in its place.`}

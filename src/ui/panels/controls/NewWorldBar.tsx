@@ -4,11 +4,11 @@ import { Hammer, Play } from 'lucide-react';
 import { repliesBeforeSync, isUnsafeConfig, type WorldConfig } from '../../../core/sim/config.ts';
 import { describeUnsafeQuorums } from '../../../core/sim/quorums.ts';
 import { describeSwitch } from '../../../core/sim/switches.ts';
-import { termTranslatorFor } from '../../../core/sim/terms.ts';
 import { openNewCluster } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
+import { textsOf } from '../../../protocols/texts.ts';
 import { clearWorldDraft, describeDraftChanges, applyDraftToConfig, useWorldDraft, formatWorldTitle } from './world-draft.ts';
 
 export function NewWorldBar() {
@@ -69,7 +69,7 @@ function ConfirmBrokenWorld({ open, config, onClose, onBegin }: ConfirmBrokenWor
     <Dialog
       open={open}
       onClose={onClose}
-      title={termTranslatorFor(config)('Begin a world that is not Paxos')}
+      title={`Begin a world that is not ${textsOf(config).family}`}
       text="With a rule off, the cluster can lose or change what it has acknowledged. The page marks the world as broken for as long as it runs, and the run stops at the first check that fails."
       actions={
         <>

@@ -63,7 +63,7 @@ describe('fields', () => {
     expect(formatFieldNumber('bandwidthKibPerSecond', 0)).toBe('no limit');
     for (const name of ['readMode', 'syncPolicy'] as const) {
       const spec = CONFIG_FIELDS[name];
-      if (spec.type === 'choice') for (const c of spec.choices) expect(describeChoice(name, c)).not.toBe('');
+      if (spec.type === 'choice') for (const c of spec.choices) expect(describeChoice(name, c, 'multi-paxos')).not.toBe('');
     }
   });
 

@@ -4,8 +4,9 @@ import { capitalize, formatDuration } from '../../../base/format.ts';
 import type { WorldConfig, ConfigFieldName, ProtocolName } from '../../../core/sim/config.ts';
 import type { FieldSpec } from '../../../core/sim/field-spec.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
-import { PROTOCOL_TITLES } from '../../../core/sim/terms.ts';
 import { formatInteger } from '../../../base/units.ts';
+import { PROTOCOL_TEXTS } from '../../../protocols/texts.ts';
+import { helpOf } from '../../../protocols/help.ts';
 
 export type FieldValue = number | string | boolean;
 export type FieldGroup = FieldSpec['group'];
@@ -51,7 +52,7 @@ export function formatFieldNumber(name: ConfigFieldName, value: number): string 
 
 export function formatFieldValue(name: ConfigFieldName, value: FieldValue): string {
   if (typeof value === 'number') return formatFieldNumber(name, value);
-  if (name === 'protocol') return PROTOCOL_TITLES[value as ProtocolName];
+  if (name === 'protocol') return PROTOCOL_TEXTS[value as ProtocolName].title;
   return typeof value === 'boolean'
     ? value
       ? 'on'
@@ -63,16 +64,19 @@ export function formatFieldValue(name: ConfigFieldName, value: FieldValue): stri
 
 interface ChoiceText {
   readonly label: string;
-  readonly description: string;
+  readonly description: string | ((protocol: ProtocolName) => string);
 }
 
 /** Labels and help text for choices whose name is not enough. */
 const CHOICE_TEXTS: Partial<Record<ConfigFieldName, Readonly<Record<string, ChoiceText>>>> = {
   election: { ble: { label: 'BLE', description: 'Ballot leader election, as in Omni-Paxos.' } },
-  protocol: { 'multi-paxos': { label: PROTOCOL_TITLES['multi-paxos'], description: '' } },
+  protocol: { 'multi-paxos': { label: PROTOCOL_TEXTS['multi-paxos'].title, description: '' } },
   readMode: {
-    log: { label: 'Through the log', description: 'Takes a slot and a round of votes, as a write does.' },
-    quorum: { label: 'Leader, asking a quorum', description: 'No slot; one round trip in which a quorum confirms that it still leads.' },
+    log: { label: 'Through the log', description: (protocol) => helpOf({ protocol }).logRead },
+    quorum: {
+      label: 'Leader, asking a quorum',
+      description: (protocol) => `No ${PROTOCOL_TEXTS[protocol].entry}; one round trip in which a quorum confirms that it still leads.`,
+    },
     'leader-lease': { label: 'Leader’s lease', description: 'The leader answers alone while its lease lasts; otherwise it asks a quorum.' },
     'follower-lease': { label: 'Follower’s lease', description: 'A follower answers alone while the leader’s grant lasts.' },
     stale: { label: 'At once, perhaps stale', description: 'Any node, from what it has applied: a state of the past, never a wrong one.' },
@@ -80,13 +84,25 @@ const CHOICE_TEXTS: Partial<Record<ConfigFieldName, Readonly<Record<string, Choi
   syncPolicy: {
     group: { label: 'Group', description: 'One sync for all that is written; answers wait for it.' },
     each: { label: 'Each record', description: 'One sync for every record; answers wait for theirs.' },
-    early: { label: 'Early · unsafe', description: 'Answers leave before the sync: a crash takes back what was said. Not Paxos.' },
-    background: { label: 'Background · unsafe', description: 'Answers leave at once, syncs come now and then. Not Paxos.' },
+    early: {
+      label: 'Early · unsafe',
+      description: (protocol) => `Answers leave before the sync: a crash takes back what was said. Not ${PROTOCOL_TEXTS[protocol].family}.`,
+    },
+    background: {
+      label: 'Background · unsafe',
+      description: (protocol) => `Answers leave at once, syncs come now and then. Not ${PROTOCOL_TEXTS[protocol].family}.`,
+    },
   },
 };
 
 export const choiceLabel = (name: ConfigFieldName, choice: string): string => CHOICE_TEXTS[name]?.[choice]?.label ?? capitalize(choice);
-export const describeChoice = (name: ConfigFieldName, choice: string): string => CHOICE_TEXTS[name]?.[choice]?.description ?? '';
+export function describeChoice(name: ConfigFieldName, choice: string, protocol: ProtocolName): string {
+  const description = CHOICE_TEXTS[name]?.[choice]?.description ?? '';
+  return typeof description === 'string' ? description : description(protocol);
+}
+
+export const describeSetting = (name: ConfigFieldName, protocol: ProtocolName): string =>
+  helpOf({ protocol }).settings[name] ?? CONFIG_FIELDS[name].does;
 
 export interface FieldSliderRange {
   readonly min: number;

@@ -1,8 +1,9 @@
 // Validates membership changes and describes each node's membership.
 import { formatAddress, type NodeId } from '../../../base/units.ts';
 import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
+import { textsOf } from '../../../protocols/texts.ts';
 
-type MembershipFrame = Pick<Frame, 'nodes' | 'leader' | 'members' | 'log'>;
+type MembershipFrame = Pick<Frame, 'nodes' | 'leader' | 'members' | 'log' | 'config'>;
 
 /** Returns the members that govern the next slot. */
 export const currentMembers = (frame: MembershipFrame): readonly NodeId[] => frame.members ?? frame.nodes.map((n) => n.id);
@@ -18,7 +19,8 @@ export function validateMemberChange(selected: readonly NodeId[], frame: Members
   if (selected.length === 0) return 'Nobody is chosen; a cluster has one member at least.';
   if (selected.length === current.length && selected.every((m) => current.includes(m))) return 'These are the members now.';
   if (frame.leader === null) return 'Nobody leads; a change of members is asked of the leader.';
-  if (describePendingChange(frame) !== '') return 'One change at a time: another is under way (M7).';
+  if (describePendingChange(frame) !== '')
+    return `One change at a time: another is under way (${textsOf(frame.config).rules.oneChangeAtATime}).`;
   return '';
 }
 
@@ -31,7 +33,7 @@ export function describeMember(n: NodeFrame, frame: MembershipFrame): string {
   if (n.membership === 'member')
     return n.unaware === true ? `removed, and has not heard of it${down}` : `a member as soon as its configuration governs${down}`;
   const { commitIndex } = frame.log;
-  return `learner: has applied ${Math.min(n.appliedIndex, commitIndex)} of ${commitIndex} slots${down}`;
+  return `learner: has applied ${Math.min(n.appliedIndex, commitIndex)} of ${commitIndex} ${textsOf(n).entries}${down}`;
 }
 
 /** Returns the members whose disks cannot be trusted, which must not vote again (D8). Full disks are excluded because they can be freed. */

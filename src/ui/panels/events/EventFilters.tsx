@@ -7,9 +7,9 @@ import type { EventFilter } from '../../../runtime/host/protocol.ts';
 import { Button, IconButton } from '../../kit/Button.tsx';
 import { Segmented, Select } from '../../kit/ChoiceControls.tsx';
 import { TextField } from '../../kit/Field.tsx';
-import { ProtocolText } from '../../kit/ProtocolText.tsx';
 import { KeyHint } from '../../kit/KeyHint.tsx';
-import { DEFAULT_EVENT_FILTER, EVENT_TOPIC_LABELS } from './filter.ts';
+import { useProtocolTexts } from '../../state/protocol-texts.ts';
+import { DEFAULT_EVENT_FILTER, eventTopicLabels } from './filter.ts';
 
 export function setEventFilter(change: Partial<EventFilter>): void {
   useUiState.setState((c) => {
@@ -49,8 +49,9 @@ export function EventSearchField() {
 export const EventFilterBar = memo(function EventFilterBar({ actors }: { readonly actors: readonly Address[] }) {
   const filter = useUiState((c) => c.eventFilter);
   const [open, setOpen] = useState(false);
-  const shown = open ? EVENT_TOPIC_LABELS : EVENT_TOPIC_LABELS.filter(([t]) => filter.topics.includes(t));
-  const toggle = (topic: (typeof EVENT_TOPIC_LABELS)[number][0]): void =>
+  const labels = eventTopicLabels(useProtocolTexts());
+  const shown = open ? labels : labels.filter(([t]) => filter.topics.includes(t));
+  const toggle = (topic: (typeof labels)[number][0]): void =>
     setEventFilter({ topics: filter.topics.includes(topic) ? filter.topics.filter((t) => t !== topic) : [...filter.topics, topic] });
   return (
     <div className="events-bar">
@@ -104,7 +105,7 @@ export const EventFilterBar = memo(function EventFilterBar({ actors }: { readonl
               aria-pressed={filter.topics.includes(topic)}
               onClick={() => toggle(topic)}
             >
-              <ProtocolText>{label}</ProtocolText>
+              {label}
             </button>
           ))}
         </div>

@@ -10,6 +10,7 @@ import { EmptyState } from '../../kit/EmptyState.tsx';
 import { formatInteger, USER_CLIENT_ID } from '../../../base/units.ts';
 import { Panel } from '../../kit/Panel.tsx';
 import { Status } from '../../kit/Status.tsx';
+import { currentProtocolTexts } from '../../state/protocol-texts.ts';
 import type { EventFeed, LoadedEventRange } from './feed.ts';
 import { isFilterActive, DEFAULT_EVENT_FILTER, describeEventFilter, describeMatchCount } from './filter.ts';
 import { EventFilterBar, EventSearchField, setEventFilter } from './EventFilters.tsx';
@@ -83,7 +84,7 @@ function HiddenSelectionNote({ range, scrollTarget }: { readonly range: LoadedEv
   return (
     <div className="events-found">
       <p>
-        Event {formatInteger(selected)}, selected, is not among the {describeEventFilter(filter)}.
+        Event {formatInteger(selected)}, selected, is not among the {describeEventFilter(filter, currentProtocolTexts())}.
       </p>
       <Button size="sm" variant="quiet" onClick={revealSelected}>
         Show it
@@ -118,7 +119,7 @@ function EmptyEventList({
   return (
     <EmptyState
       icon={ListX}
-      title={`No ${describeEventFilter(filter)}`}
+      title={`No ${describeEventFilter(filter, currentProtocolTexts())}`}
       text={range.low > 0 ? `Searched back to event ${formatInteger(range.low)}.` : 'The whole run was searched.'}
       action={
         <div className="events-ways">

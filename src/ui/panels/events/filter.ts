@@ -2,13 +2,15 @@
 import type { EventTopic } from '../../../core/narration/described-event.ts';
 import type { EventFilter } from '../../../runtime/host/protocol.ts';
 import { formatInteger, formatAddress } from '../../../base/units.ts';
+import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
+import { capitalize } from '../../../base/format.ts';
 import type { LoadedEventRange } from './feed.ts';
 
-export const EVENT_TOPIC_LABELS: readonly (readonly [EventTopic, string])[] = [
+export const eventTopicLabels = (t: ProtocolTexts): readonly (readonly [EventTopic, string])[] => [
   ['election', 'Elections'],
-  ['phase1', 'Phase 1'],
-  ['phase2', 'Phase 2'],
-  ['chosen', 'Chosen'],
+  ['phase1', t.phase1],
+  ['phase2', t.phase2],
+  ['chosen', capitalize(t.chosen)],
   ['applied', 'Applied'],
   ['disk', 'Disks'],
   ['client', 'Clients'],
@@ -16,7 +18,7 @@ export const EVENT_TOPIC_LABELS: readonly (readonly [EventTopic, string])[] = [
   ['heartbeat', 'Heartbeats'],
   ['fault', 'Faults'],
   ['catch-up', 'Catching up'],
-  ['checkpoint', 'Checkpoints'],
+  ['checkpoint', capitalize(t.checkpoints)],
   ['membership', 'Members'],
   ['read', 'Reads and leases'],
   ['input', 'Your acts'],
@@ -40,12 +42,12 @@ export function describeMatchCount({ items, low, high }: Pick<LoadedEventRange, 
 }
 
 /** Describes the filter as a noun phrase, such as `notable events of n3`. */
-export function describeEventFilter(f: EventFilter): string {
+export function describeEventFilter(f: EventFilter, t: ProtocolTexts): string {
   const parts: string[] = [];
   if (f.text.trim() !== '') parts.push(`with “${f.text.trim()}”`);
-  if (f.topics.length > 0) parts.push(`about ${f.topics.map((t) => labelOf(t).toLowerCase()).join(' or ')}`);
+  if (f.topics.length > 0) parts.push(`about ${f.topics.map((topic) => labelOf(topic, t).toLowerCase()).join(' or ')}`);
   if (f.actor !== 0) parts.push(`of ${formatAddress(f.actor)}`);
   return `${f.notableOnly ? 'notable events' : 'events'}${parts.length === 0 ? '' : ` ${parts.join(', ')}`}`;
 }
 
-const labelOf = (topic: EventTopic): string => EVENT_TOPIC_LABELS.find(([t]) => t === topic)?.[1] ?? topic;
+const labelOf = (topic: EventTopic, t: ProtocolTexts): string => eventTopicLabels(t).find(([id]) => id === topic)?.[1] ?? topic;

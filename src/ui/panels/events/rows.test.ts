@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { DescribedEvent } from '../../../core/narration/described-event.ts';
+import { PAXOS_TEXTS } from '../../../protocols/paxos/presentation/paxos-texts.ts';
 import { eventFilterKey, DEFAULT_EVENT_FILTER, describeEventFilter, describeMatchCount } from './filter.ts';
 import { countLaterEvents, collapseEventRows, buildEventRows, eventRowKey, splitAtMatches } from './rows.ts';
 import { buildFeedTarget } from './use-feed.ts';
@@ -85,8 +86,8 @@ describe('filter descriptions', () => {
   });
 
   test('list the filter conditions', () => {
-    expect(describeEventFilter(DEFAULT_EVENT_FILTER)).toBe('notable events');
-    expect(describeEventFilter({ text: 'gap', topics: ['disk', 'chosen'], actor: 3, notableOnly: false })).toBe(
+    expect(describeEventFilter(DEFAULT_EVENT_FILTER, PAXOS_TEXTS)).toBe('notable events');
+    expect(describeEventFilter({ text: 'gap', topics: ['disk', 'chosen'], actor: 3, notableOnly: false }, PAXOS_TEXTS)).toBe(
       'events with “gap”, about disks or chosen, of n3',
     );
     expect(eventFilterKey({ ...DEFAULT_EVENT_FILTER, topics: ['disk', 'chosen'] })).toBe(

@@ -1,12 +1,15 @@
 // Shows the details of the selected item and the actions available for it.
 import { MousePointerClick } from 'lucide-react';
 import { formatAddress } from '../../../base/units.ts';
-import { termTranslatorFor } from '../../../core/sim/terms.ts';
 import { useUiState, type SelectedItem } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { Panel } from '../../kit/Panel.tsx';
+import { textsOf } from '../../../protocols/texts.ts';
+import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
+import { useProtocolTexts } from '../../state/protocol-texts.ts';
+import { capitalize } from '../../../base/format.ts';
 import { ClientDetails } from './ClientDetails.tsx';
 import { EventDetails } from './EventDetails.tsx';
 import { FlightDetails } from './FlightDetails.tsx';
@@ -18,7 +21,7 @@ import './inspector.css';
 export function Inspector() {
   const selection = useUiState((c) => c.selection);
   const frame = useRunState((s) => s.frame);
-  const title = selection === null ? 'Selected' : termTranslatorFor(frame?.config)(titleOf(selection));
+  const title = selection === null ? 'Selected' : titleOf(selection, textsOf(frame?.config));
   return (
     <Panel title={title} className="inspector">
       {selection === null || frame === null ? <NoSelection /> : <Details selection={selection} frame={frame} />}
@@ -26,14 +29,14 @@ export function Inspector() {
   );
 }
 
-function titleOf(s: SelectedItem): string {
+function titleOf(s: SelectedItem, t: ProtocolTexts): string {
   switch (s.kind) {
     case 'node':
       return `Node n${s.node}`;
     case 'flight':
       return 'Message';
     case 'slot':
-      return `Slot ${s.slot}`;
+      return `${capitalize(t.slot)} ${s.slot}`;
     case 'client':
       return `Client ${formatAddress(s.client)}`;
     case 'event':
@@ -44,11 +47,12 @@ function titleOf(s: SelectedItem): string {
 }
 
 function NoSelection() {
+  const t = useProtocolTexts();
   return (
     <EmptyState
       icon={MousePointerClick}
       title="Nothing is selected"
-      text="Click a node, a message or a client in the cluster, or a slot in the log: what it holds, and what can be done with it, is shown here."
+      text={`Click a node, a message or a client in the cluster, or ${t.anEntry} in the log: what it holds, and what can be done with it, is shown here.`}
     />
   );
 }

@@ -5,6 +5,8 @@ import { useRunState } from '../../state/run-state.ts';
 import type { TimelineMarker } from '../../../core/narration/described-event.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Section } from '../../kit/Panel.tsx';
+import { useProtocolTexts } from '../../state/protocol-texts.ts';
+import { capitalize } from '../../../base/format.ts';
 
 const NO_MARKERS: readonly TimelineMarker[] = [];
 
@@ -13,6 +15,7 @@ export const findLastRecovery = (marks: readonly TimelineMarker[], node: number,
   marks.findLast((m) => m.event < event && (m.kind === 'power-failure' || (m.kind === 'restart' && m.actor === node)));
 
 export function LastRecovery({ node, event }: { readonly node: number; readonly event: number }) {
+  const t = useProtocolTexts();
   const marks = useRunState((s) => s.run?.marks) ?? NO_MARKERS;
   const mark = findLastRecovery(marks, node, event);
   if (mark === undefined) return null;
@@ -21,7 +24,7 @@ export function LastRecovery({ node, event }: { readonly node: number; readonly 
       <div className="inspector-acts">
         <Button
           size="sm"
-          tooltip="Checkpoint, records, slots run again: what each gave back, in order."
+          tooltip={`${capitalize(t.checkpoint)}, records, ${t.entries} run again: what each gave back, in order.`}
           onClick={() => showRecovery(node, mark.event)}
         >
           Step through it

@@ -1,6 +1,5 @@
 // Inspector view of a node: status, actions, protocol state, disk and stored log.
 import { capitalize } from '../../../base/format.ts';
-import { termTranslatorFor } from '../../../core/sim/terms.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
 import { describeNodeStatus } from '../../../core/view/describe-stage.ts';
@@ -10,6 +9,8 @@ import { DiskDetails } from './DiskDetails.tsx';
 import { BallotLabel, PropertyList, InspectorSummary, NodeName, type PropertyEntry } from './PropertyList.tsx';
 import { LastRecovery } from './LastRecovery.tsx';
 import { getNodeActions } from '../stage/stage-actions.ts';
+import { textsOf } from '../../../protocols/texts.ts';
+import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
 import { optionalNodeProperties } from './node-properties.ts';
 import { StoredLog } from './StoredLog.tsx';
 
@@ -45,24 +46,25 @@ export function NodeDetails({ id, frame }: { readonly id: number; readonly frame
 }
 
 function protocolStateEntries(n: NodeFrame, frame: Frame): PropertyEntry[] {
-  const facts: PropertyEntry[] = [['Has promised', <BallotLabel key="b" of={n.promised} none="nothing yet" />]];
+  const t = textsOf(n);
+  const facts: PropertyEntry[] = [[capitalize(t.promised.status), <BallotLabel key="b" of={n.promised} none="nothing yet" />]];
   if (n.status !== 'crashed')
     facts.push([
       'Takes for leader',
       n.leader === 0 ? <span className="inspector-none">nobody</span> : n.leader === n.id ? 'itself' : <NodeName key="n" id={n.leader} />,
     ]);
-  facts.push(['Chosen up to', describeSlotLag(n.commitIndex, frame.log.commitIndex)]);
+  facts.push([`${capitalize(t.chosen)} up to`, describeSlotLag(n.commitIndex, frame.log.commitIndex, t)]);
   if (n.witness === true) facts.push(['State', 'none: a witness only votes']);
-  else if (n.status !== 'crashed') facts.push(['Applied up to', describeSlotLag(n.appliedIndex, n.commitIndex)]);
+  else if (n.status !== 'crashed') facts.push(['Applied up to', describeSlotLag(n.appliedIndex, n.commitIndex, t)]);
   if (n.promises !== null)
-    facts.push(['Promises', `${n.promises.from.map((x) => `n${x}`).join(', ') || 'none'} of ${n.promises.needed} needed`]);
+    facts.push([capitalize(t.promises), `${n.promises.from.map((x) => `n${x}`).join(', ') || 'none'} of ${n.promises.needed} needed`]);
   if (n.queued > 0) facts.push(['Requests that wait', String(n.queued)]);
   facts.push(...optionalNodeProperties(n, frame));
   if (n.cutTo.length > 0) facts.push(['Links cut to', n.cutTo.map((x) => `n${x}`).join(', ')]);
-  return facts.map(([name, value]) => [name, typeof value === 'string' ? termTranslatorFor(n)(value) : value]);
+  return facts;
 }
 
-function describeSlotLag(slot: number, reference: number): string {
-  const at = slot === 0 ? 'nothing' : `slot ${slot}`;
+function describeSlotLag(slot: number, reference: number, t: ProtocolTexts): string {
+  const at = slot === 0 ? 'nothing' : `${t.slot} ${slot}`;
   return slot < reference ? `${at}, ${reference - slot} behind` : at;
 }

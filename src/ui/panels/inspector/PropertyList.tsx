@@ -1,7 +1,6 @@
 // Inspector building blocks: an aligned name/value list, colored ballot and node labels, and a summary line.
 import type { ReactNode } from 'react';
 import type { BallotFrame } from '../../../core/view/frame.ts';
-import { ProtocolText } from '../../kit/ProtocolText.tsx';
 
 export type PropertyEntry = readonly [name: ReactNode, value: ReactNode];
 
@@ -11,7 +10,7 @@ export function PropertyList({ entries, short = false }: { readonly entries: rea
     <dl className="inspector-facts" data-short={short || undefined}>
       {entries.map(([name, value], i) => (
         <div key={i}>
-          <dt>{typeof name === 'string' ? <ProtocolText>{name}</ProtocolText> : name}</dt>
+          <dt>{name}</dt>
           <dd>{value}</dd>
         </div>
       ))}

@@ -6,9 +6,10 @@ import { formatTime } from '../../../base/units.ts';
 import { seek, selectItem } from '../../state/actions.ts';
 import type { RecoveredState, RecoveryStep } from '../../../core/narration/recovery.ts';
 import { Button, IconButton } from '../../kit/Button.tsx';
-import { ProtocolText } from '../../kit/ProtocolText.tsx';
 import { Status } from '../../kit/Status.tsx';
 import { formatCount } from '../../kit/format.ts';
+import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
+import { useProtocolTexts } from '../../state/protocol-texts.ts';
 import { InspectorSummary } from './PropertyList.tsx';
 import { recoveryStepForKey, useRecoverySteps } from './use-recovery.ts';
 import './recovery.css';
@@ -74,12 +75,13 @@ function Stepper({ step, total, onStepChange }: StepperProps) {
 
 /** Shows the state recovered up to the current step, in a fixed layout. */
 function RecoveredSoFar({ recovered }: { readonly recovered: RecoveredState | null }) {
-  const slot = (n: number | undefined): string => (n === undefined || n === 0 ? 'none' : `slot ${formatCount(n)}`);
+  const t = useProtocolTexts();
+  const slot = (n: number | undefined): string => (n === undefined || n === 0 ? 'none' : `${t.slot} ${formatCount(n)}`);
   return (
     <dl className="recovery-so-far" aria-label="So far">
-      <Stat name="promised" value={recovered === null || recovered.promised === '' ? 'nothing' : recovered.promised} />
-      <Stat name="votes" value={formatCount(recovered?.votes ?? 0)} />
-      <Stat name="chosen up to" value={slot(recovered?.chosenUpTo)} />
+      <Stat name={t.promised.label} value={recovered === null || recovered.promised === '' ? 'nothing' : recovered.promised} />
+      <Stat name={t.records.votes} value={formatCount(recovered?.votes ?? 0)} />
+      <Stat name={`${t.chosen} up to`} value={slot(recovered?.chosenUpTo)} />
       <Stat name="applied up to" value={slot(recovered?.appliedUpTo)} />
     </dl>
   );
@@ -88,12 +90,8 @@ function RecoveredSoFar({ recovered }: { readonly recovered: RecoveredState | nu
 function Stat({ name, value }: { readonly name: string; readonly value: string }) {
   return (
     <div>
-      <dt>
-        <ProtocolText>{name}</ProtocolText>
-      </dt>
-      <dd>
-        <ProtocolText>{value}</ProtocolText>
-      </dd>
+      <dt>{name}</dt>
+      <dd>{value}</dd>
     </div>
   );
 }
@@ -145,20 +143,21 @@ interface StepProps {
   readonly onStepChange: (step: number) => void;
 }
 
-const STEP_KIND_LABELS: Readonly<Record<RecoveryStep['kind'], string>> = {
+const stepKindLabels = (t: ProtocolTexts): Readonly<Record<RecoveryStep['kind'], string>> => ({
   cut: 'cut off',
   damage: 'damage',
   identity: 'disk',
-  checkpoint: 'checkpoint',
-  promise: 'promise',
-  vote: 'vote',
+  checkpoint: t.checkpoint,
+  promise: t.records.promise,
+  vote: t.records.vote,
   learned: 'learned',
   covered: 'covered',
   applied: 'applied',
   end: 'then',
-};
+});
 
 function Step({ id, step, currentStep, onStepChange }: StepProps) {
+  const t = useProtocolTexts();
   const { kind, text, rules } = step;
   return (
     <li
@@ -168,7 +167,7 @@ function Step({ id, step, currentStep, onStepChange }: StepProps) {
       data-later={id > currentStep || undefined}
       onClick={() => onStepChange(id)}
     >
-      <span className="recovery-kind">{STEP_KIND_LABELS[kind]}</span>
+      <span className="recovery-kind">{stepKindLabels(t)[kind]}</span>
       <span>
         {text} <span className="recovery-rules mono">{rules.join(' ')}</span>
       </span>

@@ -4,8 +4,9 @@ import { useEffect, useState } from 'react';
 import { selectItem, errorMessageOf } from '../../state/actions.ts';
 import { engine } from '../../state/engine-client.ts';
 import type { CellFrame, Frame, SlotDetail } from '../../../core/view/frame.ts';
-import { ProtocolText } from '../../kit/ProtocolText.tsx';
 import { Section } from '../../kit/Panel.tsx';
+import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
+import { useProtocolTexts } from '../../state/protocol-texts.ts';
 import { BallotLabel, PropertyList, InspectorSummary, NodeName } from './PropertyList.tsx';
 
 function useSlotDetail(slot: number, event: number): { readonly detail: SlotDetail | null; readonly refusal: string } {
@@ -57,29 +58,26 @@ export function SlotDetails({ slot, node, frame }: { readonly slot: number; read
   );
 }
 
-const CELL_STATE_LABELS: Readonly<Record<CellFrame['state'], string>> = {
+const cellSummaries = (t: ProtocolTexts): Readonly<Record<CellFrame['state'], string>> => ({
   empty: 'nothing',
-  written: 'vote written, not synced',
-  voted: 'vote synced',
-  chosen: 'knows it chosen',
+  written: `${t.vote} written, not synced`,
+  voted: `${t.vote} synced`,
+  chosen: `knows it ${t.chosen}`,
   applied: 'applied',
-  folded: 'under the checkpoint, cut from the log',
-  gap: 'gap: nothing here, though it has heard of slots above',
-};
+  folded: `under the ${t.checkpoint}, cut from the log`,
+  gap: `gap: nothing here, though it has heard of ${t.entries} above`,
+});
 
 function CellSummary({ cell }: { readonly cell: CellFrame }) {
+  const t = useProtocolTexts();
   if (cell.state === 'empty' || cell.state === 'gap' || cell.state === 'folded')
-    return (
-      <span className="inspector-none">
-        <ProtocolText>{CELL_STATE_LABELS[cell.state]}</ProtocolText>
-      </span>
-    );
+    return <span className="inspector-none">{cellSummaries(t)[cell.state]}</span>;
   return (
     <>
-      <b>{cell.text}</b> <ProtocolText>{CELL_STATE_LABELS[cell.state]}</ProtocolText>
+      <b>{cell.text}</b> {cellSummaries(t)[cell.state]}
       {cell.ballot !== null && (
         <>
-          , <ProtocolText>vote in</ProtocolText> <BallotLabel of={cell.ballot} />
+          , {t.stored.ballot} <BallotLabel of={cell.ballot} />
         </>
       )}
     </>

@@ -1,15 +1,18 @@
 // Optional inspector entries for a node: membership, checkpoint, leases, clock, processor and network card.
-import { formatDuration, plural } from '../../../base/format.ts';
+import { capitalize, formatDuration, plural } from '../../../base/format.ts';
 import type { CheckpointFrame, Frame, LeaseFrame, NodeFrame } from '../../../core/view/frame.ts';
 import { formatInteger, formatTime, formatAddress } from '../../../base/units.ts';
+import { textsOf } from '../../../protocols/texts.ts';
+import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
 
 type Entry = readonly [name: string, value: string];
 
 export function optionalNodeProperties(n: NodeFrame, frame: Frame): Entry[] {
+  const t = textsOf(n);
   return [
-    ...membershipEntries(n, frame),
-    ...(n.checkpoint === undefined ? [] : checkpointEntries(n, n.checkpoint)),
-    ...(n.leases ?? []).map((l) => leaseEntry(l, frame.at)),
+    ...membershipEntries(n, frame, t),
+    ...(n.checkpoint === undefined ? [] : checkpointEntries(n, n.checkpoint, t)),
+    ...(n.leases ?? []).map((l) => leaseEntry(l, frame.at, t)),
     ...(n.clock === undefined || n.clock === '' ? [] : ([['Its clock shows', `${n.clock} beside true time`]] as const)),
     ...processorEntries(n, frame.at),
     ...networkCardEntries(n, frame.at),
@@ -17,45 +20,48 @@ export function optionalNodeProperties(n: NodeFrame, frame: Frame): Entry[] {
 }
 
 // M1, M5, A4: shown only if the membership has ever changed.
-function membershipEntries({ membership, unaware }: NodeFrame, { log, nodes }: Frame): Entry[] {
+function membershipEntries({ membership, unaware }: NodeFrame, { log, nodes }: Frame, t: ProtocolTexts): Entry[] {
   const changed = log.members !== undefined || nodes.some((n) => n.membership !== undefined && n.membership !== 'member');
   if (unaware === true) return [['Membership', 'removed; it has not heard of that, and takes itself for a member']];
   if (!changed || membership === undefined) return [];
-  return [['Membership', MEMBERSHIP_LABELS[membership]]];
+  return [['Membership', membershipLabels(t)[membership]]];
 }
 
-const MEMBERSHIP_LABELS = {
+const membershipLabels = (t: ProtocolTexts): Readonly<Record<NonNullable<NodeFrame['membership']>, string>> => ({
   member: 'a member, by its own account',
-  learner: 'a learner: it is taught what is chosen, and its vote does not count yet',
+  learner: `a learner: it is taught what is ${t.chosen}, and its vote does not count yet`,
   removed: 'no member any more: it takes no part in what comes after',
-} as const;
+});
 
 // C1, C5, D6.
-function checkpointEntries(n: NodeFrame, c: CheckpointFrame): Entry[] {
+function checkpointEntries(n: NodeFrame, c: CheckpointFrame, t: ProtocolTexts): Entry[] {
   const facts: Entry[] = [];
-  if (c.index > 0) facts.push(['Checkpoint', `slot ${c.index}, ${formatInteger(c.bytes)} bytes, on its disk`]);
+  if (c.index > 0) facts.push([capitalize(t.checkpoint), `${t.slot} ${c.index}, ${formatInteger(c.bytes)} bytes, on its disk`]);
   if (c.taking !== null) {
     const { index, bytes, until } = c.taking;
     const stage = until === null ? 'written, waits for its sync' : `serialised until ${formatTime(until)} ms`;
-    facts.push(['Takes a checkpoint', `slot ${index}, ${formatInteger(bytes)} bytes: ${stage}`]);
+    facts.push([`Takes a ${t.checkpoint}`, `${t.slot} ${index}, ${formatInteger(bytes)} bytes: ${stage}`]);
   }
-  if (c.installingFrom !== 0) facts.push(['Installs', `the checkpoint that ${formatAddress(c.installingFrom)} sent`]);
-  if ((n.logFloor ?? 0) > 0) facts.push(['Log cut up to', `slot ${n.logFloor}`]);
+  if (c.installingFrom !== 0) facts.push(['Installs', `the ${t.checkpoint} that ${formatAddress(c.installingFrom)} sent`]);
+  if ((n.logFloor ?? 0) > 0) facts.push(['Log cut up to', `${t.slot} ${n.logFloor}`]);
   return facts;
 }
 
 // Q3, Q4.
-function leaseEntry(l: LeaseFrame, at: number): Entry {
+function leaseEntry(l: LeaseFrame, at: number, t: ProtocolTexts): Entry {
   const until = `until ${formatTime(l.until)} ms, ${formatDuration(Math.max(0, l.until - at))} left`;
   switch (l.what) {
     case 'leader':
-      return ['Lease as leader', `${until}: it answers reads alone (Q3)`];
+      return ['Lease as leader', `${until}: it answers reads alone (${t.rules.lease})`];
     case 'follower':
       return ['Lease as follower', `${until}: it answers reads alone (Q4)`];
     case 'holder':
       return ['Granted a lease', `to ${formatAddress(l.node)}, ${until}: its vote is waited for (Q4)`];
     case 'bound':
-      return ['Holds off', `${l.node === 0 ? 'every candidate' : `candidates other than ${formatAddress(l.node)}`}, ${until} (Q3)`];
+      return [
+        'Holds off',
+        `${l.node === 0 ? 'every candidate' : `candidates other than ${formatAddress(l.node)}`}, ${until} (${t.rules.lease})`,
+      ];
   }
 }
 

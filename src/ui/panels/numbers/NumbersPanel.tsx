@@ -1,6 +1,6 @@
 // Metrics of the current run: messages and round trips per command, throughput, latency, queues at the leader, and what a crash would lose.
 // Only the model column is an estimate.
-import { formatDuration } from '../../../base/format.ts';
+import { capitalize, formatDuration } from '../../../base/format.ts';
 import { lazy, Suspense } from 'react';
 import { ChartNoAxesColumn, Columns2 } from 'lucide-react';
 import type { RecentMetrics } from '../../../core/metrics/recent-metrics.ts';
@@ -10,10 +10,10 @@ import type { Frame } from '../../../core/view/frame.ts';
 import { choiceLabel } from '../controls/field-values.ts';
 import { Button } from '../../kit/Button.tsx';
 import { EmptyState } from '../../kit/EmptyState.tsx';
-import { ProtocolText } from '../../kit/ProtocolText.tsx';
 import { formatInteger, formatTime, formatAddress } from '../../../base/units.ts';
 import { Section } from '../../kit/Panel.tsx';
 import { currentMembers } from '../controls/membership.ts';
+import { useProtocolTexts } from '../../state/protocol-texts.ts';
 import { describeReadCost, compareWithModel, describeThroughputLimits, type MetricComparison } from './model-comparison.ts';
 import './numbers.css';
 
@@ -102,9 +102,7 @@ function Table({ caption, figures }: { readonly caption: string; readonly figure
       <tbody>
         {figures.map(({ name, measured, before, model }) => (
           <tr key={name}>
-            <th scope="row">
-              <ProtocolText>{name}</ProtocolText>
-            </th>
+            <th scope="row">{name}</th>
             <td className="mono">{measured}</td>
             {compared && <td className="mono">{before}</td>}
             <td className="mono">{model}</td>
@@ -117,6 +115,7 @@ function Table({ caption, figures }: { readonly caption: string; readonly figure
 
 /** Q1–Q5: the cost of each read mode, and the known staleness of its replies. */
 function Reads({ reads, members }: { readonly reads: RecentMetrics['reads']; readonly members: number }) {
+  const t = useProtocolTexts();
   return (
     <Section title="Reads" note="by how they are answered">
       <table className="numbers">
@@ -125,7 +124,7 @@ function Reads({ reads, members }: { readonly reads: RecentMetrics['reads']; rea
           <tr>
             <td />
             <th scope="col">Half within</th>
-            <th scope="col">Slots behind</th>
+            <th scope="col">{capitalize(t.entries)} behind</th>
           </tr>
         </thead>
         <tbody>
@@ -133,7 +132,7 @@ function Reads({ reads, members }: { readonly reads: RecentMetrics['reads']; rea
             <tr key={r.mode}>
               <th scope="row">
                 {choiceLabel('readMode', r.mode)} <small>× {formatInteger(r.answers)}</small>
-                <small className="numbers-cost">{describeReadCost(r.mode, members)}</small>
+                <small className="numbers-cost">{describeReadCost(r.mode, members, t)}</small>
               </th>
               <td className="mono">{formatDuration(r.p50Micros)}</td>
               <td className="mono">{r.mode === 'stale' ? `up to ${r.behind}` : '0'}</td>
@@ -146,6 +145,7 @@ function Reads({ reads, members }: { readonly reads: RecentMetrics['reads']; rea
 }
 
 function LeaderQueues({ frame }: { readonly frame: Frame }) {
+  const t = useProtocolTexts();
   const leader = frame.nodes.find((n) => n.id === frame.leader?.node);
   return (
     <Section title="At the leader" note={leader === undefined ? 'nobody leads' : formatAddress(leader.id)}>
@@ -153,7 +153,7 @@ function LeaderQueues({ frame }: { readonly frame: Frame }) {
         <p className="kit-sentence">Requests wait at the clients until somebody leads.</p>
       ) : (
         <dl className="numbers-facts">
-          <Fact name="Requests that wait for a slot" value={formatInteger(leader.queued)} />
+          <Fact name={`Requests that wait for ${t.anEntry}`} value={formatInteger(leader.queued)} />
           <Fact name="Messages that wait for its disk" value={formatInteger(leader.disk.heldCount)} />
           <Fact name="Messages that wait for its processor" value={formatInteger(leader.processor?.waiting ?? 0)} />
           {leader.cardBusyUntil !== undefined && (
@@ -168,9 +168,7 @@ function LeaderQueues({ frame }: { readonly frame: Frame }) {
 function Fact({ name, value, bad = false }: { readonly name: string; readonly value: string; readonly bad?: boolean }) {
   return (
     <div data-bad={bad || undefined}>
-      <dt>
-        <ProtocolText>{name}</ProtocolText>
-      </dt>
+      <dt>{name}</dt>
       <dd className="mono">{value}</dd>
     </div>
   );
@@ -216,16 +214,17 @@ function CrashCostSection({ frame }: { readonly frame: Frame }) {
 }
 
 function RunTotals({ frame: { counters: c } }: { readonly frame: Frame }) {
+  const t = useProtocolTexts();
   return (
     <Section title="Since the run began">
       <dl className="numbers-facts">
         <Fact name="Commands answered" value={formatInteger(c.acknowledged)} />
         <Fact name="Messages sent" value={formatInteger(c.messages)} />
-        <Fact name="of these in Phase 1" value={formatInteger(c.phase1)} />
-        <Fact name="of these in Phase 2" value={formatInteger(c.phase2)} />
+        <Fact name={`of these ${t.inPhase1}`} value={formatInteger(c.phase1)} />
+        <Fact name={`of these ${t.inPhase2}`} value={formatInteger(c.phase2)} />
         <Fact name="Elections started" value={formatInteger(c.phase1Rounds ?? 0)} />
         <Fact name="Leaders elected" value={formatInteger(c.elections)} />
-        <Fact name="Slots filled with a no-op" value={formatInteger(c.noops)} />
+        <Fact name={t.noopsLabel} value={formatInteger(c.noops)} />
         {typeof c.pauseMicros === 'number' && (
           <Fact
             name="The last change of members paused commands for"

@@ -6,10 +6,10 @@ import { useLayoutEffect, useRef, type KeyboardEvent, type PointerEvent, type Re
 import { scaleLinear } from 'd3-scale';
 import { seekTime } from '../../state/actions.ts';
 import { onPaint } from '../../state/frame-source.ts';
-import { formatBallotOrTerm } from '../../../core/view/labels.ts';
 import type { LeaderSpan, TrendFrame } from '../../../runtime/host/protocol.ts';
 import { makeYAxis, type ChartDimensions } from '../../kit/axis.ts';
 import { useElementMetrics } from '../../kit/use-width.ts';
+import { useProtocolTexts } from '../../state/protocol-texts.ts';
 import { formatTrendBin, stepPath, TREND_CHARTS, trendValues, type TrendChartSpec } from './trend-rows.ts';
 
 interface TrendChartsProps {
@@ -83,6 +83,7 @@ export function TrendCharts({ trend, leaderSpans, bin, onHoverBin }: TrendCharts
 
 /** Leadership periods, in the usual node colors. */
 function LeaderSpans({ leaderSpans, at, x }: { readonly leaderSpans: readonly LeaderSpan[]; readonly at: number; readonly x: TimeScale }) {
+  const t = useProtocolTexts();
   return (
     <div className="trend-leaders" style={{ marginLeft: x(0) }}>
       {leaderSpans.map((r) => (
@@ -90,7 +91,7 @@ function LeaderSpans({ leaderSpans, at, x }: { readonly leaderSpans: readonly Le
           key={`${r.from} ${r.node}`}
           data-node={((r.node - 1) % 9) + 1}
           style={{ left: x(r.from) - x(0), width: Math.max(1, x(Math.min(r.to ?? at, at)) - x(r.from)) }}
-          title={`n${r.node} leads in ${formatBallotOrTerm(r.ballot)}`}
+          title={`n${r.node} leads in ${t.nameBallot(r.ballot)}`}
         >
           n{r.node}
         </i>

@@ -6,6 +6,8 @@ import type { ReadMode } from '../../../protocols/common/client-messages.ts';
 import type { WorldConfig } from '../../../core/sim/config.ts';
 import { predictSteadyLoad, predictCapacity, findUnmodeledFeature } from '../../../core/metrics/performance-model.ts';
 import type { Frame } from '../../../core/view/frame.ts';
+import { textsOf } from '../../../protocols/texts.ts';
+import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
 
 export interface MetricComparison {
   readonly name: string;
@@ -35,6 +37,7 @@ export function compareWithModel(
   const { config } = frame;
   const { before = null } = frame.counters;
   const model = modelOf(frame);
+  const t = textsOf(config);
   const figure = (name: string, of: (f: RecentMetrics) => string, predicted: string): MetricComparison => ({
     name,
     measured: of(recent),
@@ -43,14 +46,14 @@ export function compareWithModel(
   });
   return {
     cost: [
-      figure('Phase 1 messages', (f) => perCommand(f, f.phase1), model.phase1),
-      figure('Phase 2 messages', (f) => perCommand(f, f.phase2), model.phase2),
+      figure(`${t.phase1} messages`, (f) => perCommand(f, f.phase1), model.phase1),
+      figure(`${t.phase2} messages`, (f) => perCommand(f, f.phase2), model.phase2),
       figure(
-        'Phase 1 round trips',
+        `${t.phase1} round trips`,
         (f) => perCommand(f, f.phase1Rounds),
         config.election === 'basic' && config.protocol !== 'raft' ? '1' : '0',
       ),
-      figure('Phase 2 round trips', (f) => perCommand(f, f.phase2Rounds), config.batchSize > 1 ? model.rounds : '1'),
+      figure(`${t.phase2} round trips`, (f) => perCommand(f, f.phase2Rounds), config.batchSize > 1 ? model.rounds : '1'),
     ],
     speed: [
       figure('Answers per second', (f) => formatRate(f.perSecond), model.perSecond),
@@ -106,11 +109,11 @@ export function describeThroughputLimits(frame: MetricsFrame): string {
 }
 
 /** Q1–Q5: describes the messages that a read in this mode needs between nodes. */
-export function describeReadCost(mode: ReadMode, members: number): string {
+export function describeReadCost(mode: ReadMode, members: number, t: ProtocolTexts): string {
   const round = `${2 * (members - 1)} messages`;
   switch (mode) {
     case 'log':
-      return `takes a slot, and ${round}`;
+      return `takes ${t.anEntry}, and ${round}`;
     case 'quorum':
       return `takes ${round}, once for all that wait`;
     case 'leader-lease':

@@ -7,6 +7,7 @@ import { makeWorld } from '../../../core/sim/world.ts';
 import { projectFrame } from '../../../core/view/project-frame.ts';
 import { describeReadCost, compareWithModel, formatRate, toModelConfig, describeThroughputLimits } from './model-comparison.ts';
 import { PAXOS_READER } from '../../../protocols/paxos/simulation/paxos-reader.ts';
+import { PAXOS_TEXTS } from '../../../protocols/paxos/presentation/paxos-texts.ts';
 
 function measured(change: Partial<WorldConfig>, events: number) {
   const world = makeWorld({
@@ -64,9 +65,10 @@ describe('measured metrics and the model', () => {
   });
 
   test('describes the cost of each read mode', () => {
-    expect(describeReadCost('log', 5)).toBe('takes a slot, and 8 messages');
-    expect(describeReadCost('quorum', 3)).toBe('takes 4 messages, once for all that wait');
-    for (const mode of ['leader-lease', 'follower-lease', 'stale'] as const) expect(describeReadCost(mode, 5)).toContain('no message');
+    expect(describeReadCost('log', 5, PAXOS_TEXTS)).toBe('takes a slot, and 8 messages');
+    expect(describeReadCost('quorum', 3, PAXOS_TEXTS)).toBe('takes 4 messages, once for all that wait');
+    for (const mode of ['leader-lease', 'follower-lease', 'stale'] as const)
+      expect(describeReadCost(mode, 5, PAXOS_TEXTS)).toContain('no message');
   });
 
   test('formats rates to three significant digits', () => {

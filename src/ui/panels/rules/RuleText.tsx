@@ -1,18 +1,18 @@
 // Displays the text of one rule from SPEC.md.
-import paxos from '../../../protocols/paxos/SPEC.md?raw';
-import raft from '../../../protocols/raft/SPEC.md?raw';
 import { parseInlineMarkdown } from '../../../core/markdown/markup.ts';
 import { ALL_CHECK_TITLES } from '../../../core/checks/findings.ts';
 import type { ProtocolName } from '../../../core/sim/config.ts';
 import { Markup } from '../../kit/Markup.tsx';
+import { helpOf } from '../../../protocols/help.ts';
 import { parseSpecRules } from './rules.ts';
 import './rules.css';
 
-const RULES = { 'multi-paxos': parseSpecRules(paxos), raft: parseSpecRules(raft) };
+const SPECS = import.meta.glob<string>('./*/SPEC.md', { base: '../../../protocols', query: '?raw', import: 'default', eager: true });
+const RULES = new Map(Object.entries(SPECS).map(([path, spec]) => [path, parseSpecRules(spec)]));
 
-export function RuleText({ code, protocol = 'multi-paxos' }: { readonly code: string; readonly protocol?: ProtocolName | undefined }) {
+export function RuleText({ code, protocol }: { readonly code: string; readonly protocol?: ProtocolName | undefined }) {
   const check = ALL_CHECK_TITLES[code];
-  const rule = RULES[protocol].get(code) ?? (check && { code, about: 'A check', text: check });
+  const rule = RULES.get(`./${helpOf({ protocol }).specFile}`)?.get(code) ?? (check && { code, about: 'A check', text: check });
   if (!rule) return null;
   return (
     <section className="rule">

@@ -2,12 +2,13 @@
 import { useUiState } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { describeCausalPast, describeTruncatedRange } from '../../../core/view/space-time/describe-diagram.ts';
-import { ProtocolText } from '../../kit/ProtocolText.tsx';
 import { findSelectedDiagramHit } from './diagram-actions.ts';
 import type { DiagramController } from './diagram-controller.ts';
 import type { DiagramDataLoader } from './diagram-loader.ts';
 import { eventOfDiagramHit, describeDiagramHit, useEventDescription } from './describe-hit.ts';
 import { Status } from '../../kit/Status.tsx';
+import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
+import { useProtocolTexts } from '../../state/protocol-texts.ts';
 
 export function DiagramFooter({ diagram, feed }: { readonly diagram: DiagramController; readonly feed: DiagramDataLoader }) {
   const selection = useUiState((c) => c.selection);
@@ -38,26 +39,27 @@ function describeCauses(
   return stretch === null || highlighted === null ? '' : describeCausalPast(highlighted);
 }
 
-const LEGEND_ITEMS: readonly (readonly [sign: string, means: string])[] = [
+const legendItems = (t: ProtocolTexts): readonly (readonly [sign: string, means: string])[] => [
   ['question', 'question'],
   ['answer', 'answer'],
   ['leads', 'leads'],
   ['follows', 'believes so'],
   ['written', 'written'],
   ['sync', 'sync'],
-  ['applied', 'slot applied'],
+  ['applied', `${t.slot} applied`],
 ];
 
-const Legend = () => (
-  <ul className="space-time-legend" aria-label="Legend">
-    {LEGEND_ITEMS.map(([sign, means]) => (
-      <li key={sign}>
-        <span className="space-time-sign" data-sign={sign} aria-hidden />
-        <ProtocolText>{means}</ProtocolText>
-      </li>
-    ))}
-    <li>
-      <ProtocolText>colour: whose ballot</ProtocolText>
-    </li>
-  </ul>
-);
+function Legend() {
+  const t = useProtocolTexts();
+  return (
+    <ul className="space-time-legend" aria-label="Legend">
+      {legendItems(t).map(([sign, means]) => (
+        <li key={sign}>
+          <span className="space-time-sign" data-sign={sign} aria-hidden />
+          {means}
+        </li>
+      ))}
+      <li>{t.colorLegend}</li>
+    </ul>
+  );
+}

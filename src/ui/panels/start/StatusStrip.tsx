@@ -3,7 +3,6 @@
 import { Suspense, useState } from 'react';
 import { Lightbulb, X } from 'lucide-react';
 import * as actions from '../../state/actions.ts';
-import { termTranslatorFor } from '../../../core/sim/terms.ts';
 import { useGuideKind } from '../../../features/homework/state/active-assignment.ts';
 import { useUiState, openDrawer } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
@@ -67,8 +66,7 @@ function SuggestionHint() {
   if (guide !== null || !hints || frame === null || run === null) return null;
   const suggestion = suggestNextAction(frame, run, live);
   if (suggestion === null) return null;
-  const { act, label, keys } = suggestion;
-  const says = termTranslatorFor(useRunState.getState().frame?.config)(suggestion.says);
+  const { act, label, keys, says } = suggestion;
   return (
     <div className="now-try" role="group" aria-label="Something to try">
       <Lightbulb className="kit-icon now-bulb" aria-hidden />

@@ -1,12 +1,11 @@
 // Describes the current frame. While paused, this is the last event. Events pass too fast to read during playback, so the cluster's state
 // is described instead.
-import { formatNodeList } from '../../../base/format.ts';
+import { capitalize, formatNodeList } from '../../../base/format.ts';
 import { hasFlexibleQuorums } from '../../../core/sim/quorums.ts';
-import { termTranslatorFor } from '../../../core/sim/terms.ts';
 import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
 import type { RunOpeningStatus } from '../../state/run-state.ts';
-import { formatBallotOrTerm } from '../../../core/view/labels.ts';
 import { formatInteger } from '../../../base/units.ts';
+import { textsOf } from '../../../protocols/texts.ts';
 import { getActiveMembership } from './active-membership.ts';
 
 export function describeCurrentFrame(frame: Frame, playing: boolean): string {
@@ -15,7 +14,7 @@ export function describeCurrentFrame(frame: Frame, playing: boolean): string {
     return violation !== null && violation.event === frame.event - 1
       ? `${violation.invariant} does not hold: ${violation.says}`
       : frame.sentence;
-  return termTranslatorFor(frame.config)(describeClusterState(frame));
+  return describeClusterState(frame);
 }
 
 /** Describes the progress of opening a file. Files are not trusted, so the run is re-executed before it is shown. */
@@ -33,7 +32,7 @@ export function describeClusterState(frame: Frame): string {
   const down = frame.nodes.filter((n) => n.status === 'crashed' || n.status === 'damaged');
   const { members, quorum } = getActiveMembership(frame);
   if (members.filter((n) => !down.includes(n)).length < quorum)
-    return `${describeDownNodes(down)} ${quorum} of ${members.length} are needed: nothing can be chosen.`;
+    return `${describeDownNodes(down)} ${quorum} of ${members.length} are needed: nothing can be ${textsOf(frame.config).chosen}.`;
   const parts = [describeLeader(frame)];
   if (frame.log.gaps.length > 0) parts.push(describeGaps(frame));
   if (frame.cuts.length > 0) parts.push('Links are cut.');
@@ -43,10 +42,11 @@ export function describeClusterState(frame: Frame): string {
 }
 
 function describeLeader(frame: Frame): string {
+  const t = textsOf(frame.config);
   const { leader, nodes } = frame;
   const candidate = nodes.find((n) => n.status === 'up' && n.role === 'candidate');
   if (leader !== null && (candidate === undefined || candidate.ballot === null || candidate.ballot.round <= leader.ballot.round))
-    return `n${leader.node} leads in ${formatBallotOrTerm(leader.ballot.text)}.`;
+    return `n${leader.node} leads in ${t.nameBallot(leader.ballot.text)}.`;
   if (nodes.every((n) => n.status !== 'up' || n.witness === true) && nodes.some((n) => n.status === 'up'))
     return 'Nobody leads: only witnesses are up.';
   if (candidate === undefined && frame.config.protocol === 'multi-paxos' && frame.config.election === 'ble')
@@ -56,20 +56,22 @@ function describeLeader(frame: Frame): string {
       ? 'Nobody leads: the first follower whose time-out ends will start an election.'
       : 'Nobody leads: a request will start an election.';
   const { promises, ballot } = candidate;
-  return `n${candidate.id} asks for promises in ${formatBallotOrTerm(ballot?.text ?? '')}${promises === null ? '' : `: ${promises.from.length} of ${promises.needed}`}.`;
+  return `n${candidate.id} asks for ${t.promises} in ${t.nameBallot(ballot?.text ?? '')}${promises === null ? '' : `: ${promises.from.length} of ${promises.needed}`}.`;
 }
 
-function describeGaps({ log }: Frame): string {
+function describeGaps({ log, config }: Frame): string {
+  const t = textsOf(config);
   const [first, second] = log.gaps;
   return second === undefined
-    ? `Slot ${first} is open below one that is chosen.`
-    : `${log.gaps.length} slots are open below one that is chosen.`;
+    ? `${capitalize(t.slot)} ${first} is open below one that is ${t.chosen}.`
+    : `${log.gaps.length} ${t.entries} are open below one that is ${t.chosen}.`;
 }
 
 function describeWorkload({ log, clients, config }: Frame): string {
+  const t = textsOf(config);
   const waiting = clients.filter((c) => c.state === 'waiting').length;
   if (waiting === 0 && log.last <= log.commitIndex) return 'It waits for a command.';
-  return `Each command takes a ${hasFlexibleQuorums(config) ? 'Phase 2 quorum' : 'majority'} of synced votes.`;
+  return `Each command takes a ${hasFlexibleQuorums(config) ? `${t.phase2} quorum` : 'majority'} of synced ${t.votes}.`;
 }
 
 function describeDownNodes(down: readonly NodeFrame[]): string {

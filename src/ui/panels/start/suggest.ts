@@ -3,6 +3,7 @@ import { formatAddress, type NodeId } from '../../../base/units.ts';
 import type { ShortcutName } from '../../state/shortcuts.ts';
 import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
 import type { RunFrame } from '../../../runtime/host/protocol.ts';
+import { textsOf } from '../../../protocols/texts.ts';
 import { getActiveMembership } from './active-membership.ts';
 
 export type SuggestedAction =
@@ -59,7 +60,7 @@ function suggestRepair(frame: Frame): Suggestion | null {
     return {
       act: { kind: 'campaign', node: electable.id },
       label: `Start an election on n${electable.id}`,
-      says: 'It asks the others for promises, and must take over what they report.',
+      says: textsOf(frame.config).electionHint,
     };
   if (frame.leader === null && up >= quorum)
     return {
@@ -85,7 +86,8 @@ const hasHigherBallot = ({ ballot: a }: NodeFrame, best: NodeFrame | undefined):
 };
 
 /** Suggests the recovery that fits the reason the node is down. */
-function suggestRecovery({ id, status, disk }: NodeFrame): Suggestion {
+function suggestRecovery(node: NodeFrame): Suggestion {
+  const { id, status, disk } = node;
   if (disk.full === true)
     return {
       act: { kind: 'free', node: id },
@@ -96,7 +98,7 @@ function suggestRecovery({ id, status, disk }: NodeFrame): Suggestion {
     return {
       act: { kind: 'cluster' },
       label: `Replace n${id}`,
-      says: 'Its disk cannot be trusted (D8): under Members another node takes its place.',
+      says: `Its disk cannot be trusted (${textsOf(node).rules.lostDisk}): under Members another node takes its place.`,
     };
   return {
     act: { kind: 'restart', node: id },
@@ -107,6 +109,7 @@ function suggestRecovery({ id, status, disk }: NodeFrame): Suggestion {
 
 /** For a healthy cluster, suggests the first action not yet tried in this run. */
 function suggestUntried(frame: Frame, run: RunHistory): Suggestion {
+  const t = textsOf(frame.config);
   const { leader } = frame;
   const seen = (kind: RunHistory['marks'][number]['kind']): boolean => run.marks.some((m) => m.kind === kind);
   if (leader !== null && !seen('crash'))
@@ -123,10 +126,10 @@ function suggestUntried(frame: Frame, run: RunHistory): Suggestion {
     return {
       act: { kind: 'isolate', node: leader.node },
       label: 'Cut the leader off',
-      says: 'It goes on believing that it leads. Nothing that it proposes is chosen.',
+      says: `It goes on believing that it leads. Nothing that it proposes is ${t.chosen}.`,
     };
   if (!seen('input') && frame.config.nodeSyncMicros.every((m) => m === null))
-    return { act: { kind: 'disks' }, label: 'Slow a disk', says: 'A vote counts only once it is synced: see who waits for whom.' };
+    return { act: { kind: 'disks' }, label: 'Slow a disk', says: `A ${t.vote} counts only once it is synced: see who waits for whom.` };
   if (frame.clients.every((c) => c.name !== 'you' || c.sequence === 0))
     return { act: { kind: 'command' }, label: 'Send a command', says: 'Follow your own command from request to reply.', keys: 'command' };
   return { act: { kind: 'worlds' }, label: 'Another world', says: 'Each begins where something is about to happen.', keys: 'worlds' };

@@ -16,6 +16,7 @@ import { TimelineAxis } from './TimelineAxis.tsx';
 import { visiblePlayheadX, TimelineTrack } from './TimelineTrack.tsx';
 import { useTimelineZoom, type TimelineZoom } from './use-timeline-zoom.ts';
 import { useElementMetrics } from '../../kit/use-width.ts';
+import { useProtocolTexts } from '../../state/protocol-texts.ts';
 import { ZoomButtons } from './ZoomButtons.tsx';
 import './timeline.css';
 
@@ -65,7 +66,11 @@ function TimelineContent({ run, width, rem, zoom, headRef }: TimelineContentProp
     headRef.current = () => visiblePlayheadX(x, width);
   }, [headRef, x, width]);
   const marks = useMemo(() => layoutMarkers(run.marks, x, width, scale), [run.marks, x, width, scale]);
-  const leaderSpans = useMemo(() => layoutLeaderSpans(run.leaderSpans, run.tipAt, x, width), [run.leaderSpans, run.tipAt, x, width]);
+  const texts = useProtocolTexts();
+  const leaderSpans = useMemo(
+    () => layoutLeaderSpans(run.leaderSpans, run.tipAt, x, width, texts),
+    [run.leaderSpans, run.tipAt, x, width, texts],
+  );
   const branches = useMemo(() => layoutBranches(run.branches, x, width - ALL_BRANCHES_PX * scale, scale), [run.branches, x, width, scale]);
   const flags = useMemo(() => layoutBookmarkFlags(bookmarksOnPath(run), x, width, scale), [run, x, width, scale]);
   return (

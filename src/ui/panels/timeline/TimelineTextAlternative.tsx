@@ -1,8 +1,9 @@
 // Maximum leaders and markers listed for screen readers.
 import { formatTime } from '../../../base/units.ts';
 import { bookmarksOnPath } from '../../state/bookmark-path.ts';
-import { formatBallotOrTerm } from '../../../core/view/labels.ts';
 import type { RunFrame } from '../../../runtime/host/protocol.ts';
+import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
+import { currentProtocolTexts } from '../../state/protocol-texts.ts';
 
 const MAX_LISTED = 20;
 
@@ -10,7 +11,7 @@ export function TimelineTextAlternative({ run }: { readonly run: RunFrame }) {
   return (
     <div className="unseen">
       <h2>The run in words</h2>
-      <p>{describeLeaderSpans(run)}</p>
+      <p>{describeLeaderSpans(run, currentProtocolTexts())}</p>
       <p>{describeBookmarks(run)}</p>
       <ol>
         {run.marks.slice(-MAX_LISTED).map((m) => (
@@ -29,13 +30,13 @@ const describeBookmarks = (run: RunFrame): string =>
     .join(' ');
 
 /** Describes the most recent leadership periods, one sentence each. */
-export function describeLeaderSpans({ leaderSpans }: Pick<RunFrame, 'leaderSpans'>): string {
+export function describeLeaderSpans({ leaderSpans }: Pick<RunFrame, 'leaderSpans'>, t: ProtocolTexts): string {
   if (leaderSpans.length === 0) return 'Nobody has led so far.';
   const sentences = leaderSpans
     .slice(-MAX_LISTED)
     .map(
       (r) =>
-        `n${r.node} led in ${formatBallotOrTerm(r.ballot)} from ${formatTime(r.from)} ms ${r.to === null ? 'and still leads' : `to ${formatTime(r.to)} ms`}.`,
+        `n${r.node} led in ${t.nameBallot(r.ballot)} from ${formatTime(r.from)} ms ${r.to === null ? 'and still leads' : `to ${formatTime(r.to)} ms`}.`,
     );
   const omitted = leaderSpans.length - sentences.length;
   return `${omitted > 0 ? `${omitted} earlier leaders are left out. ` : ''}${sentences.join(' ')}`;

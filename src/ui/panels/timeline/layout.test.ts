@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { TimelineMarker } from '../../../core/narration/described-event.ts';
 import type { BranchFrame, LeaderSpan } from '../../../runtime/host/protocol.ts';
 import { formatTick } from '../../../core/view/ticks.ts';
+import { PAXOS_TEXTS } from '../../../protocols/paxos/presentation/paxos-texts.ts';
 import { layoutBranches, layoutMarkers, layoutLeaderSpans, findDivergenceTime, describeMarkerGroup, timelineEndTime } from './layout.ts';
 import { describeLeaderSpans } from './TimelineTextAlternative.tsx';
 
@@ -22,7 +23,7 @@ describe('the end of the track', () => {
 describe('leader spans', () => {
   const leaderSpan = (from: number, to: number | null, node = 1): LeaderSpan => ({ from, to, node, ballot: `1.n${node}` });
   it('are placed at their times, with the last ending at the tip', () => {
-    const boxes = layoutLeaderSpans([leaderSpan(100_000, 400_000), leaderSpan(500_000, null, 3)], 620_000, x, WIDTH);
+    const boxes = layoutLeaderSpans([leaderSpan(100_000, 400_000), leaderSpan(500_000, null, 3)], 620_000, x, WIDTH, PAXOS_TEXTS);
     expect(boxes.map((b) => [b.x, b.width, b.label])).toEqual([
       [100, 300, 'n1 leads 1.n1'],
       [500, 120, 'n3 leads 1.n3'],
@@ -34,13 +35,14 @@ describe('leader spans', () => {
       900_000,
       x,
       WIDTH,
+      PAXOS_TEXTS,
     ).map((b) => b.label);
     expect(labels).toEqual(['n1', '']);
   });
   it('are clipped to the view', () => {
     const zoomed = (at: number): number => at / 100 - 2000;
-    expect(layoutLeaderSpans([leaderSpan(100_000, 400_000)], 900_000, zoomed, WIDTH)).toMatchObject([{ x: 0, width: 1000 }]);
-    expect(layoutLeaderSpans([leaderSpan(0, 100_000)], 900_000, zoomed, WIDTH)).toEqual([]);
+    expect(layoutLeaderSpans([leaderSpan(100_000, 400_000)], 900_000, zoomed, WIDTH, PAXOS_TEXTS)).toMatchObject([{ x: 0, width: 1000 }]);
+    expect(layoutLeaderSpans([leaderSpan(0, 100_000)], 900_000, zoomed, WIDTH, PAXOS_TEXTS)).toEqual([]);
   });
 });
 
@@ -128,8 +130,8 @@ describe('timeline text', () => {
     expect(formatTick(1_250, 50)).toBe('1.250 ms');
   });
   it('describes the leaders', () => {
-    expect(describeLeaderSpans({ leaderSpans: [] })).toBe('Nobody has led so far.');
-    expect(describeLeaderSpans({ leaderSpans: [{ from: 1000, to: null, node: 3, ballot: '1.n3' }] })).toBe(
+    expect(describeLeaderSpans({ leaderSpans: [] }, PAXOS_TEXTS)).toBe('Nobody has led so far.');
+    expect(describeLeaderSpans({ leaderSpans: [{ from: 1000, to: null, node: 3, ballot: '1.n3' }] }, PAXOS_TEXTS)).toBe(
       'n3 led in ballot 1.n3 from 1.000 ms and still leads.',
     );
   });

@@ -1,9 +1,9 @@
 // Pure timeline layout: leader spans, non-overlapping markers and branch lanes.
 import type { Micros } from '../../../base/units.ts';
 import type { TimelineMarker } from '../../../core/narration/described-event.ts';
-import { formatBallotOrTerm } from '../../../core/view/labels.ts';
 import type { BookmarkFrame, BranchFrame, LeaderSpan } from '../../../runtime/host/protocol.ts';
 import { MARKER_KINDS } from '../../../core/view/marker-icons.ts';
+import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
 
 export type TimeToPixels = (at: Micros) => number;
 
@@ -38,6 +38,7 @@ export function layoutLeaderSpans(
   tip: Micros,
   x: TimeToPixels,
   width: number,
+  t: ProtocolTexts,
 ): readonly LeaderSpanBox[] {
   const boxes: LeaderSpanBox[] = [];
   for (const { from, to, node, ballot } of leaderSpans) {
@@ -46,7 +47,7 @@ export function layoutLeaderSpans(
     if ((right - left < 1 && to !== null) || left >= width) continue;
     const room = right - left;
     const label = room >= LABEL_LONG_PX ? `n${node} leads ${ballot}` : room >= LABEL_SHORT_PX ? `n${node}` : '';
-    boxes.push({ from, open: to === null, x: left, width: room, node, label, title: `n${node} leads in ${formatBallotOrTerm(ballot)}` });
+    boxes.push({ from, open: to === null, x: left, width: room, node, label, title: `n${node} leads in ${t.nameBallot(ballot)}` });
   }
   return boxes;
 }

@@ -8,11 +8,13 @@ import { queryCondition, runUntilCondition } from '../../state/run-until.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import { TextField } from '../../kit/Field.tsx';
-import { ProtocolText } from '../../kit/ProtocolText.tsx';
-import { RUN_UNTIL_TARGETS, toRunUntilCondition, type RunUntilTarget } from './until-targets.ts';
+import { useProtocolTexts } from '../../state/protocol-texts.ts';
+import { capitalize } from '../../../base/format.ts';
+import { runUntilTargets, toRunUntilCondition, type RunUntilTarget } from './until-targets.ts';
 import './until.css';
 
 export function RunUntilDialog() {
+  const t = useProtocolTexts();
   const next = useRunState((s) => (s.frame?.log.commitIndex ?? 0) + 1);
   const [target, setTarget] = useState<RunUntilTarget>('leader');
   const [slot, setSlot] = useState(String(next));
@@ -51,7 +53,7 @@ export function RunUntilDialog() {
           if (e.key === 'Enter') void start(false);
         }}
       >
-        {RUN_UNTIL_TARGETS.map((a) => (
+        {runUntilTargets(t).map((a) => (
           <label key={a.name} className="until-aim">
             <input
               type="radio"
@@ -64,16 +66,14 @@ export function RunUntilDialog() {
               }}
             />
             <span>
-              <ProtocolText>{a.label}</ProtocolText>
-              <small>
-                <ProtocolText>{a.says}</ProtocolText>
-              </small>
+              {a.label}
+              <small>{a.says}</small>
             </span>
           </label>
         ))}
         {target === 'slot' && (
           <TextField
-            label="Slot"
+            label={capitalize(t.slot)}
 
             inputMode="numeric"
             value={slot}

@@ -6,10 +6,11 @@ import type { ShortcutName } from '../../state/shortcuts.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { StepUnit } from '../../../runtime/host/protocol.ts';
 import { Button, IconButton } from '../../kit/Button.tsx';
-import { useProtocolTerms } from '../../kit/ProtocolText.tsx';
 import { KeyHint } from '../../kit/KeyHint.tsx';
 import { Tooltip } from '../../kit/Tooltip.tsx';
 import type { LayoutMode } from '../../kit/layout-mode.ts';
+import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
+import { useProtocolTexts } from '../../state/protocol-texts.ts';
 import { PlayheadClock } from './PlayheadClock.tsx';
 import { LiveIndicator } from './LiveIndicator.tsx';
 import { SpeedMenu, SpeedSlider } from './SpeedControls.tsx';
@@ -21,14 +22,15 @@ interface StepSpec {
   readonly tooltip: string;
 }
 
-const STEPS: readonly StepSpec[] = [
+const stepSpecs = (t: ProtocolTexts): readonly StepSpec[] => [
   { unit: 'event', keys: 'event', tooltip: 'One event on: whatever happens next' },
   { unit: 'message', keys: 'message', tooltip: 'On to just after the next message arrives' },
-  { unit: 'commit', keys: 'commit', tooltip: 'On to just after the next slot is chosen' },
-  { unit: 'phase', keys: 'phase', tooltip: 'On to the next change of phase: a Prepare, a leader, the first Accept' },
+  { unit: 'commit', keys: 'commit', tooltip: `On to just after the next ${t.entry} is ${t.chosen}` },
+  { unit: 'phase', keys: 'phase', tooltip: `On to the next change of phase: ${t.phaseChanges}` },
 ];
 
 export function TransportBar({ mode, embed }: { readonly mode: LayoutMode; readonly embed: boolean }) {
+  const steps = stepSpecs(useProtocolTexts());
   const ready = useRunState((s) => s.engine === 'ready' && s.frame !== null);
   const phone = mode === 'phone';
   const handheld = phone || (mode === 'tablet' && !embed);
@@ -47,7 +49,7 @@ export function TransportBar({ mode, embed }: { readonly mode: LayoutMode; reado
       />
       <PlayButton ready={ready} />
       <div className="transport-steps" role="group" aria-label="Step">
-        {STEPS.slice(0, tight ? 1 : phone ? 2 : STEPS.length).map((s) => (
+        {steps.slice(0, tight ? 1 : phone ? 2 : steps.length).map((s) => (
           <StepButton key={s.unit} spec={s} ready={ready} hint={!small} />
         ))}
       </div>
@@ -88,7 +90,7 @@ function StepButton({ spec, ready, hint }: { readonly spec: StepSpec; readonly r
   return (
     <Button
       keys={spec.keys}
-      tooltip={useProtocolTerms()(spec.tooltip)}
+      tooltip={spec.tooltip}
       disabled={!ready}
       aria-label={`Step one ${spec.unit}`}
       onClick={() => void step(spec.unit, 1)}
@@ -116,7 +118,7 @@ function HurryButton({ ready, showLabel, hint }: { readonly ready: boolean; read
 }
 
 function UntilButton({ ready }: { readonly ready: boolean }) {
-  const tooltip = 'Go on until another leader, a gap, a violation, a slot, or whatever you name';
+  const tooltip = `Go on until another leader, a gap, a violation, ${useProtocolTexts().anEntry}, or whatever you name`;
   return (
     <IconButton icon={Goal} label="Go on until…" tooltip={tooltip} keys="until" disabled={!ready} onClick={() => openDialog('until')} />
   );

@@ -1,21 +1,24 @@
 // Preset targets of the "Go on until" dialog, and their conditions in the scenario language.
 import type { Slot } from '../../../base/units.ts';
+import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
+import { capitalize } from '../../../base/format.ts';
 
-export const RUN_UNTIL_TARGETS = [
-  { name: 'leader', label: 'Another leader', says: 'A node has its quorum of promises, and leads.' },
-  { name: 'next', label: 'The next slot is chosen', says: 'The first that is not known to be chosen now.' },
-  { name: 'slot', label: 'A slot is chosen', says: 'One that you name, known to be chosen by some node.' },
-  { name: 'gap', label: 'A gap in a log', says: 'A slot is not known to be chosen below one that is.' },
-  { name: 'unknown', label: 'An unknown outcome', says: 'A client has waited too long, and sends its request again.' },
-  { name: 'violation', label: 'A violation', says: 'A check fails. In a world with all rules on that never happens.' },
-  {
-    name: 'own',
-    label: 'A condition of your own',
-    says: 'In the words of the scenario language: states and moments, joined by “and” and “or”.',
-  },
-] as const;
+export const runUntilTargets = (t: ProtocolTexts) =>
+  [
+    { name: 'leader', label: 'Another leader', says: `A node has its quorum of ${t.promises}, and leads.` },
+    { name: 'next', label: `The next ${t.entry} is ${t.chosen}`, says: `The first that is not known to be ${t.chosen} now.` },
+    { name: 'slot', label: `${capitalize(t.anEntry)} is ${t.chosen}`, says: `One that you name, known to be ${t.chosen} by some node.` },
+    { name: 'gap', label: 'A gap in a log', says: `${capitalize(t.anEntry)} is not known to be ${t.chosen} below one that is.` },
+    { name: 'unknown', label: 'An unknown outcome', says: 'A client has waited too long, and sends its request again.' },
+    { name: 'violation', label: 'A violation', says: 'A check fails. In a world with all rules on that never happens.' },
+    {
+      name: 'own',
+      label: 'A condition of your own',
+      says: 'In the words of the scenario language: states and moments, joined by “and” and “or”.',
+    },
+  ] as const;
 
-export type RunUntilTarget = (typeof RUN_UNTIL_TARGETS)[number]['name'];
+export type RunUntilTarget = ReturnType<typeof runUntilTargets>[number]['name'];
 
 interface TargetParams {
   /** The first slot that is not known to be chosen. */

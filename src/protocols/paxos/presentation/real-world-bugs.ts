@@ -1,5 +1,5 @@
 // For each rule switch, a real system that had the bug or a way in which it arises. Claims about named systems use only published sources.
-import type { PaxosSwitchName } from './switches.ts';
+import type { PaxosSwitchName } from '../algorithm/switches.ts';
 
 export const PAXOS_REAL_WORLD_BUGS: Readonly<Record<PaxosSwitchName, string>> = {
   'promise-before-sync':

@@ -1,0 +1,46 @@
+import type { ProtocolHelp } from '../../../core/narration/protocol-texts.ts';
+
+export const RAFT_HELP: ProtocolHelp = {
+  specFile: 'raft/SPEC.md',
+  election: 'Election: who may lead',
+  replication: 'Replication: entries for the log',
+  colors: 'The colour stands for the term of the message, not for a node. Each card shows the term of its node.',
+  cells: [
+    ['written', 'in the write cache, not synced: a crash may take it'],
+    ['voted', 'synced; this node does not know yet whether it is committed'],
+    ['chosen', 'known to be committed'],
+    ['applied', 'committed, and the state machine has run it'],
+    ['folded', 'covered by a snapshot: its effect is in the state, and its record is gone'],
+  ],
+  inFact: 'what is committed',
+  marks: { filled: 'a new leader appended its no-op', adopted: null, installed: 'a snapshot was installed' },
+  glossary: [
+    ['term', 'a numbered period that begins with an election: t3 is term 3. It has at most one leader.'],
+    ['index', 'a place in the replicated log. A log has no gaps.'],
+    ['majority', 'more than half of the members: two of three, three of five. Any two majorities have a node in common.'],
+    ['vote', 'for one candidate in one term. A node votes only for a candidate whose log is not behind its own.'],
+    [
+      'committed',
+      'the leader that made the entry has stored it on a majority. All entries before it are committed too. They never change.',
+    ],
+    ['applied', 'run by the state machine, in the order of the log.'],
+    ['no-op', 'an entry that does nothing. A new leader appends one, so that the entries of earlier terms are committed with it.'],
+    ['synced', 'safe on the disk; what is only written may be lost in a crash.'],
+  ],
+  settings: {
+    preVote:
+      'Before a node starts an election it asks whether a quorum would vote for it. Off: a node that hears nobody deposes every leader.',
+    checkQuorum: 'A leader that no quorum has answered for T steps down. Off: a leader that sends but hears nobody leads for ever.',
+    window: 'How many entries beyond the commit index a leader may have open.',
+    checkpointEvery: 'After how many applied entries a snapshot is taken (0: never).',
+    serialiseMicrosPerKib: 'How long a node needs to serialise a KiB of state for a snapshot, and to install a KiB of one.',
+    bandwidthKibPerSecond:
+      'How much one link carries in a second, one message after another (0: no limit). Large snapshots take their time.',
+    diskKibPerSecond:
+      'How much a disk writes or reads in a second (0: no limit). Entries wait behind a large snapshot. Spinning disk about 250,000, SATA SSD 500,000, NVMe 2,000,000.',
+  },
+  logRead: 'Takes a log entry and a round of replication, as a write does.',
+  lostDisk: 'may have cast votes or stored entries that its disk no longer holds',
+  earlyReplies: 'votes and confirmations leave before they are synced',
+  realWorldBugs: {},
+};
