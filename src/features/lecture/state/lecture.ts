@@ -19,7 +19,7 @@ import { engine } from '../../../ui/state/engine-client.ts';
 import type { LessonContinuation } from './lesson-lecture.ts';
 import { frameSource, latestFrame, virtualNow } from '../../../ui/state/frame-source.ts';
 import { closeProjector, connectProjector, markProjectorOpening } from './projector.ts';
-import { dismissNotice, showNotice, useRunState } from '../../../ui/state/run-state.ts';
+import { dismissNotice, showNotice, useRunState, reportDisplayError } from '../../../ui/state/run-state.ts';
 
 /** Snapshot of the view before a forward step, used to go back. */
 interface LectureSnapshot extends Pick<UiState, 'selection' | 'logFirst'>, Pick<LectureState, 'revealed' | 'cueBranch' | 'continuation'> {
@@ -179,11 +179,14 @@ const stepQueue = { last: Promise.resolve(), waiting: 0 };
 /** Maximum queued navigation steps. Further key presses are dropped. */
 const MAX_QUEUED_STEPS = 3;
 
-/** Serializes navigation steps, so that each starts after the previous one has finished. */
+/** Serializes navigation steps, so that each starts after the previous one has finished or failed. */
 function enqueueStep(step: () => Promise<void>): Promise<void> {
   if (stepQueue.waiting >= MAX_QUEUED_STEPS) return stepQueue.last;
   stepQueue.waiting++;
-  stepQueue.last = stepQueue.last.then(step).finally(() => stepQueue.waiting--);
+  stepQueue.last = stepQueue.last
+    .then(step)
+    .catch(reportDisplayError)
+    .finally(() => stepQueue.waiting--);
   return stepQueue.last;
 }
 

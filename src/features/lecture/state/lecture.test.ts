@@ -1,0 +1,12 @@
+import { expect, it, vi } from 'vitest';
+import { useRunState } from '../../../ui/state/run-state.ts';
+import { advanceLecture, startLecture } from './lecture.ts';
+
+// The first step of a lecture pauses the run.
+vi.mock('../../../ui/state/actions.ts', () => ({ pause: () => Promise.reject(new Error('The step failed')) }));
+
+it('reports a failed step and still runs the next one', async () => {
+  vi.spyOn(console, 'error').mockImplementation(() => undefined);
+  await Promise.allSettled([startLecture('one', null), advanceLecture()]);
+  expect(useRunState.getState().notices.map(({ title }) => title)).toEqual(['Part of the page could not be shown', 'This run has no cues']);
+});
