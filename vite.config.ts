@@ -22,7 +22,24 @@ const { main, workers } = licenseNoticePlugins();
 export default defineConfig({
   base: './',
   plugins: [react(), browserCheckPlugin(), standalonePagePlugin(), main, offlinePlugin()],
-  worker: { format: 'es', plugins: () => [workers] },
+  worker: {
+    format: 'es',
+    plugins: () => [workers],
+    rolldownOptions: {
+      output: {
+        // e2e/start.spec.ts checks the size of the files with this prefix.
+        entryFileNames: 'assets/worker-main-[hash].js',
+        chunkFileNames: 'assets/worker-[name]-[hash].js',
+        // The engine and its dependencies form one chunk, which the jobs import. The entry point has side effects, so no chunk may import it.
+        codeSplitting: {
+          groups: [
+            { name: 'engine', test: /[\\/]src[\\/]runtime[\\/]/, tags: ['$initial'] },
+            { name: 'video-encoder', test: /[\\/]node_modules[\\/]mediabunny[\\/]/ },
+          ],
+        },
+      },
+    },
+  },
   // The timing check would flag the nested builds of the workers and the stand-alone page, which are expected to dominate.
   build: { target: BROWSER_TARGETS, sourcemap: false, rolldownOptions: { external: NODE_ONLY_IMPORTS, checks: { bundlerTimings: false } } },
   // Browsers store runs per origin, so the port of npm start must never change.

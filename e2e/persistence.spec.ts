@@ -105,7 +105,7 @@ test('a second tab shows the run read-only and says that it is open elsewhere', 
 });
 
 test('without IndexedDB the run is held in memory, and a notice says so', async ({ lab, page }) => {
-  await page.route('**/assets/main-worker-*.js', async (route) => {
+  await page.route('**/assets/worker-main-*.js', async (route) => {
     const response = await route.fetch();
     await route.fulfill({
       response,

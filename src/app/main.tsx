@@ -3,19 +3,19 @@ import '@fontsource-variable/inter/wght.css';
 import '@fontsource-variable/jetbrains-mono/wght.css';
 import { opensAsProjector } from '../ui/state/standalone.ts';
 import { connectEngine } from '../ui/state/connect.ts';
-import type { WorkerLike } from '../ui/state/engine-client.ts';
 import { watchPageLifecycle } from '../ui/state/page-lifecycle.ts';
 import { enableOfflineCache } from '../ui/state/offline.ts';
 import { watchOtherTabs } from '../ui/state/other-tabs.ts';
 import { listenForProjector } from '../features/lecture/state/projector-listener.ts';
 import { watchStoragePersistence } from '../ui/state/storage-persistence.ts';
-import { setWorkerFactories } from '../ui/state/worker-factories.ts';
+import { JOB_WORKER_NAME } from '../runtime/jobs/job.ts';
+import { setJobWorkerFactory } from '../runtime/jobs/run-job.ts';
 import { startUrlSync } from './url-sync.ts';
 import { markStartupComplete } from './console.ts';
 import { renderApp } from './render-app.tsx';
 import { startAutoplay } from './autoplay.ts';
 
-const makeWorker = (): WorkerLike => new Worker(new URL('./main-worker.ts', import.meta.url), { type: 'module', name: 'synod engine' });
+const makeWorker = (name: string): Worker => new Worker(new URL('./main-worker.ts', import.meta.url), { type: 'module', name });
 
 /** `trace` is opened at its end if there is no stored run. */
 async function startEngine(trace: string | null = null): Promise<void> {
@@ -29,7 +29,7 @@ async function startEngine(trace: string | null = null): Promise<void> {
     import('../features/lessons/state/content.ts'),
   ]);
   const contentLoaded = initContentStore();
-  await connectEngine(makeWorker, {
+  await connectEngine(() => makeWorker('synod engine'), {
     title: DEFAULT_SCENARIO.title,
     scenario: DEFAULT_SCENARIO.text,
     ...(trace === null ? {} : { trace: { name: 'The run of the lecture', text: trace, event: null } }),
@@ -41,15 +41,7 @@ async function startEngine(trace: string | null = null): Promise<void> {
   await enableOfflineCache();
 }
 
-setWorkerFactories({
-  search: () => new Worker(new URL('../features/search/job/search-main.ts', import.meta.url), { type: 'module', name: 'synod search' }),
-  export: () => new Worker(new URL('../features/export/job/exporter.ts', import.meta.url), { type: 'module', name: 'synod export' }),
-  measure: () => new Worker(new URL('../features/sweep/job/measure-main.ts', import.meta.url), { type: 'module', name: 'synod measure' }),
-  rescue: () => new Worker(new URL('../features/runs/job/rescue.ts', import.meta.url), { type: 'module', name: 'synod rescue' }),
-  explore: () => new Worker(new URL('../features/explore/job/explore-main.ts', import.meta.url), { type: 'module', name: 'synod explore' }),
-  grade: () => new Worker(new URL('../features/homework/job/grading-main.ts', import.meta.url), { type: 'module', name: 'synod grade' }),
-  whatIf: () => new Worker(new URL('../features/what-if/job/what-if-main.ts', import.meta.url), { type: 'module', name: 'synod what if' }),
-});
+setJobWorkerFactory(() => makeWorker(JOB_WORKER_NAME));
 renderApp();
 if (opensAsProjector) void import('./projector.ts').then(({ runProjectorWindow }) => runProjectorWindow(startEngine));
 else void startEngine();

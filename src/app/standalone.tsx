@@ -10,10 +10,11 @@ import { initContentStore } from '../features/lessons/state/content.ts';
 import { listenForProjector } from '../features/lecture/state/projector-listener.ts';
 import { markRunSaved, useReplacePrompt, describeUnsavedChanges } from '../ui/state/confirm-replace.ts';
 import { dismissNotice, showNotice, DEFAULT_PLAYBACK_SPEED, useRunState } from '../ui/state/run-state.ts';
-import { setWorkerFactories } from '../ui/state/worker-factories.ts';
+import { JOB_WORKER_NAME } from '../runtime/jobs/job.ts';
+import { setJobWorkerFactory } from '../runtime/jobs/run-job.ts';
 import type { FallbackRun } from '../runtime/host/protocol.ts';
 import { isPhone } from '../ui/kit/layout-mode.ts';
-import EngineWorker from './standalone-worker.ts?worker&inline';
+import InlineWorker from './standalone-worker.ts?worker&inline';
 import { startUrlSync } from './url-sync.ts';
 import { markStartupComplete } from './console.ts';
 import { renderApp } from './render-app.tsx';
@@ -32,7 +33,7 @@ async function startEngine(lecture: string | null = null): Promise<void> {
   listenForProjector();
   await initContentStore();
   const initialRun = lecture === null ? fallback : { ...fallback, trace: { name: 'The run of the lecture', text: lecture, event: null } };
-  await connectEngine(() => new EngineWorker({ name: 'synod engine' }), initialRun);
+  await connectEngine(() => new InlineWorker({ name: 'synod engine' }), initialRun);
   if (lecture !== null) return startUrlSync().then(markStartupComplete);
   markRunSaved(); // The run is already saved in this file.
   if (!useUiState.getState().embed) showStandaloneNotice();
@@ -90,16 +91,7 @@ function warnOnUnsavedChanges(): void {
   });
 }
 
-// All workers share one script, which selects its role by worker name.
-setWorkerFactories({
-  search: () => new EngineWorker({ name: 'synod search' }),
-  export: () => new EngineWorker({ name: 'synod export' }),
-  measure: () => new EngineWorker({ name: 'synod measure' }),
-  rescue: null, // A standalone page stores no runs.
-  explore: () => new EngineWorker({ name: 'synod explore' }),
-  grade: () => new EngineWorker({ name: 'synod grade' }),
-  whatIf: () => new EngineWorker({ name: 'synod what if' }),
-});
+setJobWorkerFactory(() => new InlineWorker({ name: JOB_WORKER_NAME }));
 renderApp();
 if (opensAsProjector) void import('./projector.ts').then(({ runProjectorWindow }) => runProjectorWindow(startEngine));
 else void startEngine();

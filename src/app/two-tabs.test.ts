@@ -3,17 +3,16 @@ import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { BUILT_IN_SCENARIOS } from '../core/scenario/worlds.ts';
 import { openBrowserLibrary } from '../runtime/storage/browser.ts';
-import { handleRescueRequest } from '../features/runs/job/rescue-requests.ts';
+import { exportRunRecords, importRunRecords } from '../features/runs/job/rescue.ts';
 import { makeEngineRouter } from '../runtime/host/router.ts';
 import type { StoredRunSummary, RunFrame, RunStartOptions } from '../runtime/host/protocol.ts';
-import type { RescueWorkerRequest } from '../features/runs/job/rescue-protocol.ts';
 import type { EngineListener, WorkerLike } from '../ui/state/engine-client.ts';
 import { resetBrowserProfile } from '../ui/state/storage-testing.ts';
 
 const downloads: Blob[] = [];
 vi.doMock('../ui/state/download.ts', () => ({ downloadText: vi.fn(), downloadFile: (_: string, file: Blob) => downloads.push(file) }));
-const requestRunStorage = vi.fn((request: RescueWorkerRequest) => handleRescueRequest({ ...request, home: '/' }));
-vi.doMock('../features/runs/state/run-storage.ts', () => ({ requestRunStorage }));
+const exportRuns = vi.fn(exportRunRecords);
+const STORAGE_JOBS = { exportRuns: () => Promise.resolve(exportRuns), importRuns: () => Promise.resolve(importRunRecords) };
 
 const CALM = BUILT_IN_SCENARIOS.find((w) => w.id === 'calm')!;
 const WORLD = { title: CALM.title, scenario: CALM.text };
@@ -39,6 +38,7 @@ function makeWorker(): WorkerLike {
 
 async function openTab(start: RunStartOptions = { fresh: true }) {
   vi.resetModules();
+  (await import('../runtime/jobs/testing.ts')).serveJobsInProcess(STORAGE_JOBS);
   const events = new EventTarget();
   const modules = {
     ...(await import('../features/runs/state/backup.ts')),
@@ -262,7 +262,7 @@ it('asks again before deleting a run that cannot be copied for undo', async () =
   const tab = await openTab();
   await tab.engine.request('open-scenario', WORLD);
   const listRuns = (): Promise<readonly StoredRunSummary[]> => tab.engine.request('runs');
-  requestRunStorage.mockResolvedValueOnce({ error: 'The worker could not be loaded.' });
+  exportRuns.mockRejectedValueOnce(new Error('The storage failed.'));
   await tab.deleteRunWithUndo((await listRuns()).find(({ id }) => id !== tab.run().id)!);
   expect(await listRuns()).toHaveLength(2);
   tab.notice().action!.run();

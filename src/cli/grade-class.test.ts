@@ -12,24 +12,13 @@ import {
   type GradingState,
 } from '../features/homework/state/grading.ts';
 import { buildRoster } from '../features/homework/submissions/submission-roster.ts';
-import { setWorkerFactories, type GradingWorker } from '../ui/state/worker-factories.ts';
+import { serveJobsInProcess } from '../runtime/jobs/testing.ts';
 import { buildGradeRows } from '../features/homework/ui/grade-rows.ts';
 import { gradeClass } from '../features/homework/job/grading.ts';
 import type { CliOptions } from './command-line.ts';
 import { gradeCommand } from './grade-command.ts';
 
-const grade = (): GradingWorker => ({
-  onmessage: null,
-  onerror: null,
-  terminate: vi.fn(),
-  postMessage(message): void {
-    void gradeClass(
-      { post: (data) => this.onmessage?.(new MessageEvent('message', { data })), now: () => 0, sleep: () => Promise.resolve() },
-      message,
-    );
-  },
-});
-setWorkerFactories({ grade, search: vi.fn(), export: vi.fn(), measure: vi.fn(), rescue: null, explore: vi.fn(), whatIf: vi.fn() });
+serveJobsInProcess({ gradeClass: () => Promise.resolve(gradeClass) });
 
 const pathOf = (name: string): string => join(import.meta.dirname, 'testdata/grading', name);
 const fixture = (name: string): File => new File([readFileSync(pathOf(name))], name);

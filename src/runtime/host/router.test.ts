@@ -128,10 +128,10 @@ describe('a legacy engine run', () => {
     const digest = await page.request('digest');
     page.kill();
     const file = await later.rescued(page.device.latest.platform());
-    if ('error' in file) throw new Error(file.error);
-    expect([engineIn(file.text), versionIn(file.text)]).toEqual([FROZEN, versionIn(trace)]);
+    if (!file.ok) throw new Error(file.error);
+    expect([engineIn(file.value.text), versionIn(file.value.text)]).toEqual([FROZEN, versionIn(trace)]);
     const again = await openLater();
-    await again.request('open-trace', file);
+    await again.request('open-trace', file.value);
     expect(await again.request('digest')).toEqual(digest);
   });
 

@@ -50,7 +50,7 @@ async function wipeIndexedDb(t: PageDriver): Promise<void> {
 }
 
 export async function openWithoutIndexedDb(t: PageDriver): Promise<void> {
-  await t.page.route('**/assets/main-worker-*.js', async (route) => {
+  await t.page.route('**/assets/worker-main-*.js', async (route) => {
     const response = await route.fetch();
     const body = `Object.defineProperty(globalThis, 'indexedDB', { value: undefined });\n${await response.text()}`;
     await route.fulfill({ response, body });

@@ -1,6 +1,6 @@
-// State of the protocol comparison: the request and report of each tab. One comparison at a time runs in the measurement worker.
+// State of the protocol comparison: the request and report of each tab. One comparison at a time runs in a worker.
 import { create } from 'zustand';
-import { errorResult, type Result } from '../../../base/result.ts';
+import { errorResult, ok, type Result } from '../../../base/result.ts';
 import {
   toComparisonCluster,
   defaultComparison,
@@ -10,10 +10,9 @@ import {
 } from '../model/comparison.ts';
 import { comparisonFragment } from '../model/links.ts';
 import { hasRegions } from '../../../core/sim/regions.ts';
-import type { MeasureWorkerMessage, MeasureWorkerRequest } from '../../sweep/job/measure-protocol.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import { BackgroundJob } from '../../../ui/state/background-job.ts';
-import { makeMeasureWorker } from '../../../ui/state/worker-factories.ts';
+import { JobSlot } from '../../../runtime/jobs/job-slot.ts';
+import { runJob } from '../../../runtime/jobs/run-job.ts';
 
 export type CompareTab = ComparisonTopic | 'words';
 
@@ -35,14 +34,7 @@ interface ComparisonState {
 
 export const useComparison = create<ComparisonState>()(() => ({ tab: 'leader', topics: {}, measuring: null, runs: 0, seenCluster: '' }));
 
-/** The worker is considered dead after this many seconds without a message. */
-const WORKER_TIMEOUT_SECONDS = 60;
-
-const job = new BackgroundJob<MeasureWorkerRequest, MeasureWorkerMessage>(
-  handleWorkerMessage,
-  (reason) => finish(errorResult(`The measurement failed: ${reason}.`)),
-  WORKER_TIMEOUT_SECONDS,
-);
+const slot = new JobSlot();
 
 /** Returns the leader comparison for the open run, if the run has regions. */
 function leaderComparisonForRun(): { readonly comparison: ProtocolComparison | null; readonly text: string } {
@@ -72,18 +64,11 @@ export function startComparison(comparison: ProtocolComparison): void {
     runs: 0,
     seenCluster: topic === 'leader' ? leaderComparisonForRun().text : seenCluster,
   }));
-  job.start(makeMeasureWorker, comparison);
-}
-
-function handleWorkerMessage(message: MeasureWorkerMessage): void {
-  if (message.type === 'runs') useComparison.setState({ runs: message.runs });
-  if (message.type === 'report') finish(message.report);
-}
-
-function finish(report: Result<ComparisonReport>): void {
-  job.end();
-  useComparison.setState(({ topics, measuring }) => ({
-    topics: { ...topics, [measuring!.topic]: { comparison: measuring!, report } },
-    measuring: null,
-  }));
+  const finish = (report: Result<ComparisonReport>): void =>
+    useComparison.setState(({ topics }) => ({ topics: { ...topics, [topic]: { comparison, report } }, measuring: null }));
+  const onProgress = (runs: number): void => useComparison.setState({ runs });
+  void slot.run(
+    async ({ signal }) => finish(ok(await runJob('compareProtocols', comparison, { signal, onProgress }))),
+    (error) => finish(errorResult(error)),
+  );
 }

@@ -1,22 +1,17 @@
-// Messages between the page and the model checker worker. One exploration runs at a time, and each update carries the full result so far.
-// The page imports only the types in this file from the worker.
+// Input and result of the model checker job. Each progress report is the full result so far.
 import type { EventNumber, Micros, Slot } from '../../../base/units.ts';
 import type { ExplorationBounds } from '../../../core/search/bounds.ts';
 import type { ProtocolName } from '../../../core/sim/config.ts';
 import type { JournalEntry } from '../../../core/sim/inputs.ts';
 
-export type ExploreWorkerRequest =
-  | {
-      readonly type: 'explore';
-      /** The run as trace text. `branch` and `event` select the starting state. */
-      readonly trace: string;
-      readonly branch: number;
-      readonly event: EventNumber;
-      readonly bounds: Omit<ExplorationBounds, 'slots'> & { readonly slots: Slot | null };
-      readonly condition: string | null;
-    }
-  /** Stops the exploration and returns the results found so far. */
-  | { readonly type: 'stop' };
+export interface ExplorationRequest {
+  /** The run as trace text. `branch` and `event` select the starting state. */
+  readonly trace: string;
+  readonly branch: number;
+  readonly event: EventNumber;
+  readonly bounds: Omit<ExplorationBounds, 'slots'> & { readonly slots: Slot | null };
+  readonly condition: string | null;
+}
 
 /** A reachable outcome and a shortest history that leads to it. */
 export interface ExploredHistoryFrame {
@@ -48,10 +43,3 @@ export interface ExplorationFrame {
   readonly histories: readonly ExploredHistoryFrame[];
   readonly unconfirmed: number;
 }
-
-export type ExploreWorkerMessage =
-  /** Progress of replaying the run up to the starting state. */
-  | { readonly type: 'going'; readonly done: EventNumber; readonly total: EventNumber }
-  | { readonly type: 'progress'; readonly frame: ExplorationFrame }
-  | { readonly type: 'done'; readonly frame: ExplorationFrame }
-  | { readonly type: 'refused'; readonly error: string };

@@ -3,13 +3,13 @@
 import { create } from 'zustand';
 import type { EventNumber, Micros } from '../../../base/units.ts';
 import type { ExplorerFault } from '../../../core/search/bounds.ts';
-import type { ExplorationFrame, ExploreWorkerMessage, ExploredHistoryFrame, ExploreWorkerRequest } from '../job/explore-types.ts';
-import { tryWithNotice, play, errorMessageOf } from '../../../ui/state/actions.ts';
+import type { ExplorationFrame, ExploredHistoryFrame } from '../job/explore-types.ts';
+import { tryWithNotice, play } from '../../../ui/state/actions.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
-import { BackgroundJob } from '../../../ui/state/background-job.ts';
-import { makeExploreWorker } from '../../../ui/state/worker-factories.ts';
+import { JobSlot } from '../../../runtime/jobs/job-slot.ts';
+import { runJob } from '../../../runtime/jobs/run-job.ts';
 
 export interface ExplorationOptions {
   readonly faults: Readonly<Record<ExplorerFault, number>>;
@@ -62,73 +62,42 @@ export const setExplorationFault = (fault: ExplorerFault, times: number): void =
 export const setExplorationCondition = (condition: string): void =>
   useExploration.setState(({ options }) => ({ options: { ...options, condition } }));
 
-/** The worker is considered dead after this long without a message. */
-const TIMEOUT_SECONDS = 60;
-
-const job = new BackgroundJob<ExploreWorkerRequest, ExploreWorkerMessage>(handleMessage, fail, TIMEOUT_SECONDS);
-/** Incremented when an exploration starts or is canceled during setup, to detect stale async work. */
-const latest = { generation: 0 };
+const slot = new JobSlot();
 
 /** Pauses the run and explores from the displayed state. */
-export async function startExploring(makeWorker = makeExploreWorker): Promise<void> {
-  job.end();
-  const generation = ++latest.generation;
+export function startExploring(): Promise<void> {
   useExploration.setState({ ...IDLE, stage: 'going' });
-  try {
+  return slot.run(async (signals) => {
     await engine.request('pause');
     const { text: trace } = await engine.request('link');
+    signals.signal.throwIfAborted();
     const { frame, run } = useRunState.getState();
     const branch = run?.branches.find((b) => b.current)?.id;
-    if (generation !== latest.generation) return; // Superseded or canceled.
-    if (frame === null || branch === undefined) return fail('No run is open yet');
+    if (frame === null || branch === undefined) return fail('No run is open yet.');
     const { options } = useExploration.getState();
     const { event } = frame;
     useExploration.setState({ from: { branch, event, at: frame.at }, explored: { trace, event, options } });
     const condition = options.condition.trim() === '' ? null : options.condition;
-    job.start(makeWorker, {
-      type: 'explore',
-      trace,
-      branch,
-      event,
-      bounds: { ...options.faults, slots: null, states: MAX_STATES },
-      condition,
-    });
-  } catch (error) {
-    if (generation === latest.generation) fail(errorMessageOf(error));
-  }
+    const request = { trace, branch, event, bounds: { ...options.faults, slots: null, states: MAX_STATES }, condition };
+    const result = await runJob('explore', request, { ...signals, onProgress: showPartialResult });
+    useExploration.setState({ stage: 'done', frame: result, stopping: false });
+    notifyIfDrawerClosed(result);
+  }, fail);
 }
 
-/** Stops the exploration and keeps the results found so far. */
+/** Stops the exploration and keeps the results found so far. Cancels an exploration that has no results yet. */
 export function stopExploring(): void {
-  if (!job.isRunning || useExploration.getState().stage === 'going') {
-    job.end();
-    latest.generation++;
+  if (useExploration.getState().stage === 'exploring') {
+    useExploration.setState({ stopping: true });
+    slot.stop();
+  } else {
+    slot.cancel();
     useExploration.setState(IDLE);
-    return;
-  }
-  useExploration.setState({ stopping: true });
-  job.post({ type: 'stop' });
-}
-
-function handleMessage(message: ExploreWorkerMessage): void {
-  switch (message.type) {
-    case 'going':
-      return;
-    case 'progress':
-      return useExploration.setState({ stage: 'exploring', frame: message.frame });
-    case 'done':
-      job.end();
-      useExploration.setState({ stage: 'done', frame: message.frame, stopping: false });
-      return notifyIfDrawerClosed(message.frame);
-    case 'refused':
-      job.end();
-      return fail(message.error);
   }
 }
 
-function fail(why: string): void {
-  useExploration.setState({ stage: 'failed', error: `${why.replace(/\.$/, '')}.`, stopping: false });
-}
+const showPartialResult = (frame: ExplorationFrame): void => useExploration.setState({ stage: 'exploring', frame });
+const fail = (error: string): void => useExploration.setState({ stage: 'failed', error, stopping: false });
 
 function notifyIfDrawerClosed({ histories }: ExplorationFrame): void {
   if (useUiState.getState().drawer === 'explore') return;

@@ -1,5 +1,4 @@
-// Messages between the page and the export worker. Each worker runs one job: it reports progress, then returns a file or an error. The page
-// cancels a job by terminating the worker.
+// Input, progress and result of the export job.
 import type { EventNumber, Micros } from '../../../base/units.ts';
 import type { ExportId } from '../../../core/trace/exports/formats.ts';
 import type { Bookmark } from '../../../core/history/run-annotations.ts';
@@ -108,7 +107,16 @@ export interface ExportRequest {
   readonly fonts: readonly FontSource[];
 }
 
-export type ExportWorkerMessage =
-  | { readonly type: 'progress'; readonly says: string; readonly done: number; readonly total: number }
-  | { readonly type: 'done'; readonly name: string; readonly file: Blob; readonly note: string }
-  | { readonly type: 'refused'; readonly error: string };
+export interface ExportProgress {
+  /** Description of the current phase. */
+  readonly says: string;
+  readonly done: number;
+  readonly total: number;
+}
+
+export interface ExportResult {
+  readonly name: string;
+  readonly file: Blob;
+  /** A note for the user about the file, or ''. */
+  readonly note: string;
+}

@@ -4,11 +4,11 @@ import { create } from 'zustand';
 import type { Micros } from '../../../base/units.ts';
 import type { ExportId } from '../../../core/trace/exports/formats.ts';
 import type { VideoFormat } from '../model/video-timing.ts';
-import type { ExportWorkerMessage, ExportJob } from '../job/export-types.ts';
-import { errorMessageOf } from '../../../ui/state/actions.ts';
+import type { ExportJob, ExportProgress, ExportResult } from '../job/export-types.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
-import { makeExportWorker, type ExportWorker } from '../../../ui/state/worker-factories.ts';
+import { JobSlot } from '../../../runtime/jobs/job-slot.ts';
+import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { downloadFile } from '../../../ui/state/run-files.ts';
 import { listPageFonts } from './page-fonts.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
@@ -42,7 +42,7 @@ export interface ExportDialogOptions {
 
 export type ExportStage =
   | { readonly stage: 'idle' }
-  | { readonly stage: 'working'; readonly says: string; readonly done: number; readonly total: number }
+  | ({ readonly stage: 'working' } & ExportProgress)
   | { readonly stage: 'done'; readonly name: string; readonly bytes: number; readonly note: string }
   | { readonly stage: 'failed'; readonly error: string };
 
@@ -76,76 +76,46 @@ export function updateExportOptions(change: Partial<ExportDialogOptions>): void 
   useExportState.setState((s) => ({ options: { ...s.options, ...change }, now: s.now.stage === 'working' ? s.now : { stage: 'idle' } }));
 }
 
-/** The running worker, and a counter that stops a canceled export from resuming after an `await`. */
-const active = { worker: null as ExportWorker | null, generation: 0 };
+const slot = new JobSlot();
 
-/** Starts the job in a new worker. Errors are shown in the dialog, or in a notice if it is closed. */
-export async function startExport(job: ExportJob, make: () => ExportWorker = makeExportWorker): Promise<void> {
-  if (useExportState.getState().now.stage === 'working') return;
-  const generation = ++active.generation;
-  setStage({ stage: 'working', says: 'Asking the engine for the run', done: 0, total: 0 });
-  try {
+/** Exports in a worker. Errors are shown in the dialog, or in a notice if it is closed. */
+export const startExport = (job: ExportJob): Promise<void> =>
+  runExport('Asking the engine for the run', async (signal) => {
     const { text: trace } = job.kind === 'picture' || job.kind === 'drawn' ? { text: '' } : await engine.request('save');
-    if (generation !== active.generation) return; // Canceled while waiting.
-    const worker = make();
-    active.worker = worker;
-    worker.onmessage = ({ data }) => handleMessage(worker, data);
-    worker.onerror = (event) => {
-      event.preventDefault();
-      finishWorker(worker, { stage: 'failed', error: `The export stopped: ${event.message || 'its script could not be loaded'}.` });
-    };
-    worker.postMessage({ title: useRunState.getState().run?.title ?? '', trace, job, fonts: listPageFonts() });
-  } catch (error) {
-    if (generation === active.generation) setStage({ stage: 'failed', error: errorMessageOf(error) });
-  }
-}
+    const request = { title: useRunState.getState().run?.title ?? '', trace, job, fonts: listPageFonts() };
+    return runJob('exportFile', request, { signal, onProgress: (progress) => setStage({ stage: 'working', ...progress }) });
+  });
 
 /** Runs an export on the main thread, such as a standalone page. */
-export async function startMainThreadExport(
-  make: () => Promise<{ readonly name: string; readonly file: Blob; readonly note: string }>,
-): Promise<void> {
-  if (useExportState.getState().now.stage === 'working') return;
-  const generation = ++active.generation;
-  setStage({ stage: 'working', says: 'Putting the run into the page', done: 0, total: 0 });
-  try {
-    const result = await make();
-    if (generation === active.generation) completeExport(result);
-  } catch (error) {
-    if (generation === active.generation) setStage({ stage: 'failed', error: errorMessageOf(error) });
-  }
-}
+export const startMainThreadExport = (createFile: () => Promise<ExportResult>): Promise<void> =>
+  runExport('Putting the run into the page', createFile);
 
 /** Cancels the export without writing a file. */
 export function cancelExport(): void {
-  active.worker?.terminate();
-  active.worker = null;
-  active.generation++;
+  slot.cancel();
   setStage({ stage: 'idle' });
 }
 
-function handleMessage(worker: ExportWorker, message: ExportWorkerMessage): void {
-  if (active.worker !== worker) return;
-  if (message.type === 'progress') setStage({ stage: 'working', says: message.says, done: message.done, total: message.total });
-  else if (message.type === 'refused') finishWorker(worker, { stage: 'failed', error: message.error });
-  else {
-    completeExport(message);
-    finishWorker(worker, useExportState.getState().now);
-  }
+async function runExport(firstPhase: string, createFile: (signal: AbortSignal) => Promise<ExportResult>): Promise<void> {
+  if (useExportState.getState().now.stage === 'working') return;
+  setStage({ stage: 'working', says: firstPhase, done: 0, total: 0 });
+  await slot.run(
+    async ({ signal }) => {
+      const { name, file, note } = await createFile(signal);
+      signal.throwIfAborted();
+      downloadFile(name, file);
+      setStage({ stage: 'done', name, bytes: file.size, note });
+      notifyIfDialogClosed('info', `Exported as ${name}`, note);
+    },
+    (error) => {
+      setStage({ stage: 'failed', error });
+      notifyIfDialogClosed('error', 'Nothing was exported', error);
+    },
+  );
 }
 
-function completeExport({ name, file, note }: { readonly name: string; readonly file: Blob; readonly note: string }): void {
-  downloadFile(name, file);
-  setStage({ stage: 'done', name, bytes: file.size, note });
-  if (useUiState.getState().dialog !== 'export') showNotice({ id: 'exported', tone: 'info', title: `Exported as ${name}`, text: note });
-}
-
-function finishWorker(worker: ExportWorker, now: ExportStage): void {
-  if (active.worker !== worker) return;
-  worker.terminate();
-  active.worker = null;
-  setStage(now);
-  if (now.stage === 'failed' && useUiState.getState().dialog !== 'export')
-    showNotice({ id: 'exported', tone: 'error', title: 'Nothing was exported', text: now.error });
+function notifyIfDialogClosed(tone: 'info' | 'error', title: string, text: string): void {
+  if (useUiState.getState().dialog !== 'export') showNotice({ id: 'exported', tone, title, text });
 }
 
 const setStage = (now: ExportStage): void => useExportState.setState({ now });

@@ -1,9 +1,10 @@
 // Tests an assignment's life cycle: creation from a run, solving with live goal indicators, submission and grading.
 import { describe, expect, it } from 'vitest';
-import type { GradingWorkerMessage, GradedSubmission } from './grading-types.ts';
+import type { GradingUpdate, GradedSubmission } from './grading-types.ts';
 import { gradeClass } from './grading.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';
 import { TestPage } from '../../../runtime/host/testing.ts';
+import { makeTestJobContext } from '../../../runtime/jobs/testing.ts';
 
 const WORLD = 'title A world\ncluster 3 exact election=lazy\ntimeout n1\nrun until leader n1\nrun 50ms\n';
 const TEXT = 'Who may lead?\n\ngoal leader n3\ngoal applied 1 everywhere\nby 2s';
@@ -48,12 +49,11 @@ async function solve(page: TestPage): Promise<void> {
 async function gradeAll(
   assignment: string | null,
   texts: readonly string[],
-): Promise<{ readonly said: GradingWorkerMessage[]; readonly rows: GradedSubmission[] }> {
-  const said: GradingWorkerMessage[] = [];
-  const deps = { post: (m: GradingWorkerMessage) => void said.push(m), now: () => 0, sleep: () => Promise.resolve() };
+): Promise<{ readonly updates: readonly GradingUpdate[]; readonly rows: GradedSubmission[] }> {
+  const { context, progress: updates } = makeTestJobContext<GradingUpdate>();
   const handIns = texts.map((text, id) => ({ id, name: `${id}.synod`, text, student: `s${id}` }));
-  await gradeClass(deps, { assignment, handIns });
-  return { said, rows: said.flatMap((m) => (m.type === 'graded' ? [m.graded] : [])) };
+  await gradeClass({ assignment, handIns }, context);
+  return { updates, rows: updates.flatMap((m) => (m.type === 'graded' ? [m.graded] : [])) };
 }
 
 describe('an assignment', () => {
@@ -75,8 +75,11 @@ describe('an assignment', () => {
     );
     const forged = wrong.replace(/"notes":"[^"]*"/, '"notes":"I did it"').replace('"event":', '"event": ');
     const copied = right.replace('"author":"Ada"', '"author":"Cem"');
-    const { said, rows } = await gradeAll(text, [right, wrong, copied, forged, 'My homework']);
-    expect(said[0]).toMatchObject({ type: 'assignment', assignment: { title: 'Elect n3', question: 'Who may lead?', goals: goals.goals } });
+    const { updates, rows } = await gradeAll(text, [right, wrong, copied, forged, 'My homework']);
+    expect(updates[0]).toMatchObject({
+      type: 'assignment',
+      assignment: { title: 'Elect n3', question: 'Who may lead?', goals: goals.goals },
+    });
     expect(rows.map((r) => [r.grade.verdict, r.grade.author])).toEqual([
       ['passed', 'Ada'],
       ['failed', 'Ben'],
@@ -87,21 +90,20 @@ describe('an assignment', () => {
     expect(rows[0]).toMatchObject({ answer: 'Ada thinks that promises decide.', altered: false });
     expect(rows[0]!.did[0]).toMatch(/n3/);
     expect(rows[2]!.acts).toBe(rows[0]!.acts);
-    expect(said.at(-1)).toEqual({ type: 'done' });
   });
 
   it('is inferred from the majority of submissions, so one student cannot change the goals', async () => {
     const { text } = await createAssignment();
     const wrong = await makeSubmission(text, 'Ben', () => Promise.resolve());
     const easier = wrong.replace('goal leader n3\\ngoal applied 1 everywhere', 'goal up n1');
-    const { said, rows } = await gradeAll(null, [easier, wrong, wrong]);
-    expect(said[0]).toMatchObject({ assignment: { goals: goals.goals } });
+    const { updates, rows } = await gradeAll(null, [easier, wrong, wrong]);
+    expect(updates[0]).toMatchObject({ assignment: { goals: goals.goals } });
     expect(rows.map((r) => [r.grade.verdict, r.altered])).toEqual([
       ['failed', true],
       ['failed', false],
       ['failed', false],
     ]);
-    expect((await gradeAll(null, ['{}'])).said).toMatchObject([{ type: 'refused', error: expect.stringMatching(/None of these files/) }]);
+    await expect(gradeAll(null, ['{}'])).rejects.toThrow(/None of these files/);
   });
 
   it('can be a handwritten challenge', async () => {

@@ -1,5 +1,4 @@
-// Messages between the page and the grading worker, which reports the assignment, then each grade, then `done`. The page cancels by
-// terminating the worker, and imports only the types in this file from it.
+// Input and progress of the grading job, which emits the assignment and then each grade.
 import type { EventNumber, Micros } from '../../../base/units.ts';
 import type { ProtocolName } from '../../../core/sim/config.ts';
 import type { TraceGrade } from '../../../runtime/engines/engine.ts';
@@ -49,7 +48,7 @@ export interface GradedSubmission {
   readonly tip: EventNumber;
 }
 
-export type GradingWorkerMessage =
+export type GradingUpdate =
   /** `assignmentIds` are files that belong to the assignment and are not graded. `sourceId` is the one that defined it, if any. */
   | {
       readonly type: 'assignment';
@@ -59,6 +58,4 @@ export type GradingWorkerMessage =
     }
   | { readonly type: 'graded'; readonly graded: GradedSubmission }
   /** Events replayed so far for the current submission. */
-  | { readonly type: 'progress'; readonly done: EventNumber; readonly total: EventNumber }
-  | { readonly type: 'done' }
-  | { readonly type: 'refused'; readonly error: string };
+  | { readonly type: 'progress'; readonly done: EventNumber; readonly total: EventNumber };

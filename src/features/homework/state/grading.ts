@@ -2,7 +2,7 @@
 import { create } from 'zustand';
 import { fingerprint } from '../../../base/fingerprint.ts';
 import { pickBookmarkFields } from '../../../core/history/run-annotations.ts';
-import type { GradingWorkerMessage, GradedSubmission, GradingCriteria, GradingRequest } from '../job/grading-types.ts';
+import type { GradingUpdate, GradedSubmission, GradingCriteria } from '../job/grading-types.ts';
 import type { RunFrame } from '../../../runtime/host/protocol.ts';
 import { seek } from '../../../ui/state/actions.ts';
 import { readAnswersFile, type LessonAnswersFile } from '../../lessons/state/answers.ts';
@@ -12,8 +12,8 @@ import { openTraceFile } from '../../../ui/state/run-files.ts';
 import { buildRoster, fileNameOf, mergeSubmissions, withDistinctNames } from '../submissions/submission-roster.ts';
 import type { SubmissionFile } from '../submissions/read-submissions.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import { BackgroundJob } from '../../../ui/state/background-job.ts';
-import { makeGradingWorker } from '../../../ui/state/worker-factories.ts';
+import { JobSlot } from '../../../runtime/jobs/job-slot.ts';
+import { runJob } from '../../../runtime/jobs/run-job.ts';
 
 export interface GradingState {
   readonly stage: 'idle' | 'reading' | 'working' | 'done' | 'failed';
@@ -125,7 +125,7 @@ function answersIn(handIns: readonly SubmissionFile[]): readonly LessonAnswersFi
   return [...latest.values()];
 }
 
-const job = new BackgroundJob<GradingRequest, GradingWorkerMessage>(handleMessage, (why) => fail(`The grading stopped: ${why}.`));
+const slot = new JobSlot();
 
 /** Grades reach the store in batches, because each update recomputes the whole table. */
 const BATCH_MS = 500;
@@ -140,7 +140,7 @@ function flushBatch(): void {
 }
 
 function stop(): void {
-  job.end();
+  slot.cancel();
   flushBatch();
 }
 
@@ -155,30 +155,27 @@ function grade(): void {
     text === null || kind === 'answers' ? [] : [{ id, name: fileNameOf(path), text, student: studentKey, inArchive }],
   );
   if (files.length === 0 && given === null) return useGrading.setState({ stage: 'done' });
-  job.start(makeGradingWorker, { assignment: given?.text ?? null, handIns: files });
+  void slot.run(async ({ signal }) => {
+    await runJob('gradeClass', { assignment: given?.text ?? null, handIns: files }, { signal, onProgress: applyUpdate });
+    flushBatch();
+    useGrading.setState({ stage: 'done' });
+  }, fail);
 }
 
-function handleMessage(message: GradingWorkerMessage): void {
-  switch (message.type) {
+function applyUpdate(update: GradingUpdate): void {
+  switch (update.type) {
     case 'assignment':
       return useGrading.setState(({ assignmentIds, assignmentFile, handIns }) => ({
-        assignment: message.assignment,
-        assignmentIds: [...assignmentIds, ...message.assignmentIds],
-        assignmentFile: message.sourceId === null ? assignmentFile : fileNameOf(handIns[message.sourceId]!.path),
+        assignment: update.assignment,
+        assignmentIds: [...assignmentIds, ...update.assignmentIds],
+        assignmentFile: update.sourceId === null ? assignmentFile : fileNameOf(handIns[update.sourceId]!.path),
       }));
     case 'progress':
-      if (batch.length === 0) useGrading.setState({ progress: message.done / Math.max(1, message.total) });
+      if (batch.length === 0) useGrading.setState({ progress: update.done / Math.max(1, update.total) });
       return;
     case 'graded':
-      batch.push(message.graded);
+      batch.push(update.graded);
       batchTimer ??= setTimeout(flushBatch, BATCH_MS);
-      return;
-    case 'done':
-      stop();
-      return useGrading.setState({ stage: 'done' });
-    case 'refused':
-      stop();
-      return fail(message.error);
   }
 }
 

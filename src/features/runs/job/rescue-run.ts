@@ -1,4 +1,5 @@
 // Exports a stored run as a trace without executing it, from the database or the backup journal. Includes any digests already stored.
+import { errorResult, ok, type Result } from '../../../base/result.ts';
 import type { Run } from '../../../core/history/run.ts';
 import { pickAnnotations } from '../../../core/history/run-annotations.ts';
 import type { StoredRun } from '../../../runtime/storage/run-database.ts';
@@ -8,7 +9,11 @@ import { KeyframeStore } from '../../../runtime/storage/keyframe-store.ts';
 import { openBackupJournal } from '../../../runtime/storage/backup-journal.ts';
 import { writeTrace, type TraceDigest } from '../../../core/trace/trace-file.ts';
 import { titleToFileName } from '../../../runtime/host/file-name.ts';
-import type { RescueWorkerReply } from './rescue-protocol.ts';
+
+export interface RescuedTrace {
+  readonly name: string;
+  readonly text: string;
+}
 
 type RescuedRun = Pick<
   StoredRun,
@@ -17,17 +22,17 @@ type RescuedRun = Pick<
 
 const STORE_TIMEOUT_MS = 6_000;
 
-export async function rescueRunAsTrace(platform: StoragePlatform): Promise<RescueWorkerReply<'trace'>> {
+export async function rescueRunAsTrace(platform: StoragePlatform): Promise<Result<RescuedTrace>> {
   const errors: string[] = [];
   for (const read of [readDatabase, readBackupJournal]) {
     try {
       const found = await withTimeout(read(platform));
-      if (found !== null) return fileOf(found, await digestsOf(platform, found));
+      if (found !== null) return ok(fileOf(found, await digestsOf(platform, found)));
     } catch (thrown) {
       errors.push(toStorageFailure(thrown).message);
     }
   }
-  return { error: errors.length === 0 ? 'Nothing is stored of this run.' : errors.join(' ') };
+  return errorResult(errors.length === 0 ? 'Nothing is stored of this run.' : errors.join(' '));
 }
 
 async function readDatabase({ durable }: StoragePlatform): Promise<RescuedRun | null> {
@@ -67,7 +72,7 @@ async function digestsOf({ moments }: StoragePlatform, run: RescuedRun): Promise
   }
 }
 
-function fileOf(stored: RescuedRun, digests: ReadonlyMap<number, readonly TraceDigest[]>): RescueWorkerReply<'trace'> {
+function fileOf(stored: RescuedRun, digests: ReadonlyMap<number, readonly TraceDigest[]>): RescuedTrace {
   return { name: `${titleToFileName(stored.title)}.synod.json`, text: writeTrace(traceOf(stored), digests, stored.engine) };
 }
 

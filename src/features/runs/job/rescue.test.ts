@@ -16,9 +16,9 @@ async function storeTestRun(): Promise<{ device: TestDevice; digest: unknown }> 
 
 async function rescueAndReopen(device: TestDevice): Promise<unknown> {
   const found = await rescueRunAsTrace(device.platform());
-  if ('error' in found) throw new Error(found.error);
+  if (!found.ok) throw new Error(found.error);
   const page = await TestPage.open();
-  expect(await page.request('open-trace', found)).toEqual({ note: null });
+  expect(await page.request('open-trace', found.value)).toEqual({ note: null });
   return page.request('digest');
 }
 
@@ -34,5 +34,5 @@ it('rescues the same run from the backup journal if the database cannot be read'
 });
 
 it('returns an error if nothing can be read', async () => {
-  expect(await rescueRunAsTrace(new TestDevice().platform())).toEqual({ error: 'Nothing is stored of this run.' });
+  expect(await rescueRunAsTrace(new TestDevice().platform())).toEqual({ ok: false, error: 'Nothing is stored of this run.' });
 });

@@ -1,10 +1,37 @@
-// Entry point of the worker that reads and writes stored runs without executing them, for backups and for runs that fail to open.
-import type { RescueWorkerReply, RescueWorkerRequest } from './rescue-protocol.ts';
-import { handleRescueRequest } from './rescue-requests.ts';
+// Jobs that read and write stored runs without executing them, for backups and for runs that fail to open.
+import { errorResult } from '../../../base/result.ts';
+import { unwrapOrReject } from '../../../runtime/host/handler-context.ts';
+import { openBrowserLibrary, makeBrowserPlatform } from '../../../runtime/storage/browser.ts';
+import { toStorageFailure } from '../../../runtime/storage/failure.ts';
+import { exportRuns, importRuns, type ExportedRuns, type ImportedRuns } from '../../../runtime/storage/run-backup.ts';
+import { rescueRunAsTrace, type RescuedTrace } from './rescue-run.ts';
 
-const scope = self as unknown as {
-  onmessage: ((event: MessageEvent<RescueWorkerRequest>) => void) | null;
-  postMessage(message: RescueWorkerReply): void;
-};
+interface StorageRequest {
+  /** Path of the page's folder, which selects the set of stored runs. */
+  readonly home: string;
+}
 
-scope.onmessage = ({ data }) => void handleRescueRequest(data).then((message) => scope.postMessage(message));
+/** Exports a run as a trace file. A null `run` selects the most recently used run. */
+export async function rescueRun({ home, run }: StorageRequest & { readonly run: string | null }): Promise<RescuedTrace> {
+  const rescued = await withStorageErrors(async () => {
+    const id = run ?? (await openBrowserLibrary(home).all())[0]?.id;
+    return id === undefined ? errorResult('This browser keeps no run of this page.') : rescueRunAsTrace(makeBrowserPlatform(id, home));
+  });
+  return unwrapOrReject(rescued);
+}
+
+/** Exports a run as a backup record. A null `run` selects all runs. */
+export const exportRunRecords = ({ home, run }: StorageRequest & { readonly run: string | null }): Promise<ExportedRuns> =>
+  withStorageErrors(() => exportRuns(openBrowserLibrary(home), run));
+
+export const importRunRecords = ({ home, records }: StorageRequest & { readonly records: readonly unknown[] }): Promise<ImportedRuns> =>
+  withStorageErrors(() => importRuns(openBrowserLibrary(home), records));
+
+/** Replaces the browser's storage errors with messages for the user. */
+async function withStorageErrors<T>(task: () => Promise<T>): Promise<T> {
+  try {
+    return await task();
+  } catch (thrown) {
+    throw toStorageFailure(thrown);
+  }
+}

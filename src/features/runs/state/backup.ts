@@ -9,7 +9,7 @@ import { contentStore } from '../../lessons/state/content.ts';
 import { downloadFile } from '../../../ui/state/download.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { readPreferences, sharedPreferences } from '../../../ui/state/preferences.ts';
-import { requestRunStorage } from './run-storage.ts';
+import { exportStoredRuns, importStoredRuns } from './run-storage.ts';
 import { dismissNotice, showNotice, useRunState } from '../../../ui/state/run-state.ts';
 
 export const useBackup = create<{ readonly busy: boolean }>()(() => ({ busy: false }));
@@ -31,15 +31,15 @@ export const backUpEverything = (): Promise<void> =>
   whileBusy('Backing up', async () => {
     // The reply comes after the engine has stored all earlier requests.
     await engine.request('digest').catch(() => null);
-    const [exported, synced] = await Promise.all([requestRunStorage({ type: 'export', run: null }), contentStore.load()]);
-    const runs = 'error' in exported ? [] : exported.records;
+    const [exported, synced] = await Promise.all([exportStoredRuns(null), contentStore.load()]);
+    const runs = exported.records;
     const items = [...contentStore.items].filter(([key, value]) => isValidItem(key, value));
     const file = writeBackup({ runs, items, preferences: sharedPreferences(useUiState.getState()) });
     if (file.size > MAX_BACKUP_BYTES) {
       const text = `It would exceed ${MAX_BACKUP_BYTES / 1e6} MB. Save the largest runs as files, delete them, and try again.`;
       return showNotice({ id: 'backup', tone: 'error', title: 'The backup was not saved', text });
     }
-    const problems = 'error' in exported ? [exported.error] : [...exported.problems];
+    const problems = [...exported.problems];
     if (useRunState.getState().run?.storage.kind === 'memory')
       problems.unshift('The open run is only in memory: save it as a separate file.');
     if (!synced) problems.unshift('The storage failed, so the backup has only the lessons and answers that this tab shows.');
@@ -65,9 +65,9 @@ export const restoreBackup = (file: Blob, name: string): Promise<string | null> 
       problems.push('The lessons and answers could not be stored. Keep the backup file.');
     const changed = [...contentStore.items].filter(([key, value]) => isValidItem(key, value) && !sameJson(before.get(key), value));
     useUiState.setState({ ...preferences, ...sharedPreferences(readPreferences()) });
-    const imported = runs.length === 0 ? { added: 0, problems: [] } : await requestRunStorage({ type: 'import', records: runs });
-    problems.push(...('error' in imported ? [imported.error] : imported.problems));
-    const added = describe('error' in imported ? 0 : imported.added, changed);
+    const imported = runs.length === 0 ? { added: 0, problems: [] } : await importStoredRuns(runs);
+    problems.push(...imported.problems);
+    const added = describe(imported.added, changed);
     const nothing = problems.length === 0 ? 'This browser already has everything in the backup.' : 'Nothing was added.';
     const title = problems.length === 0 ? 'The backup was restored' : 'The backup was not fully restored';
     report(title, added === '' ? nothing : `Added ${added}. Nothing was overwritten.`, problems);

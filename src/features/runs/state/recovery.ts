@@ -1,16 +1,21 @@
 // Recovery actions for when the engine cannot open a run.
+import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { downloadText } from '../../../ui/state/run-files.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
-import { requestRunStorage } from './run-storage.ts';
-import { getEngineStartOptions } from '../../../ui/state/tab-state.ts';
+import { describeStorageJobError } from './run-storage.ts';
+import { appBasePath, getEngineStartOptions } from '../../../ui/state/tab-state.ts';
 
 export async function downloadStoredRun(): Promise<void> {
-  const answer = await requestRunStorage({ type: 'trace', run: getEngineStartOptions(useRunState.getState().run, null).wanted ?? null });
-  if ('error' in answer) return showNotice({ id: 'saved', tone: 'error', title: 'The stored run was not saved', text: answer.error });
-  downloadText(answer.name, answer.text);
-  const text = 'The run can be opened from it again, here or in another browser.';
-  showNotice({ id: 'saved', tone: 'info', title: `Saved as ${answer.name}`, text });
+  const run = getEngineStartOptions(useRunState.getState().run, null).wanted ?? null;
+  try {
+    const file = await runJob('rescueRun', { home: appBasePath(), run });
+    downloadText(file.name, file.text);
+    const text = 'The run can be opened from it again, here or in another browser.';
+    showNotice({ id: 'saved', tone: 'info', title: `Saved as ${file.name}`, text });
+  } catch (error) {
+    showNotice({ id: 'saved', tone: 'error', title: 'The stored run was not saved', text: describeStorageJobError(error) });
+  }
 }
 
 /** Starts a new run. The run that failed to open stays in storage. */

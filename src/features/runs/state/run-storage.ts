@@ -1,14 +1,23 @@
-// Reads and writes stored runs in a separate worker, so it works even when the engine does not start.
-import type { RescueWorkerReply, RescueRequest } from '../job/rescue-protocol.ts';
-import { makeRescueWorker } from '../../../ui/state/worker-factories.ts';
+// Copies runs out of and into storage in a job, which works even when the engine does not start. A failed job is reported as a problem.
+import { runJob } from '../../../runtime/jobs/run-job.ts';
+import type { JobResult } from '../../../runtime/jobs/job.ts';
+import { errorMessageOf } from '../../../ui/state/actions.ts';
+import { standalonePage } from '../../../ui/state/standalone.ts';
 import { appBasePath } from '../../../ui/state/tab-state.ts';
 
-export function requestRunStorage<R extends RescueRequest>(request: R): Promise<RescueWorkerReply<R['type']>> {
-  const worker = makeRescueWorker();
-  if (worker === null) return Promise.resolve({ error: 'A stand-alone page does not store runs.' });
-  return new Promise<RescueWorkerReply<R['type']>>((resolve) => {
-    worker.onmessage = ({ data }) => resolve(data as RescueWorkerReply<R['type']>);
-    worker.onerror = (event) => resolve({ error: event.message || 'The code that reads stored runs could not be loaded.' });
-    worker.postMessage({ ...request, home: appBasePath() });
-  }).finally(() => worker.terminate());
-}
+/** A null `run` selects all runs. */
+export const exportStoredRuns = (run: string | null): Promise<JobResult<'exportRuns'>> =>
+  runJob('exportRuns', { home: appBasePath(), run }).catch((error: unknown) => ({
+    records: [],
+    problems: [describeStorageJobError(error)],
+  }));
+
+export const importStoredRuns = (records: readonly unknown[]): Promise<JobResult<'importRuns'>> =>
+  runJob('importRuns', { home: appBasePath(), records }).catch((error: unknown) => ({
+    added: 0,
+    problems: [describeStorageJobError(error)],
+  }));
+
+/** Storage jobs always fail in a standalone page, whose worker omits them. */
+export const describeStorageJobError = (error: unknown): string =>
+  standalonePage === null ? errorMessageOf(error) : 'A stand-alone page does not store runs.';

@@ -5,7 +5,7 @@ import { tryWithNotice } from '../../../ui/state/actions.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { downloadText, openStoredRun } from '../../../ui/state/run-files.ts';
 import { queryOtherTabs } from '../../../ui/state/other-tabs.ts';
-import { requestRunStorage } from './run-storage.ts';
+import { exportStoredRuns, importStoredRuns } from './run-storage.ts';
 import { showNotice } from '../../../ui/state/run-state.ts';
 
 interface StoredRunsState {
@@ -45,9 +45,9 @@ export const renameStoredRun = (run: StoredRunSummary, title: string): Promise<n
 /** Deletes a run, which frees its space at once. The notice holds a copy for undo. If no copy can be made, the user must confirm again. */
 export const deleteRunWithUndo = (run: StoredRunSummary): Promise<void> =>
   withRunBusy(run, async () => {
-    const copy = await requestRunStorage({ type: 'export', run: run.id });
-    const problem = 'error' in copy ? copy.error : copy.problems[0];
-    if (problem === undefined) return deleteRun(run, 'error' in copy ? [] : copy.records);
+    const copy = await exportStoredRuns(run.id);
+    const problem = copy.problems[0];
+    if (problem === undefined) return deleteRun(run, copy.records);
     showNotice({
       id: `deleted:${run.id}`,
       tone: 'error',
@@ -70,8 +70,7 @@ async function deleteRun(run: StoredRunSummary, records: readonly unknown[]): Pr
 }
 
 async function undoRemoval(run: StoredRunSummary, records: readonly unknown[]): Promise<void> {
-  const reply = await requestRunStorage({ type: 'import', records });
-  const problem = 'error' in reply ? reply.error : reply.problems[0];
+  const [problem] = (await importStoredRuns(records)).problems;
   if (problem === undefined) return refreshStoredRuns();
   const action = { label: 'Try again', run: () => void undoRemoval(run, records) };
   showNotice({ id: `deleted:${run.id}`, tone: 'error', title: 'The run was not restored', text: problem, action });

@@ -1,20 +1,16 @@
-// Messages between the page and the violation search worker. One search runs at a time and ends with `done`. The page imports only the
-// types in this file from the worker.
+// Input, progress and result of the violation search job.
 import type { EventNumber, Micros } from '../../../base/units.ts';
 import type { ProtocolName } from '../../../core/sim/config.ts';
 import type { AnySwitch } from '../../../core/sim/switches.ts';
 
-export type SearchWorkerRequest =
-  /** Runs the seeds in order until one has a finding. `switchName` is the rule to disable, or null to keep all rules. */
-  | {
-      readonly type: 'search';
-      readonly protocol: ProtocolName;
-      readonly switchName: AnySwitch | null;
-      readonly first: number;
-      readonly last: number;
-    }
-  /** Stops the search and returns the counts, or the smallest history, so far. */
-  | { readonly type: 'stop' };
+/** Protocol, rule switch and seed range to search. */
+export interface ViolationSearchRequest {
+  readonly protocol: ProtocolName;
+  /** Rule to disable, or null to keep all rules enabled. */
+  readonly switchName: AnySwitch | null;
+  readonly first: number;
+  readonly last: number;
+}
 
 export interface SearchProgress {
   readonly seeds: number;
@@ -76,10 +72,8 @@ export interface SearchResult {
   readonly play: ReplayableRun | null;
 }
 
-export type SearchWorkerMessage =
+export type SearchUpdate =
   | { readonly type: 'progress'; readonly progress: SearchProgress }
   /** A problem was found. Shrinking starts next. */
   | { readonly type: 'found'; readonly progress: SearchProgress; readonly found: SearchFindingFrame }
-  | { readonly type: 'smaller'; readonly attempts: number; readonly most: number; readonly size: HistorySize }
-  | { readonly type: 'done'; readonly result: SearchResult }
-  | { readonly type: 'refused'; readonly error: string };
+  | { readonly type: 'smaller'; readonly attempts: number; readonly most: number; readonly size: HistorySize };

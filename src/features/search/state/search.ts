@@ -1,29 +1,20 @@
 // State of the search for a violation. Each search runs in its own worker and continues when the drawer is closed. Loaded with the drawer.
 import { create } from 'zustand';
 import type { ProtocolName } from '../../../core/sim/config.ts';
-import { PROTOCOLS, switchesOf, type AnySwitch } from '../../../core/sim/switches.ts';
+import { PROTOCOLS, switchesOf } from '../../../core/sim/switches.ts';
 import type {
   SearchFindingFrame,
-  SearchWorkerMessage,
+  SearchUpdate,
   HistorySize,
   SearchProgress,
   SearchResult,
-  SearchWorkerRequest,
+  ViolationSearchRequest,
 } from '../job/search-types.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { downloadText, openScenarioAtTime, openTraceFile, type OpenRunResult } from '../../../ui/state/run-files.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
-import { BackgroundJob } from '../../../ui/state/background-job.ts';
-import { makeSearchWorker } from '../../../ui/state/worker-factories.ts';
-
-/** Protocol, rule switch and seed range to search. */
-export interface ViolationSearchRequest {
-  readonly protocol: ProtocolName;
-  /** Rule to disable, or null to keep all rules enabled. */
-  readonly switchName: AnySwitch | null;
-  readonly first: number;
-  readonly last: number;
-}
+import { JobSlot } from '../../../runtime/jobs/job-slot.ts';
+import { runJob } from '../../../runtime/jobs/run-job.ts';
 
 export interface SearchState {
   readonly request: ViolationSearchRequest;
@@ -57,7 +48,6 @@ export const DEFAULT_SEARCH_REQUEST: ViolationSearchRequest = {
   first: 1,
   last: 500,
 };
-/** Seed limits enforced by the search worker. */
 export const MAX_SEARCH_SEED = 4_294_967_295;
 export const MAX_SEARCH_SEED_COUNT = 1_000_000;
 
@@ -87,45 +77,38 @@ function followRun(protocol: ProtocolName | undefined, before?: ProtocolName): v
 followRun(useRunState.getState().frame?.config.protocol);
 useRunState.subscribe((now, before) => followRun(now.frame?.config.protocol, before.frame?.config.protocol));
 
-/** The worker is considered dead after this many seconds without a message. */
-const WORKER_TIMEOUT_SECONDS = 40;
-
-const job = new BackgroundJob<SearchWorkerRequest, SearchWorkerMessage>(handleWorkerMessage, fail, WORKER_TIMEOUT_SECONDS);
+const slot = new JobSlot();
 
 /** Starts a search with the current request and cancels any search in progress. */
-export function startSearch(makeWorker = makeSearchWorker): void {
+export function startSearch(): void {
   const { request } = useSearch.getState();
   useSearch.setState({ ...IDLE, activeRequest: request, stage: 'seeds' });
-  job.start(makeWorker, { type: 'search', ...request });
+  void slot.run(
+    async (signals) => {
+      const result = await runJob('search', request, { ...signals, onProgress: applyUpdate });
+      useSearch.setState({ stage: 'done', result, progress: result.progress, stopping: false });
+      notifyIfDrawerClosed(result);
+    },
+    (error) => useSearch.setState({ stage: 'failed', error, stopping: false }),
+  );
 }
 
 /** Stops the search early. The result has the counts so far, or the smallest counterexample so far. */
 export function stopSearch(): void {
-  if (!job.isRunning) return;
+  if (!isSearching(useSearch.getState())) return;
   useSearch.setState({ stopping: true });
-  job.post({ type: 'stop' });
+  slot.stop();
 }
 
-function handleWorkerMessage(message: SearchWorkerMessage): void {
-  switch (message.type) {
+function applyUpdate(update: SearchUpdate): void {
+  switch (update.type) {
     case 'progress':
-      return useSearch.setState({ progress: message.progress });
+      return useSearch.setState({ progress: update.progress });
     case 'found':
-      return useSearch.setState({ stage: 'smaller', progress: message.progress, found: message.found, stopping: false });
+      return useSearch.setState({ stage: 'smaller', progress: update.progress, found: update.found });
     case 'smaller':
-      return useSearch.setState({ smaller: message });
-    case 'done':
-      job.end();
-      useSearch.setState({ stage: 'done', result: message.result, progress: message.result.progress, stopping: false });
-      return notifyIfDrawerClosed(message.result);
-    case 'refused':
-      job.end();
-      return fail(message.error);
+      return useSearch.setState({ smaller: update });
   }
-}
-
-function fail(reason: string): void {
-  useSearch.setState({ stage: 'failed', error: `${reason.replace(/\.$/, '')}.`, stopping: false });
 }
 
 function notifyIfDrawerClosed({ found, small }: SearchResult): void {

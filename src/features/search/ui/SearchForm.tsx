@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { Hammer, Search, Square } from 'lucide-react';
 import type { ProtocolName } from '../../../core/sim/config.ts';
 import { describeSwitch, PROTOCOLS, switchesOf, type AnySwitch } from '../../../core/sim/switches.ts';
+import type { ViolationSearchRequest } from '../job/search-types.ts';
 import {
   updateSearchRequest,
   MAX_SEARCH_SEED,
@@ -10,7 +11,6 @@ import {
   MAX_SEARCH_SEED_COUNT,
   startSearch,
   stopSearch,
-  type ViolationSearchRequest,
   type SearchState,
 } from '../state/search.ts';
 import { formatRuleName } from '../../../ui/panels/controls/rule-labels.ts';

@@ -1,6 +1,7 @@
 // Result cards of a violation search: the violation with its facts, minimized size and actions, or a report that nothing was found.
 import { CircleCheck, Copy, Download, OctagonAlert, Play, SkipBack } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
+import type { ViolationSearchRequest, SearchFindingFrame, ReplayableRun, SearchResult } from '../job/search-types.ts';
 import {
   updateSearchRequest,
   copyCounterexample,
@@ -8,9 +9,7 @@ import {
   playCounterexample,
   downloadCounterexample,
   startSearch,
-  type ViolationSearchRequest,
 } from '../state/search.ts';
-import type { SearchFindingFrame, ReplayableRun, SearchResult } from '../job/search-types.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { formatInteger } from '../../../base/units.ts';
 import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';

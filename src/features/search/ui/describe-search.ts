@@ -1,7 +1,7 @@
 // Text that describes the progress and result of a violation search.
 import { plural } from '../../../base/format.ts';
-import type { ViolationSearchRequest, SearchState } from '../state/search.ts';
-import type { SearchFindingFrame, HistorySize, SearchProgress } from '../job/search-types.ts';
+import type { ViolationSearchRequest, SearchFindingFrame, HistorySize, SearchProgress } from '../job/search-types.ts';
+import type { SearchState } from '../state/search.ts';
 import { formatInteger } from '../../../base/units.ts';
 
 /** Status text for screen readers. Changes only when the stage does. */

@@ -1,11 +1,10 @@
-// Tests the measurement worker through its message interface.
 import { describe, expect, it } from 'vitest';
 import { formatDigest } from '../../../base/digest.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import { measureSweepPoint, type Sweep } from '../model/sweep.ts';
 import { makeWorld } from '../../../core/sim/world.ts';
-import type { MeasureWorkerMessage } from './measure-protocol.ts';
-import { runMeasurement } from './sweep.ts';
+import { makeTestJobContext } from '../../../runtime/jobs/testing.ts';
+import { measureSweep, type SweepUpdate } from './sweep.ts';
 import { TestPage } from '../../../runtime/host/testing.ts';
 
 const SWEEP: Sweep = {
@@ -16,17 +15,15 @@ const SWEEP: Sweep = {
   spanMicros: 1_000_000,
 };
 
-/** Collects the worker's messages. The fake clock advances 50 ms on each read. */
-async function collectMessages(message: unknown): Promise<readonly MeasureWorkerMessage[]> {
-  const all: MeasureWorkerMessage[] = [];
-  let clock = 0;
-  await runMeasurement({ post: (m) => all.push(m), now: () => (clock += 50), sleep: () => Promise.resolve() }, message);
-  return all;
+async function collectUpdates(sweep: Sweep): Promise<readonly SweepUpdate[]> {
+  const { context, progress } = makeTestJobContext<SweepUpdate>();
+  await measureSweep(sweep, context);
+  return progress;
 }
 
 describe('a sweep', () => {
   it('reports one point per value, equal to a direct measurement', async () => {
-    const all = await collectMessages(SWEEP);
+    const all = await collectUpdates(SWEEP);
     const points = all.flatMap((m) => (m.type === 'point' ? [m.point] : []));
     expect(points.map((p) => p.value)).toEqual([30_000, 200_000]);
     for (const point of points) {
@@ -38,7 +35,6 @@ describe('a sweep', () => {
     const progress = all.filter((m) => m.type === 'progress');
     expect(progress.length).toBeGreaterThan(1);
     for (const p of progress) expect(p.at).toBeLessThanOrEqual(p.end);
-    expect(all.at(-1)).toEqual({ type: 'done' });
   });
 
   it('rejects an invalid request with an error message', async () => {
@@ -50,9 +46,7 @@ describe('a sweep', () => {
       { ...SWEEP, spanMicros: 1e12 },
       { ...SWEEP, base: { ...SWEEP.base, nodes: 99 } },
     ]) {
-      const all = await collectMessages(invalid);
-      expect(all).toHaveLength(1);
-      expect(all[0]).toMatchObject({ type: 'refused', error: expect.stringMatching(/^The sweep.*expected.*\.$/is) as string });
+      await expect(collectUpdates(invalid as Sweep)).rejects.toThrow(/^The sweep.*expected.*\.$/is);
     }
   });
 });

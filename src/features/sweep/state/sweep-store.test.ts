@@ -1,8 +1,7 @@
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import type { SweepPoint } from '../model/sweep.ts';
 import { SWEEP_PRESETS } from '../model/sweep-options.ts';
-import type { MeasureWorkerMessage, MeasureWorkerRequest } from '../job/measure-protocol.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import {
   applySweepQuestion,
@@ -14,41 +13,23 @@ import {
   useSweepStore,
 } from './sweep-store.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import type { MeasureWorker } from '../../../ui/state/worker-factories.ts';
+import { FakeJobWorker } from '../../../runtime/jobs/testing.ts';
 
-class FakeWorker implements MeasureWorker {
-  readonly received: MeasureWorkerRequest[] = [];
-  ended = false;
-  onmessage: MeasureWorker['onmessage'] = null;
-  onerror: MeasureWorker['onerror'] = null;
-  postMessage(message: MeasureWorkerRequest): void {
-    this.received.push(message);
-  }
-  terminate(): void {
-    this.ended = true;
-  }
-  emit(message: MeasureWorkerMessage): void {
-    this.onmessage?.({ data: message } as MessageEvent<MeasureWorkerMessage>);
-  }
-  point(value: number): void {
-    this.emit({ type: 'point', point: { value } as SweepPoint });
-  }
-}
-
-function startWithFakeWorker(): FakeWorker {
-  const worker = new FakeWorker();
-  startSweep(buildSweep(useSweepStore.getState().request, DEFAULT_CONFIG), () => worker);
+function startWithFakeWorker(): FakeJobWorker<'sweep'> {
+  const worker = FakeJobWorker.install<'sweep'>();
+  startSweep(buildSweep(useSweepStore.getState().request, DEFAULT_CONFIG));
   return worker;
 }
 
+const emitPoint = (worker: FakeJobWorker<'sweep'>, value: number): void =>
+  worker.progress({ type: 'point', point: { value } as SweepPoint });
+
 beforeEach(() => {
-  vi.useFakeTimers();
   updateSweepRequest(DEFAULT_SWEEP_REQUEST);
   useSweepStore.setState({ stage: 'idle', now: null, before: null });
   useRunState.setState({ notices: [] });
   useUiState.setState({ dialog: 'measure' });
 });
-afterEach(() => vi.useRealTimers());
 
 describe('sweep request', () => {
   it("uses the run's settings and the default values", () => {
@@ -66,34 +47,33 @@ describe('sweep request', () => {
 });
 
 describe('sweep', () => {
-  it('posts the request, collects points as they arrive, and terminates the worker when done', () => {
+  it('starts the request and collects points as they arrive', async () => {
     const worker = startWithFakeWorker();
-    expect(worker.received).toEqual([buildSweep(DEFAULT_SWEEP_REQUEST, DEFAULT_CONFIG)]);
-    worker.emit({ type: 'progress', value: 20_000, at: 1, end: 2 });
+    expect(worker.input).toEqual(buildSweep(DEFAULT_SWEEP_REQUEST, DEFAULT_CONFIG));
+    worker.progress({ type: 'progress', value: 20_000, at: 1, end: 2 });
     expect(useSweepStore.getState().progress).toMatchObject({ value: 20_000 });
-    worker.point(20_000);
-    worker.point(25_000);
+    emitPoint(worker, 20_000);
+    emitPoint(worker, 25_000);
     expect(useSweepStore.getState().now?.points.map((p) => p.value)).toEqual([20_000, 25_000]);
-    worker.emit({ type: 'done' });
+    await worker.finish(undefined);
     expect(useSweepStore.getState()).toMatchObject({ stage: 'done', progress: null });
-    expect(worker.ended).toBe(true);
     expect(useRunState.getState().notices).toEqual([]);
   });
 
   it('keeps its points when stopped and ignores later messages', () => {
     const worker = startWithFakeWorker();
-    worker.point(20_000);
+    emitPoint(worker, 20_000);
     stopSweep();
-    worker.point(25_000);
-    expect(worker.ended).toBe(true);
+    emitPoint(worker, 25_000);
+    expect(worker.terminated).toBe(true);
     expect(useSweepStore.getState()).toMatchObject({ stage: 'stopped', now: { points: [{ value: 20_000 }] } });
   });
 
-  it('keeps the previous result only if it varied the same setting', () => {
+  it('keeps the previous result only if it varied the same setting', async () => {
     const first = startWithFakeWorker();
-    first.point(20_000);
-    first.point(25_000);
-    first.emit({ type: 'done' });
+    emitPoint(first, 20_000);
+    emitPoint(first, 25_000);
+    await first.finish(undefined);
     startWithFakeWorker();
     expect(useSweepStore.getState().before?.points).toHaveLength(2);
     // A sweep with too few points to draw does not replace the previous result.
@@ -104,23 +84,17 @@ describe('sweep', () => {
     expect(useSweepStore.getState().before).toBeNull();
   });
 
-  it('shows a notice if it finishes while the dialog is closed', () => {
+  it('shows a notice if it finishes while the dialog is closed', async () => {
     useUiState.setState({ dialog: null });
-    startWithFakeWorker().emit({ type: 'done' });
+    await startWithFakeWorker().finish(undefined);
     const [notice] = useRunState.getState().notices;
     expect(notice?.title).toBe('The sweep is measured');
     notice?.action?.run();
     expect(useUiState.getState().dialog).toBe('measure');
   });
 
-  it('reports an error if the worker rejects the request, fails to load or times out', () => {
-    startWithFakeWorker().emit({ type: 'refused', error: 'The sweep: found nothing; expected something.' });
+  it('shows the error if it fails', async () => {
+    await startWithFakeWorker().fail('The sweep: found nothing; expected something.');
     expect(useSweepStore.getState()).toMatchObject({ stage: 'failed', error: 'The sweep: found nothing; expected something.' });
-    const broken = startWithFakeWorker();
-    broken.onerror?.({ preventDefault: () => undefined, message: '' } as ErrorEvent);
-    expect(useSweepStore.getState().error).toBe('Its script could not be loaded.');
-    startWithFakeWorker();
-    vi.advanceTimersByTime(60_000);
-    expect(useSweepStore.getState()).toMatchObject({ stage: 'failed', error: 'It no longer answered.' });
   });
 });

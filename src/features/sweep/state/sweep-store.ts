@@ -1,16 +1,15 @@
 // State of a parameter sweep. Each sweep runs in its own worker and continues when the dialog is closed. Loaded with the dialog.
 import { create } from 'zustand';
-import { capitalize } from '../../../base/format.ts';
 import type { Micros } from '../../../base/units.ts';
 import type { WorldConfig, ConfigFieldName } from '../../../core/sim/config.ts';
 import { configWithSetting, type SettingValue, type Sweep, type SweepPoint } from '../model/sweep.ts';
 import { SATURATING_WORKLOAD, defaultSweepValues, type SweepPreset } from '../model/sweep-options.ts';
-import type { MeasureWorkerMessage, MeasureWorkerRequest } from '../job/measure-protocol.ts';
+import type { SweepUpdate } from '../job/sweep.ts';
 import { openDialog, useUiState } from '../../../ui/state/ui-state.ts';
 import { openNewCluster, type OpenRunResult } from '../../../ui/state/run-files.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
-import { BackgroundJob } from '../../../ui/state/background-job.ts';
-import { makeMeasureWorker } from '../../../ui/state/worker-factories.ts';
+import { JobSlot } from '../../../runtime/jobs/job-slot.ts';
+import { runJob } from '../../../runtime/jobs/run-job.ts';
 
 /** Sweep options, applied on top of the open run's settings. */
 export interface SweepRequest {
@@ -79,13 +78,10 @@ export function buildSweep({ field, values, busy, also, warmUpMicros, spanMicros
   return { base, field, values: values ?? defaultSweepValues(field, base), warmUpMicros, spanMicros };
 }
 
-/** The worker is considered dead after this many seconds without a message. */
-const WORKER_TIMEOUT_SECONDS = 40;
-
-const job = new BackgroundJob<MeasureWorkerRequest, MeasureWorkerMessage>(handleWorkerMessage, fail, WORKER_TIMEOUT_SECONDS);
+const slot = new JobSlot();
 
 /** Starts a sweep and cancels any sweep in progress. The previous result is kept if it varied the same setting. */
-export function startSweep(sweep: Sweep, makeWorker = makeMeasureWorker): void {
+export function startSweep(sweep: Sweep): void {
   useSweepStore.setState(({ now, before }) => ({
     stage: 'working',
     now: { sweep, points: [] },
@@ -94,13 +90,17 @@ export function startSweep(sweep: Sweep, makeWorker = makeMeasureWorker): void {
     error: '',
     highlighted: null,
   }));
-  job.start(makeWorker, sweep);
+  void slot.run(async ({ signal }) => {
+    await runJob('sweep', sweep, { signal, onProgress: applyUpdate });
+    useSweepStore.setState({ stage: 'done', progress: null });
+    notifyIfDialogClosed('info', 'The sweep is measured', 'Its figures are in Measure.');
+  }, fail);
 }
 
 /** Stops the sweep and keeps the points measured so far. */
 export function stopSweep(): void {
-  if (!job.isRunning) return;
-  job.end();
+  if (useSweepStore.getState().stage !== 'working') return;
+  slot.cancel();
   useSweepStore.setState({ stage: 'stopped', progress: null });
 }
 
@@ -111,24 +111,12 @@ export function openSweepPoint({ base, field }: Sweep, point: SweepPoint, title:
 
 export const clearPreviousSweep = (): void => useSweepStore.setState({ before: null });
 
-function handleWorkerMessage(message: MeasureWorkerMessage): void {
-  switch (message.type) {
-    case 'progress':
-      return useSweepStore.setState({ progress: message });
-    case 'point':
-      return useSweepStore.setState(({ now }) => ({ now: { ...now!, points: [...now!.points, message.point] } }));
-    case 'done':
-      job.end();
-      useSweepStore.setState({ stage: 'done', progress: null });
-      return notifyIfDialogClosed('info', 'The sweep is measured', 'Its figures are in Measure.');
-    case 'refused':
-      job.end();
-      return fail(message.error);
-  }
+function applyUpdate(update: SweepUpdate): void {
+  if (update.type === 'progress') useSweepStore.setState({ progress: update });
+  else useSweepStore.setState(({ now }) => ({ now: { ...now!, points: [...now!.points, update.point] } }));
 }
 
-function fail(reason: string): void {
-  const error = `${capitalize(reason)}${reason.endsWith('.') ? '' : '.'}`;
+function fail(error: string): void {
   useSweepStore.setState({ stage: 'failed', progress: null, error });
   notifyIfDialogClosed('error', 'The sweep failed', error);
 }

@@ -4,23 +4,20 @@ import type { Timeline } from '../../../core/history/timeline.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { WhatIfResult } from '../model/what-if.ts';
 import { buildDisplayedFrame } from '../../../runtime/host/update-sender.ts';
-import type { WhatIfWorkerMessage, WhatIfWorkerRequest } from './what-if-types.ts';
+import type { FramePair, FramePairRequest } from './what-if-types.ts';
 
 /** The node cards show only a few slots, and there is no log grid. */
 const VIEW = { firstSlot: null, slots: 8 };
 /** Targets within this distance are reached by stepping. Farther ones are restored from a keyframe. */
 const NEAR_MICROS = 100_000;
 
-export function seekBothRuns(
-  { sides, until }: WhatIfResult,
-  request: Extract<WhatIfWorkerRequest, { type: 'show' | 'step' }>,
-): WhatIfWorkerMessage {
+export function seekBothRuns({ sides, until }: WhatIfResult, request: FramePairRequest): FramePair {
   const timelines = [sides[0].timeline, sides[1].timeline] as const;
   const at = Math.min(until, request.type === 'show' ? request.at : stepFrom(timelines, request));
   const next = timelines.map((t) => seekTimeline(t, at));
   const nextAt = at >= until ? null : Math.min(until, ...next);
   const frame = (t: Timeline): Frame => ({ ...buildDisplayedFrame(t, VIEW), nextAt });
-  return { type: 'moment', at, nextAt, frames: [frame(timelines[0]), frame(timelines[1])] };
+  return { at, nextAt, frames: [frame(timelines[0]), frame(timelines[1])] };
 }
 
 /** Moves the timeline to `at` and returns the time of its next event, or Infinity at its end. */
@@ -31,7 +28,7 @@ function seekTimeline(t: Timeline, at: Micros): Micros {
 }
 
 /** Returns the time of the next event in either run or, when stepping back, of the previous one. */
-function stepFrom(timelines: readonly [Timeline, Timeline], { from, direction }: Extract<WhatIfWorkerRequest, { type: 'step' }>): Micros {
+function stepFrom(timelines: readonly [Timeline, Timeline], { from, direction }: Extract<FramePairRequest, { type: 'step' }>): Micros {
   const next = timelines.map((t) => seekTimeline(t, from));
   return direction === 1 ? Math.min(...next) : Math.max(...timelines.map((t) => lastBefore(t, from)));
 }

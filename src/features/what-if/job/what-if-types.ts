@@ -1,22 +1,8 @@
-// Messages between the page and the what-if worker. The page first loads a run's script of actions, then requests comparisons, then both
-// runs' states by time. The messages are independent of the consensus protocol. The page imports only the types in this file from the
-// worker.
+// Inputs, progress and results of the what-if jobs. They are independent of the consensus protocol.
 import type { EventNumber, Micros } from '../../../base/units.ts';
 import type { TimelineMarker } from '../../../core/narration/described-event.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { LeaderSpan } from '../../../runtime/host/protocol.ts';
-
-export type WhatIfWorkerRequest =
-  /** Loads a branch of a trace and returns its script of actions. */
-  | { readonly type: 'tell'; readonly trace: string; readonly branch: number }
-  /** Runs a comparison. `wanted` holds the changes in URL syntax (features/what-if/model/comparison-spec.ts). */
-  | { readonly type: 'compare'; readonly wanted: string }
-  /** Returns both runs' states at this virtual time. */
-  | { readonly type: 'show'; readonly at: Micros }
-  /** Steps both runs to the next or previous event of either. */
-  | { readonly type: 'step'; readonly from: Micros; readonly direction: 1 | -1 }
-  /** Exports the alternative run as a trace, or the original run's actions as a scenario. */
-  | { readonly type: 'write'; readonly what: 'trace' | 'scenario' };
 
 /** Description of one action in a what-if script. */
 export interface ScriptActionFrame {
@@ -54,11 +40,26 @@ export interface WhatIfFrame {
   readonly verdict: readonly string[];
 }
 
-export type WhatIfWorkerMessage =
-  | { readonly type: 'progress'; readonly says: string; readonly events: EventNumber }
-  | { readonly type: 'story'; readonly story: readonly ScriptActionFrame[] }
-  | { readonly type: 'ready'; readonly frame: WhatIfFrame }
-  /** `nextAt` is the time of the next event in either run, or null if both have ended. */
-  | { readonly type: 'moment'; readonly at: Micros; readonly nextAt: Micros | null; readonly frames: readonly [Frame, Frame] }
-  | { readonly type: 'written'; readonly what: 'trace' | 'scenario'; readonly name: string; readonly text: string }
-  | { readonly type: 'refused'; readonly about: WhatIfWorkerRequest['type']; readonly error: string };
+export interface WhatIfProgress {
+  /** Description of the current phase. */
+  readonly says: string;
+  /** Number of events processed. */
+  readonly events: EventNumber;
+}
+
+export type FramePairRequest =
+  | { readonly type: 'show'; readonly at: Micros }
+  /** Steps both runs to the next or previous event of either. */
+  | { readonly type: 'step'; readonly from: Micros; readonly direction: 1 | -1 };
+
+/** Frames of both runs at time `at`. `nextAt` is the time of the next event in either run, or null at the end. */
+export interface FramePair {
+  readonly at: Micros;
+  readonly nextAt: Micros | null;
+  readonly frames: readonly [Frame, Frame];
+}
+
+export interface WhatIfFile {
+  readonly name: string;
+  readonly text: string;
+}

@@ -6,17 +6,7 @@ import type { Frame } from '../../../core/view/frame.ts';
 import { FrameSource } from '../../../ui/state/frame-source.ts';
 import { reportDisplayError } from '../../../ui/state/run-state.ts';
 import { makeBrowserFrameHost, makeFrameScheduler } from '../../../ui/state/paced-frames.ts';
-
-/** Frames of both runs at time `at`. `nextAt` is the time of the next event in either run, or null at the end. */
-export interface FramePair {
-  readonly at: Micros;
-  readonly nextAt: Micros | null;
-  readonly frames: readonly [Frame, Frame];
-}
-
-export type FramePairRequest =
-  | { readonly type: 'show'; readonly at: Micros }
-  | { readonly type: 'step'; readonly from: Micros; readonly direction: 1 | -1 };
+import type { FramePair, FramePairRequest } from '../job/what-if-types.ts';
 
 interface DualPlaybackState {
   /** Frames for React, updated less often than they are painted. Null until loaded. */

@@ -5,14 +5,14 @@ import type { EventNumber } from '../../../base/units.ts';
 import { printCondition } from '../../../core/scenario/condition.ts';
 import { printConfigChange, type WhatIfConfigChange } from '../model/config-change.ts';
 import { parseComparisonSpec } from '../model/comparison-spec.ts';
-import type { ScriptActionFrame, WhatIfWorkerMessage, WhatIfWorkerRequest, WhatIfFrame } from '../job/what-if-types.ts';
+import type { ScriptActionFrame, WhatIfFile, WhatIfFrame, WhatIfProgress } from '../job/what-if-types.ts';
 import { errorMessageOf } from '../../../ui/state/actions.ts';
 import { closeDialog, useUiState } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { downloadFile, openTraceFile } from '../../../ui/state/run-files.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
-import { BackgroundJob } from '../../../ui/state/background-job.ts';
-import { makeWhatIfWorker } from '../../../ui/state/worker-factories.ts';
+import { JobSlot } from '../../../runtime/jobs/job-slot.ts';
+import { JobWorker } from '../../../runtime/jobs/run-job.ts';
 import { startDualPlayback, endDualPlayback, receiveFramePair } from './dual-playback.ts';
 
 export interface WhatIfState {
@@ -26,8 +26,7 @@ export interface WhatIfState {
   readonly story: readonly ScriptActionFrame[] | null;
   /** 'telling' means that the script of actions is being extracted from the run. */
   readonly stage: 'telling' | 'choosing' | 'comparing' | 'ready';
-  /** Description of the current phase, and the number of events processed. */
-  readonly progress: { readonly says: string; readonly events: EventNumber } | null;
+  readonly progress: WhatIfProgress | null;
   readonly frame: WhatIfFrame | null;
   /** Error message, or ''. */
   readonly error: string;
@@ -47,36 +46,43 @@ const INITIAL_STATE: WhatIfState = {
 
 export const useWhatIf = create<WhatIfState>()(() => INITIAL_STATE);
 
-const job = new BackgroundJob<WhatIfWorkerRequest, WhatIfWorkerMessage>(handleWorkerMessage, (reason) =>
-  fail(`The comparison stopped: ${reason}.`),
-);
-/** Incremented whenever the dialog opens or closes, to discard stale async results. */
-const at = { turn: 0 };
+const slot = new JobSlot();
+/** Holds the loaded run and the latest comparison while the dialog is open. */
+let worker: JobWorker | null = null;
 
 /** Pauses the run and extracts its script of actions. Also starts the comparison if the URL specifies one. */
-export async function openWhatIf(makeWorker = makeWhatIfWorker): Promise<void> {
-  const turn = ++at.turn;
+export function openWhatIf(): Promise<void> {
+  worker = null;
   const { whatIf: requestText } = useUiState.getState();
   useWhatIf.setState({ ...INITIAL_STATE, ...(requestText === '' ? {} : parseRequestOptions(requestText)) });
-  try {
+  return slot.run(async ({ signal }) => {
     await engine.request('pause');
     const { text: trace } = await engine.request('save');
+    signal.throwIfAborted();
     const branch = useRunState.getState().run?.branches.find((b) => b.current)?.id;
-    if (turn !== at.turn) return; // The dialog was closed in the meantime.
     if (branch === undefined) return fail('No run is open yet.');
     useWhatIf.setState(({ to }) => ({ to: to ?? useRunState.getState().run!.tipEvent }));
-    job.start(makeWorker, { type: 'tell', trace, branch });
-  } catch (error) {
-    if (turn === at.turn) fail(errorMessageOf(error));
-  }
+    worker = new JobWorker(signal);
+    const story = await worker.run('loadWhatIf', { trace, branch }, { onProgress });
+    useWhatIf.setState({ story, stage: 'choosing', progress: null });
+    if (useUiState.getState().whatIf !== '' && useWhatIf.getState().error === '') startWhatIfComparison();
+  }, fail);
 }
 
 /** Stops the worker and playback when the dialog closes. */
 export function disposeWhatIf(): void {
-  at.turn++;
-  job.end();
+  slot.cancel();
+  worker = null;
   endDualPlayback();
 }
+
+/** Ignores the failure of a task whose dialog has closed. */
+function withWorker(task: (worker: JobWorker) => Promise<void>, onError: (message: string) => void = fail): void {
+  const current = worker;
+  if (current !== null) task(current).catch((error: unknown) => worker === current && onError(errorMessageOf(error)));
+}
+
+const onProgress = (progress: WhatIfProgress): void => useWhatIf.setState({ progress });
 
 export function dismissWhatIfDialog(): void {
   setUrlParam('');
@@ -100,7 +106,7 @@ export function startWhatIfComparison(): void {
   if (!read.ok) return useWhatIf.setState({ error: read.error });
   useWhatIf.setState({ stage: 'comparing', progress: null, error: '' });
   setUrlParam(requestText);
-  job.post({ type: 'compare', wanted: requestText });
+  withWorker((w) => w.run('compareWhatIf', requestText, { onProgress }).then(showComparison));
 }
 
 /** Serializes the comparison for the URL. Empty or unchanged conditions are omitted and use the derived default. */
@@ -113,46 +119,31 @@ function serializeRequest({ change, from, to, conditionOverrides: whens, story }
 }
 
 /** Exports the script as a scenario (to the clipboard or a file), or opens the alternative run as a separate run. */
-export const exportWhatIf = (what: 'trace' | 'scenario'): void => job.post({ type: 'write', what });
-
-function handleWorkerMessage(message: WhatIfWorkerMessage): void {
-  switch (message.type) {
-    case 'progress':
-      return useWhatIf.setState({ progress: message });
-    case 'story': {
-      useWhatIf.setState({ story: message.story, stage: 'choosing', progress: null });
-      if (useUiState.getState().whatIf !== '' && useWhatIf.getState().error === '') startWhatIfComparison();
-      return;
-    }
-    case 'ready':
-      return showComparison(message.frame);
-    case 'moment':
-      return receiveFramePair(message);
-    case 'written':
-      return void (message.what === 'trace' ? openAlternativeRun(message) : copyScenario(message));
-    case 'refused':
-      if (message.about !== 'write') return fail(message.error);
-      return showNotice({ id: 'what-if', tone: 'error', title: 'It could not be written', text: message.error });
-  }
-}
+export const exportWhatIf = (format: 'trace' | 'scenario'): void =>
+  withWorker(
+    (w) => w.run('writeWhatIf', format).then(format === 'trace' ? openAlternativeRun : copyScenario),
+    (text) => showNotice({ id: 'what-if', tone: 'error', title: 'It could not be written', text }),
+  );
 
 /** Shows the comparison at the first difference, or at the page's playhead if the runs do not differ. */
 function showComparison(frame: WhatIfFrame): void {
   const { frame: shown, speed } = useRunState.getState();
   useWhatIf.setState({ frame, stage: 'ready', progress: null });
-  startDualPlayback(frame.until, frame.difference?.at ?? shown?.at ?? 0, speed, (message) => job.post(message));
+  startDualPlayback(frame.until, frame.difference?.at ?? shown?.at ?? 0, speed, (request) =>
+    withWorker((w) => w.run('seekWhatIf', request).then(receiveFramePair)),
+  );
 }
 
 function fail(error: string): void {
   useWhatIf.setState(({ story }) => ({ stage: story === null ? 'telling' : 'choosing', progress: null, error }));
 }
 
-async function openAlternativeRun({ name, text }: Extract<WhatIfWorkerMessage, { type: 'written' }>): Promise<void> {
+async function openAlternativeRun({ name, text }: WhatIfFile): Promise<void> {
   dismissWhatIfDialog();
   await openTraceFile({ name, text });
 }
 
-async function copyScenario({ name, text }: Extract<WhatIfWorkerMessage, { type: 'written' }>): Promise<void> {
+async function copyScenario({ name, text }: WhatIfFile): Promise<void> {
   try {
     await navigator.clipboard.writeText(text);
     showNotice({

@@ -1,0 +1,27 @@
+// The list of background jobs. Each job is imported in the worker when it first runs. The page gets only the types, through `JobRegistry`.
+
+export const JOBS = {
+  search: async () => (await import('../features/search/job/search.ts')).searchForViolation,
+  explore: async () => (await import('../features/explore/job/explore.ts')).exploreRun,
+  sweep: async () => (await import('../features/sweep/job/sweep.ts')).measureSweep,
+  compareProtocols: async () => (await import('../features/compare/job/compare-protocols.ts')).compareProtocols,
+  gradeClass: async () => (await import('../features/homework/job/grading.ts')).gradeClass,
+  exportFile: async () => (await import('../features/export/job/export.ts')).exportFile,
+  loadWhatIf: async () => (await import('../features/what-if/job/what-if.ts')).loadWhatIf,
+  compareWhatIf: async () => (await import('../features/what-if/job/what-if.ts')).compareWhatIf,
+  seekWhatIf: async () => (await import('../features/what-if/job/what-if.ts')).seekWhatIf,
+  writeWhatIf: async () => (await import('../features/what-if/job/what-if.ts')).writeWhatIf,
+};
+
+/** Jobs that access the browser's storage. The standalone page stores nothing and omits them. */
+export const STORAGE_JOBS = {
+  rescueRun: async () => (await import('../features/runs/job/rescue.ts')).rescueRun,
+  exportRuns: async () => (await import('../features/runs/job/rescue.ts')).exportRunRecords,
+  importRuns: async () => (await import('../features/runs/job/rescue.ts')).importRunRecords,
+};
+
+type AllJobs = typeof JOBS & typeof STORAGE_JOBS;
+
+declare module '../runtime/jobs/job.ts' {
+  interface JobRegistry extends AllJobs {}
+}

@@ -1,0 +1,24 @@
+import * as v from 'valibot';
+import { configSchema, validateWithSchema } from '../../../core/trace/schema.ts';
+import { unwrapOrReject } from '../../../runtime/host/handler-context.ts';
+import type { JobContext } from '../../../runtime/jobs/job.ts';
+import { measureComparison } from '../model/compare.ts';
+import { COMPARISON_TOPICS, MAX_COMPARISON_SEEDS, type ComparisonReport, type ProtocolComparison } from '../model/comparison.ts';
+
+/** A comparison can come from a URL. */
+const comparisonSchema = v.object({
+  topic: v.picklist(COMPARISON_TOPICS),
+  cluster: configSchema,
+  seeds: v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(MAX_COMPARISON_SEEDS)),
+});
+
+/** Measures the protocols on one topic. The progress is the number of finished runs. */
+export async function compareProtocols(request: ProtocolComparison, context: JobContext<number>): Promise<ComparisonReport> {
+  const comparison = unwrapOrReject(validateWithSchema(comparisonSchema, 'The comparison', request));
+  let finishedRuns = 0;
+  const report = await context.drive(measureComparison(comparison), () => {
+    finishedRuns++;
+    context.report(() => finishedRuns);
+  });
+  return unwrapOrReject(report);
+}

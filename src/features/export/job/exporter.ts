@@ -1,4 +1,0 @@
-// Entry point of the export worker.
-import { serveExports } from './export.ts';
-
-serveExports();

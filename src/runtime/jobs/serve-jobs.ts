@@ -1,0 +1,69 @@
+// The worker side of the job runner. Runs the requested jobs one at a time, in order.
+import { SerialQueue } from '../host/serial-queue.ts';
+import { sleep } from '../host/sleep.ts';
+import { JOB_LOAD_ERROR, type JobContext, type JobLoaders, type JobReply, type JobRequest } from './job.ts';
+
+const PROGRESS_INTERVAL_MS = 120;
+const HEARTBEAT_INTERVAL_MS = 5000;
+
+interface Clock {
+  /** Real time in ms. */
+  readonly now: () => number;
+  readonly sleep: (millis: number) => Promise<void>;
+}
+
+export function makeJobContext<Progress>(clock: Clock, emit: (progress: Progress) => void, stopSignal: AbortSignal): JobContext<Progress> {
+  const queue = new SerialQueue(clock);
+  const slice = queue.slice();
+  const startedAt = clock.now();
+  let reportedAt = Number.NEGATIVE_INFINITY;
+  return {
+    report(makeProgress) {
+      const now = clock.now();
+      if (now - reportedAt < PROGRESS_INTERVAL_MS) return;
+      reportedAt = now;
+      emit(makeProgress());
+    },
+    emit,
+    yieldIfDue: () => (slice.over() ? slice.pause() : Promise.resolve()),
+    drive: (work, onStep) => queue.drive(work, onStep),
+    isStopRequested: () => stopSignal.aborted,
+    elapsedMs: () => clock.now() - startedAt,
+  };
+}
+
+/** Returns the handler for the page's messages. */
+export function makeJobServer(loaders: JobLoaders, post: (reply: JobReply) => void, clock: Clock): (request: JobRequest) => void {
+  const queue = new SerialQueue(clock);
+  const stopControllers = new Map<number, AbortController>();
+
+  async function run({ id, name, input }: Extract<JobRequest, { type: 'run' }>, stopSignal: AbortSignal): Promise<void> {
+    const heartbeat = setInterval(() => post({ type: 'heartbeat' }), HEARTBEAT_INTERVAL_MS);
+    try {
+      const load = loaders[name];
+      if (load === undefined) throw new Error(`The job “${name}” is not available in this page.`);
+      const job = await load().catch((cause: unknown) => Promise.reject(new Error(JOB_LOAD_ERROR, { cause })));
+      const context = makeJobContext(clock, (progress) => post({ type: 'progress', id, progress }), stopSignal);
+      // The signature of `JobWorker.run` ties the input to the job's name.
+      post({ type: 'result', id, result: await job(input as never, context) });
+    } catch (error) {
+      post({ type: 'error', id, message: error instanceof Error ? error.message : String(error) });
+    } finally {
+      clearInterval(heartbeat);
+      stopControllers.delete(id);
+    }
+  }
+
+  return (request) => {
+    if (request.type === 'stop') return stopControllers.get(request.id)?.abort();
+    const controller = new AbortController();
+    stopControllers.set(request.id, controller);
+    void queue.run(() => run(request, controller.signal));
+  };
+}
+
+/** Serves jobs in the current worker. */
+export function serveJobs(loaders: JobLoaders): void {
+  const receive = makeJobServer(loaders, (reply) => self.postMessage(reply), { now: () => performance.now(), sleep });
+  self.onmessage = (event: MessageEvent<JobRequest>) => receive(event.data);
+}
