@@ -11,6 +11,7 @@ import { EssentialShortcuts } from './ShortcutList.tsx';
 import { useLayoutMode } from '../../ui/kit/layout-mode.ts';
 import { helpOf } from '../../protocols/help.ts';
 import { useProtocolTexts } from '../../ui/state/protocol-texts.ts';
+import { cellStateLabel } from '../../core/view/describe-log.ts';
 import './help.css';
 
 export function HelpDrawer() {
@@ -48,7 +49,7 @@ export function HelpDrawer() {
         <ul className="help-signs">
           {help.cells.map(([kind, description]) => (
             <LegendItem key={kind} symbol={<span className="help-cell" data-cell={kind} />}>
-              <b>{kind === 'voted' || kind === 'chosen' ? t[kind] : kind}</b> {description}
+              <b>{cellStateLabel(kind, t)}</b> {description}
             </LegendItem>
           ))}
         </ul>

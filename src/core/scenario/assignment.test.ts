@@ -3,10 +3,11 @@ import { parseAssignment, printAssignment } from './assignment.ts';
 import { isChallenge, parseChallenge } from './challenge.ts';
 import { parseCondition } from './condition.ts';
 import { describeCondition } from './describe-condition.ts';
+import { PAXOS_TEXTS } from '../../protocols/paxos/presentation/paxos-texts.ts';
 
 const describeGoal = (goal: string): string => {
   const read = parseCondition(goal);
-  return read.ok ? describeCondition(read.value) : read.error;
+  return read.ok ? describeCondition(read.value, PAXOS_TEXTS) : read.error;
 };
 
 describe('an assignment in a bookmark’s text', () => {

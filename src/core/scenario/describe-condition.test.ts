@@ -1,8 +1,9 @@
 // Goal descriptions use the terminology of each protocol.
 import { expect, it } from 'vitest';
-import { termTranslatorFor } from '../sim/terms.ts';
 import { parseCondition } from './condition.ts';
 import { describeCondition } from './describe-condition.ts';
+import { PAXOS_TEXTS } from '../../protocols/paxos/presentation/paxos-texts.ts';
+import { RAFT_TEXTS } from '../../protocols/raft/presentation/raft-texts.ts';
 
 it.each([
   ['chosen 3 slot=vote', 'slot=vote is chosen in slot 3', 'slot=vote is committed at index 3'],
@@ -13,5 +14,5 @@ it.each([
 ])('%s', (text, paxos, raft) => {
   const read = parseCondition(text);
   if (!read.ok) throw new Error(read.error);
-  expect([describeCondition(read.value), describeCondition(read.value, termTranslatorFor({ protocol: 'raft' }))]).toEqual([paxos, raft]);
+  expect([describeCondition(read.value, PAXOS_TEXTS), describeCondition(read.value, RAFT_TEXTS)]).toEqual([paxos, raft]);
 });

@@ -3,13 +3,13 @@ import { assertNever } from '../../base/assert.ts';
 import { joinWords, formatNodeList, plural } from '../../base/format.ts';
 import { formatInteger, formatAddress, type Address } from '../../base/units.ts';
 import { formatBallot } from '../../protocols/common/ballot.ts';
-import { termTranslatorFor, type TermTranslator } from '../sim/terms.ts';
+import type { ProtocolTexts } from '../narration/protocol-texts.ts';
 import type { Condition, NodeScope } from './condition.ts';
 import type { EventOccurrence } from './occurrences.ts';
 import { printPattern } from './message-pattern.ts';
 
 /** Returns one sentence without a final period, such as `Every node has applied slot 9`. */
-export function describeCondition(c: Condition, t: TermTranslator = termTranslatorFor()): string {
+export function describeCondition(c: Condition, t: ProtocolTexts): string {
   const text = describeClause(c, t);
   // Do not capitalize node names, client names or commands.
   return /^(?!del )[a-z]+ /.test(text) ? text.charAt(0).toUpperCase() + text.slice(1) : text;
@@ -21,38 +21,38 @@ const describeActor = (a: Address | null, fallback = 'a node'): string => {
 };
 const describeScope = (where: NodeScope): string =>
   where === 'somewhere' ? 'a node' : where === 'everywhere' ? 'every node' : formatAddress(where);
-const describeChosen = (content: string | null, slot: number, t: TermTranslator): string =>
-  content === null ? t`slot ${slot} is chosen` : t`${describeContent(content)} is chosen in slot ${slot}`;
+const describeChosen = (content: string | null, slot: number, t: ProtocolTexts): string =>
+  content === null ? `${t.slot} ${slot} is ${t.chosen}` : `${describeContent(content)} is ${t.chosen} ${t.inSlot} ${slot}`;
 const describeContent = (content: string): string => (content === 'no-op' ? 'a no-op' : content);
 
-function describeClause(c: Condition, t: TermTranslator): string {
+function describeClause(c: Condition, t: ProtocolTexts): string {
   const describePart = (part: Condition): string => describeClause(part, t);
   switch (c.kind) {
     case 'leader':
-      return c.ballot === null ? `${describeActor(c.node)} leads` : t`a node leads in ballot ${formatBallot(c.ballot)}`;
+      return c.ballot === null ? `${describeActor(c.node)} leads` : `a node leads in ${t.ballot} ${formatBallot(c.ballot)}`;
     case 'no-leader':
       return 'no node leads';
     case 'candidate':
       return `${describeActor(c.node)} is a candidate`;
     case 'promised':
-      return t`${describeScope(c.where)} has promised ballot ${formatBallot(c.ballot)}`;
+      return `${describeScope(c.where)} ${t.promised.condition} ${formatBallot(c.ballot)}`;
     case 'voted': {
-      const ballot = c.ballot === null ? '' : t`, in ballot ${formatBallot(c.ballot)}`;
-      const vote = c.content === null ? t`has voted in slot ${c.slot}` : t`has voted for ${describeContent(c.content)} in slot ${c.slot}`;
-      return `${describeScope(c.where)} ${vote}${ballot}${c.synced ? t(', and the vote is on its disk') : ''}`;
+      const ballot = c.ballot === null ? '' : `, in ${t.ballot} ${formatBallot(c.ballot)}`;
+      const vote = t.goals.hasVoted(c.content === null ? null : describeContent(c.content), c.slot);
+      return `${describeScope(c.where)} ${vote}${ballot}${c.synced ? `, and the ${t.vote} is on its disk` : ''}`;
     }
     case 'chosen':
       return `${describeScope(c.where)} knows that ${describeChosen(c.content, c.slot, t)}`;
     case 'chosen-in-fact':
       return describeChosen(c.content, c.slot, t);
     case 'applied':
-      return t`${describeScope(c.where)} has applied slot ${c.slot}`;
+      return `${describeScope(c.where)} has applied ${t.slot} ${c.slot}`;
     case 'no-op':
-      return t`slot ${c.slot} is filled with a no-op`;
+      return `${t.slot} ${c.slot} is filled with a no-op`;
     case 'gap':
-      return `the log of ${describeScope(c.where)} has a gap${c.slot === null ? '' : t` at slot ${c.slot}`}`;
+      return `the log of ${describeScope(c.where)} has a gap${c.slot === null ? '' : ` at ${t.slot} ${c.slot}`}`;
     case 'open':
-      return `a leader has ${plural(c.slots, t('open slot'), t('open slots'))}`;
+      return `a leader has ${plural(c.slots, `open ${t.entry}`, `open ${t.entries}`)}`;
     case 'in-flight':
       return `${plural(c.count, 'message')} “${printPattern(c.pattern)}” ${c.count === 1 ? 'is' : 'are'} under way`;
     case 'unsynced':
@@ -72,9 +72,9 @@ function describeClause(c: Condition, t: TermTranslator): string {
     case 'unknown-outcome':
       return `${describeActor(c.client, 'a client')} does not know the outcome of its command`;
     case 'checkpoint':
-      return t`${describeScope(c.where)} has a checkpoint at slot ${c.slot} or later`;
+      return `${describeScope(c.where)} has a ${t.checkpoint} at ${t.slot} ${c.slot} or later`;
     case 'truncated':
-      return t`${describeScope(c.where)} has cut its log up to slot ${c.slot}`;
+      return `${describeScope(c.where)} has cut its log up to ${t.slot} ${c.slot}`;
     case 'governs':
       return `by the log of ${describeScope(c.where)}, the members are ${formatNodeList(c.members)}`;
     case 'membership':
@@ -101,22 +101,22 @@ function describeClause(c: Condition, t: TermTranslator): string {
 const STATUS_PHRASES = { up: 'is up', crashed: 'is down', paused: 'is paused' } as const;
 
 /** The verb phrase for each occurrence. `#` is replaced by the slot, if the condition names one. */
-const OCCURRENCE_PHRASES: Readonly<Record<EventOccurrence['name'], string>> = {
+const occurrencePhrases = (t: ProtocolTexts): Readonly<Record<EventOccurrence['name'], string>> => ({
   election: 'is elected',
   candidacy: 'starts an election',
   'step-down': 'steps down',
   'back-off': 'gives up its election for now',
   follow: 'follows another leader',
-  promise: 'promises a ballot',
+  promise: t.goals.promises,
   refusal: 'refuses a message #',
   proposal: 'proposes an entry #',
   adoption: 'proposes again # what its quorum reported',
   filling: 'proposes a no-op for a gap #',
-  vote: 'casts a vote #',
-  choice: 'learns what is chosen #',
-  'no-op-chosen': 'learns that a no-op is chosen',
+  vote: `${t.goals.votes} #`,
+  choice: `learns what is ${t.chosen} #`,
+  'no-op-chosen': `learns that a no-op is ${t.chosen}`,
   application: 'applies an entry #',
-  'catch-up': 'learns a chosen entry by catching up #',
+  'catch-up': `learns a ${t.chosen} entry by catching up #`,
   asking: 'asks for entries that it lacks',
   resend: 'sends again what was not answered',
   recovery: 'comes back from its disk',
@@ -126,27 +126,28 @@ const OCCURRENCE_PHRASES: Readonly<Record<EventOccurrence['name'], string>> = {
   redirect: 'is sent to another node',
   answer: 'gets an answer',
   duplicate: 'recognises a command that it has run before',
-  checkpointing: 'begins a checkpoint',
-  checkpointed: 'has finished a checkpoint',
+  checkpointing: `begins a ${t.checkpoint}`,
+  checkpointed: `has finished a ${t.checkpoint}`,
   truncation: 'cuts its log',
-  offer: 'sends a checkpoint to another node',
-  installed: 'installs a checkpoint of another node',
+  offer: `sends a ${t.checkpoint} to another node`,
+  installed: `installs a ${t.checkpoint} of another node`,
   configuration: 'applies a change of members #',
   removal: 'learns that it is removed',
   handover: 'hands the lead over',
   resumption: 'goes on after a change of members',
-  'late-promises': 'hears the promises that it still needs',
+  'late-promises': `hears the ${t.promises} that it still needs`,
   'lease-refusal': 'refuses because of a lease',
   read: 'answers a read without the log',
   'disk-full': 'finds its disk full',
   sent: 'is sent',
   arrival: 'arrives',
   loss: 'is lost',
-};
+});
 const CLIENT_OCCURRENCES: readonly EventOccurrence['name'][] = ['retry', 'redirect', 'answer'];
 
-function describeOccurrence({ name, who: by, slot, pattern }: EventOccurrence, t: TermTranslator): string {
-  if (pattern !== null) return `a message “${printPattern(pattern)}” ${OCCURRENCE_PHRASES[name]}`;
-  const phrase = t(OCCURRENCE_PHRASES[name]).replace(' #', slot === null ? '' : t` in slot ${slot}`);
+function describeOccurrence({ name, who: by, slot, pattern }: EventOccurrence, t: ProtocolTexts): string {
+  const template = occurrencePhrases(t)[name];
+  if (pattern !== null) return `a message “${printPattern(pattern)}” ${template}`;
+  const phrase = template.replace(' #', slot === null ? '' : ` ${t.inSlot} ${slot}`);
   return `${describeActor(by, CLIENT_OCCURRENCES.includes(name) ? 'a client' : 'a node')} ${phrase}`;
 }

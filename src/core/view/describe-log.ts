@@ -1,9 +1,9 @@
 // Text for the log grid: cell labels, and cell and row descriptions for screen readers and the line below the grid.
 import { formatAddress, type Slot } from '../../base/units.ts';
 import { formatNodeList } from '../../base/format.ts';
-import { termTranslatorFor, type TermTranslator } from '../sim/terms.ts';
+import { textsOf } from '../../protocols/texts.ts';
+import type { ProtocolTexts } from '../narration/protocol-texts.ts';
 import type { CellFrame, LogFrame, NodeFrame } from './frame.ts';
-import { isTermLabel } from './labels.ts';
 
 /** Longer entries are truncated in a cell. The full text appears below the grid and in the inspector. */
 const MAX_CELL_CHARACTERS = 5;
@@ -30,16 +30,17 @@ function abbreviateMembers(text: string): string {
 const describeEntry = (cell: CellFrame): string =>
   cell.noop ? 'a no-op (∅)' : isConfigurationText(cell.text) ? `the configuration ${cell.text}` : cell.text;
 
-// In Raft this is the term in which the entry was created. It may have been committed in a later term.
-const describeBallot = ({ ballot }: CellFrame): string =>
-  ballot === null ? '' : isTermLabel(ballot.text) ? ` (an entry of term ${ballot.round})` : ` in ballot ${ballot.text}`;
+const describeBallot = ({ ballot }: CellFrame, t: ProtocolTexts): string => (ballot === null ? '' : ` ${t.describeEntryBallot(ballot)}`);
+
+/** Names a cell state in legends. */
+export const cellStateLabel = (state: string, t: ProtocolTexts): string => (state === 'voted' || state === 'chosen' ? t[state] : state);
 
 /** Describes which members govern the slot. Returns '' unless the frame lists a membership change. */
-export function describeSlotMembers(log: Pick<LogFrame, 'members'>, slot: Slot): string {
+export function describeSlotMembers(log: Pick<LogFrame, 'members'>, slot: Slot, t: ProtocolTexts): string {
   const { members = [] } = log;
   const current = members.findLast((m) => m.from <= slot) ?? members[0];
   if (members.length < 2 || current === undefined) return '';
-  const since = current === members[0] ? '' : `, from slot ${current.from} on`;
+  const since = current === members[0] ? '' : `, from ${t.slot} ${current.from} on`;
   return ` ${formatNodeList(current.members)} govern it${since}.`;
 }
 
@@ -48,33 +49,33 @@ export const configurationStartSlots = ({ members = [], first, count }: Pick<Log
   members.slice(1).flatMap((m) => (m.from >= first && m.from < first + count ? [m.from] : []));
 
 /** Describes a slot's ground truth according to the votes on all disks. */
-export function describeTruthCell(cell: CellFrame, slot: Slot, t: TermTranslator = termTranslatorFor()): string {
-  if (cell.state === 'folded') return t`In fact, slot ${slot}: chosen, and under a checkpoint.`;
-  if (cell.state === 'empty') return t`In fact, slot ${slot}: nothing is chosen yet.`;
-  const ballot = describeBallot(cell);
+export function describeTruthCell(cell: CellFrame, slot: Slot, t: ProtocolTexts): string {
+  if (cell.state === 'folded') return `In fact, ${t.slot} ${slot}: ${t.chosen}, and under a ${t.checkpoint}.`;
+  if (cell.state === 'empty') return `In fact, ${t.slot} ${slot}: nothing is ${t.chosen} yet.`;
+  const ballot = describeBallot(cell, t);
   const applied = cell.state === 'applied' ? ', and it is applied' : '';
-  return t`In fact, slot ${slot}: ${describeEntry(cell)} is chosen${ballot}${applied}.`;
+  return `In fact, ${t.slot} ${slot}: ${describeEntry(cell)} is ${t.chosen}${ballot}${applied}.`;
 }
 
 /** Describes a slot as one node sees it. */
-export function describeLogCell(cell: CellFrame, slot: Slot, node: number, t: TermTranslator = termTranslatorFor()): string {
-  const where = t`${formatAddress(node)}, slot ${slot}`;
-  const ballot = describeBallot(cell);
+export function describeLogCell(cell: CellFrame, slot: Slot, node: number, t: ProtocolTexts): string {
+  const where = `${formatAddress(node)}, ${t.slot} ${slot}`;
+  const ballot = describeBallot(cell, t);
   switch (cell.state) {
     case 'empty':
-      return t`${where}: empty.`;
+      return `${where}: empty.`;
     case 'gap':
-      return t`${where}: it holds nothing here, though a slot above is in use.`;
+      return `${where}: it holds nothing here, though ${t.anEntry} above is in use.`;
     case 'written':
-      return t`${where}: its vote for ${describeEntry(cell)}${ballot} is written and not synced; a crash may take it.`;
+      return `${where}: its ${t.stored.noun} ${describeEntry(cell)}${ballot} is written and not synced; a crash may take it.`;
     case 'voted':
-      return t`${where}: voted for ${describeEntry(cell)}${ballot}; the vote is synced.`;
+      return `${where}: ${t.stored.status} ${describeEntry(cell)}${ballot}; the ${t.vote} is synced.`;
     case 'chosen':
-      return t`${where}: knows that ${describeEntry(cell)} is chosen${ballot}; not applied yet.`;
+      return `${where}: knows that ${describeEntry(cell)} is ${t.chosen}${ballot}; not applied yet.`;
     case 'folded':
-      return t`${where}: under the checkpoint; its effect is in the state, and the row is cut.`;
+      return `${where}: under the ${t.checkpoint}; its effect is in the state, and the row is cut.`;
     case 'applied':
-      return t`${where}: has applied ${describeEntry(cell)}${ballot === '' ? '' : t`, chosen${ballot}`}.`;
+      return `${where}: has applied ${describeEntry(cell)}${ballot === '' ? '' : `, ${t.chosen}${ballot}`}.`;
     default:
       return where;
   }
@@ -82,16 +83,15 @@ export function describeLogCell(cell: CellFrame, slot: Slot, node: number, t: Te
 
 /** Describes a node's row in one sentence: its applied index and the pending slots above it. */
 export function describeLogRow(node: NodeFrame, log: LogFrame): string {
+  const t = textsOf(node);
   const cells = log.rows.find((r) => r.node === node.id)?.cells ?? [];
   const open = cells.flatMap((c, i) => {
     if (c.state === 'empty' || c.state === 'applied' || c.state === 'folded') return [];
     const slot = log.first + i;
     return [
       c.state === 'gap'
-        ? `slot ${slot} holds nothing`
-        : termTranslatorFor(
-            node,
-          )`slot ${slot} ${termTranslatorFor(node)(c.state)} ${c.noop ? '∅' : c.text}${c.ballot === null ? '' : ` in ${c.ballot.text}`}`,
+        ? `${t.slot} ${slot} holds nothing`
+        : `${t.slot} ${slot} ${cellStateLabel(c.state, t)} ${c.noop ? '∅' : c.text}${c.ballot === null ? '' : ` in ${c.ballot.text}`}`,
     ];
   });
   const membershipText =
@@ -101,9 +101,7 @@ export function describeLogRow(node: NodeFrame, log: LogFrame): string {
         ? ''
         : `, ${node.membership},`;
   const status = node.status === 'up' ? membershipText : ` is ${node.status},`;
-  return termTranslatorFor(
-    node,
-  )`${formatAddress(node.id)}${status} ${node.witness === true ? 'is a witness and has learned' : 'has applied'} up to slot ${node.appliedIndex}${open.length === 0 ? '' : `; ${open.join(', ')}`}.`;
+  return `${formatAddress(node.id)}${status} ${node.witness === true ? 'is a witness and has learned' : 'has applied'} up to ${t.slot} ${node.appliedIndex}${open.length === 0 ? '' : `; ${open.join(', ')}`}.`;
 }
 
 /** Formats the window, such as `window 13–20`. */

@@ -18,8 +18,3 @@ export function entryCommandName(entry: Entry): string {
 
 /** Returns the letter of an answer option: A for index 0, B for 1, and so on. */
 export const answerLetter = (index: number): string => String.fromCharCode(65 + index);
-
-export const isTermLabel = (text: string): boolean => text.startsWith('t');
-
-/** Formats a ballot or term, such as `ballot 3.n2` or `term 3`. */
-export const formatBallotOrTerm = (text: string): string => (isTermLabel(text) ? `term ${text.slice(1)}` : `ballot ${text}`);

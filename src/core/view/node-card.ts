@@ -1,6 +1,6 @@
 // Text, status and progress values of a node card. picture/card-shapes.ts draws them.
 import type { Micros } from '../../base/units.ts';
-import { termTranslatorFor } from '../sim/terms.ts';
+import { textsOf } from '../../protocols/texts.ts';
 import { elapsedFraction } from './flight-motion.ts';
 import type { DiskFrame, FlightShape, HeldMessageFrame, NodeFrame } from './frame.ts';
 
@@ -25,7 +25,7 @@ export function nodeStatusLine(n: NodeFrame, cutOff: boolean, brief: boolean): r
   }
   if (n.status === 'damaged') return [brief ? 'stopped' : n.disk.full === true ? 'has stopped' : 'takes no part', 'bad'];
   if (n.role === 'candidate' && n.promises !== null)
-    return [termTranslatorFor(n)`${n.promises.from.length} of ${n.promises.needed} promises`, 'strong'];
+    return [`${n.promises.from.length} of ${n.promises.needed} ${textsOf(n).promises}`, 'strong'];
   if (cutOff) return ['cut off', 'bad'];
   if (n.disk.sync !== null) return [`syncing ${n.disk.sync.covers - n.disk.synced}`, 'warn'];
   return pending > 0 ? [`${pending} written`, 'plain'] : ['synced', 'plain'];

@@ -1,5 +1,7 @@
 // Node colors and message shapes shared by all views. Colors are CSS variables, so each theme supplies the values.
 import type { NodeId } from '../../base/units.ts';
+import type { ProtocolTexts } from '../narration/protocol-texts.ts';
+import { capitalize } from '../../base/format.ts';
 import type { BallotFrame, FlightShape } from './frame.ts';
 
 /** Number of node colors. A tenth node would reuse the first color. */
@@ -13,13 +15,8 @@ export const ballotCssColor = (ballot: Pick<BallotFrame, 'node'> | null): string
   ballot === null ? 'var(--ink-2)' : nodeCssColor(ballot.node);
 
 /** Legend label for each message shape. */
-export const FLIGHT_SHAPE_LABELS: Readonly<Record<FlightShape, string>> = {
-  phase1: 'Phase 1',
-  phase2: 'Phase 2',
-  client: 'Client',
-  'catch-up': 'Catch-up',
-  heartbeat: 'Heartbeat',
-};
+export const flightShapeLabel = (shape: FlightShape, t: ProtocolTexts): string =>
+  shape === 'phase1' || shape === 'phase2' ? t[shape] : capitalize(shape);
 
 /** Message shapes in legend order. */
 export const FLIGHT_SHAPES: readonly FlightShape[] = ['phase1', 'phase2', 'client', 'catch-up', 'heartbeat'];

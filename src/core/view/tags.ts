@@ -1,6 +1,6 @@
 // Status tags on the top edge of a node card, most severe first. Computes only text and widths; picture/tag-shapes.ts draws them.
 import { formatDuration, plural } from '../../base/format.ts';
-import { termTranslatorFor } from '../sim/terms.ts';
+import { textsOf } from '../../protocols/texts.ts';
 import type { LeaseFrame, NodeFrame } from './frame.ts';
 import type { CardDetail } from './stage-layout.ts';
 
@@ -84,11 +84,12 @@ function changeTags({ change = '', queued }: NodeFrame, brief: boolean): NodeTag
 
 // C3, C5: a checkpoint that is being taken or installed.
 function checkpointTags(n: NodeFrame, brief: boolean): NodeTag[] {
+  const t = textsOf(n);
   const { checkpoint: c, status } = n;
   if (c === undefined || status === 'crashed') return [];
   if (c.installingFrom !== 0) {
     const text = brief ? 'installs' : `installs n${c.installingFrom}’s`;
-    return [tag('install', text, 'warn', `It installs the checkpoint that n${c.installingFrom} sent.`)];
+    return [tag('install', text, 'warn', `It installs the ${t.checkpoint} that n${c.installingFrom} sent.`)];
   }
   if (c.taking === null) return [];
   const { index, until } = c.taking;
@@ -96,9 +97,9 @@ function checkpointTags(n: NodeFrame, brief: boolean): NodeTag[] {
   return [
     tag(
       'checkpoint',
-      brief ? termTranslatorFor(n)`cp ${index}` : termTranslatorFor(n)`checkpoint ${index}`,
+      `${brief ? t.checkpointAbbreviation : t.checkpoint} ${index}`,
       'warn',
-      termTranslatorFor(n)`Its checkpoint at slot ${index} ${phase}.`,
+      `Its ${t.checkpoint} at ${t.slot} ${index} ${phase}.`,
     ),
   ];
 }

@@ -1,6 +1,5 @@
 // Draws a node card: name, role, ballot, a few log slots, disk and status. The card uses the node's color; cells and the ballot chip use the
 // color of the ballot's owner.
-import { termTranslatorFor } from '../../sim/terms.ts';
 import { isStaleLeader } from '../describe-stage.ts';
 import type { NodeFrame } from '../frame.ts';
 import {
@@ -13,6 +12,7 @@ import {
   timeoutRemaining,
   TIMEOUT_WARNING_FRACTION,
 } from '../node-card.ts';
+import { textsOf } from '../../../protocols/texts.ts';
 import { drawLogStrip } from './cell-shapes.ts';
 import { mixColors, nodeColor } from './colors.ts';
 import { groupShape, pathShape, progressBarShape, rectShape, textShape, type ImageShape, type ShapeStyle } from './shapes.ts';
@@ -208,8 +208,6 @@ function drawStatusLine({ node, frame, layout, unit, c }: Card, width: number): 
 }
 
 const FOLLOWER_TIMEOUT = 'Its time-out: when this has run down and it has heard of no leader, it starts an election.';
-const CANDIDATE_TIMEOUT =
-  'Its time-out: when this has run down and too few have promised, it starts another election, with a higher ballot.';
 
 /** The election timeout is a shrinking bar on the bottom edge. An invisible rectangle enlarges the target for its tooltip. */
 function drawTimeoutBar({ node, w, h, unit, t, c }: Card): ImageShape {
@@ -224,7 +222,7 @@ function drawTimeoutBar({ node, w, h, unit, t, c }: Card): ImageShape {
       rectShape(0, -unit / 2, width, unit, 0, { className: 'stage-timeout-hit' }),
       progressBarShape('timeout', remaining, 0, 0, width, height, height / 2, style),
     ],
-    { says: node.role === 'candidate' ? termTranslatorFor(node)(CANDIDATE_TIMEOUT) : FOLLOWER_TIMEOUT },
+    { says: node.role === 'candidate' ? textsOf(node).candidateTimeout : FOLLOWER_TIMEOUT },
   );
 }
 

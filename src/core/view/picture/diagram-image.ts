@@ -1,6 +1,5 @@
 // Draws the space-time diagram for a time range as an exportable image, with a title, time and legend.
 import { formatTime, type Micros } from '../../../base/units.ts';
-import { termTranslatorFor } from '../../sim/terms.ts';
 import type { Frame } from '../frame.ts';
 import { drawSpaceTime } from '../space-time/draw.ts';
 import { placeDiagramLabels } from '../space-time/labels.ts';
@@ -8,6 +7,7 @@ import { layoutDiagram } from '../space-time/layout.ts';
 import { NO_HIGHLIGHT } from '../space-time/causes.ts';
 import { describeDiagramRange } from '../space-time/describe-diagram.ts';
 import type { SpaceTimeData } from '../space-time/model.ts';
+import { textsOf } from '../../../protocols/texts.ts';
 import { THEME_COLORS, type ImageTheme } from './colors.ts';
 import { drawImageHeader, SLIDE_SIZE } from './frame-image.ts';
 import { drawDiagramLegend } from './legend-shapes.ts';
@@ -39,7 +39,7 @@ export function drawDiagramImage(frame: Frame, stretch: SpaceTimeData, options: 
   const c = THEME_COLORS[theme];
   const pad = TEXT_SIZE * 2;
   const inner = width - 2 * pad;
-  const [top, legend] = [pad + TEXT_SIZE * 3.9, drawDiagramLegend(TEXT_SIZE * 0.92, inner, c, termTranslatorFor(frame.config))];
+  const [top, legend] = [pad + TEXT_SIZE * 3.9, drawDiagramLegend(TEXT_SIZE * 0.92, inner, c, textsOf(frame.config))];
   const room = height - top - legend.height - pad * 1.5;
   const layout = layoutDiagram(stretch, { width: inner, height: room, unit: TEXT_SIZE, unfolded });
   const scale = ((inner - layout.gutter) / Math.max(1, to - from)) * 1000;
@@ -56,7 +56,7 @@ export function drawDiagramImage(frame: Frame, stretch: SpaceTimeData, options: 
     scrolled: 0,
     heartbeats,
   });
-  const description = describeDiagramRange(stretch, from, Math.min(to, t), heartbeats, termTranslatorFor(frame.config));
+  const description = describeDiagramRange(stretch, from, Math.min(to, t), heartbeats, textsOf(frame.config));
   return {
     width,
     height: height + layout.height - room,

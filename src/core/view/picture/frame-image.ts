@@ -2,9 +2,9 @@
 // is the same in the page, a worker and the CLI.
 import { plural } from '../../../base/format.ts';
 import { formatTime, type Micros } from '../../../base/units.ts';
-import { termTranslatorFor } from '../../sim/terms.ts';
 import type { Frame } from '../frame.ts';
 import { describeLeadership, describeStage } from '../describe-stage.ts';
+import { textsOf } from '../../../protocols/texts.ts';
 import { THEME_COLORS, type ThemeColors, type ImageTheme } from './colors.ts';
 import { drawCellLegend, drawMessageLegend } from './legend-shapes.ts';
 import { drawLogGrid } from './log-shapes.ts';
@@ -113,7 +113,7 @@ function logPanel(
   const pad = size * 1.1;
   const inner = width - 2 * pad;
   const folded = frame.log.rows.some((r) => r.cells.some((cell) => cell.state === 'folded'));
-  const legend = drawCellLegend(size * 0.92, inner, folded, c, termTranslatorFor(frame.config));
+  const legend = drawCellLegend(size * 0.92, inner, folded, c, textsOf(frame.config));
   const top = pad + size * 1.9;
   const grid = drawLogGrid(
     frame,
@@ -144,7 +144,7 @@ function drawFooter(
 ): { readonly marks: ImageShape[]; readonly height: number } {
   const caption = size * 1.25;
   const lines = wrapToWidth(frame.sentence, caption, width, CAPTION_LINES);
-  const legend = drawMessageLegend(size * 0.92, width, c, termTranslatorFor(frame.config));
+  const legend = drawMessageLegend(size * 0.92, width, c, textsOf(frame.config));
   const below = caption * 1.4 * CAPTION_LINES + size * 0.7;
   return {
     marks: [

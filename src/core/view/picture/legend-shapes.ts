@@ -1,7 +1,8 @@
 // Draws the legends of exported images. Each legend lists only the symbols that its kind of image can contain.
-import type { TermTranslator } from '../../sim/terms.ts';
 import type { CellState } from '../frame.ts';
-import { FLIGHT_SHAPE_LABELS, FLIGHT_SHAPES, legendShapePath } from '../palette.ts';
+import { flightShapeLabel, FLIGHT_SHAPES, legendShapePath } from '../palette.ts';
+import type { ProtocolTexts } from '../../narration/protocol-texts.ts';
+import { cellStateLabel } from '../describe-log.ts';
 import { logCellStyle } from './cell-shapes.ts';
 import type { ThemeColors } from './colors.ts';
 import { groupShape, lineShape, pathShape, rectShape, textShape, estimateTextWidth, type ShapeStyle, type ImageShape } from './shapes.ts';
@@ -39,7 +40,7 @@ export function drawMessageLegend(
   size: number,
   width: number,
   c: ThemeColors,
-  t: TermTranslator,
+  t: ProtocolTexts,
 ): { readonly marks: ImageShape[]; readonly height: number } {
   const r = size * 0.4;
   const shapes = FLIGHT_SHAPES.map((shape): LegendEntry => {
@@ -48,11 +49,11 @@ export function drawMessageLegend(
     return {
       sign: [groupShape(wide / 2, 0, [pathShape(d, { stroke: c.ink3, width: 1.6 })])],
       width: wide,
-      label: t(FLIGHT_SHAPE_LABELS[shape]),
+      label: flightShapeLabel(shape, t),
     };
   });
   return layoutEntries(
-    [...shapes, { sign: [], width: 0, label: 'hollow asks, filled answers' }, { sign: [], width: 0, label: t('colour: whose ballot') }],
+    [...shapes, { sign: [], width: 0, label: 'hollow asks, filled answers' }, { sign: [], width: 0, label: t.colorLegend }],
     size,
     width,
     c,
@@ -66,7 +67,7 @@ export function drawCellLegend(
   width: number,
   folded: boolean,
   c: ThemeColors,
-  t: TermTranslator,
+  t: ProtocolTexts,
 ): { readonly marks: ImageShape[]; readonly height: number } {
   const side = size * 0.95;
   const raised = (marks: readonly ImageShape[]): ImageShape[] => [groupShape(0, -side / 2, marks)];
@@ -75,9 +76,9 @@ export function drawCellLegend(
   const states = LEGEND_STATES.map((state): LegendEntry => ({
     sign: swatch(state),
     width: side,
-    label: t(state),
+    label: cellStateLabel(state, t),
   }));
-  if (folded) states.push({ sign: swatch('folded'), width: side, label: t('under a checkpoint') });
+  if (folded) states.push({ sign: swatch('folded'), width: side, label: `under a ${t.checkpoint}` });
   return layoutEntries(
     [
       ...states,
@@ -99,10 +100,11 @@ export function drawDiagramLegend(
   size: number,
   width: number,
   c: ThemeColors,
-  t: TermTranslator,
+  t: ProtocolTexts,
 ): { readonly marks: ImageShape[]; readonly height: number } {
   const w = size * 1.5;
   const band = (h: number, style: ShapeStyle): readonly ImageShape[] => [rectShape(0, -h / 2, w, h, 0, style)];
+  const applied = `${t.slot} applied`;
   const signs: readonly (readonly [readonly ImageShape[], string])[] = [
     [[lineShape(0, 0, w, 0, { stroke: c.ink2, width: 1.5, dash: [4, 3] })], 'question'],
     [[lineShape(0, 0, w, 0, { stroke: c.ink2, width: 1.5 })], 'answer'],
@@ -110,8 +112,8 @@ export function drawDiagramLegend(
     [band(size * 0.6, { fill: c.ink2, opacity: 0.34 }), 'believes so'],
     [band(size * 0.4, { stroke: c.ink3, width: 1, dash: [2, 1.5] }), 'written'],
     [band(size * 0.4, { fill: c.ink3 }), 'sync'],
-    [[rectShape(0, -size / 2, size, size, 2, { fill: c.ink2 })], 'slot applied'],
+    [[rectShape(0, -size / 2, size, size, 2, { fill: c.ink2 })], applied],
   ];
-  const entries = signs.map(([sign, words]): LegendEntry => ({ sign, width: words === 'slot applied' ? size : w, label: t(words) }));
-  return layoutEntries([...entries, { sign: [], width: 0, label: t('colour: whose ballot') }], size, width, c);
+  const entries = signs.map(([sign, words]): LegendEntry => ({ sign, width: words === applied ? size : w, label: words }));
+  return layoutEntries([...entries, { sign: [], width: 0, label: t.colorLegend }], size, width, c);
 }

@@ -1,7 +1,7 @@
 // Describes the space-time diagram in text, for screen readers and the hover status line.
 import { formatDuration, joinWords, plural } from '../../../base/format.ts';
 import { formatTime, formatAddress, type Micros } from '../../../base/units.ts';
-import { termTranslatorFor, type TermTranslator } from '../../sim/terms.ts';
+import type { ProtocolTexts } from '../../narration/protocol-texts.ts';
 import type { CausalPast } from './causes.ts';
 import type { PastEvent, PastFlight, PastSync, SpaceTimeData, NodeStateSpan } from './model.ts';
 
@@ -46,9 +46,9 @@ export const describePastSync = (s: PastSync): string => {
 };
 
 /** Returns a short placeholder, such as `n2 at 412.611 ms`, shown until the event's full description loads. */
-export function summarizePastEvent(e: PastEvent, t: TermTranslator): string {
+export function summarizePastEvent(e: PastEvent, t: ProtocolTexts): string {
   const marks = (e.marks ?? []).map((m) => m.text);
-  const learned = (e.learned ?? []).map((l) => t(`slot ${l.slot} ${l.applied ? 'applied' : 'known chosen'}`));
+  const learned = (e.learned ?? []).map((l) => `${t.slot} ${l.slot} ${l.applied ? 'applied' : `known ${t.chosen}`}`);
   const actorName = e.actor === 0 ? 'The world' : formatAddress(e.actor);
   return `${actorName} at ${formatTime(e.at)} ms${[...marks, ...learned].length === 0 ? '' : `: ${joinWords([...marks, ...learned])}`}.`;
 }
@@ -83,7 +83,7 @@ export function describeDiagramRange(
   from: Micros,
   to: Micros,
   heartbeats: boolean,
-  t: TermTranslator = termTranslatorFor(),
+  t: ProtocolTexts,
 ): DiagramDescription {
   const flights = s.flights.filter((f) => f.endsAt >= from && f.sentAt <= to && (heartbeats || f.shape !== 'heartbeat'));
   const syncs = s.syncs.filter((x) => x.endsAt >= from && x.writtenAt <= to);

@@ -3,7 +3,6 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { Moment } from '../../history/moment.ts';
 import { openScenario } from '../../scenario/open-scenario.ts';
 import { DEFAULT_CONFIG } from '../../sim/config.ts';
-import { termTranslatorFor } from '../../sim/terms.ts';
 import { makeWorld } from '../../sim/world.ts';
 import type { DrawingPen, PenTextStyle } from '../pen.ts';
 import { THEME_COLORS } from '../picture/colors.ts';
@@ -11,6 +10,8 @@ import { drawDiagramImage } from '../picture/diagram-image.ts';
 import { estimateTextWidth } from '../picture/shapes.ts';
 import { toSvg } from '../picture/to-svg.ts';
 import { projectFrame } from '../project-frame.ts';
+import { PAXOS_TEXTS } from '../../../protocols/paxos/presentation/paxos-texts.ts';
+import { RAFT_TEXTS } from '../../../protocols/raft/presentation/raft-texts.ts';
 import { findCausalPast, computeHighlight, NO_HIGHLIGHT, type DiagramSelection } from './causes.ts';
 import { truncateSpaceTime, SpaceTimeCollector } from './collect.ts';
 import { drawSpaceTime } from './draw.ts';
@@ -277,7 +278,7 @@ describe('interaction', () => {
 
 describe('text alternative', () => {
   it('describes the range, nodes and messages', () => {
-    const words = describeDiagramRange(run, run.from, run.to, false);
+    const words = describeDiagramRange(run, run.from, run.to, false, PAXOS_TEXTS);
     expect(words.summary).toMatch(/^From 0\.000 to [\d.,]+ ms: \d+ messages/);
     expect(words.nodes[0]).toContain('crashed from');
     expect(words.nodes[0]).toContain('leads 1.n1');
@@ -288,7 +289,7 @@ describe('text alternative', () => {
 
   it('uses Raft terminology for a Raft run', () => {
     const raft = collect(false, GOLDEN.replace('cluster 3', 'cluster 3 protocol=raft'));
-    const description = JSON.stringify(describeDiagramRange(raft, raft.from, raft.to, false, termTranslatorFor({ protocol: 'raft' })));
+    const description = JSON.stringify(describeDiagramRange(raft, raft.from, raft.to, false, RAFT_TEXTS));
     expect(description).toContain('index 2 applied');
     expect(description).not.toMatch(/ballot|slot|promise|chosen/i);
   });

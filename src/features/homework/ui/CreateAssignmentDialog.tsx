@@ -17,7 +17,7 @@ import { plural } from '../../../base/format.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { TextArea, TextField } from '../../../ui/kit/Field.tsx';
-import { useProtocolTerms } from '../../../ui/kit/ProtocolText.tsx';
+import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
 import { describeGoal } from './describe-goal.ts';
 import { GoalPicker } from './GoalPicker.tsx';
 import './homework.css';
@@ -114,7 +114,7 @@ function GoalRow({ goal, onRemove }: { readonly goal: string; readonly onRemove:
       isCurrent = false;
     };
   }, [goal]);
-  const description = describeGoal(goal, useProtocolTerms());
+  const description = describeGoal(goal, useProtocolTexts());
   return (
     <li>
       <span>

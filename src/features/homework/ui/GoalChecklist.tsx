@@ -9,9 +9,9 @@ import { engine, EngineLostError } from '../../../ui/state/engine-client.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
-import { useProtocolTerms } from '../../../ui/kit/ProtocolText.tsx';
 import { describeGoal } from './describe-goal.ts';
 import { makeThrottle } from '../../../ui/state/throttle.ts';
+import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
 
 interface GoalChecklistProps {
   readonly assignment: Assignment;
@@ -52,7 +52,7 @@ export function GoalChecklist({ assignment, from }: GoalChecklistProps) {
 }
 
 function GoalItem({ goal, reached }: { readonly goal: string; readonly reached: GoalProgress | null }) {
-  const description = describeGoal(goal, useProtocolTerms());
+  const description = describeGoal(goal, useProtocolTexts());
   const event = reached?.event ?? null;
   return (
     <li className="task-goal" data-reached={event !== null || undefined}>

@@ -7,10 +7,10 @@ import { useRunState } from '../../../ui/state/run-state.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Select } from '../../../ui/kit/ChoiceControls.tsx';
 import { TextField } from '../../../ui/kit/Field.tsx';
-import { useProtocolTerms } from '../../../ui/kit/ProtocolText.tsx';
+import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
 import {
   buildGoalCondition,
-  GOAL_FIELDS,
+  goalFields,
   GOAL_TEMPLATES,
   getGoalTemplate,
   type GoalTemplateId,
@@ -20,7 +20,7 @@ import {
 export function GoalPicker({ onAdd }: { readonly onAdd: (goal: string) => void }) {
   const next = useRunState((s) => (s.frame?.log.commitIndex ?? 0) + 1);
   const raft = useRunState((s) => s.frame?.config.protocol === 'raft');
-  const t = useProtocolTerms();
+  const t = useProtocolTexts();
   const [kind, setKind] = useState<GoalTemplateId>('chosen');
   const [fields, setFields] = useState<GoalFieldValues>({ slot: String(next), node: 'n1', command: '', ballot: '', text: '' });
   const [showError, setShowError] = useState(false);
@@ -46,7 +46,7 @@ export function GoalPicker({ onAdd }: { readonly onAdd: (goal: string) => void }
       <Select<GoalTemplateId>
         label="What must happen"
         value={kind}
-        options={GOAL_TEMPLATES.filter(({ id }) => !raft || id !== 'gap').map(({ id, label }) => ({ value: id, label: t(label) }))}
+        options={GOAL_TEMPLATES.filter(({ id }) => !raft || id !== 'gap').map(({ id, label }) => ({ value: id, label: label(t) }))}
         onChange={(k) => {
           setShowError(false);
           setKind(k);
@@ -55,9 +55,9 @@ export function GoalPicker({ onAdd }: { readonly onAdd: (goal: string) => void }
       {getGoalTemplate(kind).fields.map((field) => (
         <TextField
           key={field}
-          label={t(GOAL_FIELDS[field].label)}
+          label={goalFields(t)[field].label}
           className={field === 'text' ? 'assign-wide' : 'assign-short'}
-          placeholder={raft && field === 'ballot' ? 't3' : GOAL_FIELDS[field].example}
+          placeholder={goalFields(t)[field].example}
           value={fields[field]}
           onChange={(e) => setFields({ ...fields, [field]: e.target.value })}
         />

@@ -1,9 +1,10 @@
 import { parseCondition } from '../../../core/scenario/condition.ts';
 import { describeCondition } from '../../../core/scenario/describe-condition.ts';
-import { termTranslatorFor, type TermTranslator } from '../../../core/sim/terms.ts';
+import { textsOf } from '../../../protocols/texts.ts';
+import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
 import type { GradeRow } from './grade-rows.ts';
 
-export function describeGoal(goal: string, t: TermTranslator): string {
+export function describeGoal(goal: string, t: ProtocolTexts): string {
   const parsed = parseCondition(goal);
   return parsed.ok ? describeCondition(parsed.value, t) : goal;
 }
@@ -11,5 +12,5 @@ export function describeGoal(goal: string, t: TermTranslator): string {
 /** Describes the goals in the terminology of the protocol that the submissions use. */
 export function describeClassGoals(goals: readonly string[], rows: readonly GradeRow[]): readonly string[] {
   const gradedRow = rows.find((r) => r.graded !== null && r.graded.grade.verdict !== 'refused');
-  return goals.map((goal) => describeGoal(goal, termTranslatorFor(gradedRow?.graded ?? undefined)));
+  return goals.map((goal) => describeGoal(goal, textsOf(gradedRow?.graded ?? undefined)));
 }

@@ -1,4 +1,6 @@
 // Goal templates, which build scenario-language conditions from a slot, node or command.
+import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
+import { capitalize } from '../../../base/format.ts';
 
 export type GoalFieldName = 'slot' | 'node' | 'command' | 'ballot' | 'text';
 
@@ -7,7 +9,7 @@ export type GoalFieldValues = Readonly<Record<GoalFieldName, string>>;
 
 interface GoalTemplate {
   readonly id: string;
-  readonly label: string;
+  readonly label: (t: ProtocolTexts) => string;
   readonly fields: readonly GoalFieldName[];
   readonly condition: (values: GoalFieldValues) => string;
 }
@@ -15,36 +17,41 @@ interface GoalTemplate {
 export const GOAL_TEMPLATES = [
   {
     id: 'chosen',
-    label: 'A command is chosen in a slot',
+    label: (t) => `A command is ${t.chosen} ${t.inAnySlot}`,
     fields: ['slot', 'command'],
     condition: (t) => `chosen ${t.slot} ${t.command} in fact`,
   },
-  { id: 'no-op', label: 'A slot is filled with a no-op', fields: ['slot'], condition: (t) => `no-op ${t.slot}` },
-  { id: 'applied', label: 'Every node has applied a slot', fields: ['slot'], condition: (t) => `applied ${t.slot} everywhere` },
-  { id: 'leader', label: 'A node leads', fields: ['node'], condition: (t) => `leader ${t.node}` },
-  { id: 'up', label: 'A node is up', fields: ['node'], condition: (t) => `up ${t.node}` },
+  { id: 'no-op', label: (t) => `${capitalize(t.anEntry)} is filled with a no-op`, fields: ['slot'], condition: (t) => `no-op ${t.slot}` },
+  {
+    id: 'applied',
+    label: (t) => `Every node has applied ${t.anEntry}`,
+    fields: ['slot'],
+    condition: (t) => `applied ${t.slot} everywhere`,
+  },
+  { id: 'leader', label: () => 'A node leads', fields: ['node'], condition: (t) => `leader ${t.node}` },
+  { id: 'up', label: () => 'A node is up', fields: ['node'], condition: (t) => `up ${t.node}` },
   {
     id: 'vote',
-    label: 'A node votes for a command, in a ballot',
+    label: (t) => `A node ${t.goals.votesInBallot}`,
     fields: ['node', 'slot', 'ballot', 'command'],
     condition: (t) => `voted ${t.slot} ${t.ballot} ${t.command} on ${t.node}`,
   },
-  { id: 'gap', label: 'A log has a gap at a slot', fields: ['slot'], condition: (t) => `gap ${t.slot}` },
-  { id: 'answer', label: 'A client has its answer to a command', fields: ['command'], condition: (t) => `acknowledged ${t.command}` },
-  { id: 'unknown', label: 'A client does not know the outcome', fields: [], condition: () => 'unknown' },
-  { id: 'violation', label: 'A check fails (with a rule turned off)', fields: [], condition: () => 'violation' },
-  { id: 'own', label: 'A condition of your own', fields: ['text'], condition: (t) => t.text },
+  { id: 'gap', label: (t) => `A log has a gap at ${t.anEntry}`, fields: ['slot'], condition: (t) => `gap ${t.slot}` },
+  { id: 'answer', label: () => 'A client has its answer to a command', fields: ['command'], condition: (t) => `acknowledged ${t.command}` },
+  { id: 'unknown', label: () => 'A client does not know the outcome', fields: [], condition: () => 'unknown' },
+  { id: 'violation', label: () => 'A check fails (with a rule turned off)', fields: [], condition: () => 'violation' },
+  { id: 'own', label: () => 'A condition of your own', fields: ['text'], condition: (t) => t.text },
 ] as const satisfies readonly GoalTemplate[];
 
 export type GoalTemplateId = (typeof GOAL_TEMPLATES)[number]['id'];
 
-export const GOAL_FIELDS: Readonly<Record<GoalFieldName, { readonly label: string; readonly example: string }>> = {
-  slot: { label: 'Slot', example: '8' },
+export const goalFields = (t: ProtocolTexts): Readonly<Record<GoalFieldName, { readonly label: string; readonly example: string }>> => ({
+  slot: { label: capitalize(t.slot), example: '8' },
   node: { label: 'Node', example: 'n3' },
   command: { label: 'Command', example: 'x=4' },
-  ballot: { label: 'Ballot, if it matters', example: '3.n1' },
+  ballot: { label: `${capitalize(t.ballot)}, if it matters`, example: t.exampleBallot },
   text: { label: 'Condition', example: 'leader n3 and applied 9 everywhere' },
-};
+});
 
 export const getGoalTemplate = (id: GoalTemplateId): GoalTemplate => GOAL_TEMPLATES.find((k) => k.id === id)!;
 

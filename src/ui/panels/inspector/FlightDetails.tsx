@@ -8,12 +8,12 @@ import { useMessageDetails, type MessageDetails } from '../../state/message-deta
 import { useRunState } from '../../state/run-state.ts';
 import type { FlightFrame, Frame } from '../../../core/view/frame.ts';
 import { flightProgress } from '../../../core/view/flight-motion.ts';
-import { ballotCssColor, FLIGHT_SHAPE_LABELS } from '../../../core/view/palette.ts';
+import { flightShapeLabel, ballotCssColor } from '../../../core/view/palette.ts';
 import { Button } from '../../kit/Button.tsx';
-import { ProtocolText } from '../../kit/ProtocolText.tsx';
 import { Section } from '../../kit/Panel.tsx';
 import { MessageShapeIcon } from '../stage/StageLegend.tsx';
 import { getMessageActions } from '../stage/stage-actions.ts';
+import { textsOf } from '../../../protocols/texts.ts';
 import { InspectorActions } from './InspectorActions.tsx';
 import { PropertyList, InspectorSummary, NodeName } from './PropertyList.tsx';
 
@@ -44,7 +44,7 @@ export function FlightDetails({ id, sentBy, frame }: FlightDetailsProps) {
         <p className="inspector-way">
           <EndpointName of={f.from} /> to <EndpointName of={f.to} />
           <span>
-            <ProtocolText>{FLIGHT_SHAPE_LABELS[f.shape]}</ProtocolText>, {f.answer ? 'an answer' : 'a question'}
+            {flightShapeLabel(f.shape, textsOf(frame.config))}, {f.answer ? 'an answer' : 'a question'}
           </span>
         </p>
         {notInFlight ? <NotInFlightNote flight={f} at={frame.at} ended={past?.ended ?? null} /> : <FlightProgress flight={f} />}

@@ -1,9 +1,9 @@
 // A memoized cell of the log grid. The grid handles clicks and keys by event delegation.
 import { memo } from 'react';
 import type { Slot } from '../../../base/units.ts';
-import type { TermTranslator } from '../../../core/sim/terms.ts';
 import type { CellFrame } from '../../../core/view/frame.ts';
 import { isConfigurationText, describeLogCell, describeTruthCell, logCellLabel } from '../../../core/view/describe-log.ts';
+import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
 
 interface LogCellProps {
   readonly cell: CellFrame;
@@ -18,7 +18,7 @@ interface LogCellProps {
   readonly selected: boolean;
   /** Whether the cell is the grid's tab stop. */
   readonly isTabStop: boolean;
-  readonly terms: TermTranslator;
+  readonly texts: ProtocolTexts;
 }
 
 /** Text longer than this uses a smaller font. */
@@ -33,7 +33,7 @@ export const LogCell = memo(function LogCell({
   highlighted: lit,
   selected,
   isTabStop: stop,
-  terms: t,
+  texts: t,
 }: LogCellProps) {
   const text = logCellLabel(cell);
   return (
@@ -69,7 +69,7 @@ function arePropsEqual(a: LogCellProps, b: LogCellProps): boolean {
     a.highlighted === b.highlighted &&
     a.selected === b.selected &&
     a.isTabStop === b.isTabStop &&
-    a.terms === b.terms
+    a.texts === b.texts
   );
 }
 

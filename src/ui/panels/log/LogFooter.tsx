@@ -1,14 +1,21 @@
 // Shows the legend, or a description of the hovered cell. Its height is fixed to avoid layout shift.
-import { termTranslatorFor } from '../../../core/sim/terms.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { ProtocolText } from '../../kit/ProtocolText.tsx';
 import type { LogGridPosition } from './columns.ts';
 import { logCellAt } from './SlotGrid.tsx';
-import { configurationStartSlots, describeLogCell, describeSlotMembers, describeTruthCell } from '../../../core/view/describe-log.ts';
+import {
+  cellStateLabel,
+  configurationStartSlots,
+  describeLogCell,
+  describeSlotMembers,
+  describeTruthCell,
+} from '../../../core/view/describe-log.ts';
+import { textsOf } from '../../../protocols/texts.ts';
+import { capitalize } from '../../../base/format.ts';
 
 const LEGEND_STATES = ['written', 'voted', 'chosen', 'applied'] as const;
 
 export function LogFooter({ frame, place }: { readonly frame: Frame; readonly place: LogGridPosition | null }) {
+  const t = textsOf(frame.config);
   const description = place === null ? '' : describePosition(frame, place);
   return (
     <div className="log-foot">
@@ -19,13 +26,13 @@ export function LogFooter({ frame, place }: { readonly frame: Frame; readonly pl
           {LEGEND_STATES.map((state) => (
             <li key={state}>
               <span className="log-sign" data-state={state} aria-hidden />
-              <ProtocolText>{state}</ProtocolText>
+              {cellStateLabel(state, t)}
             </li>
           ))}
           {hasFolded(frame) && (
             <li>
               <span className="log-sign" data-state="folded" aria-hidden />
-              <ProtocolText>under a checkpoint</ProtocolText>
+              under a {t.checkpoint}
             </li>
           )}
           {configurationStartSlots(frame.log).length > 0 && (
@@ -42,9 +49,7 @@ export function LogFooter({ frame, place }: { readonly frame: Frame; readonly pl
             <span className="log-sign" data-sign="window" aria-hidden />
             window
           </li>
-          <li>
-            <ProtocolText>colour: whose ballot</ProtocolText>
-          </li>
+          <li>{t.colorLegend}</li>
         </ul>
       )}
     </div>
@@ -55,8 +60,8 @@ const hasFolded = ({ log }: Frame): boolean => log.rows.some((r) => r.cells.some
 
 function describePosition(frame: Frame, place: LogGridPosition): string {
   const { row, slot } = place;
-  const t = termTranslatorFor(frame.config);
-  if (row === 0) return t(describeSlot(frame, slot) + describeSlotMembers(frame.log, slot));
+  const t = textsOf(frame.config);
+  if (row === 0) return `${capitalize(t.slot)} ${slot}: ${describeSlot(frame, slot)}${describeSlotMembers(frame.log, slot, t)}`;
   const cell = logCellAt(frame, place);
   const node = frame.nodes[row - 2];
   if (cell === undefined) return '';
@@ -64,7 +69,7 @@ function describePosition(frame: Frame, place: LogGridPosition): string {
 }
 
 function describeSlot({ log }: Frame, slot: number): string {
-  if (slot <= log.commitIndex) return `Slot ${slot}: at or below the commit index ${log.commitIndex}.`;
-  if (slot <= log.windowEnd) return `Slot ${slot}: in the window; the leader may have it open.`;
-  return `Slot ${slot}: beyond the window; nothing is proposed here before the commit index moves on.`;
+  if (slot <= log.commitIndex) return `at or below the commit index ${log.commitIndex}.`;
+  if (slot <= log.windowEnd) return 'in the window; the leader may have it open.';
+  return 'beyond the window; nothing is proposed here before the commit index moves on.';
 }

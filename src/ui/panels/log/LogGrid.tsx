@@ -18,6 +18,7 @@ import { useGridSize, type GridSize } from './use-grid-size.ts';
 import { scrollLogTo, useSyncLogView } from './use-log-view.ts';
 import { useLogScrollGestures } from './use-log-scroll.ts';
 import { describeLogRow, describeTruthCell, formatLogWindow } from '../../../core/view/describe-log.ts';
+import { textsOf } from '../../../protocols/texts.ts';
 import './log.css';
 
 export function LogGrid({ heading }: { readonly heading?: ReactNode }) {
@@ -68,6 +69,7 @@ function widestCellText(frame: Frame | null): string {
 }
 
 function LogActions({ frame, size }: { readonly frame: Frame; readonly size: GridSize }) {
+  const t = textsOf(frame.config);
   const follows = useUiState((c) => c.logFirst === null);
   const { log } = frame;
   const page = Math.max(1, size.columns - 2);
@@ -77,8 +79,8 @@ function LogActions({ frame, size }: { readonly frame: Frame; readonly size: Gri
       <IconButton
         icon={ChevronLeft}
         className="for-mouse"
-        label="Earlier slots"
-        tooltip="Earlier slots (the wheel and the arrow keys in the grid do the same)"
+        label={`Earlier ${t.entries}`}
+        tooltip={`Earlier ${t.entries} (the wheel and the arrow keys in the grid do the same)`}
         variant="quiet"
         size="sm"
         disabled={log.first <= 1}
@@ -87,7 +89,7 @@ function LogActions({ frame, size }: { readonly frame: Frame; readonly size: Gri
       <IconButton
         icon={ChevronRight}
         className="for-mouse"
-        label="Later slots"
+        label={`Later ${t.entries}`}
         variant="quiet"
         size="sm"
         disabled={follows}
@@ -119,19 +121,24 @@ function GapChip({ frame, columns }: { readonly frame: Frame; readonly columns: 
   };
   const gapCountLabel = gaps.length === 1 ? '1 gap' : `${gaps.length} gaps`;
   return (
-    <Chip tone="bad" onClick={show} aria-label={`${gapCountLabel} in the log: select slot ${nextGap(gaps, selected)}`}>
+    <Chip
+      tone="bad"
+      onClick={show}
+      aria-label={`${gapCountLabel} in the log: select ${textsOf(frame.config).slot} ${nextGap(gaps, selected)}`}
+    >
       {gapCountLabel}
     </Chip>
   );
 }
 
 function LogTextAlternative({ frame }: { readonly frame: Frame }) {
-  const open = frame.log.truth.flatMap((c, i) => (c.state === 'chosen' ? [describeTruthCell(c, frame.log.first + i)] : []));
+  const t = textsOf(frame.config);
+  const open = frame.log.truth.flatMap((c, i) => (c.state === 'chosen' ? [describeTruthCell(c, frame.log.first + i, t)] : []));
   return (
     <div className="unseen">
       <h3>The log in words</h3>
       <p>
-        Committed up to slot {frame.log.commitIndex}; {formatLogWindow(frame.log)}. {open.join(' ')}
+        Committed up to {t.slot} {frame.log.commitIndex}; {formatLogWindow(frame.log)}. {open.join(' ')}
       </p>
       <ul>
         {frame.nodes.map((n) => (

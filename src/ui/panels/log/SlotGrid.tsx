@@ -1,11 +1,11 @@
 // Grid of slots by nodes, with delegated event handlers and memoized cells. Arrow keys move a roving tab stop and scroll the visible slots
 // at the edges.
 import { useRef, type KeyboardEvent } from 'react';
-import { termTranslatorFor } from '../../../core/sim/terms.ts';
 import { hoverCommand, selectItem } from '../../state/actions.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import type { CellFrame, Frame } from '../../../core/view/frame.ts';
 import { findAmbiguousBallotSlots } from '../../../core/view/describe-log.ts';
+import { textsOf } from '../../../protocols/texts.ts';
 import { LogCell } from './LogCell.tsx';
 import { firstSlotToReveal, moveGridFocus, nodeOfRow, visibleSlotRange, type LogGridPosition } from './columns.ts';
 import { LogBands, SlotNumberRow, LogRowLabel } from './GridParts.tsx';
@@ -40,7 +40,7 @@ export function SlotGrid({ frame, size, onActiveCellChange: onPlace }: SlotGridP
     slots.map((slot, i) => (
       <LogCell
         key={slot}
-        terms={termTranslatorFor(frame.config)}
+        texts={textsOf(frame.config)}
         cell={cells[i + part.offset]!}
         slot={slot}
         row={row}
@@ -79,7 +79,7 @@ export function SlotGrid({ frame, size, onActiveCellChange: onPlace }: SlotGridP
     <div
       ref={grid}
       role="grid"
-      aria-label="Log: slots by nodes"
+      aria-label={`Log: ${textsOf(frame.config).entries} by nodes`}
       aria-colcount={Math.max(log.last, first + part.count - 1) + 1}
       aria-rowcount={nodes.length + 2}
       className="log-grid"

@@ -15,6 +15,7 @@ import {
   abbreviateEntry,
   findAmbiguousBallotSlots,
 } from '../../../core/view/describe-log.ts';
+import { PAXOS_TEXTS } from '../../../protocols/paxos/presentation/paxos-texts.ts';
 
 const cell = (part: Partial<CellFrame>): CellFrame => ({
   state: 'voted',
@@ -37,19 +38,19 @@ test('flags an unchosen slot with votes in several ballots of the same node', ()
 
 describe('a cell', () => {
   test('describes its node, slot, state and ballot', () => {
-    expect(describeLogCell(cell({}), 13, 2)).toBe('n2, slot 13: voted for x=4 in ballot 3.n3; the vote is synced.');
-    expect(describeLogCell(cell({ state: 'written' }), 13, 2)).toContain('a crash may take it');
-    expect(describeLogCell(cell({ state: 'gap', ballot: null, text: '' }), 14, 4)).toContain('holds nothing here');
-    expect(describeLogCell(cell({ state: 'applied', noop: true, text: '∅' }), 14, 4)).toBe(
+    expect(describeLogCell(cell({}), 13, 2, PAXOS_TEXTS)).toBe('n2, slot 13: voted for x=4 in ballot 3.n3; the vote is synced.');
+    expect(describeLogCell(cell({ state: 'written' }), 13, 2, PAXOS_TEXTS)).toContain('a crash may take it');
+    expect(describeLogCell(cell({ state: 'gap', ballot: null, text: '' }), 14, 4, PAXOS_TEXTS)).toContain('holds nothing here');
+    expect(describeLogCell(cell({ state: 'applied', noop: true, text: '∅' }), 14, 4, PAXOS_TEXTS)).toBe(
       'n4, slot 14: has applied a no-op (∅), chosen in ballot 3.n3.',
     );
-    expect(describeTruthCell(cell({ state: 'chosen' }), 13)).toBe('In fact, slot 13: x=4 is chosen in ballot 3.n3.');
+    expect(describeTruthCell(cell({ state: 'chosen' }), 13, PAXOS_TEXTS)).toBe('In fact, slot 13: x=4 is chosen in ballot 3.n3.');
   });
 
   test('abbreviates a configuration to its member count, and lists the members in the description', () => {
     expect(abbreviateEntry('{n1 n2 n3 n4 n6}')).toBe('{5 n}');
     expect(abbreviateEntry('{n1 n2 n3 n4 n5 n6 n7}')).toBe('{7 n}');
-    expect(describeLogCell(cell({ text: '{n1 n2 n4}' }), 13, 2)).toContain('voted for the configuration {n1 n2 n4} in ballot');
+    expect(describeLogCell(cell({ text: '{n1 n2 n4}' }), 13, 2, PAXOS_TEXTS)).toContain('voted for the configuration {n1 n2 n4} in ballot');
   });
 
   test('names the members that govern its slot when membership changes', () => {
@@ -57,9 +58,9 @@ describe('a cell', () => {
       { from: 1, members: [1, 2, 3] },
       { from: 9, members: [1, 2, 4] },
     ];
-    expect(describeSlotMembers({ members }, 8)).toBe(' n1, n2 and n3 govern it.');
-    expect(describeSlotMembers({ members }, 9)).toBe(' n1, n2 and n4 govern it, from slot 9 on.');
-    expect(describeSlotMembers({}, 9)).toBe('');
+    expect(describeSlotMembers({ members }, 8, PAXOS_TEXTS)).toBe(' n1, n2 and n3 govern it.');
+    expect(describeSlotMembers({ members }, 9, PAXOS_TEXTS)).toBe(' n1, n2 and n4 govern it, from slot 9 on.');
+    expect(describeSlotMembers({}, 9, PAXOS_TEXTS)).toBe('');
     expect(configurationStartSlots({ members, first: 4, count: 8 })).toEqual([9]);
     expect(configurationStartSlots({ members, first: 10, count: 8 })).toEqual([]);
   });

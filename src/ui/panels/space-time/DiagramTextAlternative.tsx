@@ -4,7 +4,7 @@ import { useUiState } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { visibleTimeRange } from '../../../core/view/space-time/layout.ts';
 import { describeDiagramRange, type DiagramDescription } from '../../../core/view/space-time/describe-diagram.ts';
-import { currentProtocolTerms } from '../../kit/ProtocolText.tsx';
+import { currentProtocolTexts } from '../../state/protocol-texts.ts';
 import type { DiagramController } from './diagram-controller.ts';
 import type { DiagramDataLoader } from './diagram-loader.ts';
 
@@ -23,7 +23,7 @@ export function DiagramTextAlternative({ diagram, feed }: { readonly diagram: Di
       const scene = diagram.scene;
       if (scene === null) return;
       const { from, to } = visibleTimeRange(scene.layout, scene.view);
-      setDescription(describeDiagramRange(scene.data, from, Math.min(to, scene.now), heartbeats, currentProtocolTerms()));
+      setDescription(describeDiagramRange(scene.data, from, Math.min(to, scene.now), heartbeats, currentProtocolTexts()));
     }, DEBOUNCE_MS);
     return () => clearTimeout(timer);
   }, [diagram, playing, event, stretch, heartbeats]);

@@ -4,7 +4,7 @@ import type { EventNumber } from '../../../base/units.ts';
 import { engine } from '../../state/engine-client.ts';
 import type { DiagramHit } from '../../../core/view/space-time/hit-test.ts';
 import { summarizePastEvent, describePastFlight } from '../../../core/view/space-time/describe-diagram.ts';
-import { currentProtocolTerms } from '../../kit/ProtocolText.tsx';
+import { currentProtocolTexts } from '../../state/protocol-texts.ts';
 
 /** Debounce delay, so that a passing pointer sends no requests. */
 const DEBOUNCE_MS = 70;
@@ -34,7 +34,7 @@ export function useEventDescription(event: EventNumber | null, key: string): str
 export function describeDiagramHit(hit: DiagramHit, sentence: string): string {
   if (hit.kind === 'flight') return describePastFlight(hit.flight);
   if (hit.kind === 'node') return `n${hit.node}`;
-  return sentence === '' ? summarizePastEvent(hit.event, currentProtocolTerms()) : sentence;
+  return sentence === '' ? summarizePastEvent(hit.event, currentProtocolTexts()) : sentence;
 }
 
 /** The event number of an event item, otherwise null. */

@@ -7,7 +7,6 @@ import { latestFrame } from '../../state/frame-source.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { describeLeadership, describeStaleLeaders, describeStage } from '../../../core/view/describe-stage.ts';
 import { EmptyState } from '../../kit/EmptyState.tsx';
-import { ProtocolText } from '../../kit/ProtocolText.tsx';
 import { ContextMenu } from '../../kit/Menu.tsx';
 import { Panel } from '../../kit/Panel.tsx';
 import { explainFlowMode } from './flow-mode.ts';
@@ -15,6 +14,7 @@ import { StageLegend } from './StageLegend.tsx';
 import { buildStageMenu, findStageTarget } from './stage-menu.ts';
 import { StageSvg } from './StageSvg.tsx';
 import { describeOpeningProgress } from '../start/describe-status.ts';
+import { textsOf } from '../../../protocols/texts.ts';
 import { useStageSize } from './use-stage-size.ts';
 import './stage.css';
 import './flights.css';
@@ -45,7 +45,7 @@ function LeaderNote({ frame }: { readonly frame: Frame }) {
   if (frame.leader === null) return <Candidates frame={frame} />;
   return (
     <span>
-      n{frame.leader.node} <ProtocolText>leads ballot</ProtocolText>{' '}
+      n{frame.leader.node} leads {textsOf(frame.config).ballot}{' '}
       <b className="mono stage-note-ballot" data-node={frame.leader.ballot.node}>
         {frame.leader.ballot.text}
       </b>

@@ -1,15 +1,16 @@
 // Legend of message shapes, shown in the stage's header.
 import type { FlightShape } from '../../../core/view/frame.ts';
-import { FLIGHT_SHAPE_LABELS, FLIGHT_SHAPES, legendShapePath } from '../../../core/view/palette.ts';
-import { ProtocolText } from '../../kit/ProtocolText.tsx';
+import { flightShapeLabel, FLIGHT_SHAPES, legendShapePath } from '../../../core/view/palette.ts';
+import { useProtocolTexts } from '../../state/protocol-texts.ts';
 
 export function StageLegend() {
+  const t = useProtocolTexts();
   return (
     <ul className="stage-legend" aria-label="Shapes of messages">
       {FLIGHT_SHAPES.map((shape) => (
         <li key={shape} data-shape={shape}>
           <MessageShapeIcon shape={shape} />
-          <ProtocolText>{FLIGHT_SHAPE_LABELS[shape]}</ProtocolText>
+          {flightShapeLabel(shape, t)}
         </li>
       ))}
       <li className="stage-legend-sides">hollow asks, filled answers</li>
