@@ -1,5 +1,6 @@
 // Keyboard-only use, focus visibility and screen reader announcements.
-import { SHORTCUT_NAMES } from '../src/ui/state/shortcuts.ts';
+import '../src/app/features.ts';
+import { listShortcuts } from '../src/ui/state/commands.ts';
 import type { Locator } from '@playwright/test';
 import { CALM_SCENARIO, expect, test } from './lab.ts';
 
@@ -108,7 +109,7 @@ test('? lists every shortcut, and an open dialog blocks global shortcuts', async
   await page.keyboard.press('?');
   const dialog = page.getByRole('dialog', { name: 'Keys' });
   await expect(dialog).toContainText('Crash the leader');
-  await expect(dialog.locator('.key-row')).toHaveCount(SHORTCUT_NAMES.length);
+  await expect(dialog.locator('.key-row')).toHaveCount(listShortcuts().length);
   const { event } = await lab.digest();
   await page.keyboard.press('x');
   expect((await lab.digest()).event).toBe(event);

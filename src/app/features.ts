@@ -7,18 +7,23 @@ import { exportFeature } from '../features/export/feature.ts';
 import { handoutsFeature } from '../features/handouts/feature.ts';
 import { homeworkFeature } from '../features/homework/feature.ts';
 import { importLogFeature } from '../features/import-log/feature.ts';
+import { lectureFeature } from '../features/lecture/feature.ts';
 import { lessonsFeature } from '../features/lessons/feature.ts';
 import { practiceFeature } from '../features/practice/feature.ts';
 import { runsFeature } from '../features/runs/feature.ts';
 import { searchFeature } from '../features/search/feature.ts';
 import { sweepFeature } from '../features/sweep/feature.ts';
 import { whatIfFeature } from '../features/what-if/feature.ts';
-import { collectEntries, registerFeatures } from '../ui/state/feature-registry.ts';
+import { registerFeatures, registry } from '../ui/state/feature-registry.ts';
 import { closeDrawer, useUiState } from '../ui/state/ui-state.ts';
 import { builtIns } from './shell/built-ins.ts';
+import { CLUSTER_COMMANDS } from './commands/cluster-commands.ts';
+import { PAGE_COMMANDS } from './commands/page-commands.ts';
+import { TIME_COMMANDS } from './commands/time-commands.ts';
+import { VIEW_COMMANDS } from './commands/view-commands.ts';
 
 /** The order decides the order of tabs, and of entries that name the same `before`. */
-export const FEATURES = [
+const FEATURES = [
   builtIns,
   lessonsFeature,
   homeworkFeature,
@@ -27,6 +32,7 @@ export const FEATURES = [
   branchesFeature,
   bookmarksFeature,
   runsFeature,
+  lectureFeature,
   searchFeature,
   exploreFeature,
   sweepFeature,
@@ -36,18 +42,17 @@ export const FEATURES = [
   importLogFeature,
 ] as const;
 
+const BUILT_IN_COMMANDS = { ...TIME_COMMANDS, ...CLUSTER_COMMANDS, ...VIEW_COMMANDS, ...PAGE_COMMANDS };
+
 declare module '../ui/state/feature-registry.ts' {
-  interface FeatureRegistry {
+  interface RegisteredTypes {
+    readonly builtInCommands: typeof BUILT_IN_COMMANDS;
     readonly manifest: (typeof FEATURES)[number];
   }
 }
 
-registerFeatures(FEATURES);
-
-export const DIALOGS = collectEntries('dialogs');
-export const DRAWERS = collectEntries('drawers');
-export const ROUTES = collectEntries('routes');
+registerFeatures([{ commands: BUILT_IN_COMMANDS }, ...FEATURES]);
 
 // The preferences are read before features are registered, so the stored drawer name is validated here.
 const storedDrawer = useUiState.getState().drawer;
-if (storedDrawer !== null && !DRAWERS.has(storedDrawer)) closeDrawer();
+if (storedDrawer !== null && !registry.drawers.has(storedDrawer)) closeDrawer();

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { SHORTCUT_NAMES, getShortcut } from '../ui/state/shortcuts.ts';
 import type { FlightFrame } from '../core/view/frame.ts';
-import { findAdjacentFlight } from './shortcut-handlers.ts';
+import { findAdjacentFlight } from './commands/view-commands.ts';
+import './features.ts';
 import { isKeyHandledByElement, matchShortcut, type KeyPress } from './keyboard.ts';
 
 const press = (key: string, more: Partial<KeyPress> = {}): KeyPress => ({
@@ -17,38 +17,30 @@ const press = (key: string, more: Partial<KeyPress> = {}): KeyPress => ({
 
 describe('matchShortcut', () => {
   it('maps key presses to shortcuts', () => {
-    expect(matchShortcut(press(' '))).toEqual({ act: 'play' });
-    expect(matchShortcut(press('ArrowLeft'))).toEqual({ act: 'back' });
-    expect(matchShortcut(press('M', { shiftKey: true }))).toEqual({ act: 'messageBack' });
-    expect(matchShortcut(press('z', { ctrlKey: true }))).toEqual({ act: 'undo' });
-    expect(matchShortcut(press('z', { metaKey: true }))).toEqual({ act: 'undo' });
-    expect(matchShortcut(press('z'))).toEqual({ act: 'sleep' });
-    expect(matchShortcut(press('F6'))).toEqual({ act: 'panels' });
-    expect(matchShortcut(press('Escape'))).toEqual({ act: 'clear' });
-    expect(SHORTCUT_NAMES).toContain('panels');
-  });
-
-  it('binds no key to two shortcuts', () => {
-    const pressed = SHORTCUT_NAMES.map((name) => getShortcut(name)).map(
-      ({ key, shift, ctrl }) => `${ctrl ? 'Ctrl ' : ''}${shift ? '⇧ ' : ''}${key}`,
-    );
-    expect(pressed.filter((key, i) => pressed.indexOf(key) !== i)).toEqual([]);
+    expect(matchShortcut(press(' '))).toEqual({ command: 'play' });
+    expect(matchShortcut(press('ArrowLeft'))).toEqual({ command: 'back' });
+    expect(matchShortcut(press('M', { shiftKey: true }))).toEqual({ command: 'messageBack' });
+    expect(matchShortcut(press('z', { ctrlKey: true }))).toEqual({ command: 'undo' });
+    expect(matchShortcut(press('z', { metaKey: true }))).toEqual({ command: 'undo' });
+    expect(matchShortcut(press('z'))).toEqual({ command: 'sleep' });
+    expect(matchShortcut(press('F6'))).toEqual({ command: 'panels' });
+    expect(matchShortcut(press('Escape'))).toEqual({ command: 'clear' });
   });
 
   it('maps digits to nodes, and Shift with digits to drawers', () => {
-    expect(matchShortcut(press('3'))).toEqual({ act: 'node', node: 3 });
+    expect(matchShortcut(press('3'))).toEqual({ command: 'node', digit: 3 });
     expect(matchShortcut(press('0'))).toBeNull();
-    expect(matchShortcut(press('!', { code: 'Digit1', shiftKey: true }))).toEqual({ act: 'drawer', drawer: 0 });
-    expect(matchShortcut(press('(', { code: 'Digit8', shiftKey: true }))).toEqual({ act: 'drawer', drawer: 7 });
-    expect(matchShortcut(press(')', { code: 'Digit9', shiftKey: true }))).toEqual({ act: 'drawer', drawer: 8 });
+    expect(matchShortcut(press('!', { code: 'Digit1', shiftKey: true }))).toEqual({ command: 'drawer', digit: 1 });
+    expect(matchShortcut(press('(', { code: 'Digit8', shiftKey: true }))).toEqual({ command: 'drawer', digit: 8 });
+    expect(matchShortcut(press(')', { code: 'Digit9', shiftKey: true }))).toEqual({ command: 'drawer', digit: 9 });
     expect(matchShortcut(press('=', { code: 'Digit0', shiftKey: true }))).toBeNull();
   });
 
   it('matches symbols regardless of the modifiers that the layout needs', () => {
-    expect(matchShortcut(press('?', { code: 'Slash', shiftKey: true }))).toEqual({ act: 'keys' });
+    expect(matchShortcut(press('?', { code: 'Slash', shiftKey: true }))).toEqual({ command: 'keys' });
     // A German keyboard: / is Shift 7, [ is AltGr 8.
-    expect(matchShortcut(press('/', { code: 'Digit7', shiftKey: true }))).toEqual({ act: 'filter' });
-    expect(matchShortcut(press('[', { code: 'Digit8', ctrlKey: true, altKey: true }))).toEqual({ act: 'slower' });
+    expect(matchShortcut(press('/', { code: 'Digit7', shiftKey: true }))).toEqual({ command: 'filter' });
+    expect(matchShortcut(press('[', { code: 'Digit8', ctrlKey: true, altKey: true }))).toEqual({ command: 'slower' });
   });
 
   it('ignores browser shortcuts', () => {
@@ -60,7 +52,7 @@ describe('matchShortcut', () => {
   });
 
   it('auto-repeats only step shortcuts', () => {
-    expect(matchShortcut(press('ArrowRight', { repeat: true }))).toEqual({ act: 'event' });
+    expect(matchShortcut(press('ArrowRight', { repeat: true }))).toEqual({ command: 'event' });
     expect(matchShortcut(press('x', { repeat: true }))).toBeNull();
     expect(matchShortcut(press(' ', { repeat: true }))).toBeNull();
   });

@@ -1,10 +1,11 @@
-// Global key handler, driven by the table in state/shortcuts.ts. Text fields, dialogs and arrow-key widgets (sliders, menus, lists, tabs)
-// keep their own keys. The actions are in shortcut-handlers.ts.
-import { isCharacterShortcut, SHORTCUT_NAMES, getShortcut, type ShortcutName, type ShortcutSpec } from '../ui/state/shortcuts.ts';
+// Global key handler, which runs the registered commands. Text fields, dialogs and arrow-key widgets (sliders, menus, lists, tabs) keep
+// their own keys.
+import { findShortcut, listShortcuts, runCommand } from '../ui/state/commands.ts';
+import type { CommandId } from '../ui/state/feature-registry.ts';
+import { isCharacterKey } from '../ui/state/shortcut.ts';
 import { closeDialog, setEmbed, useUiState } from '../ui/state/ui-state.ts';
 import { isPresentingToClass } from '../ui/state/run-files.ts';
 import { dismissNotice } from '../ui/state/run-state.ts';
-import { SHORTCUT_HANDLERS, toggleDrawerAt, toggleNodeSelection } from './shortcut-handlers.ts';
 
 /** The `KeyboardEvent` fields used to match shortcuts. */
 export interface KeyPress {
@@ -17,40 +18,29 @@ export interface KeyPress {
   readonly repeat: boolean;
 }
 
-export type ShortcutMatch =
-  | { readonly act: Exclude<ShortcutName, 'node' | 'drawer'> }
-  | { readonly act: 'node'; readonly node: number }
-  /** Zero-based drawer index, counted from the top. */
-  | { readonly act: 'drawer'; readonly drawer: number };
+export interface ShortcutMatch {
+  readonly command: CommandId;
+  /** The digit that was pressed, for a `1-9` key. */
+  readonly digit?: number;
+}
 
-/** Returns the shortcut for a key press, or null. Symbols match by character, independent of keyboard layout. */
-export function matchShortcut(press: KeyPress): ShortcutMatch | null {
-  const key = press.key.toLowerCase();
+/** Returns the command for a key press, or null. Symbols match by character, independent of keyboard layout. */
+export function matchShortcut({ key, code, shiftKey, ctrlKey, metaKey, altKey, repeat }: KeyPress): ShortcutMatch | null {
+  const find = (pressed: string, digit?: string): ShortcutMatch | null => {
+    const found = listShortcuts().find((shortcut) => shortcut.key.toLowerCase() === pressed.toLowerCase());
+    if (found === undefined || (repeat && found.repeats !== true)) return null;
+    return digit === undefined ? { command: found.id } : { command: found.id, digit: Number(digit) };
+  };
+  const name = key === ' ' ? 'Space' : key;
+  const isSymbol = /^[^a-z]$/i.test(name);
   // Many keyboards report AltGr as Ctrl+Alt. With AltGr, only symbols match.
-  const altGr = press.ctrlKey && press.altKey;
-  if ((press.altKey || press.ctrlKey || press.metaKey) && !altGr) return matchCtrlShortcut(press, key);
-  if (!press.shiftKey && !altGr && /^[1-9]$/.test(key)) return { act: 'node', node: Number(key) };
-  const action = SHORTCUT_NAMES.find(
-    (name) => name !== 'node' && name !== 'drawer' && matchesSpec(getShortcut(name), key, press.shiftKey, altGr),
-  );
-  if (action !== undefined) return mayRepeat(action, press) ? ({ act: action } as ShortcutMatch) : null;
-  const digit = /^Digit([1-9])$/.exec(press.code);
-  return press.shiftKey && !altGr && digit !== null && !press.repeat ? { act: 'drawer', drawer: Number(digit[1]) - 1 } : null;
-}
-
-function matchCtrlShortcut(press: KeyPress, key: string): ShortcutMatch | null {
-  if (press.altKey || press.shiftKey || (press.ctrlKey && press.metaKey)) return null;
-  const action = SHORTCUT_NAMES.find((name) => getShortcut(name).ctrl === true && getShortcut(name).key === key);
-  return action === undefined || !mayRepeat(action, press) ? null : ({ act: action } as ShortcutMatch);
-}
-
-const mayRepeat = (action: ShortcutName, press: KeyPress): boolean => !press.repeat || getShortcut(action).repeats === true;
-
-/** Shift is compared for letters and named keys, but ignored for symbols, which may need it to be typed. */
-function matchesSpec(spec: ShortcutSpec, key: string, shift: boolean, altGr: boolean): boolean {
-  if (spec.key !== key || spec.ctrl === true) return false;
-  const symbol = key.length === 1 && key !== ' ' && !/[a-z]/.test(key);
-  return symbol || (!altGr && shift === (spec.shift ?? false));
+  if (ctrlKey && altKey) return isSymbol ? find(name) : null;
+  if (altKey || (ctrlKey && metaKey)) return null;
+  if (ctrlKey || metaKey) return shiftKey ? null : find(`Control+${name}`);
+  if (!shiftKey) return /^[1-9]$/.test(name) ? find('1-9', name) : find(name);
+  // Shift changes the character of a digit key, so the digit comes from the physical key.
+  const digit = /^Digit([1-9])$/.exec(code)?.[1];
+  return find(isSymbol ? name : `Shift+${name}`) ?? (digit === undefined ? null : find('Shift+1-9', digit));
 }
 
 const TEXT_INPUT_SELECTOR =
@@ -98,7 +88,7 @@ export function installShortcuts(): () => void {
     )
       return;
     const match = matchShortcut(event);
-    if (match === null || (!letterKeys && isCharacterShortcut(getShortcut(match.act)))) return;
+    if (match === null || (!letterKeys && isCharacterKey(findShortcut(match.command)!.key))) return;
     event.preventDefault();
     // Also cancel the keyup of Space, which would activate the focused button.
     if (event.key === ' ') held.add(' ');
@@ -117,20 +107,12 @@ export function installShortcuts(): () => void {
   };
 }
 
-/** Shortcuts that exit embed mode, because their targets are hidden in it. */
-const EXITS_EMBED_MODE: readonly ShortcutName[] = ['command', 'diagram', 'filter', 'lessons', 'worlds', 'drawer'];
-/** Shortcuts that open a panel or dialog are disabled in the audience view. */
-const isAllowedInAudienceView = (action: ShortcutName): boolean =>
-  action === 'present' ||
-  action === 'theme' ||
-  (getShortcut(action).group !== 'Page' && ![...EXITS_EMBED_MODE, 'until', 'branches', 'bookmark'].includes(action));
-
-function runShortcut(match: ShortcutMatch): void {
+function runShortcut({ command, digit }: ShortcutMatch): void {
+  const { group, exitsEmbed = false, inAudienceView = group !== 'Page' && !exitsEmbed } = findShortcut(command)!;
+  const { lecture, embed } = useUiState.getState();
   // Dismiss the hint from the previous shortcut.
   dismissNotice('key');
-  if (useUiState.getState().lecture === 'hall' && !isAllowedInAudienceView(match.act)) return;
-  if (useUiState.getState().embed && EXITS_EMBED_MODE.includes(match.act)) setEmbed(false);
-  if (match.act === 'node') toggleNodeSelection((match as { node: number }).node);
-  else if (match.act === 'drawer') toggleDrawerAt((match as { drawer: number }).drawer);
-  else SHORTCUT_HANDLERS[match.act as keyof typeof SHORTCUT_HANDLERS]();
+  if (lecture === 'hall' && !inAudienceView) return;
+  if (embed && exitsEmbed) setEmbed(false);
+  runCommand(command, digit);
 }

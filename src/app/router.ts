@@ -11,8 +11,9 @@ import { showNotice, useRunState } from '../ui/state/run-state.ts';
 import { isSafari } from '../ui/state/storage-persistence.ts';
 import { wasTabReloaded } from '../ui/state/tab-state.ts';
 import { setEmbed } from '../ui/state/ui-state.ts';
-import { ROUTES } from './features.ts';
+import './features.ts';
 import { syncUrlWithPlayhead, withUrlSyncPaused } from './url-sync.ts';
+import { registry } from '../ui/state/feature-registry.ts';
 
 /** Follows the page's URL, then keeps the URL up to date. Returns whether the URL led away from the resumed position. */
 export async function startRouter(): Promise<boolean> {
@@ -29,7 +30,7 @@ export async function startRouter(): Promise<boolean> {
 
 /** Whether a link works in any browser. A link to an event works only where the run is stored, unless the link contains the run. */
 export const isSelfContainedLink = (params: FragmentParams): boolean =>
-  params.has('trace') || (!params.has('event') && [...ROUTES.keys()].some((name) => params.has(name)));
+  params.has('trace') || (!params.has('event') && [...registry.routes.keys()].some((name) => params.has(name)));
 
 /** Opens the run, then calls the route of each parameter. Returns whether the fragment led away from the current position. */
 export async function navigate(params: FragmentParams, isReload = false): Promise<boolean> {
@@ -37,7 +38,7 @@ export async function navigate(params: FragmentParams, isReload = false): Promis
   let navigated = await (packed === undefined ? openPosition(params, isReload) : openPackedRun(packed, params));
   // The other parameters refer to the linked run, so they must not be applied to a different run.
   if (packed !== undefined && !navigated) return false;
-  for (const [name, loadHandler] of ROUTES) {
+  for (const [name, loadHandler] of registry.routes) {
     const value = params.get(name);
     if (value !== undefined && (await (await loadHandler())(value, params))) navigated = true;
   }

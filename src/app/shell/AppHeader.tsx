@@ -1,36 +1,19 @@
 // Page header: the world's name, check status, storage status, and actions on the whole run.
-import {
-  CircleQuestionMark,
-  Download,
-  FileOutput,
-  FolderOpen,
-  GitCompareArrows,
-  GitFork,
-  Goal,
-  Link,
-  Menu as MenuIcon,
-  Monitor,
-  Moon,
-  Presentation,
-  Scale,
-  Sun,
-  SunMoon,
-} from 'lucide-react';
-import { copyRunLink, saveRunAsFile } from '../../ui/state/actions.ts';
-import { cycleTheme, openDialog, toggleDrawer, useUiState } from '../../ui/state/ui-state.ts';
+import { CircleQuestionMark, Menu as MenuIcon, Monitor, Moon, Presentation, Sun, SunMoon } from 'lucide-react';
+import { toggleDrawer, useUiState } from '../../ui/state/ui-state.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
 import { NoticeBoundary } from '../../ui/kit/Boundaries.tsx';
 import { Button, IconButton } from '../../ui/kit/Button.tsx';
 import { HeaderButton } from './HeaderButton.tsx';
 import { Menu } from '../../ui/kit/Menu.tsx';
 import { formatInteger } from '../../base/units.ts';
-import { openFilePicker } from '../../ui/kit/HiddenFileInput.tsx';
 import { ChecksChip, StorageChip } from './StatusChips.tsx';
 import { Logo } from './Logo.tsx';
 import { PanelsMenu } from './PanelsMenu.tsx';
 import { WorldMenu } from './WorldMenu.tsx';
 import type { LayoutMode } from '../../ui/kit/layout-mode.ts';
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
+import type { MenuItem } from '../../ui/kit/menu.ts';
 import './header.css';
 
 const PresentMenu = lazyComponent(async () => (await import('../../features/lecture/ui/PresentMenu.tsx')).PresentMenu);
@@ -60,36 +43,17 @@ export function AppHeader({ mode }: { readonly mode: LayoutMode }) {
       ) : (
         <>
           <span className="shell-group">
-            <HeaderButton
-              icon={Scale}
-              caption="Compare"
-              label="Compare regions and protocols"
-              tooltip="Where should the leader be? Paxos or Raft? Measured on the spot"
-              onClick={() => openDialog('compare')}
-            />
-            <HeaderButton icon={Download} caption="Save" label="Save the run as a file" keys="save" onClick={() => void saveRunAsFile()} />
-            <HeaderButton
-              icon={FileOutput}
-              caption="Export"
-              label="Export"
-              tooltip="Export pictures, a film, or texts for other tools"
-              keys="export"
-              onClick={() => openDialog('export')}
-            />
-            <HeaderButton icon={Link} caption="Link" label="Copy a link to this run" keys="link" onClick={() => void copyRunLink()} />
-            <HeaderButton icon={FolderOpen} caption="Open" label="Open a saved run" keys="open" onClick={openFilePicker} />
+            <HeaderButton command="compare" caption="Compare" />
+            <HeaderButton command="save" caption="Save" />
+            <HeaderButton command="export" caption="Export" />
+            <HeaderButton command="link" caption="Link" />
+            <HeaderButton command="open" caption="Open" />
             <PanelsMenu />
           </span>
           <NoticeBoundary loading={<Button icon={Presentation}>Present</Button>}>
             <PresentMenu />
           </NoticeBoundary>
-          <HeaderButton
-            icon={THEME_ICON[theme]}
-            caption="Theme"
-            label={`Theme: ${THEME_LABELS[theme]}`}
-            keys="theme"
-            onClick={cycleTheme}
-          />
+          <HeaderButton icon={THEME_ICON[theme]} caption="Theme" label={`Theme: ${THEME_LABELS[theme]}`} command="theme" />
         </>
       )}
     </header>
@@ -99,28 +63,23 @@ export function AppHeader({ mode }: { readonly mode: LayoutMode }) {
 /** Overflow menu for header actions that do not fit on a phone or tablet. */
 function MoreMenu() {
   const theme = useUiState((c) => c.theme);
+  const items: readonly MenuItem[] = [
+    { command: 'save' },
+    { command: 'export', label: 'Export…' },
+    { command: 'link' },
+    { command: 'open' },
+    'line',
+    { command: 'compare' },
+    { command: 'whatIf' },
+    { command: 'until' },
+    { command: 'branches' },
+    { command: 'lectureOnOneScreen' },
+    { command: 'theme', label: `Theme: ${THEME_LABELS[theme]}`, icon: Monitor },
+    { label: 'Help', icon: CircleQuestionMark, run: () => toggleDrawer('help') },
+  ];
+  // Phones and tablets rarely have a keyboard, so the keys are not shown.
   return (
-    <Menu
-      align="end"
-      items={[
-        { label: 'Save the run as a file', icon: Download, run: () => void saveRunAsFile() },
-        { label: 'Export…', icon: FileOutput, run: () => openDialog('export') },
-        { label: 'Copy a link to this run', icon: Link, run: () => void copyRunLink() },
-        { label: 'Open a saved run', icon: FolderOpen, run: openFilePicker },
-        'line',
-        { label: 'Compare regions and protocols', icon: Scale, run: () => openDialog('compare') },
-        { label: 'What if…', icon: GitCompareArrows, run: () => openDialog('what-if') },
-        { label: 'Go on until…', icon: Goal, run: () => openDialog('until') },
-        { label: 'All branches', icon: GitFork, run: () => openDialog('branches') },
-        {
-          label: 'Present to a class',
-          icon: Presentation,
-          run: () => void import('../../features/lecture/state/projector-window.ts').then((w) => w.startPresenting('one')),
-        },
-        { label: `Theme: ${THEME_LABELS[theme]}`, icon: Monitor, run: cycleTheme },
-        { label: 'Help', icon: CircleQuestionMark, run: () => toggleDrawer('help') },
-      ]}
-    >
+    <Menu align="end" items={items.map((item) => (item === 'line' ? item : { ...item, keys: undefined }))}>
       <IconButton icon={MenuIcon} label="More" variant="quiet" />
     </Menu>
   );

@@ -2,15 +2,15 @@
 import { useEffect, useLayoutEffect, useRef, type RefObject } from 'react';
 import { ChartSpline, PlugZap, X } from 'lucide-react';
 import { triggerPowerFailure } from '../../ui/state/actions.ts';
-import { closeDrawer, openDialog, useUiState, openDrawer } from '../../ui/state/ui-state.ts';
+import { closeDrawer, useUiState, openDrawer } from '../../ui/state/ui-state.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
 import { PanelBoundary } from '../../ui/kit/Boundaries.tsx';
 import { Button, IconButton } from '../../ui/kit/Button.tsx';
 import { restoreFocus, captureFocusChain } from '../../ui/kit/focus-restore.ts';
 import { Segmented } from '../../ui/kit/Segmented.tsx';
-import type { DrawerName } from '../../ui/state/feature-registry.ts';
-import { DRAWERS } from '../features.ts';
+import { type DrawerName, registry } from '../../ui/state/feature-registry.ts';
 import { listDrawerTabs } from './drawer-groups.ts';
+import { CommandButton } from '../../ui/kit/CommandButton.tsx';
 import './drawer.css';
 
 export function Drawer({ sheet = false }: { readonly sheet?: boolean }) {
@@ -31,7 +31,7 @@ interface DrawerFrameProps {
 
 function DrawerFrame({ name, sheet, isInitialRender }: DrawerFrameProps) {
   const frame = useDrawerFocus(name, isInitialRender);
-  const { title, Content } = DRAWERS.get(name)!;
+  const { title, Content } = registry.drawers.get(name)!;
   const tabs = listDrawerTabs(name, sheet);
   return (
     <aside
@@ -47,18 +47,7 @@ function DrawerFrame({ name, sheet, isInitialRender }: DrawerFrameProps) {
         <h2 className={tabs.length > 1 ? 'unseen' : undefined}>{title}</h2>
         {tabs.length > 1 && <Tabs name={name} among={tabs} />}
         {name === 'disks' && !sheet && <PowerFailure />}
-        {name === 'numbers' && (
-          <Button
-            size="sm"
-            icon={ChartSpline}
-            keys="measure"
-            tooltip="One setting varied, and what comes of it"
-            tooltipSide="bottom"
-            onClick={() => openDialog('measure')}
-          >
-            Measure
-          </Button>
-        )}
+        {name === 'numbers' && <CommandButton command="measure" size="sm" icon={ChartSpline} tooltipSide="bottom" />}
         <IconButton icon={X} label={`Close ${title}`} variant="quiet" size="sm" keys="clear" onClick={closeDrawer} />
       </header>
       {/* Keyed by name, so that a newly opened drawer starts scrolled to the top. Focusable, so that it can be scrolled by keyboard even without focusable content. */}
@@ -96,7 +85,7 @@ function Tabs({ name, among }: { readonly name: DrawerName; readonly among: read
       bare
       label="Which of these"
       value={name}
-      options={among.map((value) => ({ value, label: DRAWERS.get(value)!.tabLabel ?? DRAWERS.get(value)!.title }))}
+      options={among.map((value) => ({ value, label: registry.drawers.get(value)!.tabLabel ?? registry.drawers.get(value)!.title }))}
       onChange={openDrawer}
     />
   );

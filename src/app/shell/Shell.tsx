@@ -16,6 +16,7 @@ import { HiddenFileInput } from '../../ui/kit/HiddenFileInput.tsx';
 import { NavigationRail } from './NavigationRail.tsx';
 import { Workspace } from './Workspace.tsx';
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
+import '../features.ts';
 import './shell.css';
 
 const LiveRegion = lazyComponent(async () => (await import('./LiveRegion.tsx')).LiveRegion);

@@ -1,25 +1,28 @@
 // Lists keyboard shortcuts: the essential ones prominently, then the rest by group.
-import { SHORTCUT_NAMES, getShortcut, type ShortcutName, type ShortcutSpec } from '../../ui/state/shortcuts.ts';
-import { KeyCap, useShortcutEnabled } from '../../ui/kit/KeyHint.tsx';
+import { KeyCap, useActiveKey } from '../../ui/kit/KeyHint.tsx';
+import { useProtocolTexts } from '../../ui/state/protocol-texts.ts';
+import { resolveCommandText, listShortcuts, type ListedShortcut } from '../../ui/state/commands.ts';
+import type { CommandId } from '../../ui/state/feature-registry.ts';
+import type { Shortcut } from '../../ui/state/shortcut.ts';
 import './help.css';
 
-const GROUPS: readonly ShortcutSpec['group'][] = ['Time', 'Looking', 'Acts', 'Page'];
+const GROUPS: readonly Shortcut['group'][] = ['Time', 'Looking', 'Acts', 'Page'];
 
 /** The shortcuts needed to watch a run, step through it, crash the leader and see the outcome. */
-const ESSENTIAL_KEYS: readonly ShortcutName[] = ['play', 'event', 'back', 'crashLeader', 'hurry'];
+const ESSENTIAL_KEYS: readonly CommandId[] = ['play', 'event', 'back', 'crashLeader', 'hurry'];
 
 export function EssentialShortcuts() {
   return (
     <dl className="key-first" aria-label="The keys to begin with">
-      {ESSENTIAL_KEYS.map((name) => (
-        <KeyRow key={name} name={name} />
+      {ESSENTIAL_KEYS.flatMap((id) => listShortcuts().filter((shortcut) => shortcut.id === id)).map((shortcut) => (
+        <KeyRow key={shortcut.id} shortcut={shortcut} />
       ))}
     </dl>
   );
 }
 
 export function ShortcutList() {
-  const others = SHORTCUT_NAMES.filter((name) => !ESSENTIAL_KEYS.includes(name));
+  const others = listShortcuts().filter(({ id }) => !ESSENTIAL_KEYS.includes(id));
   return (
     <>
       <EssentialShortcuts />
@@ -29,9 +32,9 @@ export function ShortcutList() {
             <h3>{group}</h3>
             <dl>
               {others
-                .filter((name) => getShortcut(name).group === group)
-                .map((name) => (
-                  <KeyRow key={name} name={name} />
+                .filter((shortcut) => shortcut.group === group)
+                .map((shortcut) => (
+                  <KeyRow key={shortcut.id} shortcut={shortcut} />
                 ))}
             </dl>
           </section>
@@ -41,15 +44,15 @@ export function ShortcutList() {
   );
 }
 
-function KeyRow({ name }: { readonly name: ShortcutName }) {
-  const enabled = useShortcutEnabled(name);
+function KeyRow({ shortcut }: { readonly shortcut: ListedShortcut }) {
+  const enabled = useActiveKey(shortcut.id) !== undefined;
   return (
     <div className="key-row" data-off={!enabled || undefined}>
       <dt>
-        <KeyCap shortcut={name} />
+        <KeyCap value={shortcut.key} />
       </dt>
       <dd>
-        {getShortcut(name).description}
+        {resolveCommandText(shortcut.description, useProtocolTexts())}
         {!enabled && <span className="unseen"> (switched off)</span>}
       </dd>
     </div>

@@ -1,17 +1,18 @@
 // Full-width banners for a deliberately broken world, a violation, a halted engine and a read-only run. Each stays while its condition
 // holds.
-import { ChevronDown, ChevronUp, FastForward, Hammer, Lock, OctagonAlert, type LucideIcon } from 'lucide-react';
+import { ChevronDown, ChevronUp, Hammer, Lock, OctagonAlert, type LucideIcon } from 'lucide-react';
 import { useState, type ReactNode } from 'react';
 import { repliesBeforeSync } from '../../core/sim/config.ts';
 import { describeUnsafeQuorums } from '../../core/sim/quorums.ts';
 import { describeSwitch } from '../../core/sim/switches.ts';
-import { continuePastViolation, saveRunAsFile, seek } from '../../ui/state/actions.ts';
+import { saveRunAsFile, seek } from '../../ui/state/actions.ts';
 import { useUiState } from '../../ui/state/ui-state.ts';
 import { takeOverRun, useOtherTabs } from '../../ui/state/other-tabs.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
 import { Button, IconButton } from '../../ui/kit/Button.tsx';
 import { formatInteger } from '../../base/units.ts';
 import { textsOf } from '../../protocols/texts.ts';
+import { CommandButton } from '../../ui/kit/CommandButton.tsx';
 
 export function StatusBanners() {
   return (
@@ -80,17 +81,7 @@ function ViolationBanner() {
 }
 
 function ContinueButton() {
-  return (
-    <Button
-      size="sm"
-      icon={FastForward}
-      keys="goOn"
-      tooltip="See what it leads to: the check stays broken, and stops the run no more"
-      onClick={() => void continuePastViolation()}
-    >
-      Go on anyway
-    </Button>
-  );
+  return <CommandButton command="goOn" size="sm" />;
 }
 
 function HaltedBanner() {

@@ -1,29 +1,22 @@
 // Header menu that shows the current world's name and offers to restart it, change it or open another.
-import { ChevronDown, Dices, FolderClock, FolderOpen, Globe, NotebookPen, RotateCcw, SlidersHorizontal } from 'lucide-react';
+import { ChevronDown, Dices, NotebookPen, RotateCcw, SlidersHorizontal } from 'lucide-react';
 import { openNewCluster } from '../../ui/state/actions.ts';
-import { useUiState } from '../../ui/state/ui-state.ts';
+import { openDrawer } from '../../ui/state/ui-state.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
 import { Menu } from '../../ui/kit/Menu.tsx';
-import { openFilePicker } from '../../ui/kit/HiddenFileInput.tsx';
 
 const SEED_RANGE = 100_000;
 
 export function WorldMenu() {
   const title = useRunState((s) => s.run?.title ?? '');
   const config = useRunState((s) => s.frame?.config);
-  const openDrawer = (drawer: 'worlds' | 'cluster' | 'notes' | 'runs'): void => {
-    useUiState.setState((c) => {
-      c.drawer = drawer;
-    });
-  };
   return (
     <Menu
       items={[
         {
           label: 'Ready worlds',
           sentence: 'Each begins where something is about to happen.',
-          icon: Globe,
-          keys: 'worlds',
+          command: 'worlds',
           run: () => openDrawer('worlds'),
         },
         {
@@ -50,13 +43,11 @@ export function WorldMenu() {
         { label: 'About this run', sentence: 'Title, author, notes, bookmarks.', icon: NotebookPen, run: () => openDrawer('notes') },
         'line',
         {
-          label: 'My runs',
+          command: 'runs',
           sentence: 'All that this browser keeps. Opening one never replaces another.',
-          icon: FolderClock,
-          keys: 'runs',
           run: () => openDrawer('runs'),
         },
-        { label: 'Open a saved run', icon: FolderOpen, keys: 'open', run: openFilePicker },
+        { command: 'open' },
       ]}
     >
       <button type="button" className="shell-world" aria-label={`World: ${title}`}>

@@ -1,16 +1,15 @@
 // Groups drawers into rail buttons and tabs, as their manifests specify.
-import type { DrawerName, RailButtonSpec } from '../../ui/state/feature-registry.ts';
-import { DRAWERS } from '../features.ts';
+import { type DrawerName, type RailButtonSpec, registry } from '../../ui/state/feature-registry.ts';
 
 /** Returns the drawer whose rail button also stands for `name`: the first of its tabs. */
 export function firstTabOf(name: DrawerName, phone: boolean): DrawerName {
-  const { tabOf, phoneTabOf } = DRAWERS.get(name)!;
+  const { tabOf, phoneTabOf } = registry.drawers.get(name)!;
   return (phone ? phoneTabOf : undefined) ?? tabOf ?? name;
 }
 
 /** Returns the drawers that share a rail button with `name`, including `name`. */
 export const listDrawerTabs = (name: DrawerName, phone: boolean): readonly DrawerName[] =>
-  [...DRAWERS.keys()].filter((other) => firstTabOf(other, phone) === firstTabOf(name, phone));
+  [...registry.drawers.keys()].filter((other) => firstTabOf(other, phone) === firstTabOf(name, phone));
 
 export interface RailItem extends RailButtonSpec {
   readonly drawer: DrawerName;
@@ -18,7 +17,7 @@ export interface RailItem extends RailButtonSpec {
 }
 
 export const listRailItems = (phone: boolean): readonly RailItem[] =>
-  [...DRAWERS].flatMap(([drawer, { title, railButton, phoneButton }]) => {
+  [...registry.drawers].flatMap(([drawer, { title, railButton, phoneButton }]) => {
     const button = (phone ? phoneButton : undefined) ?? railButton;
     return button === undefined || firstTabOf(drawer, phone) !== drawer ? [] : [{ drawer, label: title, ...button }];
   });

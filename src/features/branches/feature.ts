@@ -1,7 +1,20 @@
 // The tree of a run's branches, and the comparison of two branches.
+import { GitFork } from 'lucide-react';
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import type { Feature } from '../../ui/state/feature-registry.ts';
+import { openDialog } from '../../ui/state/ui-state.ts';
+import { compareWithCurrentBranch } from './state/branch-comparison.ts';
 
-export const branchesFeature: Feature<{ dialogs: 'branches' }> = {
+export const branchesFeature: Feature<{ dialogs: 'branches'; commands: 'branches' | 'compareWithBranch' }> = {
   dialogs: { branches: lazyComponent(async () => (await import('./ui/BranchesDialog.tsx')).BranchesDialog) },
+  commands: {
+    branches: {
+      label: 'All branches',
+      icon: GitFork,
+      shortcut: { key: 'A', group: 'Time', description: 'All branches: the tree, and two compared', inAudienceView: false },
+      before: 'undo',
+      run: () => openDialog('branches'),
+    },
+    compareWithBranch: { label: 'Compare with the branch shown', run: compareWithCurrentBranch },
+  },
 };

@@ -1,11 +1,37 @@
 // Compares leader placements and protocols by measurement.
+import { Columns2, Scale } from 'lucide-react';
 import { createElement } from 'react';
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import type { Feature } from '../../ui/state/feature-registry.ts';
+import { openDialog } from '../../ui/state/ui-state.ts';
 
 const CompareDialog = lazyComponent(async () => (await import('./ui/CompareDialog.tsx')).CompareDialog);
 
-export const compareFeature: Feature<{ dialogs: 'compare' | 'raft'; routes: 'compare' }> = {
-  dialogs: { compare: CompareDialog, raft: () => createElement(CompareDialog, { first: 'costs' }) },
-  routes: { compare: async () => (await import('./state/measurement-links.ts')).openComparisonLink },
-};
+export const compareFeature: Feature<{ dialogs: 'compare' | 'raft'; commands: 'compare' | 'compareLeaders' | 'raft'; routes: 'compare' }> =
+  {
+    dialogs: { compare: CompareDialog, raft: () => createElement(CompareDialog, { first: 'costs' }) },
+    routes: { compare: async () => (await import('./state/measurement-links.ts')).openComparisonLink },
+    commands: {
+      compare: {
+        label: 'Compare regions and protocols',
+        icon: Scale,
+        tooltip: 'Where should the leader be? Paxos or Raft? Measured on the spot',
+        run: () => openDialog('compare'),
+      },
+      compareLeaders: {
+        label: 'Where should the leader be?',
+        icon: Scale,
+        run: async () => {
+          (await import('./state/protocol-comparison.ts')).showComparisonTab('leader');
+          openDialog('compare');
+        },
+      },
+      raft: {
+        label: 'Compare Multi-Paxos and Raft, measured on the spot',
+        icon: Columns2,
+        shortcut: { key: 'Shift+R', group: 'Page' },
+        before: 'drawer',
+        run: () => openDialog('raft'),
+      },
+    },
+  };

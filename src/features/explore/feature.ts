@@ -1,8 +1,9 @@
 // Explores the states that are reachable from the playhead.
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import type { Feature } from '../../ui/state/feature-registry.ts';
+import { toggleDrawerAndFocus } from '../../ui/kit/focus-target.ts';
 
-export const exploreFeature: Feature<{ drawers: 'explore'; routes: 'explore' }> = {
+export const exploreFeature: Feature<{ drawers: 'explore'; commands: 'explore'; routes: 'explore' }> = {
   drawers: {
     explore: {
       title: 'What can still happen?',
@@ -12,4 +13,12 @@ export const exploreFeature: Feature<{ drawers: 'explore'; routes: 'explore' }> 
     },
   },
   routes: { explore: async () => (await import('../compare/state/measurement-links.ts')).openExplorationLink },
+  commands: {
+    explore: {
+      label: 'What can still happen from the moment shown',
+      shortcut: { key: 'Shift+V', group: 'Page' },
+      before: 'drawer',
+      run: () => toggleDrawerAndFocus('explore'),
+    },
+  },
 };

@@ -1,7 +1,21 @@
 // Exports a run as images, video, slides or text.
+import { FileOutput } from 'lucide-react';
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import type { Feature } from '../../ui/state/feature-registry.ts';
+import { openDialog } from '../../ui/state/ui-state.ts';
 
-export const exportFeature: Feature<{ dialogs: 'export' }> = {
+const DESCRIPTION = 'Export pictures, a film, or texts for other tools';
+
+export const exportFeature: Feature<{ dialogs: 'export'; commands: 'export' }> = {
   dialogs: { export: lazyComponent(async () => (await import('./ui/ExportDialog.tsx')).ExportDialog) },
+  commands: {
+    export: {
+      label: 'Export',
+      icon: FileOutput,
+      tooltip: DESCRIPTION,
+      shortcut: { key: 'Shift+S', group: 'Page', description: DESCRIPTION },
+      before: 'link',
+      run: () => openDialog('export'),
+    },
+  },
 };

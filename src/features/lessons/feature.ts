@@ -2,8 +2,9 @@
 import { GraduationCap } from 'lucide-react';
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import type { Feature } from '../../ui/state/feature-registry.ts';
+import { toggleDrawer } from '../../ui/state/ui-state.ts';
 
-export const lessonsFeature: Feature<{ drawers: 'lessons' | 'writing'; routes: 'lesson' | 'lesson-text' }> = {
+export const lessonsFeature: Feature<{ drawers: 'lessons' | 'writing'; commands: 'lessons'; routes: 'lesson' | 'lesson-text' }> = {
   drawers: {
     lessons: {
       title: 'Lessons',
@@ -19,5 +20,13 @@ export const lessonsFeature: Feature<{ drawers: 'lessons' | 'writing'; routes: '
   routes: {
     lesson: async () => (await import('./state/lesson-links.ts')).openCourseLessonLink,
     'lesson-text': async () => (await import('./state/lesson-links.ts')).openPackedLessonLink,
+  },
+  commands: {
+    lessons: {
+      label: 'Lessons',
+      shortcut: { key: 'L', group: 'Page', exitsEmbed: true },
+      before: 'worlds',
+      run: () => toggleDrawer('lessons'),
+    },
   },
 };

@@ -1,8 +1,18 @@
 // Exercises in which the user makes the decisions of one node.
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import type { Feature } from '../../ui/state/feature-registry.ts';
+import { openDialog } from '../../ui/state/ui-state.ts';
 
-export const practiceFeature: Feature<{ dialogs: 'practice'; routes: 'practise' }> = {
+export const practiceFeature: Feature<{ dialogs: 'practice'; commands: 'practice'; routes: 'practise' }> = {
   dialogs: { practice: lazyComponent(async () => (await import('./ui/PracticeDialog.tsx')).PracticeDialog) },
   routes: { practise: async () => (await import('./ui/practice-store.ts')).openExerciseLink },
+  commands: {
+    practice: {
+      label: 'Be the node',
+      tooltip: 'Exercises without end: you decide what one node does',
+      shortcut: { key: 'Shift+N', group: 'Page', description: 'Be the node: exercises' },
+      before: 'worlds',
+      run: () => openDialog('practice'),
+    },
+  },
 };

@@ -2,8 +2,9 @@
 import { FolderClock } from 'lucide-react';
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import type { Feature } from '../../ui/state/feature-registry.ts';
+import { toggleDrawer } from '../../ui/state/ui-state.ts';
 
-export const runsFeature: Feature<{ drawers: 'runs' }> = {
+export const runsFeature: Feature<{ drawers: 'runs'; commands: 'runs' }> = {
   drawers: {
     runs: {
       title: 'My runs',
@@ -11,6 +12,15 @@ export const runsFeature: Feature<{ drawers: 'runs' }> = {
       railButton: { icon: FolderClock, tooltip: 'All runs that this browser keeps for you', keys: 'runs' },
       before: 'help',
       phoneTabOf: 'notes',
+    },
+  },
+  commands: {
+    runs: {
+      label: 'My runs',
+      icon: FolderClock,
+      shortcut: { key: 'Shift+O', group: 'Page', description: 'My runs: all that this browser keeps' },
+      before: 'theme',
+      run: () => toggleDrawer('runs'),
     },
   },
 };

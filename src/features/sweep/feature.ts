@@ -1,8 +1,18 @@
 // Parameter sweeps: one setting is varied and the results are charted.
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import type { Feature } from '../../ui/state/feature-registry.ts';
+import { openDialog } from '../../ui/state/ui-state.ts';
 
-export const sweepFeature: Feature<{ dialogs: 'measure'; routes: 'measure' }> = {
+export const sweepFeature: Feature<{ dialogs: 'measure'; commands: 'measure'; routes: 'measure' }> = {
   dialogs: { measure: lazyComponent(async () => (await import('./ui/MeasureDialog.tsx')).MeasureDialog) },
   routes: { measure: async () => (await import('../compare/state/measurement-links.ts')).openSweepLink },
+  commands: {
+    measure: {
+      label: 'Measure',
+      tooltip: 'One setting varied, and what comes of it',
+      shortcut: { key: 'Shift+Q', group: 'Page', description: 'Measure: one setting varied, and what comes of it' },
+      before: 'drawer',
+      run: () => openDialog('measure'),
+    },
+  },
 };

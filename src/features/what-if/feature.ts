@@ -1,8 +1,22 @@
 // Replays a run with other settings and shows both runs side by side.
+import { GitCompareArrows } from 'lucide-react';
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import type { Feature } from '../../ui/state/feature-registry.ts';
+import { openDialog } from '../../ui/state/ui-state.ts';
+import { isRunReady } from '../../ui/state/commands.ts';
 
-export const whatIfFeature: Feature<{ dialogs: 'what-if'; routes: 'what-if' }> = {
+export const whatIfFeature: Feature<{ dialogs: 'what-if'; commands: 'whatIf'; routes: 'what-if' }> = {
   dialogs: { 'what-if': lazyComponent(async () => (await import('./ui/WhatIfDialog.tsx')).WhatIfDialog) },
   routes: { 'what-if': async () => (await import('./state/side-by-side.ts')).openWhatIfLink },
+  commands: {
+    whatIf: {
+      label: 'What if…',
+      icon: GitCompareArrows,
+      tooltip: 'What if: the same story with another disk, delay, window, number of nodes or rule, side by side',
+      shortcut: { key: 'Shift+W', group: 'Page', description: 'What if: the same story with another setting, side by side' },
+      before: 'drawer',
+      isEnabled: isRunReady,
+      run: () => openDialog('what-if'),
+    },
+  },
 };

@@ -1,8 +1,9 @@
 import type { ComponentPropsWithRef, ReactElement } from 'react';
 import type { LucideIcon } from 'lucide-react';
-import type { ShortcutName } from '../state/shortcuts.ts';
-import { toAriaKeyShortcut, useShortcutEnabled } from './KeyHint.tsx';
+import { useActiveKey } from './KeyHint.tsx';
 import { Tooltip } from './Tooltip.tsx';
+import type { CommandId } from '../state/feature-registry.ts';
+import { toAriaKeyShortcuts } from '../state/shortcut.ts';
 import './kit.css';
 
 interface BaseButtonProps extends Omit<ComponentPropsWithRef<'button'>, 'type'> {
@@ -13,7 +14,8 @@ interface BaseButtonProps extends Omit<ComponentPropsWithRef<'button'>, 'type'> 
   readonly size?: 'sm' | 'md' | 'lg';
   /** State of a toggle button. */
   readonly pressed?: boolean | undefined;
-  readonly keys?: ShortcutName | undefined;
+  /** Shows this command's key. To run the command as well, use CommandButton. */
+  readonly keys?: CommandId | undefined;
   readonly tooltipSide?: 'top' | 'right' | 'bottom' | 'left';
 }
 
@@ -23,7 +25,6 @@ export interface ButtonProps extends BaseButtonProps {
 }
 
 export interface IconButtonProps extends BaseButtonProps {
-  readonly icon: LucideIcon;
   readonly label: string;
   /** Tooltip text. Defaults to the label. */
   readonly tooltip?: string | undefined;
@@ -40,7 +41,7 @@ export function IconButton({ label, tooltip, tooltipSide, ...rest }: IconButtonP
 }
 
 function BaseButton({ icon: Icon, variant = 'plain', size = 'md', pressed, keys, className, children, ...rest }: BaseButtonProps) {
-  const shortcutEnabled = useShortcutEnabled(keys);
+  const key = useActiveKey(keys);
   return (
     <button
       type="button"
@@ -48,7 +49,7 @@ function BaseButton({ icon: Icon, variant = 'plain', size = 'md', pressed, keys,
       data-look={variant}
       data-size={size}
       aria-pressed={pressed}
-      aria-keyshortcuts={shortcutEnabled ? toAriaKeyShortcut(keys!) : undefined}
+      aria-keyshortcuts={key === undefined ? undefined : toAriaKeyShortcuts(key)}
       {...rest}
     >
       {Icon !== undefined && <Icon className="kit-icon" aria-hidden />}
@@ -57,7 +58,7 @@ function BaseButton({ icon: Icon, variant = 'plain', size = 'md', pressed, keys,
   );
 }
 
-function withTooltip(button: ReactElement, text: string | undefined, keys: ShortcutName | undefined, side: BaseButtonProps['tooltipSide']) {
+function withTooltip(button: ReactElement, text: string | undefined, keys: CommandId | undefined, side: BaseButtonProps['tooltipSide']) {
   if (text === undefined) return button;
   return (
     <Tooltip text={text} keys={keys} {...(side === undefined ? {} : { side })}>

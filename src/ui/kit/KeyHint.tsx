@@ -1,26 +1,19 @@
-// Key labels for shortcuts. `KeyHint` hides a disabled shortcut; `KeyCap`, used in the shortcut list, always shows it.
+// Shows the key of a command.
+import { findShortcut } from '../state/commands.ts';
+import type { CommandId } from '../state/feature-registry.ts';
+import { formatShortcutKey, isCharacterKey, type ShortcutKey } from '../state/shortcut.ts';
 import { useUiState } from '../state/ui-state.ts';
-import { isCharacterShortcut, getShortcut, type ShortcutName } from '../state/shortcuts.ts';
 import './kit.css';
 
-export function KeyHint({ shortcut }: { readonly shortcut: ShortcutName }) {
-  return useShortcutEnabled(shortcut) && <KeyCap shortcut={shortcut} />;
+export function KeyHint({ shortcut }: { readonly shortcut: CommandId }) {
+  const key = useActiveKey(shortcut);
+  return key !== undefined && <KeyCap value={key} />;
 }
 
-export const KeyCap = ({ shortcut }: { readonly shortcut: ShortcutName }) => <kbd className="kit-key">{getShortcut(shortcut).label}</kbd>;
+export const KeyCap = ({ value }: { readonly value: ShortcutKey }) => <kbd className="kit-key">{formatShortcutKey(value)}</kbd>;
 
-export function useShortcutEnabled(shortcut: ShortcutName | undefined): boolean {
-  return useUiState((c) => shortcut !== undefined && (c.letterKeys || !isCharacterShortcut(getShortcut(shortcut))));
-}
-
-/** Formats a shortcut for the `aria-keyshortcuts` attribute. */
-export function toAriaKeyShortcut(shortcut: ShortcutName): string {
-  const spec: { key: string; shift?: boolean; ctrl?: boolean } = getShortcut(shortcut);
-  const key =
-    spec.key === ' '
-      ? 'Space'
-      : spec.key.length === 1
-        ? spec.key.toUpperCase()
-        : spec.key.replace(/^arrow(.)/, (_, c: string) => `Arrow${c.toUpperCase()}`);
-  return [spec.ctrl === true ? 'Control' : '', spec.shift === true ? 'Shift' : '', key].filter(Boolean).join('+');
+/** Returns the command's key, or undefined if the command has no key or the user has disabled it. */
+export function useActiveKey(command: CommandId | undefined): ShortcutKey | undefined {
+  const key = command === undefined ? undefined : findShortcut(command)?.key;
+  return useUiState((c) => (key !== undefined && (c.letterKeys || !isCharacterKey(key)) ? key : undefined));
 }

@@ -3,7 +3,9 @@ import { useEffect, useRef } from 'react';
 import { DropdownMenu } from 'radix-ui';
 import { restoreFocus, focusChainOf, type FocusChain } from './focus-restore.ts';
 import { KeyHint } from './KeyHint.tsx';
-import { closeMenu, useMenu, type FocusableElement, type MenuItem } from './menu.ts';
+import { closeMenu, useMenu, type FocusableElement, type MenuItem, type CommandMenuItem, type MenuAction } from './menu.ts';
+import { getCommand, runCommand } from '../state/commands.ts';
+import { useRunState } from '../state/run-state.ts';
 import './choose.css';
 
 export function MenuPopup() {
@@ -56,6 +58,18 @@ function menuLabel(items: readonly MenuItem[], from: FocusableElement | null): s
   return button ?? (heading as { readonly heading: string } | undefined)?.heading ?? 'Menu';
 }
 
+function toMenuAction({ command, ...overrides }: CommandMenuItem): MenuAction {
+  const { label, icon, isEnabled } = getCommand(command);
+  return {
+    label,
+    icon,
+    keys: command,
+    disabled: isEnabled?.(useRunState.getState()) === false,
+    run: () => runCommand(command),
+    ...overrides,
+  };
+}
+
 function Items({ items }: { readonly items: readonly MenuItem[] }) {
   return items.map((item, i) => {
     if (item === 'line') return <DropdownMenu.Separator key={i} className="kit-menu-line" />;
@@ -65,7 +79,7 @@ function Items({ items }: { readonly items: readonly MenuItem[] }) {
           {item.heading}
         </DropdownMenu.Label>
       );
-    const { label, sentence, icon: Icon, keys, danger, disabled, checked, run } = item;
+    const { label, sentence, icon: Icon, keys, danger, disabled, checked, run } = 'command' in item ? toMenuAction(item) : item;
     return (
       <DropdownMenu.Item
         key={i}

@@ -1,12 +1,12 @@
 // Shows help text and a shortcut on hover or focus. Never put information only in a tooltip.
 import type { FocusEvent, PointerEvent, ReactElement } from 'react';
 import { Slot } from 'radix-ui';
-import type { ShortcutName } from '../state/shortcuts.ts';
 import { hideTooltip, scheduleTooltipOpen, scheduleTooltipClose, showTooltip, type TooltipState } from './tooltip-store.ts';
+import type { CommandId } from '../state/feature-registry.ts';
 
 export interface TooltipProps {
   readonly text: string;
-  readonly keys?: ShortcutName | undefined;
+  readonly keys?: CommandId | undefined;
   readonly side?: TooltipState['side'];
   /** A single element. */
   readonly children: ReactElement;

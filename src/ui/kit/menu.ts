@@ -1,22 +1,26 @@
 // State of the single open menu. The popup (MenuPopup.tsx) loads after the first frame or on first use.
 import type { LucideIcon } from 'lucide-react';
 import { create } from 'zustand';
-import type { ShortcutName } from '../state/shortcuts.ts';
+import type { CommandId } from '../state/feature-registry.ts';
 
-export type MenuItem =
-  | {
-      readonly label: string;
-      readonly sentence?: string | undefined;
-      readonly icon?: LucideIcon | undefined;
-      readonly keys?: ShortcutName | undefined;
-      readonly danger?: boolean;
-      readonly disabled?: boolean;
-      /** Marks the selected item in a group of alternatives. */
-      readonly checked?: boolean;
-      readonly run: () => void;
-    }
-  | 'line'
-  | { readonly heading: string };
+export interface MenuAction {
+  readonly label: string;
+  readonly sentence?: string | undefined;
+  readonly icon?: LucideIcon | undefined;
+  readonly keys?: CommandId | undefined;
+  readonly danger?: boolean;
+  readonly disabled?: boolean;
+  /** Marks the selected item in a group of alternatives. */
+  readonly checked?: boolean;
+  readonly run: () => void;
+}
+
+/** A menu item that runs a command. The other fields override the command's values. */
+export interface CommandMenuItem extends Partial<MenuAction> {
+  readonly command: CommandId;
+}
+
+export type MenuItem = MenuAction | CommandMenuItem | 'line' | { readonly heading: string };
 
 export interface MenuState {
   readonly items: readonly MenuItem[];

@@ -1,11 +1,11 @@
 // State of the single visible tooltip. It opens after a delay and stays while the pointer is on the trigger or the tooltip. The popup
 // (TooltipPopup.tsx) loads after the first frame.
 import { create } from 'zustand';
-import type { ShortcutName } from '../state/shortcuts.ts';
+import type { CommandId } from '../state/feature-registry.ts';
 
 export interface TooltipState {
   readonly text: string;
-  readonly keys: ShortcutName | undefined;
+  readonly keys: CommandId | undefined;
   readonly side: 'top' | 'right' | 'bottom' | 'left';
   readonly from: Element;
 }

@@ -2,14 +2,14 @@
 import type { ComponentType } from 'react';
 import type { LucideIcon } from 'lucide-react';
 import type { FragmentParams } from '../../base/url-fragment.ts';
-import type { ShortcutName } from './shortcuts.ts';
+import type { Command } from './commands.ts';
 
 export interface RailButtonSpec {
   /** Defaults to the drawer's title. */
   readonly label?: string;
   readonly icon: LucideIcon;
   readonly tooltip: string;
-  readonly keys?: ShortcutName;
+  readonly keys?: CommandId;
   /** Draws a separator above the button. */
   readonly startsGroup?: true;
 }
@@ -40,6 +40,7 @@ type RouteHandler = (value: string, params: FragmentParams) => boolean | Promise
 interface FeatureTables {
   readonly dialogs: ComponentType;
   readonly drawers: DrawerSpec;
+  readonly commands: Command;
   /** Loads the handler of a URL fragment parameter. The keys are in released URLs. */
   readonly routes: () => Promise<RouteHandler>;
 }
@@ -58,34 +59,45 @@ export type Feature<Names extends Partial<Record<TableName, string>>> = {
 
 type AnyFeature = { readonly [Table in TableName]?: Readonly<Record<string, FeatureTables[Table]>> };
 
-/** app/features.ts augments this interface with the type of its list, from which the name types below are derived. */
-export interface FeatureRegistry {
-  readonly features: readonly AnyFeature[];
+/** app/features.ts augments this interface with the types of its lists, from which the name types below are derived. */
+export interface RegisteredTypes {
+  readonly [name: string]: unknown;
 }
 
 type TableKeys<Manifest, Table extends TableName> = Manifest extends Record<Table, infer Entries> ? keyof Entries & string : never;
-type RegisteredManifest = FeatureRegistry extends { readonly manifest: infer Manifest } ? Manifest : never;
 
-export type DialogName = TableKeys<RegisteredManifest, 'dialogs'>;
-export type DrawerName = TableKeys<RegisteredManifest, 'drawers'>;
+export type DialogName = TableKeys<RegisteredTypes['manifest'], 'dialogs'>;
+export type DrawerName = TableKeys<RegisteredTypes['manifest'], 'drawers'>;
+export type CommandId = TableKeys<RegisteredTypes['manifest'], 'commands'> | keyof RegisteredTypes['builtInCommands'];
 
-let registered: FeatureRegistry['features'] = [];
-
-export function registerFeatures(features: FeatureRegistry['features']): void {
-  registered = features;
+interface Registry {
+  readonly features: readonly AnyFeature[];
+  readonly dialogs: ReadonlyMap<DialogName, ComponentType>;
+  readonly drawers: ReadonlyMap<DrawerName, DrawerSpec>;
+  readonly commands: ReadonlyMap<CommandId, Command>;
+  readonly routes: ReadonlyMap<string, FeatureTables['routes']>;
 }
 
-/** Merges one table of all features into a map. An entry with `before` is inserted before the entry of that name. */
-export function collectEntries<Table extends TableName>(
-  table: Table,
-): ReadonlyMap<TableKeys<RegisteredManifest, Table>, FeatureTables[Table]> {
-  const entries: [string, FeatureTables[Table]][] = [];
-  for (const feature of registered) {
-    for (const [name, entry] of Object.entries<FeatureTables[Table]>(feature[table] ?? {})) {
-      const index = 'before' in entry ? entries.findIndex(([other]) => other === entry.before) : -1;
-      entries.splice(index === -1 ? entries.length : index, 0, [name, entry]);
-    }
+/** Empty until app/features.ts is imported, and constant afterward. */
+export const registry: Registry = { features: [], dialogs: new Map(), drawers: new Map(), commands: new Map(), routes: new Map() };
+
+export function registerFeatures(features: readonly AnyFeature[]): void {
+  Object.assign(registry, {
+    features,
+    dialogs: mergeTables(features.map((f) => f.dialogs)),
+    drawers: mergeTables(features.map((f) => f.drawers)),
+    commands: mergeTables(features.map((f) => f.commands)),
+    routes: mergeTables(features.map((f) => f.routes)),
+  });
+}
+
+/** Keeps the order of the entries, except that an entry with `before` is inserted before the entry of that name. */
+function mergeTables<Entry extends object>(tables: readonly (Readonly<Record<string, Entry>> | undefined)[]): ReadonlyMap<string, Entry> {
+  const entries: [string, Entry][] = [];
+  for (const [name, entry] of tables.flatMap((table) => Object.entries(table ?? {}))) {
+    if (entries.some(([other]) => other === name)) throw new Error(`Two features register the name ${name}.`);
+    const index = 'before' in entry ? entries.findIndex(([other]) => other === entry.before) : -1;
+    entries.splice(index === -1 ? entries.length : index, 0, [name, entry]);
   }
-  // Object.entries widens the keys to string.
-  return new Map(entries as [TableKeys<RegisteredManifest, Table>, FeatureTables[Table]][]);
+  return new Map(entries);
 }

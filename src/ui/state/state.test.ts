@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { RunFrame } from '../../runtime/host/protocol.ts';
 import { parsePreferences } from './preferences.ts';
-import { SHORTCUTS, SHORTCUT_NAMES, getShortcut } from './shortcuts.ts';
 import { coalesceCalls } from './coalesce-calls.ts';
 import { markRunSaved, useReplacePrompt, describeUnsavedChanges } from './confirm-replace.ts';
 import { useRunState } from './run-state.ts';
@@ -75,14 +74,5 @@ describe('unsaved changes', () => {
     markRunSaved();
     expect(describeUnsavedChanges(opened, useReplacePrompt.getState().saved)).toBe('');
     expect(describeUnsavedChanges({ ...opened, acts: 5 }, useReplacePrompt.getState().saved)).not.toBe('');
-  });
-});
-
-describe('keyboard shortcuts', () => {
-  it('are unique', () => {
-    const pressed = SHORTCUT_NAMES.map((n) => [SHORTCUTS[n], getShortcut(n)] as const).map(
-      ([k, s]) => `${s.ctrl ?? false} ${s.shift ?? false} ${k.key}`,
-    );
-    expect(new Set(pressed).size).toBe(pressed.length);
   });
 });

@@ -3,11 +3,12 @@ import { useState } from 'react';
 import { Bookmark, Check, ChevronLeft, ChevronRight, Eye, Pencil, X } from 'lucide-react';
 import type { BookmarkQuestion } from '../../../core/history/run-annotations.ts';
 import { bookmarksOnPath } from '../../../ui/state/bookmark-path.ts';
-import { openBookmarkEditor, goToAdjacentBookmark } from '../../../ui/state/bookmarks.ts';
+import { openBookmarkEditor } from '../../../ui/state/bookmarks.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { BookmarkFrame } from '../../../runtime/host/protocol.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
+import { CommandIconButton } from '../../../ui/kit/CommandButton.tsx';
 import './notes.css';
 
 export function BookmarkCard() {
@@ -36,24 +37,8 @@ function Card({ bookmark, index, total, readOnly }: CardProps) {
         <span className="bookmark-place">
           {index + 1} of {total}
         </span>
-        <IconButton
-          icon={ChevronLeft}
-          label="Back to the bookmark before"
-          keys="bookmarkBack"
-          variant="quiet"
-          size="sm"
-          disabled={index === 0}
-          onClick={() => void goToAdjacentBookmark(-1)}
-        />
-        <IconButton
-          icon={ChevronRight}
-          label="On to the next bookmark"
-          keys="bookmarkNext"
-          variant="quiet"
-          size="sm"
-          disabled={index === total - 1}
-          onClick={() => void goToAdjacentBookmark(1)}
-        />
+        <CommandIconButton command="bookmarkBack" icon={ChevronLeft} variant="quiet" size="sm" disabled={index === 0} />
+        <CommandIconButton command="bookmarkNext" icon={ChevronRight} variant="quiet" size="sm" disabled={index === total - 1} />
         {!readOnly && (
           <IconButton
             icon={Pencil}

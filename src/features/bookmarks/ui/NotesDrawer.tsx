@@ -1,17 +1,11 @@
 // Drawer for a run's title, author, notes and bookmarks, which are all stored and exported with the run.
 import { plural } from '../../../base/format.ts';
-import { Bookmark, BookmarkPlus, ChevronLeft, ChevronRight, Pencil, Trash2 } from 'lucide-react';
+import { Bookmark, ChevronLeft, ChevronRight, Pencil, Trash2 } from 'lucide-react';
 import { findAdjacentBookmark, bookmarksOffPath, bookmarksOnPath } from '../../../ui/state/bookmark-path.ts';
-import {
-  bookmarkCurrentEvent,
-  openBookmarkEditor,
-  goToBookmark,
-  removeBookmark,
-  goToAdjacentBookmark,
-} from '../../../ui/state/bookmarks.ts';
+import { openBookmarkEditor, goToBookmark, removeBookmark } from '../../../ui/state/bookmarks.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { BookmarkFrame, RunFrame } from '../../../runtime/host/protocol.ts';
-import { Button, IconButton } from '../../../ui/kit/Button.tsx';
+import { IconButton } from '../../../ui/kit/Button.tsx';
 import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
 import { TextArea, TextField } from '../../../ui/kit/Field.tsx';
 import { Section } from '../../../ui/kit/Panel.tsx';
@@ -19,6 +13,7 @@ import { formatInteger, formatTime } from '../../../base/units.ts';
 import { MigrateRunPrompt } from '../../../ui/panels/start/MigrateRunPrompt.tsx';
 import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
 import { useRunMetadataForm, type RunMetadataFields } from './use-run-metadata-form.ts';
+import { CommandButton, CommandIconButton } from '../../../ui/kit/CommandButton.tsx';
 import './notes.css';
 
 export function NotesDrawer() {
@@ -66,7 +61,7 @@ function Bookmarks({ run }: { readonly run: RunFrame }) {
   const names = new Map(run.branches.map((b) => [b.id, b.name]));
   return (
     <Section title="Bookmarks" note={run.bookmarks.length === 0 ? undefined : formatInteger(run.bookmarks.length)}>
-      {run.bookmarks.length === 0 ? <NoBookmarks readOnly={run.readOnly} /> : <BookmarkToolbar run={run} />}
+      {run.bookmarks.length === 0 ? <NoBookmarks /> : <BookmarkToolbar run={run} />}
       {here.length > 0 && <BookmarkList bookmarks={here} readOnly={run.readOnly} label="Bookmarks of the branch that is shown" />}
       {elsewhere.length > 0 && (
         <>
@@ -78,17 +73,13 @@ function Bookmarks({ run }: { readonly run: RunFrame }) {
   );
 }
 
-function NoBookmarks({ readOnly }: { readonly readOnly: boolean }) {
+function NoBookmarks() {
   return (
     <EmptyState
       icon={Bookmark}
       title="No bookmarks yet"
       text="A bookmark names a moment and says what to see there. Whoever opens the run walks from one to the next."
-      action={
-        <Button icon={BookmarkPlus} keys="bookmark" disabled={readOnly} onClick={() => void bookmarkCurrentEvent()}>
-          Bookmark this moment
-        </Button>
-      }
+      action={<CommandButton command="bookmark" />}
     />
   );
 }
@@ -97,30 +88,10 @@ function BookmarkToolbar({ run }: { readonly run: RunFrame }) {
   const event = useRunState((s) => s.frame?.event ?? 0);
   return (
     <div className="notes-walk">
-      <Button
-        icon={BookmarkPlus}
-        keys="bookmark"
-        tooltip="A bookmark at the moment that is shown"
-        disabled={run.readOnly}
-        onClick={() => void bookmarkCurrentEvent()}
-      >
-        Add
-      </Button>
+      <CommandButton command="bookmark" label="Add" tooltip="A bookmark at the moment that is shown" />
       <span className="notes-space" />
-      <IconButton
-        icon={ChevronLeft}
-        label="Back to the bookmark before"
-        keys="bookmarkBack"
-        disabled={findAdjacentBookmark(run, event, -1) === undefined}
-        onClick={() => void goToAdjacentBookmark(-1)}
-      />
-      <IconButton
-        icon={ChevronRight}
-        label="On to the next bookmark"
-        keys="bookmarkNext"
-        disabled={findAdjacentBookmark(run, event, 1) === undefined}
-        onClick={() => void goToAdjacentBookmark(1)}
-      />
+      <CommandIconButton command="bookmarkBack" icon={ChevronLeft} disabled={findAdjacentBookmark(run, event, -1) === undefined} />
+      <CommandIconButton command="bookmarkNext" icon={ChevronRight} disabled={findAdjacentBookmark(run, event, 1) === undefined} />
     </div>
   );
 }

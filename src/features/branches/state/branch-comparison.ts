@@ -2,6 +2,8 @@
 import { create } from 'zustand';
 import type { BranchComparison } from '../../../runtime/host/protocol.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
+import { openDialog } from '../../../ui/state/ui-state.ts';
 
 export type BranchComparisonState =
   | { readonly state: 'idle' }
@@ -25,6 +27,14 @@ export async function compareBranches(first: number, second: number): Promise<vo
   } catch (error) {
     if (generation === latest.generation) set({ state: 'failed', why: error instanceof Error ? error.message : String(error) });
   }
+}
+
+/** Opens the dialog with a comparison of the current branch and another branch. */
+export function compareWithCurrentBranch(other?: number): void {
+  const current = useRunState.getState().run?.branches.find((b) => b.current);
+  if (current === undefined || other === undefined) return;
+  void compareBranches(Math.min(current.id, other), Math.max(current.id, other));
+  openDialog('branches');
 }
 
 /** Cancels any running comparison and clears the result. */

@@ -3,13 +3,14 @@
 import { ChevronLeft, ChevronRight, Expand, MonitorUp, Pause, Play, X } from 'lucide-react';
 import { togglePlay } from '../../../ui/state/actions.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
-import { endLecture, stepLectureBack, advanceLecture, useAudienceView } from '../state/lecture.ts';
+import { endLecture, useAudienceView } from '../state/lecture.ts';
 import { startPresenting, toggleFullScreen } from '../state/projector-window.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { IconButton } from '../../../ui/kit/Button.tsx';
 import { StageBody } from '../../../ui/panels/stage/Stage.tsx';
 import { describeCurrentFrame } from '../../../ui/panels/start/describe-status.ts';
 import { AudienceQuestion } from './AudienceQuestion.tsx';
+import { CommandIconButton } from '../../../ui/kit/CommandButton.tsx';
 import './lecture.css';
 
 export function AudienceView() {
@@ -49,7 +50,7 @@ function LectureControls() {
   const playing = useRunState((s) => s.playing);
   return (
     <div className="hall-acts" role="group" aria-label="Lecture">
-      <IconButton icon={ChevronLeft} label="Back" keys="cueBack" variant="quiet" onClick={() => void stepLectureBack()} />
+      <CommandIconButton command="cueBack" icon={ChevronLeft} variant="quiet" />
       <IconButton
         icon={playing ? Pause : Play}
         label={playing ? 'Pause' : 'Play up to the next cue'}
@@ -57,13 +58,7 @@ function LectureControls() {
         variant="quiet"
         onClick={() => void togglePlay()}
       />
-      <IconButton
-        icon={ChevronRight}
-        label="On: the answer, or the next cue"
-        keys="cueNext"
-        variant="quiet"
-        onClick={() => void advanceLecture()}
-      />
+      <CommandIconButton command="cueNext" icon={ChevronRight} variant="quiet" />
       <span className="hall-space" />
       <IconButton icon={Expand} label="Full screen" keys="present" variant="quiet" onClick={() => void toggleFullScreen()} />
       <IconButton icon={MonitorUp} label="A second window, with your notes here" variant="quiet" onClick={() => startPresenting('two')} />

@@ -1,7 +1,6 @@
 // Menu of presentation modes: two screens, one screen, or large text.
 import { ALargeSmall, MonitorUp, Presentation } from 'lucide-react';
-import { togglePresenter, useUiState } from '../../../ui/state/ui-state.ts';
-import { startPresenting } from '../state/projector-window.ts';
+import { useUiState } from '../../../ui/state/ui-state.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Menu } from '../../../ui/kit/Menu.tsx';
 
@@ -12,26 +11,21 @@ export function PresentMenu() {
       align="end"
       items={[
         {
-          label: 'Two screens',
+          command: 'lecture',
           sentence: 'Opens a window for the projector. Your notes, the next cue and the time track stay in this one.',
           icon: MonitorUp,
-          keys: 'lecture',
-          run: () => startPresenting('two'),
         },
         {
+          command: 'lectureOnOneScreen',
           label: 'One screen',
           sentence: 'This window shows what the class sees: the cluster, a sentence, the question. Esc ends it.',
-          icon: Presentation,
-          run: () => startPresenting('one'),
         },
         'line',
         {
-          label: 'Large letters',
+          command: 'present',
           sentence: 'The whole page, to be read from the last row.',
           icon: ALargeSmall,
-          keys: 'present',
           checked: presenter,
-          run: togglePresenter,
         },
       ]}
     >

@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import { ArrowLeft, ArrowRight, BookmarkPlus, Check, Eye, MonitorUp, Pencil, Presentation, SkipForward, X } from 'lucide-react';
 import { formatTime } from '../../../base/units.ts';
-import { bookmarkCurrentEvent, openBookmarkEditor } from '../../../ui/state/bookmarks.ts';
+import { openBookmarkEditor } from '../../../ui/state/bookmarks.ts';
 import { cueAt } from '../state/cues.ts';
 import {
   endLecture,
@@ -22,6 +22,7 @@ import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
 import { KeyHint } from '../../../ui/kit/KeyHint.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
+import { CommandButton } from '../../../ui/kit/CommandButton.tsx';
 import './lecture.css';
 
 export function PresenterView() {
@@ -45,7 +46,7 @@ export function PresenterView() {
           <p className="desk-note">The lesson’s run is being opened.</p>
         ) : cue === undefined ? (
           run.bookmarks.length === 0 ? (
-            <NoCues readOnly={run.readOnly} />
+            <NoCues />
           ) : (
             <p className="desk-note">Before the first cue. The class sees the cluster, and a sentence on what happens.</p>
           )
@@ -177,16 +178,12 @@ function NextCue({ next, lesson, hasCues }: NextCueProps) {
   );
 }
 
-const NoCues = ({ readOnly }: { readonly readOnly: boolean }) => (
+const NoCues = () => (
   <EmptyState
     icon={BookmarkPlus}
     title="No cues yet"
     text="A cue is a bookmark: a moment, a sentence for the class, and a question if you like. Or begin a lesson and press Present there: its stops are cues."
-    action={
-      <Button icon={BookmarkPlus} keys="bookmark" disabled={readOnly} onClick={() => void bookmarkCurrentEvent()}>
-        Make one of this moment
-      </Button>
-    }
+    action={<CommandButton command="bookmark" label="Make one of this moment" />}
   />
 );
 

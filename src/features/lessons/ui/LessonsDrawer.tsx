@@ -17,6 +17,7 @@ import { BlockMarkdown } from './LessonProse.tsx';
 import { findMissedRecallCards, type RecallCard } from './recall.ts';
 import { ReviewQuestions } from './ReviewQuestions.tsx';
 import { openLessonEditor } from './authoring.ts';
+import { CommandButton } from '../../../ui/kit/CommandButton.tsx';
 import './lesson.css';
 
 type Order = 'topics' | 'questions';
@@ -31,15 +32,7 @@ export function LessonsDrawer() {
         and come back.
       </p>
       <div className="lesson-beside">
-        <Button
-          size="sm"
-          icon={Cpu}
-          keys="practice"
-          tooltip="Exercises without end: you decide what one node does"
-          onClick={() => openDialog('practice')}
-        >
-          Be the node
-        </Button>
+        <CommandButton command="practice" size="sm" icon={Cpu} />
         <Button
           size="sm"
           icon={Printer}

@@ -1,6 +1,6 @@
 // "My runs" drawer: lists all runs stored in this browser, most recently used first.
 import { useEffect, useState } from 'react';
-import { Archive, ArchiveRestore, FolderClock, FolderOpen, Globe } from 'lucide-react';
+import { Archive, ArchiveRestore, FolderClock, Globe } from 'lucide-react';
 import { backUpEverything, useBackup } from '../state/backup.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { describeStoragePersistence, useStoragePersistence } from '../../../ui/state/storage-persistence.ts';
@@ -14,6 +14,7 @@ import { openFilePicker } from '../../../ui/kit/HiddenFileInput.tsx';
 import { DeleteRunDialog } from './DeleteRunDialog.tsx';
 import { RunCard } from './RunCard.tsx';
 import { filterRunsByTitle } from './run-labels.ts';
+import { CommandButton } from '../../../ui/kit/CommandButton.tsx';
 import './runs.css';
 
 /** The search field appears above this number of runs. */
@@ -40,9 +41,7 @@ export function RunsDrawer() {
         <Button icon={Globe} onClick={openWorlds}>
           New run
         </Button>
-        <Button icon={FolderOpen} keys="open" tooltip="Open a run that was saved as a file" onClick={openFilePicker}>
-          Open a run file
-        </Button>
+        <CommandButton command="open" label="Open a run file" tooltip="Open a run that was saved as a file" />
       </div>
       <div className="runs-head">
         <Button

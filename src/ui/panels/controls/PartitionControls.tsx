@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import { Link2, Scissors } from 'lucide-react';
 import { formatAddress, type NodeId } from '../../../base/units.ts';
-import { healNetwork, partitionNetwork } from '../../state/actions.ts';
+import { partitionNetwork } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { Button } from '../../kit/Button.tsx';
@@ -10,6 +10,7 @@ import { Section } from '../../kit/Panel.tsx';
 import { describeCuts, describeSideQuorum, findPartitionSides } from './cuts.ts';
 import { currentMembers } from './membership.ts';
 import { APPLIES_IMMEDIATELY_NOTE } from './LiveFields.tsx';
+import { CommandButton } from '../../kit/CommandButton.tsx';
 import './controls.css';
 
 export function PartitionControls() {
@@ -72,16 +73,7 @@ function PartitionEditor({ frame, disabled }: { readonly frame: Frame; readonly 
         >
           Cut between the sides
         </Button>
-        <Button
-          size="sm"
-          icon={Link2}
-          keys="heal"
-          tooltip="Mend every link"
-          disabled={disabled || frame.cuts.length === 0}
-          onClick={() => void healNetwork()}
-        >
-          Heal
-        </Button>
+        <CommandButton command="heal" label="Heal" size="sm" icon={Link2} tooltip="Mend every link" disabled={disabled} />
       </div>
       <p className="controls-now" data-cut={cuts !== '' || undefined}>
         {cuts === '' ? 'Nothing is cut now.' : cuts}

@@ -1,16 +1,15 @@
 // Region settings of the running world. Hidden if the run's engine does not support regions.
-import { Scale } from 'lucide-react';
 import type { WorldConfig, ConfigFieldName } from '../../../core/sim/config.ts';
 import { suggestLongerTimeouts } from '../../../core/sim/deployments.ts';
 import { hasRegions } from '../../../core/sim/regions.ts';
 import { sendInputs } from '../../state/actions.ts';
-import { openDialog } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Section } from '../../kit/Panel.tsx';
 import { applyRegionPreset } from '../regions/edits.ts';
 import { RegionEditor } from '../regions/RegionEditor.tsx';
 import { APPLIES_IMMEDIATELY_NOTE } from './LiveFields.tsx';
+import { CommandButton } from '../../kit/CommandButton.tsx';
 
 export function RegionControls() {
   const config = useRunState((s) => s.frame?.config);
@@ -39,14 +38,7 @@ export function RegionControls() {
           </Button>
         </>
       )}
-      <Button icon={Scale} onClick={() => void openLeaderComparison()}>
-        Where should the leader be?
-      </Button>
+      <CommandButton command="compareLeaders" />
     </Section>
   );
-}
-
-async function openLeaderComparison(): Promise<void> {
-  (await import('../../../features/compare/state/protocol-comparison.ts')).showComparisonTab('leader');
-  openDialog('compare');
 }

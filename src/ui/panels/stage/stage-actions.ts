@@ -1,42 +1,27 @@
 // Actions on a node, its disk or a message, as data for the inspector's buttons and the stage's menu. An action that does not apply is
 // omitted, or disabled with a reason.
-import {
-  BatteryWarning,
-  Copy,
-  Crown,
-  DatabaseZap,
-  Eraser,
-  Hand,
-  HardDriveDownload,
-  HardDriveUpload,
-  Hourglass,
-  MailCheck,
-  Pause,
-  Play,
-  Power,
-  PowerOff,
-  Snail,
-  Timer,
-  Trash2,
-  Unlink,
-  Waypoints,
-  type LucideIcon,
-} from 'lucide-react';
+import { BatteryWarning, Crown, DatabaseZap, Eraser, HardDriveDownload, Play, Snail, Timer, type LucideIcon } from 'lucide-react';
 import * as actions from '../../state/actions.ts';
-import { crashAtNextWrite } from '../../state/run-until.ts';
 import { canStartElection } from '../../../core/view/node-card.ts';
 import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
-import type { ShortcutName } from '../../state/shortcuts.ts';
+import type { CommandId } from '../../state/feature-registry.ts';
+import { getCommand, resolveCommandText } from '../../state/commands.ts';
+import { currentProtocolTexts } from '../../state/protocol-texts.ts';
 
 export interface StageAction {
   readonly label: string;
-  readonly icon: LucideIcon;
+  readonly icon: LucideIcon | undefined;
   /** One sentence that says what the action does, or why it is disabled. */
   readonly description: string;
-  readonly run: () => Promise<void>;
-  readonly look?: 'primary' | 'danger';
-  readonly keys?: ShortcutName;
+  readonly run: () => void | Promise<unknown>;
+  readonly look?: 'primary' | 'danger' | undefined;
+  readonly keys?: CommandId;
   readonly disabled?: boolean;
+}
+
+export function commandAction(command: CommandId, target?: number, look?: StageAction['look']): StageAction {
+  const { label, icon, tooltip = label, run } = getCommand(command);
+  return { label, icon, description: resolveCommandText(tooltip, currentProtocolTexts()), keys: command, look, run: () => run(target) };
 }
 
 const STALL_MICROS = 100_000;
@@ -52,22 +37,16 @@ export function getNodeActions(node: NodeFrame, frame: Frame): readonly StageAct
   const { id, status } = node;
   const up = status === 'up';
   return [
-    status === 'crashed' ? restart(id) : crash(id),
-    ...(up ? [crashWriting(id)] : []),
+    status === 'crashed' ? commandAction('restart', id, 'primary') : commandAction('crash', id, 'danger'),
+    ...(up ? [commandAction('crashWrite', id, 'danger')] : []),
     ...(status === 'damaged' && node.disk.full === true ? [{ ...freeDisk(id), label: 'Free its disk' }] : []),
     status === 'paused'
       ? resume(id)
       : up
-        ? pause(id)
-        : { ...pause(id), disabled: true, description: `n${id} is ${STATUS_LABELS[status]}.` },
-    {
-      label: 'Cut off',
-      icon: Unlink,
-      keys: 'isolate',
-      description: 'Cuts all its links, both ways, its clients’ as well.',
-      run: () => actions.isolateNode(id),
-    },
-    ...(frame.cuts.length > 0 ? [HEAL_LINKS_ACTION] : []),
+        ? commandAction('sleep', id)
+        : { ...commandAction('sleep', id), disabled: true, description: `n${id} is ${STATUS_LABELS[status]}.` },
+    commandAction('isolate', id),
+    ...(frame.cuts.length > 0 ? [commandAction('heal')] : []),
     election(node),
     ...(canTakeOver(node, frame) ? [transfer(id)] : []),
   ];
@@ -124,67 +103,12 @@ export function getDiskActions({ id, status, disk }: NodeFrame): readonly StageA
 }
 
 export const getMessageActions = (id: number, isHeld: boolean): readonly StageAction[] => [
-  {
-    label: 'Deliver now',
-    icon: MailCheck,
-    keys: 'deliver',
-    description: 'It arrives before everything else that is under way.',
-    run: () => actions.deliverFlight(id),
-  },
-  ...(isHeld ? [] : [hold(id)]),
-  { label: 'Drop', icon: Trash2, look: 'danger', keys: 'drop', description: 'It never arrives.', run: () => actions.dropFlight(id) },
-  {
-    label: 'Delay by 20 ms',
-    icon: Hourglass,
-    keys: 'delay',
-    description: 'It arrives 20 ms later.',
-    run: () => actions.delayFlight(id),
-  },
-  { label: 'Send twice', icon: Copy, keys: 'duplicate', description: 'A copy of it sets out now.', run: () => actions.duplicateFlight(id) },
+  commandAction('deliver', id),
+  ...(isHeld ? [] : [commandAction('hold', id)]),
+  commandAction('drop', id, 'danger'),
+  commandAction('delay', id),
+  commandAction('duplicate', id),
 ];
-
-const hold = (id: number): StageAction => ({
-  label: 'Hold',
-  icon: Hand,
-  keys: 'hold',
-  description: 'It waits at its receiver until you deliver it.',
-  run: () => actions.holdFlight(id),
-});
-
-export const HEAL_LINKS_ACTION: StageAction = {
-  label: 'Mend links',
-  icon: Waypoints,
-  keys: 'heal',
-  description: 'Mends every link of the cluster.',
-  run: actions.healNetwork,
-};
-
-const restart = (id: number): StageAction => ({
-  label: 'Restart',
-  icon: Power,
-  look: 'primary',
-  keys: 'restart',
-  description: 'It comes up with what its disk holds, and nothing else.',
-  run: () => actions.restartNode(id),
-});
-
-const crash = (id: number): StageAction => ({
-  label: 'Crash',
-  icon: PowerOff,
-  look: 'danger',
-  keys: 'crash',
-  description: 'Its memory and its unsynced records are lost.',
-  run: () => actions.crashNode(id),
-});
-
-const crashWriting = (id: number): StageAction => ({
-  label: 'Crash at its next write',
-  icon: HardDriveUpload,
-  look: 'danger',
-  keys: 'crashWrite',
-  description: 'Goes on to the next record that it writes, and crashes it there, before the sync.',
-  run: () => crashAtNextWrite(id),
-});
 
 const resume = (id: number): StageAction => ({
   label: 'Resume',
@@ -192,14 +116,6 @@ const resume = (id: number): StageAction => ({
   keys: 'sleep',
   description: 'It handles what has waited, in order.',
   run: () => actions.resumeNode(id),
-});
-
-const pause = (id: number): StageAction => ({
-  label: 'Pause',
-  icon: Pause,
-  keys: 'sleep',
-  description: 'It handles nothing until it is resumed; nothing is lost.',
-  run: () => actions.pauseNode(id),
 });
 
 const freeDisk = (id: number): StageAction => ({

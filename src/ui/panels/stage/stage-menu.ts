@@ -1,10 +1,10 @@
 // Builds the stage's context menu for the item under the pointer or with focus.
-import { Plus, PowerOff, Unlink, Waypoints } from 'lucide-react';
-import { addNode, crashNode, sendInput, sendInputs } from '../../state/actions.ts';
+import { Plus, Unlink, Waypoints } from 'lucide-react';
+import { addNode, sendInput, sendInputs } from '../../state/actions.ts';
 import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
 import { describeFlightFrame, describeNodeStatus } from '../../../core/view/describe-stage.ts';
 import type { MenuItem } from '../../kit/menu.ts';
-import { getDiskActions, getMessageActions, HEAL_LINKS_ACTION, getNodeActions, type StageAction } from './stage-actions.ts';
+import { getDiskActions, getMessageActions, commandAction, getNodeActions, type StageAction } from './stage-actions.ts';
 
 export type StageTarget =
   | { readonly kind: 'node'; readonly node: number }
@@ -51,15 +51,7 @@ function itemsFor(target: StageTarget, frame: Frame): readonly MenuItem[] {
 /** Cluster-wide actions, shown when no specific item was clicked. */
 const clusterItems = (frame: Frame): readonly MenuItem[] => [
   { heading: 'The cluster' },
-  {
-    label: frame.leader === null ? 'Crash the leader' : `Crash the leader, n${frame.leader.node}`,
-    sentence: frame.leader === null ? 'Nobody leads now.' : 'Another node will start an election.',
-    icon: PowerOff,
-    keys: 'crashLeader',
-    danger: frame.leader !== null,
-    disabled: frame.leader === null,
-    run: () => void (frame.leader !== null && crashNode(frame.leader.node)),
-  },
+  crashLeaderItem(frame),
   healItem(frame),
   {
     label: 'Add a node',
@@ -116,8 +108,17 @@ const nodeItems = (node: NodeFrame, frame: Frame): readonly MenuItem[] => [
   ...getDiskActions(node).map(toMenuItem),
 ];
 
+function crashLeaderItem({ leader }: Frame): MenuItem {
+  const action = commandAction('crashLeader');
+  return toMenuItem(
+    leader === null
+      ? { ...action, disabled: true, description: 'Nobody leads now.' }
+      : { ...action, label: `${action.label}, n${leader.node}`, look: 'danger' },
+  );
+}
+
 const healItem = ({ cuts }: Frame): MenuItem =>
-  toMenuItem(cuts.length > 0 ? HEAL_LINKS_ACTION : { ...HEAL_LINKS_ACTION, disabled: true, description: 'No link is cut.' });
+  toMenuItem(cuts.length > 0 ? commandAction('heal') : { ...commandAction('heal'), disabled: true, description: 'No link is cut.' });
 
 function flightItems(id: number, frame: Frame): readonly MenuItem[] {
   const f = frame.flights.find((x) => x.id === id);

@@ -1,10 +1,10 @@
 // Picks one action worth trying, based on the current frame and the run's history. The status strip renders it as a button.
 import { formatAddress, type NodeId } from '../../../base/units.ts';
-import type { ShortcutName } from '../../state/shortcuts.ts';
 import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
 import type { RunFrame } from '../../../runtime/host/protocol.ts';
 import { textsOf } from '../../../protocols/texts.ts';
 import { getActiveMembership } from './active-membership.ts';
+import type { CommandId } from '../../state/feature-registry.ts';
 
 export type SuggestedAction =
   | { readonly kind: 'crash' | 'campaign' | 'restart' | 'free' | 'resume' | 'isolate'; readonly node: NodeId }
@@ -17,7 +17,7 @@ export interface Suggestion {
   readonly label: string;
   /** One sentence on why the action is worth trying. */
   readonly says: string;
-  readonly keys?: ShortcutName;
+  readonly keys?: CommandId;
 }
 
 type RunHistory = Pick<RunFrame, 'marks' | 'readOnly' | 'canUndo'>;

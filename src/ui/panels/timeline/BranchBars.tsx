@@ -4,9 +4,6 @@ import { plural } from '../../../base/format.ts';
 import { useState } from 'react';
 import { CornerDownLeft, Ellipsis, GitCompareArrows, Pencil, Trash2 } from 'lucide-react';
 import { removeBranch, renameBranch, switchBranch } from '../../state/actions.ts';
-import { openDialog } from '../../state/ui-state.ts';
-import { compareBranches } from '../../../features/branches/state/branch-comparison.ts';
-import { useRunState } from '../../state/run-state.ts';
 import type { BranchFrame } from '../../../runtime/host/protocol.ts';
 import { Menu } from '../../kit/Menu.tsx';
 import type { MenuItem } from '../../kit/menu.ts';
@@ -14,6 +11,7 @@ import { Tooltip } from '../../kit/Tooltip.tsx';
 import { formatInteger, formatTime } from '../../../base/units.ts';
 import { MAX_BRANCH_LANES, type BranchBarLayout } from './layout.ts';
 import { RenameField } from './RenameField.tsx';
+import { runCommand } from '../../state/commands.ts';
 
 export function BranchBars({ boxes, readOnly }: { readonly boxes: readonly BranchBarLayout[]; readonly readOnly: boolean }) {
   const drawn = boxes.filter((b) => b.lane < MAX_BRANCH_LANES);
@@ -69,7 +67,7 @@ function BranchMenu({ branch, onRename }: { readonly branch: BranchFrame; readon
   const items: readonly MenuItem[] = [
     { label: 'Return to it', icon: CornerDownLeft, run: () => void switchBranch(branch.id) },
     { label: 'Rename', icon: Pencil, run: onRename },
-    { label: 'Compare with the one shown', icon: GitCompareArrows, run: () => compareWithShown(branch) },
+    { label: 'Compare with the one shown', icon: GitCompareArrows, run: () => runCommand('compareWithBranch', branch.id) },
     'line',
     { label: 'Remove', sentence: 'With all that leave from it.', icon: Trash2, danger: true, run: () => void removeBranch(branch.id) },
   ];
@@ -82,18 +80,11 @@ function BranchMenu({ branch, onRename }: { readonly branch: BranchFrame; readon
   );
 }
 
-function compareWithShown(branch: BranchFrame): void {
-  const shown = useRunState.getState().run?.branches.find((b) => b.current);
-  if (shown === undefined) return;
-  void compareBranches(Math.min(shown.id, branch.id), Math.max(shown.id, branch.id));
-  openDialog('branches');
-}
-
 /** Button that opens the branch tree. */
 function AllBranchesButton({ count }: { readonly count: number }) {
   return (
     <Tooltip text="The tree of branches: walked, named, two of them compared" keys="branches">
-      <button type="button" className="branches-rest" onClick={() => openDialog('branches')}>
+      <button type="button" className="branches-rest" onClick={() => runCommand('branches')}>
         All {formatInteger(count)} branches
       </button>
     </Tooltip>

@@ -1,9 +1,8 @@
 // Shows whether the playhead is at the branch's tip. In the past, it warns that an action would fork and offers to return to the tip.
-import { CornerUpRight, GitBranch } from 'lucide-react';
-import { seekToTip } from '../../state/actions.ts';
+import { GitBranch } from 'lucide-react';
 import { useRunState } from '../../state/run-state.ts';
-import { Button } from '../../kit/Button.tsx';
 import { Tooltip } from '../../kit/Tooltip.tsx';
+import { CommandButton } from '../../kit/CommandButton.tsx';
 
 export function LiveIndicator({ short }: { readonly short: boolean }) {
   const live = useRunState((s) => s.live);
@@ -29,9 +28,7 @@ export function LiveIndicator({ short }: { readonly short: boolean }) {
           </span>
         </Tooltip>
       )}
-      <Button size="sm" icon={CornerUpRight} keys="tip" tooltip="Return to now: the end of this branch" onClick={() => void seekToTip()}>
-        {short ? 'Now' : 'Return to now'}
-      </Button>
+      <CommandButton command="tip" size="sm" {...(short ? { label: 'Now' } : {})} />
     </div>
   );
 }

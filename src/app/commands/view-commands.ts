@@ -1,0 +1,82 @@
+// Commands that change the selection or the visible panels.
+import { sortByArrival } from '../../core/view/flight-layout.ts';
+import type { FlightFrame } from '../../core/view/frame.ts';
+import { focusWhenRendered } from '../../ui/kit/focus-target.ts';
+import { selectItem } from '../../ui/state/actions.ts';
+import { runCommand, type Command } from '../../ui/state/commands.ts';
+import { latestFrame } from '../../ui/state/frame-source.ts';
+import { useRunState } from '../../ui/state/run-state.ts';
+import { closeDrawer, setPanelOpen, showOnPhone, showSideView, useUiState, type SelectedItem } from '../../ui/state/ui-state.ts';
+
+export const VIEW_COMMANDS = {
+  node: { label: 'Select node n1 to n9', shortcut: { key: '1-9', group: 'Looking' }, run: toggleNodeSelection },
+  nextFlight: {
+    label: 'Select the next message under way',
+    shortcut: { key: '.', group: 'Looking', repeats: true },
+    run: () => selectFlight(1),
+  },
+  previousFlight: {
+    label: 'Select the message under way before',
+    shortcut: { key: ',', group: 'Looking', repeats: true },
+    run: () => selectFlight(-1),
+  },
+  diagram: {
+    label: 'The space–time diagram, or the log again',
+    shortcut: { key: 'Q', group: 'Looking', exitsEmbed: true },
+    run: toggleDiagram,
+  },
+  filter: { label: 'Filter the events', shortcut: { key: '/', group: 'Looking', exitsEmbed: true }, run: focusEventFilter },
+  clear: { label: 'Close, or select nothing', shortcut: { key: 'Escape', group: 'Looking' }, run: handleEscape },
+} satisfies Record<string, Command>;
+
+function toggleDiagram(): void {
+  const { closed, beside } = useUiState.getState();
+  showSideView(beside === 'log' || closed.includes('log') ? 'space-time' : 'log');
+  setPanelOpen('log', true);
+}
+
+function focusEventFilter(): void {
+  setPanelOpen('events', true);
+  showOnPhone('events');
+  focusWhenRendered('filter', 'field');
+}
+
+function toggleNodeSelection(node = 1): void {
+  const { frame } = useRunState.getState();
+  if (frame?.nodes.some((n) => n.id === node) !== true) return;
+  const selection = useUiState.getState().selection;
+  selectItem(selection?.kind === 'node' && selection.node === node ? null : { kind: 'node', node });
+}
+
+function selectFlight(direction: 1 | -1): void {
+  const next = findAdjacentFlight(latestFrame()?.flights ?? [], useUiState.getState().selection, direction);
+  if (next !== null) selectItem({ kind: 'flight', flight: next });
+}
+
+/**
+ * Returns the ID of the next or previous in-flight message in arrival order, wrapping around. With no selection, returns the first or last.
+ */
+export function findAdjacentFlight(flights: readonly FlightFrame[], selection: SelectedItem | null, direction: 1 | -1): number | null {
+  const order = sortByArrival(flights);
+  if (order.length === 0) return null;
+  const currentIndex = selection?.kind === 'flight' ? order.findIndex((f) => f.id === selection.flight) : -1;
+  const next = currentIndex === -1 ? (direction === 1 ? 0 : -1) : currentIndex + direction;
+  return order.at(next % order.length)!.id;
+}
+
+/** Handles Escape by dismissing one thing: the audience view, a focused field, the selection or the drawer. */
+function handleEscape(): void {
+  const focused = document.activeElement ?? document.body;
+  const { selection, drawer, lecture } = useUiState.getState();
+  if (lecture === 'hall') runCommand('endLecture');
+  else if (focused instanceof HTMLElement && focused.matches('input, textarea')) leaveField(focused);
+  else if (drawer !== null && focused.closest('#drawer') !== null) closeDrawer();
+  else if (selection !== null) selectItem(null);
+  else if (drawer !== null) closeDrawer();
+}
+
+/** Moves focus from a field to its enclosing region, which receives the next key. */
+function leaveField(field: HTMLElement): void {
+  field.blur();
+  field.closest<HTMLElement>('[tabindex="0"]')?.focus();
+}

@@ -1,0 +1,56 @@
+import { afterEach, describe, expect, it, vi } from 'vitest';
+import { listShortcuts } from '../ui/state/commands.ts';
+import { registerFeatures, registry } from '../ui/state/feature-registry.ts';
+import { PREFERENCES_KEY } from '../ui/state/preferences.ts';
+import { formatShortcutKey, toAriaKeyShortcuts } from '../ui/state/shortcut.ts';
+import { listDrawerTabs, listRailItems } from './shell/drawer-groups.ts';
+import './features.ts';
+
+describe('commands', () => {
+  it('share no key', () => {
+    const keys = listShortcuts().map(({ key }) => key);
+    expect(keys.filter((key, i) => keys.indexOf(key) !== i)).toEqual([]);
+  });
+
+  it('are listed in the order that the manifests ask for', () => {
+    const keysOf = (group: string) => listShortcuts().flatMap((s) => (s.group === group ? [formatShortcutKey(s.key)] : []));
+    expect(keysOf('Time').join()).toContain('],A,B,J,⇧ J,Page Down,Page Up,Ctrl Z');
+    expect(keysOf('Page').join()).toContain('L,⇧ N,W,V,⇧ V,⇧ Q,⇧ W,⇧ R,⇧ 1 – 9,S,⇧ S,⇧ L,O,⇧ O,F,⇧ F,T,F6,?');
+  });
+
+  // WAI-ARIA: a space-separated list. Each item has modifiers, then a character, "Space" or a UI Events key value.
+  it('have valid aria-keyshortcuts values', () => {
+    const valid = /^((Control|Shift)\+)*([^ +]|Space|Arrow(Left|Right)|Page(Up|Down)|Home|End|Escape|F6)$/;
+    const items = listShortcuts().flatMap(({ key }) => toAriaKeyShortcuts(key).split(' '));
+    expect(items.filter((item) => !valid.test(item))).toEqual([]);
+    expect(items).toEqual(expect.arrayContaining(['PageDown', 'Shift+1', 'Shift+9', 'Control+Z', 'Space']));
+  });
+});
+
+describe('drawers', () => {
+  it('are grouped into rail buttons and tabs', () => {
+    const labels = (phone: boolean) => listRailItems(phone).map(({ label }) => label);
+    expect(labels(false).join()).toBe('Lessons,Worlds,Cluster,Network,Disks,Clients,Checks,Numbers,This run,My runs,Help');
+    expect(labels(true).join()).toBe('Lessons,Worlds,Controls,Checks,Numbers,Runs,Help');
+    expect(listDrawerTabs('explore', false)).toEqual(['checks', 'search', 'explore']);
+    expect([listDrawerTabs('runs', false), listDrawerTabs('runs', true)]).toEqual([['runs'], ['notes', 'runs']]);
+  });
+
+  afterEach(() => void vi.unstubAllGlobals());
+
+  it.each([
+    ['explore', 'explore'],
+    ['writing', 'writing'],
+    ['unknown', null],
+  ])('restore the stored name %s as %s', async (stored, restored) => {
+    const preferences = JSON.stringify({ state: { drawer: stored } });
+    vi.stubGlobal('localStorage', { getItem: (key: string) => (key === PREFERENCES_KEY ? preferences : null), setItem: vi.fn() });
+    vi.resetModules();
+    await import('./features.ts');
+    expect((await import('../ui/state/ui-state.ts')).useUiState.getState().drawer).toBe(restored);
+  });
+});
+
+it('rejects two features that register the same name', () => {
+  expect(() => registerFeatures([...registry.features, { dialogs: { export: () => null } }])).toThrow('export');
+});

@@ -1,0 +1,44 @@
+// Presents a run to a class, in this window or in a projector window.
+import { Presentation } from 'lucide-react';
+import { runCommand } from '../../ui/state/commands.ts';
+import type { Feature } from '../../ui/state/feature-registry.ts';
+import { togglePresenter, useUiState } from '../../ui/state/ui-state.ts';
+import { startPresenting, toggleFullScreen } from './state/projector-window.ts';
+
+export const lectureFeature: Feature<{ commands: 'cueNext' | 'cueBack' | 'present' | 'lecture' | 'lectureOnOneScreen' | 'endLecture' }> = {
+  commands: {
+    cueNext: {
+      label: 'On: the answer, or the next cue',
+      shortcut: { key: 'PageDown', group: 'Time', description: 'In a lecture: reveal the answer, or on to the next cue' },
+      before: 'undo',
+      run: () => stepThroughCues(1),
+    },
+    cueBack: {
+      label: 'Back',
+      shortcut: { key: 'PageUp', group: 'Time', description: 'In a lecture: back to what was shown before' },
+      before: 'undo',
+      run: () => stepThroughCues(-1),
+    },
+    present: {
+      label: 'Large letters',
+      shortcut: { key: 'F', group: 'Page', description: 'Presenter mode: large letters', inAudienceView: true },
+      before: 'theme',
+      run: () => (useUiState.getState().lecture === 'hall' ? toggleFullScreen() : togglePresenter()),
+    },
+    lecture: {
+      label: 'Two screens',
+      shortcut: { key: 'Shift+F', group: 'Page', description: 'Present: a window for the projector, your notes in this one' },
+      before: 'theme',
+      run: () => startPresenting('two'),
+    },
+    lectureOnOneScreen: { label: 'Present to a class', icon: Presentation, run: () => startPresenting('one') },
+    endLecture: { label: 'End the lecture', run: async () => (await import('./state/lecture.ts')).endLecture() },
+  },
+};
+
+/** Outside a lecture, even in presenter mode, the cue keys step through bookmarks. */
+async function stepThroughCues(direction: 1 | -1): Promise<void> {
+  if (useUiState.getState().lecture === 'off') return runCommand(direction === 1 ? 'bookmarkNext' : 'bookmarkBack');
+  const { advanceLecture, stepLectureBack } = await import('./state/lecture.ts');
+  await (direction === 1 ? advanceLecture() : stepLectureBack());
+}

@@ -1,0 +1,46 @@
+// A command is one user action. The key handler, the shortcut list, tooltips, buttons and menu items all read its definition.
+import type { LucideIcon } from 'lucide-react';
+import { registry, type CommandId } from './feature-registry.ts';
+import type { RunState } from './run-state.ts';
+import type { Shortcut } from './shortcut.ts';
+import type { ProtocolTexts } from '../../core/narration/protocol-texts.ts';
+
+/** A text, or a function of the open run's protocol if the text uses its terms. */
+export type CommandText = string | ((texts: ProtocolTexts) => string);
+
+export const resolveCommandText = (text: CommandText, texts: ProtocolTexts): string => (typeof text === 'string' ? text : text(texts));
+
+export interface Command {
+  readonly label: string;
+  readonly icon?: LucideIcon;
+  /** One sentence that describes the effect. */
+  readonly tooltip?: CommandText;
+  readonly shortcut?: Shortcut;
+  /** Places the command before another in the shortcut list. Defaults to the end of its group. */
+  readonly before?: CommandId;
+  /** Returns false to disable the command's buttons and menu items. The key stays active, so that `run` can explain the reason. */
+  readonly isEnabled?: (state: RunState) => boolean;
+  /** `target` is the ID of the node, message or branch to act on, or the digit of a `1-9` key. */
+  readonly run: (target?: number) => void | Promise<unknown>;
+}
+
+export function getCommand(id: CommandId): Command {
+  const command = registry.commands.get(id);
+  if (command === undefined) throw new Error(`The command ${id} is not registered. Import app/features.ts first.`);
+  return command;
+}
+
+export const findShortcut = (id: CommandId): Shortcut | undefined => registry.commands.get(id)?.shortcut;
+
+export const runCommand = (id: CommandId, target?: number): void => void getCommand(id).run(target);
+
+export interface ListedShortcut extends Shortcut {
+  readonly id: CommandId;
+  readonly description: CommandText;
+}
+
+/** Returns the commands that have a key, in the order of the shortcut list. */
+export const listShortcuts = (): readonly ListedShortcut[] =>
+  [...registry.commands].flatMap(([id, { label, shortcut }]) => (shortcut === undefined ? [] : [{ id, description: label, ...shortcut }]));
+
+export const isRunReady = ({ engine, frame }: RunState): boolean => engine === 'ready' && frame !== null;
