@@ -8,6 +8,7 @@ import { DEFAULT_CONFIG, type WorldConfig } from '../src/core/sim/config.ts';
 import { DISK_PRESETS } from '../src/core/sim/disk-presets.ts';
 import type { EventRecord } from '../src/core/sim/events.ts';
 import type { WorldInput } from '../src/core/sim/inputs.ts';
+import { protocolReaderOf } from '../src/core/sim/reader.ts';
 import { RunMeter } from '../src/core/metrics/meter.ts';
 import { predictSteadyLoad, predictCapacity } from '../src/core/metrics/performance-model.ts';
 import { measureSweepPoint, type Sweep } from '../src/features/sweep/model/sweep.ts';
@@ -36,7 +37,7 @@ function start(change: Partial<WorldConfig>): Run {
     config: { ...DEFAULT_CONFIG, jitterMicros: 0, syncJitterPercent: 0, readPercent: 0, checkpointEvery: 0, ...change },
   });
   const meter = new RunMeter();
-  return { world, meter, see: (record) => meter.observe(record) };
+  return { world, meter, see: (record) => void meter.observe(protocolReaderOf(world).common(record)) };
 }
 
 function runUntil(run: Run, at: Micros): void {
@@ -95,7 +96,7 @@ function basicUnderLoad(): void {
       clients,
       formatNumber(meter.throughput()),
       model[0]!,
-      formatMs(meter.latency(50)),
+      formatMs(meter.latency().p50Micros),
       model[1]!,
       formatNumber(meter.perCommand('phase1')),
     ];
@@ -127,13 +128,13 @@ function basicAndMulti(): void {
   const rows = (['basic', 'eager'] as const).map((election) => {
     const { meter, world } = runSteadyState({ election, clients: 1, thinkMicros: 0 });
     // Exclude the client's round trip to the node.
-    const protocol = (meter.latency(50) ?? 0) - 2 * world.config.delayMicros;
+    const protocol = (meter.latency().p50Micros ?? 0) - 2 * world.config.delayMicros;
     return [
       election === 'basic' ? 'Basic Paxos' : 'Multi-Paxos',
       formatNumber(meter.perCommand('phase1')),
       formatNumber(meter.perCommand('phase2')),
       formatNumber(protocol / (2 * world.config.delayMicros)),
-      formatMs(meter.latency(50)),
+      formatMs(meter.latency().p50Micros),
     ];
   });
   printTable('Basic and Multi-Paxos, five nodes, one client', ['', 'Phase 1', 'Phase 2', 'round trips', 'p50 ms'], rows);
@@ -178,8 +179,8 @@ function pipeliningAndBatching(): void {
         batchSize,
         formatNumber(predictCapacity(world.config).onePerSecond),
         formatNumber(meter.throughput()),
-        formatMs(meter.latency(50)),
-        formatMs(meter.latency(99)),
+        formatMs(meter.latency().p50Micros),
+        formatMs(meter.latency().p99Micros),
       ];
     }),
   );
@@ -200,8 +201,8 @@ function disks(): void {
         label,
         policy,
         formatNumber(meter.throughput()),
-        formatMs(meter.latency(50)),
-        formatMs(meter.latency(99)),
+        formatMs(meter.latency().p50Micros),
+        formatMs(meter.latency().p99Micros),
         one.records,
         all.records,
         all.answered,

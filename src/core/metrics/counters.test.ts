@@ -22,7 +22,7 @@ describe('messages and commands', () => {
     const done = new Set<string>();
     while (world.now < 5_000_000) {
       const record = world.step()!;
-      meter.observe(record);
+      meter.observe(PAXOS_READER.common(record));
       countEvent(counters, PAXOS_READER.common(record));
       trend.observe(record, world);
       for (const n of record.notes)
@@ -45,7 +45,7 @@ describe('messages and commands', () => {
     expect(bins.reduce((sum, b) => sum + b.phase1, 0)).toBe(phase1);
     expect(bins.reduce((sum, b) => sum + b.phase2, 0)).toBe(phase2);
     expect(counters.messages).toBe(Object.values(meter.messages).reduce((a, b) => a + b, 0));
-    expect([counters.commands, meter.commands]).toEqual([done.size, done.size]);
+    expect([counters.commands, meter.totals.commands]).toEqual([done.size, done.size]);
   });
 
   it('Rejects occur in both phases', () => {

@@ -5,6 +5,7 @@ import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../pro
 import type { ReadMode } from '../../protocols/common/client-messages.ts';
 import type { PromiseMessage } from '../../protocols/paxos/algorithm/messages.ts';
 import { messageBytes } from '../sim/sizes.ts';
+import { classifyFlight } from './message-class.ts';
 import type { NormalizedRecord, NodeEvent } from '../sim/node-event.ts';
 
 /** Statistics of the most recent successful election. */
@@ -71,8 +72,20 @@ export const EMPTY_PROTOCOL_STATS: ProtocolStats = {
   reads: {},
 };
 
-export const addDeliveryStats = (b: ProtocolStats, { happening: h, actor }: NormalizedRecord): ProtocolStats =>
-  h.kind === 'deliver' && h.flight.message.type === 'Promise' ? addPromiseStats(b, actor, h.flight.from, h.flight.message) : b;
+/** Returns the statistics after an event, or the same object if nothing changed. `phase1` is the Phase 1 message count including the event. */
+export function addProtocolStats(stats: ProtocolStats, record: NormalizedRecord, phase1: number): ProtocolStats {
+  const { happening: h, sent, notes } = record;
+  let b = stats;
+  for (let i = 0; i < sent.length; i++) {
+    const { message } = sent[i]!;
+    if (message.type === 'CatchUpReply' && classifyFlight(sent[i]!, record) !== null)
+      b = { ...b, copied: b.copied + message.entries.length, copiedBytes: b.copiedBytes + messageBytes(message) };
+  }
+  if (b.candidacies.length > 0 && h.kind === 'deliver' && h.flight.message.type === 'Promise')
+    b = addPromiseStats(b, record.actor, h.flight.from, h.flight.message);
+  for (let i = 0; i < notes.length; i++) b = addNoteStats(b, notes[i]!, record, phase1);
+  return b;
+}
 
 export const addReadStats = (b: ProtocolStats, mode: ReadMode): ProtocolStats => ({
   ...b,
@@ -86,15 +99,7 @@ function addPromiseStats(b: ProtocolStats, to: NodeId, from: NodeId, m: PromiseM
   return { ...b, candidacies: b.candidacies.map((x) => (x === s ? updated : x)) };
 }
 
-export function addCatchUpStats(
-  b: ProtocolStats,
-  m: Parameters<typeof messageBytes>[0] & { readonly type: 'CatchUpReply' },
-): ProtocolStats {
-  return { ...b, copied: b.copied + m.entries.length, copiedBytes: b.copiedBytes + messageBytes(m) };
-}
-
-/** Updates the statistics for a note, or returns them unchanged. `phase1` is the Phase 1 message count including this event. */
-export function addNoteStats(b: ProtocolStats, n: NodeEvent, record: NormalizedRecord, phase1: number): ProtocolStats {
+function addNoteStats(b: ProtocolStats, n: NodeEvent, record: NormalizedRecord, phase1: number): ProtocolStats {
   const { actor, at } = record;
   switch (n.kind) {
     case 'campaigned': {

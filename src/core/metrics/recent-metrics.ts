@@ -1,9 +1,9 @@
 // Throughput and latency percentiles over a run's most recent replies, for comparison with the performance model. The sample is small, so
 // this is cheap enough to compute per frame.
-import { percentileOf } from '../../base/percentile.ts';
 import type { Micros } from '../../base/units.ts';
 import type { ReadMode } from '../../protocols/common/client-messages.ts';
 import { MIN_REPLY_SAMPLES, type ReplySample } from './counters.ts';
+import { latencyPercentiles, type LatencyPercentiles } from './percentiles.ts';
 
 export interface ReadMetrics {
   readonly mode: ReadMode;
@@ -35,13 +35,13 @@ export function computeRecentMetrics(counters: { readonly answers: readonly Repl
   const [first, last] = [answers[0], answers.at(-1)];
   if (first === undefined || last === undefined || answers.length < MIN_REPLY_SAMPLES || now <= first.at) return null;
   const spanMicros = now - first.at;
-  const latencies = sortedLatencies(answers);
+  const { p50Micros, p99Micros } = percentilesOf(answers);
   return {
     answers: answers.length,
     spanMicros,
     perSecond: ((answers.length - 1) * 1_000_000) / spanMicros,
-    p50Micros: percentileOf(latencies, 50)!,
-    p99Micros: percentileOf(latencies, 99)!,
+    p50Micros: p50Micros!,
+    p99Micros: p99Micros!,
     phase1: last.phase1 - first.phase1,
     phase2: last.phase2 - first.phase2,
     phase1Rounds: last.phase1Rounds - first.phase1Rounds,
@@ -62,9 +62,9 @@ function computeReadMetrics(answers: readonly ReplySample[]): ReadMetrics[] {
   return [...byMode].map(([mode, samples]) => ({
     mode,
     answers: samples.length,
-    p50Micros: percentileOf(sortedLatencies(samples), 50)!,
+    p50Micros: percentilesOf(samples).p50Micros!,
     behind: Math.max(...samples.map((a) => a.behind)),
   }));
 }
 
-const sortedLatencies = (answers: readonly ReplySample[]): Micros[] => answers.map((a) => a.afterMicros).sort((a, b) => a - b);
+const percentilesOf = (answers: readonly ReplySample[]): LatencyPercentiles => latencyPercentiles(answers.map((a) => a.afterMicros));

@@ -1,17 +1,14 @@
 // Time series of a run's replies, latencies, messages and leader queue length, binned by virtual time. Memory is bounded: adjacent bins are
 // merged when there are too many, and latency samples are halved when a bin is full.
-import { percentileOf } from '../../base/percentile.ts';
 import type { Micros } from '../../base/units.ts';
 import type { AnyEventRecord } from '../sim/events.ts';
-import { classifyFlight } from './message-class.ts';
 import { protocolReaderOf } from '../sim/reader.ts';
 import type { AnyWorld } from '../sim/world.ts';
+import { latencyPercentiles, type LatencyPercentiles } from './percentiles.ts';
+import { addToTotals, makeTotals } from './totals.ts';
 
-export interface TrendBin {
+export interface TrendBin extends LatencyPercentiles {
   readonly answered: number;
-  /** Null if the bin has no replies. */
-  readonly p50Micros: Micros | null;
-  readonly p99Micros: Micros | null;
   /** Peak number of requests waiting for a slot at a leader. */
   readonly queued: number;
   readonly phase1: number;
@@ -47,22 +44,21 @@ export class TrendCollector {
   private width = INITIAL_BIN_MICROS;
   private bins: Bin[] = [];
   private queued = 0;
+  private readonly totals = makeTotals();
 
   /** `world` is the state after the event. */
   observe(record: AnyEventRecord, world: AnyWorld): void {
     const bin = this.at(record.at);
     this.queued = leaderQueueLength(world);
     bin.queued = Math.max(bin.queued, this.queued);
-    for (const f of record.sent) {
-      const phase = classifyFlight(f, record);
-      if (phase === 'phase1' || phase === 'phase2') bin[phase]++;
-    }
-    for (const n of record.worldNotes) {
-      if (n.kind !== 'answered') continue;
-      bin.answered++;
-      bin.latencies.push(n.afterMicros);
-      if (bin.latencies.length > MAX_LATENCY_SAMPLES) bin.latencies = halveSamples(bin.latencies);
-    }
+    const { phase1, phase2 } = this.totals;
+    const reply = addToTotals(this.totals, protocolReaderOf(world).common(record));
+    bin.phase1 += this.totals.phase1 - phase1;
+    bin.phase2 += this.totals.phase2 - phase2;
+    if (reply === null) return;
+    bin.answered++;
+    bin.latencies.push(reply.afterMicros);
+    if (bin.latencies.length > MAX_LATENCY_SAMPLES) bin.latencies = halveSamples(bin.latencies);
   }
 
   /** Returns the series for display, merging bins until they are few and full enough. */
@@ -119,7 +115,4 @@ function mergeBins(a: Bin, b: Bin): Bin {
 /** Drops every second sample in sorted order, which preserves the percentiles. */
 const halveSamples = (latencies: readonly Micros[]): Micros[] => [...latencies].sort((a, b) => a - b).filter((_, i) => i % 2 === 0);
 
-function summarizeBin({ answered, latencies, queued, phase1, phase2 }: Bin): TrendBin {
-  const sorted = [...latencies].sort((a, b) => a - b);
-  return { answered, p50Micros: percentileOf(sorted, 50), p99Micros: percentileOf(sorted, 99), queued, phase1, phase2 };
-}
+const summarizeBin = ({ latencies, ...counts }: Bin): TrendBin => ({ ...counts, ...latencyPercentiles(latencies) });

@@ -6,7 +6,7 @@ import { ABSENT_KEY_STATE, type KeyState } from './key-model.ts';
 import type { ClientHistory, ClientOperation } from './client-history.ts';
 
 export interface LinearizabilityReport {
-  /** Number of operations checked, and how many have an unknown outcome. */
+  /** Number of operations in the history, including the stale reads that the check skips, and how many have an unknown outcome. */
   readonly operations: number;
   readonly unknown: number;
   readonly keys: number;

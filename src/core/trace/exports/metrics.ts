@@ -1,30 +1,51 @@
 // Exports run metrics as CSV (RFC 4180). All values are integers, and latencies are in microseconds.
 import type { Micros } from '../../../base/units.ts';
 import type { AnyProtocol } from '../../sim/protocol.ts';
+import { addToTotals, makeTotals, type EventTotals } from '../../metrics/totals.ts';
 import type { NormalizedRecord } from '../../sim/node-event.ts';
 import type { ProtocolReader } from '../../sim/reader.ts';
 import type { ExportEvent } from './replay-events.ts';
 import type { ExportWriter } from './writer.ts';
 
-const COLUMNS = [
-  'from_micros',
-  'events',
-  'messages_sent',
-  'messages_delivered',
-  'messages_lost',
-  'records_written',
-  'syncs',
-  'records_synced',
-  'slots_chosen',
-  'elections',
-  'requests',
-  'timeouts',
-  'answers',
-  'mean_latency_micros',
-  'max_latency_micros',
-] as const;
+/** One interval of virtual time. The fields other than `totals` are quantities that only this export reports. */
+const emptyRow = (from: Micros, previous?: EventTotals) => ({
+  from,
+  totals: makeTotals(previous?.appliedUpTo),
+  events: 0,
+  /** Messages that an input put on the network again: delayed, duplicated, held or delivered by hand. */
+  relaunched: 0,
+  delivered: 0,
+  lost: 0,
+  written: 0,
+  syncs: 0,
+  synced: 0,
+  chosen: 0,
+  requests: 0,
+  timeouts: 0,
+  latencySum: 0,
+  maxLatency: 0,
+});
 
-type Row = Record<(typeof COLUMNS)[number] | 'latency', number>;
+type Row = ReturnType<typeof emptyRow>;
+
+const COLUMNS: Readonly<Record<string, (row: Row) => number>> = {
+  from_micros: (r) => r.from,
+  events: (r) => r.events,
+  messages_sent: (r) => r.totals.messages + r.relaunched,
+  messages_delivered: (r) => r.delivered,
+  messages_lost: (r) => r.lost,
+  records_written: (r) => r.written,
+  syncs: (r) => r.syncs,
+  records_synced: (r) => r.synced,
+  slots_chosen: (r) => r.chosen,
+  // This column counts elections started. Everywhere else, "elections" are elections won.
+  elections: (r) => r.totals.phase1Rounds,
+  requests: (r) => r.requests,
+  timeouts: (r) => r.timeouts,
+  answers: (r) => r.totals.acknowledged,
+  mean_latency_micros: (r) => Math.floor(r.latencySum / Math.max(1, r.totals.acknowledged)),
+  max_latency_micros: (r) => r.maxLatency,
+};
 
 /** Writes one CSV row per interval of virtual time, including intervals without events. */
 export class MetricsCsvWriter implements ExportWriter {
@@ -39,13 +60,13 @@ export class MetricsCsvWriter implements ExportWriter {
   }
 
   begin(): readonly string[] {
-    return [COLUMNS.join(',')];
+    return [Object.keys(COLUMNS).join(',')];
   }
 
   *take({ record }: ExportEvent): Generator<string> {
-    while (record.at >= this.row.from_micros + this.every) {
+    while (record.at >= this.row.from + this.every) {
       yield print(this.row);
-      this.row = emptyRow(this.row.from_micros + this.every);
+      this.row = emptyRow(this.row.from + this.every, this.row.totals);
     }
     count(this.row, this.read.common(record), this.chosen);
   }
@@ -55,40 +76,30 @@ export class MetricsCsvWriter implements ExportWriter {
   }
 }
 
-const emptyRow = (from: Micros): Row => ({ ...(Object.fromEntries(COLUMNS.map((c) => [c, 0])) as Row), from_micros: from, latency: 0 });
-
-function print(row: Row): string {
-  const mean = row.answers === 0 ? 0 : Math.floor(row.latency / row.answers);
-  return COLUMNS.map((c) => (c === 'mean_latency_micros' ? mean : row[c])).join(',');
-}
+const print = (row: Row): string =>
+  Object.values(COLUMNS)
+    .map((column) => column(row))
+    .join(',');
 
 function count(row: Row, r: NormalizedRecord, chosen: Set<number>): void {
   const { happening: h } = r;
+  const latency = addToTotals(row.totals, r)?.afterMicros ?? 0;
+  row.latencySum += latency;
+  row.maxLatency = Math.max(row.maxLatency, latency);
   row.events++;
-  row.messages_sent += r.sent.filter((f) => f.from !== f.to).length;
-  row.records_written += r.written.length;
-  if (h.kind === 'deliver' && h.flight.from !== h.flight.to && !isDeferred(r)) row.messages_delivered++;
-  if (h.kind === 'lose') row.messages_lost++;
+  row.relaunched += r.sent.filter((f) => f.from !== f.to && f.sentBy !== r.number).length;
+  row.written += r.written.length;
+  row.requests += r.worldNotes.filter((n) => n.kind === 'invoke' && n.attempt === 1).length;
+  if (h.kind === 'deliver' && h.flight.from !== h.flight.to && !isDeferred(r)) row.delivered++;
+  if (h.kind === 'lose') row.lost++;
   if (h.kind === 'sync' && !isDeferred(r)) {
     row.syncs++;
-    row.records_synced += h.rows;
+    row.synced += h.rows;
   }
   if (h.kind === 'client' && h.what === 'timeout') row.timeouts++;
-  for (const n of r.notes) {
-    if (n.kind === 'campaigned') row.elections++;
-    if (n.kind === 'committed' && !chosen.has(n.slot)) row.slots_chosen += chosen.add(n.slot).size > 0 ? 1 : 0;
-  }
-  countClients(row, r);
+  const known = chosen.size;
+  for (const n of r.notes) if (n.kind === 'committed') chosen.add(n.slot);
+  row.chosen += chosen.size - known;
 }
 
 const isDeferred = (r: NormalizedRecord): boolean => r.worldNotes.some((n) => n.kind === 'deferred' || n.kind === 'busy');
-
-function countClients(row: Row, r: NormalizedRecord): void {
-  for (const n of r.worldNotes) {
-    if (n.kind === 'invoke' && n.attempt === 1) row.requests++;
-    if (n.kind !== 'answered') continue;
-    row.answers++;
-    row.latency += n.afterMicros;
-    row.max_latency_micros = Math.max(row.max_latency_micros, n.afterMicros);
-  }
-}

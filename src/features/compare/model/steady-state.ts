@@ -1,7 +1,8 @@
 // Measures the cost of a command under a stable leader, with one client per client region.
 import type { Micros, NodeId, Slot } from '../../../base/units.ts';
 import { initialMembers, type WorldConfig } from '../../../core/sim/config.ts';
-import { classifyFlight } from '../../../core/metrics/message-class.ts';
+import { RunMeter } from '../../../core/metrics/meter.ts';
+import { protocolReaderOf } from '../../../core/sim/reader.ts';
 import { hasRegions, linkDelay, regionPlacementOf, regionOf } from '../../../core/sim/regions.ts';
 import type { MeasuredRun } from './comparison.ts';
 import { meanOf, noStableLeaderError, MeasurementTrial } from './trial.ts';
@@ -42,27 +43,24 @@ export function measureSteadyState(cluster: WorldConfig, leader: NodeId, title: 
   const proposedAt = new Map<Slot, Micros>();
   const commits: Micros[] = [];
   const latencies = regions.map((): Micros[] => []);
-  const sent = { commands: 0, others: 0 };
-  trial.run(MEASURED_TIMEOUTS, (r) => {
-    for (const flight of r.sent) {
-      const kind = classifyFlight(flight, r);
-      if (kind !== null && kind !== 'client') sent[kind === 'phase2' ? 'commands' : 'others']++;
-    }
+  const meter = new RunMeter();
+  trial.run(MEASURED_TIMEOUTS, (event) => {
+    const r = protocolReaderOf(trial.world).common(event);
+    const reply = meter.observe(r);
+    if (meter.totals.elections > 0) throw noStableLeaderError();
+    if (reply !== null) latencies[hasRegions(config) ? regions.indexOf(regionOf(config, reply.client)) : 0]!.push(reply.afterMicros);
+    if (r.actor !== leader) return;
     for (const n of r.notes) {
-      if (n.kind === 'lead') throw noStableLeaderError();
-      if (r.actor !== leader) continue;
-      if (n.kind === 'propose') proposedAt.set(n.slot, r.at);
-      if (n.kind === 'append') proposedAt.set(n.index, r.at);
+      if (n.kind === 'proposed') proposedAt.set(n.slot, r.at);
       if (n.kind === 'apply' && proposedAt.has(n.slot)) commits.push(r.at - proposedAt.get(n.slot)!);
     }
-    for (const n of r.worldNotes)
-      if (n.kind === 'answered') latencies[hasRegions(config) ? regions.indexOf(regionOf(config, n.client)) : 0]!.push(n.afterMicros);
   });
+  const { phase1, phase2, learning, heartbeat } = meter.messages;
   if ([commits, ...latencies].some((times) => times.length === 0)) throw noStableLeaderError();
   const commitMicros = meanOf(commits, Number);
   return {
-    messages: sent.commands / proposedAt.size,
-    othersPerSecond: (sent.others * 1_000_000) / (trial.now - from),
+    messages: phase2 / proposedAt.size,
+    othersPerSecond: ((phase1 + learning + heartbeat) * 1_000_000) / (trial.now - from),
     commitMicros,
     roundTrips: commitMicros / majorityRoundTrip(config, leader),
     latencyMicros: latencies.map((times) => meanOf(times, Number)),

@@ -2,7 +2,7 @@
 // period. Only virtual time is used, so results are identical on every machine. Existing runs are not affected.
 import type { Micros } from '../../../base/units.ts';
 import type { WorldConfig, ConfigFieldName } from '../../../core/sim/config.ts';
-import type { AnyEventRecord } from '../../../core/sim/events.ts';
+import { protocolReaderOf } from '../../../core/sim/reader.ts';
 import { makeAnyWorld, type AnyWorld } from '../../../core/sim/world.ts';
 import { estimateCrashCost } from '../../../core/metrics/crash-cost.ts';
 import { RunMeter } from '../../../core/metrics/meter.ts';
@@ -70,12 +70,12 @@ export function* measureSweepPoint(sweep: Sweep, value: SettingValue): Generator
   const world = makeAnyWorld({ config });
   const warmUpMicros = effectiveWarmUp(sweep.warmUpMicros, config);
   const meter = new RunMeter();
-  yield* runUntil(world, warmUpMicros, (record) => meter.observe(record));
+  yield* runUntil(world, warmUpMicros, meter);
   meter.reset();
   const crash = { records: 0, gone: 0 };
   const from = world.now;
   for (let sample = 1; sample <= CRASH_SAMPLES && world.events < MAX_SWEEP_EVENTS; sample++) {
-    yield* runUntil(world, warmUpMicros + Math.round((sweep.spanMicros * sample) / CRASH_SAMPLES), (record) => meter.observe(record));
+    yield* runUntil(world, warmUpMicros + Math.round((sweep.spanMicros * sample) / CRASH_SAMPLES), meter);
     for (const n of world.nodes) crash.records += (n.disk.rows.length - n.disk.durable) / (world.nodes.length * CRASH_SAMPLES);
     crash.gone = Math.max(crash.gone, estimateCrashCost(world).acknowledged);
   }
@@ -90,9 +90,9 @@ export function* measureSweepPoint(sweep: Sweep, value: SettingValue): Generator
   };
 }
 
-function* runUntil(world: AnyWorld, at: Micros, onRecord: (record: AnyEventRecord) => void): Generator<Micros, void> {
+function* runUntil(world: AnyWorld, at: Micros, meter: RunMeter): Generator<Micros, void> {
   while (world.events < MAX_SWEEP_EVENTS && (world.nextAt() ?? Infinity) <= at) {
-    onRecord(world.step()!);
+    meter.observe(protocolReaderOf(world).common(world.step()!));
     if (world.events % EVENTS_PER_YIELD === 0) yield world.now;
   }
 }
@@ -102,23 +102,22 @@ function computeMetrics(
   meter: RunMeter,
   spanMicros: Micros,
 ): Omit<SweepPoint, 'value' | 'warmUpMicros' | 'unsynced' | 'gone' | 'model'> {
-  const { answered, candidacies, commands, elections, messages } = meter;
-  const [p50Micros, p99Micros] = meter.latencyAt(50, 99) as [Micros | null, Micros | null];
+  const { messages } = meter;
+  const { acknowledged, phase1Rounds, commands, elections } = meter.totals;
   const perCommand = (n: number): number | null => (commands === 0 ? null : n / commands);
   const phaseMessages = messages.phase1 + messages.phase2;
   return {
     spanMicros,
     events: world.events,
     digest: world.digest(),
-    answered,
-    perSecond: spanMicros === 0 ? 0 : (answered * 1_000_000) / spanMicros,
-    p50Micros,
-    p99Micros,
+    answered: acknowledged,
+    perSecond: meter.throughput(spanMicros),
+    ...meter.latency(),
     phase1: perCommand(messages.phase1),
     phase2: perCommand(messages.phase2),
     others: perCommand(messages.heartbeat + messages.learning),
     phase1Share: phaseMessages === 0 ? null : messages.phase1 / phaseMessages,
-    candidacies,
+    candidacies: phase1Rounds,
     elections,
   };
 }

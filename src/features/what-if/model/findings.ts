@@ -47,12 +47,12 @@ export interface ProtocolRunSummary {
   readonly elections: number;
 }
 
-const summaryOf = ({ config, account: { meter, silence, elected } }: CompletedRunResult): ProtocolRunSummary => ({
+const summaryOf = ({ config, account: { meter, silence } }: CompletedRunResult): ProtocolRunSummary => ({
   protocol: config.protocol,
-  answered: meter.answered,
-  latency: meter.latency(50),
+  answered: meter.totals.acknowledged,
+  latency: meter.latency().p50Micros,
   silence,
-  elections: elected.length,
+  elections: meter.totals.elections,
 });
 
 export type RunPair<T> = readonly [T, T];
@@ -87,8 +87,8 @@ function* metricFindings(a: CompletedRunResult, b: CompletedRunResult): Generato
   const both = <T>(select: (t: CompletedRunResult) => T): RunPair<T> => [select(a), select(b)];
   const elections = both((t) => t.account.elected.length);
   if (elections[0] !== elections[1]) yield { kind: 'elections', found: elections };
-  const answered = both((t) => t.account.meter.answered);
-  const latency = both((t) => t.account.meter.latency(50) ?? 0);
+  const answered = both((t) => t.account.meter.totals.acknowledged);
+  const latency = both((t) => t.account.meter.latency().p50Micros ?? 0);
   if (Math.min(...answered) >= MIN_REPLIES) {
     if (differs(answered)) yield { kind: 'pace', found: answered, limits: both((t) => findBottleneck(t.config)) };
   } else if (Math.min(...latency) > 0 && differs(latency)) yield { kind: 'latency', found: latency };
@@ -96,7 +96,8 @@ function* metricFindings(a: CompletedRunResult, b: CompletedRunResult): Generato
   if (Math.min(...silence) > 0 && Math.max(...silence) > a.config.electionTimeoutMicros && differs(silence))
     yield { kind: 'silence', found: silence };
   const messages = both(({ account: { meter } }) => meter.perCommand('phase1') + meter.perCommand('phase2'));
-  if (Math.min(...both((t) => t.account.meter.commands)) >= MIN_REPLIES && differs(messages)) yield { kind: 'messages', found: messages };
+  if (Math.min(...both((t) => t.account.meter.totals.commands)) >= MIN_REPLIES && differs(messages))
+    yield { kind: 'messages', found: messages };
 }
 
 const differs = ([a, b]: RunPair<number>): boolean => Math.max(a, b) > SIGNIFICANT_RATIO * Math.min(a, b);

@@ -66,7 +66,7 @@ export class RunOutcomeTracker {
 
   observe(event: AnyEventRecord, moment: Moment): void {
     const record = protocolReaderOf(moment.world).common(event);
-    this.meter.observe(event);
+    this.meter.observe(record);
     if (moment.violation !== null) this.violatedAt ??= record.at;
     for (const n of record.notes) this.note(n, event);
     for (const n of record.worldNotes) {

@@ -1,0 +1,88 @@
+// Defines how events are counted. The run's counters, the meter, the trend and the CSV export all aggregate these totals.
+import type { Slot } from '../../base/units.ts';
+import type { AnyMessage, WorldNote } from '../sim/events.ts';
+import type { NodeEvent, NormalizedRecord } from '../sim/node-event.ts';
+import type { AnyProtocol } from '../sim/protocol.ts';
+import { classifyFlight, type MessageClass } from './message-class.ts';
+
+/** Mutable counts over a sequence of events. Keyframes store these fields, and engine 3 sends them under the same names. */
+export interface EventTotals {
+  /** Messages sent over the network, including duplicates that the network creates. */
+  messages: number;
+  /** Election and replication messages, with their replies and rejections. */
+  phase1: number;
+  phase2: number;
+  /** Replies received by clients, including reads that bypassed the log. */
+  acknowledged: number;
+  /** Round trips per phase: elections started, and slots chosen by a quorum of votes. */
+  phase1Rounds: number;
+  phase2Rounds: number;
+  /** Commands applied, each counted once regardless of retries (S2) and of how many nodes apply it. */
+  commands: number;
+  /** The highest slot that any node has applied. */
+  appliedUpTo: Slot;
+  /** Elections won. */
+  elections: number;
+  /** Slots filled with a no-op. */
+  noops: number;
+}
+
+/** To count a later interval of a run, pass the previous interval's `appliedUpTo`, so that commands are not counted again. */
+export const makeTotals = (appliedUpTo: Slot = 0): EventTotals => ({
+  messages: 0,
+  phase1: 0,
+  phase2: 0,
+  acknowledged: 0,
+  phase1Rounds: 0,
+  phase2Rounds: 0,
+  commands: 0,
+  appliedUpTo,
+  elections: 0,
+  noops: 0,
+});
+
+/** A reply that a client received. `afterMicros` is the request's latency. */
+export type ClientReplyNote = Extract<WorldNote<AnyProtocol>, { kind: 'answered' }>;
+
+/**
+ * Adds an event to `totals`, and its messages to `byClass` if given. Returns the reply that a client received in this event, if any; an event
+ * delivers at most one. This function runs for every event and must not allocate.
+ */
+export function addToTotals(totals: EventTotals, record: NormalizedRecord, byClass?: Record<MessageClass, number>): ClientReplyNote | null {
+  const { sent, notes, worldNotes } = record;
+  if (sent.length > 0) addMessages(totals, record, byClass);
+  for (let i = 0; i < notes.length; i++) addNodeEvent(totals, notes[i]!);
+  for (let i = 0; i < worldNotes.length; i++) {
+    const note = worldNotes[i]!;
+    if (note.kind !== 'answered') continue;
+    totals.acknowledged++;
+    return note;
+  }
+  return null;
+}
+
+function addMessages(totals: EventTotals, record: NormalizedRecord, byClass?: Record<MessageClass, number>): void {
+  let last: AnyMessage | null = null;
+  let name: MessageClass | null = null;
+  for (const f of record.sent) {
+    if (f.from === f.to) continue;
+    // Classify a broadcast message only once.
+    if (f.message !== last) name = classifyFlight(f, record);
+    last = f.message;
+    if (name === null) continue;
+    totals.messages++;
+    if (name === 'phase2') totals.phase2++;
+    else if (name === 'phase1') totals.phase1++;
+    if (byClass !== undefined) byClass[name]++;
+  }
+}
+
+function addNodeEvent(totals: EventTotals, n: NodeEvent): void {
+  if (n.kind === 'apply' && n.slot > totals.appliedUpTo) {
+    totals.appliedUpTo = n.slot;
+    for (const result of n.results) if (!result.repeated) totals.commands++;
+  } else if (n.kind === 'committed' && n.how === 'quorum') totals.phase2Rounds++;
+  else if (n.kind === 'proposed' && n.why === 'filled') totals.noops++;
+  else if (n.kind === 'campaigned') totals.phase1Rounds++;
+  else if (n.kind === 'elected') totals.elections++;
+}
