@@ -1,7 +1,7 @@
 // Validates requests from the page before a handler runs, so handlers can rely on their types. Inputs are validated by the journal's
 // schema.
 import * as v from 'valibot';
-import { ok, type Result } from '../../base/result.ts';
+import type { Result } from '../../base/result.ts';
 import {
   annotationsSchema,
   bookmarkSchema,
@@ -71,7 +71,7 @@ const requestSchema = v.variant('type', [
   v.object({ type: v.literal('open-trace'), name: text(REQUEST_LIMITS.text), text: text(REQUEST_LIMITS.trace) }),
   withoutFields('save'),
   withoutFields('link'),
-  v.object({ type: v.literal('play'), speed, toTip: v.optional(v.boolean()), until: v.optional(eventNumberSchema) }),
+  v.object({ type: v.literal('play'), speed, toTip: v.optional(v.boolean()), until: v.optional(eventNumberSchema), mayStand: v.optional(v.boolean()) }),
   withoutFields('pause'),
   v.object({ type: v.literal('speed'), speed }),
   v.object({
@@ -133,8 +133,18 @@ const requestSchema = v.variant('type', [
   withoutFields('painted'),
 ]);
 
+/** The dotted path of every field, at any depth. */
+type FieldPaths<T> = T extends readonly (infer Item)[]
+  ? FieldPaths<Item>
+  : T extends number | string | boolean | null | undefined ? never
+    : { [Key in keyof T & string]-?: Key | `${Key}.${FieldPaths<T[Key]>}` }[keyof T & string];
+type RequestFields<Request> = Request extends { readonly type: string } ? `${Request['type']}: ${FieldPaths<Request>}` : never;
+
+/** Valibot strips the fields that a schema omits, so the type checker requires a schema for every field of every request. */
+type UnvalidatedField = Exclude<RequestFields<EngineRequest>, RequestFields<v.InferOutput<typeof requestSchema>>>;
+requestSchema satisfies Record<UnvalidatedField, 'add this field to the schema'>;
+
 /** Returns the validated request, or an error naming the invalid field, its value and the expected value. */
 export function checkRequest(message: unknown): Result<EngineRequest> {
-  const checked = validateWithSchema(requestSchema as v.GenericSchema<unknown, EngineRequest>, 'The request', message);
-  return checked.ok ? ok(checked.value) : checked;
+  return validateWithSchema(requestSchema as v.GenericSchema<unknown, EngineRequest>, 'The request', message);
 }

@@ -395,6 +395,7 @@ describe('halting', () => {
     expect(page.run.halted).toMatch(/^The engine stopped before event \d+, .*not foreseen/);
     expect([page.run.tipEvent, page.frame.playing]).toEqual([tipEvent + 40, false]);
     await expect(page.request('play', { speed: 1 })).rejects.toThrow(/The engine stopped/);
+    expect(await page.request('play', { speed: 1, mayStand: true })).toBeNull();
     await expect(page.request('input', crash(1))).rejects.toThrow(/The engine stopped/);
     expect((await page.request('digest')).disksMatchStore).toBe(true);
     const { name, text } = await page.request('save');
