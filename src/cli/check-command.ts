@@ -7,17 +7,17 @@ import { withProgress, type ProgressReporter } from './progress-reporter.ts';
 
 export async function checkCommand({ files, progress }: CliOptions): Promise<ExitCode> {
   const name = files[0]!;
-  const work = async (pace: ProgressReporter): Promise<EventCheckResult> => {
+  const work = async (reporter: ProgressReporter): Promise<EventCheckResult> => {
     const checker = new EventChecker();
     let lineCount = 0;
     for (const text of readInputLines(name)) {
       if (!checker.take(text)) break;
-      pace.report(++lineCount, null);
-      if (pace.shouldYield()) await pace.yieldToEventLoop();
+      reporter.report(++lineCount, null);
+      if (reporter.shouldYield()) await reporter.yieldToEventLoop();
     }
     return checker.finish();
   };
-  const { lines, problems, undecided } = await withProgress('check', progress, work, name !== '-');
+  const { lines, problems, undecided } = await withProgress('check', progress, work, { unit: 'lines', handleSignals: name !== '-' });
   for (const p of problems) printStdout(`event ${p.event} ${p.rule}: ${p.says} (${RULES[p.rule]})`);
   for (const key of undecided) printStdout(`The operations on ${key} have too many orders to try.`);
   if (problems.length === 0) printStdout(`${lines} lines; every rule holds.`);

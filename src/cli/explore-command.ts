@@ -24,12 +24,13 @@ export async function exploreCommand(o: CliOptions): Promise<ExitCode> {
   const { title, course } = await openOnCurrentEngine(o.files[0]!);
   const event = o.event ?? course.events;
   if (event > course.events) throw new RejectedError(`--event is ${event}; expected at most ${course.events}, where the scenario ends.`);
-  const { begun: search, explored: result } = await withProgress('explore', o.progress, async (pace) => {
+  const work = async (reporter: ProgressReporter) => {
     const search = startSearch(o, { ...course, events: event });
-    const result = await runSearch(search, pace);
-    if (o.out !== null) await writeOutput(o.out, [writeTrace(toRunWithBranches(title, course, event, result), new Map())], pace);
-    return { begun: search, explored: result };
-  });
+    const result = await runSearch(search, reporter);
+    if (o.out !== null) await writeOutput(o.out, [writeTrace(toRunWithBranches(title, course, event, result), new Map())], reporter);
+    return { search, result };
+  };
+  const { search, result } = await withProgress('explore', o.progress, work, { unit: 'states' });
   if (o.json) printStdout(JSON.stringify(toJsonReport(search, result)));
   else if (o.out !== '-') printStdout(formatReport(title, search, result, o.events));
   return result.end === 'violation' ? EXIT_CODES.found : EXIT_CODES.done;
@@ -62,12 +63,12 @@ function startSearch(o: CliOptions, { header, journal, events: event }: LinearRu
   }
 }
 
-async function runSearch({ work, bounds }: PreparedExploration, pace: ProgressReporter): Promise<ExplorationResult> {
+async function runSearch({ work, bounds }: PreparedExploration, reporter: ProgressReporter): Promise<ExplorationResult> {
   for (;;) {
     const { done, value } = work.next();
     if (done === true) return value;
-    pace.report(value.states, bounds.states);
-    if (pace.shouldYield()) await pace.yieldToEventLoop();
+    reporter.report(value.states, bounds.states);
+    if (reporter.shouldYield()) await reporter.yieldToEventLoop();
   }
 }
 

@@ -18,7 +18,14 @@ const formatSeconds = (micros: Micros): string => `${(micros / 1_000_000).toFixe
 
 const YIELD_INTERVAL_MS = 50;
 const REDRAW_INTERVAL_MS = 200; // Used when stderr is a terminal.
-const EVENTS_PER_LINE = 50_000; // Used when stderr is not a terminal.
+const UNITS_PER_LINE = 50_000; // Used when stderr is not a terminal.
+
+interface ProgressOptions {
+  /** The unit of the reported counts. */
+  readonly unit?: 'events' | 'states' | 'lines';
+  /** Turn this off if the task may block without yielding. */
+  readonly handleSignals?: boolean;
+}
 
 /** Reports progress and handles signals for one task. Create it with `withProgress`. */
 export class ProgressReporter {
@@ -28,22 +35,24 @@ export class ProgressReporter {
   private shown = 0;
   private width = 0;
   private readonly label: string;
+  private readonly unit: string;
   private readonly forceProgress: boolean;
   private readonly onSignal = (signal: NodeJS.Signals): void => {
     this.interrupted = new InterruptedError(signal === 'SIGTERM' ? signal : 'SIGINT');
   };
 
-  /** `forceProgress` prints progress even if stderr is not a terminal. Turn `handleSignals` off if the task may block without yielding. */
-  constructor(label: string, forceProgress: boolean, handleSignals: boolean) {
+  /** `forceProgress` prints progress even if stderr is not a terminal. */
+  constructor(label: string, forceProgress: boolean, { unit = 'events', handleSignals = true }: ProgressOptions) {
+    this.unit = unit;
     this.label = label;
     this.forceProgress = forceProgress;
     if (handleSignals) process.on('SIGINT', this.onSignal).on('SIGTERM', this.onSignal);
   }
 
-  /** Reports the number of events done out of `total`. If the total is unknown, shows the virtual time instead. */
+  /** Reports the number of units done out of `total`. If the total is unknown, shows the virtual time instead. */
   report(done: number, total: number | null, at: Micros | null = null, until: Micros | null = null): void {
     if (!process.stderr.isTTY) {
-      if (!this.forceProgress || done - this.shown < EVENTS_PER_LINE) return;
+      if (!this.forceProgress || done - this.shown < UNITS_PER_LINE) return;
       this.shown = done;
       process.stderr.write(`${this.text(done, total, at, until)}\n`);
     } else if (performance.now() - this.shownAt > REDRAW_INTERVAL_MS) {
@@ -71,10 +80,10 @@ export class ProgressReporter {
   }
 
   private text(done: number, total: number | null, at: Micros | null, until: Micros | null): string {
-    const events = formatInteger(done);
-    if (total !== null && total !== Infinity) return `${this.label}: ${events} of ${formatInteger(total)} events`;
+    const count = formatInteger(done);
+    if (total !== null && total !== Infinity) return `${this.label}: ${count} of ${formatInteger(total)} ${this.unit}`;
     const time = at === null ? '' : `, ${formatSeconds(at)}${until === null ? '' : ` of ${formatSeconds(until)}`}`;
-    return `${this.label}: ${events} events${time}`;
+    return `${this.label}: ${count} ${this.unit}${time}`;
   }
 }
 
@@ -83,9 +92,9 @@ export async function withProgress<T>(
   label: string,
   forceProgress: boolean,
   work: (reporter: ProgressReporter) => Promise<T>,
-  handleSignals = true,
+  options: ProgressOptions = {},
 ): Promise<T> {
-  const reporter = new ProgressReporter(label, forceProgress, handleSignals);
+  const reporter = new ProgressReporter(label, forceProgress, options);
   try {
     return await work(reporter);
   } finally {
