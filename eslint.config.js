@@ -76,6 +76,18 @@ export default tseslint.config(
     },
   },
   {
+    files: ['src/ui/**/*.{ts,tsx}', 'src/features/*/{state,ui}/**/*.{ts,tsx}'],
+    ignores: [...TESTS, ...TEST_SUPPORT],
+    rules: {
+      '@typescript-eslint/no-restricted-imports': [
+        'error',
+        {
+          patterns: [{ regex: '/job/', allowTypeImports: true, message: 'The page starts a job with runJob and imports only its types.' }],
+        },
+      ],
+    },
+  },
+  {
     files: DETERMINISTIC,
     ignores: TESTS,
     rules: {

@@ -30,7 +30,8 @@ export default defineConfig({
         // e2e/start.spec.ts checks the size of the files with this prefix.
         entryFileNames: 'assets/worker-main-[hash].js',
         chunkFileNames: 'assets/worker-[name]-[hash].js',
-        // The engine and its dependencies form one chunk, which the jobs import. The entry point has side effects, so no chunk may import it.
+        // The engine and its dependencies form one chunk, so that the engine starts after two requests. That chunk is separate from the
+        // entry point, because a browser may evaluate a worker's entry point again when a job's chunk imports it.
         codeSplitting: {
           groups: [
             { name: 'engine', test: /[\\/]src[\\/]runtime[\\/]/, tags: ['$initial'] },

@@ -1,5 +1,5 @@
 // The first-visit experience and the initial load size.
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { expect, test, findPageText } from './lab.ts';
 
@@ -65,4 +65,14 @@ test('the initial load is at most 200 kB gzipped', { tag: '@smoke' }, () => {
   expect(assets.length, 'scripts and styles named').toBeGreaterThan(5);
   const bytes = [Buffer.from(page), ...assets.map((path) => readFileSync(new URL(path, built)))].map((b) => gzipSync(b).length);
   expect(bytes.reduce((sum, n) => sum + n, 0)).toBeLessThanOrEqual(200_000);
+});
+
+test('the worker scripts total at most 1.2 MB, without frozen engines and the video encoder', { tag: '@smoke' }, () => {
+  const assets = new URL('../dist/assets/', import.meta.url);
+  const scripts = readdirSync(assets).filter((name) => /^worker-.*\.js$/.test(name) && !/\.frozen-|video-encoder/.test(name));
+  expect(
+    scripts.filter((name) => name.startsWith('worker-main-')),
+    'entry points',
+  ).toHaveLength(1);
+  expect(scripts.reduce((sum, name) => sum + statSync(new URL(name, assets)).size, 0)).toBeLessThanOrEqual(1_200_000);
 });

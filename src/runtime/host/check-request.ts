@@ -71,7 +71,13 @@ const requestSchema = v.variant('type', [
   v.object({ type: v.literal('open-trace'), name: text(REQUEST_LIMITS.text), text: text(REQUEST_LIMITS.trace) }),
   withoutFields('save'),
   withoutFields('link'),
-  v.object({ type: v.literal('play'), speed, toTip: v.optional(v.boolean()), until: v.optional(eventNumberSchema), mayStand: v.optional(v.boolean()) }),
+  v.object({
+    type: v.literal('play'),
+    speed,
+    toTip: v.optional(v.boolean()),
+    until: v.optional(eventNumberSchema),
+    mayStand: v.optional(v.boolean()),
+  }),
   withoutFields('pause'),
   v.object({ type: v.literal('speed'), speed }),
   v.object({
@@ -136,7 +142,8 @@ const requestSchema = v.variant('type', [
 /** The dotted path of every field, at any depth. */
 type FieldPaths<T> = T extends readonly (infer Item)[]
   ? FieldPaths<Item>
-  : T extends number | string | boolean | null | undefined ? never
+  : T extends number | string | boolean | null | undefined
+    ? never
     : { [Key in keyof T & string]-?: Key | `${Key}.${FieldPaths<T[Key]>}` }[keyof T & string];
 type RequestFields<Request> = Request extends { readonly type: string } ? `${Request['type']}: ${FieldPaths<Request>}` : never;
 
