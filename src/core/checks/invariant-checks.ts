@@ -2,10 +2,8 @@ import type { EventNumber, NodeId, Slot } from '../../base/units.ts';
 import type { Ballot } from '../../protocols/common/ballot.ts';
 import type { Entry } from '../../protocols/common/entry.ts';
 import type { AnyEventRecord, Violation } from '../sim/events.ts';
-import type { Raft } from '../../protocols/raft/simulation/raft.ts';
-import { isPaxosWorld, type AnyWorld, type World } from '../sim/world.ts';
-import { PaxosChecks } from '../../protocols/paxos/checks/paxos-checks.ts';
-import { RaftChecks } from '../../protocols/raft/checks/raft-checks.ts';
+import type { AnyWorld } from '../sim/world.ts';
+import { simulationOf } from '../../protocols/simulation.ts';
 
 /** The protocol-independent interface of the invariant checks. Mutable; clone it whenever the world is cloned. */
 export interface InvariantChecks {
@@ -22,5 +20,4 @@ export interface InvariantChecks {
 }
 
 /** Creates the checks for the world's protocol. Call before the world's first event. */
-export const makeInvariantChecks = (world: AnyWorld): InvariantChecks =>
-  isPaxosWorld(world) ? new PaxosChecks(world) : new RaftChecks(world as World<Raft>);
+export const makeInvariantChecks = (world: AnyWorld): InvariantChecks => simulationOf(world.config).makeChecks(world);

@@ -4,7 +4,6 @@
 import type { EventNumber, NodeId, SessionId, Slot } from '../../base/units.ts';
 import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../protocols/common/ballot.ts';
 import type { AppliedResult } from '../../protocols/common/effects.ts';
-import type { NodeNote } from '../../protocols/paxos/algorithm/effects.ts';
 import type { Command, OperationResult } from '../../protocols/common/entry.ts';
 import type { ClientReply } from '../../protocols/common/client-messages.ts';
 import type { WorldNote } from '../sim/events.ts';
@@ -22,6 +21,16 @@ interface KeyVersion {
   readonly slot: Slot;
   readonly version: number;
   readonly value: string | undefined;
+}
+
+/** A node's progress on a read that bypasses the log. */
+interface ReadProgress {
+  readonly session: SessionId;
+  readonly sequence: number;
+  readonly stage: 'asked' | 'confirmed' | 'answered';
+  readonly by?: 'quorum' | 'lease' | 'nothing';
+  /** The ballot in which the read was confirmed. */
+  readonly ballot?: Ballot;
 }
 
 /** Versions retained per key. Replies older than these are not checked. */
@@ -119,7 +128,7 @@ export class ReadChecker {
    * I11: checks a lease read when it is confirmed, but reports a violation only when it is answered. A leader that first learns of a
    * membership change never answers it (Q3, M4).
    */
-  onLeaseRead(node: NodeId, note: Extract<NodeNote, { kind: 'read' }>, event: EventNumber, tried: CheckCounts): InvariantFinding | null {
+  onLeaseRead(node: NodeId, note: ReadProgress, event: EventNumber, tried: CheckCounts): InvariantFinding | null {
     if (note.stage === 'answered') {
       const o = this.outlived.get(note.session);
       return o?.node === node && o.sequence === note.sequence ? o.finding : null;

@@ -3,26 +3,15 @@
 import { ChunkedArray } from '../../base/chunked-array.ts';
 import { deserializeGraph, serializeGraph, type ClassRegistry } from '../../base/graph-serializer.ts';
 import { Heap } from '../../base/heap.ts';
-import { SlotLog } from '../../protocols/paxos/algorithm/log.ts';
 import { StateMachine } from '../../protocols/common/state-machine.ts';
-import { RaftLog } from '../../protocols/raft/algorithm/log.ts';
 import { EventQueue } from '../sim/event-queue.ts';
-import { ReplyChecker } from '../../protocols/paxos/checks/reply-checker.ts';
-import { ApplyChecker } from '../../protocols/paxos/checks/apply-checker.ts';
-import { CheckpointChecker } from '../../protocols/paxos/checks/checkpoint-checker.ts';
-import { PaxosChecks } from '../../protocols/paxos/checks/paxos-checks.ts';
-import { ChoiceTracker } from '../../protocols/paxos/checks/choice-tracker.ts';
-import { MembershipTracker } from '../../protocols/paxos/checks/membership-tracker.ts';
-import { PromiseChecker } from '../../protocols/paxos/checks/promise-checker.ts';
-import { RaftChecks } from '../../protocols/raft/checks/raft-checks.ts';
 import { ReadChecker } from '../checks/read-checker.ts';
 import { EventRecorder } from '../sim/event-recorder.ts';
 import { CONFIG_FIELD_NAMES } from '../sim/fields.ts';
-import { MultiPaxosRules } from '../../protocols/paxos/simulation/multi-paxos.ts';
 import { Network } from '../sim/network.ts';
-import { RaftRules } from '../../protocols/raft/simulation/raft.ts';
 import { World } from '../sim/world.ts';
 import { Moment } from './moment.ts';
+import { PROTOCOL_SIMULATIONS } from '../../protocols/simulation.ts';
 
 /** Version of the in-memory layout of `Moment`, excluding the settings. */
 export const SNAPSHOT_VERSION = 3;
@@ -33,26 +22,15 @@ export const SNAPSHOT_STAMP = `${SNAPSHOT_VERSION}.${CONFIG_FIELD_NAMES.length}`
 // The cast is needed because the constructor of `Moment` is private.
 const CLASSES: ClassRegistry = {
   Agenda: EventQueue,
-  Answers: ReplyChecker,
-  Applied: ApplyChecker,
-  Checkpoints: CheckpointChecker,
-  Checks: PaxosChecks,
-  Choices: ChoiceTracker,
   Chunked: ChunkedArray,
   EventRecorder,
   Heap,
   Machine: StateMachine,
-  Memberships: MembershipTracker,
-  MultiPaxosRules,
   Moment: Moment as unknown as ClassRegistry[string],
   Network,
-  Promises: PromiseChecker,
-  RaftChecks,
-  RaftLog,
-  RaftRules,
   Reads: ReadChecker,
-  SlotLog,
   World,
+  ...Object.fromEntries(Object.values(PROTOCOL_SIMULATIONS).flatMap((s) => Object.entries(s.classes))),
 };
 
 export const serializeMoment = (moment: Moment): string => serializeGraph(moment, CLASSES);

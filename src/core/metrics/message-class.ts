@@ -16,13 +16,8 @@ const CLASS_BY_KIND: Readonly<Record<MessageKind, MessageClass>> = {
   client: 'client',
 };
 
-/**
- * Returns null unless this event sent the flight over the network. Reject and Members replies take the class of the message that they
- * answer (A1, A3, A4, A5).
- */
+/** Returns null unless this event sent the flight over the network. */
 export function classifyFlight(f: AnyFlight, { number, happening }: Pick<AnyEventRecord, 'number' | 'happening'>): MessageClass | null {
   if (f.from === f.to || f.sentBy !== number) return null;
-  const { type } = f.message;
-  const isReply = (type === 'Reject' || type === 'Members') && happening.kind === 'deliver';
-  return CLASS_BY_KIND[messageKindOf(isReply ? happening.flight.message : f.message)];
+  return CLASS_BY_KIND[messageKindOf(f.message, happening.kind === 'deliver' ? happening.flight.message : undefined)];
 }

@@ -3,10 +3,11 @@
 import type { Micros, NodeId, Slot } from '../../base/units.ts';
 import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../protocols/common/ballot.ts';
 import type { ReadMode } from '../../protocols/common/client-messages.ts';
-import type { PromiseMessage } from '../../protocols/paxos/algorithm/messages.ts';
-import { messageBytes } from '../sim/sizes.ts';
+import { envelopeBytes } from '../sim/sizes.ts';
 import { classifyFlight } from './message-class.ts';
 import type { NormalizedRecord, NodeEvent } from '../sim/node-event.ts';
+import type { VoteReport } from '../sim/messages/spec.ts';
+import { messageSpecOf } from '../sim/messages/table.ts';
 
 /** Statistics of the most recent successful election. */
 export interface TakeoverStats {
@@ -40,7 +41,7 @@ interface Candidacy {
   readonly at: Micros;
   readonly phase1: number;
   readonly asked: number;
-  readonly promises: readonly (readonly [NodeId, PromiseMessage])[];
+  readonly promises: readonly (readonly [NodeId, VoteReport])[];
 }
 
 export interface ProtocolStats {
@@ -78,11 +79,14 @@ export function addProtocolStats(stats: ProtocolStats, record: NormalizedRecord,
   let b = stats;
   for (let i = 0; i < sent.length; i++) {
     const { message } = sent[i]!;
-    if (message.type === 'CatchUpReply' && classifyFlight(sent[i]!, record) !== null)
-      b = { ...b, copied: b.copied + message.entries.length, copiedBytes: b.copiedBytes + messageBytes(message) };
+    const entries = messageSpecOf(message).copiedEntries?.(message);
+    if (entries === undefined || classifyFlight(sent[i]!, record) === null) continue;
+    b = { ...b, copied: b.copied + entries.length, copiedBytes: b.copiedBytes + envelopeBytes(entries.map((entry) => ({ entry }))) };
   }
-  if (b.candidacies.length > 0 && h.kind === 'deliver' && h.flight.message.type === 'Promise')
-    b = addPromiseStats(b, record.actor, h.flight.from, h.flight.message);
+  if (b.candidacies.length > 0 && h.kind === 'deliver') {
+    const report = messageSpecOf(h.flight.message).voteReport?.(h.flight.message);
+    if (report !== undefined) b = addPromiseStats(b, record.actor, h.flight.from, report);
+  }
   for (let i = 0; i < notes.length; i++) b = addNoteStats(b, notes[i]!, record, phase1);
   return b;
 }
@@ -92,7 +96,7 @@ export const addReadStats = (b: ProtocolStats, mode: ReadMode): ProtocolStats =>
   reads: { ...b.reads, [mode]: (b.reads[mode] ?? 0) + 1 },
 });
 
-function addPromiseStats(b: ProtocolStats, to: NodeId, from: NodeId, m: PromiseMessage): ProtocolStats {
+function addPromiseStats(b: ProtocolStats, to: NodeId, from: NodeId, m: VoteReport): ProtocolStats {
   const s = b.candidacies.find((x) => x.node === to && sameBallot(x.ballot, m.ballot));
   if (s === undefined || s.promises.some(([by]) => by === from)) return b;
   const updated: Candidacy = { ...s, promises: [...s.promises, [from, m]] };
@@ -158,7 +162,7 @@ function takeOver(b: ProtocolStats, node: NodeId, n: NodeEvent & { kind: 'electe
     quorum: n.quorum,
     ahead: others.filter(([, p]) => own !== undefined && isLater(p, own)).map(([by]) => by),
     votes: others.reduce((sum, [, p]) => sum + p.votes.length, 0),
-    bytes: others.reduce((sum, [, p]) => sum + messageBytes(p), 0),
+    bytes: others.reduce((sum, [, p]) => sum + envelopeBytes(p.votes), 0),
     learned: [...reported].filter((slot) => !ownSlots.has(slot)).length,
     adopted: 0,
     filled: 0,
@@ -167,7 +171,7 @@ function takeOver(b: ProtocolStats, node: NodeId, n: NodeEvent & { kind: 'electe
 }
 
 // Applies §5.4.1 of the Raft paper to promises: compares the last vote's ballot, then its slot. A promise without votes uses `chosenUpTo`.
-function isLater(a: PromiseMessage, b: PromiseMessage): boolean {
+function isLater(a: VoteReport, b: VoteReport): boolean {
   const [x, y] = [a.votes.at(-1), b.votes.at(-1)];
   if (x === undefined || y === undefined) return (x?.slot ?? a.chosenUpTo) > (y?.slot ?? b.chosenUpTo);
   const order = compareBallots(x.ballot, y.ballot);

@@ -5,7 +5,8 @@ import { makeWorld, type World } from '../sim/world.ts';
 import { openScenario } from './open-scenario.ts';
 import { parseScenario } from './parse-scenario.ts';
 import { printRunHeader } from './print-directive.ts';
-import { printAcceptorState, explainUnreachableState, type InitialAcceptorState, type InitialVote } from './acceptor-state.ts';
+import { explainUnreachableState } from '../../protocols/paxos/simulation/acceptor-tables.ts';
+import { printAcceptorState, type InitialAcceptorState, type InitialVote } from './acceptor-state.ts';
 
 const openResult = (lines: string): string => {
   const found = openScenario(`title T\n${lines}`);

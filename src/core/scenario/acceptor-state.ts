@@ -1,14 +1,9 @@
-// Parses `holds` lines, which give each acceptor's initial promise and votes as an exam or incident report would, and converts them to
-// disks. A state that the protocol cannot reach is rejected with a reason.
-import { sameJson } from '../../base/json.ts';
-import { USER_CLIENT_ID, type NodeId, type Slot } from '../../base/units.ts';
-import { formatNodeList } from '../../base/format.ts';
-import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../protocols/common/ballot.ts';
-import { formatEntry, formatOperation, makeSessionId, type Entry, type Operation } from '../../protocols/common/entry.ts';
-import type { DiskRecord } from '../../protocols/paxos/algorithm/records.ts';
-import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
+// Parses `holds` lines, which give each acceptor's initial promise and votes as an exam or incident report would.
+import type { NodeId, Slot } from '../../base/units.ts';
+import { formatBallot, type Ballot } from '../../protocols/common/ballot.ts';
+import { formatOperation, type Operation } from '../../protocols/common/entry.ts';
+import type { WorldConfig } from '../sim/config.ts';
 import type { DiskRow } from '../sim/inputs.ts';
-import { isConfiguredWitness, configuredQuorumSize } from '../sim/quorums.ts';
 import { readOperation, throwUnexpected, TokenReader } from './token-reader.ts';
 
 export interface InitialVote {
@@ -62,184 +57,11 @@ export function printAcceptorState({ node, promised, votes }: InitialAcceptorSta
   return `holds n${node} ${[...(promised === null ? [] : [`promised ${formatBallot(promised)}`]), ...voted].join(', ')}`;
 }
 
-/** Builds the disks for the given acceptor states, which must be reachable. */
-export function acceptorStatesToDisks(table: readonly InitialAcceptorState[], nodes: number): readonly (readonly DiskRow[])[] {
-  const operations = [
-    ...new Set(table.flatMap((h) => h.votes.flatMap((v) => (v.operation === null ? [] : [formatOperation(v.operation)])))),
-  ];
-  const entryOf = (operation: Operation | null): Entry =>
-    operation === null
-      ? { type: 'noop' }
-      : {
-          type: 'commands',
-          commands: [{ session: makeSessionId(USER_CLIENT_ID, operations.indexOf(formatOperation(operation))), sequence: 1, operation }],
-        };
-  return Array.from({ length: nodes }, (_, i) => {
-    const held = table.find((h) => h.node === i + 1);
-    const votes = [...(held?.votes ?? [])].sort((a, b) => compareBallots(a.ballot, b.ballot) || a.slot - b.slot);
-    const promise = held === undefined ? null : promiseOf(held);
-    const records: DiskRecord[] = [
-      { type: 'identity', node: i + 1, incarnation: 0 },
-      ...votes.map(({ slot, ballot, operation }) => ({ type: 'vote' as const, ballot, slot, entry: entryOf(operation), commitIndex: 0 })),
-    ];
-    const last = votes.at(-1)?.ballot;
-    if (promise !== null && (last === undefined || !sameBallot(last, promise)))
-      records.push({ type: 'promise', ballot: promise, commitIndex: 0 });
-    return records.map((record, n) => ({ lsn: n + 1, record }));
-  });
-}
-
-/** The inverse of `acceptorStatesToDisks`. Returns null if the disks contain more than `holds` lines can express. */
-export function disksToAcceptorStates(disks: readonly (readonly DiskRow[])[]): readonly InitialAcceptorState[] | null {
-  const table = disks.flatMap((rows, i): InitialAcceptorState[] => {
-    const votes: InitialVote[] = [];
-    let promised: Ballot | null = null;
-    for (const { record } of rows) {
-      if (record.type !== 'promise' && record.type !== 'vote') continue;
-      promised = record.ballot;
-      if (record.type !== 'vote') continue;
-      const { slot, ballot, entry } = record;
-      votes.push({ slot, ballot, operation: entry.type === 'commands' ? entry.commands[0]!.operation : null });
-    }
-    return promised === null ? [] : [{ node: i + 1, promised, votes }];
-  });
-  return sameJson(acceptorStatesToDisks(table, disks.length), disks) ? table : null;
-}
-
-/** The acceptor's highest promise. A vote also counts as a promise [A3]. */
-function promiseOf({ promised, votes }: InitialAcceptorState): Ballot | null {
-  return votes.reduce<Ballot | null>((high, v) => (high === null || compareBallots(v.ballot, high) > 0 ? v.ballot : high), promised);
-}
-
-/** Explains why the protocol cannot reach these acceptor states. Returns null if they may be reachable. */
-export function explainUnreachableState(
-  table: readonly InitialAcceptorState[],
-  nodes: number,
-  config: WorldConfig = DEFAULT_CONFIG,
-): string | null {
-  for (const { node, promised, votes } of table) {
-    const above = votes.find((v) => promised !== null && compareBallots(v.ballot, promised) > 0);
-    if (above !== undefined)
-      return `n${node} has voted in ${formatBallot(above.ballot)}, and a vote is a promise (A3); so it cannot have promised only ${formatBallot(promised!)}`;
-  }
-  const ballots = table.flatMap((h) => [...(h.promised === null ? [] : [h.promised]), ...h.votes.map((v) => v.ballot)]);
-  const unknownNodeBallot = ballots.find((b) => b.node > nodes);
-  if (unknownNodeBallot !== undefined)
-    return `${formatBallot(unknownNodeBallot)} is a ballot of n${unknownNodeBallot.node}, and the cluster has ${nodes} nodes`;
-  const witnessBallot = ballots.find((b) => isConfiguredWitness(config, b.node));
-  if (witnessBallot !== undefined) return `${formatBallot(witnessBallot)} is a ballot of a witness, and a witness starts no election (W1)`;
-  const promises = Array.from({ length: nodes }, (_, i) => {
-    const held = table.find((h) => h.node === i + 1);
-    return held === undefined ? null : promiseOf(held);
-  });
-  const slots = [...new Set(table.flatMap((h) => h.votes.map((v) => v.slot)))].sort((a, b) => a - b);
-  for (const slot of slots) {
-    const reason = new SlotTable(table, slot, promises, configuredQuorumSize(config, 'phase1', nodes)).explainUnreachable();
-    if (reason !== null) return reason;
-  }
-  return null;
-}
-
-interface Vote {
-  readonly ballot: Ballot;
-  readonly value: string;
-}
-
-/** Checks the reachability of one slot, given each node's latest vote (indexed by node ID - 1). */
-class SlotTable {
-  private readonly slot: Slot;
-  private readonly votes: readonly (Vote | null)[];
-  private readonly promises: readonly (Ballot | null)[];
-  private readonly quorums: readonly (readonly number[])[];
-
-  constructor(table: readonly InitialAcceptorState[], slot: Slot, promises: readonly (Ballot | null)[], quorum: number) {
-    this.slot = slot;
-    this.promises = promises;
-    this.votes = promises.map((_, i) => {
-      const vote = table.find((h) => h.node === i + 1)?.votes.find((v) => v.slot === slot);
-      return vote === undefined
-        ? null
-        : { ballot: vote.ballot, value: vote.operation === null ? formatEntry({ type: 'noop' }) : formatOperation(vote.operation) };
-    });
-    this.quorums = quorumsOf(promises.length, quorum);
-  }
-
-  explainUnreachable(): string | null {
-    const held = this.votes.filter((v) => v !== null);
-    for (const { ballot, value } of held) {
-      const name = formatBallot(ballot);
-      const other = held.find((v) => sameBallot(v.ballot, ballot) && v.value !== value);
-      if (other !== undefined)
-        return `in slot ${this.slot} ballot ${name} has ${value} and ${other.value}, and a ballot has one entry in a slot (L5)`;
-      const owner = this.promises[ballot.node - 1] ?? null;
-      if (owner === null || compareBallots(owner, ballot) < 0)
-        return `there are votes in ${name}, and n${ballot.node} has not promised its own ballot (D1)`;
-      const promised = this.promisedTo(ballot);
-      const needed = this.quorums[0]!.length;
-      const quorum = needed === (this.promises.length >> 1) + 1 ? 'majority' : `Phase 1 quorum of ${needed}`;
-      if (promised.length < needed)
-        return `there are votes in ${name}, and only ${formatNodeList(promised.map((i) => i + 1))} ${promised.length === 1 ? 'has' : 'have'} promised it: no ${quorum} (L1)`;
-      if (!this.canPropose(ballot, value))
-        return `in slot ${this.slot}, whoever promised ${name} reported another vote than one for ${value}: it could not be proposed there (L3)`;
-    }
-    return null;
-  }
-
-  private promisedTo(ballot: Ballot): number[] {
-    return this.promises.flatMap((p, i) => (p !== null && compareBallots(p, ballot) >= 0 ? [i] : []));
-  }
-
-  // [L3] A node that voted later may have reported a vote that has since been overwritten: a vote in an intermediate ballot in which the
-  // value could also be proposed.
-  private canPropose(ballot: Ballot, value: string): boolean {
-    const promised = this.promisedTo(ballot);
-    return this.quorums.some((quorum) => {
-      if (!quorum.every((i) => promised.includes(i))) return false;
-      const reported = quorum.flatMap((i) => (this.isBefore(i, ballot) ? [this.votes[i]!] : []));
-      const highest = reported.reduce<Vote | null>(
-        (high, v) => (high === null || compareBallots(v.ballot, high.ballot) > 0 ? v : high),
-        null,
-      );
-      if (highest === null || highest.value === value) return true;
-      const overwritten = quorum.some((i) => this.votes[i] !== null && !this.isBefore(i, ballot));
-      return overwritten && this.between(highest.ballot, ballot).some((b) => this.mayHave(b, value) && this.canPropose(b, value));
-    });
-  }
-
-  private isBefore(i: number, ballot: Ballot): boolean {
-    const vote = this.votes[i];
-    return vote !== null && vote !== undefined && compareBallots(vote.ballot, ballot) < 0;
-  }
-
-  private mayHave(ballot: Ballot, value: string): boolean {
-    return this.votes.every((v) => v === null || !sameBallot(v.ballot, ballot) || v.value === value);
-  }
-
-  // Ballots of one node with no listed vote between them are equivalent, so one representative is enough.
-  private between(low: Ballot, high: Ballot): readonly Ballot[] {
-    const found: Ballot[] = [];
-    const rounds = new Set([
-      low.round,
-      low.round + 1,
-      high.round,
-      ...this.votes.flatMap((v) => (v === null ? [] : [v.ballot.round, v.ballot.round + 1])),
-    ]);
-    for (const round of rounds)
-      for (let node = 1; node <= this.promises.length; node++) {
-        const ballot = { round, node };
-        if (compareBallots(ballot, low) > 0 && compareBallots(ballot, high) < 0) found.push(ballot);
-      }
-    return found;
-  }
-}
-
-/** Lists every quorum of the given size, as zero-based node indexes. */
-function quorumsOf(nodes: number, size: number): readonly (readonly number[])[] {
-  const found: number[][] = [];
-  const add = (from: number, chosen: readonly number[]): void => {
-    if (chosen.length === size) return void found.push([...chosen]);
-    for (let i = from; i < nodes; i++) add(i + 1, [...chosen, i]);
-  };
-  add(0, []);
-  return found;
+/** Converts between `holds` lines and disks, for a protocol that has acceptors. */
+export interface AcceptorTables {
+  /** Explains why the protocol cannot reach these states, or returns null if they may be reachable. */
+  explainUnreachable(table: readonly InitialAcceptorState[], nodes: number, config: WorldConfig): string | null;
+  toDisks(table: readonly InitialAcceptorState[], nodes: number): readonly (readonly DiskRow[])[];
+  /** Returns null if the disks contain more than `holds` lines can express. */
+  fromDisks(disks: readonly (readonly DiskRow[])[]): readonly InitialAcceptorState[] | null;
 }

@@ -11,7 +11,8 @@ import { isConfiguredWitness } from '../sim/quorums.ts';
 import { protocolReaderOf, type Membership, type ProtocolReader } from '../sim/reader.ts';
 import type { AnySimNode } from '../sim/sim-node.ts';
 import type { AnyWorld } from '../sim/world.ts';
-import { findChosenByQuorum, holdsLease, syncedVotes } from './ground-truth.ts';
+import { syncedVotes } from '../sim/disk.ts';
+import { findChosenByQuorum, holdsLease } from './ground-truth.ts';
 import { occursInEvent, type EventOccurrence } from './occurrences.ts';
 import { matchesPattern, type MessagePattern } from './message-pattern.ts';
 import { NO_OP_KEYWORD } from './token-reader.ts';
@@ -169,7 +170,7 @@ function votesOf(
   n: AnySimNode,
   { slot, synced }: { readonly slot: Slot; readonly synced: boolean },
 ): readonly Vote[] {
-  if (synced) return syncedVotes(n, slot, reader);
+  if (synced) return syncedVotes(n.disk, slot, reader);
   const vote = reader.vote(n.node, slot);
   return vote === undefined ? [] : [vote];
 }

@@ -10,7 +10,7 @@ import type { AnyProtocol } from '../sim/protocol.ts';
 import { formatPaxosNote } from '../../protocols/paxos/presentation/format-paxos-notes.ts';
 import type { TraceLevel } from './directive.ts';
 import { formatRaftNote } from '../../protocols/raft/presentation/format-raft-notes.ts';
-import { formatDiskRecord } from '../../protocols/paxos/presentation/format-disk-record.ts';
+import { formatDiskRecord } from '../trace/record-table.ts';
 
 /** Returns null if the trace level omits the event. */
 export function formatEventLine(record: AnyEventRecord, level: TraceLevel, protocol: ProtocolName): string | null {

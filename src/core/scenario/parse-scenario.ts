@@ -4,8 +4,9 @@ import { ok, errorResult, type Result } from '../../base/result.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import type { RunHeader } from '../sim/inputs.ts';
 import { isDirective, parseDirective, type Directive } from './directive.ts';
-import { acceptorStatesToDisks, explainUnreachableState } from './acceptor-state.ts';
 import { tryParse, TokenReader } from './token-reader.ts';
+import { simulationOf } from '../../protocols/simulation.ts';
+import { textsOf } from '../../protocols/texts.ts';
 
 export interface ScenarioStep {
   /** Source location for error messages: `Line 7`, or `Step 3` in JSON. */
@@ -135,13 +136,14 @@ function readLine(line: number, text: string, state: ParserState): Result<Scenar
 function readInitialDisks({ steps, nodes }: ParserState): Result<Pick<Scenario, 'disks'>> {
   const lines = steps.flatMap(({ where, directive: d }) => (d.kind === 'holds' ? [{ where, held: d.held }] : []));
   if (lines.length === 0) return ok({});
-  if (steps.some(({ directive: d }) => d.kind === 'cluster' && d.config.protocol === 'raft'))
-    return errorResult(`${lines[0]!.where}: found a table of promises and votes; expected none in a cluster of Raft.`);
+  const config = steps.map((s) => s.directive).find((d) => d.kind === 'cluster')?.config ?? DEFAULT_CONFIG;
+  const { acceptorTables } = simulationOf(config);
+  if (acceptorTables === undefined)
+    return errorResult(`${lines[0]!.where}: found a table of promises and votes; expected none in a cluster of ${textsOf(config).title}.`);
   const table = lines.map((l) => l.held);
-  const cluster = steps.map((s) => s.directive).find((d) => d.kind === 'cluster');
-  const reason = explainUnreachableState(table, nodes, cluster?.config);
+  const reason = acceptorTables.explainUnreachable(table, nodes, config);
   return reason === null
-    ? ok({ disks: acceptorStatesToDisks(table, nodes) })
+    ? ok({ disks: acceptorTables.toDisks(table, nodes) })
     : errorResult(`${lines[0]!.where}: no run of the protocol leads to this table: ${reason}.`);
 }
 

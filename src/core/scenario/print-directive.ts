@@ -8,8 +8,9 @@ import type { WorldInput, RunHeader } from '../sim/inputs.ts';
 import type { Directive } from './directive.ts';
 import { CONFIG_OPTION_NAMES, printOptionValue } from './options.ts';
 import { printPattern } from './message-pattern.ts';
-import { printAcceptorState, disksToAcceptorStates } from './acceptor-state.ts';
+import { printAcceptorState } from './acceptor-state.ts';
 import { printMicros, throwUnexpected } from './token-reader.ts';
+import { simulationOf } from '../../protocols/simulation.ts';
 
 export function printDirective(d: Directive): string {
   switch (d.kind) {
@@ -52,7 +53,7 @@ export const formatOrdinal = (n: number): string =>
 
 /** Prints a run's initial state as `cluster` and `holds` lines. */
 export function printRunHeader({ config, disks }: RunHeader): readonly string[] {
-  const table = disks === undefined ? [] : disksToAcceptorStates(disks);
+  const table = disks === undefined ? [] : simulationOf(config).acceptorTables?.fromDisks(disks);
   const held = table ?? throwUnexpected('disks of an earlier run', 'a run that begins with empty disks, or with a table of votes');
   return [printCluster(config), ...held.map(printAcceptorState)];
 }

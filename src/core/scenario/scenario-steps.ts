@@ -2,7 +2,8 @@
 // the trace file format.
 import * as v from 'valibot';
 import type { WorldInput } from '../sim/inputs.ts';
-import { validateWithSchema, inputSchema, microsSchema, nodeSchema } from '../trace/schema.ts';
+import { microsSchema, nodeSchema } from '../trace/value-schemas.ts';
+import { validateWithSchema, inputSchema } from '../trace/schema.ts';
 import { consumeCondition } from './condition-syntax.ts';
 import { MAX_INPUT_REPEATS, type Directive } from './directive.ts';
 import type { ScenarioBlock } from './parse-scenario.ts';

@@ -12,7 +12,7 @@ import { protocolReaderOf, type ProtocolReader } from '../sim/reader.ts';
 import type { AnySimNode } from '../sim/sim-node.ts';
 import type { AnyWorld } from '../sim/world.ts';
 import { findChosenByQuorum } from './ground-truth.ts';
-import { formatDiskRecord } from '../../protocols/paxos/presentation/format-disk-record.ts';
+import { formatDiskRecord } from '../trace/record-table.ts';
 import { textsOf } from '../../protocols/texts.ts';
 import { printTimeInMillis } from './format-event-line.ts';
 

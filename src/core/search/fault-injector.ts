@@ -14,6 +14,7 @@ import type { FaultScript } from './fault-script.ts';
 import { lateHeartbeatScript } from '../../protocols/paxos/search/late-heartbeat.ts';
 import { randomSettingInput } from './settings.ts';
 import { FAULT_WEIGHTS, RARE_FAULTS, type FaultKind } from './fault-kinds.ts';
+import { messageKindOf, messageSlotOf, messageSpecOf } from '../sim/messages/table.ts';
 
 type SimNode = NodeOf<AnyProtocol>;
 type Flight = FlightOf<AnyProtocol>;
@@ -367,9 +368,9 @@ const deliverInput = ({ id }: Flight): WorldInput => ({ kind: 'deliver', flight:
 
 /** Returns the slot that the message proposes in, 0 for an election message, or null otherwise. */
 function proposedSlotOf({ message: m }: Flight): number | null {
-  if (m.type === 'Accept') return m.slot;
-  if (m.type === 'AppendEntries') return m.entries.length === 0 ? null : m.prevIndex + 1;
-  return m.type === 'Prepare' || m.type === 'RequestVote' ? 0 : null;
+  const spec = messageSpecOf(m);
+  if (spec.startsElection === true) return 0;
+  return messageKindOf(m) === 'phase2' && !spec.answers ? messageSlotOf(m) : null;
 }
 
 function pickNodeWithStatus(world: AnyWorld, status: SimNode['status'], s: RandomStream): readonly NodeId[] {

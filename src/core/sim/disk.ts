@@ -9,6 +9,8 @@ import type { DiskRow } from './inputs.ts';
 import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 import type { AnyProtocol, OutgoingMessage, Protocol } from './protocol.ts';
 import { transferMicros } from './sizes.ts';
+import type { Vote } from '../../protocols/common/ballot.ts';
+import type { ProtocolReader } from './reader.ts';
 
 /** A sync in progress. */
 export interface DiskSync {
@@ -264,4 +266,15 @@ export function maxSessionsPerClient(rules: Protocol<AnyProtocol>, disks: readon
   for (const rows of disks)
     for (const { record } of rows) for (const session of rules.sessionsIn(record)) used = Math.max(used, sessionIndexOf(session) + 1);
   return used;
+}
+
+/** Returns the synced, undamaged votes for a slot, in write order. */
+export function syncedVotes<P extends AnyProtocol>(disk: SimDisk<P>, slot: Slot, reader: ProtocolReader<P>): readonly Vote[] {
+  const votes: Vote[] = [];
+  for (let i = 0; i < disk.durable; i++) {
+    const { record, flaw } = disk.rows.get(i)!;
+    const vote = reader.voteIn(record);
+    if (flaw === undefined && vote?.slot === slot) votes.push(vote);
+  }
+  return votes;
 }

@@ -2,18 +2,24 @@
 // effects. The network, disks, clocks, clients and faults depend only on this interface.
 import type { Digest } from '../../base/digest.ts';
 import type { Micros, NodeId, SessionId, Slot } from '../../base/units.ts';
-import type { PaxosSettings } from '../../protocols/paxos/algorithm/settings.ts';
-import type { RaftSettings } from '../../protocols/raft/algorithm/settings.ts';
-import type { ProtocolName } from './config.ts';
-import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
-import type { Raft } from '../../protocols/raft/simulation/raft.ts';
 import type { HostEffect, NodeInputOf, Outgoing } from '../../protocols/common/effects.ts';
+import type { WorldConfig } from './config.ts';
+import type { CommonSettings, DisabledRules } from '../../protocols/common/settings.ts';
+import type { AnySwitch } from './switches.ts';
 
-/** The supported protocols, each described by its node, message, note, record and timer types. */
-export type AnyProtocol = MultiPaxos | Raft;
+/**
+ * The node, message, note, record and timer types of each protocol. A protocol adds its own entry through module augmentation, so shared
+ * code is type-checked against every protocol without importing any.
+ */
+export interface ProtocolTypes {
+  /** Keeps the interface from being empty. It adds nothing to `AnyProtocol`. */
+  readonly none: never;
+}
+
+export type AnyProtocol = ProtocolTypes[keyof ProtocolTypes];
 
 /** Settings passed to every node. Each protocol reads only the fields it knows. */
-export type NodeSettings = PaxosSettings & RaftSettings;
+export type NodeSettings = WorldConfig & CommonSettings & { readonly broken: DisabledRules<AnySwitch> };
 
 export type OutgoingMessage<P extends AnyProtocol> = Outgoing<P['message']>;
 
@@ -24,7 +30,7 @@ export type Effect<P extends AnyProtocol> = HostEffect<P['message'], P['record']
 
 /** A protocol implementation. Stateless, so worlds can share it. */
 export interface Protocol<P extends AnyProtocol> {
-  readonly name: ProtocolName;
+  readonly name: string;
   /** Rebuilds a node from its disk records. `damage` is the reason the disk cannot be trusted, or null. */
   recover(id: NodeId, settings: NodeSettings, records: Iterable<P['record']>, damage: string | null): P['node'];
   /** Handles one input at the node's local time. The returned effects must be executed in order. */

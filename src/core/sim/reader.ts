@@ -3,12 +3,12 @@
 import type { Micros, NodeId, Slot } from '../../base/units.ts';
 import type { Entry } from '../../protocols/common/entry.ts';
 import type { Vote, Ballot } from '../../protocols/common/ballot.ts';
-import type { WorldConfig, ProtocolName } from './config.ts';
+import type { WorldConfig } from './config.ts';
 import type { EventRecord } from './events.ts';
 import type { AnyProtocol } from './protocol.ts';
-import { PAXOS_READER } from '../../protocols/paxos/simulation/paxos-reader.ts';
-import { RAFT_READER } from '../../protocols/raft/simulation/raft-reader.ts';
 import type { NormalizedRecord } from './node-event.ts';
+import { simulationOf } from '../../protocols/simulation.ts';
+import type { World } from './world.ts';
 
 export type Membership = 'member' | 'learner' | 'removed';
 
@@ -21,6 +21,8 @@ export interface ProtocolReader<P extends AnyProtocol> {
   vote(node: P['node'], slot: Slot): Vote | undefined;
   /** The entry that the node knows to be chosen in the slot. */
   chosen(node: P['node'], slot: Slot): Entry | undefined;
+  /** The entry that is in fact chosen in the slot, judged from all nodes and disks, or null. */
+  findChosen(world: World<P>, slot: Slot): Vote | null;
   /** The vote stored in a disk record, or null for other record types. */
   voteIn(record: P['record']): (Vote & { readonly slot: Slot }) | null;
   /** Number of slots that the leader has proposed but does not yet know to be chosen. */
@@ -38,8 +40,5 @@ export interface ProtocolReader<P extends AnyProtocol> {
   common(record: EventRecord<P>): NormalizedRecord;
 }
 
-const READERS: Readonly<Record<ProtocolName, ProtocolReader<AnyProtocol>>> = { 'multi-paxos': PAXOS_READER, raft: RAFT_READER };
-
-/** Returns the reader for a world or a run header. Engine 3 headers have no protocol and use Multi-Paxos. */
-export const protocolReaderOf = ({ config }: { readonly config: WorldConfig }): ProtocolReader<AnyProtocol> =>
-  READERS[config.protocol] ?? PAXOS_READER;
+/** Returns the reader for a world or a run header. */
+export const protocolReaderOf = ({ config }: { readonly config: WorldConfig }): ProtocolReader<AnyProtocol> => simulationOf(config).reader;

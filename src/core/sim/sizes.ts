@@ -1,8 +1,6 @@
 // Approximate sizes of messages and disk records, and transfer times. Shared by the network, disks, recovery and the performance model.
 import type { Entry, Operation } from '../../protocols/common/entry.ts';
 import type { ClientReply, ClientRequest } from '../../protocols/common/client-messages.ts';
-import type { Message } from '../../protocols/paxos/algorithm/messages.ts';
-import type { DiskRecord } from '../../protocols/paxos/algorithm/records.ts';
 
 /** Fixed overhead of a message or record: type, ballot, slot, commit index and checksum. */
 export const ENVELOPE_BYTES = 64;
@@ -21,32 +19,13 @@ export function entryBytes(e: Entry): number {
   return bytes;
 }
 
+/** Size of a message or record that carries these entries. */
+export const envelopeBytes = (entries: readonly { readonly entry: Entry }[]): number =>
+  entries.reduce((sum, e) => sum + entryBytes(e.entry), ENVELOPE_BYTES);
+
 /** Size of a client request or reply. The same for all protocols. */
 export const clientMessageBytes = (m: ClientRequest | ClientReply): number =>
   ENVELOPE_BYTES + (m.type === 'Request' ? textBytes(m.operation) : excessLength(m.result.value?.length ?? 0));
-
-export function messageBytes(m: Message): number {
-  switch (m.type) {
-    case 'InstallCheckpoint':
-      return ENVELOPE_BYTES + m.checkpoint.bytes;
-    case 'Promise':
-      return m.votes.reduce((sum, v) => sum + entryBytes(v.entry), ENVELOPE_BYTES);
-    case 'CatchUpReply':
-      return m.entries.reduce((sum, e) => sum + entryBytes(e), ENVELOPE_BYTES);
-    case 'Accept':
-      return ENVELOPE_BYTES + entryBytes(m.entry);
-    case 'Request':
-    case 'Reply':
-      return clientMessageBytes(m);
-    default:
-      return ENVELOPE_BYTES;
-  }
-}
-
-export function recordBytes(r: DiskRecord): number {
-  if (r.type === 'checkpoint') return ENVELOPE_BYTES + r.checkpoint.bytes;
-  return r.type === 'vote' || r.type === 'learned' ? ENVELOPE_BYTES + entryBytes(r.entry) : ENVELOPE_BYTES;
-}
 
 /** Size of an Accept or vote record that carries `commands` short commands. With 0, the size of a message without an entry. */
 export const voteBytes = (commands: number): number => ENVELOPE_BYTES + commands * ENTRY_BYTES;

@@ -20,19 +20,19 @@ import {
   sendNextCommand,
   type SimSession,
 } from './clients.ts';
-import { initialMembers, type WorldConfig, type ProtocolName } from './config.ts';
+import { initialMembers, type WorldConfig } from './config.ts';
 import { maxSessionsPerClient } from './disk.ts';
 import { EventRecorder } from './event-recorder.ts';
 import type { EventRecord, Flight, EventTrigger, WorldNote } from './events.ts';
 import { applyWorldInput } from './apply-input.ts';
 import type { WorldInput, RunHeader } from './inputs.ts';
 import { mixEventIntoDigest } from './event-digest.ts';
-import { MULTI_PAXOS, type MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
+import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 import { Network } from './network.ts';
 import { onMessageArrived, onGroupCommitDue, onSyncComplete, onNodeTimer, onNodeWake } from './node-host.ts';
 import type { AnyProtocol, Protocol } from './protocol.ts';
-import { RAFT } from '../../protocols/raft/simulation/raft.ts';
 import { bootNode, cloneSimNode, makeSimNode, nodeSettingsOf, type SimNode } from './sim-node.ts';
+import { simulationOf } from '../../protocols/simulation.ts';
 
 /** One simulated cluster with its network and clients. Mutable; `clone()` returns an independent copy that shares immutable data. */
 export class World<P extends AnyProtocol = MultiPaxos> {
@@ -326,22 +326,18 @@ export class World<P extends AnyProtocol = MultiPaxos> {
 /** A world of any protocol, for protocol-independent code. */
 export type AnyWorld = World<AnyProtocol>;
 
-const RULES: Readonly<Record<ProtocolName, Protocol<AnyProtocol>>> = { 'multi-paxos': MULTI_PAXOS, raft: RAFT };
-
-/** Creates the initial world for a run header. */
-export function makeAnyWorld(header: RunHeader<AnyProtocol>): AnyWorld {
-  const world = new World(RULES[header.config.protocol], header);
+/** Creates the initial world for a run header that names the protocol of `rules`. */
+export function makeWorldWith<P extends AnyProtocol>(rules: Protocol<P>, header: RunHeader<P>): World<P> {
+  const world = new World(rules, header);
   world.begin();
   return world;
 }
 
-/** Typed variant of `makeAnyWorld`. Creates a Multi-Paxos world unless `rules` is given, which overrides the header's protocol. */
-export function makeWorld(header: RunHeader): World;
-export function makeWorld<P extends AnyProtocol>(header: RunHeader<P>, rules: Protocol<P>): World<P>;
-export function makeWorld(header: RunHeader<AnyProtocol>, rules?: Protocol<AnyProtocol>): AnyWorld {
-  assert(rules !== undefined || header.config.protocol === 'multi-paxos', 'this code knows Multi-Paxos only');
-  return makeAnyWorld(rules === undefined ? header : { ...header, config: { ...header.config, protocol: rules.name } });
-}
+/** Creates the initial world for a run header. */
+export const makeAnyWorld = (header: RunHeader): AnyWorld => makeWorldWith(simulationOf(header.config).rules, header);
+
+/** Typed variant of `makeAnyWorld` for Multi-Paxos. */
+export const makeWorld = (header: RunHeader): World => asPaxosWorld(makeAnyWorld(header));
 
 export const isPaxosWorld = (world: AnyWorld): world is World => world.rules.name === 'multi-paxos';
 

@@ -209,6 +209,22 @@ describe('an invalid trace file', () => {
     );
   });
 
+  it('is rejected if its Raft disks leave no free session IDs', () => {
+    const command = { session: makeSessionId(101, 2_000_000), sequence: 1, operation: { op: 'get', key: 'x' } };
+    const lines = [
+      LINES[0]!.replace('"protocol":"multi-paxos"', '"protocol":"raft"'),
+      JSON.stringify({ type: 'disk', node: 1 }),
+      JSON.stringify({
+        type: 'row',
+        lsn: 1,
+        record: { type: 'append', index: 1, term: 1, entry: { type: 'commands', commands: [command] } },
+      }),
+      ...LINES.slice(1).filter((l) => !/"type":"(disk|row|end)"/.test(l)),
+    ];
+    const end = JSON.stringify({ type: 'end', current: SAMPLE_TRACE.run.current, lines: lines.length });
+    expect(errorOf(`${[...lines, end].join('\n')}\n`)).toContain('found session number 2,000,001 of a client');
+  });
+
   it('cannot pollute the object prototype', () => {
     readTrace(LINES.map((l) => l.replace('{', '{"__proto__":{"polluted":true},')).join('\n'));
     expect(({} as Record<string, unknown>)['polluted']).toBeUndefined();

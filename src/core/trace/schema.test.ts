@@ -3,7 +3,8 @@ import { describe, expect, it } from 'vitest';
 import type { DiskRecord } from '../../protocols/paxos/algorithm/records.ts';
 import { makeWorld } from '../sim/world.ts';
 import { DEFAULT_CONFIG } from '../sim/config.ts';
-import { validateWithSchema, inputSchema, RUN_DATA_LIMITS, diskRecordSchema } from './schema.ts';
+import { RUN_DATA_LIMITS } from './value-schemas.ts';
+import { validateWithSchema, inputSchema, diskRecordSchema } from './schema.ts';
 
 const world = makeWorld({ config: { ...DEFAULT_CONFIG, seed: 12, nodes: 3, checkpointEvery: 6 } });
 while (world.events < 1500) world.step();

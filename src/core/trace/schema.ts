@@ -4,127 +4,35 @@ import * as v from 'valibot';
 import { errorResult, ok, type Result } from '../../base/result.ts';
 import { ANNOTATION_LIMITS } from '../history/run-annotations.ts';
 import type { RunBranch } from '../history/run.ts';
-import type { Checkpoint } from '../../protocols/paxos/algorithm/checkpoint.ts';
-import type { Entry, Operation } from '../../protocols/common/entry.ts';
 import type { ReadMode } from '../../protocols/common/client-messages.ts';
 import { parseWorldConfig, type WorldConfig } from '../sim/config.ts';
 import { CONFIG_FIELD_NAMES } from '../sim/fields.ts';
 import type { DiskRow, WorldInput, JournalEntry, RunHeader } from '../sim/inputs.ts';
 import { MAX_TEXT_FIELD_LENGTH } from '../sim/field-spec.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
+import {
+  boundedArraySchema as boundedArray,
+  eventNumberSchema as event,
+  integerSchema as integer,
+  membersSchema as members,
+  microsSchema as micros,
+  nodeSchema as node,
+  operationSchema,
+  RUN_DATA_LIMITS,
+  textSchema as text,
+} from './value-schemas.ts';
+import { PROTOCOL_SIMULATIONS } from '../../protocols/simulation.ts';
 
-/** Upper bounds for stored and imported run data. */
-export const RUN_DATA_LIMITS = {
-  /** Maximum nodes in a world, including added nodes. */
-  nodes: 15,
-  /** About three years of virtual time. */
-  micros: 100_000_000_000_000,
-  events: 1_000_000_000_000,
-  lsn: 1_000_000_000_000,
-  slot: 1_000_000_000,
-  round: 1_000_000_000,
-  session: 10_000_000_000,
-  /** Maximum sessions per client on imported disks. Far below `session`, so that new sessions still get valid IDs. */
-  sessionsUsed: 1_000_000,
-  key: 64,
-  value: 1_024,
-  commandsInEntry: 1_024,
-  /** Maximum number of keys, and of sessions, in a checkpoint. */
-  itemsOfCheckpoint: 100_000,
-  bytes: 10_000_000_000,
-  /** Maximum number of slots between a configuration entry and the slot where it takes effect. */
-  after: 1_024,
-  branches: 1_000,
-  inputs: 1_000_000,
-  rowsOfDisk: 5_000_000,
-} as const;
-
-const integer = (min: number, max: number) => v.pipe(v.number(), v.safeInteger(), v.minValue(min), v.maxValue(max));
-const text = (max: number) => v.pipe(v.string(), v.maxLength(max));
-const node = integer(1, RUN_DATA_LIMITS.nodes);
-const micros = integer(0, RUN_DATA_LIMITS.micros);
-const event = integer(0, RUN_DATA_LIMITS.events);
-const slot = integer(0, RUN_DATA_LIMITS.slot);
 const lsn = integer(1, RUN_DATA_LIMITS.lsn);
-const key = v.pipe(v.string(), v.minLength(1), v.maxLength(RUN_DATA_LIMITS.key));
-const value = text(RUN_DATA_LIMITS.value);
-const members = v.pipe(v.array(node), v.minLength(1), v.maxLength(RUN_DATA_LIMITS.nodes));
 
 export const titleSchema = text(ANNOTATION_LIMITS.title);
-export const eventNumberSchema = event;
-export const microsSchema = micros;
-export const nodeSchema = node;
 
-export const operationSchema: v.GenericSchema<unknown, Operation> = v.variant('op', [
-  v.strictObject({ op: v.literal('put'), key, value }),
-  v.strictObject({ op: v.literal('get'), key }),
-  v.strictObject({ op: v.literal('delete'), key }),
-  v.strictObject({ op: v.literal('cas'), key, expect: integer(0, RUN_DATA_LIMITS.slot), value }),
-]);
+const identitySchema = v.strictObject({ type: v.literal('identity'), node, incarnation: integer(0, RUN_DATA_LIMITS.round) });
 
-const command = v.strictObject({
-  session: integer(0, RUN_DATA_LIMITS.session),
-  sequence: integer(1, RUN_DATA_LIMITS.slot),
-  operation: operationSchema,
-});
-
-export const entrySchema: v.GenericSchema<unknown, Entry> = v.variant('type', [
-  v.strictObject({ type: v.literal('noop') }),
-  v.strictObject({
-    type: v.literal('commands'),
-    commands: v.pipe(v.array(command), v.minLength(1), v.maxLength(RUN_DATA_LIMITS.commandsInEntry)),
-  }),
-  v.strictObject({ type: v.literal('configuration'), members, after: integer(0, RUN_DATA_LIMITS.after), old: v.exactOptional(members) }),
-]);
-
-const ballot = v.strictObject({ round: integer(0, RUN_DATA_LIMITS.round), node: integer(0, RUN_DATA_LIMITS.nodes) });
-
-const boundedArray = <T>(item: v.GenericSchema<unknown, T>, max: number) => v.pipe(v.array(item), v.maxLength(max));
-const version = integer(0, RUN_DATA_LIMITS.slot);
-const result = v.strictObject({ version, value: v.exactOptional(value), ok: v.exactOptional(v.boolean()) });
-
-const machineState = v.strictObject({
-  items: boundedArray(v.strictTuple([key, v.nullable(value), version]), RUN_DATA_LIMITS.itemsOfCheckpoint),
-  sessions: boundedArray(
-    v.strictTuple([integer(0, RUN_DATA_LIMITS.session), integer(1, RUN_DATA_LIMITS.slot), result]),
-    RUN_DATA_LIMITS.itemsOfCheckpoint,
-  ),
-});
-
-/** Checkpoint schema (C2). The digest is not verified here; that is left to recovery. */
-export const checkpointSchema: v.GenericSchema<unknown, Checkpoint> = v.strictObject({
-  index: slot,
-  state: machineState,
-  digest: integer(0, Number.MAX_SAFE_INTEGER),
-  configurations: v.pipe(
-    v.array(v.strictObject({ from: integer(1, RUN_DATA_LIMITS.slot), slot, members })),
-    v.minLength(1),
-    v.maxLength(64),
-  ),
-  retired: v.pipe(v.array(node), v.maxLength(RUN_DATA_LIMITS.nodes)),
-  bytes: integer(0, RUN_DATA_LIMITS.bytes),
-});
-
-const term = integer(0, RUN_DATA_LIMITS.round);
-const votedFor = integer(0, RUN_DATA_LIMITS.nodes);
-const snapshot = v.strictObject({
-  index: slot,
-  term,
-  configuration: v.strictObject({ index: slot, members, old: v.nullable(members) }),
-  state: machineState,
-  digest: integer(0, Number.MAX_SAFE_INTEGER),
-  bytes: integer(0, RUN_DATA_LIMITS.bytes),
-});
-
+/** Accepts the records of every protocol, because stored rows do not name theirs. */
 export const diskRecordSchema: v.GenericSchema<unknown, AnyProtocol['record']> = v.variant('type', [
-  v.strictObject({ type: v.literal('identity'), node, incarnation: integer(0, RUN_DATA_LIMITS.round) }),
-  v.strictObject({ type: v.literal('promise'), ballot, commitIndex: slot }),
-  v.strictObject({ type: v.literal('vote'), ballot, slot: integer(1, RUN_DATA_LIMITS.slot), entry: entrySchema, commitIndex: slot }),
-  v.strictObject({ type: v.literal('learned'), slot: integer(1, RUN_DATA_LIMITS.slot), entry: entrySchema, commitIndex: slot }),
-  v.strictObject({ type: v.literal('checkpoint'), checkpoint: checkpointSchema, ballot, commitIndex: slot }),
-  v.strictObject({ type: v.literal('term'), term, votedFor }),
-  v.strictObject({ type: v.literal('append'), index: integer(1, RUN_DATA_LIMITS.slot), term, entry: entrySchema }),
-  v.strictObject({ type: v.literal('snapshot'), snapshot, last: slot, term, votedFor }),
+  identitySchema,
+  ...Object.values(PROTOCOL_SIMULATIONS).flatMap((s) => s.records.schemas),
 ]);
 
 export const diskRowSchema: v.GenericSchema<unknown, DiskRow> = v.strictObject({

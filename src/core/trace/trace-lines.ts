@@ -3,17 +3,8 @@ import * as v from 'valibot';
 import { ok, type Result } from '../../base/result.ts';
 import type { WorldConfig } from '../sim/config.ts';
 import type { JsonObject } from './read-lines.ts';
-import {
-  authorSchema,
-  bookmarkSchema,
-  validateWithSchema,
-  configSchema,
-  eventNumberSchema,
-  RUN_DATA_LIMITS,
-  nodeSchema,
-  notesSchema,
-  titleSchema,
-} from './schema.ts';
+import { eventNumberSchema, RUN_DATA_LIMITS, nodeSchema } from './value-schemas.ts';
+import { authorSchema, bookmarkSchema, validateWithSchema, configSchema, notesSchema, titleSchema } from './schema.ts';
 import { TRACE_FORMAT } from './version.ts';
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(RUN_DATA_LIMITS.events));

@@ -5,16 +5,17 @@ import { formatInteger } from '../../base/units.ts';
 import { ANNOTATION_LIMITS, type Bookmark } from '../history/run-annotations.ts';
 import { MAX_BRANCHES } from '../history/branches.ts';
 import type { Run, RunBranch } from '../history/run.ts';
-import { findRaftLogGap, RAFT_RECORD_TYPES, type RaftRecord } from '../../protocols/raft/algorithm/records.ts';
 import { maxSessionsPerClient } from '../sim/disk.ts';
-import { MULTI_PAXOS } from '../../protocols/paxos/simulation/multi-paxos.ts';
 import type { DiskRow, JournalEntry } from '../sim/inputs.ts';
 import { PROTOCOL_TEXTS } from '../../protocols/texts.ts';
 import { quoteForError, type JsonObject } from './read-lines.ts';
-import { branchSchema, validateWithSchema, RUN_DATA_LIMITS, diskRowSchema, tracedEntrySchema } from './schema.ts';
+import { RUN_DATA_LIMITS } from './value-schemas.ts';
+import { branchSchema, validateWithSchema, diskRowSchema, tracedEntrySchema } from './schema.ts';
 import { bookmarkLineSchema, parseTraceHeader, digestLineSchema, diskLineSchema, endLineSchema, type TraceHeader } from './trace-lines.ts';
 import { upgradeTraceLine } from './upgrade.ts';
 import { ENGINE_VERSION, TRACE_FILE_VERSION, MAX_UNVERIFIED_EVENTS, TRACE_FORMAT, type TraceDigest, type TraceFile } from './version.ts';
+import { simulationOf } from '../../protocols/simulation.ts';
+import { recordFormatOf } from './record-table.ts';
 
 /** A branch that is still being parsed. */
 interface PartialBranch {
@@ -71,11 +72,12 @@ export class TraceReader {
     if (this.current === null)
       return errorResult(`The file ends after line ${lines}, without its end line: the rest is missing. Expected a line of type end.`);
     const { title, author, notes, config, engine, scripted } = this.header;
-    for (const [i, rows] of config.protocol === 'raft' ? this.disks.entries() : []) {
-      const gap = findRaftLogGap(rows.map((row) => row.record as RaftRecord));
-      if (gap > 0) return errorResult(`The disk of n${i + 1}: found a gap at index ${gap}; expected a log without gaps.`);
+    const { rules, records } = simulationOf(config);
+    for (const [i, rows] of this.disks.entries()) {
+      const error = records.findDiskError?.(rows.map((row) => row.record)) ?? null;
+      if (error !== null) return errorResult(`The disk of n${i + 1}: ${error}.`);
     }
-    const used = maxSessionsPerClient(MULTI_PAXOS, this.disks);
+    const used = maxSessionsPerClient(rules, this.disks);
     if (used > RUN_DATA_LIMITS.sessionsUsed)
       return errorResult(
         `The disks: found session number ${formatInteger(used)} of a client; expected at most ${formatInteger(RUN_DATA_LIMITS.sessionsUsed)}, so that new ones have numbers.`,
@@ -146,9 +148,9 @@ export class TraceReader {
     if (row.value.lsn <= last)
       return errorResult(`${location}: found record ${row.value.lsn} after record ${last}; expected a higher number.`);
     const { protocol } = this.header!.config;
-    const { type } = row.value.record;
-    if (type !== 'identity' && RAFT_RECORD_TYPES.includes(type) !== (protocol === 'raft'))
-      return errorResult(`${location}: found a record of type ${type}; expected one that ${PROTOCOL_TEXTS[protocol].title} writes.`);
+    const { record } = row.value;
+    if (record.type !== 'identity' && recordFormatOf(record) !== simulationOf({ protocol }).records)
+      return errorResult(`${location}: found a record of type ${record.type}; expected one that ${PROTOCOL_TEXTS[protocol].title} writes.`);
     rows.push(row.value);
     return ok(null);
   }

@@ -2,16 +2,14 @@
 // schema.
 import * as v from 'valibot';
 import type { Result } from '../../base/result.ts';
+import { eventNumberSchema, microsSchema, nodeSchema } from '../../core/trace/value-schemas.ts';
 import {
   annotationsSchema,
   bookmarkSchema,
   validateWithSchema,
   configSchema,
-  eventNumberSchema,
   inputSchema,
   journalEntrySchema,
-  microsSchema,
-  nodeSchema,
 } from '../../core/trace/schema.ts';
 import type { EngineRequest } from './protocol.ts';
 

@@ -3,7 +3,8 @@
 import * as v from 'valibot';
 import { pickAnnotations, titleOnlyAnnotations, type RunAnnotations } from '../../core/history/run-annotations.ts';
 import type { JournalEntry } from '../../core/sim/inputs.ts';
-import { annotationsSchema, parseJsonWithSchema, journalEntrySchema, RUN_DATA_LIMITS } from '../../core/trace/schema.ts';
+import { RUN_DATA_LIMITS } from '../../core/trace/value-schemas.ts';
+import { annotationsSchema, parseJsonWithSchema, journalEntrySchema } from '../../core/trace/schema.ts';
 import type { StorageCommit, CommitPoint, CommitCounts, StoredBranch, StoredRun } from './run-database.ts';
 import { storageChecksum } from './row-codec.ts';
 import {

@@ -1,15 +1,12 @@
 // Stored form of a disk row: canonical JSON plus a checksum over the text and its position. Equal records have equal text regardless of
 // field order, so disks can be compared as text. Decoding reports damage and never repairs it.
-import { assertNever } from '../../base/assert.ts';
 import { digestText, formatDigest } from '../../base/digest.ts';
 import type { Lsn } from '../../base/units.ts';
 import { NO_BALLOT } from '../../protocols/common/ballot.ts';
-import type { Checkpoint } from '../../protocols/paxos/algorithm/checkpoint.ts';
-import { NOOP, type Entry, type Operation, type OperationResult } from '../../protocols/common/entry.ts';
-import type { RaftSnapshot } from '../../protocols/raft/algorithm/snapshot.ts';
 import type { DiskRow } from '../../core/sim/inputs.ts';
 import { parseJsonWithSchema, diskRecordSchema } from '../../core/trace/schema.ts';
 import type { StoredRow } from './run-database.ts';
+import { recordFormatOf } from '../../core/trace/record-table.ts';
 
 /** Returns the checksum of a text and its position, as 14 hexadecimal digits. */
 export const storageChecksum = (position: string, text: string): string => formatDigest(digestText(`${position} ${text}`));
@@ -48,81 +45,5 @@ export function decodeStoredRow(stored: StoredRow): { readonly row: DiskRow; rea
 
 const rowPosition = (node: number, lsn: Lsn, after: Lsn): string => `row ${node} ${lsn} ${after}`;
 
-function canonical(r: DiskRow['record']): DiskRow['record'] {
-  switch (r.type) {
-    case 'identity':
-      return { type: r.type, node: r.node, incarnation: r.incarnation };
-    case 'promise':
-      return { type: r.type, ballot: { round: r.ballot.round, node: r.ballot.node }, commitIndex: r.commitIndex };
-    case 'vote':
-      return {
-        type: r.type,
-        ballot: { round: r.ballot.round, node: r.ballot.node },
-        slot: r.slot,
-        entry: canonicalEntry(r.entry),
-        commitIndex: r.commitIndex,
-      };
-    case 'learned':
-      return { type: r.type, slot: r.slot, entry: canonicalEntry(r.entry), commitIndex: r.commitIndex };
-    case 'checkpoint':
-      return {
-        type: r.type,
-        checkpoint: canonicalCheckpoint(r.checkpoint),
-        ballot: { round: r.ballot.round, node: r.ballot.node },
-        commitIndex: r.commitIndex,
-      };
-    case 'term':
-      return { type: r.type, term: r.term, votedFor: r.votedFor };
-    case 'append':
-      return { type: r.type, index: r.index, term: r.term, entry: canonicalEntry(r.entry) };
-    case 'snapshot':
-      return { type: r.type, snapshot: canonicalSnapshot(r.snapshot), last: r.last, term: r.term, votedFor: r.votedFor };
-    default:
-      return assertNever(r);
-  }
-}
-
-function canonicalState({ items, sessions }: Checkpoint['state']): Checkpoint['state'] {
-  const result = (r: OperationResult): OperationResult => ({
-    version: r.version,
-    ...(r.value === undefined ? {} : { value: r.value }),
-    ...(r.ok === undefined ? {} : { ok: r.ok }),
-  });
-  return { items, sessions: sessions.map(([session, sequence, reply]) => [session, sequence, result(reply)] as const) };
-}
-
-function canonicalSnapshot({ index, term, configuration: c, state, digest, bytes }: RaftSnapshot): RaftSnapshot {
-  return { index, term, configuration: { index: c.index, members: c.members, old: c.old }, state: canonicalState(state), digest, bytes };
-}
-
-function canonicalCheckpoint(c: Checkpoint): Checkpoint {
-  return {
-    index: c.index,
-    state: canonicalState(c.state),
-    digest: c.digest,
-    configurations: c.configurations.map(({ from, slot, members }) => ({ from, slot, members })),
-    retired: c.retired,
-    bytes: c.bytes,
-  };
-}
-
-function canonicalEntry(e: Entry): Entry {
-  if (e.type === 'noop') return NOOP;
-  if (e.type === 'configuration') return { type: e.type, members: e.members, after: e.after, ...(e.old && { old: e.old }) };
-  const commands = e.commands.map((c) => ({ session: c.session, sequence: c.sequence, operation: canonicalOperation(c.operation) }));
-  return { type: e.type, commands };
-}
-
-function canonicalOperation(o: Operation): Operation {
-  switch (o.op) {
-    case 'put':
-      return { op: o.op, key: o.key, value: o.value };
-    case 'get':
-    case 'delete':
-      return { op: o.op, key: o.key };
-    case 'cas':
-      return { op: o.op, key: o.key, expect: o.expect, value: o.value };
-    default:
-      return assertNever(o);
-  }
-}
+const canonical = (r: DiskRow['record']): DiskRow['record'] =>
+  r.type === 'identity' ? { type: r.type, node: r.node, incarnation: r.incarnation } : recordFormatOf(r).canonical(r);

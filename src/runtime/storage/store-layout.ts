@@ -4,16 +4,14 @@ import * as v from 'valibot';
 import { pickAnnotations, titleOnlyAnnotations, type RunAnnotations } from '../../core/history/run-annotations.ts';
 import type { Result } from '../../base/result.ts';
 import type { DiskRow, JournalEntry, RunHeader } from '../../core/sim/inputs.ts';
+import { eventNumberSchema, RUN_DATA_LIMITS, microsSchema } from '../../core/trace/value-schemas.ts';
 import {
   annotationsSchema,
   branchSchema,
   parseJsonWithSchema,
   legacyHeaderSchema,
-  eventNumberSchema,
   headerSchema,
   journalEntrySchema,
-  RUN_DATA_LIMITS,
-  microsSchema,
   titleSchema,
 } from '../../core/trace/schema.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';

@@ -1,7 +1,7 @@
 // Defines how a message type is classified and displayed, plus shared formatting helpers.
 import type { Slot } from '../../../base/units.ts';
-import type { Ballot } from '../../../protocols/common/ballot.ts';
 import { formatEntry, formatSession, type Entry } from '../../../protocols/common/entry.ts';
+import type { Ballot, Vote } from '../../../protocols/common/ballot.ts';
 
 /** Message category, used for counting, filtering and the shape in diagrams. `phase1` is leader election and `phase2` is replication. */
 export type MessageKind = 'phase1' | 'phase2' | 'heartbeat' | 'lease' | 'catch-up' | 'checkpoint' | 'membership' | 'client';
@@ -28,6 +28,21 @@ export interface MessageSpec<M> {
   /** The slot that the message refers to. `entry` returns the entry carried for that slot. */
   slot?(m: M): Slot;
   entry?(m: M): Entry | undefined;
+  /** True for a reply that is counted in the category of the message that it answers. */
+  readonly inheritsKind?: true;
+  /** True for a candidate's request for support. */
+  readonly startsElection?: true;
+  /** The votes that a reply reports to a candidate. */
+  voteReport?(m: M): VoteReport;
+  /** The chosen entries that the message copies to a lagging node. */
+  copiedEntries?(m: M): readonly Entry[];
+}
+
+/** An acceptor's reply to a candidate, in protocols whose new leader learns the log from its quorum. */
+export interface VoteReport {
+  readonly ballot: Ballot;
+  readonly votes: readonly (Vote & { readonly slot: Slot })[];
+  readonly chosenUpTo: Slot;
 }
 
 export type MessageTable<M extends { readonly type: string }> = { readonly [T in M['type']]: MessageSpec<Extract<M, { type: T }>> };

@@ -1,27 +1,33 @@
-// Registry of the message types of all protocols. All code that counts, names, matches or draws messages uses it.
+// The message types of all protocols, for code that counts, names, matches or draws messages.
 import type { Slot } from '../../../base/units.ts';
 import { termBallot, type Ballot } from '../../../protocols/common/ballot.ts';
 import type { Entry } from '../../../protocols/common/entry.ts';
 import type { ProtocolName } from '../config.ts';
 import type { AnyMessage } from '../events.ts';
 import { CLIENT_MESSAGES } from './client.ts';
-import { PAXOS_MESSAGES } from '../../../protocols/paxos/simulation/messages.ts';
-import { RAFT_MESSAGES } from '../../../protocols/raft/simulation/messages.ts';
 import type { MessageKind, MessageSpec } from './spec.ts';
+import { PROTOCOL_SIMULATIONS } from '../../../protocols/simulation.ts';
+import { DEFAULT_PROTOCOL } from '../../../protocols/catalog.ts';
+import { PROTOCOLS } from '../switches.ts';
 
 export type AnyMessageType = AnyMessage['type'];
 
-const TABLE: Readonly<Record<AnyMessageType, MessageSpec<AnyMessage>>> = { ...PAXOS_MESSAGES, ...RAFT_MESSAGES, ...CLIENT_MESSAGES };
+const TABLE: Readonly<Record<string, MessageSpec<AnyMessage>>> = Object.fromEntries(
+  [...Object.values(PROTOCOL_SIMULATIONS).map((s) => s.messages), CLIENT_MESSAGES].flatMap((messages) => Object.entries(messages)),
+);
 
 export const MESSAGE_TYPES = Object.keys(TABLE) as readonly AnyMessageType[];
 
-export const messageSpecOf = ({ type }: { readonly type: AnyMessageType }): MessageSpec<AnyMessage> => TABLE[type];
+export const messageSpecOf = ({ type }: { readonly type: AnyMessageType }): MessageSpec<AnyMessage> => TABLE[type]!;
 
-/** The protocol whose terms describe this message. Client messages use the terms of Multi-Paxos. */
-export const protocolOfMessage = (type: string): ProtocolName => (type in RAFT_MESSAGES ? 'raft' : 'multi-paxos');
+/** The protocol whose terms describe this message. Client messages use the terms of the default protocol. */
+export const protocolOfMessage = (type: string): ProtocolName =>
+  PROTOCOLS.find((name) => type in PROTOCOL_SIMULATIONS[name].messages) ?? DEFAULT_PROTOCOL;
 
-export function messageKindOf(m: AnyMessage): MessageKind {
+/** `answered` is the message whose delivery caused this one, if known. */
+export function messageKindOf(m: AnyMessage, answered?: AnyMessage): MessageKind {
   const spec = messageSpecOf(m);
+  if (spec.inheritsKind === true && answered !== undefined) return messageKindOf(answered);
   return spec.isEmpty?.(m) === true ? 'heartbeat' : spec.kind;
 }
 

@@ -1,8 +1,8 @@
 import { formatEntry } from '../../../protocols/common/entry.ts';
 import { formatBallot } from '../../../protocols/common/ballot.ts';
-import type { ReportedVote } from '../../../protocols/paxos/algorithm/messages.ts';
 import type { AnyMessage } from '../../sim/events.ts';
 import { messageSpecOf } from '../../sim/messages/table.ts';
+import type { VoteReport } from '../../sim/messages/spec.ts';
 
 /** Returns a short message label for exported diagrams: `Accept 3.n2 slot 14 x=4`. */
 export function exportedMessageLabel(m: AnyMessage): string {
@@ -16,7 +16,8 @@ export function exportedMessageLabel(m: AnyMessage): string {
   if ('index' in m) parts.push(`slot ${m.index}`);
   if ('entry' in m) parts.push(formatEntry(m.entry));
   if ('sequence' in m) parts.push(`#${m.sequence}`);
-  if (m.type === 'Promise') parts.push(formatReportedVotes(m.votes));
+  const report = messageSpecOf(m).voteReport?.(m);
+  if (report !== undefined) parts.push(formatReportedVotes(report));
   return parts.join(' ');
 }
 
@@ -24,7 +25,7 @@ export function exportedMessageLabel(m: AnyMessage): string {
 const MAX_VOTES = 3;
 
 /** Lists the votes in a Promise, which determine what the candidate proposes: `reports slot 1 (1.n1, x=4)`. */
-function formatReportedVotes(votes: readonly ReportedVote[]): string {
+function formatReportedVotes({ votes }: VoteReport): string {
   if (votes.length === 0) return 'reports no vote';
   const named = votes.slice(0, MAX_VOTES).map((v) => `slot ${v.slot} (${formatBallot(v.ballot)}, ${formatEntry(v.entry)})`);
   const rest = votes.length - named.length;

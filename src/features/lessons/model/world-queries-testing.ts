@@ -4,7 +4,7 @@ import { computeRecentMetrics, type RecentMetrics } from '../../../core/metrics/
 import { formatBallot } from '../../../protocols/common/ballot.ts';
 import { formatEntry } from '../../../protocols/common/entry.ts';
 import type { Message, MessageType } from '../../../protocols/paxos/algorithm/messages.ts';
-import { syncedVotes } from '../../../core/scenario/ground-truth.ts';
+import { syncedVotes } from '../../../core/sim/disk.ts';
 import type { World } from '../../../core/sim/world.ts';
 import type { RunAtStop } from './testing.ts';
 import { PAXOS_READER } from '../../../protocols/paxos/simulation/paxos-reader.ts';
@@ -17,7 +17,7 @@ export const printedVote = (w: World, node: number, slot: number): string => {
   return v === undefined ? '' : `${formatBallot(v.ballot)} ${formatEntry(v.entry)}`;
 };
 export const syncedVoteTexts = (w: World, node: number, slot: number): string[] =>
-  syncedVotes(w.node(node), slot).map((v) => `${formatBallot(v.ballot)} ${formatEntry(v.entry)}`);
+  syncedVotes(w.node(node).disk, slot, PAXOS_READER).map((v) => `${formatBallot(v.ballot)} ${formatEntry(v.entry)}`);
 export const leadsBallot = (w: World, node: number, ballot: string): boolean =>
   w.node(node).status === 'up' && w.node(node).node.role === 'leader' && formatBallot(w.node(node).node.ballot) === ballot;
 export const appliedIndexes = (w: World, ...nodes: number[]): number[] => nodes.map((n) => w.node(n).node.appliedIndex);

@@ -49,6 +49,7 @@ export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
   Prepare: {
     kind: 'phase1',
     answers: false,
+    startsElection: true,
     label: (m) => `Prepare ${formatBallot(m.ballot)}`,
     name: (m) => `Prepare of ${formatBallot(m.ballot)}`,
     line: (m) => `Prepare ${formatBallot(m.ballot)} from slot ${m.firstSlot}`,
@@ -60,6 +61,7 @@ export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
   Promise: {
     kind: 'phase1',
     answers: true,
+    voteReport: (m) => m,
     label: (m) => (m.votes.length === 0 ? 'Promise' : `Promise, ${plural(m.votes.length, 'vote')}`),
     name: (m) => `Promise of ${formatBallot(m.ballot)}`,
     line: (m) => {
@@ -72,6 +74,7 @@ export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
   Reject: {
     kind: 'phase1',
     answers: true,
+    inheritsKind: true,
     label: (m) => `Reject ${formatBallot(m.refused)}`,
     line: (m) => `Reject ${formatBallot(m.refused)}, promised ${formatBallot(m.promised)}`,
     fields: (m) => [
@@ -187,6 +190,7 @@ export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
   CatchUpReply: {
     kind: 'catch-up',
     answers: true,
+    copiedEntries: (m) => m.entries,
     label: (m) => (m.entries.length === 1 ? `Chosen ${m.fromSlot}` : `Chosen ${m.fromSlot}–${m.fromSlot + m.entries.length - 1}`),
     line: (m) => `CatchUpReply from slot ${m.fromSlot} [${m.entries.map(formatEntry).join(', ')}]`,
     fields: (m) => [
@@ -259,6 +263,7 @@ export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
   Members: {
     kind: 'membership',
     answers: true,
+    inheritsKind: true,
     label: (m) => formatMembers(m.members),
     line: (m) => `Members {${m.members.map(formatAddress).join(' ')}} of slot ${m.slot}`,
     fields: (m) => [

@@ -1,4 +1,4 @@
-// Adapts the Multi-Paxos implementation in `paxos/` to the simulator's `Protocol` interface.
+// Adapts the Multi-Paxos implementation in `algorithm/` to the simulator's `Protocol` interface.
 import { mixInteger, type Digest } from '../../../base/digest.ts';
 import type { Micros, NodeId, SessionId, Slot } from '../../../base/units.ts';
 import type { Configuration } from '../../common/members.ts';
@@ -11,7 +11,7 @@ import { recoverNode } from '../algorithm/recovery.ts';
 import type { PaxosSettings } from '../algorithm/settings.ts';
 import { step } from '../algorithm/step.ts';
 import type { Protocol } from '../../../core/sim/protocol.ts';
-import { messageBytes, recordBytes } from '../../../core/sim/sizes.ts';
+import { messageBytes, recordBytes } from './sizes.ts';
 
 /** The node, message, note, record and timer types of Multi-Paxos. */
 export interface MultiPaxos {
@@ -20,6 +20,12 @@ export interface MultiPaxos {
   readonly note: NodeNote;
   readonly record: DiskRecord;
   readonly timer: TimerName;
+}
+
+declare module '../../../core/sim/protocol.ts' {
+  interface ProtocolTypes {
+    readonly multiPaxos: MultiPaxos;
+  }
 }
 
 /** Multi-Paxos implementation of `Protocol`. It is a class because worlds are serialized, and plain functions cannot be. */

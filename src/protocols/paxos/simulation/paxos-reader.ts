@@ -1,4 +1,3 @@
-import { sameBallot } from '../../common/ballot.ts';
 import { configurationForSlot } from '../../common/members.ts';
 import { isMember } from '../algorithm/configuration.ts';
 import { leaderLeaseExpiry } from '../algorithm/leases.ts';
@@ -8,6 +7,11 @@ import type { Membership, ProtocolReader } from '../../../core/sim/reader.ts';
 import { normalizeRecord, type NodeEvent } from '../../../core/sim/node-event.ts';
 import { assertNever } from '../../../base/assert.ts';
 import type { NodeNote } from '../algorithm/effects.ts';
+import { sameBallot, compareBallots, type Vote } from '../../common/ballot.ts';
+import type { World } from '../../../core/sim/world.ts';
+import { syncedVotes } from '../../../core/sim/disk.ts';
+import { configuredQuorumSize } from '../../../core/sim/quorums.ts';
+import type { Slot } from '../../../base/units.ts';
 
 /** Returns the node's membership status according to its own state (M5, A4). */
 export function membershipOf(node: PaxosNode): Membership {
@@ -20,6 +24,7 @@ export const PAXOS_READER: ProtocolReader<MultiPaxos> = {
   promised: (node) => node.promised,
   vote: (node, slot) => node.log.vote(slot),
   chosen: (node, slot) => node.log.chosen(slot),
+  findChosen,
   voteIn: (record) => (record.type === 'vote' ? record : null),
   open: (node) => node.leadership?.proposals.size ?? 0,
   queued: (node) => node.queue.length,
@@ -33,6 +38,34 @@ export const PAXOS_READER: ProtocolReader<MultiPaxos> = {
   },
   common: (record) => normalizeRecord(record, mapNote),
 };
+
+/** Returns the members that govern the slot, according to the node with the highest applied index. */
+function actualMembersAt(world: World<MultiPaxos>, slot: Slot): readonly number[] {
+  let best = world.nodes[0]!.node;
+  for (const { node } of world.nodes) if (node.appliedIndex > best.appliedIndex) best = node;
+  return configurationForSlot(best, slot).members;
+}
+
+/**
+ * Returns the entry chosen by a quorum of synced votes in one ballot, with the lowest such ballot, or null. Votes on a lost or damaged disk
+ * are not counted here, although the invariant checks remember them.
+ */
+function findChosen(world: World<MultiPaxos>, slot: Slot): Vote | null {
+  const members = actualMembersAt(world, slot);
+  const voters = world.nodes.filter((n) => members.includes(n.id));
+  const quorum = configuredQuorumSize(world.config, 'phase2', members.length);
+  // Fast path: a vote is in memory before it is on disk, so skip the disk scan if too few nodes have one in memory.
+  if (voters.filter((n) => n.node.log.vote(slot) !== undefined).length < quorum) return null;
+  const tally = new Map<string, Vote & { readonly count: number }>();
+  for (const n of voters)
+    for (const { ballot, entry } of syncedVotes(n.disk, slot, PAXOS_READER)) {
+      const key = `${ballot.round}.${ballot.node}`;
+      const known = tally.get(key) ?? { ballot, entry, count: 0 };
+      tally.set(key, { ...known, count: known.count + 1 });
+    }
+  const chosen = [...tally.values()].filter((t) => t.count >= quorum);
+  return chosen.sort((a, b) => compareBallots(a.ballot, b.ballot))[0] ?? null;
+}
 
 function mapNote(n: NodeNote, events: NodeEvent[]): unknown {
   switch (n.kind) {

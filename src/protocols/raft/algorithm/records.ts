@@ -16,9 +16,6 @@ export type RaftRecord =
    */
   | { readonly type: 'snapshot'; readonly snapshot: RaftSnapshot; readonly last: Slot; readonly term: number; readonly votedFor: NodeId };
 
-/** Record types that only Raft writes. */
-export const RAFT_RECORD_TYPES: readonly string[] = ['term', 'append', 'snapshot'] satisfies RaftRecord['type'][];
-
 /** Returns an index that the records skip, in write order, or 0 if there is no gap. A server never writes a log with a gap (RL3). */
 export function findRaftLogGap(records: readonly RaftRecord[]): Slot {
   const covered = records.reduce((max, r) => (r.type === 'snapshot' ? Math.max(max, r.snapshot.index) : max), 0);

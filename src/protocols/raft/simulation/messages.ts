@@ -37,6 +37,7 @@ export const RAFT_MESSAGES: MessageTable<Exclude<RaftMessage, ClientMessage>> = 
   RequestVote: {
     kind: 'phase1',
     answers: false,
+    startsElection: true,
     label: (m) => `${m.pre ? 'Pre-vote' : 'RequestVote'} t${m.term}`,
     name: (m) => `${m.pre ? 'request for a pre-vote' : 'RequestVote'} for term ${m.term}`,
     line: (m) => `RequestVote t${m.term}${m.pre ? ' pre' : ''} last ${m.lastIndex} t${m.lastTerm}`,

@@ -15,6 +15,12 @@ export const RAFT_READER: ProtocolReader<Raft> = {
     return logged && { ballot: termBallot(logged.term), entry: logged.entry };
   },
   chosen: (s, index) => (index <= s.commitIndex ? s.log.get(index)?.entry : undefined),
+  // [RC2] Replicas on disk do not prove that an entry is committed. An entry is committed once a leader has marked it committed, even if
+  // that leader is down.
+  findChosen(world, index) {
+    const informed = world.nodes.find((n) => RAFT_READER.chosen(n.node, index) !== undefined);
+    return informed === undefined ? null : RAFT_READER.vote(informed.node, index)!;
+  },
   voteIn: (r) => (r.type === 'append' ? { slot: r.index, ballot: termBallot(r.term), entry: r.entry } : null),
   open: (s) => (s.leadership === null ? 0 : s.log.last() - s.commitIndex),
   queued: (s) => s.leadership?.queue.length ?? 0,

@@ -1,7 +1,6 @@
-// Adapts the Raft implementation in `raft/` to the simulator's `Protocol` interface.
+// Adapts the Raft implementation in `algorithm/` to the simulator's `Protocol` interface.
 import { mixInteger, type Digest } from '../../../base/digest.ts';
 import type { Micros, NodeId, SessionId, Slot } from '../../../base/units.ts';
-import type { Entry } from '../../common/entry.ts';
 import type { RaftEffect, RaftInput, RaftNote, RaftTimer } from '../algorithm/effects.ts';
 import type { RaftMessage } from '../algorithm/messages.ts';
 import type { RaftRecord } from '../algorithm/records.ts';
@@ -10,7 +9,7 @@ import { cloneServer, type RaftServer } from '../algorithm/server.ts';
 import type { RaftSettings } from '../algorithm/settings.ts';
 import { step } from '../algorithm/step.ts';
 import type { Protocol } from '../../../core/sim/protocol.ts';
-import { clientMessageBytes, entryBytes, ENVELOPE_BYTES } from '../../../core/sim/sizes.ts';
+import { clientMessageBytes, ENVELOPE_BYTES, envelopeBytes } from '../../../core/sim/sizes.ts';
 
 /** The node, message, note, record and timer types of Raft. */
 export interface Raft {
@@ -21,8 +20,11 @@ export interface Raft {
   readonly timer: RaftTimer;
 }
 
-const totalEntryBytes = (entries: readonly { readonly entry: Entry }[]): number =>
-  entries.reduce((sum, e) => sum + entryBytes(e.entry), ENVELOPE_BYTES);
+declare module '../../../core/sim/protocol.ts' {
+  interface ProtocolTypes {
+    readonly raft: Raft;
+  }
+}
 
 export class RaftRules implements Protocol<Raft> {
   readonly name = 'raft';
@@ -55,14 +57,14 @@ export class RaftRules implements Protocol<Raft> {
   }
 
   messageBytes(m: RaftMessage): number {
-    if (m.type === 'AppendEntries') return totalEntryBytes(m.entries);
+    if (m.type === 'AppendEntries') return envelopeBytes(m.entries);
     if (m.type === 'InstallSnapshot') return ENVELOPE_BYTES + m.snapshot.bytes;
     return m.type === 'Request' || m.type === 'Reply' ? clientMessageBytes(m) : ENVELOPE_BYTES;
   }
 
   recordBytes(r: RaftRecord): number {
     if (r.type === 'snapshot') return ENVELOPE_BYTES + r.snapshot.bytes;
-    return r.type === 'append' ? totalEntryBytes([r]) : ENVELOPE_BYTES;
+    return r.type === 'append' ? envelopeBytes([r]) : ENVELOPE_BYTES;
   }
 
   isOwnCheckpoint(m: RaftMessage): boolean {

@@ -1,7 +1,7 @@
 // Checks every statement in "The slow follower and the cut log" against the simulated run at that stop.
 import { describe, expect, it } from 'vitest';
 import { checkpointIndexOnDisk } from '../../../../protocols/paxos/checks/checkpoint-checker.ts';
-import { messageBytes } from '../../../../core/sim/sizes.ts';
+import { messageBytes } from '../../../../protocols/paxos/simulation/sizes.ts';
 import type { World } from '../../../../core/sim/world.ts';
 import { courseLesson } from '../index.ts';
 import {

@@ -1,0 +1,23 @@
+import type { ClassRegistry } from '../../base/graph-serializer.ts';
+import type { InvariantChecks } from '../checks/invariant-checks.ts';
+import type { AcceptorTables } from '../scenario/acceptor-state.ts';
+import type { RecordFormat } from '../trace/record-format.ts';
+import type { MessageSpec } from './messages/spec.ts';
+import type { AnyProtocol, Protocol } from './protocol.ts';
+import type { ProtocolReader } from './reader.ts';
+import type { World } from './world.ts';
+
+/** Everything needed to run, check and store a protocol. Each protocol exports one from its `simulation.ts`. */
+export interface ProtocolSimulation<P extends AnyProtocol> {
+  readonly rules: Protocol<P>;
+  readonly reader: ProtocolReader<P>;
+  /** The messages between nodes, by type. Types must be unique across protocols, because scenarios name them without a protocol. */
+  readonly messages: Readonly<Record<string, MessageSpec<P['message']>>>;
+  readonly records: RecordFormat<P['record']>;
+  /** The classes of the nodes, rules and checks. The keys are written into keyframes, so changing one needs a new `SNAPSHOT_VERSION`. */
+  readonly classes: ClassRegistry;
+  /** Creates the invariant checks. Called before the world's first event. */
+  makeChecks(world: World<P>): InvariantChecks;
+  /** Present if scenarios can give the initial state in `holds` lines. */
+  readonly acceptorTables?: AcceptorTables;
+}

@@ -1,0 +1,83 @@
+import * as v from 'valibot';
+import { formatBallot, type Ballot } from '../../common/ballot.ts';
+import { formatEntry } from '../../common/entry.ts';
+import type { Checkpoint } from '../algorithm/checkpoint.ts';
+import type { DiskRecord } from '../algorithm/records.ts';
+import { canonicalEntry, canonicalState, type RecordFormat } from '../../../core/trace/record-format.ts';
+import {
+  bytesSchema,
+  digestSchema,
+  entrySchema,
+  indexSchema,
+  integerSchema,
+  machineStateSchema,
+  membersSchema,
+  nodeSchema,
+  roundSchema,
+  RUN_DATA_LIMITS,
+  slotSchema,
+} from '../../../core/trace/value-schemas.ts';
+import { printCheckpoint } from './messages.ts';
+
+const ballot = v.strictObject({ round: roundSchema, node: integerSchema(0, RUN_DATA_LIMITS.nodes) });
+
+// C2. Recovery verifies the digest.
+const checkpoint = v.strictObject({
+  index: indexSchema,
+  state: machineStateSchema,
+  digest: digestSchema,
+  configurations: v.pipe(
+    v.array(v.strictObject({ from: slotSchema, slot: indexSchema, members: membersSchema })),
+    v.minLength(1),
+    v.maxLength(64),
+  ),
+  retired: v.pipe(v.array(nodeSchema), v.maxLength(RUN_DATA_LIMITS.nodes)),
+  bytes: bytesSchema,
+});
+
+export const PAXOS_RECORD_FORMAT: RecordFormat<DiskRecord> = {
+  schemas: [
+    v.strictObject({ type: v.literal('promise'), ballot, commitIndex: indexSchema }),
+    v.strictObject({ type: v.literal('vote'), ballot, slot: slotSchema, entry: entrySchema, commitIndex: indexSchema }),
+    v.strictObject({ type: v.literal('learned'), slot: slotSchema, entry: entrySchema, commitIndex: indexSchema }),
+    v.strictObject({ type: v.literal('checkpoint'), checkpoint, ballot, commitIndex: indexSchema }),
+  ],
+  canonical(r) {
+    const { commitIndex } = r;
+    switch (r.type) {
+      case 'promise':
+        return { type: r.type, ballot: canonicalBallot(r.ballot), commitIndex };
+      case 'vote':
+        return { type: r.type, ballot: canonicalBallot(r.ballot), slot: r.slot, entry: canonicalEntry(r.entry), commitIndex };
+      case 'learned':
+        return { type: r.type, slot: r.slot, entry: canonicalEntry(r.entry), commitIndex };
+      case 'checkpoint':
+        return { type: r.type, checkpoint: canonicalCheckpoint(r.checkpoint), ballot: canonicalBallot(r.ballot), commitIndex };
+    }
+  },
+  print(r) {
+    switch (r.type) {
+      case 'promise':
+        return `promise ${formatBallot(r.ballot)}`;
+      case 'vote':
+        return `vote ${r.slot} ${formatBallot(r.ballot)} ${formatEntry(r.entry)}`;
+      case 'learned':
+        return `learned ${r.slot} ${formatEntry(r.entry)}`;
+      case 'checkpoint':
+        return `checkpoint ${printCheckpoint(r.checkpoint)} ${formatBallot(r.ballot)}`;
+    }
+  },
+};
+
+const canonicalBallot = ({ round, node }: Ballot): Ballot => ({ round, node });
+
+function canonicalCheckpoint(c: Checkpoint): Checkpoint {
+  return {
+    index: c.index,
+    state: canonicalState(c.state),
+    digest: c.digest,
+    configurations: c.configurations.map(({ from, slot, members }) => ({ from, slot, members })),
+    retired: c.retired,
+    bytes: c.bytes,
+  };
+}

@@ -1,0 +1,65 @@
+import * as v from 'valibot';
+import { formatAddress } from '../../../base/units.ts';
+import { formatEntry } from '../../common/entry.ts';
+import { findRaftLogGap, type RaftRecord } from '../algorithm/records.ts';
+import type { RaftSnapshot } from '../algorithm/snapshot.ts';
+import { canonicalEntry, canonicalState, type RecordFormat } from '../../../core/trace/record-format.ts';
+import {
+  bytesSchema,
+  digestSchema,
+  entrySchema,
+  indexSchema,
+  integerSchema,
+  machineStateSchema,
+  membersSchema,
+  roundSchema,
+  RUN_DATA_LIMITS,
+  slotSchema,
+} from '../../../core/trace/value-schemas.ts';
+
+const term = roundSchema;
+const votedFor = integerSchema(0, RUN_DATA_LIMITS.nodes);
+const snapshot = v.strictObject({
+  index: indexSchema,
+  term,
+  configuration: v.strictObject({ index: indexSchema, members: membersSchema, old: v.nullable(membersSchema) }),
+  state: machineStateSchema,
+  digest: digestSchema,
+  bytes: bytesSchema,
+});
+
+export const RAFT_RECORD_FORMAT: RecordFormat<RaftRecord> = {
+  schemas: [
+    v.strictObject({ type: v.literal('term'), term, votedFor }),
+    v.strictObject({ type: v.literal('append'), index: slotSchema, term, entry: entrySchema }),
+    v.strictObject({ type: v.literal('snapshot'), snapshot, last: indexSchema, term, votedFor }),
+  ],
+  canonical(r) {
+    switch (r.type) {
+      case 'term':
+        return { type: r.type, term: r.term, votedFor: r.votedFor };
+      case 'append':
+        return { type: r.type, index: r.index, term: r.term, entry: canonicalEntry(r.entry) };
+      case 'snapshot':
+        return { type: r.type, snapshot: canonicalSnapshot(r.snapshot), last: r.last, term: r.term, votedFor: r.votedFor };
+    }
+  },
+  print(r) {
+    switch (r.type) {
+      case 'term':
+        return `term ${r.term}${r.votedFor === 0 ? '' : ` vote ${formatAddress(r.votedFor)}`}`;
+      case 'append':
+        return `append ${r.index} t${r.term} ${formatEntry(r.entry)}`;
+      case 'snapshot':
+        return `snapshot ${r.snapshot.index} (${r.snapshot.bytes} bytes) t${r.term}`;
+    }
+  },
+  findDiskError(records) {
+    const gap = findRaftLogGap(records);
+    return gap === 0 ? null : `found a gap at index ${gap}; expected a log without gaps`;
+  },
+};
+
+function canonicalSnapshot({ index, term, configuration: c, state, digest, bytes }: RaftSnapshot): RaftSnapshot {
+  return { index, term, configuration: { index: c.index, members: c.members, old: c.old }, state: canonicalState(state), digest, bytes };
+}

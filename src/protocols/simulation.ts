@@ -1,0 +1,14 @@
+// Registry of each protocol's implementation, checks, messages and disk records.
+import type { ProtocolSimulation } from '../core/sim/protocol-simulation.ts';
+import type { AnyProtocol } from '../core/sim/protocol.ts';
+import { DEFAULT_PROTOCOL, type ProtocolName, type ProtocolSource } from './catalog.ts';
+import { PAXOS_SIMULATION } from './paxos/simulation.ts';
+import { RAFT_SIMULATION } from './raft/simulation.ts';
+
+export const PROTOCOL_SIMULATIONS: Readonly<Record<ProtocolName, ProtocolSimulation<AnyProtocol>>> = {
+  'multi-paxos': PAXOS_SIMULATION,
+  raft: RAFT_SIMULATION,
+};
+
+export const simulationOf = ({ protocol = DEFAULT_PROTOCOL }: ProtocolSource): ProtocolSimulation<AnyProtocol> =>
+  PROTOCOL_SIMULATIONS[protocol];
