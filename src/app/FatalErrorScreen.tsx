@@ -9,7 +9,7 @@ export function FatalErrorScreen({ error, retry }: { readonly error: Error; read
     <main className="failure" role="alert">
       <h1>The page could not be shown</h1>
       <p>The error was “{error.message}”. Your run is not affected. Reload the page to continue, or save the run as a file.</p>
-      <p className="failure-acts">
+      <p className="kit-actions">
         <Button variant="primary" onClick={() => location.reload()}>
           Reload the page
         </Button>

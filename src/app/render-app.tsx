@@ -1,6 +1,7 @@
 // Renders the app and installs the theme, shortcuts and console API. Shared by all entry points, which supply the fonts and the engine.
 import '../ui/tokens.css';
 import '../ui/base.css';
+import '../ui/kit/layout.css';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { ErrorBoundary } from '../ui/kit/ErrorBoundary.tsx';

@@ -30,7 +30,7 @@ export function HelpDrawer() {
         </Section>
       )}
       <Section title="Messages">
-        <ul className="help-signs">
+        <ul className="kit-stack help-signs">
           <LegendItem symbol={<Shape d="M9 2 L16 9 L9 16 L2 9 Z" />}>{help.election}</LegendItem>
           <LegendItem symbol={<Shape d="M9 2.500 a6.500 6.500 0 1 0 .01 0 Z" />}>{help.replication}</LegendItem>
           <LegendItem symbol={<Shape d="M5 5 h8 a4 4 0 0 1 0 8 h-8 a4 4 0 0 1 0 -8 Z" />}>A client’s request or answer</LegendItem>
@@ -46,7 +46,7 @@ export function HelpDrawer() {
         </p>
       </Section>
       <Section title="Log cells">
-        <ul className="help-signs">
+        <ul className="kit-stack help-signs">
           {help.cells.map(([kind, description]) => (
             <LegendItem key={kind} symbol={<span className="help-cell" data-cell={kind} />}>
               <b>{cellStateLabel(kind, t)}</b> {description}
@@ -58,7 +58,7 @@ export function HelpDrawer() {
         </p>
       </Section>
       <Section title="Marks on the time track">
-        <ul className="help-signs">
+        <ul className="kit-stack help-signs">
           {MARKER_DESCRIPTIONS.filter(([kind]) => help.marks[kind] !== null).map(([kind, description]) => (
             <LegendItem key={kind} symbol={<MarkerIcon kind={kind} node={3} />}>
               {help.marks[kind] ?? description}
@@ -67,7 +67,7 @@ export function HelpDrawer() {
         </ul>
       </Section>
       <Section title="Words">
-        <dl className="help-words">
+        <dl className="kit-stack help-words">
           {help.glossary.map(([word, description]) => (
             <div key={word}>
               <dt>{word}</dt>

@@ -21,7 +21,7 @@ export function OpenRecoveryPanel() {
       </Status>
       {opening !== null && <progress aria-label="How far it is" value={opening.done} max={opening.total} />}
       {engine === 'ready' ? (
-        <div className="ways-out-acts">
+        <div className="kit-actions">
           <Button icon={X} onClick={() => void cancelOpeningRun()}>
             Stop opening it
           </Button>
@@ -41,7 +41,7 @@ const describeFailure = (reason: string): string =>
 function RecoveryActions() {
   return (
     <>
-      <div className="ways-out-acts">
+      <div className="kit-actions">
         {standalonePage === null && (
           <Button icon={Download} onClick={() => void downloadStoredRun()}>
             Save the stored run
@@ -54,7 +54,7 @@ function RecoveryActions() {
           Try again
         </Button>
       </div>
-      {standalonePage === null && <p className="ways-out-note">A new run does not replace this one. You find both under My runs.</p>}
+      {standalonePage === null && <p className="kit-fine-print">A new run does not replace this one. You find both under My runs.</p>}
     </>
   );
 }

@@ -31,7 +31,7 @@ interface CardProps {
 function Card({ bookmark, index, total, readOnly }: CardProps) {
   return (
     <section className="bookmark-card" aria-label="Bookmark">
-      <header className="bookmark-head">
+      <header className="kit-row bookmark-head">
         <Bookmark className="kit-icon" aria-hidden />
         <h3>{bookmark.title}</h3>
         <span className="bookmark-place">
@@ -65,11 +65,11 @@ function Question({ question: { ask, answers, why } }: { readonly question: Book
   const [chosen, setChosen] = useState<number | null>(null);
   const revealed = chosen !== null;
   return (
-    <div className="bookmark-question">
+    <div className="kit-stack">
       <p>
         <b>{ask}</b>
       </p>
-      <div className="bookmark-answers">
+      <div className="kit-actions bookmark-answers">
         {answers.map(({ text, right }, i) => (
           <Button
             key={i}

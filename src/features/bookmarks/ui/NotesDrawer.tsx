@@ -87,7 +87,7 @@ function NoBookmarks() {
 function BookmarkToolbar({ run }: { readonly run: RunFrame }) {
   const event = useRunState((s) => s.frame?.event ?? 0);
   return (
-    <div className="notes-walk">
+    <div className="kit-row">
       <CommandButton command="bookmark" label="Add" tooltip="A bookmark at the moment that is shown" />
       <span className="notes-space" />
       <CommandIconButton command="bookmarkBack" icon={ChevronLeft} disabled={findAdjacentBookmark(run, event, -1) === undefined} />
@@ -107,9 +107,9 @@ interface ListProps {
 function BookmarkList({ bookmarks, readOnly, label, names }: ListProps) {
   const event = useRunState((s) => (names === undefined ? s.frame?.event : undefined));
   return (
-    <ol className="notes-list" aria-label={label}>
+    <ol className="kit-stack" aria-label={label}>
       {bookmarks.map((b) => (
-        <li key={`${b.branch} ${b.event}`} className="notes-item" data-shown={b.event === event || undefined}>
+        <li key={`${b.branch} ${b.event}`} className="kit-list-card notes-item" data-shown={b.event === event || undefined}>
           <button
             type="button"
             className="notes-go"
@@ -117,7 +117,7 @@ function BookmarkList({ bookmarks, readOnly, label, names }: ListProps) {
             onClick={() => void goToBookmark(b).then(closeDrawerOnPhone)}
           >
             <span className="notes-title">{b.title}</span>
-            <span className="notes-when">
+            <span className="kit-list-card-time">
               {formatTime(b.at)} ms · after {plural(b.event, 'event')}
               {names !== undefined && ` · ${names.get(b.branch) ?? ''}`}
             </span>

@@ -47,7 +47,7 @@ export function BookmarkQuestionFields({ question, onChange }: QuestionFieldsPro
         onChange={(e) => onChange({ ...question, ask: e.target.value })}
       />
       {answers.length > 0 && (
-        <ol className="notes-answers" aria-label="Answers">
+        <ol className="kit-stack notes-answers" aria-label="Answers">
           {answers.map((a, i) => (
             <li key={i}>
               <TextField
@@ -85,7 +85,7 @@ export function BookmarkQuestionFields({ question, onChange }: QuestionFieldsPro
         value={why}
         onChange={(e) => onChange({ ...question, why: e.target.value })}
       />
-      <div className="notes-question-acts">
+      <div className="kit-actions">
         <Button
           size="sm"
           icon={Plus}

@@ -30,7 +30,7 @@ export function BranchActions({ selected, branches, actions }: BranchActionsProp
   const comparable = branches.filter((b) => b.id !== selected.id);
   const compareTarget = comparable.some((b) => b.id === other) ? other : (comparable[0]?.id ?? null);
   return (
-    <div className="tree-acts-row" role="group" aria-label={`What can be done with “${selected.name}”`}>
+    <div className="kit-row-wrap" role="group" aria-label={`What can be done with “${selected.name}”`}>
       <BranchActionButton action={go} />
       <BranchActionButton action={rename} />
       <BranchActionButton

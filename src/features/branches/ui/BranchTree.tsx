@@ -89,8 +89,8 @@ function BranchLabel({ row: { branch } }: { readonly row: BranchTreeRow }) {
     <span className="tree-name">
       <b>{name}</b>
       {current && <Chip>shown</Chip>}
-      {did !== '' && did !== name && <span className="tree-did">{did}</span>}
-      {acts > 0 && <span className="tree-acts">{acts === 1 ? '1 act' : `${formatInteger(acts)} acts`}</span>}
+      {did !== '' && did !== name && <span className="kit-note">{did}</span>}
+      {acts > 0 && <span className="kit-note">{acts === 1 ? '1 act' : `${formatInteger(acts)} acts`}</span>}
       {stops !== null && (
         <Chip tone="bad" icon={OctagonAlert}>
           {stops === 'violation' ? 'a check fails' : 'halted'}

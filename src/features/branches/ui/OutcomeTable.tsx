@@ -26,7 +26,7 @@ export function OutcomeTable({ comparison }: { readonly comparison: BranchCompar
       sides: comparison.slot.chosen,
     });
   return (
-    <section className="outcomes" aria-label="What has come of each">
+    <section className="kit-stack outcomes" aria-label="What has come of each">
       <div className="outcomes-head">
         <h3>What has come of each</h3>
         {unequal && (
@@ -42,7 +42,7 @@ export function OutcomeTable({ comparison }: { readonly comparison: BranchCompar
           />
         )}
       </div>
-      <table>
+      <table className="kit-table">
         <thead>
           <tr>
             <td />

@@ -7,7 +7,7 @@ import { IconButton } from '../../../ui/kit/Button.tsx';
 export function ReportTable({ table: { title, head, rows } }: { readonly table: ComparisonTable }) {
   // The roles are explicit because on phones the rows are styled as cards.
   return (
-    <table className="protocols-table" role="table" data-wordy={head.length <= 4 || undefined}>
+    <table className="kit-table protocols-table" role="table" data-wordy={head.length <= 4 || undefined}>
       <caption>{title}</caption>
       <thead role="rowgroup">
         <tr role="row">

@@ -29,7 +29,7 @@ export function RuleComparisonTable() {
 
 function Table({ measured }: { readonly measured: ReturnType<typeof measureRuleTopics> | null }) {
   return (
-    <table className="raft" role="table">
+    <table className="kit-table raft" role="table">
       <caption className="unseen">Rules that differ</caption>
       <thead role="rowgroup">
         <tr role="row">

@@ -35,7 +35,7 @@ export function ExplorationResults({ from, frame, request }: ExplorationResultsP
     top.current?.scrollIntoView({ block: 'start' });
   }, []);
   return (
-    <section ref={top} className="explore-found" aria-label="What can still happen">
+    <section ref={top} className="kit-form explore-found" aria-label="What can still happen">
       <p className="explore-end" data-end={frame.end ?? 'busy'}>
         <b>{describeExplorationEnd(frame)}</b> {formatInteger(frame.states)} states
       </p>

@@ -18,7 +18,7 @@ export function ExploreDrawer() {
   // Exploration requires the current engine.
   if (legacyEngine !== null) return <MigrateRunPrompt version={legacyEngine} />;
   return (
-    <div className="explore">
+    <div className="kit-form explore">
       <ExploreForm exploring={exploring} />
       <Status className="unseen">{describeExplorationStage(exploring)}</Status>
       {exploring.stage === 'failed' && (

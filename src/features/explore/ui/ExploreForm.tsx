@@ -33,7 +33,7 @@ export function ExploreForm({ exploring }: { readonly exploring: ExplorationStat
   );
   return (
     <form
-      className="explore-form"
+      className="kit-form"
       onSubmit={(e) => {
         e.preventDefault();
         if (!busy) void startExploring();
@@ -42,10 +42,10 @@ export function ExploreForm({ exploring }: { readonly exploring: ExplorationStat
       <p className="kit-sentence">
         From the moment shown, messages arrive in every order: soon, late or never. What else may happen, and how often?
       </p>
-      <div className="explore-faults">{BASIC_FAULTS.map(renderBudget)}</div>
+      <div className="kit-form explore-faults">{BASIC_FAULTS.map(renderBudget)}</div>
       <details className="explore-more">
         <summary>More that may happen</summary>
-        <div className="explore-faults">{ADVANCED_FAULTS.map(renderBudget)}</div>
+        <div className="kit-form explore-faults">{ADVANCED_FAULTS.map(renderBudget)}</div>
       </details>
       <TextField
         label="Can this still come? (if you want to ask)"

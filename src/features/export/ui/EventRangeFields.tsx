@@ -24,7 +24,7 @@ export function EventRangeFields({ range, shown, tip, canEditStart, onChange }: 
         {canEditStart && <NumberField label="From event" value={range.from} min={0} max={tip} onCommit={(from) => set({ from })} />}
         <NumberField label={canEditStart ? 'To event' : 'Up to event'} value={range.to} min={0} max={tip} onCommit={(to) => set({ to })} />
       </div>
-      <div className="export-range-ways">
+      <div className="kit-actions">
         <Button size="sm" onClick={() => onChange(fullEventRange(tip))}>
           Whole run
         </Button>

@@ -79,7 +79,7 @@ export function CreateAssignmentDialog() {
         value={draft.question}
         onChange={(e) => change({ question: e.target.value })}
       />
-      <section className="assign-goals" aria-label="Goals">
+      <section className="kit-stack assign-goals" aria-label="Goals">
         <h3 className="kit-choose-label">Goals</h3>
         {draft.goals.length > 0 && (
           <ul>

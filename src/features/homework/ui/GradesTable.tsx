@@ -21,8 +21,8 @@ interface TableProps {
 export function GradesTable({ rows, goals, open }: TableProps) {
   const goalLabels = describeClassGoals(goals, rows);
   return (
-    <div className="grades-table" tabIndex={0} role="group" aria-label="Students and goals, table">
-      <table>
+    <div className="kit-table-frame grades-table" tabIndex={0} role="group" aria-label="Students and goals, table">
+      <table className="kit-table">
         <caption className="unseen">Which student reached which goal, and when in virtual time</caption>
         <thead>
           <tr>

@@ -3,8 +3,8 @@ import { fileNameOf, type RosterEntry } from '../submissions/submission-roster.t
 
 export function IgnoredFilesTable({ files }: { readonly files: readonly RosterEntry[] }) {
   return (
-    <div className="grades-table" tabIndex={0} role="group" aria-label="Ignored files, table">
-      <table>
+    <div className="kit-table-frame grades-table" tabIndex={0} role="group" aria-label="Ignored files, table">
+      <table className="kit-table">
         <caption className="unseen">Files that do not affect a grade</caption>
         <thead>
           <tr>

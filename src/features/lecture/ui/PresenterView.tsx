@@ -43,12 +43,12 @@ export function PresenterView() {
       <ProjectorStatus />
       <div className="desk-body" tabIndex={0} role="group" aria-label="Notes and next cue">
         {lecture.opening ? (
-          <p className="desk-note">The lesson’s run is being opened.</p>
+          <p className="kit-note">The lesson’s run is being opened.</p>
         ) : cue === undefined ? (
           run.bookmarks.length === 0 ? (
             <NoCues />
           ) : (
-            <p className="desk-note">Before the first cue. The class sees the cluster, and a sentence on what happens.</p>
+            <p className="kit-note">Before the first cue. The class sees the cluster, and a sentence on what happens.</p>
           )
         ) : (
           <CurrentCue cue={cue} atCue={cue.event === event} answered={due === undefined} readOnly={run.readOnly} />
@@ -88,11 +88,11 @@ function ProjectorStatus() {
   const { state } = useProjector();
   if (state === 'open')
     return (
-      <p className="desk-note desk-window">
+      <p className="kit-note desk-window">
         The projector’s window is open. Move it to the projector, and press F there for the full screen.
       </p>
     );
-  if (state === 'opening') return <p className="desk-note desk-window">The projector’s window is opening.</p>;
+  if (state === 'opening') return <p className="kit-note desk-window">The projector’s window is opening.</p>;
   return (
     <Status as="div" className="desk-window" data-tone="warn">
       <p>
@@ -127,7 +127,7 @@ function CurrentCue({ cue, atCue, answered, readOnly }: CurrentCueProps) {
         {!readOnly && <IconButton icon={Pencil} label="Edit this cue" variant="quiet" size="sm" onClick={() => openBookmarkEditor(cue)} />}
       </h2>
       {!atCue && (
-        <p className="desk-note">
+        <p className="kit-note">
           The run has gone on since. The class reads what happens{question === undefined ? '' : ', and the question'}.
         </p>
       )}
@@ -146,7 +146,7 @@ function CurrentCue({ cue, atCue, answered, readOnly }: CurrentCueProps) {
             ))}
           </ul>
           {question.why !== '' && <p>{question.why}</p>}
-          <p className="desk-note">{answered ? 'The class sees the answer.' : 'The class sees the question without the answer.'}</p>
+          <p className="kit-note">{answered ? 'The class sees the answer.' : 'The class sees the question without the answer.'}</p>
         </div>
       )}
     </section>
@@ -168,12 +168,12 @@ function NextCue({ next, lesson, hasCues }: NextCueProps) {
         <p>{lesson.lesson.stops[lesson.stop]!.title}</p>
       </section>
     );
-  if (next === undefined) return hasCues ? <p className="desk-next desk-note">No cue comes after this one.</p> : null;
+  if (next === undefined) return hasCues ? <p className="desk-next kit-note">No cue comes after this one.</p> : null;
   return (
     <section className="desk-next" aria-label="Next">
       <h3>Next, at {formatTime(next.at)} ms</h3>
       <p>{next.title}</p>
-      {next.question !== undefined && <p className="desk-note">{next.question.ask}</p>}
+      {next.question !== undefined && <p className="kit-note">{next.question.ask}</p>}
     </section>
   );
 }

@@ -36,7 +36,7 @@ export function HighlightButtons({ targets }: { readonly targets: readonly Lesso
   }, [targets, running]);
   if (targets.length === 0) return null;
   return (
-    <ul className="lesson-looks" aria-label="Look at">
+    <ul className="kit-actions-tight" aria-label="Look at">
       {targets.map((target) => (
         <li key={target.label}>
           <button

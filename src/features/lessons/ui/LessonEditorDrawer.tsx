@@ -45,7 +45,7 @@ function EmptyEditor() {
       title="Write a lesson of your own"
       text="A lesson is a text: what to read, what the cluster does, and what to predict. It is shown beside the text while you write."
       action={
-        <span className="writing-begin">
+        <span className="kit-actions writing-begin">
           <Button variant="primary" onClick={() => void previewStop(createLessonFromExample(), 0)}>
             Begin with an example
           </Button>
@@ -90,7 +90,7 @@ function LessonEditor({ stored }: { readonly stored: UserLesson }) {
   const field = useRef<HTMLTextAreaElement>(null);
   return (
     <div className="writing">
-      <div className="writing-acts">
+      <div className="kit-actions">
         <Button size="sm" icon={Download} onClick={() => (saveNow(), downloadLesson(id))}>
           Save as a file
         </Button>

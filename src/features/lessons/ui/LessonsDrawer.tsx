@@ -53,7 +53,7 @@ export function LessonsDrawer() {
             { value: 'questions', label: 'By question' },
           ]}
         />
-        <p className="lesson-facts">
+        <p className="kit-fine-print lesson-facts">
           {done} of {LESSONS.length} done
         </p>
       </div>
@@ -85,7 +85,7 @@ function LessonsByTopic() {
   return LESSON_PARTS.map(({ title, lessons }) => (
     <section key={title} className="lesson-part" aria-label={title}>
       <h3>{title}</h3>
-      <ul className="lesson-cards">
+      <ul className="kit-stack">
         {lessons.map((lesson) => (
           <LessonCard key={lesson.id} lesson={lesson} />
         ))}
@@ -101,7 +101,7 @@ function UserLessons() {
     <section className="lesson-part" aria-label="Your own">
       <h3>Your own</h3>
       {own.length === 0 && <p className="lesson-intro">A lesson is a text that you can write, or open from a file.</p>}
-      <ul className="lesson-cards">
+      <ul className="kit-stack">
         {own.map(({ id }) => {
           const lesson = parseUserLesson(id)?.lesson ?? null;
           return lesson === null ? <InvalidLessonCard key={id} id={id} /> : <LessonCard key={id} lesson={lesson} />;
@@ -149,7 +149,7 @@ const COPY_LABELS = {
 /** Label that distinguishes two versions of a lesson. */
 function CopyLabel({ id }: { readonly id: string }) {
   const copy = useUserLessons((own) => own.lessons.find((lesson) => lesson.id === id)?.copy);
-  return copy === undefined ? null : <p className="lesson-facts">{COPY_LABELS[copy]}</p>;
+  return copy === undefined ? null : <p className="kit-fine-print lesson-facts">{COPY_LABELS[copy]}</p>;
 }
 
 function LessonCard({ lesson }: { readonly lesson: Lesson }) {
@@ -175,7 +175,7 @@ function LessonCard({ lesson }: { readonly lesson: Lesson }) {
         </div>
       )}
       <div className="lesson-card-acts">
-        <p className="lesson-facts">
+        <p className="kit-fine-print lesson-facts">
           about {plural(estimateLessonMinutes(lesson), 'minute')} · {open ? 'open now, ' : ''}
           {formatLessonProgress(lesson, progress)}
         </p>
@@ -193,7 +193,7 @@ function LessonCard({ lesson }: { readonly lesson: Lesson }) {
 function Prerequisites({ lesson: { buildsOn = [] } }: { readonly lesson: Lesson }) {
   const progressById = useUiState((c) => c.lessons);
   const before = LESSONS.filter((l) => buildsOn.includes(l.id) && progressById[l.id]?.done !== true);
-  return before.length === 0 ? null : <p className="lesson-facts">Builds on {joinWords(before.map((l) => `“${l.title}”`))}</p>;
+  return before.length === 0 ? null : <p className="kit-fine-print lesson-facts">Builds on {joinWords(before.map((l) => `“${l.title}”`))}</p>;
 }
 
 /** Starts, resumes or restarts a lesson. */

@@ -36,8 +36,8 @@ export function ReviewQuestions({ cards, onDone }: ReviewQuestionsProps) {
     else setAt(at + 1);
   };
   return (
-    <div className="lesson-recall" role="group" aria-label="From earlier lessons">
-      <p className="lesson-facts">
+    <div className="kit-stack" role="group" aria-label="From earlier lessons">
+      <p className="kit-fine-print lesson-facts">
         From “{lesson.title}”{cards.length > 1 && ` · question ${at + 1} of ${cards.length}`}
       </p>
       <PredictionQuestion

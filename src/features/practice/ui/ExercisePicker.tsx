@@ -13,7 +13,7 @@ export function ExercisePicker() {
   const weakRules = useUiState((c) => rulesToPractice(c.practised).slice(0, 3).join(' '));
   return (
     <>
-      <ul className="practice-levels">
+      <ul className="kit-stack">
         {PRACTICE_LEVELS.map((level, i) => (
           <li key={level.id}>
             <button

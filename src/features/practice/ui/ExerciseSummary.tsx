@@ -28,7 +28,7 @@ export function ExerciseSummary({ exercise }: { readonly exercise: PracticeExerc
       {wrong.length > 0 && (
         <>
           <h3>What to practise</h3>
-          <ul className="practice-rules">
+          <ul className="kit-stack-loose">
             {wrong.slice(0, MAX_RULES_SHOWN).map((code) => (
               <li key={code}>
                 <p>
@@ -40,7 +40,7 @@ export function ExerciseSummary({ exercise }: { readonly exercise: PracticeExerc
           </ul>
         </>
       )}
-      <p className="practice-acts">
+      <p className="kit-row-wrap">
         <Button variant="primary" icon={ArrowRight} onClick={() => startExercise(exercise.level, randomExerciseSeed())}>
           Another one
         </Button>
@@ -70,7 +70,7 @@ function ShareLink({ exercise }: { readonly exercise: PracticeExercise }) {
     }
   };
   return (
-    <div className="practice-link">
+    <div className="kit-row-wrap practice-link">
       <label htmlFor="practice-address">A link to this exercise, for a class</label>
       <input id="practice-address" className="kit-input" readOnly value={url} onFocus={(e) => e.target.select()} />
       <Button icon={Link} onClick={() => void copy()}>

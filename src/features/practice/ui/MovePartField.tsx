@@ -18,7 +18,7 @@ export function MovePartField({ part, chosen, active, finished, wrong }: MovePar
         {part.prompt}
         {part.multiple === true && <span className="practice-many"> Choose all that fit.</span>}
       </legend>
-      <div className="practice-choices">
+      <div className="kit-actions-tight">
         {part.choices.map((choice, i) => (
           <button
             key={choice.id}

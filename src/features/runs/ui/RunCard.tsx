@@ -35,15 +35,15 @@ export function RunCard({ run, open, onDelete }: RunCardProps) {
       ? 'This run is open in another tab.'
       : null;
   return (
-    <li className="run" data-current={open || undefined} aria-busy={busy || undefined}>
+    <li className="kit-list-card run" data-current={open || undefined} aria-busy={busy || undefined}>
       <button type="button" className="run-open" aria-current={open || undefined} disabled={busy} onClick={() => void handleOpen()}>
-        <span className="run-title">
+        <span className="kit-list-card-title run-title">
           <span className="run-name">{title}</span>
-          {(open || openInOtherTab) && <span className="run-here">{open ? 'here' : 'in another tab'}</span>}
+          {(open || openInOtherTab) && <span className="kit-current-badge">{open ? 'here' : 'in another tab'}</span>}
         </span>
-        <span className="run-when">{describeRunDates(run, open || openInOtherTab, now)}</span>
-        <span className="run-when">{describeRunSize(run)}</span>
-        <span className="run-when">{busy ? 'One moment' : describeRunRetention(run)}</span>
+        <span className="kit-list-card-time run-when">{describeRunDates(run, open || openInOtherTab, now)}</span>
+        <span className="kit-list-card-time run-when">{describeRunSize(run)}</span>
+        <span className="kit-list-card-time run-when">{busy ? 'One moment' : describeRunRetention(run)}</span>
       </button>
       {renaming && <RenameField name={run.title} subject="run" onDone={rename} />}
       <span className="run-acts">

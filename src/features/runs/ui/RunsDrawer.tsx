@@ -35,15 +35,15 @@ export function RunsDrawer() {
   const runs = (storedRuns ?? []).map((r) => (r.id === open?.id ? { ...r, title: open.title, events: open.tipEvent, at: open.tipAt } : r));
   const found = filterRunsByTitle(runs, search);
   return (
-    <div className="runs">
+    <div className="kit-stack-loose">
       <p className="runs-intro">Every world, lesson and file that you open becomes a run of its own. This browser keeps them here.</p>
-      <div className="runs-head">
+      <div className="kit-actions">
         <Button icon={Globe} onClick={openWorlds}>
           New run
         </Button>
         <CommandButton command="open" label="Open a run file" tooltip="Open a run that was saved as a file" />
       </div>
-      <div className="runs-head">
+      <div className="kit-actions">
         <Button
           icon={Archive}
           aria-disabled={busy || undefined}
@@ -66,7 +66,7 @@ export function RunsDrawer() {
         />
       )}
       {storedRuns !== null && found.length === 0 && <NoRuns searched={runs.length > 0} onShowAll={() => setSearch('')} />}
-      <ul className="runs-list" aria-label="My runs">
+      <ul className="kit-stack" aria-label="My runs">
         {found.map((run) => (
           <RunCard key={run.id} run={run} open={run.id === open?.id} onDelete={() => setDeleting(run)} />
         ))}

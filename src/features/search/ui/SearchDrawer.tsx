@@ -11,7 +11,7 @@ export function SearchDrawer() {
   const search = useSearch();
   const { stage, result, progress, error } = search;
   return (
-    <div className="search">
+    <div className="kit-sections">
       <SearchForm search={search} />
       <Status className="unseen">{describeSearchStage(search)}</Status>
       {stage === 'failed' && (

@@ -48,7 +48,7 @@ export function SearchForm({ search }: { readonly search: SearchState }) {
   };
   return (
     <form
-      className="search-form"
+      className="kit-form"
       onSubmit={(e) => {
         e.preventDefault();
         begin();

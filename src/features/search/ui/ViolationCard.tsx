@@ -31,7 +31,7 @@ export function ViolationCard({ result }: { readonly result: SearchResult }) {
       </h3>
       <p>{shown.says}</p>
       {shown.facts.length > 0 && (
-        <ol className="search-facts">
+        <ol className="kit-stack search-facts">
           {shown.facts.map((fact) => (
             <li key={fact}>{fact}</li>
           ))}
@@ -53,7 +53,7 @@ function SizeTable({
   readonly stopped: boolean;
 }) {
   return (
-    <table className="search-sizes">
+    <table className="kit-table-compact search-sizes">
       <thead>
         <tr>
           <th scope="col">Its history</th>
@@ -84,7 +84,7 @@ function ViolationActions({ play, found }: { readonly play: ReplayableRun; reado
   return (
     <>
       {describeCaveat(play, found) !== '' && <p className="kit-sentence">{describeCaveat(play, found)}</p>}
-      <div className="search-acts">
+      <div className="kit-actions">
         <Button
           variant="primary"
           icon={Play}

@@ -27,7 +27,7 @@ const OPTIONS = SWEEPABLE_FIELDS.map((field) => ({ value: field, label: CONFIG_F
 
 export function MeasureForm({ ask, run, sweep, busy, onQuestion, onValidityChange }: MeasureFormProps) {
   return (
-    <div className="measure-form">
+    <div className="kit-sections">
       <section aria-label="Questions">
         <ul className="measure-questions">
           {SWEEP_PRESETS.map((q) => (
@@ -105,7 +105,7 @@ function ValuesField({ field, values, disabled, onValidityChange }: ValuesFieldP
     if (read.ok && read.value.join() !== values.join()) updateSweepRequest({ values: read.value });
   };
   return (
-    <div className="measure-values">
+    <div className="kit-stack-tight">
       <TextField
         label={`Values${unit === '' ? '' : `, ${unit}`}`}
         className="measure-values-field"
@@ -143,7 +143,7 @@ function SettingOverrides({ also, run, busy }: { readonly also: Partial<WorldCon
   const merged = { ...run, ...also };
   if (overridden.length === 0) return null;
   return (
-    <ul className="measure-also" aria-label="Otherwise than in the run">
+    <ul className="kit-actions" aria-label="Otherwise than in the run">
       {overridden.map((name) => (
         <li key={name}>
           <button

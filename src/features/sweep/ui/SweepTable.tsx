@@ -56,7 +56,7 @@ export function SweepTable({ measured, highlightedValue: looked, onOpen }: Sweep
     downloadText('measured.txt', `${sweepToCsv(measured)}\n${describeHowToRepeat(fragment)}\n`, 'text/plain');
   return (
     <section className="measure-figures" aria-label="Figures">
-      <div className="measure-figures-head">
+      <div className="kit-row-wrap measure-figures-head">
         <h3>Figures</h3>
         <Button size="sm" icon={Link} onClick={() => void copyMeasurementLink(fragment, saveWithLink)}>
           Copy a link
@@ -71,8 +71,8 @@ export function SweepTable({ measured, highlightedValue: looked, onOpen }: Sweep
           CSV, decimal comma
         </Button>
       </div>
-      <div className="measure-table" tabIndex={0} role="group" aria-label="Figures, table">
-        <table>
+      <div className="kit-table-frame measure-table" tabIndex={0} role="group" aria-label="Figures, table">
+        <table className="kit-table-compact">
           <caption className="unseen">{label}, and what was measured at each value</caption>
           <thead>
             <tr>

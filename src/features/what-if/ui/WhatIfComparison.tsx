@@ -18,7 +18,7 @@ export function WhatIfComparison({ frame, change }: { readonly frame: WhatIfFram
   const [first, ...rest] = frame.verdict;
   return (
     <>
-      <Status as="div" className="what-if-verdict">
+      <Status as="div" className="kit-stack-tight what-if-verdict">
         <p className="what-if-lead">{first}</p>
         {rest.length > 0 && (
           <ul>

@@ -42,7 +42,7 @@ export function WhatIfForm() {
   );
   return (
     <div className="what-if-choices">
-      <section className="what-if-settings" aria-label="What is different">
+      <section className="kit-sections" aria-label="What is different">
         <h3>What is different</h3>
         {COMMON_FIELDS.map(control)}
         <RuleSelect change={change} run={run} busy={busy} />

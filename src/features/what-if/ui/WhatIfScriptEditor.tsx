@@ -11,7 +11,7 @@ import { TextField } from '../../../ui/kit/Field.tsx';
 export function WhatIfScriptEditor({ busy }: { readonly busy: boolean }) {
   const { story } = useWhatIf();
   return (
-    <section className="what-if-story" aria-label="What was done">
+    <section className="kit-sections" aria-label="What was done">
       <h3>What was done</h3>
       {story === null ? <p className="kit-sentence">The run is executed again, to see when.</p> : <ActionList story={story} busy={busy} />}
     </section>

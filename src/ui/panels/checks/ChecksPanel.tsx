@@ -76,7 +76,7 @@ function ViolationDetails({ violation, at }: { readonly violation: Violation; re
       </h3>
       <p>{says}</p>
       <p className="kit-sentence">{where.join(' · ')}</p>
-      <ol className="checks-facts">
+      <ol className="kit-stack checks-facts">
         {facts.map((fact, i) => (
           <li key={i}>
             <span aria-hidden>{i === 0 ? 'One fact' : 'The other'}</span>
@@ -90,7 +90,7 @@ function ViolationDetails({ violation, at }: { readonly violation: Violation; re
           what clients have heard.
         </p>
       )}
-      <div className="checks-acts">
+      <div className="kit-actions">
         <Button
           size="sm"
           disabled={at === event + 1}

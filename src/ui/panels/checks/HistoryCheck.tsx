@@ -23,7 +23,7 @@ export function HistoryCheck({ at }: { readonly at: number }) {
         Looks for one order of all operations, key by key, in which every answer is right and none comes before it was asked for (Wing and
         Gong, Lowe).
       </p>
-      <div className="checks-acts">
+      <div className="kit-actions">
         <Button size="sm" icon={ScanSearch} disabled={busy} onClick={() => void runHistoryCheck()}>
           {busy ? 'Checking' : 'Check the whole history'}
         </Button>
@@ -51,7 +51,7 @@ function HistoryCheckResult({ report, at }: { readonly report: LinearizabilityRe
     box.current?.scrollIntoView({ block: 'nearest' });
   }, [report]);
   return (
-    <div ref={box} className="checks-verdict" data-verdict={verdict}>
+    <div ref={box} className="kit-stack checks-verdict" data-verdict={verdict}>
       <p className="checks-verdict-word">
         <Icon className="kit-icon" aria-hidden />
         {formatHistoryResult(report)}
@@ -70,7 +70,7 @@ function ViolationWindow({ window }: { readonly window: NonlinearizableWindow })
     <>
       <p>{window.says}</p>
       <HistoryWindowDiagram window={window} />
-      <div className="checks-acts">
+      <div className="kit-actions">
         <Button size="sm" icon={ZoomIn} tooltip="Zooms the time track to these operations" onClick={showWindowOnTimeline}>
           Show it on the time track
         </Button>
@@ -78,7 +78,7 @@ function ViolationWindow({ window }: { readonly window: NonlinearizableWindow })
       <ol className="checks-window" aria-label={`Operations on ${window.key}, by the time of asking`}>
         {window.operations.map((o) => (
           <li key={o.command} data-wrong={o.wrong || undefined}>
-            <span className="checks-operation">
+            <span className="kit-row checks-operation">
               <b className="mono">{o.command}</b>
               <Button
                 size="sm"

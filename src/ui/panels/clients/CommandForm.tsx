@@ -92,7 +92,7 @@ function Form() {
     (fields.op !== 'get' && fields.op !== 'delete' && !parseCommandFields(fields).ok);
   return (
     <form
-      className="command"
+      className="kit-stack-loose command"
       noValidate
       onSubmit={(e) => e.preventDefault()}
       onKeyDown={(e) => {

@@ -31,7 +31,7 @@ function NodeDiskFaults({ frame, disabled }: { readonly frame: Frame; readonly d
         options={frame.nodes.map((n) => ({ value: String(n.id), label: formatAddress(n.id) }))}
         onChange={(v) => setSelected(Number(v))}
       />
-      <ul className="controls-faults" aria-label={`Faults of the disk of ${formatAddress(node.id)}`}>
+      <ul className="kit-stack-loose controls-faults" aria-label={`Faults of the disk of ${formatAddress(node.id)}`}>
         <StallControl node={node} disabled={disabled} />
         {listDiskFaults(node).map((fault) => (
           <li key={fault.act}>

@@ -89,7 +89,7 @@ function MembershipForm({ frame, disabled }: { readonly frame: Frame; readonly d
           onChange={setPolicy}
         />
       )}
-      <div className="controls-acts">
+      <div className="kit-actions">
         <Button
           size="sm"
           icon={CirclePlus}

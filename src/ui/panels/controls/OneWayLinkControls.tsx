@@ -22,7 +22,7 @@ export function OneWayLinkControls() {
   const { oneWay } = groupCutLinks(frame.cuts);
   return (
     <Section title="One link, one way" note={APPLIES_IMMEDIATELY_NOTE}>
-      <div className="controls-link">
+      <div className="kit-row controls-link">
         <Select
           bare
           label="From"

@@ -55,7 +55,7 @@ function PartitionEditor({ frame, disabled }: { readonly frame: Frame; readonly 
           onMove={move}
         />
       </div>
-      <div className="controls-quick">
+      <div className="kit-actions controls-quick">
         <Button size="sm" disabled={disabled || leader === null} onClick={() => leader !== null && setSelected([leader])}>
           Leader alone
         </Button>
@@ -63,7 +63,7 @@ function PartitionEditor({ frame, disabled }: { readonly frame: Frame; readonly 
           Leader in the minority
         </Button>
       </div>
-      <div className="controls-acts">
+      <div className="kit-actions">
         <Button
           size="sm"
           icon={Scissors}
@@ -75,7 +75,7 @@ function PartitionEditor({ frame, disabled }: { readonly frame: Frame; readonly 
         </Button>
         <CommandButton command="heal" label="Heal" size="sm" icon={Link2} tooltip="Mend every link" disabled={disabled} />
       </div>
-      <p className="controls-now" data-cut={cuts !== '' || undefined}>
+      <p className="kit-fine-print controls-now" data-cut={cuts !== '' || undefined}>
         {cuts === '' ? 'Nothing is cut now.' : cuts}
       </p>
     </Section>

@@ -43,7 +43,7 @@ export function RuleSwitches() {
           Find what “{formatRuleName(selected[0]!)}” breaks
         </Button>
       )}
-      <div className="controls-switches">
+      <div className="kit-stack-loose controls-switches">
         {switchesOf(protocol).map((name) => (
           <Switch
             key={name}

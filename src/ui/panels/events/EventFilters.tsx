@@ -55,7 +55,7 @@ export const EventFilterBar = memo(function EventFilterBar({ actors }: { readonl
     setEventFilter({ topics: filter.topics.includes(topic) ? filter.topics.filter((t) => t !== topic) : [...filter.topics, topic] });
   return (
     <div className="events-bar">
-      <div className="events-bar-line">
+      <div className="kit-row-wrap">
         <Segmented
           bare
           label="Which events"

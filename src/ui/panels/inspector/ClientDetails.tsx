@@ -10,7 +10,7 @@ export function ClientDetails({ id, frame }: { readonly id: number; readonly fra
   const sessions = frame.clients.filter((c) => c.id === id);
   if (sessions.length === 0) return <InspectorSummary>{formatAddress(id)} has asked nothing at the moment shown.</InspectorSummary>;
   return (
-    <div className="inspector-body">
+    <div className="kit-sections inspector-body">
       {sessions.map((c, i) => (
         <Session key={c.session} client={c} frame={frame} first={i === 0} />
       ))}

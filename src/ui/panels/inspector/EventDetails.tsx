@@ -25,10 +25,10 @@ export function EventDetails({ event }: { readonly event: number }) {
   if (e === null) return <InspectorSummary>{found.refusal === '' ? 'Asking the engine.' : found.refusal}</InspectorSummary>;
   const { cause } = e;
   return (
-    <div className="inspector-body">
+    <div className="kit-sections inspector-body">
       <div className="inspector-top">
         <InspectorSummary>{e.text}</InspectorSummary>
-        <div className="inspector-acts">
+        <div className="kit-actions-tight">
           <Button size="sm" onClick={() => void seek(event + 1)} tooltip="Shows the cluster just after this event.">
             Go there
           </Button>

@@ -34,7 +34,7 @@ export function FlightDetails({ id, sentBy, frame }: FlightDetailsProps) {
   if (f === null) return <InspectorSummary>This message is not under way at the moment shown.</InspectorSummary>;
   const notInFlight = found === undefined;
   return (
-    <div className="inspector-body">
+    <div className="kit-sections inspector-body">
       <div className="inspector-top">
         <p className="inspector-state" style={{ color: ballotCssColor(f.ballot) }}>
           <MessageShapeIcon shape={f.shape} answer={f.answer} />
@@ -86,7 +86,7 @@ const deliveryEntries = (f: FlightFrame, past: MessageDetails | null): readonly 
 function SeekButtons({ sentBy, endedBy }: { readonly sentBy: EventNumber | null; readonly endedBy: EventNumber | null }) {
   if (sentBy === null) return null;
   return (
-    <div className="inspector-acts">
+    <div className="kit-actions-tight">
       <Button size="sm" onClick={() => void seek(sentBy + 1)} tooltip="Shows the cluster just after it was sent.">
         Show it sent
       </Button>

@@ -10,7 +10,7 @@ interface InspectorActionsProps {
 
 export function InspectorActions({ label, actions, disabled }: InspectorActionsProps) {
   return (
-    <div className="inspector-acts" role="group" aria-label={label}>
+    <div className="kit-actions-tight" role="group" aria-label={label}>
       {actions.map((action) => (
         <Button
           key={action.label}

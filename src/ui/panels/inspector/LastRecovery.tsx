@@ -21,7 +21,7 @@ export function LastRecovery({ node, event }: { readonly node: number; readonly 
   if (mark === undefined) return null;
   return (
     <Section title="Its last recovery" note={`at ${formatTime(mark.at)} ms`}>
-      <div className="inspector-acts">
+      <div className="kit-actions-tight">
         <Button
           size="sm"
           tooltip={`${capitalize(t.checkpoint)}, records, ${t.entries} run again: what each gave back, in order.`}

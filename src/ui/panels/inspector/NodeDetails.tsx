@@ -24,7 +24,7 @@ export function NodeDetails({ id, frame }: { readonly id: number; readonly frame
       </InspectorSummary>
     );
   return (
-    <div className="inspector-body">
+    <div className="kit-sections inspector-body">
       <div className="inspector-top">
         <p className="inspector-state">
           <span className="inspector-dot" data-node={id} data-status={node.status} aria-hidden />

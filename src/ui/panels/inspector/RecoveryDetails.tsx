@@ -22,12 +22,12 @@ export function RecoveryDetails({ node, event }: { readonly node: number; readon
   const { at, total, steps, from } = page;
   const currentStep = steps[step - from];
   return (
-    <div className="inspector-body">
+    <div className="kit-sections inspector-body">
       <div className="inspector-top">
         <InspectorSummary>
           How n{node} came back at {formatTime(at)} ms, from what its disk held and from nothing else.
         </InspectorSummary>
-        <div className="inspector-acts">
+        <div className="kit-actions-tight">
           <Button size="sm" tooltip="Shows the cluster just after it." onClick={() => void seek(event + 1)}>
             Go there
           </Button>

@@ -29,7 +29,7 @@ export function SlotDetails({ slot, node, frame }: { readonly slot: number; read
   const i = slot - frame.log.first;
   const inView = i >= 0 && i < frame.log.count;
   return (
-    <div className="inspector-body">
+    <div className="kit-sections inspector-body">
       <div className="inspector-top">
         {refusal !== '' && <InspectorSummary tone="bad">{refusal}</InspectorSummary>}
         {detail === null && refusal === '' && <InspectorSummary>Asking the engine.</InspectorSummary>}

@@ -61,7 +61,7 @@ export function StoredLog({ node, written, synced }: { readonly node: number; re
 function Table({ rows, node }: { readonly rows: StoredRows; readonly node: number }) {
   if (rows.rows.length === 0) return <p className="kit-sentence">No row of n{node} is stored.</p>;
   return (
-    <table className="inspector-rows">
+    <table className="kit-table-compact inspector-rows">
       <thead>
         <tr>
           <th scope="col">Row</th>

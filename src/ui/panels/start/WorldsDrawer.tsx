@@ -55,7 +55,7 @@ export function WorldsDrawer() {
       {groupWorlds(found).map(({ group, worlds }) => (
         <section key={group} aria-label={group}>
           <h3 className="worlds-group">{group}</h3>
-          <ul className="worlds-list">
+          <ul className="kit-stack">
             {worlds.map((world) => (
               <WorldCard key={world.id} world={world} current={world.title === title} />
             ))}
@@ -74,9 +74,9 @@ function WorldCard({ world, current }: { readonly world: BuiltInScenario; readon
   return (
     <li className="world" data-current={current || undefined}>
       <button type="button" className="world-open" aria-current={current} onClick={() => void open()}>
-        <span className="world-title">
+        <span className="kit-list-card-title">
           {world.title}
-          {current && <span className="world-here">here</span>}
+          {current && <span className="kit-current-badge">here</span>}
         </span>
         <span className="world-about">{world.about}</span>
       </button>

@@ -19,7 +19,7 @@ export function LiveIndicator({ short }: { readonly short: boolean }) {
       </Tooltip>
     );
   return (
-    <div className="moment-past">
+    <div className="kit-row moment-past">
       {!short && !readOnly && (
         <Tooltip text="What happened after this moment is kept as a branch below the time track.">
           <span className="moment" data-past="" tabIndex={0}>

@@ -46,7 +46,7 @@ export function RunUntilDialog() {
       }
     >
       <div
-        className="until"
+        className="kit-stack until"
         role="radiogroup"
         aria-label="What is waited for"
         onKeyDown={(e) => {

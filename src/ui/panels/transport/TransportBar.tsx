@@ -36,7 +36,7 @@ export function TransportBar({ mode, embed }: { readonly mode: LayoutMode; reado
       {handheld ? <SpeedMenu /> : <SpeedSlider />}
       <span className="transport-space" />
       {!phone && !embed && <CommandIconButton command="undo" variant="quiet" />}
-      <div className="transport-where" data-short={handheld || undefined}>
+      <div className="kit-row transport-where" data-short={handheld || undefined}>
         {!tight && <LiveIndicator short={handheld || embed} />}
         <PlayheadClock short={handheld} />
       </div>
