@@ -10,9 +10,9 @@ import { listenForProjector } from '../features/lecture/state/projector-listener
 import { watchStoragePersistence } from '../ui/state/storage-persistence.ts';
 import { JOB_WORKER_NAME } from '../runtime/jobs/job.ts';
 import { setJobWorkerFactory } from '../runtime/jobs/run-job.ts';
-import { startUrlSync } from './url-sync.ts';
 import { markStartupComplete } from './console.ts';
 import { renderApp } from './render-app.tsx';
+import { startRouter } from './router.ts';
 import { startAutoplay } from './autoplay.ts';
 
 const makeWorker = (name: string): Worker => new Worker(new URL('./main-worker.ts', import.meta.url), { type: 'module', name });
@@ -35,7 +35,7 @@ async function startEngine(trace: string | null = null): Promise<void> {
     ...(trace === null ? {} : { trace: { name: 'The run of the lecture', text: trace, event: null } }),
   });
   await contentLoaded;
-  const navigated = await startUrlSync();
+  const navigated = await startRouter();
   await startAutoplay(navigated);
   markStartupComplete();
   await enableOfflineCache();

@@ -12,13 +12,13 @@ import { isSafari } from '../ui/state/storage-persistence.ts';
 import { wasTabReloaded } from '../ui/state/tab-state.ts';
 import { setEmbed } from '../ui/state/ui-state.ts';
 import './features.ts';
-import { syncUrlWithPlayhead, withUrlSyncPaused } from './url-sync.ts';
+import { startUrlSync, withUrlSyncPaused } from './url-sync.ts';
 import { registry } from '../ui/state/feature-registry.ts';
 
 /** Follows the page's URL, then keeps the URL up to date. Returns whether the URL led away from the resumed position. */
 export async function startRouter(): Promise<boolean> {
   const navigated = await navigate(parseFragment(location.hash), wasTabReloaded);
-  syncUrlWithPlayhead();
+  startUrlSync();
   window.addEventListener('hashchange', ({ newURL }) => {
     // Use the event's URL, because playback may already have overwritten `location.hash`.
     const params = parseFragment(new URL(newURL).hash);

@@ -15,9 +15,9 @@ import { setJobWorkerFactory } from '../runtime/jobs/run-job.ts';
 import type { FallbackRun } from '../runtime/host/protocol.ts';
 import { isPhone } from '../ui/kit/layout-mode.ts';
 import InlineWorker from './standalone-worker.ts?worker&inline';
-import { startUrlSync } from './url-sync.ts';
 import { markStartupComplete } from './console.ts';
 import { renderApp } from './render-app.tsx';
+import { startRouter } from './router.ts';
 
 const trace = standalonePage?.trace ?? null;
 const event = standalonePage?.event ?? null;
@@ -34,12 +34,12 @@ async function startEngine(lecture: string | null = null): Promise<void> {
   await initContentStore();
   const initialRun = lecture === null ? fallback : { ...fallback, trace: { name: 'The run of the lecture', text: lecture, event: null } };
   await connectEngine(() => new InlineWorker({ name: 'synod engine' }), initialRun);
-  if (lecture !== null) return startUrlSync().then(markStartupComplete);
+  if (lecture !== null) return startRouter().then(markStartupComplete);
   markRunSaved(); // The run is already saved in this file.
   if (!useUiState.getState().embed) showStandaloneNotice();
   openNotesIfPresent();
   notifyAtRecordingEnd();
-  const navigated = await startUrlSync();
+  const navigated = await startRouter();
   warnOnUnsavedChanges();
   // Do not autoplay when embedded, because the slide may not be visible yet.
   if (event === null && !navigated && !useUiState.getState().embed) await play(DEFAULT_PLAYBACK_SPEED);

@@ -7,7 +7,7 @@ import { formatFragment } from '../base/url-fragment.ts';
 import { useRunState, type RunState } from '../ui/state/run-state.ts';
 import { makeThrottle } from '../ui/state/throttle.ts';
 import { useUiState } from '../ui/state/ui-state.ts';
-import { setUrlParam, useUrlParams } from '../ui/state/url-params.ts';
+import { useUrlParams } from '../ui/state/url-params.ts';
 
 /** Browsers reject more than 100 URL updates in 30 seconds. */
 const URL_UPDATE_INTERVAL_MS = 700;
@@ -48,10 +48,7 @@ export async function withUrlSyncPaused<T>(open: () => Promise<T>): Promise<T> {
   }
 }
 
-export const startUrlSync = async (): Promise<boolean> => (await import('./router.ts')).startRouter();
-
-export function syncUrlWithPlayhead(): void {
-  useUiState.subscribe((now, before) => now.whatIf !== before.whatIf && setUrlParam('what-if', now.whatIf || null));
+export function startUrlSync(): void {
   updateUrlAndTitle();
   const { schedule } = makeThrottle(updateUrlAndTitle, URL_UPDATE_INTERVAL_MS);
   useUrlParams.subscribe(schedule);

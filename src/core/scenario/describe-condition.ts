@@ -1,6 +1,6 @@
 // Describes a condition in English, for the goals of an assignment. `printCondition` prints the condition syntax instead.
 import { assertNever } from '../../base/assert.ts';
-import { joinWords, formatNodeList, plural } from '../../base/format.ts';
+import { capitalize, joinWords, formatNodeList, plural } from '../../base/format.ts';
 import { formatInteger, formatAddress, type Address } from '../../base/units.ts';
 import { formatBallot } from '../../protocols/common/ballot.ts';
 import type { ProtocolTexts } from '../narration/protocol-texts.ts';
@@ -12,7 +12,7 @@ import { printPattern } from './message-pattern.ts';
 export function describeCondition(c: Condition, t: ProtocolTexts): string {
   const text = describeClause(c, t);
   // Do not capitalize node names, client names or commands.
-  return /^(?!del )[a-z]+ /.test(text) ? text.charAt(0).toUpperCase() + text.slice(1) : text;
+  return /^(?!del )[a-z]+ /.test(text) ? capitalize(text) : text;
 }
 
 const describeActor = (a: Address | null, fallback = 'a node'): string => {

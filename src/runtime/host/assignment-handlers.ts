@@ -6,7 +6,7 @@ import { GoalTracker } from '../../core/scenario/goal-tracker.ts';
 import type { JournalEntry } from '../../core/sim/inputs.ts';
 import { truncateRun, truncatedRunDigests } from '../../core/trace/truncate-run.ts';
 import { writeTrace } from '../../core/trace/trace-file.ts';
-import { titleToFileName } from './file-name.ts';
+import { titleToFileName } from '../../base/slug.ts';
 import { queueQuery, unwrapOrReject } from './handler-context.ts';
 import type { HandlerContext, RequestHandler } from './host.ts';
 import type { LiveRun } from './live-run.ts';

@@ -13,7 +13,7 @@ import { isScenarioFile } from '../../core/scenario/detect-format.ts';
 import { BUILT_IN_SCENARIOS } from '../../core/scenario/worlds.ts';
 import { readTrace, writeTrace } from '../../core/trace/trace-file.ts';
 import { unwrapOrReject, requireOpenRun } from './handler-context.ts';
-import { titleToFileName } from './file-name.ts';
+import { titleToFileName } from '../../base/slug.ts';
 import { replayTraceFile, prepareRunForTrace } from './replay-trace.ts';
 import type { HandlerContext, RequestHandler } from './host.ts';
 import { LiveRun, makeTimelineOptions, RunObserver } from './live-run.ts';

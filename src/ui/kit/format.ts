@@ -18,5 +18,3 @@ const trimSpeed = (n: number): string => (n >= 9.5 ? String(Math.round(n)) : Str
 
 /** Returns the CSS color of a node, also used for its ballots. */
 export const nodeCssColor = (node: number): string => `var(--n${((node - 1) % 9) + 1})`;
-
-export const formatCount = formatInteger;

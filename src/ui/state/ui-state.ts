@@ -64,11 +64,8 @@ export interface UiState extends StoredPreferences {
   dialog: DialogName | null;
   /** Session ID of the run whose assignment sheet was closed, or ''. */
   hiddenSheet: string;
-  /** Contents of the `link` and `rules` dialogs. */
-  link: string;
+  /** Contents of the `rules` dialog. */
   rules: readonly string[];
-  /** The what-if comparison in URL syntax (features/what-if/model/comparison-spec.ts), or ''. */
-  whatIf: string;
   /** The elements that the lesson highlights. */
   lit: ActiveHighlight | null;
   /** True if the lesson's current stop explains the violation, so the violation is expected. */
@@ -105,9 +102,7 @@ export const useUiState = create<UiState>()(
     lecture: opensAsProjector ? 'projector' : 'off',
     dialog: null,
     hiddenSheet: '',
-    link: '',
     rules: [],
-    whatIf: '',
     lesson: '',
     lessonAt: null,
     lit: null,
@@ -148,9 +143,6 @@ export function openDialog(dialog: DialogName): void {
     c.dialog = dialog;
   });
 }
-
-/** Formats a what-if comparison as a URL parameter. */
-export const formatWhatIfParam = (whatIf: string): string => (whatIf === '' ? '' : `&what-if=${encodeURIComponent(whatIf)}`);
 
 /** Opens the dialog that explains the rules with these codes. */
 export function openRulesDialog(codes: readonly string[]): void {

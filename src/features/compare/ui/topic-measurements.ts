@@ -5,7 +5,7 @@ import type { ReadMode } from '../../../protocols/common/client-messages.ts';
 import type { TakeoverStats } from '../../../core/metrics/protocol-stats.ts';
 import { repliesBeforeSync } from '../../../core/sim/config.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { formatCount } from '../../../ui/kit/format.ts';
+import { formatInteger } from '../../../base/units.ts';
 import { formatRate } from '../../../ui/panels/numbers/model-comparison.ts';
 import type { ComparisonTopicName } from './comparison-topics.ts';
 
@@ -69,7 +69,7 @@ const formatRoundTrips = (n: string): string => `${n} round ${n === '1' ? 'trip'
 function measureElection(t: TakeoverStats, { phase1Rounds = 0, elections }: Frame['counters']): TopicMeasurement {
   return observed(
     `${plural(t.asked, 'round trip')}, ${formatDuration(t.micros)}, ${plural(t.messages, 'message')}`,
-    `for n${t.node}’s ballot ${t.ballot}, the last to lead. Of ${plural(phase1Rounds, 'election')} in the whole run, ${formatCount(elections)} made a leader.`,
+    `for n${t.node}’s ballot ${t.ballot}, the last to lead. Of ${plural(phase1Rounds, 'election')} in the whole run, ${formatInteger(elections)} made a leader.`,
   );
 }
 
@@ -88,7 +88,7 @@ function measureEligibility(t: TakeoverStats): TopicMeasurement {
 
 const measurePromises = (t: TakeoverStats): TopicMeasurement =>
   observed(
-    `${plural(t.votes, 'vote')}, about ${formatCount(t.bytes)} bytes`,
+    `${plural(t.votes, 'vote')}, about ${formatInteger(t.bytes)} bytes`,
     `reported to n${t.node} by its quorum; in ${plural(t.learned, 'slot')} of them it had no vote itself.`,
   );
 
@@ -115,7 +115,7 @@ function measureCatchUp({ beside }: Frame['counters']): TopicMeasurement {
   if (copied + checkpointsSent === 0) return notObserved('Nobody has lagged: crash a follower (K), wait for commands, restart it (R).');
   return observed(
     `${plural(copied, 'entry', 'entries')}, ${plural(checkpointsSent, 'checkpoint')}`,
-    `sent to nodes that lacked them: about ${formatCount(copiedBytes)} and ${formatCount(checkpointsSentBytes)} bytes.`,
+    `sent to nodes that lacked them: about ${formatInteger(copiedBytes)} and ${formatInteger(checkpointsSentBytes)} bytes.`,
   );
 }
 
@@ -125,7 +125,7 @@ function measureCheckpoints({ config, counters: { beside } }: MeasuredFrame): To
   return notObserved(
     config.checkpointEvery === 0
       ? 'Checkpoints are turned off in this world (Cluster).'
-      : `Each node saves one after ${formatCount(config.checkpointEvery)} applied slots.`,
+      : `Each node saves one after ${formatInteger(config.checkpointEvery)} applied slots.`,
   );
 }
 
@@ -140,7 +140,7 @@ const READ_MODE_LABELS: readonly (readonly [ReadMode, string])[] = [
 function measureReads({ beside }: Frame['counters']): TopicMeasurement {
   const usedModes = READ_MODE_LABELS.flatMap(([mode, how]) => {
     const n = beside?.reads[mode] ?? 0;
-    return n === 0 ? [] : [{ n, text: `${formatCount(n)} ${how}` }];
+    return n === 0 ? [] : [{ n, text: `${formatInteger(n)} ${how}` }];
   });
   if (usedModes.length === 0) return notObserved('Nothing has been read: let clients read, and choose how (Clients).');
   return observed(

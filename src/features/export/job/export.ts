@@ -1,5 +1,5 @@
 import type { ProgressReporter } from '../../../runtime/engines/engine.ts';
-import { titleToFileName } from '../../../runtime/host/file-name.ts';
+import { titleToFileName } from '../../../base/slug.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
 import type { ExportProgress, ExportRequest, ExportResult } from './export-types.ts';
 import { loadTraceOperations } from '../../../runtime/traces/load-trace-ops.ts';

@@ -193,7 +193,9 @@ function LessonCard({ lesson }: { readonly lesson: Lesson }) {
 function Prerequisites({ lesson: { buildsOn = [] } }: { readonly lesson: Lesson }) {
   const progressById = useUiState((c) => c.lessons);
   const before = LESSONS.filter((l) => buildsOn.includes(l.id) && progressById[l.id]?.done !== true);
-  return before.length === 0 ? null : <p className="kit-fine-print lesson-facts">Builds on {joinWords(before.map((l) => `“${l.title}”`))}</p>;
+  return before.length === 0 ? null : (
+    <p className="kit-fine-print lesson-facts">Builds on {joinWords(before.map((l) => `“${l.title}”`))}</p>
+  );
 }
 
 /** Starts, resumes or restarts a lesson. */

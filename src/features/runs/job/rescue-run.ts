@@ -8,7 +8,7 @@ import type { StoragePlatform } from '../../../runtime/storage/open-store.ts';
 import { KeyframeStore } from '../../../runtime/storage/keyframe-store.ts';
 import { openBackupJournal } from '../../../runtime/storage/backup-journal.ts';
 import { writeTrace, type TraceDigest } from '../../../core/trace/trace-file.ts';
-import { titleToFileName } from '../../../runtime/host/file-name.ts';
+import { titleToFileName } from '../../../base/slug.ts';
 
 export interface RescuedTrace {
   readonly name: string;

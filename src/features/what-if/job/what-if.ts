@@ -8,7 +8,7 @@ import type { WhatIfScript } from '../model/what-if-script.ts';
 import { MAX_WHAT_IF_EVENTS, deriveWhatIfScript } from '../model/derive-script.ts';
 import { whatIfScriptToScenario } from '../model/to-scenario.ts';
 import { runWhatIf, type WhatIfResult, type WhatIfPhaseProgress } from '../model/what-if.ts';
-import { titleToFileName } from '../../../runtime/host/file-name.ts';
+import { titleToFileName } from '../../../base/slug.ts';
 import { prepareRunForTrace } from '../../../runtime/host/replay-trace.ts';
 import { unwrapOrReject } from '../../../runtime/host/handler-context.ts';
 import { RejectedError } from '../../../runtime/host/rejected-error.ts';

@@ -1,5 +1,5 @@
 // Opens the what-if dialog with a given comparison. Separate from what-if.ts, so that the page can load that module on demand.
-import { useUiState, openDialog } from '../../../ui/state/ui-state.ts';
+import { openDialog } from '../../../ui/state/ui-state.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { setUrlParam } from '../../../ui/state/url-params.ts';
 
@@ -7,7 +7,6 @@ import { setUrlParam } from '../../../ui/state/url-params.ts';
 export function openWhatIfLink(spec: string): boolean {
   if (spec === '') return false;
   setUrlParam('what-if', spec);
-  useUiState.setState({ whatIf: spec });
   openDialog('what-if');
   return true;
 }

@@ -7,13 +7,14 @@ import { printConfigChange, type WhatIfConfigChange } from '../model/config-chan
 import { parseComparisonSpec } from '../model/comparison-spec.ts';
 import type { ScriptActionFrame, WhatIfFile, WhatIfFrame, WhatIfProgress } from '../job/what-if-types.ts';
 import { errorMessageOf } from '../../../ui/state/actions.ts';
-import { closeDialog, useUiState } from '../../../ui/state/ui-state.ts';
+import { closeDialog } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { downloadFile, openTraceFile } from '../../../ui/state/run-files.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
 import { JobSlot } from '../../../runtime/jobs/job-slot.ts';
 import { JobWorker } from '../../../runtime/jobs/run-job.ts';
 import { startDualPlayback, endDualPlayback, receiveFramePair } from './dual-playback.ts';
+import { setUrlParam, useUrlParams } from '../../../ui/state/url-params.ts';
 
 export interface WhatIfState {
   readonly change: WhatIfConfigChange;
@@ -53,7 +54,7 @@ let worker: JobWorker | null = null;
 /** Pauses the run and extracts its script of actions. Also starts the comparison if the URL specifies one. */
 export function openWhatIf(): Promise<void> {
   worker = null;
-  const { whatIf: requestText } = useUiState.getState();
+  const requestText = specInUrl();
   useWhatIf.setState({ ...INITIAL_STATE, ...(requestText === '' ? {} : parseRequestOptions(requestText)) });
   return slot.run(async ({ signal }) => {
     await engine.request('pause');
@@ -65,7 +66,7 @@ export function openWhatIf(): Promise<void> {
     worker = new JobWorker(signal);
     const story = await worker.run('loadWhatIf', { trace, branch }, { onProgress });
     useWhatIf.setState({ story, stage: 'choosing', progress: null });
-    if (useUiState.getState().whatIf !== '' && useWhatIf.getState().error === '') startWhatIfComparison();
+    if (specInUrl() !== '' && useWhatIf.getState().error === '') startWhatIfComparison();
   }, fail);
 }
 
@@ -85,7 +86,7 @@ function withWorker(task: (worker: JobWorker) => Promise<void>, onError: (messag
 const onProgress = (progress: WhatIfProgress): void => useWhatIf.setState({ progress });
 
 export function dismissWhatIfDialog(): void {
-  setUrlParam('');
+  setUrlParam('what-if', null);
   closeDialog();
 }
 
@@ -96,7 +97,7 @@ export function updateWhatIfOptions(change: Partial<Pick<WhatIfState, 'change' |
 /** Discards the comparison and returns to the settings form. */
 export function returnToWhatIfForm(): void {
   endDualPlayback();
-  setUrlParam('');
+  setUrlParam('what-if', null);
   useWhatIf.setState({ stage: 'choosing', frame: null, error: '' });
 }
 
@@ -105,7 +106,7 @@ export function startWhatIfComparison(): void {
   const read = parseComparisonSpec(requestText);
   if (!read.ok) return useWhatIf.setState({ error: read.error });
   useWhatIf.setState({ stage: 'comparing', progress: null, error: '' });
-  setUrlParam(requestText);
+  setUrlParam('what-if', requestText || null);
   withWorker((w) => w.run('compareWhatIf', requestText, { onProgress }).then(showComparison));
 }
 
@@ -170,8 +171,4 @@ function parseRequestOptions(requestText: string): Partial<WhatIfState> {
   };
 }
 
-function setUrlParam(whatIf: string): void {
-  useUiState.setState((c) => {
-    c.whatIf = whatIf;
-  });
-}
+const specInUrl = (): string => useUrlParams.getState()['what-if'] ?? '';

@@ -1,5 +1,5 @@
 // Describes vote counting, chosen and applied slots, queued requests and recovery (R1–R4, S2, L4, L6, D7, D8).
-import { formatExactDuration, joinWords, plural } from '../../../base/format.ts';
+import { capitalize, formatExactDuration, joinWords, plural } from '../../../base/format.ts';
 import type { Slot } from '../../../base/units.ts';
 import { formatAddress } from '../../../base/units.ts';
 import { formatBallot } from '../../common/ballot.ts';
@@ -222,5 +222,3 @@ function describeClusterRecovery(notes: NotesOfKind<'recover'>, c: NarrationCont
     interest: 'landmark',
   };
 }
-
-const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);

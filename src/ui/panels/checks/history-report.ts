@@ -1,4 +1,5 @@
 // Formats the client history check result and lays out its operations as bars.
+import { maxOf, minOf } from '../../../base/arrays.ts';
 import { plural } from '../../../base/format.ts';
 import type { HistoryOperation, LinearizabilityReport, NonlinearizableWindow } from '../../../runtime/host/protocol.ts';
 import { formatInteger, formatAddress, type Micros } from '../../../base/units.ts';
@@ -52,7 +53,7 @@ export interface OperationTimeRange {
 /** Returns the time range of a window's operations, padded at both ends. */
 export function operationTimeRange({ operations }: Pick<NonlinearizableWindow, 'operations'>): OperationTimeRange {
   const times = operations.flatMap((o) => (o.answeredAt === null ? [o.invokedAt] : [o.invokedAt, o.answeredAt]));
-  const [first, last] = [Math.min(...times), Math.max(...times)];
+  const [first, last] = [minOf(times), maxOf(times)];
   const padding = Math.max(1, Math.round((last - first) * 0.04));
   return { from: Math.max(0, first - padding), until: last + padding };
 }

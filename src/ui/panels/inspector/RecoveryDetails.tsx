@@ -2,12 +2,11 @@
 // engine supplies the descriptions.
 import { useEffect, useRef, useState, type KeyboardEvent } from 'react';
 import { ChevronFirst, ChevronLast, ChevronLeft, ChevronRight } from 'lucide-react';
-import { formatTime } from '../../../base/units.ts';
 import { seek, selectItem } from '../../state/actions.ts';
 import type { RecoveredState, RecoveryStep } from '../../../core/narration/recovery.ts';
 import { Button, IconButton } from '../../kit/Button.tsx';
 import { Status } from '../../kit/Status.tsx';
-import { formatCount } from '../../kit/format.ts';
+import { formatInteger, formatTime } from '../../../base/units.ts';
 import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
 import { useProtocolTexts } from '../../state/protocol-texts.ts';
 import { InspectorSummary } from './PropertyList.tsx';
@@ -65,7 +64,7 @@ function Stepper({ step, total, onStepChange }: StepperProps) {
         onClick={() => onStepChange(step - 1)}
       />
       <span>
-        step {formatCount(step + 1)} of {formatCount(total)}
+        step {formatInteger(step + 1)} of {formatInteger(total)}
       </span>
       <IconButton icon={ChevronRight} size="sm" variant="quiet" label="Next step" disabled={last} onClick={() => onStepChange(step + 1)} />
       <IconButton icon={ChevronLast} size="sm" variant="quiet" label="Last step" disabled={last} onClick={() => onStepChange(total - 1)} />
@@ -76,11 +75,11 @@ function Stepper({ step, total, onStepChange }: StepperProps) {
 /** Shows the state recovered up to the current step, in a fixed layout. */
 function RecoveredSoFar({ recovered }: { readonly recovered: RecoveredState | null }) {
   const t = useProtocolTexts();
-  const slot = (n: number | undefined): string => (n === undefined || n === 0 ? 'none' : `${t.slot} ${formatCount(n)}`);
+  const slot = (n: number | undefined): string => (n === undefined || n === 0 ? 'none' : `${t.slot} ${formatInteger(n)}`);
   return (
     <dl className="recovery-so-far" aria-label="So far">
       <Stat name={t.promised.label} value={recovered === null || recovered.promised === '' ? 'nothing' : recovered.promised} />
-      <Stat name={t.records.votes} value={formatCount(recovered?.votes ?? 0)} />
+      <Stat name={t.records.votes} value={formatInteger(recovered?.votes ?? 0)} />
       <Stat name={`${t.chosen} up to`} value={slot(recovered?.chosenUpTo)} />
       <Stat name="applied up to" value={slot(recovered?.appliedUpTo)} />
     </dl>

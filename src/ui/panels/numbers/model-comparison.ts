@@ -1,5 +1,6 @@
 // Compares measured metrics with the analytical model's predictions, in the same units. The model uses the configured cluster, network and
 // disks.
+import { formatInteger } from '../../../base/units.ts';
 import { formatDuration } from '../../../base/format.ts';
 import type { RecentMetrics } from '../../../core/metrics/recent-metrics.ts';
 import type { ReadMode } from '../../../protocols/common/client-messages.ts';
@@ -25,8 +26,7 @@ type MetricsFrame = Pick<Frame, 'config' | 'counters' | 'members' | 'leader'>;
 const NONE = '–';
 
 /** Formats a rate with about three significant digits: `8`, `12.4`, `0.25`. */
-export const formatRate = (n: number): string =>
-  n >= 1000 ? Math.round(n).toLocaleString('en') : String(Number(n.toPrecision(n < 1 ? 2 : 3)));
+export const formatRate = (n: number): string => (n >= 1000 ? formatInteger(Math.round(n)) : String(Number(n.toPrecision(n < 1 ? 2 : 3))));
 
 /** Returns null if too few commands have been answered since the last setting change. */
 export function compareWithModel(
