@@ -7,7 +7,7 @@ import { useUiState, type PhoneTab, type PhoneView } from '../../ui/state/ui-sta
 import { useRunState } from '../../ui/state/run-state.ts';
 import { NoticeBoundary, PanelBoundary } from '../../ui/kit/Boundaries.tsx';
 import { Stage } from '../../ui/panels/stage/Stage.tsx';
-import { GettingStartedHint } from '../../ui/panels/start/GettingStartedHint.tsx';
+import { GettingStartedHint } from '../../features/lessons/ui/GettingStartedHint.tsx';
 import { CurrentBookmark, StatusStrip } from '../../ui/panels/start/StatusStrip.tsx';
 import { StatusBanners } from './StatusBanners.tsx';
 import { Drawer } from './Drawer.tsx';

@@ -9,7 +9,7 @@ import { leaveLesson, setPanelOpen, useUiState, type PanelName } from '../../ui/
 import { NoticeBoundary, PanelBoundary } from '../../ui/kit/Boundaries.tsx';
 import { PanelCloseContext } from '../../ui/kit/Panel.tsx';
 import { Stage } from '../../ui/panels/stage/Stage.tsx';
-import { GettingStartedHint } from '../../ui/panels/start/GettingStartedHint.tsx';
+import { GettingStartedHint } from '../../features/lessons/ui/GettingStartedHint.tsx';
 import { CurrentBookmark, StatusStrip } from '../../ui/panels/start/StatusStrip.tsx';
 import type { LayoutMode } from '../../ui/kit/layout-mode.ts';
 import { PANEL_TITLES } from './PanelsMenu.tsx';

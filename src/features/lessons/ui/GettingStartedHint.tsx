@@ -1,11 +1,11 @@
 // Points first-time visitors to the first lesson. Disappears once a lesson has been started or the hint is dismissed.
 import { GraduationCap, X } from 'lucide-react';
-import { standalonePage } from '../../state/standalone.ts';
-import { useGuideKind } from '../../../features/homework/state/active-assignment.ts';
-import { useUiState } from '../../state/ui-state.ts';
-import { queueLessonImport, useUserLessons } from '../../../features/lessons/state/user-lessons.ts';
-import { Button, IconButton } from '../../kit/Button.tsx';
-import './start.css';
+import { standalonePage } from '../../../ui/state/standalone.ts';
+import { useGuideKind } from '../../homework/state/active-assignment.ts';
+import { useUiState } from '../../../ui/state/ui-state.ts';
+import { queueLessonImport, useUserLessons } from '../state/user-lessons.ts';
+import { Button, IconButton } from '../../../ui/kit/Button.tsx';
+import '../../../ui/panels/start/start.css';
 
 /** The lesson with no prerequisites. */
 const FIRST_LESSON_ID = 'one-log';
