@@ -14,7 +14,7 @@ import { runsFeature } from '../features/runs/feature.ts';
 import { searchFeature } from '../features/search/feature.ts';
 import { sweepFeature } from '../features/sweep/feature.ts';
 import { whatIfFeature } from '../features/what-if/feature.ts';
-import { registerFeatures, registry } from '../ui/state/feature-registry.ts';
+import { registerFeatures, registry, listFeatureHooks } from '../ui/state/feature-registry.ts';
 import { closeDrawer, useUiState } from '../ui/state/ui-state.ts';
 import { builtIns } from './shell/built-ins.ts';
 import { CLUSTER_COMMANDS } from './commands/cluster-commands.ts';
@@ -22,7 +22,7 @@ import { PAGE_COMMANDS } from './commands/page-commands.ts';
 import { TIME_COMMANDS } from './commands/time-commands.ts';
 import { VIEW_COMMANDS } from './commands/view-commands.ts';
 
-/** The order decides the order of tabs, and of entries that name the same `before`. */
+/** The order decides the order of tabs, hooks, and entries that name the same `before`. */
 const FEATURES = [
   builtIns,
   lessonsFeature,
@@ -56,3 +56,7 @@ registerFeatures([{ commands: BUILT_IN_COMMANDS }, ...FEATURES]);
 // The preferences are read before features are registered, so the stored drawer name is validated here.
 const storedDrawer = useUiState.getState().drawer;
 if (storedDrawer !== null && !registry.drawers.has(storedDrawer)) closeDrawer();
+
+export async function startFeatures(): Promise<void> {
+  await Promise.all(listFeatureHooks('start').map(async (start) => start()));
+}

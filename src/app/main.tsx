@@ -6,7 +6,6 @@ import { connectEngine } from '../ui/state/connect.ts';
 import { watchPageLifecycle } from '../ui/state/page-lifecycle.ts';
 import { enableOfflineCache } from '../ui/state/offline.ts';
 import { watchOtherTabs } from '../ui/state/other-tabs.ts';
-import { listenForProjector } from '../features/lecture/state/projector-listener.ts';
 import { watchStoragePersistence } from '../ui/state/storage-persistence.ts';
 import { JOB_WORKER_NAME } from '../runtime/jobs/job.ts';
 import { setJobWorkerFactory } from '../runtime/jobs/run-job.ts';
@@ -14,6 +13,7 @@ import { markStartupComplete } from './console.ts';
 import { renderApp } from './render-app.tsx';
 import { startRouter } from './router.ts';
 import { startAutoplay } from './autoplay.ts';
+import { startFeatures } from './features.ts';
 
 const makeWorker = (name: string): Worker => new Worker(new URL('./main-worker.ts', import.meta.url), { type: 'module', name });
 
@@ -22,19 +22,15 @@ async function startEngine(trace: string | null = null): Promise<void> {
   watchPageLifecycle();
   watchOtherTabs();
   watchStoragePersistence();
-  listenForProjector();
-  // Loaded lazily, because the first render does not need these modules.
-  const [{ DEFAULT_SCENARIO }, { initContentStore }] = await Promise.all([
-    import('../core/scenario/worlds.ts'),
-    import('../features/lessons/state/content.ts'),
-  ]);
-  const contentLoaded = initContentStore();
+  const featuresStarted = startFeatures();
+  // Loaded lazily, because the first render does not need the scenarios.
+  const { DEFAULT_SCENARIO } = await import('../core/scenario/worlds.ts');
   await connectEngine(() => makeWorker('synod engine'), {
     title: DEFAULT_SCENARIO.title,
     scenario: DEFAULT_SCENARIO.text,
     ...(trace === null ? {} : { trace: { name: 'The run of the lecture', text: trace, event: null } }),
   });
-  await contentLoaded;
+  await featuresStarted;
   const navigated = await startRouter();
   await startAutoplay(navigated);
   markStartupComplete();

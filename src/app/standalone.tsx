@@ -6,8 +6,6 @@ import { play } from '../ui/state/actions.ts';
 import { standalonePage, opensAsProjector } from '../ui/state/standalone.ts';
 import { useUiState } from '../ui/state/ui-state.ts';
 import { connectEngine } from '../ui/state/connect.ts';
-import { initContentStore } from '../features/lessons/state/content.ts';
-import { listenForProjector } from '../features/lecture/state/projector-listener.ts';
 import { markRunSaved, useReplacePrompt, describeUnsavedChanges } from '../ui/state/confirm-replace.ts';
 import { dismissNotice, showNotice, DEFAULT_PLAYBACK_SPEED, useRunState } from '../ui/state/run-state.ts';
 import { JOB_WORKER_NAME } from '../runtime/jobs/job.ts';
@@ -18,6 +16,7 @@ import InlineWorker from './standalone-worker.ts?worker&inline';
 import { markStartupComplete } from './console.ts';
 import { renderApp } from './render-app.tsx';
 import { startRouter } from './router.ts';
+import { startFeatures } from './features.ts';
 
 const trace = standalonePage?.trace ?? null;
 const event = standalonePage?.event ?? null;
@@ -30,8 +29,7 @@ const fallback: FallbackRun = {
 
 /** `lecture` is the trace received from a presenter window that has closed. */
 async function startEngine(lecture: string | null = null): Promise<void> {
-  listenForProjector();
-  await initContentStore();
+  await startFeatures();
   const initialRun = lecture === null ? fallback : { ...fallback, trace: { name: 'The run of the lecture', text: lecture, event: null } };
   await connectEngine(() => new InlineWorker({ name: 'synod engine' }), initialRun);
   if (lecture !== null) return startRouter().then(markStartupComplete);

@@ -1,10 +1,7 @@
 // Help drawer: essential shortcuts, a legend shared by all views, and a glossary.
 import type { ReactNode } from 'react';
-import { Columns2, Keyboard } from 'lucide-react';
-import { openDialog } from '../../ui/state/ui-state.ts';
 import { useOfflineReady } from '../../ui/state/offline.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
-import { Button } from '../../ui/kit/Button.tsx';
 import { Section } from '../../ui/kit/Panel.tsx';
 import { MarkerIcon, MARKER_DESCRIPTIONS } from '../../ui/panels/timeline/marker-icons.tsx';
 import { EssentialShortcuts } from './ShortcutList.tsx';
@@ -12,6 +9,7 @@ import { useLayoutMode } from '../../ui/kit/layout-mode.ts';
 import { helpOf } from '../../protocols/help.ts';
 import { useProtocolTexts } from '../../ui/state/protocol-texts.ts';
 import { cellStateLabel } from '../../core/view/describe-log.ts';
+import { CommandButton } from '../../ui/kit/CommandButton.tsx';
 import './help.css';
 
 export function HelpDrawer() {
@@ -24,9 +22,7 @@ export function HelpDrawer() {
       {!phone && (
         <Section title="Keys to begin with">
           <EssentialShortcuts />
-          <Button icon={Keyboard} keys="keys" onClick={() => openDialog('keys')}>
-            List of keys
-          </Button>
+          <CommandButton command="keys" />
         </Section>
       )}
       <Section title="Messages">
@@ -80,9 +76,7 @@ export function HelpDrawer() {
         <p className="help-note">
           Both protocols, measured on the spot: messages, latency, elections and broken links. With the words that correspond.
         </p>
-        <Button icon={Columns2} keys="raft" onClick={() => openDialog('raft')}>
-          Open the table
-        </Button>
+        <CommandButton command="raft" label="Open the table" />
       </Section>
       {offline && (
         <Section title="Without a network">

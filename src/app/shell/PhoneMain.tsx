@@ -2,19 +2,18 @@
 // and tabs above it switch between stage, log and events. An open drawer also replaces the panel. See phone.css for the layout.
 import type { ComponentType } from 'react';
 import { Tabs } from 'radix-ui';
-import { useGuideKind, type GuideKind } from '../../features/homework/state/active-assignment.ts';
 import { useUiState, type PhoneTab, type PhoneView } from '../../ui/state/ui-state.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
-import { NoticeBoundary, PanelBoundary } from '../../ui/kit/Boundaries.tsx';
+import { PanelBoundary } from '../../ui/kit/Boundaries.tsx';
 import { Stage } from '../../ui/panels/stage/Stage.tsx';
-import { GettingStartedHint } from '../../features/lessons/ui/GettingStartedHint.tsx';
-import { CurrentBookmark, StatusStrip } from '../../ui/panels/start/StatusStrip.tsx';
 import { StatusBanners } from './StatusBanners.tsx';
 import { Drawer } from './Drawer.tsx';
 import { classifyNodeCount, usePhoneLayout } from '../../ui/kit/layout-mode.ts';
-import { EventList, GuidePanel, Inspector, PanelPlaceholder } from './Workspace.tsx';
+import { EventList, GuidePanel, Inspector, PanelPlaceholder, StageHints } from './Workspace.tsx';
 import { firstTabOf } from './drawer-groups.ts';
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
+import { useActiveGuide } from '../../ui/state/active-guide.ts';
+import type { Guide } from '../../ui/state/feature-hooks.ts';
 import './phone.css';
 
 const LogGrid = lazyComponent(async () => (await import('../../ui/panels/log/LogGrid.tsx')).LogGrid);
@@ -32,11 +31,9 @@ const PANELS: Readonly<Record<PanelName, { readonly label: string; readonly Cont
 const VIEWS = ['stage', 'log', 'space-time', 'events'] as const;
 const TABS = ['log', 'space-time', 'events', 'inspector'] as const;
 
-const GUIDE_TAB = { lecture: 'Lecture', assignment: 'Assignment', lesson: 'Lesson' } as const;
-
 export function PhoneMain() {
   const drawer = useUiState((c) => c.drawer);
-  const guide = useGuideKind();
+  const guide = useActiveGuide();
   const nodes = useRunState((s) => s.frame?.nodes.length ?? 0);
   const landscape = usePhoneLayout() === 'lying';
   // Control drawers leave the stage visible so that their effect can be seen; other drawers cover it. In landscape there is room for both.
@@ -84,11 +81,7 @@ function LowerPanel() {
   const chosen = useUiState((c) => c.phoneTab);
   return (
     <div className="phone-below">
-      <NoticeBoundary>
-        <GettingStartedHint />
-        <CurrentBookmark />
-        <StatusStrip />
-      </NoticeBoundary>
+      <StageHints />
       <PhoneTabs label="Panels" names={TABS} value={chosen === 'lesson' ? 'log' : chosen} onChange={chooseTab} />
     </div>
   );
@@ -125,7 +118,7 @@ function PhoneTabs<Name extends PanelName>({ label, names, value, onChange }: Ph
 }
 
 /** Shows the guide, with a tab for the inspector once something is selected. */
-function GuideTabs({ guide }: { readonly guide: NonNullable<GuideKind> }) {
+function GuideTabs({ guide }: { readonly guide: Guide }) {
   const selected = useUiState((c) => c.selection !== null);
   const details = useUiState((c) => c.phoneTab === 'inspector') && selected;
   return (
@@ -133,7 +126,7 @@ function GuideTabs({ guide }: { readonly guide: NonNullable<GuideKind> }) {
       <Tabs.Root className="phone-tabs" value={details ? 'inspector' : 'lesson'} onValueChange={(next) => chooseTab(next as PhoneTab)}>
         <Tabs.List className="phone-tablist" aria-label="Panels" hidden={!selected}>
           <Tabs.Trigger value="lesson" className="phone-tab">
-            {GUIDE_TAB[guide]}
+            {guide.tabLabel}
           </Tabs.Trigger>
           <Tabs.Trigger value="inspector" className="phone-tab">
             {PANELS.inspector.label}

@@ -4,27 +4,25 @@
 import type { ReactNode } from 'react';
 import { Group, Panel, Separator } from 'react-resizable-panels';
 import { selectItem } from '../../ui/state/actions.ts';
-import { setAssignmentSheetShown, useGuideKind, type GuideKind } from '../../features/homework/state/active-assignment.ts';
-import { leaveLesson, setPanelOpen, useUiState, type PanelName } from '../../ui/state/ui-state.ts';
+import { setPanelOpen, useUiState, type PanelName } from '../../ui/state/ui-state.ts';
 import { NoticeBoundary, PanelBoundary } from '../../ui/kit/Boundaries.tsx';
 import { PanelCloseContext } from '../../ui/kit/Panel.tsx';
 import { Stage } from '../../ui/panels/stage/Stage.tsx';
-import { GettingStartedHint } from '../../features/lessons/ui/GettingStartedHint.tsx';
-import { CurrentBookmark, StatusStrip } from '../../ui/panels/start/StatusStrip.tsx';
+import { StatusStrip } from '../../ui/panels/start/StatusStrip.tsx';
 import type { LayoutMode } from '../../ui/kit/layout-mode.ts';
 import { PANEL_TITLES } from './PanelsMenu.tsx';
 import { usePanelLayout } from './use-panel-layout.ts';
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
+import { useActiveGuide } from '../../ui/state/active-guide.ts';
+import type { Guide } from '../../ui/state/feature-hooks.ts';
+import { listFeatureHooks } from '../../ui/state/feature-registry.ts';
 import './workspace.css';
 
 // Loaded lazily, so that the shell and stage render first.
 const LogPanel = lazyComponent(async () => (await import('../../ui/panels/log/LogPanel.tsx')).LogPanel);
 export const EventList = lazyComponent(async () => (await import('../../ui/panels/events/EventList.tsx')).EventList);
 export const Inspector = lazyComponent(async () => (await import('../../ui/panels/inspector/Inspector.tsx')).Inspector);
-const LazyPresenterView = lazyComponent(async () => (await import('../../features/lecture/ui/PresenterView.tsx')).PresenterView);
 const FloatingInspector = lazyComponent(async () => (await import('../../ui/panels/inspector/FloatingInspector.tsx')).FloatingInspector);
-const LessonPlayer = lazyComponent(async () => (await import('../../features/lessons/ui/LessonPlayer.tsx')).LessonPlayer);
-const TaskSheet = lazyComponent(async () => (await import('../../features/homework/ui/AssignmentPanel.tsx')).AssignmentPanel);
 
 interface OpenPanels {
   readonly log: boolean;
@@ -52,7 +50,7 @@ function useOpenPanels(mode: LayoutMode, guided: boolean): OpenPanels {
 }
 
 export function Workspace({ mode }: { readonly mode: LayoutMode }) {
-  const guide = useGuideKind();
+  const guide = useActiveGuide();
   const open = useOpenPanels(mode, guide !== null);
   return (
     <div className="workspace">
@@ -68,7 +66,7 @@ export function Workspace({ mode }: { readonly mode: LayoutMode }) {
 }
 
 interface PanelsProps {
-  readonly guide: GuideKind;
+  readonly guide: Guide | null;
   readonly open: OpenPanels;
 }
 
@@ -119,7 +117,7 @@ function Stacked({ guide, open }: PanelsProps) {
   );
 }
 
-function GuideWithPanels({ guide, open }: PanelsProps) {
+function GuideWithPanels({ guide, open }: PanelsProps & { readonly guide: Guide }) {
   const showSide = hasSidePanels(open);
   const { key, ...sizes } = usePanelLayout('read', ['lesson', showSide ? 'side' : ''].filter(Boolean));
   return (
@@ -137,15 +135,22 @@ function GuideWithPanels({ guide, open }: PanelsProps) {
   );
 }
 
-/** Shows the current guide: a lesson, an assignment or the lecturer's notes. */
-export function GuidePanel({ guide }: { readonly guide: GuideKind }) {
+export function GuidePanel({ guide }: { readonly guide: Guide }) {
   return (
-    <PanelBoundary
-      key={guide}
-      onClose={guide === 'lesson' ? leaveLesson : guide === 'assignment' ? () => setAssignmentSheetShown(false) : undefined}
-    >
-      {guide === 'lecture' ? <LazyPresenterView /> : guide === 'assignment' ? <TaskSheet /> : <LessonPlayer />}
+    <PanelBoundary key={guide.tabLabel} onClose={guide.close}>
+      <guide.Panel />
     </PanelBoundary>
+  );
+}
+
+export function StageHints() {
+  return (
+    <NoticeBoundary>
+      {listFeatureHooks('StageHint').map((Hint, i) => (
+        <Hint key={i} />
+      ))}
+      <StatusStrip />
+    </NoticeBoundary>
   );
 }
 
@@ -158,11 +163,7 @@ function StageColumn() {
           <Stage />
         </PanelBoundary>
       </div>
-      <NoticeBoundary>
-        <GettingStartedHint />
-        <CurrentBookmark />
-        <StatusStrip />
-      </NoticeBoundary>
+      <StageHints />
     </div>
   );
 }

@@ -2,6 +2,7 @@
 import { NotebookPen, BookmarkPlus } from 'lucide-react';
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import type { Feature } from '../../ui/state/feature-registry.ts';
+import { CurrentBookmark } from './ui/CurrentBookmark.tsx';
 
 export const bookmarksFeature: Feature<{ dialogs: 'bookmark'; drawers: 'notes'; commands: 'bookmark' | 'bookmarkNext' | 'bookmarkBack' }> =
   {
@@ -37,4 +38,5 @@ export const bookmarksFeature: Feature<{ dialogs: 'bookmark'; drawers: 'notes'; 
         run: async () => (await import('../../ui/state/bookmarks.ts')).goToAdjacentBookmark(-1),
       },
     },
+    StageHint: CurrentBookmark,
   };

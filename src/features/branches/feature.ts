@@ -3,7 +3,7 @@ import { GitFork } from 'lucide-react';
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import type { Feature } from '../../ui/state/feature-registry.ts';
 import { openDialog } from '../../ui/state/ui-state.ts';
-import { compareWithCurrentBranch } from './state/branch-comparison.ts';
+import { compareWithCurrentBranch, setComparisonProgress } from './state/branch-comparison.ts';
 
 export const branchesFeature: Feature<{ dialogs: 'branches'; commands: 'branches' | 'compareWithBranch' }> = {
   dialogs: { branches: lazyComponent(async () => (await import('./ui/BranchesDialog.tsx')).BranchesDialog) },
@@ -16,5 +16,8 @@ export const branchesFeature: Feature<{ dialogs: 'branches'; commands: 'branches
       run: () => openDialog('branches'),
     },
     compareWithBranch: { label: 'Compare with the branch shown', run: compareWithCurrentBranch },
+  },
+  onEngineMessage: (message) => {
+    if (message.type === 'comparing') setComparisonProgress(message.done, message.total);
   },
 };

@@ -18,4 +18,8 @@ export const exportFeature: Feature<{ dialogs: 'export'; commands: 'export' }> =
       run: () => openDialog('export'),
     },
   },
+  exportDiagram: async (span) => {
+    (await import('./state/export-state.ts')).updateExportOptions({ format: 'diagram', span });
+    openDialog('export');
+  },
 };

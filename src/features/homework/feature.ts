@@ -1,6 +1,7 @@
 // Assignments: creating, solving and grading them.
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import type { Feature } from '../../ui/state/feature-registry.ts';
+import { setAssignmentSheetShown, useIsAssignmentSheetOpen } from './state/active-assignment.ts';
 
 export const homeworkFeature: Feature<{ dialogs: 'assign' | 'grades'; drawers: 'homework' }> = {
   dialogs: {
@@ -13,5 +14,13 @@ export const homeworkFeature: Feature<{ dialogs: 'assign' | 'grades'; drawers: '
       Content: lazyComponent(async () => (await import('./ui/HomeworkDrawer.tsx')).HomeworkDrawer),
       tabOf: 'lessons',
     },
+  },
+  importDrop: async (dropped) => (await import('./state/import-drop.ts')).importDroppedSubmissions(dropped),
+  guide: {
+    tabLabel: 'Assignment',
+    Panel: lazyComponent(async () => (await import('./ui/AssignmentPanel.tsx')).AssignmentPanel),
+    useIsOpen: useIsAssignmentSheetOpen,
+    close: () => setAssignmentSheetShown(false),
+    showsBookmarks: true,
   },
 };

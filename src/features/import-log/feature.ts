@@ -4,4 +4,5 @@ import type { Feature } from '../../ui/state/feature-registry.ts';
 
 export const importLogFeature: Feature<{ dialogs: 'other-log' }> = {
   dialogs: { 'other-log': lazyComponent(async () => (await import('./ui/ExternalLogDialog.tsx')).ExternalLogDialog) },
+  importText: async (name, text) => (await import('./state/external-log.ts')).showExternalLog(name, text),
 };

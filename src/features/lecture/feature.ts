@@ -4,6 +4,8 @@ import { runCommand } from '../../ui/state/commands.ts';
 import type { Feature } from '../../ui/state/feature-registry.ts';
 import { togglePresenter, useUiState } from '../../ui/state/ui-state.ts';
 import { startPresenting, toggleFullScreen } from './state/projector-window.ts';
+import { listenForProjector } from './state/projector-listener.ts';
+import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 
 export const lectureFeature: Feature<{ commands: 'cueNext' | 'cueBack' | 'present' | 'lecture' | 'lectureOnOneScreen' | 'endLecture' }> = {
   commands: {
@@ -33,6 +35,13 @@ export const lectureFeature: Feature<{ commands: 'cueNext' | 'cueBack' | 'presen
     },
     lectureOnOneScreen: { label: 'Present to a class', icon: Presentation, run: () => startPresenting('one') },
     endLecture: { label: 'End the lecture', run: async () => (await import('./state/lecture.ts')).endLecture() },
+  },
+  start: listenForProjector,
+  guide: {
+    tabLabel: 'Lecture',
+    Panel: lazyComponent(async () => (await import('./ui/PresenterView.tsx')).PresenterView),
+    useIsOpen: () => useUiState((c) => c.lecture !== 'off'),
+    showsBookmarks: true,
   },
 };
 

@@ -2,7 +2,11 @@
 import { GraduationCap } from 'lucide-react';
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import type { Feature } from '../../ui/state/feature-registry.ts';
-import { toggleDrawer } from '../../ui/state/ui-state.ts';
+import { toggleDrawer, leaveLesson, useUiState } from '../../ui/state/ui-state.ts';
+import { looksLikeLesson } from '../../core/scenario/detect-format.ts';
+import { queueLessonImport } from './state/user-lessons.ts';
+import { GettingStartedHint } from './ui/GettingStartedHint.tsx';
+import { PendingLessonImport } from './ui/PendingLessonImport.tsx';
 
 export const lessonsFeature: Feature<{ drawers: 'lessons' | 'writing'; commands: 'lessons'; routes: 'lesson' | 'lesson-text' }> = {
   drawers: {
@@ -29,4 +33,18 @@ export const lessonsFeature: Feature<{ drawers: 'lessons' | 'writing'; commands:
       run: () => toggleDrawer('lessons'),
     },
   },
+  start: async () => (await import('./state/content.ts')).initContentStore(),
+  importText: async (name, text) => {
+    if (!looksLikeLesson(text)) return null;
+    queueLessonImport({ kind: 'text', name, text });
+    return { ok: true };
+  },
+  guide: {
+    tabLabel: 'Lesson',
+    Panel: lazyComponent(async () => (await import('./ui/LessonPlayer.tsx')).LessonPlayer),
+    useIsOpen: () => useUiState((c) => c.lesson !== ''),
+    close: leaveLesson,
+  },
+  StageHint: GettingStartedHint,
+  Overlay: PendingLessonImport,
 };

@@ -23,4 +23,10 @@ export const runsFeature: Feature<{ drawers: 'runs'; commands: 'runs' }> = {
       run: () => toggleDrawer('runs'),
     },
   },
+  importFile: async (file) => {
+    // An unreadable file is reported by the importers that follow.
+    if (!(await import('./state/backup-file.ts').then(({ isBackup }) => isBackup(file)).catch(() => false))) return null;
+    const error = await (await import('./state/backup.ts')).restoreBackup(file, file.name);
+    return error === null ? { ok: true } : { ok: false, error };
+  },
 };

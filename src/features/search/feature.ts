@@ -2,6 +2,7 @@
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import type { Feature } from '../../ui/state/feature-registry.ts';
 import { toggleDrawerAndFocus } from '../../ui/kit/focus-target.ts';
+import { openDrawer } from '../../ui/state/ui-state.ts';
 
 export const searchFeature: Feature<{ drawers: 'search'; commands: 'search' }> = {
   drawers: {
@@ -19,5 +20,9 @@ export const searchFeature: Feature<{ drawers: 'search'; commands: 'search' }> =
       before: 'drawer',
       run: () => toggleDrawerAndFocus('search'),
     },
+  },
+  searchWithSwitch: async (protocol, switchName) => {
+    (await import('./state/search.ts')).updateSearchRequest({ protocol, switchName });
+    openDrawer('search');
   },
 };

@@ -1,7 +1,6 @@
 // Connects the engine to the stores and the frame source, and reports engine state changes as notices. Frames go through `FrameSource` to
 // the painters and `useRunState`; run updates and notices go directly to `useRunState`.
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
-import { setComparisonProgress } from '../../features/branches/state/branch-comparison.ts';
 import { engine, type WorkerLike } from './engine-client.ts';
 import { frameSource, type FrameMessage } from './frame-source.ts';
 import { makeBrowserFrameHost, makeFrameScheduler } from './paced-frames.ts';
@@ -11,6 +10,7 @@ import { rememberOpenRun, getEngineStartOptions } from './tab-state.ts';
 import { currentPlaybackPosition } from './page-lifecycle.ts';
 import { dismissNotice, reportDisplayError, showNotice, useRunState } from './run-state.ts';
 import { PlaybackSpeedMeter } from './playback-speed-meter.ts';
+import { listFeatureHooks } from './feature-registry.ts';
 
 /** Starts painting frames in this window. `painted` is called when a frame is on screen and the next may be sent. */
 export function startPaintingFrames(painted: () => void): void {
@@ -74,9 +74,9 @@ const listener: Parameters<typeof engine.begin>[1] = {
       useRunState.setState({ run, earlierEngine: version === ENGINE_VERSION ? null : version });
       rememberOpenRun(message.run);
     } else if (message.type === 'opening') updateOpeningProgress(message.progress);
-    else if (message.type === 'comparing') setComparisonProgress(message.done, message.total);
     else if (message.type === 'taken') handleRunTakenOver();
-    else showNotice(message.notice);
+    else if (message.type === 'notice') showNotice(message.notice);
+    for (const onEngineMessage of listFeatureHooks('onEngineMessage')) onEngineMessage(message);
   },
   state(state, why) {
     if (state === 'ready' || state === 'restarted') useRunState.setState({ engine: 'ready' });

@@ -3,6 +3,7 @@ import type { ComponentType } from 'react';
 import type { LucideIcon } from 'lucide-react';
 import type { FragmentParams } from '../../base/url-fragment.ts';
 import type { Command } from './commands.ts';
+import type { FeatureHooks } from './feature-hooks.ts';
 
 export interface RailButtonSpec {
   /** Defaults to the drawer's title. */
@@ -53,11 +54,11 @@ type TableName = keyof FeatureTables;
  * `Names` lists the keys of each table, as in `Feature<{ dialogs: 'export' }>`. The keys cannot be inferred, because the entries refer to
  * the name types that are derived from them.
  */
-export type Feature<Names extends Partial<Record<TableName, string>>> = {
+export type Feature<Names extends Partial<Record<TableName, string>>> = FeatureHooks & {
   readonly [Table in keyof Names & TableName]: Readonly<Record<Names[Table] & string, FeatureTables[Table]>>;
 };
 
-type AnyFeature = { readonly [Table in TableName]?: Readonly<Record<string, FeatureTables[Table]>> };
+type AnyFeature = FeatureHooks & { readonly [Table in TableName]?: Readonly<Record<string, FeatureTables[Table]>> };
 
 /** app/features.ts augments this interface with the types of its lists, from which the name types below are derived. */
 export interface RegisteredTypes {
@@ -90,6 +91,10 @@ export function registerFeatures(features: readonly AnyFeature[]): void {
     routes: mergeTables(features.map((f) => f.routes)),
   });
 }
+
+/** Returns one hook of every feature that has it, in the order of the feature list. */
+export const listFeatureHooks = <Name extends keyof FeatureHooks>(name: Name): readonly NonNullable<FeatureHooks[Name]>[] =>
+  registry.features.map((feature: FeatureHooks) => feature[name]).filter((hook) => hook !== undefined);
 
 /** Keeps the order of the entries, except that an entry with `before` is inserted before the entry of that name. */
 function mergeTables<Entry extends object>(tables: readonly (Readonly<Record<string, Entry>> | undefined)[]): ReadonlyMap<string, Entry> {

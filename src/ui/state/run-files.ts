@@ -1,14 +1,13 @@
 // Opens scenarios, configurations and trace files as runs, and saves the open run to a file.
 import { errorResult, type Result } from '../../base/result.ts';
 import type { Micros } from '../../base/units.ts';
-import { looksLikeLesson } from '../../core/scenario/detect-format.ts';
 import type { WorldConfig } from '../../core/sim/config.ts';
 import { engine, EngineLostError } from './engine-client.ts';
 import { leaveLesson, useUiState } from './ui-state.ts';
 import { downloadText } from './download.ts';
-import { queueLessonImport } from '../../features/lessons/state/user-lessons.ts';
 import { confirmReplaceRun, markRunSaved } from './confirm-replace.ts';
 import { dismissNotice, showNotice, useRunState } from './run-state.ts';
+import { listFeatureHooks } from './feature-registry.ts';
 
 export { downloadText, downloadFile } from './download.ts';
 
@@ -111,17 +110,16 @@ export async function openNewCluster(title: string, config: WorldConfig, at: Mic
 type ImportedFile = File | { readonly name: string; readonly text: string };
 
 /**
- * Opens a trace, scenario, lesson, backup or another program's log. A trace is replayed and verified against its digests; a notice reports
+ * Opens a trace, a scenario, or a file that a feature imports. A trace is replayed and verified against its digests; a notice reports
  * a partial match.
  */
 export async function openTraceFile(file: ImportedFile): Promise<OpenRunResult> {
-  // A link never restores a backup: following one must not change stored answers or preferences. An unreadable file is reported below.
-  if (
-    file instanceof Blob &&
-    (await import('../../features/runs/state/backup-file.ts').then(({ isBackup }) => isBackup(file)).catch(() => false))
-  ) {
-    const error = await (await import('../../features/runs/state/backup.ts')).restoreBackup(file, file.name);
-    return error === null ? { ok: true } : { ok: false, error };
+  // Only a real file may restore a backup: following a link must not change stored answers or preferences.
+  if (file instanceof Blob) {
+    for (const importFile of listFeatureHooks('importFile')) {
+      const result = await importFile(file);
+      if (result !== null) return result;
+    }
   }
   if (file instanceof Blob && file.size > MAX_FILE_BYTES) {
     const error = `${file.name} has ${Math.round(file.size / 1024 / 1024)} MB; expected a trace of at most ${MAX_FILE_BYTES / 1024 / 1024} MB.`;
@@ -129,14 +127,12 @@ export async function openTraceFile(file: ImportedFile): Promise<OpenRunResult> 
     return { ok: false, error };
   }
   const read = await readText(file);
-  if (read.ok && looksLikeLesson(read.value)) {
-    queueLessonImport({ kind: 'text', name: file.name, text: read.value });
-    return { ok: true };
+  if (read.ok) {
+    for (const importText of listFeatureHooks('importText')) {
+      const result = await importText(file.name, read.value);
+      if (result !== null) return result;
+    }
   }
-  const otherLogResult = read.ok
-    ? (await import('../../features/import-log/state/external-log.ts')).showExternalLog(file.name, read.value)
-    : null;
-  if (otherLogResult !== null) return otherLogResult;
   return replaceRun(file.name, async () => {
     if (!read.ok) throw new Error(read.error);
     const { note } = await engine.request('open-trace', { name: file.name, text: read.value });

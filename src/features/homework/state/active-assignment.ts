@@ -27,16 +27,10 @@ export function useAssignmentBookmark(): BookmarkFrame | null {
   return bookmark === undefined || parsedText !== text ? null : bookmark;
 }
 
-/** The guide shown next to the cluster: lecture notes, an assignment sheet, a lesson or nothing. */
-export type GuideKind = 'lecture' | 'assignment' | 'lesson' | null;
-
-export function useGuideKind(): GuideKind {
-  const lecture = useUiState((c) => c.lecture !== 'off');
-  const lesson = useUiState((c) => c.lesson !== '');
+export function useIsAssignmentSheetOpen(): boolean {
   const hidden = useUiState((c) => c.hiddenSheet);
   const session = useRunState((s) => s.run?.session ?? '');
-  const assigned = useAssignmentBookmark() !== null && hidden !== session;
-  return lecture ? 'lecture' : assigned ? 'assignment' : lesson ? 'lesson' : null;
+  return useAssignmentBookmark() !== null && hidden !== session;
 }
 
 /** Shows or hides the open run's assignment sheet. */

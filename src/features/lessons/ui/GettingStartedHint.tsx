@@ -1,11 +1,11 @@
 // Points first-time visitors to the first lesson. Disappears once a lesson has been started or the hint is dismissed.
 import { GraduationCap, X } from 'lucide-react';
 import { standalonePage } from '../../../ui/state/standalone.ts';
-import { useGuideKind } from '../../homework/state/active-assignment.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { queueLessonImport, useUserLessons } from '../state/user-lessons.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
-import '../../../ui/panels/start/start.css';
+import { useActiveGuide } from '../../../ui/state/active-guide.ts';
+import './getting-started.css';
 
 /** The lesson with no prerequisites. */
 const FIRST_LESSON_ID = 'one-log';
@@ -13,7 +13,7 @@ const FIRST_LESSON_ID = 'one-log';
 export function GettingStartedHint() {
   const isNewUser = useUiState((c) => !c.knowsStart && c.lesson === '' && Object.keys(c.lessons).length === 0);
   // A standalone page or an assignment provides its own instructions.
-  const guided = useGuideKind() !== null || standalonePage !== null;
+  const guided = useActiveGuide() !== null || standalonePage !== null;
   const loaded = useUserLessons((own) => own.loaded);
   if (!loaded || !isNewUser || guided) return null;
   return (

@@ -1,10 +1,8 @@
 // Switches that disable safety rules, to demonstrate their purpose. They apply only to a new world, which is then labeled as broken.
 import { Hammer, Search } from 'lucide-react';
-import { describeSwitch, switchesOf, type AnySwitch } from '../../../core/sim/switches.ts';
-import { repliesBeforeSync, type ProtocolName } from '../../../core/sim/config.ts';
-import { useUiState } from '../../state/ui-state.ts';
+import { describeSwitch, switchesOf } from '../../../core/sim/switches.ts';
+import { repliesBeforeSync } from '../../../core/sim/config.ts';
 import { useRunState } from '../../state/run-state.ts';
-import { updateSearchRequest } from '../../../features/search/state/search.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Switch } from '../../kit/ChoiceControls.tsx';
 import { Section } from '../../kit/Panel.tsx';
@@ -13,6 +11,7 @@ import { helpOf } from '../../../protocols/help.ts';
 import { applyDraftToConfig, setDraftSwitch, useWorldDraft } from './world-draft.ts';
 import { NEEDS_NEW_WORLD_NOTE } from './FieldSections.tsx';
 import { formatRuleName } from './rule-labels.ts';
+import { listFeatureHooks } from '../../state/feature-registry.ts';
 
 export function RuleSwitches() {
   const config = useRunState((s) => s.frame?.config);
@@ -38,7 +37,7 @@ export function RuleSwitches() {
           icon={Search}
           keys="search"
           tooltip="Looks through random worlds without this rule for the shortest history in which a check fails, and plays it."
-          onClick={() => openSearchForRule(protocol, selected[0]!)}
+          onClick={() => void listFeatureHooks('searchWithSwitch')[0]?.(protocol, selected[0]!)}
         >
           Find what “{formatRuleName(selected[0]!)}” breaks
         </Button>
@@ -60,11 +59,4 @@ export function RuleSwitches() {
       </div>
     </Section>
   );
-}
-
-function openSearchForRule(protocol: ProtocolName, switchName: AnySwitch): void {
-  updateSearchRequest({ protocol, switchName });
-  useUiState.setState((c) => {
-    c.drawer = 'search';
-  });
 }

@@ -1,23 +1,23 @@
 // Metrics of the current run: messages and round trips per command, throughput, latency, queues at the leader, and what a crash would lose.
 // Only the model column is an estimate.
 import { capitalize, formatDuration } from '../../../base/format.ts';
-import { lazy, Suspense } from 'react';
-import { ChartNoAxesColumn, Columns2 } from 'lucide-react';
+import { Suspense } from 'react';
+import { ChartNoAxesColumn } from 'lucide-react';
 import type { RecentMetrics } from '../../../core/metrics/recent-metrics.ts';
-import { openDialog } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { choiceLabel } from '../controls/field-values.ts';
-import { Button } from '../../kit/Button.tsx';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { formatInteger, formatTime, formatAddress } from '../../../base/units.ts';
 import { Section } from '../../kit/Panel.tsx';
 import { currentMembers } from '../controls/membership.ts';
 import { useProtocolTexts } from '../../state/protocol-texts.ts';
 import { describeReadCost, compareWithModel, describeThroughputLimits, type MetricComparison } from './model-comparison.ts';
+import { CommandButton } from '../../kit/CommandButton.tsx';
+import { lazyComponent } from '../../kit/lazy-component.ts';
 import './numbers.css';
 
-const OverTime = lazy(async () => ({ default: (await import('./TrendSection.tsx')).TrendSection }));
+const OverTime = lazyComponent(async () => (await import('./TrendSection.tsx')).TrendSection);
 
 export function NumbersPanel() {
   const frame = useRunState((s) => s.frame);
@@ -35,9 +35,7 @@ export function NumbersPanel() {
           <LeaderQueues frame={frame} />
           <CrashCostSection frame={frame} />
           <RunTotals frame={frame} />
-          <Button icon={Columns2} keys="raft" onClick={() => openDialog('raft')}>
-            Compare Paxos and Raft
-          </Button>
+          <CommandButton command="raft">Compare Paxos and Raft</CommandButton>
         </>
       )}
     </>

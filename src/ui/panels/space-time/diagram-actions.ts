@@ -1,14 +1,14 @@
 // Click and keyboard actions of the space-time diagram: select, seek, step between events, pan and zoom. The selection is shared by all
 // views.
 import { seek, selectWithoutTabSwitch } from '../../state/actions.ts';
-import { openDialog, useUiState } from '../../state/ui-state.ts';
-import { updateExportOptions } from '../../../features/export/state/export-state.ts';
+import { useUiState } from '../../state/ui-state.ts';
 import { latestFrame, virtualNow } from '../../state/frame-source.ts';
 import { visibleTimeRange } from '../../../core/view/space-time/layout.ts';
 import type { PastEvent, PastFlight } from '../../../core/view/space-time/model.ts';
 import { findEventOnAdjacentLane, findAdjacentEvent, navigableEvents, type DiagramHit } from '../../../core/view/space-time/hit-test.ts';
 import type { DiagramController } from './diagram-controller.ts';
 import { saveDiagramScale } from './use-pan-zoom.ts';
+import { listFeatureHooks } from '../../state/feature-registry.ts';
 
 export const DIAGRAM_ZOOM_STEP = 1.6;
 const PAGE_PAN_FRACTION = 0.8;
@@ -94,8 +94,7 @@ export function resetDiagramView(diagram: DiagramController): void {
 
 /** Opens the export dialog for the visible time range. */
 export function exportDiagram({ scene }: DiagramController): void {
-  updateExportOptions({ format: 'diagram', span: scene === null ? null : visibleTimeRange(scene.layout, scene.view) });
-  openDialog('export');
+  void listFeatureHooks('exportDiagram')[0]?.(scene === null ? null : visibleTimeRange(scene.layout, scene.view));
 }
 
 const navigationStops = (diagram: DiagramController): readonly PastEvent[] => {

@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import { migrateToCurrentEngine } from '../../state/run-files.ts';
 import { Button } from '../../kit/Button.tsx';
-import '../../../features/runs/ui/runs.css';
+import './start.css';
 
 export function MigrateRunPrompt({ version }: { readonly version: number }) {
   const [migrating, setMigrating] = useState(false);
@@ -13,7 +13,7 @@ export function MigrateRunPrompt({ version }: { readonly version: number }) {
   };
   return (
     <>
-      <p className="runs-intro">
+      <p className="migrate-intro">
         Engine {version} made this run and goes on with it, so that it stays as it was. Newer rules and tools need today’s engine. There the
         same inputs may lead to other events; the run as it is stays among My runs.
       </p>

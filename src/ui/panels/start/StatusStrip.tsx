@@ -1,27 +1,16 @@
 // Strip below the stage with a description of the current state and one suggestion. Suggestions can be dismissed, and restored from the
 // Panels menu.
-import { Suspense, useState } from 'react';
+import { useState } from 'react';
 import { Lightbulb, X } from 'lucide-react';
 import * as actions from '../../state/actions.ts';
-import { useGuideKind } from '../../../features/homework/state/active-assignment.ts';
 import { useUiState, openDrawer } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { Button, IconButton } from '../../kit/Button.tsx';
 import { KeyHint } from '../../kit/KeyHint.tsx';
 import { describeCurrentFrame, describeOpeningProgress } from './describe-status.ts';
 import { suggestNextAction, type SuggestedAction } from './suggest.ts';
-import { lazyComponent } from '../../kit/lazy-component.ts';
+import { useActiveGuide } from '../../state/active-guide.ts';
 import './start.css';
-
-const BookmarkCard = lazyComponent(async () => (await import('../../../features/bookmarks/ui/BookmarkCard.tsx')).BookmarkCard);
-
-/** Shows the bookmark at the playhead, if there is one. */
-export function CurrentBookmark() {
-  const hasBookmarks = useRunState((s) => (s.run?.bookmarks.length ?? 0) > 0);
-  const guide = useGuideKind();
-  // Assignment sheets and lecture notes already show the bookmark's text.
-  return <Suspense fallback={null}>{hasBookmarks && (guide === null || guide === 'lesson') && <BookmarkCard />}</Suspense>;
-}
 
 /** Number of characters that reliably fit on two lines next to a suggestion. */
 const MAX_TWO_LINE_CHARS = 115;
@@ -62,7 +51,7 @@ function SuggestionHint() {
   const run = useRunState((s) => s.run);
   const live = useRunState((s) => s.live);
   // Lessons have their own suggestions, and assignments must be solved without any.
-  const guide = useGuideKind();
+  const guide = useActiveGuide();
   if (guide !== null || !hints || frame === null || run === null) return null;
   const suggestion = suggestNextAction(frame, run, live);
   if (suggestion === null) return null;

@@ -1,5 +1,5 @@
 // Lists the built-in worlds by group. The open world is marked and shows its suggested experiments.
-import { lazy, Suspense, useState } from 'react';
+import { Suspense, useState } from 'react';
 import { Play, RotateCcw, SlidersHorizontal, Table2 } from 'lucide-react';
 import { BUILT_IN_SCENARIOS, type BuiltInScenario } from '../../../core/scenario/worlds.ts';
 import { openScenarioPaused, play } from '../../state/actions.ts';
@@ -10,9 +10,10 @@ import { EmptyState } from '../../kit/EmptyState.tsx';
 import { TextField } from '../../kit/Field.tsx';
 import { closeDrawerOnPhone } from '../../kit/layout-mode.ts';
 import { findWorlds, groupWorlds } from './find-worlds.ts';
+import { lazyComponent } from '../../kit/lazy-component.ts';
 import './start.css';
 
-const VotesDialog = lazy(async () => ({ default: (await import('./VotesDialog.tsx')).VotesDialog }));
+const VotesDialog = lazyComponent(async () => (await import('./VotesDialog.tsx')).VotesDialog);
 
 export function WorldsDrawer() {
   const [search, setSearch] = useState('');

@@ -1,0 +1,13 @@
+import { Suspense } from 'react';
+import { lazyComponent } from '../../../ui/kit/lazy-component.ts';
+import { useActiveGuide } from '../../../ui/state/active-guide.ts';
+import { useRunState } from '../../../ui/state/run-state.ts';
+
+const BookmarkCard = lazyComponent(async () => (await import('./BookmarkCard.tsx')).BookmarkCard);
+
+/** Shows the bookmark at the playhead, unless the open guide already shows it. */
+export function CurrentBookmark() {
+  const hasBookmarks = useRunState((s) => (s.run?.bookmarks.length ?? 0) > 0);
+  const guide = useActiveGuide();
+  return <Suspense fallback={null}>{hasBookmarks && guide?.showsBookmarks !== true && <BookmarkCard />}</Suspense>;
+}

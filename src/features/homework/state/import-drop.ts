@@ -1,0 +1,36 @@
+// Treats dropped files as submissions. This module is loaded for every drop, so it loads the grading code only when needed.
+import type { DroppedFiles } from '../../../ui/state/feature-hooks.ts';
+import { EXPECTED_INPUT_HINT, showImportError } from '../../../ui/state/import-error.ts';
+import { useUiState } from '../../../ui/state/ui-state.ts';
+
+/** Accepts several files, a folder or an archive, and any drop while the grading dialog is open. */
+export async function importDroppedSubmissions(dropped: DroppedFiles): Promise<boolean> {
+  const { files, folders } = dropped;
+  const many = folders.length > 0 || files.length > 1 || /\.zip$/i.test(files[0]?.name ?? '');
+  if (!many && useUiState.getState().dialog !== 'grades') return false;
+  await importMultipleFiles(dropped);
+  return true;
+}
+
+/** A larger drop takes seconds to read, so the grading dialog opens at once and shows that it is reading. */
+const LARGE_DROP_BYTES = 30_000_000;
+
+/** Grades multiple files as submissions. If they do not look like submissions, shows an error with an option to grade them anyway. */
+async function importMultipleFiles({ files, folders }: DroppedFiles): Promise<void> {
+  const { collectDroppedFiles, containsSubmissions, readSubmissionFiles } = await import('../submissions/dropped-files.ts');
+  const { addSubmissions, importSubmissionFiles } = await import('./grading.ts');
+  const all = await collectDroppedFiles(files, folders);
+  const isLarge = all.reduce((bytes, { size }) => bytes + size, 0) > LARGE_DROP_BYTES;
+  if (isLarge || useUiState.getState().dialog === 'grades') return importSubmissionFiles(all);
+  const read = await readSubmissionFiles(all);
+  if (containsSubmissions(read)) return addSubmissions(read);
+  const [folder] = folders;
+  const problem =
+    folder !== undefined
+      ? `“${folder.name}” is a folder.`
+      : all.length > 1
+        ? `${all.length} files were brought at once, and one run is open at a time.`
+        : `${all[0]?.name ?? 'What was brought'} is an archive without hand-ins.`;
+  const action = all.length === 0 ? undefined : { label: 'Grade them as hand-ins', run: () => void addSubmissions(read) };
+  showImportError(`${problem} ${EXPECTED_INPUT_HINT}`, action);
+}

@@ -1,0 +1,17 @@
+// Loads the lesson importer while an import is pending.
+import { NoticeBoundary } from '../../../ui/kit/Boundaries.tsx';
+import { lazyComponent } from '../../../ui/kit/lazy-component.ts';
+import { usePendingLesson } from '../state/user-lessons.ts';
+
+const LessonImporter = lazyComponent(async () => (await import('./LessonImporter.tsx')).LessonImporter);
+
+export function PendingLessonImport() {
+  const isPending = usePendingLesson((state) => state.lesson !== null);
+  return (
+    isPending && (
+      <NoticeBoundary onError={() => usePendingLesson.setState({ lesson: null })}>
+        <LessonImporter />
+      </NoticeBoundary>
+    )
+  );
+}

@@ -1,0 +1,47 @@
+// The optional fields of a feature's manifest, through which the rest of the page calls the feature.
+import type { ComponentType } from 'react';
+import type { Micros } from '../../base/units.ts';
+import type { EngineListener } from './engine-client.ts';
+import type { OpenRunResult } from './run-files.ts';
+import type { ProtocolName } from '../../core/sim/config.ts';
+import type { AnySwitch } from '../../core/sim/switches.ts';
+
+/** A panel next to the stage that leads the user through a run. */
+export interface Guide {
+  /** Label of the guide's tab on phones. */
+  readonly tabLabel: string;
+  readonly Panel: ComponentType;
+  /** A React hook. If several guides are open, the last in the feature list is shown. */
+  readonly useIsOpen: () => boolean;
+  /** Offered if the panel fails to render. */
+  readonly close?: () => void;
+  /** Set if the panel shows the text of the current bookmark. */
+  readonly showsBookmarks?: true;
+}
+
+export interface DroppedFiles {
+  readonly files: readonly File[];
+  readonly folders: readonly FileSystemDirectoryEntry[];
+}
+
+export interface FeatureHooks {
+  /** Runs while the engine starts. The page follows its URL only after the result has resolved. */
+  readonly start?: () => void | Promise<void>;
+  readonly onEngineMessage?: EngineListener['onMessage'];
+
+  /** Importers are tried in this order: drop, file, text. Each returns false or null if the input is not meant for it. */
+  readonly importDrop?: (dropped: DroppedFiles) => Promise<boolean>;
+  readonly importFile?: (file: File) => Promise<OpenRunResult | null>;
+  readonly importText?: (name: string, text: string) => Promise<OpenRunResult | null>;
+
+  readonly guide?: Guide;
+  /** Rendered below the stage. */
+  readonly StageHint?: ComponentType;
+  /** Rendered next to the open dialog. */
+  readonly Overlay?: ComponentType;
+
+  /** Called by “Break a rule”, to search for a violation that the switch causes. */
+  readonly searchWithSwitch?: (protocol: ProtocolName, switchName: AnySwitch) => Promise<void>;
+  /** Called by the space-time diagram's export button, with the visible time range. */
+  readonly exportDiagram?: (span: { readonly from: Micros; readonly to: Micros } | null) => Promise<void>;
+}
