@@ -141,3 +141,13 @@ describe('disks and processors', () => {
     stepUntil(w, (_, f) => anyWaitsFor(f, /^Collects a batch: \d of 8 commands so far\.$/));
   });
 });
+
+describe('a paused node', () => {
+  it('counts its deferred events with the matching verb', () => {
+    const w = world();
+    applyInput(w, { kind: 'pause', node: 2 });
+    const withDeferred = (count: number): Frame => stepUntil(w, () => w.nodes[1]!.deferred.length === count);
+    expect(node(withDeferred(1), 2).waitsFor).toBe('Waits to be resumed; 1 event waits with it.');
+    expect(node(withDeferred(2), 2).waitsFor).toBe('Waits to be resumed; 2 events wait with it.');
+  });
+});

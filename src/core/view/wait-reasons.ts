@@ -23,7 +23,9 @@ import { textsOf } from '../../protocols/texts.ts';
 export function describeNodeBlocker(n: AnySimNode, world: AnyWorld): string | null {
   if (n.status === 'crashed') return 'Waits to be restarted.';
   if (n.status === 'paused')
-    return n.deferred.length === 0 ? 'Waits to be resumed.' : `Waits to be resumed; ${plural(n.deferred.length, 'event')} wait with it.`;
+    return n.deferred.length === 0
+      ? 'Waits to be resumed.'
+      : `Waits to be resumed; ${plural(n.deferred.length, 'event waits', 'events wait')} with it.`;
   if (n.status === 'damaged') return `Takes no part: ${n.node.damage ?? 'its disk cannot be trusted'}.`;
   if (n.readyAt > world.now) return 'Reads its log, and hears nothing meanwhile.';
   if (n.busyUntil > world.now && n.inbox.length > 0)
