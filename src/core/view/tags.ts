@@ -10,8 +10,7 @@ export interface NodeTag {
   readonly tone: 'bad' | 'warn' | 'quiet';
   /** Width in text heights. Fits the longest text that the tag can show. */
   readonly width: number;
-  /** Tooltip text. */
-  readonly says: string;
+  readonly tooltip: string;
   /** The text is a countdown that the painter updates. */
   readonly moves?: boolean;
 }
@@ -43,12 +42,12 @@ const allTags = (n: NodeFrame, hasRoleHeader: boolean, brief: boolean): readonly
 
 const widthOf = (tags: readonly NodeTag[]): number => tags.reduce((sum, t) => sum + t.width + TAG_GAP, -TAG_GAP);
 
-const tag = (key: NodeTag['key'], text: string, tone: NodeTag['tone'], says: string): NodeTag => ({
+const tag = (key: NodeTag['key'], text: string, tone: NodeTag['tone'], tooltip: string): NodeTag => ({
   key,
   text,
   tone,
   width: text.length * CHARACTER_WIDTH + PAD,
-  says,
+  tooltip,
 });
 
 function diskTags({ disk, status }: NodeFrame, brief: boolean, hasRoleHeader: boolean): NodeTag[] {
@@ -70,8 +69,8 @@ function memberTags(n: NodeFrame, hasRoleHeader: boolean): NodeTag[] {
       ? [tag('member', 'witness', 'quiet', 'It votes, but has no state and never leads.')]
       : [];
   if (hasRoleHeader && n.role === 'follower') return [];
-  const says = n.membership === 'learner' ? 'It is a learner, not a member yet: its vote does not count.' : 'It is no member any more.';
-  return [tag('member', n.membership, 'quiet', says)];
+  const tooltip = n.membership === 'learner' ? 'It is a learner, not a member yet: its vote does not count.' : 'It is no member any more.';
+  return [tag('member', n.membership, 'quiet', tooltip)];
 }
 
 // M2, M3: the leader's pending membership change and the number of requests it blocks.
@@ -120,8 +119,8 @@ function regionTags({ region }: NodeFrame, brief: boolean): NodeTag[] {
 function leaseTags(n: NodeFrame, brief: boolean): NodeTag[] {
   const lease = findReadLease(n);
   if (lease === null) return [];
-  const says = 'Under a lease: it may answer reads alone until the lease runs out.';
-  return [{ ...tag('lease', brief ? 'lease' : WIDEST_LEASE_TEXT, 'quiet', says), moves: !brief }];
+  const tooltip = 'Under a lease: it may answer reads alone until the lease runs out.';
+  return [{ ...tag('lease', brief ? 'lease' : WIDEST_LEASE_TEXT, 'quiet', tooltip), moves: !brief }];
 }
 
 /** Returns the lease that lets the node serve reads locally (Q3, Q4). */

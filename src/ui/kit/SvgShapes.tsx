@@ -53,11 +53,11 @@ function renderShape(s: ImageShape, key: number, animate?: AnimationRefs): React
       );
     case 'group': {
       const { clip } = s;
-      const children = renderShapes(s.marks, animate);
+      const children = renderShapes(s.shapes, animate);
       const transform = `translate(${s.x} ${s.y})${s.scale === undefined ? '' : ` scale(${s.scale})`}`;
       return (
         <g key={key} className={s.className} transform={transform} opacity={s.opacity}>
-          {s.says !== undefined && <title>{s.says}</title>}
+          {s.description !== undefined && <title>{s.description}</title>}
           {clip === undefined ? (
             children
           ) : (

@@ -154,7 +154,7 @@ function drawHeading({ node, layout, w, unit, m, color, leads, stale, c }: Card)
     const active = leads || node.role === 'candidate';
     const roleX = x + nameWidth + unit * (leads ? 0.75 : 0.4);
     shapes.push(
-      textShape(roleX, y - unit * 0.04, nodeRoleLabel(node), unit, active ? color : c.ink2, active ? { weight: leads ? 700 : 500 } : {}),
+      textShape(roleX, y - unit * 0.04, nodeRoleLabel(node), unit, active ? color : c.ink2, active ? { weight: leads ? 700 : 600 } : {}),
     );
   }
   if (node.ballot !== null) {
@@ -201,7 +201,7 @@ function drawStatusLine({ node, frame, layout, unit, c }: Card, width: number): 
   const brief = layout.detail === 'medium';
   const [label, tone] = nodeStatusLine(node, isCutOff(node, frame.nodes.length), brief);
   const fill = { plain: c.ink2, strong: c.ink, warn: c.warn, bad: c.bad }[tone];
-  const status = textShape(0, 0, label, unit, fill, tone === 'strong' || node.status === 'crashed' ? { weight: 500 } : {});
+  const status = textShape(0, 0, label, unit, fill, tone === 'strong' || node.status === 'crashed' ? { weight: 600 } : {});
   if (!showsAppliedIndex(node, tone, brief)) return [status];
   const applied = `applied ${node.appliedIndex}`;
   return brief ? [textShape(0, 0, applied, unit, c.ink2)] : [status, textShape(width, 0, applied, unit, c.ink2, { anchor: 'end' })];
@@ -222,7 +222,7 @@ function drawTimeoutBar({ node, w, h, unit, t, c }: Card): ImageShape {
       rectShape(0, -unit / 2, width, unit, 0, { className: 'stage-timeout-hit' }),
       progressBarShape('timeout', remaining, 0, 0, width, height, height / 2, style),
     ],
-    { says: node.role === 'candidate' ? textsOf(node).candidateTimeout : FOLLOWER_TIMEOUT },
+    { description: node.role === 'candidate' ? textsOf(node).candidateTimeout : FOLLOWER_TIMEOUT },
   );
 }
 

@@ -6,9 +6,10 @@ import type { ClientSessionGroup } from '../stage-positions.ts';
 import { boxShape, rectShape, textShape, type ImageShape } from './shapes.ts';
 import type { StageContext } from './stage-context.ts';
 
-/** Left padding, average character width and word gap, in text heights. */
+/** Left padding, average character widths and word gap, in text heights. */
 const PADDING = 0.85;
 const CHARACTER_WIDTH = 0.57;
+const BOLD_CHARACTER_WIDTH = 0.6;
 const WORD_GAP = 0.45;
 /** The operation is omitted if fewer characters than this fit. */
 const MIN_OPERATION_CHARACTERS = 4;
@@ -29,7 +30,7 @@ export function drawClientCard(stage: StageContext, { shown, waiting }: ClientSe
   const border = state === 'unknown' ? { stroke: c.warn, dash: [4, 3] } : { stroke: c.line };
   const name = shown.name.split('/')[0]!;
   const others = waiting > 1 ? ` +${waiting - 1}` : '';
-  const operationX = PADDING + name.length * CHARACTER_WIDTH + WORD_GAP;
+  const operationX = PADDING + name.length * BOLD_CHARACTER_WIDTH + WORD_GAP;
   const room = Math.floor((box.w / size - operationX - (chip ? 1.75 : 0.6)) / CHARACTER_WIDTH) - others.length;
   const [x, y] = [size * PADDING, chip ? box.h / 2 + size * 0.35 : size * 1.55];
   const r = size * 0.34;
@@ -47,7 +48,7 @@ export function drawClientCard(stage: StageContext, { shown, waiting }: ClientSe
       ? rectShape(box.w - size * 0.95 - r, box.h / 2 - r, 2 * r, 2 * r, r, light)
       : textShape(x, size * 2.95, formatClientStatus(shown, t), size, color, {
           animated: 'clientStatus',
-          ...(state === 'unknown' && { weight: 500 }),
+          ...(state === 'unknown' && { weight: 600 }),
         }),
   ];
 }

@@ -4,8 +4,10 @@ import type { BookmarkQuestion } from '../../history/run-annotations.ts';
 import type { Frame } from '../frame.ts';
 import { describeStage } from '../describe-stage.ts';
 import { answerLetter } from '../labels.ts';
-import { THEME_COLORS, type ThemeColors, type ImageTheme } from './colors.ts';
-import { groupShape, lineShape, pathShape, rectShape, textShape, wrapToWidth, type ImageShape } from './shapes.ts';
+import { THEME_COLORS, type ImageTheme } from './image-themes.ts';
+import type { ThemeColors } from './colors.ts';
+import { wrapToWidth } from './text-width.ts';
+import { groupShape, lineShape, pathShape, rectShape, textShape, type ImageShape } from './shapes.ts';
 import { drawStageShapes } from './stage-shapes.ts';
 import type { VectorImage } from './to-svg.ts';
 
@@ -34,20 +36,20 @@ export function drawCueSlide(frame: Frame, shown: CueContent, { theme, width, he
   const headerHeight = size * 5.2;
   const side = question === null ? 0 : width * QUESTION_WIDTH_FRACTION;
   const stage = { width: width - side, height: height - headerHeight, text: size, least: size };
-  const marks: ImageShape[] = [
+  const shapes: ImageShape[] = [
     rectShape(0, 0, width, height, 0, { fill: c.surface }),
     ...drawSentence(sentence, width, headerHeight, size, c),
     groupShape(0, headerHeight, drawStageShapes(frame, stage, t, c)),
   ];
   if (question !== null)
-    marks.push(
+    shapes.push(
       rectShape(width - side, headerHeight, side, height - headerHeight, 0, { fill: c.sunken }),
       groupShape(width - side, headerHeight, drawQuestion(question, revealed, side, height - headerHeight, size, c)),
     );
   const questionTexts = question === null ? [] : [question.ask, ...question.answers.map((a, i) => `${answerLetter(i)}: ${a.text}`)];
   const answer = question === null || !revealed ? [] : [...question.answers.filter((a) => a.right).map((a) => a.text), question.why];
   const altText = [sentence, ...questionTexts, ...answer, ...describeStage({ ...frame, at: t })].filter(Boolean).join(' ');
-  return { width, height, title: sentence, says: altText, marks };
+  return { width, height, title: sentence, description: altText, shapes };
 }
 
 function drawSentence(sentence: string, width: number, height: number, size: number, c: ThemeColors): ImageShape[] {
@@ -77,7 +79,7 @@ function drawQuestion(
 ): ImageShape[] {
   const drawn = FONT_SCALES.map((scale) => layoutQuestion(question, revealed, width, size * scale, c));
   const best = drawn.find((d) => d.height <= height - size * 2) ?? drawn.at(-1)!;
-  return [groupShape(0, Math.max(size, (height - best.height) / 2), best.marks)];
+  return [groupShape(0, Math.max(size, (height - best.height) / 2), best.shapes)];
 }
 
 const MAX_LINES = 8;
@@ -88,14 +90,14 @@ function layoutQuestion(
   width: number,
   size: number,
   c: ThemeColors,
-): { readonly marks: ImageShape[]; readonly height: number } {
-  const marks: ImageShape[] = [];
+): { readonly shapes: ImageShape[]; readonly height: number } {
+  const shapes: ImageShape[] = [];
   const pad = size * 0.9;
   const step = size * 1.28;
   let y = 0;
   for (const lineText of wrapToWidth(ask, size * 1.15, width - 2 * pad, MAX_LINES)) {
     y += step * 1.15;
-    marks.push(textShape(pad, y - size * 0.35, lineText, size * 1.15, c.ink, { weight: 700 }));
+    shapes.push(textShape(pad, y - size * 0.35, lineText, size * 1.15, c.ink, { weight: 700 }));
   }
   y += size * 0.7;
   answers.forEach((answer, i) => {
@@ -103,26 +105,26 @@ function layoutQuestion(
     const lines = wrapToWidth(answer.text, size * (right ? 1.04 : 1), width - 2 * pad - size * 2.8, MAX_LINES);
     const height = lines.length * step + size * 0.75;
     const ink = revealed && !right ? c.ink3 : c.ink;
-    marks.push(
+    shapes.push(
       rectShape(pad, y, width - 2 * pad, height, size * 0.4, { fill: c.surface, stroke: right ? c.ok : c.line, width: right ? 3 : 1.5 }),
     );
     const middle = y + size * 0.37 + step * 0.72;
-    marks.push(
+    shapes.push(
       right
         ? pathShape(checkPath(pad + size * 0.6, middle - size * 0.72, size * 0.8), { stroke: c.ok, width: size * 0.16, round: true })
         : textShape(pad + size, middle, answerLetter(i), size, revealed ? c.ink3 : c.ink2, { weight: 700, anchor: 'middle' }),
     );
     lines.forEach((lineText, k) =>
-      marks.push(textShape(pad + size * 2, middle + k * step, lineText, size, ink, { weight: right ? 700 : 400 })),
+      shapes.push(textShape(pad + size * 2, middle + k * step, lineText, size, ink, { weight: right ? 700 : 400 })),
     );
     y += height + size * 0.5;
   });
   if (revealed && why !== '')
     for (const lineText of wrapToWidth(why, size * 0.95, width - 2 * pad, MAX_LINES)) {
       y += step * 0.95;
-      marks.push(textShape(pad, y, lineText, size * 0.95, c.ink));
+      shapes.push(textShape(pad, y, lineText, size * 0.95, c.ink));
     }
-  return { marks, height: y + size * 0.4 };
+  return { shapes, height: y + size * 0.4 };
 }
 
 const checkPath = (x: number, y: number, w: number): string =>

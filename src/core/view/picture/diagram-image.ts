@@ -8,7 +8,7 @@ import { NO_HIGHLIGHT } from '../space-time/causes.ts';
 import { describeDiagramRange } from '../space-time/describe-diagram.ts';
 import type { SpaceTimeData } from '../space-time/model.ts';
 import { textsOf } from '../../../protocols/texts.ts';
-import { THEME_COLORS, type ImageTheme } from './colors.ts';
+import { THEME_COLORS, type ImageTheme } from './image-themes.ts';
 import { drawImageHeader, SLIDE_SIZE } from './frame-image.ts';
 import { drawDiagramLegend } from './legend-shapes.ts';
 import { ShapeRecordingPen } from './shape-pen.ts';
@@ -61,12 +61,12 @@ export function drawDiagramImage(frame: Frame, stretch: SpaceTimeData, options: 
     width,
     height: height + layout.height - room,
     title: `${options.title === '' ? 'Synod' : options.title}: space–time diagram, ${formatTime(Math.max(0, from))} to ${formatTime(to)} ms`,
-    says: [description.summary, ...description.nodes, ...description.happenings].join(' '),
-    marks: [
+    description: [description.summary, ...description.nodes, ...description.happenings].join(' '),
+    shapes: [
       rectShape(0, 0, width, height + layout.height - room, 0, { fill: c.surface }),
       groupShape(pad, pad * 0.8, drawImageHeader(frame, options.title, t, inner, TEXT_SIZE, c)),
-      groupShape(pad, top, pen.marks),
-      groupShape(pad, top + layout.height + pad * 0.5, legend.marks),
+      groupShape(pad, top, pen.shapes),
+      groupShape(pad, top + layout.height + pad * 0.5, legend.shapes),
     ],
   };
 }

@@ -5,10 +5,12 @@ import { formatTime, type Micros } from '../../../base/units.ts';
 import type { Frame } from '../frame.ts';
 import { describeLeadership, describeStage } from '../describe-stage.ts';
 import { textsOf } from '../../../protocols/texts.ts';
-import { THEME_COLORS, type ThemeColors, type ImageTheme } from './colors.ts';
+import { THEME_COLORS, type ImageTheme } from './image-themes.ts';
+import type { ThemeColors } from './colors.ts';
 import { drawCellLegend, drawMessageLegend } from './legend-shapes.ts';
 import { drawLogGrid } from './log-shapes.ts';
-import { truncateToWidth, groupShape, lineShape, rectShape, textShape, estimateTextWidth, wrapToWidth, type ImageShape } from './shapes.ts';
+import { truncateToWidth, estimateTextWidth, wrapToWidth } from './text-width.ts';
+import { groupShape, lineShape, rectShape, textShape, type ImageShape } from './shapes.ts';
 import { drawStageShapes } from './stage-shapes.ts';
 import { toSvg, type VectorImage } from './to-svg.ts';
 
@@ -47,15 +49,15 @@ export function drawFrameImage(frame: Frame, options: FrameImageOptions): Vector
   const footer = drawFooter(frame, options, width - 2 * pad, size, c);
   const top = pad + size * 3.9;
   const footerTop = height - pad * 0.85 - footer.height;
-  const marks: ImageShape[] = [
+  const shapes: ImageShape[] = [
     rectShape(0, 0, width, height, 0, { fill: c.surface }),
     groupShape(pad, pad * 0.8, header),
     ...body(frame, options, { x: pad, y: top, width: width - 2 * pad, height: footerTop - top - size * 0.6 }, size, t, c),
-    groupShape(pad, footerTop, footer.marks),
+    groupShape(pad, footerTop, footer.shapes),
   ];
-  if (options.progress !== undefined) marks.push(...drawProgressBar(options.progress, width, height, size, c));
+  if (options.progress !== undefined) shapes.push(...drawProgressBar(options.progress, width, height, size, c));
   const title = `${options.title === '' ? 'Synod' : options.title}, ${formatTime(t)} ms, ${plural(frame.event, 'event')}: ${describeLeadership(frame)}`;
-  return { width, height, title, says: [frame.sentence, ...describeStage({ ...frame, at: t })].join(' '), marks };
+  return { width, height, title, description: [frame.sentence, ...describeStage({ ...frame, at: t })].join(' '), shapes };
 }
 
 /** Returns the image as SVG source. */
@@ -98,7 +100,7 @@ function body(frame: Frame, options: FrameImageOptions, area: Area, size: number
   const right = Math.round(area.width * LOG_SHARE);
   const left = area.width - right - size;
   const panel = logPanel(frame, options, right, area.height, size, c);
-  return [stage(left), groupShape(area.x + left + size, area.y, [drawBorder(right, panel.height), ...panel.marks])];
+  return [stage(left), groupShape(area.x + left + size, area.y, [drawBorder(right, panel.height), ...panel.shapes])];
 }
 
 /** Draws the log panel, sized to fit its rows. */
@@ -109,7 +111,7 @@ function logPanel(
   height: number,
   size: number,
   c: ThemeColors,
-): { readonly marks: ImageShape[]; readonly height: number } {
+): { readonly shapes: ImageShape[]; readonly height: number } {
   const pad = size * 1.1;
   const inner = width - 2 * pad;
   const folded = frame.log.rows.some((r) => r.cells.some((cell) => cell.state === 'folded'));
@@ -124,10 +126,10 @@ function logPanel(
   const legendTop = top + grid.height + size * 0.9;
   return {
     height: Math.min(height, legendTop + legend.height + pad * 0.7),
-    marks: [
+    shapes: [
       textShape(pad, pad + size * 0.9, 'Log', size * 1.1, c.ink, { weight: 700 }),
-      groupShape(pad, top, grid.marks),
-      groupShape(pad, legendTop, legend.marks),
+      groupShape(pad, top, grid.shapes),
+      groupShape(pad, legendTop, legend.shapes),
     ],
   };
 }
@@ -141,15 +143,15 @@ function drawFooter(
   width: number,
   size: number,
   c: ThemeColors,
-): { readonly marks: ImageShape[]; readonly height: number } {
+): { readonly shapes: ImageShape[]; readonly height: number } {
   const caption = size * 1.25;
   const lines = wrapToWidth(frame.sentence, caption, width, CAPTION_LINES);
   const legend = drawMessageLegend(size * 0.92, width, c, textsOf(frame.config));
   const below = caption * 1.4 * CAPTION_LINES + size * 0.7;
   return {
-    marks: [
+    shapes: [
       ...lines.map((l, i) => textShape(0, caption * (1 + i * 1.4), l, caption, c.ink, { weight: 500 })),
-      groupShape(0, below, legend.marks),
+      groupShape(0, below, legend.shapes),
       ...(options.title === '' ? [] : [textShape(width, below + size * 0.9, 'Synod', size * 0.92, c.ink3, { anchor: 'end', weight: 600 })]),
     ],
     height: below + legend.height,

@@ -5,7 +5,8 @@ import type { ProtocolTexts } from '../../narration/protocol-texts.ts';
 import { cellStateLabel } from '../describe-log.ts';
 import { logCellStyle } from './cell-shapes.ts';
 import type { ThemeColors } from './colors.ts';
-import { groupShape, lineShape, pathShape, rectShape, textShape, estimateTextWidth, type ShapeStyle, type ImageShape } from './shapes.ts';
+import { estimateTextWidth } from './text-width.ts';
+import { groupShape, lineShape, pathShape, rectShape, textShape, type ShapeStyle, type ImageShape } from './shapes.ts';
 
 interface LegendEntry {
   readonly sign: readonly ImageShape[];
@@ -23,17 +24,17 @@ function layoutEntries(
   size: number,
   width: number,
   c: ThemeColors,
-): { readonly marks: ImageShape[]; readonly height: number } {
-  const marks: ImageShape[] = [];
+): { readonly shapes: ImageShape[]; readonly height: number } {
+  const shapes: ImageShape[] = [];
   let [x, y] = [0, 0];
   for (const e of entries) {
     const entryWidth = e.width + (e.width > 0 ? SIGN_GAP * size : 0) + estimateTextWidth(e.label, size);
     if (x > 0 && x + entryWidth > width) [x, y] = [0, y + size * 1.75];
-    if (e.sign.length > 0) marks.push(groupShape(x, y + size * 0.6, e.sign));
-    marks.push(textShape(x + entryWidth - estimateTextWidth(e.label, size), y + size * 0.95, e.label, size, c.ink3));
+    if (e.sign.length > 0) shapes.push(groupShape(x, y + size * 0.6, e.sign));
+    shapes.push(textShape(x + entryWidth - estimateTextWidth(e.label, size), y + size * 0.95, e.label, size, c.ink3));
     x += entryWidth + ENTRY_GAP * size;
   }
-  return { marks, height: y + size * 1.2 };
+  return { shapes, height: y + size * 1.2 };
 }
 
 export function drawMessageLegend(
@@ -41,7 +42,7 @@ export function drawMessageLegend(
   width: number,
   c: ThemeColors,
   t: ProtocolTexts,
-): { readonly marks: ImageShape[]; readonly height: number } {
+): { readonly shapes: ImageShape[]; readonly height: number } {
   const r = size * 0.4;
   const shapes = FLIGHT_SHAPES.map((shape): LegendEntry => {
     const wide = shape === 'client' ? r * 3 : r * 2.2;
@@ -68,9 +69,9 @@ export function drawCellLegend(
   folded: boolean,
   c: ThemeColors,
   t: ProtocolTexts,
-): { readonly marks: ImageShape[]; readonly height: number } {
+): { readonly shapes: ImageShape[]; readonly height: number } {
   const side = size * 0.95;
-  const raised = (marks: readonly ImageShape[]): ImageShape[] => [groupShape(0, -side / 2, marks)];
+  const raised = (shapes: readonly ImageShape[]): ImageShape[] => [groupShape(0, -side / 2, shapes)];
   const swatch = (state: CellState): ImageShape[] =>
     raised([rectShape(0, 0, side, side, side * 0.22, logCellStyle(state, c.ink2, c, 0.22))]);
   const states = LEGEND_STATES.map((state): LegendEntry => ({
@@ -101,7 +102,7 @@ export function drawDiagramLegend(
   width: number,
   c: ThemeColors,
   t: ProtocolTexts,
-): { readonly marks: ImageShape[]; readonly height: number } {
+): { readonly shapes: ImageShape[]; readonly height: number } {
   const w = size * 1.5;
   const band = (h: number, style: ShapeStyle): readonly ImageShape[] => [rectShape(0, -h / 2, w, h, 0, style)];
   const applied = `${t.slot} applied`;

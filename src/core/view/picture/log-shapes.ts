@@ -4,7 +4,8 @@ import type { CellFrame, Frame, NodeFrame } from '../frame.ts';
 import { configurationStartSlots, isConfigurationText, logCellLabel, logRowRoleLabel, findAmbiguousBallotSlots } from '../describe-log.ts';
 import { countFoldedCells, drawFoldedCells, logCellStyle } from './cell-shapes.ts';
 import { mixColors, nodeColor, type ThemeColors } from './colors.ts';
-import { groupShape, lineShape, pathShape, rectShape, textShape, estimateTextWidth, type ImageShape, type ShapeStyle } from './shapes.ts';
+import { estimateTextWidth } from './text-width.ts';
+import { groupShape, lineShape, pathShape, rectShape, textShape, type ImageShape, type ShapeStyle } from './shapes.ts';
 
 export interface LogGridSize {
   readonly width: number;
@@ -38,7 +39,7 @@ export function drawLogGrid(
   size: LogGridSize,
   fromStart: boolean,
   c: ThemeColors,
-): { readonly marks: ImageShape[]; readonly height: number } {
+): { readonly shapes: ImageShape[]; readonly height: number } {
   const { log, nodes } = frame;
   const label = Math.max(...nodes.map((n) => labelWidth(n, size.text)), estimateTextWidth('In fact', size.text)) + size.text * 0.8;
   const room = Math.max(1, Math.floor((size.width - label) / (COLUMN_WIDTH * size.text)));
@@ -52,7 +53,7 @@ export function drawLogGrid(
   const height = top + rows * row;
   return {
     height,
-    marks: [
+    shapes: [
       ...drawWindowBand(grid, height),
       ...drawSlotNumbers(grid),
       drawRow(grid, log.truth, top, null),
@@ -88,16 +89,16 @@ function drawSlotNumbers(grid: Grid): ImageShape[] {
   return Array.from({ length: count }, (_, i) => first + offset + i).flatMap((slot) => {
     const x = xOf(grid, slot);
     const committed = slot <= commitIndex;
-    const marks: ImageShape[] = [
+    const shapes: ImageShape[] = [
       textShape(x + column / 2, size * 0.95, String(slot), size * 0.92, committed ? c.ink : c.ink3, { anchor: 'middle' }),
     ];
-    if (committed) marks.push(lineShape(x, y, x + column, y, { stroke: c.ink2, width: 3 }));
+    if (committed) shapes.push(lineShape(x, y, x + column, y, { stroke: c.ink2, width: 3 }));
     else if (slot <= windowEnd)
-      marks.push(
+      shapes.push(
         lineShape(x, y - 1, x + column, y - 1, { stroke: c.lineStrong, width: 1 }),
         lineShape(x, y + 1.5, x + column, y + 1.5, { stroke: c.lineStrong, width: 1 }),
       );
-    return marks;
+    return shapes;
   });
 }
 
@@ -109,14 +110,14 @@ function drawRow(grid: Grid, cells: readonly CellFrame[], y: number, node: NodeF
   const [w, h] = [column - 2 * gap, row - 2 * gap];
   const folded = countFoldedCells(shown);
   const ambiguousSlots = node === null ? new Set<number>() : findAmbiguousBallotSlots(grid.frame.log);
-  const marks: ImageShape[] = rowLabel(node, label - size * 0.6, row / 2 + size * 0.36, size, c);
-  if (folded > 0) marks.push(...drawFoldedCells(label + gap, gap, folded * column - 2 * gap, h, size * 0.35, c));
+  const shapes: ImageShape[] = rowLabel(node, label - size * 0.6, row / 2 + size * 0.36, size, c);
+  if (folded > 0) shapes.push(...drawFoldedCells(label + gap, gap, folded * column - 2 * gap, h, size * 0.35, c));
   shown.slice(folded).forEach((cell, i) => {
     const x = label + (folded + i) * column + gap;
     const showBallot = ambiguousSlots.has(grid.frame.log.first + offset + folded + i) && h > size * 2;
-    marks.push(...drawGridCell(cell, x, gap, w, h, size * 0.9, down, c, showBallot));
+    shapes.push(...drawGridCell(cell, x, gap, w, h, size * 0.9, down, c, showBallot));
   });
-  return groupShape(0, y, marks);
+  return groupShape(0, y, shapes);
 }
 
 /** Draws a log grid cell. `faded` is for a node that is down. `showBallot` adds the ballot below the entry. */
@@ -162,25 +163,25 @@ function rowLabel(node: NodeFrame | null, right: number, y: number, size: number
   const down = node.status === 'crashed' || node.status === 'damaged';
   const name = node.status === 'crashed' ? mixColors(nodeColor(c, node.id), 0.65, c.ink3) : nodeColor(c, node.id);
   const width = role === '' ? 0 : estimateTextWidth(role, size) + size * 0.35;
-  const marks: ImageShape[] = [textShape(right - width, y, `n${node.id}`, size, name, { weight: 700, anchor: 'end' })];
-  if (role !== '') marks.push(textShape(right, y, role, size, down ? c.ink3 : c.ink2, { anchor: 'end' }));
-  return marks;
+  const shapes: ImageShape[] = [textShape(right - width, y, `n${node.id}`, size, name, { weight: 700, anchor: 'end' })];
+  if (role !== '') shapes.push(textShape(right, y, role, size, down ? c.ink3 : c.ink2, { anchor: 'end' }));
+  return shapes;
 }
 
 /** Draws the commit boundary and configuration boundaries over the cells. */
 function drawBoundaries(grid: Grid, height: number): ImageShape[] {
   const { frame, c, text: size, offset, count } = grid;
   const { commitIndex, first } = frame.log;
-  const marks: ImageShape[] = [];
+  const shapes: ImageShape[] = [];
   const edge = commitIndex + 1;
   if (isShown(grid, edge) && edge > first + offset)
-    marks.push(lineShape(xOf(grid, edge), size * 1.3, xOf(grid, edge), height, { stroke: c.ink2, width: 2 }));
+    shapes.push(lineShape(xOf(grid, edge), size * 1.3, xOf(grid, edge), height, { stroke: c.ink2, width: 2 }));
   for (const slot of configurationStartSlots({ ...frame.log, first: first + offset, count })) {
     const x = xOf(grid, slot);
-    marks.push(
+    shapes.push(
       lineShape(x, 0, x, height, { stroke: c.ink, width: 2, dash: [2, 3] }),
       pathShape(`M${x} 0l${size * 0.5} ${size * 0.25}l${-size * 0.5} ${size * 0.25}z`, { fill: c.ink }),
     );
   }
-  return marks;
+  return shapes;
 }

@@ -9,7 +9,8 @@ import type { Frame } from '../frame.ts';
 import { projectFrame } from '../project-frame.ts';
 import { mixColors } from './colors.ts';
 import { renderFrameSvg, drawFrameImage } from './frame-image.ts';
-import { truncateToWidth, estimateTextWidth, wrapToWidth, type ImageShape } from './shapes.ts';
+import { truncateToWidth, estimateTextWidth, wrapToWidth } from './text-width.ts';
+import type { ImageShape } from './shapes.ts';
 
 const SENTENCE = 'n4 leads 2.n4: n1, n3 and n4 promised it, a quorum.';
 const OPTIONS = { title: 'A run', theme: 'light', log: true } as const;
@@ -35,8 +36,8 @@ function elementsOf(svg: string): string[] {
   return names;
 }
 
-const textsOf = (marks: readonly ImageShape[]): string[] =>
-  marks.flatMap((m) => (m.kind === 'text' ? [m.text] : m.kind === 'group' ? textsOf(m.marks) : []));
+const textsOf = (shapes: readonly ImageShape[]): string[] =>
+  shapes.flatMap((m) => (m.kind === 'text' ? [m.text] : m.kind === 'group' ? textsOf(m.shapes) : []));
 
 describe('colors', () => {
   it('rounds mixed channels to integers', () => {
@@ -59,8 +60,8 @@ describe('frame image', () => {
 
   it('includes the title, time, event count, nodes, ballots, messages, description and legend', () => {
     const frame = frameOf('leader-dies', 60);
-    const { marks, title, says } = drawFrameImage(frame, { ...OPTIONS, t: frame.at });
-    const texts = textsOf(marks);
+    const { shapes, title, description } = drawFrameImage(frame, { ...OPTIONS, t: frame.at });
+    const texts = textsOf(shapes);
     for (const n of frame.nodes) expect(texts).toContain(`n${n.id}`);
     for (const expected of ['A run', formatTime(frame.at), plural(frame.event, 'event'), SENTENCE, 'Phase 1', 'In fact', 'commit index'])
       expect(texts).toContain(expected);
@@ -69,7 +70,7 @@ describe('frame image', () => {
     expect(title).toBe(
       `A run, ${formatTime(frame.at)} ms, ${plural(frame.event, 'event')}: n${frame.leader!.node} leads ballot ${frame.leader!.ballot.text}`,
     );
-    expect(says).toContain(SENTENCE);
+    expect(description).toContain(SENTENCE);
   });
 
   it('depends only on the frame and the time', () => {
@@ -93,7 +94,7 @@ describe('frame image', () => {
 
   it('draws flows instead of labeled messages when too many are in flight', () => {
     const frame = { ...frameOf('leader-dies'), flightCount: 80 };
-    const texts = textsOf(drawFrameImage(frame, { ...OPTIONS, log: false }).marks);
+    const texts = textsOf(drawFrameImage(frame, { ...OPTIONS, log: false }).shapes);
     expect(frame.flights.some((f) => f.slot > 0 && texts.includes(f.label))).toBe(false);
   });
 });

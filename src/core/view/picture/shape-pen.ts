@@ -8,21 +8,21 @@ const toShapeStyle = ({ alpha, ...style }: PenFillStyle): ShapeStyle => ({
 
 /** A pen that records shapes, so that canvas drawing code can also produce image files. Mutable; do not share. */
 export class ShapeRecordingPen implements DrawingPen {
-  #marks: ImageShape[] = [];
+  #shapes: ImageShape[] = [];
 
-  get marks(): readonly ImageShape[] {
-    return this.#marks;
+  get shapes(): readonly ImageShape[] {
+    return this.#shapes;
   }
 
   lines(points: readonly number[], style: PenLineStyle): void {
     let d = '';
     for (let i = 0; i + 3 < points.length; i += 4)
       d += `M${roundCoordinate(points[i]!)} ${roundCoordinate(points[i + 1]!)}L${roundCoordinate(points[i + 2]!)} ${roundCoordinate(points[i + 3]!)}`;
-    if (d !== '') this.#marks.push(pathShape(d, toShapeStyle(style)));
+    if (d !== '') this.#shapes.push(pathShape(d, toShapeStyle(style)));
   }
 
   rect(x: number, y: number, w: number, h: number, r: number, style: PenFillStyle): void {
-    this.#marks.push(rectShape(x, y, w, h, r, toShapeStyle(style)));
+    this.#shapes.push(rectShape(x, y, w, h, r, toShapeStyle(style)));
   }
 
   sign(outline: string, x: number, y: number, scale: number, style: PenFillStyle): void {
@@ -30,19 +30,19 @@ export class ShapeRecordingPen implements DrawingPen {
       outline,
       toShapeStyle({ ...style, ...(style.stroke === undefined ? {} : { width: (style.width ?? 1) / scale }) }),
     );
-    this.#marks.push(groupShape(x, y, [drawn], { scale }));
+    this.#shapes.push(groupShape(x, y, [drawn], { scale }));
   }
 
   text(x: number, y: number, content: string, { size, fill, alpha = 1, ...more }: PenTextStyle): void {
     const mark = textShape(x, y, content, size, fill, more);
-    this.#marks.push(alpha === 1 ? mark : groupShape(0, 0, [mark], { opacity: alpha }));
+    this.#shapes.push(alpha === 1 ? mark : groupShape(0, 0, [mark], { opacity: alpha }));
   }
 
   within(x: number, y: number, w: number, h: number, draw: () => void): void {
-    const before = this.#marks;
-    this.#marks = [];
+    const before = this.#shapes;
+    this.#shapes = [];
     draw();
-    before.push(groupShape(0, 0, this.#marks, { clip: { x, y, w, h } }));
-    this.#marks = before;
+    before.push(groupShape(0, 0, this.#shapes, { clip: { x, y, w, h } }));
+    this.#shapes = before;
   }
 }

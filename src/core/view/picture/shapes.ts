@@ -65,9 +65,9 @@ export interface GroupShape {
   readonly clip?: { readonly x: number; readonly y: number; readonly w: number; readonly h: number };
   readonly opacity?: number;
   /** Description used as alt text and as the tooltip. */
-  readonly says?: string;
+  readonly description?: string;
   readonly className?: string;
-  readonly marks: readonly ImageShape[];
+  readonly shapes: readonly ImageShape[];
 }
 
 export type ImageShape = PathShape | RectShape | TextShape | GroupShape;
@@ -76,13 +76,13 @@ export const pathShape = (d: string, style: ShapeStyle): PathShape => ({ kind: '
 export const groupShape = (
   x: number,
   y: number,
-  marks: readonly ImageShape[],
-  more: Partial<Omit<GroupShape, 'kind' | 'x' | 'y' | 'marks'>> = {},
+  shapes: readonly ImageShape[],
+  more: Partial<Omit<GroupShape, 'kind' | 'x' | 'y' | 'shapes'>> = {},
 ): GroupShape => ({
   kind: 'group',
   x,
   y,
-  marks,
+  shapes,
   ...more,
 });
 export const textShape = (x: number, y: number, content: string, size: number, fill: string, more: Partial<TextShape> = {}): TextShape => ({
@@ -122,43 +122,8 @@ export const progressBarShape = (
 ): GroupShape => groupShape(x, y, [{ ...rectShape(0, 0, w, h, r, style), animated, progress }]);
 
 /** Places shapes at the top left corner of a box. */
-export const boxShape = (box: CenteredBox, marks: readonly ImageShape[], says: string): GroupShape =>
-  groupShape(box.x - box.w / 2, box.y - box.h / 2, marks, { says });
+export const boxShape = (box: CenteredBox, shapes: readonly ImageShape[], description: string): GroupShape =>
+  groupShape(box.x - box.w / 2, box.y - box.h / 2, shapes, { description });
 
 /** Rounds a coordinate to two decimal places for output. */
 export const roundCoordinate = (n: number): number => Math.round(n * 100) / 100;
-
-/** Character classes for a conservative estimate of text width. Text cannot be measured before the image is rendered. */
-const NARROW_CHARACTERS = /[iljtfrI.,:;'’|!()[\]/ ]/;
-const WIDE_CHARACTERS = /[mwMWQOGD@—…]/;
-
-export function estimateTextWidth(content: string, size: number): number {
-  let width = 0;
-  for (const c of content) width += NARROW_CHARACTERS.test(c) ? 0.33 : WIDE_CHARACTERS.test(c) ? 0.84 : c >= 'A' && c <= 'Z' ? 0.67 : 0.6;
-  return width * size;
-}
-
-/** Wraps text to `width`. Text that does not fit in `lines` lines is truncated with an ellipsis. */
-export function wrapToWidth(content: string, size: number, width: number, lines: number): string[] {
-  const wrapped: string[] = [];
-  let currentLine = '';
-  for (const word of content.split(' ')) {
-    const longer = currentLine === '' ? word : `${currentLine} ${word}`;
-    if (currentLine === '' || estimateTextWidth(longer, size) <= width) currentLine = longer;
-    else {
-      wrapped.push(currentLine);
-      currentLine = word;
-    }
-  }
-  if (currentLine !== '') wrapped.push(currentLine);
-  if (wrapped.length <= lines) return wrapped.map((l) => truncateToWidth(l, size, width));
-  return [...wrapped.slice(0, lines - 1), truncateToWidth(wrapped.slice(lines - 1).join(' '), size, width)];
-}
-
-/** Truncates text with an ellipsis so that it fits `width`. */
-export function truncateToWidth(content: string, size: number, width: number): string {
-  if (estimateTextWidth(content, size) <= width) return content;
-  let end = content.length - 1;
-  while (end > 1 && estimateTextWidth(`${content.slice(0, end)}…`, size) > width) end--;
-  return `${content.slice(0, end).trimEnd()}…`;
-}

@@ -67,7 +67,7 @@ function drawFlights(stage: StageContext): { lines: ImageShape[]; symbols: Image
     lines.push(
       pathShape(toSvgPathData(route), { stroke: ballotColor(c, f.ballot), width: 1.4, opacity, ...(!f.answer && { dash: [4, 4] }) }),
     );
-    symbols.push(groupShape(x, y, drawFlightSymbol(stage, f), { says: `${describeFlightFrame(f)}.`, ...faded(f) }));
+    symbols.push(groupShape(x, y, drawFlightSymbol(stage, f), { description: `${describeFlightFrame(f)}.`, ...faded(f) }));
     (f.shape === 'heartbeat' ? heartbeats : labels).push({ key: f.id, text: f.label, x, y, unit });
   }
   for (const { key, x, y, shown } of placeLabels(labels, layout, labelObstacles(frame, layout), heartbeats)) {

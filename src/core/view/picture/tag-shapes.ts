@@ -20,7 +20,10 @@ export function drawNodeTags(stage: StageContext, node: NodeFrame): ImageShape[]
   const size = Math.max(Math.min(unit, text), unit * 0.82, 10);
   let x = box.x - box.w / 2 + TAGS_LEFT * size;
   return fitNodeTags(node, detail, box.w / size - 2 * TAGS_LEFT).map((tag) => {
-    const shape = groupShape(x, box.y - box.h / 2 - size, drawTag(stage, node, tag, size), { says: tag.says, className: 'stage-tag' });
+    const shape = groupShape(x, box.y - box.h / 2 - size, drawTag(stage, node, tag, size), {
+      description: tag.tooltip,
+      className: 'stage-tag',
+    });
     x += (tag.width + TAG_GAP) * size;
     return shape;
   });
@@ -42,7 +45,7 @@ function drawTag({ t, c }: StageContext, node: NodeFrame, tag: NodeTag, size: nu
   shapes.push(
     textShape(w / 2, h * 0.72, lease === null ? tag.text : formatLeaseTag(lease, t), size, color, {
       anchor: 'middle',
-      ...(tag.tone === 'bad' && { weight: 500 }),
+      ...(tag.tone === 'bad' && { weight: 600 }),
       ...(lease !== null && { animated: 'lease' }),
     }),
   );
@@ -77,7 +80,7 @@ export function drawHeldMessages({ layout, c }: StageContext, node: NodeFrame): 
       lineShape(width - unit, -drop, width - unit, -r, stem),
       rectShape(0, -r, width, 2 * r, r, { ...stem, fill: c.raised, dash: [3.5, 2.5] }),
       ...symbols,
-      textShape(unit * (0.5 + shown.length * SYMBOL_PITCH), unit * 0.35, label, unit, c.warn, { weight: 500 }),
+      textShape(unit * (0.5 + shown.length * SYMBOL_PITCH), unit * 0.35, label, unit, c.warn, { weight: 600 }),
     ]),
   ];
 }

@@ -11,16 +11,16 @@ export interface VectorImage {
   readonly height: number;
   readonly title: string;
   /** Alt text for the image. */
-  readonly says: string;
-  readonly marks: readonly ImageShape[];
+  readonly description: string;
+  readonly shapes: readonly ImageShape[];
 }
 
-export function toSvg({ width, height, title, says, marks }: VectorImage): string {
+export function toSvg({ width, height, title, description, shapes }: VectorImage): string {
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img" aria-labelledby="title says" font-family="${escapeXml(IMAGE_FONT_FAMILY)}">`,
     `<title id="title">${escapeXml(title)}</title>`,
-    `<desc id="says">${escapeXml(says)}</desc>`,
-    ...marks.filter(isVisible).map(print),
+    `<desc id="says">${escapeXml(description)}</desc>`,
+    ...shapes.filter(isVisible).map(print),
     '</svg>\n',
   ].join('\n');
 }
@@ -33,15 +33,15 @@ function print(shape: ImageShape): string {
   return shape.kind === 'text' ? printText(shape) : printGroup(shape);
 }
 
-function printGroup({ x, y, scale = 1, clip, opacity, says, marks }: GroupShape): string {
+function printGroup({ x, y, scale = 1, clip, opacity, description, shapes }: GroupShape): string {
   const transforms = [
     x === 0 && y === 0 ? '' : `translate(${roundCoordinate(x)} ${roundCoordinate(y)})`,
     scale === 1 ? '' : `scale(${scale.toFixed(4)})`,
   ];
   const transform = transforms.filter((m) => m !== '').join(' ');
   const place = transform === '' ? '' : ` transform="${transform}"`;
-  const title = says === undefined ? '' : `<title>${escapeXml(says)}</title>\n`;
-  return `<g${place}${opacityAttribute('opacity', opacity)}>\n${title}${clipped(marks.filter(isVisible).map(print).join('\n'), clip)}\n</g>`;
+  const title = description === undefined ? '' : `<title>${escapeXml(description)}</title>\n`;
+  return `<g${place}${opacityAttribute('opacity', opacity)}>\n${title}${clipped(shapes.filter(isVisible).map(print).join('\n'), clip)}\n</g>`;
 }
 
 // Clips with a nested `<svg>`, which unlike `<clipPath>` needs no ID.

@@ -4,7 +4,7 @@ import { isClient } from '../../../base/units.ts';
 import { MARKER_ICONS, type MarkerKind, type MarkerIcon } from '../marker-icons.ts';
 import type { DrawingPen } from '../pen.ts';
 import { nodeColor, type ThemeColors } from '../picture/colors.ts';
-import { estimateTextWidth } from '../picture/shapes.ts';
+import { estimateTextWidth } from '../picture/text-width.ts';
 import { candidateLabel } from './labels.ts';
 import { OPERATION_HALF_HEIGHT, type DiagramLane } from './layout.ts';
 import type { LearnedSlot, PastEvent, PastOperation, PastSync, NodeStateSpan } from './model.ts';

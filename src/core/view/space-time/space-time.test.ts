@@ -5,9 +5,9 @@ import { openScenario } from '../../scenario/open-scenario.ts';
 import { DEFAULT_CONFIG } from '../../sim/config.ts';
 import { makeWorld } from '../../sim/world.ts';
 import type { DrawingPen, PenTextStyle } from '../pen.ts';
-import { THEME_COLORS } from '../picture/colors.ts';
+import { THEME_COLORS } from '../picture/image-themes.ts';
 import { drawDiagramImage } from '../picture/diagram-image.ts';
-import { estimateTextWidth } from '../picture/shapes.ts';
+import { estimateTextWidth } from '../picture/text-width.ts';
 import { toSvg } from '../picture/to-svg.ts';
 import { projectFrame } from '../project-frame.ts';
 import { PAXOS_TEXTS } from '../../../protocols/paxos/presentation/paxos-texts.ts';
@@ -236,7 +236,7 @@ describe('image export', () => {
     expect(svg).toMatch(/<svg x="[\d.]+" y="0" width="[\d.]+" height="[\d.]+" viewBox=/);
     for (const words of ['Golden &amp; more', '>n1<', '>n3<', 'election 1.n1', 'believes so']) expect(svg).toContain(words);
     expect(svg).not.toMatch(/NaN|undefined|var\(--/);
-    expect(picture.says).toContain('crashed from');
+    expect(picture.description).toContain('crashed from');
   });
 });
 

@@ -1,6 +1,6 @@
 // Markdown and HTML index pages for a ZIP of slides. All user-written text is escaped.
 import { formatTime, type EventNumber, type Micros } from '../../../base/units.ts';
-import { THEME_COLORS, type ImageTheme } from '../../../core/view/picture/colors.ts';
+import { THEME_COLORS, type ImageTheme } from '../../../core/view/picture/image-themes.ts';
 import { escapeXml } from '../../../core/view/picture/to-svg.ts';
 
 export interface SlideIndexEntry {

@@ -15,9 +15,9 @@ export function makeCanvas(width: number, height: number): { readonly canvas: Ex
   return { canvas, context };
 }
 
-export function paintImage(context: Context, { marks }: VectorImage, scale: number): void {
+export function paintImage(context: Context, { shapes }: VectorImage, scale: number): void {
   context.setTransform(scale, 0, 0, scale, 0, 0);
-  for (const shape of marks) paint(context, shape);
+  for (const shape of shapes) paint(context, shape);
 }
 
 function paint(context: Context, shape: ImageShape): void {
@@ -26,7 +26,7 @@ function paint(context: Context, shape: ImageShape): void {
   else paintGroup(context, shape);
 }
 
-function paintGroup(context: Context, { x, y, scale = 1, clip, opacity, marks }: GroupShape): void {
+function paintGroup(context: Context, { x, y, scale = 1, clip, opacity, shapes }: GroupShape): void {
   context.save();
   context.translate(x, y);
   context.scale(scale, scale);
@@ -36,7 +36,7 @@ function paintGroup(context: Context, { x, y, scale = 1, clip, opacity, marks }:
     context.clip();
   }
   if (opacity !== undefined) context.globalAlpha *= opacity;
-  for (const shape of marks) paint(context, shape);
+  for (const shape of shapes) paint(context, shape);
   context.restore();
 }
 

@@ -21,7 +21,7 @@ export function ImagePreview({ picture, className = 'export-preview' }: ImagePre
       fontWeight={400}
     >
       <title id={id}>{picture.title}</title>
-      <SvgShapes shapes={picture.marks} />
+      <SvgShapes shapes={picture.shapes} />
     </svg>
   );
 }

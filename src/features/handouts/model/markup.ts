@@ -56,7 +56,7 @@ export interface HandoutImage {
 
 export function renderHandoutImage(frame: Frame, title: string): HandoutImage {
   const picture = drawFrameImage(frame, { title, theme: 'light', log: true });
-  return { data: toBase64(toSvg(picture)), says: picture.says };
+  return { data: toBase64(toSvg(picture)), says: picture.description };
 }
 
 /** Encodes the text's UTF-8 bytes as padded base64 (RFC 4648 §4). */

@@ -1,7 +1,8 @@
 // Draws an external program's log as a space-time diagram: one vertical line per host, time running downward, an arrow per message, and
 // each event's description at the right.
 import type { ExternalLogEvent, ExternalLog } from '../../../core/trace/external-log.ts';
-import { THEME_COLORS, type ThemeColors, type ImageTheme } from '../../../core/view/picture/colors.ts';
+import { THEME_COLORS, type ImageTheme } from '../../../core/view/picture/image-themes.ts';
+import type { ThemeColors } from '../../../core/view/picture/colors.ts';
 import { lineShape, pathShape, roundCoordinate, textShape, type ImageShape } from '../../../core/view/picture/shapes.ts';
 import type { VectorImage } from '../../../core/view/picture/to-svg.ts';
 
@@ -21,17 +22,17 @@ export function drawExternalLogImage({ hosts, events }: ExternalLog, title: stri
   const height = HEADER_HEIGHT + ROW_HEIGHT * events.length + MARGIN;
   const right = MARGIN + lane * hosts.length;
   const color = (host: string): string => colors.nodes[hosts.indexOf(host) % colors.nodes.length]!;
-  const marks: ImageShape[] = [pathShape(`M0 0H${right + DESCRIPTION_WIDTH}V${height}H0Z`, { fill: colors.surface })];
+  const shapes: ImageShape[] = [pathShape(`M0 0H${right + DESCRIPTION_WIDTH}V${height}H0Z`, { fill: colors.surface })];
   for (const host of hosts) {
-    marks.push(textShape(x(host), 28, truncate(host, MAX_HOST_LENGTH), 13, color(host), { anchor: 'middle', weight: 600 }));
-    marks.push(lineShape(x(host), 36, x(host), height - 12, { stroke: colors.line, width: 1 }));
+    shapes.push(textShape(x(host), 28, truncate(host, MAX_HOST_LENGTH), 13, color(host), { anchor: 'middle', weight: 600 }));
+    shapes.push(lineShape(x(host), 36, x(host), height - 12, { stroke: colors.line, width: 1 }));
   }
   events.forEach((e, row) =>
-    marks.push(...e.from.map((from) => arrow(x(events[from]!.host), y(from), x(e.host), y(row), color(events[from]!.host)))),
+    shapes.push(...e.from.map((from) => arrow(x(events[from]!.host), y(from), x(e.host), y(row), color(events[from]!.host)))),
   );
-  events.forEach((e, row) => marks.push(...drawEvent(e, x(e.host), y(row), right, color(e.host), colors)));
-  const says = events.map((e) => `${e.host}: ${e.says}`).join('\n');
-  return { width: right + DESCRIPTION_WIDTH, height, title, says, marks };
+  events.forEach((e, row) => shapes.push(...drawEvent(e, x(e.host), y(row), right, color(e.host), colors)));
+  const description = events.map((e) => `${e.host}: ${e.says}`).join('\n');
+  return { width: right + DESCRIPTION_WIDTH, height, title, description, shapes };
 }
 
 function drawEvent(

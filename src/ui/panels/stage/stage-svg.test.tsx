@@ -4,7 +4,7 @@ import { afterEach, expect, it } from 'vitest';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import { makeWorld } from '../../../core/sim/world.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { THEME_COLORS } from '../../../core/view/picture/colors.ts';
+import { THEME_COLORS } from '../../../core/view/picture/image-themes.ts';
 import { drawStageShapes } from '../../../core/view/picture/stage-shapes.ts';
 import { toSvg } from '../../../core/view/picture/to-svg.ts';
 import { projectFrame } from '../../../core/view/project-frame.ts';
@@ -51,8 +51,8 @@ it.each([
   { width: 360, height: 300, text: 12 },
 ])('places every part at the same coordinates as an exported image of $width × $height', (size) => {
   const frame = busyFrame();
-  const marks = drawStageShapes(frame, size, frame.at, THEME_COLORS.light);
-  const file = new DOMParser().parseFromString(toSvg({ ...size, title: '', says: '', marks }), 'image/svg+xml');
+  const shapes = drawStageShapes(frame, size, frame.at, THEME_COLORS.light);
+  const file = new DOMParser().parseFromString(toSvg({ ...size, title: '', description: '', shapes }), 'image/svg+xml');
   const exported = partsOf(file.documentElement);
   const page = partsOf(render(<StageSvg frame={frame} size={size} flows={false} />).container);
   expect(page.map(([name]) => name)).toEqual(expect.arrayContaining(['n1', frame.leader!.ballot.text, 'outline']));
