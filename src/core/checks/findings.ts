@@ -2,7 +2,7 @@
 // conflicting facts.
 import { formatAddress, type EventNumber, type NodeId, type Slot } from '../../base/units.ts';
 import type { Ballot } from '../../protocols/common/ballot.ts';
-import { formatSession, type OperationResult } from '../../protocols/common/entry.ts';
+import { type OperationResult } from '../../protocols/common/entry.ts';
 import type { Violation } from '../sim/events.ts';
 
 /** Titles of the Multi-Paxos invariants I1–I13, which must hold after every event. */
@@ -31,8 +31,6 @@ export const RAFT_CHECK_TITLES: Readonly<Record<string, string>> = {
   R5: 'State Machine Safety: no two servers apply different entries at the same index.',
   I10: PAXOS_CHECK_TITLES.I10!,
 };
-
-export type CheckId = keyof typeof PAXOS_CHECK_TITLES;
 
 /** Number of times that each invariant was checked. Mutable; copy with a spread. */
 export type CheckCounts = Record<string, number>;
@@ -87,9 +85,6 @@ export function formatNodesOrNobody(nodes: readonly NodeId[]): string {
   const last = names.pop()!;
   return names.length === 0 ? last : `${names.join(', ')} and ${last}`;
 }
-
-/** Formats a command's identifier, such as `c1#7` for the seventh command of a session. */
-export const formatCommandRef = (session: number, sequence: number): string => `${formatSession(session)}#${sequence}`;
 
 export const formatEventPrefix = (event: EventNumber): string => (event < 0 ? 'Before this run' : `At event ${event}`);
 

@@ -4,17 +4,10 @@
 import type { EventNumber, NodeId, SessionId, Slot } from '../../base/units.ts';
 import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../protocols/common/ballot.ts';
 import type { AppliedResult } from '../../protocols/common/effects.ts';
-import type { Command, OperationResult } from '../../protocols/common/entry.ts';
 import type { ClientReply } from '../../protocols/common/client-messages.ts';
 import type { WorldNote } from '../sim/events.ts';
-import {
-  formatEventPrefix,
-  makeFinding,
-  formatCommandRef,
-  formatOperationResult,
-  type InvariantFinding,
-  type CheckCounts,
-} from './findings.ts';
+import { formatCommandId, type Command, type OperationResult } from '../../protocols/common/entry.ts';
+import { formatEventPrefix, makeFinding, formatOperationResult, type InvariantFinding, type CheckCounts } from './findings.ts';
 
 /** The state of a key starting at a slot. Immutable. */
 interface KeyVersion {
@@ -148,7 +141,7 @@ export class ReadChecker {
       null,
       `n${node} answers a read under a lease that is over: another node leads.`,
       `${formatEventPrefix(other.event)} n${other.ballot.node} completed ballot ${newerBallot}.`,
-      `${formatEventPrefix(event)} n${node} confirms ${formatCommandRef(note.session, note.sequence)} under its lease in ballot ${leaseBallot}.`,
+      `${formatEventPrefix(event)} n${node} confirms ${formatCommandId(note.session, note.sequence)} under its lease in ballot ${leaseBallot}.`,
     );
     this.outlived.set(note.session, { node, sequence: note.sequence, finding: found });
     return null;
@@ -185,7 +178,7 @@ const matchesState = (r: OperationResult, state: KeyVersion | undefined): boolea
   state === undefined || state.value === undefined ? r.version === 0 : r.version === state.version && r.value === state.value;
 
 const replyFact = (node: NodeId, m: ClientReply, event: EventNumber): string =>
-  `${formatEventPrefix(event)} n${node} answers ${formatCommandRef(m.session, m.sequence)} with ${formatOperationResult(m.result)}, having applied slot ${m.appliedIndex}.`;
+  `${formatEventPrefix(event)} n${node} answers ${formatCommandId(m.session, m.sequence)} with ${formatOperationResult(m.result)}, having applied slot ${m.appliedIndex}.`;
 
 function impossibleStateFinding(
   node: NodeId,

@@ -35,13 +35,6 @@ function* replayUntil(
   }
 }
 
-/** Returns up to `count` event records of the current branch, starting at `from`. */
-export function collectEventRecords(t: Timeline, from: EventNumber, count: number): AnyEventRecord[] {
-  const found: AnyEventRecord[] = [];
-  drainGenerator(replayEventRange(t, from, count, (record) => found.push(record)));
-  return found;
-}
-
 /** Returns the number of the last matching event in `[downTo, before)`, or null. */
 export function* findPreviousEvent(
   t: Timeline,

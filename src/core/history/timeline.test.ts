@@ -4,9 +4,17 @@ import type { WorldInput, JournalEntry } from '../sim/inputs.ts';
 import { titleOnlyAnnotations } from './run-annotations.ts';
 import { cloneCounters } from '../metrics/counters.ts';
 import { restoreTimeline } from './restore.ts';
-import { drainGenerator, findPreviousEvent, collectEventRecords, findStepBackTarget } from './searching.ts';
+import type { Timeline } from './timeline.ts';
+import type { AnyEventRecord } from '../sim/events.ts';
+import { drainGenerator, findPreviousEvent, replayEventRange, findStepBackTarget } from './searching.ts';
 import { applyUserInput, crashInput, makeTestTimeline, advanceTimeline, referenceDigest } from './testing.ts';
 import { isSlotNewlyChosen, isDelivery, isAnyEvent, isPhaseStart } from './step-units.ts';
+
+function collectEventRecords(t: Timeline, from: number, count: number): AnyEventRecord[] {
+  const records: AnyEventRecord[] = [];
+  drainGenerator(replayEventRange(t, from, count, (record) => records.push(record)));
+  return records;
+}
 
 describe('seeking', () => {
   it('matches uninterrupted execution for any sequence of targets', { tags: ['slow'] }, () => {

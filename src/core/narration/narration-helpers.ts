@@ -1,7 +1,7 @@
 // Shared types and formatting helpers for event descriptions. Long lists are abbreviated, and the output uses typographic apostrophes.
 import { joinWords } from '../../base/format.ts';
-import type { Address, ClientId, EventNumber, Slot } from '../../base/units.ts';
-import { formatInteger, formatAddress, USER_CLIENT_ID } from '../../base/units.ts';
+import type { Address, ClientId, Slot } from '../../base/units.ts';
+import { formatAddress, USER_CLIENT_ID } from '../../base/units.ts';
 import { configurationForSlot } from '../../protocols/common/members.ts';
 import { formatCommandId, formatShortEntry, type Entry } from '../../protocols/common/entry.ts';
 import type { EventRecord, Flight, EventTrigger } from '../sim/events.ts';
@@ -58,9 +58,6 @@ export const clientWithVerb = (client: ClientId, thirdPerson: string, secondPers
 
 /** Formats a client's possessive: `c1's` or `your`. */
 export const clientPossessive = (client: ClientId): string => (client === USER_CLIENT_ID ? 'your' : `${formatAddress(client)}’s`);
-
-/** Formats an event number: `event 1,203`. */
-export const formatEventNumber = (n: EventNumber): string => `event ${formatInteger(n)}`;
 
 /** Formats a sorted list of up to nine nodes: `n2, n3 and n4`. */
 export const formatNodeNames = (nodes: readonly Address[]): string => joinWords([...nodes].sort((a, b) => a - b).map(formatAddress), 9);

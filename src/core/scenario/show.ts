@@ -1,4 +1,5 @@
 // Implements `show`: formats the current state of the world as text, without modifying it.
+import { maxOf } from '../../base/arrays.ts';
 import { assertNever } from '../../base/assert.ts';
 import { formatAddress, type NodeId } from '../../base/units.ts';
 import { formatBallot } from '../../protocols/common/ballot.ts';
@@ -87,7 +88,7 @@ function showLog(world: AnyWorld, nodes: readonly AnySimNode[]): string[] {
       ...nodes.map((n) => showCell(world, n, slot)),
     ]);
   }
-  const widths = rows[0]!.map((_, column) => Math.max(...rows.map((r) => r[column]!.length)));
+  const widths = rows[0]!.map((_, column) => maxOf(rows.map((r) => r[column]!.length)));
   return rows.map((r) =>
     r
       .map((cell, column) => cell.padEnd(widths[column]!))

@@ -62,7 +62,6 @@ export type WorldInput =
   /** The user continues the run after a violation (core/history/moment.ts). The world does not change. */
   | { readonly kind: 'go-on' };
 
-export type InputKind = WorldInput['kind'];
 /** An input that targets one in-flight message. */
 export type FlightInput = Extract<WorldInput, { readonly flight: number }>;
 

@@ -1,6 +1,5 @@
 // Projects an in-flight message into a frame: shape, direction, color, label and formatted fields.
-import { formatDuration } from '../../base/format.ts';
-import { isClient, formatAddress } from '../../base/units.ts';
+import { isClient } from '../../base/units.ts';
 import { NO_BALLOT, sameBallot } from '../../protocols/common/ballot.ts';
 import { formatCommandId } from '../../protocols/common/entry.ts';
 import type { Reject } from '../../protocols/paxos/algorithm/messages.ts';
@@ -102,7 +101,3 @@ function commandIn(world: AnyWorld, f: AnyFlight): string {
   const entry = messageEntryOf(m) ?? protocolReaderOf(world).vote(world.node(f.from).node, messageSlotOf(m))?.entry;
   return entry === undefined ? '' : entryCommandName(entry);
 }
-
-/** Formats a message's route and remaining time for screen readers, such as `n3 to n2, 4.2 ms left`. */
-export const describeFlightRoute = (f: FlightFrame, t: number): string =>
-  `${formatAddress(f.from)} to ${formatAddress(f.to)}, ${formatDuration(Math.max(0, f.arrivesAt - t))} left`;

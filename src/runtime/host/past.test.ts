@@ -3,7 +3,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { PERSIST_INTERVAL_EVENTS } from '../../core/history/keyframes.ts';
 import { Moment } from '../../core/history/moment.ts';
 import { Timeline } from '../../core/history/timeline.ts';
-import { makeMemoryKeyframeTable } from '../storage/keyframe-table.ts';
+import { makeMemoryKeyframeTable } from '../storage/testing/memory-fakes.ts';
 import { KeyframeStore } from '../storage/keyframe-store.ts';
 import { testConfig, TestPage, PAINT_WAIT_MS } from './testing.ts';
 

@@ -31,15 +31,3 @@ export function openRunMarker(name: string): RunMarker | null {
     write: async (marked) => (await caches.open(name)).put(key, new Response(JSON.stringify(marked))),
   };
 }
-
-/** Returns an in-memory marker for tests. */
-export function makeMemoryMarker(): RunMarker & { marked: RunMarkerData | null } {
-  const marker: RunMarker & { marked: RunMarkerData | null } = {
-    marked: null,
-    read: () => Promise.resolve(marker.marked),
-    write: async (marked) => {
-      marker.marked = marked;
-    },
-  };
-  return marker;
-}

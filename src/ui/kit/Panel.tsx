@@ -44,23 +44,6 @@ export function Panel({ title, heading, note, actions, flush = false, className,
   );
 }
 
-export function Card({
-  title,
-  children,
-  tone = 'plain',
-}: {
-  readonly title?: string;
-  readonly children: ReactNode;
-  readonly tone?: 'plain' | 'warn' | 'bad';
-}) {
-  return (
-    <div className="kit-card" data-tone={tone}>
-      {title !== undefined && <h3>{title}</h3>}
-      {children}
-    </div>
-  );
-}
-
 /** A titled section inside a drawer or panel. */
 export function Section({ title, note, children }: { readonly title: string; readonly note?: ReactNode; readonly children: ReactNode }) {
   const id = useId();

@@ -1,13 +1,12 @@
 // Entry point for all text exports. Output is generated lazily in chunks, so the caller can pause, report progress or cancel.
 import type { EventNumber, Micros } from '../../../base/units.ts';
-import type { Run } from '../../history/run.ts';
 import type { RunHeader } from '../../sim/inputs.ts';
 import { protocolReaderOf } from '../../sim/reader.ts';
 import { ChromeTraceWriter } from './chrome.ts';
 import { ClientHistoryWriter } from './client-history.ts';
 import { EventLinesWriter } from './event-lines.ts';
 import { EdnHistoryFormatter } from './edn.ts';
-import { toLinearRun, executeLinearRun, type LinearRun, type ExecutedEvent, type ExportEvent } from './replay-events.ts';
+import { executeLinearRun, type LinearRun, type ExecutedEvent, type ExportEvent } from './replay-events.ts';
 import { EXPORT_FORMATS, type ExportFormat, type ExportId } from './formats.ts';
 import { ItfTraceWriter } from './itf.ts';
 import { MermaidWriter } from './mermaid.ts';
@@ -18,8 +17,6 @@ import type { ExportWriter } from './writer.ts';
 export { EXPORT_FORMATS, type ExportFormat, type ExportId } from './formats.ts';
 
 export interface ExportOptions {
-  /** The branch to export, including its inherited history. Defaults to the current branch. */
-  readonly branch?: number;
   /** Virtual time covered by each metrics row. */
   readonly every?: Micros;
   /** Number of initial events to skip, for formats that support it. */
@@ -69,20 +66,16 @@ export const findExportFormat = (id: string): (ExportFormat & { readonly id: Exp
   EXPORT_FORMATS.find((e) => e.id === id);
 
 /**
- * Exports a run in the given format, in chunks that each take a few milliseconds.
+ * Exports a flattened branch in the given format, in chunks that each take a few milliseconds.
  * @throws AssertionFailure if the journal is inconsistent.
  */
-export const exportTrace = (run: Run, id: ExportId, options: ExportOptions = {}): Generator<ExportChunk> =>
-  exportLinearRun(toLinearRun(run, options.branch), id, options);
-
-/** Like `exportTrace`, but for an already flattened branch. */
 export const exportLinearRun = (
   linearRun: LinearRun,
   id: ExportId,
   { every = DEFAULT_INTERVAL_MICROS, from = 0 }: ExportOptions = {},
 ): Generator<ExportChunk> => writeInChunks(WRITERS[id](linearRun.header, every, from), executeLinearRun(linearRun), linearRun.events);
 
-/** Like `exportTrace`, but for `total` events supplied by another engine. */
+/** Like `exportLinearRun`, but for `total` events supplied by another engine. */
 export const exportFromEvents = (
   header: RunHeader,
   sourceEvents: Iterable<ExportEvent>,

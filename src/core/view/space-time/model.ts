@@ -110,5 +110,3 @@ export interface PastOperation {
 
 /** Maximum number of messages in a diagram. More would be indistinguishable. */
 export const MAX_PAST_FLIGHTS = 1500;
-
-export const isHeartbeat = (f: Pick<PastFlight, 'shape'>): boolean => f.shape === 'heartbeat';

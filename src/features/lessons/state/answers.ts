@@ -27,7 +27,6 @@ const AnswersSchema = v.object({
   ),
 });
 export type LessonAnswersFile = v.InferOutput<typeof AnswersSchema>;
-export type AnsweredQuestion = LessonAnswersFile['answers'][number];
 
 export const writeAnswersFile = (answers: Omit<LessonAnswersFile, 'format' | 'version'>): string =>
   `${JSON.stringify({ format: 'synod-answers', version: 1, ...answers }, null, 1)}\n`;

@@ -2,7 +2,7 @@
 // user edited. Example: `sync=20ms window=1; from 120; to 900; act 2: in flight 1 Accept`.
 import { ok, errorResult, type Result } from '../../../base/result.ts';
 import type { EventNumber } from '../../../base/units.ts';
-import { parseCondition, printCondition, type Condition } from '../../../core/scenario/condition.ts';
+import { parseCondition, type Condition } from '../../../core/scenario/condition.ts';
 import { printConfigChange, parseConfigChange, type WhatIfConfigChange } from './config-change.ts';
 
 export interface ComparisonSpec {
@@ -17,11 +17,17 @@ export interface ComparisonSpec {
 
 const MAX_TEXT_LENGTH = 4_000;
 
-export function printComparisonSpec({ change, from, to, whens }: ComparisonSpec): string {
+/** Conditions are passed as the user typed them, so `parseComparisonSpec` may reject the result. */
+export function printComparisonSpec(
+  change: WhatIfConfigChange,
+  from: EventNumber | null,
+  to: EventNumber | null,
+  conditions: readonly (readonly [actionIndex: number, text: string])[],
+): string {
   const parts = [printConfigChange(change)];
-  if (from > 0) parts.push(`from ${from}`);
+  if (from !== null) parts.push(`from ${from}`);
   if (to !== null) parts.push(`to ${to}`);
-  for (const [step, when] of whens) parts.push(`act ${step + 1}: ${printCondition(when)}`);
+  for (const [index, text] of conditions) parts.push(`act ${index + 1}: ${text}`);
   return parts.join('; ');
 }
 

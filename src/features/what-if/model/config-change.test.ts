@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import { printComparisonSpec, parseComparisonSpec } from './comparison-spec.ts';
 import { canChangeLive, configChangeToInputs, undoesConfigChange, applyConfigChange, type WhatIfConfigChange } from './config-change.ts';
+import { printCondition } from '../../../core/scenario/condition.ts';
 
 const CHANGES: readonly WhatIfConfigChange[] = [
   { syncMicros: 20_000, window: 1 },
@@ -14,11 +15,20 @@ describe('configuration changes', () => {
   it('round-trips through the URL text', () => {
     for (const change of CHANGES) {
       const spec = { change, from: 0, to: null, whens: new Map() };
-      expect(parseComparisonSpec(printComparisonSpec(spec))).toEqual({ ok: true, value: spec });
+      expect(parseComparisonSpec(printComparisonSpec(change, null, null, []))).toEqual({ ok: true, value: spec });
     }
     const text = 'window=1; from 120; to 900; act 2: in flight 1 Accept 14';
     const read = parseComparisonSpec(text);
-    expect(read.ok && printComparisonSpec(read.value)).toBe(text);
+    if (!read.ok) throw new Error(read.error);
+    const { change, from, to, whens } = read.value;
+    expect(
+      printComparisonSpec(
+        change,
+        from,
+        to,
+        Array.from(whens, ([index, when]) => [index, printCondition(when)]),
+      ),
+    ).toBe(text);
   });
 
   it('rejects invalid text and says what was expected', () => {

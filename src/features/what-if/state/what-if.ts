@@ -3,8 +3,8 @@
 import { create } from 'zustand';
 import type { EventNumber } from '../../../base/units.ts';
 import { printCondition } from '../../../core/scenario/condition.ts';
-import { printConfigChange, type WhatIfConfigChange } from '../model/config-change.ts';
-import { parseComparisonSpec } from '../model/comparison-spec.ts';
+import { type WhatIfConfigChange } from '../model/config-change.ts';
+import { printComparisonSpec, parseComparisonSpec } from '../model/comparison-spec.ts';
 import type { ScriptActionFrame, WhatIfFile, WhatIfFrame, WhatIfProgress } from '../job/what-if-types.ts';
 import { errorMessageOf } from '../../../ui/state/actions.ts';
 import { closeDialog } from '../../../ui/state/ui-state.ts';
@@ -111,12 +111,11 @@ export function startWhatIfComparison(): void {
 }
 
 /** Serializes the comparison for the URL. Empty or unchanged conditions are omitted and use the derived default. */
-function serializeRequest({ change, from, to, conditionOverrides: whens, story }: WhatIfState): string {
-  const edited = Object.entries(whens).filter(([step, text]) => text.trim() !== '' && text.trim() !== story?.[Number(step)]?.when);
-  const actionLines = edited.map(([step, text]) => `act ${Number(step) + 1}: ${text}`);
-  return [printConfigChange(change), ...(from === null ? [] : [`from ${from}`]), ...(to === null ? [] : [`to ${to}`]), ...actionLines].join(
-    '; ',
-  );
+function serializeRequest({ change, from, to, conditionOverrides, story }: WhatIfState): string {
+  const edited = Object.entries(conditionOverrides)
+    .map(([index, text]) => [Number(index), text] as const)
+    .filter(([index, text]) => text.trim() !== '' && text.trim() !== story?.[index]?.when);
+  return printComparisonSpec(change, from, to, edited);
 }
 
 /** Exports the script as a scenario (to the clipboard or a file), or opens the alternative run as a separate run. */

@@ -5,16 +5,10 @@ import { formatDigest } from '../../../base/digest.ts';
 import type { NodeId, SessionId, Slot } from '../../../base/units.ts';
 import type { AppliedResult } from '../../common/effects.ts';
 import type { NodeNote } from '../algorithm/effects.ts';
-import { formatEntry, type OperationResult, sameEntry } from '../../common/entry.ts';
 import type { ChoiceTracker } from './choice-tracker.ts';
 import type { ReadChecker } from '../../../core/checks/read-checker.ts';
-import {
-  makeFinding,
-  formatCommandRef,
-  formatOperationResult,
-  type InvariantFinding,
-  type CheckCounts,
-} from '../../../core/checks/findings.ts';
+import { formatCommandId, formatEntry, type OperationResult, sameEntry } from '../../common/entry.ts';
+import { makeFinding, formatOperationResult, type InvariantFinding, type CheckCounts } from '../../../core/checks/findings.ts';
 
 /** The result reported by the first node to apply a slot. Immutable. */
 interface FirstApplyReport {
@@ -167,7 +161,7 @@ export class ApplyChecker {
 
   private effectsDiffer(node: NodeId, slot: Slot, results: readonly AppliedResult[], first: FirstApplyReport): InvariantFinding {
     const r = results.find((x) => !x.repeated && (this.effects.get(x.session)?.slot ?? slot) !== slot) ?? results[0];
-    const name = r === undefined ? 'A command' : formatCommandRef(r.session, r.sequence);
+    const name = r === undefined ? 'A command' : formatCommandId(r.session, r.sequence);
     return makeFinding(
       'I8',
       first.by === 0 ? [node] : [first.by, node],
@@ -198,7 +192,7 @@ function outOfOrderFinding(node: NodeId, slot: Slot, before: Slot): InvariantFin
 }
 
 function wrongEffectFinding(node: NodeId, slot: Slot, r: AppliedResult, last: LastSessionEffect | undefined): InvariantFinding {
-  const name = formatCommandRef(r.session, r.sequence);
+  const name = formatCommandId(r.session, r.sequence);
   if (last === undefined || r.sequence > last.sequence)
     return makeFinding(
       'I8',
@@ -213,7 +207,7 @@ function wrongEffectFinding(node: NodeId, slot: Slot, r: AppliedResult, last: La
     [node],
     slot,
     `${name} takes effect a second time.`,
-    `Slot ${last.slot} gave effect to ${formatCommandRef(r.session, last.sequence)}, with ${formatOperationResult(last.result)}.`,
+    `Slot ${last.slot} gave effect to ${formatCommandId(r.session, last.sequence)}, with ${formatOperationResult(last.result)}.`,
     `n${node} gives effect to ${name} in slot ${slot}, with ${formatOperationResult(r.result)}.`,
   );
 }

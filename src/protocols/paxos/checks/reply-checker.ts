@@ -2,17 +2,16 @@
 // result of the command's single execution).
 import type { EventNumber, NodeId, SessionId, Slot } from '../../../base/units.ts';
 import { formatBallot } from '../../common/ballot.ts';
-import { formatEntry, type Entry, type OperationResult } from '../../common/entry.ts';
 import type { ClientReply } from '../../common/client-messages.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { ApplyChecker } from './apply-checker.ts';
 import type { ChoiceTracker } from './choice-tracker.ts';
 import { summarizeDisk } from './promise-checker.ts';
+import { formatCommandId, formatEntry, type Entry, type OperationResult } from '../../common/entry.ts';
 import {
   formatEventPrefix,
   encodeBallot,
   makeFinding,
-  formatCommandRef,
   formatNodesOrNobody,
   formatOperationResult,
   type InvariantFinding,
@@ -87,7 +86,7 @@ export class ReplyChecker {
         isCovered(holders, disks, answer.slot)
       )
         continue;
-      const name = formatCommandRef(session, answer.sequence);
+      const name = formatCommandId(session, answer.sequence);
       const summary = `${name} was answered, and is not chosen any more.`;
       const first = `${formatEventPrefix(answer.event)} ${name} was answered: slot ${answer.slot} was chosen in ballot ${formatBallot(c.ballot)}, for ${formatEntry(c.entry)}.`;
       return makeFinding(
@@ -118,10 +117,10 @@ const sameResult = (a: OperationResult, b: OperationResult): boolean =>
   a === b || (a.version === b.version && a.value === b.value && a.ok === b.ok);
 
 const replyFact = (node: NodeId, m: ClientReply, event: EventNumber): string =>
-  `${formatEventPrefix(event)} n${node} answers ${formatCommandRef(m.session, m.sequence)} with ${formatOperationResult(m.result)}.`;
+  `${formatEventPrefix(event)} n${node} answers ${formatCommandId(m.session, m.sequence)} with ${formatOperationResult(m.result)}.`;
 
 function notChosenFinding(node: NodeId, m: ClientReply, event: EventNumber, c: ChosenCommand | undefined): InvariantFinding {
-  const name = formatCommandRef(m.session, m.sequence);
+  const name = formatCommandId(m.session, m.sequence);
   const known =
     c === undefined
       ? 'No command of that session is chosen in any slot.'
@@ -130,7 +129,7 @@ function notChosenFinding(node: NodeId, m: ClientReply, event: EventNumber, c: C
 }
 
 function noEffectFinding(node: NodeId, m: ClientReply, event: EventNumber): InvariantFinding {
-  const name = formatCommandRef(m.session, m.sequence);
+  const name = formatCommandId(m.session, m.sequence);
   return makeFinding(
     'I8',
     [node],
@@ -142,7 +141,7 @@ function noEffectFinding(node: NodeId, m: ClientReply, event: EventNumber): Inva
 }
 
 function wrongResultFinding(node: NodeId, m: ClientReply, event: EventNumber, slot: Slot, result: OperationResult): InvariantFinding {
-  const name = formatCommandRef(m.session, m.sequence);
+  const name = formatCommandId(m.session, m.sequence);
   return makeFinding(
     'I8',
     [node],
