@@ -5,7 +5,7 @@ import { immer } from 'zustand/middleware/immer';
 import type { ClientId, EventNumber, NodeId, Slot } from '../../base/units.ts';
 import type { EventFilter } from '../../runtime/host/protocol.ts';
 import { opensAsProjector, opensEmbedded } from './standalone.ts';
-import type { ContentItem } from '../../features/lessons/state/content-items.ts';
+import type { ContentItem } from './content/content-items.ts';
 import { readPreferences, savePreferences, type StoredPreferences } from './preferences.ts';
 import type { DialogName, DrawerName } from './feature-registry.ts';
 

@@ -6,7 +6,7 @@ import type { Lesson } from '../../lessons/model/lesson.ts';
 import { inlineToPlainText } from '../../../core/markdown/markup.ts';
 import { writeAnswersFile } from '../../lessons/state/answers.ts';
 import { downloadText } from '../../../ui/state/run-files.ts';
-import type { LessonProgress } from '../../lessons/state/content-items.ts';
+import type { LessonProgress } from '../../../ui/state/content/content-items.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { TextField } from '../../../ui/kit/Field.tsx';
 import './homework.css';

@@ -2,8 +2,8 @@
 import { sameJson } from '../../../base/json.ts';
 import { standalonePage } from '../../../ui/state/standalone.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
-import { CONTENT_STATE_FIELDS, itemsOfKind, type ContentItemMap } from './content-items.ts';
-import { ContentStore } from './content-store.ts';
+import { CONTENT_STATE_FIELDS, itemsOfKind, type ContentItemMap } from '../../../ui/state/content/content-items.ts';
+import { ContentStore } from '../../../ui/state/content/content-store.ts';
 import {
   PREFERENCES_KEY,
   preferenceSaving,

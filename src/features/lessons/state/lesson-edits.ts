@@ -1,6 +1,6 @@
 import { leaveLesson, useUiState } from '../../../ui/state/ui-state.ts';
-import type { ContentItem } from './content-items.ts';
-import { randomId } from './content-store.ts';
+import type { ContentItem } from '../../../ui/state/content/content-items.ts';
+import { randomId } from '../../../ui/state/content/content-store.ts';
 import { contentStore } from './content.ts';
 import { findUserLesson, useUserLessons, type UserLesson } from './user-lessons.ts';
 import { showNotice } from '../../../ui/state/run-state.ts';

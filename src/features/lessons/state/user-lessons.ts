@@ -1,6 +1,6 @@
 // Lessons that the user has written or imported, and any pending import. content.ts loads the list, and lesson-edits.ts modifies it.
 import { create } from 'zustand';
-import type { ContentItem } from './content-items.ts';
+import type { ContentItem } from '../../../ui/state/content/content-items.ts';
 
 export type UserLesson = ContentItem<'lesson'> & { readonly id: string };
 

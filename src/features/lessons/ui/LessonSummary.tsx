@@ -4,7 +4,7 @@ import { ArrowRight, Award } from 'lucide-react';
 import { LESSONS } from '../model/index.ts';
 import type { Lesson } from '../model/lesson.ts';
 import { leaveLesson, toggleDrawer, useUiState } from '../../../ui/state/ui-state.ts';
-import type { LessonProgress } from '../state/content-items.ts';
+import type { LessonProgress } from '../../../ui/state/content/content-items.ts';
 import { SubmitLessonAnswers } from '../../homework/ui/SubmitLessonAnswers.tsx';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';

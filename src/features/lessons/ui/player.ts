@@ -11,7 +11,7 @@ import { LESSONS } from '../model/index.ts';
 import { tryWithNotice, seek, setSpeed, type OpenRunResult } from '../../../ui/state/actions.ts';
 import { showGuideOnPhone, useUiState } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
-import type { LessonProgress } from '../state/content-items.ts';
+import type { LessonProgress } from '../../../ui/state/content/content-items.ts';
 import type { LessonPosition, RunPosition } from '../../../ui/state/preferences.ts';
 import { openStoredRun } from '../../../ui/state/run-files.ts';
 import { openLessonRun } from '../state/lesson-engine.ts';

@@ -1,6 +1,6 @@
 // Pure functions over a lesson and the progress stored on this device.
 import type { Lesson, LessonOption, LessonQuestion } from '../model/lesson.ts';
-import type { LessonProgress } from '../state/content-items.ts';
+import type { LessonProgress } from '../../../ui/state/content/content-items.ts';
 
 export const EMPTY_LESSON_PROGRESS: LessonProgress = { stop: 0, answers: {}, done: false };
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { courseLesson, LESSONS } from '../model/index.ts';
 import type { Lesson } from '../model/lesson.ts';
-import type { LessonProgress, RecallResults } from '../state/content-items.ts';
+import type { LessonProgress, RecallResults } from '../../../ui/state/content/content-items.ts';
 import { selectRecallCards, findMissedRecallCards, withRecallAnswer, type RecallCard } from './recall.ts';
 
 const MAX_CARDS = 2;

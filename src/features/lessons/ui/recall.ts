@@ -1,7 +1,7 @@
 // Spaced repetition of questions about earlier lessons: missed questions first, then unasked ones, then those answered correctly long ago.
 import type { Lesson, LessonQuestion } from '../model/lesson.ts';
 import { recallOptionOrder } from '../model/option-order.ts';
-import type { LessonProgress, RecallResults } from '../state/content-items.ts';
+import type { LessonProgress, RecallResults } from '../../../ui/state/content/content-items.ts';
 import { EMPTY_LESSON_PROGRESS, scoreLesson } from './progress.ts';
 
 export interface RecallCard {

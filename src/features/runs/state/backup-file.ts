@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { fingerprint } from '../../../base/fingerprint.ts';
 import { ok, errorResult, type Result } from '../../../base/result.ts';
-import { isValidItem } from '../../lessons/state/content-items.ts';
+import { isValidItem } from '../../../ui/state/content/content-items.ts';
 import { detectEncoding } from '../../../ui/state/file-text.ts';
 import { parsePreferences, sharedPreferences, type StoredPreferences } from '../../../ui/state/preferences.ts';
 

@@ -4,7 +4,7 @@ import { sameJson } from '../../../base/json.ts';
 import { joinWords, plural } from '../../../base/format.ts';
 import { MAX_BACKUP_BYTES, readBackup, writeBackup, type Backup } from './backup-file.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
-import { itemIdOf, isValidItem, keyForLesson, itemKindOf, type ContentItem } from '../../lessons/state/content-items.ts';
+import { itemIdOf, isValidItem, keyForLesson, itemKindOf, type ContentItem } from '../../../ui/state/content/content-items.ts';
 import { contentStore } from '../../lessons/state/content.ts';
 import { downloadFile } from '../../../ui/state/download.ts';
 import { engine } from '../../../ui/state/engine-client.ts';

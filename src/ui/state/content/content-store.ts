@@ -8,7 +8,7 @@ import { fingerprint } from '../../../base/fingerprint.ts';
 import { applyEdit, applyImport, isValidItem, type ContentItemMap } from './content-items.ts';
 import { readLegacyItems } from './content-legacy.ts';
 import { readContentMirror, writeContentMirror, type ContentRow } from './content-mirror.ts';
-import { listLocalKeys, readLocalJson, removeLocalItem, writeLocalJson } from '../../../ui/state/local-storage.ts';
+import { listLocalKeys, readLocalJson, removeLocalItem, writeLocalJson } from '../local-storage.ts';
 
 const DATABASE = 'synod.content';
 const LOG_PREFIX = 'synod.pending.';

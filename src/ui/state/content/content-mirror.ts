@@ -1,6 +1,6 @@
 // A backup copy of the content rows in localStorage. Chromium may discard a site's IndexedDB after a crash, and this copy then refills it.
 import * as v from 'valibot';
-import { listLocalKeys, localItemLength, readLocalJson, writeLocalJson } from '../../../ui/state/local-storage.ts';
+import { listLocalKeys, localItemLength, readLocalJson, writeLocalJson } from '../local-storage.ts';
 
 const PREFIX = 'synod.mirror.';
 /** Leaves room in localStorage for preferences and the write-ahead log. Rows beyond this limit are only in IndexedDB. */

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { sameJson } from '../../../base/json.ts';
 import { fingerprint } from '../../../base/fingerprint.ts';
-import { CountSchema, LessonPosition } from '../../../ui/state/preferences.ts';
+import { CountSchema, LessonPosition } from '../preferences.ts';
 
 /** Item schemas by kind. The kind is the part of a key before the first slash. */
 const SCHEMAS = {

@@ -1,7 +1,7 @@
 // Reads the user content that earlier releases kept in localStorage. It is left in place, because a cached copy of such a release may still use it.
 import { CONTENT_STATE_FIELDS, isValidItem } from './content-items.ts';
-import { PREFERENCES_KEY, LEGACY_LESSONS_KEY } from '../../../ui/state/preferences.ts';
-import { toRecordOrEmpty, readLocalState } from '../../../ui/state/local-storage.ts';
+import { PREFERENCES_KEY, LEGACY_LESSONS_KEY } from '../preferences.ts';
+import { toRecordOrEmpty, readLocalState } from '../local-storage.ts';
 
 /** Each item is validated separately, so one invalid item does not affect the others. */
 export function readLegacyItems(): readonly (readonly [key: string, value: unknown])[] {
