@@ -42,7 +42,7 @@ async function openTab(start: RunStartOptions = { fresh: true }) {
   const events = new EventTarget();
   const modules = {
     ...(await import('../features/runs/state/backup.ts')),
-    ...(await import('../ui/state/bookmarks.ts')),
+    ...(await import('../features/bookmarks/state/bookmarks.ts')),
     ...(await import('../ui/state/ui-state.ts')),
     ...(await import('../features/lessons/state/content.ts')),
     ...(await import('../ui/state/engine-client.ts')),

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { Bookmark, Check, ChevronLeft, ChevronRight, Eye, Pencil, X } from 'lucide-react';
 import type { BookmarkQuestion } from '../../../core/history/run-annotations.ts';
 import { bookmarksOnPath } from '../../../ui/state/bookmark-path.ts';
-import { openBookmarkEditor } from '../../../ui/state/bookmarks.ts';
+import { openBookmarkEditor } from '../state/bookmarks.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { BookmarkFrame } from '../../../runtime/host/protocol.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';

@@ -3,7 +3,7 @@ import { formatTime } from '../../../base/units.ts';
 import { plural } from '../../../base/format.ts';
 import { useState } from 'react';
 import { ClipboardPen, Trash2 } from 'lucide-react';
-import { saveBookmark, removeBookmark, useEditedBookmark, type BookmarkFields as Typed } from '../../../ui/state/bookmarks.ts';
+import { saveBookmark, removeBookmark, useEditedBookmark, type BookmarkFields as Typed } from '../state/bookmarks.ts';
 import { closeDialog, openDialog } from '../../../ui/state/ui-state.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { BookmarkFrame } from '../../../runtime/host/protocol.ts';

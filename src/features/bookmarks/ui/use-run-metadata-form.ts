@@ -1,6 +1,6 @@
 // Form state for a run's title, author and notes. Several forms and tabs edit these fields, so a form holds only its own unsaved text.
 import { useState } from 'react';
-import { saveRunMetadata } from '../../../ui/state/bookmarks.ts';
+import { saveRunMetadata } from '../state/bookmarks.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { RunFrame } from '../../../runtime/host/protocol.ts';
 import { useAutosave } from './use-autosave.ts';

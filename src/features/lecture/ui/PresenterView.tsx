@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import { ArrowLeft, ArrowRight, BookmarkPlus, Check, Eye, MonitorUp, Pencil, Presentation, SkipForward, X } from 'lucide-react';
 import { formatTime } from '../../../base/units.ts';
-import { openBookmarkEditor } from '../../../ui/state/bookmarks.ts';
+import { openBookmarkEditor } from '../../bookmarks/state/bookmarks.ts';
 import { cueAt } from '../state/cues.ts';
 import {
   endLecture,

@@ -1,15 +1,15 @@
 // Navigates and edits bookmarks and run notes. Edits are saved as the user types, and a removal can be undone from its notice. Loaded
 // lazily.
 import { create } from 'zustand';
-import { formatInteger, type EventNumber } from '../../base/units.ts';
-import { pickBookmarkFields, type Bookmark, type BookmarkQuestion } from '../../core/history/run-annotations.ts';
-import type { RunFrame } from '../../runtime/host/protocol.ts';
-import { tryWithNotice, seek, switchBranch } from './actions.ts';
-import { findAdjacentBookmark, bookmarkAt, isOnCurrentPath } from './bookmark-path.ts';
-import { closeDialog, openDialog } from './ui-state.ts';
-import { engine } from './engine-client.ts';
-import { saveRunText } from './run-drafts.ts';
-import { showNotice, useRunState } from './run-state.ts';
+import { formatInteger, type EventNumber } from '../../../base/units.ts';
+import { pickBookmarkFields, type Bookmark, type BookmarkQuestion } from '../../../core/history/run-annotations.ts';
+import type { RunFrame } from '../../../runtime/host/protocol.ts';
+import { tryWithNotice, seek, switchBranch } from '../../../ui/state/actions.ts';
+import { findAdjacentBookmark, bookmarkAt, isOnCurrentPath } from '../../../ui/state/bookmark-path.ts';
+import { closeDialog, openDialog } from '../../../ui/state/ui-state.ts';
+import { engine } from '../../../ui/state/engine-client.ts';
+import { saveRunText } from '../../../ui/state/run-drafts.ts';
+import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
 
 const MAX_TITLE_LENGTH = 120;
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { RunFrame } from '../../runtime/host/protocol.ts';
-import { findAdjacentBookmark, bookmarkAt, bookmarksOffPath, bookmarksOnPath } from './bookmark-path.ts';
+import type { RunFrame } from '../../../runtime/host/protocol.ts';
+import { findAdjacentBookmark, bookmarkAt, bookmarksOffPath, bookmarksOnPath } from '../../../ui/state/bookmark-path.ts';
 import { stripControlChars } from './bookmarks.ts';
 
 const branch = (id: number, parent: number | null, forkEvent: number, current = false) => ({ id, parent, forkEvent, current });
