@@ -5,7 +5,7 @@ import { openDialog } from '../../ui/state/ui-state.ts';
 
 export const practiceFeature: Feature<{ dialogs: 'practice'; commands: 'practice'; routes: 'practise' }> = {
   dialogs: { practice: lazyComponent(async () => (await import('./ui/PracticeDialog.tsx')).PracticeDialog) },
-  routes: { practise: async () => (await import('./ui/practice-store.ts')).openExerciseLink },
+  routes: { practise: async () => (await import('./state/practice-store.ts')).openExerciseLink },
   commands: {
     practice: {
       label: 'Be the node',

@@ -13,7 +13,7 @@ import type { BookmarkFrame, RunFrame } from '../../../runtime/host/protocol.ts'
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { TextArea, TextField } from '../../../ui/kit/Field.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
-import { focusIfFree } from '../../lessons/ui/focus.ts';
+import { focusIfFree } from '../../../ui/kit/guide-focus.ts';
 import { useRunMetadataForm } from '../../bookmarks/ui/use-run-metadata-form.ts';
 import { GoalChecklist } from './GoalChecklist.tsx';
 import { SubmissionNavBar } from './SubmissionNavBar.tsx';

@@ -7,7 +7,7 @@ import { openDialog, useUiState } from '../../../ui/state/ui-state.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Section } from '../../../ui/kit/Panel.tsx';
-import { requestLessonFocus } from '../../lessons/ui/focus.ts';
+import { requestLessonFocus } from '../../../ui/kit/guide-focus.ts';
 import { closeDrawerOnPhone } from '../../../ui/kit/layout-mode.ts';
 import './homework.css';
 

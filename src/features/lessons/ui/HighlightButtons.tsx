@@ -4,7 +4,7 @@ import { Eye } from 'lucide-react';
 import type { LessonHighlight } from '../model/lesson.ts';
 import { openDialog, setPanelOpen, showSideView, showOnPhone, useUiState, type ActiveHighlight } from '../../../ui/state/ui-state.ts';
 import { openProtocolWhatIf } from '../../what-if/state/side-by-side.ts';
-import { useLesson } from './player.ts';
+import { useLesson } from '../state/player.ts';
 import { InlineMarkdown } from './LessonProse.tsx';
 
 /** Maps a lesson's panel names to `data-part` values. */

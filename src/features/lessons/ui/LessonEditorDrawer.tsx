@@ -16,7 +16,7 @@ import { useLayoutMode } from '../../../ui/kit/layout-mode.ts';
 import { openFilePicker } from '../../../ui/kit/HiddenFileInput.tsx';
 import { LineNumberedEditor } from './LineNumberedEditor.tsx';
 import { parseUserLesson } from '../state/parse-user-lesson.ts';
-import { useLesson } from './player.ts';
+import { useLesson } from '../state/player.ts';
 import {
   createLessonFromExample,
   HOW_TO_WRITE,
@@ -27,7 +27,7 @@ import {
   previewStop,
   findStopAtLine,
   withLessonEngine,
-} from './authoring.ts';
+} from '../state/authoring.ts';
 import './writing.css';
 
 export function LessonEditorDrawer() {

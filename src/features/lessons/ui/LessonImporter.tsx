@@ -11,8 +11,8 @@ import { showNotice } from '../../../ui/state/run-state.ts';
 import { parseUserLesson } from '../state/parse-user-lesson.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
-import { openLessonStop } from './player.ts';
-import { openLessonEditor } from './authoring.ts';
+import { openLessonStop } from '../state/player.ts';
+import { openLessonEditor } from '../state/authoring.ts';
 
 type ConflictChoice = 'cancel' | 'replace' | 'keep-both';
 

@@ -2,7 +2,7 @@
 import type { Lesson } from '../model/lesson.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { Tooltip } from '../../../ui/kit/Tooltip.tsx';
-import { openLessonStop, useLesson } from './player.ts';
+import { openLessonStop, useLesson } from '../state/player.ts';
 
 export function LessonStopDots({ lesson }: { readonly lesson: Lesson }) {
   const reached = useUiState((c) => c.lessons[lesson.id]?.stop ?? 0);

@@ -8,10 +8,10 @@ import type { LessonProgress } from '../../../ui/state/content/content-items.ts'
 import { SubmitLessonAnswers } from '../../homework/ui/SubmitLessonAnswers.tsx';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
-import { focusIfFree } from './focus.ts';
-import { restartLesson } from './player.ts';
-import { scoreLesson } from './progress.ts';
-import { selectRecallCards } from './recall.ts';
+import { focusIfFree } from '../../../ui/kit/guide-focus.ts';
+import { restartLesson } from '../state/player.ts';
+import { scoreLesson } from '../state/progress.ts';
+import { selectRecallCards } from '../state/recall.ts';
 import { ReviewQuestions } from './ReviewQuestions.tsx';
 
 const MAX_REVIEW_QUESTIONS = 2;

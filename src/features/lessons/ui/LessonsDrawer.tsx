@@ -11,12 +11,12 @@ import { Button } from '../../../ui/kit/Button.tsx';
 import { Segmented } from '../../../ui/kit/ChoiceControls.tsx';
 import { openFilePicker } from '../../../ui/kit/HiddenFileInput.tsx';
 import { parseUserLesson } from '../state/parse-user-lesson.ts';
-import { resumeLesson, restartLesson } from './player.ts';
-import { formatLessonProgress } from './progress.ts';
+import { resumeLesson, restartLesson } from '../state/player.ts';
+import { formatLessonProgress } from '../state/progress.ts';
 import { BlockMarkdown } from './LessonProse.tsx';
-import { findMissedRecallCards, type RecallCard } from './recall.ts';
+import { findMissedRecallCards, type RecallCard } from '../state/recall.ts';
 import { ReviewQuestions } from './ReviewQuestions.tsx';
-import { openLessonEditor } from './authoring.ts';
+import { openLessonEditor } from '../state/authoring.ts';
 import { CommandButton } from '../../../ui/kit/CommandButton.tsx';
 import './lesson.css';
 

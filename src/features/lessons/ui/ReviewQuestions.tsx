@@ -4,8 +4,8 @@ import { ArrowRight } from 'lucide-react';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { PredictionQuestion, PredictionFeedback } from './PredictionQuestion.tsx';
-import { focusIfFree } from './focus.ts';
-import { withRecallAnswer, type RecallCard } from './recall.ts';
+import { focusIfFree } from '../../../ui/kit/guide-focus.ts';
+import { withRecallAnswer, type RecallCard } from '../state/recall.ts';
 
 interface ReviewQuestionsProps {
   /** Must be fixed at mount, because answering changes which cards are due. */

@@ -11,7 +11,7 @@ import {
   scoreLesson,
   withAnswer,
   withStopReached,
-} from './progress.ts';
+} from '../state/progress.ts';
 
 const makeQuestion = (answered: 'as-it-happens' | 'at-once') => ({
   ask: 'What happens?',

@@ -5,7 +5,7 @@ import { MAX_EXERCISE_SEED, PRACTICE_LEVELS } from '../model/exercise.ts';
 import { rulesToPractice } from '../model/score.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { NumberField } from '../../../ui/kit/Field.tsx';
-import { randomExerciseSeed, startExercise } from './practice-store.ts';
+import { randomExerciseSeed, startExercise } from '../state/practice-store.ts';
 import { formatRuleLabels } from './rule-labels.ts';
 
 export function ExercisePicker() {

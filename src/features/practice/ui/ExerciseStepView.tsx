@@ -15,7 +15,7 @@ import {
   nextExerciseStep,
   findActiveMovePart,
   usePracticeStore,
-} from './practice-store.ts';
+} from '../state/practice-store.ts';
 import { MoveFeedback } from './MoveFeedback.tsx';
 
 interface StepProps {

@@ -7,7 +7,7 @@ import { rulesToPractice } from '../model/score.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { RuleText } from '../../../ui/panels/rules/RuleText.tsx';
-import { restartExercise, randomExerciseSeed, startExercise, exitExercise, usePracticeStore } from './practice-store.ts';
+import { restartExercise, randomExerciseSeed, startExercise, exitExercise, usePracticeStore } from '../state/practice-store.ts';
 import { PRACTICE_RULE_LABELS } from './rule-labels.ts';
 
 const MAX_RULES_SHOWN = 3;

@@ -4,7 +4,7 @@ import { Check, Eye, X } from 'lucide-react';
 import { engineAnswers, type PracticeAnswers } from '../model/decision.ts';
 import type { ExerciseStep } from '../model/exercise.ts';
 import { RuleText } from '../../../ui/panels/rules/RuleText.tsx';
-import { usePracticeStore } from './practice-store.ts';
+import { usePracticeStore } from '../state/practice-store.ts';
 import { Status } from '../../../ui/kit/Status.tsx';
 
 export function MoveFeedback({ step }: { readonly step: ExerciseStep }) {

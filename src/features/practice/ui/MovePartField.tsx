@@ -1,6 +1,6 @@
 // One decision within an exercise move, with its choices.
 import type { PracticeQuestion } from '../model/decision.ts';
-import { selectMoveChoice } from './practice-store.ts';
+import { selectMoveChoice } from '../state/practice-store.ts';
 
 interface MovePartFieldProps {
   readonly part: PracticeQuestion;

@@ -5,7 +5,7 @@ import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { ExercisePicker } from './ExercisePicker.tsx';
 import { ExerciseSummary } from './ExerciseSummary.tsx';
 import { PracticeFooter } from './PracticeFooter.tsx';
-import { currentExerciseStep, usePracticeStore } from './practice-store.ts';
+import { currentExerciseStep, usePracticeStore } from '../state/practice-store.ts';
 import { ExerciseStepView } from './ExerciseStepView.tsx';
 import './practice.css';
 

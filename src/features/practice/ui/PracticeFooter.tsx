@@ -3,7 +3,7 @@ import { ArrowRight, Eye, Network } from 'lucide-react';
 import { isFullyAnswered } from '../model/decision.ts';
 import type { ExerciseStep } from '../model/exercise.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
-import { checkExerciseMove, nextExerciseStep, revealExerciseAnswer, openExerciseRun, usePracticeStore } from './practice-store.ts';
+import { checkExerciseMove, nextExerciseStep, revealExerciseAnswer, openExerciseRun, usePracticeStore } from '../state/practice-store.ts';
 
 export function PracticeFooter({ step }: { readonly step: ExerciseStep }) {
   const { stage, move, exercise, at } = usePracticeStore();

@@ -14,12 +14,12 @@ import { engine } from '../../../ui/state/engine-client.ts';
 import type { LessonProgress } from '../../../ui/state/content/content-items.ts';
 import type { LessonPosition, RunPosition } from '../../../ui/state/preferences.ts';
 import { openStoredRun } from '../../../ui/state/run-files.ts';
-import { openLessonRun } from '../state/lesson-engine.ts';
-import { useUserLessons } from '../state/user-lessons.ts';
+import { openLessonRun } from './lesson-engine.ts';
+import { useUserLessons } from './user-lessons.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
-import { parseUserLesson, ownScenarioForStop } from '../state/parse-user-lesson.ts';
+import { parseUserLesson, ownScenarioForStop } from './parse-user-lesson.ts';
 import type { RunFrame } from '../../../runtime/host/protocol.ts';
-import { requestLessonFocus } from './focus.ts';
+import { requestLessonFocus } from '../../../ui/kit/guide-focus.ts';
 import { EMPTY_LESSON_PROGRESS, withAnswer, withStopReached } from './progress.ts';
 
 export interface LessonState extends LessonPosition {

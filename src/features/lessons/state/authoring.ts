@@ -8,11 +8,11 @@ import { titleToLessonId } from '../../../base/slug.ts';
 import { parseLesson, type LessonDiagnostic, type LessonParseResult } from '../model/parse-lesson.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { downloadText } from '../../../ui/state/run-files.ts';
-import { addUserLesson, UNTITLED_LESSON_NAME } from '../state/lesson-edits.ts';
-import { selectLessonEngine } from '../state/lesson-engine.ts';
-import { findUserLesson, useUserLessons } from '../state/user-lessons.ts';
+import { addUserLesson, UNTITLED_LESSON_NAME } from './lesson-edits.ts';
+import { selectLessonEngine } from './lesson-engine.ts';
+import { findUserLesson, useUserLessons } from './user-lessons.ts';
 import { dismissNotice } from '../../../ui/state/run-state.ts';
-import { parseUserLesson } from '../state/parse-user-lesson.ts';
+import { parseUserLesson } from './parse-user-lesson.ts';
 import { currentStopScenario, tryOpenLessonStop, useLesson } from './player.ts';
 
 export { doc as HOW_TO_WRITE };
