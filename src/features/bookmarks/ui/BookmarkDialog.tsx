@@ -11,7 +11,7 @@ import { Button } from '../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { TextArea, TextField } from '../../../ui/kit/Field.tsx';
 import { BookmarkQuestionFields } from './QuestionFields.tsx';
-import { useAutosave } from './use-autosave.ts';
+import { useAutosave } from '../../../ui/kit/use-autosave.ts';
 
 const findBookmark = (branch: number, event: number): BookmarkFrame | undefined =>
   useRunState.getState().run?.bookmarks.find((b) => b.branch === branch && b.event === event);

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { saveRunMetadata } from '../state/bookmarks.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { RunFrame } from '../../../runtime/host/protocol.ts';
-import { useAutosave } from './use-autosave.ts';
+import { useAutosave } from '../../../ui/kit/use-autosave.ts';
 
 export type RunMetadataFields = Pick<RunFrame, 'title' | 'author' | 'notes'>;
 

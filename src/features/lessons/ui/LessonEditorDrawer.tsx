@@ -11,7 +11,7 @@ import { plural } from '../../../base/format.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
-import { useAutosave } from '../../bookmarks/ui/use-autosave.ts';
+import { useAutosave } from '../../../ui/kit/use-autosave.ts';
 import { useLayoutMode } from '../../../ui/kit/layout-mode.ts';
 import { openFilePicker } from '../../../ui/kit/HiddenFileInput.tsx';
 import { LineNumberedEditor } from './LineNumberedEditor.tsx';

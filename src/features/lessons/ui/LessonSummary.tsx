@@ -5,7 +5,7 @@ import { LESSONS } from '../model/index.ts';
 import type { Lesson } from '../model/lesson.ts';
 import { leaveLesson, toggleDrawer, useUiState } from '../../../ui/state/ui-state.ts';
 import type { LessonProgress } from '../../../ui/state/content/content-items.ts';
-import { SubmitLessonAnswers } from '../../homework/ui/SubmitLessonAnswers.tsx';
+import { SubmitLessonAnswers } from './SubmitLessonAnswers.tsx';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { focusIfFree } from '../../../ui/kit/guide-focus.ts';

@@ -2,14 +2,14 @@
 import { useState } from 'react';
 import { FileCheck } from 'lucide-react';
 import { replaceUnsafeFileNameCharacters } from '../../../base/slug.ts';
-import type { Lesson } from '../../lessons/model/lesson.ts';
+import type { Lesson } from '../model/lesson.ts';
 import { inlineToPlainText } from '../../../core/markdown/markup.ts';
-import { writeAnswersFile } from '../../lessons/state/answers.ts';
+import { writeAnswersFile } from '../state/answers.ts';
 import { downloadText } from '../../../ui/state/run-files.ts';
 import type { LessonProgress } from '../../../ui/state/content/content-items.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { TextField } from '../../../ui/kit/Field.tsx';
-import './homework.css';
+import '../../homework/ui/homework.css';
 
 export function SubmitLessonAnswers({ lesson, progress }: { readonly lesson: Lesson; readonly progress: LessonProgress }) {
   const [open, setOpen] = useState(false);
