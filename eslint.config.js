@@ -17,6 +17,8 @@ const IMPORT_ZONES = [
   forbid('protocols/{common,*/algorithm}', 'protocols/!(common)/!(algorithm)/**', 'An algorithm does not depend on its adapters.'),
   forbid('{protocols,core}', '{runtime,ui,features,api}/**', 'protocols and core depend on no higher layer.'),
   forbid('runtime', '{ui,features,api}/**', 'runtime depends on no higher layer.'),
+  forbid('ui', 'features/**', 'ui uses features only through their manifests (ui/state/feature-registry.ts).'),
+  forbid('features', 'features/*/feature.ts', 'Only app/features.ts imports a manifest.'),
   forbid('features/*/model', '{runtime,ui,features/*/!(model)}/**', 'A model depends only on core and on other models.'),
   forbid('features/*/job', '{ui,features/*/{state,ui}}/**', 'A job runs in a worker, without the page.'),
   forbid('{ui,features/*/{state,ui}}', 'runtime/storage/**', 'The page reaches stored runs only through a worker.'),

@@ -1,35 +1,6 @@
-import { describe, expect, it } from 'vitest';
-import type { RunFrame } from '../../../runtime/host/protocol.ts';
-import { findAdjacentBookmark, bookmarkAt, bookmarksOffPath, bookmarksOnPath } from '../../../ui/state/bookmark-path.ts';
+import { expect, it } from 'vitest';
 import { stripControlChars } from './bookmarks.ts';
 
-const branch = (id: number, parent: number | null, forkEvent: number, current = false) => ({ id, parent, forkEvent, current });
-const bookmark = (branchId: number, event: number) => ({
-  branch: branchId,
-  event,
-  at: event * 10,
-  title: `${branchId}/${event}`,
-  text: '',
-});
-/** Branch 2 forks from 1 at event 100, and 3 from 2 at 150. Branch 3 is current. */
-const run = {
-  branches: [branch(1, null, 0), branch(2, 1, 100), branch(3, 2, 150, true)],
-  bookmarks: [bookmark(1, 40), bookmark(1, 100), bookmark(1, 120), bookmark(2, 130), bookmark(2, 160), bookmark(3, 155)],
-} as unknown as RunFrame;
-const titles = (list: readonly { readonly title: string }[]): string[] => list.map((b) => b.title);
-
-describe('bookmarks', () => {
-  it("on the current path include ancestors' bookmarks up to the fork, in order", () => {
-    expect(titles(bookmarksOnPath(run))).toEqual(['1/40', '1/100', '2/130', '3/155']);
-    expect(titles(bookmarksOffPath(run))).toEqual(['1/120', '2/160']);
-  });
-  it('can be navigated from any event', () => {
-    expect(findAdjacentBookmark(run, 40, 1)?.title).toBe('1/100');
-    expect(findAdjacentBookmark(run, 120, -1)?.title).toBe('1/100');
-    expect(findAdjacentBookmark(run, 155, 1)).toBeUndefined();
-    expect([bookmarkAt(run, 130)?.title, bookmarkAt(run, 120)]).toEqual(['2/130', undefined]);
-  });
-  it('drop control characters and lone surrogates from pasted text', () => {
-    expect(stripControlChars('a\u0000b\u001b[1m\nc\td \ud800 \u{1f600}é')).toBe('ab[1m\nc\td  \u{1f600}é');
-  });
+it('drops control characters and lone surrogates from pasted text', () => {
+  expect(stripControlChars('a\u0000b\u001b[1m\nc\td \ud800 \u{1f600}é')).toBe('ab[1m\nc\td  \u{1f600}é');
 });

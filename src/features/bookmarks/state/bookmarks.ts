@@ -1,32 +1,21 @@
 // Navigates and edits bookmarks and run notes. Edits are saved as the user types, and a removal can be undone from its notice. Loaded
 // lazily.
 import { create } from 'zustand';
-import { formatInteger, type EventNumber } from '../../../base/units.ts';
+import { formatInteger } from '../../../base/units.ts';
 import { pickBookmarkFields, type Bookmark, type BookmarkQuestion } from '../../../core/history/run-annotations.ts';
 import type { RunFrame } from '../../../runtime/host/protocol.ts';
-import { tryWithNotice, seek, switchBranch } from '../../../ui/state/actions.ts';
-import { findAdjacentBookmark, bookmarkAt, isOnCurrentPath } from '../../../ui/state/bookmark-path.ts';
+import { tryWithNotice, seek } from '../../../ui/state/actions.ts';
+import { findAdjacentBookmark, bookmarkAt } from '../../../ui/state/bookmark-path.ts';
 import { closeDialog, openDialog } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { saveRunText } from '../../../ui/state/run-drafts.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
+import { goToBookmark, type BookmarkLocation } from '../../../ui/state/go-to-bookmark.ts';
 
 const MAX_TITLE_LENGTH = 120;
 
 /** The bookmark being edited in the dialog. */
 export const useEditedBookmark = create<{ readonly location: BookmarkLocation | null }>()(() => ({ location: null }));
-
-export interface BookmarkLocation {
-  readonly branch: number;
-  readonly event: EventNumber;
-}
-
-/** Seeks to a bookmark, switching branches if necessary. */
-export async function goToBookmark({ branch, event }: BookmarkLocation): Promise<void> {
-  const { run } = useRunState.getState();
-  if (run !== null && !isOnCurrentPath(run, { branch, event })) await switchBranch(branch);
-  await seek(event);
-}
 
 export async function goToAdjacentBookmark(direction: 1 | -1): Promise<void> {
   const { run, frame } = useRunState.getState();

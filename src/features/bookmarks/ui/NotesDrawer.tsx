@@ -2,7 +2,8 @@
 import { plural } from '../../../base/format.ts';
 import { Bookmark, ChevronLeft, ChevronRight, Pencil, Trash2 } from 'lucide-react';
 import { findAdjacentBookmark, bookmarksOffPath, bookmarksOnPath } from '../../../ui/state/bookmark-path.ts';
-import { openBookmarkEditor, goToBookmark, removeBookmark } from '../state/bookmarks.ts';
+import { goToBookmark } from '../../../ui/state/go-to-bookmark.ts';
+import { openBookmarkEditor, removeBookmark } from '../state/bookmarks.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { BookmarkFrame, RunFrame } from '../../../runtime/host/protocol.ts';
 import { IconButton } from '../../../ui/kit/Button.tsx';

@@ -6,7 +6,7 @@ import { parseAssignment, type Assignment } from '../../../core/scenario/assignm
 import { setAssignmentSheetShown, useAssignmentBookmark } from '../state/active-assignment.ts';
 import { downloadSubmission } from '../state/assignment-actions.ts';
 import { isOnCurrentPath } from '../../../ui/state/bookmark-path.ts';
-import { goToBookmark } from '../../bookmarks/state/bookmarks.ts';
+import { goToBookmark } from '../../../ui/state/go-to-bookmark.ts';
 import { useGrading } from '../state/grading.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { BookmarkFrame, RunFrame } from '../../../runtime/host/protocol.ts';

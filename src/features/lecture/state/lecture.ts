@@ -4,7 +4,7 @@ import { create } from 'zustand';
 import type { EventNumber, Micros } from '../../../base/units.ts';
 import type { BookmarkFrame } from '../../../runtime/host/protocol.ts';
 import { tryWithNotice, pause } from '../../../ui/state/actions.ts';
-import { goToBookmark } from '../../bookmarks/state/bookmarks.ts';
+import { goToBookmark } from '../../../ui/state/go-to-bookmark.ts';
 import { showGuideOnPhone, useUiState, type UiState } from '../../../ui/state/ui-state.ts';
 import {
   LOADING_AUDIENCE_CONTENT,

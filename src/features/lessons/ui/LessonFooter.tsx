@@ -8,7 +8,15 @@ import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { focusIfFree } from '../../../ui/kit/guide-focus.ts';
 import { scrollToNextStep, useNextStepOffscreen } from './LessonNextStep.tsx';
-import { returnToStop, advanceLesson, hasRunChangedSince, openLessonStop, skipToNextStop, useLesson, type LessonState } from '../state/player.ts';
+import {
+  returnToStop,
+  advanceLesson,
+  hasRunChangedSince,
+  openLessonStop,
+  skipToNextStop,
+  useLesson,
+  type LessonState,
+} from '../state/player.ts';
 import { isAwaitingAnswer, EMPTY_LESSON_PROGRESS } from '../state/progress.ts';
 
 const MISMATCH_DELAY_MS = 250;

@@ -9,7 +9,7 @@ import { downloadText } from '../../../ui/state/run-files.ts';
 import type { LessonProgress } from '../../../ui/state/content/content-items.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { TextField } from '../../../ui/kit/Field.tsx';
-import '../../homework/ui/homework.css';
+import './lesson.css';
 
 export function SubmitLessonAnswers({ lesson, progress }: { readonly lesson: Lesson; readonly progress: LessonProgress }) {
   const [open, setOpen] = useState(false);
@@ -23,7 +23,7 @@ export function SubmitLessonAnswers({ lesson, progress }: { readonly lesson: Les
   const author = name.trim();
   return (
     <form
-      className="task-foot"
+      className="lesson-submit"
       onSubmit={(e) => {
         e.preventDefault();
         if (author !== '')

@@ -1,6 +1,6 @@
 // Bookmarks on the timeline, each a line with a ribbon below. Hovering shows the title, and clicking seeks to it.
 import { formatTime } from '../../../base/units.ts';
-import { goToBookmark } from '../../../features/bookmarks/state/bookmarks.ts';
+import { goToBookmark } from '../../state/go-to-bookmark.ts';
 import type { BookmarkFrame } from '../../../runtime/host/protocol.ts';
 import { Tooltip } from '../../kit/Tooltip.tsx';
 import type { BookmarkFlagGroup } from './layout.ts';
