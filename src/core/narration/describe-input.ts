@@ -10,7 +10,7 @@ import type { AnyProtocol } from '../sim/protocol.ts';
 import { isConfiguredWitness } from '../sim/quorums.ts';
 import type { EventTopic } from './described-event.ts';
 import { formatMessageName } from './describe-message.ts';
-import { READ_MODE_LABELS } from '../../protocols/paxos/presentation/describe-reads.ts';
+import { READ_MODE_LABELS } from './read-modes.ts';
 import { textsOf } from '../../protocols/texts.ts';
 import type { ProtocolTexts } from './protocol-texts.ts';
 import { formatNodeNames, type NarrationContext, type EventSentence } from './narration-helpers.ts';

@@ -6,11 +6,12 @@ import type { WorldNote } from '../sim/events.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import type { DescribedEvent } from './described-event.ts';
 import { describeInput } from './describe-input.ts';
-import { readModeRuleOf } from '../../protocols/paxos/presentation/describe-reads.ts';
+import { readModeRuleOf } from './read-modes.ts';
 import { textsOf } from '../../protocols/texts.ts';
 import type { ProtocolTexts } from './protocol-texts.ts';
 import { messageSlotAndCommand, formatMessageName } from './describe-message.ts';
-import { clientWithVerb, formatSlotRanges, type NarrationContext, type EventSentence } from './narration-helpers.ts';
+import { clientWithVerb, type NarrationContext, type EventSentence } from './narration-helpers.ts';
+import { presentationOf } from '../../protocols/presentation.ts';
 
 type WorldNoteOf<K extends WorldNote<AnyProtocol>['kind']> = Extract<WorldNote<AnyProtocol>, { kind: K }>;
 
@@ -185,9 +186,8 @@ function describeBusy(n: WorldNoteOf<'busy'>, c: NarrationContext<AnyProtocol>):
 }
 
 function describeDiskFull(n: WorldNoteOf<'disk-full'>, c: NarrationContext<AnyProtocol>): EventSentence {
-  const accepts = c.record.sent.flatMap(({ message: m }) => (m.type === 'Accept' ? [m.slot] : []));
-  const left =
-    accepts.length === 0 ? '' : ` Its Accepts for ${formatSlotRanges([...new Set(accepts)])} have left: they do not wait for its own vote.`;
+  const sent = presentationOf(c.world.config).narrator.sentBeforeFailure?.(c) ?? '';
+  const left = sent === '' ? '' : ` ${sent}`;
   return {
     weight: 93,
     text: () => `n${n.node}’s disk is full: a write failed, so nothing that waited for it leaves, and the node stops.${left}`,

@@ -1,6 +1,5 @@
 // Describes an event in sentences, with its reason and rules, for the event list, screen readers, exports and scenarios. The most important
 // sentence comes first. Uses only the record and the world state after the event.
-import type { ProtocolName } from '../sim/config.ts';
 import type { AnyNote, AnyEventRecord } from '../sim/events.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import type { AnyWorld } from '../sim/world.ts';
@@ -8,12 +7,10 @@ import { causingEventOf, causeText } from './cause.ts';
 import type { DescribedEvent, EventTopic } from './described-event.ts';
 import { describeWorldNote } from './describe-world-notes.ts';
 import { describeHappening } from './describe-happening.ts';
-import { PAXOS_NARRATOR } from '../../protocols/paxos/presentation/describe-paxos.ts';
-import { RAFT_NARRATOR } from '../../protocols/raft/presentation/describe-raft.ts';
 import { isRecoveryNote, recoveredNodes } from './recovery.ts';
 import { PRONOUN_SUBJECT, namedSubject, type NarrationContext, type ProtocolNarrator, type EventSentence } from './narration-helpers.ts';
 import { isClient } from '../../base/units.ts';
-import { textsOf } from '../../protocols/texts.ts';
+import { presentationOf } from '../../protocols/presentation.ts';
 
 export { describeInput } from './describe-input.ts';
 export { timelineMarkersOf } from './timeline-markers.ts';
@@ -21,8 +18,7 @@ export { timelineMarkersOf } from './timeline-markers.ts';
 /** Maximum number of sentences per event. */
 const MAX_SENTENCES = 5;
 
-const NARRATORS: Readonly<Record<ProtocolName, ProtocolNarrator<AnyProtocol>>> = { 'multi-paxos': PAXOS_NARRATOR, raft: RAFT_NARRATOR };
-const narratorOf = (world: AnyWorld): ProtocolNarrator<AnyProtocol> => NARRATORS[world.config.protocol];
+const narratorOf = (world: AnyWorld): ProtocolNarrator<AnyProtocol> => presentationOf(world.config).narrator;
 
 /** Describes an event. `world` is the state after the event. */
 export function describeEvent(record: AnyEventRecord, world: AnyWorld): DescribedEvent {
@@ -36,7 +32,7 @@ export function describeEvent(record: AnyEventRecord, world: AnyWorld): Describe
     text: joinSentences(parts, record),
     rules: [...new Set(parts.flatMap((s) => s.rules).flatMap(narratorOf(world).rulesFor))],
     cause: causingEventOf(record),
-    causeText: causeText(record, textsOf(world.config)),
+    causeText: causeText(record, narratorOf(world)),
     interest: highestInterest(parts),
     topics: topicsOf(parts),
     command: parts.find((s) => s.command)?.command ?? '',

@@ -2,7 +2,6 @@
 import { joinWords } from '../../base/format.ts';
 import type { Address, ClientId, Slot } from '../../base/units.ts';
 import { formatAddress, USER_CLIENT_ID } from '../../base/units.ts';
-import { configurationForSlot } from '../../protocols/common/members.ts';
 import { formatCommandId, formatShortEntry, type Entry } from '../../protocols/common/entry.ts';
 import type { EventRecord, Flight, EventTrigger } from '../sim/events.ts';
 import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
@@ -15,12 +14,6 @@ export interface NarrationContext<P extends AnyProtocol = MultiPaxos> {
   readonly record: EventRecord<P>;
   /** The world state after the event. */
   readonly world: World<P>;
-}
-
-/** True if the acting node is a member for the slot, so that its own vote counts (M1, R1). A removed leader is not (M6). */
-export function ownVoteCounts(c: NarrationContext, slot: Slot): boolean {
-  const node = c.world.nodes[c.record.actor - 1]?.node;
-  return node === undefined || configurationForSlot(node, slot).members.includes(node.id);
 }
 
 /** The grammatical forms of a sentence's subject, as either a name or a pronoun. */
@@ -114,6 +107,10 @@ export interface ProtocolNarrator<P extends AnyProtocol> {
   delivered(flight: Flight<P>, c: NarrationContext<P>): EventSentence;
   sync(h: Extract<EventTrigger, { kind: 'sync' }>, c: NarrationContext<P>): EventSentence;
   timer(h: Extract<EventTrigger<P>, { kind: 'timer' }>, c: NarrationContext<P>): EventSentence;
+  /** Names a timer as the cause of an event: "its election time-out". */
+  timerCause(timer: P['timer']): string;
+  /** Returns a sentence about the messages that a node sent in the event in which its write failed, or ''. */
+  sentBeforeFailure?(c: NarrationContext<P>): string;
   /** Maps a Multi-Paxos rule ID cited by a shared sentence to this protocol's rule IDs. */
   rulesFor(code: string): readonly string[];
 }

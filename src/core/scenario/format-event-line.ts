@@ -4,13 +4,12 @@ import { assertNever } from '../../base/assert.ts';
 import { isClient, formatAddress, type Address, type Micros, type NodeId } from '../../base/units.ts';
 import { formatOperation } from '../../protocols/common/entry.ts';
 import type { ProtocolName } from '../sim/config.ts';
-import type { EventTrigger, WorldNote, AnyFlight, AnyMessage, AnyNote, AnyEventRecord } from '../sim/events.ts';
+import type { EventTrigger, WorldNote, AnyFlight, AnyMessage, AnyEventRecord } from '../sim/events.ts';
 import { isHeartbeat, printMessage } from '../sim/messages/table.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
-import { formatPaxosNote } from '../../protocols/paxos/presentation/format-paxos-notes.ts';
 import type { TraceLevel } from './directive.ts';
-import { formatRaftNote } from '../../protocols/raft/presentation/format-raft-notes.ts';
 import { formatDiskRecord } from '../trace/record-table.ts';
+import { presentationOf } from '../../protocols/presentation.ts';
 
 /** Returns null if the trace level omits the event. */
 export function formatEventLine(record: AnyEventRecord, level: TraceLevel, protocol: ProtocolName): string | null {
@@ -65,14 +64,9 @@ function formatTrigger(h: EventTrigger<AnyProtocol>): string {
 const MESSAGE_ACTION_LABELS = { drop: '', delay: 'delayed', duplicate: 'sent twice', hold: 'held', deliver: 'delivered by hand' } as const;
 const LOSS_REASON_LABELS = { loss: 'lost', cut: 'link cut', down: 'node down', hand: 'dropped' } as const;
 
-const NOTE_FORMATTERS: Readonly<Record<ProtocolName, { print(n: AnyNote): string }>> = {
-  'multi-paxos': { print: formatPaxosNote },
-  raft: { print: formatRaftNote },
-};
-
 // If an input affects several nodes, each note is prefixed with its node.
 function formatNotes(r: AnyEventRecord, protocol: ProtocolName): string[] {
-  return r.notes.map((n, i) => (r.noteActors === null ? '' : `${formatAddress(r.noteActors[i]!)} `) + NOTE_FORMATTERS[protocol].print(n));
+  return r.notes.map((n, i) => (r.noteActors === null ? '' : `${formatAddress(r.noteActors[i]!)} `) + presentationOf({ protocol }).formatNote(n));
 }
 
 function formatWrites(r: AnyEventRecord): string[] {

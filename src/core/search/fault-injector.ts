@@ -11,7 +11,6 @@ import type { AnySwitch } from '../sim/switches.ts';
 import type { AnyWorld } from '../sim/world.ts';
 import { chainPartitionInputs, randomPartitionGroups } from './network-faults.ts';
 import type { FaultScript } from './fault-script.ts';
-import { lateHeartbeatScript } from '../../protocols/paxos/search/late-heartbeat.ts';
 import { randomSettingInput } from './settings.ts';
 import { FAULT_WEIGHTS, RARE_FAULTS, type FaultKind } from './fault-kinds.ts';
 import { messageKindOf, messageSlotOf, messageSpecOf } from '../sim/messages/table.ts';
@@ -30,7 +29,7 @@ const FAULTS_BY_SWITCH: Partial<Record<AnySwitch, readonly FaultKind[]>> = {
   'no-drift-bound': ['depose', 'heal', 'campaign'],
   'two-memberships': ['reshape', 'add-node'],
   'forget-lease-holders': ['alone'],
-  'follow-old-leader': ['late-heartbeat'],
+  'follow-old-leader': ['rare-script'],
 };
 const FAVORED_WEIGHT_FACTOR = 6;
 /** Number of events to wait for a lease to expire and a new election to finish. */
@@ -43,6 +42,15 @@ const REPAIR_PPM = 120_000;
 const RECOVERY_ACTIONS: readonly FaultKind[] = ['restart', 'resume', 'heal', 'free-disk'];
 /** Maximum cluster size, including added nodes. */
 const MAX_SEARCH_NODES = 9;
+
+interface FaultOptions {
+  readonly switches?: readonly AnySwitch[];
+  /** Fault kinds that do not apply to the run. */
+  readonly without?: readonly FaultKind[];
+  readonly scripts?: readonly FaultScriptFactory[];
+  /** The script that the fault kind `rare-script` runs. */
+  readonly rareScript?: FaultScriptFactory;
+}
 
 /** Injects the random faults for one seed. Stateful; use one instance per run. */
 export class FaultInjector {
@@ -61,14 +69,10 @@ export class FaultInjector {
   /** The multi-step fault in progress. No other faults are injected until it ends. */
   private script: FaultScript | null = null;
   private readonly scripts: readonly FaultScriptFactory[];
+  private readonly rareScript: FaultScriptFactory | undefined;
 
-  /** `without` lists fault kinds that do not apply to the protocol. */
-  constructor(
-    seed: number,
-    switches: readonly AnySwitch[] = [],
-    without: readonly FaultKind[] = [],
-    scripts: readonly FaultScriptFactory[] = [],
-  ) {
+  constructor(seed: number, { switches = [], without = [], scripts = [], rareScript }: FaultOptions = {}) {
+    this.rareScript = rareScript;
     this.scripts = scripts;
     this.reconfigured = scripts.length > 0;
     const s = makeRandomStream(seed, 'search faults');
@@ -204,8 +208,8 @@ export class FaultInjector {
         return world.nodes.filter((n) => n.disk.full).map((n) => ({ kind: 'free-disk', node: n.id }));
       case 'alone':
         return [{ kind: 'partition', groups: [[target], world.nodes.map((n) => n.id).filter((n) => n !== target)] }];
-      case 'late-heartbeat':
-        this.script ??= lateHeartbeatScript(world);
+      case 'rare-script':
+        this.script ??= this.rareScript?.(world, this.stream) ?? null;
         return [];
     }
   }

@@ -34,6 +34,6 @@ export const FAULT_WEIGHTS = [
 ] as const;
 
 /** Faults that are injected only when a rule switch needs them to expose a violation. */
-export const RARE_FAULTS = ['alone', 'late-heartbeat'] as const;
+export const RARE_FAULTS = ['alone', 'rare-script'] as const;
 
 export type FaultKind = (typeof FAULT_WEIGHTS)[number][0] | (typeof RARE_FAULTS)[number];

@@ -5,7 +5,7 @@ import { randomBelow, makeRandomStream, pickRandom, type RandomStream } from '..
 import { USER_CLIENT_ID, type Micros, type NodeId } from '../../base/units.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import type { WorldInput, JournalEntry, RunHeader } from '../sim/inputs.ts';
-import { makeWorld, type World } from '../sim/world.ts';
+import { makeAnyWorld, type AnyWorld } from '../sim/world.ts';
 import type { SeedOutcome } from './run-seed.ts';
 
 /** Longest allowed gap between client replies, in election timeouts. */
@@ -26,7 +26,7 @@ export interface LivenessRun {
   readonly shape: LinkTopology;
   /** Longest gap between client replies, in election timeouts. */
   readonly timeouts: number;
-  readonly world: World;
+  readonly world: AnyWorld;
   readonly journal: readonly JournalEntry[];
 }
 
@@ -70,7 +70,7 @@ export function runLivenessSeed(seed: number, requested?: LinkTopology): Livenes
   const s = makeRandomStream(seed, 'search progress');
   const header: RunHeader = { config: randomHealthyConfig(s, seed) };
   const shape = requested ?? pickRandom(s, Object.keys(TOPOLOGIES) as LinkTopology[]);
-  const world = makeWorld(header);
+  const world = makeAnyWorld(header);
   const timeout = header.config.electionTimeoutMicros;
   longestSilence(world, 5 * timeout + randomBelow(s, timeout));
   const journal: JournalEntry[] = [];
@@ -83,7 +83,7 @@ export function runLivenessSeed(seed: number, requested?: LinkTopology): Livenes
 }
 
 /** Runs the world to `until` and returns the longest gap between client replies. */
-function longestSilence(world: World, until: Micros): Micros {
+function longestSilence(world: AnyWorld, until: Micros): Micros {
   let last = world.now;
   let longest = 0;
   while ((world.nextAt() ?? Infinity) <= until) {
@@ -96,7 +96,7 @@ function longestSilence(world: World, until: Micros): Micros {
 }
 
 /** Returns the link cuts that create the topology. Clients can still reach every node. */
-function cutsOf(shape: LinkTopology, world: World, s: RandomStream): readonly WorldInput[] {
+function cutsOf(shape: LinkTopology, world: AnyWorld, s: RandomStream): readonly WorldInput[] {
   const ids = world.nodes.map((n) => n.id);
   const both = (a: NodeId, b: NodeId): WorldInput[] => [
     { kind: 'cut', from: a, to: b },

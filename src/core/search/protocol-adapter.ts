@@ -1,14 +1,14 @@
 // The protocol-specific hooks that the explorer needs in addition to the simulator. docs/reference/model-checker.md explains why each is
 // safe.
-import type { ProtocolName } from '../sim/config.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import type { SimNode } from '../sim/sim-node.ts';
 import type { AnyWorld, World } from '../sim/world.ts';
 import type { ExplorationBounds, ExplorerFault } from './bounds.ts';
-import { PAXOS_EXPLORER_ADAPTER } from '../../protocols/paxos/search/paxos-adapter.ts';
-import { RAFT_EXPLORER_ADAPTER } from '../../protocols/raft/search/raft-adapter.ts';
+import { searchOf } from '../../protocols/search.ts';
 
 export interface ExplorerProtocolAdapter<P extends AnyProtocol = AnyProtocol> {
+  /** Returns the reason why the state cannot be explored, or null if it can. */
+  explainUnexplorable?(world: World<P>): string | null;
   /** Whether future behavior can depend on which nodes acknowledged a heartbeat, and when. */
   acksMatter(world: World<P>, bounds: ExplorationBounds): boolean;
   /** The node and message fields that can be ignored when `acksMatter` is false. */
@@ -26,9 +26,4 @@ export interface ExplorerProtocolAdapter<P extends AnyProtocol = AnyProtocol> {
   age?(node: P['node'], timer: P['timer'] | null): void;
 }
 
-const ADAPTERS: Readonly<Record<ProtocolName, ExplorerProtocolAdapter>> = {
-  'multi-paxos': PAXOS_EXPLORER_ADAPTER,
-  raft: RAFT_EXPLORER_ADAPTER,
-};
-
-export const explorerAdapterFor = (world: AnyWorld): ExplorerProtocolAdapter => ADAPTERS[world.config.protocol];
+export const explorerAdapterFor = (world: AnyWorld): ExplorerProtocolAdapter => searchOf(world.config).explorer;

@@ -10,16 +10,17 @@ import type { WorldInput, JournalEntry, RunHeader } from '../sim/inputs.ts';
 import { ClientHistory } from '../checks/linearizability/client-history.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import { isConfiguredWitness } from '../sim/quorums.ts';
-import type { AnySwitch } from '../sim/switches.ts';
 import { makeAnyWorld, type AnyWorld } from '../sim/world.ts';
 import { FaultInjector, latestMembersOf } from './fault-injector.ts';
 import { randomSearchConfig } from './random-config.ts';
 import { findHistoryViolation } from './history-violation.ts';
 import { checkLivenessSeed } from './liveness.ts';
 import { recoveryInputs } from './settings.ts';
-import { SEARCH_TARGETS, type CoverageCounter } from './search-targets.ts';
-import { usesPaxosVariants, VariantInjector } from '../../protocols/paxos/search/variants.ts';
 import { replayJournal } from '../history/replay-journal.ts';
+import { searchOf } from '../../protocols/search.ts';
+import type { CoverageCounter } from './protocol-search.ts';
+import { DEFAULT_PROTOCOL } from '../../protocols/catalog.ts';
+import { type AnySwitch, PROTOCOLS } from '../sim/switches.ts';
 
 export interface SearchOptions {
   /** Defaults to Multi-Paxos. */
@@ -64,22 +65,21 @@ const PROBES = 3;
 /** Runs a seed to completion or to its first failure. */
 export function runSeed(seed: number, options: SearchOptions = SEARCH_DEFAULTS): SeedOutcome {
   if (options.progress === true) return checkLivenessSeed(seed);
-  const { protocol = 'multi-paxos', switches, maxEvents, only } = options;
-  const scriptSet = SEARCH_TARGETS[protocol].pickFaultScripts?.(seed, switches);
-  const config = { ...randomSearchConfig(seed, switches), protocol, ...scriptSet?.config };
-  const variants = usesPaxosVariants(config) ? new VariantInjector(config) : null;
-  const run = new SeedRun({ ...config, ...variants?.config }, only);
-  return run.finish(() => run.injectFaults(variants ?? new FaultInjector(seed, switches, [], scriptSet?.scripts), maxEvents));
+  const { protocol = DEFAULT_PROTOCOL, switches, maxEvents, only } = options;
+  const config = { ...randomSearchConfig(seed, switches), protocol };
+  const plan = searchOf(config).planSeed(config);
+  const run = new SeedRun({ ...config, ...plan.config }, only);
+  return run.finish(() => run.injectFaults(plan.faults, maxEvents));
 }
 
 /**
- * Runs both protocols with the same settings and the same timed inputs. Faults target Multi-Paxos for odd seeds and Raft for even seeds.
+ * Runs the first two protocols with the same settings and timed inputs. Faults target the first for odd seeds and the second for even ones.
  * Inputs that name a specific message or record are omitted, because the other run does not have it.
  */
 export function runSeedOnBoth(seed: number, maxEvents = SEARCH_DEFAULTS.maxEvents): readonly [SeedOutcome, SeedOutcome] {
   const config = randomSearchConfig(seed, []);
-  const [paxos, raft] = [new SeedRun(config), new SeedRun({ ...config, protocol: 'raft' })];
-  const [first, second] = seed % 2 === 1 ? [paxos, raft] : [raft, paxos];
+  const runs = PROTOCOLS.slice(0, 2).map((protocol) => new SeedRun({ ...config, protocol }));
+  const [first, second] = [runs[1 - (seed % 2)]!, runs[seed % 2]!];
   let entries: readonly JournalEntry[] = [];
   const firstOutcome = first.finish(() => {
     first.injectFaults(new FaultInjector(seed), maxEvents, (input) => !('flight' in input) && !('lsn' in input));
@@ -92,7 +92,7 @@ class SeedRun {
   readonly journal: JournalEntry[] = [];
   private readonly world: AnyWorld;
   private readonly checks: InvariantChecks;
-  private readonly coverage: CoverageCounter;
+  private readonly coverage: CoverageCounter<AnyProtocol>;
   private readonly history = new ClientHistory();
   private violation: Violation | null = null;
   private failure = '';
@@ -103,7 +103,7 @@ class SeedRun {
     this.only = only;
     this.world = makeAnyWorld({ config });
     this.checks = makeInvariantChecks(this.world);
-    this.coverage = SEARCH_TARGETS[config.protocol].makeCoverageCounter();
+    this.coverage = searchOf(config).makeCoverageCounter();
   }
 
   /** Runs the fault phase, the recovery phase and the final history check. */

@@ -1,6 +1,6 @@
 import type { ProtocolName } from '../sim/config.ts';
 import type { SeedOutcome } from './run-seed.ts';
-import { SEARCH_TARGETS } from './search-targets.ts';
+import { searchOf } from '../../protocols/search.ts';
 
 /** Running totals of a random search. Mutable. Totals from several processes can be merged. */
 export interface SearchTotals {
@@ -65,4 +65,4 @@ export function mergeSearchTotals(totals: readonly SearchTotals[]): SearchTotals
 
 /** Returns every coverage point with its hit count, rarest first. */
 export const coverageByCount = (t: SearchTotals, protocol: ProtocolName): readonly (readonly [mark: string, count: number])[] =>
-  SEARCH_TARGETS[protocol].coveragePoints.map((mark) => [mark, t.coverage[mark] ?? 0] as const).sort((a, b) => a[1] - b[1]);
+  searchOf({ protocol }).coveragePoints.map((mark) => [mark, t.coverage[mark] ?? 0] as const).sort((a, b) => a[1] - b[1]);

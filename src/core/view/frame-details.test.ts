@@ -5,7 +5,8 @@ import type { EventRecord } from '../sim/events.ts';
 import type { WorldInput } from '../sim/inputs.ts';
 import { makeWorld, type World } from '../sim/world.ts';
 import type { Frame, NodeFrame } from './frame.ts';
-import { projectFrame, describePaxosSlot } from './project-frame.ts';
+import { describePaxosSlot } from './slot-detail.ts';
+import { projectFrame } from './project-frame.ts';
 import { describeStage } from './describe-stage.ts';
 
 const world = (change: Partial<WorldConfig> = {}): World => makeWorld({ config: { ...DEFAULT_CONFIG, ...change } });

@@ -3,13 +3,13 @@
 import type { Slot } from '../../base/units.ts';
 import { compareBallots, sameBallot, type Ballot } from '../../protocols/common/ballot.ts';
 import { sameEntry, type Entry } from '../../protocols/common/entry.ts';
-import type { InvariantChecks } from '../checks/invariant-checks.ts';
 import { repliesBeforeSync, isUnsafeConfig, type WorldConfig } from '../sim/config.ts';
 import { configuredQuorumSize } from '../sim/quorums.ts';
 import type { SimNode } from '../sim/sim-node.ts';
 import type { World } from '../sim/world.ts';
 import { membersAtSlot } from './members.ts';
 import type { StoredVotes } from './stored-votes.ts';
+import type { ChosenValueLookup } from './protocol-view.ts';
 
 export interface SlotGroundTruth {
   readonly entry: Entry;
@@ -18,9 +18,6 @@ export interface SlotGroundTruth {
   /** Whether any node has applied the slot. */
   readonly applied: boolean;
 }
-
-/** Chosen values recorded by the invariant checker, which remembers quorums whose votes have since been replaced. */
-export type ChosenValueLookup = Partial<Pick<InvariantChecks, 'chosen'>>;
 
 /** Returns the value chosen in a slot, or null. `votes` has one item per node, in the world's order. */
 export function findGroundTruth(

@@ -1,16 +1,15 @@
 // Projects an in-flight message into a frame: shape, direction, color, label and formatted fields.
-import { isClient } from '../../base/units.ts';
-import { NO_BALLOT, sameBallot } from '../../protocols/common/ballot.ts';
+import { NO_BALLOT } from '../../protocols/common/ballot.ts';
 import { formatCommandId } from '../../protocols/common/entry.ts';
-import type { Reject } from '../../protocols/paxos/algorithm/messages.ts';
 import type { AnyFlight, AnyMessage } from '../sim/events.ts';
 import type { MessageKind } from '../sim/messages/spec.ts';
 import { messageBallotOf, messageEntryOf, messageKindOf, messageSlotOf, messageSpecOf } from '../sim/messages/table.ts';
 import type { OutgoingMessage, AnyProtocol } from '../sim/protocol.ts';
 import { protocolReaderOf } from '../sim/reader.ts';
-import { isPaxosWorld, type AnyWorld, type World } from '../sim/world.ts';
+import type { AnyWorld } from '../sim/world.ts';
 import type { FlightFrame, FlightShape, HeldMessageFrame } from './frame.ts';
 import { toBallotFrame, entryCommandName } from './labels.ts';
+import { protocolViewOf } from './protocol-view.ts';
 
 /** Maximum number of messages listed in a frame. The rest are only counted. */
 export const MAX_FLIGHTS = 240;
@@ -44,7 +43,7 @@ export function projectFlightAppearance(world: AnyWorld, f: AnyFlight): FlightAp
     from: f.from,
     to: f.to,
     type: m.type,
-    shape: m.type === 'Reject' && isPaxosWorld(world) ? rejectedPhase(world, f, m) : SHAPE_BY_KIND[messageKindOf(m)],
+    shape: protocolViewOf(world).flightShape?.(world, f) ?? SHAPE_BY_KIND[messageKindOf(m)],
     answer: messageSpecOf(m).answers,
     ballot: messageBallot(m),
     label: messageSpecOf(m).label(m),
@@ -75,23 +74,6 @@ const SHAPE_BY_KIND: Readonly<Record<MessageKind, FlightShape>> = {
   membership: 'phase1',
   client: 'client',
 };
-
-/** Number of recent slots searched for a vote in a given ballot. */
-const VOTE_SEARCH_SLOTS = 32;
-
-// A Reject does not identify the request it rejects. Classify it as Phase 2 if the recipient leads the rejected ballot or has voted in it,
-// and otherwise as Phase 1.
-function rejectedPhase(world: World, f: AnyFlight, m: Reject): FlightShape {
-  const node = isClient(f.to) ? undefined : world.nodes[f.to - 1]?.node;
-  if (node === undefined) return 'phase1';
-  if (node.role === 'leader' && sameBallot(node.ballot, m.refused)) return 'phase2';
-  const last = node.log.lastVote();
-  for (let slot = last; slot > Math.max(node.log.floor, last - VOTE_SEARCH_SLOTS); slot--) {
-    const vote = node.log.vote(slot);
-    if (vote !== undefined && sameBallot(vote.ballot, m.refused)) return 'phase2';
-  }
-  return 'phase1';
-}
 
 /** Returns the command that a message carries, or else the command in that slot on the sender. */
 function commandIn(world: AnyWorld, f: AnyFlight): string {

@@ -11,11 +11,9 @@ import type { InvariantCheckFrame, ClientFrame, CountersFrame, Frame } from './f
 import { projectFlights } from './project-flight.ts';
 import { projectLog, type LogViewport } from './project-log.ts';
 import { projectLeader, projectNode } from './project-node.ts';
-import { protocolViewOf } from './protocol-view.ts';
 import { describeCommandOutcome } from './describe-result.ts';
-import type { ChosenValueLookup } from './ground-truth.ts';
+import { type ChosenValueLookup, protocolViewOf } from './protocol-view.ts';
 
-export { describePaxosSlot } from './slot-detail.ts';
 export type { LogViewport } from './project-log.ts';
 
 /** The part of the invariant checker's state that frames need. The simulator's `Checks` satisfies it. */

@@ -3,8 +3,7 @@
 import type { Slot } from '../../base/units.ts';
 import type { AnyWorld } from '../sim/world.ts';
 import type { LogFrame, LogStripFrame } from './frame.ts';
-import { protocolViewOf } from './protocol-view.ts';
-import type { ChosenValueLookup } from './ground-truth.ts';
+import { type ChosenValueLookup, protocolViewOf } from './protocol-view.ts';
 
 export const MAX_VISIBLE_SLOTS = 200;
 

@@ -1,14 +1,16 @@
 // The protocol-specific parts of a frame: node cards, log rows and slot details. The rest of a frame is the same for all protocols.
 import type { NodeId, Slot } from '../../base/units.ts';
 import type { Configuration } from '../../protocols/common/members.ts';
-import type { ProtocolName } from '../sim/config.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import type { SimNode } from '../sim/sim-node.ts';
 import type { AnyWorld, World } from '../sim/world.ts';
-import type { CellFrame, LogFrame, NodeFrame, SlotDetail } from './frame.ts';
-import { PAXOS_VIEW } from '../../protocols/paxos/presentation/paxos-view.ts';
-import { RAFT_VIEW } from '../../protocols/raft/presentation/raft-view.ts';
-import type { ChosenValueLookup } from './ground-truth.ts';
+import type { InvariantChecks } from '../checks/invariant-checks.ts';
+import { presentationOf } from '../../protocols/presentation.ts';
+import type { CellFrame, LogFrame, NodeFrame, SlotDetail, FlightShape } from './frame.ts';
+import type { Flight } from '../sim/events.ts';
+
+/** Chosen values recorded by the invariant checker, which remembers quorums whose votes have since been replaced. */
+export type ChosenValueLookup = Partial<Pick<InvariantChecks, 'chosen'>>;
 
 /** The `NodeFrame` fields that a protocol supplies. */
 export type ProtocolCardFields = Omit<NodeFrame, 'id' | 'status' | 'disk' | 'queued' | 'cutTo'>;
@@ -24,8 +26,8 @@ export interface ProtocolView<P extends AnyProtocol> {
   configurations(world: World<P>): readonly Configuration[];
   members(world: World<P>, next: Slot): readonly NodeId[];
   slot(world: World<P>, slot: Slot, checks: ChosenValueLookup | null): SlotDetail;
+  /** Returns the shape of a message whose type alone does not determine it, otherwise null. */
+  flightShape?(world: World<P>, flight: Flight<P>): FlightShape | null;
 }
 
-const VIEWS: Readonly<Record<ProtocolName, ProtocolView<AnyProtocol>>> = { 'multi-paxos': PAXOS_VIEW, raft: RAFT_VIEW };
-
-export const protocolViewOf = (world: AnyWorld): ProtocolView<AnyProtocol> => VIEWS[world.config.protocol];
+export const protocolViewOf = (world: AnyWorld): ProtocolView<AnyProtocol> => presentationOf(world.config).view;

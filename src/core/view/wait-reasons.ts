@@ -15,23 +15,9 @@ import {
 import { localTime } from '../sim/clock.ts';
 import { isConfiguredWitness } from '../sim/quorums.ts';
 import { membershipOf } from '../../protocols/paxos/simulation/paxos-reader.ts';
-import type { SimNode, AnySimNode } from '../sim/sim-node.ts';
-import type { World, AnyWorld } from '../sim/world.ts';
-import { textsOf } from '../../protocols/texts.ts';
-
-/** Describes why a node of any protocol cannot process events, or returns null if it can. */
-export function describeNodeBlocker(n: AnySimNode, world: AnyWorld): string | null {
-  if (n.status === 'crashed') return 'Waits to be restarted.';
-  if (n.status === 'paused')
-    return n.deferred.length === 0
-      ? 'Waits to be resumed.'
-      : `Waits to be resumed; ${plural(n.deferred.length, 'event waits', 'events wait')} with it.`;
-  if (n.status === 'damaged') return `Takes no part: ${n.node.damage ?? 'its disk cannot be trusted'}.`;
-  if (n.readyAt > world.now) return 'Reads its log, and hears nothing meanwhile.';
-  if (n.busyUntil > world.now && n.inbox.length > 0)
-    return `Its processor is busy${n.node.taking === null ? '' : ` with a ${textsOf(world.config).checkpoint}`}; ${plural(n.inbox.length, 'event waits', 'events wait')} for it.`;
-  return null;
-}
+import type { SimNode } from '../sim/sim-node.ts';
+import type { World } from '../sim/world.ts';
+import { describeNodeBlocker } from './node-blocker.ts';
 
 export function describeNodeWait(n: SimNode, world: World): string {
   const stopped = describeNodeBlocker(n, world);

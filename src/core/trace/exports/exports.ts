@@ -4,15 +4,16 @@ import type { RunHeader } from '../../sim/inputs.ts';
 import { protocolReaderOf } from '../../sim/reader.ts';
 import { ChromeTraceWriter } from './chrome.ts';
 import { ClientHistoryWriter } from './client-history.ts';
-import { EventLinesWriter } from './event-lines.ts';
 import { EdnHistoryFormatter } from './edn.ts';
 import { executeLinearRun, type LinearRun, type ExecutedEvent, type ExportEvent } from './replay-events.ts';
 import { EXPORT_FORMATS, type ExportFormat, type ExportId } from './formats.ts';
-import { ItfTraceWriter } from './itf.ts';
 import { MermaidWriter } from './mermaid.ts';
 import { MetricsCsvWriter } from './metrics.ts';
 import { ShivizLogWriter } from './shiviz.ts';
 import type { ExportWriter } from './writer.ts';
+import { presentationOf } from '../../../protocols/presentation.ts';
+import { assert } from '../../../base/assert.ts';
+import type { AnyProtocol } from '../../sim/protocol.ts';
 
 export { EXPORT_FORMATS, type ExportFormat, type ExportId } from './formats.ts';
 
@@ -51,13 +52,12 @@ const RECORD_WRITERS = {
   csv: (header, every) => new MetricsCsvWriter(every, protocolReaderOf(header)),
 } satisfies Readonly<Record<string, WriterFactory<ExportEvent>>>;
 
-/** Writers that inspect node and disk state. They support only Multi-Paxos (see `findExportError`). */
-const WORLD_WRITERS = {
-  events: (header) => new EventLinesWriter(header),
-  itf: (header) => new ItfTraceWriter(header),
-} satisfies Readonly<Record<string, WriterFactory<ExecutedEvent>>>;
-
-const WRITERS: Readonly<Record<ExportId, WriterFactory<ExecutedEvent>>> = { ...RECORD_WRITERS, ...WORLD_WRITERS };
+function makeWriter(id: ExportId, header: RunHeader, every: Micros, from: EventNumber): ExportWriter<ExecutedEvent<AnyProtocol>> {
+  if (isRecordOnlyFormat(id)) return RECORD_WRITERS[id](header, every, from);
+  const writer = presentationOf(header.config).exporters?.[id]?.(header);
+  assert(writer !== undefined, 'the protocol supports the export format', { id });
+  return writer;
+}
 
 /** True if the format needs only event records, so that legacy engines can export it too. */
 export const isRecordOnlyFormat = (id: string): id is keyof typeof RECORD_WRITERS => Object.hasOwn(RECORD_WRITERS, id);
@@ -73,7 +73,7 @@ export const exportLinearRun = (
   linearRun: LinearRun,
   id: ExportId,
   { every = DEFAULT_INTERVAL_MICROS, from = 0 }: ExportOptions = {},
-): Generator<ExportChunk> => writeInChunks(WRITERS[id](linearRun.header, every, from), executeLinearRun(linearRun), linearRun.events);
+): Generator<ExportChunk> => writeInChunks(makeWriter(id, linearRun.header, every, from), executeLinearRun<AnyProtocol>(linearRun), linearRun.events);
 
 /** Like `exportLinearRun`, but for `total` events supplied by another engine. */
 export const exportFromEvents = (

@@ -4,7 +4,7 @@ import type { ExecutedEvent, ExportEvent } from './replay-events.ts';
 /** Produces the lines of one export, without line endings. Use one instance per run. `E` is the event data that it needs. */
 export interface ExportWriter<E extends ExportEvent = ExportEvent> {
   readonly begin: () => Iterable<string>;
-  readonly take: (event: E) => Iterable<string>;
+  take(event: E): Iterable<string>;
   readonly end: () => Iterable<string>;
   /** True once the output has reached the target tool's size limit. */
   readonly isFull?: () => boolean;

@@ -1,7 +1,6 @@
 // The Multi-Paxos narrator: dispatches each note kind to its describer, and describes events that have no notes.
 import { joinWords, plural } from '../../../base/format.ts';
 import { formatAddress } from '../../../base/units.ts';
-import type { NodeNoteKind } from '../algorithm/effects.ts';
 import type { Message } from '../algorithm/messages.ts';
 import { formatBallot } from '../../common/ballot.ts';
 import type { EventRecord, Flight, EventTrigger } from '../../../core/sim/events.ts';
@@ -49,15 +48,9 @@ import { messageSlotAndCommand, messageTypeTopicOf } from '../../../core/narrati
 import { describePreVote } from './describe-pre-vote.ts';
 import { describeLeaseEvent, describeReads } from './describe-reads.ts';
 import { describeLeaderTransfer } from './describe-transfer.ts';
-import {
-  ownVoteCounts,
-  formatNodeNames,
-  routineSentence,
-  formatSlotRanges,
-  type NarrationContext,
-  type ProtocolNarrator,
-  type EventSentence,
-} from '../../../core/narration/narration-helpers.ts';
+import { ownVoteCounts } from './own-vote.ts';
+import type { NodeNoteKind, TimerName } from '../algorithm/effects.ts';
+import { formatNodeNames, routineSentence, formatSlotRanges, type NarrationContext, type ProtocolNarrator, type EventSentence } from '../../../core/narration/narration-helpers.ts';
 
 /** One describer per note kind, enforced by the type. Notes of the same kind are described together. */
 const NOTE_DESCRIBERS: {
@@ -102,6 +95,8 @@ const NOTE_DESCRIBERS: {
 export const DESCRIBED_NOTE_KINDS = Object.keys(NOTE_DESCRIBERS) as readonly NodeNoteKind[];
 
 export const PAXOS_NARRATOR: ProtocolNarrator<MultiPaxos> = {
+  timerCause: (timer) => TIMER_CAUSES[timer],
+  sentBeforeFailure: describeSentAccepts,
   notes: (notes, c) => (NOTE_DESCRIBERS[notes[0]!.kind] as ProtocolNarrator<MultiPaxos>['notes'])(notes, c),
   delivered: describeDelivery,
   sync: describeSync,
@@ -278,4 +273,24 @@ function describeTimer(h: Extract<EventTrigger, { kind: 'timer' }>, c: Narration
         ['E1'],
       );
   }
+}
+
+const TIMER_CAUSES: Readonly<Record<TimerName, string>> = {
+  election: 'its election time-out',
+  candidacy: 'its time-out as a candidate',
+  heartbeat: 'its heartbeat timer',
+  probe: 'the round of probes that it began',
+  resend: 'its resend timer',
+  'catch-up': 'its catch-up timer',
+  learn: 'its wait for what is chosen',
+  batch: 'the batch that it began',
+  checkpoint: 'the checkpoint that it began',
+  'checkpoint-idle': 'its wait for a quiet moment',
+  'checkpoint-bound': 'its wait for the others’ checkpoints',
+  lease: 'the lease that it had noted',
+};
+
+function describeSentAccepts({ record }: NarrationContext): string {
+  const slots = record.sent.flatMap(({ message: m }) => (m.type === 'Accept' ? [m.slot] : []));
+  return slots.length === 0 ? '' : `Its Accepts for ${formatSlotRanges([...new Set(slots)])} have left: they do not wait for its own vote.`;
 }

@@ -3,7 +3,6 @@ import { plural } from '../../../base/format.ts';
 import { formatTime, formatAddress } from '../../../base/units.ts';
 import { clientOfSession, formatCommandId } from '../../common/entry.ts';
 import { leaderLeaseExpiry } from '../algorithm/leases.ts';
-import type { ReadMode } from '../../common/client-messages.ts';
 import { localTime } from '../../../core/sim/clock.ts';
 import type { NotesOfKind } from './describe-acceptor.ts';
 import {
@@ -12,28 +11,9 @@ import {
   type SentenceSubject,
   type EventSentence,
 } from '../../../core/narration/narration-helpers.ts';
+import { readModeRuleOf } from '../../../core/narration/read-modes.ts';
 
 type ReadNote = NotesOfKind<'read'>[0];
-
-const READ_MODE_RULES: Readonly<Record<ReadMode, string>> = {
-  log: 'Q1',
-  quorum: 'Q2',
-  'leader-lease': 'Q3',
-  'follower-lease': 'Q4',
-  stale: 'Q5',
-};
-
-/** Returns the ID of the rule that governs a read mode. */
-export const readModeRuleOf = (mode: ReadMode): string => READ_MODE_RULES[mode];
-
-/** Display names of the read modes. Empty for reads through the log. */
-export const READ_MODE_LABELS: Readonly<Record<ReadMode, string>> = {
-  log: '',
-  quorum: 'quorum read',
-  'leader-lease': 'read under the leader’s lease',
-  'follower-lease': 'read under a follower’s lease',
-  stale: 'stale read',
-};
 
 /** Returns one sentence per read stage. A read confirmed and answered in the same event gets a single sentence. */
 export function describeReads(notes: NotesOfKind<'read'>, c: NarrationContext): EventSentence[] {

@@ -26,7 +26,7 @@ function applyAndDescribe(
     record = world.apply(input, world.now);
     const done = record;
     stepsByNode = new Map(
-      recoveredNodes(done).map((n) => [n, describePaxosRecovery(rowsAtRecovery(before, done, n), done, world.node(n))]),
+      recoveredNodes(done).map((n) => [n, describePaxosRecovery(rowsAtRecovery(before, done, n), world.node(n), done)]),
     );
   }
   return { record: record!, recoveries: stepsByNode };

@@ -14,7 +14,7 @@ import { formatEntryPhrase, formatSlotRanges } from '../../../core/narration/nar
 import type { RecoveredState, RecoveryStep } from '../../../core/narration/recovery.ts';
 
 /** `rows` are the disk rows before recovery, including torn ones. `after` is the node after the event. */
-export function describePaxosRecovery(rows: readonly DiskRow<MultiPaxos>[], record: EventRecord, after: SimNode): readonly RecoveryStep[] {
+export function describePaxosRecovery(rows: readonly DiskRow<MultiPaxos>[], after: SimNode, record: EventRecord): readonly RecoveryStep[] {
   const builder = new RecoveryStepBuilder(after);
   const remainder = builder.cutTail(rows);
   const damaged = remainder.findIndex((row) => row.flaw !== undefined);

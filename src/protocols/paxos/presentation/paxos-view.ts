@@ -1,6 +1,5 @@
 // Multi-Paxos implementation of `ProtocolView` (protocol-view.ts): node cards, each node's log, and the ground truth. Cost is proportional
 // to the visible slots, not to the log length.
-import type { Slot } from '../../../base/units.ts';
 import { configurationForSlot } from '../../common/members.ts';
 import { mayLead, requiredVotes } from '../algorithm/configuration.ts';
 import { sameEntry, type Entry } from '../../common/entry.ts';
@@ -9,10 +8,8 @@ import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { World } from '../../../core/sim/world.ts';
 import { makeLogCell, EMPTY_CELL, FOLDED_CELL, GAP_CELL } from '../../../core/view/log-cells.ts';
-import type { CellFrame, NodeFrame } from '../../../core/view/frame.ts';
 import { nodeLastSlot, clusterLastSlot, findCommitReferenceNode } from './paxos-extent.ts';
 import { projectNodeExtras } from '../../../core/view/project-extras.ts';
-import type { ProtocolView } from '../../../core/view/protocol-view.ts';
 import { describePaxosSlot } from '../../../core/view/slot-detail.ts';
 import {
   readRecoverableState,
@@ -22,9 +19,15 @@ import {
   type StoredVotes,
 } from '../../../core/view/stored-votes.ts';
 import { collectConfigurations, membersAtSlot } from '../../../core/view/members.ts';
-import { findGroundTruth, type ChosenValueLookup } from '../../../core/view/ground-truth.ts';
+import type { ChosenValueLookup, ProtocolView } from '../../../core/view/protocol-view.ts';
+import { findGroundTruth } from '../../../core/view/ground-truth.ts';
 import { describeNodeWait } from '../../../core/view/wait-reasons.ts';
 import { toBallotFrame } from '../../../core/view/labels.ts';
+import { type Slot, isClient } from '../../../base/units.ts';
+import { sameBallot } from '../../common/ballot.ts';
+import type { Reject } from '../algorithm/messages.ts';
+import type { Flight } from '../../../core/sim/events.ts';
+import type { CellFrame, NodeFrame, FlightShape } from '../../../core/view/frame.ts';
 
 /** Maximum number of gaps listed in a frame. */
 const MAX_GAPS = 64;
@@ -55,6 +58,7 @@ export const PAXOS_VIEW: ProtocolView<MultiPaxos> = {
   configurations: collectConfigurations,
   members: membersAtSlot,
   slot: describePaxosSlot,
+  flightShape: (world, f) => (f.message.type === 'Reject' ? rejectedPhase(world, f, f.message) : null),
 };
 
 type NodeStateFields = Pick<NodeFrame, 'role' | 'ballot' | 'promised' | 'leader' | 'commitIndex' | 'appliedIndex' | 'promises' | 'timeout'>;
@@ -172,3 +176,20 @@ function runningNodeCell(n: SimNode, vote: StoredVote | undefined, slot: Slot, l
 /** Returns the ballot of the node's own vote for this entry, or null if the node only learned the entry from others. */
 const ballotFor = (entry: Entry, vote: StoredVote | undefined): CellFrame['ballot'] =>
   vote !== undefined && sameEntry(vote.entry, entry) ? toBallotFrame(vote.ballot) : null;
+
+/** Number of recent slots searched for a vote in a given ballot. */
+const VOTE_SEARCH_SLOTS = 32;
+
+// A Reject does not identify the request it rejects. Classify it as Phase 2 if the recipient leads the rejected ballot or has voted in it,
+// and otherwise as Phase 1.
+function rejectedPhase(world: World, f: Flight, m: Reject): FlightShape {
+  const node = isClient(f.to) ? undefined : world.nodes[f.to - 1]?.node;
+  if (node === undefined) return 'phase1';
+  if (node.role === 'leader' && sameBallot(node.ballot, m.refused)) return 'phase2';
+  const last = node.log.lastVote();
+  for (let slot = last; slot > Math.max(node.log.floor, last - VOTE_SEARCH_SLOTS); slot--) {
+    const vote = node.log.vote(slot);
+    if (vote !== undefined && sameBallot(vote.ballot, m.refused)) return 'phase2';
+  }
+  return 'phase1';
+}

@@ -7,6 +7,7 @@ import type { ExplorationBounds } from '../../../core/search/bounds.ts';
 import type { ExplorerProtocolAdapter } from '../../../core/search/protocol-adapter.ts';
 
 export const PAXOS_EXPLORER_ADAPTER: ExplorerProtocolAdapter<MultiPaxos> = {
+  explainUnexplorable,
   acksMatter,
   ackFields: ['acks'],
   isSpent,
@@ -43,4 +44,13 @@ function acksMatter({ header, sessions, nodes }: World, bounds: ExplorationBound
   return nodes.some(
     ({ node }) => node.configurations.length > 1 || node.configurations[0]!.slot > 0 || (node.leadership?.change ?? null) !== null,
   );
+}
+
+// The explorer omits timers and heartbeat acknowledgments, so it rejects the Multi-Paxos features that depend on them. It would otherwise
+// wrongly report a complete search.
+function explainUnexplorable({ config, nodes }: World): string | null {
+  if (config.election === 'ble') return 'Ballot leader election cannot be explored: its rounds depend on time. Use another election mode.';
+  if (config.preferredLeader !== 0) return 'A run with a preferred leader cannot be explored. Set the preferred leader to none first.';
+  const transfers = nodes.some((n) => n.status !== 'crashed' && (n.node.leadership?.transfer ?? null) !== null);
+  return transfers ? 'A leadership transfer is under way. Go on until the leader has stepped down, and explore from there.' : null;
 }

@@ -8,9 +8,9 @@ import type { AnyProtocol } from '../../../core/sim/protocol.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
 import { FaultInjector } from '../../../core/search/fault-injector.ts';
 
-/** True for every fifth Multi-Paxos seed above 100, if all rules are enabled. */
-export const usesPaxosVariants = ({ seed, protocol, switches }: WorldConfig): boolean =>
-  protocol === 'multi-paxos' && switches.length === 0 && seed > 100 && seed % 5 === 0;
+/** True for every fifth seed above 100, if all rules are enabled. */
+export const usesPaxosVariants = ({ seed, switches }: WorldConfig): boolean =>
+  switches.length === 0 && seed > 100 && seed % 5 === 0;
 
 /** Picks the variant settings for a seed and injects its faults. Stateful; use one instance per run. */
 export class VariantInjector {
@@ -32,7 +32,7 @@ export class VariantInjector {
       preferredLeader: randomChance(s, 300_000) ? 1 + randomBelow(s, nodes) : 0,
     };
     // With witnesses or flexible quorums, a lost disk may hold the only copy of the state or be needed by every quorum.
-    this.chaos = new FaultInjector(seed, [], quorum2 > 0 || witnesses > 0 ? ['lose-disk', 'damage'] : []);
+    this.chaos = new FaultInjector(seed, { without: quorum2 > 0 || witnesses > 0 ? ['lose-disk', 'damage'] : [] });
     this.operatorActionPpm = pickRandom(s, [0, 5_000, 20_000]);
     this.stream = s;
   }

@@ -1,7 +1,6 @@
 // The Raft narrator: describes log, snapshot and read notes, and events that have no notes.
 import { joinWords, plural } from '../../../base/format.ts';
 import { formatCommandId } from '../../common/entry.ts';
-import type { RaftNote } from '../algorithm/effects.ts';
 import type { Flight } from '../../../core/sim/events.ts';
 import type { Raft } from '../simulation/raft.ts';
 import type { EventTopic } from '../../../core/narration/described-event.ts';
@@ -27,6 +26,7 @@ import {
   type ProtocolNarrator,
   type EventSentence,
 } from '../../../core/narration/narration-helpers.ts';
+import type { RaftNote, RaftTimer } from '../algorithm/effects.ts';
 
 type NoteDescriber<K extends RaftNote['kind']> = (
   notes: readonly RaftNoteOf<K>[],
@@ -281,6 +281,7 @@ const SHARED_RULES: Readonly<Record<string, string>> = {
 };
 
 export const RAFT_NARRATOR: ProtocolNarrator<Raft> = {
+  timerCause: (timer) => TIMER_CAUSES[timer],
   notes: (notes, c) => (NOTE_DESCRIBERS[notes[0]!.kind] as ProtocolNarrator<Raft>['notes'])(notes, c),
   delivered: describeDelivery,
   sync({ node, rows }, { record }) {
@@ -310,4 +311,11 @@ export const RAFT_NARRATOR: ProtocolNarrator<Raft> = {
       : routineSentence(`A timer of n${node} ends without effect.`, []);
   },
   rulesFor: (code) => [SHARED_RULES[code] ?? code],
+};
+
+const TIMER_CAUSES: Readonly<Record<RaftTimer, string>> = {
+  election: 'its election time-out',
+  heartbeat: 'its heartbeat timer',
+  resend: 'its resend timer',
+  checkpoint: 'the snapshot that it began',
 };

@@ -15,9 +15,8 @@ import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { World } from '../../../core/sim/world.ts';
 import { makeLogCell, EMPTY_CELL, FOLDED_CELL } from '../../../core/view/log-cells.ts';
 import type { BallotFrame, CellFrame, SlotDetail } from '../../../core/view/frame.ts';
-import type { ProtocolCardFields, ProtocolView } from '../../../core/view/protocol-view.ts';
-import type { ChosenValueLookup } from '../../../core/view/ground-truth.ts';
-import { describeNodeBlocker } from '../../../core/view/wait-reasons.ts';
+import type { ChosenValueLookup, ProtocolCardFields, ProtocolView } from '../../../core/view/protocol-view.ts';
+import { describeNodeBlocker } from '../../../core/view/node-blocker.ts';
 import { toBallotFrame } from '../../../core/view/labels.ts';
 
 type RaftNode = SimNode<Raft>;

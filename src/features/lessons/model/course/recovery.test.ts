@@ -189,7 +189,7 @@ describe('Back from the disk', () => {
     const before = runLessonToStop(recovery, 1).world;
     const at = runLessonToStop(recovery, 2);
     const record = at.records.at(-1)!;
-    const steps = describePaxosRecovery(rowsAtRecovery(before, record, 3), record, at.world.node(3));
+    const steps = describePaxosRecovery(rowsAtRecovery(before, record, 3), at.world.node(3), record);
     expect(steps.map((s) => s.kind)).toEqual(['cut', 'identity', 'checkpoint', 'vote', 'vote', 'vote', 'applied', 'applied', 'end']);
   });
 

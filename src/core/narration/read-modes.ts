@@ -1,0 +1,21 @@
+import type { ReadMode } from '../../protocols/common/client-messages.ts';
+
+const READ_MODE_RULES: Readonly<Record<ReadMode, string>> = {
+  log: 'Q1',
+  quorum: 'Q2',
+  'leader-lease': 'Q3',
+  'follower-lease': 'Q4',
+  stale: 'Q5',
+};
+
+/** Returns the ID of the rule that governs a read mode. */
+export const readModeRuleOf = (mode: ReadMode): string => READ_MODE_RULES[mode];
+
+/** Display names of the read modes. Empty for reads through the log. */
+export const READ_MODE_LABELS: Readonly<Record<ReadMode, string>> = {
+  log: '',
+  quorum: 'quorum read',
+  'leader-lease': 'read under the leader’s lease',
+  'follower-lease': 'read under a follower’s lease',
+  stale: 'stale read',
+};

@@ -1,0 +1,27 @@
+import type { WorldConfig } from '../sim/config.ts';
+import type { EventRecord } from '../sim/events.ts';
+import type { AnyProtocol } from '../sim/protocol.ts';
+import type { World } from '../sim/world.ts';
+import type { FaultInjector } from './fault-injector.ts';
+import type { ExplorerProtocolAdapter } from './protocol-adapter.ts';
+
+/** Counts the coverage points reached in one run. */
+export interface CoverageCounter<P extends AnyProtocol> {
+  readonly counts: Readonly<Record<string, number>>;
+  observe(record: EventRecord<P>, world: World<P>): void;
+}
+
+/** The faults of one seed, and the settings that they need. */
+export interface SeedPlan {
+  readonly config: Partial<WorldConfig>;
+  readonly faults: Pick<FaultInjector, 'after'>;
+}
+
+/** A protocol's support for the random search and the model checker. Each protocol exports one from its `search.ts`. */
+export interface ProtocolSearch<P extends AnyProtocol> {
+  readonly coveragePoints: readonly string[];
+  makeCoverageCounter(): CoverageCounter<P>;
+  /** `config` is the random configuration of the seed. */
+  planSeed(config: WorldConfig): SeedPlan;
+  readonly explorer: ExplorerProtocolAdapter<P>;
+}

@@ -1,0 +1,16 @@
+import type { ProtocolPresentation } from '../../core/narration/protocol-presentation.ts';
+import { EventLinesWriter } from '../../core/trace/exports/event-lines.ts';
+import { ItfTraceWriter } from '../../core/trace/exports/itf.ts';
+import { PAXOS_NARRATOR } from './presentation/describe-paxos.ts';
+import { describePaxosRecovery } from './presentation/describe-recovery.ts';
+import { formatPaxosNote } from './presentation/format-paxos-notes.ts';
+import { PAXOS_VIEW } from './presentation/paxos-view.ts';
+import type { MultiPaxos } from './simulation/multi-paxos.ts';
+
+export const PAXOS_PRESENTATION: ProtocolPresentation<MultiPaxos> = {
+  narrator: PAXOS_NARRATOR,
+  view: PAXOS_VIEW,
+  formatNote: formatPaxosNote,
+  describeRecovery: describePaxosRecovery,
+  exporters: { events: (header) => new EventLinesWriter(header), itf: (header) => new ItfTraceWriter(header) },
+};

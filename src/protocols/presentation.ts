@@ -1,0 +1,13 @@
+// Registry of each protocol's narrator, view and exporters.
+import type { ProtocolPresentation } from '../core/narration/protocol-presentation.ts';
+import type { AnyProtocol } from '../core/sim/protocol.ts';
+import { DEFAULT_PROTOCOL, type ProtocolName, type ProtocolSource } from './catalog.ts';
+import { PAXOS_PRESENTATION } from './paxos/presentation.ts';
+import { RAFT_PRESENTATION } from './raft/presentation.ts';
+
+export const PROTOCOL_PRESENTATIONS: Readonly<Record<ProtocolName, ProtocolPresentation<AnyProtocol>>> = {
+  'multi-paxos': PAXOS_PRESENTATION,
+  raft: RAFT_PRESENTATION,
+};
+
+export const presentationOf = ({ protocol = DEFAULT_PROTOCOL }: ProtocolSource): ProtocolPresentation<AnyProtocol> => PROTOCOL_PRESENTATIONS[protocol];

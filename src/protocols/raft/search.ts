@@ -1,0 +1,16 @@
+import { FaultInjector } from '../../core/search/fault-injector.ts';
+import type { ProtocolSearch } from '../../core/search/protocol-search.ts';
+import { RAFT_EXPLORER_ADAPTER } from './search/raft-adapter.ts';
+import { RAFT_COVERAGE_POINTS, RaftCoverage } from './search/raft-coverage.ts';
+import { pickRaftFaultScripts } from './search/raft-fault-scripts.ts';
+import type { Raft } from './simulation/raft.ts';
+
+export const RAFT_SEARCH: ProtocolSearch<Raft> = {
+  coveragePoints: RAFT_COVERAGE_POINTS,
+  makeCoverageCounter: () => new RaftCoverage(),
+  planSeed({ seed, switches }) {
+    const { config, scripts } = pickRaftFaultScripts(seed, switches);
+    return { config, faults: new FaultInjector(seed, { switches, scripts }) };
+  },
+  explorer: RAFT_EXPLORER_ADAPTER,
+};
