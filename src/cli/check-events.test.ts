@@ -6,7 +6,7 @@ import { PAXOS_SWITCH_NAMES, type PaxosSwitchName } from '../protocols/paxos/alg
 import { openScenario } from '../core/scenario/open-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../core/scenario/worlds.ts';
 import { runSeed } from '../core/search/run-seed.ts';
-import { EventLinesWriter } from '../core/trace/exports/event-lines.ts';
+import { EventLinesWriter } from '../protocols/paxos/exports/event-lines.ts';
 import { executeLinearRun, type LinearRun } from '../core/trace/exports/replay-events.ts';
 import { writeExportLines } from '../core/trace/exports/writer.ts';
 import { checkEvents, RULES, type EventCheckResult } from './check-events.ts';

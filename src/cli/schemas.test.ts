@@ -5,7 +5,7 @@ import { parseScenario } from '../core/scenario/parse-scenario.ts';
 import { writeScenarioJson } from '../core/scenario/scenario-json.ts';
 import { BUILT_IN_SCENARIOS } from '../core/scenario/worlds.ts';
 import { runSeed } from '../core/search/run-seed.ts';
-import { EventLinesWriter } from '../core/trace/exports/event-lines.ts';
+import { EventLinesWriter } from '../protocols/paxos/exports/event-lines.ts';
 import { executeLinearRun } from '../core/trace/exports/replay-events.ts';
 import { writeExportLines } from '../core/trace/exports/writer.ts';
 

@@ -66,7 +66,9 @@ const LOSS_REASON_LABELS = { loss: 'lost', cut: 'link cut', down: 'node down', h
 
 // If an input affects several nodes, each note is prefixed with its node.
 function formatNotes(r: AnyEventRecord, protocol: ProtocolName): string[] {
-  return r.notes.map((n, i) => (r.noteActors === null ? '' : `${formatAddress(r.noteActors[i]!)} `) + presentationOf({ protocol }).formatNote(n));
+  return r.notes.map(
+    (n, i) => (r.noteActors === null ? '' : `${formatAddress(r.noteActors[i]!)} `) + presentationOf({ protocol }).formatNote(n),
+  );
 }
 
 function formatWrites(r: AnyEventRecord): string[] {

@@ -65,4 +65,6 @@ export function mergeSearchTotals(totals: readonly SearchTotals[]): SearchTotals
 
 /** Returns every coverage point with its hit count, rarest first. */
 export const coverageByCount = (t: SearchTotals, protocol: ProtocolName): readonly (readonly [mark: string, count: number])[] =>
-  searchOf({ protocol }).coveragePoints.map((mark) => [mark, t.coverage[mark] ?? 0] as const).sort((a, b) => a[1] - b[1]);
+  searchOf({ protocol })
+    .coveragePoints.map((mark) => [mark, t.coverage[mark] ?? 0] as const)
+    .sort((a, b) => a[1] - b[1]);

@@ -5,7 +5,7 @@ import type { EventRecord } from '../sim/events.ts';
 import type { WorldInput } from '../sim/inputs.ts';
 import { makeWorld, type World } from '../sim/world.ts';
 import type { Frame, NodeFrame } from './frame.ts';
-import { describePaxosSlot } from './slot-detail.ts';
+import { describePaxosSlot } from '../../protocols/paxos/presentation/slot-detail.ts';
 import { projectFrame } from './project-frame.ts';
 import { describeStage } from './describe-stage.ts';
 

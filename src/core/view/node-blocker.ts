@@ -7,7 +7,9 @@ import type { AnyWorld } from '../sim/world.ts';
 export function describeNodeBlocker(n: AnySimNode, world: AnyWorld): string | null {
   if (n.status === 'crashed') return 'Waits to be restarted.';
   if (n.status === 'paused')
-    return n.deferred.length === 0 ? 'Waits to be resumed.' : `Waits to be resumed; ${plural(n.deferred.length, 'event waits', 'events wait')} with it.`;
+    return n.deferred.length === 0
+      ? 'Waits to be resumed.'
+      : `Waits to be resumed; ${plural(n.deferred.length, 'event waits', 'events wait')} with it.`;
   if (n.status === 'damaged') return `Takes no part: ${n.node.damage ?? 'its disk cannot be trusted'}.`;
   if (n.readyAt > world.now) return 'Reads its log, and hears nothing meanwhile.';
   if (n.busyUntil > world.now && n.inbox.length > 0)

@@ -7,7 +7,7 @@ import type { WorldInput } from '../sim/inputs.ts';
 import { makeWorld, type World } from '../sim/world.ts';
 import type { Frame } from './frame.ts';
 import { MAX_FLIGHTS, projectFlight } from './project-flight.ts';
-import { describePaxosSlot } from './slot-detail.ts';
+import { describePaxosSlot } from '../../protocols/paxos/presentation/slot-detail.ts';
 import { projectFrame } from './project-frame.ts';
 
 const world = (change: Partial<WorldConfig> = {}): World => makeWorld({ config: { ...DEFAULT_CONFIG, ...change } });

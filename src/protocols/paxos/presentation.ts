@@ -1,6 +1,6 @@
 import type { ProtocolPresentation } from '../../core/narration/protocol-presentation.ts';
-import { EventLinesWriter } from '../../core/trace/exports/event-lines.ts';
-import { ItfTraceWriter } from '../../core/trace/exports/itf.ts';
+import { EventLinesWriter } from './exports/event-lines.ts';
+import { ItfTraceWriter } from './exports/itf.ts';
 import { PAXOS_NARRATOR } from './presentation/describe-paxos.ts';
 import { describePaxosRecovery } from './presentation/describe-recovery.ts';
 import { formatPaxosNote } from './presentation/format-paxos-notes.ts';

@@ -1,4 +1,4 @@
-import { PAXOS_COVERAGE_POINTS, PaxosCoverage } from '../../core/search/coverage.ts';
+import { PAXOS_COVERAGE_POINTS, PaxosCoverage } from './search/paxos-coverage.ts';
 import { FaultInjector } from '../../core/search/fault-injector.ts';
 import type { ProtocolSearch } from '../../core/search/protocol-search.ts';
 import { lateHeartbeatScript } from './search/late-heartbeat.ts';

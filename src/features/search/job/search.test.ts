@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
-import { PAXOS_COVERAGE_POINTS } from '../../../core/search/coverage.ts';
+import { PAXOS_COVERAGE_POINTS } from '../../../protocols/paxos/search/paxos-coverage.ts';
 import type { AnySwitch } from '../../../core/sim/switches.ts';
 import { makeTestJobContext } from '../../../runtime/jobs/testing.ts';
 import type { SearchResult, SearchUpdate } from './search-types.ts';

@@ -5,7 +5,14 @@ import { formatBallot } from '../../common/ballot.ts';
 import { formatShortEntry } from '../../common/entry.ts';
 import type { NotesOfKind } from './describe-acceptor.ts';
 import { ownVoteCounts } from './own-vote.ts';
-import { firstCommandName, formatEntryPhrase, formatNodeNames, formatSlotRanges, type NarrationContext, type EventSentence } from '../../../core/narration/narration-helpers.ts';
+import {
+  firstCommandName,
+  formatEntryPhrase,
+  formatNodeNames,
+  formatSlotRanges,
+  type NarrationContext,
+  type EventSentence,
+} from '../../../core/narration/narration-helpers.ts';
 
 export function describeCandidacy([n]: NotesOfKind<'candidate'>, c: NarrationContext): EventSentence | null {
   if (c.record.notes.some((x) => x.kind === 'lead')) return null; // The node leads immediately because Phase 1 is disabled.

@@ -6,7 +6,17 @@ import { formatBallot } from '../../common/ballot.ts';
 import { clientOfSession, formatCommandId } from '../../common/entry.ts';
 import type { NotesOfKind } from './describe-acceptor.ts';
 import { ownVoteCounts } from './own-vote.ts';
-import { clientPossessive, firstCommandName, formatEntryPhrase, formatNodeNames, formatOrdinal, formatSlotRanges, type NarrationContext, type SentenceSubject, type EventSentence } from '../../../core/narration/narration-helpers.ts';
+import {
+  clientPossessive,
+  firstCommandName,
+  formatEntryPhrase,
+  formatNodeNames,
+  formatOrdinal,
+  formatSlotRanges,
+  type NarrationContext,
+  type SentenceSubject,
+  type EventSentence,
+} from '../../../core/narration/narration-helpers.ts';
 
 /** R1, D3. The vote that completes the quorum is described with the chosen slot. */
 export function describeVoteCounted([n]: NotesOfKind<'count'>, c: NarrationContext): EventSentence | null {

@@ -50,7 +50,14 @@ import { describeLeaseEvent, describeReads } from './describe-reads.ts';
 import { describeLeaderTransfer } from './describe-transfer.ts';
 import { ownVoteCounts } from './own-vote.ts';
 import type { NodeNoteKind, TimerName } from '../algorithm/effects.ts';
-import { formatNodeNames, routineSentence, formatSlotRanges, type NarrationContext, type ProtocolNarrator, type EventSentence } from '../../../core/narration/narration-helpers.ts';
+import {
+  formatNodeNames,
+  routineSentence,
+  formatSlotRanges,
+  type NarrationContext,
+  type ProtocolNarrator,
+  type EventSentence,
+} from '../../../core/narration/narration-helpers.ts';
 
 /** One describer per note kind, enforced by the type. Notes of the same kind are described together. */
 const NOTE_DESCRIBERS: {

@@ -2,7 +2,7 @@
 import type { Slot } from '../../../base/units.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { World } from '../../../core/sim/world.ts';
-import { lastSlotOnDisk } from '../../../core/view/stored-votes.ts';
+import { lastSlotOnDisk } from './stored-votes.ts';
 
 /** Returns the node whose commit index is displayed: the leader, or else the running node with the highest commit index. */
 export function findCommitReferenceNode(world: World): SimNode | null {

@@ -9,19 +9,13 @@ import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { World } from '../../../core/sim/world.ts';
 import { makeLogCell, EMPTY_CELL, FOLDED_CELL, GAP_CELL } from '../../../core/view/log-cells.ts';
 import { nodeLastSlot, clusterLastSlot, findCommitReferenceNode } from './paxos-extent.ts';
-import { projectNodeExtras } from '../../../core/view/project-extras.ts';
-import { describePaxosSlot } from '../../../core/view/slot-detail.ts';
-import {
-  readRecoverableState,
-  lastSlotOnDisk,
-  readStoredVotes,
-  type StoredVote,
-  type StoredVotes,
-} from '../../../core/view/stored-votes.ts';
-import { collectConfigurations, membersAtSlot } from '../../../core/view/members.ts';
+import { projectNodeExtras } from './project-extras.ts';
+import { describePaxosSlot } from './slot-detail.ts';
+import { readRecoverableState, lastSlotOnDisk, readStoredVotes, type StoredVote, type StoredVotes } from './stored-votes.ts';
+import { collectConfigurations, membersAtSlot } from './members.ts';
 import type { ChosenValueLookup, ProtocolView } from '../../../core/view/protocol-view.ts';
-import { findGroundTruth } from '../../../core/view/ground-truth.ts';
-import { describeNodeWait } from '../../../core/view/wait-reasons.ts';
+import { findGroundTruth } from './ground-truth.ts';
+import { describeNodeWait } from './wait-reasons.ts';
 import { toBallotFrame } from '../../../core/view/labels.ts';
 import { type Slot, isClient } from '../../../base/units.ts';
 import { sameBallot } from '../../common/ballot.ts';

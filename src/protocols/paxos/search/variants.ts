@@ -9,8 +9,7 @@ import type { AnyWorld } from '../../../core/sim/world.ts';
 import { FaultInjector } from '../../../core/search/fault-injector.ts';
 
 /** True for every fifth seed above 100, if all rules are enabled. */
-export const usesPaxosVariants = ({ seed, switches }: WorldConfig): boolean =>
-  switches.length === 0 && seed > 100 && seed % 5 === 0;
+export const usesPaxosVariants = ({ seed, switches }: WorldConfig): boolean => switches.length === 0 && seed > 100 && seed % 5 === 0;
 
 /** Picks the variant settings for a seed and injects its faults. Stateful; use one instance per run. */
 export class VariantInjector {

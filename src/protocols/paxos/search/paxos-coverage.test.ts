@@ -1,9 +1,9 @@
 // A few hundred seeds should reach nearly all coverage points. `npm run fuzz` runs all 20,000.
 import { describe, expect, it } from 'vitest';
-import { PaxosCoverage, PAXOS_COVERAGE_POINTS } from './coverage.ts';
-import { replayRun, runSeed } from './run-seed.ts';
-import { makeWorld } from '../sim/world.ts';
-import { DEFAULT_CONFIG } from '../sim/config.ts';
+import { PaxosCoverage, PAXOS_COVERAGE_POINTS } from './paxos-coverage.ts';
+import { replayRun, runSeed } from '../../../core/search/run-seed.ts';
+import { makeWorld } from '../../../core/sim/world.ts';
+import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 
 describe('coverage points', () => {
   it('have unique names', () => {

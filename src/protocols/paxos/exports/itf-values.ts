@@ -1,9 +1,9 @@
 // Encodes values in the Informal Trace Format (Apalache ADR-015; see docs/reference/exports.md). Encoders return JSON text rather than
 // objects, so that states can reuse unchanged strings.
 import { formatAddress } from '../../../base/units.ts';
-import type { Ballot } from '../../../protocols/common/ballot.ts';
-import { formatEntry, formatOperation, formatSession, type Entry } from '../../../protocols/common/entry.ts';
-import type { Flight } from '../../sim/events.ts';
+import type { Ballot } from '../../common/ballot.ts';
+import { formatEntry, formatOperation, formatSession, type Entry } from '../../common/entry.ts';
+import type { Flight } from '../../../core/sim/events.ts';
 
 export const itfInt = (n: number): string => `{"#bigint":"${n}"}`;
 export const itfString = (s: string): string => JSON.stringify(s);

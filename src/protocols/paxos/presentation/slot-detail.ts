@@ -1,16 +1,16 @@
 // Describes one Multi-Paxos slot: the votes in each ballot, the chosen value, the reason for it, and which nodes know it.
-import { formatNodeList, plural } from '../../base/format.ts';
-import type { NodeId, Slot } from '../../base/units.ts';
-import { compareBallots, formatBallot, type Ballot } from '../../protocols/common/ballot.ts';
-import { formatEntry, sameEntry, type Entry } from '../../protocols/common/entry.ts';
-import { isConfiguredWitness, configuredQuorumSize } from '../sim/quorums.ts';
-import type { World } from '../sim/world.ts';
-import type { SlotDetail } from './frame.ts';
+import { formatNodeList, plural } from '../../../base/format.ts';
+import type { NodeId, Slot } from '../../../base/units.ts';
+import { compareBallots, formatBallot, type Ballot } from '../../common/ballot.ts';
+import { formatEntry, sameEntry, type Entry } from '../../common/entry.ts';
+import { isConfiguredWitness, configuredQuorumSize } from '../../../core/sim/quorums.ts';
+import type { World } from '../../../core/sim/world.ts';
+import type { SlotDetail } from '../../../core/view/frame.ts';
 import { collectConfigurations, membersAtSlot } from './members.ts';
-import { clusterLastSlot } from '../../protocols/paxos/presentation/paxos-extent.ts';
+import { clusterLastSlot } from './paxos-extent.ts';
 import { readStoredVotes, type StoredVotes } from './stored-votes.ts';
 import { findGroundTruth, type SlotGroundTruth } from './ground-truth.ts';
-import { entryCommandName } from './labels.ts';
+import { entryCommandName } from '../../../core/view/labels.ts';
 
 export function describePaxosSlot(world: World, slot: Slot): SlotDetail {
   const votes = world.nodes.map((n) => readStoredVotes(n, slot, slot));

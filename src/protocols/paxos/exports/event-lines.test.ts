@@ -1,9 +1,9 @@
 // Checks the event-lines format against docs/reference/event-lines.md.
 import { describe, expect, it } from 'vitest';
-import { runSeed } from '../../search/run-seed.ts';
+import { runSeed } from '../../../core/search/run-seed.ts';
 import { EventLinesWriter } from './event-lines.ts';
-import { executeLinearRun } from './replay-events.ts';
-import { writeExportLines } from './writer.ts';
+import { executeLinearRun } from '../../../core/trace/exports/replay-events.ts';
+import { writeExportLines } from '../../../core/trace/exports/writer.ts';
 
 /** Required fields of each kind, besides `event`, `step`, `at`, `node`, `kind` and `cause`. */
 const FIELDS: Readonly<Record<string, readonly string[]>> = {

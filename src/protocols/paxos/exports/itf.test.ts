@@ -1,10 +1,10 @@
 // Validates ITF traces against Apalache ADR-015 and their declared types, and checks that the states satisfy Paxos invariants unless a rule
 // is disabled.
 import { describe, expect, it } from 'vitest';
-import { runSeed, SEARCH_DEFAULTS } from '../../search/run-seed.ts';
-import { executeLinearRun, type LinearRun } from './replay-events.ts';
+import { runSeed, SEARCH_DEFAULTS } from '../../../core/search/run-seed.ts';
+import { executeLinearRun, type LinearRun } from '../../../core/trace/exports/replay-events.ts';
 import { ItfTraceWriter } from './itf.ts';
-import { writeExportLines } from './writer.ts';
+import { writeExportLines } from '../../../core/trace/exports/writer.ts';
 
 type Value = boolean | string | readonly Value[] | { readonly [field: string]: Value };
 type State = Readonly<Record<string, Value>>;

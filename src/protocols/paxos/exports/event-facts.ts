@@ -2,12 +2,12 @@
 // in-memory changes, writes, sends. `event-lines.ts` numbers them.
 import { formatDigest } from '../../../base/digest.ts';
 import { isClient, formatAddress, type Address, type NodeId } from '../../../base/units.ts';
-import { formatBallot } from '../../../protocols/common/ballot.ts';
-import type { NodeNote } from '../../../protocols/paxos/algorithm/effects.ts';
-import type { EventRecord, WorldNote } from '../../sim/events.ts';
-import type { DiskRow, WorldInput } from '../../sim/inputs.ts';
-import type { World } from '../../sim/world.ts';
-import type { ExecutedEvent } from './replay-events.ts';
+import { formatBallot } from '../../common/ballot.ts';
+import type { NodeNote } from '../algorithm/effects.ts';
+import type { EventRecord, WorldNote } from '../../../core/sim/events.ts';
+import type { DiskRow, WorldInput } from '../../../core/sim/inputs.ts';
+import type { World } from '../../../core/sim/world.ts';
+import type { ExecutedEvent } from '../../../core/trace/exports/replay-events.ts';
 import { toExternalJson, inputToExternalJson } from './external-json.ts';
 
 export interface EventFact {

@@ -1,8 +1,8 @@
 // Cluster membership per slot, from an outside observer's view (M1). A configuration that no node remembers governs only slots that are
 // already chosen.
-import type { NodeId, Slot } from '../../base/units.ts';
-import { configurationForSlot, type Configuration } from '../../protocols/common/members.ts';
-import type { World } from '../sim/world.ts';
+import type { NodeId, Slot } from '../../../base/units.ts';
+import { configurationForSlot, type Configuration } from '../../common/members.ts';
+import type { World } from '../../../core/sim/world.ts';
 
 /** Returns the members whose votes count in the slot. */
 export const membersAtSlot = (world: World, slot: Slot): readonly NodeId[] =>

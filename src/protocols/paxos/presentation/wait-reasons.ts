@@ -1,23 +1,17 @@
 // Describes in one sentence why a node is waiting, or returns '' if it is not. Only the most informative reason is given.
-import { formatNodeList, plural } from '../../base/format.ts';
-import type { Message } from '../../protocols/paxos/algorithm/messages.ts';
-import { formatBallot } from '../../protocols/common/ballot.ts';
-import { responsiveNodeBits } from '../../protocols/paxos/algorithm/leader.ts';
-import type { LeaderState } from '../../protocols/paxos/algorithm/node.ts';
-import { countMembers, configurationForSlot } from '../../protocols/common/members.ts';
-import {
-  activeConfigurations,
-  isMember,
-  isQuorum,
-  requiredVotes,
-  newestConfiguration,
-} from '../../protocols/paxos/algorithm/configuration.ts';
-import { localTime } from '../sim/clock.ts';
-import { isConfiguredWitness } from '../sim/quorums.ts';
-import { membershipOf } from '../../protocols/paxos/simulation/paxos-reader.ts';
-import type { SimNode } from '../sim/sim-node.ts';
-import type { World } from '../sim/world.ts';
-import { describeNodeBlocker } from './node-blocker.ts';
+import { formatNodeList, plural } from '../../../base/format.ts';
+import type { Message } from '../algorithm/messages.ts';
+import { formatBallot } from '../../common/ballot.ts';
+import { responsiveNodeBits } from '../algorithm/leader.ts';
+import type { LeaderState } from '../algorithm/node.ts';
+import { countMembers, configurationForSlot } from '../../common/members.ts';
+import { activeConfigurations, isMember, isQuorum, requiredVotes, newestConfiguration } from '../algorithm/configuration.ts';
+import { localTime } from '../../../core/sim/clock.ts';
+import { isConfiguredWitness } from '../../../core/sim/quorums.ts';
+import { membershipOf } from '../simulation/paxos-reader.ts';
+import type { SimNode } from '../../../core/sim/sim-node.ts';
+import type { World } from '../../../core/sim/world.ts';
+import { describeNodeBlocker } from '../../../core/view/node-blocker.ts';
 
 export function describeNodeWait(n: SimNode, world: World): string {
   const stopped = describeNodeBlocker(n, world);

@@ -1,13 +1,13 @@
 // Exports a run in the Informal Trace Format for TLA+ tools, with one state per change of a Paxos variable. Only durable data counts,
 // matching a specification whose acceptors never forget. Heartbeats, reads and clients are omitted.
 import { formatAddress, type NodeId } from '../../../base/units.ts';
-import { compareBallots, NO_BALLOT, type Ballot } from '../../../protocols/common/ballot.ts';
-import type { EventRecord } from '../../sim/events.ts';
-import type { RunHeader } from '../../sim/inputs.ts';
+import { compareBallots, NO_BALLOT, type Ballot } from '../../common/ballot.ts';
+import type { EventRecord } from '../../../core/sim/events.ts';
+import type { RunHeader } from '../../../core/sim/inputs.ts';
 
-import type { SimNode } from '../../sim/sim-node.ts';
-import { makeWorld, type World } from '../../sim/world.ts';
-import type { ExecutedEvent } from './replay-events.ts';
+import type { SimNode } from '../../../core/sim/sim-node.ts';
+import { makeWorld, type World } from '../../../core/sim/world.ts';
+import type { ExecutedEvent } from '../../../core/trace/exports/replay-events.ts';
 import {
   itfBallot,
   itfMap,
@@ -20,7 +20,7 @@ import {
   ITF_VARIABLES,
   type ItfVariable,
 } from './itf-values.ts';
-import type { ExportWriter } from './writer.ts';
+import type { ExportWriter } from '../../../core/trace/exports/writer.ts';
 
 /** Each state contains all votes so far, so the size grows quadratically. The trace ends at either limit. */
 const MAX_STATES = 2_000;

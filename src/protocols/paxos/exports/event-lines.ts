@@ -2,15 +2,15 @@
 // streamed while the run executes.
 import type { EventNumber } from '../../../base/units.ts';
 import { formatAddress } from '../../../base/units.ts';
-import { initialMembers } from '../../sim/config.ts';
-import type { Flight } from '../../sim/events.ts';
-import type { RunHeader } from '../../sim/inputs.ts';
-import { hasFlexibleQuorums, isConfiguredWitness, configuredQuorumSize } from '../../sim/quorums.ts';
-import { causingEventOf } from '../../narration/cause.ts';
+import { initialMembers } from '../../../core/sim/config.ts';
+import type { Flight } from '../../../core/sim/events.ts';
+import type { RunHeader } from '../../../core/sim/inputs.ts';
+import { hasFlexibleQuorums, isConfiguredWitness, configuredQuorumSize } from '../../../core/sim/quorums.ts';
+import { causingEventOf } from '../../../core/narration/cause.ts';
 import { eventFactsOf, inputFacts, timeoutFacts, type EventFact } from './event-facts.ts';
-import type { ExecutedEvent } from './replay-events.ts';
+import type { ExecutedEvent } from '../../../core/trace/exports/replay-events.ts';
 import { toExternalJson } from './external-json.ts';
-import type { ExportWriter } from './writer.ts';
+import type { ExportWriter } from '../../../core/trace/exports/writer.ts';
 
 export const EVENTS_FORMAT = 'synod-events';
 export const EVENTS_VERSION = 1;

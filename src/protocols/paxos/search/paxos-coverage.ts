@@ -1,9 +1,9 @@
 // Counts how often a search reaches the corner cases that the protocol rules exist for. Like the invariant checks, it reads only event
 // records, so the protocol is unaware of it. A count of zero means that the search proves nothing about that case.
-import type { NodeNote, NodeNoteKind } from '../../protocols/paxos/algorithm/effects.ts';
-import type { EventRecord, Flight, WorldNote } from '../sim/events.ts';
-import type { SimNode } from '../sim/sim-node.ts';
-import type { World } from '../sim/world.ts';
+import type { NodeNote, NodeNoteKind } from '../algorithm/effects.ts';
+import type { EventRecord, Flight, WorldNote } from '../../../core/sim/events.ts';
+import type { SimNode } from '../../../core/sim/sim-node.ts';
+import type { World } from '../../../core/sim/world.ts';
 
 type NoteOfKind<K extends NodeNoteKind> = Extract<NodeNote, { kind: K }>;
 type CoveragePoint<T> = readonly [mark: string, is: (what: T, node: SimNode | undefined, record: EventRecord) => boolean];

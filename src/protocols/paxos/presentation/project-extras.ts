@@ -1,12 +1,12 @@
 // Projects a Multi-Paxos node's membership, checkpoint and leases into a frame. Converts times from the node's clock to true time.
-import { isBoundByLease, blockingLease, leaderLeaseExpiry } from '../../protocols/paxos/algorithm/leases.ts';
-import { isConfiguredWitness } from '../sim/quorums.ts';
-import { membershipOf } from '../../protocols/paxos/simulation/paxos-reader.ts';
+import { isBoundByLease, blockingLease, leaderLeaseExpiry } from '../algorithm/leases.ts';
+import { isConfiguredWitness } from '../../../core/sim/quorums.ts';
+import { membershipOf } from '../simulation/paxos-reader.ts';
 import { collectConfigurations, membersAtSlot } from './members.ts';
-import { localTime, toTrueDuration } from '../sim/clock.ts';
-import type { SimNode } from '../sim/sim-node.ts';
-import type { World } from '../sim/world.ts';
-import type { CheckpointFrame, LeaseFrame, NodeFrame } from './frame.ts';
+import { localTime, toTrueDuration } from '../../../core/sim/clock.ts';
+import type { SimNode } from '../../../core/sim/sim-node.ts';
+import type { World } from '../../../core/sim/world.ts';
+import type { CheckpointFrame, LeaseFrame, NodeFrame } from '../../../core/view/frame.ts';
 import { describeReconfigWait } from './wait-reasons.ts';
 
 type NodeExtras = Pick<NodeFrame, 'membership' | 'witness' | 'unaware' | 'change' | 'checkpoint' | 'logFloor' | 'leases'>;

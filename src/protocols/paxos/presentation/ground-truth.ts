@@ -1,15 +1,15 @@
 // Computes the ground truth row ("In fact"): the slots chosen by durable votes, regardless of which nodes know or are down. A slot is
 // chosen once a quorum has durable votes for it in one ballot; later votes do not undo that.
-import type { Slot } from '../../base/units.ts';
-import { compareBallots, sameBallot, type Ballot } from '../../protocols/common/ballot.ts';
-import { sameEntry, type Entry } from '../../protocols/common/entry.ts';
-import { repliesBeforeSync, isUnsafeConfig, type WorldConfig } from '../sim/config.ts';
-import { configuredQuorumSize } from '../sim/quorums.ts';
-import type { SimNode } from '../sim/sim-node.ts';
-import type { World } from '../sim/world.ts';
+import type { Slot } from '../../../base/units.ts';
+import { compareBallots, sameBallot, type Ballot } from '../../common/ballot.ts';
+import { sameEntry, type Entry } from '../../common/entry.ts';
+import { repliesBeforeSync, isUnsafeConfig, type WorldConfig } from '../../../core/sim/config.ts';
+import { configuredQuorumSize } from '../../../core/sim/quorums.ts';
+import type { SimNode } from '../../../core/sim/sim-node.ts';
+import type { World } from '../../../core/sim/world.ts';
 import { membersAtSlot } from './members.ts';
 import type { StoredVotes } from './stored-votes.ts';
-import type { ChosenValueLookup } from './protocol-view.ts';
+import type { ChosenValueLookup } from '../../../core/view/protocol-view.ts';
 
 export interface SlotGroundTruth {
   readonly entry: Entry;

@@ -1,9 +1,9 @@
 // Reads the votes on a node's disk for a range of slots, including unsynced votes and votes superseded in memory. To bound the cost, scans
 // only the tail of the disk and uses the in-memory log for older slots.
-import type { Slot } from '../../base/units.ts';
-import { compareBallots, NO_BALLOT, type Ballot } from '../../protocols/common/ballot.ts';
-import type { Entry } from '../../protocols/common/entry.ts';
-import type { SimNode } from '../sim/sim-node.ts';
+import type { Slot } from '../../../base/units.ts';
+import { compareBallots, NO_BALLOT, type Ballot } from '../../common/ballot.ts';
+import type { Entry } from '../../common/entry.ts';
+import type { SimNode } from '../../../core/sim/sim-node.ts';
 
 /** Number of rows scanned from the end of the disk. */
 const LOOK_BACK = 768;
