@@ -43,6 +43,7 @@ const requestSchema = v.variant('type', [
     powerFailure: v.boolean(),
     home: v.optional(text(REQUEST_LIMITS.text)),
     wanted: v.optional(v.nullable(text(REQUEST_LIMITS.text))),
+    wantedAt: v.optional(v.number()),
     fresh: v.optional(v.boolean()),
     left: v.optional(v.pipe(v.array(text(40)), v.maxLength(100))),
     take: v.optional(v.boolean()),

@@ -52,6 +52,8 @@ export interface RunStartOptions {
   readonly home?: string;
   /** ID of the stored run to open. Defaults to the most recently used. */
   readonly wanted?: string | null;
+  /** When `wanted` was recorded, in ms since the Unix epoch. The router ignores `wanted` if another run was created later. */
+  readonly wantedAt?: number;
   /** Start a new run from the fallback instead of opening a stored run. */
   readonly fresh?: boolean;
   /** Tokens of tabs that have closed. */

@@ -50,6 +50,20 @@ it.each([
   expect(page.frame.frame.event).toBe(2);
 });
 
+it.each([
+  ['the recorded run, if no run was created since', 0, 'first'],
+  ['the latest run, if it was created after the record', -1, 'second'],
+] as const)('a new tab resumes %s', async (_, offset, expected) => {
+  const page = await openLater();
+  const first = page.run.id;
+  await page.request('open-trace', { name: 'a.synod', text: TEST_SCENARIO });
+  const second = page.run.id;
+  const { begun } = (await page.request('runs')).find((run) => run.id === second)!;
+  page.kill();
+  const newTab = await openLater(page.device, { wanted: first, wantedAt: begun + offset });
+  expect(newTab.run.id).toBe({ first, second }[expected]);
+});
+
 describe('a legacy engine run', () => {
   it('resumes from storage unchanged, continues and resumes again', async () => {
     const page = await openLater();

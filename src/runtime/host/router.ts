@@ -106,12 +106,21 @@ class EngineRouter {
   }
 
   private async start(message: Message): Promise<void> {
-    const { home = '', wanted = null, fresh = false, fallback } = message.type === 'start' ? message : ({} as Partial<Start>);
+    const start: Partial<Start> = message.type === 'start' ? message : {};
+    const { home = '', fresh = false, fallback } = start;
     this.home = home;
+    const wanted = await this.runToResume(start);
     const runEngine = (fresh ? null : await this.storedRunEngine(wanted)) ?? detectTraceEngine(fallback?.trace?.text ?? '');
     this.current = await this.connect(resolveEngineVersion(runEngine), false);
     this.current.isActive = true;
-    this.current.host.receive(message);
+    this.current.host.receive(message.type === 'start' ? { ...message, wanted } : message);
+  }
+
+  /** Browsers write localStorage lazily, so after a crash the page's record of its last run can be older than the run list. */
+  private async runToResume({ wanted = null, wantedAt }: Partial<Start>): Promise<string | null> {
+    if (wantedAt === undefined) return wanted;
+    const runs = await this.deps.openLibrary(this.home).all();
+    return runs.some((run) => run.id !== wanted && run.begun > wantedAt) ? null : wanted;
   }
 
   /** Returns the engine version of a stored run, by default the most recently used. Null if there is none. */

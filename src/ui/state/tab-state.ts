@@ -12,6 +12,8 @@ const MAX_CLOSED_TABS = 20;
 const TabRecord = v.object({
   tokens: v.pipe(v.array(v.pipe(v.string(), v.maxLength(40))), v.maxLength(MAX_CLOSED_TABS)),
   run: v.string(),
+  /** Time of the last write, in ms since the Unix epoch. Earlier releases did not record it. */
+  savedAt: v.optional(v.number()),
   shown: v.nullable(v.object({ session: v.string(), branch: v.number(), at: v.number() })),
 });
 type TabRecord = v.InferOutput<typeof TabRecord>;
@@ -40,7 +42,7 @@ function parse(text: string | null): TabRecord | null {
 
 function write(storage: () => Storage, left: TabRecord): void {
   try {
-    storage().setItem(storageKey(), JSON.stringify(left));
+    storage().setItem(storageKey(), JSON.stringify({ ...left, savedAt: Date.now() }));
   } catch {
     // Storage is blocked or full. The next start queries the other tabs and resumes from the stored position.
   }
@@ -59,8 +61,10 @@ export function getEngineStartOptions(run: RunFrame | null, shown: LastViewedPos
   const left = [...new Set([...sharedRecord.tokens, ...tabRecord.tokens, ...(run === null ? [] : [run.token])])];
   if (run !== null) return { home: appBasePath(), wanted: run.id, left, shown };
   // A new tab resumes the most recently used run at its last position.
-  const { run: wanted, shown: at } = tabRecord.run === '' ? sharedRecord : tabRecord;
-  return { home: appBasePath(), wanted: wanted === '' ? null : wanted, left, shown: at };
+  const isNewTab = tabRecord.run === '';
+  const { run: wanted, shown: at, savedAt } = isNewTab ? sharedRecord : tabRecord;
+  const wantedAt = isNewTab && savedAt !== undefined ? { wantedAt: savedAt } : {};
+  return { home: appBasePath(), wanted: wanted === '' ? null : wanted, ...wantedAt, left, shown: at };
 }
 
 /** Records the open run, so that a reload or a new tab reopens it. */
