@@ -2,6 +2,7 @@
 import { DEFAULT_STATE_LIMIT, FAULT_LABELS, type ExplorerFault } from '../core/search/bounds.ts';
 import { HANDOUT_FORMATS } from '../features/handouts/model/handouts.ts';
 import { EXPORT_FORMATS } from '../core/trace/exports/formats.ts';
+import { textsOf } from '../protocols/texts.ts';
 
 /** The command prefix shown in the help: for a checkout, or for the installed package. */
 export type CliInvocation = 'npm run synod --' | 'synod';
@@ -186,7 +187,7 @@ function boundHelp(): Readonly<Record<BoundOptionName, string>> {
     const bound = EXPLORE_BOUND_OPTIONS[name];
     if (bound === 'slots')
       return 'no history goes on where something stands in a slot above N; otherwise the last slot in use (Raft: one more for each election)';
-    return bound === 'states' ? `stop at N states (${DEFAULT_STATE_LIMIT})` : `up to N times: ${FAULT_LABELS[bound].description}`;
+    return bound === 'states' ? `stop at N states (${DEFAULT_STATE_LIMIT})` : `up to N times: ${FAULT_LABELS[bound].describe(textsOf())}`;
   };
   return Object.fromEntries(BOUND_NAMES.map((n) => [n, `${`${n} N`.padEnd(13)} ${describeBound(n)}`])) as Record<BoundOptionName, string>;
 }

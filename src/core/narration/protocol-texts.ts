@@ -105,6 +105,8 @@ export interface ProtocolHelp {
   readonly lostDisk: string;
   /** Completes "Broken now by the sync policy:". */
   readonly earlyReplies: string;
+  /** The cost of frequent elections, as a clause. */
+  readonly churnCost: string;
   /** Real systems that had the bug of a rule switch, by switch name. */
   readonly realWorldBugs: Readonly<Partial<Record<string, string>>>;
 }

@@ -2,6 +2,7 @@
 // occurrences.
 import { errorResult, ok, type Result } from '../../base/result.ts';
 import type { Slot } from '../../base/units.ts';
+import type { ProtocolTexts } from '../narration/protocol-texts.ts';
 
 /** The kinds of action that are counted along each execution path. */
 export const EXPLORER_FAULTS = ['candidacies', 'crashes', 'copies', 'commands', 'retries', 'timers', 'waits'] as const;
@@ -15,19 +16,19 @@ export interface ExplorationBounds extends Readonly<Record<ExplorerFault, number
 }
 
 /** The label and one-sentence description of each fault kind. */
-export const FAULT_LABELS: Readonly<Record<ExplorerFault, { readonly label: string; readonly description: string }>> = {
-  candidacies: { label: 'Time-outs', description: 'A node hears nothing from a leader in time, and starts an election.' },
+export const FAULT_LABELS: Readonly<Record<ExplorerFault, { readonly label: string; readonly describe: (t: ProtocolTexts) => string }>> = {
+  candidacies: { label: 'Time-outs', describe: () => 'A node hears nothing from a leader in time, and starts an election.' },
   crashes: {
     label: 'Crashes',
-    description: 'A node crashes, with or without what it wrote last. Whoever is down may come back at any time.',
+    describe: () => 'A node crashes, with or without what it wrote last. Whoever is down may come back at any time.',
   },
-  commands: { label: 'New commands', description: 'A client sends a new command, to any node.' },
-  retries: { label: 'Impatient clients', description: 'A client waits no longer, and sends the same request to the next node.' },
-  copies: { label: 'Copies', description: 'The network delivers a message twice.' },
-  waits: { label: 'Leases run on', description: 'Half the time of a lease passes on every clock.' },
+  commands: { label: 'New commands', describe: () => 'A client sends a new command, to any node.' },
+  retries: { label: 'Impatient clients', describe: () => 'A client waits no longer, and sends the same request to the next node.' },
+  copies: { label: 'Copies', describe: () => 'The network delivers a message twice.' },
+  waits: { label: 'Leases run on', describe: () => 'Half the time of a lease passes on every clock.' },
   timers: {
     label: 'Other timers',
-    description: 'A node sends a heartbeat, sends something again, asks for entries, or takes a checkpoint.',
+    describe: (t) => `A node sends a heartbeat, sends something again, asks for entries, or takes a ${t.checkpoint}.`,
   },
 };
 

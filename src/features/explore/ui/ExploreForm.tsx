@@ -12,19 +12,21 @@ import {
 import { Button } from '../../../ui/kit/Button.tsx';
 import { TextField } from '../../../ui/kit/Field.tsx';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
+import { useProtocolTexts } from '../../../ui/state/protocol-texts.ts';
 
 const BASIC_FAULTS: readonly ExplorerFault[] = ['candidacies', 'crashes', 'commands'];
 const ADVANCED_FAULTS: readonly ExplorerFault[] = ['copies', 'retries', 'timers', 'waits'];
 const BUDGET_OPTIONS = ['0', '1', '2', '3'] as const;
 
 export function ExploreForm({ exploring }: { readonly exploring: ExplorationState }) {
+  const t = useProtocolTexts();
   const { options: ask, stopping } = exploring;
   const busy = isExploring(exploring);
   const renderBudget = (fault: ExplorerFault) => (
     <Segmented
       key={fault}
       label={FAULT_LABELS[fault].label}
-      sentence={FAULT_LABELS[fault].description}
+      sentence={FAULT_LABELS[fault].describe(t)}
       value={String(ask.faults[fault])}
       options={BUDGET_OPTIONS.map((value) => ({ value, label: value }))}
       disabled={busy}

@@ -4,6 +4,7 @@ import { validateConfigField, type WorldConfig, type ConfigFieldName } from '../
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import type { SettingValue } from './sweep.ts';
 import { maxLinkDelay } from '../../../core/sim/regions.ts';
+import type { ProtocolHelp, ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
 
 export const MAX_SWEEP_VALUES = 16;
 /** Allowed duration of the measured period, in microseconds. */
@@ -77,9 +78,9 @@ export interface SweepPreset {
   readonly id: 'churn' | 'sync' | 'window' | 'nodes' | 'group';
   readonly title: string;
   /** Short subtitle. */
-  readonly asks: string;
+  readonly asks: (t: ProtocolTexts) => string;
   /** One-sentence description of the expected result. */
-  readonly says: string;
+  readonly says: (t: ProtocolTexts, help: ProtocolHelp) => string;
   readonly field: ConfigFieldName;
   readonly busy: boolean;
   /** Settings that override the current run's configuration. */
@@ -90,8 +91,9 @@ export const SWEEP_PRESETS: readonly SweepPreset[] = [
   {
     id: 'churn',
     title: 'Time-out against churn',
-    asks: 'Where it is shorter than the network needs',
-    says: 'Where the time-out is shorter than the network needs, followers take a living leader for dead: throughput falls, and a command costs what it costs in Basic Paxos, or more.',
+    asks: () => 'Where it is shorter than the network needs',
+    says: (_, help) =>
+      `Where the time-out is shorter than the network needs, followers take a living leader for dead: throughput falls, and ${help.churnCost}.`,
     field: 'electionTimeoutMicros',
     busy: false,
     also: { election: 'eager', preVote: false },
@@ -99,8 +101,8 @@ export const SWEEP_PRESETS: readonly SweepPreset[] = [
   {
     id: 'sync',
     title: 'Sync latency',
-    asks: 'What a slower disk costs',
-    says: 'Every vote waits for a disk: what does a slower one cost, in latency and in throughput?',
+    asks: () => 'What a slower disk costs',
+    says: (t) => `Every ${t.records.vote} waits for a disk: what does a slower one cost, in latency and in throughput?`,
     field: 'syncMicros',
     busy: true,
     also: {},
@@ -108,8 +110,8 @@ export const SWEEP_PRESETS: readonly SweepPreset[] = [
   {
     id: 'window',
     title: 'Window',
-    asks: 'What more open slots at once bring',
-    says: 'With more slots open at once throughput rises by as much, until something else is the limit; latency stays.',
+    asks: (t) => `What more open ${t.entries} at once bring`,
+    says: (t) => `With more ${t.entries} open at once throughput rises by as much, until something else is the limit; latency stays.`,
     field: 'window',
     busy: true,
     also: {},
@@ -117,8 +119,8 @@ export const SWEEP_PRESETS: readonly SweepPreset[] = [
   {
     id: 'nodes',
     title: 'Nodes',
-    asks: 'What each further node costs',
-    says: 'Each node costs two more messages for a command, 2(n − 1) in all; latency hardly notices.',
+    asks: () => 'What each further node costs',
+    says: () => 'Each node costs two more messages for a command, 2(n − 1) in all; latency hardly notices.',
     field: 'nodes',
     busy: true,
     also: {},
@@ -126,8 +128,9 @@ export const SWEEP_PRESETS: readonly SweepPreset[] = [
   {
     id: 'group',
     title: 'Group commit',
-    asks: 'One sync for each record, or one for all',
-    says: 'One sync for each record, or one for all that waits, on a spinning disk in a quick network; and two unsafe policies, with what they take back in a crash.',
+    asks: () => 'One sync for each record, or one for all',
+    says: () =>
+      'One sync for each record, or one for all that waits, on a spinning disk in a quick network; and two unsafe policies, with what they take back in a crash.',
     field: 'syncPolicy',
     busy: true,
     also: { syncMicros: 8_000, battery: false, delayMicros: 1_000, jitterMicros: 0 },

@@ -21,11 +21,14 @@ import {
   type SweepResult,
   type SweepState,
 } from '../state/sweep-store.ts';
-import { formatFieldValue } from '../../../ui/panels/controls/field-values.ts';
+import { describeSetting, formatFieldValue } from '../../../ui/panels/controls/field-values.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
+import { textsOf } from '../../../protocols/texts.ts';
+import { helpOf } from '../../../protocols/help.ts';
+import { settingLabel } from '../../../core/narration/describe-input.ts';
 import { buildSweepCharts, summarizeSweep } from './sweep-charts.ts';
 import { SweepTable } from './SweepTable.tsx';
 import { MeasureForm } from './MeasureForm.tsx';
@@ -109,7 +112,8 @@ function Results({ state, now }: { readonly state: SweepState; readonly now: Swe
   const formatSweptValue = (value: SettingValue): string => formatSweepValue(field, value);
   const open = (value: SettingValue): void => {
     const point = now.points.find((p) => p.value === value);
-    if (point !== undefined) void openSweepPoint(now.sweep, point, `${CONFIG_FIELDS[field].label} ${formatSweptValue(value)}`);
+    if (point !== undefined)
+      void openSweepPoint(now.sweep, point, `${settingLabel(field, textsOf(now.sweep.base))} ${formatSweptValue(value)}`);
   };
   const values = [...now.sweep.values, ...(before?.points.map((p) => p.value) ?? [])];
   return (
@@ -139,8 +143,8 @@ function ResultsSummary({ now, before }: { readonly now: SweepResult; readonly b
   const findings = summarizeSweep(now, (value) => formatSweepValue(field, value));
   return (
     <div className="measure-lead">
-      <h3>{CONFIG_FIELDS[field].label}</h3>
-      <p>{findings === '' ? (question?.says ?? CONFIG_FIELDS[field].does) : findings}</p>
+      <h3>{settingLabel(field, textsOf(base))}</h3>
+      <p>{findings === '' ? (question?.says(textsOf(base), helpOf(base)) ?? describeSetting(field, base.protocol)) : findings}</p>
       <p className="kit-sentence">
         {describeSettings(base, field)} {formatDuration(spanMicros)} each. Press a point to open its world.
       </p>
@@ -178,7 +182,9 @@ const describeSettings = (base: WorldConfig, varied: ConfigFieldName): string =>
 /** Lists the previous sweep's differing settings, as in `, with Delay 10 ms, Clients 2`. Returns '' if none differ. */
 function describeDifference(then: WorldConfig, now: WorldConfig, varied: ConfigFieldName): string {
   const other = (Object.keys(CONFIG_FIELDS) as ConfigFieldName[]).filter((f) => f !== varied && f !== 'alpha' && then[f] !== now[f]);
-  return other.length === 0 ? '' : `, with ${other.map((f) => `${CONFIG_FIELDS[f].label} ${formatFieldValue(f, then[f])}`).join(', ')}`;
+  return other.length === 0
+    ? ''
+    : `, with ${other.map((f) => `${settingLabel(f, textsOf(now))} ${formatFieldValue(f, then[f])}`).join(', ')}`;
 }
 
 /** The progress bar updates continuously; screen readers get one announcement per value. */

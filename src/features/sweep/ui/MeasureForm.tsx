@@ -7,10 +7,13 @@ import type { SettingValue, Sweep } from '../model/sweep.ts';
 import { SWEEP_PRESETS, SWEEP_DURATION_BOUNDS, SWEEPABLE_FIELDS, WARM_UP_BOUNDS, type SweepPreset } from '../model/sweep-options.ts';
 import { updateSweepRequest, type SweepRequest } from '../state/sweep-store.ts';
 import { changedFields } from '../../what-if/model/config-change.ts';
-import { formatFieldValue, isFieldUsedBy } from '../../../ui/panels/controls/field-values.ts';
+import { DEFAULT_PROTOCOL } from '../../../protocols/catalog.ts';
+import { describeSetting, formatFieldValue, isFieldUsedBy } from '../../../ui/panels/controls/field-values.ts';
 import { Select } from '../../../ui/kit/ChoiceControls.tsx';
 import { NumberField, TextField } from '../../../ui/kit/Field.tsx';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
+import { textsOf } from '../../../protocols/texts.ts';
+import { settingLabel } from '../../../core/narration/describe-input.ts';
 import { parseSweepValues, sweepValuesHint, displayUnitOf, serializeSweepValues } from './values.ts';
 
 interface MeasureFormProps {
@@ -23,9 +26,10 @@ interface MeasureFormProps {
   readonly onValidityChange: (valid: boolean) => void;
 }
 
-const OPTIONS = SWEEPABLE_FIELDS.map((field) => ({ value: field, label: CONFIG_FIELDS[field].label, sentence: CONFIG_FIELDS[field].does }));
-
 export function MeasureForm({ ask, run, sweep, busy, onQuestion, onValidityChange }: MeasureFormProps) {
+  const protocol = sweep.base.protocol ?? DEFAULT_PROTOCOL;
+  const t = textsOf(sweep.base);
+  const fields = SWEEPABLE_FIELDS.filter((field) => field === ask.field || isFieldUsedBy(field, protocol));
   return (
     <div className="kit-sections">
       <section aria-label="Questions">
@@ -34,7 +38,7 @@ export function MeasureForm({ ask, run, sweep, busy, onQuestion, onValidityChang
             <li key={q.id}>
               <button type="button" className="measure-question" onClick={() => onQuestion(q)}>
                 <b>{q.title}</b>
-                <span>{q.asks}</span>
+                <span>{q.asks(t)}</span>
               </button>
             </li>
           ))}
@@ -43,7 +47,7 @@ export function MeasureForm({ ask, run, sweep, busy, onQuestion, onValidityChang
       <Select
         label="Setting varied"
         value={ask.field}
-        options={OPTIONS.filter(({ value }) => value === ask.field || isFieldUsedBy(value, sweep.base.protocol ?? 'multi-paxos'))}
+        options={fields.map((field) => ({ value: field, label: settingLabel(field, t), sentence: describeSetting(field, protocol) }))}
         disabled={busy}
         onChange={(field) => updateSweepRequest({ field, values: null, also: {} })}
       />

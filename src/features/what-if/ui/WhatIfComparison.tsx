@@ -3,7 +3,6 @@ import { formatTime } from '../../../base/units.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { WhatIfFrame } from '../job/what-if-types.ts';
 import type { WorldConfig, ConfigFieldName } from '../../../core/sim/config.ts';
-import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import { useWhatIf } from '../state/what-if.ts';
 import type { WhatIfConfigChange } from '../model/config-change.ts';
 import { formatFieldValue } from '../../../ui/panels/controls/field-values.ts';
@@ -12,6 +11,8 @@ import { SideBySideClusters } from './SideBySideClusters.tsx';
 import { ComparisonTimeline } from './ComparisonTimeline.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { PROTOCOL_TEXTS } from '../../../protocols/texts.ts';
+import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
+import { settingLabel } from '../../../core/narration/describe-input.ts';
 
 export function WhatIfComparison({ frame, change }: { readonly frame: WhatIfFrame; readonly change: WhatIfConfigChange }) {
   const protocol = useRunState((s) => s.frame?.config.protocol ?? 'multi-paxos');
@@ -31,7 +32,7 @@ export function WhatIfComparison({ frame, change }: { readonly frame: WhatIfFram
       <SideBySideClusters
         names={[
           change.protocol === undefined ? 'This run' : `This run: ${PROTOCOL_TEXTS[protocol].title}`,
-          `What if: ${describeChange(change)}`,
+          `What if: ${describeChange(change, PROTOCOL_TEXTS[change.protocol ?? protocol])}`,
         ]}
       />
       <ComparisonTimeline
@@ -52,14 +53,14 @@ export function WhatIfComparison({ frame, change }: { readonly frame: WhatIfFram
 }
 
 /** Formats a change, as in `sync latency 20 ms, window 1`. */
-function describeChange(change: WhatIfConfigChange): string {
+function describeChange(change: WhatIfConfigChange, t: ProtocolTexts): string {
   return (Object.entries(change) as [keyof WorldConfig, unknown][])
     .map(([name, value]) => {
       if (name === 'switches')
         return change.switches!.length === 0 ? 'every rule holds' : `without “${change.switches!.map(formatRuleName).join('”, “')}”`;
       if (name === 'protocol') return PROTOCOL_TEXTS[change.protocol!].title;
       if (name === 'nodeSyncMicros') return 'other disks';
-      return `${CONFIG_FIELDS[name].label.toLowerCase()} ${formatFieldValue(name as ConfigFieldName, value as string)}`;
+      return `${settingLabel(name, t).toLowerCase()} ${formatFieldValue(name as ConfigFieldName, value as string)}`;
     })
     .join(', ');
 }

@@ -34,5 +34,6 @@ export const PAXOS_HELP: ProtocolHelp = {
   logRead: 'Takes a slot and a round of votes, as a write does.',
   lostDisk: 'may have promised or voted what its disk no longer says',
   earlyReplies: 'promises and votes leave before they are synced',
+  churnCost: 'a command costs what it costs in Basic Paxos, or more',
   realWorldBugs: PAXOS_REAL_WORLD_BUGS,
 };

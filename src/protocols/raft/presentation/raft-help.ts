@@ -42,5 +42,6 @@ export const RAFT_HELP: ProtocolHelp = {
   logRead: 'Takes a log entry and a round of replication, as a write does.',
   lostDisk: 'may have cast votes or stored entries that its disk no longer holds',
   earlyReplies: 'votes and confirmations leave before they are synced',
+  churnCost: 'elections cost as much as commands, or more',
   realWorldBugs: {},
 };

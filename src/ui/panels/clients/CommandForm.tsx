@@ -10,7 +10,7 @@ import { Button } from '../../kit/Button.tsx';
 import { Segmented, Select } from '../../kit/ChoiceControls.tsx';
 import { TextField } from '../../kit/Field.tsx';
 import { Section } from '../../kit/Panel.tsx';
-import { choiceLabel, describeChoice } from '../controls/field-values.ts';
+import { isChoiceOffered, choiceLabel, describeChoice } from '../controls/field-values.ts';
 import {
   needsValue,
   parseCommandFields,
@@ -63,7 +63,11 @@ function ReadModeSelect({ mode, disabled, onChange }: ReadModeSelectProps) {
       label="How it is read"
       value={mode}
       disabled={disabled}
-      options={READ_MODES.map((m) => ({ value: m, label: choiceLabel('readMode', m), sentence: describeChoice('readMode', m, protocol) }))}
+      options={READ_MODES.filter((m) => isChoiceOffered(m, mode, protocol)).map((m) => ({
+        value: m,
+        label: choiceLabel('readMode', m),
+        sentence: describeChoice('readMode', m, protocol),
+      }))}
       sentence={`${describeChoice('readMode', mode, protocol)}${describeMissingLease(mode, leader, follower)}`}
       onChange={onChange}
     />

@@ -12,6 +12,7 @@ import { Slider } from '../../kit/Slider.tsx';
 import { textsOf } from '../../../protocols/texts.ts';
 import { settingLabel } from '../../../core/narration/describe-input.ts';
 import {
+  isChoiceOffered,
   describeSetting,
   choiceLabel,
   describeChoice,
@@ -43,7 +44,9 @@ export function FieldControl({ name, value, note, disabled = false, protocol: pr
   const shared = { label: settingLabel(name, textsOf({ protocol })), sentence: describeSetting(name, protocol), note, disabled };
   if (spec.type === 'flag') return <Switch {...shared} checked={value === true} onChange={onCommit} />;
   if (spec.type === 'choice') {
-    const options = spec.choices.map((c) => ({ value: c, label: choiceLabel(name, c), sentence: describeChoice(name, c, protocol) }));
+    const options = spec.choices
+      .filter((c) => isChoiceOffered(c, String(value), protocol))
+      .map((c) => ({ value: c, label: choiceLabel(name, c), sentence: describeChoice(name, c, protocol) }));
     if (options.length > 3 && options.some((o) => o.label.length > MAX_SHORT_LABEL_LENGTH))
       return (
         <Select

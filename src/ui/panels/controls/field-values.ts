@@ -101,6 +101,10 @@ export function describeChoice(name: ConfigFieldName, choice: string, protocol: 
   return typeof description === 'string' ? description : description(protocol);
 }
 
+/** A protocol without follower leases does not offer reads under them. The `current` choice is always offered. */
+export const isChoiceOffered = (choice: string, current: string, protocol: ProtocolName): boolean =>
+  choice === current || choice !== 'follower-lease' || isFieldUsedBy('followerLeaseMicros', protocol);
+
 export const describeSetting = (name: ConfigFieldName, protocol: ProtocolName): string =>
   helpOf({ protocol }).settings[name] ?? CONFIG_FIELDS[name].does;
 

@@ -1,0 +1,247 @@
+// @vitest-environment happy-dom
+// Renders the page on a real Raft run, and checks that it neither uses Paxos terms nor offers Paxos rules.
+import { act, cleanup, configure, fireEvent, render, screen, waitFor, within } from '@testing-library/react';
+import type { ComponentProps } from 'react';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { switchesOf } from '../core/sim/switches.ts';
+import { bookmarkCurrentEvent } from '../features/bookmarks/state/bookmarks.ts';
+import { makeHost } from '../runtime/host/host.ts';
+import { TestDevice } from '../runtime/host/testing.ts';
+import type * as ChoiceControls from '../ui/kit/ChoiceControls.tsx';
+import type { TooltipProps } from '../ui/kit/Tooltip.tsx';
+import { formatRuleName } from '../ui/panels/controls/rule-labels.ts';
+import { seek } from '../ui/state/actions.ts';
+import { connectEngine } from '../ui/state/connect.ts';
+import { engine, type WorkerLike } from '../ui/state/engine-client.ts';
+import { registry, type DialogName, type DrawerName } from '../ui/state/feature-registry.ts';
+import { useRunState } from '../ui/state/run-state.ts';
+import { PANELS, useUiState, type SelectedItem, type UiState } from '../ui/state/ui-state.ts';
+import './features.ts';
+import { Shell } from './shell/Shell.tsx';
+
+// Tooltips and the options of a select are in the document only while open, so these wrappers always render their texts.
+vi.mock('../ui/kit/Tooltip.tsx', () => ({
+  Tooltip: ({ text, children }: TooltipProps) => (
+    <>
+      {children}
+      <span hidden title={text} />
+    </>
+  ),
+}));
+vi.mock('../ui/kit/ChoiceControls.tsx', async (importOriginal) => {
+  const controls = await importOriginal<typeof ChoiceControls>();
+  const Select = (props: ComponentProps<typeof controls.Select>) => (
+    <>
+      <controls.Select {...props} />
+      {props.options.map(({ value, label, sentence }) => (
+        <span key={value} hidden title={sentence}>
+          {label}
+        </span>
+      ))}
+    </>
+  );
+  return { ...controls, Select };
+});
+
+const PAXOS_TERMS = /\b(ballots?|slots?|promise[sd]?|Prepare|Accept(ed)?|chosen|checkpoints?|acceptors?|phase [12]|Paxos)\b/i;
+
+/** Views that are about Paxos, or about both protocols, whichever run is open. */
+const EXEMPT_VIEWS: readonly (DrawerName | DialogName)[] = [
+  // The Paxos course, and the prepared runs that each bring their own protocol.
+  'lessons',
+  'homework',
+  'practice',
+  'handouts',
+  'worlds',
+  // The comparison of both protocols.
+  'compare',
+  'raft',
+  // Shows a log imported from another program, not the run.
+  'other-log',
+];
+
+const ALLOWED_TEXTS: readonly RegExp[] = [
+  // The protocol picker.
+  /^Multi-Paxos$/,
+  // Links to the comparison.
+  /Paxos (or|and) Raft/,
+  // The ordinary word, about a form field.
+  /in the way chosen below/,
+];
+
+const SCENARIO = `cluster 3 protocol=raft seed=5 clients=2 checkpoint=8 lease=100ms
+timeout n1
+run until acknowledged 12
+crash n1
+run until election
+run until acknowledged 30
+restart n1
+run until installed
+run until acknowledged 44
+run until in flight 1 AppendEntries
+`;
+
+function makeWorker(): WorkerLike {
+  const { library } = new TestDevice();
+  const host = makeHost({
+    openLibrary: () => library,
+    post: (data) => worker.onmessage?.(new MessageEvent('message', { data })),
+    now: () => performance.now(),
+    sleep: (millis) => new Promise((resolve) => setTimeout(resolve, millis)),
+    failed: (error) => expect.unreachable(String(error)),
+  });
+  const worker: WorkerLike = {
+    postMessage: (message) => void setImmediate(() => host.receive(message)),
+    terminate: () => undefined,
+    onmessage: null,
+    onerror: null,
+  };
+  return worker;
+}
+
+/** happy-dom has no layout, and the stage and the log grid draw nothing without a size. */
+function stubLayout(): void {
+  window.innerWidth = 1920;
+  window.innerHeight = 1080;
+  vi.spyOn(HTMLElement.prototype, 'clientWidth', 'get').mockReturnValue(900);
+  vi.spyOn(HTMLElement.prototype, 'clientHeight', 'get').mockReturnValue(600);
+  vi.spyOn(Element.prototype, 'getBoundingClientRect').mockImplementation(function (this: Element) {
+    return this.matches('.log-probe') ? new DOMRect(0, 0, 40, 20) : new DOMRect(0, 0, 900, 600);
+  });
+  vi.stubGlobal(
+    'ResizeObserver',
+    class {
+      readonly observe: () => void;
+      constructor(onResize: (entries: []) => void) {
+        this.observe = () => queueMicrotask(() => onResize([]));
+      }
+      unobserve(): void {}
+      disconnect(): void {}
+    },
+  );
+}
+
+/** Returns the text nodes and the attributes that users see or hear. */
+function pageTexts(): string[] {
+  return [...document.body.querySelectorAll('*')].flatMap((element) => [
+    [...element.childNodes].flatMap((child) => (child.nodeType === Node.TEXT_NODE ? [child.textContent] : [])).join(''),
+    ...['title', 'aria-label', 'aria-valuetext', 'placeholder'].map((name) => element.getAttribute(name) ?? ''),
+  ]);
+}
+
+/** Waits until lazily loaded modules and engine replies no longer change the page. */
+async function settle(): Promise<void> {
+  for (let before = ''; before !== document.body.innerHTML;) {
+    before = document.body.innerHTML;
+    await act(async () => {
+      await vi.dynamicImportSettled();
+      await engine.request('digest');
+      await new Promise((resolve) => setTimeout(resolve, 20));
+    });
+  }
+}
+
+async function show(state: Partial<UiState>): Promise<void> {
+  act(() => useUiState.setState({ drawer: null, dialog: null, selection: null, beside: 'log', closed: [], ...state }));
+  await settle();
+  for (const section of document.querySelectorAll('details')) {
+    section.open = true;
+    fireEvent(section, new Event('toggle'));
+  }
+  await settle();
+}
+
+function expectRaftWording(): void {
+  expect(document.querySelector('.kit-panel-error')?.textContent).toBeUndefined();
+  expect(useRunState.getState().notices.filter((notice) => notice.tone === 'error')).toEqual([]);
+  const leaks = pageTexts().filter((text) => PAXOS_TERMS.test(ALLOWED_TEXTS.reduce((rest, allowed) => rest.replace(allowed, ''), text)));
+  expect([...new Set(leaks)]).toEqual([]);
+}
+
+const currentFrame = () => useRunState.getState().frame!;
+
+configure({ asyncUtilTimeout: 20_000 });
+beforeAll(async () => {
+  stubLayout();
+  void connectEngine(makeWorker, { title: 'A Raft run', scenario: SCENARIO });
+  await waitFor(() => expect(useRunState.getState().engine).not.toBe('starting'));
+  expect(useRunState.getState()).toMatchObject({ engine: 'ready', why: '' });
+  await waitFor(() => expect(useRunState.getState().frame?.config.protocol).toBe('raft'));
+  // The bookmark dialog shows nothing without a bookmark to edit.
+  await bookmarkCurrentEvent();
+  render(<Shell />);
+});
+afterAll(() => {
+  cleanup();
+  engine.end();
+});
+
+describe('a Raft run uses no Paxos terms', () => {
+  it('in the main panels', async () => {
+    await show({});
+    expect(useRunState.getState().run!.marks.map((mark) => mark.kind)).toEqual(
+      expect.arrayContaining(['election', 'crash', 'restart', 'installed']),
+    );
+    for (const selector of ['.stage-node', '.log-cell', '.track-leader']) expect(document.querySelector(selector), selector).not.toBeNull();
+    fireEvent.click(screen.getByText('Topics'));
+    expectRaftWording();
+  });
+
+  it('just before each election, crash, restart and snapshot transfer', async () => {
+    const { marks, tipEvent } = useRunState.getState().run!;
+    for (const { event, actor } of marks.filter((mark) => mark.actor !== 0)) {
+      await act(() => seek(event));
+      await show({ selection: { kind: 'node', node: actor } });
+      expect(currentFrame().event).toBe(event);
+      expectRaftWording();
+    }
+    await act(() => seek(tipEvent));
+  });
+
+  it('in the space-time diagram', async () => {
+    await show({ beside: 'space-time' });
+    expect(document.querySelector('.space-time-legend')).not.toBeNull();
+    expectRaftWording();
+  });
+
+  const restartEvent = () => useRunState.getState().run!.marks.find((mark) => mark.kind === 'restart')!.event;
+  const selections: Record<SelectedItem['kind'], () => SelectedItem> = {
+    node: () => ({ kind: 'node', node: 1 }),
+    flight: () => ({ kind: 'flight', flight: currentFrame().flights.find((flight) => flight.type === 'AppendEntries')!.id }),
+    slot: () => ({ kind: 'slot', slot: currentFrame().log.commitIndex, node: 2 }),
+    client: () => ({ kind: 'client', client: currentFrame().clients[0]!.id }),
+    event: () => ({ kind: 'event', event: restartEvent() }),
+    recovery: () => ({ kind: 'recovery', node: 1, event: restartEvent() }),
+  };
+  it.each(Object.entries(selections))('in the %s inspector', async (_, select) => {
+    await show({ selection: select() });
+    expect(document.querySelector('.inspector-body')).not.toBeNull();
+    expectRaftWording();
+  });
+
+  it.each([...registry.drawers.keys()].filter((name) => !EXEMPT_VIEWS.includes(name)))('in the %s drawer', async (drawer) => {
+    await show({ drawer, closed: [...PANELS] });
+    expect(document.querySelector(`[data-drawer="${drawer}"]`)).not.toBeNull();
+    expectRaftWording();
+  });
+
+  it.each([...registry.dialogs.keys()].filter((name) => !EXEMPT_VIEWS.includes(name)))('in the %s dialog', async (dialog) => {
+    await show({ dialog, closed: [...PANELS], rules: ['RE3', 'RC1'] });
+    expect(document.querySelector('[role=dialog], dialog')).not.toBeNull();
+    expectRaftWording();
+  });
+});
+
+// This test replaces the run, so it comes last.
+it('lists Raft’s rules under “Break a rule”, and begins a broken Raft run', async () => {
+  await show({ drawer: 'cluster', closed: [...PANELS] });
+  const switches = within(document.querySelector<HTMLElement>('.controls-switches')!);
+  expect(switches.getAllByRole('switch')).toEqual(switchesOf('raft').map((name) => switches.getByLabelText(formatRuleName(name))));
+  expect(screen.getByText(/keeps Raft safe/).textContent).toContain('is not Raft');
+
+  fireEvent.click(switches.getByLabelText('Vote twice'));
+  fireEvent.click(screen.getByText('Begin the broken world'));
+  fireEvent.click(await screen.findByText('Begin it'));
+  await screen.findByText('Broken on purpose: this is not Raft.');
+  expect(currentFrame().config).toMatchObject({ protocol: 'raft', switches: ['vote-twice'] });
+});
