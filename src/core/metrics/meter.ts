@@ -3,12 +3,12 @@ import type { Micros } from '../../base/units.ts';
 import type { NormalizedRecord } from '../sim/node-event.ts';
 import type { MessageClass } from './message-class.ts';
 import { latencyPercentiles, type LatencyPercentiles } from './percentiles.ts';
-import { addToTotals, makeTotals, type ClientReplyNote } from './totals.ts';
+import { addToTotals, makeTotals, type ClientReplyNote, type EventTotals, type TotalsObserver } from './totals.ts';
 
 const MAX_LATENCIES = 65_536;
 
 /** Metrics since the meter was created or `reset`. */
-export class RunMeter {
+export class RunMeter implements TotalsObserver<EventTotals> {
   totals = makeTotals();
   messages: Record<MessageClass, number> = { phase1: 0, phase2: 0, client: 0, learning: 0, heartbeat: 0 };
   private latencies: Micros[] = [];
@@ -19,11 +19,15 @@ export class RunMeter {
   observe(record: NormalizedRecord): ClientReplyNote | null {
     this.since ??= record.at;
     this.until = record.at;
-    const reply = addToTotals(this.totals, record, this.messages);
+    const reply = addToTotals(this.totals, record, this);
     if (reply === null) return null;
     if (this.latencies.length >= MAX_LATENCIES) this.latencies.splice(0, MAX_LATENCIES >> 1);
     this.latencies.push(reply.afterMicros);
     return reply;
+  }
+
+  onMessage(_: EventTotals, name: MessageClass): void {
+    this.messages[name]++;
   }
 
   /** Replies per second of virtual time. The span defaults to the time between the first and last observed events. */

@@ -4,7 +4,7 @@ import type { Micros, NodeId, Slot } from '../../base/units.ts';
 import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../protocols/common/ballot.ts';
 import type { ReadMode } from '../../protocols/common/client-messages.ts';
 import { envelopeBytes } from '../sim/sizes.ts';
-import { classifyFlight } from './message-class.ts';
+import type { AnyMessage } from '../sim/events.ts';
 import type { NormalizedRecord, NodeEvent } from '../sim/node-event.ts';
 import type { VoteReport } from '../sim/messages/spec.ts';
 import { messageSpecOf } from '../sim/messages/table.ts';
@@ -73,22 +73,16 @@ export const EMPTY_PROTOCOL_STATS: ProtocolStats = {
   reads: {},
 };
 
-/** Returns the statistics after an event, or the same object if nothing changed. `phase1` is the Phase 1 message count including the event. */
-export function addProtocolStats(stats: ProtocolStats, record: NormalizedRecord, phase1: number): ProtocolStats {
-  const { happening: h, sent, notes } = record;
-  let b = stats;
-  for (let i = 0; i < sent.length; i++) {
-    const { message } = sent[i]!;
-    const entries = messageSpecOf(message).copiedEntries?.(message);
-    if (entries === undefined || classifyFlight(sent[i]!, record) === null) continue;
-    b = { ...b, copied: b.copied + entries.length, copiedBytes: b.copiedBytes + envelopeBytes(entries.map((entry) => ({ entry }))) };
-  }
-  if (b.candidacies.length > 0 && h.kind === 'deliver') {
-    const report = messageSpecOf(h.flight.message).voteReport?.(h.flight.message);
-    if (report !== undefined) b = addPromiseStats(b, record.actor, h.flight.from, report);
-  }
-  for (let i = 0; i < notes.length; i++) b = addNoteStats(b, notes[i]!, record, phase1);
-  return b;
+export function addCatchUpStats(b: ProtocolStats, message: AnyMessage): ProtocolStats {
+  const entries = messageSpecOf(message).copiedEntries?.(message);
+  if (entries === undefined) return b;
+  return { ...b, copied: b.copied + entries.length, copiedBytes: b.copiedBytes + envelopeBytes(entries.map((entry) => ({ entry }))) };
+}
+
+export function addDeliveryStats(b: ProtocolStats, { happening: h, actor }: NormalizedRecord): ProtocolStats {
+  if (h.kind !== 'deliver') return b;
+  const report = messageSpecOf(h.flight.message).voteReport?.(h.flight.message);
+  return report === undefined ? b : addPromiseStats(b, actor, h.flight.from, report);
 }
 
 export const addReadStats = (b: ProtocolStats, mode: ReadMode): ProtocolStats => ({
@@ -103,7 +97,8 @@ function addPromiseStats(b: ProtocolStats, to: NodeId, from: NodeId, m: VoteRepo
   return { ...b, candidacies: b.candidacies.map((x) => (x === s ? updated : x)) };
 }
 
-function addNoteStats(b: ProtocolStats, n: NodeEvent, record: NormalizedRecord, phase1: number): ProtocolStats {
+/** Updates the statistics for a note, or returns them unchanged. `phase1` is the Phase 1 message count including this event. */
+export function addNoteStats(b: ProtocolStats, n: NodeEvent, record: NormalizedRecord, phase1: number): ProtocolStats {
   const { actor, at } = record;
   switch (n.kind) {
     case 'campaigned': {

@@ -44,14 +44,25 @@ export const makeTotals = (appliedUpTo: Slot = 0): EventTotals => ({
 /** A reply that a client received. `afterMicros` is the request's latency. */
 export type ClientReplyNote = Extract<WorldNote<AnyProtocol>, { kind: 'answered' }>;
 
+/** Lets an aggregator collect more detail in the same pass over an event. Each method is called after the item is counted. */
+export interface TotalsObserver<T> {
+  onMessage(totals: T, name: MessageClass, message: AnyMessage): void;
+  /** For speed, this method skips the events that repeat on every node for each slot: append, count, apply, and commit by commit index. */
+  onNodeEvent?(totals: T, event: NodeEvent, record: NormalizedRecord): void;
+}
+
 /**
- * Adds an event to `totals`, and its messages to `byClass` if given. Returns the reply that a client received in this event, if any; an event
- * delivers at most one. This function runs for every event and must not allocate.
+ * Adds an event to `totals`. Returns the reply that a client received in this event, if any; an event delivers at most one. This function runs
+ * for every event and must not allocate.
  */
-export function addToTotals(totals: EventTotals, record: NormalizedRecord, byClass?: Record<MessageClass, number>): ClientReplyNote | null {
+export function addToTotals<T extends EventTotals>(
+  totals: T,
+  record: NormalizedRecord,
+  observer?: TotalsObserver<T>,
+): ClientReplyNote | null {
   const { sent, notes, worldNotes } = record;
-  if (sent.length > 0) addMessages(totals, record, byClass);
-  for (let i = 0; i < notes.length; i++) addNodeEvent(totals, notes[i]!);
+  if (sent.length > 0) addMessages(totals, record, observer);
+  for (let i = 0; i < notes.length; i++) addNodeEvent(totals, notes[i]!, record, observer);
   for (let i = 0; i < worldNotes.length; i++) {
     const note = worldNotes[i]!;
     if (note.kind !== 'answered') continue;
@@ -61,7 +72,7 @@ export function addToTotals(totals: EventTotals, record: NormalizedRecord, byCla
   return null;
 }
 
-function addMessages(totals: EventTotals, record: NormalizedRecord, byClass?: Record<MessageClass, number>): void {
+function addMessages<T extends EventTotals>(totals: T, record: NormalizedRecord, observer?: TotalsObserver<T>): void {
   let last: AnyMessage | null = null;
   let name: MessageClass | null = null;
   for (const f of record.sent) {
@@ -73,16 +84,31 @@ function addMessages(totals: EventTotals, record: NormalizedRecord, byClass?: Re
     totals.messages++;
     if (name === 'phase2') totals.phase2++;
     else if (name === 'phase1') totals.phase1++;
-    if (byClass !== undefined) byClass[name]++;
+    observer?.onMessage(totals, name, last);
   }
 }
 
-function addNodeEvent(totals: EventTotals, n: NodeEvent): void {
-  if (n.kind === 'apply' && n.slot > totals.appliedUpTo) {
-    totals.appliedUpTo = n.slot;
-    for (const result of n.results) if (!result.repeated) totals.commands++;
-  } else if (n.kind === 'committed' && n.how === 'quorum') totals.phase2Rounds++;
-  else if (n.kind === 'proposed' && n.why === 'filled') totals.noops++;
-  else if (n.kind === 'campaigned') totals.phase1Rounds++;
-  else if (n.kind === 'elected') totals.elections++;
+function addNodeEvent<T extends EventTotals>(totals: T, n: NodeEvent, record: NormalizedRecord, observer?: TotalsObserver<T>): void {
+  switch (n.kind) {
+    case 'appended':
+    case 'counted':
+      return;
+    case 'apply':
+      if (n.slot > totals.appliedUpTo) for (const result of n.results) if (!result.repeated) totals.commands++;
+      totals.appliedUpTo = Math.max(totals.appliedUpTo, n.slot);
+      return;
+    case 'committed':
+      if (n.how === 'commit-index') return;
+      if (n.how === 'quorum') totals.phase2Rounds++;
+      break;
+    case 'proposed':
+      if (n.why === 'filled') totals.noops++;
+      break;
+    case 'campaigned':
+      totals.phase1Rounds++;
+      break;
+    case 'elected':
+      totals.elections++;
+  }
+  observer?.onNodeEvent?.(totals, n, record);
 }
