@@ -20,11 +20,11 @@ async function openExpectingError(lab: LabPage, name: string, buffer: Buffer): P
   return (await notice.textContent()) ?? '';
 }
 
-/** Lists the properties of `Object.prototype` in the page and in the engine worker, which parses the files. */
+/** Lists the properties of `Object.prototype` in the page and in its workers, where the files are parsed. */
 async function objectPrototypeKeys({ page }: LabPage): Promise<string[][]> {
   const list = (): string[] => Object.getOwnPropertyNames(Object.prototype);
-  const engine = page.workers().find((worker) => worker.url().includes('engine-worker'))!;
-  return [await page.evaluate(list), await engine.evaluate(list)];
+  expect(page.workers()).not.toHaveLength(0);
+  return Promise.all([page.evaluate(list), ...page.workers().map((worker) => worker.evaluate(list))]);
 }
 
 test('hostile files are rejected, and the open run is unchanged', { tag: '@soak' }, async ({ lab, page }) => {

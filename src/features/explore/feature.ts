@@ -12,7 +12,7 @@ export const exploreFeature: Feature<{ drawers: 'explore'; commands: 'explore'; 
       tabLabel: 'What next?',
     },
   },
-  routes: { explore: async () => (await import('../compare/state/measurement-links.ts')).openExplorationLink },
+  routes: { explore: async () => (await import('./state/exploration-links.ts')).openExplorationLink },
   commands: {
     explore: {
       label: 'What can still happen from the moment shown',

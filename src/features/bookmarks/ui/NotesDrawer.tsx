@@ -110,10 +110,10 @@ function BookmarkList({ bookmarks, readOnly, label, names }: ListProps) {
   return (
     <ol className="kit-stack" aria-label={label}>
       {bookmarks.map((b) => (
-        <li key={`${b.branch} ${b.event}`} className="kit-list-card notes-item" data-shown={b.event === event || undefined}>
+        <li key={`${b.branch} ${b.event}`} className="kit-list-card" data-current={b.event === event || undefined}>
           <button
             type="button"
-            className="notes-go"
+            className="kit-list-card-button notes-go"
             aria-current={b.event === event || undefined}
             onClick={() => void goToBookmark(b).then(closeDrawerOnPhone)}
           >

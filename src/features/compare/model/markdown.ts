@@ -1,6 +1,7 @@
 // Formats a report as Markdown, for the page's download and for `npm run measure`.
 import type { ReportCell, ProtocolComparison, ComparisonReport, ComparisonTable } from './comparison.ts';
-import { comparisonFragment, describeHowToRepeat } from './links.ts';
+import { describeHowToRepeat } from '../../sweep/model/measurement-link.ts';
+import { comparisonFragment } from './comparison-link.ts';
 
 export function reportAsMarkdown(comparison: ProtocolComparison, { question, answer, tables, notes }: ComparisonReport): string {
   const instructions = describeHowToRepeat(comparisonFragment(comparison));

@@ -8,7 +8,7 @@ import {
   type ComparisonReport,
   type ComparisonTopic,
 } from '../model/comparison.ts';
-import { comparisonFragment } from '../model/links.ts';
+import { comparisonFragment } from '../model/comparison-link.ts';
 import { hasRegions } from '../../../core/sim/regions.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { JobSlot } from '../../../runtime/jobs/job-slot.ts';

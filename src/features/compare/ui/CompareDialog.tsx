@@ -2,11 +2,11 @@
 import { useLayoutEffect } from 'react';
 import { Download, GitCompareArrows, Link } from 'lucide-react';
 import type { ProtocolComparison, ComparisonReport, ComparisonTopic } from '../model/comparison.ts';
-import { comparisonFragment } from '../model/links.ts';
+import { comparisonFragment } from '../model/comparison-link.ts';
 import { reportAsMarkdown } from '../model/markdown.ts';
 import { closeDialog } from '../../../ui/state/ui-state.ts';
 import { downloadText } from '../../../ui/state/run-files.ts';
-import { copyMeasurementLink } from '../state/measurement-links.ts';
+import { copyMeasurementLink } from '../../sweep/state/measurement-links.ts';
 import { showComparisonTab, useComparison, type CompareTab } from '../state/protocol-comparison.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { openProtocolWhatIf } from '../../what-if/state/side-by-side.ts';

@@ -2,7 +2,7 @@
 // (features/explore/state/exploration.ts).
 import { Link } from 'lucide-react';
 import { useExploration } from '../state/exploration.ts';
-import { copyExplorationLink } from '../../compare/state/measurement-links.ts';
+import { copyExplorationLink } from '../state/exploration-links.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { MigrateRunPrompt } from '../../../ui/panels/start/MigrateRunPrompt.tsx';
 import { ExploreForm } from './ExploreForm.tsx';

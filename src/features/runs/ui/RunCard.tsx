@@ -36,7 +36,13 @@ export function RunCard({ run, open, onDelete }: RunCardProps) {
       : null;
   return (
     <li className="kit-list-card run" data-current={open || undefined} aria-busy={busy || undefined}>
-      <button type="button" className="run-open" aria-current={open || undefined} disabled={busy} onClick={() => void handleOpen()}>
+      <button
+        type="button"
+        className="kit-list-card-button run-open"
+        aria-current={open || undefined}
+        disabled={busy}
+        onClick={() => void handleOpen()}
+      >
         <span className="kit-list-card-title run-title">
           <span className="run-name">{title}</span>
           {(open || openInOtherTab) && <span className="kit-current-badge">{open ? 'here' : 'in another tab'}</span>}

@@ -1,8 +1,9 @@
 // Sweep results as a table, for screen readers and export as well as reading. Each row can open its world.
 import { formatDuration } from '../../../base/format.ts';
 import { ClipboardCopy, Download, Link, Play } from 'lucide-react';
-import { describeHowToRepeat, sweepFragment } from '../../compare/model/links.ts';
-import { copyMeasurementLink } from '../../compare/state/measurement-links.ts';
+import { describeHowToRepeat } from '../model/measurement-link.ts';
+import { sweepFragment } from '../model/sweep-link.ts';
+import { copyMeasurementLink } from '../state/measurement-links.ts';
 import { downloadText } from '../../../ui/state/run-files.ts';
 import type { SweepResult } from '../state/sweep-store.ts';
 import { highlightSweepValue } from '../state/sweep-store.ts';

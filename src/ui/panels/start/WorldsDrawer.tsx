@@ -73,8 +73,8 @@ function WorldCard({ world, current }: { readonly world: BuiltInScenario; readon
     if (opened.ok) closeDrawerOnPhone();
   };
   return (
-    <li className="world" data-current={current || undefined}>
-      <button type="button" className="world-open" aria-current={current} onClick={() => void open()}>
+    <li className="kit-list-card world" data-current={current || undefined}>
+      <button type="button" className="kit-list-card-button world-open" aria-current={current} onClick={() => void open()}>
         <span className="kit-list-card-title">
           {world.title}
           {current && <span className="kit-current-badge">here</span>}

@@ -6,15 +6,11 @@ import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import type { Sweep } from '../../sweep/model/sweep.ts';
 import { defaultSweepValues, SWEEPABLE_FIELDS } from '../../sweep/model/sweep-options.ts';
 import { toComparisonCluster, defaultComparison, COMPARISON_TOPICS, type ProtocolComparison } from './comparison.ts';
-import {
-  comparisonFragment,
-  explorationFragment,
-  engineMismatchWarning,
-  parseComparisonFragment,
-  parseExplorationFragment,
-  parseSweepFragment,
-  sweepFragment,
-} from './links.ts';
+import { engineMismatchWarning } from '../../sweep/model/measurement-link.ts';
+import { parseSweepFragment, sweepFragment } from '../../sweep/model/sweep-link.ts';
+import { explorationFragment, parseExplorationFragment } from '../../explore/model/exploration-link.ts';
+import { comparisonFragment, parseComparisonFragment } from './comparison-link.ts';
+import { ENGINE_VERSION } from '../../../core/trace/version.ts';
 
 it('round-trips a comparison', () => {
   const custom: ProtocolComparison = {
@@ -52,6 +48,15 @@ it.each([
   [parseExplorationFragment, 'explore=crashes:99', 'counts up to 15'],
 ])('rejects a malformed link %#', (read, fragment, expectedError) => {
   expect(read(parseFragment(fragment))).toEqual({ ok: false, error: expect.stringContaining(expectedError) as string });
+});
+
+it('formats links as released', () => {
+  const engine = `&engine=${ENGINE_VERSION}`;
+  const cluster = toComparisonCluster({ nodes: 3 });
+  expect(comparisonFragment({ topic: 'costs', seeds: 20, cluster })).toBe(`compare=costs&seeds=20&with=nodes=3${engine}`);
+  const sweep: Sweep = { base: DEFAULT_CONFIG, field: 'window', values: [1, 4], warmUpMicros: 1_000_000, spanMicros: 1_000_000 };
+  expect(sweepFragment(sweep)).toBe(`measure=window&values=1,4&warm-up=1s&span=1s${engine}`);
+  expect(explorationFragment('abc', 12, { faults: NO_FAULTS, condition: '' })).toBe(`trace=abc&event=12&explore=none${engine}`);
 });
 
 it('warns about a link from a different engine version', () => {

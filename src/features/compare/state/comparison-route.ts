@@ -1,0 +1,9 @@
+import { openDialog } from '../../../ui/state/ui-state.ts';
+import { makeMeasurementRoute } from '../../sweep/state/measurement-links.ts';
+import { parseComparisonFragment } from '../model/comparison-link.ts';
+import { startComparison } from './protocol-comparison.ts';
+
+export const openComparisonLink = makeMeasurementRoute(parseComparisonFragment, (comparison) => {
+  startComparison(comparison);
+  openDialog('compare');
+});

@@ -1,0 +1,33 @@
+// The parts that links to sweeps, comparisons and explorations have in common. Such a link contains only the parameters and the engine
+// version, so opening the link repeats the measurement.
+import { escapeReadably, formatFragment, type FragmentParams, type FragmentValues } from '../../../base/url-fragment.ts';
+import { ok, errorResult, type Result } from '../../../base/result.ts';
+import { parseWorldConfig, DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
+import { ENGINE_VERSION } from '../../../core/trace/version.ts';
+import { changedFields, printConfigChange, parseConfigChange } from '../../what-if/model/config-change.ts';
+
+export const formatMeasurementFragment = (values: FragmentValues): string =>
+  formatFragment({ ...values, engine: ENGINE_VERSION }, escapeReadably);
+
+export const invalidLinkParam = <T>(params: FragmentParams, name: string, expected: string): Result<T> =>
+  errorResult(`The link has ${name}=${(params.get(name) ?? '').slice(0, 40)}; expected ${expected}.`);
+
+/** Instructions for an exported file, which cannot know the URL at which Synod is served. */
+export const describeHowToRepeat = (fragment: string): string => `To measure it again, add this to the address of Synod: \`#${fragment}\``;
+
+/** Returns a warning if the link was created with a different engine version, otherwise null. */
+export function engineMismatchWarning(params: FragmentParams): string | null {
+  const engine = Number(params.get('engine')) || ENGINE_VERSION;
+  return engine === ENGINE_VERSION ? null : `The link was made with engine ${engine}, and this is engine ${ENGINE_VERSION}.`;
+}
+
+/** Prints the `with` parameter: the settings that differ from the defaults, or null if none differ. */
+export const printLinkSettings = (config: WorldConfig): string | null =>
+  printConfigChange(Object.fromEntries(changedFields(DEFAULT_CONFIG, config).map((name) => [name, config[name]]))) || null;
+
+export function parseLinkSettings(params: FragmentParams, fallback: WorldConfig): Result<WorldConfig> {
+  const text = params.get('with');
+  if (text === undefined) return ok(fallback);
+  const change = parseConfigChange(text);
+  return change.ok ? parseWorldConfig(change.value) : change;
+}

@@ -1,0 +1,43 @@
+// Example: `#measure=window&values=1,4&warm-up=1s&span=1s&with=protocol=raft`.
+import type { FragmentParams } from '../../../base/url-fragment.ts';
+import { ok, type Result } from '../../../base/result.ts';
+import { printMicros, readMicros } from '../../../core/scenario/token-reader.ts';
+import { DEFAULT_CONFIG, type ConfigFieldName } from '../../../core/sim/config.ts';
+import type { Sweep } from './sweep.ts';
+import { checkSweepValues, SWEEP_DURATION_BOUNDS, WARM_UP_BOUNDS } from './sweep-options.ts';
+import { formatMeasurementFragment, invalidLinkParam, parseLinkSettings, printLinkSettings } from './measurement-link.ts';
+
+export const sweepFragment = ({ field, values, warmUpMicros, spanMicros, base }: Sweep): string =>
+  formatMeasurementFragment({
+    measure: field,
+    values: values.join(),
+    'warm-up': printMicros(warmUpMicros),
+    span: printMicros(spanMicros),
+    // A sweep starts new clusters, which do not include nodes that the run added later.
+    with: printLinkSettings({ ...base, nodeSyncMicros: base.nodeSyncMicros.slice(0, 9) }),
+  });
+
+export function parseSweepFragment(params: FragmentParams): Result<Sweep> {
+  const field = (params.get('measure') ?? '').slice(0, 40) as ConfigFieldName;
+  const values = checkSweepValues(
+    field,
+    params
+      .get('values')
+      ?.split(',')
+      .map((word) => (/^\d+$/.test(word) ? Number(word) : word)) ?? [],
+  );
+  if (!values.ok) return values;
+  const warmUp = readTime(params, 'warm-up', WARM_UP_BOUNDS);
+  if (!warmUp.ok) return warmUp;
+  const span = readTime(params, 'span', SWEEP_DURATION_BOUNDS);
+  if (!span.ok) return span;
+  const base = parseLinkSettings(params, DEFAULT_CONFIG);
+  return base.ok ? ok({ base: base.value, field, values: values.value, warmUpMicros: warmUp.value, spanMicros: span.value }) : base;
+}
+
+function readTime(params: FragmentParams, name: string, { min, max }: { readonly min: number; readonly max: number }): Result<number> {
+  const micros = readMicros(params.get(name) ?? '');
+  return micros !== null && micros >= min && micros <= max
+    ? ok(micros)
+    : invalidLinkParam(params, name, `${printMicros(min)} to ${printMicros(max)}`);
+}

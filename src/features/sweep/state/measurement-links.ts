@@ -1,0 +1,27 @@
+// Copies and opens links that repeat a sweep, a comparison or an exploration.
+import type { Result } from '../../../base/result.ts';
+import { withFragment, type FragmentParams } from '../../../base/url-fragment.ts';
+import { showNotice } from '../../../ui/state/run-state.ts';
+import { copyShareLink } from '../../../ui/state/share.ts';
+import { engineMismatchWarning } from '../model/measurement-link.ts';
+
+/** `save` is the fallback for a page that has no shareable URL. */
+export const copyMeasurementLink = (fragment: string, save: () => void): Promise<void> =>
+  copyShareLink((page) => Promise.resolve({ ok: true, url: withFragment(page, fragment) }), {
+    what: 'measurement',
+    copied: 'hold all settings: whoever opens it measures again, and gets the same figures.',
+    save: { label: 'Save the figures as a file', run: save },
+  });
+
+/** Makes a route handler that parses a measurement's parameters and starts the measurement. */
+export const makeMeasurementRoute =
+  <T>(parse: (params: FragmentParams) => Result<T>, start: (request: T) => void) =>
+  (_value: string, params: FragmentParams): boolean => {
+    const request = parse(params);
+    if (request.ok) {
+      start(request.value);
+      const warning = engineMismatchWarning(params);
+      if (warning !== null) showNotice({ id: 'open', tone: 'warning', title: 'The figures may differ', text: warning });
+    } else showNotice({ id: 'open', tone: 'error', title: 'The linked measurement was not started', text: request.error });
+    return true;
+  };
