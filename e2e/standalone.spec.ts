@@ -260,6 +260,9 @@ it('a page without a run still works, and a page with a damaged run shows a noti
   await page.goto(pathToFileURL(TEMPLATE).href);
   await lab.ready();
   await expect(lab.notice('This page stands alone')).toContainText('made without a run');
+  // A sweep runs as a job in the embedded worker.
+  await page.goto(`${pathToFileURL(TEMPLATE).href}#measure=window&values=1,4&warm-up=1s&span=1s&with=nodes=3`);
+  await expect(page.getByRole('dialog', { name: 'Measure' }).getByRole('status')).toHaveText('All 2 values are measured.');
   const recorded = recordLesson();
   await page.goto(await files.page({ ...recorded, trace: recorded.trace.slice(0, recorded.trace.length / 2) }));
   await lab.ready();

@@ -23,7 +23,10 @@ export type Job<Input, Progress, Result> = (input: Input, context: JobContext<Pr
 /** Functions that import a job, by job name. */
 export type JobLoaders = Readonly<Record<string, () => Promise<Job<never, unknown, unknown>>>>;
 
-/** src/app/jobs.ts adds its loaders to this interface, so that `runJob` is typed although this layer imports no feature. */
+/**
+ * src/app/jobs.ts adds its loaders to this interface, so that `runJob` is typed although this layer imports no feature.
+ * @public
+ */
 export interface JobRegistry {}
 
 export type JobName = keyof JobRegistry;
