@@ -4,7 +4,7 @@
 import { fork } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import type { ProtocolName } from '../src/core/sim/config.ts';
+import type { ProtocolName } from '../src/protocols/catalog.ts';
 import { runSeed, runSeedOnBoth, SEARCH_DEFAULTS, type SeedOutcome } from '../src/core/search/run-seed.ts';
 import { shrinkFailingRun, type FailingRun } from '../src/core/search/shrink.ts';
 import {
@@ -14,7 +14,8 @@ import {
   mergeSearchTotals,
   type SearchTotals,
 } from '../src/core/search/search-totals.ts';
-import { describeSwitch, switchesOf, type AnySwitch } from '../src/core/sim/switches.ts';
+import type { AnySwitch } from '../src/protocols/help.ts';
+import { describeSwitch, switchesOf } from '../src/core/sim/switches.ts';
 import { shrunkRunTitle, violatingRunToScenario } from '../src/core/scenario/write-scenario.ts';
 import {
   parseChoiceOption,

@@ -2,10 +2,11 @@
 // searches with different starting seeds), and how far the history shrinks. Exits with 1 if a search runs out of seeds.
 import { fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import type { ProtocolName } from '../src/core/sim/config.ts';
 import { runSeed, SEARCH_DEFAULTS } from '../src/core/search/run-seed.ts';
 import { shrinkFailingRun, type FailingRun } from '../src/core/search/shrink.ts';
-import { ALL_SWITCHES, PROTOCOLS, switchesOf, type AnySwitch } from '../src/core/sim/switches.ts';
+import { protocolNames, type ProtocolName } from '../src/protocols/catalog.ts';
+import type { AnySwitch } from '../src/protocols/help.ts';
+import { ALL_SWITCHES, switchesOf } from '../src/core/sim/switches.ts';
 import { parseChoiceOption, parseCountOption, parseArguments, readArgumentsOrExit } from '../src/cli/arguments.ts';
 
 const USAGE = `npm run switches -- [--protocol NAME] [--searches N] [--switch NAME] [--jobs N] [--json]
@@ -27,7 +28,7 @@ interface ProtocolSwitch {
   readonly name: AnySwitch;
 }
 
-const PROTOCOL_SWITCHES: readonly ProtocolSwitch[] = PROTOCOLS.flatMap((protocol) =>
+const PROTOCOL_SWITCHES: readonly ProtocolSwitch[] = protocolNames().flatMap((protocol) =>
   switchesOf(protocol).map((name) => ({ protocol, name })),
 );
 

@@ -12,7 +12,7 @@ import type { LinearRun } from '../core/trace/exports/replay-events.ts';
 import { ENGINE_VERSION, writeTrace } from '../core/trace/trace-file.ts';
 import { RejectedError } from '../runtime/host/rejected-error.ts';
 import { openRunSource, type OpenedRunSource } from '../runtime/traces/open-source.ts';
-import { textsOf } from '../protocols/texts.ts';
+import { textsOf } from '../protocols/catalog.ts';
 import type { ProtocolTexts } from '../core/narration/protocol-texts.ts';
 import { EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
 import { EXPLORE_BOUND_OPTIONS, type BoundOptionName } from './help.ts';

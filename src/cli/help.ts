@@ -2,7 +2,7 @@
 import { DEFAULT_STATE_LIMIT, FAULT_LABELS, type ExplorerFault } from '../core/search/bounds.ts';
 import { HANDOUT_FORMATS } from '../features/handouts/model/handouts.ts';
 import { EXPORT_FORMATS } from '../core/trace/exports/formats.ts';
-import { textsOf } from '../protocols/texts.ts';
+import { textsOf } from '../protocols/catalog.ts';
 
 /** The command prefix shown in the help: for a checkout, or for the installed package. */
 export type CliInvocation = 'npm run synod --' | 'synod';

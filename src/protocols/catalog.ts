@@ -1,10 +1,29 @@
-// Registry of the protocols' names.
+// Registry of the protocols' names, short texts and capabilities. The page imports it at startup, so it must not import the other
+// registries.
+import type { ProtocolTexts } from '../core/narration/protocol-texts.ts';
+import type { ConfigFieldName } from '../core/sim/fields.ts';
+import type { ProtocolInfo } from '../core/sim/protocol-info.ts';
+import { PAXOS_INFO } from './paxos/catalog.ts';
+import { RAFT_INFO } from './raft/catalog.ts';
+
 export type ProtocolName = 'multi-paxos' | 'raft';
 
-/** Headers and frames of engine 3 name no protocol, and use this one. */
+export const PROTOCOL_CATALOG: Readonly<Record<ProtocolName, ProtocolInfo>> = { 'multi-paxos': PAXOS_INFO, raft: RAFT_INFO };
+
+export const protocolNames = (): readonly ProtocolName[] => Object.keys(PROTOCOL_CATALOG) as ProtocolName[];
+
+/** The protocol of a new run. Headers and frames of engine 3 name no protocol, and also use this one. */
 export const DEFAULT_PROTOCOL: ProtocolName = 'multi-paxos';
 
 /** A configuration, a part of a frame, or anything else that may name a protocol. */
 export interface ProtocolSource {
   readonly protocol?: ProtocolName | undefined;
 }
+
+export const protocolInfoOf = (source?: ProtocolSource): ProtocolInfo => PROTOCOL_CATALOG[source?.protocol ?? DEFAULT_PROTOCOL];
+
+export const textsOf = (source?: ProtocolSource): ProtocolTexts => protocolInfoOf(source).texts;
+
+/** Whether a setting has any effect in the protocol. */
+export const usesSetting = (source: ProtocolSource, name: ConfigFieldName): boolean =>
+  protocolInfoOf(source).ownSettings.includes(name) || !Object.values(PROTOCOL_CATALOG).some((p) => p.ownSettings.includes(name));

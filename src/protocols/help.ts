@@ -1,11 +1,14 @@
-// Registry of each protocol's long texts. Only lazily loaded modules may import it, to keep the first page load small.
+// Registry of each protocol's long texts, rule switches and invariant titles. Only lazily loaded modules may import it, to keep the first
+// page load small.
 import type { ProtocolHelp } from '../core/narration/protocol-texts.ts';
-import type { ProtocolName } from '../core/sim/config.ts';
+import { DEFAULT_PROTOCOL, type ProtocolName, type ProtocolSource } from './catalog.ts';
+import type { PaxosSwitchName } from './paxos/algorithm/switches.ts';
 import { PAXOS_HELP } from './paxos/presentation/paxos-help.ts';
+import type { RaftSwitchName } from './raft/algorithm/settings.ts';
 import { RAFT_HELP } from './raft/presentation/raft-help.ts';
 
-const PROTOCOL_HELP: Readonly<Record<ProtocolName, ProtocolHelp>> = { 'multi-paxos': PAXOS_HELP, raft: RAFT_HELP };
+export type AnySwitch = PaxosSwitchName | RaftSwitchName;
 
-/** Data from engine 3 names no protocol and is Multi-Paxos. */
-export const helpOf = (source?: { readonly protocol?: ProtocolName | undefined }): ProtocolHelp =>
-  PROTOCOL_HELP[source?.protocol ?? 'multi-paxos'];
+export const PROTOCOL_HELP: Readonly<Record<ProtocolName, ProtocolHelp>> = { 'multi-paxos': PAXOS_HELP, raft: RAFT_HELP };
+
+export const helpOf = (source?: ProtocolSource): ProtocolHelp => PROTOCOL_HELP[source?.protocol ?? DEFAULT_PROTOCOL];

@@ -11,7 +11,7 @@ import { takeOverRun, useOtherTabs } from '../../ui/state/other-tabs.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
 import { Button, IconButton } from '../../ui/kit/Button.tsx';
 import { formatInteger } from '../../base/units.ts';
-import { textsOf } from '../../protocols/texts.ts';
+import { textsOf } from '../../protocols/catalog.ts';
 import { CommandButton } from '../../ui/kit/CommandButton.tsx';
 
 export function StatusBanners() {

@@ -10,7 +10,7 @@ import type { Frame } from '../../core/view/frame.ts';
 import { describeFlightFrame, describeNodeFrame } from '../../core/view/describe-stage.ts';
 import { formatSpeed } from '../../ui/kit/format.ts';
 import { describeCurrentFrame } from '../../ui/panels/start/describe-status.ts';
-import { textsOf } from '../../protocols/texts.ts';
+import { textsOf } from '../../protocols/catalog.ts';
 import { capitalize } from '../../base/format.ts';
 
 export type AnnouncedRunState = Pick<RunState, 'frame' | 'run' | 'playing' | 'speed'>;

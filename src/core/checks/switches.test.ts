@@ -7,7 +7,8 @@ import type { WorldInput } from '../sim/inputs.ts';
 import { PAXOS_VIOLATION_SEEDS } from '../search/known-seeds-testing.ts';
 import { runSeed, SEARCH_DEFAULTS } from '../search/run-seed.ts';
 import { makeWorld } from '../sim/world.ts';
-import { PAXOS_CHECK_TITLES, PaxosChecks } from '../../protocols/paxos/checks/paxos-checks.ts';
+import { PAXOS_CHECK_TITLES } from '../../protocols/paxos/checks/titles.ts';
+import { PaxosChecks } from '../../protocols/paxos/checks/paxos-checks.ts';
 
 describe('every switch is caught', () => {
   for (const name of PAXOS_SWITCH_NAMES)

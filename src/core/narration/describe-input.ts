@@ -11,7 +11,7 @@ import { isConfiguredWitness } from '../sim/quorums.ts';
 import type { EventTopic } from './described-event.ts';
 import { formatMessageName } from './describe-message.ts';
 import { READ_MODE_LABELS } from './read-modes.ts';
-import { textsOf } from '../../protocols/texts.ts';
+import { textsOf } from '../../protocols/catalog.ts';
 import type { ProtocolTexts } from './protocol-texts.ts';
 import { formatNodeNames, type NarrationContext, type EventSentence } from './narration-helpers.ts';
 

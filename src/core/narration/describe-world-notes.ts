@@ -7,7 +7,7 @@ import type { AnyProtocol } from '../sim/protocol.ts';
 import type { DescribedEvent } from './described-event.ts';
 import { describeInput } from './describe-input.ts';
 import { readModeRuleOf } from './read-modes.ts';
-import { textsOf } from '../../protocols/texts.ts';
+import { textsOf } from '../../protocols/catalog.ts';
 import type { ProtocolTexts } from './protocol-texts.ts';
 import { messageSlotAndCommand, formatMessageName } from './describe-message.ts';
 import { clientWithVerb, type NarrationContext, type EventSentence } from './narration-helpers.ts';

@@ -86,6 +86,12 @@ type Definitions = readonly (readonly [term: string, definition: string])[];
 export interface ProtocolHelp {
   /** Path of the specification, relative to `src/protocols`. */
   readonly specFile: string;
+  /** Maps each rule switch to a one-sentence description of the broken rule. */
+  readonly switches: Readonly<Partial<Record<string, string>>>;
+  /** Maps each invariant's ID to its title. */
+  readonly checkTitles: Readonly<Partial<Record<string, string>>>;
+  /** Explains how members change, or is null if the user chooses a `MembershipPolicy`. */
+  readonly membershipChanges: string | null;
   /** Legend of the message shapes and colors. */
   readonly election: string;
   readonly replication: string;

@@ -14,7 +14,7 @@ import { formatMessageName } from './describe-message.ts';
 import { recoveredNodes } from './recovery.ts';
 import { formatEntryPhrase, formatNodeNames, formatSlotRanges } from './narration-helpers.ts';
 import type { NodeEvent } from '../sim/node-event.ts';
-import { textsOf } from '../../protocols/texts.ts';
+import { textsOf } from '../../protocols/catalog.ts';
 import type { ProtocolTexts } from './protocol-texts.ts';
 
 /** Returns an event's markers, at most one per kind. `world` is the state after the event. */

@@ -3,7 +3,7 @@
 import { assertNever } from '../../base/assert.ts';
 import { isClient, formatAddress, type Address, type Micros, type NodeId } from '../../base/units.ts';
 import { formatOperation } from '../../protocols/common/entry.ts';
-import type { ProtocolName } from '../sim/config.ts';
+import type { ProtocolName } from '../../protocols/catalog.ts';
 import type { EventTrigger, WorldNote, AnyFlight, AnyMessage, AnyEventRecord } from '../sim/events.ts';
 import { isHeartbeat, printMessage } from '../sim/messages/table.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';

@@ -4,7 +4,8 @@ import type { Micros, NodeId } from '../../base/units.ts';
 import { validateConfigField, type WorldConfig, type ConfigFieldName } from '../sim/config.ts';
 import { CONFIG_FIELD_NAMES, CONFIG_FIELDS } from '../sim/fields.ts';
 import { parseRoundTrip } from '../sim/region-fields.ts';
-import { ALL_SWITCHES, type AnySwitch } from '../sim/switches.ts';
+import type { AnySwitch } from '../../protocols/help.ts';
+import { ALL_SWITCHES } from '../sim/switches.ts';
 import { LineSettings, printMicros, readMicros, readPpm, ParseError, throwUnexpected } from './token-reader.ts';
 
 /** The option name of each configurable field. `nodes` has none because it is derived from the node list. */

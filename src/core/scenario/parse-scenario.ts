@@ -6,7 +6,7 @@ import type { RunHeader } from '../sim/inputs.ts';
 import { isDirective, parseDirective, type Directive } from './directive.ts';
 import { tryParse, TokenReader } from './token-reader.ts';
 import { simulationOf } from '../../protocols/simulation.ts';
-import { textsOf } from '../../protocols/texts.ts';
+import { textsOf } from '../../protocols/catalog.ts';
 
 export interface ScenarioStep {
   /** Source location for error messages: `Line 7`, or `Step 3` in JSON. */

@@ -14,7 +14,7 @@ import type { AnySimNode } from '../sim/sim-node.ts';
 import type { AnyWorld } from '../sim/world.ts';
 import { findChosenByQuorum } from './ground-truth.ts';
 import { formatDiskRecord } from '../trace/record-table.ts';
-import { textsOf } from '../../protocols/texts.ts';
+import { textsOf } from '../../protocols/catalog.ts';
 import { printTimeInMillis } from './format-event-line.ts';
 
 export const SHOW_TOPICS = ['nodes', 'log', 'disks', 'flights', 'clients', 'state', 'clocks', 'events', 'checks'] as const;

@@ -7,7 +7,7 @@ import type { EventRecord, Flight as FlightOf } from '../sim/events.ts';
 import type { WorldInput } from '../sim/inputs.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import type { SimNode as NodeOf } from '../sim/sim-node.ts';
-import type { AnySwitch } from '../sim/switches.ts';
+import type { AnySwitch } from '../../protocols/help.ts';
 import type { AnyWorld } from '../sim/world.ts';
 import { chainPartitionInputs, randomPartitionGroups } from './network-faults.ts';
 import type { FaultScript } from './fault-script.ts';

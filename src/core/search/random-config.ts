@@ -3,7 +3,7 @@
 import { randomBelow, randomChance, makeRandomStream, pickRandom, type RandomStream } from '../../base/prng.ts';
 import type { Micros } from '../../base/units.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
-import type { AnySwitch } from '../sim/switches.ts';
+import type { AnySwitch } from '../../protocols/help.ts';
 
 const NODES = [1, 2, 3, 3, 3, 3, 3, 3, 4, 4, 5, 5, 5, 5, 5, 5, 6, 7, 7, 9];
 const ELECTIONS = ['eager', 'eager', 'eager', 'eager', 'lazy', 'basic'] as const;

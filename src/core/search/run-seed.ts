@@ -4,7 +4,7 @@ import { AssertionFailure } from '../../base/assert.ts';
 import { makeRandomStream, randomBelow } from '../../base/prng.ts';
 import { ms, USER_CLIENT_ID } from '../../base/units.ts';
 import { makeInvariantChecks, type InvariantChecks } from '../checks/invariant-checks.ts';
-import type { WorldConfig, ProtocolName } from '../sim/config.ts';
+import type { WorldConfig } from '../sim/config.ts';
 import type { EventRecord as RecordOf, Violation } from '../sim/events.ts';
 import type { WorldInput, JournalEntry, RunHeader } from '../sim/inputs.ts';
 import { ClientHistory } from '../checks/linearizability/client-history.ts';
@@ -19,8 +19,8 @@ import { recoveryInputs } from './settings.ts';
 import { replayJournal } from '../history/replay-journal.ts';
 import { searchOf } from '../../protocols/search.ts';
 import type { CoverageCounter } from './protocol-search.ts';
-import { DEFAULT_PROTOCOL } from '../../protocols/catalog.ts';
-import { type AnySwitch, PROTOCOLS } from '../sim/switches.ts';
+import { protocolNames, type ProtocolName, DEFAULT_PROTOCOL } from '../../protocols/catalog.ts';
+import type { AnySwitch } from '../../protocols/help.ts';
 
 export interface SearchOptions {
   /** Defaults to Multi-Paxos. */
@@ -78,7 +78,9 @@ export function runSeed(seed: number, options: SearchOptions = SEARCH_DEFAULTS):
  */
 export function runSeedOnBoth(seed: number, maxEvents = SEARCH_DEFAULTS.maxEvents): readonly [SeedOutcome, SeedOutcome] {
   const config = randomSearchConfig(seed, []);
-  const runs = PROTOCOLS.slice(0, 2).map((protocol) => new SeedRun({ ...config, protocol }));
+  const runs = protocolNames()
+    .slice(0, 2)
+    .map((protocol) => new SeedRun({ ...config, protocol }));
   const [first, second] = [runs[1 - (seed % 2)]!, runs[seed % 2]!];
   let entries: readonly JournalEntry[] = [];
   const firstOutcome = first.finish(() => {

@@ -1,4 +1,4 @@
-import type { ProtocolName } from '../sim/config.ts';
+import type { ProtocolName } from '../../protocols/catalog.ts';
 import type { SeedOutcome } from './run-seed.ts';
 import { searchOf } from '../../protocols/search.ts';
 

@@ -4,7 +4,8 @@ import { errorResult, ok, type Result } from '../../base/result.ts';
 import { MAX_TEXT_FIELD_LENGTH, type FieldValueOf } from './field-spec.ts';
 import { CONFIG_FIELD_NAMES, CONFIG_FIELDS, type ConfigFieldName, type ConfigFieldTable } from './fields.ts';
 import { describeUnsafeQuorums } from './quorums.ts';
-import { ALL_SWITCHES, switchesOf, type AnySwitch } from './switches.ts';
+import type { AnySwitch } from '../../protocols/help.ts';
+import { ALL_SWITCHES, switchesOf } from './switches.ts';
 
 export type { ConfigFieldName };
 
@@ -14,8 +15,6 @@ export type WorldConfig = { readonly [Name in ConfigFieldName]: FieldValueOf<Con
   readonly nodeSyncMicros: readonly (Micros | null)[];
   readonly switches: readonly AnySwitch[];
 };
-
-export type ProtocolName = WorldConfig['protocol'];
 
 /** Defaults chosen so that a run is easy to follow. */
 export const DEFAULT_CONFIG = {

@@ -34,8 +34,6 @@ export type FieldSpec = (NumberField | ChoiceField | FlagField | TextField) & {
   /** Whether the field can change in a running world. Otherwise a change requires a new world. */
   readonly live: boolean;
   readonly group: 'cluster' | 'network' | 'disks' | 'clients';
-  /** The only protocol that uses the field. Absent if all protocols do. */
-  readonly only?: 'multi-paxos';
   /** Label for the value 0 if it has a special meaning. */
   readonly zero?: string;
   /** The first trace file version with this field, and its value in older runs if that differs from `initial`. */

@@ -5,6 +5,7 @@ import { DISK_FIELDS } from './disk-fields.ts';
 import { countField, microsField, ppmField, type FieldSpec } from './field-spec.ts';
 import { QUORUM_FIELDS } from './quorum-fields.ts';
 import { REGION_FIELDS } from './region-fields.ts';
+import { DEFAULT_PROTOCOL, protocolNames } from '../../protocols/catalog.ts';
 
 const FIELD_TABLE = {
   seed: {
@@ -17,8 +18,8 @@ const FIELD_TABLE = {
   },
   protocol: {
     type: 'choice',
-    choices: ['multi-paxos', 'raft'],
-    initial: 'multi-paxos',
+    choices: protocolNames(),
+    initial: DEFAULT_PROTOCOL,
     option: 'protocol',
     label: 'Protocol',
     does: 'What the nodes run. Network, disks, clients and faults are the same for every protocol.',
@@ -42,7 +43,6 @@ const FIELD_TABLE = {
     does: 'Eager: a follower that hears no leader starts an election. Lazy: the first request starts Phase 1. Basic: every command runs both phases. BLE (ballot leader election): of the nodes that reach a quorum, the highest ballot leads.',
     live: false,
     group: 'cluster',
-    only: 'multi-paxos',
   },
   electionTimeoutMicros: {
     ...microsField(5_000, 10_000_000, 200_000),
@@ -98,7 +98,6 @@ const FIELD_TABLE = {
     does: 'How long a follower waits for an entry that it was told is chosen before it asks for it.',
     live: true,
     group: 'cluster',
-    only: 'multi-paxos',
   },
   window: {
     ...countField(1, 64, 8),
@@ -115,7 +114,6 @@ const FIELD_TABLE = {
     does: 'No slot is proposed in that lies further than this beyond the commit index; a new configuration governs so many slots after its own.',
     live: false,
     group: 'cluster',
-    only: 'multi-paxos',
   },
   batchSize: {
     ...countField(1, 64, 1),
@@ -133,7 +131,6 @@ const FIELD_TABLE = {
     does: 'How long the leader waits for a batch to fill.',
     live: true,
     group: 'cluster',
-    only: 'multi-paxos',
     part: 'Batching',
     zero: 'no wait',
   },
@@ -156,7 +153,6 @@ const FIELD_TABLE = {
     does: 'Own: each node by itself, and cuts its log when it is saved. Coordinated: the leader names a slot and says when logs are cut; not in Basic mode, where nobody stays leader.',
     live: true,
     group: 'cluster',
-    only: 'multi-paxos',
     part: 'Checkpoints',
   },
   checkpointMode: {
@@ -186,7 +182,6 @@ const FIELD_TABLE = {
     does: 'Coordinated: how long the leader waits for slow nodes before it cuts with a quorum. Idle: how long a checkpoint is put off.',
     live: true,
     group: 'cluster',
-    only: 'multi-paxos',
     part: 'Checkpoints',
   },
   leaseMicros: {
@@ -206,7 +201,6 @@ const FIELD_TABLE = {
     does: 'How long a follower may answer reads when the leader has granted it a lease (0: none).',
     live: false,
     group: 'cluster',
-    only: 'multi-paxos',
     part: 'Leases and clocks',
     zero: 'none',
   },

@@ -1,7 +1,7 @@
 // Hosts a pure protocol node: feeds it inputs and executes its effects (messages, writes, timers) on the simulated CPU, disk and clock.
 import { randomBetween, randomChance } from '../../base/prng.ts';
 import type { EventNumber, Micros } from '../../base/units.ts';
-import { textsOf } from '../../protocols/texts.ts';
+import { textsOf } from '../../protocols/catalog.ts';
 import { EVENT_RANK, type ScheduledEvent as ScheduledOf } from './event-queue.ts';
 import { repliesBeforeSync } from './config.ts';
 import { beginSync, drawSyncLatency, dropUnsynced, endSync, holdUntilSync, syncReadiness, truncateRows, writeDiskRow } from './disk.ts';

@@ -5,7 +5,7 @@ import type { Micros, NodeId, SessionId, Slot } from '../../base/units.ts';
 import type { HostEffect, NodeInputOf, Outgoing } from '../../protocols/common/effects.ts';
 import type { WorldConfig } from './config.ts';
 import type { CommonSettings, DisabledRules } from '../../protocols/common/settings.ts';
-import type { AnySwitch } from './switches.ts';
+import type { AnySwitch } from '../../protocols/help.ts';
 
 /**
  * The node, message, note, record and timer types of each protocol. A protocol adds its own entry through module augmentation, so shared

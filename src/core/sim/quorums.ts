@@ -2,10 +2,13 @@
 import type { NodeId } from '../../base/units.ts';
 import { isWitness, quorumSize, type QuorumPhase, type QuorumSettings } from '../../protocols/common/quorums.ts';
 import type { WorldConfig } from './config.ts';
+import { protocolInfoOf } from '../../protocols/catalog.ts';
 
-/** Extracts the quorum settings. Protocols other than Multi-Paxos get majorities and no witnesses. */
-export const quorumSettings = ({ protocol, nodes, quorum1, quorum2, witnesses }: WorldConfig): QuorumSettings =>
-  protocol === 'multi-paxos' ? { nodes, quorum1, quorum2, witnesses } : { nodes, quorum1: 0, quorum2: 0, witnesses: 0 };
+/** Extracts the quorum settings. A protocol without flexible quorums gets majorities and no witnesses. */
+export const quorumSettings = (c: WorldConfig): QuorumSettings =>
+  protocolInfoOf(c).ownSettings.includes('quorum1')
+    ? { nodes: c.nodes, quorum1: c.quorum1, quorum2: c.quorum2, witnesses: c.witnesses }
+    : { nodes: c.nodes, quorum1: 0, quorum2: 0, witnesses: 0 };
 
 export const configuredQuorumSize = (c: WorldConfig, phase: QuorumPhase, members: number = c.nodes): number =>
   quorumSize(quorumSettings(c), members, phase);

@@ -7,7 +7,7 @@ import { MAX_BRANCHES } from '../history/branches.ts';
 import type { Run, RunBranch } from '../history/run.ts';
 import { maxSessionsPerClient } from '../sim/disk.ts';
 import type { DiskRow, JournalEntry } from '../sim/inputs.ts';
-import { PROTOCOL_TEXTS } from '../../protocols/texts.ts';
+import { textsOf } from '../../protocols/catalog.ts';
 import { quoteForError, type JsonObject } from './read-lines.ts';
 import { RUN_DATA_LIMITS } from './value-schemas.ts';
 import { branchSchema, validateWithSchema, diskRowSchema, tracedEntrySchema } from './schema.ts';
@@ -150,7 +150,7 @@ export class TraceReader {
     const { protocol } = this.header!.config;
     const { record } = row.value;
     if (record.type !== 'identity' && recordFormatOf(record) !== simulationOf({ protocol }).records)
-      return errorResult(`${location}: found a record of type ${record.type}; expected one that ${PROTOCOL_TEXTS[protocol].title} writes.`);
+      return errorResult(`${location}: found a record of type ${record.type}; expected one that ${textsOf({ protocol }).title} writes.`);
     rows.push(row.value);
     return ok(null);
   }

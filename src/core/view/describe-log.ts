@@ -1,7 +1,7 @@
 // Text for the log grid: cell labels, and cell and row descriptions for screen readers and the line below the grid.
 import { formatAddress, type Slot } from '../../base/units.ts';
 import { formatNodeList } from '../../base/format.ts';
-import { textsOf } from '../../protocols/texts.ts';
+import { textsOf } from '../../protocols/catalog.ts';
 import type { ProtocolTexts } from '../narration/protocol-texts.ts';
 import type { CellFrame, LogFrame, NodeFrame } from './frame.ts';
 

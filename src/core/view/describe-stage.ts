@@ -1,7 +1,7 @@
 // Text alternative of the stage, for screen readers and accessible names. Contains exactly the information that the stage shows.
 import { capitalize, formatDuration, joinWords, formatNodeList, plural } from '../../base/format.ts';
 import { formatAddress, USER_CLIENT_ID, type Address, type Micros } from '../../base/units.ts';
-import { textsOf } from '../../protocols/texts.ts';
+import { textsOf } from '../../protocols/catalog.ts';
 import type { ProtocolTexts } from '../narration/protocol-texts.ts';
 import type { ClientFrame, FlightFrame, Frame, HeldMessageFrame, NodeFrame } from './frame.ts';
 

@@ -4,7 +4,8 @@ import type { Address, ClientId, EventNumber, Micros, NodeId, SessionId, Slot } 
 import type { RecentMetrics } from '../metrics/recent-metrics.ts';
 import type { ProtocolStats } from '../metrics/protocol-stats.ts';
 import type { ReadMode } from '../../protocols/common/client-messages.ts';
-import type { WorldConfig, ProtocolName } from '../sim/config.ts';
+import type { ProtocolName } from '../../protocols/catalog.ts';
+import type { WorldConfig } from '../sim/config.ts';
 import type { Violation } from '../sim/events.ts';
 import type { CrashCost } from '../metrics/crash-cost.ts';
 

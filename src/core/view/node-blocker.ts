@@ -1,5 +1,5 @@
 import { plural } from '../../base/format.ts';
-import { textsOf } from '../../protocols/texts.ts';
+import { textsOf } from '../../protocols/catalog.ts';
 import type { AnySimNode } from '../sim/sim-node.ts';
 import type { AnyWorld } from '../sim/world.ts';
 

@@ -1,6 +1,6 @@
 // Text, status and progress values of a node card. picture/card-shapes.ts draws them.
 import type { Micros } from '../../base/units.ts';
-import { textsOf } from '../../protocols/texts.ts';
+import { textsOf } from '../../protocols/catalog.ts';
 import { elapsedFraction } from './flight-motion.ts';
 import type { DiskFrame, FlightShape, HeldMessageFrame, NodeFrame } from './frame.ts';
 

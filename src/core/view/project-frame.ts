@@ -2,7 +2,6 @@
 // visible content. Never mutates the world.
 import { isClient, USER_CLIENT_ID, type Address, type NodeId } from '../../base/units.ts';
 import { formatOperation, formatSession } from '../../protocols/common/entry.ts';
-import { ALL_CHECK_TITLES } from '../checks/findings.ts';
 import type { SimSession } from '../sim/clients.ts';
 import type { Violation } from '../sim/events.ts';
 import { estimateCrashCost } from '../metrics/crash-cost.ts';
@@ -13,6 +12,7 @@ import { projectLog, type LogViewport } from './project-log.ts';
 import { projectLeader, projectNode } from './project-node.ts';
 import { describeCommandOutcome } from './describe-result.ts';
 import { type ChosenValueLookup, protocolViewOf } from './protocol-view.ts';
+import { helpOf } from '../../protocols/help.ts';
 
 export type { LogViewport } from './project-log.ts';
 
@@ -53,7 +53,7 @@ export function projectFrame(
     leader: projectLeader(world),
     members: protocolViewOf(world).members(world, log.commitIndex + 1),
     crashCost: estimateCrashCost(world),
-    checks: checks === null ? [] : projectChecks(checks),
+    checks: checks === null ? [] : projectChecks(world, checks),
     violation: extras.violation ?? null,
     counters: { ...ZERO_COUNTERS, acknowledged: world.sessions.reduce((sum, s) => sum + s.acknowledged, 0), ...extras.counters },
     sentence,
@@ -68,8 +68,8 @@ function cutFrom(cuts: readonly (readonly [Address, Address])[], node: NodeId): 
   return to;
 }
 
-function projectChecks(checks: InvariantChecksView): InvariantCheckFrame[] {
-  return Object.entries(checks.tried).map(([id, tried]) => ({ id, title: ALL_CHECK_TITLES[id] ?? id, tried }));
+function projectChecks(world: AnyWorld, checks: InvariantChecksView): InvariantCheckFrame[] {
+  return Object.entries(checks.tried).map(([id, tried]) => ({ id, title: helpOf(world.config).checkTitles[id] ?? id, tried }));
 }
 
 // Lists all busy sessions and those of the configured workload clients. Adds one of the user's sessions if none is busy.

@@ -1,6 +1,6 @@
 // Status tags on the top edge of a node card, most severe first. Computes only text and widths; picture/tag-shapes.ts draws them.
 import { formatDuration, plural } from '../../base/format.ts';
-import { textsOf } from '../../protocols/texts.ts';
+import { textsOf } from '../../protocols/catalog.ts';
 import type { LeaseFrame, NodeFrame } from './frame.ts';
 import type { CardDetail } from './stage-layout.ts';
 

@@ -5,7 +5,7 @@ import type { Result } from '../../base/result.ts';
 import { deserializeMoment, serializeMoment } from '../../core/history/snapshot.ts';
 import { Timeline } from '../../core/history/timeline.ts';
 import { findCurrentLeader } from '../../core/scenario/ground-truth.ts';
-import type { ProtocolName } from '../../core/sim/config.ts';
+import type { ProtocolName } from '../../protocols/catalog.ts';
 import { runSeed, SEARCH_DEFAULTS } from '../../core/search/run-seed.ts';
 import { decodeStoredRow, encodeStoredRow } from '../storage/row-codec.ts';
 import type { LinearRun } from '../../core/trace/exports/replay-events.ts';

@@ -3,8 +3,8 @@ import type { ComponentType } from 'react';
 import type { Micros } from '../../base/units.ts';
 import type { EngineListener } from './engine-client.ts';
 import type { OpenRunResult } from './run-files.ts';
-import type { ProtocolName } from '../../core/sim/config.ts';
-import type { AnySwitch } from '../../core/sim/switches.ts';
+import type { ProtocolName } from '../../protocols/catalog.ts';
+import type { AnySwitch } from '../../protocols/help.ts';
 
 /** A panel next to the stage that leads the user through a run. */
 export interface Guide {

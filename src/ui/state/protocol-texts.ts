@@ -1,6 +1,6 @@
 // The texts of the open run's protocol.
 import type { ProtocolTexts } from '../../core/narration/protocol-texts.ts';
-import { textsOf } from '../../protocols/texts.ts';
+import { textsOf } from '../../protocols/catalog.ts';
 import { useRunState } from './run-state.ts';
 
 export const useProtocolTexts = (): ProtocolTexts => useRunState((s) => textsOf(s.frame?.config));

@@ -2,13 +2,11 @@
 import type { Slot } from '../../../base/units.ts';
 import { termBallot, type Ballot } from '../../../protocols/common/ballot.ts';
 import type { Entry } from '../../../protocols/common/entry.ts';
-import type { ProtocolName } from '../config.ts';
 import type { AnyMessage } from '../events.ts';
 import { CLIENT_MESSAGES } from './client.ts';
 import type { MessageKind, MessageSpec } from './spec.ts';
 import { PROTOCOL_SIMULATIONS } from '../../../protocols/simulation.ts';
-import { DEFAULT_PROTOCOL } from '../../../protocols/catalog.ts';
-import { PROTOCOLS } from '../switches.ts';
+import { protocolNames, type ProtocolName, DEFAULT_PROTOCOL } from '../../../protocols/catalog.ts';
 
 export type AnyMessageType = AnyMessage['type'];
 
@@ -22,7 +20,7 @@ export const messageSpecOf = ({ type }: { readonly type: AnyMessageType }): Mess
 
 /** The protocol whose terms describe this message. Client messages use the terms of the default protocol. */
 export const protocolOfMessage = (type: string): ProtocolName =>
-  PROTOCOLS.find((name) => type in PROTOCOL_SIMULATIONS[name].messages) ?? DEFAULT_PROTOCOL;
+  protocolNames().find((name) => type in PROTOCOL_SIMULATIONS[name].messages) ?? DEFAULT_PROTOCOL;
 
 /** `answered` is the message whose delivery caused this one, if known. */
 export function messageKindOf(m: AnyMessage, answered?: AnyMessage): MessageKind {

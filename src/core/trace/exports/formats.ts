@@ -1,5 +1,6 @@
 // Metadata of the text export formats. It is separate from the writers so that listing formats does not load the engine.
 import type { WorldConfig } from '../../sim/config.ts';
+import { PROTOCOL_CATALOG, protocolInfoOf, textsOf } from '../../../protocols/catalog.ts';
 
 export interface ExportFormat {
   /** Format name on the command line. */
@@ -14,8 +15,8 @@ export interface ExportFormat {
   readonly hasStretches?: true;
   /** True if the export can start in the middle of a run. */
   readonly startsAnywhere?: true;
-  /** True if the format is defined in terms of Multi-Paxos ballots, promises and votes. */
-  readonly paxosOnly?: true;
+  /** True if the format describes node and disk state, so that each protocol needs its own writer. */
+  readonly inspectsState?: true;
 }
 
 export const EXPORT_FORMATS = [
@@ -25,7 +26,7 @@ export const EXPORT_FORMATS = [
     extension: '.jsonl',
     mime: 'application/x-ndjson',
     sentence: 'Every fact of the run as a JSON object a line, for a checker that knows nothing of Synod.',
-    paxosOnly: true,
+    inspectsState: true,
   },
   {
     id: 'shiviz',
@@ -69,7 +70,7 @@ export const EXPORT_FORMATS = [
     extension: '.itf.json',
     mime: 'application/json',
     sentence: 'Ballots, promises, votes, what is chosen and messages, a state at each change, for Apalache and other tools of TLA+.',
-    paxosOnly: true,
+    inspectsState: true,
   },
   {
     id: 'csv',
@@ -84,9 +85,10 @@ export const EXPORT_FORMATS = [
 export type ExportId = (typeof EXPORT_FORMATS)[number]['id'];
 
 /** Returns an error message if the format does not support the run's protocol, otherwise null. */
-export function findExportError(id: string, { protocol }: WorldConfig): string | null {
+export function findExportError(id: string, config: WorldConfig): string | null {
   const all: readonly ExportFormat[] = EXPORT_FORMATS;
-  if (protocol !== 'raft' || all.find((f) => f.id === id)?.paxosOnly !== true) return null;
-  const others = all.filter((f) => f.paxosOnly !== true).map((f) => f.id);
-  return `The format “${id}” describes Multi-Paxos, and this run is of Raft; expected one of ${others.join(', ')}.`;
+  if (protocolInfoOf(config).supportsStateExports || all.find((f) => f.id === id)?.inspectsState !== true) return null;
+  const others = all.filter((f) => f.inspectsState !== true).map((f) => f.id);
+  const titles = Object.values(PROTOCOL_CATALOG).flatMap((p) => (p.supportsStateExports ? [p.texts.title] : []));
+  return `The format “${id}” describes ${titles.join(' and ')}, and this run is of ${textsOf(config).title}; expected one of ${others.join(', ')}.`;
 }

@@ -9,7 +9,7 @@ import type { RunHeader } from '../../sim/inputs.ts';
 import { isHeartbeat } from '../../sim/messages/table.ts';
 import type { NormalizedRecord } from '../../sim/node-event.ts';
 import { protocolReaderOf } from '../../sim/reader.ts';
-import { textsOf } from '../../../protocols/texts.ts';
+import { textsOf } from '../../../protocols/catalog.ts';
 import type { ProtocolTexts } from '../../narration/protocol-texts.ts';
 import type { ExportEvent } from './replay-events.ts';
 import { exportedMessageLabel } from './labels.ts';

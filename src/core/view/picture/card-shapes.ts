@@ -12,7 +12,7 @@ import {
   timeoutRemaining,
   TIMEOUT_WARNING_FRACTION,
 } from '../node-card.ts';
-import { textsOf } from '../../../protocols/texts.ts';
+import { textsOf } from '../../../protocols/catalog.ts';
 import { drawLogStrip } from './cell-shapes.ts';
 import { mixColors, nodeColor } from './colors.ts';
 import { groupShape, pathShape, progressBarShape, rectShape, textShape, type ImageShape, type ShapeStyle } from './shapes.ts';

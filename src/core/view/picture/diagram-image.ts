@@ -7,7 +7,7 @@ import { layoutDiagram } from '../space-time/layout.ts';
 import { NO_HIGHLIGHT } from '../space-time/causes.ts';
 import { describeDiagramRange } from '../space-time/describe-diagram.ts';
 import type { SpaceTimeData } from '../space-time/model.ts';
-import { textsOf } from '../../../protocols/texts.ts';
+import { textsOf } from '../../../protocols/catalog.ts';
 import { THEME_COLORS, type ImageTheme } from './image-themes.ts';
 import { drawImageHeader, SLIDE_SIZE } from './frame-image.ts';
 import { drawDiagramLegend } from './legend-shapes.ts';

@@ -4,7 +4,7 @@ import { plural } from '../../../base/format.ts';
 import { formatTime, type Micros } from '../../../base/units.ts';
 import type { Frame } from '../frame.ts';
 import { describeLeadership, describeStage } from '../describe-stage.ts';
-import { textsOf } from '../../../protocols/texts.ts';
+import { textsOf } from '../../../protocols/catalog.ts';
 import { THEME_COLORS, type ImageTheme } from './image-themes.ts';
 import type { ThemeColors } from './colors.ts';
 import { drawCellLegend, drawMessageLegend } from './legend-shapes.ts';

@@ -1,7 +1,7 @@
 // Input and result of the model checker job. Each progress report is the full result so far.
 import type { EventNumber, Micros, Slot } from '../../../base/units.ts';
 import type { ExplorationBounds } from '../../../core/search/bounds.ts';
-import type { ProtocolName } from '../../../core/sim/config.ts';
+import type { ProtocolName } from '../../../protocols/catalog.ts';
 import type { JournalEntry } from '../../../core/sim/inputs.ts';
 
 export interface ExplorationRequest {

@@ -5,7 +5,7 @@ import { Moment } from '../../../core/history/moment.ts';
 import { parseCondition, printCondition } from '../../../core/scenario/condition.ts';
 import type { InvariantChecks } from '../../../core/checks/invariant-checks.ts';
 import { explorerAdapterFor } from '../../../core/search/protocol-adapter.ts';
-import type { ProtocolName } from '../../../core/sim/config.ts';
+import type { ProtocolName } from '../../../protocols/catalog.ts';
 import type { JournalEntry, RunHeader } from '../../../core/sim/inputs.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
 import { checkBounds, type ExplorationBounds } from '../../../core/search/bounds.ts';

@@ -2,7 +2,7 @@ import { capitalize, plural } from '../../../base/format.ts';
 import type { ExplorationState, ExplorationStart } from '../state/exploration.ts';
 import type { ExplorationFrame, ExploredHistoryFrame } from '../job/explore-types.ts';
 import { formatInteger, formatTime } from '../../../base/units.ts';
-import { textsOf } from '../../../protocols/texts.ts';
+import { textsOf } from '../../../protocols/catalog.ts';
 
 type EndReason = ExplorationFrame['end'];
 

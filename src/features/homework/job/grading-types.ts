@@ -1,6 +1,6 @@
 // Input and progress of the grading job, which emits the assignment and then each grade.
 import type { EventNumber, Micros } from '../../../base/units.ts';
-import type { ProtocolName } from '../../../core/sim/config.ts';
+import type { ProtocolName } from '../../../protocols/catalog.ts';
 import type { TraceGrade } from '../../../runtime/engines/engine.ts';
 
 export interface GradingRequest {

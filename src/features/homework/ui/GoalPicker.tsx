@@ -16,10 +16,11 @@ import {
   type GoalTemplateId,
   type GoalFieldValues,
 } from './goal-templates.ts';
+import { protocolInfoOf } from '../../../protocols/catalog.ts';
 
 export function GoalPicker({ onAdd }: { readonly onAdd: (goal: string) => void }) {
   const next = useRunState((s) => (s.frame?.log.commitIndex ?? 0) + 1);
-  const raft = useRunState((s) => s.frame?.config.protocol === 'raft');
+  const supportsLogGaps = useRunState((s) => protocolInfoOf(s.frame?.config).supportsLogGaps);
   const t = useProtocolTexts();
   const [kind, setKind] = useState<GoalTemplateId>('chosen');
   const [fields, setFields] = useState<GoalFieldValues>({ slot: String(next), node: 'n1', command: '', ballot: '', text: '' });
@@ -46,7 +47,10 @@ export function GoalPicker({ onAdd }: { readonly onAdd: (goal: string) => void }
       <Select<GoalTemplateId>
         label="What must happen"
         value={kind}
-        options={GOAL_TEMPLATES.filter(({ id }) => !raft || id !== 'gap').map(({ id, label }) => ({ value: id, label: label(t) }))}
+        options={GOAL_TEMPLATES.filter(({ id }) => supportsLogGaps || id !== 'gap').map(({ id, label }) => ({
+          value: id,
+          label: label(t),
+        }))}
         onChange={(k) => {
           setShowError(false);
           setKind(k);

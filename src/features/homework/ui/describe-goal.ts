@@ -1,6 +1,6 @@
 import { parseCondition } from '../../../core/scenario/condition.ts';
 import { describeCondition } from '../../../core/scenario/describe-condition.ts';
-import { textsOf } from '../../../protocols/texts.ts';
+import { textsOf } from '../../../protocols/catalog.ts';
 import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
 import type { GradeRow } from './grade-rows.ts';
 

@@ -1,7 +1,7 @@
 // Input, progress and result of the violation search job.
 import type { EventNumber, Micros } from '../../../base/units.ts';
-import type { ProtocolName } from '../../../core/sim/config.ts';
-import type { AnySwitch } from '../../../core/sim/switches.ts';
+import type { ProtocolName } from '../../../protocols/catalog.ts';
+import type { AnySwitch } from '../../../protocols/help.ts';
 
 /** Protocol, rule switch and seed range to search. */
 export interface ViolationSearchRequest {

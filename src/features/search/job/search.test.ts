@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
 import { PAXOS_COVERAGE_POINTS } from '../../../protocols/paxos/search/paxos-coverage.ts';
-import type { AnySwitch } from '../../../core/sim/switches.ts';
+import type { AnySwitch } from '../../../protocols/help.ts';
 import { makeTestJobContext } from '../../../runtime/jobs/testing.ts';
 import type { SearchResult, SearchUpdate } from './search-types.ts';
 import { searchForViolation } from './search.ts';

@@ -1,7 +1,6 @@
 // State of the search for a violation. Each search runs in its own worker and continues when the drawer is closed. Loaded with the drawer.
 import { create } from 'zustand';
-import type { ProtocolName } from '../../../core/sim/config.ts';
-import { PROTOCOLS, switchesOf } from '../../../core/sim/switches.ts';
+import { switchesOf } from '../../../core/sim/switches.ts';
 import type {
   SearchFindingFrame,
   SearchUpdate,
@@ -15,6 +14,7 @@ import { downloadText, openScenarioAtTime, openTraceFile, type OpenRunResult } f
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
 import { JobSlot } from '../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
+import { protocolNames, type ProtocolName, DEFAULT_PROTOCOL } from '../../../protocols/catalog.ts';
 
 export interface SearchState {
   readonly request: ViolationSearchRequest;
@@ -43,7 +43,7 @@ const IDLE: Omit<SearchState, 'request'> = {
 };
 
 export const DEFAULT_SEARCH_REQUEST: ViolationSearchRequest = {
-  protocol: 'multi-paxos',
+  protocol: DEFAULT_PROTOCOL,
   switchName: 'promise-before-sync',
   first: 1,
   last: 500,
@@ -65,7 +65,7 @@ export function updateSearchRequest(change: Partial<ViolationSearchRequest>): vo
     request.switchName === null || switchesOf(protocol).includes(request.switchName);
   if (!supportsSwitch(request.protocol)) {
     if (change.switchName === undefined) request.switchName = switchesOf(request.protocol)[0]!;
-    else request.protocol = PROTOCOLS.find(supportsSwitch)!;
+    else request.protocol = protocolNames().find(supportsSwitch)!;
   }
   useSearch.setState({ request });
 }

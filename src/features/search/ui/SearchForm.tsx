@@ -1,8 +1,9 @@
 // Form that starts and stops a violation search, given a protocol, an optional rule to disable, and a seed range.
 import { useState } from 'react';
 import { Hammer, Search, Square } from 'lucide-react';
-import type { ProtocolName } from '../../../core/sim/config.ts';
-import { describeSwitch, PROTOCOLS, switchesOf, type AnySwitch } from '../../../core/sim/switches.ts';
+import { protocolNames, type ProtocolName, textsOf } from '../../../protocols/catalog.ts';
+import { type AnySwitch, helpOf } from '../../../protocols/help.ts';
+import { describeSwitch, switchesOf } from '../../../core/sim/switches.ts';
 import type { ViolationSearchRequest } from '../job/search-types.ts';
 import {
   updateSearchRequest,
@@ -19,8 +20,6 @@ import { Select } from '../../../ui/kit/ChoiceControls.tsx';
 import { validateIntegerInput, TextField } from '../../../ui/kit/Field.tsx';
 import { formatInteger } from '../../../base/units.ts';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
-import { PROTOCOL_TEXTS } from '../../../protocols/texts.ts';
-import { helpOf } from '../../../protocols/help.ts';
 
 const NONE = 'none';
 const ruleOptionsOf = (protocol: ProtocolName) => [
@@ -61,7 +60,7 @@ export function SearchForm({ search }: { readonly search: SearchState }) {
       <Segmented
         label="Protocol"
         value={ask.protocol}
-        options={PROTOCOLS.map((value) => ({ value, label: PROTOCOL_TEXTS[value].title }))}
+        options={protocolNames().map((value) => ({ value, label: textsOf({ protocol: value }).title }))}
         disabled={busy}
         onChange={(protocol) => updateSearchRequest({ protocol })}
       />

@@ -4,7 +4,7 @@ import { isSearching, type SearchState } from '../state/search.ts';
 import type { SearchProgress } from '../job/search-types.ts';
 import { formatInteger } from '../../../base/units.ts';
 import { Section } from '../../../ui/kit/Panel.tsx';
-import { textsOf } from '../../../protocols/texts.ts';
+import { textsOf } from '../../../protocols/catalog.ts';
 import { capitalize } from '../../../base/format.ts';
 import {
   summarizeSearchCoverage,

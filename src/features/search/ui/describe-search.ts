@@ -3,6 +3,7 @@ import { plural } from '../../../base/format.ts';
 import type { ViolationSearchRequest, SearchFindingFrame, HistorySize, SearchProgress } from '../job/search-types.ts';
 import type { SearchState } from '../state/search.ts';
 import { formatInteger } from '../../../base/units.ts';
+import { DEFAULT_PROTOCOL } from '../../../protocols/catalog.ts';
 
 /** Status text for screen readers. Changes only when the stage does. */
 export function describeSearchStage({ stage, found, result, error, stopping }: SearchState): string {
@@ -63,4 +64,4 @@ export const formatHistorySize = ({ events, inputs, nodes, clients }: HistorySiz
 
 /** The CLI command that runs the same search. */
 export const toFuzzCommand = ({ protocol, switchName, first, last }: ViolationSearchRequest): string =>
-  `npm run fuzz --${protocol === 'multi-paxos' ? '' : ` --protocol ${protocol}`} --seeds ${first}..${last}${switchName === null ? '' : ` --switch ${switchName}`} --minimize`;
+  `npm run fuzz --${protocol === DEFAULT_PROTOCOL ? '' : ` --protocol ${protocol}`} --seeds ${first}..${last}${switchName === null ? '' : ` --switch ${switchName}`} --minimize`;

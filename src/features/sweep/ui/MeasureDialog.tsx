@@ -26,7 +26,7 @@ import { Button } from '../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
 import { EmptyState } from '../../../ui/kit/EmptyState.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
-import { textsOf } from '../../../protocols/texts.ts';
+import { textsOf } from '../../../protocols/catalog.ts';
 import { helpOf } from '../../../protocols/help.ts';
 import { settingLabel } from '../../../core/narration/describe-input.ts';
 import { buildSweepCharts, summarizeSweep } from './sweep-charts.ts';

@@ -7,12 +7,11 @@ import type { SettingValue, Sweep } from '../model/sweep.ts';
 import { SWEEP_PRESETS, SWEEP_DURATION_BOUNDS, SWEEPABLE_FIELDS, WARM_UP_BOUNDS, type SweepPreset } from '../model/sweep-options.ts';
 import { updateSweepRequest, type SweepRequest } from '../state/sweep-store.ts';
 import { changedFields } from '../../what-if/model/config-change.ts';
-import { DEFAULT_PROTOCOL } from '../../../protocols/catalog.ts';
-import { describeSetting, formatFieldValue, isFieldUsedBy } from '../../../ui/panels/controls/field-values.ts';
+import { describeSetting, formatFieldValue } from '../../../ui/panels/controls/field-values.ts';
 import { Select } from '../../../ui/kit/ChoiceControls.tsx';
 import { NumberField, TextField } from '../../../ui/kit/Field.tsx';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
-import { textsOf } from '../../../protocols/texts.ts';
+import { textsOf, usesSetting, DEFAULT_PROTOCOL } from '../../../protocols/catalog.ts';
 import { settingLabel } from '../../../core/narration/describe-input.ts';
 import { parseSweepValues, sweepValuesHint, displayUnitOf, serializeSweepValues } from './values.ts';
 
@@ -29,7 +28,7 @@ interface MeasureFormProps {
 export function MeasureForm({ ask, run, sweep, busy, onQuestion, onValidityChange }: MeasureFormProps) {
   const protocol = sweep.base.protocol ?? DEFAULT_PROTOCOL;
   const t = textsOf(sweep.base);
-  const fields = SWEEPABLE_FIELDS.filter((field) => field === ask.field || isFieldUsedBy(field, protocol));
+  const fields = SWEEPABLE_FIELDS.filter((field) => field === ask.field || usesSetting({ protocol }, field));
   return (
     <div className="kit-sections">
       <section aria-label="Questions">

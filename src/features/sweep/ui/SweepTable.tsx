@@ -12,7 +12,7 @@ import type { SettingValue, SweepPoint } from '../model/sweep.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { formatInteger } from '../../../base/units.ts';
 import { formatRate } from '../../../ui/panels/numbers/model-comparison.ts';
-import { textsOf } from '../../../protocols/texts.ts';
+import { textsOf } from '../../../protocols/catalog.ts';
 import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
 import { settingLabel } from '../../../core/narration/describe-input.ts';
 import { sweepToCsv } from './csv.ts';

@@ -4,8 +4,8 @@ import type { SweepResult } from '../state/sweep-store.ts';
 import type { SettingValue, SweepPoint } from '../model/sweep.ts';
 import { formatInteger } from '../../../base/units.ts';
 import { formatRate } from '../../../ui/panels/numbers/model-comparison.ts';
-import { textsOf } from '../../../protocols/texts.ts';
 import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
+import { textsOf, usesSetting } from '../../../protocols/catalog.ts';
 
 export type SweepChartPoint = readonly [value: SettingValue, y: number | null];
 
@@ -73,7 +73,7 @@ export function buildSweepCharts({ sweep, points }: SweepResult, before: SweepRe
     measured: points.map((p) => [p.value, of(p)] as const),
     model: model === undefined ? null : nullIfNoValues(points.map((p) => [p.value, model(p)] as const)),
     before: before === null ? null : before.points.map((p) => [p.value, of(p)] as const),
-    reference: id === 'messages' && highest > 0 && sweep.base.protocol !== 'raft' ? { label: 'Basic Paxos', places: basic } : null,
+    reference: id === 'messages' && highest > 0 && usesSetting(sweep.base, 'election') ? { label: 'Basic Paxos', places: basic } : null,
     cap: id === 'messages' && highest > 0 ? MESSAGE_CAP_FACTOR * highest : Infinity,
   }));
 }
@@ -102,7 +102,7 @@ export function summarizeSweep({ sweep, points }: SweepResult, format: (value: S
   ];
   if (churned.length > 0)
     sentences.push(
-      `At ${joinWords(churned.map((p) => format(p.value)))} elections cost as much as commands, or more${sweep.base.protocol === 'raft' ? '' : ': Phase 1 is paid again and again, as in Basic Paxos'}.`,
+      `At ${joinWords(churned.map((p) => format(p.value)))} elections cost as much as commands, or more${!usesSetting(sweep.base, 'election') ? '' : ': Phase 1 is paid again and again, as in Basic Paxos'}.`,
     );
   if (gone.length > 0)
     sentences.push(`At ${joinWords(gone.map((p) => format(p.value)))} a power failure would have taken back what clients had been told.`);

@@ -4,7 +4,7 @@ import { formatDuration, joinWords, plural } from '../../../base/format.ts';
 import { printCondition, type Condition } from '../../../core/scenario/condition.ts';
 import type { MessagePattern } from '../../../core/scenario/message-pattern.ts';
 import { protocolOfMessage } from '../../../core/sim/messages/table.ts';
-import { textsOf } from '../../../protocols/texts.ts';
+import { textsOf } from '../../../protocols/catalog.ts';
 import type { WhatIfStep } from './what-if-script.ts';
 
 export function describeStepTrigger({ when, after }: Pick<WhatIfStep, 'when' | 'after'>): string {

@@ -1,7 +1,7 @@
 // Finds where two runs first differ. A difference in outcome takes priority over a difference in timing. Leaders are compared in election
 // order, and chosen entries slot by slot.
 import { formatAddress, type Micros, type Slot } from '../../../base/units.ts';
-import { textsOf } from '../../../protocols/texts.ts';
+import { textsOf } from '../../../protocols/catalog.ts';
 import type { RunOutcomeTracker, ChosenSlotRecord } from './run-outcome.ts';
 
 export interface RunDifference {

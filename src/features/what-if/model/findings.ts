@@ -2,7 +2,8 @@
 // collected from the runs' events.
 import type { Micros } from '../../../base/units.ts';
 import { formatOperation } from '../../../protocols/common/entry.ts';
-import type { WorldConfig, ProtocolName } from '../../../core/sim/config.ts';
+import type { ProtocolName } from '../../../protocols/catalog.ts';
+import type { WorldConfig } from '../../../core/sim/config.ts';
 import type { Violation } from '../../../core/sim/events.ts';
 import { findBottleneck, type Bottleneck } from '../../../core/metrics/performance-model.ts';
 import type { RunOutcomeTracker, WriteOutcome } from './run-outcome.ts';

@@ -10,7 +10,7 @@ import {
   type Entry,
   type Operation,
 } from '../../../protocols/common/entry.ts';
-import type { ProtocolName } from '../../../core/sim/config.ts';
+import type { ProtocolName } from '../../../protocols/catalog.ts';
 import type { AnyEventRecord } from '../../../core/sim/events.ts';
 import { RunMeter } from '../../../core/metrics/meter.ts';
 import { protocolReaderOf } from '../../../core/sim/reader.ts';

@@ -2,6 +2,7 @@
 import { openDialog } from '../../../ui/state/ui-state.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { setUrlParam } from '../../../ui/state/url-params.ts';
+import { DEFAULT_PROTOCOL, protocolNames } from '../../../protocols/catalog.ts';
 
 /** Opens the comparison in a `what-if` URL parameter. model/comparison-spec.ts defines its syntax. */
 export function openWhatIfLink(spec: string): boolean {
@@ -13,6 +14,6 @@ export function openWhatIfLink(spec: string): boolean {
 
 /** Replays the run's actions on the other protocol. */
 export function openProtocolWhatIf(): void {
-  const isRaft = useRunState.getState().frame?.config.protocol === 'raft';
-  openWhatIfLink(`protocol=${isRaft ? 'multi-paxos' : 'raft'}`);
+  const current = useRunState.getState().frame?.config.protocol ?? DEFAULT_PROTOCOL;
+  openWhatIfLink(`protocol=${protocolNames().find((name) => name !== current)!}`);
 }

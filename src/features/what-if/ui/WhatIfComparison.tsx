@@ -10,12 +10,12 @@ import { formatRuleName } from '../../../ui/panels/controls/rule-labels.ts';
 import { SideBySideClusters } from './SideBySideClusters.tsx';
 import { ComparisonTimeline } from './ComparisonTimeline.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
-import { PROTOCOL_TEXTS } from '../../../protocols/texts.ts';
+import { textsOf, DEFAULT_PROTOCOL } from '../../../protocols/catalog.ts';
 import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
 import { settingLabel } from '../../../core/narration/describe-input.ts';
 
 export function WhatIfComparison({ frame, change }: { readonly frame: WhatIfFrame; readonly change: WhatIfConfigChange }) {
-  const protocol = useRunState((s) => s.frame?.config.protocol ?? 'multi-paxos');
+  const protocol = useRunState((s) => s.frame?.config.protocol ?? DEFAULT_PROTOCOL);
   const [first, ...rest] = frame.verdict;
   return (
     <>
@@ -31,12 +31,12 @@ export function WhatIfComparison({ frame, change }: { readonly frame: WhatIfFram
       </Status>
       <SideBySideClusters
         names={[
-          change.protocol === undefined ? 'This run' : `This run: ${PROTOCOL_TEXTS[protocol].title}`,
-          `What if: ${describeChange(change, PROTOCOL_TEXTS[change.protocol ?? protocol])}`,
+          change.protocol === undefined ? 'This run' : `This run: ${textsOf({ protocol }).title}`,
+          `What if: ${describeChange(change, textsOf({ protocol: change.protocol ?? protocol }))}`,
         ]}
       />
       <ComparisonTimeline
-        texts={[PROTOCOL_TEXTS[protocol], PROTOCOL_TEXTS[change.protocol ?? protocol]]}
+        texts={[textsOf({ protocol }), textsOf({ protocol: change.protocol ?? protocol })]}
         sides={frame.sides}
         until={frame.until}
         difference={frame.difference}
@@ -58,7 +58,7 @@ function describeChange(change: WhatIfConfigChange, t: ProtocolTexts): string {
     .map(([name, value]) => {
       if (name === 'switches')
         return change.switches!.length === 0 ? 'every rule holds' : `without “${change.switches!.map(formatRuleName).join('”, “')}”`;
-      if (name === 'protocol') return PROTOCOL_TEXTS[change.protocol!].title;
+      if (name === 'protocol') return textsOf({ protocol: change.protocol }).title;
       if (name === 'nodeSyncMicros') return 'other disks';
       return `${settingLabel(name, t).toLowerCase()} ${formatFieldValue(name as ConfigFieldName, value as string)}`;
     })

@@ -10,7 +10,8 @@ import type { EventRecord, EventTrigger, Violation, WorldNote } from '../../../c
 import type { WorldInput } from '../../../core/sim/inputs.ts';
 import { runSeed } from '../../../core/search/run-seed.ts';
 import { makeWorld, type World } from '../../../core/sim/world.ts';
-import { PAXOS_CHECK_TITLES, PaxosChecks } from './paxos-checks.ts';
+import { PAXOS_CHECK_TITLES } from './titles.ts';
+import { PaxosChecks } from './paxos-checks.ts';
 
 /** Feeds synthetic events to the checks of an idle five-node world. */
 class CheckHarness {

@@ -15,15 +15,8 @@ import { seedChecksFromDisks } from './seed-from-disks.ts';
 import { MembershipTracker } from './membership-tracker.ts';
 import { PromiseChecker } from './promise-checker.ts';
 import { ReadChecker } from '../../../core/checks/read-checker.ts';
-import {
-  makeFinding,
-  emptyCheckCounts,
-  formatNodesOrNobody,
-  type InvariantFinding,
-  type CheckCounts,
-} from '../../../core/checks/findings.ts';
-
-export { PAXOS_CHECK_TITLES } from '../../../core/checks/findings.ts';
+import { emptyCheckCounts } from './titles.ts';
+import { makeFinding, formatNodesOrNobody, type InvariantFinding, type CheckCounts } from '../../../core/checks/findings.ts';
 
 /** Note kinds that at least one check uses. */
 const CHECKED_NOTE_KINDS: ReadonlySet<NodeNote['kind']> = new Set([

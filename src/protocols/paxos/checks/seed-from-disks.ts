@@ -14,7 +14,8 @@ import type { ApplyChecker } from './apply-checker.ts';
 import type { ChosenEntry, ChoiceTracker } from './choice-tracker.ts';
 import type { PromiseChecker } from './promise-checker.ts';
 import type { ReadChecker } from '../../../core/checks/read-checker.ts';
-import { emptyCheckCounts, type InvariantFinding } from '../../../core/checks/findings.ts';
+import { emptyCheckCounts } from './titles.ts';
+import type { InvariantFinding } from '../../../core/checks/findings.ts';
 
 /** Event number for anything that happened before the run. */
 const BEFORE_RUN = -1;

@@ -20,7 +20,8 @@ import {
   type WrittenLog,
 } from './raft-logs.ts';
 import { ReadChecker } from '../../../core/checks/read-checker.ts';
-import { makeFinding, RAFT_CHECK_TITLES, type InvariantFinding, type CheckCounts } from '../../../core/checks/findings.ts';
+import { RAFT_CHECK_TITLES } from './titles.ts';
+import { makeFinding, type InvariantFinding, type CheckCounts } from '../../../core/checks/findings.ts';
 
 /** An entry that a leader has committed. Immutable. */
 export interface CommittedEntry extends RaftLogEntry {

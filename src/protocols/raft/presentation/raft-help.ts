@@ -1,7 +1,12 @@
 import type { ProtocolHelp } from '../../../core/narration/protocol-texts.ts';
+import { RAFT_SWITCHES } from '../algorithm/settings.ts';
+import { RAFT_CHECK_TITLES } from '../checks/titles.ts';
 
 export const RAFT_HELP: ProtocolHelp = {
   specFile: 'raft/SPEC.md',
+  switches: RAFT_SWITCHES,
+  checkTitles: RAFT_CHECK_TITLES,
+  membershipChanges: 'Raft adds or removes one server directly. Any other change goes through joint consensus.',
   election: 'Election: who may lead',
   replication: 'Replication: entries for the log',
   colors: 'The colour stands for the term of the message, not for a node. Each card shows the term of its node.',

@@ -3,7 +3,7 @@ import { randomBelow, randomChance, makeRandomStream, pickRandom, type RandomStr
 import type { NodeId } from '../../../base/units.ts';
 import type { WorldConfig } from '../../../core/sim/config.ts';
 import type { WorldInput } from '../../../core/sim/inputs.ts';
-import type { AnySwitch } from '../../../core/sim/switches.ts';
+import type { AnySwitch } from '../../help.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
 import { latestMembersOf, type FaultScriptFactory } from '../../../core/search/fault-injector.ts';
 import { LOW_LATENCY_CONFIG } from '../../../core/search/random-config.ts';

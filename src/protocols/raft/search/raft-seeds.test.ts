@@ -2,7 +2,7 @@
 // search must find a violation.
 import { describe, expect, it } from 'vitest';
 import { seedRanges } from '../../../base/tier-testing.ts';
-import type { AnySwitch } from '../../../core/sim/switches.ts';
+import type { AnySwitch } from '../../help.ts';
 import { RAFT_VIOLATION_SEEDS } from '../../../core/search/known-seeds-testing.ts';
 import { replayRun, runSeed, runSeedOnBoth, SEARCH_DEFAULTS, type SeedOutcome } from '../../../core/search/run-seed.ts';
 import { shrinkFailingRun } from '../../../core/search/shrink.ts';

@@ -22,6 +22,7 @@ import {
 } from './command.ts';
 import { RecentCommands } from './RecentCommands.tsx';
 import './clients.css';
+import { DEFAULT_PROTOCOL } from '../../../protocols/catalog.ts';
 
 const OPERATIONS: readonly { readonly value: Operation['op']; readonly label: string; readonly says: string }[] = [
   { value: 'put', label: 'put', says: 'Sets the key to the value.' },
@@ -55,7 +56,7 @@ interface ReadModeSelectProps {
 
 /** Read mode selector (Q1–Q5). Leases are fixed when a world starts, so the help text explains the fallback if there are none. */
 function ReadModeSelect({ mode, disabled, onChange }: ReadModeSelectProps) {
-  const protocol = useRunState((s) => s.frame?.config.protocol ?? 'multi-paxos');
+  const protocol = useRunState((s) => s.frame?.config.protocol ?? DEFAULT_PROTOCOL);
   const leader = useRunState((s) => s.frame?.config.leaseMicros ?? 0) > 0;
   const follower = useRunState((s) => s.frame?.config.followerLeaseMicros ?? 0) > 0;
   return (

@@ -1,7 +1,7 @@
 // Renders a config field as the control that its table entry specifies. `LiveField` also sends each change to the running world.
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { Dices, RotateCcw } from 'lucide-react';
-import { validateConfigField, DEFAULT_CONFIG, type ConfigFieldName, type ProtocolName } from '../../../core/sim/config.ts';
+import { validateConfigField, DEFAULT_CONFIG, type ConfigFieldName } from '../../../core/sim/config.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import { setConfigField } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';
@@ -9,7 +9,6 @@ import { IconButton } from '../../kit/Button.tsx';
 import { Segmented, Select, Switch } from '../../kit/ChoiceControls.tsx';
 import { NumberField, TextField } from '../../kit/Field.tsx';
 import { Slider } from '../../kit/Slider.tsx';
-import { textsOf } from '../../../protocols/texts.ts';
 import { settingLabel } from '../../../core/narration/describe-input.ts';
 import {
   isChoiceOffered,
@@ -17,11 +16,11 @@ import {
   choiceLabel,
   describeChoice,
   formatFieldNumber,
-  isFieldUsedBy,
   sliderRangeFor,
   type FieldValue,
 } from './field-values.ts';
 import './controls.css';
+import { type ProtocolName, textsOf, DEFAULT_PROTOCOL, usesSetting } from '../../../protocols/catalog.ts';
 
 interface FieldControlProps {
   readonly name: ConfigFieldName;
@@ -37,10 +36,10 @@ interface FieldControlProps {
 const MAX_SHORT_LABEL_LENGTH = 5;
 
 export function FieldControl({ name, value, note, disabled = false, protocol: protocolProp, onCommit }: FieldControlProps) {
-  const protocol = useRunState((s) => protocolProp ?? s.frame?.config.protocol ?? 'multi-paxos');
+  const protocol = useRunState((s) => protocolProp ?? s.frame?.config.protocol ?? DEFAULT_PROTOCOL);
 
   const spec = CONFIG_FIELDS[name];
-  if (!isFieldUsedBy(name, protocol)) return null;
+  if (!usesSetting({ protocol }, name)) return null;
   const shared = { label: settingLabel(name, textsOf({ protocol })), sentence: describeSetting(name, protocol), note, disabled };
   if (spec.type === 'flag') return <Switch {...shared} checked={value === true} onChange={onCommit} />;
   if (spec.type === 'choice') {

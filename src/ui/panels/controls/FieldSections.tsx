@@ -2,15 +2,15 @@
 // draft.
 import { useState, type ReactNode } from 'react';
 import { ChevronRight } from 'lucide-react';
-import { DEFAULT_CONFIG, type WorldConfig, type ConfigFieldName, type ProtocolName } from '../../../core/sim/config.ts';
+import { DEFAULT_CONFIG, type WorldConfig, type ConfigFieldName } from '../../../core/sim/config.ts';
 import { REGIONS_SECTION } from '../../../core/sim/region-fields.ts';
 import { useRunState } from '../../state/run-state.ts';
-import { textsOf } from '../../../protocols/texts.ts';
 import { capitalize } from '../../../base/format.ts';
 import { setDraftField, useWorldDraft } from './world-draft.ts';
 import { FieldControl, LiveField } from './FieldControl.tsx';
-import { formatFieldValue, isFieldUsedBy, sectionsInGroup, type FieldGroup } from './field-values.ts';
+import { formatFieldValue, sectionsInGroup, type FieldGroup } from './field-values.ts';
 import { APPLIES_IMMEDIATELY_NOTE } from './LiveFields.tsx';
+import { type ProtocolName, textsOf, usesSetting } from '../../../protocols/catalog.ts';
 
 export const NEEDS_NEW_WORLD_NOTE = 'changes begin a new world';
 
@@ -35,7 +35,7 @@ interface CollapsibleSectionProps {
 function CollapsibleSection({ title, note, fields, children }: CollapsibleSectionProps) {
   const config = useRunState((s) => s.frame?.config) ?? DEFAULT_CONFIG;
   const [open, setOpen] = useState(false);
-  if (!fields.some((name) => isFieldUsedBy(name, config.protocol))) return null;
+  if (!fields.some((name) => usesSetting(config, name))) return null;
   return (
     <details className="controls-fold" open={open} onToggle={(e) => setOpen(e.currentTarget.open)}>
       <summary>

@@ -11,8 +11,7 @@ import { Button } from '../../kit/Button.tsx';
 import { Segmented } from '../../kit/ChoiceControls.tsx';
 import { Section } from '../../kit/Panel.tsx';
 import { Status } from '../../kit/Status.tsx';
-import { textsOf } from '../../../protocols/texts.ts';
-import { helpOf } from '../../../protocols/help.ts';
+import { textsOf } from '../../../protocols/catalog.ts';
 import { APPLIES_IMMEDIATELY_NOTE } from './LiveFields.tsx';
 import {
   describePendingChange,
@@ -22,6 +21,7 @@ import {
   validateMemberChange,
   describeMember,
 } from './membership.ts';
+import { helpOf } from '../../../protocols/help.ts';
 
 /** Limited because votes are counted in a bit mask (core/sim/apply-input.ts). */
 const MAX_NODES = 15;
@@ -77,8 +77,8 @@ function MembershipForm({ frame, disabled }: { readonly frame: Frame; readonly d
         ))}
       </ul>
       <LostMembers frame={frame} policy={policy} disabled={disabled} />
-      {frame.config.protocol === 'raft' ? (
-        <p className="kit-sentence">Raft adds or removes one server directly. Any other change goes through joint consensus.</p>
+      {helpOf(frame.config).membershipChanges !== null ? (
+        <p className="kit-sentence">{helpOf(frame.config).membershipChanges}</p>
       ) : (
         <Segmented
           label="How the change is made"

@@ -8,7 +8,7 @@ import { openNewCluster } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
-import { textsOf } from '../../../protocols/texts.ts';
+import { textsOf } from '../../../protocols/catalog.ts';
 import { clearWorldDraft, describeDraftChanges, applyDraftToConfig, useWorldDraft, formatWorldTitle } from './world-draft.ts';
 
 export function NewWorldBar() {

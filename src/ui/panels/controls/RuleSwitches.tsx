@@ -6,7 +6,7 @@ import { useRunState } from '../../state/run-state.ts';
 import { Button } from '../../kit/Button.tsx';
 import { Switch } from '../../kit/ChoiceControls.tsx';
 import { Section } from '../../kit/Panel.tsx';
-import { textsOf } from '../../../protocols/texts.ts';
+import { textsOf } from '../../../protocols/catalog.ts';
 import { helpOf } from '../../../protocols/help.ts';
 import { applyDraftToConfig, setDraftSwitch, useWorldDraft } from './world-draft.ts';
 import { NEEDS_NEW_WORLD_NOTE } from './FieldSections.tsx';

@@ -1,7 +1,7 @@
 // Disk faults that take only a node as argument, with their descriptions and availability.
 import { formatAddress } from '../../../base/units.ts';
 import type { NodeFrame } from '../../../core/view/frame.ts';
-import { textsOf } from '../../../protocols/texts.ts';
+import { textsOf } from '../../../protocols/catalog.ts';
 
 export interface DiskFaultOption {
   readonly act: 'crash' | 'crash-write' | 'restart' | 'fill' | 'free' | 'battery' | 'lose';

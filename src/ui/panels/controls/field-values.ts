@@ -1,12 +1,12 @@
 // Display units, scales and steps of config fields. The fields and their ranges are defined in core/sim/config.ts, and values keep that
 // table's units.
 import { capitalize, formatDuration } from '../../../base/format.ts';
-import type { WorldConfig, ConfigFieldName, ProtocolName } from '../../../core/sim/config.ts';
+import type { WorldConfig, ConfigFieldName } from '../../../core/sim/config.ts';
 import type { FieldSpec } from '../../../core/sim/field-spec.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import { formatInteger } from '../../../base/units.ts';
-import { PROTOCOL_TEXTS } from '../../../protocols/texts.ts';
 import { helpOf } from '../../../protocols/help.ts';
+import { type ProtocolName, textsOf, protocolNames, usesSetting } from '../../../protocols/catalog.ts';
 
 export type FieldValue = number | string | boolean;
 export type FieldGroup = FieldSpec['group'];
@@ -52,7 +52,7 @@ export function formatFieldNumber(name: ConfigFieldName, value: number): string 
 
 export function formatFieldValue(name: ConfigFieldName, value: FieldValue): string {
   if (typeof value === 'number') return formatFieldNumber(name, value);
-  if (name === 'protocol') return PROTOCOL_TEXTS[value as ProtocolName].title;
+  if (name === 'protocol') return textsOf({ protocol: value as ProtocolName }).title;
   return typeof value === 'boolean'
     ? value
       ? 'on'
@@ -70,12 +70,12 @@ interface ChoiceText {
 /** Labels and help text for choices whose name is not enough. */
 const CHOICE_TEXTS: Partial<Record<ConfigFieldName, Readonly<Record<string, ChoiceText>>>> = {
   election: { ble: { label: 'BLE', description: 'Ballot leader election, as in Omni-Paxos.' } },
-  protocol: { 'multi-paxos': { label: PROTOCOL_TEXTS['multi-paxos'].title, description: '' } },
+  protocol: Object.fromEntries(protocolNames().map((protocol) => [protocol, { label: textsOf({ protocol }).title, description: '' }])),
   readMode: {
     log: { label: 'Through the log', description: (protocol) => helpOf({ protocol }).logRead },
     quorum: {
       label: 'Leader, asking a quorum',
-      description: (protocol) => `No ${PROTOCOL_TEXTS[protocol].entry}; one round trip in which a quorum confirms that it still leads.`,
+      description: (protocol) => `No ${textsOf({ protocol }).entry}; one round trip in which a quorum confirms that it still leads.`,
     },
     'leader-lease': { label: 'Leader’s lease', description: 'The leader answers alone while its lease lasts; otherwise it asks a quorum.' },
     'follower-lease': { label: 'Follower’s lease', description: 'A follower answers alone while the leader’s grant lasts.' },
@@ -86,11 +86,11 @@ const CHOICE_TEXTS: Partial<Record<ConfigFieldName, Readonly<Record<string, Choi
     each: { label: 'Each record', description: 'One sync for every record; answers wait for theirs.' },
     early: {
       label: 'Early · unsafe',
-      description: (protocol) => `Answers leave before the sync: a crash takes back what was said. Not ${PROTOCOL_TEXTS[protocol].family}.`,
+      description: (protocol) => `Answers leave before the sync: a crash takes back what was said. Not ${textsOf({ protocol }).family}.`,
     },
     background: {
       label: 'Background · unsafe',
-      description: (protocol) => `Answers leave at once, syncs come now and then. Not ${PROTOCOL_TEXTS[protocol].family}.`,
+      description: (protocol) => `Answers leave at once, syncs come now and then. Not ${textsOf({ protocol }).family}.`,
     },
   },
 };
@@ -103,7 +103,7 @@ export function describeChoice(name: ConfigFieldName, choice: string, protocol: 
 
 /** A protocol without follower leases does not offer reads under them. The `current` choice is always offered. */
 export const isChoiceOffered = (choice: string, current: string, protocol: ProtocolName): boolean =>
-  choice === current || choice !== 'follower-lease' || isFieldUsedBy('followerLeaseMicros', protocol);
+  choice === current || choice !== 'follower-lease' || usesSetting({ protocol }, 'followerLeaseMicros');
 
 export const describeSetting = (name: ConfigFieldName, protocol: ProtocolName): string =>
   helpOf({ protocol }).settings[name] ?? CONFIG_FIELDS[name].does;
@@ -140,6 +140,3 @@ export function nodeSyncLatencies(
     return { node: i + 1, micros: own ?? config.syncMicros, own: own !== null };
   });
 }
-
-export const isFieldUsedBy = (name: ConfigFieldName, protocol: ProtocolName): boolean =>
-  (CONFIG_FIELDS[name].only ?? protocol) === protocol;

@@ -1,7 +1,7 @@
 // Validates membership changes and describes each node's membership.
 import { formatAddress, type NodeId } from '../../../base/units.ts';
 import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
-import { textsOf } from '../../../protocols/texts.ts';
+import { textsOf } from '../../../protocols/catalog.ts';
 
 type MembershipFrame = Pick<Frame, 'nodes' | 'leader' | 'members' | 'log' | 'config'>;
 

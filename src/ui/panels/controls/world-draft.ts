@@ -2,9 +2,11 @@
 import { create } from 'zustand';
 import type { WorldConfig, ConfigFieldName } from '../../../core/sim/config.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
-import { ALL_SWITCHES, switchesOf, type AnySwitch } from '../../../core/sim/switches.ts';
+import type { AnySwitch } from '../../../protocols/help.ts';
+import { ALL_SWITCHES, switchesOf } from '../../../core/sim/switches.ts';
 import { formatRuleName } from './rule-labels.ts';
 import { formatFieldValue, type FieldValue } from './field-values.ts';
+import { textsOf, usesSetting } from '../../../protocols/catalog.ts';
 
 export interface WorldDraft {
   readonly fields: Partial<Record<ConfigFieldName, FieldValue>>;
@@ -58,6 +60,6 @@ const formatRules = (names: readonly AnySwitch[]): string =>
 export function formatWorldTitle(config: WorldConfig): string {
   const size = config.nodes === 1 ? '1 node' : `${config.nodes} nodes`;
   if (config.switches.length > 0) return `Broken: ${config.switches.join(', ')} (${size}, seed ${config.seed})`;
-  if (config.protocol === 'raft') return `Raft: ${size}, seed ${config.seed}`;
+  if (!usesSetting(config, 'election')) return `${textsOf(config).title}: ${size}, seed ${config.seed}`;
   return `${size}, seed ${config.seed}${config.election === 'eager' ? '' : `, ${config.election}`}`;
 }

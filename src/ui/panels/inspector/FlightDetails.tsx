@@ -13,7 +13,7 @@ import { Button } from '../../kit/Button.tsx';
 import { Section } from '../../kit/Panel.tsx';
 import { MessageShapeIcon } from '../stage/StageLegend.tsx';
 import { getMessageActions } from '../stage/stage-actions.ts';
-import { textsOf } from '../../../protocols/texts.ts';
+import { textsOf } from '../../../protocols/catalog.ts';
 import { InspectorActions } from './InspectorActions.tsx';
 import { PropertyList, InspectorSummary, NodeName } from './PropertyList.tsx';
 

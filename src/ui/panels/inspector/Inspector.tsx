@@ -6,7 +6,7 @@ import { useRunState } from '../../state/run-state.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { Panel } from '../../kit/Panel.tsx';
-import { textsOf } from '../../../protocols/texts.ts';
+import { textsOf } from '../../../protocols/catalog.ts';
 import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
 import { useProtocolTexts } from '../../state/protocol-texts.ts';
 import { capitalize } from '../../../base/format.ts';

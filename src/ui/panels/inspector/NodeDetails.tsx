@@ -9,7 +9,7 @@ import { DiskDetails } from './DiskDetails.tsx';
 import { BallotLabel, PropertyList, InspectorSummary, NodeName, type PropertyEntry } from './PropertyList.tsx';
 import { LastRecovery } from './LastRecovery.tsx';
 import { getNodeActions } from '../stage/stage-actions.ts';
-import { textsOf } from '../../../protocols/texts.ts';
+import { textsOf } from '../../../protocols/catalog.ts';
 import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
 import { optionalNodeProperties } from './node-properties.ts';
 import { StoredLog } from './StoredLog.tsx';

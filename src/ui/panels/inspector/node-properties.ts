@@ -2,7 +2,7 @@
 import { capitalize, formatDuration, plural } from '../../../base/format.ts';
 import type { CheckpointFrame, Frame, LeaseFrame, NodeFrame } from '../../../core/view/frame.ts';
 import { formatInteger, formatTime, formatAddress } from '../../../base/units.ts';
-import { textsOf } from '../../../protocols/texts.ts';
+import { textsOf } from '../../../protocols/catalog.ts';
 import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
 
 type Entry = readonly [name: string, value: string];

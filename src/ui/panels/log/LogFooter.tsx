@@ -9,7 +9,7 @@ import {
   describeSlotMembers,
   describeTruthCell,
 } from '../../../core/view/describe-log.ts';
-import { textsOf } from '../../../protocols/texts.ts';
+import { textsOf } from '../../../protocols/catalog.ts';
 import { capitalize } from '../../../base/format.ts';
 
 const LEGEND_STATES = ['written', 'voted', 'chosen', 'applied'] as const;

@@ -18,7 +18,7 @@ import { useGridSize, type GridSize } from './use-grid-size.ts';
 import { scrollLogTo, useSyncLogView } from './use-log-view.ts';
 import { useLogScrollGestures } from './use-log-scroll.ts';
 import { describeLogRow, describeTruthCell, formatLogWindow } from '../../../core/view/describe-log.ts';
-import { textsOf } from '../../../protocols/texts.ts';
+import { textsOf } from '../../../protocols/catalog.ts';
 import './log.css';
 
 export function LogGrid({ heading }: { readonly heading?: ReactNode }) {

@@ -5,7 +5,7 @@ import { hoverCommand, selectItem } from '../../state/actions.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import type { CellFrame, Frame } from '../../../core/view/frame.ts';
 import { findAmbiguousBallotSlots } from '../../../core/view/describe-log.ts';
-import { textsOf } from '../../../protocols/texts.ts';
+import { textsOf } from '../../../protocols/catalog.ts';
 import { LogCell } from './LogCell.tsx';
 import { firstSlotToReveal, moveGridFocus, nodeOfRow, visibleSlotRange, type LogGridPosition } from './columns.ts';
 import { LogBands, SlotNumberRow, LogRowLabel } from './GridParts.tsx';

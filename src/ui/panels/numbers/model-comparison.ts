@@ -7,8 +7,8 @@ import type { ReadMode } from '../../../protocols/common/client-messages.ts';
 import type { WorldConfig } from '../../../core/sim/config.ts';
 import { predictSteadyLoad, predictCapacity, findUnmodeledFeature } from '../../../core/metrics/performance-model.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { textsOf } from '../../../protocols/texts.ts';
 import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
+import { textsOf, usesSetting } from '../../../protocols/catalog.ts';
 
 export interface MetricComparison {
   readonly name: string;
@@ -51,7 +51,7 @@ export function compareWithModel(
       figure(
         `${t.phase1} round trips`,
         (f) => perCommand(f, f.phase1Rounds),
-        config.election === 'basic' && config.protocol !== 'raft' ? '1' : '0',
+        config.election === 'basic' && usesSetting(config, 'election') ? '1' : '0',
       ),
       figure(`${t.phase2} round trips`, (f) => perCommand(f, f.phase2Rounds), config.batchSize > 1 ? model.rounds : '1'),
     ],

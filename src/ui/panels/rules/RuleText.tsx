@@ -1,7 +1,6 @@
 // Displays the text of one rule from SPEC.md.
 import { parseInlineMarkdown } from '../../../core/markdown/markup.ts';
-import { ALL_CHECK_TITLES } from '../../../core/checks/findings.ts';
-import type { ProtocolName } from '../../../core/sim/config.ts';
+import type { ProtocolName } from '../../../protocols/catalog.ts';
 import { Markup } from '../../kit/Markup.tsx';
 import { helpOf } from '../../../protocols/help.ts';
 import { parseSpecRules } from './rules.ts';
@@ -11,7 +10,7 @@ const SPECS = import.meta.glob<string>('./*/SPEC.md', { base: '../../../protocol
 const RULES = new Map(Object.entries(SPECS).map(([path, spec]) => [path, parseSpecRules(spec)]));
 
 export function RuleText({ code, protocol }: { readonly code: string; readonly protocol?: ProtocolName | undefined }) {
-  const check = ALL_CHECK_TITLES[code];
+  const check = helpOf({ protocol }).checkTitles[code];
   const rule = RULES.get(`./${helpOf({ protocol }).specFile}`)?.get(code) ?? (check && { code, about: 'A check', text: check });
   if (!rule) return null;
   return (

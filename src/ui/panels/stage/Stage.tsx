@@ -14,7 +14,7 @@ import { StageLegend } from './StageLegend.tsx';
 import { buildStageMenu, findStageTarget } from './stage-menu.ts';
 import { StageSvg } from './StageSvg.tsx';
 import { describeOpeningProgress } from '../start/describe-status.ts';
-import { textsOf } from '../../../protocols/texts.ts';
+import { textsOf } from '../../../protocols/catalog.ts';
 import { useStageSize } from './use-stage-size.ts';
 import './stage.css';
 import './flights.css';

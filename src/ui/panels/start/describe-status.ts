@@ -5,8 +5,8 @@ import { hasFlexibleQuorums } from '../../../core/sim/quorums.ts';
 import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
 import type { RunOpeningStatus } from '../../state/run-state.ts';
 import { formatInteger } from '../../../base/units.ts';
-import { textsOf } from '../../../protocols/texts.ts';
 import { getActiveMembership } from './active-membership.ts';
+import { textsOf, usesSetting } from '../../../protocols/catalog.ts';
 
 export function describeCurrentFrame(frame: Frame, playing: boolean): string {
   const { violation } = frame;
@@ -49,7 +49,7 @@ function describeLeader(frame: Frame): string {
     return `n${leader.node} leads in ${t.nameBallot(leader.ballot.text)}.`;
   if (nodes.every((n) => n.status !== 'up' || n.witness === true) && nodes.some((n) => n.status === 'up'))
     return 'Nobody leads: only witnesses are up.';
-  if (candidate === undefined && frame.config.protocol === 'multi-paxos' && frame.config.election === 'ble')
+  if (candidate === undefined && usesSetting(frame.config, 'election') && frame.config.election === 'ble')
     return 'Nobody leads: the nodes find out who reaches a quorum.';
   if (candidate === undefined)
     return frame.config.election === 'eager'

@@ -2,7 +2,7 @@
 import { formatAddress, type NodeId } from '../../../base/units.ts';
 import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
 import type { RunFrame } from '../../../runtime/host/protocol.ts';
-import { textsOf } from '../../../protocols/texts.ts';
+import { textsOf } from '../../../protocols/catalog.ts';
 import { getActiveMembership } from './active-membership.ts';
 import type { CommandId } from '../../state/feature-registry.ts';
 

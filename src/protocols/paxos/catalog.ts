@@ -1,0 +1,22 @@
+import type { ProtocolInfo } from '../../core/sim/protocol-info.ts';
+import { PAXOS_TEXTS } from './presentation/paxos-texts.ts';
+
+export const PAXOS_INFO: ProtocolInfo = {
+  texts: PAXOS_TEXTS,
+  ownSettings: [
+    'election',
+    'catchUpMicros',
+    'alpha',
+    'batchMicros',
+    'checkpointPolicy',
+    'checkpointWaitMicros',
+    'followerLeaseMicros',
+    'thrifty',
+    'quorum1',
+    'quorum2',
+    'witnesses',
+  ],
+  supportsStateExports: true,
+  supportsPerformanceModel: true,
+  supportsLogGaps: true,
+};

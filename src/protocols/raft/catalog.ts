@@ -1,0 +1,11 @@
+import type { ProtocolInfo } from '../../core/sim/protocol-info.ts';
+import { RAFT_TEXTS } from './presentation/raft-texts.ts';
+
+export const RAFT_INFO: ProtocolInfo = {
+  texts: RAFT_TEXTS,
+  ownSettings: [],
+  supportsStateExports: false,
+  // The model does not cover followers that reject reordered entries, after which the leader sends several in one message.
+  supportsPerformanceModel: false,
+  supportsLogGaps: false,
+};
