@@ -90,6 +90,17 @@ export default tseslint.config(
     },
   },
   {
+    files: ['src/**/*.{ts,tsx}'],
+    ignores: [...TESTS, ...TEST_SUPPORT, 'src/ui/kit/observe-size.ts'],
+    rules: {
+      'no-restricted-globals': [
+        'error',
+        { name: 'URLSearchParams', message: 'Use src/base/url-fragment.ts.' },
+        { name: 'ResizeObserver', message: 'Use src/ui/kit/observe-size.ts.' },
+      ],
+    },
+  },
+  {
     files: DETERMINISTIC,
     ignores: TESTS,
     rules: {

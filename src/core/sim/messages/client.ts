@@ -11,7 +11,7 @@ export const CLIENT_MESSAGES: MessageTable<ClientMessage> = {
     answers: false,
     label: (m) => formatOperation(m.operation),
     name: (m) => `Request (${formatCommandId(m.session, m.sequence)})`,
-    line: (m) => `Request ${formatSession(m.session)}#${m.sequence} ${formatOperation(m.operation)}${modeSuffix(m.mode)}`,
+    line: (m) => `Request ${formatCommandId(m.session, m.sequence)} ${formatOperation(m.operation)}${modeSuffix(m.mode)}`,
     fields: (m) => [
       ['Session', formatSession(m.session)],
       ['Request', `number ${m.sequence}`],
@@ -25,7 +25,7 @@ export const CLIENT_MESSAGES: MessageTable<ClientMessage> = {
     label: (m) => replyText(m.result),
     name: (m) => `answer to ${formatCommandId(m.session, m.sequence)}`,
     line: (m) =>
-      `Reply ${formatSession(m.session)}#${m.sequence} ${printResult(m.result)}${modeSuffix(m.mode)}${m.behind === 0 ? '' : `, ${m.behind} behind`}`,
+      `Reply ${formatCommandId(m.session, m.sequence)} ${printResult(m.result)}${modeSuffix(m.mode)}${m.behind === 0 ? '' : `, ${m.behind} behind`}`,
     fields: (m) => [
       ['Session', formatSession(m.session)],
       ['Request', `number ${m.sequence}`],
@@ -44,7 +44,7 @@ export const CLIENT_MESSAGES: MessageTable<ClientMessage> = {
     answers: true,
     label: (m) => (m.leader === 0 ? 'No leader known' : `Ask n${m.leader}`),
     name: (m) => `Redirect (${formatCommandId(m.session, m.sequence)})`,
-    line: (m) => `Redirect ${formatSession(m.session)}#${m.sequence} to ${m.leader === 0 ? 'nobody' : formatAddress(m.leader)}`,
+    line: (m) => `Redirect ${formatCommandId(m.session, m.sequence)} to ${m.leader === 0 ? 'nobody' : formatAddress(m.leader)}`,
     fields: (m) => [
       ['Session', formatSession(m.session)],
       ['Request', `number ${m.sequence}`],

@@ -14,6 +14,7 @@ import type { SubmissionFile } from '../submissions/read-submissions.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { JobSlot } from '../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
+import { makeThrottle } from '../../../ui/state/throttle.ts';
 
 export interface GradingState {
   readonly stage: 'idle' | 'reading' | 'working' | 'done' | 'failed';
@@ -130,11 +131,10 @@ const slot = new JobSlot();
 /** Grades reach the store in batches, because each update recomputes the whole table. */
 const BATCH_MS = 500;
 const batch: GradedSubmission[] = [];
-let batchTimer: ReturnType<typeof setTimeout> | undefined;
+const batchThrottle = makeThrottle(flushBatch, BATCH_MS);
 
 function flushBatch(): void {
-  clearTimeout(batchTimer);
-  batchTimer = undefined;
+  batchThrottle.cancel();
   const added = batch.splice(0).map((result) => [result.id, result] as const);
   useGrading.setState(({ graded }) => ({ progress: 0, graded: new Map([...graded, ...added]) }));
 }
@@ -175,7 +175,7 @@ function applyUpdate(update: GradingUpdate): void {
       return;
     case 'graded':
       batch.push(update.graded);
-      batchTimer ??= setTimeout(flushBatch, BATCH_MS);
+      batchThrottle.schedule();
   }
 }
 

@@ -16,7 +16,7 @@ import {
 import { PRACTICE_LEVELS, makeExercise, type ExerciseStep } from './exercise.ts';
 import { describeNodeKnowledge } from './node-knowledge.ts';
 import { recordFirstAttempt, rulesToPractice } from './score.ts';
-import { engineEffects, firstWrittenRecord } from './situation.ts';
+import { incomingMessage, engineEffects, firstWrittenRecord } from './situation.ts';
 
 const SEEDS = Array.from({ length: 12 }, (_, i) => i + 1);
 const exercises = PRACTICE_LEVELS.flatMap((level) => SEEDS.map((seed) => makeExercise(level, seed)));
@@ -95,8 +95,9 @@ group('the judge', () => {
       const fault = gradePracticeAnswers(situation, parts, move);
       // An accepted answer is the engine's own, except that a reply may leave at once if its promise or vote is already synced.
       const correct = engineAnswers(situation, parts);
-      const isDurable =
-        correct['write']?.[0] === 'nothing' && !situation.unsynced.some((r) => r.type === (decision === 'accept' ? 'vote' : 'promise'));
+      const slot = incomingMessage(situation, 'Accept')?.slot;
+      const isPending = situation.unsynced.some((r) => (slot === undefined ? r.type === 'promise' : r.type === 'vote' && r.slot === slot));
+      const isDurable = correct['write']?.[0] === 'nothing' && !isPending;
       const acceptable = isDurable && 'leave' in correct ? [correct, { ...correct, leave: ['now'] }] : [correct];
       if (fault !== null) expect(fault.rule).toBe(rule);
       else expect(acceptable).toContainEqual(move);

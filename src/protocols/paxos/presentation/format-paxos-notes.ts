@@ -3,7 +3,7 @@ import { assertNever } from '../../../base/assert.ts';
 import { formatAddress, type NodeId, type Slot } from '../../../base/units.ts';
 import { formatBallot } from '../../common/ballot.ts';
 import type { NodeNote } from '../algorithm/effects.ts';
-import { formatEntry, formatSession } from '../../common/entry.ts';
+import { formatCommandId, formatEntry } from '../../common/entry.ts';
 import { formatCommonNote } from '../../../core/scenario/format-common-note.ts';
 
 const names = (nodes: readonly NodeId[]): string => nodes.map(formatAddress).join(' ');
@@ -110,7 +110,7 @@ function formatLease(n: Extract<NodeNote, { kind: 'lease' }>): string {
 }
 
 function formatRead(n: Extract<NodeNote, { kind: 'read' }>): string {
-  const read = `read ${formatSession(n.session)}#${n.sequence}`;
+  const read = `read ${formatCommandId(n.session, n.sequence)}`;
   if (n.stage === 'asked') return `${read} waits (${n.mode})`;
   if (n.stage === 'confirmed') return `${read} confirmed by ${n.by} at ${n.index}`;
   return `${read} answered at ${n.index}${n.behind === 0 ? '' : `, ${n.behind} behind`}`;
