@@ -1,7 +1,7 @@
 // Stepping and scrubbing in both directions. Returning to an event must give the same digest.
 import { titleOnlyAnnotations } from '../src/core/history/run-annotations.ts';
 import { openScenario } from '../src/core/scenario/open-scenario.ts';
-import { makeWorld } from '../src/core/sim/world.ts';
+import { makePaxosWorld } from '../src/protocols/paxos/simulation/paxos-world.ts';
 import { writeTrace, type TraceDigest } from '../src/core/trace/trace-file.ts';
 import { CALM_SCENARIO, expect, test } from './lab.ts';
 
@@ -13,7 +13,7 @@ function longRun(): string {
   if (!opened.ok) throw new Error(opened.error);
   const { header } = opened.value;
   const branch = { id: 1, name: 'First run', parent: null, forkEvent: 0, tip: MANY_EVENTS };
-  const world = makeWorld(header);
+  const world = makePaxosWorld(header);
   const digests: TraceDigest[] = [];
   while (world.events < MANY_EVENTS && world.step() !== null)
     if (world.events % 8_000 === 0 || world.events === MANY_EVENTS) digests.push({ event: world.events, digest: world.digest() });

@@ -10,7 +10,8 @@ import { openScenario } from '../src/core/scenario/open-scenario.ts';
 import { PaxosChecks } from '../src/protocols/paxos/checks/paxos-checks.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../src/core/sim/config.ts';
 import type { EventQueue, ScheduledEvent } from '../src/core/sim/event-queue.ts';
-import { makeWorld } from '../src/core/sim/world.ts';
+import { makePaxosWorld } from '../src/protocols/paxos/simulation/paxos-world.ts';
+import type { MultiPaxos } from '../src/protocols/paxos/simulation/multi-paxos.ts';
 
 /** The benchmarked cluster: the default config under a load that keeps its window busy. */
 export const BENCH_CONFIG: WorldConfig = { ...DEFAULT_CONFIG, clients: 6, thinkMicros: 2_000, lossPpm: 1_000 };
@@ -96,7 +97,7 @@ export function benchmarkExplorer({ events: states, rounds }: BenchParams): Benc
 
 /** The items that a real run queued, and when. The bare heap loop replays them. */
 interface QueueRecording {
-  readonly scheduled: readonly ScheduledEvent[];
+  readonly scheduled: readonly ScheduledEvent<MultiPaxos>[];
   /** `upTo[i]` is the number of items scheduled by the end of event i. */
   readonly upTo: readonly number[];
 }
@@ -106,9 +107,11 @@ const recordings = new Map<number, QueueRecording>();
 function recordQueue(events: number): QueueRecording {
   const known = recordings.get(events);
   if (known !== undefined) return known;
-  const world = makeWorld({ config: BENCH_CONFIG });
-  const { queue } = (world as unknown as { agenda: EventQueue }).agenda as unknown as { queue: Heap<ScheduledEvent> };
-  const scheduled: ScheduledEvent[] = [...queue.all()];
+  const world = makePaxosWorld({ config: BENCH_CONFIG });
+  const { queue } = (world as unknown as { agenda: EventQueue<MultiPaxos> }).agenda as unknown as {
+    queue: Heap<ScheduledEvent<MultiPaxos>>;
+  };
+  const scheduled: ScheduledEvent<MultiPaxos>[] = [...queue.all()];
   const upTo = [scheduled.length];
   const push = queue.push.bind(queue);
   queue.push = (item) => {
@@ -126,7 +129,7 @@ function recordQueue(events: number): QueueRecording {
 // Baseline that any simulation must pay: allocates the same events, pushes them when the run did, and pops them in order.
 function bareHeap(events: number): void {
   const { scheduled, upTo } = recordQueue(events);
-  const heap = new Heap<ScheduledEvent>();
+  const heap = new Heap<ScheduledEvent<MultiPaxos>>();
   let next = 0;
   let popped = 0;
   for (let i = 0; i <= events; i++) {
@@ -136,7 +139,7 @@ function bareHeap(events: number): void {
   if (popped < 0) throw new Error('unreachable, but the loop has a result');
 }
 
-function cloneScheduled(s: ScheduledEvent): ScheduledEvent {
+function cloneScheduled(s: ScheduledEvent<MultiPaxos>): ScheduledEvent<MultiPaxos> {
   const { at, rank, sequence, cause, what } = s;
   if (what.kind === 'timer') return { at, rank, sequence, cause, what: { kind: 'timer', node: what.node, timer: what.timer } };
   if (what.kind === 'client') return { at, rank, sequence, cause, what: { kind: 'client', session: what.session, what: what.what } };
@@ -153,12 +156,12 @@ function cloneScheduled(s: ScheduledEvent): ScheduledEvent {
 }
 
 function worldOnly(events: number): void {
-  const world = makeWorld({ config: BENCH_CONFIG });
+  const world = makePaxosWorld({ config: BENCH_CONFIG });
   for (let i = 0; i < events; i++) world.step();
 }
 
 function worldAndChecks(events: number): void {
-  const world = makeWorld({ config: BENCH_CONFIG });
+  const world = makePaxosWorld({ config: BENCH_CONFIG });
   const checks = new PaxosChecks(world);
   for (let i = 0; i < events; i++) if (checks.observe(world.step()!, world) !== null) throw new Error('a check spoke in a sound world');
 }

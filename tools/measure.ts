@@ -12,9 +12,11 @@ import { protocolReaderOf } from '../src/core/sim/reader.ts';
 import { RunMeter } from '../src/core/metrics/meter.ts';
 import { predictSteadyLoad, predictCapacity } from '../src/core/metrics/performance-model.ts';
 import { measureSweepPoint, type Sweep } from '../src/features/sweep/model/sweep.ts';
-import { makeWorld, type World } from '../src/core/sim/world.ts';
+import { makePaxosWorld } from '../src/protocols/paxos/simulation/paxos-world.ts';
+import type { World } from '../src/core/sim/world.ts';
 import { parseArguments, readArgumentsOrExit } from '../src/cli/arguments.ts';
 import { runComparisonReport } from './measure-protocols.ts';
+import type { MultiPaxos } from '../src/protocols/paxos/simulation/multi-paxos.ts';
 
 const WARM_UP = ms(2_000);
 const MEASURED = ms(10_000);
@@ -27,13 +29,13 @@ const POLICIES: readonly (readonly [string, Partial<WorldConfig>])[] = [
 ];
 
 interface Run {
-  readonly world: World;
+  readonly world: World<MultiPaxos>;
   readonly meter: RunMeter;
-  readonly see: (record: EventRecord) => void;
+  readonly see: (record: EventRecord<MultiPaxos>) => void;
 }
 
 function start(change: Partial<WorldConfig>): Run {
-  const world = makeWorld({
+  const world = makePaxosWorld({
     config: { ...DEFAULT_CONFIG, jitterMicros: 0, syncJitterPercent: 0, readPercent: 0, checkpointEvery: 0, ...change },
   });
   const meter = new RunMeter();
@@ -52,7 +54,7 @@ function runSteadyState(change: Partial<WorldConfig>): Run {
   return run;
 }
 
-const applyInput = (run: Run, input: WorldInput): EventRecord => {
+const applyInput = (run: Run, input: WorldInput): EventRecord<MultiPaxos> => {
   const record = run.world.apply(input, run.world.now);
   run.see(record);
   return record;

@@ -8,6 +8,7 @@ import type { ClientReply } from '../../protocols/common/client-messages.ts';
 import type { WorldNote } from '../sim/events.ts';
 import { formatCommandId, type Command, type OperationResult } from '../../protocols/common/entry.ts';
 import { formatEventPrefix, makeFinding, formatOperationResult, type InvariantFinding, type CheckCounts } from './findings.ts';
+import type { AnyProtocol } from '../sim/protocol.ts';
 
 /** The state of a key starting at a slot. Immutable. */
 interface KeyVersion {
@@ -83,7 +84,7 @@ export class ReadChecker {
     }
   }
 
-  onWorldNote(n: WorldNote, event: EventNumber): void {
+  onWorldNote(n: WorldNote<AnyProtocol>, event: EventNumber): void {
     if (n.kind === 'invoke' && n.attempt === 1) {
       const told = this.told.get(n.operation.key);
       this.asked.set(n.session, { sequence: n.sequence, key: n.operation.key, since: told?.slot ?? 0, sinceEvent: told?.event ?? -1 });

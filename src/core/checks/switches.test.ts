@@ -6,9 +6,10 @@ import type { EventRecord } from '../sim/events.ts';
 import type { WorldInput } from '../sim/inputs.ts';
 import { PAXOS_VIOLATION_SEEDS } from '../search/known-seeds-testing.ts';
 import { runSeed, SEARCH_DEFAULTS } from '../search/run-seed.ts';
-import { makeWorld } from '../sim/world.ts';
+import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
 import { PAXOS_CHECK_TITLES } from '../../protocols/paxos/checks/titles.ts';
 import { PaxosChecks } from '../../protocols/paxos/checks/paxos-checks.ts';
+import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 
 describe('every switch is caught', () => {
   for (const name of PAXOS_SWITCH_NAMES)
@@ -51,10 +52,10 @@ function staleLeaseRead(seed: number, switches: readonly PaxosSwitchName[]): str
     electionTimeoutMicros: 30_000,
     checkQuorum: false, // Otherwise the leader would step down before its lease expires.
   };
-  const world = makeWorld({ config });
+  const world = makePaxosWorld({ config });
   const checks = new PaxosChecks(world);
   let found: string | null = null;
-  const observe = (record: EventRecord): void => {
+  const observe = (record: EventRecord<MultiPaxos>): void => {
     checks.observe(record, world);
     if (checks.allFound(record.number).some((v) => v.invariant === 'I10')) found = 'I10';
   };

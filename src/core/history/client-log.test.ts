@@ -3,7 +3,7 @@ import { DEFAULT_CONFIG } from '../sim/config.ts';
 import type { RunHeader } from '../sim/inputs.ts';
 import { PAXOS_VIOLATION_SEEDS } from '../search/known-seeds-testing.ts';
 import { runSeed, SEARCH_DEFAULTS } from '../search/run-seed.ts';
-import { makeWorld } from '../sim/world.ts';
+import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
 import { ClientHistory, MAX_HISTORY_OPERATIONS } from '../checks/linearizability/client-history.ts';
 import { checkClientHistory, checkTimelineClients } from './client-log.ts';
 import { drainGenerator } from './searching.ts';
@@ -67,7 +67,7 @@ describe('client history check', () => {
       if (found.violation?.invariant !== 'I10') continue;
       // The live check fires when the reply is sent. The client receives it slightly later.
       const history = new ClientHistory();
-      const world = makeWorld(found.header);
+      const world = makePaxosWorld(found.header);
       const due = new Map(found.journal.map((e) => [e.event, e]));
       while (world.events < found.events + 400) {
         const entry = due.get(world.events);

@@ -1,6 +1,6 @@
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import type { WorldInput, JournalEntry } from '../sim/inputs.ts';
-import { makeWorld } from '../sim/world.ts';
+import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
 import { Timeline, type TimelineOptions } from './timeline.ts';
 
 /** Creates a timeline with the default cluster. Branches are named after the input kind. */
@@ -24,7 +24,7 @@ export function applyUserInput(t: Timeline, input: WorldInput, at = t.shown.at):
 
 /** Reference digest after `event` events, from a fresh world. The loop is independent of the product's replay code on purpose. */
 export function referenceDigest(t: Timeline, event: number): number {
-  const w = makeWorld(t.header);
+  const w = makePaxosWorld(t.header);
   let next = 0;
   while (w.events < event) {
     const entry = t.current.journal[next];

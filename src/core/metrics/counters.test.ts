@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import { RunMeter } from './meter.ts';
-import { makeWorld } from '../sim/world.ts';
+import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
 import { countEvent, makeCounters } from './counters.ts';
 import { TrendCollector } from './trend.ts';
 import { PAXOS_READER } from '../../protocols/paxos/simulation/paxos-reader.ts';
@@ -15,7 +15,7 @@ const WORLDS: readonly (readonly [string, Partial<WorldConfig>])[] = [
 
 describe('messages and commands', () => {
   it.each(WORLDS)('are counted the same by all counters: %s', (_, change) => {
-    const world = makeWorld({ config: { ...DEFAULT_CONFIG, ...change } });
+    const world = makePaxosWorld({ config: { ...DEFAULT_CONFIG, ...change } });
     const [meter, counters, trend] = [new RunMeter(), makeCounters(), new TrendCollector()];
     const rejects = { Prepare: 0, Accept: 0 };
     const others = { phase1: 0, phase2: 0 };
@@ -49,7 +49,7 @@ describe('messages and commands', () => {
   });
 
   it('Rejects occur in both phases', () => {
-    const world = makeWorld({ config: { ...DEFAULT_CONFIG, electionTimeoutMicros: 30_000, preVote: false } });
+    const world = makePaxosWorld({ config: { ...DEFAULT_CONFIG, electionTimeoutMicros: 30_000, preVote: false } });
     const refused = new Set<string>();
     while (world.now < 5_000_000) {
       const { happening: h, sent } = world.step()!;

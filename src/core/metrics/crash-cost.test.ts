@@ -1,13 +1,15 @@
 // Compares the predicted cost of a power failure with the actual loss.
 import { describe, expect, test } from 'vitest';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
-import { makeWorld, type World } from '../sim/world.ts';
+import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
+import type { World } from '../sim/world.ts';
 import { estimateCrashCost } from './crash-cost.ts';
+import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 
 const LOADED: WorldConfig = { ...DEFAULT_CONFIG, clients: 8, thinkMicros: 0, checkpointEvery: 0, readPercent: 0 };
 
 /** Cuts the power and counts the answered commands that are on no disk. */
-function countLostCommands(world: World, answered: readonly string[]): number {
+function countLostCommands(world: World<MultiPaxos>, answered: readonly string[]): number {
   world.apply({ kind: 'power-failure' }, world.now);
   const surviving = new Set<string>();
   for (const n of world.nodes)
@@ -19,8 +21,8 @@ function countLostCommands(world: World, answered: readonly string[]): number {
   return answered.filter((a) => !surviving.has(a)).length;
 }
 
-function run(config: WorldConfig, events: number): { readonly world: World; readonly answered: readonly string[] } {
-  const world = makeWorld({ config });
+function run(config: WorldConfig, events: number): { readonly world: World<MultiPaxos>; readonly answered: readonly string[] } {
+  const world = makePaxosWorld({ config });
   const answered: string[] = [];
   for (let i = 0; i < events; i++)
     for (const n of world.step()!.worldNotes) if (n.kind === 'answered') answered.push(`${n.session}#${n.sequence}`);

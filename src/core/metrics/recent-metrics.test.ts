@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { DEFAULT_CONFIG } from '../sim/config.ts';
-import { makeWorld } from '../sim/world.ts';
+import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
 import { cloneCounters, countEvent, makeCounters, MAX_REPLY_SAMPLES } from './counters.ts';
 import { computeRecentMetrics } from './recent-metrics.ts';
 import { PAXOS_READER } from '../../protocols/paxos/simulation/paxos-reader.ts';
 
 const run = (events: number) => {
-  const world = makeWorld({ config: { ...DEFAULT_CONFIG, thinkMicros: 0, jitterMicros: 0 } });
+  const world = makePaxosWorld({ config: { ...DEFAULT_CONFIG, thinkMicros: 0, jitterMicros: 0 } });
   const counters = makeCounters();
   const advance = (more: number): void => {
     for (let i = 0; i < more; i++) countEvent(counters, PAXOS_READER.common(world.step()!));

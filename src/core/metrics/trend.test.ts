@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { DEFAULT_CONFIG } from '../sim/config.ts';
-import { makeWorld } from '../sim/world.ts';
+import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
 import { TrendCollector } from './trend.ts';
 
 function collectTrend(until: number, readTimes: readonly number[] = []) {
-  const world = makeWorld({ config: { ...DEFAULT_CONFIG, clients: 6, thinkMicros: 0, window: 2 } });
+  const world = makePaxosWorld({ config: { ...DEFAULT_CONFIG, clients: 6, thinkMicros: 0, window: 2 } });
   const trend = new TrendCollector();
   let answered = 0;
   for (let pendingReads = [...readTimes]; (world.nextAt() ?? Infinity) <= until;) {

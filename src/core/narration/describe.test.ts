@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG } from '../sim/config.ts';
 import type { WorldInput } from '../sim/inputs.ts';
-import { makeWorld } from '../sim/world.ts';
+import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
 import type { DescribedEvent } from './described-event.ts';
 import { describeEvent, describeInput, timelineMarkersOf } from './describe.ts';
 import { DESCRIBED_NOTE_KINDS } from '../../protocols/paxos/presentation/describe-paxos.ts';
@@ -95,7 +95,7 @@ describe('event descriptions', () => {
   });
 
   it('explain why a node ignores a request to start an election', () => {
-    const world = makeWorld({ config: { ...DEFAULT_CONFIG, nodes: 3 } });
+    const world = makePaxosWorld({ config: { ...DEFAULT_CONFIG, nodes: 3 } });
     world.apply({ kind: 'add-node' }, 0);
     const record = world.apply(nodeInput('campaign', 4), 0);
     expect(describeEvent(record, world).text).toBe('n4 is no member: it starts no election.');
@@ -103,7 +103,7 @@ describe('event descriptions', () => {
 
   it('stay short when a leader takes over many slots', () => {
     const slots = Array.from({ length: 20 }, (_, i) => i + 7);
-    const world = makeWorld({ config: DEFAULT_CONFIG });
+    const world = makePaxosWorld({ config: DEFAULT_CONFIG });
     const record = world.step()!;
     const ballot = { round: 3, node: 2 };
     const notes = slots.map(

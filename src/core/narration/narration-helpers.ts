@@ -4,13 +4,12 @@ import type { Address, ClientId, Slot } from '../../base/units.ts';
 import { formatAddress, USER_CLIENT_ID } from '../../base/units.ts';
 import { formatCommandId, formatShortEntry, type Entry } from '../../protocols/common/entry.ts';
 import type { EventRecord, Flight, EventTrigger } from '../sim/events.ts';
-import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
-import type { AnyProtocol } from '../sim/protocol.ts';
 import type { World } from '../sim/world.ts';
 import type { DescribedEvent, EventTopic } from './described-event.ts';
+import type { AnyProtocol } from '../sim/protocol.ts';
 
 /** The event being described. */
-export interface NarrationContext<P extends AnyProtocol = MultiPaxos> {
+export interface NarrationContext<P extends AnyProtocol> {
   readonly record: EventRecord<P>;
   /** The world state after the event. */
   readonly world: World<P>;
@@ -105,7 +104,7 @@ export interface ProtocolNarrator<P extends AnyProtocol> {
   notes(notes: readonly P['note'][], c: NarrationContext<P>): EventSentence | readonly EventSentence[] | null;
   /** `delivered`, `sync` and `timer` describe events that have no notes. */
   delivered(flight: Flight<P>, c: NarrationContext<P>): EventSentence;
-  sync(h: Extract<EventTrigger, { kind: 'sync' }>, c: NarrationContext<P>): EventSentence;
+  sync(h: Extract<EventTrigger<AnyProtocol>, { kind: 'sync' }>, c: NarrationContext<P>): EventSentence;
   timer(h: Extract<EventTrigger<P>, { kind: 'timer' }>, c: NarrationContext<P>): EventSentence;
   /** Names a timer as the cause of an event: "its election time-out". */
   timerCause(timer: P['timer']): string;

@@ -1,12 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { compareBallots, type Ballot } from '../../protocols/common/ballot.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
-import { makeWorld, type World } from '../sim/world.ts';
+import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
+import type { World } from '../sim/world.ts';
 import { openScenario } from './open-scenario.ts';
 import { parseScenario } from './parse-scenario.ts';
 import { printRunHeader } from './print-directive.ts';
 import { explainUnreachableState } from '../../protocols/paxos/simulation/acceptor-tables.ts';
 import { printAcceptorState, type InitialAcceptorState, type InitialVote } from './acceptor-state.ts';
+import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 
 const openResult = (lines: string): string => {
   const found = openScenario(`title T\n${lines}`);
@@ -77,7 +79,7 @@ describe('initial acceptor state', () => {
           keys: 2,
         },
       };
-      const world = makeWorld({ config });
+      const world = makePaxosWorld({ config });
       for (let n = 0; n < 40; n++) {
         for (let e = 0; e < 25; e++) world.step();
         const table = acceptorStatesOf(world);
@@ -90,7 +92,7 @@ describe('initial acceptor state', () => {
 });
 
 /** Extracts the acceptor states from a world's disks. */
-function acceptorStatesOf(world: World): InitialAcceptorState[] {
+function acceptorStatesOf(world: World<MultiPaxos>): InitialAcceptorState[] {
   return world.nodes.map(({ id, disk }) => {
     let promised: Ballot | null = null;
     const votes = new Map<number, InitialVote>();

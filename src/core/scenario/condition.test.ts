@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG } from '../sim/config.ts';
-import { makeWorld, type World } from '../sim/world.ts';
+import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
+import type { World } from '../sim/world.ts';
 import { conditionHolds, parseCondition, printCondition, type Condition } from './condition.ts';
+import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 
 const read = (text: string): Condition => {
   const c = parseCondition(text);
@@ -9,7 +11,7 @@ const read = (text: string): Condition => {
   return c.value;
 };
 
-function until(world: World, text: string): number {
+function until(world: World<MultiPaxos>, text: string): number {
   const c = read(text);
   for (let i = 0; i < 20_000; i++) {
     const record = world.step();
@@ -112,7 +114,7 @@ describe('parsing and printing', () => {
 
 describe('evaluation', () => {
   it('state conditions hold while true, and event conditions hold only at their event', () => {
-    const w = makeWorld({ config: { ...DEFAULT_CONFIG, clients: 3, thinkMicros: 0 } });
+    const w = makePaxosWorld({ config: { ...DEFAULT_CONFIG, clients: 3, thinkMicros: 0 } });
     expect(conditionHolds(read('no leader'), null, w)).toBe(true);
     until(w, 'election');
     expect(conditionHolds(read('leader'), null, w)).toBe(true);
@@ -127,7 +129,7 @@ describe('evaluation', () => {
   });
 
   it("can match a slot's entry and a vote's ballot", () => {
-    const w = makeWorld({ config: { ...DEFAULT_CONFIG, clients: 0 } });
+    const w = makePaxosWorld({ config: { ...DEFAULT_CONFIG, clients: 0 } });
     until(w, 'leader');
     w.apply({ kind: 'command', operation: { op: 'put', key: 'x', value: '4' } }, w.now);
     until(w, 'applied 1 everywhere');
@@ -145,7 +147,7 @@ describe('evaluation', () => {
   });
 
   it('a gap is a slot not known to be chosen below a chosen slot', () => {
-    const w = makeWorld({ config: { ...DEFAULT_CONFIG, clients: 4, thinkMicros: 0, lossPpm: 200_000 } });
+    const w = makePaxosWorld({ config: { ...DEFAULT_CONFIG, clients: 4, thinkMicros: 0, lossPpm: 200_000 } });
     until(w, 'gap');
     const n = w.nodes.find((x) => conditionHolds({ kind: 'gap', slot: x.node.commitIndex + 1, where: x.id }, null, w))!;
     expect(n.node.log.chosen(n.node.commitIndex + 1)).toBeUndefined();

@@ -4,7 +4,7 @@ import { PaxosChecks } from '../../protocols/paxos/checks/paxos-checks.ts';
 import type { WorldInput } from '../sim/inputs.ts';
 import { FaultInjector } from '../search/fault-injector.ts';
 import { randomSearchConfig } from '../search/random-config.ts';
-import { makeWorld } from '../sim/world.ts';
+import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
 import { openScenario } from './open-scenario.ts';
 
 function errorOf(...lines: readonly string[]): string {
@@ -38,7 +38,7 @@ it('[E10] a proposer that is not an acceptor needs two of three promises and two
 it('[E10] proposers that are not acceptors violate no invariant in random runs', () => {
   let timesElected = 0;
   for (let seed = 1; seed <= 60; seed++) {
-    const world = makeWorld({ config: randomSearchConfig(seed, []) });
+    const world = makePaxosWorld({ config: randomSearchConfig(seed, []) });
     const checks = new PaxosChecks(world);
     const chaos = new FaultInjector(seed);
     const outsider = world.nodes.length + 1;

@@ -6,7 +6,6 @@ import type { EventNumber, Lsn, Micros, Slot } from '../../base/units.ts';
 import { sessionIndexOf } from '../../protocols/common/entry.ts';
 import { BATTERY_CACHE_MICROS, type WorldConfig } from './config.ts';
 import type { DiskRow } from './inputs.ts';
-import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 import type { AnyProtocol, OutgoingMessage, Protocol } from './protocol.ts';
 import { transferMicros } from './sizes.ts';
 import type { Vote } from '../../protocols/common/ballot.ts';
@@ -30,7 +29,7 @@ export interface HeldMessages<P extends AnyProtocol> {
 }
 
 /** Mutable; do not share. Copy with `cloneDisk`. */
-export interface SimDisk<P extends AnyProtocol = MultiPaxos> {
+export interface SimDisk<P extends AnyProtocol> {
   /** All rows, durable rows first. A row's position is not its LSN. */
   readonly rows: ChunkedArray<DiskRow<P>>;
   durable: number;

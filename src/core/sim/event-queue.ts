@@ -4,7 +4,6 @@ import { Heap } from '../../base/heap.ts';
 import type { ClientId, EventNumber, Micros, NodeId } from '../../base/units.ts';
 import type { SimSession } from './clients.ts';
 import type { Flight } from './events.ts';
-import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 import type { AnyProtocol } from './protocol.ts';
 import type { World } from './world.ts';
 
@@ -12,7 +11,7 @@ import type { World } from './world.ts';
  * A queue entry. Its owner (a node, session or client) stores the `sequence` of the current entry, which makes its other entries of that
  * kind stale.
  */
-export interface ScheduledEvent<P extends AnyProtocol = MultiPaxos> {
+export interface ScheduledEvent<P extends AnyProtocol> {
   readonly at: Micros;
   readonly rank: number;
   readonly sequence: number;
@@ -32,7 +31,7 @@ export interface ScheduledEvent<P extends AnyProtocol = MultiPaxos> {
 export const EVENT_RANK = { sync: 0, local: 1, other: 2 } as const;
 
 /** Mutable; copy with `clone()`. */
-export class EventQueue<P extends AnyProtocol = MultiPaxos> {
+export class EventQueue<P extends AnyProtocol> {
   private queue = new Heap<ScheduledEvent<P>>();
   /** Messages held until they are delivered manually, by ID. */
   private waiting = new Map<number, Flight<P>>();

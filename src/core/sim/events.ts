@@ -4,11 +4,10 @@ import type { Address, ClientId, EventNumber, Lsn, Micros, NodeId, SessionId } f
 import type { Operation, OperationResult } from '../../protocols/common/entry.ts';
 import type { ReadMode } from '../../protocols/common/client-messages.ts';
 import type { DiskRow, WorldInput } from './inputs.ts';
-import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 import type { AnyProtocol } from './protocol.ts';
 
 /** An in-flight message. */
-export interface Flight<P extends AnyProtocol = MultiPaxos> {
+export interface Flight<P extends AnyProtocol> {
   readonly id: number;
   readonly from: Address;
   readonly to: Address;
@@ -27,7 +26,7 @@ export interface Flight<P extends AnyProtocol = MultiPaxos> {
   readonly waits?: true;
 }
 
-export type EventTrigger<P extends AnyProtocol = MultiPaxos> =
+export type EventTrigger<P extends AnyProtocol> =
   /** A message is delivered and handled. If `from` equals `to`, a sync released it and it bypassed the network. */
   | { readonly kind: 'deliver'; readonly flight: Flight<P> }
   /** A message is lost to packet loss, a cut link, a node that is down, or a manual drop. */
@@ -42,7 +41,7 @@ export type EventTrigger<P extends AnyProtocol = MultiPaxos> =
   | { readonly kind: 'input'; readonly input: WorldInput };
 
 /** An action of a client or the simulator, as opposed to a node's note. */
-export type WorldNote<P extends AnyProtocol = MultiPaxos> =
+export type WorldNote<P extends AnyProtocol> =
   | {
       readonly kind: 'invoke';
       readonly client: ClientId;
@@ -90,7 +89,7 @@ export type WorldNote<P extends AnyProtocol = MultiPaxos> =
   /** The input could not take effect. */
   | { readonly kind: 'refused'; readonly why: string };
 
-export interface EventRecord<P extends AnyProtocol = MultiPaxos> {
+export interface EventRecord<P extends AnyProtocol> {
   readonly number: EventNumber;
   readonly at: Micros;
   /** The event that caused this event; null for inputs and at startup. */

@@ -6,10 +6,10 @@ import { EVENT_RANK, type ScheduledEvent as ScheduledOf } from './event-queue.ts
 import { repliesBeforeSync } from './config.ts';
 import { beginSync, drawSyncLatency, dropUnsynced, endSync, holdUntilSync, syncReadiness, truncateRows, writeDiskRow } from './disk.ts';
 import type { EventTrigger } from './events.ts';
-import type { AnyProtocol, Effect, NodeInput, OutgoingMessage } from './protocol.ts';
 import { localTime, toTrueDuration } from './clock.ts';
 import type { SimNode as NodeOf } from './sim-node.ts';
 import type { AnyWorld } from './world.ts';
+import type { AnyProtocol, Effect, NodeInput, OutgoingMessage } from './protocol.ts';
 
 type SimNode = NodeOf<AnyProtocol>;
 type Scheduled = ScheduledOf<AnyProtocol>;
@@ -111,7 +111,7 @@ export function onGroupCommitDue(world: AnyWorld, n: SimNode, s: Scheduled): voi
 }
 
 /** Completes a sync and sends the messages that were waiting for it. */
-export function onSyncComplete(world: AnyWorld, n: SimNode, s: Scheduled): Extract<EventTrigger, { kind: 'sync' }> {
+export function onSyncComplete(world: AnyWorld, n: SimNode, s: Scheduled): Extract<EventTrigger<AnyProtocol>, { kind: 'sync' }> {
   const { upTo, began } = n.disk.sync!;
   if (deferIfPaused(world, n, s)) return { kind: 'sync', node: n.id, upTo, rows: 0, began };
   const { rows, released } = endSync(n.disk);

@@ -5,12 +5,14 @@ import { randomBelow, randomChance, makeRandomStream, pickRandom, type RandomStr
 import { seedRanges } from '../../base/tier-testing.ts';
 import type { NodeId } from '../../base/units.ts';
 import { DEFAULT_CONFIG } from './config.ts';
-import { makeWorld, type World } from './world.ts';
+import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
+import type { World } from './world.ts';
+import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 
 const T = DEFAULT_CONFIG.electionTimeoutMicros;
 
 /** Cuts a random set of links such that some node still reaches a majority in both directions. */
-function cutRandomLinks(world: World, s: RandomStream): void {
+function cutRandomLinks(world: World<MultiPaxos>, s: RandomStream): void {
   const ids = world.nodes.map((n) => n.id);
   const share = pickRandom(s, [200_000, 500_000, 800_000]);
   for (;;) {
@@ -23,7 +25,7 @@ function cutRandomLinks(world: World, s: RandomStream): void {
   }
 }
 
-function longestSilence(world: World, spanMicros: number): { readonly silence: number; readonly elections: number } {
+function longestSilence(world: World<MultiPaxos>, spanMicros: number): { readonly silence: number; readonly elections: number } {
   const end = world.now + spanMicros;
   let last = world.now;
   let silence = 0;
@@ -42,7 +44,7 @@ for (const { seeds, label, tags } of seedRanges({ quick: 2, slow: 8, soak: 20 })
   it(`[E5] [E6] clients are answered within 8T of the fault, and few elections follow: ${label}`, { tags }, () => {
     for (const seed of seeds) {
       const s = makeRandomStream(seed, 'partial links');
-      const world = makeWorld({ config: { ...DEFAULT_CONFIG, seed, nodes: pickRandom(s, [3, 5, 5, 7]), clients: 3 } });
+      const world = makePaxosWorld({ config: { ...DEFAULT_CONFIG, seed, nodes: pickRandom(s, [3, 5, 5, 7]), clients: 3 } });
       longestSilence(world, 2_000_000);
       for (let fault = 0; fault < 3; fault++) {
         cutRandomLinks(world, s);

@@ -4,7 +4,7 @@ import { parseWorldConfig, DEFAULT_CONFIG, type WorldConfig } from './config.ts'
 import { settingsForRegions, suggestLongerTimeouts } from './deployments.ts';
 import { predictSteadyLoad } from '../metrics/performance-model.ts';
 import { linkDelay, maxLinkDelay, regionLabel, regionOf } from './regions.ts';
-import { makeWorld } from './world.ts';
+import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
 
 const THREE_REGIONS: WorldConfig = {
   ...DEFAULT_CONFIG,
@@ -15,7 +15,7 @@ const THREE_REGIONS: WorldConfig = {
 };
 
 it('a message takes half of the round trip between its regions, also after a node has moved', () => {
-  const world = makeWorld({ config: { ...THREE_REGIONS, ...suggestLongerTimeouts(THREE_REGIONS) } });
+  const world = makePaxosWorld({ config: { ...THREE_REGIONS, ...suggestLongerTimeouts(THREE_REGIONS) } });
   const delaysUntil = (until: number): Record<string, number> => {
     const delays: Record<string, number> = {};
     while (world.now < until)

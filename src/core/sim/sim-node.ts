@@ -4,7 +4,6 @@ import { initialMembers, type WorldConfig } from './config.ts';
 import { cloneDisk, removeTornTail, describeDiskDamage, makeDisk, diskRecords, recoveryMicros, type SimDisk } from './disk.ts';
 import type { DiskRow, RunHeader } from './inputs.ts';
 import type { ScheduledEvent } from './event-queue.ts';
-import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 import { driveNode } from './node-host.ts';
 import type { AnyProtocol, Protocol, NodeSettings } from './protocol.ts';
 import type { AnyWorld } from './world.ts';
@@ -20,7 +19,7 @@ export interface SimTimer {
 }
 
 /** A simulated node: protocol state, disk, timers and status. Mutable and owned by its world; copy with `cloneSimNode`. */
-export interface SimNode<P extends AnyProtocol = MultiPaxos> {
+export interface SimNode<P extends AnyProtocol> {
   readonly id: NodeId;
   /** A `damaged` node is running but does not participate, because its disk is corrupt (D7, D8) or full. */
   status: 'up' | 'crashed' | 'paused' | 'damaged';

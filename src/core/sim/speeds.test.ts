@@ -5,7 +5,9 @@ import { DEFAULT_CONFIG, type WorldConfig } from './config.ts';
 import { recoveryMicros } from './disk.ts';
 import type { EventRecord } from './events.ts';
 import type { WorldInput } from './inputs.ts';
-import { makeWorld, type World } from './world.ts';
+import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
+import type { World } from './world.ts';
+import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 
 const QUIET: WorldConfig = {
   ...DEFAULT_CONFIG,
@@ -17,14 +19,14 @@ const QUIET: WorldConfig = {
   checkpointEvery: 0,
 };
 
-const world = (change: Partial<WorldConfig>): World => makeWorld({ config: { ...QUIET, ...change } });
+const world = (change: Partial<WorldConfig>): World<MultiPaxos> => makePaxosWorld({ config: { ...QUIET, ...change } });
 
-function until(w: World, at: number, onRecord: (r: EventRecord) => void = () => undefined): void {
+function until(w: World<MultiPaxos>, at: number, onRecord: (r: EventRecord<MultiPaxos>) => void = () => undefined): void {
   while ((w.nextAt() ?? Infinity) <= at) onRecord(w.step()!);
 }
 
-const follower = (w: World): NodeId => w.nodes.find((n) => n.node.role !== 'leader')!.id;
-const applyInput = (w: World, input: WorldInput): EventRecord => w.apply(input, w.now);
+const follower = (w: World<MultiPaxos>): NodeId => w.nodes.find((n) => n.node.role !== 'leader')!.id;
+const applyInput = (w: World<MultiPaxos>, input: WorldInput): EventRecord<MultiPaxos> => w.apply(input, w.now);
 
 describe('a restart', () => {
   it('takes time proportional to the disk contents, so checkpoints speed it up', () => {

@@ -7,26 +7,28 @@ import { DEFAULT_CONFIG, type WorldConfig } from './config.ts';
 import type { EventRecord } from './events.ts';
 import type { WorldInput } from './inputs.ts';
 import { configuredQuorumSize, describeUnsafeQuorums } from './quorums.ts';
-import { makeWorld, type World } from './world.ts';
+import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
+import type { World } from './world.ts';
+import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 
 class Cluster {
-  readonly world: World;
+  readonly world: World<MultiPaxos>;
   private readonly checks: PaxosChecks;
 
   constructor(config: Partial<WorldConfig>) {
-    this.world = makeWorld({ config: { ...DEFAULT_CONFIG, ...config } });
+    this.world = makePaxosWorld({ config: { ...DEFAULT_CONFIG, ...config } });
     this.checks = new PaxosChecks(this.world);
   }
 
   /** Applies the inputs and runs for `millis`. Throws on an invariant violation. */
-  run(millis: number, ...inputs: WorldInput[]): EventRecord[] {
+  run(millis: number, ...inputs: WorldInput[]): EventRecord<MultiPaxos>[] {
     const records = inputs.map((input) => this.checked(this.world.apply(input, this.world.now)));
     const end = this.world.now + ms(millis);
     while ((this.world.nextAt() ?? Infinity) <= end) records.push(this.checked(this.world.step()!));
     return records;
   }
 
-  private checked(record: EventRecord): EventRecord {
+  private checked(record: EventRecord<MultiPaxos>): EventRecord<MultiPaxos> {
     const violation = this.checks.observe(record, this.world);
     if (violation !== null) throw new Error(`${violation.invariant}: ${violation.says}`);
     return record;
@@ -46,9 +48,11 @@ const cut = (a: NodeId, b: NodeId): WorldInput[] => [
   { kind: 'cut', from: b, to: a },
 ];
 const disconnectAll = (...nodes: NodeId[]): WorldInput[] => nodes.flatMap((a) => nodes.flatMap((b) => (a < b ? cut(a, b) : [])));
-const elected = (records: EventRecord[]): NodeId[] => records.filter((r) => r.notes.some((n) => n.kind === 'lead')).map((r) => r.actor);
-const answers = (records: EventRecord[]): number => records.filter((r) => r.worldNotes.some((n) => n.kind === 'answered')).length;
-const sent = (records: EventRecord[], type: MessageType): EventRecord['sent'] =>
+const elected = (records: EventRecord<MultiPaxos>[]): NodeId[] =>
+  records.filter((r) => r.notes.some((n) => n.kind === 'lead')).map((r) => r.actor);
+const answers = (records: EventRecord<MultiPaxos>[]): number =>
+  records.filter((r) => r.worldNotes.some((n) => n.kind === 'answered')).length;
+const sent = (records: EventRecord<MultiPaxos>[], type: MessageType): EventRecord<MultiPaxos>['sent'] =>
   records.flatMap((r) => r.sent).filter((f) => f.message.type === type);
 
 describe('ballot leader election, without pre-vote and check-quorum', () => {

@@ -5,16 +5,18 @@ import { clientOfSession, sessionIndexOf, formatSession, makeSessionId, type Ent
 import { DEFAULT_CONFIG, type WorldConfig } from './config.ts';
 import type { EventRecord } from './events.ts';
 import type { DiskRow, WorldInput } from './inputs.ts';
-import { makeWorld, type World } from './world.ts';
+import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
+import type { World } from './world.ts';
+import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 
-const world = (change: Partial<WorldConfig> = {}): World => makeWorld({ config: { ...DEFAULT_CONFIG, ...change } });
+const world = (change: Partial<WorldConfig> = {}): World<MultiPaxos> => makePaxosWorld({ config: { ...DEFAULT_CONFIG, ...change } });
 
-function run(w: World, events: number): EventRecord[] {
+function run(w: World<MultiPaxos>, events: number): EventRecord<MultiPaxos>[] {
   return Array.from({ length: events }, () => w.step()!);
 }
 
 /** Steps until the predicate holds. Throws after `bound` events. */
-function until(w: World, holds: (r: EventRecord) => boolean, bound = 5000): EventRecord {
+function until(w: World<MultiPaxos>, holds: (r: EventRecord<MultiPaxos>) => boolean, bound = 5000): EventRecord<MultiPaxos> {
   for (let i = 0; i < bound; i++) {
     const r = w.step()!;
     if (holds(r)) return r;
@@ -22,9 +24,9 @@ function until(w: World, holds: (r: EventRecord) => boolean, bound = 5000): Even
   throw new Error('it did not come to that');
 }
 
-const applyInput = (w: World, input: WorldInput): EventRecord => w.apply(input, w.now);
-const leads = (w: World): number => w.nodes.find((n) => n.node.role === 'leader')?.id ?? 0;
-const untilLeader = (w: World): number => {
+const applyInput = (w: World<MultiPaxos>, input: WorldInput): EventRecord<MultiPaxos> => w.apply(input, w.now);
+const leads = (w: World<MultiPaxos>): number => w.nodes.find((n) => n.node.role === 'leader')?.id ?? 0;
+const untilLeader = (w: World<MultiPaxos>): number => {
   until(w, (r) => r.notes.some((n) => n.kind === 'lead'));
   return leads(w);
 };
@@ -177,7 +179,7 @@ describe('disks', () => {
     const first = world({ nodes: 3 });
     until(first, () => first.sessions.every((s) => s.acknowledged > 5));
     const disks = first.nodes.map((n) => Array.from({ length: n.disk.durable }, (_, i) => n.disk.rows.get(i)!));
-    const second = makeWorld({ config: first.config, disks });
+    const second = makePaxosWorld({ config: first.config, disks });
     const used = new Set(first.sessions.map((s) => s.id));
     expect(second.sessions.filter((s) => used.has(s.id))).toEqual([]);
     until(second, () => second.sessions.every((s) => s.acknowledged > 5));
@@ -203,7 +205,7 @@ describe('disks', () => {
     };
     const vote: DiskRow = { lsn: 2, record: { type: 'vote', ballot: { round: 1, node: 1 }, slot: 1, entry, commitIndex: 0 } };
     const disks = [1, 2, 3].map((node): DiskRow[] => [{ lsn: 1, record: { type: 'identity', node, incarnation: 1 } }, vote]);
-    const world = makeWorld({ config: { ...DEFAULT_CONFIG, nodes: 3, clients: 3 }, disks });
+    const world = makePaxosWorld({ config: { ...DEFAULT_CONFIG, nodes: 3, clients: 3 }, disks });
     expect(world.sessions.map((s) => [s.client, sessionIndexOf(s.id), clientOfSession(s.id)])).toEqual(
       [1, 2, 3].map((c) => [USER_CLIENT_ID + c, 1700, USER_CLIENT_ID + c]),
     );

@@ -27,15 +27,14 @@ import type { EventRecord, Flight, EventTrigger, WorldNote } from './events.ts';
 import { applyWorldInput } from './apply-input.ts';
 import type { WorldInput, RunHeader } from './inputs.ts';
 import { mixEventIntoDigest } from './event-digest.ts';
-import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 import { Network } from './network.ts';
 import { onMessageArrived, onGroupCommitDue, onSyncComplete, onNodeTimer, onNodeWake } from './node-host.ts';
-import type { AnyProtocol, Protocol } from './protocol.ts';
 import { bootNode, cloneSimNode, makeSimNode, nodeSettingsOf, type SimNode } from './sim-node.ts';
 import { simulationOf } from '../../protocols/simulation.ts';
+import type { AnyProtocol, Protocol } from './protocol.ts';
 
 /** One simulated cluster with its network and clients. Mutable; `clone()` returns an independent copy that shares immutable data. */
-export class World<P extends AnyProtocol = MultiPaxos> {
+export class World<P extends AnyProtocol> {
   /** The protocol implementation that the nodes run. */
   readonly rules: Protocol<P>;
   readonly header: RunHeader<P>;
@@ -80,7 +79,7 @@ export class World<P extends AnyProtocol = MultiPaxos> {
     return this.agenda.peek()?.at ?? null;
   }
 
-  nextKind(): EventTrigger['kind'] | null {
+  nextKind(): EventTrigger<AnyProtocol>['kind'] | null {
     const kind = this.agenda.peek()?.what.kind ?? null;
     if (kind === 'arrival') return 'client';
     return kind === 'wake' ? 'deliver' : kind;
@@ -311,7 +310,7 @@ export class World<P extends AnyProtocol = MultiPaxos> {
     return what.kind === 'arrival' ? what.client : what.node;
   }
 
-  /** Starts the nodes and the load; called once, by `makeWorld`. */
+  /** Starts the nodes and the load; called once, by `makeWorldWith`. */
   begin(): void {
     const members = initialMembers(Math.max(this.config.nodes, this.header.disks?.length ?? 0));
     const settings = nodeSettingsOf(this);
@@ -335,14 +334,3 @@ export function makeWorldWith<P extends AnyProtocol>(rules: Protocol<P>, header:
 
 /** Creates the initial world for a run header. */
 export const makeAnyWorld = (header: RunHeader): AnyWorld => makeWorldWith(simulationOf(header.config).rules, header);
-
-/** Typed variant of `makeAnyWorld` for Multi-Paxos. */
-export const makeWorld = (header: RunHeader): World => asPaxosWorld(makeAnyWorld(header));
-
-export const isPaxosWorld = (world: AnyWorld): world is World => world.rules.name === 'multi-paxos';
-
-/** Narrows a world to Multi-Paxos. Throws for any other protocol. */
-export function asPaxosWorld(world: AnyWorld): World {
-  assert(isPaxosWorld(world), 'this code knows Multi-Paxos only');
-  return world;
-}

@@ -1,12 +1,12 @@
 // Schema validation of records and inputs. Complete trace files are tested separately.
 import { describe, expect, it } from 'vitest';
 import type { DiskRecord } from '../../protocols/paxos/algorithm/records.ts';
-import { makeWorld } from '../sim/world.ts';
+import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
 import { DEFAULT_CONFIG } from '../sim/config.ts';
 import { RUN_DATA_LIMITS } from './value-schemas.ts';
 import { validateWithSchema, inputSchema, diskRecordSchema } from './schema.ts';
 
-const world = makeWorld({ config: { ...DEFAULT_CONFIG, seed: 12, nodes: 3, checkpointEvery: 6 } });
+const world = makePaxosWorld({ config: { ...DEFAULT_CONFIG, seed: 12, nodes: 3, checkpointEvery: 6 } });
 while (world.events < 1500) world.step();
 const records: DiskRecord[] = world.nodes.flatMap((n) => Array.from({ length: n.disk.rows.length }, (_, i) => n.disk.rows.get(i)!.record));
 const found = records.find((r) => r.type === 'checkpoint')!;

@@ -4,11 +4,13 @@ import type { Run, RunBranch } from '../history/run.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import type { EventRecord, Flight } from '../sim/events.ts';
 import type { WorldInput, JournalEntry, RunHeader } from '../sim/inputs.ts';
-import { makeWorld, type World } from '../sim/world.ts';
+import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
+import type { World } from '../sim/world.ts';
 import type { TraceDigest } from './trace-file.ts';
+import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 
 /** An input, or a function that builds an input from the in-flight messages. */
-export type ScriptedInput = WorldInput | ((flights: readonly Flight[]) => WorldInput);
+export type ScriptedInput = WorldInput | ((flights: readonly Flight<MultiPaxos>[]) => WorldInput);
 export interface TestScript {
   readonly name: string;
   readonly config: Partial<WorldConfig>;
@@ -316,8 +318,8 @@ export const TEST_SCRIPTS: readonly TestScript[] = [
 ];
 
 /** Runs a script, calling `onEvent` with each record and the world after it. */
-export function runTestScript(script: TestScript, onEvent: (record: EventRecord, world: World) => void): void {
-  const world = makeWorld({ config: { ...DEFAULT_CONFIG, ...script.config } });
+export function runTestScript(script: TestScript, onEvent: (record: EventRecord<MultiPaxos>, world: World<MultiPaxos>) => void): void {
+  const world = makePaxosWorld({ config: { ...DEFAULT_CONFIG, ...script.config } });
   for (let i = 0; i < script.events; i++) {
     const scripted = script.inputs[i];
     const record =
@@ -331,7 +333,7 @@ const DIGEST_INTERVAL = 100;
 
 /** Executes a journal up to `tip` and returns periodic digests. */
 export function computeDigests(header: RunHeader, journal: readonly JournalEntry[], tip: number): TraceDigest[] {
-  const world = makeWorld(header);
+  const world = makePaxosWorld(header);
   const at = new Map(journal.map((e) => [e.event, e]));
   const digests: TraceDigest[] = [];
   while (world.events < tip) {
@@ -380,7 +382,7 @@ const QUESTION = {
 /** A small annotated run that the trace file tests share. */
 export const SAMPLE_TRACE = (() => {
   const header = { config: { ...DEFAULT_CONFIG, seed: 11, nodes: 3 } };
-  const world = makeWorld(header);
+  const world = makePaxosWorld(header);
   while (world.events < 40) world.step();
   const { run, digests } = makeTwoBranchRun(header, [{ event: 40, at: world.now, input: putInput('x', '4') }], 300);
   const bookmarks = [

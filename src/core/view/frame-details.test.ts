@@ -3,17 +3,20 @@ import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import type { EventRecord } from '../sim/events.ts';
 import type { WorldInput } from '../sim/inputs.ts';
-import { makeWorld, type World } from '../sim/world.ts';
+import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
+import type { World } from '../sim/world.ts';
 import type { Frame, NodeFrame } from './frame.ts';
 import { describePaxosSlot } from '../../protocols/paxos/presentation/slot-detail.ts';
 import { projectFrame } from './project-frame.ts';
 import { describeStage } from './describe-stage.ts';
+import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 
-const world = (change: Partial<WorldConfig> = {}): World => makeWorld({ config: { ...DEFAULT_CONFIG, ...change } });
-const project = (w: World, firstSlot: number | null = null): Frame => projectFrame(w, { firstSlot, slots: 24 }, null, 'A sentence.');
-const applyInput = (w: World, input: WorldInput): EventRecord => w.apply(input, w.now);
+const world = (change: Partial<WorldConfig> = {}): World<MultiPaxos> => makePaxosWorld({ config: { ...DEFAULT_CONFIG, ...change } });
+const project = (w: World<MultiPaxos>, firstSlot: number | null = null): Frame =>
+  projectFrame(w, { firstSlot, slots: 24 }, null, 'A sentence.');
+const applyInput = (w: World<MultiPaxos>, input: WorldInput): EventRecord<MultiPaxos> => w.apply(input, w.now);
 
-function stepUntil(w: World, predicate: (r: EventRecord, f: Frame) => boolean, bound = 20_000): Frame {
+function stepUntil(w: World<MultiPaxos>, predicate: (r: EventRecord<MultiPaxos>, f: Frame) => boolean, bound = 20_000): Frame {
   for (let i = 0; i < bound; i++) {
     const r = w.step()!;
     const f = project(w, 1);

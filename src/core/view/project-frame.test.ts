@@ -4,18 +4,20 @@ import type { DiskRecord } from '../../protocols/paxos/algorithm/records.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
 import type { EventRecord } from '../sim/events.ts';
 import type { WorldInput } from '../sim/inputs.ts';
-import { makeWorld, type World } from '../sim/world.ts';
+import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
+import type { World } from '../sim/world.ts';
 import type { Frame } from './frame.ts';
 import { MAX_FLIGHTS, projectFlight } from './project-flight.ts';
 import { describePaxosSlot } from '../../protocols/paxos/presentation/slot-detail.ts';
 import { projectFrame } from './project-frame.ts';
+import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 
-const world = (change: Partial<WorldConfig> = {}): World => makeWorld({ config: { ...DEFAULT_CONFIG, ...change } });
-const project = (w: World, firstSlot: number | null = null, slots = 24): Frame =>
+const world = (change: Partial<WorldConfig> = {}): World<MultiPaxos> => makePaxosWorld({ config: { ...DEFAULT_CONFIG, ...change } });
+const project = (w: World<MultiPaxos>, firstSlot: number | null = null, slots = 24): Frame =>
   projectFrame(w, { firstSlot, slots }, null, 'A sentence.');
-const applyInput = (w: World, input: WorldInput): EventRecord => w.apply(input, w.now);
+const applyInput = (w: World<MultiPaxos>, input: WorldInput): EventRecord<MultiPaxos> => w.apply(input, w.now);
 
-function stepUntil(w: World, predicate: (r: EventRecord) => boolean, bound = 20_000): EventRecord {
+function stepUntil(w: World<MultiPaxos>, predicate: (r: EventRecord<MultiPaxos>) => boolean, bound = 20_000): EventRecord<MultiPaxos> {
   for (let i = 0; i < bound; i++) {
     const r = w.step()!;
     if (predicate(r)) return r;
@@ -29,7 +31,7 @@ class ChosenOracle {
   private votes = new Map<string, Set<number>>();
   readonly chosen = new Map<number, string>();
 
-  observe(w: World): void {
+  observe(w: World<MultiPaxos>): void {
     for (const n of w.nodes) {
       const from = Math.min(this.seen[n.id] ?? 0, n.disk.durable);
       for (let i = from; i < n.disk.durable; i++) {
@@ -40,7 +42,7 @@ class ChosenOracle {
     }
   }
 
-  private recordVote(w: World, node: number, r: DiskRecord): void {
+  private recordVote(w: World<MultiPaxos>, node: number, r: DiskRecord): void {
     if (r.type !== 'vote') return;
     const key = `${r.slot} ${r.ballot.round}.${r.ballot.node}`;
     const voters = this.votes.get(key) ?? new Set<number>();

@@ -3,7 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { parseScenario } from '../scenario/parse-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../scenario/worlds.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
-import { makeWorld, type World } from '../sim/world.ts';
+import { makePaxosWorld } from '../../protocols/paxos/simulation/paxos-world.ts';
+import type { World } from '../sim/world.ts';
 import { routingAreaOf } from './flight-layout.ts';
 import type { FlightFrame, FlightShape } from './frame.ts';
 import { pointOnPath, toSvgPathData, type RoutingArea } from './path-geometry.ts';
@@ -13,6 +14,7 @@ import { ballotCssColor, flightShapePath, FLIGHT_SHAPES } from './palette.ts';
 import { projectFrame } from './project-frame.ts';
 import { describeClientFrame, describeLeadership, describeStage } from './describe-stage.ts';
 import { routeFlightPath } from './flight-paths.ts';
+import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 
 const ids = (n: number): number[] => Array.from({ length: n }, (_, i) => i + 1);
 const SIZES = [
@@ -230,8 +232,8 @@ describe('palette', () => {
 });
 
 describe('stage description', () => {
-  const world = (change: Partial<WorldConfig> = {}): World => makeWorld({ config: { ...DEFAULT_CONFIG, ...change } });
-  const project = (w: World) => projectFrame(w, { firstSlot: null, slots: 12 }, null, '');
+  const world = (change: Partial<WorldConfig> = {}): World<MultiPaxos> => makePaxosWorld({ config: { ...DEFAULT_CONFIG, ...change } });
+  const project = (w: World<MultiPaxos>) => projectFrame(w, { firstSlot: null, slots: 12 }, null, '');
 
   it('describes the leader, crashed nodes, cut links, in-flight messages and waiting clients', () => {
     const w = world();

@@ -4,6 +4,7 @@ import { assertNever } from '../../base/assert.ts';
 import { World } from '../../core/sim/world.ts';
 import { testConfig, TestDevice, TestPage, TEST_SCENARIO, PAINT_WAIT_MS } from './testing.ts';
 import type { StepUnit } from './protocol.ts';
+import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 
 const { step } = World.prototype;
 const crash = (node: number) => ({ input: { kind: 'crash', node } }) as const;
@@ -387,7 +388,7 @@ describe('halting', () => {
     await page.advance(500);
     await page.request('pause');
     const { tipEvent } = page.run;
-    const halting = vi.spyOn(World.prototype, 'step').mockImplementation(function (this: World) {
+    const halting = vi.spyOn(World.prototype, 'step').mockImplementation(function (this: World<MultiPaxos>) {
       return this.events >= tipEvent + 40 ? assertNever('a state that is not foreseen' as never) : step.call(this);
     });
     await page.request('play', { speed: 1 });

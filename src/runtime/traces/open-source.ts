@@ -8,6 +8,7 @@ import { sanitizeForTerminal } from '../../core/trace/sanitize-terminal.ts';
 import { readTrace, type TraceFile } from '../../core/trace/trace-file.ts';
 import { looksLikeExternalLog } from '../../core/trace/external-log.ts';
 import { RejectedError } from '../host/rejected-error.ts';
+import type { AnyProtocol } from '../../core/sim/protocol.ts';
 
 export interface OpenedRunSource {
   readonly title: string;
@@ -66,7 +67,7 @@ export function hasDigestMismatch(digests: ReadonlyMap<number, number>, world: A
 }
 
 /** Executes a branch event by event. Throws if its journal is impossible. */
-export const executeChecked = (course: LinearRun): Generator<ExecutedEvent> => rejectOnAssertion(executeLinearRun(course));
+export const executeChecked = (course: LinearRun): Generator<ExecutedEvent<AnyProtocol>> => rejectOnAssertion(executeLinearRun(course));
 
 /** Yields `items`, converting an engine assertion failure, as caused by an impossible journal, to a user-facing error. */
 export function* rejectOnAssertion<T>(items: Iterable<T>): Generator<T> {

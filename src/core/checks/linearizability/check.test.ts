@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import type { Operation, OperationResult } from '../../../protocols/common/entry.ts';
 import type { PaxosSwitchName } from '../../../protocols/paxos/algorithm/switches.ts';
 import { DEFAULT_CONFIG } from '../../sim/config.ts';
-import { makeWorld } from '../../sim/world.ts';
+import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
 import { checkLinearizability, checkOperationsLinearizable } from './check.ts';
 import { linearize } from './linearize.ts';
 import { ABSENT_KEY_STATE, applyToKeyState, type KeyState } from './key-model.ts';
@@ -145,7 +145,7 @@ function bruteForceLinearizable(remaining: readonly ClientOperation[], state: Ke
 
 describe('simulated runs', () => {
   function run(switches: readonly PaxosSwitchName[], seed: number, faults: boolean): ClientHistory {
-    const world = makeWorld({
+    const world = makePaxosWorld({
       config: { ...DEFAULT_CONFIG, seed, switches, clients: 6, thinkMicros: 1000, keys: 2, readPercent: 40, lossPpm: faults ? 30_000 : 0 },
     });
     const history = new ClientHistory();
@@ -176,7 +176,7 @@ describe('simulated runs', () => {
   });
 
   it('can be checked with ten thousand operations on ten keys', () => {
-    const world = makeWorld({
+    const world = makePaxosWorld({
       config: { ...DEFAULT_CONFIG, clients: 20, thinkMicros: 0, keys: 10, readPercent: 50, lossPpm: 10_000, window: 32 },
     });
     const history = new ClientHistory();

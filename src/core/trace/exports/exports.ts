@@ -73,8 +73,7 @@ export const exportLinearRun = (
   linearRun: LinearRun,
   id: ExportId,
   { every = DEFAULT_INTERVAL_MICROS, from = 0 }: ExportOptions = {},
-): Generator<ExportChunk> =>
-  writeInChunks(makeWriter(id, linearRun.header, every, from), executeLinearRun<AnyProtocol>(linearRun), linearRun.events);
+): Generator<ExportChunk> => writeInChunks(makeWriter(id, linearRun.header, every, from), executeLinearRun(linearRun), linearRun.events);
 
 /** Like `exportLinearRun`, but for `total` events supplied by another engine. */
 export const exportFromEvents = (

@@ -5,7 +5,6 @@ import type { Run } from '../../history/run.ts';
 import { makeInvariantChecks } from '../../checks/invariant-checks.ts';
 import type { EventRecord, Violation, AnyEventRecord } from '../../sim/events.ts';
 import type { JournalEntry, RunHeader } from '../../sim/inputs.ts';
-import type { MultiPaxos } from '../../../protocols/paxos/simulation/multi-paxos.ts';
 import type { AnyProtocol } from '../../sim/protocol.ts';
 import { makeAnyWorld, type World } from '../../sim/world.ts';
 import { describeEvent } from '../../narration/describe.ts';
@@ -20,7 +19,7 @@ export interface ExportEvent {
 }
 
 /** An event from the current engine, with the world state after it. */
-export interface ExecutedEvent<P extends AnyProtocol = MultiPaxos> extends ExportEvent {
+export interface ExecutedEvent<P extends AnyProtocol> extends ExportEvent {
   readonly record: EventRecord<P>;
   readonly world: World<P>;
   /** The violation detected at this event. Only the first violation of a run is reported. */
@@ -48,11 +47,11 @@ export function toLinearRun(run: Run, branch = run.current): LinearRun {
 }
 
 /**
- * Replays a run to its end, or until nothing is scheduled. `P` must match the header's protocol.
+ * Replays a run to its end, or until nothing is scheduled.
  * @throws AssertionFailure if the journal is inconsistent.
  */
-export function* executeLinearRun<P extends AnyProtocol = MultiPaxos>(linearRun: LinearRun): Generator<ExecutedEvent<P>> {
-  const world = makeAnyWorld(linearRun.header) as World<P>;
+export function* executeLinearRun(linearRun: LinearRun): Generator<ExecutedEvent<AnyProtocol>> {
+  const world = makeAnyWorld(linearRun.header);
   const checks = makeInvariantChecks(world);
   let found = false;
   for (const record of replayJournal(world, linearRun.journal, linearRun.events)) {

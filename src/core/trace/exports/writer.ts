@@ -1,5 +1,6 @@
 // Streaming interface for exports. A writer holds only in-flight state, so memory is bounded and the caller can stop between events.
 import type { ExecutedEvent, ExportEvent } from './replay-events.ts';
+import type { AnyProtocol } from '../../sim/protocol.ts';
 
 /** Produces the lines of one export, without line endings. Use one instance per run. `E` is the event data that it needs. */
 export interface ExportWriter<E extends ExportEvent = ExportEvent> {
@@ -11,7 +12,10 @@ export interface ExportWriter<E extends ExportEvent = ExportEvent> {
 }
 
 /** Runs a writer over all events and yields its lines. */
-export function* writeExportLines(writer: ExportWriter<ExecutedEvent>, run: Iterable<ExecutedEvent>): Generator<string> {
+export function* writeExportLines(
+  writer: ExportWriter<ExecutedEvent<AnyProtocol>>,
+  run: Iterable<ExecutedEvent<AnyProtocol>>,
+): Generator<string> {
   yield* writer.begin();
   for (const executed of run) {
     yield* writer.take(executed);

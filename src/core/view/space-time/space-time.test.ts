@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { Moment } from '../../history/moment.ts';
 import { openScenario } from '../../scenario/open-scenario.ts';
 import { DEFAULT_CONFIG } from '../../sim/config.ts';
-import { makeWorld } from '../../sim/world.ts';
+import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
 import type { DrawingPen, PenTextStyle } from '../pen.ts';
 import { THEME_COLORS } from '../picture/image-themes.ts';
 import { drawDiagramImage } from '../picture/diagram-image.ts';
@@ -229,7 +229,7 @@ describe('drawing', () => {
 
 describe('image export', () => {
   it('contains the clipped diagram and its alt text', () => {
-    const frame = projectFrame(makeWorld({ config: DEFAULT_CONFIG }), { firstSlot: null, slots: 12 }, null, '');
+    const frame = projectFrame(makePaxosWorld({ config: DEFAULT_CONFIG }), { firstSlot: null, slots: 12 }, null, '');
     const span = { from: run.from, to: run.to, t: run.to };
     const picture = drawDiagramImage(frame, run, { title: 'Golden & more', theme: 'light', ...span, heartbeats: false, unfolded: false });
     const svg = toSvg(picture);

@@ -6,13 +6,15 @@ import { LESSONS } from '../../lessons/model/index.ts';
 import { runLessonToStop } from '../../lessons/model/testing.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import type { EventRecord } from '../../../core/sim/events.ts';
-import { makeWorld, type World } from '../../../core/sim/world.ts';
+import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
+import type { World } from '../../../core/sim/world.ts';
 import { projectFrame } from '../../../core/view/project-frame.ts';
 import { measureRuleTopics } from './topic-measurements.ts';
 import { COMPARISON_TOPICS } from './comparison-topics.ts';
 import { PAXOS_READER } from '../../../protocols/paxos/simulation/paxos-reader.ts';
+import type { MultiPaxos } from '../../../protocols/paxos/simulation/multi-paxos.ts';
 
-function measured(world: World, records: readonly EventRecord[]) {
+function measured(world: World<MultiPaxos>, records: readonly EventRecord<MultiPaxos>[]) {
   const counters = makeCounters();
   for (const r of records) countEvent(counters, PAXOS_READER.common(r));
   const { answers, before: _before, ...counted } = counters;
@@ -72,7 +74,7 @@ describe('Rules that differ', () => {
   });
 
   it('gives hints instead of figures for topics that have not occurred', () => {
-    const world = makeWorld({ config: DEFAULT_CONFIG });
+    const world = makePaxosWorld({ config: DEFAULT_CONFIG });
     const m = measured(world, []);
     // Each disk has its identity record.
     for (const { name } of COMPARISON_TOPICS) expect([name, m[name].figure]).toEqual([name, name === 'disk' ? '5 records' : null]);

@@ -5,7 +5,7 @@ import type { Run } from '../../../core/history/run.ts';
 import { formatBallot } from '../../../protocols/common/ballot.ts';
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
 import { runSeed } from '../../../core/search/run-seed.ts';
-import { makeWorld } from '../../../core/sim/world.ts';
+import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
 import type { JournalEntry, RunHeader } from '../../../core/sim/inputs.ts';
 import { ENGINE_VERSION } from '../../../core/trace/version.ts';
 import { runToLesson } from './run-to-lesson.ts';
@@ -26,7 +26,7 @@ function runWithBookmarks(header: RunHeader, journal: readonly JournalEntry[], e
  * Summarizes the world's state. Events cannot be compared directly, because a rejected input is an event in the run but not in the lesson.
  */
 function stateAt(header: RunHeader, journal: readonly JournalEntry[], events: number): readonly string[] {
-  const world = makeWorld(header);
+  const world = makePaxosWorld(header);
   const inputs = new Map(journal.map((e) => [e.event, e]));
   while (world.events < events) {
     const entry = inputs.get(world.events);

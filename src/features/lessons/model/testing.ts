@@ -8,14 +8,15 @@ import { describeEvent } from '../../../core/narration/describe.ts';
 import type { Lesson, LessonStop } from './lesson.ts';
 import { inlineToPlainText } from '../../../core/markdown/markup.ts';
 import { scenarioForStop } from './stop-scenario.ts';
+import type { MultiPaxos } from '../../../protocols/paxos/simulation/multi-paxos.ts';
 
 /** The state of a lesson's run at a stop. */
 export interface RunAtStop {
   /** Typed for Multi-Paxos, which most lessons use. `runner.world` is the same object, typed for any protocol. */
-  readonly world: World;
+  readonly world: World<MultiPaxos>;
   /** The runner, which also holds the results of the invariant checks. */
   readonly runner: ScenarioRunner;
-  readonly records: readonly EventRecord[];
+  readonly records: readonly EventRecord<MultiPaxos>[];
   /** The event list's description of each event. */
   readonly eventTexts: readonly string[];
 }
@@ -28,10 +29,10 @@ export function runLessonToStop(lesson: Lesson, stop: number): RunAtStop {
   const opened = openScenario(scenarioForStop(lesson, stop));
   if (!opened.ok) throw new Error(opened.error);
   const { header, journal, startEvent, startAt } = opened.value;
-  const records: EventRecord[] = [];
+  const records: EventRecord<MultiPaxos>[] = [];
   const eventTexts: string[] = [];
   const runner = new ScenarioRunner(header, (record, world) => {
-    records.push(record as EventRecord);
+    records.push(record as EventRecord<MultiPaxos>);
     eventTexts.push(describeEvent(record, world).text);
   });
   const inputs = new Map(journal.map((e) => [e.event, e]));
@@ -42,7 +43,7 @@ export function runLessonToStop(lesson: Lesson, stop: number): RunAtStop {
     else runner.input(entry.input);
   }
   runner.clock = startAt;
-  return { world: runner.world as World, runner, records, eventTexts };
+  return { world: runner.world as World<MultiPaxos>, runner, records, eventTexts };
 }
 
 /** Matches quantities such as `125 a second` or `54 records`. */

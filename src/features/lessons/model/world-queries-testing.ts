@@ -8,33 +8,34 @@ import { syncedVotes } from '../../../core/sim/disk.ts';
 import type { World } from '../../../core/sim/world.ts';
 import type { RunAtStop } from './testing.ts';
 import { PAXOS_READER } from '../../../protocols/paxos/simulation/paxos-reader.ts';
+import type { MultiPaxos } from '../../../protocols/paxos/simulation/multi-paxos.ts';
 
-export const chosenText = (w: World, node: number, slot: number): string => formatEntry(w.node(node).node.log.chosen(slot)!);
-export const knowsChosen = (w: World, node: number, slot: number): boolean => w.node(node).node.log.chosen(slot) !== undefined;
+export const chosenText = (w: World<MultiPaxos>, node: number, slot: number): string => formatEntry(w.node(node).node.log.chosen(slot)!);
+export const knowsChosen = (w: World<MultiPaxos>, node: number, slot: number): boolean => w.node(node).node.log.chosen(slot) !== undefined;
 /** Formats a node's vote, such as `1.n1 x=4`. Empty if the node has no vote in the slot. */
-export const printedVote = (w: World, node: number, slot: number): string => {
+export const printedVote = (w: World<MultiPaxos>, node: number, slot: number): string => {
   const v = w.node(node).node.log.vote(slot);
   return v === undefined ? '' : `${formatBallot(v.ballot)} ${formatEntry(v.entry)}`;
 };
-export const syncedVoteTexts = (w: World, node: number, slot: number): string[] =>
+export const syncedVoteTexts = (w: World<MultiPaxos>, node: number, slot: number): string[] =>
   syncedVotes(w.node(node).disk, slot, PAXOS_READER).map((v) => `${formatBallot(v.ballot)} ${formatEntry(v.entry)}`);
-export const leadsBallot = (w: World, node: number, ballot: string): boolean =>
+export const leadsBallot = (w: World<MultiPaxos>, node: number, ballot: string): boolean =>
   w.node(node).status === 'up' && w.node(node).node.role === 'leader' && formatBallot(w.node(node).node.ballot) === ballot;
-export const appliedIndexes = (w: World, ...nodes: number[]): number[] => nodes.map((n) => w.node(n).node.appliedIndex);
-export const isNodeUp = (w: World, node: number): boolean => w.node(node).status === 'up';
+export const appliedIndexes = (w: World<MultiPaxos>, ...nodes: number[]): number[] => nodes.map((n) => w.node(n).node.appliedIndex);
+export const isNodeUp = (w: World<MultiPaxos>, node: number): boolean => w.node(node).status === 'up';
 /** Lists the in-flight messages of one type as sender, receiver and slot, such as `n2>n1 4`. */
-export const inFlightOfType = (w: World, type: MessageType): string[] =>
+export const inFlightOfType = (w: World<MultiPaxos>, type: MessageType): string[] =>
   w
     .flights()
     .filter((f) => f.message.type === type)
     .map((f) => `n${f.from}>n${f.to}${slotText(f.message)}`);
 const slotText = (m: Message): string => ('slot' in m ? ` ${m.slot}` : '');
-export const countedVotes = (w: World, node: number, slot: number): number => {
+export const countedVotes = (w: World<MultiPaxos>, node: number, slot: number): number => {
   const votes = w.node(node).node.leadership?.proposals.get(slot)?.votes ?? 0;
   return [1, 2, 3, 4, 5].filter((n) => (votes & (1 << n)) !== 0).length;
 };
 export const hasEventText = (at: RunAtStop, pattern: RegExp): boolean => at.eventTexts.some((t) => pattern.test(t));
-export const everyNode = (w: World, predicate: (node: number) => boolean): boolean => w.nodes.every((n) => predicate(n.id));
+export const everyNode = (w: World<MultiPaxos>, predicate: (node: number) => boolean): boolean => w.nodes.every((n) => predicate(n.id));
 export const jsonEqual = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
 /**

@@ -6,7 +6,8 @@ import type { NodeInput } from '../../../protocols/paxos/algorithm/effects.ts';
 import { beginDiskReplay, replayRecord } from '../../../protocols/paxos/algorithm/recovery.ts';
 import type { EventRecord } from '../../../core/sim/events.ts';
 import { cloneSimNode, type SimNode } from '../../../core/sim/sim-node.ts';
-import { asPaxosWorld, type World } from '../../../core/sim/world.ts';
+import { asPaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
+import type { World } from '../../../core/sim/world.ts';
 import { describeEvent } from '../../../core/narration/describe.ts';
 import { ACCEPT_DECISION, HEARTBEAT_DECISION, PREPARE_DECISION } from './acceptor.ts';
 import { PROMISE_DECISION, REJECT_DECISION, TIMEOUT_DECISION } from './candidate.ts';
@@ -14,6 +15,7 @@ import { engineAnswers, type PracticeDecision, type PracticeAnswers, type Practi
 import { ACCEPTED_DECISION, REQUEST_DECISION } from './leader.ts';
 import { generatePracticeRun } from './random-run.ts';
 import type { PracticeSituation } from './situation.ts';
+import type { MultiPaxos } from '../../../protocols/paxos/simulation/multi-paxos.ts';
 
 export interface PracticeLevel {
   /** The ID used in URLs. */
@@ -109,7 +111,7 @@ export function makeExercise(level: PracticeLevel, seed: number): PracticeExerci
 function exerciseFromRun(level: PracticeLevel, seed: number, runSeed: number): PracticeExercise {
   const recorder = new DecisionRecorder(level);
   const scenario = generatePracticeRun(`Be the node: ${level.id} ${seed}`, runSeed, level.nodes, (record, world) =>
-    recorder.onEvent(record as EventRecord, asPaxosWorld(world)),
+    recorder.onEvent(record as EventRecord<MultiPaxos>, asPaxosWorld(world)),
   );
   const stream = makeRandomStream(runSeed, `practice ${level.id}`);
   const choices = recorder.nodes.map(({ id, moments }) => ({ id, moments: pickBalanced(moments, stream) }));
@@ -137,7 +139,7 @@ interface NodeHistory {
   readonly id: NodeId;
   readonly moments: DecisionPoint[];
   readonly told: EventText[];
-  before: SimNode;
+  before: SimNode<MultiPaxos>;
 }
 
 /** Records every decision point of every node, with the node's state just before it. */
@@ -149,7 +151,7 @@ class DecisionRecorder {
     this.level = level;
   }
 
-  onEvent(record: EventRecord, world: World): void {
+  onEvent(record: EventRecord<MultiPaxos>, world: World<MultiPaxos>): void {
     const input = inputOf(record);
     const actor = this.nodes[record.actor - 1];
     if (actor !== undefined) {
@@ -163,7 +165,12 @@ class DecisionRecorder {
       else if (n.id === record.actor || record.happening.kind === 'input') this.nodes[n.id - 1]!.before = cloneSimNode(world.rules, n);
   }
 
-  private decisionPointAt(before: SimNode, record: EventRecord, input: NodeInput, told: string): DecisionPoint | null {
+  private decisionPointAt(
+    before: SimNode<MultiPaxos>,
+    record: EventRecord<MultiPaxos>,
+    input: NodeInput,
+    told: string,
+  ): DecisionPoint | null {
     if (before.status !== 'up') return null;
     const { node, disk } = before;
     const records = Array.from({ length: disk.rows.length }, (_, i) => disk.rows.get(i)!.record);
@@ -182,7 +189,7 @@ class DecisionRecorder {
 }
 
 /** Returns the message or timer that the node handled in this event, if any. */
-function inputOf({ happening: h }: EventRecord): NodeInput | null {
+function inputOf({ happening: h }: EventRecord<MultiPaxos>): NodeInput | null {
   if (h.kind === 'deliver' && !isClient(h.flight.to)) return { kind: 'message', from: h.flight.from, message: h.flight.message };
   return h.kind === 'timer' ? { kind: 'timer', timer: h.timer } : null;
 }

@@ -7,7 +7,7 @@ import { ScenarioRunner, type EventRecordListener } from '../../../core/scenario
 import { printMicros } from '../../../core/scenario/token-reader.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
 import type { WorldInput } from '../../../core/sim/inputs.ts';
-import { asPaxosWorld } from '../../../core/sim/world.ts';
+import { asPaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
 
 const EPISODES = 8;
 /** Maximum number of polls while waiting for a new leader. */

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { formatDigest } from '../../../base/digest.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import { measureSweepPoint, type Sweep } from '../model/sweep.ts';
-import { makeWorld } from '../../../core/sim/world.ts';
+import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
 import { makeTestJobContext } from '../../../runtime/jobs/testing.ts';
 import { measureSweep, type SweepUpdate } from './sweep.ts';
 import { TestPage } from '../../../runtime/host/testing.ts';
@@ -58,7 +58,7 @@ describe('the run for one sweep value', () => {
     await page.request('open-config', { title: 'Churn', config, at: 500_000 });
     await page.request('run-until', { condition: 'acknowledged 3', speed: null });
     const { event, digest } = await page.request('digest');
-    const world = makeWorld({ config });
+    const world = makePaxosWorld({ config });
     while ((world.nextAt() ?? Infinity) <= 500_000) world.step();
     expect(event).toBeGreaterThanOrEqual(world.events);
     while (world.events < event) world.step();

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
-import { makeWorld } from '../../../core/sim/world.ts';
+import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
 import { configWithSetting, measureSweepPoint, type SettingValue, type Sweep, type SweepPoint } from './sweep.ts';
 import { SATURATING_WORKLOAD, checkSweepValues, SWEEP_PRESETS, defaultSweepValues, SWEEPABLE_FIELDS } from './sweep-options.ts';
 
@@ -26,7 +26,7 @@ describe('one value of a sweep', () => {
     const spec = sweep('syncMicros', SATURATING_WORKLOAD, 1_000_000);
     const point = measure(spec, 5_000);
     expect(measure(spec, 5_000)).toEqual(point);
-    const world = makeWorld({ config: configWithSetting(spec.base, 'syncMicros', 5_000) });
+    const world = makePaxosWorld({ config: configWithSetting(spec.base, 'syncMicros', 5_000) });
     while (world.events < point.events) world.step();
     expect(world.digest()).toBe(point.digest);
     expect(world.now).toBeLessThanOrEqual(point.warmUpMicros + point.spanMicros);

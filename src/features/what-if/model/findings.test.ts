@@ -17,6 +17,7 @@ import { describeWhatIfFinding } from './describe-findings.ts';
 import { makeRandomWhatIfRun, runFromScenario, deriveScriptSync } from './testing.ts';
 import type { WhatIfFinding } from './findings.ts';
 import { runWhatIf, type WhatIfResult } from './what-if.ts';
+import type { AnyProtocol } from '../../../core/sim/protocol.ts';
 
 const CHANGES: readonly WhatIfConfigChange[] = [
   { syncMicros: 20_000 },
@@ -41,15 +42,15 @@ function runComparison(course: LinearRun, change: WhatIfConfigChange): WhatIfRes
 
 /** The result of replaying one run without the comparison code. */
 interface PlainReplay {
-  readonly records: readonly EventRecord[];
-  readonly world: World;
+  readonly records: readonly EventRecord<AnyProtocol>[];
+  readonly world: World<AnyProtocol>;
   readonly violated: string | null;
 }
 
 function replayPlainly({ sides, until }: WhatIfResult, side: 0 | 1): PlainReplay {
   const { header, current } = sides[side].timeline;
-  const records: EventRecord[] = [];
-  let world: World | null = null;
+  const records: EventRecord<AnyProtocol>[] = [];
+  let world: World<AnyProtocol> | null = null;
   let violated: string | null = null;
   for (const e of executeLinearRun({ header, journal: current.journal, events: current.tipEvent })) {
     records.push(e.record);

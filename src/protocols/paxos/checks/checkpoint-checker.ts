@@ -6,9 +6,10 @@ import type { NodeNote } from '../algorithm/effects.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { ChoiceTracker } from './choice-tracker.ts';
 import { makeFinding, type InvariantFinding, type CheckCounts } from '../../../core/checks/findings.ts';
+import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
 /** Returns the index of the newest readable checkpoint in the first `rows` rows of the node's disk, or 0 if there is none. */
-export function checkpointIndexOnDisk(n: SimNode, rows: number): Slot {
+export function checkpointIndexOnDisk(n: SimNode<MultiPaxos>, rows: number): Slot {
   for (let i = rows - 1; i >= 0; i--) {
     const row = n.disk.rows.get(i)!;
     if (row.flaw === undefined && row.record.type === 'checkpoint') return row.record.checkpoint.index;
@@ -41,7 +42,7 @@ export class CheckpointChecker {
   }
 
   /** I12: checks a log truncation that a node reports. */
-  onTruncate(n: SimNode, index: Slot, tried: CheckCounts): InvariantFinding | null {
+  onTruncate(n: SimNode<MultiPaxos>, index: Slot, tried: CheckCounts): InvariantFinding | null {
     tried.I12!++;
     const durable = checkpointIndexOnDisk(n, n.disk.durable);
     if (index <= durable) {

@@ -9,23 +9,27 @@ import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import type { EventRecord, EventTrigger, Violation, WorldNote } from '../../../core/sim/events.ts';
 import type { WorldInput } from '../../../core/sim/inputs.ts';
 import { runSeed } from '../../../core/search/run-seed.ts';
-import { makeWorld, type World } from '../../../core/sim/world.ts';
+import { makePaxosWorld } from '../simulation/paxos-world.ts';
+import type { World } from '../../../core/sim/world.ts';
 import { PAXOS_CHECK_TITLES } from './titles.ts';
 import { PaxosChecks } from './paxos-checks.ts';
+import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
 /** Feeds synthetic events to the checks of an idle five-node world. */
 class CheckHarness {
-  readonly world: World = makeWorld({ config: { ...DEFAULT_CONFIG, clients: 0 } });
+  readonly world: World<MultiPaxos> = makePaxosWorld({ config: { ...DEFAULT_CONFIG, clients: 0 } });
   checks = new PaxosChecks(this.world);
   private number = 0;
 
   /** Feeds one event to the checks and returns the violation, if any. */
   feed(
     actor: number,
-    what: { sent?: Message[]; written?: DiskRecord[]; notes?: NodeNote[]; worldNotes?: WorldNote[]; input?: WorldInput },
+    what: { sent?: Message[]; written?: DiskRecord[]; notes?: NodeNote[]; worldNotes?: WorldNote<MultiPaxos>[]; input?: WorldInput },
   ): Violation | null {
     const number = this.number++;
-    const happening: EventTrigger = what.input ? { kind: 'input', input: what.input } : { kind: 'timer', node: actor, timer: 'resend' };
+    const happening: EventTrigger<MultiPaxos> = what.input
+      ? { kind: 'input', input: what.input }
+      : { kind: 'timer', node: actor, timer: 'resend' };
     const flights = (what.sent ?? []).map((message, id) => ({
       id,
       from: actor,
@@ -38,7 +42,7 @@ class CheckHarness {
       sentBy: number,
     }));
     const rows = (what.written ?? []).map((record, i) => ({ lsn: number * 10 + i, record }));
-    const record: EventRecord = {
+    const record: EventRecord<MultiPaxos> = {
       number,
       at: 0,
       cause: null,
@@ -138,7 +142,7 @@ describe('I2: ballots', () => {
       { lsn: 1, record: { type: 'identity', node: i + 1, incarnation: 0 } as const },
       { lsn: 2, record: { type: 'vote', ballot: makeBallot(2, 1), slot: 1, entry, commitIndex: 0 } as const },
     ]);
-    const world = makeWorld({ config: { ...DEFAULT_CONFIG, nodes: 3 }, disks: [...disks, []] });
+    const world = makePaxosWorld({ config: { ...DEFAULT_CONFIG, nodes: 3 }, disks: [...disks, []] });
     const checks = new PaxosChecks(world);
     expect(checks.observe(world.step()!, world)).toMatchObject({ invariant: 'I2', nodes: [1, 2], slot: 1 });
     expect(checks.observe(world.step()!, world)).toBeNull();
@@ -198,7 +202,7 @@ describe('I3: no promise or vote below an earlier promise', () => {
       fate: 'arrive' as const,
       sentBy: 0,
     };
-    const record: EventRecord = {
+    const record: EventRecord<MultiPaxos> = {
       number: 5,
       at: 0,
       cause: null,
@@ -359,10 +363,10 @@ describe('the combined checks', () => {
   });
 
   it('start from the disks of an earlier run, including its votes and chosen entries', () => {
-    const former = makeWorld({ config: { ...DEFAULT_CONFIG, nodes: 3 } });
+    const former = makePaxosWorld({ config: { ...DEFAULT_CONFIG, nodes: 3 } });
     for (let i = 0; i < 3000; i++) former.step();
     const disks = former.nodes.map((n) => Array.from({ length: n.disk.durable }, (_, i) => n.disk.rows.get(i)!));
-    const world = makeWorld({ config: former.config, disks });
+    const world = makePaxosWorld({ config: former.config, disks });
     const checks = new PaxosChecks(world);
     expect(checks.lastChosen()).toBeGreaterThan(50);
     for (let i = 0; i < 5000; i++) expect(checks.observe(world.step()!, world)).toBeNull();
@@ -372,7 +376,7 @@ describe('the combined checks', () => {
 
   it('report the same violation when cloned during a run', () => {
     const { header, journal, violation } = runSeed(1, { switches: ['own-value'], maxEvents: 1500 });
-    const world = makeWorld(header);
+    const world = makePaxosWorld(header);
     let checks = new PaxosChecks(world);
     let next = 0;
     let found: Violation | null = null;
@@ -390,6 +394,6 @@ it('a run that starts from disks treats a learned entry as chosen, even above ev
     { type: 'identity', node: 1, incarnation: 1 },
     { type: 'learned', slot: 1, entry: makePutEntry('x', '1'), commitIndex: 0 },
   ];
-  const world = makeWorld({ config: { ...DEFAULT_CONFIG, nodes: 1 }, disks: [records.map((record, i) => ({ lsn: i + 1, record }))] });
+  const world = makePaxosWorld({ config: { ...DEFAULT_CONFIG, nodes: 1 }, disks: [records.map((record, i) => ({ lsn: i + 1, record }))] });
   expect(new PaxosChecks(world).chosen(1)?.entry).toEqual(makePutEntry('x', '1'));
 });

@@ -17,6 +17,7 @@ import { PromiseChecker } from './promise-checker.ts';
 import { ReadChecker } from '../../../core/checks/read-checker.ts';
 import { emptyCheckCounts } from './titles.ts';
 import { makeFinding, formatNodesOrNobody, type InvariantFinding, type CheckCounts } from '../../../core/checks/findings.ts';
+import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
 /** Note kinds that at least one check uses. */
 const CHECKED_NOTE_KINDS: ReadonlySet<NodeNote['kind']> = new Set([
@@ -44,7 +45,7 @@ export class PaxosChecks {
   /** A violation already present on the initial disks, reported at the first event. */
   private before: InvariantFinding | null = null;
 
-  constructor(world: World) {
+  constructor(world: World<MultiPaxos>) {
     const { nodes } = world;
     const fresh = world.header.disks === undefined && world.events === 0;
     this.choices = new ChoiceTracker(new MembershipTracker(initialMembers(world.header.config.nodes), quorumSettings(world.config)));
@@ -61,7 +62,7 @@ export class PaxosChecks {
   }
 
   /** Checks the event just executed in `world` and returns the first safety violation, if any. */
-  observe(record: EventRecord, world: World): Violation | null {
+  observe(record: EventRecord<MultiPaxos>, world: World<MultiPaxos>): Violation | null {
     if (this.found.length > 0) this.found = [];
     this.report(this.before);
     this.before = null;
@@ -104,7 +105,7 @@ export class PaxosChecks {
   }
 
   // Processes crashes, writes, notes and then sent messages, because later checks depend on earlier ones.
-  private inspectEvent(record: EventRecord, world: World): void {
+  private inspectEvent(record: EventRecord<MultiPaxos>, world: World<MultiPaxos>): void {
     const { number, actor, written, notes, noteActors, sent } = record;
     if (record.happening.kind === 'input') this.onInput(record, world);
     for (let i = 0; i < written.length; i++) {
@@ -128,7 +129,7 @@ export class PaxosChecks {
     if (found !== null) this.found.push(found);
   }
 
-  private onInput(record: EventRecord, world: World): void {
+  private onInput(record: EventRecord<MultiPaxos>, world: World<MultiPaxos>): void {
     const { happening, worldNotes, number } = record;
     for (const n of worldNotes) {
       if (n.kind === 'refused') return;
@@ -144,14 +145,14 @@ export class PaxosChecks {
     }
   }
 
-  private onCrash(node: NodeId, world: World, event: EventNumber): void {
+  private onCrash(node: NodeId, world: World<MultiPaxos>, event: EventNumber): void {
     const crashed = world.node(node);
     this.report(this.promises.onCrash(node, crashed.disk, event, this.counts));
     const harmed = (n: NodeId): boolean => this.promises.isDiskDamaged(n);
     this.report(this.answers.onCrash(crashed, world.nodes, harmed, this.choices, event, this.counts));
   }
 
-  private onNote(node: NodeId, note: NodeNote, event: EventNumber, world: World): void {
+  private onNote(node: NodeId, note: NodeNote, event: EventNumber, world: World<MultiPaxos>): void {
     switch (note.kind) {
       case 'apply':
         return this.applied.onApply(node, note, this.choices, this.reads, this.counts, this.found);
@@ -176,7 +177,7 @@ export class PaxosChecks {
     }
   }
 
-  private onCheckpoint(node: NodeId, note: Extract<NodeNote, { kind: 'checkpoint' | 'install' }>, world: World): void {
+  private onCheckpoint(node: NodeId, note: Extract<NodeNote, { kind: 'checkpoint' | 'install' }>, world: World<MultiPaxos>): void {
     const digest = isConfiguredWitness(world.config, node) ? undefined : this.applied.digestAt(note.index); // W2: a witness stores no state.
     this.report(this.checkpoints.onCheckpoint(node, note, this.choices, digest, this.counts));
   }
@@ -187,14 +188,14 @@ export class PaxosChecks {
     if (this.choices.memberships().isQuorum(this.choices.chosenPrefix() + 1, bits, 'phase1')) this.reads.onLead(ballot, event);
   }
 
-  private onRecover(node: NodeId, event: EventNumber, world: World): void {
+  private onRecover(node: NodeId, event: EventNumber, world: World<MultiPaxos>): void {
     const n = world.node(node);
     this.promises.onRestart(node);
     this.applied.resetAppliedIndex(node, checkpointIndexOnDisk(n, n.disk.rows.length));
     this.report(this.promises.onCrash(node, n.disk, event, this.counts));
   }
 
-  private onTruncate(node: NodeId, index: Slot, world: World): void {
+  private onTruncate(node: NodeId, index: Slot, world: World<MultiPaxos>): void {
     const found = this.checkpoints.onTruncate(world.node(node), index, this.counts);
     this.report(found);
     if (found !== null) return;
@@ -215,7 +216,7 @@ export class PaxosChecks {
     this.report(makeFinding('I13', [node], slot, summary, governed, `In it ${this.choices.describeVotes(slot)}.`));
   }
 
-  private onSend(flight: Flight, event: EventNumber): InvariantFinding | null {
+  private onSend(flight: Flight<MultiPaxos>, event: EventNumber): InvariantFinding | null {
     const { from, message: m } = flight;
     switch (m.type) {
       case 'Prepare':

@@ -12,6 +12,7 @@ import {
   type InvariantFinding,
   type CheckCounts,
 } from '../../../core/checks/findings.ts';
+import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
 /** The promises and votes that one node has sent. Mutable; copied by `clone`. */
 interface NodeCommitments {
@@ -121,7 +122,7 @@ export class PromiseChecker {
   /**
    * I4: compares the node's sent promises and votes with its disk at a crash or restart. Linear in the log size, like the restart itself.
    */
-  onCrash(node: NodeId, disk: SimDisk, event: EventNumber, tried: CheckCounts): InvariantFinding | null {
+  onCrash(node: NodeId, disk: SimDisk<MultiPaxos>, event: EventNumber, tried: CheckCounts): InvariantFinding | null {
     const w = this.words[node]!;
     if (w.harmedAt !== null) return null;
     tried.I4!++;
@@ -158,7 +159,7 @@ export class PromiseChecker {
 }
 
 /** Returns the highest promise, the highest vote per slot (both as encoded ballots) and the checkpoint index in a disk's readable rows. */
-export function summarizeDisk(disk: SimDisk): {
+export function summarizeDisk(disk: SimDisk<MultiPaxos>): {
   readonly promised: number;
   readonly votes: ReadonlyMap<Slot, number>;
   readonly covered: Slot;

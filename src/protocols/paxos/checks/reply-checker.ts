@@ -17,6 +17,7 @@ import {
   type InvariantFinding,
   type CheckCounts,
 } from '../../../core/checks/findings.ts';
+import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
 /** A session's last chosen command. Immutable. */
 interface ChosenCommand {
@@ -59,8 +60,8 @@ export class ReplyChecker {
 
   /** I9: after a crash, each session's last answered command must still be on a quorum of disks. Lost or damaged disks are exempt. */
   onCrash(
-    crashed: SimNode,
-    nodes: readonly SimNode[],
+    crashed: SimNode<MultiPaxos>,
+    nodes: readonly SimNode<MultiPaxos>[],
     harmed: (node: NodeId) => boolean,
     choices: ChoiceTracker,
     event: EventNumber,
@@ -68,7 +69,7 @@ export class ReplyChecker {
   ): InvariantFinding | null {
     tried.I9!++;
     const disks = new Map<NodeId, ReturnType<typeof summarizeDisk>>();
-    const holds = (n: SimNode, slot: Slot, code: number): boolean => {
+    const holds = (n: SimNode<MultiPaxos>, slot: Slot, code: number): boolean => {
       if (!disks.has(n.id)) disks.set(n.id, summarizeDisk(n.disk));
       const contents = disks.get(n.id)!;
       return harmed(n.id) || slot <= contents.covered || (contents.votes.get(slot) ?? 0) >= code;
@@ -110,8 +111,11 @@ export class ReplyChecker {
 }
 
 // A checkpoint that covers the slot proves it chosen to any node that installs it. Members that joined later have no votes there.
-const isCovered = (nodes: readonly SimNode[], disks: ReadonlyMap<NodeId, ReturnType<typeof summarizeDisk>>, slot: Slot): boolean =>
-  nodes.some((n) => (disks.get(n.id)?.covered ?? 0) >= slot);
+const isCovered = (
+  nodes: readonly SimNode<MultiPaxos>[],
+  disks: ReadonlyMap<NodeId, ReturnType<typeof summarizeDisk>>,
+  slot: Slot,
+): boolean => nodes.some((n) => (disks.get(n.id)?.covered ?? 0) >= slot);
 
 const sameResult = (a: OperationResult, b: OperationResult): boolean =>
   a === b || (a.version === b.version && a.value === b.value && a.ok === b.ok);

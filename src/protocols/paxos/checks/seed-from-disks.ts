@@ -16,13 +16,14 @@ import type { PromiseChecker } from './promise-checker.ts';
 import type { ReadChecker } from '../../../core/checks/read-checker.ts';
 import { emptyCheckCounts } from './titles.ts';
 import type { InvariantFinding } from '../../../core/checks/findings.ts';
+import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
 /** Event number for anything that happened before the run. */
 const BEFORE_RUN = -1;
 
 /** Seeds the checks. Returns a finding if the votes on the disks already violate an invariant, which no correct run can cause. */
 export function seedChecksFromDisks(
-  { nodes, config }: World,
+  { nodes, config }: World<MultiPaxos>,
   choices: ChoiceTracker,
   promises: PromiseChecker,
   applied: ApplyChecker,
@@ -39,9 +40,10 @@ export function seedChecksFromDisks(
   return findings[0] ?? null;
 }
 
-const checkpointsOf = (nodes: readonly SimNode[]): Checkpoint[] => nodes.flatMap(checkpointsOn).sort((a, b) => a.index - b.index);
+const checkpointsOf = (nodes: readonly SimNode<MultiPaxos>[]): Checkpoint[] =>
+  nodes.flatMap(checkpointsOn).sort((a, b) => a.index - b.index);
 
-function checkpointsOn(n: SimNode): Checkpoint[] {
+function checkpointsOn(n: SimNode<MultiPaxos>): Checkpoint[] {
   const found: Checkpoint[] = [];
   for (let i = 0; i < n.disk.rows.length; i++) {
     const { record, flaw } = n.disk.rows.get(i)!;
@@ -51,7 +53,7 @@ function checkpointsOn(n: SimNode): Checkpoint[] {
 }
 
 // Every slot under the newest checkpoint is chosen. If a log still has such a slot, the highest-ballot vote holds the chosen entry.
-function seedCovered(nodes: readonly SimNode[], index: Slot, choices: ChoiceTracker): void {
+function seedCovered(nodes: readonly SimNode<MultiPaxos>[], index: Slot, choices: ChoiceTracker): void {
   const best = new Map<Slot, ChosenEntry>();
   for (const n of nodes)
     for (let i = 0; i < n.disk.rows.length; i++) {
@@ -67,7 +69,7 @@ function seedCovered(nodes: readonly SimNode[], index: Slot, choices: ChoiceTrac
 
 // Replays chosen slots from the oldest state that any node starts from, skipping to the next checkpoint where no log has a slot.
 function replay(
-  nodes: readonly SimNode[],
+  nodes: readonly SimNode<MultiPaxos>[],
   checkpoints: readonly Checkpoint[],
   choices: ChoiceTracker,
   applied: ApplyChecker,
@@ -100,7 +102,7 @@ function replay(
 }
 
 // A synced vote counts, whether or not its message was sent.
-function seedVotes(n: SimNode, choices: ChoiceTracker, promises: PromiseChecker): readonly InvariantFinding[] {
+function seedVotes(n: SimNode<MultiPaxos>, choices: ChoiceTracker, promises: PromiseChecker): readonly InvariantFinding[] {
   const tried = emptyCheckCounts();
   const findings: InvariantFinding[] = [];
   for (let i = 0; i < n.disk.rows.length; i++) {
@@ -117,7 +119,7 @@ function seedVotes(n: SimNode, choices: ChoiceTracker, promises: PromiseChecker)
 }
 
 // Every learned slot is chosen, as is every slot up to a recorded commit index. A learned entry takes precedence over a vote.
-function seedChosenMarks(n: SimNode, choices: ChoiceTracker): void {
+function seedChosenMarks(n: SimNode<MultiPaxos>, choices: ChoiceTracker): void {
   const entries = new Map<Slot, { entry: Entry; learned: boolean; ballot: { round: number; node: number } }>();
   let upTo = 0;
   for (let i = 0; i < n.disk.rows.length; i++) {

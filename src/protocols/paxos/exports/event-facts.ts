@@ -9,6 +9,7 @@ import type { DiskRow, WorldInput } from '../../../core/sim/inputs.ts';
 import type { World } from '../../../core/sim/world.ts';
 import type { ExecutedEvent } from '../../../core/trace/exports/replay-events.ts';
 import { toExternalJson, inputToExternalJson } from './external-json.ts';
+import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
 export interface EventFact {
   readonly kind: string;
@@ -19,7 +20,7 @@ export interface EventFact {
 const nameOrNull = (a: Address): string | null => (a === 0 ? null : formatAddress(a));
 
 /** Returns the event's facts in order, excluding its trigger and messages. A crash caused by a full disk comes after the writes. */
-export function eventFactsOf({ record, world, violation }: ExecutedEvent): readonly EventFact[] {
+export function eventFactsOf({ record, world, violation }: ExecutedEvent<MultiPaxos>): readonly EventFact[] {
   const full = new Set(record.worldNotes.flatMap((n) => (n.kind === 'disk-full' ? [n.node] : [])));
   const before = record.worldNotes.filter((n) => !('node' in n && full.has(n.node)));
   const after = record.worldNotes.filter((n) => 'node' in n && full.has(n.node));
@@ -32,13 +33,13 @@ export function eventFactsOf({ record, world, violation }: ExecutedEvent): reado
   ];
 }
 
-function violationFact(v: NonNullable<ExecutedEvent['violation']>): EventFact {
+function violationFact(v: NonNullable<ExecutedEvent<MultiPaxos>['violation']>): EventFact {
   const { invariant, slot, says, facts } = v;
   return { kind: 'violation', node: null, invariant, nodes: v.nodes.map(formatAddress), slot, says, facts };
 }
 
 // A power failure has no acting node, so the writer is found by searching the disks for the row.
-function writeFact(row: DiskRow, record: EventRecord, world: World): EventFact {
+function writeFact(row: DiskRow, record: EventRecord<MultiPaxos>, world: World<MultiPaxos>): EventFact {
   const writer =
     record.actor > 0 && !isClient(record.actor) ? record.actor : (world.nodes.find((n) => containsRow(row, n.disk.rows))?.id ?? 0);
   return { kind: 'write', node: nameOrNull(writer), lsn: row.lsn, record: toExternalJson(row.record) };
@@ -50,7 +51,7 @@ function containsRow(row: DiskRow, rows: { readonly length: number; get(i: numbe
 }
 
 /** Converts a world note about a node, disk or client. */
-function worldFact(n: WorldNote, record: EventRecord): readonly EventFact[] {
+function worldFact(n: WorldNote<MultiPaxos>, record: EventRecord<MultiPaxos>): readonly EventFact[] {
   switch (n.kind) {
     case 'invoke':
       return [clientFact('invoke', n, { mode: requestedReadMode(record, n.session), to: formatAddress(n.to), attempt: n.attempt })];
@@ -69,7 +70,7 @@ function worldFact(n: WorldNote, record: EventRecord): readonly EventFact[] {
   }
 }
 
-type ClientNote = Extract<WorldNote, { kind: 'invoke' | 'answered' }>;
+type ClientNote = Extract<WorldNote<MultiPaxos>, { kind: 'invoke' | 'answered' }>;
 
 function clientFact(kind: string, n: ClientNote, more: object): EventFact {
   const { session, sequence, operation } = n;
@@ -78,13 +79,13 @@ function clientFact(kind: string, n: ClientNote, more: object): EventFact {
 }
 
 /** Returns the read mode of the request that the session sent in this event. */
-function requestedReadMode(record: EventRecord, session: number): string {
+function requestedReadMode(record: EventRecord<MultiPaxos>, session: number): string {
   for (const { message: m } of record.sent) if (m.type === 'Request' && m.session === session) return m.mode;
   return 'log';
 }
 
 /** Returns the facts for a client timeout, taken from the request that the client resends. */
-export function timeoutFacts(record: EventRecord): readonly EventFact[] {
+export function timeoutFacts(record: EventRecord<MultiPaxos>): readonly EventFact[] {
   if (record.happening.kind !== 'client' || record.happening.what !== 'timeout') return [];
   return record.worldNotes.flatMap((n) =>
     n.kind === 'invoke' ? [clientFact('timeout', n, { mode: requestedReadMode(record, n.session) })] : [],
@@ -92,7 +93,7 @@ export function timeoutFacts(record: EventRecord): readonly EventFact[] {
 }
 
 /** Returns the facts for an input and any disk fault that it causes. */
-export function inputFacts(input: WorldInput, record: EventRecord): readonly EventFact[] {
+export function inputFacts(input: WorldInput, record: EventRecord<MultiPaxos>): readonly EventFact[] {
   const refused = record.worldNotes.find((n) => n.kind === 'refused');
   const why = refused?.kind === 'refused' ? { refused: refused.why } : {};
   const facts: EventFact[] = [{ kind: 'input', node: null, input: inputToExternalJson(input), ...why }];
@@ -109,7 +110,7 @@ const DISK_FAULTS: Partial<Record<WorldInput['kind'], string>> = {
 };
 
 // Converts a protocol note. Notes that external tools do not need produce no facts.
-function noteFact(n: NodeNote, by: NodeId, record: EventRecord, world: World): readonly EventFact[] {
+function noteFact(n: NodeNote, by: NodeId, record: EventRecord<MultiPaxos>, world: World<MultiPaxos>): readonly EventFact[] {
   const node = formatAddress(by);
   switch (n.kind) {
     case 'recover':
@@ -147,7 +148,7 @@ function restartFact(n: Extract<NodeNote, { kind: 'recover' }>, node: string, ch
   return { kind: 'restart', node, replayed, promised: formatBallot(n.promised), applied, checkpoint, damage };
 }
 
-function truncateFact(index: number, by: NodeId, record: EventRecord, world: World): EventFact {
+function truncateFact(index: number, by: NodeId, record: EventRecord<MultiPaxos>, world: World<MultiPaxos>): EventFact {
   const lsns = record.worldNotes.flatMap((w) => (w.kind === 'truncated' && w.node === by ? w.lsns : []));
   return { kind: 'truncate', node: formatAddress(by), index, digest: formatDigest(world.node(by).node.checkpoint?.digest ?? 0), lsns };
 }

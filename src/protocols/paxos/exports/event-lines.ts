@@ -11,11 +11,12 @@ import { eventFactsOf, inputFacts, timeoutFacts, type EventFact } from './event-
 import type { ExecutedEvent } from '../../../core/trace/exports/replay-events.ts';
 import { toExternalJson } from './external-json.ts';
 import type { ExportWriter } from '../../../core/trace/exports/writer.ts';
+import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
 export const EVENTS_FORMAT = 'synod-events';
 export const EVENTS_VERSION = 1;
 
-export class EventLinesWriter implements ExportWriter<ExecutedEvent> {
+export class EventLinesWriter implements ExportWriter<ExecutedEvent<MultiPaxos>> {
   private readonly header: RunHeader;
   private readonly numbering = new FactNumbering();
 
@@ -27,7 +28,7 @@ export class EventLinesWriter implements ExportWriter<ExecutedEvent> {
     return [JSON.stringify(headerLine(this.header))];
   }
 
-  take(executed: ExecutedEvent): readonly string[] {
+  take(executed: ExecutedEvent<MultiPaxos>): readonly string[] {
     return this.numbering.take(executed).map((line) => JSON.stringify(line));
   }
 
@@ -60,7 +61,7 @@ class FactNumbering {
   /** IDs of the messages waiting at each paused or busy node. */
   private readonly waiting = new Map<number, Set<number>>();
 
-  take(executed: ExecutedEvent): readonly object[] {
+  take(executed: ExecutedEvent<MultiPaxos>): readonly object[] {
     const { record } = executed;
     const cause = this.causeLine(executed);
     const first = this.next;
@@ -78,7 +79,7 @@ class FactNumbering {
     return lines;
   }
 
-  private causeLine({ record }: ExecutedEvent): number | null {
+  private causeLine({ record }: ExecutedEvent<MultiPaxos>): number | null {
     const { happening: h } = record;
     if (h.kind === 'deliver' || h.kind === 'lose') {
       const sent = this.open.get(h.flight.id);
@@ -88,7 +89,7 @@ class FactNumbering {
     return cause === null ? null : (this.lineOf[cause] ?? null);
   }
 
-  private triggerFacts(executed: ExecutedEvent): readonly EventFact[] {
+  private triggerFacts(executed: ExecutedEvent<MultiPaxos>): readonly EventFact[] {
     const { record } = executed;
     const { happening: h } = record;
     switch (h.kind) {
@@ -108,7 +109,7 @@ class FactNumbering {
   }
 
   // A message queued at a paused or busy node counts as delivered only when it is handled.
-  private delivered(flight: Flight, { record }: ExecutedEvent): readonly EventFact[] {
+  private delivered(flight: Flight<MultiPaxos>, { record }: ExecutedEvent<MultiPaxos>): readonly EventFact[] {
     const { id, to } = flight;
     const waits = this.waiting.get(to) ?? new Set();
     this.waiting.set(to, waits);
@@ -121,7 +122,7 @@ class FactNumbering {
   }
 
   // Returns drops of messages that the user dropped, that waited at a crashed node, or that a power failure destroyed.
-  private lostMessageFacts({ record, world }: ExecutedEvent): readonly EventFact[] {
+  private lostMessageFacts({ record, world }: ExecutedEvent<MultiPaxos>): readonly EventFact[] {
     const facts: EventFact[] = [];
     const power = record.happening.kind === 'input' && record.happening.input.kind === 'power-failure';
     const inFlight = power ? new Set(world.flights().map((f) => f.id)) : null;
@@ -147,7 +148,11 @@ class FactNumbering {
   }
 
   // A manually delayed or duplicated message is requeued with its existing ID and must not be reported as sent again.
-  private launch(flight: Flight, happening: ExecutedEvent['record']['happening'], put: (fact: EventFact) => void): void {
+  private launch(
+    flight: Flight<MultiPaxos>,
+    happening: ExecutedEvent<MultiPaxos>['record']['happening'],
+    put: (fact: EventFact) => void,
+  ): void {
     const { id, from, to, message } = flight;
     if (this.open.has(id)) return;
     const { copyOf } = flight;

@@ -4,6 +4,7 @@ import { formatAddress } from '../../../base/units.ts';
 import type { Ballot } from '../../common/ballot.ts';
 import { formatEntry, formatOperation, formatSession, type Entry } from '../../common/entry.ts';
 import type { Flight } from '../../../core/sim/events.ts';
+import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
 export const itfInt = (n: number): string => `{"#bigint":"${n}"}`;
 export const itfString = (s: string): string => JSON.stringify(s);
@@ -28,10 +29,10 @@ export function itfEntry(e: Entry): string {
   return itfString(e.commands.map((c) => `${formatSession(c.session)}#${c.sequence} ${formatOperation(c.operation)}`).join('; '));
 }
 
-const link = ({ from, to }: Flight) => ({ from: itfString(formatAddress(from)), to: itfString(formatAddress(to)) });
+const link = ({ from, to }: Flight<MultiPaxos>) => ({ from: itfString(formatAddress(from)), to: itfString(formatAddress(to)) });
 
 /** Encodes a Phase 1 or Phase 2 message. Returns null for other messages. */
-export function itfMessage(f: Flight): string | null {
+export function itfMessage(f: Flight<MultiPaxos>): string | null {
   const { message: m } = f;
   const variant = (fields: Readonly<Record<string, string>>): string => `{"tag":"${m.type}","value":${record({ ...link(f), ...fields })}}`;
   switch (m.type) {

@@ -6,7 +6,8 @@ import type { EventRecord } from '../../../core/sim/events.ts';
 import type { RunHeader } from '../../../core/sim/inputs.ts';
 
 import type { SimNode } from '../../../core/sim/sim-node.ts';
-import { makeWorld, type World } from '../../../core/sim/world.ts';
+import { makePaxosWorld } from '../simulation/paxos-world.ts';
+import type { World } from '../../../core/sim/world.ts';
 import type { ExecutedEvent } from '../../../core/trace/exports/replay-events.ts';
 import {
   itfBallot,
@@ -21,6 +22,7 @@ import {
   type ItfVariable,
 } from './itf-values.ts';
 import type { ExportWriter } from '../../../core/trace/exports/writer.ts';
+import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
 /** Each state contains all votes so far, so the size grows quadratically. The trace ends at either limit. */
 const MAX_STATES = 2_000;
@@ -35,7 +37,7 @@ interface DurableState {
 }
 
 /** Writes an ITF trace as one JSON object, with one state per line. */
-export class ItfTraceWriter implements ExportWriter<ExecutedEvent> {
+export class ItfTraceWriter implements ExportWriter<ExecutedEvent<MultiPaxos>> {
   private readonly header: RunHeader;
   private readonly ballots = new Set<string>();
   private readonly chosen = new Set<string>();
@@ -50,12 +52,12 @@ export class ItfTraceWriter implements ExportWriter<ExecutedEvent> {
   }
 
   begin(): readonly string[] {
-    const world = makeWorld(this.header);
+    const world = makePaxosWorld(this.header);
     world.nodes.forEach((n) => this.readDisk(n));
     return [`{"vars":${JSON.stringify(Object.keys(ITF_VARIABLES))},`, '"states":[', ...this.state(world, { index: 0 })];
   }
 
-  take({ record, getDescription: said, world }: ExecutedEvent): readonly string[] {
+  take({ record, getDescription: said, world }: ExecutedEvent<MultiPaxos>): readonly string[] {
     this.learn(record);
     for (const n of world.nodes) this.readDisk(n);
     const meta = { index: this.states, event: record.number, at: record.at, says: said().text };
@@ -75,7 +77,7 @@ export class ItfTraceWriter implements ExportWriter<ExecutedEvent> {
   }
 
   // Returns the state as a line, or nothing if it is unchanged.
-  private state(world: World, meta: object): readonly string[] {
+  private state(world: World<MultiPaxos>, meta: object): readonly string[] {
     const next = this.variables(world);
     const { last } = this;
     if (last !== null && VARIABLE_NAMES.every((v) => next[v] === last[v])) return [];
@@ -90,11 +92,11 @@ export class ItfTraceWriter implements ExportWriter<ExecutedEvent> {
     return [text];
   }
 
-  private variables(world: World): Readonly<Record<ItfVariable, string>> {
+  private variables(world: World<MultiPaxos>): Readonly<Record<ItfVariable, string>> {
     const { nodes } = world;
-    const byNode = (of: (n: SimNode) => string): string => itfMap(nodes.map((n) => [itfString(formatAddress(n.id)), of(n)]));
-    const isUp = (n: SimNode): boolean => n.status === 'up' || n.status === 'paused';
-    const leads = (n: SimNode): boolean => isUp(n) && n.node.role === 'leader';
+    const byNode = (of: (n: SimNode<MultiPaxos>) => string): string => itfMap(nodes.map((n) => [itfString(formatAddress(n.id)), of(n)]));
+    const isUp = (n: SimNode<MultiPaxos>): boolean => n.status === 'up' || n.status === 'paused';
+    const leads = (n: SimNode<MultiPaxos>): boolean => isUp(n) && n.node.role === 'leader';
     const messages = world.flights().flatMap((f) => (f.from === f.to ? [] : (itfMessage(f) ?? [])));
     return {
       ballots: itfSet(this.ballots),
@@ -107,7 +109,7 @@ export class ItfTraceWriter implements ExportWriter<ExecutedEvent> {
     };
   }
 
-  private learn({ happening: h, notes, worldNotes }: EventRecord): void {
+  private learn({ happening: h, notes, worldNotes }: EventRecord<MultiPaxos>): void {
     for (const n of notes) {
       if (n.kind === 'candidate') this.ballots.add(itfBallot(n.ballot));
       if (n.kind === 'chosen') this.chosen.add(itfTuple(itfInt(n.slot), itfEntry(n.entry)));
@@ -117,7 +119,7 @@ export class ItfTraceWriter implements ExportWriter<ExecutedEvent> {
   }
 
   // Reads the records synced since the last call. Votes remain even after a checkpoint truncates them.
-  private readDisk({ id, disk }: SimNode): void {
+  private readDisk({ id, disk }: SimNode<MultiPaxos>): void {
     const known = this.disks.get(id) ?? { lsn: 0, promised: NO_BALLOT, votes: new Set() };
     this.disks.set(id, known);
     const before = known.lsn;

@@ -11,12 +11,13 @@ import {
   type NarrationContext,
   type EventSentence,
 } from '../../../core/narration/narration-helpers.ts';
+import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
 /** All notes of one kind from an event, in order. Never empty. */
 export type NotesOfKind<K extends NodeNoteKind> = readonly [Extract<NodeNote, { kind: K }>, ...Extract<NodeNote, { kind: K }>[]];
 
 /** A1, A2, D2. A candidate's own promise is described with its candidacy. */
-export function describePromise([n]: NotesOfKind<'promise'>, c: NarrationContext): EventSentence | null {
+export function describePromise([n]: NotesOfKind<'promise'>, c: NarrationContext<MultiPaxos>): EventSentence | null {
   if (c.record.notes.some((x) => x.kind === 'candidate')) return null;
   const ballot = formatBallot(n.ballot);
   const reported = findOutgoing(c, 'Promise')?.votes ?? [];
@@ -34,7 +35,7 @@ export function describePromise([n]: NotesOfKind<'promise'>, c: NarrationContext
   };
 }
 
-function describeReportedVotes(count: number, votes: PromiseMessage['votes'], c: NarrationContext): string {
+function describeReportedVotes(count: number, votes: PromiseMessage['votes'], c: NarrationContext<MultiPaxos>): string {
   const h = c.record.happening;
   const from =
     h.kind === 'deliver' && h.flight.message.type === 'Prepare' && h.flight.message.firstSlot > 1
@@ -46,7 +47,7 @@ function describeReportedVotes(count: number, votes: PromiseMessage['votes'], c:
 }
 
 /** A3, D3. A leader's own vote is described with its proposal. */
-export function describeVote(notes: NotesOfKind<'vote'>, c: NarrationContext): EventSentence | null {
+export function describeVote(notes: NotesOfKind<'vote'>, c: NarrationContext<MultiPaxos>): EventSentence | null {
   const n = notes[0];
   if (c.record.notes.some((x) => x.kind === 'propose')) return null;
   const vote = `for ${formatEntryPhrase(n.entry)} in slot ${n.slot}, in ballot ${formatBallot(n.ballot)}`;
@@ -63,7 +64,7 @@ export function describeVote(notes: NotesOfKind<'vote'>, c: NarrationContext): E
 }
 
 /** Describes a rejection under A1, A3 or A5. It does not wait for a sync (D4). */
-export function describeRejection([n]: NotesOfKind<'refuse'>, c: NarrationContext): EventSentence {
+export function describeRejection([n]: NotesOfKind<'refuse'>, c: NarrationContext<MultiPaxos>): EventSentence {
   const rule = n.what === 'Prepare' ? 'A1' : n.what === 'Accept' ? 'A3' : 'A5';
   const h = c.record.happening;
   const whose = h.kind === 'deliver' ? `${formatAddress(h.flight.from)}’s ${n.what}` : `the ${n.what}`;
@@ -89,7 +90,7 @@ export function describeFollow([n]: NotesOfKind<'follow'>): EventSentence {
   };
 }
 
-export function describeIgnoredMessage([n]: NotesOfKind<'ignore'>, c: NarrationContext): EventSentence {
+export function describeIgnoredMessage([n]: NotesOfKind<'ignore'>, c: NarrationContext<MultiPaxos>): EventSentence {
   const h = c.record.happening;
   const what =
     h.kind === 'deliver' ? `${h.flight.from === h.flight.to ? 'its own' : `${formatAddress(h.flight.from)}’s`} ${n.what}` : `the ${n.what}`;
@@ -103,7 +104,7 @@ export function describeIgnoredMessage([n]: NotesOfKind<'ignore'>, c: NarrationC
   };
 }
 
-function ignoreReason(n: NotesOfKind<'ignore'>[0], c: NarrationContext): string {
+function ignoreReason(n: NotesOfKind<'ignore'>[0], c: NarrationContext<MultiPaxos>): string {
   switch (n.why) {
     case 'damaged':
       return 'its disk cannot be trusted, so it takes no part';
@@ -126,16 +127,16 @@ function ignoreReason(n: NotesOfKind<'ignore'>[0], c: NarrationContext): string 
   }
 }
 
-function repeatedVote(c: NarrationContext): string {
+function repeatedVote(c: NarrationContext<MultiPaxos>): string {
   const h = c.record.happening;
   const slot = h.kind === 'deliver' && h.flight.message.type === 'Accepted' ? h.flight.message.slot : 0;
   const chosen = c.world.nodes[c.record.actor - 1]?.node.log.chosen(slot) !== undefined;
   return chosen ? `slot ${slot} is chosen already` : 'that vote is counted already';
 }
 
-const leadsNow = (c: NarrationContext): boolean => c.world.nodes[c.record.actor - 1]?.node.role === 'leader';
+const leadsNow = (c: NarrationContext<MultiPaxos>): boolean => c.world.nodes[c.record.actor - 1]?.node.role === 'leader';
 
-function staleBallot(c: NarrationContext): string {
+function staleBallot(c: NarrationContext<MultiPaxos>): string {
   const h = c.record.happening;
   const m = h.kind === 'deliver' ? h.flight.message : null;
   const ballot = m === null ? null : m.type === 'Reject' ? m.refused : 'ballot' in m ? m.ballot : null;
@@ -143,7 +144,7 @@ function staleBallot(c: NarrationContext): string {
 }
 
 // Describes whether the reply waits for a sync or was sent immediately, because all is synced or the rule is disabled.
-function describeSyncWait(c: NarrationContext, type: 'Promise' | 'Accepted'): string {
+function describeSyncWait(c: NarrationContext<MultiPaxos>, type: 'Promise' | 'Accepted'): string {
   if (c.record.held > 0) return ` Its ${type} waits for the sync.`;
   if (!c.record.sent.some((f) => f.message.type === type)) return '';
   return c.record.written.length > 0
@@ -152,7 +153,7 @@ function describeSyncWait(c: NarrationContext, type: 'Promise' | 'Accepted'): st
 }
 
 /** Returns the message of this type that the event sent or held for a sync. */
-function findOutgoing(c: NarrationContext, type: 'Promise'): PromiseMessage | undefined {
+function findOutgoing(c: NarrationContext<MultiPaxos>, type: 'Promise'): PromiseMessage | undefined {
   const held = c.record.held > 0 ? (c.world.nodes[c.record.actor - 1]?.disk.held ?? []) : [];
   const messages = [...held.flatMap((h) => h.sends.map((o) => o.message)), ...c.record.sent.map((f) => f.message)];
   return messages.reverse().find((m): m is PromiseMessage => m.type === type);

@@ -2,8 +2,9 @@
 import { formatBallot } from '../../common/ballot.ts';
 import type { NotesOfKind } from './describe-acceptor.ts';
 import type { NarrationContext, EventSentence } from '../../../core/narration/narration-helpers.ts';
+import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
-export function describeBallotElection(notes: NotesOfKind<'ble'>, c: NarrationContext): EventSentence[] | null {
+export function describeBallotElection(notes: NotesOfKind<'ble'>, c: NarrationContext<MultiPaxos>): EventSentence[] | null {
   if (c.record.notes.some((x) => x.kind === 'candidate')) return null; // The candidacy description is more informative.
   return notes.map((n) => {
     const ballot = formatBallot(n.ballot);

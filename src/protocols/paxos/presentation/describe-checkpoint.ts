@@ -6,6 +6,7 @@ import { usesCoordinatedCheckpoints } from '../algorithm/settings.ts';
 import { isConfiguredWitness } from '../../../core/sim/quorums.ts';
 import type { NotesOfKind } from './describe-acceptor.ts';
 import { type NarrationContext, type EventSentence } from '../../../core/narration/narration-helpers.ts';
+import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
 const CHECKPOINT_DEFAULTS = { topics: ['checkpoint', 'disk'], interest: 'routine' } as const;
 
@@ -13,7 +14,7 @@ const CHECKPOINT_DEFAULTS = { topics: ['checkpoint', 'disk'], interest: 'routine
 export const formatByteSize = (bytes: number): string =>
   bytes < 1024 ? `${bytes} bytes` : `${formatInteger(Math.round(bytes / 102.4) / 10)} KiB`;
 
-export function describeCheckpoint([n]: NotesOfKind<'checkpoint'>, c: NarrationContext): EventSentence | null {
+export function describeCheckpoint([n]: NotesOfKind<'checkpoint'>, c: NarrationContext<MultiPaxos>): EventSentence | null {
   const coordinated = usesCoordinatedCheckpoints(c.world.config);
   switch (n.stage) {
     case 'begun':
@@ -51,7 +52,7 @@ export function describeCheckpoint([n]: NotesOfKind<'checkpoint'>, c: NarrationC
   }
 }
 
-function describeCheckpointMode(c: NarrationContext): string {
+function describeCheckpointMode(c: NarrationContext<MultiPaxos>): string {
   switch (c.world.config.checkpointMode) {
     case 'blocking':
       return 'it handles nothing until it is serialised';
@@ -62,7 +63,7 @@ function describeCheckpointMode(c: NarrationContext): string {
   }
 }
 
-const waitsForSync = (c: NarrationContext): string =>
+const waitsForSync = (c: NarrationContext<MultiPaxos>): string =>
   c.record.notes.some((x) => x.kind === 'truncate') ? '' : ' Its log is not cut before that is synced.';
 
 export function describeCheckpointRequest([n]: NotesOfKind<'name-checkpoint'>): EventSentence {
@@ -76,7 +77,7 @@ export function describeCheckpointRequest([n]: NotesOfKind<'name-checkpoint'>): 
 }
 
 /** Describes a log truncation (D6), including the number of records removed. */
-export function describeTruncation([n]: NotesOfKind<'truncate'>, c: NarrationContext): EventSentence {
+export function describeTruncation([n]: NotesOfKind<'truncate'>, c: NarrationContext<MultiPaxos>): EventSentence {
   const removed = c.record.worldNotes.reduce((sum, w) => sum + (w.kind === 'truncated' ? w.lsns.length : 0), 0);
   const early = c.record.notes.some((x) => (x.kind === 'checkpoint' && x.stage === 'written') || x.kind === 'install');
   const why = early ? 'its checkpoint there is not synced yet, and that rule is switched off' : truncationReason(c);
@@ -89,7 +90,7 @@ export function describeTruncation([n]: NotesOfKind<'truncate'>, c: NarrationCon
   };
 }
 
-function truncationReason(c: NarrationContext): string {
+function truncationReason(c: NarrationContext<MultiPaxos>): string {
   const h = c.record.happening;
   const type = h.kind === 'deliver' ? h.flight.message.type : '';
   if (type === 'CheckpointSaved') return 'its checkpoint there is synced';
@@ -109,7 +110,7 @@ export function describeCheckpointOffer([n]: NotesOfKind<'offer'>): EventSentenc
   };
 }
 
-export function describeCheckpointInstall([n]: NotesOfKind<'install'>, c: NarrationContext): EventSentence {
+export function describeCheckpointInstall([n]: NotesOfKind<'install'>, c: NarrationContext<MultiPaxos>): EventSentence {
   const promised = c.world.nodes[c.record.actor - 1]?.node.promised;
   const promiseClause = promised === undefined || promised.round === 0 ? '' : `, and its promise ${formatBallot(promised)} stays`;
   return {

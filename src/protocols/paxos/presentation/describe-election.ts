@@ -13,8 +13,9 @@ import {
   type NarrationContext,
   type EventSentence,
 } from '../../../core/narration/narration-helpers.ts';
+import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
-export function describeCandidacy([n]: NotesOfKind<'candidate'>, c: NarrationContext): EventSentence | null {
+export function describeCandidacy([n]: NotesOfKind<'candidate'>, c: NarrationContext<MultiPaxos>): EventSentence | null {
   if (c.record.notes.some((x) => x.kind === 'lead')) return null; // The node leads immediately because Phase 1 is disabled.
   const after = c.record.notes.some((x) => x.kind === 'chosen'); // E4: one command has finished and the next election starts.
   const rules = {
@@ -37,7 +38,7 @@ export function describeCandidacy([n]: NotesOfKind<'candidate'>, c: NarrationCon
   };
 }
 
-export function candidacyReason(why: NotesOfKind<'candidate'>[0]['why'], c: NarrationContext): string {
+export function candidacyReason(why: NotesOfKind<'candidate'>[0]['why'], c: NarrationContext<MultiPaxos>): string {
   switch (why) {
     case 'timeout':
       return 'it has heard no leader for a whole time-out';
@@ -56,7 +57,7 @@ export function candidacyReason(why: NotesOfKind<'candidate'>[0]['why'], c: Narr
   }
 }
 
-export function describePromiseCounted([n]: NotesOfKind<'promised'>, c: NarrationContext): EventSentence | null {
+export function describePromiseCounted([n]: NotesOfKind<'promised'>, c: NarrationContext<MultiPaxos>): EventSentence | null {
   if (c.record.notes.some((x) => x.kind === 'lead')) return null;
   const own = n.by === c.record.actor;
   // M4: a promise that arrives after the quorum is still recorded.
@@ -115,7 +116,7 @@ export function describeAbdication([n]: NotesOfKind<'abdicate'>): EventSentence 
   };
 }
 
-export function describeLeaderLost([n]: NotesOfKind<'lose-leader'>, c: NarrationContext): EventSentence {
+export function describeLeaderLost([n]: NotesOfKind<'lose-leader'>, c: NarrationContext<MultiPaxos>): EventSentence {
   const then = c.world.config.election === 'lazy' ? ' In this mode the next request starts an election.' : '';
   return {
     weight: 55,
@@ -126,7 +127,7 @@ export function describeLeaderLost([n]: NotesOfKind<'lose-leader'>, c: Narration
   };
 }
 
-export function describeBackoff([n]: NotesOfKind<'back-off'>, c: NarrationContext): EventSentence {
+export function describeBackoff([n]: NotesOfKind<'back-off'>, c: NarrationContext<MultiPaxos>): EventSentence {
   const timedOut = !c.record.notes.some((x) => x.kind === 'step-down');
   const ble = c.world.config.election === 'ble';
   const noQuorum = timedOut ? ' found no quorum in time and' : '';
@@ -141,7 +142,7 @@ export function describeBackoff([n]: NotesOfKind<'back-off'>, c: NarrationContex
 }
 
 /** L3, L4: returns one sentence each for no-op, adopted and new proposals. */
-export function describeProposals(notes: NotesOfKind<'propose'>, c: NarrationContext): EventSentence[] {
+export function describeProposals(notes: NotesOfKind<'propose'>, c: NarrationContext<MultiPaxos>): EventSentence[] {
   const of = (why: 'new' | 'adopted' | 'filled'): NotesOfKind<'propose'>[0][] => notes.filter((n) => n.why === why);
   const sentences: EventSentence[] = [];
   const filled = of('filled');
@@ -153,7 +154,7 @@ export function describeProposals(notes: NotesOfKind<'propose'>, c: NarrationCon
   return sentences;
 }
 
-function describeNoopProposals(notes: readonly NotesOfKind<'propose'>[0][], c: NarrationContext): EventSentence {
+function describeNoopProposals(notes: readonly NotesOfKind<'propose'>[0][], c: NarrationContext<MultiPaxos>): EventSentence {
   const slots = notes.map((n) => n.slot);
   const ballot = formatBallot(notes[0]!.ballot);
   const own = c.world.config.switches.includes('own-value');
@@ -172,7 +173,7 @@ function describeNoopProposals(notes: readonly NotesOfKind<'propose'>[0][], c: N
   };
 }
 
-function describeAdoptedProposals(notes: readonly NotesOfKind<'propose'>[0][], c: NarrationContext): EventSentence {
+function describeAdoptedProposals(notes: readonly NotesOfKind<'propose'>[0][], c: NarrationContext<MultiPaxos>): EventSentence {
   const first = notes[0]!;
   const bySlot = (n: NotesOfKind<'propose'>[0]): string => `${formatEntryPhrase(n.entry)} in slot ${n.slot}`;
   const what = notes.length <= 3 ? joinWords(notes.map(bySlot)) : `what was reported in ${formatSlotRanges(notes.map((n) => n.slot))}`;
@@ -199,7 +200,7 @@ function describeHighestBallot(notes: readonly NotesOfKind<'propose'>[0][]): str
     : `the highest ballots reported were ${joinWords(ballots, 4)}`;
 }
 
-function describeNewProposals(notes: readonly NotesOfKind<'propose'>[0][], c: NarrationContext): EventSentence {
+function describeNewProposals(notes: readonly NotesOfKind<'propose'>[0][], c: NarrationContext<MultiPaxos>): EventSentence {
   const first = notes[0]!;
   const slots: Slot[] = notes.map((n) => n.slot);
   const what =
@@ -220,7 +221,7 @@ function describeNewProposals(notes: readonly NotesOfKind<'propose'>[0][], c: Na
   };
 }
 
-function describeOwnVote(slots: readonly Slot[], c: NarrationContext): string {
+function describeOwnVote(slots: readonly Slot[], c: NarrationContext<MultiPaxos>): string {
   if (!slots.some((s) => ownVoteCounts(c, s))) return 'Its own vote counts for nothing: it is no member there.';
   return c.world.config.switches.includes('vote-before-sync')
     ? 'Its own vote counts before it is synced: that rule is switched off.'

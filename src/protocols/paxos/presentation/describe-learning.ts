@@ -17,9 +17,10 @@ import {
   type SentenceSubject,
   type EventSentence,
 } from '../../../core/narration/narration-helpers.ts';
+import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
 /** R1, D3. The vote that completes the quorum is described with the chosen slot. */
-export function describeVoteCounted([n]: NotesOfKind<'count'>, c: NarrationContext): EventSentence | null {
+export function describeVoteCounted([n]: NotesOfKind<'count'>, c: NarrationContext<MultiPaxos>): EventSentence | null {
   if (c.record.notes.some((x) => x.kind === 'chosen' && x.slot === n.slot)) return null;
   const own = n.by === c.record.actor;
   const entry = c.world.nodes[c.record.actor - 1]?.node.log.vote(n.slot)?.entry;
@@ -37,7 +38,7 @@ export function describeVoteCounted([n]: NotesOfKind<'count'>, c: NarrationConte
   };
 }
 
-export function describeChosen(notes: NotesOfKind<'chosen'>, c: NarrationContext): EventSentence[] {
+export function describeChosen(notes: NotesOfKind<'chosen'>, c: NarrationContext<MultiPaxos>): EventSentence[] {
   const n = notes[0];
   const sentence: EventSentence = {
     weight: n.how === 'commit-index' ? 56 : 65,
@@ -52,7 +53,7 @@ export function describeChosen(notes: NotesOfKind<'chosen'>, c: NarrationContext
   return gap === null ? [sentence] : [sentence, gap];
 }
 
-function chosenText(notes: NotesOfKind<'chosen'>, c: NarrationContext, s: SentenceSubject): string {
+function chosenText(notes: NotesOfKind<'chosen'>, c: NarrationContext<MultiPaxos>, s: SentenceSubject): string {
   const n = notes[0];
   const slots = notes.map((x) => x.slot);
   const what = notes.length === 1 ? `${formatEntryPhrase(n.entry)} is chosen in slot ${n.slot}` : `${formatSlotRanges(slots)} are chosen`;
@@ -76,7 +77,7 @@ function chosenText(notes: NotesOfKind<'chosen'>, c: NarrationContext, s: Senten
 }
 
 // R3: describes a slot chosen above slots that this node does not know to be chosen.
-function describeGap(slot: Slot, c: NarrationContext): EventSentence | null {
+function describeGap(slot: Slot, c: NarrationContext<MultiPaxos>): EventSentence | null {
   const node = c.world.nodes[c.record.actor - 1]?.node;
   if (node === undefined || slot <= node.commitIndex) return null;
   const missing: Slot[] = [];
@@ -92,7 +93,7 @@ function describeGap(slot: Slot, c: NarrationContext): EventSentence | null {
   };
 }
 
-export function describeApplied(notes: NotesOfKind<'apply'>, c: NarrationContext): EventSentence {
+export function describeApplied(notes: NotesOfKind<'apply'>, c: NarrationContext<MultiPaxos>): EventSentence {
   const n = notes[0];
   const slots = notes.map((x) => x.slot);
   const what = notes.length === 1 ? `${formatEntryPhrase(n.entry)} (slot ${n.slot})` : formatSlotRanges(slots);
@@ -118,7 +119,7 @@ function describeRepeats(repeats: readonly { readonly session: number; readonly 
   return `${which} had taken effect before: the session table gives the old answer and nothing changes.`;
 }
 
-export function describeQueuedRequest([n]: NotesOfKind<'queue'>, c: NarrationContext): EventSentence {
+export function describeQueuedRequest([n]: NotesOfKind<'queue'>, c: NarrationContext<MultiPaxos>): EventSentence {
   const command = formatCommandId(n.session, n.sequence);
   const why = {
     window: `the window of ${plural(c.world.config.window, 'slot')} beyond the commit index is full`,
@@ -154,7 +155,7 @@ export function describeDuplicateRequest([n]: NotesOfKind<'known'>): EventSenten
   };
 }
 
-export function describeCatchUpRequest([n]: NotesOfKind<'ask'>, c: NarrationContext): EventSentence {
+export function describeCatchUpRequest([n]: NotesOfKind<'ask'>, c: NarrationContext<MultiPaxos>): EventSentence {
   const leads = c.record.notes.some((x) => x.kind === 'lead');
   return {
     weight: leads ? 72 : 46,
@@ -167,7 +168,7 @@ export function describeCatchUpRequest([n]: NotesOfKind<'ask'>, c: NarrationCont
   };
 }
 
-export function describeResend([n]: NotesOfKind<'resend'>, c: NarrationContext): EventSentence {
+export function describeResend([n]: NotesOfKind<'resend'>, c: NarrationContext<MultiPaxos>): EventSentence {
   const what = n.what === 'Prepare' ? 'its Prepare' : `its ${n.slots.length === 1 ? 'Accept' : 'Accepts'} for ${formatSlotRanges(n.slots)}`;
   const thrifty = n.what === 'Accept' && c.world.config.thrifty;
   const they = n.to.length === 1 ? 'which has' : 'which have';
@@ -185,7 +186,7 @@ export function describeResend([n]: NotesOfKind<'resend'>, c: NarrationContext):
   };
 }
 
-export function describeNodeRecovery(notes: NotesOfKind<'recover'>, c: NarrationContext): EventSentence | null {
+export function describeNodeRecovery(notes: NotesOfKind<'recover'>, c: NarrationContext<MultiPaxos>): EventSentence | null {
   const n = notes[0];
   if (c.record.noteActors !== null) return describeClusterRecovery(notes, c);
   if (c.record.worldNotes.some((w) => w.kind === 'added')) return null; // A newly added node has nothing to recover.
@@ -204,7 +205,7 @@ export function describeNodeRecovery(notes: NotesOfKind<'recover'>, c: Narration
   };
 }
 
-function describeClusterRecovery(notes: NotesOfKind<'recover'>, c: NarrationContext): EventSentence {
+function describeClusterRecovery(notes: NotesOfKind<'recover'>, c: NarrationContext<MultiPaxos>): EventSentence {
   const actors = c.record.notes.flatMap((x, i) => (x.kind === 'recover' ? [{ node: c.record.noteActors![i]!, damage: x.damage }] : []));
   const intact = actors.filter((a) => a.damage === null).map((a) => a.node);
   const damaged = actors.filter((a) => a.damage !== null).map((a) => a.node);

@@ -2,9 +2,10 @@
 import { isConfiguredWitness } from '../../../core/sim/quorums.ts';
 import type { NotesOfKind } from './describe-acceptor.ts';
 import { formatNodeNames, type NarrationContext, type EventSentence } from '../../../core/narration/narration-helpers.ts';
+import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
 /** Describes an applied configuration entry (M1). Recovery may apply several, and only the last is described. */
-export function describeConfigApplied(notes: NotesOfKind<'configuration'>, c: NarrationContext): EventSentence {
+export function describeConfigApplied(notes: NotesOfKind<'configuration'>, c: NarrationContext<MultiPaxos>): EventSentence {
   const n = notes[notes.length - 1]!;
   const soon = n.from === n.slot + 1;
   const first = c.record.notes.some((x) => x.kind === 'chosen' && x.how === 'quorum');
@@ -21,7 +22,7 @@ export function describeConfigApplied(notes: NotesOfKind<'configuration'>, c: Na
 
 type MembershipNote = NotesOfKind<'membership'>[0];
 
-export function describeMembershipStages(notes: NotesOfKind<'membership'>, c: NarrationContext): EventSentence[] {
+export function describeMembershipStages(notes: NotesOfKind<'membership'>, c: NarrationContext<MultiPaxos>): EventSentence[] {
   return notes.map((n) => {
     const { text, rules, weight = 62 } = STAGE_SENTENCES[n.stage](n, c);
     return { weight, text, rules, topics: ['membership'], interest: LANDMARKS.has(n.stage) ? 'landmark' : 'notable' };
@@ -36,7 +37,7 @@ const namesWithVerb = (members: readonly number[]): string => `${formatNodeNames
 type StageSentence = Pick<EventSentence, 'text' | 'rules'> & { readonly weight?: number };
 
 /** Sentence for each stage. Most outweigh the proposal so that the reason comes first; `removed` comes after its cause. */
-const STAGE_SENTENCES: Readonly<Record<MembershipNote['stage'], (n: MembershipNote, c: NarrationContext) => StageSentence>> = {
+const STAGE_SENTENCES: Readonly<Record<MembershipNote['stage'], (n: MembershipNote, c: NarrationContext<MultiPaxos>) => StageSentence>> = {
   asked: (n, c) => ({
     text: (s) => `${s.start} is asked to make ${formatNodeNames(n.members)} the members. ${describeLearners(c)}`,
     rules: ['M1', 'M5'],
@@ -92,28 +93,28 @@ const STAGE_SENTENCES: Readonly<Record<MembershipNote['stage'], (n: MembershipNo
   }),
 };
 
-const leadershipOf = (c: NarrationContext) => c.world.nodes[c.record.actor - 1]?.node.leadership ?? null;
-const leads = (c: NarrationContext): boolean => leadershipOf(c) !== null;
+const leadershipOf = (c: NarrationContext<MultiPaxos>) => c.world.nodes[c.record.actor - 1]?.node.leadership ?? null;
+const leads = (c: NarrationContext<MultiPaxos>): boolean => leadershipOf(c) !== null;
 
 // Describes the nodes that must catch up as learners first (M5).
-function describeLearners(c: NarrationContext): string {
+function describeLearners(c: NarrationContext<MultiPaxos>): string {
   const learners = leadershipOf(c)?.learners ?? [];
   if (learners.length === 0) return 'All of them are members already.';
   return `${formatNodeNames(learners)} ${learners.length === 1 ? 'catches' : 'catch'} up first, as ${learners.length === 1 ? 'a learner' : 'learners'}.`;
 }
 
-type Proposal = Extract<NarrationContext['record']['notes'][number], { kind: 'propose' }>;
-const proposalOf = (c: NarrationContext): Proposal | undefined =>
+type Proposal = Extract<NarrationContext<MultiPaxos>['record']['notes'][number], { kind: 'propose' }>;
+const proposalOf = (c: NarrationContext<MultiPaxos>): Proposal | undefined =>
   c.record.notes.find((x): x is Proposal => x.kind === 'propose' && x.entry.type === 'configuration');
 
-function describeEffectiveSlot(c: NarrationContext): string {
+function describeEffectiveSlot(c: NarrationContext<MultiPaxos>): string {
   const p = proposalOf(c);
   return p === undefined || p.entry.type !== 'configuration'
     ? ''
     : `: chosen in slot ${p.slot}, they govern from slot ${p.slot + p.entry.after} on`;
 }
 
-function policyRule(c: NarrationContext): string[] {
+function policyRule(c: NarrationContext<MultiPaxos>): string[] {
   const p = proposalOf(c);
   return p === undefined || p.entry.type !== 'configuration' ? [] : [p.entry.after === 1 ? 'M2' : 'M3'];
 }

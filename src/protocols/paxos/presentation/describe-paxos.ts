@@ -4,7 +4,6 @@ import { formatAddress } from '../../../base/units.ts';
 import type { Message } from '../algorithm/messages.ts';
 import { formatBallot } from '../../common/ballot.ts';
 import type { EventRecord, Flight, EventTrigger } from '../../../core/sim/events.ts';
-import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import { isConfiguredWitness } from '../../../core/sim/quorums.ts';
 import {
   describeFollow,
@@ -58,10 +57,11 @@ import {
   type ProtocolNarrator,
   type EventSentence,
 } from '../../../core/narration/narration-helpers.ts';
+import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
 /** One describer per note kind, enforced by the type. Notes of the same kind are described together. */
 const NOTE_DESCRIBERS: {
-  readonly [K in NodeNoteKind]: (notes: NotesOfKind<K>, c: NarrationContext) => EventSentence | readonly EventSentence[] | null;
+  readonly [K in NodeNoteKind]: (notes: NotesOfKind<K>, c: NarrationContext<MultiPaxos>) => EventSentence | readonly EventSentence[] | null;
 } = {
   recover: describeNodeRecovery,
   promise: describePromise,
@@ -111,7 +111,7 @@ export const PAXOS_NARRATOR: ProtocolNarrator<MultiPaxos> = {
   rulesFor: (code) => [code],
 };
 
-function describeDelivery({ from, to, message: m }: Flight, c: NarrationContext): EventSentence {
+function describeDelivery({ from, to, message: m }: Flight<MultiPaxos>, c: NarrationContext<MultiPaxos>): EventSentence {
   const [nodeName, peer] = [formatAddress(to), formatAddress(from)];
   switch (m.type) {
     case 'Heartbeat':
@@ -167,13 +167,13 @@ function describeDelivery({ from, to, message: m }: Flight, c: NarrationContext)
   }
 }
 
-const knowsNewer = (record: EventRecord): boolean => record.sent.some((f) => f.message.type === 'Members');
+const knowsNewer = (record: EventRecord<MultiPaxos>): boolean => record.sent.some((f) => f.message.type === 'Members');
 
 function describeCatchUpReply(
   nodeName: string,
   peer: string,
   m: Extract<Message, { type: 'CatchUpRequest' }>,
-  record: EventRecord,
+  record: EventRecord<MultiPaxos>,
 ): EventSentence {
   const reply = record.sent.find((f) => f.message.type === 'CatchUpReply')?.message;
   const slots = reply?.type === 'CatchUpReply' ? reply.entries.map((_, i) => m.fromSlot + i) : [];
@@ -186,7 +186,7 @@ function describeCatchUpReply(
 }
 
 /** Describes the records that a sync made durable and the messages that it released (D2, D3). */
-function describeSync(h: Extract<EventTrigger, { kind: 'sync' }>, c: NarrationContext): EventSentence {
+function describeSync(h: Extract<EventTrigger<MultiPaxos>, { kind: 'sync' }>, c: NarrationContext<MultiPaxos>): EventSentence {
   const { record } = c;
   const releasedText = describeReleasedMessages(c);
   const types = new Set(record.sent.map((f) => f.message.type));
@@ -205,12 +205,12 @@ function describeSync(h: Extract<EventTrigger, { kind: 'sync' }>, c: NarrationCo
   );
 }
 
-function describeSyncedCheckpoint(record: EventRecord): string {
+function describeSyncedCheckpoint(record: EventRecord<MultiPaxos>): string {
   const saved = record.sent.map((f) => f.message).find((m) => m.type === 'CheckpointSaved');
   return saved?.type === 'CheckpointSaved' ? `, its checkpoint of slot ${saved.checkpoint.index} among them` : '';
 }
 
-function describeReleasedMessages(c: NarrationContext): string {
+function describeReleasedMessages(c: NarrationContext<MultiPaxos>): string {
   const { record } = c;
   const own = record.sent.filter((f) => f.to === record.actor);
   const out = record.sent.filter((f) => f.to !== record.actor);
@@ -224,8 +224,8 @@ function describeReleasedMessages(c: NarrationContext): string {
 }
 
 // Describes the node's own promise and votes, which count once they are synced.
-function describeOwnVotes(own: readonly Flight[], c: NarrationContext): string {
-  const of = (type: Message['type']): Flight[] => own.filter((f) => f.message.type === type);
+function describeOwnVotes(own: readonly Flight<MultiPaxos>[], c: NarrationContext<MultiPaxos>): string {
+  const of = (type: Message['type']): Flight<MultiPaxos>[] => own.filter((f) => f.message.type === type);
   const votes = of('Accepted').filter(({ message: m }) => m.type === 'Accepted' && ownVoteCounts(c, m.slot));
   const parts = [
     ...(of('Promise').length > 0 ? [' Its own promise can be counted now.'] : []),
@@ -234,12 +234,12 @@ function describeOwnVotes(own: readonly Flight[], c: NarrationContext): string {
   return parts.join('');
 }
 
-function formatSlotSuffix(flights: readonly Flight[]): string {
+function formatSlotSuffix(flights: readonly Flight<MultiPaxos>[]): string {
   const slots = flights.flatMap((f) => ('slot' in f.message ? [f.message.slot] : []));
   return slots.length === 0 ? '' : ` for ${formatSlotRanges([...new Set(slots)])}`;
 }
 
-function describeTimer(h: Extract<EventTrigger, { kind: 'timer' }>, c: NarrationContext): EventSentence {
+function describeTimer(h: Extract<EventTrigger<MultiPaxos>, { kind: 'timer' }>, c: NarrationContext<MultiPaxos>): EventSentence {
   const nodeName = formatAddress(h.node);
   const node = c.world.nodes[h.node - 1]?.node;
   switch (h.timer) {
@@ -297,7 +297,7 @@ const TIMER_CAUSES: Readonly<Record<TimerName, string>> = {
   lease: 'the lease that it had noted',
 };
 
-function describeSentAccepts({ record }: NarrationContext): string {
+function describeSentAccepts({ record }: NarrationContext<MultiPaxos>): string {
   const slots = record.sent.flatMap(({ message: m }) => (m.type === 'Accept' ? [m.slot] : []));
   return slots.length === 0 ? '' : `Its Accepts for ${formatSlotRanges([...new Set(slots)])} have left: they do not wait for its own vote.`;
 }

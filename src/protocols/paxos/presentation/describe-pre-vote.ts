@@ -5,8 +5,9 @@ import { localTime } from '../../../core/sim/clock.ts';
 import type { NotesOfKind } from './describe-acceptor.ts';
 import { candidacyReason } from './describe-election.ts';
 import type { NarrationContext, EventSentence } from '../../../core/narration/narration-helpers.ts';
+import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
-export function describePreVote([n]: NotesOfKind<'pre-vote'>, c: NarrationContext): EventSentence | null {
+export function describePreVote([n]: NotesOfKind<'pre-vote'>, c: NarrationContext<MultiPaxos>): EventSentence | null {
   if (c.record.notes.some((x) => x.kind === 'candidate')) return null; // The pre-vote succeeded, and the candidacy description is more informative.
   const base = { rules: ['E5'], topics: ['election', 'phase1'], interest: 'notable' } as const;
   const ballot = formatBallot(n.ballot);
@@ -42,7 +43,7 @@ export function describePreVote([n]: NotesOfKind<'pre-vote'>, c: NarrationContex
   }
 }
 
-function rejectionReason(c: NarrationContext): string {
+function rejectionReason(c: NarrationContext<MultiPaxos>): string {
   const sim = c.world.node(c.record.actor);
   const { node } = sim;
   if (node.role === 'leader') return 'it leads';

@@ -4,23 +4,25 @@ import { diskRecords } from '../../../core/sim/disk.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
 import type { EventRecord } from '../../../core/sim/events.ts';
 import type { WorldInput } from '../../../core/sim/inputs.ts';
-import { makeWorld, type World } from '../../../core/sim/world.ts';
+import { makePaxosWorld } from '../simulation/paxos-world.ts';
+import type { World } from '../../../core/sim/world.ts';
 import { recoveredNodes, rowsAtRecovery, type RecoveryStep } from '../../../core/narration/recovery.ts';
 import { describePaxosRecovery } from './describe-recovery.ts';
+import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
 /** Runs `events` events, applies the inputs, and returns the recovery steps of each node that the last input restarted. */
 function recoveryStepsAfter(config: Partial<WorldConfig>, events: number, ...inputs: WorldInput[]): Map<number, readonly RecoveryStep[]> {
-  const world = makeWorld({ config: { ...DEFAULT_CONFIG, ...config } });
+  const world = makePaxosWorld({ config: { ...DEFAULT_CONFIG, ...config } });
   while (world.events < events) world.step();
   return applyAndDescribe(world, ...inputs).recoveries;
 }
 
 function applyAndDescribe(
-  world: World,
+  world: World<MultiPaxos>,
   ...inputs: WorldInput[]
-): { record: EventRecord; recoveries: Map<number, readonly RecoveryStep[]> } {
+): { record: EventRecord<MultiPaxos>; recoveries: Map<number, readonly RecoveryStep[]> } {
   let stepsByNode = new Map<number, readonly RecoveryStep[]>();
-  let record: EventRecord | null = null;
+  let record: EventRecord<MultiPaxos> | null = null;
   for (const input of inputs) {
     const before = world.clone();
     record = world.apply(input, world.now);
@@ -43,7 +45,7 @@ describe('[D7] recovery description', () => {
     let cut = 0;
     for (let seed = 1; seed <= 12; seed++)
       for (const checkpointEvery of [0, 4]) {
-        const world = makeWorld({
+        const world = makePaxosWorld({
           config: { ...DEFAULT_CONFIG, seed, checkpointEvery, syncMicros: 15_000, clients: 5, thinkMicros: 1_000 },
         });
         while (world.events < 500 + 40 * seed) world.step();

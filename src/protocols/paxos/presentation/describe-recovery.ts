@@ -8,13 +8,17 @@ import { beginDiskReplay, replayRecord, type DiskReplayState } from '../algorith
 import type { DiskRecord } from '../algorithm/records.ts';
 import type { EventRecord } from '../../../core/sim/events.ts';
 import type { DiskRow } from '../../../core/sim/inputs.ts';
-import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import { formatEntryPhrase, formatSlotRanges } from '../../../core/narration/narration-helpers.ts';
 import type { RecoveredState, RecoveryStep } from '../../../core/narration/recovery.ts';
+import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
 /** `rows` are the disk rows before recovery, including torn ones. `after` is the node after the event. */
-export function describePaxosRecovery(rows: readonly DiskRow<MultiPaxos>[], after: SimNode, record: EventRecord): readonly RecoveryStep[] {
+export function describePaxosRecovery(
+  rows: readonly DiskRow<MultiPaxos>[],
+  after: SimNode<MultiPaxos>,
+  record: EventRecord<MultiPaxos>,
+): readonly RecoveryStep[] {
   const builder = new RecoveryStepBuilder(after);
   const remainder = builder.cutTail(rows);
   const damaged = remainder.findIndex((row) => row.flaw !== undefined);
@@ -34,11 +38,11 @@ class RecoveryStepBuilder {
   readonly steps: RecoveryStep[] = [];
   private readonly replay: DiskReplayState = beginDiskReplay();
   private readonly voted = new Set<Slot>();
-  private readonly after: SimNode;
+  private readonly after: SimNode<MultiPaxos>;
   private readonly nodeName: string;
   private appliedUpTo: Slot = 0;
 
-  constructor(after: SimNode) {
+  constructor(after: SimNode<MultiPaxos>) {
     this.after = after;
     this.nodeName = formatAddress(after.id);
   }
@@ -80,7 +84,7 @@ class RecoveryStepBuilder {
   }
 
   /** Describes the chosen slots being reapplied in order (R3). */
-  applied(record: EventRecord): void {
+  applied(record: EventRecord<MultiPaxos>): void {
     record.notes.forEach((n, i) => {
       if (n.kind !== 'apply' || (record.noteActors?.[i] ?? record.actor) !== this.after.id) return;
       this.appliedUpTo = n.slot;

@@ -10,6 +10,7 @@ import type { World } from '../../../core/sim/world.ts';
 import { membersAtSlot } from './members.ts';
 import type { StoredVotes } from './stored-votes.ts';
 import type { ChosenValueLookup } from '../../../core/view/protocol-view.ts';
+import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
 export interface SlotGroundTruth {
   readonly entry: Entry;
@@ -21,7 +22,7 @@ export interface SlotGroundTruth {
 
 /** Returns the value chosen in a slot, or null. `votes` has one item per node, in the world's order. */
 export function findGroundTruth(
-  world: World,
+  world: World<MultiPaxos>,
   votes: readonly StoredVotes[],
   slot: Slot,
   counted: ChosenValueLookup | null = null,
@@ -64,7 +65,7 @@ function tallyOf(votes: readonly StoredVotes[], slot: Slot): Tally[] {
 
 // The quorum's votes may be outside the scanned rows or on a lost disk. A node that learned the slot proves that the quorum existed, but
 // only if no rules are switched off.
-function inferFromLearned(world: World, tally: readonly Tally[], slot: Slot): SlotGroundTruth | null {
+function inferFromLearned(world: World<MultiPaxos>, tally: readonly Tally[], slot: Slot): SlotGroundTruth | null {
   if (isUnsafeConfig(world.config)) return null;
   const informedNode = world.nodes.find((n) => n.status !== 'crashed' && n.node.log.chosen(slot) !== undefined);
   const entry = informedNode?.node.log.chosen(slot) ?? knownBeforeCrash(world, slot);
@@ -76,10 +77,10 @@ function inferFromLearned(world: World, tally: readonly Tally[], slot: Slot): Sl
 }
 
 // A slot stays chosen even if every node that learned it has crashed.
-const knownBeforeCrash = (world: World, slot: Slot): Entry | undefined =>
+const knownBeforeCrash = (world: World<MultiPaxos>, slot: Slot): Entry | undefined =>
   world.nodes.find((n) => n.status === 'crashed' && n.node.log.chosen(slot) !== undefined)?.node.log.chosen(slot);
 
-const isApplied = (world: World, slot: Slot): boolean => world.nodes.some((n) => hasApplied(n, slot));
+const isApplied = (world: World<MultiPaxos>, slot: Slot): boolean => world.nodes.some((n) => hasApplied(n, slot));
 
 /** Whether the node had applied the slot when it was last running. */
-const hasApplied = (n: SimNode, slot: Slot): boolean => n.node.appliedIndex >= slot;
+const hasApplied = (n: SimNode<MultiPaxos>, slot: Slot): boolean => n.node.appliedIndex >= slot;

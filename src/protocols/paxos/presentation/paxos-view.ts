@@ -4,7 +4,6 @@ import { configurationForSlot } from '../../common/members.ts';
 import { mayLead, requiredVotes } from '../algorithm/configuration.ts';
 import { sameEntry, type Entry } from '../../common/entry.ts';
 import { isWitness } from '../../common/quorums.ts';
-import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { World } from '../../../core/sim/world.ts';
 import { makeLogCell, EMPTY_CELL, FOLDED_CELL, GAP_CELL } from '../../../core/view/log-cells.ts';
@@ -22,11 +21,12 @@ import { sameBallot } from '../../common/ballot.ts';
 import type { Reject } from '../algorithm/messages.ts';
 import type { Flight } from '../../../core/sim/events.ts';
 import type { CellFrame, NodeFrame, FlightShape } from '../../../core/view/frame.ts';
+import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
 /** Maximum number of gaps listed in a frame. */
 const MAX_GAPS = 64;
 
-const votesIn = (n: SimNode, slots: readonly Slot[]): StoredVotes => readStoredVotes(n, slots[0]!, slots.at(-1)!);
+const votesIn = (n: SimNode<MultiPaxos>, slots: readonly Slot[]): StoredVotes => readStoredVotes(n, slots[0]!, slots.at(-1)!);
 
 export const PAXOS_VIEW: ProtocolView<MultiPaxos> = {
   card: (world, n) => ({
@@ -57,7 +57,7 @@ export const PAXOS_VIEW: ProtocolView<MultiPaxos> = {
 
 type NodeStateFields = Pick<NodeFrame, 'role' | 'ballot' | 'promised' | 'leader' | 'commitIndex' | 'appliedIndex' | 'promises' | 'timeout'>;
 
-function crashedNodeState(n: SimNode): NodeStateFields {
+function crashedNodeState(n: SimNode<MultiPaxos>): NodeStateFields {
   const disk = readRecoverableState(n);
   const promised = toBallotFrame(disk.promised);
   return {
@@ -72,7 +72,7 @@ function crashedNodeState(n: SimNode): NodeStateFields {
   };
 }
 
-function runningNodeState(n: SimNode): NodeStateFields {
+function runningNodeState(n: SimNode<MultiPaxos>): NodeStateFields {
   const { node } = n;
   const timer = n.timers.get('election') ?? n.timers.get('candidacy');
   // A4, W1, E8: hide a timeout that cannot start an election.
@@ -96,7 +96,7 @@ function runningNodeState(n: SimNode): NodeStateFields {
   };
 }
 
-function gapsOf(n: SimNode): Slot[] {
+function gapsOf(n: SimNode<MultiPaxos>): Slot[] {
   const gaps: Slot[] = [];
   const { log, commitIndex } = n.node;
   let open: Slot[] = [];
@@ -110,7 +110,7 @@ function gapsOf(n: SimNode): Slot[] {
   return gaps.slice(0, MAX_GAPS);
 }
 
-function findMissingSlots(world: World): readonly Slot[] {
+function findMissingSlots(world: World<MultiPaxos>): readonly Slot[] {
   const lacking = new Set<Slot>();
   for (const n of world.nodes) {
     if (n.status === 'crashed') continue;
@@ -122,13 +122,13 @@ function findMissingSlots(world: World): readonly Slot[] {
   return [...lacking].sort((a, b) => a - b);
 }
 
-function truthCell(world: World, votes: readonly StoredVotes[], slot: Slot, checks: ChosenValueLookup | null): CellFrame {
+function truthCell(world: World<MultiPaxos>, votes: readonly StoredVotes[], slot: Slot, checks: ChosenValueLookup | null): CellFrame {
   const truth = findGroundTruth(world, votes, slot, checks);
   if (truth === null) return world.nodes.some((n) => slot <= n.node.log.floor) ? FOLDED_CELL : EMPTY_CELL;
   return makeLogCell(truth.applied ? 'applied' : 'chosen', truth.entry, truth.ballot === null ? null : toBallotFrame(truth.ballot));
 }
 
-function rowOf(n: SimNode, votes: StoredVotes, slots: readonly Slot[]): CellFrame[] {
+function rowOf(n: SimNode<MultiPaxos>, votes: StoredVotes, slots: readonly Slot[]): CellFrame[] {
   const down = n.status === 'crashed';
   const disk = down ? readRecoverableState(n) : null;
   const lastSlot = down ? 0 : effectiveLastSlot(n);
@@ -140,20 +140,20 @@ function rowOf(n: SimNode, votes: StoredVotes, slots: readonly Slot[]): CellFram
 }
 
 // A damaged node has stopped, so slots that it heard of but could not write are not gaps.
-const effectiveLastSlot = (n: SimNode): Slot => (n.status === 'damaged' ? lastSlotOnDisk(n) : nodeLastSlot(n));
+const effectiveLastSlot = (n: SimNode<MultiPaxos>): Slot => (n.status === 'damaged' ? lastSlotOnDisk(n) : nodeLastSlot(n));
 
 /** Returns the last slot at which a missing entry counts as a gap. */
-const gapsEnd = (n: SimNode, lastSlot: Slot): Slot => Math.max(lastSlot - 1, n.node.behind?.upTo ?? 0);
+const gapsEnd = (n: SimNode<MultiPaxos>, lastSlot: Slot): Slot => Math.max(lastSlot - 1, n.node.behind?.upTo ?? 0);
 
 // A crashed node has only its disk. Its memory, including the state machine, is lost.
-function crashedNodeCell(n: SimNode, vote: StoredVote | undefined, slot: Slot, commitIndex: Slot): CellFrame {
+function crashedNodeCell(n: SimNode<MultiPaxos>, vote: StoredVote | undefined, slot: Slot, commitIndex: Slot): CellFrame {
   const learned = slot <= commitIndex ? n.node.log.chosen(slot) : undefined;
   if (learned !== undefined) return makeLogCell('chosen', learned, ballotFor(learned, vote));
   if (vote !== undefined) return makeLogCell('voted', vote.entry, toBallotFrame(vote.ballot));
   return slot <= n.node.log.floor ? FOLDED_CELL : EMPTY_CELL;
 }
 
-function runningNodeCell(n: SimNode, vote: StoredVote | undefined, slot: Slot, lastSlot: Slot): CellFrame {
+function runningNodeCell(n: SimNode<MultiPaxos>, vote: StoredVote | undefined, slot: Slot, lastSlot: Slot): CellFrame {
   if (slot <= n.node.log.floor) return FOLDED_CELL;
   const chosen = n.node.log.chosen(slot);
   if (chosen !== undefined)
@@ -176,7 +176,7 @@ const VOTE_SEARCH_SLOTS = 32;
 
 // A Reject does not identify the request it rejects. Classify it as Phase 2 if the recipient leads the rejected ballot or has voted in it,
 // and otherwise as Phase 1.
-function rejectedPhase(world: World, f: Flight, m: Reject): FlightShape {
+function rejectedPhase(world: World<MultiPaxos>, f: Flight<MultiPaxos>, m: Reject): FlightShape {
   const node = isClient(f.to) ? undefined : world.nodes[f.to - 1]?.node;
   if (node === undefined) return 'phase1';
   if (node.role === 'leader' && sameBallot(node.ballot, m.refused)) return 'phase2';

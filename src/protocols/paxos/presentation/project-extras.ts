@@ -8,10 +8,11 @@ import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { World } from '../../../core/sim/world.ts';
 import type { CheckpointFrame, LeaseFrame, NodeFrame } from '../../../core/view/frame.ts';
 import { describeReconfigWait } from './wait-reasons.ts';
+import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
 type NodeExtras = Pick<NodeFrame, 'membership' | 'witness' | 'unaware' | 'change' | 'checkpoint' | 'logFloor' | 'leases'>;
 
-export function projectNodeExtras(world: World, n: SimNode): NodeExtras {
+export function projectNodeExtras(world: World<MultiPaxos>, n: SimNode<MultiPaxos>): NodeExtras {
   const down = n.status === 'crashed';
   return {
     membership: membershipOf(n.node),
@@ -26,14 +27,14 @@ export function projectNodeExtras(world: World, n: SimNode): NodeExtras {
 
 // M3, A4: whether the node believes it is a member but is in neither the current configuration nor a later one. A new node can learn its
 // configuration before that takes effect.
-function isUnawareOfRemoval(world: World, n: SimNode): boolean {
+function isUnawareOfRemoval(world: World<MultiPaxos>, n: SimNode<MultiPaxos>): boolean {
   if (membershipOf(n.node) !== 'member') return false;
   const next = Math.max(...world.nodes.map((x) => x.node.commitIndex)) + 1;
   if (membersAtSlot(world, next).includes(n.id)) return false;
   return !collectConfigurations(world).some((c) => c.from > next && c.members.includes(n.id));
 }
 
-function projectCheckpoint(n: SimNode): CheckpointFrame {
+function projectCheckpoint(n: SimNode<MultiPaxos>): CheckpointFrame {
   const { checkpoint, taking, installing } = n.node;
   const timer = n.timers.get('checkpoint');
   const down = n.status === 'crashed';
@@ -49,7 +50,7 @@ function projectCheckpoint(n: SimNode): CheckpointFrame {
 }
 
 // Q3, Q4: converts lease expiry from the node's clock to true time.
-function projectLeases(world: World, n: SimNode): LeaseFrame[] {
+function projectLeases(world: World<MultiPaxos>, n: SimNode<MultiPaxos>): LeaseFrame[] {
   const { node } = n;
   if (node.settings.leaseMicros === 0) return [];
   const now = localTime(n.clock, world.now);

@@ -11,8 +11,9 @@ import { clusterLastSlot } from './paxos-extent.ts';
 import { readStoredVotes, type StoredVotes } from './stored-votes.ts';
 import { findGroundTruth, type SlotGroundTruth } from './ground-truth.ts';
 import { entryCommandName } from '../../../core/view/labels.ts';
+import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
-export function describePaxosSlot(world: World, slot: Slot): SlotDetail {
+export function describePaxosSlot(world: World<MultiPaxos>, slot: Slot): SlotDetail {
   const votes = world.nodes.map((n) => readStoredVotes(n, slot, slot));
   const truth = findGroundTruth(world, votes, slot);
   const ballots = votesByBallot(world, votes, slot);
@@ -35,7 +36,7 @@ interface BallotVotes {
   readonly written: NodeId[];
 }
 
-function votesByBallot(world: World, votes: readonly StoredVotes[], slot: Slot): BallotVotes[] {
+function votesByBallot(world: World<MultiPaxos>, votes: readonly StoredVotes[], slot: Slot): BallotVotes[] {
   const found: BallotVotes[] = [];
   world.nodes.forEach((n, i) => {
     for (const v of votes[i]!.get(slot) ?? []) {
@@ -48,7 +49,7 @@ function votesByBallot(world: World, votes: readonly StoredVotes[], slot: Slot):
   return found.sort((a, b) => compareBallots(b.ballot, a.ballot));
 }
 
-function describeEmptySlot(world: World, slot: Slot): string {
+function describeEmptySlot(world: World<MultiPaxos>, slot: Slot): string {
   const last = clusterLastSlot(world);
   if (slot > last) return `Nobody has proposed anything in slot ${slot} yet; the highest slot heard of is ${last}.`;
   const floor = Math.max(...world.nodes.map((n) => n.node.log.floor));
@@ -58,13 +59,13 @@ function describeEmptySlot(world: World, slot: Slot): string {
 }
 
 // D6: lists the nodes that have already truncated the slot.
-function describeTruncation(world: World, slot: Slot): string {
+function describeTruncation(world: World<MultiPaxos>, slot: Slot): string {
   const by = world.nodes.filter((n) => n.status !== 'crashed' && n.node.log.floor >= slot).map((n) => n.id);
   return by.length === 0 ? '' : `${formatNodeList(by)} ${by.length === 1 ? 'has' : 'have'} it under a checkpoint, and the row cut.`;
 }
 
 // M1, M3: returns '' unless membership has ever changed.
-function describeVoters(world: World, slot: Slot): string {
+function describeVoters(world: World<MultiPaxos>, slot: Slot): string {
   const all = collectConfigurations(world);
   if (all.length === 1 && all[0]!.slot === 0) return '';
   const c = all.findLast((x) => x.from <= slot) ?? all[0]!;
@@ -72,7 +73,7 @@ function describeVoters(world: World, slot: Slot): string {
   return `${formatNodeList(c.members)} vote on it${where}.`;
 }
 
-function describeOutcome(world: World, slot: Slot, truth: SlotGroundTruth | null, ballots: readonly BallotVotes[]): string {
+function describeOutcome(world: World<MultiPaxos>, slot: Slot, truth: SlotGroundTruth | null, ballots: readonly BallotVotes[]): string {
   const needed = configuredQuorumSize(world.config, 'phase2', membersAtSlot(world, slot).length);
   if (truth !== null) {
     const by = truth.ballot === null ? '' : ` in ballot ${formatBallot(truth.ballot)}`;
@@ -90,7 +91,7 @@ function voteLine(b: BallotVotes): string {
 }
 
 // L3, L4: explains the value's origin, from the leader's state if available and otherwise from the entry itself.
-function describeOrigin(world: World, slot: Slot, truth: SlotGroundTruth | null): string {
+function describeOrigin(world: World<MultiPaxos>, slot: Slot, truth: SlotGroundTruth | null): string {
   const leader = world.nodes.find((n) => n.status !== 'crashed' && n.node.leadership !== null);
   const reported = leader?.node.leadership?.reported.get(slot);
   if (leader !== undefined && reported !== undefined)
@@ -104,7 +105,7 @@ function describeOrigin(world: World, slot: Slot, truth: SlotGroundTruth | null)
   return command === '' ? '' : `It is ${command.replace('#', '’s request ')}.`;
 }
 
-function describeKnowledge(world: World, slot: Slot, truth: SlotGroundTruth | null): string[] {
+function describeKnowledge(world: World<MultiPaxos>, slot: Slot, truth: SlotGroundTruth | null): string[] {
   if (truth === null) return [];
   const up = world.nodes.filter((n) => n.status !== 'crashed');
   const knows = up.filter((n) => n.node.log.chosen(slot) !== undefined || n.node.log.floor >= slot).map((n) => n.id);

@@ -4,6 +4,7 @@ import type { Slot } from '../../../base/units.ts';
 import { compareBallots, NO_BALLOT, type Ballot } from '../../common/ballot.ts';
 import type { Entry } from '../../common/entry.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
+import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
 /** Number of rows scanned from the end of the disk. */
 const LOOK_BACK = 768;
@@ -28,7 +29,7 @@ export interface RecoverableState {
 }
 
 /** Returns the votes on a node's disk for slots `first` to `last`. */
-export function readStoredVotes(n: SimNode, first: Slot, last: Slot): StoredVotes {
+export function readStoredVotes(n: SimNode<MultiPaxos>, first: Slot, last: Slot): StoredVotes {
   const { rows, durable } = n.disk;
   const found = new Map<Slot, StoredVote[]>();
   const from = Math.max(0, Math.min(rows.length - LOOK_BACK, durable), rows.length - MAX_UNSYNCED);
@@ -46,7 +47,7 @@ export function readStoredVotes(n: SimNode, first: Slot, last: Slot): StoredVote
 }
 
 // The in-memory log has each slot's last vote. If a crash lost rows, only slots up to the disk's commit index are certain to have survived.
-function addOlder(n: SimNode, first: Slot, last: Slot, found: Map<Slot, StoredVote[]>): void {
+function addOlder(n: SimNode<MultiPaxos>, first: Slot, last: Slot, found: Map<Slot, StoredVote[]>): void {
   const lastReliable = n.status === 'crashed' && n.disk.lost > 0 ? readRecoverableState(n).commitIndex : last;
   for (let slot = first; slot <= Math.min(last, lastReliable); slot++) {
     const vote = found.has(slot) ? undefined : n.node.log.vote(slot);
@@ -55,7 +56,7 @@ function addOlder(n: SimNode, first: Slot, last: Slot, found: Map<Slot, StoredVo
 }
 
 /** D7: reads the commit index and promise from the newest records. Both are monotonic across rows. */
-export function readRecoverableState(n: SimNode): RecoverableState {
+export function readRecoverableState(n: SimNode<MultiPaxos>): RecoverableState {
   const { rows } = n.disk;
   let commitIndex: Slot | null = null;
   let promised = NO_BALLOT;
@@ -71,7 +72,7 @@ export function readRecoverableState(n: SimNode): RecoverableState {
 }
 
 /** Returns the highest slot mentioned in the last rows of the disk. */
-export function lastSlotOnDisk(n: SimNode): Slot {
+export function lastSlotOnDisk(n: SimNode<MultiPaxos>): Slot {
   const { rows } = n.disk;
   let last: Slot = 0;
   for (let i = rows.length - 1; i >= Math.max(0, rows.length - STATE_LOOK_BACK); i--) {

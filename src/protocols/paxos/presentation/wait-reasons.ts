@@ -12,8 +12,9 @@ import { membershipOf } from '../simulation/paxos-reader.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { World } from '../../../core/sim/world.ts';
 import { describeNodeBlocker } from '../../../core/view/node-blocker.ts';
+import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
-export function describeNodeWait(n: SimNode, world: World): string {
+export function describeNodeWait(n: SimNode<MultiPaxos>, world: World<MultiPaxos>): string {
   const stopped = describeNodeBlocker(n, world);
   if (stopped !== null) return stopped;
   if (n.node.role === 'candidate') return describeCandidateWait(n);
@@ -32,7 +33,7 @@ function describeHeldRecord(m: Message): string {
 }
 
 // L1: a candidate waits for a quorum of promises.
-function describeCandidateWait(n: SimNode): string {
+function describeCandidateWait(n: SimNode<MultiPaxos>): string {
   const c = n.node.candidacy!;
   if (isMember(n.node) && !c.promises.has(n.id)) return `Waits for the sync of its own promise of ${formatBallot(c.ballot)}.`;
   let bits = 0;
@@ -42,7 +43,7 @@ function describeCandidateWait(n: SimNode): string {
 }
 
 // Covers rules L2, R1 and L4.
-function describeLeaderWait(n: SimNode, l: LeaderState, world: World): string {
+function describeLeaderWait(n: SimNode<MultiPaxos>, l: LeaderState, world: World<MultiPaxos>): string {
   if (n.node.commitIndex < l.chosenUpTo) return `Waits to learn what is chosen up to slot ${l.chosenUpTo}, from n${l.learnFrom}.`;
   const queued = n.node.queue.length;
   if (l.transfer !== null)
@@ -61,7 +62,7 @@ function describeLeaderWait(n: SimNode, l: LeaderState, world: World): string {
 }
 
 /** M2, M4, M5: describes why a requested or started membership change is waiting, or returns '' if there is none. */
-export function describeReconfigWait(n: SimNode, l: LeaderState, world: World): string {
+export function describeReconfigWait(n: SimNode<MultiPaxos>, l: LeaderState, world: World<MultiPaxos>): string {
   const { node } = n;
   if (l.change !== null) {
     const members = formatNodeList(l.change.members);
@@ -78,7 +79,7 @@ export function describeReconfigWait(n: SimNode, l: LeaderState, world: World): 
 }
 
 // B1, Q2: reasons for a leader without open proposals.
-function describeIdleLeaderWait(n: SimNode, l: LeaderState): string {
+function describeIdleLeaderWait(n: SimNode<MultiPaxos>, l: LeaderState): string {
   const queued = n.node.queue.length;
   if (queued > 0 && l.batchWaits) return `Collects a batch: ${queued} of ${n.node.settings.batchSize} commands so far.`;
   if (queued > 0) return `Waits for room for ${plural(queued, 'request')}.`;
@@ -88,13 +89,13 @@ function describeIdleLeaderWait(n: SimNode, l: LeaderState): string {
   return round === null ? describeCheckpointWait(n) : `Waits for checkpoints at slot ${round.index} from all members; then logs are cut.`;
 }
 
-function holdersMissing(n: SimNode, votes: number): string {
+function holdersMissing(n: SimNode<MultiPaxos>, votes: number): string {
   const missing = [...n.node.holders.keys()].filter((h) => (votes & (1 << h)) === 0);
   return missing.length === 0 ? 'a follower' : formatNodeList(missing);
 }
 
 // C5, D6: reasons related to taking or installing a checkpoint.
-function describeCheckpointWait(n: SimNode): string {
+function describeCheckpointWait(n: SimNode<MultiPaxos>): string {
   const { taking, installing } = n.node;
   if (installing !== null) return `Waits for the sync of the checkpoint at slot ${installing.index}, which n${installing.from} sent.`;
   if (taking === null) return '';
@@ -103,14 +104,14 @@ function describeCheckpointWait(n: SimNode): string {
 }
 
 // M5: a learner does not know about a pending change until the leader contacts it, so check the leader's state.
-function describeLearnerWait(n: SimNode, world: World): string {
+function describeLearnerWait(n: SimNode<MultiPaxos>, world: World<MultiPaxos>): string {
   const by = world.nodes.find((m) => m.status === 'up' && m.node.leadership?.change?.members.includes(n.id));
   return by === undefined
     ? 'Waits until the leader is asked to make it a member; then it is taught what is chosen (M5).'
     : `Waits to hear from n${by.id}, which has been asked to make it a member and teaches it first (M5).`;
 }
 
-function describeFollowerWait(n: SimNode, world: World): string {
+function describeFollowerWait(n: SimNode<MultiPaxos>, world: World<MultiPaxos>): string {
   const { node } = n;
   if (node.behind !== null && node.behind.upTo > node.commitIndex) {
     const to = node.commitIndex + 1;

@@ -1,10 +1,10 @@
 import type { Ballot } from '../../common/ballot.ts';
 import type { Message } from '../algorithm/messages.ts';
-import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { World } from '../../../core/sim/world.ts';
 import type { ExplorationBounds } from '../../../core/search/bounds.ts';
 import type { ExplorerProtocolAdapter } from '../../../core/search/protocol-adapter.ts';
+import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
 export const PAXOS_EXPLORER_ADAPTER: ExplorerProtocolAdapter<MultiPaxos> = {
   explainUnexplorable,
@@ -25,7 +25,7 @@ function repliedBallot(m: Message): Ballot | null {
  * even after a crash: each new ballot exceeds every round that the node has seen or, after a crash, every round on its disk (D1, E1). In
  * the node's current ballot, a promise or vote counts only once (L1, L5, R1).
  */
-function isSpent(n: SimNode, m: Message, mayCrash: boolean, acksMatter: boolean): boolean {
+function isSpent(n: SimNode<MultiPaxos>, m: Message, mayCrash: boolean, acksMatter: boolean): boolean {
   const ballot = repliedBallot(m);
   if (ballot === null || n.status !== 'up') return false;
   if (n.node.ballot.round === ballot.round && n.node.ballot.node === ballot.node) return !acksMatter || m.type !== 'HeartbeatAck';
@@ -37,7 +37,7 @@ function isSpent(n: SimNode, m: Message, mayCrash: boolean, acksMatter: boolean)
  * Whether heartbeat acknowledgments can still affect behavior, through a lease, a read that bypasses the log, a membership change (Q2, Q3,
  * M5, M6) or a timer. The explorer never starts any of the first three.
  */
-function acksMatter({ header, sessions, nodes }: World, bounds: ExplorationBounds): boolean {
+function acksMatter({ header, sessions, nodes }: World<MultiPaxos>, bounds: ExplorationBounds): boolean {
   const { leaseMicros, followerLeaseMicros, checkpointPolicy } = header.config;
   if (bounds.timers > 0 || leaseMicros > 0 || followerLeaseMicros > 0 || checkpointPolicy === 'coordinated') return true;
   if (sessions.some((s) => s.operation !== null && s.mode !== 'log')) return true;
@@ -48,7 +48,7 @@ function acksMatter({ header, sessions, nodes }: World, bounds: ExplorationBound
 
 // The explorer omits timers and heartbeat acknowledgments, so it rejects the Multi-Paxos features that depend on them. It would otherwise
 // wrongly report a complete search.
-function explainUnexplorable({ config, nodes }: World): string | null {
+function explainUnexplorable({ config, nodes }: World<MultiPaxos>): string | null {
   if (config.election === 'ble') return 'Ballot leader election cannot be explored: its rounds depend on time. Use another election mode.';
   if (config.preferredLeader !== 0) return 'A run with a preferred leader cannot be explored. Set the preferred leader to none first.';
   const transfers = nodes.some((n) => n.status !== 'crashed' && (n.node.leadership?.transfer ?? null) !== null);

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { PaxosCoverage, PAXOS_COVERAGE_POINTS } from './paxos-coverage.ts';
 import { replayRun, runSeed } from '../../../core/search/run-seed.ts';
-import { makeWorld } from '../../../core/sim/world.ts';
+import { makePaxosWorld } from '../simulation/paxos-world.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 
 describe('coverage points', () => {
@@ -13,7 +13,7 @@ describe('coverage points', () => {
 
   it('are counted deterministically, and a fault-free run reaches few of them', () => {
     const counts = (): Readonly<Record<string, number>> => {
-      const world = makeWorld({ config: DEFAULT_CONFIG });
+      const world = makePaxosWorld({ config: DEFAULT_CONFIG });
       const coverage = new PaxosCoverage();
       for (let i = 0; i < 3_000; i++) coverage.observe(world.step()!, world);
       return coverage.counts;

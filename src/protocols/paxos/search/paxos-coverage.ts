@@ -4,9 +4,13 @@ import type { NodeNote, NodeNoteKind } from '../algorithm/effects.ts';
 import type { EventRecord, Flight, WorldNote } from '../../../core/sim/events.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { World } from '../../../core/sim/world.ts';
+import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
 type NoteOfKind<K extends NodeNoteKind> = Extract<NodeNote, { kind: K }>;
-type CoveragePoint<T> = readonly [mark: string, is: (what: T, node: SimNode | undefined, record: EventRecord) => boolean];
+type CoveragePoint<T> = readonly [
+  mark: string,
+  is: (what: T, node: SimNode<MultiPaxos> | undefined, record: EventRecord<MultiPaxos>) => boolean,
+];
 
 const always = (): boolean => true;
 const note = <K extends NodeNoteKind>(
@@ -119,14 +123,18 @@ const BY_NOTE: ReadonlyMap<NodeNoteKind, readonly CoveragePoint<NodeNote>[]> = n
   note('queue', ['L4: a request waits for the window', (n) => n.why === 'window']),
 ]);
 
-const isTimer = (r: EventRecord, timer: string): boolean => r.happening.kind === 'timer' && r.happening.timer === timer;
-const isDeliveryOf = (r: EventRecord, type: string): boolean => r.happening.kind === 'deliver' && r.happening.flight.message.type === type;
+const isTimer = (r: EventRecord<MultiPaxos>, timer: string): boolean => r.happening.kind === 'timer' && r.happening.timer === timer;
+const isDeliveryOf = (r: EventRecord<MultiPaxos>, type: string): boolean =>
+  r.happening.kind === 'deliver' && r.happening.flight.message.type === type;
 // True if a stop-the-world change is proposed in a later event than the one that started draining.
-const wasDrained = (r: EventRecord): boolean =>
+const wasDrained = (r: EventRecord<MultiPaxos>): boolean =>
   r.notes.some((n) => n.kind === 'propose' && n.entry.type === 'configuration' && n.entry.after === 1) &&
   !r.notes.some((n) => n.kind === 'membership' && n.stage === 'draining');
 
-const BY_FLIGHT: readonly (readonly [mark: string, is: (f: Flight, r: EventRecord, world: World) => boolean])[] = [
+const BY_FLIGHT: readonly (readonly [
+  mark: string,
+  is: (f: Flight<MultiPaxos>, r: EventRecord<MultiPaxos>, world: World<MultiPaxos>) => boolean,
+])[] = [
   [
     'A2: a promise reports a vote that a checkpoint of its node covers',
     ({ from, message: m }, _, world) =>
@@ -140,7 +148,7 @@ const BY_FLIGHT: readonly (readonly [mark: string, is: (f: Flight, r: EventRecor
   ['C4: a round ends with all', ({ message: m }, r) => m.type === 'Truncate' && !isTimer(r, 'checkpoint-bound')],
 ];
 
-const BY_WORLD: readonly (readonly [mark: string, is: (n: WorldNote) => boolean])[] = [
+const BY_WORLD: readonly (readonly [mark: string, is: (n: WorldNote<MultiPaxos>) => boolean])[] = [
   ['a crash loses what was not synced', (n) => n.kind === 'crashed' && n.lost.length > 0],
   ['D7: a torn tail is cut', (n) => n.kind === 'cut-tail'],
   ['a full disk stops a node', (n) => n.kind === 'disk-full'],
@@ -159,7 +167,7 @@ export const PAXOS_COVERAGE_POINTS: readonly string[] = [
 export class PaxosCoverage {
   readonly counts: Record<string, number> = {};
 
-  observe(record: EventRecord, world: World): void {
+  observe(record: EventRecord<MultiPaxos>, world: World<MultiPaxos>): void {
     for (let i = 0; i < record.notes.length; i++) {
       const n = record.notes[i]!;
       const marks = BY_NOTE.get(n.kind);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
-import { makeWorld } from '../../../core/sim/world.ts';
+import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
 import { describeEvent } from '../../../core/narration/describe.ts';
 import { projectFrame } from '../../../core/view/project-frame.ts';
 import { parseCommandFields, validateKey, validateValue, validateVersion, describeMissingLease } from './command.ts';
@@ -33,7 +33,7 @@ describe('command form input', () => {
 
 describe('recent commands', () => {
   test('go from waiting to answered, and are dropped after seeking back before them', () => {
-    const world = makeWorld({ config: { ...DEFAULT_CONFIG, clients: 0 } });
+    const world = makePaxosWorld({ config: { ...DEFAULT_CONFIG, clients: 0 } });
     for (let i = 0; i < 300; i++) world.step();
     const early = projectFrame(world, { firstSlot: null, slots: 8 }, null, '');
     let recent: readonly RecentCommand[] = [];
@@ -56,7 +56,7 @@ describe('recent commands', () => {
   });
 
   test('extracts a response from the event description', () => {
-    const world = makeWorld({ config: { ...DEFAULT_CONFIG, clients: 0 } });
+    const world = makePaxosWorld({ config: { ...DEFAULT_CONFIG, clients: 0 } });
     for (let i = 0; i < 300; i++) world.step();
     world.apply({ kind: 'command', operation: { op: 'put', key: 'x', value: '4' } }, world.now);
     const sentences: string[] = [];
@@ -68,7 +68,7 @@ describe('recent commands', () => {
   });
 
   test('reports the mode of a read, and the age of a stale read', () => {
-    const world = makeWorld({ config: { ...DEFAULT_CONFIG, clients: 0 } });
+    const world = makePaxosWorld({ config: { ...DEFAULT_CONFIG, clients: 0 } });
     for (let i = 0; i < 300; i++) world.step();
     world.apply({ kind: 'command', operation: { op: 'get', key: 'x' }, to: 2, mode: 'stale' }, world.now);
     let answer = '';
@@ -88,7 +88,7 @@ describe('recent commands', () => {
   });
 
   test('returns the same array if nothing changed', () => {
-    const world = makeWorld({ config: DEFAULT_CONFIG });
+    const world = makePaxosWorld({ config: DEFAULT_CONFIG });
     const frame = projectFrame(world, { firstSlot: null, slots: 8 }, null, '');
     const recent: readonly RecentCommand[] = [];
     expect(updateRecentCommands(recent, frame)).toBe(recent);

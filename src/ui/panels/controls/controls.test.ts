@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { parseWorldConfig, DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import { findDiskPresetId, DISK_PRESETS } from '../../../core/sim/disk-presets.ts';
 import { CONFIG_FIELD_NAMES, CONFIG_FIELDS } from '../../../core/sim/fields.ts';
-import { makeWorld } from '../../../core/sim/world.ts';
+import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
 import { makeSliderScale } from '../../kit/Slider.tsx';
 import { groupCutLinks, describeCuts, describeSideQuorum, findPartitionSides } from './cuts.ts';
 import { describeDraftChanges, applyDraftToConfig, formatWorldTitle } from './world-draft.ts';
@@ -135,8 +135,8 @@ describe('the draft of a new world', () => {
 
 describe('cuts', () => {
   const nodes = [1, 2, 3, 4, 5];
-  const cutsAfter = (...inputs: Parameters<ReturnType<typeof makeWorld>['apply']>[0][]) => {
-    const world = makeWorld({ config: DEFAULT_CONFIG });
+  const cutsAfter = (...inputs: Parameters<ReturnType<typeof makePaxosWorld>['apply']>[0][]) => {
+    const world = makePaxosWorld({ config: DEFAULT_CONFIG });
     for (const input of inputs) world.apply(input, 0);
     return world.network.cuts();
   };

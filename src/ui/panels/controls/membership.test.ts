@@ -1,17 +1,19 @@
 import { describe, expect, test } from 'vitest';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
-import { makeWorld, type World } from '../../../core/sim/world.ts';
+import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
+import type { World } from '../../../core/sim/world.ts';
 import { projectFrame } from '../../../core/view/project-frame.ts';
 import { listDiskFaults, formatRecordLabel } from './disk-faults.ts';
 import { describePendingChange, findLostMembers, currentMembers, validateMemberChange, describeMember } from './membership.ts';
+import type { MultiPaxos } from '../../../protocols/paxos/simulation/multi-paxos.ts';
 
-const frameOf = (world: World) => projectFrame(world, { firstSlot: null, slots: 8 }, null, '');
-const startWorld = (change = {}): World => {
-  const world = makeWorld({ config: { ...DEFAULT_CONFIG, nodes: 3, ...change } });
+const frameOf = (world: World<MultiPaxos>) => projectFrame(world, { firstSlot: null, slots: 8 }, null, '');
+const startWorld = (change = {}): World<MultiPaxos> => {
+  const world = makePaxosWorld({ config: { ...DEFAULT_CONFIG, nodes: 3, ...change } });
   for (let i = 0; i < 600; i++) world.step();
   return world;
 };
-const stepEvents = (world: World, events: number): void => {
+const stepEvents = (world: World<MultiPaxos>, events: number): void => {
   for (let i = 0; i < events; i++) world.step();
 };
 
@@ -54,7 +56,7 @@ describe('members', () => {
 });
 
 describe('disk faults', () => {
-  const disabledFaults = (world: World, node: number) =>
+  const disabledFaults = (world: World<MultiPaxos>, node: number) =>
     listDiskFaults(frameOf(world).nodes[node - 1]!)
       .filter((f) => f.disabledReason !== '')
       .map((f) => f.act);

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
-import { makeWorld } from '../../../core/sim/world.ts';
+import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
 import { projectFrame } from '../../../core/view/project-frame.ts';
 import { optionalNodeProperties } from './node-properties.ts';
 import { formatStoredRow } from './format-stored-row.ts';
 
-const world = makeWorld({ config: { ...DEFAULT_CONFIG, checkpointEvery: 10 } });
+const world = makePaxosWorld({ config: { ...DEFAULT_CONFIG, checkpointEvery: 10 } });
 const disk = world.nodes[0]!.disk;
 const texts = (): string[] => Array.from({ length: disk.rows.length }, (_, i) => JSON.stringify(disk.rows.get(i)!.record));
 while (world.nodes[0]!.node.log.floor < 10) world.step();

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
-import { makeWorld } from '../../../core/sim/world.ts';
+import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
 import { projectFrame } from '../../../core/view/project-frame.ts';
 import type { CellFrame } from '../../../core/view/frame.ts';
 import { areCellsEqual } from './LogCell.tsx';
@@ -84,7 +84,7 @@ describe('a cell', () => {
 });
 
 describe('a frame of a simulated world', () => {
-  const world = makeWorld({ config: DEFAULT_CONFIG });
+  const world = makePaxosWorld({ config: DEFAULT_CONFIG });
   for (let i = 0; i < 1500; i++) world.step();
   const frame = projectFrame(world, { firstSlot: null, slots: 12 }, null, '');
 

@@ -3,14 +3,14 @@ import { describe, expect, test } from 'vitest';
 import { DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
 import { countEvent, makeCounters } from '../../../core/metrics/counters.ts';
 import { computeRecentMetrics } from '../../../core/metrics/recent-metrics.ts';
-import { makeWorld } from '../../../core/sim/world.ts';
+import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
 import { projectFrame } from '../../../core/view/project-frame.ts';
 import { describeReadCost, compareWithModel, formatRate, toModelConfig, describeThroughputLimits } from './model-comparison.ts';
 import { PAXOS_READER } from '../../../protocols/paxos/simulation/paxos-reader.ts';
 import { PAXOS_TEXTS } from '../../../protocols/paxos/presentation/paxos-texts.ts';
 
 function measured(change: Partial<WorldConfig>, events: number) {
-  const world = makeWorld({
+  const world = makePaxosWorld({
     config: { ...DEFAULT_CONFIG, jitterMicros: 0, syncJitterPercent: 0, readPercent: 0, checkpointEvery: 0, ...change },
   });
   const counters = makeCounters();

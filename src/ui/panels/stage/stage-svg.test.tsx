@@ -2,7 +2,7 @@
 import { cleanup, render } from '@testing-library/react';
 import { afterEach, expect, it } from 'vitest';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
-import { makeWorld } from '../../../core/sim/world.ts';
+import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { THEME_COLORS } from '../../../core/view/picture/image-themes.ts';
 import { drawStageShapes } from '../../../core/view/picture/stage-shapes.ts';
@@ -14,7 +14,7 @@ afterEach(cleanup);
 
 /** Returns a frame with a leader, tags and held messages. In-flight messages are omitted, because a painter draws them. */
 function busyFrame(): Frame {
-  const world = makeWorld({ config: DEFAULT_CONFIG });
+  const world = makePaxosWorld({ config: DEFAULT_CONFIG });
   for (;;) {
     world.step();
     const frame = projectFrame(world, { firstSlot: null, slots: 8 }, null, '');

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
-import { makeWorld } from '../../../core/sim/world.ts';
+import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
 import type { ClientFrame, Frame } from '../../../core/view/frame.ts';
 import { layoutStage } from '../../../core/view/stage-layout.ts';
 import { projectFrame } from '../../../core/view/project-frame.ts';
@@ -104,7 +104,7 @@ describe('clients', () => {
 });
 
 describe('flows', () => {
-  const frame = projectFrame(makeWorld({ config: DEFAULT_CONFIG }), { firstSlot: null, slots: 8 }, null, '');
+  const frame = projectFrame(makePaxosWorld({ config: DEFAULT_CONFIG }), { firstSlot: null, slots: 8 }, null, '');
 
   it('replace individual messages during fast playback or when there are very many', () => {
     expect(explainFlowMode(frame, true, 0.05)).toBe('');
@@ -116,7 +116,7 @@ describe('flows', () => {
 });
 
 describe('tags on a card', () => {
-  const plain = projectFrame(makeWorld({ config: DEFAULT_CONFIG }), { firstSlot: null, slots: 9 }, null, '').nodes[0]!;
+  const plain = projectFrame(makePaxosWorld({ config: DEFAULT_CONFIG }), { firstSlot: null, slots: 9 }, null, '').nodes[0]!;
   const keys = (n: typeof plain, room = 40): string[] => fitNodeTags(n, 'full', room).map((t) => t.key);
 
   it('appear only for conditions that apply', () => {

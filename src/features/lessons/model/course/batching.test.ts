@@ -19,6 +19,7 @@ import {
   printedVote,
 } from '../world-queries-testing.ts';
 import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
+import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
 const batching = courseLesson('batching');
 
@@ -41,7 +42,7 @@ const messagesPerCommand = (f: Measured): number => roundTo3Digits(f.phase2 / f.
 const medianMs = (f: Measured): number => f.p50Micros / 1000;
 const perSecond = (f: Measured): number => roundTo3Digits(f.perSecond);
 /** Number of commands in the slot's chosen entry. */
-const batchSizeAt = (w: World, slot: number): number => {
+const batchSizeAt = (w: World<MultiPaxos>, slot: number): number => {
   const e = w.node(1).node.log.chosen(slot)!;
   return e.type === 'commands' ? e.commands.length : 0;
 };

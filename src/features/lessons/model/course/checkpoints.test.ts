@@ -16,6 +16,7 @@ import {
   printedVote,
 } from '../world-queries-testing.ts';
 import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
+import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
 const checkpoints = courseLesson('checkpoints');
 
@@ -23,7 +24,7 @@ const checkpoints = courseLesson('checkpoints');
  * Lists a node's disk records in order, such as `identity`, `promise`, `vote 6` or `checkpoint 5`, with the suffix `unsynced` where it
  * applies.
  */
-function disk(w: World, node: number): string[] {
+function disk(w: World<MultiPaxos>, node: number): string[] {
   const { rows, durable } = w.node(node).disk;
   return Array.from({ length: rows.length }, (_, i) => {
     const { record: r } = rows.get(i)!;
@@ -31,9 +32,9 @@ function disk(w: World, node: number): string[] {
     return `${r.type}${what}${i < durable ? '' : ' unsynced'}`;
   });
 }
-const pendingCheckpointIndex = (w: World, node: number): number => w.node(node).node.taking?.index ?? 0;
-const floor = (w: World, node: number): number => w.node(node).node.log.floor;
-const checkpoint = (w: World, node: number): Checkpoint => w.node(node).node.checkpoint!;
+const pendingCheckpointIndex = (w: World<MultiPaxos>, node: number): number => w.node(node).node.taking?.index ?? 0;
+const floor = (w: World<MultiPaxos>, node: number): number => w.node(node).node.log.floor;
+const checkpoint = (w: World<MultiPaxos>, node: number): Checkpoint => w.node(node).node.checkpoint!;
 const timeOf = (at: RunAtStop, pattern: RegExp): number => at.records[at.eventTexts.findLastIndex((t) => pattern.test(t))]!.at;
 
 const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {

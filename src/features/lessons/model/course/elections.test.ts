@@ -22,13 +22,14 @@ import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } f
 
 const elections = courseLesson('elections');
 import { courseLesson } from '../index.ts';
+import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
-const promised = (w: World, node: number): string => formatBallot(w.node(node).node.promised);
+const promised = (w: World<MultiPaxos>, node: number): string => formatBallot(w.node(node).node.promised);
 const timeOf = (at: RunAtStop, pattern: RegExp): number => at.records[at.eventTexts.findIndex((t) => pattern.test(t))]!.at;
 const countSent = (at: RunAtStop, type: MessageType, from: number, since = 0): number =>
   at.records.flatMap((r) => r.sent).filter((f) => f.message.type === type && f.from === from && f.to !== from && f.sentAt >= since).length;
 /** The nodes that have synced the given vote in the slot. */
-const votersIn = (w: World, slot: number, text: string): number[] =>
+const votersIn = (w: World<MultiPaxos>, slot: number, text: string): number[] =>
   w.nodes.map((n) => n.id).filter((n) => syncedVoteTexts(w, n, slot).includes(text));
 
 const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {

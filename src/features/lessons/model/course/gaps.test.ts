@@ -18,12 +18,14 @@ import {
   printedVote,
 } from '../world-queries-testing.ts';
 import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
+import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
 const gaps = courseLesson('gaps');
 
 const NODES = [1, 2, 3, 4, 5];
-const voters = (w: World, slot: number, voteText: string): number[] => NODES.filter((n) => syncedVoteTexts(w, n, slot).includes(voteText));
-const promised = (w: World, node: number): string => formatBallot(w.node(node).node.promised);
+const voters = (w: World<MultiPaxos>, slot: number, voteText: string): number[] =>
+  NODES.filter((n) => syncedVoteTexts(w, n, slot).includes(voteText));
+const promised = (w: World<MultiPaxos>, node: number): string => formatBallot(w.node(node).node.promised);
 
 /** Whether the node has ever proposed an entry in the slot. */
 const proposed = (at: RunAtStop, node: number, slot: number): boolean =>

@@ -18,6 +18,7 @@ import {
   printedVote,
 } from '../world-queries-testing.ts';
 import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
+import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
 const membership = courseLesson('membership');
 
@@ -25,9 +26,10 @@ const indexOf = (at: RunAtStop, pattern: RegExp): number => at.eventTexts.findLa
 const timeOf = (at: RunAtStop, pattern: RegExp): number => at.records[indexOf(at, pattern)]!.at;
 const answeredAfter = (at: RunAtStop, command: string): string =>
   new RegExp(`after (\\S+) ms: ${command} is done`).exec(at.eventTexts[indexOf(at, new RegExp(`ms: ${command} is done`))] ?? '')?.[1] ?? '';
-const voters = (w: World, slot: number, voteText: string): number[] =>
+const voters = (w: World<MultiPaxos>, slot: number, voteText: string): number[] =>
   w.nodes.map((n) => n.id).filter((n) => syncedVoteTexts(w, n, slot).includes(voteText));
-const members = (w: World, node: number, slot: number): readonly number[] => configurationForSlot(w.node(node).node, slot).members;
+const members = (w: World<MultiPaxos>, node: number, slot: number): readonly number[] =>
+  configurationForSlot(w.node(node).node, slot).members;
 /** The node's latest vote count for the slot and the number it needs, such as `2 of 3`. */
 const lastCount = (at: RunAtStop, node: number, slot: number): string =>
   at.records

@@ -4,11 +4,12 @@ import type { World } from '../../../../core/sim/world.ts';
 import { courseLesson } from '../index.ts';
 import { everyNode, appliedIndexes, chosenText, inFlightOfType, knowsChosen, jsonEqual, hasEventText } from '../world-queries-testing.ts';
 import { runLessonToStop, findClaimFailures, type ClaimCheck } from '../testing.ts';
+import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
 const oneLog = courseLesson('one-log');
 
 /** The key's value on each node. */
-const prices = (w: World, key: string): unknown[] => w.nodes.map(({ node }) => node.machine.get(key)?.value);
+const prices = (w: World<MultiPaxos>, key: string): unknown[] => w.nodes.map(({ node }) => node.machine.get(key)?.value);
 
 const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   copies: {

@@ -16,13 +16,14 @@ import {
   printedVote,
 } from '../world-queries-testing.ts';
 import { runLessonToStop, findClaimFailures, type ClaimCheck } from '../testing.ts';
+import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
 const persistFirst = courseLesson('persist-first');
 
-const promised = (w: World, node: number): string => formatBallot(w.node(node).node.promised);
+const promised = (w: World<MultiPaxos>, node: number): string => formatBallot(w.node(node).node.promised);
 /** The types of the messages that are waiting for the node's disk sync. */
-const heldAt = (w: World, node: number): string[] => w.node(node).disk.held.flatMap((h) => h.sends.map((o) => o.message.type));
-const unsynced = (w: World, node: number): number => w.node(node).disk.rows.length - w.node(node).disk.durable;
+const heldAt = (w: World<MultiPaxos>, node: number): string[] => w.node(node).disk.held.flatMap((h) => h.sends.map((o) => o.message.type));
+const unsynced = (w: World<MultiPaxos>, node: number): number => w.node(node).disk.rows.length - w.node(node).disk.durable;
 
 const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   open: {

@@ -16,13 +16,14 @@ import {
   printedVote,
 } from '../world-queries-testing.ts';
 import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
+import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
 const phantom = courseLesson('phantom');
 
 const timeOf = (at: RunAtStop, pattern: RegExp): number => at.records[at.eventTexts.findIndex((t) => pattern.test(t))]!.at;
-const isN1Isolated = (w: World): boolean => [2, 3, 4, 5].every((n) => w.isCut(1, n) && w.isCut(n, 1));
-const isFullyConnected = (w: World): boolean => everyNode(w, (a) => everyNode(w, (b) => !w.isCut(a, b)));
-const noVotes = (w: World, ...nodes: number[]): boolean =>
+const isN1Isolated = (w: World<MultiPaxos>): boolean => [2, 3, 4, 5].every((n) => w.isCut(1, n) && w.isCut(n, 1));
+const isFullyConnected = (w: World<MultiPaxos>): boolean => everyNode(w, (a) => everyNode(w, (b) => !w.isCut(a, b)));
+const noVotes = (w: World<MultiPaxos>, ...nodes: number[]): boolean =>
   nodes.every((n) => printedVote(w, n, 1) === '' && syncedVoteTexts(w, n, 1).length === 0);
 const n2Leads = (at: RunAtStop): boolean =>
   leadsBallot(at.world, 2, '2.n2') && at.eventTexts.includes('n2 leads 2.n2: n2, n3 and n4 promised it, a quorum.');

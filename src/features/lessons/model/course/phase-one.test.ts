@@ -7,14 +7,15 @@ import type { World } from '../../../../core/sim/world.ts';
 import { courseLesson } from '../index.ts';
 import { chosenText, leadsBallot, jsonEqual, syncedVoteTexts, hasEventText, printedVote } from '../world-queries-testing.ts';
 import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
+import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
 const phaseOne = courseLesson('phase-one');
 
 /** Counts the messages of one type that a node sent to other nodes. */
-const countSent = (records: readonly EventRecord[], type: MessageType, from: number): number =>
+const countSent = (records: readonly EventRecord<MultiPaxos>[], type: MessageType, from: number): number =>
   records.flatMap((r) => r.sent).filter((f) => f.message.type === type && f.from === from && f.to !== from).length;
 const timeOf = (at: RunAtStop, pattern: RegExp): number => at.records[at.eventTexts.findIndex((t) => pattern.test(t))]!.at;
-const promised = (w: World, node: number): string => formatBallot(w.node(node).node.promised);
+const promised = (w: World<MultiPaxos>, node: number): string => formatBallot(w.node(node).node.promised);
 
 const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   words: {

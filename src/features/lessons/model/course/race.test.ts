@@ -6,11 +6,12 @@ import type { World } from '../../../../core/sim/world.ts';
 import { courseLesson } from '../index.ts';
 import { everyNode, appliedIndexes, chosenText, leadsBallot, jsonEqual, hasEventText } from '../world-queries-testing.ts';
 import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
+import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
 const race = courseLesson('race');
 
-const itemX = (w: World, node: number) => w.node(node).node.machine.get('x');
-const hasX = (w: World, node: number, value: string, version: number): boolean => jsonEqual(itemX(w, node), { value, version });
+const itemX = (w: World<MultiPaxos>, node: number) => w.node(node).node.machine.get('x');
+const hasX = (w: World<MultiPaxos>, node: number, value: string, version: number): boolean => jsonEqual(itemX(w, node), { value, version });
 const answered = (at: RunAtStop, request: string, resultText: string): boolean =>
   at.eventTexts.some((t) => t.startsWith(`You have the answer to ${request} after`) && t.endsWith(`: ${resultText}.`));
 

@@ -20,10 +20,11 @@ import {
   printedVote,
 } from '../world-queries-testing.ts';
 import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
+import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
 const reads = courseLesson('reads');
 
-type Answered = Extract<WorldNote, { kind: 'answered' }>;
+type Answered = Extract<WorldNote<MultiPaxos>, { kind: 'answered' }>;
 const answersOf = ({ records }: RunAtStop): Answered[] =>
   records.flatMap((r) => r.worldNotes).filter((n): n is Answered => n.kind === 'answered');
 /** The last reply to a read in this mode. */
@@ -43,15 +44,15 @@ const countSent = (at: RunAtStop, ...types: string[]): number => {
     .flatMap((r) => r.sent)
     .filter((f) => f.from !== f.to && types.includes(f.message.type)).length;
 };
-const valueOfX = (w: World, node: number): string | undefined => w.node(node).node.machine.peek({ op: 'get', key: 'x' }).value;
+const valueOfX = (w: World<MultiPaxos>, node: number): string | undefined => w.node(node).node.machine.peek({ op: 'get', key: 'x' }).value;
 /** The node's local time. Like `leaseEnd` and `boundUntil`, it is rounded to milliseconds. */
-const clock = (w: World, node: number): number => Math.round(localTime(w.node(node).clock, w.now) / 1000);
-const leaseEnd = (w: World, node: number): number => {
+const clock = (w: World<MultiPaxos>, node: number): number => Math.round(localTime(w.node(node).clock, w.now) / 1000);
+const leaseEnd = (w: World<MultiPaxos>, node: number): number => {
   const n = w.node(node);
   return Math.round(leaderLeaseExpiry(n.node, n.node.leadership!, localTime(n.clock, w.now)) / 1000);
 };
-const boundUntil = (w: World, node: number): number => Math.round(w.node(node).node.bound.until / 1000);
-const waiting = (w: World, mode: ReadMode): number => w.sessions.filter((s) => s.state !== 'idle' && s.mode === mode).length;
+const boundUntil = (w: World<MultiPaxos>, node: number): number => Math.round(w.node(node).node.bound.until / 1000);
+const waiting = (w: World<MultiPaxos>, mode: ReadMode): number => w.sessions.filter((s) => s.state !== 'idle' && s.mode === mode).length;
 const eventTimeMs = (at: RunAtStop, pattern: RegExp): number => at.records[at.eventTexts.findIndex((t) => pattern.test(t))]!.at / 1000;
 
 const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {

@@ -21,11 +21,12 @@ import {
   printedVote,
 } from '../world-queries-testing.ts';
 import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
+import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
 const recovery = courseLesson('recovery');
 
 /** Lists a node's disk records, such as `vote 4` or `checkpoint 3`, with the suffix `unsynced` or `torn` where it applies. */
-function disk(w: World, node: number): string[] {
+function disk(w: World<MultiPaxos>, node: number): string[] {
   const { rows, durable } = w.node(node).disk;
   return Array.from({ length: rows.length }, (_, i) => {
     const { record: r, flaw } = rows.get(i)!;
@@ -33,11 +34,11 @@ function disk(w: World, node: number): string[] {
     return `${r.type}${what}${flaw === undefined ? '' : ` ${flaw}`}${i < durable ? '' : ' unsynced'}`;
   });
 }
-const promised = (w: World, node: number): string => formatBallot(w.node(node).node.promised);
+const promised = (w: World<MultiPaxos>, node: number): string => formatBallot(w.node(node).node.promised);
 const eventOf = (at: RunAtStop, pattern: RegExp): number => at.eventTexts.findLastIndex((t) => pattern.test(t));
 const answered = (at: RunAtStop, command: string): boolean =>
   hasEventText(at, new RegExp(`^You have the answer to .*: ${command} is done`));
-const value = (w: World, node: number, key: string): string =>
+const value = (w: World<MultiPaxos>, node: number, key: string): string =>
   w
     .node(node)
     .node.machine.contents()

@@ -18,9 +18,10 @@ import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } f
 
 const relatives = courseLesson('relatives');
 import { courseLesson } from '../index.ts';
+import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
 const timeOf = (at: RunAtStop, pattern: RegExp): number => at.records[at.eventTexts.findIndex((t) => pattern.test(t))]!.at;
-const votersIn = (w: World, slot: number, text: string): number[] =>
+const votersIn = (w: World<MultiPaxos>, slot: number, text: string): number[] =>
   w.nodes.map((n) => n.id).filter((n) => syncedVoteTexts(w, n, slot).includes(text));
 
 const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {

@@ -16,12 +16,14 @@ import {
   printedVote,
 } from '../world-queries-testing.ts';
 import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
+import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
 const retries = courseLesson('retries');
 
-const userSession = (w: World) => w.sessions[0]!;
-const versions = (w: World): unknown[] => w.nodes.map((n) => n.node.machine.get('x')?.version);
-const isN1Partitioned = (w: World): boolean => [2, 3].every((n) => w.isCut(1, n) && w.isCut(n, 1)) && !w.isCut(2, 3) && !w.isCut(3, 2);
+const userSession = (w: World<MultiPaxos>) => w.sessions[0]!;
+const versions = (w: World<MultiPaxos>): unknown[] => w.nodes.map((n) => n.node.machine.get('x')?.version);
+const isN1Partitioned = (w: World<MultiPaxos>): boolean =>
+  [2, 3].every((n) => w.isCut(1, n) && w.isCut(n, 1)) && !w.isCut(2, 3) && !w.isCut(3, 2);
 const countSent = (at: RunAtStop, type: string): number =>
   at.records.flatMap((r) => r.sent).filter((f) => f.message.type === type && f.from !== f.to).length;
 const switches = (at: RunAtStop): readonly string[] => at.runner.header.config.switches;

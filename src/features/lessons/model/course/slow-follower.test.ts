@@ -15,13 +15,14 @@ import {
   printedVote,
 } from '../world-queries-testing.ts';
 import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
+import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
 const slowFollower = courseLesson('slow-follower');
 
-const floor = (w: World, node: number): number => w.node(node).node.log.floor;
-const durableCheckpoint = (w: World, node: number): number => checkpointIndexOnDisk(w.node(node), w.node(node).disk.durable);
+const floor = (w: World<MultiPaxos>, node: number): number => w.node(node).node.log.floor;
+const durableCheckpoint = (w: World<MultiPaxos>, node: number): number => checkpointIndexOnDisk(w.node(node), w.node(node).disk.durable);
 const timeOf = (at: RunAtStop, pattern: RegExp): number => at.records[at.eventTexts.findLastIndex((t) => pattern.test(t))]!.at;
-const digest = (w: World, node: number): number => w.node(node).node.machine.digest();
+const digest = (w: World<MultiPaxos>, node: number): number => w.node(node).node.machine.digest();
 const millis = (micros: number): number => Math.round(micros / 1000);
 const OTHER_NODES = [1, 2, 3, 4];
 const sinceRestart = (at: RunAtStop): number => millis(at.world.now - timeOf(at, /^n5 restarts/));

@@ -16,23 +16,24 @@ import {
   printedVote,
 } from '../world-queries-testing.ts';
 import { runLessonToStop, findClaimFailures, type ClaimCheck } from '../testing.ts';
+import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
 const staleCheckpoint = courseLesson('stale-checkpoint');
 
 /** The checkpoints on a node’s disk, synced or not. */
-function checkpointsOf(w: World, node: number): Checkpoint[] {
+function checkpointsOf(w: World<MultiPaxos>, node: number): Checkpoint[] {
   const { rows } = w.node(node).disk;
   return Array.from({ length: rows.length }, (_, i) => rows.get(i)!.record).flatMap((r) => (r.type === 'checkpoint' ? [r.checkpoint] : []));
 }
 /** Formats a node's state machine contents, such as `x=1 z=3`. */
-const state = (w: World, node: number): string =>
+const state = (w: World<MultiPaxos>, node: number): string =>
   w
     .node(node)
     .node.machine.contents()
     .map(([k, v]) => `${k}=${v}`)
     .join(' ');
 const keysIn = (c: Checkpoint): string => c.state.items.map(([k, v]) => `${k}=${v}`).join(' ');
-const digest = (w: World, node: number): number => w.node(node).node.machine.digest();
+const digest = (w: World<MultiPaxos>, node: number): number => w.node(node).node.machine.digest();
 
 const PROOFS: Readonly<Record<string, Readonly<Record<string, ClaimCheck>>>> = {
   open: {

@@ -18,6 +18,7 @@ import {
   printedVote,
 } from '../world-queries-testing.ts';
 import { runLessonToStop, findClaimFailures, type RunAtStop, type ClaimCheck } from '../testing.ts';
+import type { MultiPaxos } from '../../../../protocols/paxos/simulation/multi-paxos.ts';
 
 const syncBottleneck = courseLesson('sync-bottleneck');
 
@@ -36,8 +37,8 @@ const millis = (micros: number): number => roundTo3Digits(micros / 1000);
 const perSecond = (at: RunAtStop): number => roundTo3Digits(metricsAt(at).perSecond);
 const medianMs = (at: RunAtStop): number => millis(metricsAt(at).p50Micros);
 
-const unsyncedCounts = (w: World): number[] => w.nodes.map((n) => n.disk.rows.length - n.disk.durable);
-const held = (w: World): number => w.nodes.flatMap((n) => n.disk.held.flatMap((h) => h.sends)).length;
+const unsyncedCounts = (w: World<MultiPaxos>): number[] => w.nodes.map((n) => n.disk.rows.length - n.disk.durable);
+const held = (w: World<MultiPaxos>): number => w.nodes.flatMap((n) => n.disk.held.flatMap((h) => h.sends)).length;
 
 /** Maps each acknowledged command (`session#sequence`) to the slot in which it was chosen. */
 function answered({ records }: RunAtStop): Map<string, number> {
@@ -53,7 +54,7 @@ function answered({ records }: RunAtStop): Map<string, number> {
   return told;
 }
 /** Number of disks that have a synced vote for the slot. */
-const disksWith = (w: World, slot: number): number => NODES.filter((n) => syncedVoteTexts(w, n, slot).length > 0).length;
+const disksWith = (w: World<MultiPaxos>, slot: number): number => NODES.filter((n) => syncedVoteTexts(w, n, slot).length > 0).length;
 const lostAcknowledgedSlots = (at: RunAtStop): number[] => [...answered(at).values()].filter((slot) => disksWith(at.world, slot) === 0);
 const answeredTo = (at: RunAtStop, slot: number): string => {
   const [id] = [...answered(at)].find(([, s]) => s === slot)!;

@@ -1,0 +1,15 @@
+// Typed access to Multi-Paxos worlds, for code that reads Paxos state.
+import { assert } from '../../../base/assert.ts';
+import type { RunHeader } from '../../../core/sim/inputs.ts';
+import { makeAnyWorld, type AnyWorld, type World } from '../../../core/sim/world.ts';
+import { MULTI_PAXOS, type MultiPaxos } from './multi-paxos.ts';
+
+const isPaxosWorld = (world: AnyWorld): world is World<MultiPaxos> => world.rules.name === MULTI_PAXOS.name;
+
+/** Narrows a world to Multi-Paxos. Throws for any other protocol. */
+export function asPaxosWorld(world: AnyWorld): World<MultiPaxos> {
+  assert(isPaxosWorld(world), 'the world runs Multi-Paxos');
+  return world;
+}
+
+export const makePaxosWorld = (header: RunHeader): World<MultiPaxos> => asPaxosWorld(makeAnyWorld(header));
