@@ -2,7 +2,7 @@
 import type { FragmentParams } from '../../../base/url-fragment.ts';
 import { ok, errorResult, type Result } from '../../../base/result.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
-import { changedFields } from '../../what-if/model/config-change.ts';
+import { changedFields } from '../../../core/scenario/config-change.ts';
 import {
   toComparisonCluster,
   DEFAULT_COMPARISON_SEEDS,

@@ -4,7 +4,7 @@ import { escapeReadably, formatFragment, type FragmentParams, type FragmentValue
 import { ok, errorResult, type Result } from '../../../base/result.ts';
 import { parseWorldConfig, DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
 import { ENGINE_VERSION } from '../../../core/trace/version.ts';
-import { changedFields, printConfigChange, parseConfigChange } from '../../what-if/model/config-change.ts';
+import { changedFields, printConfigChange, parseConfigChange } from '../../../core/scenario/config-change.ts';
 
 export const formatMeasurementFragment = (values: FragmentValues): string =>
   formatFragment({ ...values, engine: ENGINE_VERSION }, escapeReadably);

@@ -1,7 +1,7 @@
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { openDialog } from '../../../ui/state/ui-state.ts';
-import { changedFields } from '../../what-if/model/config-change.ts';
+import { changedFields } from '../../../core/scenario/config-change.ts';
 import { parseSweepFragment } from '../model/sweep-link.ts';
 import { makeMeasurementRoute } from './measurement-links.ts';
 import { startSweep, updateSweepRequest } from './sweep-store.ts';

@@ -6,7 +6,7 @@ import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import type { SettingValue, Sweep } from '../model/sweep.ts';
 import { SWEEP_PRESETS, SWEEP_DURATION_BOUNDS, SWEEPABLE_FIELDS, WARM_UP_BOUNDS, type SweepPreset } from '../model/sweep-options.ts';
 import { updateSweepRequest, type SweepRequest } from '../state/sweep-store.ts';
-import { changedFields } from '../../what-if/model/config-change.ts';
+import { changedFields } from '../../../core/scenario/config-change.ts';
 import { describeSetting, formatFieldValue } from '../../../ui/panels/controls/field-values.ts';
 import { Select } from '../../../ui/kit/ChoiceControls.tsx';
 import { NumberField, TextField } from '../../../ui/kit/Field.tsx';

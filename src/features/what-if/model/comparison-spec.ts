@@ -3,7 +3,7 @@
 import { ok, errorResult, type Result } from '../../../base/result.ts';
 import type { EventNumber } from '../../../base/units.ts';
 import { parseCondition, type Condition } from '../../../core/scenario/condition.ts';
-import { printConfigChange, parseConfigChange, type WhatIfConfigChange } from './config-change.ts';
+import { printConfigChange, parseConfigChange, type WhatIfConfigChange } from '../../../core/scenario/config-change.ts';
 
 export interface ComparisonSpec {
   readonly change: WhatIfConfigChange;

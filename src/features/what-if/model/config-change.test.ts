@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import { printComparisonSpec, parseComparisonSpec } from './comparison-spec.ts';
-import { canChangeLive, configChangeToInputs, undoesConfigChange, applyConfigChange, type WhatIfConfigChange } from './config-change.ts';
+import { canChangeLive, configChangeToInputs, undoesConfigChange, applyConfigChange, type WhatIfConfigChange } from '../../../core/scenario/config-change.ts';
 import { printCondition } from '../../../core/scenario/condition.ts';
 
 const CHANGES: readonly WhatIfConfigChange[] = [

@@ -12,7 +12,7 @@ import type { EventRecord } from '../../../core/sim/events.ts';
 import { executeLinearRun, type LinearRun } from '../../../core/trace/exports/replay-events.ts';
 import type { World } from '../../../core/sim/world.ts';
 import type { WriteOutcome } from './run-outcome.ts';
-import { changedFields, applyConfigChange, type WhatIfConfigChange } from './config-change.ts';
+import { changedFields, applyConfigChange, type WhatIfConfigChange } from '../../../core/scenario/config-change.ts';
 import { describeWhatIfFinding } from './describe-findings.ts';
 import { makeRandomWhatIfRun, runFromScenario, deriveScriptSync } from './testing.ts';
 import type { WhatIfFinding } from './findings.ts';

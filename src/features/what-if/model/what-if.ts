@@ -15,7 +15,7 @@ import {
   undoesConfigChange,
   applyConfigChange,
   type WhatIfConfigChange,
-} from './config-change.ts';
+} from '../../../core/scenario/config-change.ts';
 import { firstDifference, type RunDifference } from './difference.ts';
 import { ComparedRun } from './compared-run.ts';
 import { adaptStepToOtherProtocol } from './other-protocol.ts';

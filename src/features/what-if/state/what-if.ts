@@ -3,7 +3,7 @@
 import { create } from 'zustand';
 import type { EventNumber } from '../../../base/units.ts';
 import { printCondition } from '../../../core/scenario/condition.ts';
-import { type WhatIfConfigChange } from '../model/config-change.ts';
+import { type WhatIfConfigChange } from '../../../core/scenario/config-change.ts';
 import { printComparisonSpec, parseComparisonSpec } from '../model/comparison-spec.ts';
 import type { ScriptActionFrame, WhatIfFile, WhatIfFrame, WhatIfProgress } from '../job/what-if-types.ts';
 import { errorMessageOf } from '../../../ui/state/actions.ts';

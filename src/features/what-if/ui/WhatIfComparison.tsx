@@ -4,7 +4,7 @@ import { useRunState } from '../../../ui/state/run-state.ts';
 import type { WhatIfFrame } from '../job/what-if-types.ts';
 import type { WorldConfig, ConfigFieldName } from '../../../core/sim/config.ts';
 import { useWhatIf } from '../state/what-if.ts';
-import type { WhatIfConfigChange } from '../model/config-change.ts';
+import type { WhatIfConfigChange } from '../../../core/scenario/config-change.ts';
 import { formatFieldValue } from '../../../ui/panels/controls/field-values.ts';
 import { formatRuleName } from '../../../ui/panels/controls/rule-labels.ts';
 import { SideBySideClusters } from './SideBySideClusters.tsx';

@@ -9,7 +9,7 @@ import type { AnySwitch } from '../../../protocols/help.ts';
 import { describeSwitch, switchesOf } from '../../../core/sim/switches.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { updateWhatIfOptions, useWhatIf } from '../state/what-if.ts';
-import { canChangeLive, type WhatIfConfigChange } from '../model/config-change.ts';
+import { canChangeLive, type WhatIfConfigChange } from '../../../core/scenario/config-change.ts';
 import { FieldControl } from '../../../ui/panels/controls/FieldControl.tsx';
 import { fieldsInGroup, formatFieldValue, type FieldGroup, type FieldValue } from '../../../ui/panels/controls/field-values.ts';
 import { formatRuleName } from '../../../ui/panels/controls/rule-labels.ts';

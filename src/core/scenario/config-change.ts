@@ -1,11 +1,11 @@
 // The configuration change of a what-if comparison, and its URL text, which uses the option syntax of the scenario language.
-import { errorResult, type Result } from '../../../base/result.ts';
-import { DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
-import { CONFIG_FIELD_NAMES, CONFIG_FIELDS } from '../../../core/sim/fields.ts';
-import type { WorldInput } from '../../../core/sim/inputs.ts';
-import { CONFIG_OPTION_NAMES, printOptionValue, parseConfigOption, applyConfigOption } from '../../../core/scenario/options.ts';
-import { tryParse, printMicros, throwUnexpected } from '../../../core/scenario/token-reader.ts';
-import { switchesOf } from '../../../core/sim/switches.ts';
+import { errorResult, type Result } from '../../base/result.ts';
+import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
+import { CONFIG_FIELD_NAMES, CONFIG_FIELDS } from '../sim/fields.ts';
+import type { WorldInput } from '../sim/inputs.ts';
+import { CONFIG_OPTION_NAMES, printOptionValue, parseConfigOption, applyConfigOption } from './options.ts';
+import { tryParse, printMicros, throwUnexpected } from './token-reader.ts';
+import { switchesOf } from '../sim/switches.ts';
 
 /** The configuration fields that differ in the alternative run. */
 export type WhatIfConfigChange = Partial<WorldConfig>;
