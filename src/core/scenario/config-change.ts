@@ -8,22 +8,22 @@ import { tryParse, printMicros, throwUnexpected } from './token-reader.ts';
 import { switchesOf } from '../sim/switches.ts';
 
 /** The configuration fields that differ in the alternative run. */
-export type WhatIfConfigChange = Partial<WorldConfig>;
+export type ConfigChange = Partial<WorldConfig>;
 
 /** Returns the alternative run's configuration. Raises α to the window size, because α would otherwise cap the window [M3]. */
-export function applyConfigChange(config: WorldConfig, change: WhatIfConfigChange): WorldConfig {
+export function applyConfigChange(config: WorldConfig, change: ConfigChange): WorldConfig {
   const changed = { ...config, ...change };
   const switches = changed.switches.filter((name) => switchesOf(changed.protocol).includes(name));
   return { ...changed, switches, alpha: Math.max(changed.alpha, changed.window) };
 }
 
 /** Returns the fields whose values differ from `config`. */
-export function changedFields(config: WorldConfig, change: WhatIfConfigChange): readonly (keyof WorldConfig)[] {
+export function changedFields(config: WorldConfig, change: ConfigChange): readonly (keyof WorldConfig)[] {
   return (Object.keys(change) as (keyof WorldConfig)[]).filter((name) => JSON.stringify(change[name]) !== JSON.stringify(config[name]));
 }
 
 /** Whether the change can be applied to a running world. If not, the alternative run must start from the beginning. */
-export const canChangeLive = (config: WorldConfig, change: WhatIfConfigChange): boolean =>
+export const canChangeLive = (config: WorldConfig, change: ConfigChange): boolean =>
   changedFields(config, change).every((name) =>
     name === 'nodeSyncMicros'
       ? true
@@ -33,7 +33,7 @@ export const canChangeLive = (config: WorldConfig, change: WhatIfConfigChange): 
   );
 
 /** Returns the inputs that apply the change to a running world. */
-export function configChangeToInputs(config: WorldConfig, change: WhatIfConfigChange): readonly WorldInput[] {
+export function configChangeToInputs(config: WorldConfig, change: ConfigChange): readonly WorldInput[] {
   return changedFields(config, change).flatMap((name): WorldInput[] => {
     if (name === 'switches') return [];
     if (name !== 'nodeSyncMicros') return [{ kind: 'set', field: name, value: change[name]! }];
@@ -46,11 +46,11 @@ export function configChangeToInputs(config: WorldConfig, change: WhatIfConfigCh
 }
 
 /** Whether the input sets a changed field, which would undo the change in the alternative run. */
-export const undoesConfigChange = (input: WorldInput, change: WhatIfConfigChange): boolean =>
+export const undoesConfigChange = (input: WorldInput, change: ConfigChange): boolean =>
   (input.kind === 'set' && change[input.field] !== undefined) || (input.kind === 'set-node-sync' && change.nodeSyncMicros !== undefined);
 
 /** Prints a change as options, such as `sync=20ms window=1`. */
-export function printConfigChange(change: WhatIfConfigChange): string {
+export function printConfigChange(change: ConfigChange): string {
   const words = CONFIG_FIELD_NAMES.flatMap((f) => {
     const value = change[f];
     return value === undefined ? [] : [`${f === 'nodes' ? 'nodes' : CONFIG_OPTION_NAMES[f]}=${printOptionValue(f, value)}`];
@@ -61,10 +61,10 @@ export function printConfigChange(change: WhatIfConfigChange): string {
 }
 
 /** The inverse of `printConfigChange`. */
-export function parseConfigChange(text: string): Result<WhatIfConfigChange> {
+export function parseConfigChange(text: string): Result<ConfigChange> {
   const words = text.split(/\s+/).filter((w) => w !== '');
   const read = tryParse('What is to be different', () =>
-    words.reduce<WhatIfConfigChange>((change, word) => ({ ...change, ...parseChangeOption(word, change) }), {}),
+    words.reduce<ConfigChange>((change, word) => ({ ...change, ...parseChangeOption(word, change) }), {}),
   );
   if (read.ok && words.length === 0) return errorResult('What is to be different: found nothing; expected a setting, as sync=20ms.');
   return read;
@@ -72,7 +72,7 @@ export function parseConfigChange(text: string): Result<WhatIfConfigChange> {
 
 const MAX_NODES = 9;
 
-function parseChangeOption(word: string, change: WhatIfConfigChange): WhatIfConfigChange {
+function parseChangeOption(word: string, change: ConfigChange): ConfigChange {
   if (word === 'break=none') return { switches: [] };
   if (word.startsWith('nodes=')) {
     const nodes = Number(word.slice('nodes='.length));

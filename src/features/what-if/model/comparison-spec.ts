@@ -3,10 +3,10 @@
 import { ok, errorResult, type Result } from '../../../base/result.ts';
 import type { EventNumber } from '../../../base/units.ts';
 import { parseCondition, type Condition } from '../../../core/scenario/condition.ts';
-import { printConfigChange, parseConfigChange, type WhatIfConfigChange } from '../../../core/scenario/config-change.ts';
+import { printConfigChange, parseConfigChange, type ConfigChange } from '../../../core/scenario/config-change.ts';
 
 export interface ComparisonSpec {
-  readonly change: WhatIfConfigChange;
+  readonly change: ConfigChange;
   /** The event from which the change applies. 0 means from the start. */
   readonly from: EventNumber;
   /** The number of events of the run to compare, or null for all. */
@@ -19,7 +19,7 @@ const MAX_TEXT_LENGTH = 4_000;
 
 /** Conditions are passed as the user typed them, so `parseComparisonSpec` may reject the result. */
 export function printComparisonSpec(
-  change: WhatIfConfigChange,
+  change: ConfigChange,
   from: EventNumber | null,
   to: EventNumber | null,
   conditions: readonly (readonly [actionIndex: number, text: string])[],

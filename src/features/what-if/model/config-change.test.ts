@@ -1,10 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import { printComparisonSpec, parseComparisonSpec } from './comparison-spec.ts';
-import { canChangeLive, configChangeToInputs, undoesConfigChange, applyConfigChange, type WhatIfConfigChange } from '../../../core/scenario/config-change.ts';
+import {
+  canChangeLive,
+  configChangeToInputs,
+  undoesConfigChange,
+  applyConfigChange,
+  type ConfigChange,
+} from '../../../core/scenario/config-change.ts';
 import { printCondition } from '../../../core/scenario/condition.ts';
 
-const CHANGES: readonly WhatIfConfigChange[] = [
+const CHANGES: readonly ConfigChange[] = [
   { syncMicros: 20_000, window: 1 },
   { nodes: 5, switches: ['own-value', 'reply-early'] },
   { switches: [] },

@@ -12,14 +12,14 @@ import type { EventRecord } from '../../../core/sim/events.ts';
 import { executeLinearRun, type LinearRun } from '../../../core/trace/exports/replay-events.ts';
 import type { World } from '../../../core/sim/world.ts';
 import type { WriteOutcome } from './run-outcome.ts';
-import { changedFields, applyConfigChange, type WhatIfConfigChange } from '../../../core/scenario/config-change.ts';
+import { changedFields, applyConfigChange, type ConfigChange } from '../../../core/scenario/config-change.ts';
 import { describeWhatIfFinding } from './describe-findings.ts';
 import { makeRandomWhatIfRun, runFromScenario, deriveScriptSync } from './testing.ts';
 import type { WhatIfFinding } from './findings.ts';
 import { runWhatIf, type WhatIfResult } from './what-if.ts';
 import type { AnyProtocol } from '../../../core/sim/protocol.ts';
 
-const CHANGES: readonly WhatIfConfigChange[] = [
+const CHANGES: readonly ConfigChange[] = [
   { syncMicros: 20_000 },
   { syncMicros: 100 },
   { delayMicros: 1_000 },
@@ -34,7 +34,7 @@ const CHANGES: readonly WhatIfConfigChange[] = [
   { electionTimeoutMicros: 300_000 },
 ];
 
-function runComparison(course: LinearRun, change: WhatIfConfigChange): WhatIfResult {
+function runComparison(course: LinearRun, change: ConfigChange): WhatIfResult {
   const answer = drainGenerator(runWhatIf({ course, story: deriveScriptSync(course), change, from: 0, whens: new Map() }));
   if (!answer.ok) throw new Error(answer.error);
   return answer.value;

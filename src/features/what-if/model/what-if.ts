@@ -14,7 +14,7 @@ import {
   configChangeToInputs,
   undoesConfigChange,
   applyConfigChange,
-  type WhatIfConfigChange,
+  type ConfigChange,
 } from '../../../core/scenario/config-change.ts';
 import { firstDifference, type RunDifference } from './difference.ts';
 import { ComparedRun } from './compared-run.ts';
@@ -27,7 +27,7 @@ export interface WhatIfOptions {
   readonly course: LinearRun;
   /** The actions of the original run (see derive-script.ts). */
   readonly story: WhatIfScript;
-  readonly change: WhatIfConfigChange;
+  readonly change: ConfigChange;
   /** The event from which the change applies. 0 means from the start. */
   readonly from: EventNumber;
   /** User-written triggers that replace the derived ones, keyed by script index. The action is performed as soon as its trigger holds. */
@@ -105,7 +105,7 @@ function* withProgress<T>(part: WhatIfPhaseProgress['part'], work: Generator<Eve
 }
 
 // A comparison that forks mid-run can only change settings that a running world accepts.
-function forkPointAt(moment: Moment, { journal }: LinearRun, change: WhatIfConfigChange): ReplayForkPoint | string {
+function forkPointAt(moment: Moment, { journal }: LinearRun, change: ConfigChange): ReplayForkPoint | string {
   const { config } = moment.world;
   if (!canChangeLive(config, change)) return 'A running cluster does not take this change; expected it from the beginning on.';
   return { moment, journal: journal.filter((e) => e.event < moment.event), at: moment.at, inputs: configChangeToInputs(config, change) };

@@ -3,7 +3,7 @@
 import { create } from 'zustand';
 import type { EventNumber } from '../../../base/units.ts';
 import { printCondition } from '../../../core/scenario/condition.ts';
-import { type WhatIfConfigChange } from '../../../core/scenario/config-change.ts';
+import { type ConfigChange } from '../../../core/scenario/config-change.ts';
 import { printComparisonSpec, parseComparisonSpec } from '../model/comparison-spec.ts';
 import type { ScriptActionFrame, WhatIfFile, WhatIfFrame, WhatIfProgress } from '../job/what-if-types.ts';
 import { errorMessageOf } from '../../../ui/state/actions.ts';
@@ -17,7 +17,7 @@ import { startDualPlayback, endDualPlayback, receiveFramePair } from './dual-pla
 import { setUrlParam, useUrlParams } from '../../../ui/state/url-params.ts';
 
 export interface WhatIfState {
-  readonly change: WhatIfConfigChange;
+  readonly change: ConfigChange;
   /** Event at which the change takes effect. Null means the start of the run. */
   readonly from: EventNumber | null;
   /** Last event of the run when the comparison was requested. */

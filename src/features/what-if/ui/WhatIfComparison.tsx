@@ -4,7 +4,7 @@ import { useRunState } from '../../../ui/state/run-state.ts';
 import type { WhatIfFrame } from '../job/what-if-types.ts';
 import type { WorldConfig, ConfigFieldName } from '../../../core/sim/config.ts';
 import { useWhatIf } from '../state/what-if.ts';
-import type { WhatIfConfigChange } from '../../../core/scenario/config-change.ts';
+import type { ConfigChange } from '../../../core/scenario/config-change.ts';
 import { formatFieldValue } from '../../../ui/panels/controls/field-values.ts';
 import { formatRuleName } from '../../../ui/panels/controls/rule-labels.ts';
 import { SideBySideClusters } from './SideBySideClusters.tsx';
@@ -14,7 +14,7 @@ import { textsOf, DEFAULT_PROTOCOL } from '../../../protocols/catalog.ts';
 import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
 import { settingLabel } from '../../../core/narration/describe-input.ts';
 
-export function WhatIfComparison({ frame, change }: { readonly frame: WhatIfFrame; readonly change: WhatIfConfigChange }) {
+export function WhatIfComparison({ frame, change }: { readonly frame: WhatIfFrame; readonly change: ConfigChange }) {
   const protocol = useRunState((s) => s.frame?.config.protocol ?? DEFAULT_PROTOCOL);
   const [first, ...rest] = frame.verdict;
   return (
@@ -53,7 +53,7 @@ export function WhatIfComparison({ frame, change }: { readonly frame: WhatIfFram
 }
 
 /** Formats a change, as in `sync latency 20 ms, window 1`. */
-function describeChange(change: WhatIfConfigChange, t: ProtocolTexts): string {
+function describeChange(change: ConfigChange, t: ProtocolTexts): string {
   return (Object.entries(change) as [keyof WorldConfig, unknown][])
     .map(([name, value]) => {
       if (name === 'switches')

@@ -9,7 +9,7 @@ import type { AnySwitch } from '../../../protocols/help.ts';
 import { describeSwitch, switchesOf } from '../../../core/sim/switches.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { updateWhatIfOptions, useWhatIf } from '../state/what-if.ts';
-import { canChangeLive, type WhatIfConfigChange } from '../../../core/scenario/config-change.ts';
+import { canChangeLive, type ConfigChange } from '../../../core/scenario/config-change.ts';
 import { FieldControl } from '../../../ui/panels/controls/FieldControl.tsx';
 import { fieldsInGroup, formatFieldValue, type FieldGroup, type FieldValue } from '../../../ui/panels/controls/field-values.ts';
 import { formatRuleName } from '../../../ui/panels/controls/rule-labels.ts';
@@ -56,7 +56,7 @@ export function WhatIfForm() {
 }
 
 /** Sets a field of the change, or removes it if the value matches the run. */
-function withField(change: WhatIfConfigChange, run: WorldConfig, name: ConfigFieldName, value: FieldValue): WhatIfConfigChange {
+function withField(change: ConfigChange, run: WorldConfig, name: ConfigFieldName, value: FieldValue): ConfigChange {
   const { switches: _rules, ...withoutRules } = change;
   // Each protocol has its own rules.
   const { [name]: _, ...rest } = name === 'protocol' ? withoutRules : change;
@@ -66,7 +66,7 @@ function withField(change: WhatIfConfigChange, run: WorldConfig, name: ConfigFie
 const ALL_RULES = 'all';
 const UNCHANGED = 'here';
 
-function RuleSelect({ change, run, busy }: { readonly change: WhatIfConfigChange; readonly run: WorldConfig; readonly busy: boolean }) {
+function RuleSelect({ change, run, busy }: { readonly change: ConfigChange; readonly run: WorldConfig; readonly busy: boolean }) {
   const value = change.switches === undefined ? UNCHANGED : (change.switches[0] ?? ALL_RULES);
   const protocol = change.protocol ?? run.protocol;
   const broken = run.switches.length > 0;
@@ -113,15 +113,7 @@ function AllSettings({ control }: { readonly control: (name: ConfigFieldName) =>
   );
 }
 
-function StartTimeSelect({
-  change,
-  run,
-  busy,
-}: {
-  readonly change: WhatIfConfigChange;
-  readonly run: WorldConfig;
-  readonly busy: boolean;
-}) {
+function StartTimeSelect({ change, run, busy }: { readonly change: ConfigChange; readonly run: WorldConfig; readonly busy: boolean }) {
   const { from } = useWhatIf();
   const event = useRunState((s) => s.frame?.event ?? 0);
   const at = useRunState((s) => s.frame?.at ?? 0);
