@@ -16,7 +16,7 @@ export interface Command {
   /** One sentence that describes the effect. */
   readonly tooltip?: CommandText;
   readonly shortcut?: Shortcut;
-  /** Places the command before another in the shortcut list. Defaults to the end of its group. */
+  /** Lists the shortcut before that of a command that is registered earlier. Defaults to the end of its group. */
   readonly before?: CommandId;
   /** Returns false to disable the command's buttons and menu items. The key stays active, so that `run` can explain the reason. */
   readonly isEnabled?: (state: RunState) => boolean;

@@ -21,7 +21,7 @@ export interface DrawerSpec {
   readonly railButton?: RailButtonSpec;
   /** Replaces `railButton` on phones. */
   readonly phoneButton?: RailButtonSpec;
-  /** Places the rail button before that of another drawer. Defaults to the end of the rail. */
+  /** Places the rail button before that of a drawer that is registered earlier. Defaults to the end of the rail. */
   readonly before?: DrawerName;
   /** Shows this drawer as a tab of another drawer. */
   readonly tabOf?: DrawerName;
