@@ -232,6 +232,16 @@ describe('a Raft run uses no Paxos terms', () => {
   });
 });
 
+it('offers no controls that only Multi-Paxos supports', async () => {
+  for (const [state, control] of [
+    [{ dialog: 'until' }, 'A gap in a log'],
+    [{ drawer: 'clients' }, 'Follower’s lease'],
+  ] as const) {
+    await show({ ...state, closed: [...PANELS] });
+    expect(pageTexts()).not.toContain(control);
+  }
+});
+
 // This test replaces the run, so it comes last.
 it('lists Raft’s rules under “Break a rule”, and begins a broken Raft run', async () => {
   await show({ drawer: 'cluster', closed: [...PANELS] });

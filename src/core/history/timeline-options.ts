@@ -1,5 +1,6 @@
 import type { AnyEventRecord } from '../sim/events.ts';
 import type { WorldInput, JournalEntry } from '../sim/inputs.ts';
+import type { ProtocolTexts } from '../narration/protocol-texts.ts';
 import type { RunAnnotations } from './run-annotations.ts';
 import type { Branch } from './branch.ts';
 import type { Moment } from './moment.ts';
@@ -20,7 +21,7 @@ export interface TimelineOptions {
   readonly about?: RunAnnotations;
   readonly observer?: TimelineObserver;
   /** Returns a label for an input, such as "crash n1". Used to name branches. */
-  readonly describeAction?: (input: WorldInput) => string;
+  readonly describeAction?: (input: WorldInput, texts: ProtocolTexts) => string;
   readonly maxKeyframes?: number;
   /** Called periodically at a tip and when leaving a branch, to persist the live state. */
   readonly persist?: (t: Timeline) => void;

@@ -6,6 +6,7 @@ import { errorResult, ok, type Result } from '../../base/result.ts';
 import type { EventNumber, Micros } from '../../base/units.ts';
 import type { Violation, AnyEventRecord } from '../sim/events.ts';
 import type { WorldInput, JournalEntry, RunHeader } from '../sim/inputs.ts';
+import { textsOf } from '../../protocols/catalog.ts';
 import { titleOnlyAnnotations, type Bookmark } from './run-annotations.ts';
 import {
   toRunBranch,
@@ -408,7 +409,7 @@ export class Timeline {
   }
 
   private nameOf(action: WorldInput, without: boolean): string {
-    const name = this.options.describeAction?.(action);
+    const name = this.options.describeAction?.(action, textsOf(this.header.config));
     if (name === undefined) return `Branch ${this.branches.next}`;
     return without ? `Without “${name}”` : name;
   }

@@ -16,10 +16,10 @@ import type { ProtocolTexts } from './protocol-texts.ts';
 import { formatNodeNames, type NarrationContext, type EventSentence } from './narration-helpers.ts';
 
 /** Returns an imperative label for an input, such as "Crash n1". Used for undo and branch names. */
-export function describeInput(input: WorldInput): string {
+export function describeInput(input: WorldInput, t: ProtocolTexts): string {
   switch (input.kind) {
     case 'set':
-      return `Set ${lowercaseFirst(CONFIG_FIELDS[input.field].label)} to ${formatSettingValue(input.field, input.value)}`;
+      return `Set ${lowercaseFirst(settingLabel(input.field, t))} to ${formatSettingValue(input.field, input.value)}`;
     case 'set-node-sync':
       return input.micros === null
         ? `Give n${input.node} the sync latency of the others`
@@ -206,7 +206,7 @@ const noElectionReason = (node: NodeId, { world }: NarrationContext<AnyProtocol>
 
 function describeFlightInput(input: Exclude<FlightInput, { kind: 'drop' }>, c: NarrationContext<AnyProtocol>): string {
   const flight = c.record.sent.at(-1);
-  if (flight === undefined) return `${describeInput(input)}.`;
+  if (flight === undefined) return `${describeInput(input, textsOf(c.world.config))}.`;
   const what = `${formatMessageName(flight.message, flight.from)} to ${formatAddress(flight.to)}`;
   if (input.kind === 'duplicate') return `${what} is duplicated: it will arrive twice.`;
   if (input.kind === 'hold') return `${what} is held: it waits at ${formatAddress(flight.to)} until it is delivered.`;

@@ -224,7 +224,7 @@ function describeDropped(n: WorldNoteOf<'dropped'>): EventSentence {
 
 function describeRejectedInput(n: WorldNoteOf<'refused'>, c: NarrationContext<AnyProtocol>): EventSentence {
   const h = c.record.happening;
-  const prefix = h.kind === 'input' ? `“${describeInput(h.input)}” changes nothing: ` : '';
+  const prefix = h.kind === 'input' ? `“${describeInput(h.input, textsOf(c.world.config))}” changes nothing: ` : '';
   const why = prefix === '' ? n.why : n.why.charAt(0).toLowerCase() + n.why.slice(1);
   return { weight: 99, text: () => `${prefix}${why}`, rules: [], topics: ['input'], interest: 'notable' };
 }

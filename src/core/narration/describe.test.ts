@@ -9,6 +9,7 @@ import type { DescribedEvent } from './described-event.ts';
 import { describeEvent, describeInput, timelineMarkersOf } from './describe.ts';
 import { DESCRIBED_NOTE_KINDS } from '../../protocols/paxos/presentation/describe-paxos.ts';
 import { nodeInput, runTestScript, TEST_SCRIPTS, putInput } from '../trace/testing.ts';
+import { PAXOS_TEXTS } from '../../protocols/paxos/presentation/paxos-texts.ts';
 
 const line = (d: DescribedEvent): string =>
   [
@@ -167,6 +168,6 @@ describe('input labels', () => {
     [{ kind: 'command', operation: { op: 'get', key: 'x' }, mode: 'stale', to: 2 }, 'Send x? to n2 (stale read)'],
     [{ kind: 'power-failure' }, 'Cut the power'],
   ])('%j', (input, expected) => {
-    expect(describeInput(input)).toBe(expected);
+    expect(describeInput(input, PAXOS_TEXTS)).toBe(expected);
   });
 });

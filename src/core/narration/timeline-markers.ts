@@ -23,7 +23,7 @@ export function timelineMarkersOf(record: AnyEventRecord, world: AnyWorld): Time
   const refused = record.worldNotes.some((n) => n.kind === 'refused');
   const found: [TimelineMarker['kind'], string][] = [
     ...markersFromNotes(protocolReaderOf(world).common(record).notes, actor, textsOf(world.config)),
-    ...markersFromTrigger(record, refused),
+    ...markersFromTrigger(record, refused, textsOf(world.config)),
   ];
   if (record.noteActors === null) found.push(...markersFromWorldNotes(record.worldNotes));
   return found.map(([kind, text]) => ({ event, at, kind, actor, text }));
@@ -69,13 +69,13 @@ function markersFromWorldNotes(notes: readonly WorldNote<AnyProtocol>[]): [Timel
   return found;
 }
 
-function markersFromTrigger(record: AnyEventRecord, refused: boolean): [TimelineMarker['kind'], string][] {
+function markersFromTrigger(record: AnyEventRecord, refused: boolean, t: ProtocolTexts): [TimelineMarker['kind'], string][] {
   const h = record.happening;
   if (h.kind === 'lose' && h.why === 'loss' && !isHeartbeat(h.flight.message))
     return [['lost', `${formatMessageName(h.flight.message, h.flight.from)} to ${formatAddress(h.flight.to)} lost`]];
   if (h.kind !== 'input' || refused) return [];
   const kind = h.input.kind === 'free-disk' && recoveredNodes(record).length === 0 ? 'input' : INPUT_MARKERS[h.input.kind];
-  return kind === null ? [] : [[kind, describeInput(h.input)]];
+  return kind === null ? [] : [[kind, describeInput(h.input, t)]];
 }
 
 /** Marker kind for each input. Null if there is none, or the resulting notes produce it. */

@@ -3,6 +3,8 @@ import type { Branch } from '../../core/history/branch.ts';
 import { inputAtFork } from '../../core/history/divergence.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
 import { describeInput } from '../../core/narration/describe-input.ts';
+import { textsOf } from '../../protocols/catalog.ts';
+import type { ProtocolTexts } from '../../core/narration/protocol-texts.ts';
 import type { BranchFrame } from './protocol.ts';
 
 export const toBranchFrame = (t: Timeline, b: Branch): BranchFrame => ({
@@ -14,14 +16,14 @@ export const toBranchFrame = (t: Timeline, b: Branch): BranchFrame => ({
   tipEvent: b.tipEvent,
   tipAt: b.tipAt,
   current: b === t.current,
-  did: describeDivergence(b),
+  did: describeDivergence(b, textsOf(t.header.config)),
   acts: t.userInputCountOf(b),
   stops: b.halt !== null ? 'halt' : b.violated ? 'violation' : null,
 });
 
-function describeDivergence(b: Branch): string {
+function describeDivergence(b: Branch, texts: ProtocolTexts): string {
   const forkInput = inputAtFork(b);
   if (forkInput === null) return '';
-  const description = describeInput(forkInput.entry.input);
+  const description = describeInput(forkInput.entry.input, texts);
   return forkInput.without ? `Without “${description}”` : description;
 }

@@ -9,6 +9,7 @@ import type { Timeline } from '../../core/history/timeline.ts';
 import type { JournalEntry } from '../../core/sim/inputs.ts';
 import type { DescribedEvent } from '../../core/narration/described-event.ts';
 import { describeInput } from '../../core/narration/describe-input.ts';
+import { textsOf } from '../../protocols/catalog.ts';
 import { findFirstDifferingSlot, summarizeOutcome } from './outcome.ts';
 import type { ComparedBranch, BranchComparison } from './protocol.ts';
 import { describeCheckedEvent } from './describe-checked-event.ts';
@@ -89,7 +90,9 @@ const sideOf = (s: BranchCursor, divergence: EventNumber, differs: EventNumber |
   return {
     branch: s.branch.id,
     name: s.branch.name,
-    acts: acts.slice(0, MAX_ACTIONS_SHOWN).map(({ event, at, input }) => ({ event, at, text: describeInput(input) })),
+    acts: acts
+      .slice(0, MAX_ACTIONS_SHOWN)
+      .map(({ event, at, input }) => ({ event, at, text: describeInput(input, textsOf(s.moment.world.config)) })),
     actCount: acts.length,
     events: s.events,
     differs,

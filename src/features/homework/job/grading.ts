@@ -8,6 +8,7 @@ import type { GradingUpdate, GradedSubmission, GradingCriteria, GradingRequest }
 import { findAssignmentInTrace, type GradingAssignment } from './load-assignment.ts';
 import { SubmissionGrader } from './submission-grader.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
+import { textsOf } from '../../../protocols/catalog.ts';
 
 const MAX_DESCRIBED_ACTIONS = 12;
 /**
@@ -53,7 +54,7 @@ function summarizeSubmission(file: TraceFile, assignment: GradingAssignment): ty
   return {
     protocol: run.header.config.protocol,
     answer: run.notes,
-    did: acts.slice(0, MAX_DESCRIBED_ACTIONS).map((e) => describeInput(e.input)),
+    did: acts.slice(0, MAX_DESCRIBED_ACTIONS).map((e) => describeInput(e.input, textsOf(run.header.config))),
     acts: acts.length === 0 ? '' : canonicalJson(acts),
     firstActs: acts.length <= FINGERPRINT_ACTIONS ? '' : canonicalJson(acts.slice(0, FINGERPRINT_ACTIONS)),
     altered: own !== null && assignmentTextKey(own) !== assignmentTextKey(assignment),

@@ -10,10 +10,12 @@ import { Dialog } from '../../kit/Dialog.tsx';
 import { TextField } from '../../kit/Field.tsx';
 import { useProtocolTexts } from '../../state/protocol-texts.ts';
 import { capitalize } from '../../../base/format.ts';
+import { protocolInfoOf } from '../../../protocols/catalog.ts';
 import { runUntilTargets, toRunUntilCondition, type RunUntilTarget } from './until-targets.ts';
 import './until.css';
 
 export function RunUntilDialog() {
+  const supportsLogGaps = useRunState((s) => protocolInfoOf(s.frame?.config).supportsLogGaps);
   const t = useProtocolTexts();
   const next = useRunState((s) => (s.frame?.log.commitIndex ?? 0) + 1);
   const [target, setTarget] = useState<RunUntilTarget>('leader');
@@ -53,24 +55,26 @@ export function RunUntilDialog() {
           if (e.key === 'Enter') void start(false);
         }}
       >
-        {runUntilTargets(t).map((a) => (
-          <label key={a.name} className="until-aim">
-            <input
-              type="radio"
-              name="until"
-              checked={target === a.name}
-              data-first={a.name === target || undefined}
-              onChange={() => {
-                setTarget(a.name);
-                setErrorMessage('');
-              }}
-            />
-            <span>
-              {a.label}
-              <small>{a.says}</small>
-            </span>
-          </label>
-        ))}
+        {runUntilTargets(t)
+          .filter(({ name }) => supportsLogGaps || name !== 'gap')
+          .map((a) => (
+            <label key={a.name} className="until-aim">
+              <input
+                type="radio"
+                name="until"
+                checked={target === a.name}
+                data-first={a.name === target || undefined}
+                onChange={() => {
+                  setTarget(a.name);
+                  setErrorMessage('');
+                }}
+              />
+              <span>
+                {a.label}
+                <small>{a.says}</small>
+              </span>
+            </label>
+          ))}
         {target === 'slot' && (
           <TextField
             label={capitalize(t.slot)}
