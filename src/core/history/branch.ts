@@ -1,5 +1,5 @@
 import type { EventNumber, Micros } from '../../base/units.ts';
-import type { JournalEntry } from '../sim/inputs.ts';
+import type { JournalEntry, WorldInput } from '../sim/inputs.ts';
 import type { Keyframe } from './keyframes.ts';
 import type { Moment } from './moment.ts';
 import type { RunBranch } from './run.ts';
@@ -102,8 +102,26 @@ const MAX_DIGESTS = 4096;
 const MAX_DIGEST_DISTANCE = 8 * DIGEST_EVERY;
 
 /** Returns the error message for a halted branch. */
-export const describeEngineHalt = (b: Branch): string =>
+const describeEngineHalt = (b: Branch): string =>
   `The engine stopped before event ${b.halt!.event}, on a state that its rules exclude: ${b.halt!.says}.`;
+
+/** Explains why a branch cannot advance from the state at its tip, or returns null if it can. */
+export function describeStop(branch: Branch, tip: Moment): string | null {
+  const { violation } = tip;
+  if (violation !== null && tip.stops(branch.journal))
+    return `The run stopped at event ${violation.event}: ${violation.invariant} does not hold. Step back, and act there to go another way; or go on in spite of it.`;
+  return branch.halt === null ? null : describeEngineHalt(branch);
+}
+
+/**
+ * Returns the reason to reject an input, or null. `tip` is null for an input in the past. `go-on` is valid only, and is the only valid
+ * input, when a violation has stopped the run.
+ */
+export function findInputError({ kind }: WorldInput, branch: Branch, tip: Moment | null): string | null {
+  const violated = tip !== null && branch.halt === null && tip.stops(branch.journal);
+  if (kind === 'go-on') return violated ? null : 'No violation stops the run here: there is nothing to go on in spite of.';
+  return tip === null ? null : describeStop(branch, tip);
+}
 
 /** Records the run digest if one is due. Call after every event at the tip. */
 export function recordDigestIfDue(branch: Branch, moment: Moment): void {

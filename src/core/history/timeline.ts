@@ -11,7 +11,8 @@ import { titleOnlyAnnotations, type Bookmark } from './run-annotations.ts';
 import {
   toRunBranch,
   toReplayableBranch,
-  describeEngineHalt,
+  describeStop,
+  findInputError,
   hasPendingInputs,
   isEmptyBranch,
   lastActionInputs,
@@ -77,12 +78,8 @@ export class Timeline {
     return this.shown.nextAt(this.current.journal);
   }
 
-  /** Returns a message explaining why the current branch cannot advance at its tip, or null if it can. */
   stopped(): string | null {
-    const { violation } = this.live;
-    if (violation !== null && this.live.stops(this.current.journal))
-      return `The run stopped at event ${violation.event}: ${violation.invariant} does not hold. Step back, and act there to go another way; or go on in spite of it.`;
-    return this.current.halt === null ? null : describeEngineHalt(this.current);
+    return describeStop(this.current, this.live);
   }
 
   get violation(): Violation | null {
@@ -212,7 +209,7 @@ export class Timeline {
    * scripted inputs are pending. `joined` makes the input part of the previous action.
    */
   act(input: WorldInput, at: Micros, joined = false): Result<JournaledAction> {
-    const rejection = this.findInputError(input);
+    const rejection = findInputError(input, this.current, this.atTip ? this.live : null);
     if (rejection !== null) return errorResult(rejection);
     const { shown } = this;
     const time = Math.max(shown.at, Math.min(at, shown.world.nextAt() ?? at));
@@ -224,14 +221,6 @@ export class Timeline {
     }
     this.current.journal.push(entry);
     return ok({ entry, branch: this.current, forked });
-  }
-
-  // Returns the reason to reject an input, or null. `go-on` is valid only, and is the only valid input, when a violation has stopped the
-  // run.
-  private findInputError({ kind }: WorldInput): string | null {
-    const violated = this.atTip && this.current.halt === null && this.live.stops(this.current.journal);
-    if (kind === 'go-on') return violated ? null : 'No violation stops the run here: there is nothing to go on in spite of.';
-    return this.atTip ? this.stopped() : null;
   }
 
   /** Number of user inputs on all branches. */
@@ -249,7 +238,8 @@ export class Timeline {
   /** Returns the inputs that `undo` would revert: the last applied action, unless it was scripted. */
   lastAction(): readonly JournalEntry[] {
     const action = lastActionInputs(this.current);
-    return action[0] === undefined || this.isScripted(action[0]) ? [] : action;
+    const position = action[0] === undefined || this.scripted === 0 ? -1 : this.branches.first().journal.indexOf(action[0]);
+    return position >= 0 && position < this.scripted ? [] : action;
   }
 
   /**
@@ -268,13 +258,6 @@ export class Timeline {
     }
     const forkResult = this.fork(this.momentAt(first.event), this.nameOf(first.input, true));
     return forkResult.ok ? ok(action) : forkResult;
-  }
-
-  private isScripted(entry: JournalEntry): boolean {
-    if (this.scripted === 0) return false;
-    const first = this.branches.first();
-    const position = first.journal.indexOf(entry);
-    return position >= 0 && position < this.scripted;
   }
 
   // Branches
