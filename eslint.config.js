@@ -1,4 +1,5 @@
 // Syntax, layering and determinism rules. Type-aware rules, React rules and import cycles are in .oxlintrc.json.
+import { existsSync, readdirSync } from 'node:fs';
 import { createNodeResolver, importX } from 'eslint-plugin-import-x';
 import tseslint from 'typescript-eslint';
 
@@ -10,11 +11,23 @@ const DETERMINISTIC = ['src/{base,protocols,core,api}/**/*.ts', 'src/features/*/
 
 const forbid = (importers, imported, message) => ({ target: `src/${importers}/**`, from: `src/${imported}`, message });
 
+const PROTOCOLS_DIR = `${import.meta.dirname}/src/protocols`;
+/** The folders in src/protocols that hold a protocol. */
+const PROTOCOLS = readdirSync(PROTOCOLS_DIR).filter((name) => existsSync(`${PROTOCOLS_DIR}/${name}/simulation.ts`));
+
 /** The import rules of docs/development/architecture.md. */
 const IMPORT_ZONES = [
   forbid('base', '!(base)/**', 'base depends on nothing.'),
   forbid('protocols/{common,*/algorithm}', '!(base|protocols)/**', 'An algorithm depends only on base and protocols/common.'),
   forbid('protocols/{common,*/algorithm}', 'protocols/!(common)/!(algorithm)/**', 'An algorithm does not depend on its adapters.'),
+  forbid('protocols/{common,*/algorithm}', 'protocols/*.ts', 'An algorithm does not depend on the registries.'),
+  forbid('protocols/*/algorithm', 'protocols/!(common)/*.ts', 'An algorithm does not depend on its entry files.'),
+  ...PROTOCOLS.map((name) => forbid(`protocols/!(${name})`, `protocols/${name}/**`, 'A protocol imports no other protocol.')),
+  forbid(
+    '{!(protocols|features),features/!(practice|compare)}',
+    'protocols/!(common)/**/*',
+    'Only the registries in src/protocols name a protocol. The exercises and the comparison are about specific protocols.',
+  ),
   forbid('{protocols,core}', '{runtime,ui,features,api}/**', 'protocols and core depend on no higher layer.'),
   forbid('runtime', '{ui,features,api}/**', 'runtime depends on no higher layer.'),
   forbid('ui', 'features/**', 'ui uses features only through their manifests (ui/state/feature-registry.ts).'),

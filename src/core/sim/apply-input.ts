@@ -15,6 +15,8 @@ import { driveNode, rescheduleDeferred, stallSync } from './node-host.ts';
 import type { AnyProtocol } from './protocol.ts';
 import { bootNode, makeSimNode, nodeSettingsOf, type SimNode } from './sim-node.ts';
 import type { AnyWorld } from './world.ts';
+import { protocolReaderOf } from './reader.ts';
+import { textsOf } from '../../protocols/catalog.ts';
 
 /** Maximum manual message delay or disk stall: ten minutes. */
 const MAX_DELAY_MICROS: Micros = 600_000_000;
@@ -375,7 +377,7 @@ function likelyLeader(world: AnyWorld, fallback: NodeId): NodeId {
 // E10: validates the `round` and `proposer` options of a campaign input.
 function validateCampaign(world: AnyWorld, input: WorldInput): string | null {
   if (input.kind !== 'campaign' || (input.round === undefined && input.proposer === undefined)) return null;
-  const { node } = world.node(input.node);
-  if (!('roundSeen' in node)) return 'Raft has no ballots and no proposers; expected a plain time-out.';
-  return (input.round ?? Infinity) > node.roundSeen ? null : `n${node.id} has seen ballot ${node.roundSeen}; expected a higher number.`;
+  const seen = protocolReaderOf(world).highestRound?.(world.node(input.node).node);
+  if (seen === undefined) return `${textsOf(world.config).title} has no ballots and no proposers; expected a plain time-out.`;
+  return (input.round ?? Infinity) > seen ? null : `n${input.node} has seen ballot ${seen}; expected a higher number.`;
 }

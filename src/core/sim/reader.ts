@@ -17,6 +17,8 @@ export interface ProtocolReader<P extends AnyProtocol> {
   ballot(node: P['node']): Ballot;
   /** The promised ballot. The node rejects leaders with a lower ballot. */
   promised(node: P['node']): Ballot;
+  /** The highest round that the node has seen. Present if a campaign input may choose its own round. */
+  highestRound?(node: P['node']): number;
   /** The node's vote in the slot, whether or not it is chosen. */
   vote(node: P['node'], slot: Slot): Vote | undefined;
   /** The entry that the node knows to be chosen in the slot. */

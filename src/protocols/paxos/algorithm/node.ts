@@ -7,19 +7,16 @@ import type { MembershipPolicy } from '../../common/effects.ts';
 import type { CandidacyReason } from './effects.ts';
 import type { Entry, Operation } from '../../common/entry.ts';
 import type { SlotLog } from './log.ts';
-import type { StateMachine } from '../../common/state-machine.ts';
 import type { ReadMode } from '../../common/client-messages.ts';
 import type { ProbeReply, PromiseMessage } from './messages.ts';
 import type { PaxosSettings } from './settings.ts';
+import type { CommonNodeState } from '../../common/node.ts';
 
 export type Role = 'follower' | 'candidate' | 'leader';
 
 /** Mutable; do not share. Copy with `cloneNode`. */
-export interface PaxosNode {
-  readonly id: NodeId;
+export interface PaxosNode extends CommonNodeState {
   settings: PaxosSettings;
-  /** D7, D8: the reason why the disk cannot be trusted, or null. A damaged node does not participate. */
-  readonly damage: string | null;
   /** Number of records read during recovery, reported in the `recover` note. */
   readonly replayed: number;
   /** The highest promised ballot. It may not be synced yet. */
@@ -43,9 +40,6 @@ export interface PaxosNode {
   reached: number;
   /** The highest round seen in any ballot (E1). */
   roundSeen: number;
-  commitIndex: Slot;
-  appliedIndex: Slot;
-  readonly machine: StateMachine;
   /** Number of consecutive failed candidacies (E2). */
   attempts: number;
   candidacy: Candidacy | null;

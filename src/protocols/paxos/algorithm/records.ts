@@ -1,13 +1,13 @@
 // An immutable record in a node's on-disk log. Records carry the commit index, so chosen slots are persisted lazily without a separate
 // write; they can be learned again if lost.
-import type { NodeId, Slot } from '../../../base/units.ts';
+import type { Slot } from '../../../base/units.ts';
 import type { Ballot } from '../../common/ballot.ts';
 import type { Checkpoint } from './checkpoint.ts';
 import type { Entry } from '../../common/entry.ts';
+import type { IdentityRecord } from '../../common/node.ts';
 
 export type DiskRecord =
-  /** Identifies the disk's owner. Always the first record, so a disk without it is lost or wiped, never new (D8). */
-  | { readonly type: 'identity'; readonly node: NodeId; readonly incarnation: number }
+  | IdentityRecord
   /** The acceptor has promised `ballot`. */
   | { readonly type: 'promise'; readonly ballot: Ballot; readonly commitIndex: Slot }
   /** The acceptor has voted; this raises the promise to `ballot` as well. */

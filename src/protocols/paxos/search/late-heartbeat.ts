@@ -19,7 +19,7 @@ export function* lateHeartbeatScript(world: AnyWorld): FaultScript {
     for (let i = 0; i < MAX_WAIT_EVENTS && !holds(); i++) yield [];
     return holds();
   };
-  const leads = (n: SimNode): boolean => n.status === 'up' && n.node.leadership !== null;
+  const leads = (n: SimNode): boolean => n.status === 'up' && n.node.role === 'leader';
   const first = world.nodes.find(leads);
   const others = world.nodes.filter((n) => n !== first && n.status === 'up');
   if (first === undefined || others.length < 2) return;

@@ -22,6 +22,7 @@ export function membershipOf(node: PaxosNode): Membership {
 export const PAXOS_READER: ProtocolReader<MultiPaxos> = {
   ballot: (node) => (node.role === 'follower' ? node.promised : node.ballot),
   promised: (node) => node.promised,
+  highestRound: (node) => node.roundSeen,
   vote: (node, slot) => node.log.vote(slot),
   chosen: (node, slot) => node.log.chosen(slot),
   findChosen,

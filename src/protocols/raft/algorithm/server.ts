@@ -1,18 +1,15 @@
 // The state that a Raft server keeps between inputs. `step.ts` updates it.
 import type { ClientId, Micros, NodeId, SessionId, Slot } from '../../../base/units.ts';
 import type { Operation } from '../../common/entry.ts';
-import type { StateMachine } from '../../common/state-machine.ts';
 import { isVoter, majorityValue, votersOf } from './configuration.ts';
 import type { RaftLog } from './log.ts';
 import type { RaftSettings } from './settings.ts';
 import type { RaftSnapshot } from './snapshot.ts';
+import type { CommonNodeState } from '../../common/node.ts';
 
 /** Mutable; do not share. Copy with `cloneServer`. */
-export interface RaftServer {
-  readonly id: NodeId;
+export interface RaftServer extends CommonNodeState {
   settings: RaftSettings;
-  /** RP2: the reason why the disk cannot be trusted, or null. A damaged server does not participate. */
-  readonly damage: string | null;
   /** Number of records read during recovery, reported in the `restart` note. */
   readonly replayed: number;
   /** RP1: persistent state, which may not be synced yet. `votedFor` is 0 if the server has not voted in this term. */
@@ -31,9 +28,6 @@ export interface RaftServer {
   /** The election in progress. `votes` is a bitmask of supporters. During a pre-vote, the server is still a follower (RE6). */
   candidacy: { readonly term: number; readonly pre: boolean; readonly why: 'timeout' | 'asked' | 'transfer'; votes: number } | null;
   leadership: RaftLeaderState | null;
-  commitIndex: Slot;
-  appliedIndex: Slot;
-  readonly machine: StateMachine;
   /** The client to reply to when each session's request is applied. */
   readonly waiting: Map<SessionId, { readonly client: ClientId; readonly sequence: number }>;
   /** `snapshot` is the newest synced or installed snapshot. `taking` is being serialized or written. */

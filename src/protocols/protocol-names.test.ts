@@ -1,0 +1,15 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { expect, it } from 'vitest';
+
+const SRC = fileURLToPath(new URL('../', import.meta.url));
+/** The protocols, tests, and the features that are about specific protocols. */
+const MAY_NAME_A_PROTOCOL = /^(protocols|features.(practice|compare))\b|\.test\.|testing/;
+
+it('shared code asks for capabilities and does not compare protocol names', () => {
+  const files = readdirSync(SRC, { recursive: true, encoding: 'utf8' }).filter(
+    (path) => /\.tsx?$/.test(path) && !MAY_NAME_A_PROTOCOL.test(path),
+  );
+  expect(files.length).toBeGreaterThan(100);
+  expect(files.filter((path) => /'multi-paxos'|protocol(:| [!=]==) 'raft'/.test(readFileSync(SRC + path, 'utf8')))).toEqual([]);
+});

@@ -1,0 +1,131 @@
+// Primary-backup replication, the smallest protocol that the simulator can run. n1 is always the primary, and an entry is committed once
+// every node has synced it. Only tests use this protocol: it shows that shared code needs no changes for a new one.
+import type { NodeId, Slot } from '../../../base/units.ts';
+import { clientOfSession, type Entry } from '../../common/entry.ts';
+import type { ClientMessage } from '../../common/client-messages.ts';
+import type { CommonNote, HostEffect, NodeInputOf } from '../../common/effects.ts';
+import type { CommonNodeState, IdentityRecord } from '../../common/node.ts';
+import type { CommonSettings, DisabledRules } from '../../common/settings.ts';
+import { StateMachine } from '../../common/state-machine.ts';
+
+const PRIMARY: NodeId = 1;
+
+export type BackupMessage =
+  /** Carries the entries that follow index `after`. */
+  | { readonly type: 'Replicate'; readonly after: Slot; readonly entries: readonly Entry[]; readonly commitIndex: Slot }
+  | { readonly type: 'Stored'; readonly index: Slot }
+  | ClientMessage;
+export type BackupRecord = IdentityRecord | { readonly type: 'copy'; readonly index: Slot; readonly entry: Entry };
+export type BackupNote = Extract<CommonNote, { kind: 'apply' }> | { readonly kind: 'copy'; readonly index: Slot };
+export type BackupTimer = 'replicate';
+export type BackupInput = NodeInputOf<BackupMessage, BackupTimer>;
+export type BackupEffect = HostEffect<BackupMessage, BackupRecord, BackupTimer> | BackupNote;
+export type BackupSettings = CommonSettings & { readonly broken: DisabledRules<string> };
+
+export class BackupLog {
+  readonly floor: Slot = 0;
+  readonly entries: Entry[];
+
+  constructor(entries: Entry[]) {
+    this.entries = entries;
+  }
+
+  last(): Slot {
+    return this.entries.length;
+  }
+}
+
+export interface BackupNode extends CommonNodeState {
+  settings: BackupSettings;
+  readonly log: BackupLog;
+  /** At the primary: the last index that each node has synced, by node ID. */
+  readonly stored: Record<NodeId, Slot>;
+}
+
+export const recoverBackupNode = (
+  id: NodeId,
+  settings: BackupSettings,
+  records: Iterable<BackupRecord>,
+  damage: string | null,
+): BackupNode => ({
+  id,
+  settings,
+  damage,
+  role: id === PRIMARY ? 'leader' : 'follower',
+  leader: PRIMARY,
+  commitIndex: 0,
+  appliedIndex: 0,
+  machine: new StateMachine(),
+  taking: null,
+  log: new BackupLog([...records].flatMap((r) => (r.type === 'copy' ? [r.entry] : []))),
+  stored: {},
+});
+
+export function stepBackupNode(node: BackupNode, input: BackupInput): readonly BackupEffect[] {
+  if (node.damage !== null) return [];
+  if (input.kind === 'start') return [acknowledge(node), ...replicate(node)];
+  if (input.kind === 'timer') return replicate(node);
+  if (input.kind !== 'message') return [];
+  const { from, message: m } = input;
+  switch (m.type) {
+    case 'Request': {
+      const { session, sequence, operation } = m;
+      if (node.id !== PRIMARY) return [{ kind: 'send', to: from, message: { type: 'Redirect', session, sequence, leader: PRIMARY } }];
+      return [...append(node, { type: 'commands', commands: [{ session, sequence, operation }] }), acknowledge(node)];
+    }
+    case 'Replicate': {
+      const missing = m.after > node.log.last() ? [] : m.entries.slice(node.log.last() - m.after);
+      return [...missing.flatMap((entry) => append(node, entry)), acknowledge(node), ...commit(node, m.commitIndex)];
+    }
+    case 'Stored': {
+      node.stored[from] = Math.max(node.stored[from] ?? 0, m.index);
+      const required = node.settings.broken.has('skip-backups') ? [PRIMARY] : node.settings.members;
+      return [...commit(node, Math.min(...required.map((id) => node.stored[id] ?? 0))), ...(from === PRIMARY ? replicate(node) : [])];
+    }
+    default:
+      return [];
+  }
+}
+
+function append(node: BackupNode, entry: Entry): readonly BackupEffect[] {
+  const index = node.log.entries.push(entry);
+  return [
+    { kind: 'copy', index },
+    { kind: 'write', record: { type: 'copy', index, entry }, then: [] },
+  ];
+}
+
+const acknowledge = (node: BackupNode): BackupEffect => ({
+  kind: 'write',
+  record: null,
+  then: [{ to: PRIMARY, message: { type: 'Stored', index: node.log.last() } }],
+});
+
+// The primary sends only entries that it has synced, so a crash cannot leave a backup ahead of it.
+function replicate({ id, settings, log, stored, commitIndex }: BackupNode): readonly BackupEffect[] {
+  if (id !== PRIMARY) return [];
+  const send = (to: NodeId, after = stored[to] ?? 0): BackupEffect => ({
+    kind: 'send',
+    to,
+    message: { type: 'Replicate', after, entries: log.entries.slice(after, stored[PRIMARY] ?? 0), commitIndex },
+  });
+  const backups = settings.members.filter((member) => member !== PRIMARY);
+  return [...backups.map((to) => send(to)), { kind: 'timer', timer: 'replicate', min: settings.resendMicros, max: settings.resendMicros }];
+}
+
+function commit(node: BackupNode, upTo: Slot): readonly BackupEffect[] {
+  const effects: BackupEffect[] = [];
+  while (node.commitIndex < Math.min(upTo, node.log.last())) {
+    const slot = ++node.commitIndex;
+    node.appliedIndex = slot;
+    const entry = node.log.entries[slot - 1]!;
+    const commands = entry.type === 'commands' ? entry.commands : [];
+    const results = commands.map((c) => ({ session: c.session, sequence: c.sequence, ...node.machine.apply(c, true) }));
+    effects.push({ kind: 'apply', slot, entry, digest: node.machine.digest(), results });
+    for (const { session, sequence, result } of node.id === PRIMARY ? results : []) {
+      const message = { type: 'Reply', session, sequence, result, appliedIndex: slot, mode: 'log', behind: 0 } as const;
+      effects.push({ kind: 'send', to: clientOfSession(session), message });
+    }
+  }
+  return effects;
+}

@@ -1,0 +1,84 @@
+// Proves the protocol boundary: a third protocol works once it is added to the registries, without any change to shared code.
+import { afterAll, expect, it, vi } from 'vitest';
+
+// Test files share their modules, so this file extends a private copy of the registries.
+vi.resetModules();
+afterAll(() => void vi.resetModules());
+
+const { PROTOCOL_CATALOG, protocolInfoOf } = await import('../../catalog.ts');
+const { PROTOCOL_HELP, helpOf } = await import('../../help.ts');
+const raft = protocolInfoOf({ protocol: 'raft' });
+Object.assign(PROTOCOL_CATALOG, { 'primary-backup': { ...raft, texts: { ...raft.texts, title: 'Primary-backup' } } });
+Object.assign(PROTOCOL_HELP, {
+  'primary-backup': {
+    ...helpOf({ protocol: 'raft' }),
+    switches: { 'skip-backups': 'The primary commits an entry without waiting for the backups.' },
+    checkTitles: { P1: 'An applied entry is on every disk.' },
+  },
+});
+const { PROTOCOL_SIMULATIONS } = await import('../../simulation.ts');
+Object.assign(PROTOCOL_SIMULATIONS, { 'primary-backup': (await import('./simulation.ts')).BACKUP_SIMULATION });
+const { PROTOCOL_PRESENTATIONS } = await import('../../presentation.ts');
+Object.assign(PROTOCOL_PRESENTATIONS, { 'primary-backup': (await import('./presentation.ts')).BACKUP_PRESENTATION });
+
+const { makeWorld } = await import('../../../api/index.ts');
+const { Moment } = await import('../../../core/history/moment.ts');
+const { deserializeMoment, serializeMoment } = await import('../../../core/history/snapshot.ts');
+const { readTrace } = await import('../../../core/trace/trace-file.ts');
+const { renderFrameSvg } = await import('../../../core/view/picture/frame-image.ts');
+const { projectFrame } = await import('../../../core/view/project-frame.ts');
+const { decodeStoredRow, encodeStoredRow } = await import('../../../runtime/storage/row-codec.ts');
+
+const CLUSTER = 'cluster 3 protocol=primary-backup clients=0';
+const SCENARIO = [CLUSTER, 'command x=1', 'run 500ms', 'crash n2', 'command y=2', 'run 200ms', 'restart n2', 'run 1s'].join('\n');
+
+/** Saves the scenario's run as a trace, reads it back and replays it. */
+function saveAndReplay() {
+  const read = readTrace(makeWorld(SCENARIO).trace());
+  if (!read.ok) throw new Error(read.error);
+  const { run, digests } = read.value;
+  const moment = Moment.first(run.header);
+  while (moment.event < run.branches[0]!.tip) moment.step(run.journal.get(0)!);
+  return { moment, journal: run.journal.get(0)!, savedDigest: digests.get(0)!.at(-1)!.digest };
+}
+
+it('replicates writes through a crash without a violation', () => {
+  const world = makeWorld(SCENARIO);
+  expect(world.read().nodes.map((n) => n.values)).toEqual(Array.from({ length: 3 }, () => ({ x: '1', y: '2' })));
+  expect(world.check()).toBeNull();
+  expect(world.do('show disks')).toContain('copy 2 y=2 (synced)');
+});
+
+it('is caught by its own check when a rule is switched off', () => {
+  expect(makeWorld(`${CLUSTER} break=skip-backups\ncommand x=1\nrun until violation`).check()?.invariant).toBe('P1');
+});
+
+it('is saved and reopened with an equal digest', () => {
+  const { moment, savedDigest } = saveAndReplay();
+  expect(moment.world.digest()).toBe(savedDigest);
+  expect(moment.checks.tried['P1']).toBeGreaterThanOrEqual(6);
+});
+
+it('has keyframes and disk rows that survive storage', () => {
+  const { moment, journal } = saveAndReplay();
+  const restored = deserializeMoment(serializeMoment(moment));
+  for (let i = 0; i < 20; i++) for (const m of [moment, restored]) m.step(journal);
+  expect(restored.world.digest()).toBe(moment.world.digest());
+  const row = moment.world.node(2).disk.rows.get(1)!;
+  expect(decodeStoredRow(encodeStoredRow(1, 1, row))).toEqual({ row, why: null });
+});
+
+it('is narrated', () => {
+  const world = makeWorld(`${CLUSTER}\ncommand x=1`);
+  const sentences = Array.from({ length: 40 }, () => world.step()!.text);
+  expect(sentences).toContain('n3 stores index 1.');
+  expect(sentences).toContain('n1 applies x=1.');
+});
+
+it('is drawn to SVG', () => {
+  const { world, checks } = saveAndReplay().moment;
+  const frame = projectFrame(world, { firstSlot: null, slots: 8 }, checks, '');
+  expect(frame.checks.map((c) => c.title)).toEqual(['An applied entry is on every disk.']);
+  const svg = renderFrameSvg(frame, { title: 'Backups', theme: 'light', log: true });
+  for (const text of ['>n3<', 'x=1', 'y=2']) expect(svg).toContain(text);
+});

@@ -1,0 +1,183 @@
+import * as v from 'valibot';
+import { mixInteger, type Digest } from '../../../base/digest.ts';
+import type { NodeId, SessionId, Slot } from '../../../base/units.ts';
+import { makeFinding } from '../../../core/checks/findings.ts';
+import type { InvariantChecks } from '../../../core/checks/invariant-checks.ts';
+import { syncedVotes } from '../../../core/sim/disk.ts';
+import type { EventRecord, Violation } from '../../../core/sim/events.ts';
+import type { MessageTable } from '../../../core/sim/messages/spec.ts';
+import { normalizeRecord } from '../../../core/sim/node-event.ts';
+import type { ProtocolSimulation } from '../../../core/sim/protocol-simulation.ts';
+import type { Protocol } from '../../../core/sim/protocol.ts';
+import type { ProtocolReader } from '../../../core/sim/reader.ts';
+import { ENVELOPE_BYTES } from '../../../core/sim/sizes.ts';
+import type { World } from '../../../core/sim/world.ts';
+import { canonicalEntry } from '../../../core/trace/record-format.ts';
+import { entrySchema, slotSchema } from '../../../core/trace/value-schemas.ts';
+import { termBallot, type Vote } from '../../common/ballot.ts';
+import type { ClientMessage } from '../../common/client-messages.ts';
+import { formatEntry, type Entry } from '../../common/entry.ts';
+import { BackupLog, recoverBackupNode, stepBackupNode } from './algorithm.ts';
+import type {
+  BackupEffect,
+  BackupInput,
+  BackupMessage,
+  BackupNode,
+  BackupNote,
+  BackupRecord,
+  BackupSettings,
+  BackupTimer,
+} from './algorithm.ts';
+
+export interface PrimaryBackup {
+  readonly node: BackupNode;
+  readonly message: BackupMessage;
+  readonly note: BackupNote;
+  readonly record: BackupRecord;
+  readonly timer: BackupTimer;
+}
+
+declare module '../../../core/sim/protocol.ts' {
+  interface ProtocolTypes {
+    readonly primaryBackup: PrimaryBackup;
+  }
+}
+
+/** The primary never changes, so all entries belong to one term. */
+export const ONLY_TERM = termBallot(1);
+
+class BackupRules implements Protocol<PrimaryBackup> {
+  readonly name = 'primary-backup';
+
+  recover(id: NodeId, settings: BackupSettings, records: Iterable<BackupRecord>, damage: string | null): BackupNode {
+    return recoverBackupNode(id, settings, records, damage);
+  }
+  step(node: BackupNode, input: BackupInput): readonly BackupEffect[] {
+    return stepBackupNode(node, input);
+  }
+  clone(node: BackupNode): BackupNode {
+    return { ...node, machine: node.machine.clone(), log: new BackupLog([...node.log.entries]), stored: { ...node.stored } };
+  }
+  reign(node: BackupNode): number {
+    return node.role === 'leader' ? ONLY_TERM.round : 0;
+  }
+  membersBy(node: BackupNode): { readonly members: readonly NodeId[]; readonly slot: Slot } {
+    return { members: node.settings.members, slot: 0 };
+  }
+  mixNode(digest: Digest, node: BackupNode): void {
+    mixInteger(digest, node.log.last());
+    mixInteger(digest, node.machine.digest());
+  }
+  messageBytes(): number {
+    return ENVELOPE_BYTES;
+  }
+  recordBytes(): number {
+    return ENVELOPE_BYTES;
+  }
+  isOwnCheckpoint(): boolean {
+    return false;
+  }
+  checkpointIn(): Slot {
+    return 0;
+  }
+  isCovered(): boolean {
+    return false;
+  }
+  sessionsIn(r: BackupRecord): readonly SessionId[] {
+    return r.type === 'copy' && r.entry.type === 'commands' ? r.entry.commands.map((c) => c.session) : [];
+  }
+}
+
+const toVote = (entry: Entry | undefined): Vote | undefined => entry && { ballot: ONLY_TERM, entry };
+
+export const BACKUP_READER: ProtocolReader<PrimaryBackup> = {
+  ballot: () => ONLY_TERM,
+  promised: () => ONLY_TERM,
+  vote: (node, slot) => toVote(node.log.entries[slot - 1]),
+  chosen: (node, slot) => (slot <= node.commitIndex ? node.log.entries[slot - 1] : undefined),
+  findChosen: (world, slot) => toVote(BACKUP_READER.chosen(world.node(1).node, slot)) ?? null,
+  voteIn: (r) => (r.type === 'copy' ? { slot: r.index, ballot: ONLY_TERM, entry: r.entry } : null),
+  open: (node) => (node.role === 'leader' ? node.log.last() - node.commitIndex : 0),
+  queued: () => 0,
+  members: (node) => node.settings.members,
+  membership: () => 'member',
+  checkpoint: () => null,
+  leaseUntil: () => 0,
+  common: (record) =>
+    normalizeRecord(record, (n, events) =>
+      n.kind === 'copy'
+        ? events.push({ kind: 'appended', slot: n.index })
+        : events.push({ kind: 'committed', slot: n.slot, ballot: ONLY_TERM, entry: n.entry, how: 'commit-index' }, n),
+    ),
+};
+
+/** P1: an entry is applied only after every node has synced it. */
+class BackupChecks implements InvariantChecks {
+  tried = { P1: 0 };
+  private committed: { readonly entry: Entry; readonly event: number }[] = [];
+  private applied: Record<NodeId, Slot> = {};
+  private found: Violation | null = null;
+
+  observe({ notes, actor, number: event }: EventRecord<PrimaryBackup>, world: World<PrimaryBackup>): Violation | null {
+    this.found = null;
+    for (const n of notes) {
+      if (n.kind !== 'apply') continue;
+      this.tried.P1++;
+      this.committed[n.slot - 1] ??= { entry: n.entry, event };
+      this.applied[actor] = n.slot;
+      const id = world.nodes.find(({ disk }) => syncedVotes(disk, n.slot, BACKUP_READER).length === 0)?.id;
+      if (id === undefined) continue;
+      const facts = [`n${actor} applied index ${n.slot}.`, `n${id} has not synced it.`] as const;
+      this.found ??= { ...makeFinding('P1', [actor, id], n.slot, 'An applied entry is missing from a disk.', ...facts), event };
+    }
+    return this.found;
+  }
+  allFound(): readonly Violation[] {
+    return this.found === null ? [] : [this.found];
+  }
+  chosen(slot: Slot): { readonly entry: Entry; readonly event: number } | undefined {
+    return this.committed[slot - 1];
+  }
+  lastChosen(): Slot {
+    return this.committed.length;
+  }
+  appliedBy(node: NodeId): Slot {
+    return this.applied[node] ?? 0;
+  }
+  clone(): BackupChecks {
+    return Object.assign(new BackupChecks(), { tried: { ...this.tried }, committed: [...this.committed], applied: { ...this.applied } });
+  }
+}
+
+const MESSAGES: MessageTable<Exclude<BackupMessage, ClientMessage>> = {
+  Replicate: {
+    kind: 'phase2',
+    answers: false,
+    isEmpty: (m) => m.entries.length === 0,
+    label: () => 'Replicate',
+    line: (m) => `Replicate after ${m.after} [${m.entries.map(formatEntry).join(', ')}]`,
+    fields: (m) => [['After', String(m.after)]],
+    slot: (m) => m.after + 1,
+  },
+  Stored: {
+    kind: 'phase2',
+    answers: true,
+    label: () => 'Stored',
+    line: (m) => `Stored ${m.index}`,
+    fields: () => [],
+    slot: (m) => m.index,
+  },
+};
+
+export const BACKUP_SIMULATION: ProtocolSimulation<PrimaryBackup> = {
+  rules: new BackupRules(),
+  reader: BACKUP_READER,
+  messages: MESSAGES,
+  records: {
+    schemas: [v.strictObject({ type: v.literal('copy'), index: slotSchema, entry: entrySchema })],
+    canonical: ({ type, index, entry }) => ({ type, index, entry: canonicalEntry(entry) }),
+    print: (r) => `copy ${r.index} ${formatEntry(r.entry)}`,
+  },
+  classes: { BackupChecks, BackupLog, BackupRules },
+  makeChecks: () => new BackupChecks(),
+};
