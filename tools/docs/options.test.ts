@@ -1,0 +1,73 @@
+// Generates the tables of the option reference from the settings table. `REWRITE=1` updates the page.
+import { readFileSync, writeFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { printOptionValue } from '../../src/core/scenario/options.ts';
+import { CONFIG_FIELD_NAMES, CONFIG_FIELDS, type ConfigFieldName } from '../../src/core/sim/fields.ts';
+import { describeSwitch, switchesOf } from '../../src/core/sim/switches.ts';
+import { protocolNames, usesSetting } from '../../src/protocols/catalog.ts';
+
+const PAGE = 'docs/reference/options.md';
+const GENERATED_PART = /(?<=<!-- BEGIN GENERATED.*-->\n)[^]*(?=<!-- END GENERATED -->)/;
+
+const code = (text: string): string => `\`${text}\``;
+const formatRow = (cells: readonly string[]): string => `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;
+const formatTable = (header: readonly string[], rows: readonly (readonly string[])[]): string =>
+  [formatRow(header), `|${'---|'.repeat(header.length)}`, ...rows.map(formatRow)].join('\n');
+
+function formatRange(name: ConfigFieldName): string {
+  const field = CONFIG_FIELDS[name];
+  switch (field.type) {
+    case 'number':
+      return `${printOptionValue(name, field.min)} to ${printOptionValue(name, field.max)}`;
+    case 'choice':
+      return field.choices.map(code).join(', ');
+    case 'flag':
+      return '`yes`, `no`';
+    case 'text':
+      return field.expected;
+  }
+}
+
+function optionRow(name: ConfigFieldName): string[] {
+  const { option, initial, live, does } = CONFIG_FIELDS[name];
+  const protocols = protocolNames().filter((protocol) => usesSetting({ protocol }, name));
+  return [
+    option === undefined ? '' : code(option),
+    code(name),
+    code(printOptionValue(name, initial)),
+    formatRange(name),
+    live ? 'Yes' : 'No',
+    protocols.length === protocolNames().length ? does : `${does} Only for ${protocols.map(code).join(' and ')}.`,
+  ];
+}
+
+function formatOptionSections(): string[] {
+  const groups = new Set(CONFIG_FIELD_NAMES.map((name) => CONFIG_FIELDS[name].group));
+  return [...groups].flatMap((group) => [
+    `## ${group[0]!.toUpperCase()}${group.slice(1)}`,
+    formatTable(
+      ['Scenario Name', 'JSON Name', 'Default', 'Range', 'Live', 'Description'],
+      CONFIG_FIELD_NAMES.filter((name) => CONFIG_FIELDS[name].group === group).map(optionRow),
+    ),
+  ]);
+}
+
+const formatSwitchSection = (): string[] => [
+  '## Rule switches',
+  'A switch disables one protocol rule, so that an [invariant](invariants.md) can fail. For example: `cluster 5 break=reply-early,own-value`.',
+  formatTable(
+    ['Protocol', 'Switch', 'Effect'],
+    protocolNames().flatMap((protocol) => switchesOf(protocol).map((name) => [code(protocol), code(name), describeSwitch(protocol, name)])),
+  ),
+];
+
+it('the option reference matches the settings table (REWRITE=1 updates it)', () => {
+  const page = readFileSync(PAGE, 'utf8');
+  const generated = `\n${[...formatOptionSections(), ...formatSwitchSection()].join('\n\n')}\n\n`;
+  if (process.env['REWRITE'] === '1')
+    writeFileSync(
+      PAGE,
+      page.replace(GENERATED_PART, () => generated),
+    );
+  else expect(GENERATED_PART.exec(page)?.[0]).toBe(generated);
+});
