@@ -15,7 +15,7 @@ export interface RailButtonSpec {
   readonly startsGroup?: true;
 }
 
-export interface DrawerSpec {
+interface DrawerSpec {
   readonly title: string;
   readonly Content: ComponentType;
   readonly railButton?: RailButtonSpec;
@@ -60,7 +60,10 @@ export type Feature<Names extends Partial<Record<TableName, string>>> = FeatureH
 
 type AnyFeature = FeatureHooks & { readonly [Table in TableName]?: Readonly<Record<string, FeatureTables[Table]>> };
 
-/** app/features.ts augments this interface with the types of its lists, from which the name types below are derived. */
+/**
+ * app/features.ts augments this interface with the types of its lists, from which the name types below are derived.
+ * @public
+ */
 export interface RegisteredTypes {
   readonly [name: string]: unknown;
 }
