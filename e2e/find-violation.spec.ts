@@ -10,7 +10,10 @@ test('by keyboard: a rule is disabled, and a violation is found, shrunk, played 
   const { keyboard } = page;
   await keyboard.press('v');
   const drawer = lab.drawer('Find a violation');
-  const begin = drawer.getByRole('button', { name: 'Find a violation', exact: true });
+  const begin = drawer.getByRole('button', {
+    name: 'Find a violation',
+    exact: true,
+  });
   await expect(begin).toBeFocused();
 
   await test.step('choose the rule from the list', async () => {
@@ -23,7 +26,7 @@ test('by keyboard: a rule is disabled, and a violation is found, shrunk, played 
     await keyboard.type('promise');
     await expect(page.getByRole('option', { name: /^Promise before sync/ })).toBeFocused();
     await keyboard.press('Enter');
-    await expect(drawer.getByText('A promise leaves the node before its record is synced (rule D2 off).')).toBeVisible();
+    await expect(drawer.getByText('An acceptor sends its promise before syncing it to disk (rule D2 off).')).toBeVisible();
   });
 
   await test.step('the search finds a violation and shrinks it', async () => {
@@ -82,7 +85,10 @@ test('with all rules on, the search reports no violation; it can be stopped, and
   const drawer = lab.drawer('Find a violation');
   await drawer.getByRole('combobox', { name: 'Rule turned off' }).click();
   await page.getByRole('option', { name: /^None/ }).click();
-  const begin = drawer.getByRole('button', { name: 'Find a violation', exact: true });
+  const begin = drawer.getByRole('button', {
+    name: 'Find a violation',
+    exact: true,
+  });
   const last = drawer.getByRole('textbox', { name: 'to seed' });
   await last.fill('0');
   await expect(drawer.getByText(/^Found “0”; expected a whole number/)).toBeVisible();

@@ -4,7 +4,10 @@ import { CALM_SCENARIO, expect, test, findPageText, type LabPage } from './lab.t
 
 /** Starts a new world from the draft settings. */
 async function startNewWorld(user: KeyboardUser, lab: LabPage): Promise<void> {
-  const offer = lab.page.getByRole('region', { name: 'A new world', exact: true });
+  const offer = lab.page.getByRole('region', {
+    name: 'A new world',
+    exact: true,
+  });
   await user.press(offer.getByRole('button', { name: /^Begin the/ }));
 }
 
@@ -63,7 +66,10 @@ test('batching, checkpoints and the processor, in the running world', async ({ l
     await user.slide(checkpoints.getByRole('slider', { name: 'Checkpoint every' }), 'PageDown', 1);
     await expect
       .poll(async () => (await lab.frame()).config)
-      .toMatchObject({ checkpointPolicy: 'coordinated', checkpointMode: 'blocking' });
+      .toMatchObject({
+        checkpointPolicy: 'coordinated',
+        checkpointMode: 'blocking',
+      });
     await lab.until('checkpointing');
     await expect(lab.event(/begins a checkpoint/).first()).toBeVisible();
     await lab.until('truncation');
@@ -103,8 +109,10 @@ test('clock drift and leases apply in a new world, and disabling a rule needs co
 
   await user.press(cluster.getByRole('switch', { name: 'No drift bound' }), 'Space');
   await startNewWorld(user, lab);
-  const question = page.getByRole('dialog', { name: 'Begin a world that is not Paxos' });
-  await expect(question).toContainText('Leases are held as if every clock ran at the true rate');
+  const question = page.getByRole('dialog', {
+    name: 'Begin a world that is not Paxos',
+  });
+  await expect(question).toContainText('Leases assume that clocks do not drift');
   await user.press(question.getByRole('button', { name: 'Begin it' }));
   await expect(findPageText(page, 'Broken on purpose: this is not Paxos.')).toBeVisible();
   await expect.poll(async () => (await lab.run()).title).toMatch(/^Broken: no-drift-bound/);

@@ -14,7 +14,12 @@ import { makePaxosWorld } from '../src/protocols/paxos/simulation/paxos-world.ts
 import type { MultiPaxos } from '../src/protocols/paxos/simulation/multi-paxos.ts';
 
 /** The benchmarked cluster: the default config under a load that keeps its window busy. */
-export const BENCH_CONFIG: WorldConfig = { ...DEFAULT_CONFIG, clients: 6, thinkMicros: 2_000, lossPpm: 1_000 };
+export const BENCH_CONFIG: WorldConfig = {
+  ...DEFAULT_CONFIG,
+  clients: 6,
+  thinkMicros: 2_000,
+  lossPpm: 1_000,
+};
 
 export interface BenchParams {
   readonly events: number;
@@ -59,7 +64,13 @@ export function benchmarkEventCost({ events, rounds }: BenchParams): BenchMetric
     ...figures,
     { name: 'world : bare loop', value: world / bare, unit: '×' },
     { name: 'world and checks : bare loop', value: checked / bare, unit: '×' },
-    { name: 'world, checks and history : bare loop', value: total / bare, unit: '×', aim: 'at most 8', holds: total / bare <= 8 },
+    {
+      name: 'world, checks and history : bare loop',
+      value: total / bare,
+      unit: '×',
+      aim: 'at most 8',
+      holds: total / bare <= 8,
+    },
     {
       name: 'checks, share of that',
       value: (checked - world) / total,
@@ -67,7 +78,11 @@ export function benchmarkEventCost({ events, rounds }: BenchParams): BenchMetric
       aim: 'at most 0.5',
       holds: (checked - world) / total <= 0.5,
     },
-    { name: 'history, share of that', value: (total - checked) / total, unit: '' },
+    {
+      name: 'history, share of that',
+      value: (total - checked) / total,
+      unit: '',
+    },
   ];
 }
 
@@ -88,7 +103,11 @@ export function benchmarkExplorer({ events: states, rounds }: BenchParams): Benc
   let best = 0;
   for (let round = 0; round < rounds; round++) {
     const startedAt = performance.now();
-    const work = exploreStates(moment.world, moment.checks, { ...NO_FAULTS, slots: 1, states });
+    const work = exploreStates(moment.world, moment.checks, {
+      ...NO_FAULTS,
+      slots: 1,
+      states,
+    });
     while (work.next().done !== true);
     best = Math.max(best, (states * 1000) / (performance.now() - startedAt));
   }
@@ -141,17 +160,58 @@ function bareHeap(events: number): void {
 
 function cloneScheduled(s: ScheduledEvent<MultiPaxos>): ScheduledEvent<MultiPaxos> {
   const { at, rank, sequence, cause, what } = s;
-  if (what.kind === 'timer') return { at, rank, sequence, cause, what: { kind: 'timer', node: what.node, timer: what.timer } };
-  if (what.kind === 'client') return { at, rank, sequence, cause, what: { kind: 'client', session: what.session, what: what.what } };
-  if (what.kind === 'arrival') return { at, rank, sequence, cause, what: { kind: 'arrival', client: what.client } };
-  if (what.kind !== 'deliver') return { at, rank, sequence, cause, what: { kind: what.kind, node: what.node } };
+  if (what.kind === 'timer')
+    return {
+      at,
+      rank,
+      sequence,
+      cause,
+      what: { kind: 'timer', node: what.node, timer: what.timer },
+    };
+  if (what.kind === 'client')
+    return {
+      at,
+      rank,
+      sequence,
+      cause,
+      what: { kind: 'client', session: what.session, what: what.what },
+    };
+  if (what.kind === 'arrival')
+    return {
+      at,
+      rank,
+      sequence,
+      cause,
+      what: { kind: 'arrival', client: what.client },
+    };
+  if (what.kind !== 'deliver')
+    return {
+      at,
+      rank,
+      sequence,
+      cause,
+      what: { kind: what.kind, node: what.node },
+    };
   const { id, from, to, message, sentAt, endsAt, arrivesAt, fate, sentBy } = what.flight;
   return {
     at,
     rank,
     sequence,
     cause,
-    what: { kind: 'deliver', flight: { id, from, to, message, sentAt, endsAt, arrivesAt, fate, sentBy } },
+    what: {
+      kind: 'deliver',
+      flight: {
+        id,
+        from,
+        to,
+        message,
+        sentAt,
+        endsAt,
+        arrivesAt,
+        fate,
+        sentBy,
+      },
+    },
   };
 }
 
@@ -163,7 +223,8 @@ function worldOnly(events: number): void {
 function worldAndChecks(events: number): void {
   const world = makePaxosWorld({ config: BENCH_CONFIG });
   const checks = new PaxosChecks(world);
-  for (let i = 0; i < events; i++) if (checks.observe(world.step()!, world) !== null) throw new Error('a check spoke in a sound world');
+  for (let i = 0; i < events; i++)
+    if (checks.observe(world.step()!, world) !== null) throw new Error('An invariant was violated during the benchmark.');
 }
 
 function withHistory(events: number): void {
@@ -203,6 +264,12 @@ export function seekLatencyMetrics(name: string, millis: readonly number[]): Ben
   const [p50, p95] = [durations[seeks >> 1]!, durations[Math.floor(seeks * 0.95)]!];
   return [
     { name: `${name}, p50`, value: p50, unit: 'ms' },
-    { name: `${name}, p95`, value: p95, unit: 'ms', aim: 'at most 10', holds: p95 <= 10 },
+    {
+      name: `${name}, p95`,
+      value: p95,
+      unit: 'ms',
+      aim: 'at most 10',
+      holds: p95 <= 10,
+    },
   ];
 }

@@ -48,7 +48,14 @@ async function benchmarkEngine(options: Options, print: (text: string) => void):
 }
 
 function readOptions(args: readonly string[]): Options {
-  let options: Options = { events: 100_000, rounds: 7, long: 3_000_000, json: false, nodeOnly: false, pageOnly: false };
+  let options: Options = {
+    events: 100_000,
+    rounds: 7,
+    long: 3_000_000,
+    json: false,
+    nodeOnly: false,
+    pageOnly: false,
+  };
   const given = parseArguments(args, {
     command: 'bench',
     flags: ['--json', '--node', '--page', '--quick'],
@@ -60,7 +67,11 @@ function readOptions(args: readonly string[]): Options {
     else if (name === '--node') options = { ...options, nodeOnly: true };
     else if (name === '--page') options = { ...options, pageOnly: true };
     else if (name === '--quick') options = { ...options, events: 30_000, rounds: 3, long: 500_000 };
-    else options = { ...options, [name.slice(2)]: parseCountOption(option, name === '--rounds' ? 1 : 1000) };
+    else
+      options = {
+        ...options,
+        [name.slice(2)]: parseCountOption(option, name === '--rounds' ? 1 : 1000),
+      };
   }
   if (options.nodeOnly && options.pageOnly) throw new UsageError('--node and --page cannot be used together.');
   return options;
@@ -81,9 +92,21 @@ function benchmarkScaling({ events }: Options): BenchMetric[] {
   const late = median(tenths.slice(7)) / median(tenths.slice(1, 4));
   const million = `${((10 * events) / 1e6).toFixed(1)} million events`;
   return [
-    { name: `last three tenths : early three tenths of ${million}`, value: late, unit: '×', aim: 'at most 1.2', holds: late <= 1.2 },
+    {
+      name: `last three tenths : early three tenths of ${million}`,
+      value: late,
+      unit: '×',
+      aim: 'at most 1.2',
+      holds: late <= 1.2,
+    },
     ...measureRandomSeeks(timeline, million, 400),
-    { name: `heap with ${million} behind`, value: heap / 1e6, unit: 'MB', aim: 'at most 200', holds: heap <= 200e6 },
+    {
+      name: `heap with ${million} behind`,
+      value: heap / 1e6,
+      unit: 'MB',
+      aim: 'at most 200',
+      holds: heap <= 200e6,
+    },
   ];
 }
 
@@ -99,13 +122,13 @@ function median(values: readonly number[]): number {
   return sorted[sorted.length >> 1]!;
 }
 
-const describeOptions = (o: Options): string => `${o.events} events a section, best of ${o.rounds} rounds`;
+const describeOptions = (o: Options): string => `${o.events} events per section, best of ${o.rounds} rounds`;
 
 function formatTable(title: string, figures: readonly BenchMetric[]): string {
   const width = Math.max(...figures.map((f) => f.name.length));
   const lines = figures.map((f) => {
     const value = f.value >= 100 ? Math.round(f.value).toLocaleString('en') : f.value.toFixed(2);
-    const aim = f.aim === undefined ? '' : `   (aim: ${f.aim}${f.holds === true ? '' : ', not reached'})`;
+    const aim = f.aim === undefined ? '' : `   (target: ${f.aim}${f.holds === true ? '' : ', missed'})`;
     return `${f.name.padEnd(width)}  ${value.padStart(10)} ${f.unit}${aim}`;
   });
   return `${title}\n${lines.join('\n')}\n`;

@@ -15,7 +15,7 @@ export async function findBrowser() {
   const named = process.env[VARIABLE];
   if (named) {
     if (existsSync(named)) return named;
-    throw new Error(`${VARIABLE} is ${named}, where there is no file; expected the path of a Chromium or Chrome.`);
+    throw new Error(`${VARIABLE} is ${named}, which does not exist; expected the path of Chromium or Chrome.`);
   }
   return (await playwrights()) ?? onPath() ?? PLACES.find((p) => existsSync(p)) ?? null;
 }
@@ -33,7 +33,7 @@ export async function requireBrowser() {
     if (installed !== null) return installed;
     console.log(`${what} could not be installed.`);
   }
-  console.error(`The journeys need a browser: install Chromium or Chrome, or set ${VARIABLE} to the path of one, and run the tests again.`);
+  console.error(`The end-to-end tests need a browser. Install Chromium or Chrome, or set ${VARIABLE} to its path.`);
   process.exit(3);
 }
 

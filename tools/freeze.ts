@@ -29,9 +29,9 @@ const built = await build({
 const outputs = [built].flat().flatMap((b) => ('output' in b ? b.output : []));
 const [file] = outputs;
 if (file?.type !== 'chunk' || outputs.length !== 1 || file.imports.length + file.dynamicImports.length > 0)
-  throw new Error(`A frozen engine is one file that imports nothing; found ${outputs.map((o) => o.fileName).join(', ')}.`);
+  throw new Error(`A frozen engine must be a single file without imports; found ${outputs.map((o) => o.fileName).join(', ')}.`);
 
 writeFileSync(ROOT + FILE, `// Engine ${ENGINE_VERSION}, built by npm run freeze. Never edited by hand.\n${file.code}`);
 const bytes = readFileSync(ROOT + FILE);
-console.log(`${FILE}: ${Math.round(bytes.length / 1000)} kB, ${Math.round(gzipSync(bytes).length / 1000)} kB packed`);
-if (!FROZEN_VERSIONS.includes(ENGINE_VERSION)) console.log(`Name it in src/runtime/engines/load.ts: nothing loads it yet.`);
+console.log(`${FILE}: ${Math.round(bytes.length / 1000)} kB, ${Math.round(gzipSync(bytes).length / 1000)} kB gzipped`);
+if (!FROZEN_VERSIONS.includes(ENGINE_VERSION)) console.log(`This engine is not loaded yet. Add it to src/runtime/engines/load.ts.`);

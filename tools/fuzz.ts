@@ -30,18 +30,18 @@ import {
 
 const USAGE = `npm run fuzz -- [--protocol NAME] [--seeds 1..10000] [--switch NAME] [--jobs N] [--minutes M] [--events N] [--all] [--progress] [--minimize] [--out FILE] [--json]
 
-  --protocol P   multi-paxos (the default), raft, or both: each seed on both, with the same inputs at the same times
-  --seeds A..B   the seeds to run (1..1000)
-  --switch NAME  run deliberately broken worlds: ${switchesOf('multi-paxos').join(', ')};
-                 of Raft: ${switchesOf('raft').join(', ')}
-  --progress     searches for something else: clients that are not answered though some node can talk to a majority
-  --jobs N       processes (1)
-  --events N     events under fire in one seed, at most (${SEARCH_DEFAULTS.maxEvents})
-  --all          go on after something is found, and count what is found by which check
-  --minutes M    begins no more seeds after so long
-  --minimize     prints what was found, made smaller, as a scenario
-  -o, --out FILE writes that scenario; where FILE ends in .json, header, inputs and violation
-  --json         the result as JSON on standard output`;
+  --protocol P   multi-paxos (the default), raft, or both: run each seed on both protocols with identical inputs
+  --seeds A..B   the seeds to run (default: 1..1000)
+  --switch NAME  disable a protocol rule. Multi-Paxos: ${switchesOf('multi-paxos').join(', ')};
+                 Raft: ${switchesOf('raft').join(', ')}
+  --progress     search for liveness failures: clients get no reply although a node can reach a majority
+  --jobs N       the number of parallel processes (default: 1)
+  --events N     the maximum number of events per seed during fault injection (default: ${SEARCH_DEFAULTS.maxEvents})
+  --all          continue after a failure, and count the failures by check
+  --minutes M    start no new seeds after M minutes
+  --minimize     print the shrunk failure as a scenario
+  -o, --out FILE write that scenario to FILE, or the header, inputs and violation if FILE ends in .json
+  --json         print the result as JSON`;
 
 interface Options {
   readonly protocol: ProtocolName | 'both';
@@ -59,7 +59,12 @@ interface Options {
   readonly json: boolean;
 }
 
-type MessageFromJob = { readonly kind: 'tally'; readonly job: number; readonly tally: SearchTotals; readonly done: boolean };
+type MessageFromJob = {
+  readonly kind: 'tally';
+  readonly job: number;
+  readonly tally: SearchTotals;
+  readonly done: boolean;
+};
 type MessageToJob =
   | { readonly kind: 'go'; readonly job: number; readonly options: Options }
   | { readonly kind: 'limit'; readonly seed: number };
@@ -97,7 +102,11 @@ function readOptions(args: readonly string[]): Options {
     const { name } = option;
     if (name === '--switch') continue; // read below, when the protocol is known
     if (name === '--seeds') o = { ...o, ...parseRangeOption(option) };
-    else if (name === '--protocol') o = { ...o, protocol: parseChoiceOption(option, ['multi-paxos', 'raft', 'both']) };
+    else if (name === '--protocol')
+      o = {
+        ...o,
+        protocol: parseChoiceOption(option, ['multi-paxos', 'raft', 'both']),
+      };
     else if (name === '--jobs') o = { ...o, jobs: parseCountOption(option, 1, 64) };
     else if (name === '--events') o = { ...o, maxEvents: parseCountOption(option, 100, 1_000_000) };
     else if (name === '--minutes') o = { ...o, minutes: parseCountOption(option, 1, 10_000) };
@@ -108,7 +117,11 @@ function readOptions(args: readonly string[]): Options {
   const { protocol } = o;
   if (protocol !== 'multi-paxos' && o.progress) throw new UsageError('--progress is for multi-paxos only.');
   const switches = options.filter((option) => option.name === '--switch');
-  if (protocol !== 'both') return { ...o, switches: switches.map((option) => parseChoiceOption(option, switchesOf(protocol))) };
+  if (protocol !== 'both')
+    return {
+      ...o,
+      switches: switches.map((option) => parseChoiceOption(option, switchesOf(protocol))),
+    };
   if (switches.length > 0) throw new UsageError('--switch needs one protocol; found both.');
   return o;
 }
@@ -120,7 +133,9 @@ function runJobs(options: Options): Promise<SearchTotals> {
   let running = options.jobs;
   return new Promise((resolve) => {
     const children = tallies.map((_, job) => {
-      const child = fork(fileURLToPath(import.meta.url), ['--as-job'], { execArgv: process.execArgv });
+      const child = fork(fileURLToPath(import.meta.url), ['--as-job'], {
+        execArgv: process.execArgv,
+      });
       child.on('message', (m: MessageFromJob) => {
         tallies[job] = m.tally;
         const { worst } = m.tally;
@@ -132,7 +147,7 @@ function runJobs(options: Options): Promise<SearchTotals> {
         }
       });
       child.on('exit', (code) => {
-        if (code !== 0) throw new Error(`job ${job} ended with ${code}`);
+        if (code !== 0) throw new Error(`Job ${job} exited with code ${code}.`);
       });
       child.send({ kind: 'go', job, options } satisfies MessageToJob);
       return child;
@@ -184,11 +199,22 @@ function finish(options: Options, t: SearchTotals): void {
   if (process.stderr.isTTY) process.stderr.write('\n');
   const o = t.worst;
   process.exitCode = o === null ? 0 : 1;
-  const minimized = o?.violation ? shrinkFailingRun({ header: o.header, journal: o.journal, violation: o.violation }) : null;
+  const minimized = o?.violation
+    ? shrinkFailingRun({
+        header: o.header,
+        journal: o.journal,
+        violation: o.violation,
+      })
+    : null;
   const scenario = minimized === null ? null : asScenario(o!, minimized);
   if (options.out !== null && o !== null) {
     const asJson = scenario === null || options.out.endsWith('.json');
-    const found = minimized ?? { protocol: o.header.config.protocol, header: o.header, journal: o.journal, why: o.why };
+    const found = minimized ?? {
+      protocol: o.header.config.protocol,
+      header: o.header,
+      journal: o.journal,
+      why: o.why,
+    };
     writeFileSync(options.out, asJson ? JSON.stringify(found, null, 1) : scenario);
   }
   const { worst: _, ...rest } = t;
@@ -244,10 +270,13 @@ function formatReport(options: Options, t: SearchTotals, minimizedInputs: number
   } else lines.push(`${o.kind} at event ${o.events}: ${o.why}.`);
   if (minimizedInputs !== null)
     lines.push(
-      `Made smaller: ${minimizedInputs} inputs instead of ${o.journal.length}, violated at event ${minimizedEvent} (--minimize prints it, --out FILE writes it).`,
+      `Shrunk from ${o.journal.length} to ${minimizedInputs} inputs, with the violation at event ${minimizedEvent} (--minimize prints the scenario, --out FILE saves it).`,
     );
   if (options.all)
-    lines.push(...Object.entries(t.found).map(([by, f]) => `${by}: ${f.count} seeds, the first ${f.seed}`), ...coverageLines(t, options));
+    lines.push(
+      ...Object.entries(t.found).map(([by, f]) => `${by}: ${f.count} seeds, first in seed ${f.seed}`),
+      ...coverageLines(t, options),
+    );
   return lines.join('\n');
 }
 
@@ -257,7 +286,7 @@ function coverageLines(t: SearchTotals, options: Options): string[] {
   const counted = protocolsOf(options).flatMap((protocol) => coverageByCount(t, protocol));
   const never = counted.filter(([, n]) => n === 0).length;
   return [
-    `Coverage: ${counted.length - never} of ${counted.length} marks.`,
+    `Coverage: ${counted.length - never} of ${counted.length} points reached.`,
     ...counted.map(([mark, n]) => `${String(n).padStart(10)}  ${mark}`),
   ];
 }

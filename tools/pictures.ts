@@ -22,7 +22,10 @@ function exitWithError(message: string): never {
 }
 
 /** Starts the server, and resolves with its port once it is listening. */
-function serve(): Promise<{ readonly server: ChildProcess; readonly port: string }> {
+function serve(): Promise<{
+  readonly server: ChildProcess;
+  readonly port: string;
+}> {
   const server = spawn(process.execPath, [join(ROOT, 'tools/serve.mjs'), BASE], { stdio: ['ignore', 'pipe', 'inherit'] });
   return new Promise((resolve, reject) => {
     server.stdout.once('data', (output: Buffer) => resolve({ server, port: /port (\d+)/.exec(output.toString())![1]! }));
@@ -32,8 +35,15 @@ function serve(): Promise<{ readonly server: ChildProcess; readonly port: string
 
 async function captureAll(options: ScreenshotOptions, names: readonly string[]): Promise<boolean> {
   const { server, port } = await serve();
-  const browser = await chromium.launch({ executablePath: await requireBrowser(), args: ARGS });
-  const work: CaptureOptions = { ...options, browser, address: `http://127.0.0.1:${port}${BASE}` };
+  const browser = await chromium.launch({
+    executablePath: await requireBrowser(),
+    args: ARGS,
+  });
+  const work: CaptureOptions = {
+    ...options,
+    browser,
+    address: `http://127.0.0.1:${port}${BASE}`,
+  };
   const lines: string[] = [];
   const totals = { taken: 0, failures: 0, differs: 0 };
   try {
@@ -50,7 +60,7 @@ async function captureAll(options: ScreenshotOptions, names: readonly string[]):
   }
   await writeFile(join(options.out, 'seen.txt'), `${lines.join('\n')}\n`);
   const compared = options.against === '' ? '' : `; ${totals.differs} differ from ${options.against}`;
-  console.log(`${totals.taken} pictures of ${names.length} states in ${options.out}${compared}; ${totals.failures} states not reached.`);
+  console.log(`${totals.taken} screenshots of ${names.length} states in ${options.out}${compared}; ${totals.failures} states not reached.`);
   return totals.failures === 0;
 }
 

@@ -40,8 +40,14 @@ export function roundTripSeed(seed: number): RoundTripResult {
 }
 
 /** Every built-in scenario, and every run of every lesson at its last stop. */
-export const ROUND_TRIP_SCENARIOS: readonly { readonly name: string; readonly scenario: string }[] = [
-  ...BUILT_IN_SCENARIOS.map((w) => ({ name: `world ${w.id}`, scenario: w.text })),
+export const ROUND_TRIP_SCENARIOS: readonly {
+  readonly name: string;
+  readonly scenario: string;
+}[] = [
+  ...BUILT_IN_SCENARIOS.map((w) => ({
+    name: `world ${w.id}`,
+    scenario: w.text,
+  })),
   ...LESSONS.flatMap((l) =>
     lastStopOfEachRun(l).map((last, run) => ({
       name: `lesson ${l.title}${run === 0 ? '' : `, run ${run + 1}`}`,
@@ -70,18 +76,34 @@ function roundTrip(name: string, header: RunHeader, journal: readonly JournalEnt
   t.act({ kind: 'command', operation: { op: 'put', key: 'x', value: name } }, t.shown.at);
   play(t, t.tipEvent + FORK_EVENTS);
   recordTipDigest(t, expectedDigests);
-  for (const b of t.branches.all()) t.putBookmark({ branch: b.id, event: b.tipEvent, title: b.name, text: name });
+  for (const b of t.branches.all())
+    t.putBookmark({
+      branch: b.id,
+      event: b.tipEvent,
+      title: b.name,
+      text: name,
+    });
   const text = writeTrace(t.run(), expectedDigests);
   const compared = [...expectedDigests.values()].reduce((n, list) => n + list.length, 0);
   const sum = formatDigest(digestText(JSON.stringify([...expectedDigests])));
-  return { name, events: t.tipEvent + tipEvent, compared, sum, wrong: findMismatch(text, expectedDigests) };
+  return {
+    name,
+    events: t.tipEvent + tipEvent,
+    compared,
+    sum,
+    wrong: findMismatch(text, expectedDigests),
+  };
 }
 
 function findMismatch(text: string, expectedDigests: Digests): string | null {
   const file = readTrace(text);
   if (!file.ok) return file.error;
   const replayedDigests: Digests = new Map();
-  const restored = drainGenerator(restoreTimeline(file.value.run, { observer: makeDigestRecorder(replayedDigests) }));
+  const restored = drainGenerator(
+    restoreTimeline(file.value.run, {
+      observer: makeDigestRecorder(replayedDigests),
+    }),
+  );
   if (!restored.ok) return restored.error;
   for (const [branch, list] of expectedDigests)
     for (const [i, { event, digest }] of list.entries()) {
@@ -90,7 +112,7 @@ function findMismatch(text: string, expectedDigests: Digests): string | null {
       if (same !== digest) return `Branch ${branch} differs at event ${event}.`;
     }
   const resaved = readTrace(writeTrace(restored.value.run(), expectedDigests));
-  return resaved.ok && asText(resaved.value.run) === asText(file.value.run) ? null : 'Saved again, it is another run.';
+  return resaved.ok && asText(resaved.value.run) === asText(file.value.run) ? null : 'The run changed when it was saved again.';
 }
 
 const asText = ({ journal, ...rest }: Run): string => JSON.stringify([rest, ...journal]);

@@ -11,11 +11,11 @@ import { parseChoiceOption, parseCountOption, parseArguments, readArgumentsOrExi
 
 const USAGE = `npm run switches -- [--protocol NAME] [--searches N] [--switch NAME] [--jobs N] [--json]
 
-  --protocol P   only the switches of multi-paxos, or of raft
-  --searches N   searches for each switch (20)
-  --switch NAME  one of them: ${ALL_SWITCHES.join(', ')}
-  --jobs N       processes (2)
-  --json         the result as JSON`;
+  --protocol P   test only the switches of one protocol: multi-paxos or raft
+  --searches N   the number of searches per switch (default: 20)
+  --switch NAME  test only this switch: ${ALL_SWITCHES.join(', ')}
+  --jobs N       the number of parallel processes (default: 2)
+  --json         print the result as JSON`;
 
 /** Distance between the starting seeds of consecutive searches. */
 const SEED_STRIDE = 10_000;
@@ -46,7 +46,12 @@ interface SwitchResult extends ProtocolSwitch {
   readonly seeds: readonly (number | null)[];
   readonly median: number | null;
   /** The smallest history after shrinking. */
-  readonly smallest: { readonly invariant: string; readonly events: number; readonly inputs: number; readonly seed: number } | null;
+  readonly smallest: {
+    readonly invariant: string;
+    readonly events: number;
+    readonly inputs: number;
+    readonly seed: number;
+  } | null;
 }
 
 async function main(): Promise<void> {
@@ -63,7 +68,12 @@ async function main(): Promise<void> {
 }
 
 function readOptions(args: readonly string[]): Options {
-  let o: Options = { searches: 20, switches: PROTOCOL_SWITCHES, jobs: 2, json: false };
+  let o: Options = {
+    searches: 20,
+    switches: PROTOCOL_SWITCHES,
+    jobs: 2,
+    json: false,
+  };
   const given = parseArguments(args, {
     command: 'switches',
     flags: ['--json'],
@@ -76,7 +86,10 @@ function readOptions(args: readonly string[]): Options {
     else {
       const field = option.name === '--switch' ? 'name' : 'protocol';
       const value = parseChoiceOption(option, [...new Set(o.switches.map((rule) => rule[field]))]);
-      o = { ...o, switches: o.switches.filter((rule) => rule[field] === value) };
+      o = {
+        ...o,
+        switches: o.switches.filter((rule) => rule[field] === value),
+      };
     }
   }
   return o;
@@ -91,7 +104,7 @@ function measureInChildProcess({ protocol, name }: ProtocolSwitch, searches: num
       resolve(row);
     });
     child.on('exit', (code) => {
-      if (code !== 0) reject(new Error(`the search for ${name} ended with ${code}`));
+      if (code !== 0) reject(new Error(`The search for ${name} exited with code ${code}.`));
     });
   });
 }
@@ -109,16 +122,31 @@ function measure(rule: ProtocolSwitch, searches: number): SwitchResult {
     caughtBy[invariant] = (caughtBy[invariant] ?? 0) + 1;
     if (search >= SHRUNK_SEARCHES) continue;
     const small = shrinkFailingRun(found.run);
-    const candidate = { invariant, events: small.violation.event + 1, inputs: small.journal.length, seed: found.seed };
+    const candidate = {
+      invariant,
+      events: small.violation.event + 1,
+      inputs: small.journal.length,
+      seed: found.seed,
+    };
     if (smallest === null || candidate.events < smallest.events) smallest = candidate;
   }
   seeds.sort((a, b) => (a ?? Infinity) - (b ?? Infinity));
-  return { ...rule, caughtBy, seeds, median: seeds[(seeds.length - 1) >> 1] ?? null, smallest };
+  return {
+    ...rule,
+    caughtBy,
+    seeds,
+    median: seeds[(seeds.length - 1) >> 1] ?? null,
+    smallest,
+  };
 }
 
 function searchFrom(first: number, { protocol, name }: ProtocolSwitch): { readonly seed: number; readonly run: FailingRun } | null {
   for (let seed = first; seed < first + MAX_SEEDS; seed++) {
-    const { header, journal, violation } = runSeed(seed, { ...SEARCH_DEFAULTS, protocol, switches: [name] });
+    const { header, journal, violation } = runSeed(seed, {
+      ...SEARCH_DEFAULTS,
+      protocol,
+      switches: [name],
+    });
     if (violation !== null) return { seed, run: { header, journal, violation } };
   }
   return null;
@@ -140,10 +168,18 @@ function formatTable(rows: readonly SwitchResult[], searches: number): string {
   });
   const line = (c: readonly string[]): string => `| ${c.join(' | ')} |`;
   const lines = [line(headings), line(headings.map(() => '---')), ...cells.map(line)];
-  return `Of ${searches} searches each; histories made smaller of the first ${Math.min(searches, SHRUNK_SEARCHES)}.\n\n${lines.join('\n')}\n`;
+  return `Searches per switch: ${searches}. The histories of the first ${Math.min(searches, SHRUNK_SEARCHES)} were shrunk.\n\n${lines.join('\n')}\n`;
 }
 
 if (process.argv[2] === '--as-job') {
-  process.send!(measure({ protocol: process.argv[3] as ProtocolName, name: process.argv[4] as AnySwitch }, Number(process.argv[5])));
+  process.send!(
+    measure(
+      {
+        protocol: process.argv[3] as ProtocolName,
+        name: process.argv[4] as AnySwitch,
+      },
+      Number(process.argv[5]),
+    ),
+  );
   process.disconnect();
 } else await main();

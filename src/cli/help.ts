@@ -10,7 +10,15 @@ export type CliInvocation = 'npm run synod --' | 'synod';
 /** Default port of `synod lab`, used if it is free. */
 export const LAB_PORT = 7966;
 
-export const EXIT_CODES = { done: 0, found: 1, usage: 2, refused: 3, broken: 70, interrupted: 130, terminated: 143 } as const;
+export const EXIT_CODES = {
+  done: 0,
+  found: 1,
+  usage: 2,
+  refused: 3,
+  broken: 70,
+  interrupted: 130,
+  terminated: 143,
+} as const;
 export type ExitCode = (typeof EXIT_CODES)[keyof typeof EXIT_CODES];
 
 /** Export format for a standalone page that plays the run. */
@@ -21,9 +29,9 @@ export const SVG_FORMAT = 'svg';
 export const LESSON_FORMAT = 'lesson';
 export const CLI_EXPORT_FORMATS = [...EXPORT_FORMATS.map((e) => e.id), SVG_FORMAT, HTML_FORMAT, LESSON_FORMAT] as const;
 export const HANDOUT_KINDS: readonly string[] = HANDOUT_FORMATS.map((h) => h.id);
-const SVG_DESCRIPTION = 'The cluster and its log at one moment, for a slide or a page.';
-const LESSON_DESCRIPTION = 'A lesson’s text, with a stop for each bookmark (docs/reference/lessons.md).';
-const HTML_DESCRIPTION = 'A page in one file that plays the run anywhere, with no network.';
+const SVG_DESCRIPTION = 'An image of the cluster and its log at one event, for slides or documents.';
+const LESSON_DESCRIPTION = 'A lesson with one stop for each bookmark (docs/reference/lessons.md).';
+const HTML_DESCRIPTION = 'A standalone page that plays the run offline.';
 
 /** Maps each `explore` option to the bound that it sets. */
 export const EXPLORE_BOUND_OPTIONS = {
@@ -73,7 +81,7 @@ type UsagePlaceholder = 'SCENARIO' | 'TRACE' | 'CHALLENGE' | 'EVENTS' | 'FORMAT'
 export const CLI_COMMANDS = {
   lab: {
     usage: '[--port N] [--no-open]',
-    description: 'serve the laboratory on this machine, and open it in the browser',
+    description: 'serve the laboratory locally and open it in a browser',
     files: [0, 0],
     options: ['--port', '--no-open'],
     words: [],
@@ -81,15 +89,15 @@ export const CLI_COMMANDS = {
   },
   run: {
     usage: 'SCENARIO [--seed N] [--until T] [--out FILE]',
-    description: 'execute a scenario and write its trace',
+    description: 'run a scenario and write its trace',
     files: [1, 1],
     options: ['--seed', '--until', '--out', '--progress'],
     words: ['SCENARIO'],
-    found: 'an invariant does not hold; the trace is written all the same',
+    found: 'an invariant is violated (the trace is still written)',
   },
   verify: {
     usage: 'TRACE…',
-    description: 'execute traces again and compare their digests',
+    description: 'replay traces and compare their digests',
     files: [1, Infinity],
     options: ['--progress'],
     words: ['TRACE'],
@@ -97,7 +105,7 @@ export const CLI_COMMANDS = {
   },
   export: {
     usage: 'TRACE --format FORMAT [--branch B] [--every T] [--event N] [--out FILE]',
-    description: 'write what another tool opens',
+    description: 'convert a trace to another format',
     files: [1, 1],
     options: ['--format', '--branch', '--every', '--event', '--out', '--progress'],
     words: ['TRACE', 'FORMAT'],
@@ -105,39 +113,39 @@ export const CLI_COMMANDS = {
   },
   show: {
     usage: 'TRACE [--events] [--branch B] [--out FILE]',
-    description: 'a summary, or every event in a sentence',
+    description: 'print a summary of a run, or describe every event',
     files: [1, 1],
     options: ['--events', '--branch', '--out', '--progress'],
     words: ['TRACE'],
-    found: 'an invariant does not hold in the run, or its digests differ',
+    found: 'an invariant is violated, or the digests differ',
   },
   explore: {
     usage: 'SCENARIO [--timeouts N] [--crashes N] … [--can CONDITION] [--events] [--out FILE]',
-    description: 'try every order of what can still happen after the scenario, within bounds',
+    description: 'model-check every order of events after the scenario, within bounds',
     files: [1, 1],
     options: ['--event', ...BOUND_NAMES, '--can', '--events', '--json', '--out', '--progress'],
     words: ['SCENARIO'],
-    found: 'a check can fail',
+    found: 'an invariant can be violated',
   },
   grade: {
     usage: 'CHALLENGE TRACE… [--json]',
-    description: 'judge traces by a challenge: a table, and JSON; a folder or a ZIP is all the traces in it',
+    description: 'grade traces (files, folders or ZIP archives) against a challenge; print a table and JSON',
     files: [2, Infinity],
     options: ['--json', '--progress'],
     words: ['CHALLENGE', 'TRACE', 'SCENARIO'],
-    found: 'a trace does not reach every goal, or cannot be judged; the others are',
+    found: 'a trace misses a goal or cannot be graded (the other traces are still graded)',
   },
   lesson: {
     usage: 'LESSON…',
-    description: 'check lessons: their text, and their runs up to each stop',
+    description: 'validate lessons and run their scenarios up to each stop',
     files: [1, Infinity],
     options: [],
     words: ['LESSON'],
-    found: 'a lesson has mistakes',
+    found: 'a lesson has errors',
   },
   move: {
     usage: 'TRACE [--out FILE]',
-    description: 'execute a trace of an earlier engine by today’s rules, write that trace, and say what changes',
+    description: 'replay an older trace on the current engine, write the new trace and report the first difference',
     files: [1, 1],
     options: ['--out', '--progress'],
     words: ['TRACE'],
@@ -145,15 +153,15 @@ export const CLI_COMMANDS = {
   },
   check: {
     usage: 'EVENTS',
-    description: 'check event lines, of Synod or of any other system, by what stands in them alone',
+    description: 'check event lines from Synod or another system for safety violations',
     files: [1, 1],
     options: ['--progress'],
     words: ['EVENTS'],
-    found: 'a rule of safety does not hold',
+    found: 'a safety rule is violated',
   },
   scenario: {
     usage: 'SCENARIO [--json] [--out FILE]',
-    description: 'write a scenario as text, or as JSON',
+    description: 'convert a scenario to text or JSON',
     files: [1, 1],
     options: ['--json', '--out'],
     words: ['SCENARIO'],
@@ -161,7 +169,7 @@ export const CLI_COMMANDS = {
   },
   handout: {
     usage: 'KIND [LESSON …] [--out FILE]',
-    description: 'write the questions of lessons for Moodle, a worksheet, or notes for the teacher',
+    description: 'generate Moodle questions, a worksheet or teacher’s notes from lessons',
     files: [1, Infinity],
     options: ['--out', '--progress'],
     words: ['KIND', 'LESSON'],
@@ -172,52 +180,53 @@ export type CliCommandName = keyof typeof CLI_COMMANDS;
 export const CLI_COMMAND_NAMES = Object.keys(CLI_COMMANDS) as readonly CliCommandName[];
 
 const PLACEHOLDER_HELP: Readonly<Record<UsagePlaceholder, string>> = {
-  SCENARIO: `a scenario’s file, text or JSON (docs/reference/scenarios.md), world:ID for a ready world (world:? names them), or - for standard input`,
-  TRACE: `a trace’s file (docs/reference/trace-format.md), a SCENARIO as the run that it opens with, or - for standard input`,
-  CHALLENGE: `an assignment that the page made, or a file with the lines: title …, from SCENARIO, goal CONDITION (one
-             or more; docs/reference/scenarios.md, Conditions), by T (virtual time, if there is a limit). Lines that begin with # say nothing`,
-  EVENTS: `event lines (docs/reference/event-lines.md), of any length, or - for standard input`,
+  SCENARIO: `a text or JSON scenario file (docs/reference/scenarios.md), world:ID for a built-in scenario (world:? lists the IDs), or - for standard input`,
+  TRACE: `a trace file (docs/reference/trace-format.md), a SCENARIO (which is run first), or - for standard input`,
+  CHALLENGE: `an assignment saved by the page, or a file with these lines: title …, from SCENARIO, goal CONDITION (one
+             or more; docs/reference/scenarios.md, Conditions), by T (an optional limit in virtual time). Lines that begin with # are comments`,
+  EVENTS: `a file of event lines of any size (docs/reference/event-lines.md), or - for standard input`,
   FORMAT: CLI_EXPORT_FORMATS.join(', '),
   KIND: HANDOUT_KINDS.join(', '),
-  LESSON: `a lesson’s text (docs/reference/lessons.md), or - for standard input; for a handout also a lesson’s name, such as leader-dies, and without any all of them`,
+  LESSON: `a lesson file (docs/reference/lessons.md), or - for standard input; handout also accepts a built-in lesson’s ID, such as leader-dies (default: all lessons)`,
 };
 
 function boundHelp(): Readonly<Record<BoundOptionName, string>> {
   const describeBound = (name: BoundOptionName): string => {
     const bound = EXPLORE_BOUND_OPTIONS[name];
     if (bound === 'slots')
-      return 'no history goes on where something stands in a slot above N; otherwise the last slot in use (Raft: one more for each election)';
-    return bound === 'states' ? `stop at N states (${DEFAULT_STATE_LIMIT})` : `up to N times: ${FAULT_LABELS[bound].describe(textsOf())}`;
+      return 'end a history when it uses a slot above N (default: the last slot in use, plus one per election in Raft)';
+    return bound === 'states'
+      ? `stop after N states (default: ${DEFAULT_STATE_LIMIT})`
+      : `up to N times: ${FAULT_LABELS[bound].describe(textsOf())}`;
   };
   return Object.fromEntries(BOUND_NAMES.map((n) => [n, `${`${n} N`.padEnd(13)} ${describeBound(n)}`])) as Record<BoundOptionName, string>;
 }
 
 const OPTION_HELP: Readonly<Record<CliOptionName, string>> = {
-  '--port': `--port N      serve the laboratory there; ${LAB_PORT} otherwise, or where that is taken, any free port`,
-  '--no-open': '--no-open     open no browser',
-  '--seed': '--seed N      another seed than the scenario’s',
-  '--until': '--until T     go on to this virtual time: 500ms, 2.5s',
-  '--branch': '--branch B    this branch of the trace, by name or number; the current one otherwise',
-  '--every': '--every T     the stretch of one line of csv (100ms)',
-  '--event':
-    '--event N     the moment of svg, or where explore begins: after so many events; the last one otherwise. Of html: where it opens',
-  '--format': '--format F    in which form',
-  '--out': '--out FILE    or -o FILE: write there, whole or not at all; standard output otherwise, or with -',
-  '--events': '--events      every event, not only the landmarks; of explore, every step of each history',
+  '--port': `--port N      the port to listen on (default: ${LAB_PORT}, or any free port if ${LAB_PORT} is in use)`,
+  '--no-open': '--no-open     do not open a browser',
+  '--seed': '--seed N      override the scenario’s seed',
+  '--until': '--until T     run until this virtual time, such as 500ms or 2.5s',
+  '--branch': '--branch B    the branch, by name or number (default: the current branch)',
+  '--every': '--every T     the interval covered by each csv row (default: 100ms)',
+  '--event': '--event N     the event that svg shows or explore starts from (default: the last event), or at which html opens',
+  '--format': '--format F    the export format',
+  '--out': '--out FILE    or -o FILE: write the output to FILE atomically (default, or -: standard output)',
+  '--events': '--events      show: print every event, not only the notable events; explore: print the steps of each history',
   ...boundHelp(),
-  '--can': '--can C       can this condition still come true? (docs/reference/scenarios.md, Conditions)',
-  '--json': '--json        JSON alone: of grade without the table, of scenario its form in JSON, of explore the answer',
-  '--progress': '--progress    say on standard error how far it is, though it is no terminal',
+  '--can': '--can C       check whether condition C is reachable (docs/reference/scenarios.md, Conditions)',
+  '--json': '--json        print only JSON: the grades, the scenario or the result of explore',
+  '--progress': '--progress    report progress on standard error even if it is not a terminal',
 };
 
-const INTERRUPTED = '\n  130  interrupted (Ctrl-C); 143: terminated. No file is left half written';
+const INTERRUPTED = '\n  130  interrupted (Ctrl-C); 143: terminated. No partial file is left';
 
 const formatExitCodes = (found: string, isServer = false): string =>
   `Exit codes
-  0    ${isServer ? 'ended, by Ctrl-C' : 'done, and nothing is wrong'}
-${found === 'never' ? '' : `  1    ${found}\n`}  2    the command line was not understood
-  3    a file could not be read or written, or is not what it should be
-  70   Synod itself failed, which is a bug; what it says of it goes to standard error${isServer ? '' : INTERRUPTED}`;
+  0    ${isServer ? 'stopped by Ctrl-C' : 'success'}
+${found === 'never' ? '' : `  1    ${found}\n`}  2    invalid command line
+  3    a file could not be read or written, or its contents are invalid
+  70   internal error (a bug in Synod); the details go to standard error${isServer ? '' : INTERRUPTED}`;
 
 const formatPlaceholders = (words: readonly UsagePlaceholder[]): string =>
   words.map((w) => `  ${w.padEnd(9)}  ${PLACEHOLDER_HELP[w]}`).join('\n');
@@ -253,7 +262,7 @@ export function formatCommandHelp(name: CliCommandName, invocation: CliInvocatio
 
 export const formatCliHelp = (invocation: CliInvocation): string =>
   [
-    ...(invocation === 'synod' ? ['synod', '      open the laboratory: the same as synod lab', ''] : []),
+    ...(invocation === 'synod' ? ['synod', '      open the laboratory (same as synod lab)', ''] : []),
     `${invocation} COMMAND …`,
     '',
     ...CLI_COMMAND_NAMES.map((name) => `  ${name} ${CLI_COMMANDS[name].usage}\n      ${CLI_COMMANDS[name].description}`),
@@ -261,10 +270,10 @@ export const formatCliHelp = (invocation: CliInvocation): string =>
     formatPlaceholders(['SCENARIO', 'TRACE', 'CHALLENGE', 'EVENTS', 'FORMAT', 'KIND', 'LESSON']),
     '',
     ...Object.values(OPTION_HELP).map((text) => `  ${text}`),
-    '  --help        or -h: this, or the help of one command',
-    '  --version     which Synod this is',
+    '  --help        or -h: print this help, or the help for a command',
+    '  --version     print the version',
     '',
     '  A value follows its option after a space or an equals sign: --seed 3, --seed=3. Arguments after -- are file names.',
     '',
-    formatExitCodes('something is: digests differ, a goal is not reached, a rule or an invariant does not hold, a lesson has mistakes'),
+    formatExitCodes('a problem was found: digests differ, a goal is missed, a rule or an invariant is violated, or a lesson has errors'),
   ].join('\n');

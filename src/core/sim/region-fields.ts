@@ -26,7 +26,12 @@ export function parseRoundTrip(text: string): RoundTrip | null {
 }
 
 export const REGIONS_SECTION = 'Regions';
-const SHARED = { type: 'text', live: true, group: 'network', part: REGIONS_SECTION } as const;
+const SHARED = {
+  type: 'text',
+  live: true,
+  group: 'network',
+  part: REGIONS_SECTION,
+} as const;
 
 export const REGION_FIELDS = {
   regions: {
@@ -36,7 +41,7 @@ export const REGION_FIELDS = {
     expected: `none, or ${REGION_LIST}`,
     option: 'regions',
     label: 'Regions of the nodes',
-    does: 'Where n1, n2, … are. A short list repeats.',
+    does: 'The regions of n1, n2, … in order. The list repeats if there are more nodes.',
     added: { version: 4 },
   },
   clientRegions: {
@@ -46,7 +51,7 @@ export const REGION_FIELDS = {
     expected: `same, or ${REGION_LIST}`,
     option: 'client-regions',
     label: 'Regions of the clients',
-    does: 'Where c1, c2, … are; you are with c1. Same: the list of the nodes.',
+    does: 'The regions of c1, c2, … in order. Your commands come from c1’s region. Same: use the nodes’ list.',
     added: { version: 4 },
   },
   roundTrips: {
@@ -56,7 +61,7 @@ export const REGION_FIELDS = {
     expected: `measured, or round trips of ${ROUND_TRIP_BOUNDS_MS.min}ms to ${ROUND_TRIP_BOUNDS_MS.max}ms between two regions, as site-a:site-b:30ms,site-a:east-us:8ms`,
     option: 'round-trips',
     label: 'Round trips between regions',
-    does: 'Your own figures. They replace the measured ones.',
+    does: 'Custom round-trip times, which override the measured values.',
     added: { version: 4 },
   },
 } as const satisfies Readonly<Record<string, FieldSpec>>;

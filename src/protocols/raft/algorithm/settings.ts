@@ -8,16 +8,16 @@ export interface RaftSettings extends CommonSettings {
 
 /** Maps each switch name to a one-sentence description of the broken rule. */
 export const RAFT_SWITCHES = {
-  'vote-twice': 'A server votes again in a term in which it has voted (rule RE3 off).',
+  'vote-twice': 'A server can vote for more than one candidate in a term (rule RE3 off).',
   'any-log': 'A server votes for a candidate whose log is behind its own (rule RE4 off).',
-  'no-consistency-check': 'A server takes entries without looking at the one before them (rule RL3 off).',
+  'no-consistency-check': 'A server appends entries without checking that the preceding entry matches (rule RL3 off).',
   'commit-earlier-terms':
-    'A new leader appends no entry of its own, and commits entries of earlier terms once a majority holds them (rule RC2 off).',
-  'read-without-quorum': 'A leader answers a read without asking a majority whether it still leads (rule RR1 off).',
+    'A new leader skips its no-op, and commits entries from earlier terms once a majority stores them (rule RC2 off).',
+  'read-without-quorum': 'A leader serves a read without confirming its leadership with a majority (rule RR1 off).',
   'no-joint-consensus': 'A leader changes several members in one step, without a joint configuration (rule RM3 off).',
-  'overlapping-changes': 'A leader begins a change of members before the last one is committed (rule RM4 off).',
-  'change-before-commit': 'A new leader changes the members before it has committed an entry of its own term (rule RM5 off).',
-  'lease-after-transfer': 'A leader still answers reads under its lease after it has sent TimeoutNow (rule RT3 off).',
+  'overlapping-changes': 'A leader starts a membership change before the previous change is committed (rule RM4 off).',
+  'change-before-commit': 'A new leader changes the membership before committing an entry from its own term (rule RM5 off).',
+  'lease-after-transfer': 'A leader keeps serving reads under its lease after sending TimeoutNow (rule RT3 off).',
 } as const;
 
 export type RaftSwitchName = keyof typeof RAFT_SWITCHES;

@@ -18,7 +18,11 @@ export const RAFT_HELP: ProtocolHelp = {
     ['folded', 'covered by a snapshot: its effect is in the state, and its record is gone'],
   ],
   inFact: 'what is committed',
-  marks: { filled: 'a new leader appended its no-op', adopted: null, installed: 'a snapshot was installed' },
+  marks: {
+    filled: 'a new leader appended its no-op',
+    adopted: null,
+    installed: 'a snapshot was installed',
+  },
   glossary: [
     ['term', 'a numbered period that begins with an election: t3 is term 3. It has at most one leader.'],
     ['index', 'a place in the replicated log. A log has no gaps.'],
@@ -34,15 +38,18 @@ export const RAFT_HELP: ProtocolHelp = {
   ],
   settings: {
     preVote:
-      'Before a node starts an election it asks whether a quorum would vote for it. Off: a node that hears nobody deposes every leader.',
-    checkQuorum: 'A leader that no quorum has answered for T steps down. Off: a leader that sends but hears nobody leads for ever.',
-    window: 'How many entries beyond the commit index a leader may have open.',
-    checkpointEvery: 'After how many applied entries a snapshot is taken (0: never).',
-    serialiseMicrosPerKib: 'How long a node needs to serialise a KiB of state for a snapshot, and to install a KiB of one.',
+      'Before starting an election, a node checks that a quorum would vote for it. Off: a node that receives no messages keeps deposing leaders.',
+    checkQuorum:
+      'A leader steps down after T without replies from a quorum. Off: a leader that can send but not receive stays leader indefinitely.',
+    window: 'The maximum number of entries in flight beyond the leader’s commit index.',
+    checkpointEvery: 'The number of applied entries between snapshots (0: never).',
+    checkpointMode:
+      'Blocking: the node pauses while it serialises its state. Background: the node keeps running and writes a copy. Idle: the same as Background in Raft.',
+    serialiseMicrosPerKib: 'The time to serialise or install 1 KiB of a snapshot.',
     bandwidthKibPerSecond:
-      'How much one link carries in a second, one message after another (0: no limit). Large snapshots take their time.',
+      'The bandwidth of each link (0: no limit). Messages queue on the link, so a large snapshot delays later messages.',
     diskKibPerSecond:
-      'How much a disk writes or reads in a second (0: no limit). Entries wait behind a large snapshot. Spinning disk about 250,000, SATA SSD 500,000, NVMe 2,000,000.',
+      'The disk’s read and write rate (0: no limit). A large snapshot delays log writes. Spinning disk about 250,000, SATA SSD 500,000, NVMe 2,000,000.',
   },
   logRead: 'Takes a log entry and a round of replication, as a write does.',
   lostDisk: 'may have cast votes or stored entries that its disk no longer holds',
