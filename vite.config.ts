@@ -1,5 +1,5 @@
-// The page's build: a static folder that works from any path (relative base), with the stand-alone page's template and the licences of its libraries in it; and the unit tests,
-// which run in Node.
+// Configures the production build and the unit tests, which run in Node. The build is a static folder that works from any path (relative
+// base). It includes the standalone page's template and the licenses of the bundled libraries.
 import { availableParallelism } from 'node:os';
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vitest/config';
@@ -12,7 +12,7 @@ const PAGE = ['src/{ui,app}/**/*.test.{ts,tsx}', 'src/features/*/{state,submissi
 const TESTS = {
   environment: 'node',
   setupFiles: ['tools/property-test-seed.ts'],
-  // Against hanging only: a busy machine may be slow.
+  // The timeouts only catch hung tests. They are long because a busy machine may be slow.
   testTimeout: 600_000,
   hookTimeout: 600_000,
 };
@@ -54,7 +54,7 @@ export default defineConfig({
       { name: 'soak', description: 'Runs only in npm run test:all.' },
     ],
     projects: [
-      // What keeps nothing between runs can share its modules from file to file: a third of the time.
+      // Engine modules have no global state, so test files can share them. Without isolation, the tests take a third of the time.
       {
         extends: true,
         test: { ...TESTS, name: 'engine', include: ['src/**/*.test.ts', 'tools/**/*.test.ts'], exclude: PAGE, isolate: false },

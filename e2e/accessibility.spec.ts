@@ -100,7 +100,7 @@ for (const { names, tag } of [
   { names: DRAWERS, tag: [] },
   { names: SOAK_DRAWERS, tag: ['@soak'] },
 ])
-  test(`the drawers ${names.join(', ')}`, { tag }, async ({ lab, page }) => {
+  test(`drawers: ${names.join(', ')}`, { tag }, async ({ lab, page }) => {
     await lab.openWorld(CALM_SCENARIO);
     for (const name of names)
       await test.step(name, async () => {
@@ -111,7 +111,7 @@ for (const { names, tag } of [
       });
   });
 
-test('the drawer Find a violation', { tag: '@soak' }, async ({ lab, page }) => {
+test('the “Find a violation” drawer', { tag: '@soak' }, async ({ lab, page }) => {
   await lab.openWorld(CALM_SCENARIO);
   await page.keyboard.press('v');
   await expect(lab.drawer('Find a violation').getByRole('combobox')).toBeVisible();

@@ -27,10 +27,10 @@ async function prepareTeacherRun(lab: LabPage): Promise<string> {
   await lab.openPaused();
   await page.getByRole('navigation', { name: 'Drawers' }).getByRole('button', { name: 'This run' }).focus();
   await page.keyboard.press('Enter');
-  const about = lab.drawer('This run');
-  await about.getByLabel('Author').focus();
+  const runDrawer = lab.drawer('This run');
+  await runDrawer.getByLabel('Author').focus();
   await page.keyboard.type('A. Teacher');
-  await about.getByLabel('Notes').focus();
+  await runDrawer.getByLabel('Notes').focus();
   await page.keyboard.type(NOTES);
   await page.keyboard.press('Tab');
   await expect.poll(async () => (await lab.run()).notes).toBe(NOTES);
@@ -55,10 +55,10 @@ async function submitAsStudent(browser: Browser, link: string, author: string, s
     await lab.open(link);
     await lab.waitUntilPaused();
     await expect(findPageText(lab.page, QUESTION).first()).toBeVisible();
-    const about = await lab.openDrawer('This run');
-    await expect(about.getByLabel('Notes')).toHaveValue(NOTES);
-    await about.getByLabel('Author').fill(author);
-    await about.getByLabel('Author').blur();
+    const runDrawer = await lab.openDrawer('This run');
+    await expect(runDrawer.getByLabel('Notes')).toHaveValue(NOTES);
+    await runDrawer.getByLabel('Author').fill(author);
+    await runDrawer.getByLabel('Author').blur();
     await expect.poll(async () => (await lab.run()).author).toBe(author);
     await solve(lab);
     await lab.page.locator('.transport-play').focus();

@@ -74,7 +74,7 @@ test('a running cluster can be placed in regions with a custom round-trip time',
   await expect(page.getByRole('dialog').getByRole('status')).toContainText('in the middle, West Europe,');
 });
 
-test('a link repeats a sweep', async ({ lab, page }) => {
+test('a link reproduces a sweep', async ({ lab, page }) => {
   const fragment = '#measure=window&values=1,4&warm-up=1s&span=1s&with=protocol=raft+nodes=3+clients=8';
   await page.goto(fragment);
   const dialog = page.getByRole('dialog', { name: 'Measure' });
@@ -82,7 +82,7 @@ test('a link repeats a sweep', async ({ lab, page }) => {
   expect(await copyLink(lab, dialog.getByRole('button', { name: 'Copy a link' }))).toContain(fragment);
 });
 
-test('a link repeats an exploration', async ({ lab, page }) => {
+test('a link reproduces an exploration', async ({ lab, page }) => {
   await lab.openWorld('title One candidate\ncluster 3 clients=0 window=1 alpha=1\ntimeout n1');
   await page.keyboard.press('Shift+V');
   const drawer = lab.drawer('What can still happen?');

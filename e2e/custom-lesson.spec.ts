@@ -71,7 +71,7 @@ test('a lesson is written in the editor, saved, opened by link and by drop, and 
   const { lesson, mistakes } = parseLesson(text);
   expect([mistakes, lesson!.stops[0]!.title]).toEqual([[], 'Three copies of one log']);
 
-  await test.step('a link holds the whole lesson', async () => {
+  await test.step('a link contains the entire lesson', async () => {
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
     await drawer.getByRole('button', { name: 'Copy a link' }).click();
     await expect(lab.notice('The link is copied')).toBeVisible();

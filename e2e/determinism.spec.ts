@@ -34,7 +34,7 @@ async function expectSameDigest(lab: LabPage, { event, world }: Moment): Promise
 }
 
 for (const { name, worlds, tag } of WORLD_SETS) {
-  test(`${name}: opened from the text, the digests in Node and in the browser are equal`, { tag }, async ({ lab }) => {
+  test(`${name}: the scenario gives the same digests in Node and in the browser`, { tag }, async ({ lab }) => {
     await lab.openPaused();
     for (const world of worlds)
       await test.step(world.title, async () => {
@@ -43,7 +43,7 @@ for (const { name, worlds, tag } of WORLD_SETS) {
       });
   });
 
-  test(`${name}: saved in Node after thousands of events, the digests in the browser are equal`, { tag }, async ({ lab, page }) => {
+  test(`${name}: a long trace saved in Node gives the same digests in the browser`, { tag }, async ({ lab, page }) => {
     await lab.openPaused();
     for (const world of worlds)
       await test.step(world.title, async () => {

@@ -59,7 +59,7 @@ test('Network: the leader can be partitioned off and the partition healed', asyn
   await lab.until('step-down n1 or follow n1');
 });
 
-test('Network: loss and delay in the running world', async ({ lab }) => {
+test('Network: loss and delay can be changed during a run', async ({ lab }) => {
   await lab.openWorld(CALM_SCENARIO);
   const drawer = await lab.openDrawer('Network');
   const slider = drawer.getByRole('slider', { name: 'Loss', exact: true });

@@ -32,7 +32,7 @@ test(
       await expect(lab.leaderStatus()).toHaveText('Nobody leads');
     });
 
-    await test.step('a gap: slot 9 is voted for above slot 8', async () => {
+    await test.step('slot 9 gets a vote while slot 8 is a gap', async () => {
       await lab.until('voted 9 on n3');
       await expect(lab.cell(3, 8)).toHaveAttribute('data-state', 'gap');
     });

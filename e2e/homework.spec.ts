@@ -140,9 +140,9 @@ test('an assignment is made, solved by three students, and graded from a ZIP', {
   await lab.until('no-op 8'); // Creates later events, which the assignment must not reveal.
   await page.evaluate((to) => window.synod.seek(to), event);
   await lab.waitForFrame();
-  const about = await lab.openDrawer('This run');
-  await about.getByLabel('Notes').fill(SECRET);
-  await about.getByLabel('Notes').blur();
+  const runDrawer = await lab.openDrawer('This run');
+  await runDrawer.getByLabel('Notes').fill(SECRET);
+  await runDrawer.getByLabel('Notes').blur();
   await expect.poll(async () => (await lab.run()).notes).toBe(SECRET);
   const { text: assignment, link } = await createAssignment(lab);
   expect(assignment).not.toContain(SECRET);

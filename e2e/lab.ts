@@ -103,7 +103,7 @@ export class LabPage {
         await window.synod.openScenario(title, scenario);
         await window.synod.pause();
       },
-      // Naming the engine rules out a fallback.
+      // An explicit engine version prevents a fallback to a legacy engine.
       { title, scenario: insertEngineLine(scenario.trim()) },
     );
     await this.waitUntilPaused();

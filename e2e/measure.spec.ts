@@ -2,7 +2,7 @@
 import type { Locator } from '@playwright/test';
 import { drainGenerator } from '../src/core/history/searching.ts';
 import { DEFAULT_CONFIG } from '../src/core/sim/config.ts';
-import { measureSweepPoint, type Sweep } from '../src/features/sweep/model/sweep.ts';
+import { measureSweepPoint, type ParameterSweep } from '../src/features/sweep/model/sweep.ts';
 import { SATURATING_WORKLOAD } from '../src/features/sweep/model/sweep-options.ts';
 import { sweepToCsv } from '../src/features/sweep/ui/csv.ts';
 import { KeyboardUser } from './keyboard-user.ts';
@@ -34,7 +34,7 @@ test('a custom sweep gives the same figures as Node, and a row opens its world',
   await user.press(dialog.getByRole('button', { name: 'Measure', exact: true }));
   await expect(dialog.getByRole('status')).toHaveText('All 2 values are measured.');
   await expect(dialog.getByRole('img', { name: /^Answers per second: 1 ms .*; 40 ms / })).toBeVisible();
-  const sweep: Sweep = { base, field: 'syncMicros', values: [1_000, 40_000], warmUpMicros: 2_000_000, spanMicros: 2_000_000 };
+  const sweep: ParameterSweep = { base, field: 'syncMicros', values: [1_000, 40_000], warmUpMicros: 2_000_000, spanMicros: 2_000_000 };
   expect(await downloadCsv(dialog)).toBe(
     sweepToCsv({ sweep, points: sweep.values.map((v) => drainGenerator(measureSweepPoint(sweep, v))) }),
   );

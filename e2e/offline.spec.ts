@@ -120,7 +120,7 @@ test('after a deploy, an open page keeps its files and the next load gets the ne
 
   // The old build is evicted once no page uses it.
   await other.close();
-  // The browser may still count the closed page at the first visit.
+  // On the first visit, the browser may still count the closed page as a client of the service worker.
   await expect(async () => {
     await page.goto('about:blank');
     await page.goto(site.address);
@@ -234,7 +234,7 @@ async function cached(page: Page, build = ''): Promise<void> {
     const worker = await navigator.serviceWorker.getRegistration();
     if (!worker?.active || worker.installing || worker.waiting || navigator.serviceWorker.controller?.state !== 'activated') return false;
     const pages = await Promise.all((await caches.keys()).map(async (name) => (await caches.open(name)).match('./')));
-    const texts = await Promise.all(pages.map((kept) => kept?.text()));
+    const texts = await Promise.all(pages.map((response) => response?.text()));
     return texts.some((text) => text?.includes(title));
   };
   await expect.poll(() => page.evaluate(isCached, `<title>${build}`)).toBe(true);

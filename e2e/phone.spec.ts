@@ -4,7 +4,7 @@ import { CALM_SCENARIO, expect, test, findPageText } from './lab.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, deviceScaleFactor: 2 });
 
-test('on a phone, by touch: play, crash, log, events, a node, a drawer', async ({ lab, page }) => {
+test('playback, crashes, the log, events, the inspector and drawers work by touch on a phone', async ({ lab, page }) => {
   await lab.open();
   await expect(page.locator('.shell')).toHaveAttribute('data-mode', 'phone');
   await lab.world(CALM_SCENARIO);

@@ -7,7 +7,7 @@ import type {} from './round-trips.ts';
 
 const SEEDS = Number(process.env['SYNOD_ROUND_TRIPS'] ?? 20);
 
-test('round trips are the same in Node and in this browser', { tag: '@soak' }, async ({ page }) => {
+test('saving and reopening runs gives the same results in Node and in this browser', { tag: '@soak' }, async ({ page }) => {
   test.setTimeout(test.info().timeout + 1_000 * SEEDS);
   await page.goto(`http://127.0.0.1:${DEV_PORT}/e2e/round-trips.html?seeds=${SEEDS}`);
   const inNode = [...ROUND_TRIP_SCENARIOS.map(roundTripScenario), ...Array.from({ length: SEEDS }, (_, i) => roundTripSeed(i + 1))];

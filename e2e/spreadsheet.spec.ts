@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { expect, test, type Page } from '@playwright/test';
 import { csvParseRows } from 'd3-dsv';
-import { measureSweepPoint, type Sweep } from '../src/features/sweep/model/sweep.ts';
+import { measureSweepPoint, type ParameterSweep } from '../src/features/sweep/model/sweep.ts';
 import { drainGenerator } from '../src/core/history/searching.ts';
 import { DEFAULT_CONFIG } from '../src/core/sim/config.ts';
 import { formatCsv, type CsvCell } from '../src/ui/kit/csv.ts';
@@ -40,7 +40,13 @@ async function openInCalc(page: Page, csv: string, options: string): Promise<Csv
   );
 }
 
-const sweep: Sweep = { base: DEFAULT_CONFIG, field: 'syncMicros', values: [1_000, 40_000], warmUpMicros: 2_000_000, spanMicros: 3_000_000 };
+const sweep: ParameterSweep = {
+  base: DEFAULT_CONFIG,
+  field: 'syncMicros',
+  values: [1_000, 40_000],
+  warmUpMicros: 2_000_000,
+  spanMicros: 3_000_000,
+};
 
 for (const decimals of ['1,5', '1.5'] as const)
   test(`a spreadsheet that writes ${decimals} reads measurements as numbers and student answers as text`, async ({ page }) => {

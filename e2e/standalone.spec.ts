@@ -34,15 +34,20 @@ interface RecordedTrace {
 }
 
 /** Executes a run in Node and writes its trace, with digests. */
-function generate(about: RunAnnotations, header: RunHeader, journal: readonly JournalEntry[], ends: (m: Moment) => boolean): RecordedTrace {
+function generate(
+  annotations: RunAnnotations,
+  header: RunHeader,
+  journal: readonly JournalEntry[],
+  ends: (m: Moment) => boolean,
+): RecordedTrace {
   const moment = Moment.first(header);
   const digests: TraceDigest[] = [];
   const note = (): void => void digests.push({ event: moment.event, digest: moment.world.digest() });
   while (!ends(moment) && moment.violation === null && moment.step(journal) !== null) if (moment.event % DIGEST_INTERVAL === 0) note();
   if (digests.at(-1)?.event !== moment.event) note();
   const branch = { id: 1, name: 'First run', parent: null, forkEvent: 0, tip: moment.event };
-  const run = { ...about, header, branches: [branch], journal: new Map([[1, journal]]), current: 1 };
-  return { trace: writeTrace(run, new Map([[1, digests]])), title: about.title, last: digests.at(-1)! };
+  const run = { ...annotations, header, branches: [branch], journal: new Map([[1, journal]]), current: 1 };
+  return { trace: writeTrace(run, new Map([[1, digests]])), title: annotations.title, last: digests.at(-1)! };
 }
 
 function recordScenario(text: string, untilMicros: number): RecordedTrace {

@@ -9,7 +9,7 @@ test('the cluster plays automatically on load', async ({ lab }) => {
   await expect.poll(async () => (await lab.frame()).at).toBeGreaterThan(first.at);
 });
 
-test('the first screen shows a playing cluster, one thing to try, and nothing modal', { tag: '@smoke' }, async ({ lab, page }) => {
+test('the first screen shows a playing cluster, one suggestion, and no modal dialog', { tag: '@smoke' }, async ({ lab, page }) => {
   await lab.open();
   await expect(lab.button('Pause')).toBeVisible();
   await expect(page.getByRole('dialog')).toHaveCount(0);

@@ -1,10 +1,10 @@
-// Judges the clients' history of a Synod run with Porcupine: is it linearizable?
+// Checks the client history of a Synod run for linearizability, using Porcupine.
 //
 //	npm run synod -- export mine.synod --format history --out mine.history.jsonl
-//	go mod init judge && go get github.com/anishathalye/porcupine
+//	go mod init checker && go get github.com/anishathalye/porcupine
 //	go run synod-porcupine.go mine.history.jsonl
 //
-// It exits with 1 where no order of the operations gives what the clients saw.
+// Exits with code 1 if no order of the operations explains the results that the clients saw.
 package main
 
 import (
@@ -16,7 +16,7 @@ import (
 	"github.com/anishathalye/porcupine"
 )
 
-// A line of the history. What a line does not have is zero here; a value that is null is nil.
+// A line of the history file. Missing fields have their zero value, and a null value is nil.
 type line struct {
 	Process int     `json:"process"`
 	Type    string  `json:"type"`
@@ -29,14 +29,14 @@ type line struct {
 	Mode    string  `json:"mode"`
 }
 
-// What a key holds. The version counts its changes, deletions too, and is never used twice.
+// The state of one key. The version counts changes, including deletions, and is never reused.
 type item struct {
 	present bool
 	value   string
 	version int
 }
 
-// The version that clients see: 0 where the key is absent.
+// Returns the version that clients see, which is 0 if the key is absent.
 func (i item) shown() int {
 	if !i.present {
 		return 0
@@ -44,7 +44,7 @@ func (i item) shown() int {
 	return i.version
 }
 
-// The state after an operation, and whether it can have been answered so.
+// Returns whether the operation's result is valid in the given state, and the next state.
 func step(state, input, output interface{}) (bool, interface{}) {
 	before, asked, told := state.(item), input.(line), output.(line)
 	after := before
@@ -67,10 +67,10 @@ func step(state, input, output interface{}) (bool, interface{}) {
 		}
 		right = told.Ok == fits && told.Version == after.shown()
 	}
-	return right || told.Type == "info", after // an operation that was not answered may have had any answer
+	return right || told.Type == "info", after // an operation without a reply may have had any result
 }
 
-// Keys are independent of each other.
+// Partitions the history by key, because keys are independent.
 func byKey(history []porcupine.Operation) [][]porcupine.Operation {
 	keys := map[string][]porcupine.Operation{}
 	for _, o := range history {
@@ -86,7 +86,7 @@ func byKey(history []porcupine.Operation) [][]porcupine.Operation {
 
 var model = porcupine.Model{Partition: byKey, Init: func() interface{} { return item{} }, Step: step}
 
-// Times are places in the file. An operation that was not answered may take effect at any time after it was asked.
+// Reads the history, using line numbers as timestamps. An operation without a reply may take effect at any time after its invocation.
 func read(file *os.File) ([]porcupine.Operation, error) {
 	history := []porcupine.Operation{}
 	asked := map[int]porcupine.Operation{}
@@ -105,7 +105,7 @@ func read(file *os.File) ([]porcupine.Operation, error) {
 		if l.Type == "info" {
 			o.Return = math.MaxInt64
 		}
-		if l.Mode != "stale" { // a stale read does not promise the present
+		if l.Mode != "stale" { // stale reads need not be linearizable
 			history = append(history, o)
 		}
 	}

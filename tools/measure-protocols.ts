@@ -2,7 +2,7 @@
 import { parseFragment } from '../src/base/url-fragment.ts';
 import { ok, errorResult, type Result } from '../src/base/result.ts';
 import { measureComparison } from '../src/features/compare/model/compare.ts';
-import { COMPARISON_TOPICS } from '../src/features/compare/model/comparison.ts';
+import { COMPARISON_TOPIC_IDS } from '../src/features/compare/model/comparison.ts';
 import { engineMismatchWarning } from '../src/features/sweep/model/measurement-link.ts';
 import { parseComparisonFragment } from '../src/features/compare/model/comparison-link.ts';
 import { reportAsMarkdown } from '../src/features/compare/model/markdown.ts';
@@ -10,9 +10,9 @@ import { drainGenerator } from '../src/core/history/searching.ts';
 
 /** Runs the comparison given by a topic name or link, and returns its report. */
 export function runComparisonReport(topicOrLink: string): Result<string> {
-  const params = parseFragment(COMPARISON_TOPICS.some((t) => t === topicOrLink) ? `compare=${topicOrLink}` : topicOrLink);
+  const params = parseFragment(COMPARISON_TOPIC_IDS.some((t) => t === topicOrLink) ? `compare=${topicOrLink}` : topicOrLink);
   if (!params.has('compare'))
-    return errorResult(`Found “${topicOrLink}”; expected ${COMPARISON_TOPICS.join(', ')}, or a link copied in Compare.`);
+    return errorResult(`Found “${topicOrLink}”; expected ${COMPARISON_TOPIC_IDS.join(', ')}, or a link copied in Compare.`);
   const comparison = parseComparisonFragment(params);
   if (!comparison.ok) return comparison;
   const report = drainGenerator(measureComparison(comparison.value));

@@ -3,7 +3,7 @@
 // with and without checkpoints.
 import { drainGenerator } from '../src/core/history/searching.ts';
 import { ms, type Micros, type NodeId } from '../src/base/units.ts';
-import { COMPARISON_TOPICS } from '../src/features/compare/model/comparison.ts';
+import { COMPARISON_TOPIC_IDS } from '../src/features/compare/model/comparison.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../src/core/sim/config.ts';
 import { DISK_PRESETS } from '../src/core/sim/disk-presets.ts';
 import type { EventRecord } from '../src/core/sim/events.ts';
@@ -11,7 +11,7 @@ import type { WorldInput } from '../src/core/sim/inputs.ts';
 import { protocolReaderOf } from '../src/core/sim/reader.ts';
 import { RunMeter } from '../src/core/metrics/meter.ts';
 import { predictSteadyLoad, predictCapacity } from '../src/core/metrics/performance-model.ts';
-import { measureSweepPoint, type Sweep } from '../src/features/sweep/model/sweep.ts';
+import { measureSweepPoint, type ParameterSweep } from '../src/features/sweep/model/sweep.ts';
 import { makePaxosWorld } from '../src/protocols/paxos/simulation/paxos-world.ts';
 import type { World } from '../src/core/sim/world.ts';
 import { parseArguments, readArgumentsOrExit } from '../src/cli/arguments.ts';
@@ -198,14 +198,14 @@ function disks(): void {
     POLICIES.map(([policy, sync]) => {
       const change = { ...settings, ...sync, clients: 16, thinkMicros: 0, delayMicros: 1_000 };
       const { meter } = runSteadyState(change);
-      const [one, all] = [crashCost(change, 1), crashCost(change, 5)];
+      const [single, all] = [crashCost(change, 1), crashCost(change, 5)];
       return [
         label,
         policy,
         formatNumber(meter.throughput()),
         formatMs(meter.latency().p50Micros),
         formatMs(meter.latency().p99Micros),
-        one.records,
+        single.records,
         all.records,
         all.answered,
       ];
@@ -335,7 +335,7 @@ function recovery(): void {
 /** Rules E1 and E2: a timeout that is too short for the network deposes healthy leaders. */
 function churn(): void {
   const timeouts = [400, 200, 100, 50, 35, 25].map(ms);
-  const sweep: Sweep = {
+  const sweep: ParameterSweep = {
     base: { ...DEFAULT_CONFIG, preVote: false },
     field: 'electionTimeoutMicros',
     values: timeouts,
@@ -364,7 +364,7 @@ function churn(): void {
 }
 
 // If topics or links are given, run only those comparisons.
-const USAGE = `npm run measure -- [TOPIC | LINK …]\n\n  TOPIC  ${COMPARISON_TOPICS.join(', ')}\n  LINK   a link copied in Compare`;
+const USAGE = `npm run measure -- [TOPIC | LINK …]\n\n  TOPIC  ${COMPARISON_TOPIC_IDS.join(', ')}\n  LINK   a link copied in Compare`;
 const requested = readArgumentsOrExit(USAGE, (args) => parseArguments(args, { command: 'measure', allowPositionals: true }).positionals);
 if (requested.length === 0) {
   messagesPerCommand();
@@ -378,8 +378,8 @@ if (requested.length === 0) {
   pauses();
   recovery();
 }
-for (const one of requested.length === 0 ? COMPARISON_TOPICS : requested) {
-  const text = runComparisonReport(one);
+for (const topicOrLink of requested.length === 0 ? COMPARISON_TOPIC_IDS : requested) {
+  const text = runComparisonReport(topicOrLink);
   if (text.ok) console.log(`\n${text.value}`);
   else {
     console.error(text.error);

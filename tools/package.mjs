@@ -5,8 +5,8 @@ import { isAbsolute, relative } from 'node:path';
 import { install, ROOT, run, VITE } from './setup.mjs';
 
 const { npm_lifecycle_event: event, INIT_CWD: startedIn = ROOT } = process.env;
-const way = relative(ROOT, startedIn);
-const startedHere = !way.startsWith('..') && !isAbsolute(way);
+const relativePath = relative(ROOT, startedIn);
+const startedHere = !relativePath.startsWith('..') && !isAbsolute(relativePath);
 
 if (event !== 'prepare' || !startedHere) {
   if (!existsSync(`${ROOT}node_modules/vite`)) install();

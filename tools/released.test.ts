@@ -114,7 +114,7 @@ describe.each(RELEASED)('released texts of engine %i', (engine) => {
     }
   });
 
-  it('challenges pass their submissions', async () => {
+  it('submissions still pass their challenges', async () => {
     for (const { name, path } of filesOf(engine, '.synod', 'assignments/')) {
       const graded = await runCliWithFallback(['grade', path.replace(/synod$/, 'txt'), path]);
       expect(graded, name).toMatchObject({ code: 0, out: expect.stringContaining('passed') });
@@ -122,7 +122,7 @@ describe.each(RELEASED)('released texts of engine %i', (engine) => {
   });
 });
 
-it('released lessons run without mistakes', async () => {
+it('released lessons run without errors', async () => {
   const paths = RELEASED.flatMap((engine) => filesOf(engine, '.md', 'lessons/').map((file) => file.path));
   const { code, out } = await runCliWithFallback(['lesson', ...paths]);
   expect(code, out).toBe(0);

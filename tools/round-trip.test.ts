@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { seedRanges } from '../src/base/tier-testing.ts';
 import { ROUND_TRIP_SCENARIOS, roundTripScenario, roundTripSeed } from './round-trip.ts';
 
-describe('a run that is saved, opened and executed again', () => {
+describe('a run that is saved, reopened and replayed', () => {
   it.each(ROUND_TRIP_SCENARIOS.map((r) => [r.name, r] as const))('has equal digests: %s', { tags: ['slow'] }, (_name, ready) => {
     const { wrong, compared } = roundTripScenario(ready);
     expect([wrong, compared > 0]).toEqual([null, true]);

@@ -124,7 +124,7 @@ class ExpectedContent {
 interface Step {
   readonly tab: Tab;
   readonly expected: ExpectedContent;
-  /** A text that no other step uses. */
+  /** Returns a text that is unique across steps. */
   readonly text: string;
   readonly pick: <T>(items: readonly T[]) => T | undefined;
   readonly closedRun: () => Promise<Parameters<Tab['deleteRunWithUndo']>[0] | undefined>;

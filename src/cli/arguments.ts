@@ -26,7 +26,7 @@ export interface ParsedOption<Name extends string = string> {
 }
 
 export interface ParsedArguments<Name extends string> {
-  /** In the order given, repetitions included. */
+  /** The options in command-line order, including repeated options. */
   readonly options: readonly ParsedOption<Name>[];
   readonly positionals: readonly string[];
 }

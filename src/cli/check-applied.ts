@@ -4,7 +4,7 @@ import { compareResults, ReferenceMachine } from './reference-machine.ts';
 import type { AppliedResult, EventLogHeader, EventLogLine, EventLogLineOf, ViolationReporter } from './event-file.ts';
 
 /** Mutable. Use one instance per run. */
-export class ApplyChecker {
+export class AppliedLogChecker {
   private readonly next = new Map<string, number>();
   private readonly digests = new Map<number, string>();
   private readonly members = new Map<number, string>();

@@ -1,6 +1,6 @@
 // Checks linearizability from event lines alone. For each key, searches for an order of operations, each taking effect between its request
 // and reply, that explains every reply. The search is memoized (Wing and Gong; Lowe).
-import { applyToKey, type KeyState } from './reference-machine.ts';
+import { applyToKey, type ReferenceKeyState } from './reference-machine.ts';
 import type { EventLogLine, EventLogLineOf, Operation, ViolationReporter, Result } from './event-file.ts';
 
 interface Call {
@@ -79,7 +79,7 @@ export class LinearizabilityChecker {
 interface SearchState {
   readonly base: number;
   readonly ahead: readonly number[];
-  readonly item: KeyState;
+  readonly item: ReferenceKeyState;
   /** Number of linearized calls that were answered. */
   readonly answered: number;
 }

@@ -1,5 +1,5 @@
 // `synod check`: checks an event log for safety violations without using the engine.
-import { EventChecker, RULES, type EventCheckResult } from './check-events.ts';
+import { EventChecker, EVENT_LOG_RULES, type EventCheckResult } from './check-events.ts';
 import { EXIT_CODES, type ExitCode, type CliOptions } from './command-line.ts';
 import { readInputLines } from './files.ts';
 import { printStdout } from './output.ts';
@@ -18,7 +18,7 @@ export async function checkCommand({ files, progress }: CliOptions): Promise<Exi
     return checker.finish();
   };
   const { lines, problems, undecided } = await withProgress('check', progress, work, { unit: 'lines', handleSignals: name !== '-' });
-  for (const p of problems) printStdout(`event ${p.event} ${p.rule}: ${p.says} (${RULES[p.rule]})`);
+  for (const p of problems) printStdout(`event ${p.event} ${p.rule}: ${p.says} (${EVENT_LOG_RULES[p.rule]})`);
   for (const key of undecided) printStdout(`The operations on ${key} have too many orders to try.`);
   if (problems.length === 0) printStdout(`${lines} lines; every rule holds.`);
   return problems.length === 0 ? EXIT_CODES.done : EXIT_CODES.found;

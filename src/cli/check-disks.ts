@@ -85,9 +85,9 @@ export class DurabilityChecker {
   }
 
   private restart(node: string, line: EventLogLineOf<'restart'>): void {
-    const { highestSent: said } = this.diskOf(node);
-    if (line.damage === null && compareBallots(line.promised, said) < 0)
-      this.report('durability', line, `${node} comes back with the promise ${line.promised}; it had answered or asked in ${said}.`);
+    const { highestSent } = this.diskOf(node);
+    if (line.damage === null && compareBallots(line.promised, highestSent) < 0)
+      this.report('durability', line, `${node} comes back with the promise ${line.promised}; it had answered or asked in ${highestSent}.`);
   }
 
   private send(line: EventLogLineOf<'send'>): void {

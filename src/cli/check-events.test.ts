@@ -9,14 +9,14 @@ import { runSeed } from '../core/search/run-seed.ts';
 import { EventLinesWriter } from '../protocols/paxos/exports/event-lines.ts';
 import { executeLinearRun, type LinearRun } from '../core/trace/exports/replay-events.ts';
 import { writeExportLines } from '../core/trace/exports/writer.ts';
-import { checkEvents, RULES, type EventCheckResult } from './check-events.ts';
+import { checkEvents, EVENT_LOG_RULES, type EventCheckResult } from './check-events.ts';
 
 const checkRun = (course: LinearRun): EventCheckResult =>
   checkEvents(writeExportLines(new EventLinesWriter(course.header), executeLinearRun(course)));
 
-describe('clean runs', () => {
+describe('runs with all rules on', () => {
   for (const { seeds, label, tags } of seedRanges({ quick: 2, slow: 6, soak: 40 }))
-    it(`of random worlds with random faults pass every rule: ${label}`, { tags }, () => {
+    it(`pass every check in random worlds with random faults: ${label}`, { tags }, () => {
       for (const seed of seeds) expect([seed, checkRun(runSeed(seed)).problems]).toEqual([seed, []]);
     });
 
@@ -68,7 +68,7 @@ const EXPECTED_VIOLATIONS: readonly (readonly [name: PaxosSwitchName, rule: stri
 
 describe('worlds with a disabled rule', () => {
   for (const [name, rule, firstSeed = 1] of EXPECTED_VIOLATIONS)
-    it(`${name} is caught: ${RULES[rule]}`, () => {
+    it(`${name} is caught: ${EVENT_LOG_RULES[rule]}`, () => {
       const found = new Set<string>();
       for (let seed = firstSeed; seed < firstSeed + 40 && !found.has(rule); seed++) {
         const run = runSeed(seed, { switches: [name], maxEvents: 1500 });
@@ -126,7 +126,7 @@ describe('a lease with a disabled rule', () => {
   it.each([
     ['no-drift-bound', slowClockLease],
     ['follow-old-leader', lateHeartbeat],
-  ] as const)(`%s is caught: ${RULES['linearizability']}`, (name, scenario) => {
+  ] as const)(`%s is caught: ${EVENT_LOG_RULES['linearizability']}`, (name, scenario) => {
     for (const [broken, rules] of [
       [`break=${name}`, ['linearizability']],
       ['', []],
@@ -145,7 +145,7 @@ describe('a lease with a disabled rule', () => {
   });
 });
 
-// Two of three nodes have voted for x in one ballot, the third for y in a higher one, which no leader that knows the rules can have proposed.
+// Two of three nodes voted for x in one ballot. The third voted for y in a higher ballot, which no correct leader could have proposed.
 const vote = (round: number, node: number, value: string): DiskRecord => ({
   type: 'vote',
   ballot: { round, node },

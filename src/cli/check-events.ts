@@ -1,6 +1,6 @@
 // Safety checker for event logs (docs/reference/event-lines.md). It shares no code with the engine, so tests can use it as an independent
 // oracle. Also backs `synod check`.
-import { ApplyChecker } from './check-applied.ts';
+import { AppliedLogChecker } from './check-applied.ts';
 import { BallotChecker } from './check-ballots.ts';
 import { LinearizabilityChecker } from './check-clients.ts';
 import { DurabilityChecker } from './check-disks.ts';
@@ -9,7 +9,7 @@ import { parseEventLogHeader, parseEventLogLine, type EventLogHeader, type RuleV
 export type { RuleViolation } from './event-file.ts';
 
 /** A one-sentence description of each rule, by rule name. */
-export const RULES: Readonly<Record<string, string>> = {
+export const EVENT_LOG_RULES: Readonly<Record<string, string>> = {
   format: 'The first line is a header, every line is JSON, and the numbers rise.',
   'promise-order': 'A node promises and votes in no ballot below one that it has promised.',
   'sent-before-sync': 'A Promise, a Prepare and an Accepted leave when their record is synced.',
@@ -93,7 +93,7 @@ function makeCheckers(header: EventLogHeader, report: ViolationReporter) {
   const ballots = new BallotChecker(header, report);
   const disks = new DurabilityChecker(header, report, (node, record, line) => ballots.onDurable(node, record, line));
   ballots.begin();
-  const applied = new ApplyChecker(header, report);
+  const applied = new AppliedLogChecker(header, report);
   const clients = new LinearizabilityChecker(report);
   const startsFromDisks = header.disks?.some((rows) => rows.length > 1) ?? false;
   const finish = (): readonly string[] => {

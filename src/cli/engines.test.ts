@@ -75,7 +75,7 @@ describe('a lesson', () => {
   it.each([
     [ENGINE_VERSION, ':22: “candidacy n2” did not come'],
     [99, 'Engine 99 is unknown'],
-  ])('has a mistake if it names engine %i', async (engine, mistake) =>
+  ])('is invalid if it specifies engine %i', async (engine, mistake) =>
     expect(await runCli(['lesson', '-'], lessonForEngine3(`- Engine: ${engine}`))).toMatchObject({
       code: 1,
       out: expect.stringContaining(mistake),
@@ -87,5 +87,5 @@ it.each(['run', 'show', 'explore', 'scenario'])('%s rejects an unknown engine', 
   expect(await runCli([command, '-'], 'engine 99\n')).toEqual({ code: 3, out: '', err: expect.stringContaining('Engine 99 is unknown') }),
 );
 
-it('other tests cannot use the fallback unnoticed', () =>
+it('an unexpected engine fallback fails a test', () =>
   expect(runCli(['run', '-'], NEEDS_ENGINE_3)).rejects.toThrow('relies on the fallback'));

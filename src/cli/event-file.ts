@@ -166,7 +166,7 @@ export interface RuleViolation {
   readonly says: string;
 }
 
-export type ViolationReporter = (rule: string, line: Pick<EventLogLine, 'event'>, says: string) => void;
+export type ViolationReporter = (rule: string, line: Pick<EventLogLine, 'event'>, message: string) => void;
 
 /** Orders ballots by number, then by owner, so that `n10` is above `n9`. `none` is the lowest. */
 export function compareBallots(a: Ballot, b: Ballot): number {

@@ -43,7 +43,7 @@ export const placeholderSubmission = (path: string, refusal: string): Submission
   inputIndex: -1,
 });
 
-/** A named argument may also be a ready world, a pipe, or a scenario without a `title` or `cluster` line. */
+/** A named argument may also be a built-in world, a pipe, or a scenario without a `title` or `cluster` line. */
 function readNamed(file: SubmissionFile): SubmissionFile {
   if (file.text !== null) return file;
   try {

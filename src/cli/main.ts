@@ -10,7 +10,7 @@ type CommandHandler = (o: CliOptions) => Promise<ExitCode>;
 
 const COMMAND_LOADERS: Readonly<Record<CliCommandName, () => Promise<CommandHandler>>> = {
   lab: async () => (await import('./lab-command.ts')).labCommand,
-  run: async () => (await import('./run-command.ts')).runCommand,
+  run: async () => (await import('./run-command.ts')).runScenarioCommand,
   verify: async () => (await import('./verify-show-commands.ts')).verifyCommand,
   export: async () => (await import('./export-command.ts')).exportCommand,
   show: async () => (await import('./verify-show-commands.ts')).showCommand,

@@ -3,13 +3,13 @@
 import type { AppliedResult, Command, Entry, Operation, Result } from './event-file.ts';
 
 /** State of one key. `value` is undefined if the key is absent; the version survives deletion. */
-export interface KeyState {
+export interface ReferenceKeyState {
   readonly value: string | undefined;
   readonly version: number;
 }
 
 /** Returns the key's new state and the result of the operation. */
-export function applyToKey(item: KeyState, o: Operation): { readonly item: KeyState; readonly result: Result } {
+export function applyToKey(item: ReferenceKeyState, o: Operation): { readonly item: ReferenceKeyState; readonly result: Result } {
   const present = item.value !== undefined;
   const visibleVersion = present ? item.version : 0;
   const next = item.version + 1;
@@ -23,7 +23,7 @@ export function applyToKey(item: KeyState, o: Operation): { readonly item: KeySt
 /** Applies each chosen entry once, in slot order. Mutable; do not share. */
 export class ReferenceMachine {
   slot = 0;
-  private readonly items = new Map<string, KeyState>();
+  private readonly items = new Map<string, ReferenceKeyState>();
   private readonly sessions = new Map<number, { readonly sequence: number; readonly result: Result }>();
 
   run(entry: Entry): readonly AppliedResult[] {

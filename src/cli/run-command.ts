@@ -38,7 +38,7 @@ interface ScenarioTrace {
 type Step = RunCursor['moment'] & { readonly record: AnyEventRecord };
 
 /** Executes a scenario, continues to `--until`, and writes the trace. */
-export async function runCommand({ files, seed, until, out, progress }: CliOptions): Promise<ExitCode> {
+export async function runScenarioCommand({ files, seed, until, out, progress }: CliOptions): Promise<ExitCode> {
   const printed: string[] = [];
   const options = { seed: seed ?? undefined, print: (line: string) => printed.push(sanitizeForTerminal(line)) };
   const choice = await engineForScenario(readInputSource(files[0]!), options).catch((error: unknown) => {

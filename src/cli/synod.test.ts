@@ -126,7 +126,7 @@ describe('npm run synod', () => {
     expect(await runCli(['show', folder])).toMatchObject({ code: 3, err: expect.stringContaining('is a folder; expected a file') });
   });
 
-  it('checks lessons, and names the line of each mistake', async () => {
+  it('validates lessons and reports the line of each error', async () => {
     const lesson = `# One vote\n\n## A vote\n\n\`\`\`\ncluster 3 exact\ntimeout n1\nrun until leader n1\n\`\`\`\n\nn1 leads.\n`;
     writeFileSync(at('good.md'), `\ufeff${lesson.replaceAll('\n', '\r\n')}`, 'utf16le');
     writeFileSync(at('bad.md'), lesson.replace('run until leader n1', 'run until leader n3 within 1s'));
@@ -182,7 +182,7 @@ describe('npm run synod', () => {
     expect(readdirSync(folder)).toEqual(before);
   });
 
-  it('writes through a link and to a device, and replaces neither', async () => {
+  it('writes through a symbolic link and to a device without replacing them', async () => {
     writeFileSync(at('real'), 'old');
     symlinkSync(at('real'), at('link'));
     expect((await runCli(['run', 'world:calm', '--out', at('link')])).code).toBe(0);

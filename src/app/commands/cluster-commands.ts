@@ -2,7 +2,7 @@
 import { Copy, Hand, HardDriveUpload, Hourglass, MailCheck, Pause, Power, PowerOff, Trash2, Unlink, Waypoints } from 'lucide-react';
 import { focusWhenRendered } from '../../ui/kit/focus-target.ts';
 import * as actions from '../../ui/state/actions.ts';
-import type { Command } from '../../ui/state/commands.ts';
+import type { AppCommand } from '../../ui/state/commands.ts';
 import { latestFrame } from '../../ui/state/frame-source.ts';
 import { showNotice, useRunState } from '../../ui/state/run-state.ts';
 import { crashAtNextWrite } from '../../ui/state/run-until.ts';
@@ -103,7 +103,7 @@ export const CLUSTER_COMMANDS = {
       focusWhenRendered('command', 'field');
     },
   },
-} satisfies Record<string, Command>;
+} satisfies Record<string, AppCommand>;
 
 function crashLeader(): Promise<void> | void {
   const leader = latestFrame()?.leader ?? null;
@@ -119,7 +119,7 @@ function toggleNodePause(id: number): Promise<void> {
   return paused ? actions.resumeNode(id) : actions.pauseNode(id);
 }
 
-function onNode(action: (node: number) => Promise<void>): Command['run'] {
+function onNode(action: (node: number) => Promise<void>): AppCommand['run'] {
   return (target) => {
     const { selection } = useUiState.getState();
     const id = target ?? useRunState.getState().frame?.nodes.find((n) => selection?.kind === 'node' && n.id === selection.node)?.id;
@@ -128,7 +128,7 @@ function onNode(action: (node: number) => Promise<void>): Command['run'] {
   };
 }
 
-function onMessage(action: (flight: number) => Promise<void>): Command['run'] {
+function onMessage(action: (flight: number) => Promise<void>): AppCommand['run'] {
   return (target) => {
     const { selection } = useUiState.getState();
     const id = target ?? useRunState.getState().frame?.flights.find((f) => selection?.kind === 'flight' && f.id === selection.flight)?.id;

@@ -3,7 +3,7 @@ import { Download, FolderOpen, Globe, Keyboard, Link } from 'lucide-react';
 import { focusNextRegion } from '../../ui/kit/focus-target.ts';
 import { openFilePicker } from '../../ui/kit/HiddenFileInput.tsx';
 import { copyRunLink, saveRunAsFile } from '../../ui/state/actions.ts';
-import type { Command } from '../../ui/state/commands.ts';
+import type { AppCommand } from '../../ui/state/commands.ts';
 import { cycleTheme, openDialog, toggleDrawer } from '../../ui/state/ui-state.ts';
 import { listRailItems } from '../shell/drawer-groups.ts';
 
@@ -25,7 +25,7 @@ export const PAGE_COMMANDS = {
     shortcut: { key: '?', group: 'Page', description: 'This list of keys' },
     run: () => openDialog('keys'),
   },
-} satisfies Record<string, Command>;
+} satisfies Record<string, AppCommand>;
 
 function toggleRailDrawer(position = 1): void {
   const item = listRailItems(false)[position - 1];

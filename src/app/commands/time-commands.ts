@@ -12,7 +12,7 @@ import {
   togglePlay,
   undo,
 } from '../../ui/state/actions.ts';
-import { isRunReady, type Command } from '../../ui/state/commands.ts';
+import { isRunReady, type AppCommand } from '../../ui/state/commands.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
 import { openDialog } from '../../ui/state/ui-state.ts';
 
@@ -117,4 +117,4 @@ export const TIME_COMMANDS = {
     isEnabled: ({ run }) => run !== null && run.canUndo && !run.readOnly,
     run: undo,
   },
-} satisfies Record<string, Command>;
+} satisfies Record<string, AppCommand>;

@@ -3,7 +3,7 @@ import { sortByArrival } from '../../core/view/flight-layout.ts';
 import type { FlightFrame } from '../../core/view/frame.ts';
 import { focusWhenRendered } from '../../ui/kit/focus-target.ts';
 import { selectItem } from '../../ui/state/actions.ts';
-import { runCommand, type Command } from '../../ui/state/commands.ts';
+import { runCommand, type AppCommand } from '../../ui/state/commands.ts';
 import { latestFrame } from '../../ui/state/frame-source.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
 import { closeDrawer, setPanelOpen, showOnPhone, showSideView, useUiState, type SelectedItem } from '../../ui/state/ui-state.ts';
@@ -27,7 +27,7 @@ export const VIEW_COMMANDS = {
   },
   filter: { label: 'Filter the events', shortcut: { key: '/', group: 'Looking', exitsEmbed: true }, run: focusEventFilter },
   clear: { label: 'Close, or select nothing', shortcut: { key: 'Escape', group: 'Looking' }, run: handleEscape },
-} satisfies Record<string, Command>;
+} satisfies Record<string, AppCommand>;
 
 function toggleDiagram(): void {
   const { closed, beside } = useUiState.getState();

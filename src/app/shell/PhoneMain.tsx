@@ -13,7 +13,7 @@ import { EventList, GuidePanel, Inspector, PanelPlaceholder, StageHints } from '
 import { firstTabOf } from './drawer-groups.ts';
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import { useActiveGuide } from '../../ui/state/active-guide.ts';
-import type { Guide } from '../../ui/state/feature-hooks.ts';
+import type { FeatureGuide } from '../../ui/state/feature-hooks.ts';
 import './phone.css';
 
 const LogGrid = lazyComponent(async () => (await import('../../ui/panels/log/LogGrid.tsx')).LogGrid);
@@ -118,7 +118,7 @@ function PhoneTabs<Name extends PanelName>({ label, names, value, onChange }: Ph
 }
 
 /** Shows the guide, with a tab for the inspector once something is selected. */
-function GuideTabs({ guide }: { readonly guide: Guide }) {
+function GuideTabs({ guide }: { readonly guide: FeatureGuide }) {
   const selected = useUiState((c) => c.selection !== null);
   const details = useUiState((c) => c.phoneTab === 'inspector') && selected;
   return (

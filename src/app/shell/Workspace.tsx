@@ -14,7 +14,7 @@ import { PANEL_TITLES } from './PanelsMenu.tsx';
 import { usePanelLayout } from './use-panel-layout.ts';
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import { useActiveGuide } from '../../ui/state/active-guide.ts';
-import type { Guide } from '../../ui/state/feature-hooks.ts';
+import type { FeatureGuide } from '../../ui/state/feature-hooks.ts';
 import { listFeatureHooks } from '../../ui/state/feature-registry.ts';
 import './workspace.css';
 
@@ -66,7 +66,7 @@ export function Workspace({ mode }: { readonly mode: LayoutMode }) {
 }
 
 interface PanelsProps {
-  readonly guide: Guide | null;
+  readonly guide: FeatureGuide | null;
   readonly open: OpenPanels;
 }
 
@@ -117,7 +117,7 @@ function Stacked({ guide, open }: PanelsProps) {
   );
 }
 
-function GuideWithPanels({ guide, open }: PanelsProps & { readonly guide: Guide }) {
+function GuideWithPanels({ guide, open }: PanelsProps & { readonly guide: FeatureGuide }) {
   const showSide = hasSidePanels(open);
   const { key, ...sizes } = usePanelLayout('read', ['lesson', showSide ? 'side' : ''].filter(Boolean));
   return (
@@ -135,7 +135,7 @@ function GuideWithPanels({ guide, open }: PanelsProps & { readonly guide: Guide 
   );
 }
 
-export function GuidePanel({ guide }: { readonly guide: Guide }) {
+export function GuidePanel({ guide }: { readonly guide: FeatureGuide }) {
   return (
     <PanelBoundary key={guide.tabLabel} onClose={guide.close}>
       <guide.Panel />

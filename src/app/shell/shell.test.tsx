@@ -44,7 +44,7 @@ afterEach(async () => {
 describe('an error in one part of the page', () => {
   const panels = ['Stage', 'LogPanel', 'EventList', 'LessonPlayer', 'HelpDrawer'];
 
-  it.each(panels)('stays inside %s, which can be tried again', async (name) => {
+  it.each(panels)('is contained in %s, which offers a retry', async (name) => {
     broken.add(name);
     useUiState.setState({ drawer: 'help', lesson: 'gaps', closed: [] });
     renderShell();

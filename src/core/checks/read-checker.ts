@@ -86,22 +86,27 @@ export class ReadChecker {
 
   onWorldNote(n: WorldNote<AnyProtocol>, event: EventNumber): void {
     if (n.kind === 'invoke' && n.attempt === 1) {
-      const told = this.told.get(n.operation.key);
-      this.asked.set(n.session, { sequence: n.sequence, key: n.operation.key, since: told?.slot ?? 0, sinceEvent: told?.event ?? -1 });
+      const acknowledged = this.told.get(n.operation.key);
+      this.asked.set(n.session, {
+        sequence: n.sequence,
+        key: n.operation.key,
+        since: acknowledged?.slot ?? 0,
+        sinceEvent: acknowledged?.event ?? -1,
+      });
     } else if (n.kind === 'answered' && n.mode !== 'stale') this.recordSeenState(n.operation.key, n.result, event);
   }
 
   /** I10: checks the reply to a read that bypassed the log. */
   onReply(node: NodeId, m: ClientReply, event: EventNumber, tried: CheckCounts): InvariantFinding | null {
     if (m.mode === 'log') return null;
-    const asked = this.asked.get(m.session);
-    if (asked === undefined || asked.sequence !== m.sequence) return null;
+    const pendingRead = this.asked.get(m.session);
+    if (pendingRead === undefined || pendingRead.sequence !== m.sequence) return null;
     tried.I10!++;
-    const list = this.versions.get(asked.key) ?? [];
+    const list = this.versions.get(pendingRead.key) ?? [];
     const shown = stateAt(list, m.appliedIndex);
-    if (shown !== 'forgotten' && !matchesState(m.result, shown)) return impossibleStateFinding(node, m, event, asked, shown);
-    if (m.mode === 'stale' || shown === 'forgotten' || (shown?.slot ?? 0) >= asked.since) return null;
-    return staleReadFinding(node, m, event, asked, list);
+    if (shown !== 'forgotten' && !matchesState(m.result, shown)) return impossibleStateFinding(node, m, event, pendingRead, shown);
+    if (m.mode === 'stale' || shown === 'forgotten' || (shown?.slot ?? 0) >= pendingRead.since) return null;
+    return staleReadFinding(node, m, event, pendingRead, list);
   }
 
   /**
@@ -185,7 +190,7 @@ function impossibleStateFinding(
   node: NodeId,
   m: ClientReply,
   event: EventNumber,
-  asked: OutstandingRequest,
+  pendingRead: OutstandingRequest,
   shown: KeyVersion | undefined,
 ): InvariantFinding {
   const stateText = shown === undefined || shown.value === undefined ? 'is absent' : `is ${shown.value}, version ${shown.version}`;
@@ -195,7 +200,7 @@ function impossibleStateFinding(
     m.appliedIndex,
     `A read shows a state that the log never gave.`,
     replyFact(node, m, event),
-    `After slot ${m.appliedIndex} ${asked.key} ${stateText}.`,
+    `After slot ${m.appliedIndex} ${pendingRead.key} ${stateText}.`,
   );
 }
 
@@ -203,17 +208,17 @@ function staleReadFinding(
   node: NodeId,
   m: ClientReply,
   event: EventNumber,
-  asked: OutstandingRequest,
+  pendingRead: OutstandingRequest,
   list: readonly KeyVersion[],
 ): InvariantFinding {
-  const newer = list.findLast((v) => v.slot === asked.since);
-  const state = newer === undefined ? `the state after slot ${asked.since}` : `version ${newer.version}, from slot ${newer.slot}`;
+  const newer = list.findLast((v) => v.slot === pendingRead.since);
+  const state = newer === undefined ? `the state after slot ${pendingRead.since}` : `version ${newer.version}, from slot ${newer.slot}`;
   return makeFinding(
     'I10',
     [node],
-    asked.since,
+    pendingRead.since,
     `A read shows an older state than one that a client had been told of before the read was sent.`,
-    `${formatEventPrefix(asked.sinceEvent)} a client had been told of ${asked.key} in ${state}.`,
+    `${formatEventPrefix(pendingRead.sinceEvent)} a client had been told of ${pendingRead.key} in ${state}.`,
     replyFact(node, m, event),
   );
 }

@@ -11,9 +11,9 @@ import { PAXOS_CHECK_TITLES } from '../../protocols/paxos/checks/titles.ts';
 import { PaxosChecks } from '../../protocols/paxos/checks/paxos-checks.ts';
 import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 
-describe('every switch is caught', () => {
+describe('every rule switch causes a detected violation', () => {
   for (const name of PAXOS_SWITCH_NAMES)
-    it.each(Object.entries(PAXOS_VIOLATION_SEEDS[name].byInvariant))(`${name}: by %s alone, in seed %i`, (id, seed) => {
+    it.each(Object.entries(PAXOS_VIOLATION_SEEDS[name].byInvariant))(`${name}: detected by %s on its own, in seed %i`, (id, seed) => {
       expect(runSeed(seed, { ...SEARCH_DEFAULTS, switches: [name], only: [id] }).violation?.invariant).toBe(id);
     });
 

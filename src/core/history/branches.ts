@@ -14,7 +14,7 @@ export interface ForkPoint {
 }
 
 /** The branches of a run, with their IDs, names and parents. Owned by the timeline, which manages the simulation states. */
-export class BranchTree {
+export class RunBranches {
   private readonly byId = new Map<number, Branch>();
   private nextId = 1;
 

@@ -1,14 +1,14 @@
 // On-demand linearizability check (I10) for any point in a run. It replays the run to collect the client history.
 import { clientOfSession, type Command } from '../../protocols/common/entry.ts';
 import type { DiskRow, RunHeader } from '../sim/inputs.ts';
-import { checkOperationsLinearizable, type LinearizabilityReport } from '../checks/linearizability/check.ts';
+import { checkOperationsLinearizable, type LinearizabilityResult } from '../checks/linearizability/check.ts';
 import { ABSENT_KEY_STATE } from '../checks/linearizability/key-model.ts';
 import { ClientHistory, MAX_HISTORY_OPERATIONS, type ClientOperation } from '../checks/linearizability/client-history.ts';
 import { replayEventRange } from './searching.ts';
 import type { Timeline } from './timeline.ts';
 
 /** A linearizability result, with counts of the operations that were not checked. */
-export interface CheckedClientHistory extends LinearizabilityReport {
+export interface CheckedClientHistory extends LinearizabilityResult {
   /** Number of stale-mode reads. They guarantee only a prefix of the log (Q5). */
   readonly stale: number;
   /** Number of old operations dropped from the history. */

@@ -35,7 +35,7 @@ export class Moment {
     return new Moment(world, makeInvariantChecks(world), makeCounters());
   }
 
-  /** Events executed so far. */
+  /** The number of events executed so far. */
   get event(): EventNumber {
     return this.world.events;
   }

@@ -11,7 +11,7 @@ export const FIRST_BRANCH_NAME = 'First run';
 export interface RunBranch {
   readonly id: number;
   readonly name: string;
-  /** Null for the first branch. */
+  /** The parent branch, or null for the root branch. */
   readonly parent: number | null;
   readonly forkEvent: EventNumber;
   /** Number of events executed on the branch. */

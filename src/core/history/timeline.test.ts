@@ -49,7 +49,7 @@ describe('seeking', () => {
     expect(t.atTip).toBe(true);
   });
 
-  it('leaves the tip as it was', () => {
+  it('does not change the tip', () => {
     const t = makeTestTimeline();
     advanceTimeline(t, 2000);
     const digest = t.live.world.digest();

@@ -20,7 +20,7 @@ import {
   ownJournal,
   type Branch,
 } from './branch.ts';
-import { BranchTree, findForkParent } from './branches.ts';
+import { RunBranches, findForkParent } from './branches.ts';
 import { PERSIST_INTERVAL_EVENTS, KeyframeIndex, type Keyframe } from './keyframes.ts';
 import { Moment } from './moment.ts';
 import type { SavedBranchState } from './saved-branch.ts';
@@ -34,7 +34,7 @@ export type { JournaledAction, TimelineObserver, TimelineOptions } from './timel
 export class Timeline {
   readonly header: RunHeader;
   readonly annotations: AnnotationStore;
-  readonly branches = new BranchTree();
+  readonly branches = new RunBranches();
   current: Branch;
   /** The state at the tip of the current branch. */
   live: Moment;
@@ -225,9 +225,9 @@ export class Timeline {
 
   /** Number of user inputs on all branches. */
   get userInputCount(): number {
-    let acts = 0;
-    for (const b of this.branches.all()) acts += this.userInputCountOf(b);
-    return acts;
+    let actionCount = 0;
+    for (const b of this.branches.all()) actionCount += this.userInputCountOf(b);
+    return actionCount;
   }
 
   /** Number of user inputs on one branch, excluding inherited ones. */
@@ -262,7 +262,7 @@ export class Timeline {
 
   // Branches
 
-  /** Makes the branch current, at its tip. */
+  /** Switches to the branch and moves to its tip. */
   switchTo(id: number): Result<null> {
     const target = this.branches.get(id);
     if (target === undefined) return errorResult(`There is no branch ${id}.`);

@@ -47,15 +47,15 @@ function capacities(c: WorldConfig): Readonly<Record<'window' | 'processor' | 'n
  * The factor that limits throughput under steady load. For closed-loop clients, this is the largest part of their wait. `load` means that
  * the clients offer no more work.
  */
-export type Bottleneck = 'window' | 'processor' | 'network' | 'disk' | 'delay' | 'sync' | 'load';
+export type ThroughputBottleneck = 'window' | 'processor' | 'network' | 'disk' | 'delay' | 'sync' | 'load';
 
 /** Returns null if the model makes no prediction for this configuration. */
-export function findBottleneck(c: WorldConfig): Bottleneck | null {
+export function findBottleneck(c: WorldConfig): ThroughputBottleneck | null {
   const { perSecond } = predictSteadyLoad(c);
   if (perSecond === null || c.clients === 0) return null;
   if (c.election !== 'basic') {
     const [name, max] = Object.entries(capacities(c)).reduce((lowest, candidate) => (candidate[1] < lowest[1] ? candidate : lowest));
-    if (perSecond >= max) return name as Bottleneck;
+    if (perSecond >= max) return name as ThroughputBottleneck;
   }
   const { sync } = decidingVote(c);
   const wait = 2 * c.delayMicros + predictCapacity(c).commitMicros;

@@ -49,7 +49,7 @@ describe('event descriptions', () => {
     expect(text).toBe(readFileSync(path, 'utf8'));
   });
 
-  it('cover every kind of note, of happening and of input', () => {
+  it('cover every kind of node note, world note and input', () => {
     const kinds = new Set<string>();
     const inputs = new Set<string>();
     for (const play of TEST_SCRIPTS)

@@ -82,7 +82,7 @@ export function firstCommandName(entry: Entry): string {
 }
 
 /** Formats an ordinal: words up to `sixth`, then `7th` and so on. */
-export const formatOrdinal = (n: number): string => ['zeroth', 'first', 'second', 'third', 'fourth', 'fifth', 'sixth'][n] ?? `${n}th`;
+export const formatOrdinalWord = (n: number): string => ['zeroth', 'first', 'second', 'third', 'fourth', 'fifth', 'sixth'][n] ?? `${n}th`;
 
 export const routineSentence = (
   text: string,

@@ -85,7 +85,7 @@ function consumeSimpleCondition(words: TokenReader): Condition {
       const slot = words.slot();
       const content = consumeContent(words);
       const where = words.takeIf('in', 'fact') ? null : consumeWhere(words);
-      // With a value and no node, the votes on the disks decide.
+      // A condition with a value but no node is evaluated against the votes on the disks.
       const inFact = where === null || (where === 'somewhere' && content !== null);
       return inFact ? { kind: 'chosen-in-fact', slot, content } : { kind: 'chosen', slot, content, where };
     }

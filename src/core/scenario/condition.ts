@@ -8,7 +8,7 @@ import { type Vote, sameBallot, type Ballot } from '../../protocols/common/ballo
 import type { Violation, AnyEventRecord } from '../sim/events.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import { isConfiguredWitness } from '../sim/quorums.ts';
-import { protocolReaderOf, type Membership, type ProtocolReader } from '../sim/reader.ts';
+import { protocolReaderOf, type MembershipStatus, type ProtocolReader } from '../sim/reader.ts';
 import type { AnySimNode } from '../sim/sim-node.ts';
 import type { AnyWorld } from '../sim/world.ts';
 import { syncedVotes } from '../sim/disk.ts';
@@ -66,7 +66,7 @@ export type Condition =
   /** The node's newest configuration has exactly these members and governs its next slot. */
   | { readonly kind: 'governs'; readonly members: readonly NodeId[]; readonly where: NodeScope }
   /** The node's own view of its membership: member of an active configuration, learner, or removed. */
-  | { readonly kind: 'membership'; readonly node: NodeId; readonly is: Membership }
+  | { readonly kind: 'membership'; readonly node: NodeId; readonly is: MembershipStatus }
   /** The node holds a lease and may serve reads locally. */
   | { readonly kind: 'lease'; readonly node: NodeId | null }
   | { readonly kind: 'disk-is-full'; readonly node: NodeId }

@@ -26,7 +26,7 @@ describe('the engine line', () => {
     expect(read.ok && JSON.parse(writeScenarioJson(read.value))).toMatchObject({ engine: 3 });
   });
 
-  it('of an embedded scenario does not belong to the challenge', () => {
+  it('in an embedded scenario does not apply to the challenge', () => {
     expect(declaredEngineVersion('goal leader\nfrom below\nengine 3\ncluster 3')).toBeNull();
     expect(declaredEngineVersion('engine 4\ngoal leader\nfrom below\nengine 3\ncluster 3')).toBe(4);
   });

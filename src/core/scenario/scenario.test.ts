@@ -60,28 +60,28 @@ describe('scenario errors', () => {
     ['constructor', 'Line 1: found “constructor”; expected a directive'],
     [`# ${'x'.repeat(200_001)}`, 'The scenario has 200003 characters; expected at most 200000.'],
     ['step\n'.repeat(2_001), 'The scenario has 2001 directives; expected at most 2000.'],
-  ])('%#: %s', (text, says) => {
-    expect(parseErrorOf(text)).toContain(says);
+  ])('%#: %s', (text, errorOf) => {
+    expect(parseErrorOf(text)).toContain(errorOf);
   });
 
   it('fails to open a scenario that cannot continue and reports the line', { tags: ['slow'] }, () => {
-    const says = (text: string): string => {
+    const errorOf = (text: string): string => {
       const o = openScenario(text);
       return o.ok ? '' : o.error;
     };
-    expect(says('cluster 3\nrestart n1')).toBe('Line 2: n1 is up; expected it to be crashed.');
-    expect(says('cluster 3\ndrop Accept 4')).toBe('Line 2: No message “Accept 4” is under way at 0.000 ms.');
-    expect(says('cluster 3\nexpect leader n2')).toBe('Line 2: “leader n2” does not hold at 0.000 ms.');
+    expect(errorOf('cluster 3\nrestart n1')).toBe('Line 2: n1 is up; expected it to be crashed.');
+    expect(errorOf('cluster 3\ndrop Accept 4')).toBe('Line 2: No message “Accept 4” is under way at 0.000 ms.');
+    expect(errorOf('cluster 3\nexpect leader n2')).toBe('Line 2: “leader n2” does not hold at 0.000 ms.');
     const chosen =
       'cluster 3 exact election=lazy\ntimeout n1\nrun until leader n1\ncommand v=x to n1\nrun until chosen 1 in fact\nexpect chosen 1';
-    expect(says(`${chosen} v=x`)).toBe('');
-    expect(says(chosen)).toMatch(/By the votes on the disks it is chosen; .* “chosen 1 in fact” holds\.$/);
-    expect(says(`${chosen} v=y`)).toMatch(/does not hold at [\d.]+ ms\.$/);
-    expect(says('cluster 1 exact\nrun until gap 4 within 1s')).toContain('Line 2: “gap 4” did not come within 1s');
-    expect(says('cluster 1 exact election=lazy\ndrop next Accept')).toBe(
+    expect(errorOf(`${chosen} v=x`)).toBe('');
+    expect(errorOf(chosen)).toMatch(/By the votes on the disks it is chosen; .* “chosen 1 in fact” holds\.$/);
+    expect(errorOf(`${chosen} v=y`)).toMatch(/does not hold at [\d.]+ ms\.$/);
+    expect(errorOf('cluster 1 exact\nrun until gap 4 within 1s')).toContain('Line 2: “gap 4” did not come within 1s');
+    expect(errorOf('cluster 1 exact election=lazy\ndrop next Accept')).toBe(
       'Line 2: No message “Accept” was sent: nothing is scheduled any more after 395.745 ms.',
     );
-    expect(says('cluster 3\nrun until applied 100000 on n1')).toContain('within 100000 events');
+    expect(errorOf('cluster 3\nrun until applied 100000 on n1')).toContain('within 100000 events');
   });
 });
 

@@ -161,11 +161,11 @@ describe('inserting a word', () => {
     expect(directives.filter((name) => !LINES.some(([first]) => first === name))).toEqual(['title', 'about', 'try', 'group']);
   });
 
-  it('that is not in the language is always rejected', () => {
+  it('is always rejected if the word is not a keyword', () => {
     expect(LINES.flatMap((line) => insertions(line, 'banana')).filter((line) => parse(line) !== null)).toEqual([]);
   });
 
-  it('of the language changes the meaning or is rejected', () => {
+  it('changes the meaning or is rejected if the word is a keyword', () => {
     const argument = fc.constantFrom(...LINES.flatMap((line) => line.slice(line[0] === 'expect' ? 2 : 1)));
     fc.assert(
       fc.property(fc.constantFrom(...LINES), argument, (line, word) => {

@@ -4,7 +4,7 @@ import { randomBelow, randomChance, pickRandom, type RandomStream } from '../../
 import type { ClientId, Micros, NodeId, SessionId } from '../../base/units.ts';
 import { USER_CLIENT_ID } from '../../base/units.ts';
 import { makeSessionId, type Operation, type OperationResult } from '../../protocols/common/entry.ts';
-import type { ReadMode, Redirect, ClientReply } from '../../protocols/common/client-messages.ts';
+import type { ReadMode, RedirectMessage, ClientReply } from '../../protocols/common/client-messages.ts';
 import type { WorldConfig } from './config.ts';
 import type { AnyWorld } from './world.ts';
 
@@ -143,7 +143,7 @@ export function onClientReply(world: AnyWorld, s: SimSession, m: ClientReply): v
 }
 
 /** Follows a redirect. If no leader is known, waits and then tries the next node. */
-export function onClientRedirect(world: AnyWorld, s: SimSession, m: Redirect): void {
+export function onClientRedirect(world: AnyWorld, s: SimSession, m: RedirectMessage): void {
   if (s.operation === null || m.sequence !== s.sequence) return;
   world.note({ kind: 'redirected', client: s.client, session: s.id, sequence: s.sequence, leader: m.leader });
   if (m.leader === 0 || m.leader === s.to) {

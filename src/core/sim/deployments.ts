@@ -1,7 +1,7 @@
 // Region presets, and timeouts suited to high-latency links.
 import { ms, type Micros } from '../../base/units.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from './config.ts';
-import type { NumberField } from './field-spec.ts';
+import type { NumberFieldSpec } from './field-spec.ts';
 import { CONFIG_FIELDS } from './fields.ts';
 import { maxLinkDelay } from './regions.ts';
 
@@ -29,7 +29,7 @@ export function suggestLongerTimeouts(config: WorldConfig): Partial<WorldConfig>
   const roundTrip = 2 * (maxLinkDelay(config) + config.jitterMicros) + config.syncMicros;
   return Object.fromEntries(
     (Object.keys(TIMEOUT_ROUND_TRIPS) as (keyof typeof TIMEOUT_ROUND_TRIPS)[]).flatMap((field) => {
-      const needed = Math.min(roundTrip * TIMEOUT_ROUND_TRIPS[field], (CONFIG_FIELDS[field] as NumberField).max);
+      const needed = Math.min(roundTrip * TIMEOUT_ROUND_TRIPS[field], (CONFIG_FIELDS[field] as NumberFieldSpec).max);
       return config[field] < needed ? [[field, Math.ceil(needed / TIMEOUT_STEP_MICROS) * TIMEOUT_STEP_MICROS]] : [];
     }),
   );

@@ -174,15 +174,15 @@ export function crashDisk(
   disk: AnyDisk,
   config: WorldConfig,
   stream: RandomStream,
-  kept: number | null,
+  retainedRows: number | null,
 ): { readonly lost: readonly Lsn[]; readonly torn: boolean } {
   // With a failed battery, rows that were only in the cache are lost.
   if (config.battery && disk.batteryFailed && disk.durable > 1)
     disk.durable -= randomBelow(stream, Math.min(MAX_LOST_CACHE_ROWS, disk.durable - 1) + 1);
   const unsynced = disk.rows.length - disk.durable;
-  const keep = kept === null ? randomBelow(stream, unsynced + 1) : Math.min(kept, unsynced);
+  const keep = retainedRows === null ? randomBelow(stream, unsynced + 1) : Math.min(retainedRows, unsynced);
   // D7: a record is written before its completion mark, so a torn record has no mark.
-  const torn = kept === null && keep < unsynced && randomChance(stream, TORN_PPM);
+  const torn = retainedRows === null && keep < unsynced && randomChance(stream, TORN_PPM);
   const lost: Lsn[] = [];
   for (let i = disk.durable + keep; i < disk.rows.length; i++) lost.push(disk.rows.get(i)!.lsn);
   const tornRow = torn ? disk.rows.get(disk.durable + keep)! : undefined;
@@ -208,14 +208,14 @@ export function dropUnsynced(disk: AnyDisk): Lsn[] {
 export function truncateRows(rules: Protocol<AnyProtocol>, disk: AnyDisk, index: Slot): Lsn[] {
   const at = findCheckpointRow(rules, disk, index, disk.durable) ?? findCheckpointRow(rules, disk, index, disk.rows.length) ?? -1;
   const removed: Lsn[] = [];
-  const kept: DiskRow<AnyProtocol>[] = [];
+  const retainedRows: DiskRow<AnyProtocol>[] = [];
   for (let i = 0; i < disk.rows.length; i++) {
     const row = disk.rows.get(i)!;
     if (i < disk.durable && i < at && rules.isCovered(row.record, index)) removed.push(row.lsn);
-    else kept.push(row);
+    else retainedRows.push(row);
   }
   disk.rows.truncate(0);
-  for (const row of kept) disk.rows.push(row);
+  for (const row of retainedRows) disk.rows.push(row);
   disk.durable -= removed.length;
   if (disk.sync !== null) disk.sync = { ...disk.sync, covers: disk.sync.covers - removed.length };
   disk.held = disk.held.map((h) => ({ ...h, afterRows: h.afterRows - removed.length }));

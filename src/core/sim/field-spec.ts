@@ -1,5 +1,5 @@
 // Types and builders for the entries of the configuration field tables.
-export interface NumberField {
+export interface NumberFieldSpec {
   readonly type: 'number';
   readonly unit: 'µs' | '%' | 'ppm' | '';
   readonly min: number;
@@ -25,7 +25,7 @@ interface TextField {
   /** Description of the valid values, for error messages. */
   readonly expected: string;
 }
-export type FieldSpec = (NumberField | ChoiceField | FlagField | TextField) & {
+export type FieldSpec = (NumberFieldSpec | ChoiceField | FlagField | TextField) & {
   /** The option name in scenarios, as in `sync=3ms`. */
   readonly option?: string;
   readonly label: string;
@@ -52,10 +52,10 @@ export type FieldValueOf<Spec> = Spec extends { readonly type: 'flag' }
       : number;
 
 const numberField =
-  (unit: NumberField['unit']) =>
-  (min: number, max: number, initial: number): NumberField => ({ type: 'number', unit, min, max, initial });
+  (unit: NumberFieldSpec['unit']) =>
+  (min: number, max: number, initial: number): NumberFieldSpec => ({ type: 'number', unit, min, max, initial });
 
 export const microsField = numberField('µs');
 export const countField = numberField('');
-export const ppmField = (initial: number): NumberField => numberField('ppm')(0, 900_000, initial);
-export const percentField = (max: number, initial: number): NumberField => numberField('%')(0, max, initial);
+export const ppmField = (initial: number): NumberFieldSpec => numberField('ppm')(0, 900_000, initial);
+export const percentField = (max: number, initial: number): NumberFieldSpec => numberField('%')(0, max, initial);

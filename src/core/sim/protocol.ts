@@ -2,7 +2,7 @@
 // effects. The network, disks, clocks, clients and faults depend only on this interface.
 import type { Digest } from '../../base/digest.ts';
 import type { Micros, NodeId, SessionId, Slot } from '../../base/units.ts';
-import type { HostEffect, NodeInputOf, Outgoing } from '../../protocols/common/effects.ts';
+import type { HostEffect, NodeInputOf, AddressedMessage } from '../../protocols/common/effects.ts';
 import type { WorldConfig } from './config.ts';
 import type { CommonSettings, DisabledRules } from '../../protocols/common/settings.ts';
 import type { AnySwitch } from '../../protocols/help.ts';
@@ -21,7 +21,7 @@ export type AnyProtocol = ProtocolTypes[keyof ProtocolTypes];
 /** Settings passed to every node. Each protocol reads only the fields it knows. */
 export type NodeSettings = WorldConfig & CommonSettings & { readonly broken: DisabledRules<AnySwitch> };
 
-export type OutgoingMessage<P extends AnyProtocol> = Outgoing<P['message']>;
+export type OutgoingMessage<P extends AnyProtocol> = AddressedMessage<P['message']>;
 
 export type NodeInput<P extends AnyProtocol> = NodeInputOf<P['message'], P['timer']>;
 

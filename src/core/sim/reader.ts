@@ -10,7 +10,7 @@ import type { NormalizedRecord } from './node-event.ts';
 import { simulationOf } from '../../protocols/simulation.ts';
 import type { World } from './world.ts';
 
-export type Membership = 'member' | 'learner' | 'removed';
+export type MembershipStatus = 'member' | 'learner' | 'removed';
 
 export interface ProtocolReader<P extends AnyProtocol> {
   /** The node's own ballot if it is a leader or candidate, otherwise its promised ballot. */
@@ -33,7 +33,7 @@ export interface ProtocolReader<P extends AnyProtocol> {
   queued(node: P['node']): number;
   /** The voting members for the next slot, according to this node. */
   members(node: P['node']): readonly NodeId[];
-  membership(node: P['node']): Membership;
+  membership(node: P['node']): MembershipStatus;
   /** The node's newest synced checkpoint. */
   checkpoint(node: P['node']): { readonly index: Slot; readonly bytes: number } | null;
   /** Local time until which the node may answer reads without contacting other nodes. */

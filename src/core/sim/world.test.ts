@@ -119,7 +119,7 @@ describe('clients', () => {
 });
 
 describe('disks', () => {
-  it('a message that waits for a sync leaves at that sync, not before', () => {
+  it('a message that waits for a sync is sent only when the sync completes', () => {
     const w = world({ syncMicros: 30_000, syncJitterPercent: 0, clients: 1 });
     const vote = until(w, (r) => r.written.some((row) => row.record.type === 'vote') && r.actor !== leads(w));
     expect(vote.sent.filter((f) => f.message.type === 'Accepted')).toEqual([]);
@@ -128,7 +128,7 @@ describe('disks', () => {
     expect(sync.sent.map((f) => f.message.type)).toContain('Accepted');
   });
 
-  it('a crash keeps what is synced and a prefix of the rest; a torn tail is cut at restart', () => {
+  it('a crash keeps the synced rows and a prefix of the unsynced rows; a restart truncates a torn tail', () => {
     let torn = 0;
     for (let seed = 0; seed < 40; seed++) {
       const w = world({ seed, syncMicros: 100_000, clients: 6, thinkMicros: 0, window: 16 });
@@ -147,7 +147,7 @@ describe('disks', () => {
     expect(torn).toBeGreaterThan(3);
   });
 
-  it('one sync covers all that was written before it began', () => {
+  it('a sync covers every write made before it started', () => {
     const w = world({ syncMicros: 40_000, clients: 8, thinkMicros: 0 });
     const rows = run(w, 6000).map((r) => (r.happening.kind === 'sync' ? r.happening.rows : 0));
     expect(Math.max(...rows)).toBeGreaterThan(3);
@@ -329,7 +329,7 @@ describe('pauses and rejected inputs', () => {
     until(w, (r) => r.actor === leader && r.notes.some((n) => n.kind === 'step-down'));
   });
 
-  it('a group being collected when a node is paused is synced after it is resumed', () => {
+  it('a group commit that is pending when a node pauses is synced after the node resumes', () => {
     const w = world({ seed: 2234, nodes: 1, groupSize: 8, clients: 3, thinkMicros: 5_000 });
     until(w, (r) => r.worldNotes.length === 0 && w.node(1).disk.groupDueAt !== null);
     applyInput(w, { kind: 'pause', node: 1 });

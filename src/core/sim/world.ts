@@ -42,7 +42,7 @@ export class World<P extends AnyProtocol> {
   config: WorldConfig;
   /** The time of the last event. */
   now: Micros = 0;
-  /** Events executed so far, which is the number of the next one. */
+  /** The number of executed events, which is also the next event's number. */
   events: EventNumber = 0;
   nodes: readonly SimNode<P>[] = [];
   sessions: SimSession[] = [];

@@ -24,8 +24,8 @@ export function writeTrace(
   const { seed, ...config } = run.header.config;
   const { title, author, notes } = run;
   const scripted = scriptedInputCount(run);
-  const about = { title, author, notes, ...(scripted === 0 ? {} : { scripted }) };
-  const lines: object[] = [{ format: TRACE_FORMAT, version, engine, ...about, seed, config }];
+  const annotations = { title, author, notes, ...(scripted === 0 ? {} : { scripted }) };
+  const lines: object[] = [{ format: TRACE_FORMAT, version, engine, ...annotations, seed, config }];
   disks?.forEach((rows, i) => {
     lines.push({ type: 'disk', node: i + 1 });
     for (const row of rows) lines.push({ type: 'row', ...row });

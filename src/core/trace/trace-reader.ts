@@ -25,7 +25,7 @@ interface PartialBranch {
   readonly bookmarks: Bookmark[];
 }
 
-/** Parses one file. Call `parseEventLogLine` for each line, then `finish`. */
+/** Parses one file. Call `readLine` for each line, then `finish`. */
 export class TraceReader {
   private header: TraceHeader | null = null;
   private version = TRACE_FILE_VERSION;

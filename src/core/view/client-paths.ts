@@ -43,9 +43,9 @@ export function routeClientPath(from: CenteredBox, to: CenteredBox, share: numbe
         const detour = away + distance(cx, cy, preferred.x, preferred.y);
         if (best.covered === 0 && detour >= best.detour) continue;
         const { x: x1, y: y1 } = boxExitPoint(edge, node.x, node.y, cx, cy);
-        const way = { x0, y0, cx, cy, x1, y1 };
-        const covered = cover(way, best.covered);
-        if (covered < best.covered || (covered === best.covered && detour < best.detour)) best = { way, covered, detour };
+        const curve = { x0, y0, cx, cy, x1, y1 };
+        const covered = cover(curve, best.covered);
+        if (covered < best.covered || (covered === best.covered && detour < best.detour)) best = { way: curve, covered, detour };
       }
   const { x0, y0, cx, cy, x1, y1 } = best.way;
   return fromClient ? best.way : { x0: x1, y0: y1, cx, cy, x1: x0, y1: y0 };

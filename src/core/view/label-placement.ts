@@ -100,7 +100,7 @@ function findPosition(
   layout: StageLayout,
 ): { readonly free: LabelPosition | null; readonly least: LabelPosition } {
   const width = label.text.length * CHARACTER_WIDTH * label.unit;
-  let least = { place: null as LabelPosition | null, covered: Infinity };
+  let best = { place: null as LabelPosition | null, covered: Infinity };
   for (const [across, down] of CANDIDATE_OFFSETS) {
     const offsetX = across === 0 ? 0 : Math.sign(across) * (width / 2 + SIDE_OFFSET * label.unit);
     const x = clamp(label.x + offsetX, width / 2 + 4, layout.width - width / 2 - 4);
@@ -108,13 +108,13 @@ function findPosition(
     const half = width / 2 + LABEL_PADDING * label.unit;
     const rect = { left: x - half, right: x + half, top: y - label.unit, bottom: y + label.unit * 0.3 };
     const place = { x, y, rect };
-    least.place ??= place;
+    best.place ??= place;
     if (rect.top < 0 || rect.bottom > layout.height) continue;
     const covered = taken.reduce((sum, r) => sum + overlapArea(r, rect), 0);
     if (covered === 0) return { free: place, least: place };
-    if (covered < least.covered) least = { place, covered };
+    if (covered < best.covered) best = { place, covered };
   }
-  return { free: null, least: least.place! };
+  return { free: null, least: best.place! };
 }
 
 const clamp = (n: number, low: number, high: number): number => Math.min(high, Math.max(low, n));

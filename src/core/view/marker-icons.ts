@@ -6,7 +6,7 @@ export type MarkerKind = TimelineMarker['kind'];
 /** Name of a CSS color token. */
 export type MarkerColorToken = 'bad' | 'warn' | 'ok' | 'ink-2';
 
-export interface MarkerIcon {
+export interface MarkerIconShape {
   readonly d: string;
   readonly filled: boolean;
   /** Null means the color of the node involved. */
@@ -17,7 +17,7 @@ export interface MarkerIcon {
 const CIRCLE = 'M7 1.8 a5.200 5.200 0 1 0 .01 0 Z';
 
 /** Marker icons in a 14 x 14 box, in priority order. Where markers overlap, the first kind listed is shown. */
-export const MARKER_ICONS: Readonly<Record<MarkerKind, MarkerIcon>> = {
+export const MARKER_ICONS: Readonly<Record<MarkerKind, MarkerIconShape>> = {
   violation: {
     d: 'M7 1 A6 6 0 1 1 6.990 1 Z M5.500 2.800 V8 H8.500 V2.800 Z M5.500 9 V11.500 H8.500 V9 Z',
     filled: true,

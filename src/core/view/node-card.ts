@@ -35,7 +35,7 @@ export function nodeStatusLine(n: NodeFrame, cutOff: boolean, brief: boolean): r
 export const showsAppliedIndex = (n: NodeFrame, tone: StatusTone, brief: boolean): boolean =>
   n.witness !== true && n.status !== 'crashed' && n.status !== 'damaged' && tone !== 'strong' && (!brief || tone === 'plain');
 
-/** A4, W1: only members start an election, and no witness does. */
+/** A4, W1: only members that are not witnesses can start an election. */
 export const canStartElection = ({ membership = 'member', witness }: Pick<NodeFrame, 'membership' | 'witness'>): boolean =>
   membership === 'member' && witness !== true;
 

@@ -21,7 +21,7 @@ export interface ClientReply {
   /** Q5: how many slots the replying node lagged behind the highest commit index that it knew of. */
   readonly behind: number;
 }
-export interface Redirect {
+export interface RedirectMessage {
   readonly type: 'Redirect';
   readonly session: SessionId;
   readonly sequence: number;
@@ -29,4 +29,4 @@ export interface Redirect {
   readonly leader: NodeId;
 }
 
-export type ClientMessage = ClientRequest | ClientReply | Redirect;
+export type ClientMessage = ClientRequest | ClientReply | RedirectMessage;

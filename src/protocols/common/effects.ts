@@ -20,7 +20,7 @@ export type NodeInputOf<Message, Timer> =
   | { readonly kind: 'cancel-reconfigure' };
 
 /** A message and its recipient. The sender is the node that produced it. */
-export interface Outgoing<Message> {
+export interface AddressedMessage<Message> {
   readonly to: Address;
   readonly message: Message;
 }
@@ -33,7 +33,7 @@ export type HostEffect<Message, Record, Timer> =
    * node itself is delivered at the sync, bypassing the network. A null `record` only waits for earlier writes. A `lazy` record may be
    * included in a later sync.
    */
-  | { readonly kind: 'write'; readonly record: Record | null; readonly then: readonly Outgoing<Message>[]; readonly lazy?: boolean }
+  | { readonly kind: 'write'; readonly record: Record | null; readonly then: readonly AddressedMessage<Message>[]; readonly lazy?: boolean }
   /** Sets a one-shot timer with a random delay in [min, max], replacing any timer with the same name. */
   | { readonly kind: 'timer'; readonly timer: Timer; readonly min: Micros; readonly max: Micros }
   | { readonly kind: 'cancel'; readonly timer: Timer }

@@ -115,7 +115,7 @@ export interface TraceGrade {
 }
 
 /** Progress callback that receives a status message and the amount of work done. */
-export type ProgressReporter = (status: string, done: number, total: number) => void;
+export type ProgressCallback = (status: string, done: number, total: number) => void;
 
 /** A forward-only cursor over a run. */
 export interface RunCursor {
@@ -130,7 +130,7 @@ export interface RunCursor {
   /** Total number of events in the run. */
   readonly end: EventNumber;
   /** Advances until `event` events have been executed. */
-  readonly to: (event: EventNumber, onProgress: ProgressReporter) => void;
+  readonly to: (event: EventNumber, onProgress: ProgressCallback) => void;
   /** Executes the next event. Returns null if there is none. */
   readonly on: () => AnyEventRecord | null;
   /** Describes the last executed event. Returns null before the first event. */

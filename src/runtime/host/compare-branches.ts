@@ -86,14 +86,14 @@ function* compare(
 }
 
 const sideOf = (s: BranchCursor, divergence: EventNumber, differs: EventNumber | null): ComparedBranch => {
-  const acts = branchInputsFrom({ ...s.branch, journal: [...s.journal], tipEvent: s.tip }, divergence);
+  const inputs = branchInputsFrom({ ...s.branch, journal: [...s.journal], tipEvent: s.tip }, divergence);
   return {
     branch: s.branch.id,
     name: s.branch.name,
-    acts: acts
+    acts: inputs
       .slice(0, MAX_ACTIONS_SHOWN)
       .map(({ event, at, input }) => ({ event, at, text: describeInput(input, textsOf(s.moment.world.config)) })),
-    actCount: acts.length,
+    actCount: inputs.length,
     events: s.events,
     differs,
     end: summarizeOutcome(s.end),
@@ -130,9 +130,9 @@ const sameEvent = (a: DescribedEvent, b: DescribedEvent): boolean => a.at === b.
 function nextSimulatedEvent(s: BranchCursor): DescribedEvent | null {
   for (;;) {
     if (s.moment.event >= s.tip) return null;
-    const acts = s.moment.actsNext(s.journal);
+    const isInputNext = s.moment.actsNext(s.journal);
     const event = step(s);
-    if (event === null || !acts) return event;
+    if (event === null || !isInputNext) return event;
     if (s.events.length < MAX_EVENTS_SHOWN) recordEvent(s, event);
   }
 }

@@ -1,4 +1,4 @@
-// The host of engine 3 replies first, and sends what changed only when the page has painted. The page relies on the opposite order.
+// The host of engine 3 replies first and sends state updates only after the page has painted. The page relies on the opposite order.
 import type { SimulatorEngine, EngineHost } from '../engines/engine.ts';
 import { PLAYBACK_REQUESTS } from './host.ts';
 import type { EngineWorkerMessage, EngineRequestMessage } from './protocol.ts';

@@ -26,7 +26,7 @@ export class HostLibrary {
         this.blank = opened.id;
         return opened;
       },
-      open: async (wanted, options) => this.trackStore(await library.open(wanted, { ...options, engine: this.engine })),
+      open: async (runId, options) => this.trackStore(await library.open(runId, { ...options, engine: this.engine })),
       // Hosts of every engine list runs with `all`.
       all: () => library.reviewed(),
       note: (id, facts) => (id === this.blank ? this.onTakeover() : library.note(id, facts)),

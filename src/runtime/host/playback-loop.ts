@@ -25,7 +25,7 @@ export interface PlaybackStopCondition {
   readonly done: (reached: boolean) => void;
   /** Give up after this many events. */
   readonly maxEvents: number;
-  /** Events executed so far. */
+  /** The number of events executed so far. */
   events: number;
 }
 

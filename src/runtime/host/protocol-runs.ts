@@ -4,9 +4,7 @@ import type { WorldConfig } from '../../core/sim/config.ts';
 import type { Notice } from './protocol.ts';
 
 export type RunRequest =
-  /**
-   * The first request. Resumes a stored run, or opens `fallback` if there is none. `triggerPowerFailure` restarts every node from its stored disk.
-   */
+  /** The first request. Resumes a stored run, or else opens `fallback`. `powerFailure` restarts every node from its stored disk. */
   | ({ readonly type: 'start'; readonly fallback: FallbackRun; readonly powerFailure: boolean } & RunStartOptions)
   /** Starts a new run. The previous run stays stored. */
   | { readonly type: 'open-scenario'; readonly title: string; readonly scenario: string }

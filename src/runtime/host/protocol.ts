@@ -20,7 +20,7 @@ export type EngineRequest =
   /** Exports a minimal trace and the displayed event, for a link. */
   | { readonly type: 'link' }
   /**
-   * Starts playback. `seekToTip`: if starting in the past, pause at the tip. `until`: pause after this event count. `mayStand`: do not fail if
+   * Starts playback. `toTip`: if starting in the past, pause at the tip. `until`: pause after this event count. `mayStand`: do not fail if
    * the run cannot advance.
    */
   | {
@@ -113,7 +113,7 @@ export interface EventFilter {
   readonly topics: readonly EventTopic[];
   /** 0 matches any actor. */
   readonly actor: number;
-  /** Leave out routine events. */
+  /** Whether to omit routine events. */
   readonly notableOnly: boolean;
 }
 

@@ -145,8 +145,8 @@ describe('replaying a script on the other protocol', () => {
     const text = `cluster 5 protocol=${sourceProtocol} clients=2\ntimeout n2\nrun 500ms\ncommand q=7\nrun 100ms\ncrash n2\nrun 1s\ncut n3 -> n4\nrun 300ms`;
     const course = courseFrom(text);
     const { retold, sides, verdict } = compared(course, targetProtocol);
-    const acts = (journal: LinearRun['journal']) => journal.map((e) => [e.at, e.input.kind]);
-    expect(acts(retold.journal)).toEqual(acts(course.journal));
+    const inputsOf = (journal: LinearRun['journal']) => journal.map((e) => [e.at, e.input.kind]);
+    expect(inputsOf(retold.journal)).toEqual(inputsOf(course.journal));
     const worlds = sides.map((side) => side.timeline.live.world);
     expect(worlds.map((w) => w.rules.name)).toEqual([sourceProtocol, targetProtocol]);
     for (const w of worlds) expect(findCurrentLeader(w)!.node.machine.contents()).toContainEqual(['q', '7', 1]);

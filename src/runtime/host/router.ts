@@ -109,11 +109,11 @@ class EngineRouter {
     const start: Partial<Start> = message.type === 'start' ? message : {};
     const { home = '', fresh = false, fallback } = start;
     this.home = home;
-    const wanted = await this.runToResume(start);
-    const runEngine = (fresh ? null : await this.storedRunEngine(wanted)) ?? detectTraceEngine(fallback?.trace?.text ?? '');
+    const runId = await this.runToResume(start);
+    const runEngine = (fresh ? null : await this.storedRunEngine(runId)) ?? detectTraceEngine(fallback?.trace?.text ?? '');
     this.current = await this.connect(resolveEngineVersion(runEngine), false);
     this.current.isActive = true;
-    this.current.host.receive(message.type === 'start' ? { ...message, wanted } : message);
+    this.current.host.receive(message.type === 'start' ? { ...message, wanted: runId } : message);
   }
 
   /** Browsers write localStorage lazily, so after a crash the page's record of its last run can be older than the run list. */
@@ -124,10 +124,10 @@ class EngineRouter {
   }
 
   /** Returns the engine version of a stored run, by default the most recently used. Null if there is none. */
-  private async storedRunEngine(wanted: string | null): Promise<number | null> {
+  private async storedRunEngine(runId: string | null): Promise<number | null> {
     const library = this.deps.openLibrary(this.home);
     const all = await library.all();
-    const entry = all.find((e) => e.id === wanted) ?? all[0];
+    const entry = all.find((e) => e.id === runId) ?? all[0];
     return entry === undefined ? null : library.engineOf(entry.id);
   }
 

@@ -1,6 +1,6 @@
 // Handles the `start` request and reopens stored runs. A stored run is replayed from its latest persisted keyframe to its cut, and
 // src/runtime/storage compares the result with the stored rows. If nothing is stored, the fallback is opened.
-// With `triggerPowerFailure`, every node then loses its memory and recovers from its durable rows, which were just verified against storage. This
+// With `powerFailure`, every node then loses its memory and recovers from its durable rows, which were just verified against storage. This
 // is an ordinary input, so clients continue and undo reverts it.
 import { PERSIST_INTERVAL_EVENTS } from '../../core/history/keyframes.ts';
 import { restoreTimeline } from '../../core/history/restore.ts';
@@ -54,10 +54,10 @@ export async function openAndReplay<T extends OpenedStore>(
 ): Promise<{ readonly opened: T; readonly executed: ReplayedRun | null }> {
   let executed: ReplayedRun | null = null;
   const replay: StoreReplayFunction = async (run, branch, event, past) => {
-    const made = await restoreFromKeyframes(context, run, branch, event, past);
-    if ('why' in made) return { ok: false, why: made.why };
-    executed = made;
-    return disksOf(made.timeline);
+    const restored = await restoreFromKeyframes(context, run, branch, event, past);
+    if ('why' in restored) return { ok: false, why: restored.why };
+    executed = restored;
+    return disksOf(restored.timeline);
   };
   const opened = await open({ ...baseStoreOptions(context), replay });
   return { opened, executed };
@@ -73,11 +73,11 @@ async function openFallback(context: HandlerContext, { title, scenario, trace }:
     context.sender.notice({ id: 'open', tone: 'error', title: `${name} was not opened`, text: error });
     return timelineFromScenario(context, title, scenario);
   }
-  const { created: made, note } = opened.value;
+  const { created, note } = opened.value;
   if (note !== null) context.sender.notice({ id: 'opened', tone: 'warning', title: `${name} was opened in part`, text: note });
-  if (event === null) return made;
-  made.timeline.seek(event);
-  return { ...made, at: made.timeline.shown.at };
+  if (event === null) return created;
+  created.timeline.seek(event);
+  return { ...created, at: created.timeline.shown.at };
 }
 
 // Falls back to a full replay if the persisted keyframes are unusable.

@@ -19,8 +19,8 @@ const openTab = (): Promise<TestPage> =>
     makeEngineRouter({ ...deps, openLibrary: openBrowserLibrary }),
   );
 const crash = (page: TestPage, node = 1): Promise<unknown> => page.request('input', { input: { kind: 'crash', node } });
-const write = (page: TestPage, about: object): Promise<unknown> =>
-  page.request('about', { title: page.run.title, author: '', notes: '', ...about });
+const write = (page: TestPage, annotations: object): Promise<unknown> =>
+  page.request('about', { title: page.run.title, author: '', notes: '', ...annotations });
 const backUp = async (): Promise<unknown[]> => JSON.parse(JSON.stringify((await exportRuns(openBrowserLibrary('/'))).records)) as unknown[];
 
 /** Returns the IDs of the runs that remain after ten more scenarios are opened. */

@@ -99,10 +99,10 @@ describe('resuming', () => {
         device.wrap = hangsAfter(5 + randomBelow(random, 120));
         const page = await TestPage.open(device, loaded);
         void page.request('play', { speed: 1 + randomBelow(random, 4) * 20 });
-        const act = randomBelow(random, 3);
+        const action = randomBelow(random, 3);
         await page.advance(100 + randomBelow(random, 400));
-        if (act > 0) void page.request('input', { input: { kind: 'crash', node: 1 + randomBelow(random, 5) } });
-        if (act > 1) void page.request('input', { input: { kind: 'command', operation: { op: 'put', key: 'k', value: String(seed) } } });
+        if (action > 0) void page.request('input', { input: { kind: 'crash', node: 1 + randomBelow(random, 5) } });
+        if (action > 1) void page.request('input', { input: { kind: 'command', operation: { op: 'put', key: 'k', value: String(seed) } } });
         await page.advance(1500);
         const seen = acknowledged(page);
         const { tipEvent } = page.run;

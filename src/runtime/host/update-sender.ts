@@ -63,9 +63,9 @@ export class UpdateSender {
   }
 
   /** Schedules a new frame and, if the argument is true, a run update. */
-  changed(whole: boolean): void {
+  changed(full: boolean): void {
     this.frameDue = true;
-    this.runDue ||= whole;
+    this.runDue ||= full;
   }
 
   painted(): void {
@@ -115,8 +115,8 @@ export class UpdateSender {
     if (this.runDue && tick - this.runSentAt >= RUN_UPDATE_INTERVAL_MS) {
       this.runDue = false;
       this.runSentAt = tick;
-      const whole = runFrame(run);
-      messages.push(() => ({ type: 'run', run: { ...whole, storage: run.recorder.state() } }));
+      const full = runFrame(run);
+      messages.push(() => ({ type: 'run', run: { ...full, storage: run.recorder.state() } }));
     }
     if (!this.frameDue || this.unpainted) return messages;
     this.frameDue = false;

@@ -192,7 +192,7 @@ describe('backup journal', () => {
   });
 });
 
-/** The files of a program that is killed at its `writes`th change: half of a write is done. */
+/** Wraps `files` to simulate a process that is killed during change number `writes`. The interrupted write is half applied. */
 function killedAfter(files: MemoryFiles, writes: number): FileDirectory {
   let remaining = writes;
   const guard = (file: ByteFile): ByteFile => ({

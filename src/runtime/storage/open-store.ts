@@ -30,7 +30,7 @@ export interface StoragePlatform {
   /** Returns null if no file system is available. May throw. */
   readonly files: () => Promise<FileDirectory | null>;
   readonly marker: RunMarker | null;
-  /** May throw. */
+  /** Opens the table of persisted keyframes. May throw. */
   readonly moments: () => Promise<KeyframeTable>;
   readonly tabs: TabCoordinator;
 }

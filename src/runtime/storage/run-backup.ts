@@ -129,8 +129,8 @@ function contains(stored: RunContent, run: RunContent): boolean {
 
 function toRecord({ id, begun, used, bytes }: StoredRunEntry, run: RunContent): RunRecord {
   const journals = run.branches.map((branch) => [...(run.journal.get(branch.id) ?? [])]);
-  const about = { ...pickAnnotations(run), bookmarks: [...run.bookmarks] } as RunRecord['about'];
-  return { id, begun, used, bytes, head: toStoredHeader(run), about, branches: [...run.branches], journals, cut: run.cut };
+  const annotations = { ...pickAnnotations(run), bookmarks: [...run.bookmarks] } as RunRecord['about'];
+  return { id, begun, used, bytes, head: toStoredHeader(run), about: annotations, branches: [...run.branches], journals, cut: run.cut };
 }
 
 function toContent({ head: { session, engine, header }, about, branches, journals, cut }: RunRecord): RunContent {

@@ -109,21 +109,22 @@ export const toStoredHeader = (run: Pick<StoredRun, 'session' | 'title' | 'heade
 });
 export const encodeHeaderRecord = (run: StoredRun): StoredMetaRecord =>
   encodeMetaRecord('header', { ...toStoredHeader(run), needsReplay: run.needsReplay });
-export const encodeMetadataRecord = (about: RunAnnotations): StoredMetaRecord => encodeMetaRecord('about', pickAnnotations(about));
+export const encodeMetadataRecord = (annotations: RunAnnotations): StoredMetaRecord =>
+  encodeMetaRecord('about', pickAnnotations(annotations));
 export const encodeBranchesRecord = (branches: readonly StoredBranch[]): StoredMetaRecord => encodeMetaRecord('branches', branches);
 export const encodeCommitPointRecord = (
   cut: CommitPoint,
   progress: CommitCounts,
   nodes: StoredCut['nodes'],
   journal: ReadonlyMap<number, number>,
-  about: string | null,
+  annotations: string | null,
 ): StoredMetaRecord =>
   encodeMetaRecord('cut', {
     cut,
     progress,
     nodes,
     journal: [...journal].map(([branch, n]) => ({ branch, count: n })),
-    ...(about === null ? {} : { about }),
+    ...(annotations === null ? {} : { about: annotations }),
   });
 
 export function encodeStoredEntry(branch: number, n: number, entry: JournalEntry): StoredJournalEntry {
@@ -178,12 +179,12 @@ export class RunAssembler {
     const disks = Math.max(header.value.header.config.nodes, cut.value.nodes.length);
     for (let node = 0; node < disks; node++) this.countRows(node, cut.value.nodes[node]);
     const { session, title } = header.value;
-    const about = this.readAbout(cut.value.about ?? null) ?? titleOnlyAnnotations(title);
+    const annotations = this.readAbout(cut.value.about ?? null) ?? titleOnlyAnnotations(title);
     const journal = this.readJournal(cut.value, branches.value);
     const run: StoredRun = {
       session,
       engine: header.value.engine,
-      ...about,
+      ...annotations,
       header: header.value.header,
       branches: advanceTipToCommit(branches.value, cut.value.cut),
       journal,

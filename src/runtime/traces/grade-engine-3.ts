@@ -7,7 +7,7 @@ import type { GradingChallenge, TraceGrade, TraceOperations, ChunkedTask } from 
 import { parseCondition, printCondition } from '../../core/scenario/condition.ts';
 import { readScenario } from '../../core/scenario/scenario-json.ts';
 import { isRejectedError, RejectedError } from '../host/rejected-error.ts';
-import { describeGoals, unwrapChallengeResult, readChallengeStart, describeStartMismatch, type Grader } from './grade.ts';
+import { describeGoals, unwrapChallengeResult, readChallengeStart, describeStartMismatch, type TraceGrader } from './grade.ts';
 import { openRunSource } from './open-source.ts';
 
 /** The largest count that engine 3 accepts in a `step` line. */
@@ -15,7 +15,7 @@ const MAX_STEP = 100_000;
 const { stringify } = JSON;
 
 /** Creates a grader that uses engine 3. Throws if that engine cannot run the challenge. */
-export function makeEngine3Grader(traces: TraceOperations, challenge: GradingChallenge): Grader {
+export function makeEngine3Grader(traces: TraceOperations, challenge: GradingChallenge): TraceGrader {
   // The frozen parser only knows the canonical spelling of a condition.
   const spelled = challenge.goals.map((goal) => printCondition(unwrapChallengeResult(parseCondition(goal))));
   const canonical = { ...challenge, goals: spelled.map((goal) => unwrapChallengeResult(conditionForEngine3(goal))) };
@@ -27,7 +27,7 @@ export function makeEngine3Grader(traces: TraceOperations, challenge: GradingCha
   };
 }
 
-function fromScenario(traces: TraceOperations, challenge: GradingChallenge): Grader {
+function fromScenario(traces: TraceOperations, challenge: GradingChallenge): TraceGrader {
   const scenario = rewriteForLegacyEngine(challenge.scenario, unwrapChallengeResult(readScenario(challenge.scenario)));
   const grade = traces.grader({ ...challenge, scenario });
   return function* (source) {
@@ -45,7 +45,7 @@ function fromScenario(traces: TraceOperations, challenge: GradingChallenge): Gra
 }
 
 /** Compares the start here. The frozen grader then needs only the event at which goals begin to count, which a placeholder scenario supplies. */
-function fromTrace(traces: TraceOperations, challenge: GradingChallenge): Grader {
+function fromTrace(traces: TraceOperations, challenge: GradingChallenge): TraceGrader {
   const engine = detectTraceEngine(challenge.scenario);
   if (engine > 3) throw new RejectedError(`The assignment starts from a run of engine ${engine}.`);
   const start = readChallengeStart(challenge.scenario);

@@ -19,12 +19,12 @@ interface ParsedChallenge {
   readonly by: number | null;
 }
 
-export type Grader = (source: TraceSource) => ChunkedTask<TraceGrade>;
+export type TraceGrader = (source: TraceSource) => ChunkedTask<TraceGrade>;
 
 type ChallengeStart = Pick<OpenedScenario, 'header' | 'journal' | 'startEvent'>;
 
 /** Creates a grader for the current engine. Throws if it cannot read the challenge. */
-export function makeGrader({ scenario, world, goals, by }: GradingChallenge): Grader {
+export function makeGrader({ scenario, world, goals, by }: GradingChallenge): TraceGrader {
   const from = readChallengeStart(BUILT_IN_SCENARIOS.find((w) => w.id === world)?.text ?? scenario);
   // Do not limit node IDs: a goal may name a node that is added later.
   const read = goals.map((text) => ({ text, condition: unwrapChallengeResult(parseCondition(text)) }));
@@ -55,8 +55,14 @@ function* grade(challenge: ParsedChallenge, source: TraceSource): ChunkedTask<Tr
     const mismatch = describeStartMismatch(course, challenge.from);
     if (mismatch !== null) throw new RejectedError(mismatch);
     const goals = yield* checkGoals(challenge, opened);
-    const acts = course.journal.filter((e) => e.event >= challenge.from.startEvent).length;
-    return { author, verdict: goals.every((g) => g.event !== null) ? 'passed' : 'failed', acts, goals, why: describeGoals(goals) };
+    const actionCount = course.journal.filter((e) => e.event >= challenge.from.startEvent).length;
+    return {
+      author,
+      verdict: goals.every((g) => g.event !== null) ? 'passed' : 'failed',
+      acts: actionCount,
+      goals,
+      why: describeGoals(goals),
+    };
   } catch (error) {
     if (!isRejectedError(error)) throw error;
     return { author, verdict: 'refused', acts: 0, goals: none, why: error.message };

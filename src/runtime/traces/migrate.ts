@@ -176,9 +176,9 @@ class BranchMigration {
 }
 
 // Returns null on an engine assertion failure, which ends the run.
-function nullOnAssertion<T>(act: () => T): T | null {
+function nullOnAssertion<T>(action: () => T): T | null {
   try {
-    return act();
+    return action();
   } catch (error) {
     if (error instanceof Error && error.name === 'AssertionFailure') return null;
     throw error;
@@ -223,13 +223,13 @@ function buildResult(run: Run, branches: readonly BranchMigration[]): MigrationR
     first === null
       ? `On engine ${ENGINE_VERSION} every event is the same.`
       : `On engine ${ENGINE_VERSION} “${first.old.name}” goes another way from event ${first.parts} on.`;
-  const acts =
+  const actions =
     leftOut === 0
       ? ''
       : ` ${leftOut === 1 ? 'One input' : `${leftOut} inputs`} could not take effect there and ${leftOut === 1 ? 'is' : 'are'} left out.`;
   return {
     text: writeTrace(migrated, new Map(branches.map((b) => [b.old.id, b.digests]))),
     parts: first?.parts ?? null,
-    says: summary + acts,
+    says: summary + actions,
   };
 }

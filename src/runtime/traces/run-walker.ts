@@ -2,7 +2,7 @@
 // time.
 import { assert } from '../../base/assert.ts';
 import type { EventNumber, Micros } from '../../base/units.ts';
-import type { ProgressReporter, TraceSource, RunCursor } from '../engines/engine.ts';
+import type { ProgressCallback, TraceSource, RunCursor } from '../engines/engine.ts';
 import { Moment } from '../../core/history/moment.ts';
 import type { AnyEventRecord } from '../../core/sim/events.ts';
 import type { LinearRun } from '../../core/trace/exports/replay-events.ts';
@@ -46,7 +46,7 @@ class RunWalker implements RunCursor {
     return this.course.events;
   }
 
-  to(event: EventNumber, report: ProgressReporter): void {
+  to(event: EventNumber, report: ProgressCallback): void {
     assert(event >= this.event, 'a walk goes on, never back', { event, at: this.event });
     while (this.event < event) {
       if (this.event % EVENTS_PER_REPORT === 0) report('Executing the run again', this.event, event);

@@ -130,7 +130,7 @@ export const restartNode = (node: NodeId): Promise<void> => sendInput({ kind: 'r
 export const pauseNode = (node: NodeId): Promise<void> => sendInput({ kind: 'pause', node });
 export const resumeNode = (node: NodeId): Promise<void> => sendInput({ kind: 'resume', node });
 export const isolateNode = (node: NodeId): Promise<void> => sendInput({ kind: 'isolate', node });
-export const startElection = (node: NodeId): Promise<void> => sendInput({ kind: 'campaign', node });
+export const requestElection = (node: NodeId): Promise<void> => sendInput({ kind: 'campaign', node });
 export const partitionNetwork = (groups: readonly (readonly NodeId[])[]): Promise<void> => sendInput({ kind: 'partition', groups });
 export const healNetwork = (): Promise<void> => sendInput({ kind: 'heal' });
 export const dropFlight = (flight: number): Promise<void> => sendInput({ kind: 'drop', flight });

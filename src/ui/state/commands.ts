@@ -10,7 +10,7 @@ export type CommandText = string | ((texts: ProtocolTexts) => string);
 
 export const resolveCommandText = (text: CommandText, texts: ProtocolTexts): string => (typeof text === 'string' ? text : text(texts));
 
-export interface Command {
+export interface AppCommand {
   readonly label: string;
   readonly icon?: LucideIcon;
   /** One sentence that describes the effect. */
@@ -24,7 +24,7 @@ export interface Command {
   readonly run: (target?: number) => void | Promise<unknown>;
 }
 
-export function getCommand(id: CommandId): Command {
+export function getCommand(id: CommandId): AppCommand {
   const command = registry.commands.get(id);
   if (command === undefined) throw new Error(`The command ${id} is not registered. Import app/features.ts first.`);
   return command;

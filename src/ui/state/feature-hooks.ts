@@ -7,7 +7,7 @@ import type { ProtocolName } from '../../protocols/catalog.ts';
 import type { AnySwitch } from '../../protocols/help.ts';
 
 /** A panel next to the stage that leads the user through a run. */
-export interface Guide {
+export interface FeatureGuide {
   /** Label of the guide's tab on phones. */
   readonly tabLabel: string;
   readonly Panel: ComponentType;
@@ -34,7 +34,7 @@ export interface FeatureHooks {
   readonly importFile?: (file: File) => Promise<OpenRunResult | null>;
   readonly importText?: (name: string, text: string) => Promise<OpenRunResult | null>;
 
-  readonly guide?: Guide;
+  readonly guide?: FeatureGuide;
   /** Rendered below the stage. */
   readonly StageHint?: ComponentType;
   /** Rendered next to the open dialog. */

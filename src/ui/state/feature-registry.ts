@@ -2,7 +2,7 @@
 import type { ComponentType } from 'react';
 import type { LucideIcon } from 'lucide-react';
 import type { FragmentParams } from '../../base/url-fragment.ts';
-import type { Command } from './commands.ts';
+import type { AppCommand } from './commands.ts';
 import type { FeatureHooks } from './feature-hooks.ts';
 
 export interface RailButtonSpec {
@@ -41,7 +41,7 @@ type RouteHandler = (value: string, params: FragmentParams) => boolean | Promise
 interface FeatureTables {
   readonly dialogs: ComponentType;
   readonly drawers: DrawerSpec;
-  readonly commands: Command;
+  readonly commands: AppCommand;
   /** Loads the handler of a URL fragment parameter. The keys are in released URLs. */
   readonly routes: () => Promise<RouteHandler>;
 }
@@ -78,7 +78,7 @@ interface Registry {
   readonly features: readonly AnyFeature[];
   readonly dialogs: ReadonlyMap<DialogName, ComponentType>;
   readonly drawers: ReadonlyMap<DrawerName, DrawerSpec>;
-  readonly commands: ReadonlyMap<CommandId, Command>;
+  readonly commands: ReadonlyMap<CommandId, AppCommand>;
   readonly routes: ReadonlyMap<string, FeatureTables['routes']>;
 }
 

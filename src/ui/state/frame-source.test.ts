@@ -50,7 +50,7 @@ describe('FrameSource', () => {
     expect(times).toEqual([500]);
   });
 
-  it('moves the playhead at its speed while playing, up to the next event and no further', () => {
+  it('advances the playhead at the playback speed, but not past the next event', () => {
     const { page, source, turn: tick } = setUp();
     const times: number[] = [];
     source.accept(message(1, 0, 2000, { playing: true, speed: 0.05 }));

@@ -21,7 +21,7 @@ export interface RunState {
   /** Version of the legacy engine that executes the run. Null for the current engine, or if not known yet. */
   readonly earlierEngine: number | null;
   readonly playing: boolean;
-  /** Virtual seconds per second: 0.05 = 1/20. */
+  /** Playback speed in virtual seconds per real second. 0.05 is 1/20 of real time. */
   readonly speed: number;
   /** Achieved speed if this machine cannot reach `speed`, otherwise null. */
   readonly trueSpeed: number | null;
@@ -56,7 +56,7 @@ export const useRunState = create<RunState>()(() => ({
   why: '',
 }));
 
-/** Shows a notice; one with the same id is replaced. */
+/** Shows a notice, replacing any notice with the same ID. */
 export function showNotice(notice: PageNotice): void {
   useRunState.setState((state) => ({ notices: [...state.notices.filter((n) => n.id !== notice.id), notice].slice(-MAX_NOTICES) }));
 }

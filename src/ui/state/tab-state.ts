@@ -62,9 +62,9 @@ export function getEngineStartOptions(run: RunFrame | null, shown: LastViewedPos
   if (run !== null) return { home: appBasePath(), wanted: run.id, left, shown };
   // A new tab resumes the most recently used run at its last position.
   const isNewTab = tabRecord.run === '';
-  const { run: wanted, shown: at, savedAt } = isNewTab ? sharedRecord : tabRecord;
+  const { run: runId, shown: at, savedAt } = isNewTab ? sharedRecord : tabRecord;
   const wantedAt = isNewTab && savedAt !== undefined ? { wantedAt: savedAt } : {};
-  return { home: appBasePath(), wanted: wanted === '' ? null : wanted, ...wantedAt, left, shown: at };
+  return { home: appBasePath(), wanted: runId === '' ? null : runId, ...wantedAt, left, shown: at };
 }
 
 /** Records the open run, so that a reload or a new tab reopens it. */

@@ -49,7 +49,7 @@ export interface UiState extends StoredPreferences {
   /** The message under the pointer. */
   hoverFlight: number | null;
   eventFilter: EventFilter;
-  /** First slot of the log grid, or null: follow the tip. */
+  /** First slot of the log grid, or null to follow the tip. */
   logFirst: Slot | null;
   phoneTab: PhoneTab;
   phoneView: PhoneView;

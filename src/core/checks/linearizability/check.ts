@@ -5,7 +5,7 @@ import { linearize } from './linearize.ts';
 import { ABSENT_KEY_STATE, type KeyState } from './key-model.ts';
 import type { ClientHistory, ClientOperation } from './client-history.ts';
 
-export interface LinearizabilityReport {
+export interface LinearizabilityResult {
   /** Number of operations in the history, including the stale reads that the check skips, and how many have an unknown outcome. */
   readonly operations: number;
   readonly unknown: number;
@@ -17,7 +17,7 @@ export interface LinearizabilityReport {
 }
 
 /** Checks the retained history. If older operations were discarded, each key starts in an unknown state. */
-export function checkLinearizability(history: ClientHistory): LinearizabilityReport {
+export function checkLinearizability(history: ClientHistory): LinearizabilityResult {
   return checkOperationsLinearizable(history.operations(), history.forgotten > 0 ? null : ABSENT_KEY_STATE);
 }
 
@@ -25,7 +25,7 @@ export function checkLinearizability(history: ClientHistory): LinearizabilityRep
 export function checkOperationsLinearizable(
   operations: readonly ClientOperation[],
   initial: KeyState = ABSENT_KEY_STATE,
-): LinearizabilityReport {
+): LinearizabilityResult {
   const byKey = new Map<string, ClientOperation[]>();
   for (const o of operations) {
     if (o.mode === 'stale') continue;

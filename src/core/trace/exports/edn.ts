@@ -58,6 +58,6 @@ function edn(v: unknown): string {
     return `{${Object.entries(v)
       .flatMap(([k, of]) => (of === undefined ? [] : [`:${k} ${edn(of)}`]))
       .join(', ')}}`;
-  // Of what JSON writes in a string, EDN knows all but `\b` and `\f`, which it has by number only.
+  // EDN supports all JSON string escapes except `\b` and `\f`, which must be written as Unicode escapes.
   return JSON.stringify(v).replaceAll(/\\([\\"bf])/g, (all, c) => (c === 'b' ? '\\u0008' : c === 'f' ? '\\u000c' : all));
 }

@@ -65,7 +65,7 @@ describe('Mermaid', () => {
 });
 
 describe('client history', () => {
-  it('a process has one operation at a time; every operation ends once', () => {
+  it('each process has at most one pending operation, and every operation completes once', () => {
     for (const run of RUNS) {
       const open = new Set<number>();
       [...writeExportLines(new ClientHistoryWriter(), executeLinearRun(run))].forEach((text, i) => {

@@ -33,7 +33,7 @@ export interface DiagramImageOptions {
 const TEXT_SIZE = 13.5;
 const NO_SELECTION = { event: null, flight: null, slot: null, node: null, command: '' };
 
-export function drawDiagramImage(frame: Frame, stretch: SpaceTimeData, options: DiagramImageOptions): VectorImage {
+export function drawDiagramImage(frame: Frame, data: SpaceTimeData, options: DiagramImageOptions): VectorImage {
   const { theme, from, to, t, heartbeats, unfolded } = options;
   const { width, height } = SLIDE_SIZE;
   const c = THEME_COLORS[theme];
@@ -41,22 +41,22 @@ export function drawDiagramImage(frame: Frame, stretch: SpaceTimeData, options: 
   const inner = width - 2 * pad;
   const [top, legend] = [pad + TEXT_SIZE * 3.9, drawDiagramLegend(TEXT_SIZE * 0.92, inner, c, textsOf(frame.config))];
   const room = height - top - legend.height - pad * 1.5;
-  const layout = layoutDiagram(stretch, { width: inner, height: room, unit: TEXT_SIZE, unfolded });
+  const layout = layoutDiagram(data, { width: inner, height: room, unit: TEXT_SIZE, unfolded });
   const scale = ((inner - layout.gutter) / Math.max(1, to - from)) * 1000;
   const pen = new ShapeRecordingPen();
   drawSpaceTime(pen, {
-    data: stretch,
+    data,
     layout,
     view: { scale, x: (-from / 1000) * scale },
     highlight: NO_HIGHLIGHT,
     selection: NO_SELECTION,
-    labels: placeDiagramLabels(stretch, layout, scale, new Set()),
+    labels: placeDiagramLabels(data, layout, scale, new Set()),
     colors: c,
     now: t,
     scrolled: 0,
     heartbeats,
   });
-  const description = describeDiagramRange(stretch, from, Math.min(to, t), heartbeats, textsOf(frame.config));
+  const description = describeDiagramRange(data, from, Math.min(to, t), heartbeats, textsOf(frame.config));
   return {
     width,
     height: height + layout.height - room,

@@ -1,7 +1,7 @@
 // Draws the lanes of the space-time diagram. A node's band has the color of the leader it follows, and is opaque while it leads. Lanes also
 // show crashes, pauses, syncs and client operations.
 import { isClient } from '../../../base/units.ts';
-import { MARKER_ICONS, type MarkerKind, type MarkerIcon } from '../marker-icons.ts';
+import { MARKER_ICONS, type MarkerKind, type MarkerIconShape } from '../marker-icons.ts';
 import type { DrawingPen } from '../pen.ts';
 import { nodeColor, type ThemeColors } from '../picture/colors.ts';
 import { estimateTextWidth } from '../picture/text-width.ts';
@@ -30,25 +30,25 @@ export function drawLanes(pen: DrawingPen, scene: DiagramScene, axis: DiagramTim
   }
 }
 
-function drawLaneBackgrounds(pen: DrawingPen, { layout, colors: colours, selection: chosen }: DiagramScene): void {
+function drawLaneBackgrounds(pen: DrawingPen, { layout, colors, selection }: DiagramScene): void {
   for (const lane of layout.lanes) {
-    if (lane.node !== null && lane.node === chosen.node)
+    if (lane.node !== null && lane.node === selection.node)
       pen.rect(layout.gutter, lane.top, layout.width - layout.gutter, lane.height, 0, {
-        fill: nodeColor(colours, lane.node),
+        fill: nodeColor(colors, lane.node),
         alpha: 0.08,
       });
-    if (lane.node === null) pen.lines([layout.gutter, lane.y, layout.width, lane.y], { stroke: colours.line, width: 1 });
+    if (lane.node === null) pen.lines([layout.gutter, lane.y, layout.width, lane.y], { stroke: colors.line, width: 1 });
   }
 }
 
 function drawNodeSpan(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, lane: DiagramLane, s: NodeStateSpan): void {
-  const { layout, colors: colours } = scene;
+  const { layout, colors } = scene;
   // Extend the last known state up to the playhead.
   const to = s.to >= scene.data.to ? Math.max(s.to, scene.now) : s.to;
   const [left, right] = [Math.max(axis.x(s.from), layout.gutter), Math.min(axis.x(to), layout.width)];
   if (right <= left) return;
   if (s.status === 'crashed') {
-    pen.lines([left, lane.y, right, lane.y], { stroke: colours.bad, width: 1.2, dash: [3, 4], alpha: 0.75 });
+    pen.lines([left, lane.y, right, lane.y], { stroke: colors.bad, width: 1.2, dash: [3, 4], alpha: 0.75 });
     return;
   }
   const h = layout.band;
@@ -56,23 +56,17 @@ function drawNodeSpan(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxi
   const owner = leads || s.role === 'candidate' ? s.node : s.leader;
   const alpha = s.status === 'paused' ? PAUSED_ALPHA : leads ? 1 : FOLLOWER_ALPHA;
   if (s.role === 'candidate') drawCandidateBand(pen, scene, lane, left, right);
-  else if (owner === 0) pen.rect(left, lane.y - h / 2, right - left, h, 0, { fill: colours.lineStrong, alpha: 0.4 });
-  else pen.rect(left, lane.y - h, right - left, 2 * h, 0, { fill: nodeColor(colours, owner), alpha });
-  if (s.status === 'damaged') pen.lines([left, lane.y, right, lane.y], { stroke: colours.bad, width: 2, dash: [2, 3] });
+  else if (owner === 0) pen.rect(left, lane.y - h / 2, right - left, h, 0, { fill: colors.lineStrong, alpha: 0.4 });
+  else pen.rect(left, lane.y - h, right - left, 2 * h, 0, { fill: nodeColor(colors, owner), alpha });
+  if (s.status === 'damaged') pen.lines([left, lane.y, right, lane.y], { stroke: colors.bad, width: 2, dash: [2, 3] });
   if (s.status === 'paused') drawPausedBars(pen, scene, lane, left, right);
   if (leads) drawBallotLabel(pen, scene, lane, left, right, s);
 }
 
-function drawCandidateBand(
-  pen: DrawingPen,
-  { layout, colors: colours }: DiagramScene,
-  lane: DiagramLane,
-  left: number,
-  right: number,
-): void {
-  const color = nodeColor(colours, lane.node!);
+function drawCandidateBand(pen: DrawingPen, { layout, colors }: DiagramScene, lane: DiagramLane, left: number, right: number): void {
+  const color = nodeColor(colors, lane.node!);
   pen.rect(left, lane.y - layout.band, right - left, 2 * layout.band, 0, {
-    fill: colours.surface,
+    fill: colors.surface,
     stroke: color,
     width: 1.3,
     dash: [3, 2.5],
@@ -80,15 +74,15 @@ function drawCandidateBand(
 }
 
 /** Draws vertical bars across the band of a paused node. */
-function drawPausedBars(pen: DrawingPen, { layout, colors: colours }: DiagramScene, lane: DiagramLane, left: number, right: number): void {
+function drawPausedBars(pen: DrawingPen, { layout, colors }: DiagramScene, lane: DiagramLane, left: number, right: number): void {
   const points: number[] = [];
   for (let x = left + 3; x < right - 1; x += 7) points.push(x, lane.y - layout.band, x, lane.y + layout.band);
-  pen.lines(points, { stroke: colours.ink3, width: 1.6 });
+  pen.lines(points, { stroke: colors.ink3, width: 1.6 });
 }
 
 /** Draws the ballot, such as `3.n3`, to the right of the election marker. */
 function drawBallotLabel(pen: DrawingPen, scene: DiagramScene, lane: DiagramLane, left: number, right: number, s: NodeStateSpan): void {
-  const { layout, colors: colours, highlight: lit } = scene;
+  const { layout, colors, highlight } = scene;
   const size = layout.unit;
   const label = s.ballot?.text ?? '';
   // If the node already leads at the left edge, the lane name shows the ballot instead.
@@ -96,27 +90,27 @@ function drawBallotLabel(pen: DrawingPen, scene: DiagramScene, lane: DiagramLane
   if (!begins || left <= layout.gutter || right - left < estimateTextWidth(label, size) + size) return;
   pen.text(left + size * 0.8, lane.y - layout.band - size * 0.32, label, {
     size,
-    fill: nodeColor(colours, s.node),
+    fill: nodeColor(colors, s.node),
     weight: 600,
-    halo: colours.surface,
-    alpha: lit.any ? 0.6 : 1,
+    halo: colors.surface,
+    alpha: highlight.any ? 0.6 : 1,
   });
 }
 
 /** Draws a sync: outlined while written, solid while syncing, crossed out if lost. Also shows the number of held messages. */
 function drawSync(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, lane: DiagramLane, s: PastSync): void {
-  const { layout, colors: colours, highlight: lit } = scene;
-  const isHighlighted = [s.writtenBy, s.beganBy, s.endedBy].every((e) => e === null || lit.events.has(e)) && s.endedBy !== null;
-  const alpha = highlightAlpha(lit, isHighlighted);
+  const { layout, colors, highlight } = scene;
+  const isHighlighted = [s.writtenBy, s.beganBy, s.endedBy].every((e) => e === null || highlight.events.has(e)) && s.endedBy !== null;
+  const alpha = highlightAlpha(highlight, isHighlighted);
   const y = lane.y + layout.band + layout.unit * 0.24;
   const h = layout.unit * 0.34;
   const [written, began, end] = [axis.x(s.writtenAt), axis.x(s.began ?? s.endsAt), axis.x(s.endsAt)];
-  const tone = s.end === 'lost' ? colours.bad : colours.ink3;
+  const tone = s.end === 'lost' ? colors.bad : colors.ink3;
   if (began - written >= 1) pen.rect(written, y, began - written, h, 0, { stroke: tone, width: 1, dash: [2, 1.5], alpha: alpha * 0.9 });
   if (s.began !== null)
     pen.rect(began, y, Math.max(1, end - began), h, 0, { fill: tone, alpha: alpha * (s.end === 'under way' ? 0.55 : 0.85) });
   if (s.end === 'lost')
-    pen.lines([end - h, y - 1, end + h, y + h + 1, end - h, y + h + 1, end + h, y - 1], { stroke: colours.bad, width: 1.6, alpha });
+    pen.lines([end - h, y - 1, end + h, y + h + 1, end - h, y + h + 1, end + h, y - 1], { stroke: colors.bad, width: 1.6, alpha });
   if (s.held === 0) return;
   // Held messages are sent when the sync completes.
   if (s.end === 'synced') pen.lines([end, y + h, end, lane.y + layout.band], { stroke: tone, width: 1.2, alpha });
@@ -125,7 +119,7 @@ function drawSync(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, l
 
 function drawHeldLabel(
   pen: DrawingPen,
-  { layout, colors: colours }: DiagramScene,
+  { layout, colors }: DiagramScene,
   at: { x: number; y: number; room: number },
   held: number,
   alpha: number,
@@ -134,35 +128,35 @@ function drawHeldLabel(
   const label = `holds ${held}`;
   const lane = layout.lanes.at(-1)!;
   if (at.room < estimateTextWidth(label, size) || lane.height < layout.unit * 3.4 || alpha === DIMMED_ALPHA) return;
-  pen.text(at.x, at.y + size * 0.95, label, { size, fill: colours.ink3, alpha, halo: colours.surface });
+  pen.text(at.x, at.y + size * 0.95, label, { size, fill: colors.ink3, alpha, halo: colors.surface });
 }
 
 function drawOperation(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, lane: DiagramLane, o: PastOperation): void {
-  const { layout, colors: colours, highlight: lit, selection: chosen, data: stretch } = scene;
-  const isHighlighted = o.command === chosen.command || (o.answeredBy !== null && lit.events.has(o.answeredBy));
-  const [left, right] = [Math.max(axis.x(o.from), layout.gutter - 4), axis.x(o.to ?? Math.max(stretch.to, scene.now))];
+  const { layout, colors, highlight, selection, data } = scene;
+  const isHighlighted = o.command === selection.command || (o.answeredBy !== null && highlight.events.has(o.answeredBy));
+  const [left, right] = [Math.max(axis.x(o.from), layout.gutter - 4), axis.x(o.to ?? Math.max(data.to, scene.now))];
   const h = layout.unit * OPERATION_HALF_HEIGHT;
   pen.rect(left, lane.y - h, Math.max(2, right - left), 2 * h, h, {
-    fill: colours.cell,
-    stroke: isHighlighted ? colours.ink : colours.lineStrong,
+    fill: colors.cell,
+    stroke: isHighlighted ? colors.ink : colors.lineStrong,
     width: isHighlighted ? 2 : 1,
-    alpha: highlightAlpha(lit, isHighlighted),
+    alpha: highlightAlpha(highlight, isHighlighted),
   });
 }
 
 /** Draws operation labels. Where operations overlap on a lane, the first label counts the others, as on the stage. */
 export function drawOperationLabels(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis): void {
-  const { layout, colors: colours, highlight: lit, selection: chosen } = scene;
+  const { layout, colors, highlight, selection } = scene;
   const size = layout.unit;
   for (const { of: o, lane, left, right, more } of layoutOperationLabels(scene, axis)) {
     const label = more === 0 ? o.label : `${o.label} +${more}`;
     if (right - left < estimateTextWidth(label, size) + 2) continue;
-    const isHighlighted = o.command === chosen.command || (o.answeredBy !== null && lit.events.has(o.answeredBy));
+    const isHighlighted = o.command === selection.command || (o.answeredBy !== null && highlight.events.has(o.answeredBy));
     pen.text(left, lane.y + size * 0.36, label, {
       size,
-      fill: colours.ink2,
-      halo: colours.cell,
-      alpha: highlightAlpha(lit, isHighlighted),
+      fill: colors.ink2,
+      halo: colors.cell,
+      alpha: highlightAlpha(highlight, isHighlighted),
     });
   }
 }
@@ -175,13 +169,13 @@ interface OperationLabel {
   more: number;
 }
 
-function layoutOperationLabels({ layout, data: stretch, now }: DiagramScene, axis: DiagramTimeAxis): readonly OperationLabel[] {
+function layoutOperationLabels({ layout, data, now }: DiagramScene, axis: DiagramTimeAxis): readonly OperationLabel[] {
   const size = layout.unit;
   const all: OperationLabel[] = [];
   const last = new Map<DiagramLane, OperationLabel>();
-  for (const o of [...stretch.operations].sort((a, b) => a.from - b.from)) {
+  for (const o of [...data.operations].sort((a, b) => a.from - b.from)) {
     const lane = layout.laneOf.get(o.client);
-    const right = axis.x(o.to ?? Math.max(stretch.to, now));
+    const right = axis.x(o.to ?? Math.max(data.to, now));
     const left = Math.max(axis.x(o.from), layout.gutter) + size * 0.4;
     if (lane === undefined || right < layout.gutter) continue;
     const before = last.get(lane);
@@ -214,24 +208,24 @@ export function drawEventMarkers(pen: DrawingPen, scene: DiagramScene, axis: Dia
 
 /** Circles the selected event and its causes on their lanes. */
 function drawTick(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, e: PastEvent, lane: DiagramLane | undefined): void {
-  const { highlight: lit, layout, colors: colours, selection: chosen } = scene;
-  if (lane === undefined || !lit.events.has(e.event)) return;
-  const r = layout.unit * (e.event === chosen.event ? 0.52 : 0.26);
-  const isSelected = e.event === chosen.event;
+  const { highlight, layout, colors, selection } = scene;
+  if (lane === undefined || !highlight.events.has(e.event)) return;
+  const r = layout.unit * (e.event === selection.event ? 0.52 : 0.26);
+  const isSelected = e.event === selection.event;
   pen.sign(`M${-r} 0A${r} ${r} 0 1 1 ${r} 0A${r} ${r} 0 1 1 ${-r} 0Z`, axis.x(e.at), lane.y, 1, {
-    fill: isSelected ? colours.surface : colours.ink,
-    stroke: colours.ink,
+    fill: isSelected ? colors.surface : colors.ink,
+    stroke: colors.ink,
     width: isSelected ? 2.4 : 1,
   });
 }
 
 /** Highlights the lane segments from a cause to its effect on the same actor. */
-export function drawCausalWaits(pen: DrawingPen, { highlight: lit, layout, colors: colours }: DiagramScene, axis: DiagramTimeAxis): void {
-  const points = lit.waits.flatMap(({ from, to }) => {
+export function drawCausalWaits(pen: DrawingPen, { highlight, layout, colors }: DiagramScene, axis: DiagramTimeAxis): void {
+  const points = highlight.waits.flatMap(({ from, to }) => {
     const lane = layout.laneOf.get(from.actor);
     return lane === undefined ? [] : [axis.x(from.at), lane.y, axis.x(to.at), lane.y];
   });
-  if (points.length > 0) pen.lines(points, { stroke: colours.ink, width: Math.max(2, layout.unit * 0.2) });
+  if (points.length > 0) pen.lines(points, { stroke: colors.ink, width: Math.max(2, layout.unit * 0.2) });
 }
 
 /** Draws learned slots as a log cell above the band: tinted if chosen, solid if applied. */
@@ -244,10 +238,10 @@ function drawLearned(
   learned: readonly LearnedSlot[],
   ends: Map<DiagramLane, number>,
 ): void {
-  const { layout, colors: colours, highlight: lit, selection: chosen } = scene;
+  const { layout, colors, highlight, selection } = scene;
   const first = learned[0]!;
   const last = learned.at(-1)!;
-  const isHighlighted = lit.events.has(e.event) || learned.some((l) => l.slot === chosen.slot);
+  const isHighlighted = highlight.events.has(e.event) || learned.some((l) => l.slot === selection.slot);
   const size = layout.unit;
   const label = learned.length === 1 ? String(first.slot) : `${first.slot}–${last.slot}`;
   const x = axis.x(e.at);
@@ -257,27 +251,27 @@ function drawLearned(
   const h = layout.unit * 1.12;
   const y = lane.y - layout.band - h - 2;
   const owner = learned.find((l) => l.ballot !== null)?.ballot ?? null;
-  const color = owner === null ? colours.ink3 : nodeColor(colours, owner.node);
-  const alpha = highlightAlpha(lit, isHighlighted);
+  const color = owner === null ? colors.ink3 : nodeColor(colors, owner.node);
+  const alpha = highlightAlpha(highlight, isHighlighted);
   const applied = learned.some((l) => l.applied);
-  pen.rect(x - w / 2, y, w, h, 2, { fill: colours.surface });
+  pen.rect(x - w / 2, y, w, h, 2, { fill: colors.surface });
   pen.rect(x - w / 2, y, w, h, 2, { fill: color, stroke: color, width: 1.2, alpha: applied ? alpha : alpha * 0.3 });
   if (!fits) return;
   ends.set(lane, x + w / 2 + 1);
-  pen.text(x, y + h / 2 + size * 0.36, label, { size, fill: applied ? colours.onNode : colours.ink, anchor: 'middle', weight: 600, alpha });
+  pen.text(x, y + h / 2 + size * 0.36, label, { size, fill: applied ? colors.onNode : colors.ink, anchor: 'middle', weight: 600, alpha });
 }
 
 function drawCandidate(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, lane: DiagramLane, e: PastEvent): void {
-  const { colors: colours, layout, highlight: lit } = scene;
-  const color = nodeColor(colours, e.ballot!.node);
-  const alpha = highlightAlpha(lit, lit.events.has(e.event));
+  const { colors, layout, highlight } = scene;
+  const color = nodeColor(colors, e.ballot!.node);
+  const alpha = highlightAlpha(highlight, highlight.events.has(e.event));
   drawIcon(pen, scene, axis.x(e.at), lane.y, { d: OUTLINE.diamond, filled: false }, color, alpha);
   const label = candidateLabel(layout, lane, e.ballot!);
   pen.text(axis.x(e.at) + label.x, label.y, label.text, {
     size: layout.unit,
     fill: color,
     weight: 600,
-    halo: colours.surface,
+    halo: colors.surface,
     alpha,
   });
 }
@@ -290,18 +284,18 @@ function drawMarker(
   e: PastEvent,
   kind: MarkerKind,
 ): void {
-  const { colors: colours, layout, highlight: lit, scrolled } = scene;
+  const { colors, layout, highlight, scrolled } = scene;
   if (kind === 'lost') return; // The message's line already shows the loss.
   const x = axis.x(e.at);
-  const alpha = highlightAlpha(lit, lit.events.has(e.event));
-  const color = markerColor(colours, MARKER_ICONS[kind], e);
+  const alpha = highlightAlpha(highlight, highlight.events.has(e.event));
+  const color = markerColor(colors, MARKER_ICONS[kind], e);
   const world = lane === undefined || kind === 'violation';
   if (world) pen.lines([x, layout.axis + scrolled, x, layout.height], { stroke: color, width: 1.2, dash: [5, 4], alpha: alpha * 0.8 });
   if (lane !== undefined && !isClient(e.actor)) drawIcon(pen, scene, x, lane.y, MARKER_ICONS[kind], color, alpha);
   if (world) drawIcon(pen, scene, x, layout.axis + scrolled + layout.unit * 0.7, MARKER_ICONS[kind], color, alpha);
 }
 
-function markerColor(c: ThemeColors, { colour: color }: MarkerIcon, e: PastEvent): string {
+function markerColor(c: ThemeColors, { colour: color }: MarkerIconShape, e: PastEvent): string {
   if (color === null) return e.actor === 0 || isClient(e.actor) ? c.ink2 : nodeColor(c, e.actor);
   return color === 'ink-2' ? c.ink2 : c[color];
 }
@@ -309,15 +303,15 @@ function markerColor(c: ThemeColors, { colour: color }: MarkerIcon, e: PastEvent
 /** Draws an icon on a background disc that masks the lines below it. */
 function drawIcon(
   pen: DrawingPen,
-  { layout, colors: colours }: DiagramScene,
+  { layout, colors }: DiagramScene,
   x: number,
   y: number,
-  { d, filled }: Pick<MarkerIcon, 'd' | 'filled'>,
+  { d, filled }: Pick<MarkerIconShape, 'd' | 'filled'>,
   color: string,
   alpha: number,
 ): void {
   const scale = (layout.unit * 1.12) / 14;
   const r = layout.unit * 0.66;
-  pen.sign(`M${-r} 0A${r} ${r} 0 1 1 ${r} 0A${r} ${r} 0 1 1 ${-r} 0Z`, x, y, 1, { fill: colours.surface, alpha: Math.min(1, alpha * 1.6) });
+  pen.sign(`M${-r} 0A${r} ${r} 0 1 1 ${r} 0A${r} ${r} 0 1 1 ${-r} 0Z`, x, y, 1, { fill: colors.surface, alpha: Math.min(1, alpha * 1.6) });
   pen.sign(d, x - 7 * scale, y - 7 * scale, scale, { ...(filled ? { fill: color } : {}), stroke: color, width: filled ? 1 : 2.2, alpha });
 }

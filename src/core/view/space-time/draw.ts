@@ -46,59 +46,59 @@ const ticksOf = ({ layout, view }: DiagramScene): ReturnType<typeof computeTimeT
 };
 
 function drawTickLines(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis): void {
-  const { layout, colors: colours } = scene;
+  const { layout, colors } = scene;
   pen.lines(
     ticksOf(scene).at.flatMap((t) => [axis.x(t), layout.axis, axis.x(t), layout.height]),
-    { stroke: colours.lineSoft, width: 1 },
+    { stroke: colors.lineSoft, width: 1 },
   );
 }
 
 /** Dims everything after the playhead. */
-function drawFutureOverlay(pen: DrawingPen, { layout, colors: colours, now }: DiagramScene, axis: DiagramTimeAxis): void {
+function drawFutureOverlay(pen: DrawingPen, { layout, colors, now }: DiagramScene, axis: DiagramTimeAxis): void {
   const x = Math.max(axis.x(now), layout.gutter);
   if (x < layout.width)
-    pen.rect(x, layout.axis, layout.width - x, layout.height - layout.axis, 0, { fill: colours.surface, alpha: FUTURE_OVERLAY_ALPHA });
-  if (x > layout.gutter && x < layout.width) pen.lines([x, layout.axis, x, layout.height], { stroke: colours.ink, width: 1.6 });
+    pen.rect(x, layout.axis, layout.width - x, layout.height - layout.axis, 0, { fill: colors.surface, alpha: FUTURE_OVERLAY_ALPHA });
+  if (x > layout.gutter && x < layout.width) pen.lines([x, layout.axis, x, layout.height], { stroke: colors.ink, width: 1.6 });
 }
 
 /** Shades the parts of the view that were truncated from the collected range. */
-function drawTruncatedAreas(pen: DrawingPen, { layout, colors: colours, data: stretch }: DiagramScene, axis: DiagramTimeAxis): void {
+function drawTruncatedAreas(pen: DrawingPen, { layout, colors, data: stretch }: DiagramScene, axis: DiagramTimeAxis): void {
   const beyond: readonly (readonly [number, number])[] = [
     [layout.gutter, stretch.leftOut.earlier ? axis.x(stretch.from) : layout.gutter],
     [stretch.leftOut.later ? axis.x(stretch.to) : layout.width, layout.width],
   ];
   for (const [left, right] of beyond)
-    if (right - left > 1) pen.rect(left, layout.axis, right - left, layout.height - layout.axis, 0, { fill: colours.sunken });
+    if (right - left > 1) pen.rect(left, layout.axis, right - left, layout.height - layout.axis, 0, { fill: colors.sunken });
 }
 
 function drawAxis(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis): void {
-  const { layout, colors: colours, scrolled } = scene;
+  const { layout, colors, scrolled } = scene;
   const { at, every } = ticksOf(scene);
   const size = layout.unit;
-  pen.rect(layout.gutter, scrolled, layout.width - layout.gutter, layout.axis, 0, { fill: colours.surface });
+  pen.rect(layout.gutter, scrolled, layout.width - layout.gutter, layout.axis, 0, { fill: colors.surface });
   const axisBottom = scrolled + layout.axis;
-  pen.lines([layout.gutter, axisBottom, layout.width, axisBottom], { stroke: colours.line, width: 1 });
+  pen.lines([layout.gutter, axisBottom, layout.width, axisBottom], { stroke: colors.line, width: 1 });
   for (const t of at) {
     const x = axis.x(t);
     const tickLabel = formatTick(t, every);
-    pen.lines([x, axisBottom - 4, x, axisBottom], { stroke: colours.lineStrong, width: 1 });
+    pen.lines([x, axisBottom - 4, x, axisBottom], { stroke: colors.lineStrong, width: 1 });
     if (x + 3 + estimateTextWidth(tickLabel, size) <= layout.width)
-      pen.text(x + 3, axisBottom - size * 0.5, tickLabel, { size, fill: colours.ink3 });
+      pen.text(x + 3, axisBottom - size * 0.5, tickLabel, { size, fill: colors.ink3 });
   }
 }
 
-function drawPlayhead(pen: DrawingPen, { layout, colors: colours, now, scrolled }: DiagramScene, axis: DiagramTimeAxis): void {
+function drawPlayhead(pen: DrawingPen, { layout, colors, now, scrolled }: DiagramScene, axis: DiagramTimeAxis): void {
   const x = axis.x(now);
   if (x < layout.gutter - 8 || x > layout.width + 8) return;
   const k = layout.unit * 0.36;
-  pen.lines([x, scrolled + layout.axis - k, x, scrolled + layout.axis], { stroke: colours.ink, width: 1.6 });
-  pen.sign(`M${-k} ${-1.6 * k}H${k}V${-0.4 * k}L0 ${k}L${-k} ${-0.4 * k}Z`, x, scrolled + layout.axis - k * 0.6, 1, { fill: colours.ink });
+  pen.lines([x, scrolled + layout.axis - k, x, scrolled + layout.axis], { stroke: colors.ink, width: 1.6 });
+  pen.sign(`M${-k} ${-1.6 * k}H${k}V${-0.4 * k}L0 ${k}L${-k} ${-0.4 * k}Z`, x, scrolled + layout.axis - k * 0.6, 1, { fill: colors.ink });
 }
 
 function drawLaneNames(pen: DrawingPen, scene: DiagramScene): void {
-  const { layout, colors: colours, selection: chosen, scrolled } = scene;
-  pen.rect(0, scrolled, layout.gutter, layout.height, 0, { fill: colours.surface });
-  pen.lines([layout.gutter, scrolled + layout.axis, layout.gutter, layout.height], { stroke: colours.line, width: 1 });
+  const { layout, colors, selection, scrolled } = scene;
+  pen.rect(0, scrolled, layout.gutter, layout.height, 0, { fill: colors.surface });
+  pen.lines([layout.gutter, scrolled + layout.axis, layout.gutter, layout.height], { stroke: colors.line, width: 1 });
   const size = layout.unit * 1.05;
   for (const lane of layout.lanes) {
     const leaderSpan = scene.data.stretches.findLast((s) => s.node === lane.node && s.from <= scene.now);
@@ -107,14 +107,14 @@ function drawLaneNames(pen: DrawingPen, scene: DiagramScene): void {
     if (lane.y < scrolled + layout.axis - size) continue;
     pen.text(layout.gutter - layout.unit * 0.55, lane.y + size * (ballotLabel === '' ? 0.36 : -0.06), lane.name, {
       size: lane.node === null ? layout.unit : size,
-      fill: lane.node === null ? colours.ink2 : nodeColor(colours, lane.node),
-      weight: lane.node !== null && lane.node === chosen.node ? 700 : lane.node === null ? 400 : 600,
+      fill: lane.node === null ? colors.ink2 : nodeColor(colors, lane.node),
+      weight: lane.node !== null && lane.node === selection.node ? 700 : lane.node === null ? 400 : 600,
       anchor: 'end',
     });
     if (ballotLabel !== '')
       pen.text(layout.gutter - layout.unit * 0.55, lane.y + layout.unit * 1.06, ballotLabel, {
         size: layout.unit,
-        fill: nodeColor(colours, lane.node!),
+        fill: nodeColor(colors, lane.node!),
         anchor: 'end',
       });
   }
@@ -132,15 +132,15 @@ export interface VisibleFlight {
 }
 
 export function findVisibleFlights(
-  { data: stretch, layout, view, heartbeats, highlight: lit }: DiagramScene,
+  { data: stretch, layout, view, heartbeats, highlight }: DiagramScene,
   axis: DiagramTimeAxis,
 ): VisibleFlight[] {
   const visibleFlights: VisibleFlight[] = [];
   for (const flight of stretch.flights) {
     if (flight.endsAt < axis.from || flight.sentAt > axis.to) continue;
-    if (!heartbeats && flight.shape === 'heartbeat' && !lit.flights.has(flight.id)) continue;
-    const way = flightSegmentOf(layout, view, flight);
-    if (way !== null) visibleFlights.push({ flight, way });
+    if (!heartbeats && flight.shape === 'heartbeat' && !highlight.flights.has(flight.id)) continue;
+    const segment = flightSegmentOf(layout, view, flight);
+    if (segment !== null) visibleFlights.push({ flight, way: segment });
   }
   return visibleFlights;
 }
@@ -160,17 +160,17 @@ export function drawFlightLines(pen: DrawingPen, scene: DiagramScene, visibleFli
 }
 
 function lineStyleOf(
-  { colors: colours, highlight: lit, layout }: DiagramScene,
+  { colors, highlight, layout }: DiagramScene,
   f: PastFlight,
   isHighlighted: boolean,
 ): Parameters<DrawingPen['lines']>[1] {
   const faint = f.shape === 'heartbeat';
   const thin = Math.max(1, layout.unit * 0.1);
   return {
-    stroke: ballotColor(colours, f.ballot),
+    stroke: ballotColor(colors, f.ballot),
     width: isHighlighted ? thin * 2.2 : faint ? thin * 0.8 : thin * 1.15,
     ...(f.answer ? {} : { dash: faint ? [1.5, 3] : [4, 3] }),
-    alpha: highlightAlpha(lit, isHighlighted) * (faint && !isHighlighted ? HEARTBEAT_ALPHA : 1),
+    alpha: highlightAlpha(highlight, isHighlighted) * (faint && !isHighlighted ? HEARTBEAT_ALPHA : 1),
   };
 }
 
@@ -191,44 +191,39 @@ const isLost = ({ end }: PastFlight): boolean => end !== 'arrived' && end !== 'u
 
 function drawFlightIcon(
   pen: DrawingPen,
-  { colors: colours, highlight: lit }: DiagramScene,
+  { colors, highlight }: DiagramScene,
   f: PastFlight,
   at: { x: number; y: number },
   r: number,
   isHighlighted: boolean,
 ): void {
-  const color = ballotColor(colours, f.ballot);
-  const alpha = highlightAlpha(lit, isHighlighted) * (f.shape === 'heartbeat' && !isHighlighted ? HEARTBEAT_ALPHA : 1);
+  const color = ballotColor(colors, f.ballot);
+  const alpha = highlightAlpha(highlight, isHighlighted) * (f.shape === 'heartbeat' && !isHighlighted ? HEARTBEAT_ALPHA : 1);
   pen.sign(flightShapePath(f.shape, r), at.x, at.y, 1, {
-    fill: f.answer ? color : colours.surface,
+    fill: f.answer ? color : colors.surface,
     stroke: color,
     width: isHighlighted ? 2 : 1.4,
     alpha,
   });
 }
 
-function drawLost(
-  pen: DrawingPen,
-  { colors: colours, layout, highlight: lit }: DiagramScene,
-  way: FlightSegment,
-  isHighlighted: boolean,
-): void {
+function drawLost(pen: DrawingPen, { colors, layout, highlight }: DiagramScene, segment: FlightSegment, isHighlighted: boolean): void {
   const scale = (layout.unit * 0.95) / 14;
-  pen.sign(MARKER_ICONS.lost.d, way.x1 - 7 * scale, way.y1 - 7 * scale, scale, {
-    fill: colours.warn,
-    alpha: highlightAlpha(lit, isHighlighted),
+  pen.sign(MARKER_ICONS.lost.d, segment.x1 - 7 * scale, segment.y1 - 7 * scale, scale, {
+    fill: colors.warn,
+    alpha: highlightAlpha(highlight, isHighlighted),
   });
 }
 
 /** Returns the position of a message's icon: its current position while in flight, and otherwise just short of its destination. */
-function iconPosition({ now, layout, view }: DiagramScene, f: PastFlight, way: FlightSegment, r: number): { x: number; y: number } {
-  const [dx, dy] = [way.x1 - way.x0, way.y1 - way.y0];
+function iconPosition({ now, layout, view }: DiagramScene, f: PastFlight, segment: FlightSegment, r: number): { x: number; y: number } {
+  const [dx, dy] = [segment.x1 - segment.x0, segment.y1 - segment.y0];
   const length = Math.sqrt(dx * dx + dy * dy);
   const before = length === 0 ? 0 : Math.min(0.5, (r * 1.1) / length);
-  const end = { x: way.x1 - dx * before, y: way.y1 - dy * before };
+  const end = { x: segment.x1 - dx * before, y: segment.y1 - dy * before };
   if (now < f.sentAt || now >= f.endsAt) return end;
-  const share = (timeToX(layout, view, now) - way.x0) / Math.max(0.001, dx);
-  return share >= 1 - before ? end : { x: way.x0 + dx * share, y: way.y0 + dy * share };
+  const share = (timeToX(layout, view, now) - segment.x0) / Math.max(0.001, dx);
+  return share >= 1 - before ? end : { x: segment.x0 + dx * share, y: segment.y0 + dy * share };
 }
 
 /** Minimum distance between a label and the playhead, in small-text heights. Labels never cross the playhead. */
@@ -243,7 +238,7 @@ interface LabelBox {
 }
 
 export function drawFlightLabels(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis): void {
-  const { layout, colors: colours, highlight: lit, now } = scene;
+  const { layout, colors, highlight, now } = scene;
   const size = diagramLabelSize(layout);
   const visibleLabels = labelsInView(scene, axis);
   const taken: LabelBox[] = [...visibleLabels.filter((s) => !s.moved), ...candidateLabelBoxes(scene, axis)];
@@ -254,10 +249,10 @@ export function drawFlightLabels(pen: DrawingPen, scene: DiagramScene, axis: Dia
     pen.text(s.x, s.y, s.flight.label, {
       size,
       // Future messages use a muted color instead of the overlay, which would make them unreadable.
-      fill: s.flight.sentAt > now ? colours.ink3 : s.flight.ballot === null ? colours.ink2 : ballotColor(colours, s.flight.ballot),
-      weight: lit.flights.has(s.flight.id) ? 600 : 500,
+      fill: s.flight.sentAt > now ? colors.ink3 : s.flight.ballot === null ? colors.ink2 : ballotColor(colors, s.flight.ballot),
+      weight: highlight.flights.has(s.flight.id) ? 600 : 500,
       anchor: 'middle',
-      halo: colours.surface,
+      halo: colors.surface,
     });
   }
 }
@@ -272,14 +267,14 @@ interface FlightLabelBox extends LabelBox {
 }
 
 function labelsInView(scene: DiagramScene, axis: DiagramTimeAxis): FlightLabelBox[] {
-  const { labels, layout, view, highlight: lit, heartbeats } = scene;
+  const { labels, layout, view, highlight, heartbeats } = scene;
   // With too many messages, labels would hide the diagram.
   const crowded = countLabeledFlights(scene, axis) > MAX_LABELED_FLIGHTS;
   return labels.flatMap((of) => {
     const { flight } = of;
-    const isHighlighted = lit.flights.has(flight.id);
+    const isHighlighted = highlight.flights.has(flight.id);
     if (flight.endsAt < axis.from || flight.sentAt > axis.to || (flight.shape === 'heartbeat' && !heartbeats && !isHighlighted)) return [];
-    if ((lit.any || crowded) && !isHighlighted) return [];
+    if ((highlight.any || crowded) && !isHighlighted) return [];
     const width = estimateTextWidth(flight.label, diagramLabelSize(layout));
     return [{ flight, y: of.y, width, ...avoidPlayhead(scene, axis, layout.gutter + view.x + of.x, width) }];
   });

@@ -38,10 +38,10 @@ interface HitCandidate<T> {
 }
 
 function nearestEvent(scene: DiagramScene, x: number, y: number, radius: number): HitCandidate<PastEvent> | null {
-  const { layout, data: stretch, heartbeats, scrolled } = scene;
+  const { layout, data, heartbeats, scrolled } = scene;
   const axis = makeTimeAxis(scene);
   let best: HitCandidate<PastEvent> | null = null;
-  for (const e of stretch.events) {
+  for (const e of data.events) {
     if (e.faint === true && !heartbeats) continue;
     const dx = Math.abs(axis.x(e.at) - x);
     if (dx > radius * 1.6) continue;
@@ -77,13 +77,13 @@ function distanceTo({ x0, y0, x1, y1 }: FlightSegment, x: number, y: number): nu
 
 /** A hit on a sync selects the event that ended it, or else the event that started it. */
 function syncAt(scene: DiagramScene, x: number, y: number): DiagramHit | null {
-  const { layout, data: stretch } = scene;
+  const { layout, data } = scene;
   const axis = makeTimeAxis(scene);
-  for (const s of stretch.syncs) {
+  for (const s of data.syncs) {
     const lane = layout.laneOf.get(s.node);
     if (lane === undefined || y < lane.y + layout.band || y > lane.y + layout.band + layout.unit) continue;
     if (x < axis.x(s.writtenAt) - 2 || x > axis.x(s.endsAt) + 2) continue;
-    const event = eventOf(stretch.events, s.endedBy ?? s.beganBy ?? s.writtenBy);
+    const event = eventOf(data.events, s.endedBy ?? s.beganBy ?? s.writtenBy);
     if (event !== undefined) return { kind: 'event', event };
   }
   return null;

@@ -203,10 +203,10 @@ describe('drawing', () => {
 
   it('counts overlapping operations on a shared lane', () => {
     const wait = (client: number, from: number) => ({ ...run.operations[0]!, client, from, to: null, label: `x=${client}` });
-    const stretch = { ...run, clients: [101, 102, 103], operations: [wait(101, 100_000), wait(102, 100_500), wait(103, 101_000)] };
+    const data = { ...run, clients: [101, 102, 103], operations: [wait(101, 100_000), wait(102, 100_500), wait(103, 101_000)] };
     const texts = (unfolded: boolean): string[] => {
-      const at = layoutDiagram(stretch, { width: 800, height: 300, unit: 11, unfolded });
-      return textsOf(scene({ data: stretch, layout: at, labels: [] })).flatMap(({ text }) => (text.startsWith('x=') ? [text] : []));
+      const at = layoutDiagram(data, { width: 800, height: 300, unit: 11, unfolded });
+      return textsOf(scene({ data, layout: at, labels: [] })).flatMap(({ text }) => (text.startsWith('x=') ? [text] : []));
     };
     expect(texts(false)).toEqual(['x=101 +2']);
     expect(texts(true)).toEqual(['x=101', 'x=102', 'x=103']);
@@ -251,7 +251,7 @@ describe('interaction', () => {
     expect(hitTestDiagram(s, 3, 1)).toBeNull();
   });
 
-  it('steps along time and across lanes', () => {
+  it('moves along the time axis and between lanes', () => {
     const events = navigableEvents(run, false);
     const first = findAdjacentEvent(events, null, run.events[30]!.at, 1)!;
     expect(first.at).toBeLessThanOrEqual(run.events[30]!.at);
@@ -296,8 +296,8 @@ describe('text alternative', () => {
 
   it('highlights the messages of one command', () => {
     const command = run.flights.find((f) => f.type === 'Accept')!.command;
-    const lit = computeHighlight(run, { ...NO_SELECTION, command });
-    const types = new Set([...lit.flights].map((id) => run.flights.find((f) => f.id === id)!.type));
+    const highlight = computeHighlight(run, { ...NO_SELECTION, command });
+    const types = new Set([...highlight.flights].map((id) => run.flights.find((f) => f.id === id)!.type));
     expect([...types]).toEqual(expect.arrayContaining(['Request', 'Accept', 'Accepted', 'Reply']));
   });
 });

@@ -3,11 +3,11 @@ import { configSchema, validateWithSchema } from '../../../core/trace/schema.ts'
 import { unwrapOrReject } from '../../../runtime/host/handler-context.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
 import { measureComparison } from '../model/compare.ts';
-import { COMPARISON_TOPICS, MAX_COMPARISON_SEEDS, type ComparisonReport, type ProtocolComparison } from '../model/comparison.ts';
+import { COMPARISON_TOPIC_IDS, MAX_COMPARISON_SEEDS, type ComparisonReport, type ProtocolComparison } from '../model/comparison.ts';
 
 /** A comparison can come from a URL. */
 const comparisonSchema = v.object({
-  topic: v.picklist(COMPARISON_TOPICS),
+  topic: v.picklist(COMPARISON_TOPIC_IDS),
   cluster: configSchema,
   seeds: v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(MAX_COMPARISON_SEEDS)),
 });

@@ -5,12 +5,12 @@ import { Timeline } from '../../../core/history/timeline.ts';
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
 import { measureComparison } from './compare.ts';
-import { toComparisonCluster, COMPARED_PROTOCOLS, defaultComparison, type ComparisonReport, type ComparisonTopic } from './comparison.ts';
+import { toComparisonCluster, COMPARED_PROTOCOLS, defaultComparison, type ComparisonReport, type ComparisonTopicId } from './comparison.ts';
 import { measureFailover } from './failover.ts';
 import { measureSteadyState } from './steady-state.ts';
 import { MeasurementTrial } from './trial.ts';
 
-function reportOf(topic: ComparisonTopic, change: Partial<WorldConfig> = {}): ComparisonReport {
+function reportOf(topic: ComparisonTopicId, change: Partial<WorldConfig> = {}): ComparisonReport {
   const report = drainGenerator(
     measureComparison({ topic, seeds: 1, cluster: toComparisonCluster({ ...defaultComparison(topic).cluster, ...change }) }),
   );

@@ -8,7 +8,7 @@ import {
   DEFAULT_COMPARISON_SEEDS,
   MAX_COMPARISON_SEEDS,
   defaultComparison,
-  COMPARISON_TOPICS,
+  COMPARISON_TOPIC_IDS,
   type ProtocolComparison,
 } from './comparison.ts';
 import { formatMeasurementFragment, invalidLinkParam, parseLinkSettings, printLinkSettings } from '../../sweep/model/measurement-link.ts';
@@ -17,8 +17,8 @@ export const comparisonFragment = ({ topic, seeds, cluster }: ProtocolComparison
   formatMeasurementFragment({ compare: topic, seeds, with: printLinkSettings(cluster) });
 
 export function parseComparisonFragment(params: FragmentParams): Result<ProtocolComparison> {
-  const topic = COMPARISON_TOPICS.find((t) => t === params.get('compare'));
-  if (topic === undefined) return invalidLinkParam(params, 'compare', `one of ${COMPARISON_TOPICS.join(', ')}`);
+  const topic = COMPARISON_TOPIC_IDS.find((t) => t === params.get('compare'));
+  if (topic === undefined) return invalidLinkParam(params, 'compare', `one of ${COMPARISON_TOPIC_IDS.join(', ')}`);
   const seeds = Number(params.get('seeds') ?? DEFAULT_COMPARISON_SEEDS);
   if (!Number.isInteger(seeds) || seeds < 1 || seeds > MAX_COMPARISON_SEEDS)
     return invalidLinkParam(params, 'seeds', `1 to ${MAX_COMPARISON_SEEDS}`);

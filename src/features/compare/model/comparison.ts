@@ -3,14 +3,14 @@ import type { Micros } from '../../../base/units.ts';
 import { DEFAULT_CONFIG, type WorldConfig, type ConfigFieldName } from '../../../core/sim/config.ts';
 import { settingsForRegions, DEPLOYMENT_PRESETS, suggestLongerTimeouts } from '../../../core/sim/deployments.ts';
 
-export const COMPARISON_TOPICS = ['leader', 'costs', 'outages'] as const;
-export type ComparisonTopic = (typeof COMPARISON_TOPICS)[number];
+export const COMPARISON_TOPIC_IDS = ['leader', 'costs', 'outages'] as const;
+export type ComparisonTopicId = (typeof COMPARISON_TOPIC_IDS)[number];
 
 export const DEFAULT_COMPARISON_SEEDS = 10;
 export const MAX_COMPARISON_SEEDS = 100;
 
 export interface ProtocolComparison {
-  readonly topic: ComparisonTopic;
+  readonly topic: ComparisonTopicId;
   readonly cluster: WorldConfig;
   /** Each case runs with seeds 1 through this number. */
   readonly seeds: number;
@@ -37,7 +37,7 @@ export function toComparisonCluster(run: Partial<WorldConfig>): WorldConfig {
   return { ...cluster, ...suggestLongerTimeouts(cluster) };
 }
 
-export const defaultComparison = (topic: ComparisonTopic): ProtocolComparison => ({
+export const defaultComparison = (topic: ComparisonTopicId): ProtocolComparison => ({
   topic,
   cluster: toComparisonCluster(topic === 'leader' ? { nodes: 3, ...settingsForRegions(DEPLOYMENT_PRESETS[0].regions) } : {}),
   seeds: DEFAULT_COMPARISON_SEEDS,

@@ -3,9 +3,9 @@ import { parseFragment } from '../../../base/url-fragment.ts';
 import { ok } from '../../../base/result.ts';
 import { NO_FAULTS } from '../../../core/search/bounds.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
-import type { Sweep } from '../../sweep/model/sweep.ts';
+import type { ParameterSweep } from '../../sweep/model/sweep.ts';
 import { defaultSweepValues, SWEEPABLE_FIELDS } from '../../sweep/model/sweep-options.ts';
-import { toComparisonCluster, defaultComparison, COMPARISON_TOPICS, type ProtocolComparison } from './comparison.ts';
+import { toComparisonCluster, defaultComparison, COMPARISON_TOPIC_IDS, type ProtocolComparison } from './comparison.ts';
 import { engineMismatchWarning } from '../../sweep/model/measurement-link.ts';
 import { parseSweepFragment, sweepFragment } from '../../sweep/model/sweep-link.ts';
 import { explorationFragment, parseExplorationFragment } from '../../explore/model/exploration-link.ts';
@@ -18,14 +18,14 @@ it('round-trips a comparison', () => {
     seeds: 3,
     cluster: toComparisonCluster({ regions: 'site-a,east-us', roundTrips: 'site-a:east-us:300.5ms' }),
   };
-  for (const request of [custom, ...COMPARISON_TOPICS.map(defaultComparison)])
+  for (const request of [custom, ...COMPARISON_TOPIC_IDS.map(defaultComparison)])
     expect(parseComparisonFragment(parseFragment(comparisonFragment(request)))).toEqual(ok(request));
 });
 
 it('round-trips a sweep of any setting', () => {
   const base = { ...DEFAULT_CONFIG, protocol: 'raft', lossPpm: 15_000, switches: ['any-log'] } as const;
   for (const field of SWEEPABLE_FIELDS) {
-    const sweep: Sweep = { base, field, values: defaultSweepValues(field, base), warmUpMicros: 0, spanMicros: 1_500_000 };
+    const sweep: ParameterSweep = { base, field, values: defaultSweepValues(field, base), warmUpMicros: 0, spanMicros: 1_500_000 };
     expect(parseSweepFragment(parseFragment(sweepFragment(sweep)))).toEqual(ok(sweep));
   }
 });
@@ -54,7 +54,7 @@ it('formats links as released', () => {
   const engine = `&engine=${ENGINE_VERSION}`;
   const cluster = toComparisonCluster({ nodes: 3 });
   expect(comparisonFragment({ topic: 'costs', seeds: 20, cluster })).toBe(`compare=costs&seeds=20&with=nodes=3${engine}`);
-  const sweep: Sweep = { base: DEFAULT_CONFIG, field: 'window', values: [1, 4], warmUpMicros: 1_000_000, spanMicros: 1_000_000 };
+  const sweep: ParameterSweep = { base: DEFAULT_CONFIG, field: 'window', values: [1, 4], warmUpMicros: 1_000_000, spanMicros: 1_000_000 };
   expect(sweepFragment(sweep)).toBe(`measure=window&values=1,4&warm-up=1s&span=1s${engine}`);
   expect(explorationFragment('abc', 12, { faults: NO_FAULTS, condition: '' })).toBe(`trace=abc&event=12&explore=none${engine}`);
 });

@@ -6,7 +6,7 @@ import {
   defaultComparison,
   type ProtocolComparison,
   type ComparisonReport,
-  type ComparisonTopic,
+  type ComparisonTopicId,
 } from '../model/comparison.ts';
 import { comparisonFragment } from '../model/comparison-link.ts';
 import { hasRegions } from '../../../core/sim/regions.ts';
@@ -14,7 +14,7 @@ import { useRunState } from '../../../ui/state/run-state.ts';
 import { JobSlot } from '../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 
-export type CompareTab = ComparisonTopic | 'words';
+export type CompareTab = ComparisonTopicId | 'words';
 
 interface TopicState {
   readonly comparison: ProtocolComparison;
@@ -24,7 +24,7 @@ interface TopicState {
 
 interface ComparisonState {
   readonly tab: CompareTab;
-  readonly topics: Readonly<Partial<Record<ComparisonTopic, TopicState>>>;
+  readonly topics: Readonly<Partial<Record<ComparisonTopicId, TopicState>>>;
   readonly measuring: ProtocolComparison | null;
   /** Number of completed runs in the current measurement. */
   readonly runs: number;
@@ -49,8 +49,9 @@ export function showComparisonTab(tab: CompareTab): void {
   useComparison.setState({ tab });
   if (tab === 'words') return;
   const { topics, measuring, seenCluster } = useComparison.getState();
-  const ofRun = leaderComparisonForRun();
-  if (tab === 'leader' && ofRun.comparison !== null && ofRun.text !== seenCluster) startComparison(ofRun.comparison);
+  const runComparison = leaderComparisonForRun();
+  if (tab === 'leader' && runComparison.comparison !== null && runComparison.text !== seenCluster)
+    startComparison(runComparison.comparison);
   else if (topics[tab]?.report?.ok !== true && measuring?.topic !== tab) startComparison(topics[tab]?.comparison ?? defaultComparison(tab));
 }
 

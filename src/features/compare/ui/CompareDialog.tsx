@@ -1,7 +1,7 @@
 // Dialog that compares the protocols by live measurement, with one tab per question and a terminology tab.
 import { useLayoutEffect } from 'react';
 import { Download, GitCompareArrows, Link } from 'lucide-react';
-import type { ProtocolComparison, ComparisonReport, ComparisonTopic } from '../model/comparison.ts';
+import type { ProtocolComparison, ComparisonReport, ComparisonTopicId } from '../model/comparison.ts';
 import { comparisonFragment } from '../model/comparison-link.ts';
 import { reportAsMarkdown } from '../model/markdown.ts';
 import { closeDialog } from '../../../ui/state/ui-state.ts';
@@ -65,7 +65,7 @@ export function CompareDialog({ first }: { readonly first?: CompareTab }) {
   );
 }
 
-function TopicPanel({ topic }: { readonly topic: ComparisonTopic }) {
+function TopicPanel({ topic }: { readonly topic: ComparisonTopicId }) {
   const { topics, runs } = useComparison();
   const topicState = topics[topic];
   if (topicState === undefined) return null;

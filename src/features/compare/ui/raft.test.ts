@@ -66,7 +66,7 @@ describe('Rules that differ', () => {
     expect(atEnd('elections', 4).election.figure).toMatch(/^1 round trip, 22 ms/);
   });
 
-  it('measures a command under a stable leader, and in churn', () => {
+  it('measures a command under a stable leader and during leader churn', () => {
     expect(atEnd('stability', 0).command.figure).toBe('8 messages, 1 round trip');
     expect(atEnd('stability', 3).command.explanation).toBe(
       'of Phase 2 a command, over the last 60 answers, with all that was proposed twice; of Phase 1 6.24 messages, 0.78 round trips.',

@@ -56,43 +56,45 @@ export class ActionExecutor {
     this.step = halfLeaseMicros(start.header.config);
   }
 
-  onNode(before: AnySimNode, act: ExplorerNodeAction, waits: number): ActionOutcome<AnySimNode> {
+  onNode(before: AnySimNode, action: ExplorerNodeAction, waits: number): ActionOutcome<AnySimNode> {
     const { world } = this;
     const n = cloneSimNode(world.rules, before);
-    explorerAdapterFor(world).age?.(n.node, act.kind === 'timer' ? act.timer : null);
+    explorerAdapterFor(world).age?.(n.node, action.kind === 'timer' ? action.timer : null);
     this.begin(waits);
     world.nodes = world.nodes.map((other) => (other.id === n.id ? n : other));
     const seen: ObservedEvent[] = [];
     const recordEvent = (record: AnyEventRecord | null): void => {
-      assert(record !== null, 'an act is an event', { act: act.kind });
+      assert(record !== null, 'an act is an event', { act: action.kind });
       seen.push({ record, after: clearNodeTiming(cloneSimNode(world.rules, n)) });
       world.events = this.event;
     };
-    if (act.kind === 'deliver') this.arrive(act.letter);
-    else if (act.kind === 'sync') n.syncTag = this.schedule(EVENT_RANK.sync, { kind: 'sync', node: n.id });
-    else if (act.kind === 'timer') this.fire(n, act.timer);
-    else recordEvent(world.apply(act, world.now));
+    if (action.kind === 'deliver') this.arrive(action.letter);
+    else if (action.kind === 'sync') n.syncTag = this.schedule(EVENT_RANK.sync, { kind: 'sync', node: n.id });
+    else if (action.kind === 'timer') this.fire(n, action.timer);
+    else recordEvent(world.apply(action, world.now));
     if (seen.length === 0) recordEvent(world.step());
     while (this.hasImmediateEvent()) recordEvent(world.step());
     explorerAdapterFor(world).age?.(n.node, null); // Normalize so that equivalent states compare equal.
     return { after: clearNodeTiming(n), sent: sentMessages(seen), seen };
   }
 
-  onClients(before: readonly SimSession[], act: ExplorerClientAction, waits: number): ActionOutcome<readonly SimSession[]> {
+  onClients(before: readonly SimSession[], action: ExplorerClientAction, waits: number): ActionOutcome<readonly SimSession[]> {
     const { world } = this;
     this.begin(waits);
     world.sessions = before.map(cloneSession);
-    const record = this.applyClientAction(act);
-    assert(record !== null, 'an act is an event', { act: act.kind });
+    const record = this.applyClientAction(action);
+    assert(record !== null, 'an act is an event', { act: action.kind });
     const seen = [{ record, after: null }];
     return { after: world.sessions.map(clearSessionTiming), sent: sentMessages(seen), seen };
   }
 
-  private applyClientAction(act: ExplorerClientAction): AnyEventRecord | null {
+  private applyClientAction(action: ExplorerClientAction): AnyEventRecord | null {
     const { world } = this;
-    if (act.kind === 'command') return world.apply({ kind: 'command', operation: nthExplorerCommand(act.nth), to: act.to }, world.now);
-    if (act.kind === 'deliver') this.arrive(act.letter);
-    else world.session(act.session)!.timer = this.schedule(EVENT_RANK.other, { kind: 'client', session: act.session, what: 'timeout' });
+    if (action.kind === 'command')
+      return world.apply({ kind: 'command', operation: nthExplorerCommand(action.nth), to: action.to }, world.now);
+    if (action.kind === 'deliver') this.arrive(action.letter);
+    else
+      world.session(action.session)!.timer = this.schedule(EVENT_RANK.other, { kind: 'client', session: action.session, what: 'timeout' });
     return world.step();
   }
 

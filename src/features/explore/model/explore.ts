@@ -139,8 +139,8 @@ class Explorer {
     table.read(this.at, row);
     if (!this.isBeyond(row) && this.space.checkStates.at(row[this.space.size + 2]!).violation === null) {
       if (this.from[this.at]! >= 0) table.read(this.from[this.at]!, this.before);
-      for (const act of this.enabledActions(row)) {
-        this.tryAction(act);
+      for (const action of this.enabledActions(row)) {
+        this.tryAction(action);
         if (this.end !== 'every') return false;
       }
     }
@@ -262,11 +262,11 @@ class Explorer {
     const attempts = (this.replays.get(key) ?? 0) + 1;
     if (attempts > MAX_REPLAYS) return true;
     this.replays.set(key, attempts);
-    const acts = this.pathTo(label);
-    const replayed = replayFinding(this.start.world, this.start.checks, outcome, acts, this.question?.condition ?? null);
+    const actions = this.pathTo(label);
+    const replayed = replayFinding(this.start.world, this.start.checks, outcome, actions, this.question?.condition ?? null);
     if (replayed === null) return false;
     this.known.add(key);
-    this.shown.push({ what: outcome, acts, replayed });
+    this.shown.push({ what: outcome, acts: actions, replayed });
     return true;
   }
 

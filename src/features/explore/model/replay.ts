@@ -9,7 +9,7 @@ import type { AnyEventRecord, AnyFlight, Violation } from '../../../core/sim/eve
 import type { WorldInput, JournalEntry } from '../../../core/sim/inputs.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
 import type { ExplorerAction, ExplorerMessage } from './actions.ts';
-import { canonicalize } from './canonical.ts';
+import { toCanonicalString } from './canonical.ts';
 import type { ExplorerFinding } from './explore.ts';
 
 import { halfLeaseMicros, hasPendingSelfMessage, nthExplorerCommand } from './action-executor.ts';
@@ -52,11 +52,11 @@ export function replayFinding(
   world: AnyWorld,
   checks: InvariantChecks,
   outcome: Outcome,
-  acts: readonly ExplorerAction[],
+  actions: readonly ExplorerAction[],
   condition: Condition | null,
 ): ConfirmedReplay | null {
   for (const pace of PACES) {
-    const player = new PathReplayer(world.clone(), checks.clone(), acts, pace);
+    const player = new PathReplayer(world.clone(), checks.clone(), actions, pace);
     if (player.play() && player.reproduces(outcome, condition)) return player.replayed(outcome);
   }
   return null;
@@ -66,7 +66,7 @@ export function replayFinding(
 const TIME_DEPENDENT_FIELDS: ReadonlySet<string> = new Set(['sentAt', 'round']);
 const messageKey = ({ from, to, message }: ExplorerMessage): string => {
   const { ballot, ...rest } = message as { readonly ballot?: unknown };
-  return `${from} ${to} ${canonicalize(ballot, new Set())} ${canonicalize(rest, TIME_DEPENDENT_FIELDS)}`;
+  return `${from} ${to} ${toCanonicalString(ballot, new Set())} ${toCanonicalString(rest, TIME_DEPENDENT_FIELDS)}`;
 };
 
 /** Maximum events per replay. Some replays wait for an event that never happens. */
@@ -91,10 +91,10 @@ class PathReplayer {
   /** Index of the next action. */
   private next = 0;
 
-  constructor(world: AnyWorld, checks: InvariantChecks, acts: readonly ExplorerAction[], pace: ReplayPace) {
+  constructor(world: AnyWorld, checks: InvariantChecks, actions: readonly ExplorerAction[], pace: ReplayPace) {
     this.world = world;
     this.checks = checks;
-    this.acts = acts;
+    this.acts = actions;
     this.pace = pace;
     this.wasByHand = world.config.byHand;
     this.now = world.now;
@@ -129,25 +129,25 @@ class PathReplayer {
     if (this.world.nodes[node - 1]?.status === 'paused') this.input({ kind: 'resume', node });
   }
 
-  private act(act: ExplorerAction): boolean {
-    if ('node' in act && act.kind !== 'campaign') this.wake(act.node);
-    switch (act.kind) {
+  private act(action: ExplorerAction): boolean {
+    if ('node' in action && action.kind !== 'campaign') this.wake(action.node);
+    switch (action.kind) {
       case 'deliver':
-        return this.deliver(act.letter, act.again);
+        return this.deliver(action.letter, action.again);
       case 'sync':
-        return this.sync(act.node);
+        return this.sync(action.node);
       case 'timer':
-        return this.untilTimer(act) && (!this.isTooEarly(act) || this.untilTimer(act));
+        return this.untilTimer(action) && (!this.isTooEarly(action) || this.untilTimer(action));
       case 'wait':
         return this.advanceTo(this.now + halfLeaseMicros(this.world.header.config));
       case 'retry':
-        return this.untilRetry(act.session);
+        return this.untilRetry(action.session);
       case 'command':
-        return this.applyAfterGap({ kind: 'command', operation: nthExplorerCommand(act.nth), to: act.to });
+        return this.applyAfterGap({ kind: 'command', operation: nthExplorerCommand(action.nth), to: action.to });
       case 'crash':
       case 'restart':
       case 'campaign':
-        return this.applyAfterGap(act);
+        return this.applyAfterGap(action);
     }
   }
 
@@ -240,9 +240,9 @@ class PathReplayer {
   // Stalls the disk until about the time of its planned sync.
   private stallDisk(node: NodeId, until: Micros): void {
     const { sync } = this.world.node(node).disk;
-    const acts = this.acts.slice(this.next + 1);
-    const ends = acts.findIndex((a) => a.kind === 'sync' && a.node === node);
-    const later = (ends < 0 ? acts.length : ends) * this.gap();
+    const actions = this.acts.slice(this.next + 1);
+    const ends = actions.findIndex((a) => a.kind === 'sync' && a.node === node);
+    const later = (ends < 0 ? actions.length : ends) * this.gap();
     this.input({ kind: 'stall', node, micros: Math.max(1, until - sync!.dueAt + 1 + later) });
   }
 

@@ -14,7 +14,7 @@ import { ReachabilityQuery } from './reachability-query.ts';
 import { firstUnchosenSlot } from './state-space.ts';
 import { explainUnexplorable } from './unsupported.ts';
 
-export interface ExplorationRequest {
+export interface ExplorationSetup {
   readonly header: RunHeader;
   readonly journal: readonly JournalEntry[];
   /** The number of events to replay before exploring. */
@@ -50,7 +50,7 @@ export function* prepareExploration({
   event,
   bounds,
   condition,
-}: ExplorationRequest): Generator<EventNumber, Result<PreparedExploration>> {
+}: ExplorationSetup): Generator<EventNumber, Result<PreparedExploration>> {
   const parsedCondition = condition === null ? null : parseCondition(condition);
   if (parsedCondition !== null && !parsedCondition.ok) return parsedCondition;
   const moment = Moment.first(header);

@@ -10,7 +10,7 @@ import { cloneSimNode, type AnySimNode } from '../../../core/sim/sim-node.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
 import type { ExplorerAction, ExplorerClientAction, ExplorerMessage, ExplorerNodeAction } from './actions.ts';
 import { faultCount, type ExplorationBounds, type ExplorerFault } from '../../../core/search/bounds.ts';
-import { canonicalize } from './canonical.ts';
+import { toCanonicalString } from './canonical.ts';
 import { Interner, IntegerMemo } from './interner.ts';
 import { ActionExecutor, clearNodeTiming, clearSessionTiming, type ObservedEvent } from './action-executor.ts';
 import { StateTable } from './state-table.ts';
@@ -96,14 +96,14 @@ export class ExplorerStateSpace {
     ]);
   }
 
-  label(act: ExplorerAction, part: number, takes = -1, fault: ExplorerFault | null = null): number {
-    const key = act.kind === 'deliver' ? `${takes}${act.again ? '+' : ''}` : canonicalize(act, this.skip);
-    return this.acts.intern(key, { act, part, takes, fault });
+  label(action: ExplorerAction, part: number, takes = -1, fault: ExplorerFault | null = null): number {
+    const key = action.kind === 'deliver' ? `${takes}${action.again ? '+' : ''}` : toCanonicalString(action, this.skip);
+    return this.acts.intern(key, { act: action, part, takes, fault });
   }
 
   /** `waits` is the number of `wait` actions so far. */
-  effect(part: number, before: number, act: number, waits: number): number {
-    return this.steps.get(part, before, act, waits);
+  effect(part: number, before: number, action: number, waits: number): number {
+    return this.steps.get(part, before, action, waits);
   }
 
   private readonly steps = new IntegerMemo((part, before, label, waits) => {
@@ -230,15 +230,15 @@ export class ExplorerStateSpace {
   }
 
   private node(n: AnySimNode): number {
-    return this.nodes.intern(canonicalize(n, this.skip), n);
+    return this.nodes.intern(toCanonicalString(n, this.skip), n);
   }
 
   private sessions(s: readonly SimSession[]): number {
-    return this.clients.intern(canonicalize(s, this.skip), s);
+    return this.clients.intern(toCanonicalString(s, this.skip), s);
   }
 
   private letter(l: ExplorerMessage): number {
-    return this.messages.intern(canonicalize(l, this.skip), l);
+    return this.messages.intern(toCanonicalString(l, this.skip), l);
   }
 
   private internInFlightSet(letters: readonly number[]): number {
@@ -252,7 +252,7 @@ export class ExplorerStateSpace {
       const choice = checks.chosen(slot);
       if (choice !== undefined) chosen.push([slot, formatEntry(choice.entry)]);
     }
-    const key = canonicalize([checks, violation?.invariant], this.skip);
+    const key = toCanonicalString([checks, violation?.invariant], this.skip);
     return this.checkStates.intern(key, { checks, violation, chosen });
   }
 }

@@ -20,14 +20,14 @@ const BUDGET_OPTIONS = ['0', '1', '2', '3'] as const;
 
 export function ExploreForm({ exploring }: { readonly exploring: ExplorationState }) {
   const t = useProtocolTexts();
-  const { options: ask, stopping } = exploring;
+  const { options, stopping } = exploring;
   const busy = isExploring(exploring);
   const renderBudget = (fault: ExplorerFault) => (
     <Segmented
       key={fault}
       label={FAULT_LABELS[fault].label}
       sentence={FAULT_LABELS[fault].describe(t)}
-      value={String(ask.faults[fault])}
+      value={String(options.faults[fault])}
       options={BUDGET_OPTIONS.map((value) => ({ value, label: value }))}
       disabled={busy}
       onChange={(value) => setExplorationFault(fault, Number(value))}
@@ -54,7 +54,7 @@ export function ExploreForm({ exploring }: { readonly exploring: ExplorationStat
         className="explore-question"
         placeholder="leader n3"
         spellCheck={false}
-        value={ask.condition}
+        value={options.condition}
         disabled={busy}
         onChange={(e) => setExplorationCondition(e.target.value)}
       />

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { openScenario } from '../../../core/scenario/open-scenario.ts';
 import { BUILT_IN_SCENARIOS } from '../../../core/scenario/worlds.ts';
 import { EXPORT_FORMATS } from '../../../core/trace/exports/exports.ts';
-import type { ProgressReporter, TraceSource } from '../../../runtime/engines/engine.ts';
+import type { ProgressCallback, TraceSource } from '../../../runtime/engines/engine.ts';
 import { writeTrace } from '../../../core/trace/trace-file.ts';
 import { videoFrameTime, countAnimatedFrames } from '../model/video-timing.ts';
 import { THEME_COLORS } from '../../../core/view/picture/image-themes.ts';
@@ -118,7 +118,7 @@ describe('slide index pages', () => {
 });
 
 describe('text export', () => {
-  const written = (job: TextExportJob, source: TraceSource, report: ProgressReporter = quiet): ExportedFile =>
+  const written = (job: TextExportJob, source: TraceSource, report: ProgressCallback = quiet): ExportedFile =>
     exportTextFile(job, writeRunExport(source, job), report);
 
   it('ends at the requested event in every format', async () => {

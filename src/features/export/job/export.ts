@@ -1,4 +1,4 @@
-import type { ProgressReporter } from '../../../runtime/engines/engine.ts';
+import type { ProgressCallback } from '../../../runtime/engines/engine.ts';
 import { titleToFileName } from '../../../base/slug.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
 import type { ExportProgress, ExportRequest, ExportResult } from './export-types.ts';
@@ -24,7 +24,7 @@ export async function exportFile(request: ExportRequest, context: JobContext<Exp
   return { name: `${exportFileName(request)}${extension}`, file, note };
 }
 
-async function createFile({ job, title, trace, fonts }: ExportRequest, report: ProgressReporter): Promise<ExportedFile> {
+async function createFile({ job, title, trace, fonts }: ExportRequest, report: ProgressCallback): Promise<ExportedFile> {
   const source = { name: title, text: trace };
   if (job.kind === 'text') return exportTextFile(job, (await loadTraceOperations(source)).write(source, job), report);
   if (job.kind === 'lesson') return exportLessonFile(source);

@@ -1,5 +1,5 @@
 import { plural } from '../../../base/format.ts';
-import type { ProgressReporter, RunCursor } from '../../../runtime/engines/engine.ts';
+import type { ProgressCallback, RunCursor } from '../../../runtime/engines/engine.ts';
 import { makeCueStills } from '../model/video-timing.ts';
 import { drawCueSlide } from '../../../core/view/picture/cue-slide.ts';
 import type { VectorImage } from '../../../core/view/picture/to-svg.ts';
@@ -8,7 +8,7 @@ import { RejectedError } from '../../../runtime/host/rejected-error.ts';
 import { PdfFile } from './pdf.ts';
 import { rasterizeImage, encodeImage } from './image-job.ts';
 import type { ExportedFile } from './text-job.ts';
-import { ZipFile } from './zip-file.ts';
+import { ZipWriter } from './zip-file.ts';
 
 const SIZE = { width: 1280, height: 720 } as const;
 /** Pixels per drawing unit; high enough for projectors and print. */
@@ -25,7 +25,7 @@ export async function exportLectureSlides(
   { as, theme, cues }: LectureSlidesJob,
   title: string,
   walk: RunCursor,
-  report: ProgressReporter,
+  report: ProgressCallback,
 ): Promise<ExportedFile> {
   if (cues.length === 0) throw new RejectedError('This run has no cues. B makes one of the moment that is shown.');
   const count = cues.reduce((sum, cue) => sum + makeCueStills(cue).length, 0);
@@ -57,7 +57,7 @@ function makePdfWriter(title: string): SlideWriter {
 }
 
 function makeZipWriter(as: 'svg' | 'png'): SlideWriter {
-  const zip = new ZipFile();
+  const zip = new ZipWriter();
   return {
     extension: '.zip',
     async add(picture, number) {

@@ -1,7 +1,7 @@
 // Renders a lecture as a video that pauses at each cue for reading time. A question is shown, then its answer, and then the run continues.
 import { plural } from '../../../base/format.ts';
 import { formatInteger } from '../../../base/units.ts';
-import type { ProgressReporter, RunCursor } from '../../../runtime/engines/engine.ts';
+import type { ProgressCallback, RunCursor } from '../../../runtime/engines/engine.ts';
 import { MAX_VIDEO_FRAMES, countAnimatedFrames, makeCueStills, type VideoPlan } from '../model/video-timing.ts';
 import { drawCueSlide, type CueContent } from '../../../core/view/picture/cue-slide.ts';
 import type { VideoExportJob } from './export-types.ts';
@@ -19,7 +19,7 @@ type CueTransition = VideoPlan | null;
 export async function exportLectureVideo(
   job: VideoExportJob,
   walk: RunCursor,
-  report: ProgressReporter,
+  report: ProgressCallback,
   makeEncoder: FrameEncoderFactory,
 ): Promise<ExportedFile> {
   const cues = job.cues ?? [];
@@ -59,7 +59,7 @@ export async function exportLectureVideo(
   };
 }
 
-function planTransitions({ cues = [], speed, fps }: VideoExportJob, ahead: RunCursor, report: ProgressReporter): readonly CueTransition[] {
+function planTransitions({ cues = [], speed, fps }: VideoExportJob, ahead: RunCursor, report: ProgressCallback): readonly CueTransition[] {
   const times = cues.map((cue) => {
     ahead.to(cue.event, report);
     return ahead.at;

@@ -1,7 +1,7 @@
 // Exports a ZIP with one numbered, captioned image per message in an event range, plus two index pages. Slides are counted first so that an
 // oversized export is rejected before drawing.
 import { strToU8 } from 'fflate';
-import type { ProgressReporter, RunCursor } from '../../../runtime/engines/engine.ts';
+import type { ProgressCallback, RunCursor } from '../../../runtime/engines/engine.ts';
 import type { AnyFlight, AnyEventRecord } from '../../../core/sim/events.ts';
 import { isHeartbeat } from '../../../core/sim/messages/table.ts';
 import { MAX_SLIDE_IMAGES } from '../model/video-timing.ts';
@@ -12,13 +12,13 @@ import { RejectedError } from '../../../runtime/host/rejected-error.ts';
 import { renderHtmlIndex, renderMarkdownIndex, type SlideIndexEntry } from './index-pages.ts';
 import { encodeImage } from './image-job.ts';
 import type { ExportedFile } from './text-job.ts';
-import { ZipFile } from './zip-file.ts';
+import { ZipWriter } from './zip-file.ts';
 
 export async function exportMessageSlides(
   job: MessageSlidesJob,
   title: string,
   walk: RunCursor,
-  report: ProgressReporter,
+  report: ProgressCallback,
 ): Promise<ExportedFile> {
   walk.to(job.from, report);
   const count = countSlides(walk.fork(), job, report);
@@ -31,7 +31,7 @@ export async function exportMessageSlides(
     throw new RejectedError(
       `There would be ${formatInteger(count)} pictures; expected at most ${formatInteger(maxSlides)} as ${job.as.toUpperCase()}. Choose fewer events.`,
     );
-  const zip = new ZipFile();
+  const zip = new ZipWriter();
   const slides: SlideIndexEntry[] = [];
   while (walk.event < job.to) {
     const record = walk.on();
@@ -49,7 +49,7 @@ export async function exportMessageSlides(
   return { file: zip.end(), extension: '.zip', note: `${formatInteger(count)} pictures, listed in index.html.` };
 }
 
-function countSlides(walk: RunCursor, job: MessageSlidesJob, report: ProgressReporter): number {
+function countSlides(walk: RunCursor, job: MessageSlidesJob, report: ProgressCallback): number {
   let count = 0;
   while (walk.event < job.to) {
     if (walk.event % 500 === 0) report('Counting the messages', walk.event - job.from, job.to - job.from);

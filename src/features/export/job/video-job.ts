@@ -1,6 +1,6 @@
 // Renders an event range as a video. The run is replayed to each frame's virtual time, so the result does not depend on rendering speed.
 import { formatInteger, formatTime } from '../../../base/units.ts';
-import type { ProgressReporter, RunCursor } from '../../../runtime/engines/engine.ts';
+import type { ProgressCallback, RunCursor } from '../../../runtime/engines/engine.ts';
 import {
   CaptionScheduler,
   MAX_VIDEO_FRAMES,
@@ -35,7 +35,7 @@ export async function exportVideo(
   job: VideoExportJob,
   title: string,
   walk: RunCursor,
-  report: ProgressReporter,
+  report: ProgressCallback,
   makeEncoder: FrameEncoderFactory,
 ): Promise<ExportedFile> {
   walk.to(job.from, report);
@@ -70,7 +70,7 @@ export async function exportVideo(
 }
 
 /** Computes the video's time range. Throws if it would exceed the frame limit. */
-function planVideo(walk: RunCursor, job: VideoExportJob, report: ProgressReporter): VideoPlan {
+function planVideo(walk: RunCursor, job: VideoExportJob, report: ProgressCallback): VideoPlan {
   const ahead = walk.fork();
   ahead.to(job.to, report);
   const plan: VideoPlan = { from: walk.at, to: ahead.at, speed: job.speed, fps: job.fps };

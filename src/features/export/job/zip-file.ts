@@ -1,7 +1,7 @@
 // Streaming ZIP writer, so that the files are never all in memory at once.
 import { Zip, ZipDeflate, ZipPassThrough } from 'fflate';
 
-export class ZipFile {
+export class ZipWriter {
   private readonly chunks: Blob[] = [];
   private readonly zip = new Zip((error, data) => {
     if (error !== null) throw error;

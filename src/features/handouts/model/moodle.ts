@@ -40,7 +40,7 @@ function renderStopQuestion(
   allocateId: MoodleIdAllocator,
 ): string {
   const file = escapeXml(`${lesson.id}-${stop.id}.svg`);
-  const asked = [
+  const questionParts = [
     renderBlocksHtml(stop.prose),
     `<p><img src="@@PLUGINFILE@@/${file}" alt="${escapeXml(picture.says)}" width="1280" height="720" style="max-width:100%;height:auto" /></p>`,
     `<p><strong>${renderInlineHtml(question.ask)}</strong></p>`,
@@ -48,7 +48,7 @@ function renderStopQuestion(
   return renderQuestion({
     id: allocateId(`${lesson.id}-${stop.id}`),
     name: `${lesson.title}: ${stop.title}`,
-    asked: `${text(asked.join('\n'))}
+    asked: `${text(questionParts.join('\n'))}
 <file name="${file}" path="/" encoding="base64">${picture.data}</file>
 `,
     question,

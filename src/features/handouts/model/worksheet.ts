@@ -33,7 +33,7 @@ function* questions(lesson: Lesson, frames: typeof lessonStopFrames): Generator<
       const { data, says } = renderHandoutImage(frame, lesson.title);
       const picture = `<img src="data:image/svg+xml;base64,${data}" alt="${escapeXml(says)}">`;
       yield `<div${number === 0 ? '' : ' class="page"'}>\n${before.splice(0).join('\n')}\n${picture}\n`;
-      if (at.question !== null) yield ask(at.question, optionDisplayOrder(lesson, stop), ++number);
+      if (at.question !== null) yield renderQuestion(at.question, optionDisplayOrder(lesson, stop), ++number);
       yield `${renderTask(at)}</div>\n`;
     } else yield '';
     stop++;
@@ -41,8 +41,8 @@ function* questions(lesson: Lesson, frames: typeof lessonStopFrames): Generator<
   if (before.length > 0) yield `<div class="page">\n${before.join('\n')}\n</div>\n`;
 }
 
-const ask = ({ ask: asked, options }: LessonQuestion, order: readonly number[], number: number): string =>
-  `<p class="ask">${number}. ${renderInlineHtml(asked)}</p>
+const renderQuestion = ({ ask: questionText, options }: LessonQuestion, order: readonly number[], number: number): string =>
+  `<p class="ask">${number}. ${renderInlineHtml(questionText)}</p>
 <ul class="options">
 ${order.map((i) => `<li><span>${renderInlineHtml(options[i]!.text)}</span></li>`).join('\n')}
 </ul>

@@ -51,8 +51,8 @@ async function gradeAll(
   texts: readonly string[],
 ): Promise<{ readonly updates: readonly GradingUpdate[]; readonly rows: GradedSubmission[] }> {
   const { context, progress: updates } = makeTestJobContext<GradingUpdate>();
-  const handIns = texts.map((text, id) => ({ id, name: `${id}.synod`, text, student: `s${id}` }));
-  await gradeClass({ assignment, handIns }, context);
+  const submissions = texts.map((text, id) => ({ id, name: `${id}.synod`, text, student: `s${id}` }));
+  await gradeClass({ assignment, handIns: submissions }, context);
   return { updates, rows: updates.flatMap((m) => (m.type === 'graded' ? [m.graded] : [])) };
 }
 

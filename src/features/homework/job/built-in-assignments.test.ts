@@ -41,7 +41,7 @@ describe.each(BUILT_IN_ASSIGNMENTS.map((a) => [a.id, a] as const))('%s', (id, { 
     });
   });
   it('can be solved', async () => expect(await verdict(ASSIGNMENT_ATTEMPTS[id]!.solution)).toBe('passed'));
-  it('is not solved by the near miss, nor by doing nothing', async () => {
+  it('is not solved by an almost correct solution or by doing nothing', async () => {
     expect(await verdict(ASSIGNMENT_ATTEMPTS[id]!.nearMiss)).toBe('failed');
     expect(await verdict('')).toBe('failed');
   });

@@ -50,13 +50,13 @@ function summarizeSubmission(file: TraceFile, assignment: GradingAssignment): ty
   const own = findAssignmentInTrace(file);
   const { journal, events } = toLinearRun(run);
   // Skip the scripted inputs, which are not the student's actions.
-  const acts = journal.slice(run.header.scripted ?? 0);
+  const actions = journal.slice(run.header.scripted ?? 0);
   return {
     protocol: run.header.config.protocol,
     answer: run.notes,
-    did: acts.slice(0, MAX_DESCRIBED_ACTIONS).map((e) => describeInput(e.input, textsOf(run.header.config))),
-    acts: acts.length === 0 ? '' : canonicalJson(acts),
-    firstActs: acts.length <= FINGERPRINT_ACTIONS ? '' : canonicalJson(acts.slice(0, FINGERPRINT_ACTIONS)),
+    did: actions.slice(0, MAX_DESCRIBED_ACTIONS).map((e) => describeInput(e.input, textsOf(run.header.config))),
+    acts: actions.length === 0 ? '' : canonicalJson(actions),
+    firstActs: actions.length <= FINGERPRINT_ACTIONS ? '' : canonicalJson(actions.slice(0, FINGERPRINT_ACTIONS)),
     altered: own !== null && assignmentTextKey(own) !== assignmentTextKey(assignment),
     tip: events,
   };

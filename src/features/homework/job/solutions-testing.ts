@@ -1,4 +1,4 @@
-// A solution and a near miss for each built-in assignment, as scenario lines that follow the assignment's own.
+// A correct and an almost correct solution for each built-in assignment, as lines to append to the assignment's scenario.
 
 interface AssignmentAttempts {
   readonly solution: string;

@@ -15,7 +15,7 @@ import { ENGINE_VERSION } from '../../../core/trace/version.ts';
 import { isRejectedError, RejectedError } from '../../../runtime/host/rejected-error.ts';
 import type { GradingAssignment } from './load-assignment.ts';
 import { makeEngine3Grader } from '../../../runtime/traces/grade-engine-3.ts';
-import type { Grader } from '../../../runtime/traces/grade.ts';
+import type { TraceGrader } from '../../../runtime/traces/grade.ts';
 import { openRunSource } from '../../../runtime/traces/open-source.ts';
 import { loadTraceOperations } from '../../../runtime/traces/load-trace-ops.ts';
 
@@ -26,7 +26,7 @@ export function makeRejectedGrade({ goals }: GradingChallenge, why: string, auth
 /** Grades submissions against one assignment, caching a grader per engine. */
 export class SubmissionGrader {
   private readonly challenge: GradingAssignment;
-  private readonly graders = new Map<number, Grader>();
+  private readonly graders = new Map<number, TraceGrader>();
 
   constructor(challenge: GradingAssignment) {
     this.challenge = challenge;
@@ -64,7 +64,7 @@ async function withOwnEngine(source: TraceSource): Promise<TraceSource & { reado
 }
 
 /** If the engine cannot run the challenge, the grader rejects every submission from that engine. */
-function graderFor(engine: number, traces: TraceOperations, challenge: GradingChallenge): Grader {
+function graderFor(engine: number, traces: TraceOperations, challenge: GradingChallenge): TraceGrader {
   try {
     return engine === 3 ? makeEngine3Grader(traces, challenge) : traces.grader(challenge);
   } catch (error) {

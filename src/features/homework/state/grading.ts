@@ -63,8 +63,8 @@ async function read(files: readonly File[]): Promise<readonly SubmissionFile[] |
   const reader = await import('../submissions/dropped-files.ts').catch(() =>
     fail('The file reader could not be loaded. Check the network connection.'),
   );
-  const handIns = (await reader?.readSubmissionFiles(files)) ?? null;
-  return startedAt === clearCount ? handIns : null;
+  const submissions = (await reader?.readSubmissionFiles(files)) ?? null;
+  return startedAt === clearCount ? submissions : null;
 }
 
 export async function importSubmissionFiles(files: readonly File[]): Promise<void> {
@@ -86,9 +86,9 @@ export async function addSubmissions(added: readonly SubmissionFile[]): Promise<
 export async function importAssignmentFiles(files: readonly File[]): Promise<void> {
   const added = await read(files);
   if (added === null) return;
-  const given = added.find(({ kind }) => kind === 'challenge') ?? added.find(({ text }) => text !== null);
-  if (given === undefined) fail(added[0]?.refusal ?? 'No file was chosen.');
-  else add(added, given);
+  const teacherFile = added.find(({ kind }) => kind === 'challenge') ?? added.find(({ text }) => text !== null);
+  if (teacherFile === undefined) fail(added[0]?.refusal ?? 'No file was chosen.');
+  else add(added, teacherFile);
 }
 
 /** Grades against a challenge that came with the submissions. */
@@ -96,15 +96,15 @@ export function chooseAsAssignment(id: number): void {
   add([], useGrading.getState().handIns[id]);
 }
 
-function add(added: readonly SubmissionFile[], given: SubmissionFile | undefined): void {
+function add(added: readonly SubmissionFile[], teacherFile: SubmissionFile | undefined): void {
   const before = useGrading.getState();
-  const handIns = mergeSubmissions(
+  const submissions = mergeSubmissions(
     before.handIns,
-    added.filter((file) => file !== given),
+    added.filter((file) => file !== teacherFile),
   );
-  const openId = before.open === null ? -1 : handIns.indexOf(before.handIns[before.open.id]!);
+  const openId = before.open === null ? -1 : submissions.indexOf(before.handIns[before.open.id]!);
   const open = openId < 0 ? null : { ...before.open!, id: openId };
-  useGrading.setState({ teacherFile: given ?? before.teacherFile, handIns, answers: answersIn(handIns), open });
+  useGrading.setState({ teacherFile: teacherFile ?? before.teacherFile, handIns: submissions, answers: answersIn(submissions), open });
   grade();
 }
 
@@ -114,10 +114,10 @@ export function clearSubmissions(): void {
   useGrading.setState(INITIAL_STATE);
 }
 
-/** A student's last file for a lesson counts. */
-function answersIn(handIns: readonly SubmissionFile[]): readonly LessonAnswersFile[] {
+/** If a student submitted several answer files for a lesson, only the last file counts. */
+function answersIn(submissions: readonly SubmissionFile[]): readonly LessonAnswersFile[] {
   const latest = new Map<string, LessonAnswersFile>();
-  for (const [id, { kind, text, path, student, studentKey }] of withDistinctNames(handIns).entries()) {
+  for (const [id, { kind, text, path, student, studentKey }] of withDistinctNames(submissions).entries()) {
     const answers = kind === 'answers' ? readAnswersFile(text!, path) : null;
     if (answers?.ok !== true) continue;
     const { author, lesson } = answers.value;
@@ -146,17 +146,17 @@ function stop(): void {
 
 function grade(): void {
   stop();
-  const { handIns, teacherFile: given } = useGrading.getState();
-  const assignmentIds = handIns.flatMap((file, id) => (file === given ? [id] : []));
-  const assignmentFile = given === null ? null : fileNameOf(given.path);
+  const { handIns, teacherFile } = useGrading.getState();
+  const assignmentIds = handIns.flatMap((file, id) => (file === teacherFile ? [id] : []));
+  const assignmentFile = teacherFile === null ? null : fileNameOf(teacherFile.path);
   useGrading.setState({ stage: 'working', assignment: null, assignmentFile, assignmentIds, graded: new Map(), error: '' });
   const { submissions } = buildRoster(handIns, assignmentIds);
   const files = submissions.flatMap(({ id, path, text, kind, studentKey, inArchive }) =>
     text === null || kind === 'answers' ? [] : [{ id, name: fileNameOf(path), text, student: studentKey, inArchive }],
   );
-  if (files.length === 0 && given === null) return useGrading.setState({ stage: 'done' });
+  if (files.length === 0 && teacherFile === null) return useGrading.setState({ stage: 'done' });
   void slot.run(async ({ signal }) => {
-    await runJob('gradeClass', { assignment: given?.text ?? null, handIns: files }, { signal, onProgress: applyUpdate });
+    await runJob('gradeClass', { assignment: teacherFile?.text ?? null, handIns: files }, { signal, onProgress: applyUpdate });
     flushBatch();
     useGrading.setState({ stage: 'done' });
   }, fail);

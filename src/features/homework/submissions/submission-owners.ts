@@ -196,7 +196,7 @@ function containsClass(node: TreeNode): boolean {
   return hasSeveralAuthors(node.files) || branches(node) || containsDownload(node);
 }
 
-/** Each run without a name counts as another author. */
+/** Each run without an author name counts as a distinct author. */
 const hasSeveralAuthors = (files: readonly LocatedFile[]): boolean =>
   new Set(files.flatMap(({ author }, i) => (author === null ? [] : [wordsOf(author).join(' ') || i]))).size > 1;
 

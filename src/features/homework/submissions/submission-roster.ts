@@ -6,7 +6,7 @@ export interface RosterEntry extends SubmissionFile {
   readonly id: number;
 }
 
-export interface Roster {
+export interface SubmissionRoster {
   /** Runs to grade, and the files of students who submitted no run. */
   readonly submissions: readonly RosterEntry[];
   /** Files that do not affect a grade. `refusal` gives the reason. */
@@ -27,7 +27,7 @@ const RANK: Readonly<Record<SubmissionFile['kind'], number>> = {
 };
 
 /** `assignmentIds` are the files that define the assignment. */
-export function buildRoster(files: readonly SubmissionFile[], assignmentIds: readonly number[] = []): Roster {
+export function buildRoster(files: readonly SubmissionFile[], assignmentIds: readonly number[] = []): SubmissionRoster {
   const bestRank = new Map<string, number>();
   for (const { studentKey, kind } of files) bestRank.set(studentKey, Math.min(RANK[kind], bestRank.get(studentKey) ?? Infinity));
   const hasRuns = files.some(({ refusal }) => refusal === '');

@@ -13,7 +13,7 @@ export const blobSource = (blob: Blob): ByteSource => ({
   read: async (offset, length) => new Uint8Array(await blob.slice(offset, offset + length).arrayBuffer()),
 });
 
-export interface ZipFile {
+export interface ZipArchiveEntry {
   /** The path inside the archive, with forward slashes. */
   readonly path: string;
   readonly source: ByteSource;
@@ -29,7 +29,7 @@ export const isZip = ([p, k, record]: Uint8Array): boolean => p === 0x50 && k ==
 export interface ZipArchive {
   readonly paths: readonly string[];
   /** Creates each source on demand, so that its decompressed bytes are freed when the caller moves on. */
-  readonly files: () => Iterable<ZipFile>;
+  readonly files: () => Iterable<ZipArchiveEntry>;
 }
 
 /** Entries with the same name are all kept. @throws if the archive's directory is damaged */

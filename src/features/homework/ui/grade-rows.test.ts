@@ -7,12 +7,12 @@ import { gradingErrorOf, buildGradeRows, type GradeRow } from './grade-rows.ts';
 const ANSWER = 'A no-op, because nobody in its quorum had voted there.';
 const ASSIGNMENT = { title: 'Mend the gap', question: '', goals: ['no-op 8'], by: null };
 
-const graded = (id: number, author: string, acts: string, firstActs: string, answer = ''): GradedSubmission => ({
+const graded = (id: number, author: string, actions: string, firstActs: string, answer = ''): GradedSubmission => ({
   id,
   grade: { author, verdict: 'passed', acts: 5, goals: [{ goal: 'no-op 8', event: 300, at: 1_500 }], why: 'Every goal is reached.' },
   answer,
   did: [],
-  acts,
+  acts: actions,
   firstActs,
   altered: false,
   tip: 400,
@@ -63,10 +63,10 @@ describe('grade rows', () => {
   });
 
   it('shorten long lists of identical runs, and never name the student’s own second file', () => {
-    const handIns = Array.from({ length: 9 }, (_, i) => file(`${i}.json`, `S${i % 8}`));
+    const submissions = Array.from({ length: 9 }, (_, i) => file(`${i}.json`, `S${i % 8}`));
     const [first] = buildGradeRows({
-      handIns,
-      graded: new Map(handIns.map((_, i) => [i, graded(i, '', 'abcde', 'abcd')])),
+      handIns: submissions,
+      graded: new Map(submissions.map((_, i) => [i, graded(i, '', 'abcde', 'abcd')])),
       assignmentIds: [],
     });
     expect(first).toMatchObject({ sameRun: ['S1', 'S2', 'S3', 'S4', 'S5', 'and 2 more'], sameStart: [], sharesName: true });

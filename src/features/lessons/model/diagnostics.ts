@@ -12,13 +12,13 @@ export class DiagnosticCollector {
   readonly mistakes: LessonDiagnostic[] = [];
   readonly warnings: LessonDiagnostic[] = [];
 
-  error(line: number, says: string): void {
-    this.mistakes.push({ line, says });
+  error(line: number, message: string): void {
+    this.mistakes.push({ line, says: message });
   }
 
-  warn(line: number, says: string): void {
+  warn(line: number, message: string): void {
     const last = this.warnings.at(-1);
-    if (last?.line !== line || last.says !== says) this.warnings.push({ line, says });
+    if (last?.line !== line || last.says !== message) this.warnings.push({ line, says: message });
   }
 
   /** Returns the first errors and warnings, sorted by line. */

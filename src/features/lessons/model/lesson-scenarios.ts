@@ -108,7 +108,7 @@ export function findScenarioErrors(text: string, maxCount: number): { readonly l
 
 /** Converts an error such as `Line 12: found …` to a diagnostic. An error without a line number is assigned to line 1. */
 export function errorToDiagnostic(error: string): { readonly line: number; readonly says: string } {
-  const [, line, says] = /^Line (\d+): (.*)$/s.exec(error) ?? [];
-  const message = says ?? error;
+  const [, line, reason] = /^Line (\d+): (.*)$/s.exec(error) ?? [];
+  const message = reason ?? error;
   return { line: Number(line ?? 1), says: capitalize(message) };
 }

@@ -107,7 +107,7 @@ class Scanner {
     return from.index;
   }
 
-  /** Returns `start` if the backticks have no partner. */
+  /** Returns `start` if there are no closing backticks. */
   private endOfCodeSpan(start: Position, ticks: string): Position {
     const runs = /`+/g;
     runs.lastIndex = start.column;
@@ -119,7 +119,7 @@ class Scanner {
   }
 
   private endOfComment(start: Position, inline: boolean): Position {
-    // The dashes of the opening mark count, so `<!-->` is a complete comment.
+    // The opening and closing delimiters may share their dashes, so `<!-->` is a complete comment.
     const textAt = (index: number): string => this.lines[index]!.slice(index === start.index ? start.column - 2 : 0);
     let nested = false;
     let index = inline ? Math.max(start.index, this.unclosedUntil) : start.index;

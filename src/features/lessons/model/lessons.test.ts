@@ -24,7 +24,7 @@ const condition = (text: string): Condition => {
 
 /** Mirrors the player: applies the actions, then executes events until the condition holds. */
 function playToStop(runner: ScenarioRunner, stop: LessonStop): void {
-  for (const act of stop.acts) expect(runner.input(act)).toBeNull();
+  for (const action of stop.acts) expect(runner.input(action)).toBeNull();
   if (stop.until !== null) expect(runner.runUntil(condition(stop.until), null)).toBeNull();
 }
 
@@ -107,7 +107,7 @@ describe.each(LESSONS.map((l) => [l.title, l] as const))('%s', (_title, lesson: 
 describe('the course', () => {
   const taught = new Set(LESSONS.flatMap((l) => l.teaches));
 
-  it('answers each of its twenty questions', () => {
+  it('covers all twenty course questions', () => {
     expect(COURSE_QUESTIONS).toHaveLength(20);
     expect(COURSE_QUESTIONS.filter((q) => lessonsAnswering(q, LESSONS).length === 0)).toEqual([]);
   });

@@ -37,8 +37,8 @@ const DEFAULT_PACE = 0.01;
 
 export function parseLesson(text: string): LessonParseResult {
   if (text.length > MAX_LESSON_LENGTH) {
-    const says = `The lesson has ${text.length} characters; expected at most ${MAX_LESSON_LENGTH}.`;
-    return { lesson: null, mistakes: [{ line: 1, says }], warnings: [], stopLines: [], scenarios: [] };
+    const message = `The lesson has ${text.length} characters; expected at most ${MAX_LESSON_LENGTH}.`;
+    return { lesson: null, mistakes: [{ line: 1, says: message }], warnings: [], stopLines: [], scenarios: [] };
   }
   return new LessonParser().read(text);
 }
@@ -92,8 +92,8 @@ class LessonParser {
     return scenarios;
   }
 
-  private reportError(line: number, says: string): void {
-    this.diagnostics.error(line, says);
+  private reportError(line: number, message: string): void {
+    this.diagnostics.error(line, message);
   }
 
   private take(block: LessonBlock): void {
@@ -168,9 +168,9 @@ class LessonParser {
 
   private takeField({ line, text }: SourceLine, field: LessonField, part: SectionDraft): void {
     if (field === 'look at') {
-      const look = parseLookAtField(text);
-      if (typeof look === 'string') this.reportError(line, look);
-      else part.look.push(look);
+      const lookAt = parseLookAtField(text);
+      if (typeof lookAt === 'string') this.reportError(line, lookAt);
+      else part.look.push(lookAt);
     } else if (part.fields.has(field)) this.reportError(line, `Found a second “${LESSON_FIELD_LABELS[field]}” here; expected one.`);
     else if (text === '') this.reportError(line, `Found nothing after “${LESSON_FIELD_LABELS[field]}:”.`);
     else part.fields.set(field, { line, text });
@@ -268,11 +268,11 @@ class LessonParser {
   }
 
   private task({ fields, line }: SectionDraft): LessonStop['task'] {
-    const [ask, goal, done] = (['try', 'goal', 'done'] as const).map((f) => fields.get(f));
-    if (ask === undefined && goal === undefined && done === undefined) return null;
-    if (ask === undefined || goal === undefined || done === undefined) {
+    const [instruction, goal, done] = (['try', 'goal', 'done'] as const).map((f) => fields.get(f));
+    if (instruction === undefined && goal === undefined && done === undefined) return null;
+    if (instruction === undefined || goal === undefined || done === undefined) {
       this.reportError(
-        (ask ?? goal ?? done)?.line ?? line,
+        (instruction ?? goal ?? done)?.line ?? line,
         'Something to try has three lines: “- Try: …”, “- Goal: …” and “- Done: …”; found not all of them.',
       );
       return null;
@@ -281,7 +281,7 @@ class LessonParser {
     if (!condition.ok) this.reportError(goal.line, condition.error);
     else if (condition.value.kind === 'moment')
       this.reportError(goal.line, `Found ${quoted(goal.text)}, which passes; expected what stays, as “leader n3”.`);
-    return condition.ok ? { ask: ask.text, goal: goal.text, done: done.text } : null;
+    return condition.ok ? { ask: instruction.text, goal: goal.text, done: done.text } : null;
   }
 }
 

@@ -30,7 +30,7 @@ const QUESTION_TEXTS = [
   'What does batching gain, and what does it risk?',
 ] as const;
 
-export const COURSE_QUESTIONS: readonly CourseQuestion[] = QUESTION_TEXTS.map((ask, i) => ({ id: `Q${i + 1}`, ask }));
+export const COURSE_QUESTIONS: readonly CourseQuestion[] = QUESTION_TEXTS.map((text, i) => ({ id: `Q${i + 1}`, ask: text }));
 
 /** Returns the lessons that answer a question, in list order. */
 export const lessonsAnswering = (question: CourseQuestion, lessons: readonly Lesson[]): readonly Lesson[] =>

@@ -109,7 +109,7 @@ async function makeRun(lesson: Lesson, stop: number): Promise<OpenRunResult> {
   const own = useUiState.getState().lesson === lesson.id && run?.title === lesson.title && !run.readOnly;
   const disposable = own && !hasUserChanges(run);
   const opened = await openLessonRun(lesson, stop, !own);
-  // Otherwise each stop would leave a run in the list.
+  // Without this, each stop would add a run to the list of stored runs.
   if (opened.ok && disposable) engine.request('remove-run', { run: run.id }).catch(() => undefined);
   return opened;
 }

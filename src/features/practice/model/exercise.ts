@@ -169,7 +169,7 @@ class DecisionRecorder {
     before: SimNode<MultiPaxos>,
     record: EventRecord<MultiPaxos>,
     input: NodeInput,
-    told: string,
+    eventTexts: string,
   ): DecisionPoint | null {
     if (before.status !== 'up') return null;
     const { node, disk } = before;
@@ -182,7 +182,14 @@ class DecisionRecorder {
       const parts = partsOf(situation)?.filter((p) => !this.level.without.includes(p.id));
       if (parts === undefined) continue;
       const correct = engineAnswers(situation, parts);
-      return { situation, decision: id, parts, told, kind: kindOf(id, parts, correct), questionCount: Object.keys(correct).length };
+      return {
+        situation,
+        decision: id,
+        parts,
+        told: eventTexts,
+        kind: kindOf(id, parts, correct),
+        questionCount: Object.keys(correct).length,
+      };
     }
     return null;
   }
@@ -227,10 +234,10 @@ function pickBalanced(moments: readonly DecisionPoint[], s: RandomStream): reado
   return chosen.sort((a, b) => a.situation.event - b.situation.event);
 }
 
-function toExerciseSteps(moments: readonly DecisionPoint[], told: readonly EventText[]): readonly ExerciseStep[] {
+function toExerciseSteps(moments: readonly DecisionPoint[], eventTexts: readonly EventText[]): readonly ExerciseStep[] {
   return moments.map(({ situation, decision, parts, told: text }, i) => {
     const from = moments[i - 1]?.situation.event ?? situation.event;
-    const since = told.filter((t) => t.event > from && t.event < situation.event).map((t) => t.text);
+    const since = eventTexts.filter((t) => t.event > from && t.event < situation.event).map((t) => t.text);
     return { situation, decision, parts, told: text, since };
   });
 }

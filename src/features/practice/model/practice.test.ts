@@ -39,13 +39,13 @@ group('exercises', () => {
   });
 
   it('come from a scenario that reproduces their events', () => {
-    const { scenario, steps: told } = exercises.at(-1)!;
+    const { scenario, steps } = exercises.at(-1)!;
     const opened = openScenario(scenario);
     if (!opened.ok) throw new Error(opened.error);
     const { header, journal, startEvent } = opened.value;
     const inputs = new Map(journal.map((e) => [e.event, e]));
     const runner = new ScenarioRunner(header, null);
-    const last = told.at(-1)!.situation;
+    const last = steps.at(-1)!.situation;
     expect(last.event).toBeLessThan(startEvent);
     while (runner.events <= last.event) {
       const entry = inputs.get(runner.events);

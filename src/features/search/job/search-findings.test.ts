@@ -27,7 +27,7 @@ describe('a seed that gets stuck', () => {
 });
 
 describe('a seed in which the engine fails', () => {
-  it('is written one event longer, so that it fails again', () => {
+  it('is saved with one extra event, so that replaying it reproduces the failure', () => {
     const { play } = toPlayableFinding({ ...outcome, kind: 'failed', why: 'a promise is kept' }, null);
     const read = readTrace(play.trace!);
     expect(read.ok && read.value.run.branches[0]!.tip).toBe(outcome.events + 1);

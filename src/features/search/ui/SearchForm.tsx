@@ -28,15 +28,15 @@ const ruleOptionsOf = (protocol: ProtocolName) => [
 ];
 
 export function SearchForm({ search }: { readonly search: SearchState }) {
-  const { request: ask, stage, stopping } = search;
-  const [first, setFirst] = useState(String(ask.first));
-  const [last, setLast] = useState(String(ask.last));
-  const [shown, setShown] = useState(ask);
+  const { request, stage, stopping } = search;
+  const [first, setFirst] = useState(String(request.first));
+  const [last, setLast] = useState(String(request.last));
+  const [shown, setShown] = useState(request);
   // Overwrite the fields when the range is changed from outside the form.
-  if (shown.first !== ask.first || shown.last !== ask.last) {
-    setShown(ask);
-    setFirst(String(ask.first));
-    setLast(String(ask.last));
+  if (shown.first !== request.first || shown.last !== request.last) {
+    setShown(request);
+    setFirst(String(request.first));
+    setLast(String(request.last));
   }
   const errors = validateSeedRange(first, last);
   const busy = isSearching(search);
@@ -59,19 +59,19 @@ export function SearchForm({ search }: { readonly search: SearchState }) {
       </p>
       <Segmented
         label="Protocol"
-        value={ask.protocol}
+        value={request.protocol}
         options={protocolNames().map((value) => ({ value, label: textsOf({ protocol: value }).title }))}
         disabled={busy}
         onChange={(protocol) => updateSearchRequest({ protocol })}
       />
       <Select
         label="Rule turned off"
-        value={ask.switchName ?? NONE}
-        options={ruleOptionsOf(ask.protocol)}
+        value={request.switchName ?? NONE}
+        options={ruleOptionsOf(request.protocol)}
         disabled={busy}
         onChange={(value) => updateSearchRequest({ switchName: value === NONE ? null : (value as AnySwitch) })}
       />
-      <RuleSwitchDescription ask={ask} />
+      <RuleSwitchDescription ask={request} />
       <div className="search-seeds">
         <TextField
           label="From seed"

@@ -17,9 +17,9 @@ import {
 const MAX_RARE_CASES = 12;
 
 export function SearchProgressView({ search, progress }: { readonly search: SearchState; readonly progress: SearchProgress }) {
-  const { activeRequest: asked, stage, found, smaller } = search;
-  const t = textsOf(asked!);
-  const total = asked!.last - asked!.first + 1;
+  const { activeRequest, stage, found, smaller } = search;
+  const t = textsOf(activeRequest!);
+  const total = activeRequest!.last - activeRequest!.first + 1;
   const top = useRef<HTMLDivElement>(null);
   // Scroll into view, since the form above can fill a small drawer.
   useEffect(() => {

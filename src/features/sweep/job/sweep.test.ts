@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { formatDigest } from '../../../base/digest.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
-import { measureSweepPoint, type Sweep } from '../model/sweep.ts';
+import { measureSweepPoint, type ParameterSweep } from '../model/sweep.ts';
 import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
 import { makeTestJobContext } from '../../../runtime/jobs/testing.ts';
 import { measureSweep, type SweepUpdate } from './sweep.ts';
 import { TestPage } from '../../../runtime/host/testing.ts';
 
-const SWEEP: Sweep = {
+const SWEEP: ParameterSweep = {
   base: { ...DEFAULT_CONFIG, clients: 4 },
   field: 'electionTimeoutMicros',
   values: [200_000, 30_000],
@@ -15,7 +15,7 @@ const SWEEP: Sweep = {
   spanMicros: 1_000_000,
 };
 
-async function collectUpdates(sweep: Sweep): Promise<readonly SweepUpdate[]> {
+async function collectUpdates(sweep: ParameterSweep): Promise<readonly SweepUpdate[]> {
   const { context, progress } = makeTestJobContext<SweepUpdate>();
   await measureSweep(sweep, context);
   return progress;
@@ -46,7 +46,7 @@ describe('a sweep', () => {
       { ...SWEEP, spanMicros: 1e12 },
       { ...SWEEP, base: { ...SWEEP.base, nodes: 99 } },
     ]) {
-      await expect(collectUpdates(invalid as Sweep)).rejects.toThrow(/^The sweep.*expected.*\.$/is);
+      await expect(collectUpdates(invalid as ParameterSweep)).rejects.toThrow(/^The sweep.*expected.*\.$/is);
     }
   });
 });

@@ -1,6 +1,13 @@
 import * as v from 'valibot';
 import type { Micros } from '../../../base/units.ts';
-import { configWithSetting, measureSweepPoint, effectiveWarmUp, type SettingValue, type Sweep, type SweepPoint } from '../model/sweep.ts';
+import {
+  configWithSetting,
+  measureSweepPoint,
+  effectiveWarmUp,
+  type SettingValue,
+  type ParameterSweep,
+  type SweepPoint,
+} from '../model/sweep.ts';
 import { checkSweepValues, SWEEP_DURATION_BOUNDS, SWEEPABLE_FIELDS, WARM_UP_BOUNDS } from '../model/sweep-options.ts';
 import { validateWithSchema, configSchema } from '../../../core/trace/schema.ts';
 import { unwrapOrReject } from '../../../runtime/host/handler-context.ts';
@@ -21,10 +28,10 @@ const sweepSchema = v.object({
   values: v.array(v.union([v.number(), v.string()])),
   warmUpMicros: integerWithin(WARM_UP_BOUNDS),
   spanMicros: integerWithin(SWEEP_DURATION_BOUNDS),
-}) as v.GenericSchema<unknown, Sweep>;
+}) as v.GenericSchema<unknown, ParameterSweep>;
 
 /** Measures each value of a sweep and emits its point. */
-export async function measureSweep(request: Sweep, context: JobContext<SweepUpdate>): Promise<void> {
+export async function measureSweep(request: ParameterSweep, context: JobContext<SweepUpdate>): Promise<void> {
   const parsed = unwrapOrReject(validateWithSchema(sweepSchema, 'The sweep', request));
   const values = checkSweepValues(parsed.field, parsed.values);
   if (!values.ok) throw new RejectedError(`The sweep: ${values.error}`);

@@ -3,11 +3,11 @@ import type { FragmentParams } from '../../../base/url-fragment.ts';
 import { ok, type Result } from '../../../base/result.ts';
 import { printMicros, readMicros } from '../../../core/scenario/token-reader.ts';
 import { DEFAULT_CONFIG, type ConfigFieldName } from '../../../core/sim/config.ts';
-import type { Sweep } from './sweep.ts';
+import type { ParameterSweep } from './sweep.ts';
 import { checkSweepValues, SWEEP_DURATION_BOUNDS, WARM_UP_BOUNDS } from './sweep-options.ts';
 import { formatMeasurementFragment, invalidLinkParam, parseLinkSettings, printLinkSettings } from './measurement-link.ts';
 
-export const sweepFragment = ({ field, values, warmUpMicros, spanMicros, base }: Sweep): string =>
+export const sweepFragment = ({ field, values, warmUpMicros, spanMicros, base }: ParameterSweep): string =>
   formatMeasurementFragment({
     measure: field,
     values: values.join(),
@@ -17,7 +17,7 @@ export const sweepFragment = ({ field, values, warmUpMicros, spanMicros, base }:
     with: printLinkSettings({ ...base, nodeSyncMicros: base.nodeSyncMicros.slice(0, 9) }),
   });
 
-export function parseSweepFragment(params: FragmentParams): Result<Sweep> {
+export function parseSweepFragment(params: FragmentParams): Result<ParameterSweep> {
   const field = (params.get('measure') ?? '').slice(0, 40) as ConfigFieldName;
   const values = checkSweepValues(
     field,

@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { DEFAULT_CONFIG, type WorldConfig } from '../../../core/sim/config.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
 import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
-import { configWithSetting, measureSweepPoint, type SettingValue, type Sweep, type SweepPoint } from './sweep.ts';
+import { configWithSetting, measureSweepPoint, type SettingValue, type ParameterSweep, type SweepPoint } from './sweep.ts';
 import { SATURATING_WORKLOAD, checkSweepValues, SWEEP_PRESETS, defaultSweepValues, SWEEPABLE_FIELDS } from './sweep-options.ts';
 
-const sweep = (field: Sweep['field'], overrides: Partial<WorldConfig> = {}, spanMicros = 4_000_000): Sweep => ({
+const sweep = (field: ParameterSweep['field'], overrides: Partial<WorldConfig> = {}, spanMicros = 4_000_000): ParameterSweep => ({
   base: { ...DEFAULT_CONFIG, ...overrides },
   field,
   values: [],
@@ -13,7 +13,7 @@ const sweep = (field: Sweep['field'], overrides: Partial<WorldConfig> = {}, span
   spanMicros,
 });
 
-function measure(spec: Sweep, value: SettingValue): SweepPoint {
+function measure(spec: ParameterSweep, value: SettingValue): SweepPoint {
   const work = measureSweepPoint(spec, value);
   for (;;) {
     const chunk = work.next();
@@ -21,7 +21,7 @@ function measure(spec: Sweep, value: SettingValue): SweepPoint {
   }
 }
 
-describe('one value of a sweep', () => {
+describe('measuring one sweep point', () => {
   test('is deterministic and matches a world built from the same configuration', () => {
     const spec = sweep('syncMicros', SATURATING_WORKLOAD, 1_000_000);
     const point = measure(spec, 5_000);

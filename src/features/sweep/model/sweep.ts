@@ -11,7 +11,7 @@ import { predictSteadyLoad, type SteadyLoadPrediction } from '../../../core/metr
 export type SettingValue = number | string;
 
 /** A parameter sweep: the base configuration, the setting to vary, and the duration of each measurement. */
-export interface Sweep {
+export interface ParameterSweep {
   readonly base: WorldConfig;
   readonly field: ConfigFieldName;
   readonly values: readonly SettingValue[];
@@ -65,7 +65,7 @@ export const effectiveWarmUp = (requested: Micros, { electionTimeoutMicros }: Wo
   Math.max(requested, 3 * electionTimeoutMicros);
 
 /** Measures one value of the swept setting. Yields the virtual time reached, for progress reporting. */
-export function* measureSweepPoint(sweep: Sweep, value: SettingValue): Generator<Micros, SweepPoint> {
+export function* measureSweepPoint(sweep: ParameterSweep, value: SettingValue): Generator<Micros, SweepPoint> {
   const config = configWithSetting(sweep.base, sweep.field, value);
   const world = makeAnyWorld({ config });
   const warmUpMicros = effectiveWarmUp(sweep.warmUpMicros, config);

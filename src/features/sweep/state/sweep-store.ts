@@ -2,7 +2,7 @@
 import { create } from 'zustand';
 import type { Micros } from '../../../base/units.ts';
 import type { WorldConfig, ConfigFieldName } from '../../../core/sim/config.ts';
-import { configWithSetting, type SettingValue, type Sweep, type SweepPoint } from '../model/sweep.ts';
+import { configWithSetting, type SettingValue, type ParameterSweep, type SweepPoint } from '../model/sweep.ts';
 import { SATURATING_WORKLOAD, defaultSweepValues, type SweepPreset } from '../model/sweep-options.ts';
 import type { SweepUpdate } from '../job/sweep.ts';
 import { openDialog, useUiState } from '../../../ui/state/ui-state.ts';
@@ -26,7 +26,7 @@ export interface SweepRequest {
 
 /** A sweep and the points measured so far, in the order of its values. */
 export interface SweepResult {
-  readonly sweep: Sweep;
+  readonly sweep: ParameterSweep;
   readonly points: readonly SweepPoint[];
 }
 
@@ -73,7 +73,7 @@ export const applySweepQuestion = ({ field, busy, also }: SweepPreset): void => 
 export const highlightSweepValue = (looked: SettingValue | null): void => useSweepStore.setState({ highlighted: looked });
 
 /** Builds the sweep for a request and the run's settings. */
-export function buildSweep({ field, values, busy, also, warmUpMicros, spanMicros }: SweepRequest, run: WorldConfig): Sweep {
+export function buildSweep({ field, values, busy, also, warmUpMicros, spanMicros }: SweepRequest, run: WorldConfig): ParameterSweep {
   const base = { ...run, ...(busy ? SATURATING_WORKLOAD : {}), ...also };
   return { base, field, values: values ?? defaultSweepValues(field, base), warmUpMicros, spanMicros };
 }
@@ -81,7 +81,7 @@ export function buildSweep({ field, values, busy, also, warmUpMicros, spanMicros
 const slot = new JobSlot();
 
 /** Starts a sweep and cancels any sweep in progress. The previous result is kept if it varied the same setting. */
-export function startSweep(sweep: Sweep): void {
+export function startSweep(sweep: ParameterSweep): void {
   useSweepStore.setState(({ now, before }) => ({
     stage: 'working',
     now: { sweep, points: [] },
@@ -105,7 +105,7 @@ export function stopSweep(): void {
 }
 
 /** Opens a measured point as a run, positioned at the end of the warm-up. */
-export function openSweepPoint({ base, field }: Sweep, point: SweepPoint, title: string): Promise<OpenRunResult> {
+export function openSweepPoint({ base, field }: ParameterSweep, point: SweepPoint, title: string): Promise<OpenRunResult> {
   return openNewCluster(title, configWithSetting(base, field, point.value), point.warmUpMicros);
 }
 

@@ -53,8 +53,8 @@ export function MeasureDialog() {
 function MeasureDialogContent({ run }: { readonly run: WorldConfig }) {
   const state = useSweepStore();
   const [valid, setValid] = useState(true);
-  const { request: ask, stage } = state;
-  const sweep = buildSweep(ask, run);
+  const { request, stage } = state;
+  const sweep = buildSweep(request, run);
   const working = stage === 'working';
   const results = useRef<HTMLDivElement>(null);
   const start = (): void => {
@@ -89,7 +89,7 @@ function MeasureDialogContent({ run }: { readonly run: WorldConfig }) {
       }
     >
       <div className="measure">
-        <MeasureForm ask={ask} run={run} sweep={sweep} busy={working} onQuestion={question} onValidityChange={setValid} />
+        <MeasureForm ask={request} run={run} sweep={sweep} busy={working} onQuestion={question} onValidityChange={setValid} />
         <div ref={results} className="measure-results">
           {state.now === null ? <NoResults /> : <Results state={state} now={state.now} />}
         </div>

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { X } from 'lucide-react';
 import type { WorldConfig, ConfigFieldName } from '../../../core/sim/config.ts';
 import { CONFIG_FIELDS } from '../../../core/sim/fields.ts';
-import type { SettingValue, Sweep } from '../model/sweep.ts';
+import type { SettingValue, ParameterSweep } from '../model/sweep.ts';
 import { SWEEP_PRESETS, SWEEP_DURATION_BOUNDS, SWEEPABLE_FIELDS, WARM_UP_BOUNDS, type SweepPreset } from '../model/sweep-options.ts';
 import { updateSweepRequest, type SweepRequest } from '../state/sweep-store.ts';
 import { changedFields } from '../../../core/scenario/config-change.ts';
@@ -18,7 +18,7 @@ import { parseSweepValues, sweepValuesHint, displayUnitOf, serializeSweepValues 
 interface MeasureFormProps {
   readonly ask: SweepRequest;
   readonly run: WorldConfig;
-  readonly sweep: Sweep;
+  readonly sweep: ParameterSweep;
   readonly busy: boolean;
   readonly onQuestion: (question: SweepPreset) => void;
   /** Reports whether the text in the values field is valid. */

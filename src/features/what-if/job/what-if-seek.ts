@@ -11,7 +11,7 @@ const VIEW = { firstSlot: null, slots: 8 };
 /** Targets within this distance are reached by stepping. Farther ones are restored from a keyframe. */
 const NEAR_MICROS = 100_000;
 
-export function seekBothRuns({ sides, until }: WhatIfResult, request: FramePairRequest): FramePair {
+export function projectFramePair({ sides, until }: WhatIfResult, request: FramePairRequest): FramePair {
   const timelines = [sides[0].timeline, sides[1].timeline] as const;
   const at = Math.min(until, request.type === 'show' ? request.at : stepFrom(timelines, request));
   const next = timelines.map((t) => seekTimeline(t, at));

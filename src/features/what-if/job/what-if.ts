@@ -14,7 +14,7 @@ import { unwrapOrReject } from '../../../runtime/host/handler-context.ts';
 import { RejectedError } from '../../../runtime/host/rejected-error.ts';
 import { TimeTrackBuilder } from '../../../runtime/host/time-track.ts';
 import { toScriptFrames, toWhatIfFrame } from './what-if-frame.ts';
-import { seekBothRuns } from './what-if-seek.ts';
+import { projectFramePair } from './what-if-seek.ts';
 import type { FramePair, FramePairRequest, ScriptActionFrame, WhatIfFile, WhatIfFrame, WhatIfProgress } from './what-if-types.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
 
@@ -53,12 +53,12 @@ export async function loadWhatIf(
     throw new RejectedError(
       `The run has ${formatInteger(course.events)} events; a story is told again of runs with up to ${formatInteger(MAX_WHAT_IF_EVENTS)}. Begin a shorter run, or go back and act there: a branch ends earlier.`,
     );
-  const story = await context.drive(deriveWhatIfScript(course), (events) =>
+  const derivedScript = await context.drive(deriveWhatIfScript(course), (events) =>
     context.report(() => ({ says: 'The run is executed again', events })),
   );
-  script = { title: run.title, course, story };
+  script = { title: run.title, course, story: derivedScript };
   comparison = null;
-  return toScriptFrames(story);
+  return toScriptFrames(derivedScript);
 }
 
 /** `specText` holds the changes in URL syntax (see `parseComparisonSpec`). */
@@ -73,7 +73,7 @@ export async function compareWhatIf(specText: string, context: JobContext<WhatIf
   return toWhatIfFrame(comparison, spec.from, tracks);
 }
 
-export const seekWhatIf = (request: FramePairRequest): FramePair => seekBothRuns(requireComparison(), request);
+export const seekWhatIf = (request: FramePairRequest): FramePair => projectFramePair(requireComparison(), request);
 
 /** Exports the alternative run as a trace, or the original run's actions as a scenario. */
 export function writeWhatIf(format: 'trace' | 'scenario'): WhatIfFile {

@@ -38,17 +38,17 @@ export function* deriveWhatIfScript({ header, journal, events }: LinearRun): Gen
     if (entry.at > from) slot = reached;
     const context = { slot, leader: findCurrentLeader(world)?.id ?? 0, nodes: world.nodes.length, scripted: i < (header.scripted ?? 0) };
     const merged = mergeMessageInputs(entries, i, world);
-    const act = merged?.act ?? inputToDirective(entry.input, world);
-    const candidates = act === null ? [] : candidatesOf(act, moment);
+    const action = merged?.act ?? inputToDirective(entry.input, world);
+    const candidates = action === null ? [] : candidatesOf(action, moment);
     const count = merged?.count ?? 1;
     const rejected = moment.step(journal)!.worldNotes.some((n) => n.kind === 'refused');
     for (let more = 1; more < count; more++) moment.step(journal);
     i += count;
-    if (act === null || rejected) continue;
+    if (action === null || rejected) continue;
     const near = RECENT_ROUND_TRIPS * 2 * maxLinkDelay(world.config);
-    const { when, since, then } = yield* findTrigger({ start, from, entry, candidates, near, already: act.kind === 'message' }, journal);
+    const { when, since, then } = yield* findTrigger({ start, from, entry, candidates, near, already: action.kind === 'message' }, journal);
     const { event, at } = entry;
-    script.push({ when, after: at - since, then, act, event, at, waited: at - from, ...context });
+    script.push({ when, after: at - since, then, act: action, event, at, waited: at - from, ...context });
     start = moment.clone();
     from = at;
     reached = highestLogSlot(moment.world);
@@ -60,8 +60,8 @@ export function* deriveWhatIfScript({ header, journal, events }: LinearRun): Gen
  * Lists the candidates in order of preference: each single condition, each activity condition combined with the reply count, then the reply
  * count alone.
  */
-function candidatesOf(act: ActionDirective, { world }: Moment): readonly Condition[] {
-  const { activity: underWay, leadership: led } = findTriggerCandidates(act, world);
+function candidatesOf(action: ActionDirective, { world }: Moment): readonly Condition[] {
+  const { activity: underWay, leadership: led } = findTriggerCandidates(action, world);
   const progress = replyCountCondition(world);
   const singleConditions = led === null ? underWay : [...underWay, led];
   if (progress === null) return singleConditions;

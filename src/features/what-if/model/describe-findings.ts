@@ -4,7 +4,7 @@ import { formatInteger, formatTime, formatAddress } from '../../../base/units.ts
 import { formatDuration, plural } from '../../../base/format.ts';
 import { formatOperation } from '../../../protocols/common/entry.ts';
 import type { Violation } from '../../../core/sim/events.ts';
-import type { Bottleneck } from '../../../core/metrics/performance-model.ts';
+import type { ThroughputBottleneck } from '../../../core/metrics/performance-model.ts';
 import { formatNodeNames } from '../../../core/narration/narration-helpers.ts';
 import { textsOf } from '../../../protocols/catalog.ts';
 import type { WriteOutcome } from './run-outcome.ts';
@@ -94,7 +94,7 @@ function describeThroughput([original, alternative]: RunPair<number>): string {
   return `The other run is ${formatOneDecimal(fast / slow)} times ${alternative > original ? 'faster' : 'slower'}: ${plural(alternative, 'answer')} where this run has ${formatInteger(original)}`;
 }
 
-const BOTTLENECK_LABELS: Readonly<Record<Bottleneck, string>> = {
+const BOTTLENECK_LABELS: Readonly<Record<ThroughputBottleneck, string>> = {
   window: 'the window',
   processor: 'the leader’s processor',
   network: 'the bandwidth',
@@ -104,5 +104,5 @@ const BOTTLENECK_LABELS: Readonly<Record<Bottleneck, string>> = {
   load: 'the clients’ load',
 };
 
-const describeBottleneck = ([original, alternative]: RunPair<Bottleneck | null>): string =>
+const describeBottleneck = ([original, alternative]: RunPair<ThroughputBottleneck | null>): string =>
   alternative === null ? '' : `; ${BOTTLENECK_LABELS[alternative]} is ${original === alternative ? 'still' : 'now'} the limit`;

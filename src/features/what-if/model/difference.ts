@@ -28,19 +28,18 @@ export const differenceTime = ({ at: [a, b] }: RunDifference): Micros => Math.mi
 
 function* checkDifferences(a: RunOutcomeTracker, b: RunOutcomeTracker): Generator<RunDifference> {
   const [x, y] = [a.violatedAt, b.violatedAt];
-  const says = (at: Micros | null): string => (at === null ? 'every check holds' : 'a check fails');
-  if ((x === null) !== (y === null)) yield { in: 'what', at: [x, y], says: [says(x), says(y)] };
+  const describeChecks = (at: Micros | null): string => (at === null ? 'every check holds' : 'a check fails');
+  if ((x === null) !== (y === null)) yield { in: 'what', at: [x, y], says: [describeChecks(x), describeChecks(y)] };
 }
 
 function* leaderDifferences(a: RunOutcomeTracker, b: RunOutcomeTracker): Generator<RunDifference> {
   for (let i = 0; i < Math.max(a.elected.length, b.elected.length); i++) {
     const [x, y] = [a.elected[i], b.elected[i]];
-    const says = [x, y].map((r) => (r === undefined ? 'no other node comes to lead' : `${formatAddress(r.node)} comes to lead`)) as [
-      string,
-      string,
-    ];
-    if (x?.node !== y?.node) return yield { in: 'what', at: [x?.at ?? null, y?.at ?? null], says };
-    if (x!.at !== y!.at) yield { in: 'when', at: [x!.at, y!.at], says };
+    const descriptions = [x, y].map((r) =>
+      r === undefined ? 'no other node comes to lead' : `${formatAddress(r.node)} comes to lead`,
+    ) as [string, string];
+    if (x?.node !== y?.node) return yield { in: 'what', at: [x?.at ?? null, y?.at ?? null], says: descriptions };
+    if (x!.at !== y!.at) yield { in: 'when', at: [x!.at, y!.at], says: descriptions };
   }
 }
 
@@ -49,9 +48,9 @@ function* slotDifferences(a: RunOutcomeTracker, b: RunOutcomeTracker): Generator
   for (const [slot, x] of a.choices) {
     const y = b.choices.get(slot);
     if (y === undefined) continue;
-    const says: readonly [string, string] = [describeChoice(slot, x), describeChoice(slot, y)];
-    if (x.entry !== y.entry) yield { in: 'what', at: [x.at, y.at], says };
-    else if (x.at !== y.at) yield { in: 'when', at: [x.at, y.at], says };
+    const descriptions: readonly [string, string] = [describeChoice(slot, x), describeChoice(slot, y)];
+    if (x.entry !== y.entry) yield { in: 'what', at: [x.at, y.at], says: descriptions };
+    else if (x.at !== y.at) yield { in: 'when', at: [x.at, y.at], says: descriptions };
   }
 }
 

@@ -5,7 +5,7 @@ import { formatOperation } from '../../../protocols/common/entry.ts';
 import type { ProtocolName } from '../../../protocols/catalog.ts';
 import type { WorldConfig } from '../../../core/sim/config.ts';
 import type { Violation } from '../../../core/sim/events.ts';
-import { findBottleneck, type Bottleneck } from '../../../core/metrics/performance-model.ts';
+import { findBottleneck, type ThroughputBottleneck } from '../../../core/metrics/performance-model.ts';
 import type { RunOutcomeTracker, WriteOutcome } from './run-outcome.ts';
 
 /** The results of one completed run. */
@@ -33,7 +33,7 @@ export type WhatIfFinding =
   /** The longest period without replies to waiting clients, if it exceeds an election timeout. */
   | { readonly kind: 'silence'; readonly found: RunPair<Micros> }
   /** Replies in the same virtual time, and each run's bottleneck. */
-  | { readonly kind: 'pace'; readonly found: RunPair<number>; readonly limits: RunPair<Bottleneck | null> }
+  | { readonly kind: 'pace'; readonly found: RunPair<number>; readonly limits: RunPair<ThroughputBottleneck | null> }
   /** Median latency. Reported when there are too few replies to compare throughput. */
   | { readonly kind: 'latency'; readonly found: RunPair<Micros> }
   /** Phase 1 and Phase 2 messages per command. */

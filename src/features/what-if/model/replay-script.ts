@@ -161,10 +161,10 @@ class ScriptReplayer {
   }
 
   /** In a smaller cluster, substitutes another follower for a missing node. Actions on links and messages get no substitute. */
-  private replace(missing: NodeId, act: ActionDirective): boolean {
+  private replace(missing: NodeId, action: ActionDirective): boolean {
     const leader = findCurrentLeader(this.moment.world)?.id;
     const free = this.moment.world.nodes.findLast((n) => n.status === 'up' && n.id !== leader);
-    if (free === undefined || isNetworkAction(act)) return false;
+    if (free === undefined || isNetworkAction(action)) return false;
     this.roleMapping = withSubstituteNode(this.roleMapping, missing, free.id);
     return true;
   }

@@ -22,7 +22,7 @@ export function makeRandomWhatIfRun(seed: number): LinearRun {
     syncMicros: pickRandom(stream, [500, 1_000, 8_000]),
   };
   const t = new Timeline({ config });
-  for (let acts = randomBetween(stream, 1, 6); acts > 0; acts--) {
+  for (let actionsLeft = randomBetween(stream, 1, 6); actionsLeft > 0; actionsLeft--) {
     for (let events = randomBetween(stream, 20, 400); events > 0; events--) t.forward();
     const at = randomBetween(stream, t.shown.at, t.nextAt() ?? t.shown.at);
     const input = randomInput(stream, t);

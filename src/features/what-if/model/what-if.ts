@@ -63,13 +63,13 @@ export function* runWhatIf({
   whens,
   observers,
 }: WhatIfOptions): Generator<WhatIfPhaseProgress, Result<WhatIfResult>> {
-  const story = derived.map((step, i): WhatIfStep =>
+  const script = derived.map((step, i): WhatIfStep =>
     whens.has(i) ? { ...step, when: whens.get(i)!, after: 0, then: 0, own: true } : step,
   );
   const original = new ComparedRun(course.header, course.journal, observers?.[0]);
   yield* withProgress('following', original.upTo(course.events));
   const start = original.timeline.momentAt(Math.min(from, course.events));
-  const leftOut = story.flatMap(({ act, event }, i) =>
+  const leftOut = script.flatMap(({ act, event }, i) =>
     event >= from && act.kind === 'input' && undoesConfigChange(act.input, change) ? [i] : [],
   );
   if (changedFields(start.world.config, change).length === 0 && leftOut.length === 0)
@@ -81,19 +81,19 @@ export function* runWhatIf({
   const changesProtocol = otherHeader.config.protocol !== header.config.protocol;
   if (changesProtocol && header.disks !== undefined)
     return errorResult('This run begins with records on its disks, and the other protocol cannot read them.');
-  const steps = story.map((step, i) =>
+  const steps = script.map((step, i) =>
     leftOut.includes(i) || step.event < from ? null : changesProtocol && step.own !== true ? adaptStepToOtherProtocol(step) : step,
   );
   const retold = yield* withProgress('retelling', replayWhatIfScript(otherHeader, steps, forkPoint));
   const alternative = new ComparedRun(retold.header, retold.journal, observers?.[1]);
-  const until = comparisonEndTime(original, retold, story);
+  const until = comparisonEndTime(original, retold, script);
   for (const side of [original, alternative]) {
     yield* withProgress('following', side.until(until, side === alternative));
     side.account.end(until);
   }
   const difference = firstDifference(original.account, alternative.account);
   const verdict = compareRunResults(resultOf(original), resultOf(alternative), retold.ends, changesProtocol ? retold.skipped.length : 0);
-  return ok({ story, leftOut, retold, sides: [original, alternative], until, difference, verdict });
+  return ok({ story: script, leftOut, retold, sides: [original, alternative], until, difference, verdict });
 }
 
 function* withProgress<T>(part: WhatIfPhaseProgress['part'], work: Generator<EventNumber, T>): Generator<WhatIfPhaseProgress, T> {
@@ -119,8 +119,8 @@ const resultOf = ({ timeline, account }: ComparedRun): CompletedRunResult => ({
 });
 
 /** The comparison continues after the last action, long enough for an election and the client replies that follow. */
-function comparisonEndTime({ timeline }: ComparedRun, { done, header }: ScriptReplayResult, story: WhatIfScript): Micros {
-  const last = Math.max(story.at(-1)?.at ?? 0, done.at(-1)?.at ?? 0);
+function comparisonEndTime({ timeline }: ComparedRun, { done, header }: ScriptReplayResult, script: WhatIfScript): Micros {
+  const last = Math.max(script.at(-1)?.at ?? 0, done.at(-1)?.at ?? 0);
   const settleMicros = Math.max(settleTimeOf(timeline.live.world.config), settleTimeOf(header.config));
   return Math.max(timeline.live.at, last + settleMicros);
 }

@@ -64,8 +64,8 @@ export function openWhatIf(): Promise<void> {
     if (branch === undefined) return fail('No run is open yet.');
     useWhatIf.setState(({ to }) => ({ to: to ?? useRunState.getState().run!.tipEvent }));
     worker = new JobWorker(signal);
-    const story = await worker.run('loadWhatIf', { trace, branch }, { onProgress });
-    useWhatIf.setState({ story, stage: 'choosing', progress: null });
+    const script = await worker.run('loadWhatIf', { trace, branch }, { onProgress });
+    useWhatIf.setState({ story: script, stage: 'choosing', progress: null });
     if (specInUrl() !== '' && useWhatIf.getState().error === '') startWhatIfComparison();
   }, fail);
 }

@@ -66,8 +66,8 @@ function describeChange(change: ConfigChange, t: ProtocolTexts): string {
 }
 
 function ActionTimesTable({ frame }: { readonly frame: WhatIfFrame }) {
-  const story = useWhatIf((s) => s.story) ?? [];
-  if (story.length === 0) return null;
+  const script = useWhatIf((s) => s.story) ?? [];
+  if (script.length === 0) return null;
   return (
     <details className="what-if-done">
       <summary>What was done, and when it came in each run</summary>
@@ -80,12 +80,12 @@ function ActionTimesTable({ frame }: { readonly frame: WhatIfFrame }) {
           </tr>
         </thead>
         <tbody>
-          {story.map((act, i) => {
+          {script.map((action, i) => {
             const replayed = frame.acts[i];
             return (
               <tr key={i}>
-                <th scope="row">{act.act}</th>
-                <td className="mono">{formatTime(act.at)} ms</td>
+                <th scope="row">{action.act}</th>
+                <td className="mono">{formatTime(action.at)} ms</td>
                 <td className={(replayed?.at ?? null) === null ? undefined : 'mono'}>
                   {replayed === undefined || replayed.at === null ? replayed?.not || 'not any more' : `${formatTime(replayed.at)} ms`}
                 </td>

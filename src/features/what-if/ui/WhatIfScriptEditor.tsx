@@ -34,8 +34,8 @@ function ActionList({ story, busy }: { readonly story: readonly ScriptActionFram
         done to the leader is done to whoever leads there.
       </p>
       <ol className="what-if-acts">
-        {story.map((act, i) => (
-          <ActionItem key={i} act={act} index={i} busy={busy} />
+        {story.map((action, i) => (
+          <ActionItem key={i} act={action} index={i} busy={busy} />
         ))}
       </ol>
     </>

@@ -48,7 +48,7 @@ describe('a leader', () => {
     expect(notesOfKind(deliverMessage(n1, 3, promise()), 'lead')[0]!.quorum).toEqual([1, 2, 3]);
   });
 
-  it('[L1] with skip-phase-1 leads without a promise', () => {
+  it('[L1] leads without any promise if skip-phase-1 is set', () => {
     const n1 = startTestNode(1, withDisabledRules('skip-phase-1'));
     expect(notesOfKind(fireTimer(n1, 'election'), 'lead')[0]!.quorum).toEqual([]);
   });

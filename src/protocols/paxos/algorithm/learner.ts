@@ -147,7 +147,8 @@ export function onInstallCheckpoint(node: PaxosNode, from: Address, m: InstallCh
   }
   const wasMember = isMember(node);
   if (!installCheckpoint(node, from, m, out)) return;
-  if (!wasMember && isMember(node)) resetElectionTimer(node, out); // M5
+  // M5: a node that has just become a member may start elections.
+  if (!wasMember && isMember(node)) resetElectionTimer(node, out);
   advanceCommitIndex(node);
   if (node.behind !== null && node.behind.upTo > node.commitIndex) requestChosenEntries(node, from, node.behind.upTo, out);
 }

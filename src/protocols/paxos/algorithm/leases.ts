@@ -78,7 +78,7 @@ export function followerLeaseExpiry(node: PaxosNode, l: LeaderState, follower: N
   const until = now + addClockDrift(node, followerLeaseMicros);
   if (followerLeaseMicros === 0 || leaderLeaseExpiry(node, l, now) < until) return 0;
   if (node.bound.until < until) return 0; // F2: if the leader alone is a quorum, only its grant to itself blocks other candidates.
-  if (l.transfer !== null) return 0; // H1
+  if (l.transfer !== null) return 0; // H1: no lease is granted during a leadership transfer.
   if (!activeConfigurations(node).every((c) => c.members.includes(follower))) return 0;
   for (const slot of l.unapplied.keys()) if (slot > node.appliedIndex) return 0;
   for (const p of l.proposals.values()) if (p.chosen && (p.votes & nodeBit(follower)) === 0) return 0;

@@ -4,7 +4,7 @@ import type { Ballot } from '../../common/ballot.ts';
 import type { Checkpoint } from './checkpoint.ts';
 import type { Entry } from '../../common/entry.ts';
 import type { ClientMessage } from '../../common/client-messages.ts';
-import type { Outgoing } from '../../common/effects.ts';
+import type { AddressedMessage } from '../../common/effects.ts';
 
 /** A vote included in a Promise. */
 export interface ReportedVote {
@@ -193,4 +193,4 @@ export type Message =
 
 export type MessageType = Message['type'];
 
-export type OutgoingMessage = Outgoing<Message>;
+export type OutgoingMessage = AddressedMessage<Message>;

@@ -40,7 +40,7 @@ function leaderWithX(change: Parameters<typeof makeTestLeader>[0] = {}): PaxosNo
 }
 
 describe('a read', () => {
-  it('[Q1] through the log is a command', () => {
+  it('[Q1] in log mode is proposed like any other command', () => {
     expect(notesOfKind(deliverMessage(leaderWithX(), 105, read('log')), 'propose')).toHaveLength(1);
   });
 
@@ -153,8 +153,8 @@ describe('a follower’s lease', () => {
       ({ type: 'Accept', ballot: makeBallot(1, 1), slot, entry: makePutEntry('x', String(slot), 101_000, slot), commitIndex }) as const;
     deliverMessage(n3, 1, accept(1, 0));
     deliverMessage(n3, 1, accept(2, 1));
-    const asked = deliverAt(n3, 5_000, 105, read('follower-lease'));
-    expect(sentMessages(asked, 'LeaseRequest')[0]).toMatchObject({ to: 1, message: { sentAt: 5_000 } });
+    const readEffects = deliverAt(n3, 5_000, 105, read('follower-lease'));
+    expect(sentMessages(readEffects, 'LeaseRequest')[0]).toMatchObject({ to: 1, message: { sentAt: 5_000 } });
     const granted = deliverAt(n3, 9_000, 1, { type: 'LeaseGrant', ballot: makeBallot(1, 1), sentAt: 5_000, lastsMicros: 20_000, upTo: 1 });
     expect(sentMessages(granted, 'Reply')).toEqual([]); // n3 has voted for slot 2 but not applied it.
     const out = deliverAt(n3, 10_000, 1, {

@@ -15,7 +15,7 @@ import { sendRedirect, sendReply } from './replies.ts';
 const MAX_QUEUED_REQUESTS = 1000;
 
 export function onRequest(node: PaxosNode, client: Address, m: ClientRequest, now: Micros, out: Effect[]): void {
-  if (isWitness(node.settings, node.id)) return sendRedirect(node, client, m, out); // W1
+  if (isWitness(node.settings, node.id)) return sendRedirect(node, client, m, out); // W1: a witness serves no requests.
   if (m.operation.op === 'get' && bypassesLog(node, m)) return onRead(node, client, m, now, out);
   if (replyIfDuplicate(node, client, m, out)) return;
   const { session, sequence, operation } = m;
@@ -50,7 +50,7 @@ function queueReason(node: PaxosNode): Extract<Effect, { kind: 'queue' }>['why']
   return l.nextSlot <= node.commitIndex + node.settings.window ? 'membership' : 'window';
 }
 
-// E3: in lazy mode a request at a node that knows no live leader starts Phase 1 there. E4: in Basic mode every request does.
+// E3: in lazy mode, a request starts Phase 1 if the node knows no live leader. E4: in Basic mode, every request starts Phase 1.
 function startsPhase1(node: PaxosNode): boolean {
   const { election } = node.settings;
   if (!isMember(node)) return false;

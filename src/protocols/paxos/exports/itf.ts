@@ -57,10 +57,10 @@ export class ItfTraceWriter implements ExportWriter<ExecutedEvent<MultiPaxos>> {
     return [`{"vars":${JSON.stringify(Object.keys(ITF_VARIABLES))},`, '"states":[', ...this.state(world, { index: 0 })];
   }
 
-  take({ record, getDescription: said, world }: ExecutedEvent<MultiPaxos>): readonly string[] {
+  take({ record, getDescription: describeEvent, world }: ExecutedEvent<MultiPaxos>): readonly string[] {
     this.learn(record);
     for (const n of world.nodes) this.readDisk(n);
-    const meta = { index: this.states, event: record.number, at: record.at, says: said().text };
+    const meta = { index: this.states, event: record.number, at: record.at, says: describeEvent().text };
     return this.state(world, meta);
   }
 

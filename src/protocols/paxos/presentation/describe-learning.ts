@@ -11,7 +11,7 @@ import {
   firstCommandName,
   formatEntryPhrase,
   formatNodeNames,
-  formatOrdinal,
+  formatOrdinalWord,
   formatSlotRanges,
   type NarrationContext,
   type SentenceSubject,
@@ -64,7 +64,7 @@ function chosenText(notes: NotesOfKind<'chosen'>, c: NarrationContext<MultiPaxos
       const vote =
         count === undefined
           ? ''
-          : `: ${count.by === c.record.actor ? 'its own vote' : `n${count.by}’s vote`} in ${formatBallot(n.ballot)} is the ${formatOrdinal(count.count)}, a quorum`;
+          : `: ${count.by === c.record.actor ? 'its own vote' : `n${count.by}’s vote`} in ${formatBallot(n.ballot)} is the ${formatOrdinalWord(count.count)}, a quorum`;
       return `${who} knows that ${what}${vote}.`;
     }
     case 'commit-index':

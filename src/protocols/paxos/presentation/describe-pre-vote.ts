@@ -47,7 +47,7 @@ function rejectionReason(c: NarrationContext<MultiPaxos>): string {
   const sim = c.world.node(c.record.actor);
   const { node } = sim;
   if (node.role === 'leader') return 'it leads';
-  const heard = node.heardAt !== null && localTime(sim.clock, c.world.now) - node.heardAt < node.settings.electionTimeoutMicros;
-  if (!heard) return 'it has granted a lease that still lasts';
+  const heardFromLeader = node.heardAt !== null && localTime(sim.clock, c.world.now) - node.heardAt < node.settings.electionTimeoutMicros;
+  if (!heardFromLeader) return 'it has granted a lease that still lasts';
   return node.leader === 0 ? 'it has just promised another node’s ballot' : `it hears ${formatAddress(node.leader)}, which leads`;
 }

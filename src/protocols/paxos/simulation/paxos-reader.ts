@@ -3,7 +3,7 @@ import { isMember } from '../algorithm/configuration.ts';
 import { leaderLeaseExpiry } from '../algorithm/leases.ts';
 import type { PaxosNode } from '../algorithm/node.ts';
 import type { MultiPaxos } from './multi-paxos.ts';
-import type { Membership, ProtocolReader } from '../../../core/sim/reader.ts';
+import type { MembershipStatus, ProtocolReader } from '../../../core/sim/reader.ts';
 import { normalizeRecord, type NodeEvent } from '../../../core/sim/node-event.ts';
 import { assertNever } from '../../../base/assert.ts';
 import type { NodeNote } from '../algorithm/effects.ts';
@@ -14,7 +14,7 @@ import { configuredQuorumSize } from '../../../core/sim/quorums.ts';
 import type { Slot } from '../../../base/units.ts';
 
 /** Returns the node's membership status according to its own state (M5, A4). */
-export function membershipOf(node: PaxosNode): Membership {
+export function membershipOf(node: PaxosNode): MembershipStatus {
   if (isMember(node)) return 'member';
   return node.retired.includes(node.id) || node.removedBy > 0 ? 'removed' : 'learner';
 }

@@ -41,7 +41,7 @@ describe('[RM1] a configuration', () => {
 });
 
 describe('a membership change', () => {
-  it('[RM2] of one server takes one entry', () => {
+  it('[RM2] takes one log entry if it affects a single server', () => {
     const c = new RaftTestCluster(4);
     expect(c.fire(4, 'election')).toEqual([]);
     expect(stages(c.reconfigure([1, 2, 3, 4]))).toEqual(['asked', 'caught-up', 'done']);
@@ -102,7 +102,7 @@ describe('a membership change', () => {
 });
 
 describe('a removed server', () => {
-  it('[RM7] that leads does not count itself, and hands over after the commit', () => {
+  it('[RM7] does not count itself while it leads, and transfers leadership after the commit', () => {
     const c = new RaftTestCluster(3);
     c.isolated = [3];
     c.reconfigure([2, 3]);

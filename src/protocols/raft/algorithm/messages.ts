@@ -3,7 +3,7 @@ import type { Micros, NodeId, Slot } from '../../../base/units.ts';
 import type { ClientMessage } from '../../common/client-messages.ts';
 import type { RaftLogEntry } from './log.ts';
 import type { RaftSnapshot } from './snapshot.ts';
-import type { Outgoing } from '../../common/effects.ts';
+import type { AddressedMessage } from '../../common/effects.ts';
 
 export interface RequestVote {
   readonly type: 'RequestVote';
@@ -89,4 +89,4 @@ export type RaftMessage =
 
 export type RaftMessageType = RaftMessage['type'];
 
-export type RaftOutgoingMessage = Outgoing<RaftMessage>;
+export type RaftOutgoingMessage = AddressedMessage<RaftMessage>;

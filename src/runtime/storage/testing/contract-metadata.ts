@@ -17,20 +17,20 @@ export const METADATA_CONTRACT_CASES: readonly StorageContractCase[] = [
     name: 'what is written about the run changes with a commit, and stays through those that say nothing of it',
     run: async (subject) => {
       const durable = await openWithRun(subject);
-      const about: RunAnnotations = {
+      const annotations: RunAnnotations = {
         title: 'Other',
         author: '',
         notes: 'n',
         bookmarks: [{ branch: 0, event: 3, title: 'b', text: '\t' }],
       };
-      await durable.commit(makeCommit({ about }), makeCommitCounts(1, 1));
+      await durable.commit(makeCommit({ about: annotations }), makeCommitCounts(1, 1));
       await durable.commit(makeCommit({ rows: [{ node: 0, add: [voteRow(3, 1)], remove: [] }] }), makeCommitCounts(2, 1));
       const first = await reopenAndLoad(subject);
-      assertJsonEqual([pickAnnotations(first.run), first.aboutWhole], [about, true], 'what is written');
+      assertJsonEqual([pickAnnotations(first.run), first.aboutWhole], [annotations, true], 'what is written');
       const reopened = await subject.open();
       await reopened.load();
       await reopened.commit(makeCommit({}), makeCommitCounts(3, 1));
-      assertJsonEqual(pickAnnotations((await reopenAndLoad(subject)).run), about, 'what is written, later');
+      assertJsonEqual(pickAnnotations((await reopenAndLoad(subject)).run), annotations, 'what is written, later');
     },
   },
   {

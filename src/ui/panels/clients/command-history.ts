@@ -5,7 +5,7 @@ import type { ReadMode } from '../../../protocols/common/client-messages.ts';
 import type { ClientFrame, Frame } from '../../../core/view/frame.ts';
 
 export interface RecentCommand {
-  /** Session and number: `you#3`. */
+  /** The session and sequence number, such as `you#3`. */
   readonly id: string;
   readonly operation: string;
   readonly state: 'waiting' | 'unknown' | 'answered';

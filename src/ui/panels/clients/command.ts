@@ -11,7 +11,7 @@ export interface CommandFields {
   readonly op: Operation['op'];
   readonly key: string;
   readonly value: string;
-  /** Compare-and-set: the version that the key must have; 0: it must be absent. */
+  /** The expected version for compare-and-set. 0 means that the key must be absent. */
   readonly expect: string;
 }
 

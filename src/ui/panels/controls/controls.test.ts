@@ -133,7 +133,7 @@ describe('the draft of a new world', () => {
   });
 });
 
-describe('cuts', () => {
+describe('cut links', () => {
   const nodes = [1, 2, 3, 4, 5];
   const cutsAfter = (...inputs: Parameters<ReturnType<typeof makePaxosWorld>['apply']>[0][]) => {
     const world = makePaxosWorld({ config: DEFAULT_CONFIG });

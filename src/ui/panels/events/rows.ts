@@ -52,9 +52,9 @@ export function collapseEventRows(
     let end = i + 1;
     while (isSameActionGroup(rows[i]!, rows[end])) end++;
     const [first, ...others] = rows.slice(i, end) as [EventListRow, ...EventListRow[]];
-    const wanted = others.some((r) => r.type === 'event' && (r.shown || r.item.event === selected));
+    const hasHighlightedRow = others.some((r) => r.type === 'event' && (r.shown || r.item.event === selected));
     collapsed.push(first);
-    if (first.type !== 'event' || others.length < MIN_COLLAPSED_GROUP - 1 || wanted || open.has(first.item.event))
+    if (first.type !== 'event' || others.length < MIN_COLLAPSED_GROUP - 1 || hasHighlightedRow || open.has(first.item.event))
       collapsed.push(...others);
     else collapsed.push({ type: 'more', first: first.item.event, count: others.length });
     i = end;
@@ -85,14 +85,14 @@ export function eventRowKey(row: EventListRow): number | string {
 
 /** Splits `text` at case-insensitive matches of `query`. Parts at odd indexes are the matches. */
 export function splitAtMatches(text: string, query: string): readonly string[] {
-  const wanted = query.trim().toLowerCase();
-  if (wanted === '') return [text];
+  const needle = query.trim().toLowerCase();
+  if (needle === '') return [text];
   const parts: string[] = [];
   const lower = text.toLowerCase();
   let from = 0;
-  for (let hit = lower.indexOf(wanted); hit !== -1; hit = lower.indexOf(wanted, from)) {
-    parts.push(text.slice(from, hit), text.slice(hit, hit + wanted.length));
-    from = hit + wanted.length;
+  for (let hit = lower.indexOf(needle); hit !== -1; hit = lower.indexOf(needle, from)) {
+    parts.push(text.slice(from, hit), text.slice(hit, hit + needle.length));
+    from = hit + needle.length;
   }
   parts.push(text.slice(from));
   return parts;

@@ -17,7 +17,7 @@ const FILTER_DEBOUNCE_MS = 120;
 
 export function useEventFeed(follows: boolean): { readonly feed: EventFeed; readonly stretch: LoadedEventRange } {
   const [feed] = useState(() => new EventFeed((filter, before, limit) => engine.request('find-events', { filter, before, limit })));
-  const stretch = useSyncExternalStore(
+  const range = useSyncExternalStore(
     (changed) => feed.subscribe(changed),
     () => feed.stretch,
   );
@@ -62,7 +62,7 @@ export function useEventFeed(follows: boolean): { readonly feed: EventFeed; read
     const target = buildFeedTarget(useRunState.getState(), useUiState.getState().eventFilter, follows);
     if (target !== null && follows) feed.setTarget(target);
   }, [feed, follows]);
-  return { feed, stretch };
+  return { feed, stretch: range };
 }
 
 /** Returns null until the engine is ready and has sent a frame. */

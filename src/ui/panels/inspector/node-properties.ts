@@ -33,7 +33,7 @@ const membershipLabels = (t: ProtocolTexts): Readonly<Record<NonNullable<NodeFra
   removed: 'no member any more: it takes no part in what comes after',
 });
 
-// C1, C5, D6.
+/** Describes a node's checkpoint state (C1, C5, D6). */
 function checkpointEntries(n: NodeFrame, c: CheckpointFrame, t: ProtocolTexts): Entry[] {
   const facts: Entry[] = [];
   if (c.index > 0) facts.push([capitalize(t.checkpoint), `${t.slot} ${c.index}, ${formatInteger(c.bytes)} bytes, on its disk`]);
@@ -47,7 +47,7 @@ function checkpointEntries(n: NodeFrame, c: CheckpointFrame, t: ProtocolTexts): 
   return facts;
 }
 
-// Q3, Q4.
+/** Describes a leader's or follower's lease (Q3, Q4). */
 function leaseEntry(l: LeaseFrame, at: number, t: ProtocolTexts): Entry {
   const until = `until ${formatTime(l.until)} ms, ${formatDuration(Math.max(0, l.until - at))} left`;
   switch (l.what) {

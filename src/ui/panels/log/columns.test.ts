@@ -71,7 +71,7 @@ test('lists the gaps of the leader and of every other node', () => {
 describe('focus', () => {
   const move = (key: string, row = 2, slot = 10) => moveGridFocus({ row, slot }, key, { rows: 7, first: 8, columns: 10, last: 30 });
 
-  test('arrows move by one cell and stay within rows and log', () => {
+  test('arrow keys move by one cell and stay inside the grid', () => {
     expect(move('ArrowRight')).toEqual({ row: 2, slot: 11 });
     expect(move('ArrowLeft', 2, 1)).toEqual({ row: 2, slot: 1 });
     expect(move('ArrowUp', 0)).toEqual({ row: 0, slot: 10 });

@@ -170,13 +170,13 @@ export class DiagramController {
   }
 
   /** Builds the scene for time `t`. Returns null if there is nothing to draw yet. */
-  prepare(frame: Frame, t: Micros, options: DiagramOptions, playback: DiagramPlayback, colours: ThemeColors): DiagramScene | null {
+  prepare(frame: Frame, t: Micros, options: DiagramOptions, playback: DiagramPlayback, colors: ThemeColors): DiagramScene | null {
     const size = this.#size;
     if (size === null || size.width <= 0) return null;
     if (this.#view === null || this.#view.x === 0) this.#begin(frame);
     const loaded = this.#feed.stretch;
-    const stretch = this.#memo.present(loaded ?? emptyDiagramData(frame), frame);
-    const layout = this.#memo.layout(stretch.nodes.join(' '), stretch.clients.join(' '), size, options.unfolded);
+    const data = this.#memo.present(loaded ?? emptyDiagramData(frame), frame);
+    const layout = this.#memo.layout(data.nodes.join(' '), data.clients.join(' '), size, options.unfolded);
     this.#look(layout, frame, t, options, playback, loaded !== null && loaded !== this.#data ? loaded : null);
     this.#data = loaded;
     const view = this.#view!;
@@ -187,16 +187,16 @@ export class DiagramController {
     this.#need(layout, t, options, playback);
     const now = this.fast && loaded !== null ? Math.min(t, loaded.to) : t;
     // Expensive results are recomputed when new data arrives, not on every frame.
-    const lit = this.#memo.lit(loaded ?? stretch, options.chosen);
-    const labels = this.#memo.labels(loaded ?? stretch, layout, view.scale, lit);
+    const highlight = this.#memo.lit(loaded ?? data, options.chosen);
+    const labels = this.#memo.labels(loaded ?? data, layout, view.scale, highlight);
     this.#scene = {
-      data: stretch,
+      data,
       layout,
       view,
-      highlight: lit,
+      highlight,
       selection: options.chosen,
       labels,
-      colors: colours,
+      colors,
       now,
       scrolled: this.#scrolled,
       heartbeats: options.heartbeats,
@@ -263,8 +263,8 @@ const layoutOf = (nodes: string, clients: string, size: DiagramSize, unfolded: b
 
 const numbers = (text: string): readonly number[] => (text === '' ? [] : text.split(' ').map(Number));
 
-const labelsOf = (s: SpaceTimeData, layout: DiagramLayout, scale: number, lit: DiagramHighlight): readonly DiagramLabel[] =>
-  placeDiagramLabels(s, layout, scale, lit.flights);
+const labelsOf = (s: SpaceTimeData, layout: DiagramLayout, scale: number, highlight: DiagramHighlight): readonly DiagramLabel[] =>
+  placeDiagramLabels(s, layout, scale, highlight.flights);
 
 /** Empty lanes, shown until the first data arrives. */
 const emptyDiagramData = (frame: Frame): SpaceTimeData => ({

@@ -82,20 +82,20 @@ export class MessagePainter {
     this.#items.delete(flight.id);
   }
 
-  #reset(layer: SVGGElement, ways: SVGGElement): void {
+  #reset(layer: SVGGElement, pathLayer: SVGGElement): void {
     this.#layer = layer;
     this.#items.clear();
     layer.replaceChildren();
-    ways.replaceChildren();
+    pathLayer.replaceChildren();
     this.#labels = appendSvgElement('g', 'stage-flight-labels', layer);
     // Each message already has an accessible name.
     this.#labels.setAttribute('aria-hidden', 'true');
   }
 
-  #make(f: FlightFrame, layer: SVGGElement, ways: SVGGElement): MessageElements {
+  #make(f: FlightFrame, layer: SVGGElement, pathLayer: SVGGElement): MessageElements {
     const root = appendSvgElement('g', 'stage-flight', layer);
     layer.insertBefore(root, this.#labels);
-    const trail = appendSvgElement('path', 'stage-flight-way', ways);
+    const trail = appendSvgElement('path', 'stage-flight-way', pathLayer);
     const color = ballotCssColor(f.ballot);
     for (const part of [root, trail]) {
       part.setAttribute('data-kind', f.answer ? 'answer' : 'question');
@@ -187,14 +187,14 @@ export class MessagePainter {
 
   #applyStyle(f: FlightFrame, item: MessageElements, scene: StageScene): void {
     const selected = scene.selectedFlight === f.id;
-    const lit = scene.highlightedCommand !== '' && scene.highlightedCommand === f.command;
+    const isHighlighted = scene.highlightedCommand !== '' && scene.highlightedCommand === f.command;
     const pointed = scene.pointedFlight === f.id;
-    const styleKey = `${selected} ${lit} ${pointed} ${f.arrivesAt} ${f.waits}`;
+    const styleKey = `${selected} ${isHighlighted} ${pointed} ${f.arrivesAt} ${f.waits}`;
     if (styleKey === item.styleKey) return;
     item.styleKey = styleKey;
     for (const part of [item.root, item.trail, item.label]) {
       part.toggleAttribute('data-selected', selected);
-      part.toggleAttribute('data-lit', lit);
+      part.toggleAttribute('data-lit', isHighlighted);
       part.toggleAttribute('data-pointed', pointed);
     }
     item.root.toggleAttribute('data-waits', f.waits !== undefined);

@@ -68,7 +68,7 @@ function election(node: NodeFrame): StageAction {
     label: 'Start an election',
     icon: Timer,
     description: 'Its election time-out fires now: it starts an election.',
-    run: () => actions.startElection(id),
+    run: () => actions.requestElection(id),
   };
   if (status !== 'up') return { ...action, disabled: true, description: `n${id} is ${STATUS_LABELS[status]}.` };
   if (role === 'leader') return { ...action, disabled: true, description: 'It leads already.' };

@@ -12,11 +12,11 @@ export function useStageSize(ref: RefObject<HTMLElement | null>): StageSize | nu
     const measure = (): void => {
       const { width, height } = element.getBoundingClientRect();
       const text = fontSizeOf(element);
-      const least = document.documentElement.hasAttribute('data-presenter') || matchMedia('(pointer: coarse)').matches ? text : 0;
+      const minTextSize = document.documentElement.hasAttribute('data-presenter') || matchMedia('(pointer: coarse)').matches ? text : 0;
       setSize((old) =>
-        old !== null && old.width === width && old.height === height && old.text === text && old.least === least
+        old !== null && old.width === width && old.height === height && old.text === text && old.least === minTextSize
           ? old
-          : { width, height, text, least },
+          : { width, height, text, least: minTextSize },
       );
     };
     measure();

@@ -76,18 +76,18 @@ function SuggestionHint() {
   );
 }
 
-function perform(act: SuggestedAction): void {
-  if ('node' in act) void NODE_ACTIONS[act.kind](act.node);
-  else if (act.kind === 'deliver') void actions.deliverFlight(act.flight);
-  else if (act.kind === 'heal') void actions.healNetwork();
-  else if (act.kind === 'hurry') void actions.stepToNextLandmark();
-  else if (act.kind === 'tip') void actions.seekToTip();
-  else openDrawer(act.kind === 'command' ? 'clients' : act.kind);
+function perform(action: SuggestedAction): void {
+  if ('node' in action) void NODE_ACTIONS[action.kind](action.node);
+  else if (action.kind === 'deliver') void actions.deliverFlight(action.flight);
+  else if (action.kind === 'heal') void actions.healNetwork();
+  else if (action.kind === 'hurry') void actions.stepToNextLandmark();
+  else if (action.kind === 'tip') void actions.seekToTip();
+  else openDrawer(action.kind === 'command' ? 'clients' : action.kind);
 }
 
 const NODE_ACTIONS = {
   crash: actions.crashNode,
-  campaign: actions.startElection,
+  campaign: actions.requestElection,
   restart: actions.restartNode,
   free: actions.freeDisk,
   resume: actions.resumeNode,

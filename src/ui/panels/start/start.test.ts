@@ -48,7 +48,7 @@ describe('the status description', () => {
     expect(describeCurrentFrame(frame(lazyElection), true)).toBe('Nobody leads: a request will start an election.');
     expect(suggestNextAction(frame(lazyElection), run(), true)?.act).toEqual({ kind: 'campaign', node: 1 });
   });
-  it('says when there is no majority', () => {
+  it('reports that there is no majority', () => {
     const nodes = [node(1, { status: 'crashed' }), node(2, { status: 'crashed' }), node(3, { status: 'damaged' }), node(4), node(5)];
     expect(describeCurrentFrame(frame({ leader: null, nodes }), true)).toBe(
       'n1, n2 and n3 are down. 3 of 5 are needed: nothing can be chosen.',
@@ -62,7 +62,7 @@ describe('the status description', () => {
     );
     expect(suggestNextAction(frame({ leader: null, nodes, members }), run(), true)?.act).toEqual({ kind: 'restart', node: 1 });
   });
-  it('says where the log has a gap', () => {
+  it('reports the position of a gap in the log', () => {
     expect(describeCurrentFrame(frame({ log: { gaps: [14], last: 15, commitIndex: 13 } as never }), true)).toBe(
       'n1 leads in ballot 1.n1. Slot 14 is open below one that is chosen.',
     );

@@ -11,7 +11,7 @@ export type SuggestedAction =
   | { readonly kind: 'deliver'; readonly flight: number }
   | { readonly kind: 'heal' | 'hurry' | 'command' | 'disks' | 'cluster' | 'checks' | 'worlds' | 'tip' };
 
-export interface Suggestion {
+export interface NextActionSuggestion {
   readonly act: SuggestedAction;
   /** Button text. */
   readonly label: string;
@@ -22,21 +22,21 @@ export interface Suggestion {
 
 type RunHistory = Pick<RunFrame, 'marks' | 'readOnly' | 'canUndo'>;
 
-export function suggestNextAction(frame: Frame, run: RunHistory, live: boolean): Suggestion | null {
+export function suggestNextAction(frame: Frame, run: RunHistory, live: boolean): NextActionSuggestion | null {
   if (run.readOnly) return null;
   if (frame.violation !== null) return INSPECT_VIOLATION;
   return suggestRepair(frame) ?? (live ? suggestUntried(frame, run) : suggestForPast(frame));
 }
 
 /** Suggested when the run ends at a violation. */
-const INSPECT_VIOLATION: Suggestion = {
+const INSPECT_VIOLATION: NextActionSuggestion = {
   act: { kind: 'checks' },
   label: 'Compare the two facts',
   says: 'Which rule does not hold, at which nodes, and what disagrees.',
 };
 
 /** If there is a fault, suggests watching its effect and then repairing it. */
-function suggestRepair(frame: Frame): Suggestion | null {
+function suggestRepair(frame: Frame): NextActionSuggestion | null {
   const { members, quorum } = getActiveMembership(frame);
   const up = members.filter((n) => n.status === 'up').length;
   const waiting = frame.flights.find((f) => f.waits !== undefined);
@@ -86,7 +86,7 @@ const hasHigherBallot = ({ ballot: a }: NodeFrame, best: NodeFrame | undefined):
 };
 
 /** Suggests the recovery that fits the reason the node is down. */
-function suggestRecovery(node: NodeFrame): Suggestion {
+function suggestRecovery(node: NodeFrame): NextActionSuggestion {
   const { id, status, disk } = node;
   if (disk.full === true)
     return {
@@ -108,7 +108,7 @@ function suggestRecovery(node: NodeFrame): Suggestion {
 }
 
 /** For a healthy cluster, suggests the first action not yet tried in this run. */
-function suggestUntried(frame: Frame, run: RunHistory): Suggestion {
+function suggestUntried(frame: Frame, run: RunHistory): NextActionSuggestion {
   const t = textsOf(frame.config);
   const { leader } = frame;
   const seen = (kind: RunHistory['marks'][number]['kind']): boolean => run.marks.some((m) => m.kind === kind);
@@ -135,7 +135,7 @@ function suggestUntried(frame: Frame, run: RunHistory): Suggestion {
   return { act: { kind: 'worlds' }, label: 'Another world', says: 'Each begins where something is about to happen.', keys: 'worlds' };
 }
 
-function suggestForPast(frame: Frame): Suggestion {
+function suggestForPast(frame: Frame): NextActionSuggestion {
   const { leader } = frame;
   if (leader === null)
     return { act: { kind: 'tip' }, label: 'Return to now', says: 'Shown is the past. Acting here would begin a new branch.', keys: 'tip' };

@@ -7,7 +7,7 @@ import { CountSchema, LessonPosition } from '../preferences.ts';
 /** Item schemas by kind. The kind is the part of a key before the first slash. */
 const SCHEMAS = {
   lesson: v.object({
-    /** The ID that the text gives itself. Imported files are matched by it. */
+    /** The ID declared in the lesson's text, used to match imported files. */
     name: v.string(),
     text: v.string(),
     /** The text came from a file or link and has not been edited since. */
@@ -17,13 +17,13 @@ const SCHEMAS = {
     /** Milliseconds since 1970. Orders the list of lessons. */
     created: v.optional(v.number()),
   }),
-  /** By lesson: the furthest stop reached, and the option chosen at each stop. */
+  /** Keyed by lesson: the furthest stop reached, and the option chosen at each stop. */
   progress: v.object({ stop: CountSchema, answers: v.record(v.string(), CountSchema), done: v.boolean() }),
-  /** By lesson: the stored run in which the user left the lesson. */
+  /** Keyed by lesson: the stored run in which the user left the lesson. */
   position: v.object({ run: v.string(), at: LessonPosition }),
-  /** By question (`phantom/0`): the latest result and its sequence number. */
+  /** Keyed by question (`phantom/0`): the latest result and its sequence number. */
   recall: v.object({ right: v.boolean(), at: CountSchema }),
-  /** By rule: first attempts in exercises. */
+  /** Keyed by rule: the results of first attempts in exercises. */
   practice: v.object({ right: CountSchema, wrong: CountSchema }),
 };
 
@@ -81,11 +81,13 @@ const NO_PROGRESS: ContentItem<'progress'> = { stop: 0, answers: {}, done: false
 const NO_ATTEMPTS: ContentItem<'practice'> = { right: 0, wrong: 0 };
 
 function mergeProgress(...[current, before, after]: Versions<'progress'>): ContentItem<'progress'> {
-  const kept = Object.entries(current.answers).filter(([stop, option]) => stop in after.answers || before.answers[stop] !== option);
+  const retainedAnswers = Object.entries(current.answers).filter(
+    ([stop, option]) => stop in after.answers || before.answers[stop] !== option,
+  );
   const given = Object.entries(after.answers).filter(([stop, option]) => before.answers[stop] !== option);
   return {
     stop: current.stop === before.stop ? after.stop : Math.max(current.stop, after.stop),
-    answers: Object.fromEntries([...kept, ...given]),
+    answers: Object.fromEntries([...retainedAnswers, ...given]),
     done: after.done === before.done ? current.done : after.done,
   };
 }

@@ -43,15 +43,15 @@ const held = (w: World<MultiPaxos>): number => w.nodes.flatMap((n) => n.disk.hel
 /** Maps each acknowledged command (`session#sequence`) to the slot in which it was chosen. */
 function answered({ records }: RunAtStop): Map<string, number> {
   const slots = new Map<string, number>();
-  const told = new Map<string, number>();
+  const acknowledged = new Map<string, number>();
   for (const r of records) {
     for (const n of r.notes)
       if (n.kind === 'chosen' && n.how === 'quorum' && n.entry.type === 'commands')
         for (const c of n.entry.commands) slots.set(`${c.session}#${c.sequence}`, n.slot);
     for (const n of r.worldNotes)
-      if (n.kind === 'answered') told.set(`${n.session}#${n.sequence}`, slots.get(`${n.session}#${n.sequence}`)!);
+      if (n.kind === 'answered') acknowledged.set(`${n.session}#${n.sequence}`, slots.get(`${n.session}#${n.sequence}`)!);
   }
-  return told;
+  return acknowledged;
 }
 /** Number of disks that have a synced vote for the slot. */
 const disksWith = (w: World<MultiPaxos>, slot: number): number => NODES.filter((n) => syncedVoteTexts(w, n, slot).length > 0).length;
