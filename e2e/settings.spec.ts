@@ -42,7 +42,7 @@ test('elections: Basic runs Phase 1 for every command, and Lazy waits for the fi
   expect((await lab.eventDescriptions()).join(' ')).toMatch(/request/i);
 });
 
-test('batching, checkpoints and the processor, in the running world', async ({ lab }) => {
+test('batching, checkpoint and processor settings can be changed during a run', async ({ lab }) => {
   const user = new KeyboardUser(lab);
   await lab.openWorld(CALM_SCENARIO.replace('clients=2', 'clients=8 think=0 window=2'));
   const cluster = await user.drawer(3, 'Cluster');

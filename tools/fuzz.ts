@@ -100,7 +100,7 @@ function readOptions(args: readonly string[]): Options {
   let o = DEFAULTS;
   for (const option of options) {
     const { name } = option;
-    if (name === '--switch') continue; // read below, when the protocol is known
+    if (name === '--switch') continue; // Parsed below, once the protocol is known.
     if (name === '--seeds') o = { ...o, ...parseRangeOption(option) };
     else if (name === '--protocol')
       o = {
