@@ -7,10 +7,11 @@ import { causingEventOf, causeText } from './cause.ts';
 import type { DescribedEvent, EventTopic } from './described-event.ts';
 import { describeWorldNote } from './describe-world-notes.ts';
 import { describeHappening } from './describe-happening.ts';
-import { isRecoveryNote, recoveredNodes } from './recovery.ts';
+import { recoveredNodes } from './recovery.ts';
 import { PRONOUN_SUBJECT, namedSubject, type NarrationContext, type ProtocolNarrator, type EventSentence } from './narration-helpers.ts';
 import { isClient } from '../../base/units.ts';
 import { presentationOf } from '../../protocols/presentation.ts';
+import { protocolReaderOf } from '../sim/reader.ts';
 
 export { describeInput } from './describe-input.ts';
 export { timelineMarkersOf } from './timeline-markers.ts';
@@ -24,7 +25,7 @@ const narratorOf = (world: AnyWorld): ProtocolNarrator<AnyProtocol> => presentat
 export function describeEvent(record: AnyEventRecord, world: AnyWorld): DescribedEvent {
   const parts = collectSentences({ record, world });
   const first = parts[0]!;
-  const recovered = recoveredNodes(record);
+  const recovered = recoveredNodes(protocolReaderOf(world).common(record));
   return {
     event: record.number,
     at: record.at,
@@ -80,6 +81,9 @@ function highestInterest(parts: readonly EventSentence[]): DescribedEvent['inter
 
 const topicsOf = (parts: readonly EventSentence[]): readonly EventTopic[] => [...new Set(parts.flatMap((s) => s.topics))];
 
+const isRecovery = (notes: readonly AnyNote[], { record, world }: NarrationContext<AnyProtocol>): boolean =>
+  protocolReaderOf(world).common({ ...record, notes, noteActors: null }).notes[0]?.kind === 'recovered';
+
 function describeNotes(c: NarrationContext<AnyProtocol>): EventSentence[] {
   const groups = new Map<AnyNote['kind'], AnyNote[]>();
   for (const note of c.record.notes) {
@@ -89,7 +93,7 @@ function describeNotes(c: NarrationContext<AnyProtocol>): EventSentence[] {
   }
   const parts: EventSentence[] = [];
   for (const notes of groups.values()) {
-    if (c.record.noteActors !== null && !isRecoveryNote(notes[0]!)) continue; // When many nodes act in one event, describe only their recovery.
+    if (c.record.noteActors !== null && !isRecovery(notes, c)) continue; // When many nodes act in one event, describe only their recovery.
     parts.push(...[narratorOf(c.world).notes(notes, c) ?? []].flat());
   }
   return parts;

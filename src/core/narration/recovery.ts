@@ -1,9 +1,10 @@
 // Finds the nodes that recovered in an event, and defines the steps in which a protocol explains a recovery.
 import type { Lsn, NodeId, Slot } from '../../base/units.ts';
-import type { AnyEventRecord, AnyNote } from '../sim/events.ts';
+import type { AnyEventRecord } from '../sim/events.ts';
 import type { DiskRow } from '../sim/inputs.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import type { World } from '../sim/world.ts';
+import type { NormalizedRecord } from '../sim/node-event.ts';
 
 /** The node state recovered up to a given step. */
 export interface RecoveredState {
@@ -28,12 +29,10 @@ export interface RecoveryStep {
   readonly then: RecoveredState;
 }
 
-export const isRecoveryNote = ({ kind }: AnyNote): boolean => kind === 'recover' || kind === 'restart';
-
 /** Returns the nodes that recovered from disk in an event, excluding newly added nodes. */
-export function recoveredNodes(record: AnyEventRecord): readonly NodeId[] {
+export function recoveredNodes(record: NormalizedRecord): readonly NodeId[] {
   if (record.worldNotes.some((n) => n.kind === 'added')) return [];
-  return record.notes.flatMap((n, i) => (isRecoveryNote(n) ? [record.noteActors?.[i] ?? record.actor] : []));
+  return record.notes.flatMap((n, i) => (n.kind === 'recovered' ? [record.noteActors?.[i] ?? record.actor] : []));
 }
 
 /** Returns the disk rows that a node read on restart. `before` is the world before the event `record`. */

@@ -13,16 +13,17 @@ import { describeInput } from './describe-input.ts';
 import { formatMessageName } from './describe-message.ts';
 import { recoveredNodes } from './recovery.ts';
 import { formatEntryPhrase, formatNodeNames, formatSlotRanges } from './narration-helpers.ts';
-import type { NodeEvent } from '../sim/node-event.ts';
 import { textsOf } from '../../protocols/catalog.ts';
 import type { ProtocolTexts } from './protocol-texts.ts';
+import type { NodeEvent, NormalizedRecord } from '../sim/node-event.ts';
 
 /** Returns an event's markers, at most one per kind. `world` is the state after the event. */
-export function timelineMarkersOf(record: AnyEventRecord, world: AnyWorld): TimelineMarker[] {
+export function timelineMarkersOf(source: AnyEventRecord, world: AnyWorld): TimelineMarker[] {
+  const record = protocolReaderOf(world).common(source);
   const { number: event, at, actor } = record;
   const refused = record.worldNotes.some((n) => n.kind === 'refused');
   const found: [TimelineMarker['kind'], string][] = [
-    ...markersFromNotes(protocolReaderOf(world).common(record).notes, actor, textsOf(world.config)),
+    ...markersFromNotes(record.notes, actor, textsOf(world.config)),
     ...markersFromTrigger(record, refused, textsOf(world.config)),
   ];
   if (record.noteActors === null) found.push(...markersFromWorldNotes(record.worldNotes));
@@ -69,7 +70,7 @@ function markersFromWorldNotes(notes: readonly WorldNote<AnyProtocol>[]): [Timel
   return found;
 }
 
-function markersFromTrigger(record: AnyEventRecord, refused: boolean, t: ProtocolTexts): [TimelineMarker['kind'], string][] {
+function markersFromTrigger(record: NormalizedRecord, refused: boolean, t: ProtocolTexts): [TimelineMarker['kind'], string][] {
   const h = record.happening;
   if (h.kind === 'lose' && h.why === 'loss' && !isHeartbeat(h.flight.message))
     return [['lost', `${formatMessageName(h.flight.message, h.flight.from)} to ${formatAddress(h.flight.to)} lost`]];

@@ -10,6 +10,7 @@ import type { AnyProtocol } from '../sim/protocol.ts';
 import type { TraceLevel } from './directive.ts';
 import { formatDiskRecord } from '../trace/record-table.ts';
 import { presentationOf } from '../../protocols/presentation.ts';
+import { simulationOf } from '../../protocols/simulation.ts';
 
 /** Returns null if the trace level omits the event. */
 export function formatEventLine(record: AnyEventRecord, level: TraceLevel, protocol: ProtocolName): string | null {
@@ -17,7 +18,7 @@ export function formatEventLine(record: AnyEventRecord, level: TraceLevel, proto
   const actor = record.actor === 0 ? 'world' : formatAddress(record.actor);
   const trigger = formatTrigger(record.happening);
   const effects = [...formatWorldNotes(record), ...formatNotes(record, protocol), ...formatWrites(record)].join('; ');
-  const sends = level === 'all' ? record.sent : record.sent.filter((f) => !isHeartbeat(f.message) || isLeaderElected(record));
+  const sends = level === 'all' ? record.sent : record.sent.filter((f) => !isHeartbeat(f.message) || isLeaderElected(record, protocol));
   const summary = [trigger, effects].filter((s) => s !== '').join(': ');
   const sent = formatSends(record, sends);
   if (summary === '' && sent === '') return null; // The input's own directive line already describes it.
@@ -27,7 +28,7 @@ export function formatEventLine(record: AnyEventRecord, level: TraceLevel, proto
 /** Formats a time in milliseconds with microsecond precision. */
 export const printTimeInMillis = (at: Micros): string => (at / 1000).toFixed(3);
 
-const isLeaderElected = (r: AnyEventRecord): boolean => r.notes.some((n) => n.kind === 'lead');
+const isLeaderElected = (r: AnyEventRecord, protocol: ProtocolName): boolean => simulationOf({ protocol }).reader.common(r).notes.some((n) => n.kind === 'elected');
 
 // Routine events are heartbeats that change nothing and timers that have no effect.
 function isRoutine(r: AnyEventRecord): boolean {

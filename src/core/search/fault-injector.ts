@@ -14,6 +14,7 @@ import type { FaultScript } from './fault-script.ts';
 import { randomSettingInput } from './settings.ts';
 import { FAULT_WEIGHTS, RARE_FAULTS, type FaultKind } from './fault-kinds.ts';
 import { messageKindOf, messageSlotOf, messageSpecOf } from '../sim/messages/table.ts';
+import { protocolReaderOf } from '../sim/reader.ts';
 
 type SimNode = NodeOf<AnyProtocol>;
 type Flight = FlightOf<AnyProtocol>;
@@ -129,7 +130,7 @@ export class FaultInjector {
     const s = this.stream;
     if (record.written.length > 0 && this.afterWrite > 0 && randomChance(s, this.afterWrite)) return this.crashNode(n.id);
     if (record.happening.kind === 'sync' && this.afterSync > 0 && randomChance(s, this.afterSync)) return this.crashNode(n.id);
-    if (this.afterLead > 0 && record.notes.some((x) => x.kind === 'lead') && randomChance(s, this.afterLead))
+    if (this.afterLead > 0 && isElection(record, world) && randomChance(s, this.afterLead))
       return pickRandom(s, [() => this.crashNode(n.id), () => this.thin(world, n.id), () => [{ kind: 'isolate', node: n.id } as const]])();
     return [];
   }
@@ -364,6 +365,9 @@ export function latestMembersOf(world: AnyWorld): readonly NodeId[] {
   }
   return newest.members;
 }
+
+const isElection = (record: EventRecord<AnyProtocol>, world: AnyWorld): boolean =>
+  protocolReaderOf(world).common(record).notes.some((n) => n.kind === 'elected');
 
 const slowest = (world: AnyWorld): NodeId => world.nodes.reduce((a, b) => (b.clock.driftPpm < a.clock.driftPpm ? b : a)).id;
 

@@ -5,6 +5,7 @@ import { queueQuery } from './handler-context.ts';
 import type { RequestHandler } from './host.ts';
 import { RejectedError } from './rejected-error.ts';
 import { presentationOf } from '../../protocols/presentation.ts';
+import { protocolReaderOf } from '../../core/sim/reader.ts';
 
 export const handleRecoveryDetail: RequestHandler<'recovery'> = (context, { node, event, from, count }) =>
   queueQuery(context, ({ timeline }) => {
@@ -13,7 +14,7 @@ export const handleRecoveryDetail: RequestHandler<'recovery'> = (context, { node
     const moment = timeline.momentAt(event);
     const before = moment.world.clone();
     const record = moment.step(timeline.current.journal)!;
-    if (!recoveredNodes(record).includes(node))
+    if (!recoveredNodes(protocolReaderOf(before).common(record)).includes(node))
       throw new RejectedError(`At event ${event} ${formatAddress(node)} does not come back from its disk.`);
     const after = moment.world.node(node);
     const steps = presentationOf(before.config).describeRecovery(rowsAtRecovery(before, record, node), after, record);

@@ -9,6 +9,7 @@ import type { World } from '../../../core/sim/world.ts';
 import { recoveredNodes, rowsAtRecovery, type RecoveryStep } from '../../../core/narration/recovery.ts';
 import { describePaxosRecovery } from './describe-recovery.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
+import { PAXOS_READER } from '../simulation/paxos-reader.ts';
 
 /** Runs `events` events, applies the inputs, and returns the recovery steps of each node that the last input restarted. */
 function recoveryStepsAfter(config: Partial<WorldConfig>, events: number, ...inputs: WorldInput[]): Map<number, readonly RecoveryStep[]> {
@@ -28,7 +29,7 @@ function applyAndDescribe(
     record = world.apply(input, world.now);
     const done = record;
     stepsByNode = new Map(
-      recoveredNodes(done).map((n) => [n, describePaxosRecovery(rowsAtRecovery(before, done, n), world.node(n), done)]),
+      recoveredNodes(PAXOS_READER.common(done)).map((n) => [n, describePaxosRecovery(rowsAtRecovery(before, done, n), world.node(n), done)]),
     );
   }
   return { record: record!, recoveries: stepsByNode };
