@@ -61,20 +61,33 @@ export type NodeEvent =
 /** An event record whose notes are protocol-independent. */
 export type NormalizedRecord = Omit<AnyEventRecord, 'notes'> & { readonly notes: readonly NodeEvent[] };
 
-/** Appends the events for one note to `events`. `notes` holds all notes of the same record. */
-export type NoteMapper<Note> = (note: Note, events: NodeEvent[], notes: readonly Note[]) => unknown;
+/** The events for one note: usually one, otherwise a list. */
+export type MappedNote = NodeEvent | readonly NodeEvent[];
+
+const isSingleEvent = (mapped: MappedNote): mapped is NodeEvent => !Array.isArray(mapped);
 
 const hasNoNotes = <R extends AnyEventRecord>(record: R): record is R & { readonly notes: readonly never[] } => record.notes.length === 0;
 
-/** Maps a record's notes to node events. This runs for every event, so it avoids spreads and intermediate arrays. */
-export function normalizeRecord<P extends AnyProtocol>(record: EventRecord<P>, mapNote: NoteMapper<P['note']>): NormalizedRecord {
+/**
+ * Maps a record's notes to node events. The third argument of `mapNote` holds all notes of the record. This runs for every event, so it
+ * avoids object spreads, and flattens only when it must.
+ */
+export function normalizeRecord<P extends AnyProtocol>(
+  record: EventRecord<P>,
+  mapNote: (note: P['note'], index: number, notes: readonly P['note'][]) => MappedNote,
+): NormalizedRecord {
   if (hasNoNotes(record)) return record;
   const { number, at, cause, actor, happening, worldNotes, sent, written, held } = record;
-  const notes: NodeEvent[] = [];
-  const noteActors: NodeId[] | null = record.noteActors === null ? null : [];
-  for (let i = 0; i < record.notes.length; i++) {
-    mapNote(record.notes[i]!, notes, record.notes);
-    while (noteActors !== null && noteActors.length < notes.length) noteActors.push(record.noteActors![i]!);
-  }
+  const mapped = record.notes.map(mapNote);
+  const notes = mapped.every(isSingleEvent) ? mapped : flatten(mapped);
+  const noteActors = record.noteActors?.flatMap((by, i) => flatten([mapped[i]!]).map(() => by)) ?? null;
   return { number, at, cause, actor, happening, notes, noteActors, worldNotes, sent, written, held };
+}
+
+function flatten(mapped: readonly MappedNote[]): readonly NodeEvent[] {
+  const events: NodeEvent[] = [];
+  for (const item of mapped)
+    if (isSingleEvent(item)) events.push(item);
+    else for (const event of item) events.push(event);
+  return events;
 }

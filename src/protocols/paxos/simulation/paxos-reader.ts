@@ -4,7 +4,6 @@ import { leaderLeaseExpiry } from '../algorithm/leases.ts';
 import type { PaxosNode } from '../algorithm/node.ts';
 import type { MultiPaxos } from './multi-paxos.ts';
 import type { MembershipStatus, ProtocolReader } from '../../../core/sim/reader.ts';
-import { normalizeRecord, type NodeEvent } from '../../../core/sim/node-event.ts';
 import { assertNever } from '../../../base/assert.ts';
 import type { NodeNote } from '../algorithm/effects.ts';
 import { sameBallot, compareBallots, type Vote } from '../../common/ballot.ts';
@@ -12,6 +11,7 @@ import type { World } from '../../../core/sim/world.ts';
 import { syncedVotes } from '../../../core/sim/disk.ts';
 import { configuredQuorumSize } from '../../../core/sim/quorums.ts';
 import type { Slot } from '../../../base/units.ts';
+import { normalizeRecord, type NodeEvent, type MappedNote } from '../../../core/sim/node-event.ts';
 
 /** Returns the node's membership status according to its own state (M5, A4). */
 export function membershipOf(node: PaxosNode): MembershipStatus {
@@ -68,55 +68,55 @@ function findChosen(world: World<MultiPaxos>, slot: Slot): Vote | null {
   return chosen.sort((a, b) => compareBallots(a.ballot, b.ballot))[0] ?? null;
 }
 
-function mapNote(n: NodeNote, events: NodeEvent[]): unknown {
+function mapNote(n: NodeNote): MappedNote {
   switch (n.kind) {
     case 'vote':
-      return events.push({ kind: 'appended', slot: n.slot });
+      return { kind: 'appended', slot: n.slot };
     case 'count':
-      return events.push({ kind: 'counted', ballot: n.ballot, slot: n.slot });
+      return { kind: 'counted', ballot: n.ballot, slot: n.slot };
     case 'chosen':
-      return events.push({ kind: 'committed', slot: n.slot, ballot: n.ballot, entry: n.entry, how: n.how });
+      return { kind: 'committed', slot: n.slot, ballot: n.ballot, entry: n.entry, how: n.how };
     case 'apply':
     case 'checkpoint':
     case 'truncate':
     case 'offer':
-      return events.push(n);
+      return n;
     case 'propose':
-      return events.push({ kind: 'proposed', slot: n.slot, ballot: n.ballot, entry: n.entry, why: n.why, reporters: n.reporters });
+      return { kind: 'proposed', slot: n.slot, ballot: n.ballot, entry: n.entry, why: n.why, reporters: n.reporters };
     case 'recover':
-      return events.push({ kind: 'recovered', ballot: n.promised });
+      return { kind: 'recovered', ballot: n.promised };
     case 'candidate':
-      return events.push({ kind: 'campaigned', ballot: n.ballot });
+      return { kind: 'campaigned', ballot: n.ballot };
     case 'promise':
-      return events.push({ kind: 'supported' });
+      return { kind: 'supported' };
     case 'refuse':
-      return events.push({ kind: 'rejected', slot: n.slot ?? null });
+      return { kind: 'rejected', slot: n.slot ?? null };
     case 'promised':
-      return events.push({ kind: 'counted', ballot: n.ballot, slot: null });
+      return { kind: 'counted', ballot: n.ballot, slot: null };
     case 'lead':
-      return events.push({ kind: 'elected', ballot: n.ballot, quorum: n.quorum });
+      return { kind: 'elected', ballot: n.ballot, quorum: n.quorum };
     case 'step-down':
-      return events.push({ kind: 'stepped-down', was: n.was });
+      return { kind: 'stepped-down', was: n.was };
     case 'abdicate':
-      return events.push({ kind: 'abdicated' });
+      return { kind: 'abdicated' };
     case 'follow':
-      return events.push({ kind: 'followed' });
+      return { kind: 'followed' };
     case 'back-off':
-      return events.push({ kind: 'backed-off' });
+      return { kind: 'backed-off' };
     case 'resend':
-      return events.push({ kind: 'resent', phase: n.what === 'Prepare' ? 'election' : 'replication' });
+      return { kind: 'resent', phase: n.what === 'Prepare' ? 'election' : 'replication' };
     case 'ask':
-      return events.push({ kind: 'requested-entries' });
+      return { kind: 'requested-entries' };
     case 'install':
-      return events.push({ kind: 'installed', index: n.index, from: n.from });
+      return { kind: 'installed', index: n.index, from: n.from };
     case 'configuration':
-      return events.push({ kind: 'configured', slot: n.slot, from: n.from, members: n.members });
+      return { kind: 'configured', slot: n.slot, from: n.from, members: n.members };
     case 'membership':
-      return isReportedStage(n.stage) && events.push({ kind: 'membership', stage: n.stage });
+      return isReportedStage(n.stage) ? { kind: 'membership', stage: n.stage } : [];
     case 'lease':
-      return n.what === 'refused' && events.push({ kind: 'lease-refused' });
+      return n.what === 'refused' ? { kind: 'lease-refused' } : [];
     case 'read':
-      return n.stage === 'answered' && events.push({ kind: 'read-answered' });
+      return n.stage === 'answered' ? { kind: 'read-answered' } : [];
     case 'pre-vote':
     case 'ble':
     case 'thrifty':
@@ -126,7 +126,7 @@ function mapNote(n: NodeNote, events: NodeEvent[]): unknown {
     case 'queue':
     case 'known':
     case 'ignore':
-      return;
+      return [];
     default:
       return assertNever(n);
   }

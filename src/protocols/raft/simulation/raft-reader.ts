@@ -4,8 +4,8 @@ import type { RaftNote } from '../algorithm/effects.ts';
 import { raftLeaseExpiry } from '../algorithm/leases.ts';
 import type { Raft } from './raft.ts';
 import type { ProtocolReader } from '../../../core/sim/reader.ts';
-import { normalizeRecord, type NodeEvent } from '../../../core/sim/node-event.ts';
 import { assertNever } from '../../../base/assert.ts';
+import { normalizeRecord, type NodeEvent, type MappedNote } from '../../../core/sim/node-event.ts';
 
 export const RAFT_READER: ProtocolReader<Raft> = {
   ballot: (s) => termBallot(s.term),
@@ -37,50 +37,51 @@ export const RAFT_READER: ProtocolReader<Raft> = {
   common: (record) => normalizeRecord(record, mapNote),
 };
 
-function mapNote(n: RaftNote, events: NodeEvent[], notes: readonly RaftNote[]): unknown {
+function mapNote(n: RaftNote, _index: number, notes: readonly RaftNote[]): MappedNote {
   switch (n.kind) {
     case 'append': {
       const { index: slot, entry } = n;
+      const appended = { kind: 'appended', slot } as const;
+      if (n.why === 'copied') return appended;
       const why = n.why === 'first' ? 'filled' : 'new';
-      if (n.why !== 'copied') events.push({ kind: 'proposed', slot, ballot: termBallot(n.term), entry, why, reporters: undefined });
-      return events.push({ kind: 'appended', slot });
+      return [{ kind: 'proposed', slot, ballot: termBallot(n.term), entry, why, reporters: undefined }, appended];
     }
     // RC3: the log has no gaps, so an entry is applied in the same event in which the server learns that it is committed.
     case 'apply': {
       const { slot, entry } = n;
       const how = notes.some((c) => c.kind === 'commit' && c.how === 'majority') ? 'quorum' : 'commit-index';
-      events.push({ kind: 'committed', slot, ballot: null, entry, how }, n);
-      const isFinal = entry.type === 'configuration' && entry.old === undefined;
-      return isFinal && events.push({ kind: 'configured', slot, from: slot, members: entry.members });
+      const events: NodeEvent[] = [{ kind: 'committed', slot, ballot: null, entry, how }, n];
+      if (entry.type === 'configuration' && entry.old === undefined) events.push({ kind: 'configured', slot, from: slot, members: entry.members });
+      return events;
     }
     case 'checkpoint':
     case 'truncate':
     case 'offer':
-      return events.push(n);
+      return n;
     case 'restart':
-      return events.push({ kind: 'recovered', ballot: termBallot(n.term) });
+      return { kind: 'recovered', ballot: termBallot(n.term) };
     case 'start-election':
-      return !n.pre && events.push({ kind: 'campaigned', ballot: termBallot(n.term) });
+      return n.pre ? [] : { kind: 'campaigned', ballot: termBallot(n.term) };
     case 'ballot':
-      return !n.pre && events.push(n.granted ? { kind: 'supported' } : { kind: 'rejected', slot: null });
+      return n.pre ? [] : n.granted ? { kind: 'supported' } : { kind: 'rejected', slot: null };
     case 'voted':
-      return !n.pre && events.push({ kind: 'counted', ballot: termBallot(n.term), slot: null });
+      return n.pre ? [] : { kind: 'counted', ballot: termBallot(n.term), slot: null };
     case 'lead':
-      return events.push({ kind: 'elected', ballot: termBallot(n.term), quorum: n.quorum });
+      return { kind: 'elected', ballot: termBallot(n.term), quorum: n.quorum };
     case 'resign':
-      return events.push(n.why === 'removed' ? { kind: 'membership', stage: 'handed-over' } : { kind: 'stepped-down', was: 'leader' });
+      return n.why === 'removed' ? { kind: 'membership', stage: 'handed-over' } : { kind: 'stepped-down', was: 'leader' };
     case 'hear':
-      return events.push({ kind: 'followed' });
+      return { kind: 'followed' };
     case 'mismatch':
-      return events.push({ kind: 'rejected', slot: n.prevIndex + 1 });
+      return { kind: 'rejected', slot: n.prevIndex + 1 };
     case 'resend':
-      return events.push({ kind: 'resent', phase: 'replication' });
+      return { kind: 'resent', phase: 'replication' };
     case 'install':
-      return events.push({ kind: 'installed', index: n.index, from: n.from });
+      return { kind: 'installed', index: n.index, from: n.from };
     case 'change':
-      return n.stage === 'removed' && events.push({ kind: 'membership', stage: 'removed' });
+      return n.stage === 'removed' ? { kind: 'membership', stage: 'removed' } : [];
     case 'read':
-      return n.stage === 'answered' && events.push({ kind: 'read-answered' });
+      return n.stage === 'answered' ? { kind: 'read-answered' } : [];
     case 'commit':
     case 'back-up':
     case 'use-configuration':
@@ -88,7 +89,7 @@ function mapNote(n: RaftNote, events: NodeEvent[], notes: readonly RaftNote[]): 
     case 'queue':
     case 'known':
     case 'ignore':
-      return;
+      return [];
     default:
       return assertNever(n);
   }

@@ -104,10 +104,10 @@ export const BACKUP_READER: ProtocolReader<PrimaryBackup> = {
   checkpoint: () => null,
   leaseUntil: () => 0,
   common: (record) =>
-    normalizeRecord(record, (n, events) =>
+    normalizeRecord(record, (n) =>
       n.kind === 'copy'
-        ? events.push({ kind: 'appended', slot: n.index })
-        : events.push({ kind: 'committed', slot: n.slot, ballot: ONLY_TERM, entry: n.entry, how: 'commit-index' }, n),
+        ? { kind: 'appended', slot: n.index }
+        : [{ kind: 'committed', slot: n.slot, ballot: ONLY_TERM, entry: n.entry, how: 'commit-index' }, n],
     ),
 };
 
