@@ -17,7 +17,7 @@ export function isSlotNewlyChosen(record: AnyEventRecord, world: AnyWorld): bool
   const reader = protocolReaderOf(world);
   const { actor, notes } = reader.common(record);
   return notes.some(
-    (n) => n.kind === 'committed' && world.nodes.every((other) => other.id === actor || reader.chosen(other.node, n.slot) === undefined),
+    (n) => n.kind === 'chosen' && world.nodes.every((other) => other.id === actor || reader.chosen(other.node, n.slot) === undefined),
   );
 }
 
@@ -26,7 +26,7 @@ export function isPhaseStart(record: AnyEventRecord, world: AnyWorld): boolean {
   const reader = protocolReaderOf(world);
   return reader.common(record).notes.some((n) => {
     if (n.kind === 'campaigned' || n.kind === 'elected') return true;
-    if (n.kind !== 'proposed') return false;
+    if (n.kind !== 'propose') return false;
     // A leader votes in each slot that it proposes, in order. In its first slot, the previous slot's vote has a different ballot.
     const below = reader.vote(world.node(record.actor).node, n.slot - 1)?.ballot;
     return below === undefined || below.round !== n.ballot.round || below.node !== n.ballot.node;

@@ -111,9 +111,9 @@ export function addNoteStats(b: ProtocolStats, n: NodeEvent, record: NormalizedR
       return n.phase === 'election'
         ? { ...b, candidacies: b.candidacies.map((s) => (s.node === actor ? { ...s, asked: s.asked + 1 } : s)) }
         : b;
-    case 'proposed':
+    case 'propose':
       return addProposalStats(b, actor, n);
-    case 'committed':
+    case 'chosen':
       return addChosenStats(b, n, record);
     case 'offer':
       return { ...b, checkpointsSent: b.checkpointsSent + 1, checkpointsSentBytes: b.checkpointsSentBytes + n.bytes };
@@ -124,7 +124,7 @@ export function addNoteStats(b: ProtocolStats, n: NodeEvent, record: NormalizedR
   }
 }
 
-function addProposalStats(b: ProtocolStats, node: NodeId, n: NodeEvent & { kind: 'proposed' }): ProtocolStats {
+function addProposalStats(b: ProtocolStats, node: NodeId, n: NodeEvent & { kind: 'propose' }): ProtocolStats {
   const t = b.takeOver;
   if (n.why === 'new') return b;
   const own = t !== null && t.node === node && t.ballot === formatBallot(n.ballot);
@@ -134,7 +134,7 @@ function addProposalStats(b: ProtocolStats, node: NodeId, n: NodeEvent & { kind:
 }
 
 // R3: a slot that is chosen but not applied in the same event lies above a gap.
-function addChosenStats(b: ProtocolStats, n: NodeEvent & { kind: 'committed' }, record: NormalizedRecord): ProtocolStats {
+function addChosenStats(b: ProtocolStats, n: NodeEvent & { kind: 'chosen' }, record: NormalizedRecord): ProtocolStats {
   const { takeOver: t } = b;
   if (n.how === 'catch-up' && t?.node === record.actor) return { ...b, takeOver: { ...t, fetched: t.fetched + 1 } };
   if (n.how !== 'quorum' || record.notes.some((x) => x.kind === 'apply' && x.slot === n.slot)) return b;

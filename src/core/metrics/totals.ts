@@ -90,18 +90,18 @@ function addMessages<T extends EventTotals>(totals: T, record: NormalizedRecord,
 
 function addNodeEvent<T extends EventTotals>(totals: T, n: NodeEvent, record: NormalizedRecord, observer?: TotalsObserver<T>): void {
   switch (n.kind) {
-    case 'appended':
-    case 'counted':
+    case 'vote':
+    case 'count':
       return;
     case 'apply':
       if (n.slot > totals.appliedUpTo) for (const result of n.results) if (!result.repeated) totals.commands++;
       totals.appliedUpTo = Math.max(totals.appliedUpTo, n.slot);
       return;
-    case 'committed':
+    case 'chosen':
       if (n.how === 'commit-index') return;
       if (n.how === 'quorum') totals.phase2Rounds++;
       break;
-    case 'proposed':
+    case 'propose':
       if (n.why === 'filled') totals.noops++;
       break;
     case 'campaigned':

@@ -40,7 +40,7 @@ function markersFromNotes(notes: readonly NodeEvent[], actor: number, t: Protoco
       found.push(['membership', `Members from ${t.slot} ${n.from} on: ${formatNodeNames(n.members)}`]);
     if (n.kind === 'membership' && n.stage === 'handed-over') found.push(['membership', `${formatAddress(actor)} hands over`]);
   }
-  const proposed = notes.filter((n) => n.kind === 'proposed');
+  const proposed = notes.filter((n) => n.kind === 'propose');
   const filled = proposed.filter((n) => n.why === 'filled');
   const adopted = proposed.filter((n) => n.why === 'adopted');
   if (filled.length === 1) found.push(['filled', `No-op ${t.inSlot} ${filled[0]!.slot}`]);
@@ -57,7 +57,7 @@ function markersFromNotes(notes: readonly NodeEvent[], actor: number, t: Protoco
 }
 
 // Every node applies the entry, but only the node that first saw it chosen creates a marker.
-const isFirstToLearn = (notes: readonly NodeEvent[]): boolean => notes.some((n) => n.kind === 'committed' && n.how === 'quorum');
+const isFirstToLearn = (notes: readonly NodeEvent[]): boolean => notes.some((n) => n.kind === 'chosen' && n.how === 'quorum');
 
 function markersFromWorldNotes(notes: readonly WorldNote<AnyProtocol>[]): [TimelineMarker['kind'], string][] {
   const found: [TimelineMarker['kind'], string][] = [];

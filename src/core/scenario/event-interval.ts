@@ -66,11 +66,11 @@ function candidateOccurrences(r: NormalizedRecord): EventOccurrence[] {
   const who = r.actor;
   const candidates: EventOccurrence[] = PREFERRED_OCCURRENCES.map((name) => ({ ...blank, name, who }));
   for (const n of r.notes) {
-    if (n.kind === 'proposed' && n.why !== 'new')
+    if (n.kind === 'propose' && n.why !== 'new')
       candidates.push({ ...blank, name: n.why === 'filled' ? 'filling' : 'adoption', slot: n.slot, who });
-    if (n.kind === 'proposed') candidates.push({ ...blank, name: 'proposal', slot: n.slot, who });
-    if (n.kind === 'appended') candidates.push({ ...blank, name: 'vote', slot: n.slot, who });
-    if (n.kind === 'committed') candidates.push({ ...blank, name: 'choice', slot: n.slot, who });
+    if (n.kind === 'propose') candidates.push({ ...blank, name: 'proposal', slot: n.slot, who });
+    if (n.kind === 'vote') candidates.push({ ...blank, name: 'vote', slot: n.slot, who });
+    if (n.kind === 'chosen') candidates.push({ ...blank, name: 'choice', slot: n.slot, who });
     if (n.kind === 'apply') candidates.push({ ...blank, name: 'application', slot: n.slot, who });
   }
   for (const name of ['promise', 'write', 'sync'] as const) candidates.push({ ...blank, name, who });

@@ -28,7 +28,10 @@ export function formatEventLine(record: AnyEventRecord, level: TraceLevel, proto
 /** Formats a time in milliseconds with microsecond precision. */
 export const printTimeInMillis = (at: Micros): string => (at / 1000).toFixed(3);
 
-const isLeaderElected = (r: AnyEventRecord, protocol: ProtocolName): boolean => simulationOf({ protocol }).reader.common(r).notes.some((n) => n.kind === 'elected');
+const isLeaderElected = (r: AnyEventRecord, protocol: ProtocolName): boolean =>
+  simulationOf({ protocol })
+    .reader.common(r)
+    .notes.some((n) => n.kind === 'elected');
 
 // Routine events are heartbeats that change nothing and timers that have no effect.
 function isRoutine(r: AnyEventRecord): boolean {

@@ -100,23 +100,23 @@ function matchesNote(m: EventOccurrence, n: NodeEvent): boolean {
     case 'promise':
       return n.kind === 'supported';
     case 'vote':
-      return n.kind === 'appended';
+      return n.kind === 'vote';
     case 'resend':
       return n.kind === 'resent';
     case 'refusal':
       return n.kind === 'rejected';
     case 'proposal':
-      return n.kind === 'proposed';
+      return n.kind === 'propose';
     case 'adoption':
-      return n.kind === 'proposed' && n.why === 'adopted';
+      return n.kind === 'propose' && n.why === 'adopted';
     case 'filling':
-      return n.kind === 'proposed' && n.why === 'filled';
+      return n.kind === 'propose' && n.why === 'filled';
     case 'choice':
-      return n.kind === 'committed';
+      return n.kind === 'chosen';
     case 'no-op-chosen':
-      return n.kind === 'committed' && n.entry.type === 'noop';
+      return n.kind === 'chosen' && n.entry.type === 'noop';
     case 'catch-up':
-      return n.kind === 'committed' && n.how === 'catch-up';
+      return n.kind === 'chosen' && n.how === 'catch-up';
     case 'application':
       return n.kind === 'apply';
     case 'asking':

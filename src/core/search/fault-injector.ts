@@ -367,7 +367,9 @@ export function latestMembersOf(world: AnyWorld): readonly NodeId[] {
 }
 
 const isElection = (record: EventRecord<AnyProtocol>, world: AnyWorld): boolean =>
-  protocolReaderOf(world).common(record).notes.some((n) => n.kind === 'elected');
+  protocolReaderOf(world)
+    .common(record)
+    .notes.some((n) => n.kind === 'elected');
 
 const slowest = (world: AnyWorld): NodeId => world.nodes.reduce((a, b) => (b.clock.driftPpm < a.clock.driftPpm ? b : a)).id;
 

@@ -7,6 +7,10 @@ import type { Entry } from '../../protocols/common/entry.ts';
 import type { AnyEventRecord, EventRecord } from './events.ts';
 import type { AnyProtocol } from './protocol.ts';
 
+/**
+ * The frequent events (`propose`, `vote`, `count`, `chosen` and `apply`) use the vocabulary of frames and scenarios. A note that already
+ * has the shape of its event maps to itself, which avoids allocations on the hot path.
+ */
 export type NodeEvent =
   | Extract<CommonNote, { readonly kind: 'apply' | 'checkpoint' | 'truncate' | 'offer' }>
   /** The node started from its disk, which holds `ballot` as its highest ballot or term. */
@@ -18,7 +22,7 @@ export type NodeEvent =
   /** The node rejected a candidate, or an entry for `slot`. */
   | { readonly kind: 'rejected'; readonly slot: Slot | null }
   /** The node counted a reply toward a quorum for `slot`, or for its election if `slot` is null. */
-  | { readonly kind: 'counted'; readonly ballot: Ballot; readonly slot: Slot | null }
+  | { readonly kind: 'count'; readonly ballot: Ballot; readonly slot: Slot | null }
   | { readonly kind: 'elected'; readonly ballot: Ballot; readonly quorum: readonly NodeId[] }
   | { readonly kind: 'stepped-down'; readonly was: 'leader' | 'candidate' }
   /** The leader finished its work and gave up its ballot. */
@@ -29,18 +33,18 @@ export type NodeEvent =
   | { readonly kind: 'backed-off' }
   /** The leader assigned a slot to a new entry, to an entry that `reporters` reported (`adopted`), or to a no-op (`filled`). */
   | {
-      readonly kind: 'proposed';
+      readonly kind: 'propose';
       readonly slot: Slot;
       readonly ballot: Ballot;
       readonly entry: Entry;
       readonly why: 'new' | 'adopted' | 'filled';
-      readonly reporters: readonly NodeId[] | undefined;
+      readonly reporters?: readonly NodeId[];
     }
   /** The node added an entry to its log. The entry is durable only after the next sync. */
-  | { readonly kind: 'appended'; readonly slot: Slot }
+  | { readonly kind: 'vote'; readonly slot: Slot }
   /** The node learned that the slot is committed. `ballot` is null if the protocol does not report it. */
   | {
-      readonly kind: 'committed';
+      readonly kind: 'chosen';
       readonly slot: Slot;
       readonly ballot: Ballot | null;
       readonly entry: Entry;
@@ -66,20 +70,24 @@ export type MappedNote = NodeEvent | readonly NodeEvent[];
 
 const isSingleEvent = (mapped: MappedNote): mapped is NodeEvent => !Array.isArray(mapped);
 
-const hasNoNotes = <R extends AnyEventRecord>(record: R): record is R & { readonly notes: readonly never[] } => record.notes.length === 0;
+/** The third argument holds all notes of the record. */
+type NoteMapper<Note> = (note: Note, index: number, notes: readonly Note[]) => MappedNote;
 
-/**
- * Maps a record's notes to node events. The third argument of `mapNote` holds all notes of the record. This runs for every event, so it
- * avoids object spreads, and flattens only when it must.
- */
-export function normalizeRecord<P extends AnyProtocol>(
+function isNormalized<P extends AnyProtocol>(
   record: EventRecord<P>,
-  mapNote: (note: P['note'], index: number, notes: readonly P['note'][]) => MappedNote,
-): NormalizedRecord {
-  if (hasNoNotes(record)) return record;
+  mapNote: NoteMapper<P['note']>,
+): record is EventRecord<P> & NormalizedRecord {
+  const { notes } = record;
+  for (let i = 0; i < notes.length; i++) if (mapNote(notes[i]!, i, notes) !== notes[i]) return false;
+  return true;
+}
+
+/** Maps a record's notes to node events. This runs for every event, so it copies the record only if a note changes. */
+export function normalizeRecord<P extends AnyProtocol>(record: EventRecord<P>, mapNote: NoteMapper<P['note']>): NormalizedRecord {
+  if (isNormalized(record, mapNote)) return record;
   const { number, at, cause, actor, happening, worldNotes, sent, written, held } = record;
   const mapped = record.notes.map(mapNote);
-  const notes = mapped.every(isSingleEvent) ? mapped : flatten(mapped);
+  const notes = flatten(mapped);
   const noteActors = record.noteActors?.flatMap((by, i) => flatten([mapped[i]!]).map(() => by)) ?? null;
   return { number, at, cause, actor, happening, notes, noteActors, worldNotes, sent, written, held };
 }

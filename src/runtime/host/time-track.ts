@@ -109,7 +109,7 @@ const MARKER_NOTE_KINDS: ReadonlySet<NodeEvent['kind']> = new Set([
 
 function mayMark({ happening, notes, worldNotes }: NormalizedRecord): boolean {
   if (happening.kind === 'lose' || happening.kind === 'input') return true;
-  for (const n of notes) if (MARKER_NOTE_KINDS.has(n.kind) || (n.kind === 'proposed' && n.why !== 'new')) return true;
+  for (const n of notes) if (MARKER_NOTE_KINDS.has(n.kind) || (n.kind === 'propose' && n.why !== 'new')) return true;
   return worldNotes.some((n) => n.kind === 'crashed' || n.kind === 'dropped');
 }
 

@@ -63,7 +63,7 @@ function linesOf(r: NormalizedRecord, t: ProtocolTexts): readonly string[] {
     const by = r.noteActors?.[i] ?? r.actor;
     if (n.kind === 'recovered') lines.push(note(by, `${t.promised.restart} ${formatBallot(n.ballot)}`));
     else if (n.kind === 'elected') lines.push(note(by, `leads in ${formatBallot(n.ballot)}`));
-    else if (n.kind === 'committed' && n.how === 'quorum') lines.push(note(by, `${t.slot} ${n.slot} ${t.chosen}: ${formatEntry(n.entry)}`));
+    else if (n.kind === 'chosen' && n.how === 'quorum') lines.push(note(by, `${t.slot} ${n.slot} ${t.chosen}: ${formatEntry(n.entry)}`));
   });
   return lines;
 }

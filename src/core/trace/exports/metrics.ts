@@ -98,7 +98,7 @@ function count(row: Row, r: NormalizedRecord, chosen: Set<number>): void {
   }
   if (h.kind === 'client' && h.what === 'timeout') row.timeouts++;
   const known = chosen.size;
-  for (const n of r.notes) if (n.kind === 'committed') chosen.add(n.slot);
+  for (const n of r.notes) if (n.kind === 'chosen') chosen.add(n.slot);
   row.chosen += chosen.size - known;
 }
 

@@ -54,7 +54,7 @@ export class DiagramEventCollector {
 
   private count(notes: readonly NodeEvent[], { number, actor }: AnyEventRecord): void {
     for (const n of notes) {
-      if (n.kind !== 'counted') continue;
+      if (n.kind !== 'count') continue;
       const key = quorumKey(actor, n.ballot, n.slot ?? 0);
       const events = this.counted.get(key);
       if (events === undefined) this.counted.set(key, [number]);
@@ -67,7 +67,7 @@ export class DiagramEventCollector {
     const cause = causingEventOf(record);
     const found = new Set<EventNumber>(cause === null ? [] : [cause]);
     for (const n of notes) {
-      if (!(n.kind === 'elected' || (n.kind === 'committed' && n.how === 'quorum')) || n.ballot === null) continue;
+      if (!(n.kind === 'elected' || (n.kind === 'chosen' && n.how === 'quorum')) || n.ballot === null) continue;
       const slot = n.kind === 'elected' ? 0 : n.slot;
       for (const e of this.counted.get(quorumKey(record.actor, n.ballot, slot)) ?? []) if (e !== record.number) found.add(e);
     }
@@ -80,7 +80,7 @@ const quorumKey = (actor: number, ballot: Ballot, slot: number): string => `${ac
 function learnedOf(notes: readonly NodeEvent[]): LearnedSlot[] {
   const found = new Map<number, LearnedSlot>();
   for (const n of notes) {
-    if (n.kind === 'committed')
+    if (n.kind === 'chosen')
       found.set(n.slot, { slot: n.slot, ballot: n.ballot && toBallotFrame(n.ballot), applied: false, noop: n.entry.type === 'noop' });
     if (n.kind === 'apply')
       found.set(n.slot, { slot: n.slot, ballot: found.get(n.slot)?.ballot ?? null, applied: true, noop: n.entry.type === 'noop' });

@@ -51,7 +51,7 @@ export function measureSteadyState(cluster: WorldConfig, leader: NodeId, title: 
     if (reply !== null) latencies[hasRegions(config) ? regions.indexOf(regionOf(config, reply.client)) : 0]!.push(reply.afterMicros);
     if (r.actor !== leader) return;
     for (const n of r.notes) {
-      if (n.kind === 'proposed') proposedAt.set(n.slot, r.at);
+      if (n.kind === 'propose') proposedAt.set(n.slot, r.at);
       if (n.kind === 'apply' && proposedAt.has(n.slot)) commits.push(r.at - proposedAt.get(n.slot)!);
     }
   });

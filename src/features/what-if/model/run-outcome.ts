@@ -81,7 +81,7 @@ export class RunOutcomeTracker {
         if (write !== undefined) write.answeredAt = record.at;
       }
     }
-    if (record.sent.some((f) => f.message.type === 'Accepted') || record.notes.some((n) => n.kind === 'committed'))
+    if (record.sent.some((f) => f.message.type === 'Accepted') || record.notes.some((n) => n.kind === 'chosen'))
       this.resolveOpenSlots(event, moment);
   }
 
@@ -106,7 +106,7 @@ export class RunOutcomeTracker {
 
   private note(n: NodeEvent, { number: event, at, actor: node }: AnyEventRecord): void {
     if (n.kind === 'elected') this.elected.push({ event, at, node });
-    if (n.kind !== 'proposed') return;
+    if (n.kind !== 'propose') return;
     const proposed = this.open.get(n.slot) ?? new Set();
     if (!this.choices.has(n.slot)) this.open.set(n.slot, proposed);
     for (const write of this.writesIn(n.entry)) {

@@ -29,7 +29,10 @@ function applyAndDescribe(
     record = world.apply(input, world.now);
     const done = record;
     stepsByNode = new Map(
-      recoveredNodes(PAXOS_READER.common(done)).map((n) => [n, describePaxosRecovery(rowsAtRecovery(before, done, n), world.node(n), done)]),
+      recoveredNodes(PAXOS_READER.common(done)).map((n) => [
+        n,
+        describePaxosRecovery(rowsAtRecovery(before, done, n), world.node(n), done),
+      ]),
     );
   }
   return { record: record!, recoveries: stepsByNode };

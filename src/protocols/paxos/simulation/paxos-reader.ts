@@ -71,18 +71,14 @@ function findChosen(world: World<MultiPaxos>, slot: Slot): Vote | null {
 function mapNote(n: NodeNote): MappedNote {
   switch (n.kind) {
     case 'vote':
-      return { kind: 'appended', slot: n.slot };
     case 'count':
-      return { kind: 'counted', ballot: n.ballot, slot: n.slot };
     case 'chosen':
-      return { kind: 'committed', slot: n.slot, ballot: n.ballot, entry: n.entry, how: n.how };
+    case 'propose':
     case 'apply':
     case 'checkpoint':
     case 'truncate':
     case 'offer':
       return n;
-    case 'propose':
-      return { kind: 'proposed', slot: n.slot, ballot: n.ballot, entry: n.entry, why: n.why, reporters: n.reporters };
     case 'recover':
       return { kind: 'recovered', ballot: n.promised };
     case 'candidate':
@@ -92,7 +88,7 @@ function mapNote(n: NodeNote): MappedNote {
     case 'refuse':
       return { kind: 'rejected', slot: n.slot ?? null };
     case 'promised':
-      return { kind: 'counted', ballot: n.ballot, slot: null };
+      return { kind: 'count', ballot: n.ballot, slot: null };
     case 'lead':
       return { kind: 'elected', ballot: n.ballot, quorum: n.quorum };
     case 'step-down':

@@ -41,17 +41,18 @@ function mapNote(n: RaftNote, _index: number, notes: readonly RaftNote[]): Mappe
   switch (n.kind) {
     case 'append': {
       const { index: slot, entry } = n;
-      const appended = { kind: 'appended', slot } as const;
-      if (n.why === 'copied') return appended;
+      const vote = { kind: 'vote', slot } as const;
+      if (n.why === 'copied') return vote;
       const why = n.why === 'first' ? 'filled' : 'new';
-      return [{ kind: 'proposed', slot, ballot: termBallot(n.term), entry, why, reporters: undefined }, appended];
+      return [{ kind: 'propose', slot, ballot: termBallot(n.term), entry, why }, vote];
     }
     // RC3: the log has no gaps, so an entry is applied in the same event in which the server learns that it is committed.
     case 'apply': {
       const { slot, entry } = n;
       const how = notes.some((c) => c.kind === 'commit' && c.how === 'majority') ? 'quorum' : 'commit-index';
-      const events: NodeEvent[] = [{ kind: 'committed', slot, ballot: null, entry, how }, n];
-      if (entry.type === 'configuration' && entry.old === undefined) events.push({ kind: 'configured', slot, from: slot, members: entry.members });
+      const events: NodeEvent[] = [{ kind: 'chosen', slot, ballot: null, entry, how }, n];
+      if (entry.type === 'configuration' && entry.old === undefined)
+        events.push({ kind: 'configured', slot, from: slot, members: entry.members });
       return events;
     }
     case 'checkpoint':
@@ -65,7 +66,7 @@ function mapNote(n: RaftNote, _index: number, notes: readonly RaftNote[]): Mappe
     case 'ballot':
       return n.pre ? [] : n.granted ? { kind: 'supported' } : { kind: 'rejected', slot: null };
     case 'voted':
-      return n.pre ? [] : { kind: 'counted', ballot: termBallot(n.term), slot: null };
+      return n.pre ? [] : { kind: 'count', ballot: termBallot(n.term), slot: null };
     case 'lead':
       return { kind: 'elected', ballot: termBallot(n.term), quorum: n.quorum };
     case 'resign':

@@ -106,8 +106,8 @@ export const BACKUP_READER: ProtocolReader<PrimaryBackup> = {
   common: (record) =>
     normalizeRecord(record, (n) =>
       n.kind === 'copy'
-        ? { kind: 'appended', slot: n.index }
-        : [{ kind: 'committed', slot: n.slot, ballot: ONLY_TERM, entry: n.entry, how: 'commit-index' }, n],
+        ? { kind: 'vote', slot: n.index }
+        : [{ kind: 'chosen', slot: n.slot, ballot: ONLY_TERM, entry: n.entry, how: 'commit-index' }, n],
     ),
 };
 
