@@ -85,7 +85,7 @@ function messagesPerCommand(): void {
       formatNumber(meter.perCommand('heartbeat')),
     ];
   });
-  printTable('Messages for each command, under a stable leader', ['nodes', 'Phase 1', 'Phase 2', '2(n − 1)', 'client', 'heartbeat'], rows);
+  printTable('Messages per command with a stable leader', ['nodes', 'Phase 1', 'Phase 2', '2(n − 1)', 'client', 'heartbeat'], rows);
 }
 
 /** E4: Basic Paxos handles one command at a time, and client retries make it slower. */
@@ -120,7 +120,7 @@ function networkCards(): void {
     ];
   });
   printTable(
-    'A network card of 150 KiB/s, or links of 150 KiB/s each: 12 clients',
+    'Bandwidth limit of 150 KiB/s per network card or per link, 12 clients',
     ['nodes', 'card: commands/s', 'model/s', 'links: commands/s'],
     rows,
   );
@@ -166,8 +166,8 @@ function throughputVersusModel(): void {
     }),
   );
   printTable(
-    'One command outstanding: 1 / max(leader’s sync, round trip + follower’s sync + processor)',
-    ['delay', 'sync', 'model/s', 'measured/s', 'off'],
+    'One command outstanding: 1 / max(leader’s sync, round trip + follower’s sync + CPU time)',
+    ['delay', 'sync', 'model/s', 'measured/s', 'deviation'],
     rows,
   );
 }
@@ -187,8 +187,8 @@ function pipeliningAndBatching(): void {
     }),
   );
   printTable(
-    'Pipelining and batching, 32 clients: where throughput leaves 1/latency',
-    ['window', 'batch', 'one/s', 'measured/s', 'p50 ms', 'p99 ms'],
+    'Pipelining and batching, 32 clients: throughput compared with 1/latency',
+    ['window', 'batch', '1/latency', 'measured/s', 'p50 ms', 'p99 ms'],
     rows,
   );
 }
@@ -213,7 +213,7 @@ function disks(): void {
   );
   printTable(
     'Disks and sync policies: five nodes, 16 clients, 1 ms one way',
-    ['disk', 'policy', 'commands/s', 'p50 ms', 'p99 ms', 'lost: one node', 'all nodes', 'answered, gone'],
+    ['disk', 'policy', 'commands/s', 'p50 ms', 'p99 ms', 'records lost: one node', 'all nodes', 'acknowledged but lost'],
     rows,
   );
 }
@@ -271,8 +271,8 @@ function pauses(): void {
     return [policy, formatMs(before), formatMs(longest), governs ? 'yes' : 'no'];
   });
   printTable(
-    'A change of members: the longest time without a new proposal, before and during',
-    ['policy', 'before ms', 'during ms', 'governs'],
+    'Membership change: the longest gap between proposals, before and during the change',
+    ['policy', 'before ms', 'during ms', 'in effect'],
     rows,
   );
 }
@@ -326,8 +326,8 @@ function recovery(): void {
     ];
   });
   printTable(
-    'Recovery: what a follower reads and applies again, how long until it has all that was chosen, and how long a new node needs for the same',
-    ['checkpoints', 'slots chosen', 'rows read', 'entries applied', 'reads its log ms', 'back after ms', 'new node ms'],
+    'Recovery: log replay by a restarted follower, and catch-up time for that follower and for a new node',
+    ['checkpoints', 'slots chosen', 'records read', 'entries applied', 'log replay ms', 'catch-up ms', 'new node ms'],
     rows,
   );
 }
@@ -357,8 +357,8 @@ function churn(): void {
     ];
   });
   printTable(
-    'Churn: election time-outs against a network of 10 ms one way, five nodes, heartbeats every 50 ms',
-    ['time-out ms', 'commands/s', 'messages a command', 'of Phase 1', 'elections', 'p50 ms', 'p99 ms'],
+    'Leader churn by election timeout: 10 ms one-way delay, five nodes, heartbeats every 50 ms',
+    ['timeout ms', 'commands/s', 'messages/command', 'Phase 1 share', 'elections', 'p50 ms', 'p99 ms'],
     rows,
   );
 }

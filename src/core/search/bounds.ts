@@ -17,18 +17,18 @@ export interface ExplorationBounds extends Readonly<Record<ExplorerFault, number
 
 /** The label and one-sentence description of each fault kind. */
 export const FAULT_LABELS: Readonly<Record<ExplorerFault, { readonly label: string; readonly describe: (t: ProtocolTexts) => string }>> = {
-  candidacies: { label: 'Time-outs', describe: () => 'A node hears nothing from a leader in time, and starts an election.' },
+  candidacies: { label: 'Time-outs', describe: () => 'A node times out and starts an election.' },
   crashes: {
     label: 'Crashes',
-    describe: () => 'A node crashes, with or without what it wrote last. Whoever is down may come back at any time.',
+    describe: () => 'A node crashes, keeping or losing its latest writes. A crashed node can restart at any time.',
   },
-  commands: { label: 'New commands', describe: () => 'A client sends a new command, to any node.' },
-  retries: { label: 'Impatient clients', describe: () => 'A client waits no longer, and sends the same request to the next node.' },
+  commands: { label: 'New commands', describe: () => 'A client sends a new command to any node.' },
+  retries: { label: 'Impatient clients', describe: () => 'A client times out and retries its request on the next node.' },
   copies: { label: 'Copies', describe: () => 'The network delivers a message twice.' },
-  waits: { label: 'Leases run on', describe: () => 'Half the time of a lease passes on every clock.' },
+  waits: { label: 'Leases run on', describe: () => 'Every clock advances by half the lease duration.' },
   timers: {
     label: 'Other timers',
-    describe: (t) => `A node sends a heartbeat, sends something again, asks for entries, or takes a ${t.checkpoint}.`,
+    describe: (t) => `A node sends a heartbeat, resends a message, requests missing entries, or takes a ${t.checkpoint}.`,
   },
 };
 
