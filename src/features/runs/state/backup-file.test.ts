@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { fingerprint } from '../../../base/fingerprint.ts';
-import { isBackup, MAX_BACKUP_BYTES, readBackup, writeBackup, type BackupContents } from './backup-file.ts';
+import { isBackup, MAX_BACKUP_BYTES, readBackup, writeBackup, type BackupFileContents } from './backup-file.ts';
 
-const BACKUP: BackupContents = {
+const BACKUP: BackupFileContents = {
   runs: [{ id: 'a' }],
   items: [
     ['lesson/own-1', { name: 'a', text: '# “Grüße”\u00a0日本語 🙂\r\n' }],

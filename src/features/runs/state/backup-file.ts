@@ -12,20 +12,20 @@ const VERSION = 1;
 export const MAX_BACKUP_BYTES = 500_000_000;
 const SNIFF_BYTES = 1_000;
 
-export interface BackupContents {
+export interface BackupFileContents {
   /** Records of runtime/storage/run-backup.ts, which validates them. */
   readonly runs: readonly unknown[];
   readonly items: readonly (readonly [key: string, value: unknown])[];
   readonly preferences: Partial<StoredPreferences>;
 }
 
-export interface ParsedBackup extends BackupContents {
+export interface ParsedBackup extends BackupFileContents {
   /** How many entries were skipped because they are damaged. */
   readonly damaged: number;
 }
 
 /** The file is pure ASCII, so it survives a change of encoding. */
-export function writeBackup({ runs, items, preferences }: BackupContents): Blob {
+export function writeBackup({ runs, items, preferences }: BackupFileContents): Blob {
   const entries = (values: readonly unknown[]): string[] =>
     values.map((data, i) => `${i === 0 ? '' : ','}\n${asciiJson({ sum: fingerprint(data), data })}`);
   const head = `{"format":"${FORMAT}","version":${VERSION},"preferences":${asciiJson(preferences)},`;

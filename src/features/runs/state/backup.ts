@@ -2,7 +2,7 @@
 import { create } from 'zustand';
 import { sameJson } from '../../../base/json.ts';
 import { joinWords, plural } from '../../../base/format.ts';
-import { MAX_BACKUP_BYTES, readBackup, writeBackup, type BackupContents } from './backup-file.ts';
+import { MAX_BACKUP_BYTES, readBackup, writeBackup, type BackupFileContents } from './backup-file.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { itemIdOf, isValidItem, keyForLesson, itemKindOf, type ContentItem } from '../../../ui/state/content/content-items.ts';
 import { contentStore } from '../../lessons/state/content.ts';
@@ -75,7 +75,7 @@ export const restoreBackup = (file: Blob, name: string): Promise<string | null> 
   });
 
 /** A lesson whose ID is taken by another text is restored under a new ID. This moves its answers to that ID. */
-function remapLessonIds(items: BackupContents['items']): BackupContents['items'] {
+function remapLessonIds(items: BackupFileContents['items']): BackupFileContents['items'] {
   const ids = new Map<string, string>();
   for (const [key, value] of items)
     if (itemKindOf(key) === 'lesson')
@@ -83,7 +83,7 @@ function remapLessonIds(items: BackupContents['items']): BackupContents['items']
   return items.map(([key, value]) => [itemKindOf(key) === 'lesson' ? key : key.replace(/own-\w+/, (id) => ids.get(id) ?? id), value]);
 }
 
-function describe(runs: number, items: BackupContents['items']): string {
+function describe(runs: number, items: BackupFileContents['items']): string {
   const lessons = items.filter(([key]) => itemKindOf(key) === 'lesson').length;
   const parts = [runs > 0 && plural(runs, 'run'), lessons > 0 && plural(lessons, 'lesson'), items.length > lessons && 'your progress'];
   return parts.some(Boolean) ? joinWords(parts.filter((part) => part !== false)) : '';
