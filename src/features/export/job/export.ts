@@ -12,7 +12,6 @@ import { exportLessonFile } from './lesson-job.ts';
 import { exportImageFile, encodeImage } from './image-job.ts';
 import { exportMessageSlides } from './slides-job.ts';
 import { exportTextFile, type ExportedFile } from './text-job.ts';
-import { makeVideoEncoder } from './video.ts';
 
 /** Creates the file from the request alone, so that the export blocks neither the page nor the engine. */
 export async function exportFile(request: ExportRequest, context: JobContext<ExportProgress>): Promise<ExportResult> {
@@ -34,7 +33,7 @@ async function createFile({ job, title, trace, fonts }: ExportRequest, report: P
   const walk = (await loadTraceOperations(source)).walk(source);
   if (job.kind === 'slides') return exportMessageSlides(job, title, walk, report);
   if (job.kind === 'cues') return exportLectureSlides(job, title, walk, report);
-  const makeEncoder = job.as === 'gif' ? makeGifEncoder : makeVideoEncoder;
+  const makeEncoder = job.as === 'gif' ? makeGifEncoder : (await import('./video.ts')).makeVideoEncoder;
   return job.cues === undefined ? exportVideo(job, title, walk, report, makeEncoder) : exportLectureVideo(job, walk, report, makeEncoder);
 }
 

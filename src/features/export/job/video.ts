@@ -1,4 +1,7 @@
 // Encodes MP4 or WebM with WebCodecs and muxes the output with a library. Timestamps are in video time.
+// This module is loaded lazily and imports the library by name. A dynamic import of the library would defeat tree shaking in the
+// standalone page.
+import { BufferTarget, canEncodeVideo, CanvasSource, Mp4OutputFormat, Output, WebMOutputFormat } from 'mediabunny';
 import type { FrameEncoder, FrameEncoderFactory } from './video-job.ts';
 import { RejectedError } from '../../../runtime/host/rejected-error.ts';
 
@@ -14,7 +17,6 @@ const BITS_PER_PIXEL = 4;
 const KEYFRAME_SECONDS = 2;
 
 export const makeVideoEncoder: FrameEncoderFactory = async (canvas, job): Promise<FrameEncoder> => {
-  const { BufferTarget, canEncodeVideo, CanvasSource, Mp4OutputFormat, Output, WebMOutputFormat } = await import('mediabunny');
   const as = job.as === 'mp4' ? 'mp4' : 'webm';
   const bitrate = Math.round(canvas.width * canvas.height * BITS_PER_PIXEL);
   const supported = await Promise.all(
