@@ -15,6 +15,3 @@ export function formatSpeed(speed: number): string {
 }
 
 const trimSpeed = (n: number): string => (n >= 9.5 ? String(Math.round(n)) : String(Number(n.toPrecision(2))));
-
-/** Returns the CSS color of a node, also used for its ballots. */
-export const nodeCssColor = (node: number): string => `var(--n${((node - 1) % 9) + 1})`;

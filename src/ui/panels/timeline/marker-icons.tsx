@@ -1,6 +1,6 @@
 // Timeline marker icons and their legend text.
 import { MARKER_KINDS, MARKER_ICONS, type MarkerKind } from '../../../core/view/marker-icons.ts';
-import { nodeCssColor } from '../../kit/format.ts';
+import { nodeCssColor } from '../../../core/view/palette.ts';
 
 export const MARKER_DESCRIPTIONS: readonly (readonly [MarkerKind, string])[] = MARKER_KINDS.map((kind) => [kind, MARKER_ICONS[kind].words]);
 
