@@ -5,7 +5,7 @@ import { DEFAULT_PROTOCOL, type ProtocolName, type ProtocolSource } from './cata
 import { PAXOS_SEARCH } from './paxos/search.ts';
 import { RAFT_SEARCH } from './raft/search.ts';
 
-export const PROTOCOL_SEARCHES: Readonly<Record<ProtocolName, ProtocolSearch<AnyProtocol>>> = {
+const PROTOCOL_SEARCHES: Readonly<Record<ProtocolName, ProtocolSearch<AnyProtocol>>> = {
   'multi-paxos': PAXOS_SEARCH,
   raft: RAFT_SEARCH,
 };

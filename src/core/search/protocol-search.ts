@@ -12,7 +12,7 @@ export interface CoverageCounter<P extends AnyProtocol> {
 }
 
 /** The faults of one seed, and the settings that they need. */
-export interface SeedPlan {
+interface SeedPlan {
   readonly config: Partial<WorldConfig>;
   readonly faults: Pick<FaultInjector, 'after'>;
 }

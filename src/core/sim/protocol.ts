@@ -10,6 +10,7 @@ import type { AnySwitch } from '../../protocols/help.ts';
 /**
  * The node, message, note, record and timer types of each protocol. A protocol adds its own entry through module augmentation, so shared
  * code is type-checked against every protocol without importing any.
+ * @public
  */
 export interface ProtocolTypes {
   /** Keeps the interface from being empty. It adds nothing to `AnyProtocol`. */

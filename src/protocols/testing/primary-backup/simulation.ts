@@ -90,7 +90,7 @@ class BackupRules implements Protocol<PrimaryBackup> {
 
 const toVote = (entry: Entry | undefined): Vote | undefined => entry && { ballot: ONLY_TERM, entry };
 
-export const BACKUP_READER: ProtocolReader<PrimaryBackup> = {
+const BACKUP_READER: ProtocolReader<PrimaryBackup> = {
   ballot: () => ONLY_TERM,
   promised: () => ONLY_TERM,
   vote: (node, slot) => toVote(node.log.entries[slot - 1]),
