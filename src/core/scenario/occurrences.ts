@@ -146,7 +146,7 @@ function matchesNote(m: EventOccurrence, n: NodeEvent): boolean {
     case 'lease-refusal':
       return n.kind === 'lease-refused';
     case 'read':
-      return n.kind === 'read-answered';
+      return n.kind === 'read' && n.stage === 'answered';
     case 'duplicate':
       return n.kind === 'apply' && n.results.some((r) => r.repeated);
     case 'write':

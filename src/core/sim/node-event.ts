@@ -12,7 +12,7 @@ import type { AnyProtocol } from './protocol.ts';
  * has the shape of its event maps to itself, which avoids allocations on the hot path.
  */
 export type NodeEvent =
-  | Extract<CommonNote, { readonly kind: 'apply' | 'checkpoint' | 'truncate' | 'offer' }>
+  | CommonNote
   /** The node started from its disk, which holds `ballot` as its highest ballot or term. */
   | { readonly kind: 'recovered'; readonly ballot: Ballot }
   /** The node started an election. Pre-votes do not count. */
@@ -59,8 +59,10 @@ export type NodeEvent =
   /** Progress of a membership change. At `promises`, the leader has gained the support of a quorum of the new members. */
   | { readonly kind: 'membership'; readonly stage: 'draining' | 'proposed' | 'resumed' | 'promises' | 'removed' | 'handed-over' }
   | { readonly kind: 'lease-refused' }
-  /** The node answered a read without using the log. */
-  | { readonly kind: 'read-answered' };
+  /** Progress of a read that bypasses the log. */
+  | { readonly kind: 'read'; readonly stage: 'asked' | 'confirmed' | 'answered' }
+  /** The node ignored a message. */
+  | { readonly kind: 'ignore' };
 
 /** An event record whose notes are protocol-independent. */
 export type NormalizedRecord = Omit<AnyEventRecord, 'notes'> & { readonly notes: readonly NodeEvent[] };

@@ -75,6 +75,10 @@ function mapNote(n: NodeNote): MappedNote {
     case 'chosen':
     case 'propose':
     case 'apply':
+    case 'ignore':
+    case 'queue':
+    case 'known':
+    case 'read':
     case 'checkpoint':
     case 'truncate':
     case 'offer':
@@ -111,17 +115,12 @@ function mapNote(n: NodeNote): MappedNote {
       return isReportedStage(n.stage) ? { kind: 'membership', stage: n.stage } : [];
     case 'lease':
       return n.what === 'refused' ? { kind: 'lease-refused' } : [];
-    case 'read':
-      return n.stage === 'answered' ? { kind: 'read-answered' } : [];
     case 'pre-vote':
     case 'ble':
     case 'thrifty':
     case 'transfer':
     case 'lose-leader':
     case 'name-checkpoint':
-    case 'queue':
-    case 'known':
-    case 'ignore':
       return [];
     default:
       return assertNever(n);

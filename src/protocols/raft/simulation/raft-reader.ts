@@ -55,6 +55,10 @@ function mapNote(n: RaftNote, _index: number, notes: readonly RaftNote[]): Mappe
         events.push({ kind: 'configured', slot, from: slot, members: entry.members });
       return events;
     }
+    case 'ignore':
+    case 'queue':
+    case 'known':
+    case 'read':
     case 'checkpoint':
     case 'truncate':
     case 'offer':
@@ -81,15 +85,10 @@ function mapNote(n: RaftNote, _index: number, notes: readonly RaftNote[]): Mappe
       return { kind: 'installed', index: n.index, from: n.from };
     case 'change':
       return n.stage === 'removed' ? { kind: 'membership', stage: 'removed' } : [];
-    case 'read':
-      return n.stage === 'answered' ? { kind: 'read-answered' } : [];
     case 'commit':
     case 'back-up':
     case 'use-configuration':
     case 'hand-over':
-    case 'queue':
-    case 'known':
-    case 'ignore':
       return [];
     default:
       return assertNever(n);
