@@ -36,7 +36,7 @@ export const SAMPLE_CUES: readonly [Cue, Cue, Cue] = [
   },
 ];
 
-export async function makeCue(page: Page, { title, notes, ask, answers = [], why = '' }: Cue): Promise<void> {
+async function makeCue(page: Page, { title, notes, ask, answers = [], why = '' }: Cue): Promise<void> {
   await page.locator('body').press('b');
   const dialog = page.getByRole('dialog', { name: 'Bookmark' });
   await dialog.getByLabel('Title').fill(title);

@@ -41,7 +41,7 @@ export class ReferenceMachine {
   }
 }
 
-export const sameResult = (a: Result, b: Result): boolean => a.version === b.version && a.value === b.value && a.ok === b.ok;
+const sameResult = (a: Result, b: Result): boolean => a.version === b.version && a.value === b.value && a.ok === b.ok;
 
 /** Returns the rule that the results violate, or null. */
 export function compareResults(expected: readonly AppliedResult[], actual: readonly AppliedResult[]): 'exactly-once' | 'results' | null {

@@ -3,7 +3,7 @@
 import type { BrowserContextOptions } from '@playwright/test';
 
 export type ScreenPreset = 'desk' | 'wide' | 'hall' | 'phone' | 'short' | 'lying';
-export type ScreenshotTheme = 'light' | 'dark';
+type ScreenshotTheme = 'light' | 'dark';
 
 export interface ScreenshotVariant {
   /** For example, `hall-dark`. */

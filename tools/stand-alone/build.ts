@@ -31,7 +31,7 @@ export function standalonePagePlugin(): Plugin {
 }
 
 /** Builds the standalone page with no run embedded. */
-export async function buildStandaloneTemplate(): Promise<string> {
+async function buildStandaloneTemplate(): Promise<string> {
   const { program, styles } = await buildParts();
   const { code: start } = await transformWithOxc(readSiblingFile('start.js'), 'start.js', { sourcemap: false });
   const icon = readFileSync(`${ROOT}public/icon.svg`).toString('base64');

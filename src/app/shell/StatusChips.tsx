@@ -60,7 +60,7 @@ export function StorageChip() {
   );
 }
 
-export function describeStorage(run: Pick<RunFrame, 'readOnly' | 'storage'>) {
+function describeStorage(run: Pick<RunFrame, 'readOnly' | 'storage'>) {
   if (run.readOnly)
     return {
       icon: Lock,

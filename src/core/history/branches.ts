@@ -5,7 +5,7 @@ import { makeBranch, type Branch } from './branch.ts';
 
 /** Maximum number of branches per run. */
 export const MAX_BRANCHES = 100;
-export const MAX_BRANCH_NAME_LENGTH = 80;
+const MAX_BRANCH_NAME_LENGTH = 80;
 
 /** The event and time at which a branch starts. */
 export interface ForkPoint {

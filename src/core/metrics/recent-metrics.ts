@@ -5,7 +5,7 @@ import type { ReadMode } from '../../protocols/common/client-messages.ts';
 import { MIN_REPLY_SAMPLES, type ReplySample } from './counters.ts';
 import { latencyPercentiles, type LatencyPercentiles } from './percentiles.ts';
 
-export interface ReadMetrics {
+interface ReadMetrics {
   readonly mode: ReadMode;
   readonly answers: number;
   readonly p50Micros: Micros;

@@ -221,7 +221,7 @@ export const settingLabel = (field: ConfigFieldName, t: ProtocolTexts): string =
   field === 'checkpointEvery' ? `${capitalize(t.checkpoint)} every` : CONFIG_FIELDS[field].label;
 
 /** Formats a setting's value with its unit: `20 ms`, `1.5 %`, `on`. */
-export function formatSettingValue(field: ConfigFieldName, value: number | string | boolean): string {
+function formatSettingValue(field: ConfigFieldName, value: number | string | boolean): string {
   if (typeof value === 'boolean') return value ? 'on' : 'off';
   if (typeof value === 'string') return value.replaceAll(',', ', ');
   const spec = CONFIG_FIELDS[field];

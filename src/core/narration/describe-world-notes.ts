@@ -92,7 +92,7 @@ const staleText = (n: WorldNoteOf<'answered'>, t: ProtocolTexts): string =>
   n.mode !== 'stale' ? '' : n.behind === 0 ? ', as far as that node knew' : `, at least ${plural(n.behind, t.entry, t.entries)} ago`;
 
 /** Describes an operation's result: `x=4 is done, version 3`. */
-export function describeClientResult(o: Operation, r: OperationResult): string {
+function describeClientResult(o: Operation, r: OperationResult): string {
   const what = formatShortOperation(o);
   switch (o.op) {
     case 'put':

@@ -188,8 +188,4 @@ export class ScenarioInterpreter {
 }
 
 /** Prints the violated invariant and the two conflicting facts. */
-export const printViolationLines = (v: Violation): string[] => [
-  `violation of ${v.invariant}: ${v.says}`,
-  `  ${v.facts[0]}`,
-  `  ${v.facts[1]}`,
-];
+const printViolationLines = (v: Violation): string[] => [`violation of ${v.invariant}: ${v.says}`, `  ${v.facts[0]}`, `  ${v.facts[1]}`];

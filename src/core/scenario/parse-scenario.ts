@@ -8,7 +8,7 @@ import { tryParse, TokenReader } from './token-reader.ts';
 import { simulationOf } from '../../protocols/simulation.ts';
 import { textsOf } from '../../protocols/catalog.ts';
 
-export interface ScenarioStep {
+interface ScenarioStep {
   /** Source location for error messages: `Line 7`, or `Step 3` in JSON. */
   readonly where: string;
   readonly directive: Directive;

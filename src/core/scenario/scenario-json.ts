@@ -12,8 +12,8 @@ import { printCluster } from './print-directive.ts';
 import { blockToJsonSteps, jsonStepToLine } from './scenario-steps.ts';
 import { tryParse } from './token-reader.ts';
 
-export const SCENARIO_FORMAT = 'synod-scenario';
-export const SCENARIO_VERSION = 1;
+const SCENARIO_FORMAT = 'synod-scenario';
+const SCENARIO_VERSION = 1;
 
 const MAX_CHARACTERS = 1_000_000;
 const MAX_STEPS = 4_000;

@@ -34,7 +34,7 @@ export const FAULT_LABELS: Readonly<Record<ExplorerFault, { readonly label: stri
 
 /** Each fault counter is stored in four bits. */
 export const MAX_FAULT_COUNT = 15;
-export const MAX_EXPLORED_STATES = 20_000_000;
+const MAX_EXPLORED_STATES = 20_000_000;
 export const DEFAULT_STATE_LIMIT = 2_000_000;
 
 export const NO_FAULTS: Readonly<Record<ExplorerFault, number>> = {

@@ -60,7 +60,7 @@ const CAS_WRITE_PPM = 120_000;
 const DELETE_WRITE_PPM = 30_000;
 
 /** Draws a client's next operation. `last` is its previous result, which supplies the expected version for compare-and-set. */
-export function drawOperation(config: WorldConfig, stream: RandomStream, last: SimSession['last']): Operation {
+function drawOperation(config: WorldConfig, stream: RandomStream, last: SimSession['last']): Operation {
   const key =
     config.hotPercent > 0 && randomBelow(stream, 100) < config.hotPercent
       ? KEYS[0]!

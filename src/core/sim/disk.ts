@@ -23,7 +23,7 @@ export interface DiskSync {
 }
 
 /** Messages that are sent once `afterRows` rows are durable. */
-export interface HeldMessages<P extends AnyProtocol> {
+interface HeldMessages<P extends AnyProtocol> {
   readonly afterRows: number;
   readonly sends: readonly OutgoingMessage<P>[];
 }

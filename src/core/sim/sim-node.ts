@@ -8,7 +8,7 @@ import { driveNode } from './node-host.ts';
 import type { AnyProtocol, Protocol, NodeSettings } from './protocol.ts';
 import type { AnyWorld } from './world.ts';
 
-export interface SimTimer {
+interface SimTimer {
   setAt: Micros;
   dueAt: Micros;
   /** The event that set the timer. */

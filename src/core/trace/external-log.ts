@@ -15,7 +15,7 @@ export interface ExternalLog {
   readonly events: readonly ExternalLogEvent[];
 }
 
-export const EXTERNAL_LOG_LIMITS = { events: 2_000, hosts: 50 } as const;
+const EXTERNAL_LOG_LIMITS = { events: 2_000, hosts: 50 } as const;
 
 const CLOCK_LINE = /^\s*(\S+)\s+(\{.*\})\s*$/;
 const MAX_SCAN_LENGTH = 20_000;

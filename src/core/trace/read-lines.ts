@@ -4,7 +4,7 @@ import { formatInteger } from '../../base/units.ts';
 
 /** Maximum trace file length. A legitimate trace of a million events is far smaller. */
 export const MAX_TRACE_CHARACTERS = 32_000_000;
-export const MAX_TRACE_LINE_LENGTH = 4_000_000;
+const MAX_TRACE_LINE_LENGTH = 4_000_000;
 const MAX_DEPTH = 12;
 
 export type JsonObject = Readonly<Record<string, unknown>>;

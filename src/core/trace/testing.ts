@@ -10,7 +10,7 @@ import type { TraceDigest } from './trace-file.ts';
 import type { MultiPaxos } from '../../protocols/paxos/simulation/multi-paxos.ts';
 
 /** An input, or a function that builds an input from the in-flight messages. */
-export type ScriptedInput = WorldInput | ((flights: readonly Flight<MultiPaxos>[]) => WorldInput);
+type ScriptedInput = WorldInput | ((flights: readonly Flight<MultiPaxos>[]) => WorldInput);
 export interface TestScript {
   readonly name: string;
   readonly config: Partial<WorldConfig>;

@@ -9,7 +9,7 @@ import { parseJsonLines } from './read-lines.ts';
 import { TraceReader } from './trace-reader.ts';
 import { ENGINE_VERSION, FILE_VERSION_BY_ENGINE, TRACE_FILE_VERSION, TRACE_FORMAT, type TraceDigest, type TraceFile } from './version.ts';
 
-export { ENGINE_VERSION, TRACE_FILE_VERSION, TRACE_FORMAT, type TraceDigest, type TraceFile } from './version.ts';
+export { ENGINE_VERSION, TRACE_FILE_VERSION, type TraceDigest, type TraceFile } from './version.ts';
 
 /**
  * Serializes a run. The end line holds the line count, so that readers detect missing lines. `engine` is the version that executed the run.

@@ -126,7 +126,7 @@ function diskSentences(n: NodeFrame): string[] {
   return sentences;
 }
 
-export const describeHeldMessage = (h: HeldMessageFrame): string => `${h.label} to ${formatAddress(h.to)}`;
+const describeHeldMessage = (h: HeldMessageFrame): string => `${h.label} to ${formatAddress(h.to)}`;
 
 function cutSentences(frame: Frame): string[] {
   const has = (a: Address, b: Address): boolean => frame.cuts.some(([from, to]) => from === a && to === b);

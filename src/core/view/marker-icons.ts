@@ -4,7 +4,7 @@ import type { TimelineMarker } from '../narration/described-event.ts';
 
 export type MarkerKind = TimelineMarker['kind'];
 /** Name of a CSS color token. */
-export type MarkerColorToken = 'bad' | 'warn' | 'ok' | 'ink-2';
+type MarkerColorToken = 'bad' | 'warn' | 'ok' | 'ink-2';
 
 export interface MarkerIconShape {
   readonly d: string;

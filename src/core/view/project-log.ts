@@ -8,7 +8,7 @@ import { type ChosenValueLookup, protocolViewOf } from './protocol-view.ts';
 export const MAX_VISIBLE_SLOTS = 200;
 
 /** Number of slots shown on a node card. */
-export const STRIP_SLOTS = 9;
+const STRIP_SLOTS = 9;
 
 /** The range of slots to show. A null `firstSlot` follows the end of the log. */
 export interface LogViewport {

@@ -25,7 +25,7 @@ export interface EngineHost {
   readonly receive: (message: unknown) => void;
 }
 
-export interface EngineDeps {
+interface EngineDeps {
   /** Opens the library of stored runs. Storage always uses the current implementation. */
   readonly openLibrary: (home: string) => RunLibrary;
   /** Posts a message to the page. */

@@ -14,7 +14,7 @@ import type { RunRecorder } from './recorder.ts';
 import { RejectedError } from './rejected-error.ts';
 import { TimeTrackBuilder, type BranchTimeTrack } from './time-track.ts';
 
-export const READ_ONLY_MESSAGE = 'The run is open in another tab. Here it can be looked at, and nothing can be changed.';
+const READ_ONLY_MESSAGE = 'The run is open in another tab. Here it can be looked at, and nothing can be changed.';
 
 /** Forwards timeline events to the time track and, once one is attached, to the recorder. */
 export class RunObserver implements TimelineObserver {

@@ -16,7 +16,7 @@ export interface SpaceTimeQuery {
 }
 
 /** Maximum events replayed for one range. At most `MAX_EVENTS_BEFORE` of them precede `about`. */
-export const MAX_SPACE_TIME_EVENTS = 8000;
+const MAX_SPACE_TIME_EVENTS = 8000;
 const MAX_EVENTS_BEFORE = 5000;
 const EVENTS_PER_YIELD = 200;
 

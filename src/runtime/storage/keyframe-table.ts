@@ -32,7 +32,7 @@ export interface KeyframeTableChange {
 export type KeyframeKey = readonly [branch: number, event: EventNumber];
 
 /** The keyframe data loaded when a run is opened. */
-export interface LatestKeyframes {
+interface LatestKeyframes {
   readonly facts: readonly PersistedBranchFacts[];
   /** The keyframes that `facts` refer to. */
   readonly latest: readonly PersistedKeyframe[];

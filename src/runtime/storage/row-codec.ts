@@ -22,7 +22,7 @@ export function encodeStoredRow(node: number, after: Lsn, row: DiskRow): StoredR
 }
 
 /** Placeholder that keeps an unreadable row's position in the log for D7. Its record has no effect on promises or votes. */
-export const makeUnreadableRow = (lsn: Lsn): DiskRow => ({
+const makeUnreadableRow = (lsn: Lsn): DiskRow => ({
   lsn,
   record: { type: 'promise', ballot: NO_BALLOT, commitIndex: 0 },
   flaw: 'damaged',

@@ -4,7 +4,7 @@ import { CircleAlert, Info, TriangleAlert, X } from 'lucide-react';
 import { Button, IconButton } from './Button.tsx';
 import './notices.css';
 
-export interface NoticeCardData {
+interface NoticeCardData {
   readonly id: string;
   readonly tone: 'info' | 'warning' | 'error';
   readonly title: string;
@@ -46,7 +46,7 @@ interface NoticeCardProps {
   readonly onDismiss?: (() => void) | undefined;
 }
 
-export function NoticeCard({ notice, autoDismiss = false, onDismiss }: NoticeCardProps) {
+function NoticeCard({ notice, autoDismiss = false, onDismiss }: NoticeCardProps) {
   const { tone, title, text, action } = notice;
   const [expanded, setExpanded] = useState(false);
   // Keep the latest callback in a ref, so that a new callback does not restart the timer.

@@ -25,13 +25,13 @@ const MIN_PORTRAIT_DESKTOP_REM = 80;
 /** Just above 96 rem, the width of a 1920 px window in presenter mode. */
 const MIN_WIDE_WIDTH_REM = 100;
 
-export function layoutModeForSize(width: number, height: number): LayoutMode {
+function layoutModeForSize(width: number, height: number): LayoutMode {
   if (height > width && width < MIN_PORTRAIT_DESKTOP_REM) return width < MIN_TABLET_WIDTH_REM ? 'phone' : 'tablet';
   if (width < MIN_DESKTOP_SIZE_REM.width || height < MIN_DESKTOP_SIZE_REM.height) return 'phone';
   return width < MIN_WIDE_WIDTH_REM ? 'desk' : 'wide';
 }
 
-export function phoneLayoutForSize(width: number, height: number): PhoneLayout {
+function phoneLayoutForSize(width: number, height: number): PhoneLayout {
   if (width >= height && width >= MIN_LANDSCAPE_WIDTH_REM) return 'lying';
   return height < MIN_PORTRAIT_HEIGHT_REM ? 'low' : 'upright';
 }

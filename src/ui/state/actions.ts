@@ -217,7 +217,7 @@ export async function removeBranch(branch: number): Promise<void> {
     action: { label: 'Have it back', run: () => void restoreBranches() },
   });
 }
-export async function restoreBranches(): Promise<void> {
+async function restoreBranches(): Promise<void> {
   await tryWithNotice('The branch is not there again', () => engine.request('restore-branches'));
 }
 /** Switches to a branch and seeks to just after `event`. */

@@ -31,7 +31,7 @@ export interface FrameImageOptions {
 }
 
 /** Smallest image size that fits all content. */
-export const MIN_IMAGE_SIZE = { width: 800, height: 450 } as const;
+const MIN_IMAGE_SIZE = { width: 800, height: 450 } as const;
 /** Default image size: a 16:9 slide. */
 export const SLIDE_SIZE = { width: 1280, height: 720 } as const;
 

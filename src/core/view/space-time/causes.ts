@@ -11,7 +11,7 @@ export interface CausalPast {
   readonly earlier: readonly EventNumber[];
 }
 
-export const EMPTY_CAUSAL_PAST: CausalPast = { events: new Set(), flights: new Set(), waits: [], earlier: [] };
+const EMPTY_CAUSAL_PAST: CausalPast = { events: new Set(), flights: new Set(), waits: [], earlier: [] };
 
 /** Returns the event and all its transitive causes. */
 export function findCausalPast(
@@ -44,7 +44,7 @@ export function findCausalPast(
 }
 
 /** Returns the message and all its transitive causes. A message sent before the time range has no known causes. */
-export function findFlightCausalPast(s: Pick<SpaceTimeData, 'events' | 'flights' | 'first'>, flight: PastFlight): CausalPast {
+function findFlightCausalPast(s: Pick<SpaceTimeData, 'events' | 'flights' | 'first'>, flight: PastFlight): CausalPast {
   const past = flight.sentBy === null ? EMPTY_CAUSAL_PAST : findCausalPast(s, flight.sentBy);
   const end = flight.endedBy === null ? [] : [flight.endedBy];
   return { ...past, events: new Set([...past.events, ...end]), flights: new Set([...past.flights, flight.id]) };

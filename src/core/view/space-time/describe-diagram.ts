@@ -34,7 +34,7 @@ function describeOutcome(f: PastFlight): string {
   }
 }
 
-export const describePastSync = (s: PastSync): string => {
+const describePastSync = (s: PastSync): string => {
   const rows = plural(s.rows, 'record');
   const held = s.held === 0 ? '' : `; ${plural(s.held, 'message waited', 'messages waited')} for it`;
   if (s.end === 'lost')

@@ -121,20 +121,17 @@ function drawLaneNames(pen: DrawingPen, scene: DiagramScene): void {
 }
 
 /** Above this many visible messages, icons shrink and labels are hidden. Above `MAX_FLIGHTS_WITH_ICONS`, icons are hidden too. */
-export const MAX_LABELED_FLIGHTS = 140;
+const MAX_LABELED_FLIGHTS = 140;
 const MAX_FLIGHTS_WITH_ICONS = 420;
 const HEARTBEAT_ALPHA = 0.45;
 
-export interface VisibleFlight {
+interface VisibleFlight {
   readonly flight: PastFlight;
   /** The message's line, up to its arrival or loss. */
   readonly way: FlightSegment;
 }
 
-export function findVisibleFlights(
-  { data: stretch, layout, view, heartbeats, highlight }: DiagramScene,
-  axis: DiagramTimeAxis,
-): VisibleFlight[] {
+function findVisibleFlights({ data: stretch, layout, view, heartbeats, highlight }: DiagramScene, axis: DiagramTimeAxis): VisibleFlight[] {
   const visibleFlights: VisibleFlight[] = [];
   for (const flight of stretch.flights) {
     if (flight.endsAt < axis.from || flight.sentAt > axis.to) continue;
@@ -145,7 +142,7 @@ export function findVisibleFlights(
   return visibleFlights;
 }
 
-export function drawFlightLines(pen: DrawingPen, scene: DiagramScene, visibleFlights: readonly VisibleFlight[]): void {
+function drawFlightLines(pen: DrawingPen, scene: DiagramScene, visibleFlights: readonly VisibleFlight[]): void {
   const batches = new Map<string, { readonly points: number[]; readonly of: PastFlight; readonly isLit: boolean }>();
   for (const { flight: f, way } of visibleFlights) {
     const isHighlighted = scene.highlight.flights.has(f.id);
@@ -175,7 +172,7 @@ function lineStyleOf(
 }
 
 /** Draws icons for the messages sent by the playhead time (`sent`), or for those sent later. */
-export function drawFlightIcons(pen: DrawingPen, scene: DiagramScene, visibleFlights: readonly VisibleFlight[], sent: boolean): void {
+function drawFlightIcons(pen: DrawingPen, scene: DiagramScene, visibleFlights: readonly VisibleFlight[], sent: boolean): void {
   const flightCount = visibleFlights.filter(({ flight }) => flight.shape !== 'heartbeat').length;
   const r = scene.layout.unit * (flightCount <= MAX_LABELED_FLIGHTS ? 0.4 : 0.27);
   for (const { flight: f, way } of visibleFlights) {
@@ -237,7 +234,7 @@ interface LabelBox {
   readonly width: number;
 }
 
-export function drawFlightLabels(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis): void {
+function drawFlightLabels(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis): void {
   const { layout, colors, highlight, now } = scene;
   const size = diagramLabelSize(layout);
   const visibleLabels = labelsInView(scene, axis);

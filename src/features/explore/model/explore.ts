@@ -43,7 +43,7 @@ export interface ExplorationResult {
 const MAX_REPLAYS = 30;
 
 /** Which state space reductions are enabled. Only tests disable them. */
-export interface StateSpaceReductions {
+interface StateSpaceReductions {
   readonly order: boolean;
   readonly spent: boolean;
 }

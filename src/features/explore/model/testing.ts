@@ -12,11 +12,7 @@ export interface ExplorerTestCase {
 }
 
 /** Prepares an exploration from the scenario's opening state. */
-export function prepareFromScenario(
-  scenario: string,
-  bounds: Partial<ExplorationBounds>,
-  condition: string | null = null,
-): PreparedExploration {
+function prepareFromScenario(scenario: string, bounds: Partial<ExplorationBounds>, condition: string | null = null): PreparedExploration {
   const opened = openScenario(scenario);
   if (!opened.ok) throw new Error(opened.error);
   const { header, journal, startEvent: event } = opened.value;

@@ -6,7 +6,7 @@ import type { VideoFormat } from '../model/video-timing.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { VectorImage } from '../../../core/view/picture/to-svg.ts';
 
-export interface ExportImageStyle {
+interface ExportImageStyle {
   readonly theme: 'light' | 'dark';
   /** Whether to draw the log grid next to the stage. */
   readonly log: boolean;
@@ -25,7 +25,7 @@ export interface ImageExportJob extends ExportImageStyle {
 }
 
 /** Converts an image that the page has already drawn to a file. */
-export interface PrerenderedImageJob {
+interface PrerenderedImageJob {
   readonly kind: 'drawn';
   readonly as: 'svg' | 'png';
   readonly scale: number;
@@ -79,7 +79,7 @@ export interface TextExportJob {
 }
 
 /** Exports the run and its bookmarks as lesson text. */
-export interface LessonExportJob {
+interface LessonExportJob {
   readonly kind: 'lesson';
 }
 

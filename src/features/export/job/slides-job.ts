@@ -63,7 +63,7 @@ function countSlides(walk: RunCursor, job: MessageSlidesJob, report: ProgressCal
 const isShownMessage = (f: AnyFlight): boolean => f.from !== f.to && !isHeartbeat(f.message);
 
 /** Returns whether an event gets a slide. Heartbeats and messages from a node to itself are skipped. */
-export function isSlideEvent(record: AnyEventRecord, messages: MessageSlidesJob['messages']): boolean {
+function isSlideEvent(record: AnyEventRecord, messages: MessageSlidesJob['messages']): boolean {
   const { happening: h } = record;
   const waits = record.worldNotes.some((n) => n.kind === 'deferred' || n.kind === 'busy');
   const arrives = h.kind === 'deliver' && isShownMessage(h.flight) && !waits;

@@ -13,7 +13,7 @@ export const blobSource = (blob: Blob): ByteSource => ({
   read: async (offset, length) => new Uint8Array(await blob.slice(offset, offset + length).arrayBuffer()),
 });
 
-export interface ZipArchiveEntry {
+interface ZipArchiveEntry {
   /** The path inside the archive, with forward slashes. */
   readonly path: string;
   readonly source: ByteSource;

@@ -4,7 +4,7 @@ import { PROJECTOR_HASH } from '../../../ui/state/standalone.ts';
 import { appBasePath } from '../../../ui/state/tab-state.ts';
 
 /** Returns null if the browser blocks the popup. An existing projector window is reused. */
-export function openProjector(): Window | null {
+function openProjector(): Window | null {
   const url = new URL(location.href);
   url.hash = PROJECTOR_HASH;
   const opened = window.open(url, `synod ${appBasePath()} projector`, 'popup,width=1280,height=720');

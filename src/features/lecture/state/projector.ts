@@ -24,7 +24,7 @@ export type FromProjectorMessage =
   /** The latest frame has been painted. */
   { readonly painted: true } | { readonly key: Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey' | 'repeat'> };
 
-export type ProjectorUiState = Pick<UiState, 'selection' | 'hoverCommand' | 'hoverFlight' | 'theme'>;
+type ProjectorUiState = Pick<UiState, 'selection' | 'hoverCommand' | 'hoverFlight' | 'theme'>;
 
 /** Projector window status. 'blocked': the browser blocked the popup. 'closed': the user closed the window. */
 export const useProjector = create<{ readonly state: 'none' | 'opening' | 'open' | 'blocked' | 'closed' }>()(() => ({ state: 'none' }));

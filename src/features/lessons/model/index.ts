@@ -4,7 +4,7 @@ import type { Lesson } from './lesson.ts';
 import { parseLesson } from './parse-lesson.ts';
 import { LESSON_TEXTS } from './texts.ts';
 
-export type { Lesson, LessonAction, LessonStop, LessonHighlight, LessonOption, LessonQuestion, LessonTask } from './lesson.ts';
+export type { Lesson, LessonStop, LessonQuestion } from './lesson.ts';
 export { estimateLessonMinutes } from './duration.ts';
 export { inlineToPlainText } from '../../../core/markdown/markup.ts';
 export { optionDisplayOrder } from './option-order.ts';

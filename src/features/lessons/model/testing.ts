@@ -50,7 +50,7 @@ export function runLessonToStop(lesson: Lesson, stop: number): RunAtStop {
 const QUANTITY_PATTERN = /\d (a second|answers|commands|messages|records|slots|syncs|votes)\b/;
 
 /** Returns the sentences in a stop's prose and question that make checkable claims about the run. */
-export function extractClaims(stop: LessonStop): string[] {
+function extractClaims(stop: LessonStop): string[] {
   const texts = [...stop.prose, ...(stop.question === null ? [] : [stop.question.ask])].map(inlineToPlainText);
   return texts
     .flatMap((t) => t.split(/(?<=[.?]) (?=[A-Z]|n\d|[a-z]=)/))

@@ -18,7 +18,7 @@ import { currentStopScenario, tryOpenLessonStop, useLesson } from './player.ts';
 export { doc as HOW_TO_WRITE };
 
 /** The example lesson from the authoring guide. */
-export const EXAMPLE_LESSON_TEXT = withEngineField(extractExampleLesson(doc));
+const EXAMPLE_LESSON_TEXT = withEngineField(extractExampleLesson(doc));
 
 export function openLessonEditor(id: string): void {
   useUiState.setState((c) => {

@@ -59,7 +59,7 @@ function restoreLessonState(): LessonState {
 export function findLessonById(id: string): Lesson | null {
   return LESSONS.find((l) => l.id === id) ?? parseUserLesson(id)?.lesson ?? null;
 }
-export function lessonProgressOf(id: string): LessonProgress {
+function lessonProgressOf(id: string): LessonProgress {
   return useUiState.getState().lessons[id] ?? EMPTY_LESSON_PROGRESS;
 }
 

@@ -42,7 +42,7 @@ interface RoleDescriptions {
   readonly learner: string;
 }
 
-export function describePaxosRoles({ status, role, ballot, promised }: NodeFrame, cell: CellFrame | undefined): RoleDescriptions {
+function describePaxosRoles({ status, role, ballot, promised }: NodeFrame, cell: CellFrame | undefined): RoleDescriptions {
   if (status === 'crashed') return { proposer: '', acceptor: 'down', learner: '' };
   const vote = cell === undefined || cell.ballot === null || cell.text === '' ? '' : `voted ${cell.text} in ${cell.ballot.text}`;
   const promise = promised === null ? '' : `promised ${promised.text}`;

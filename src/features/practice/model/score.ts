@@ -1,7 +1,7 @@
 // Counts a student's first attempts per rule, to recommend what to practice.
 import { applicableQuestions, type PracticeMistake, type PracticeAnswers, type PracticeQuestion } from './decision.ts';
 
-export interface RuleScore {
+interface RuleScore {
   readonly right: number;
   readonly wrong: number;
 }

@@ -24,5 +24,5 @@ export const PRACTICE_RULE_LABELS: Readonly<Record<string, string>> = {
   S2: 'commands that come twice',
 };
 
-export const formatRuleLabel = (code: string): string => `${PRACTICE_RULE_LABELS[code] ?? 'a rule'} (${code})`;
+const formatRuleLabel = (code: string): string => `${PRACTICE_RULE_LABELS[code] ?? 'a rule'} (${code})`;
 export const formatRuleLabels = (codes: readonly string[]): string => joinWords(codes.map(formatRuleLabel));

@@ -8,7 +8,7 @@ const DAY_AND_YEAR = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: '
 const CLOCK = new Intl.DateTimeFormat('en-GB', { hour: '2-digit', minute: '2-digit' });
 
 /** Formats a date relative to `now`: `today, 14:05`, `yesterday, 9:30`, `3 December` or `3 December 2025`. */
-export function formatRelativeDay(millis: number, now: number): string {
+function formatRelativeDay(millis: number, now: number): string {
   const [then, today] = [new Date(millis), new Date(now)];
   const yesterday = new Date(now);
   yesterday.setDate(today.getDate() - 1);

@@ -41,7 +41,7 @@ const messages = ({ phase1, phase2 }: SweepPoint): number | null => (phase1 === 
 const modelMessages = ({ model }: SweepPoint): number | null =>
   model.phase1 === null || model.phase2 === null ? null : model.phase1 + model.phase2;
 
-export const sweepMetrics = (t: ProtocolTexts): readonly MetricSpec[] => [
+const sweepMetrics = (t: ProtocolTexts): readonly MetricSpec[] => [
   { id: 'throughput', title: 'Answers per second', of: (p) => p.perSecond, model: (p) => p.model.perSecond, format: formatRate },
   { id: 'messages', title: 'Messages per command', of: messages, model: modelMessages, format: formatRate },
   { id: 'p50', title: 'Latency, half within', of: (p) => p.p50Micros, model: (p) => p.model.latencyMicros, format: formatLatency },

@@ -12,7 +12,7 @@ import { applyRoleMapping, withSwappedRole, withSubstituteNode, type NodeRoleMap
 import type { WhatIfStep } from './what-if-script.ts';
 
 /** An action that was performed in the alternative run. */
-export interface PerformedAction {
+interface PerformedAction {
   /** The action's index in the script. */
   readonly step: number;
   readonly event: EventNumber;
@@ -20,7 +20,7 @@ export interface PerformedAction {
 }
 
 /** An action that could not be performed, with the reason. */
-export interface UnperformedAction {
+interface UnperformedAction {
   readonly step: number;
   readonly why: string;
 }

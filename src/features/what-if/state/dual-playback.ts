@@ -74,12 +74,12 @@ export function receiveFramePair(pair: FramePair): void {
   if (next !== null) requestFrames(next);
 }
 
-export function dualPlayheadTime(): Micros {
+function dualPlayheadTime(): Micros {
   const { playing, speed, until } = useDualPlayback.getState();
   return playing ? Math.min(until, playhead.at + (performance.now() - playhead.since) * MICROS_PER_MILLI * speed) : playhead.at;
 }
 
-export function playBothRuns(): void {
+function playBothRuns(): void {
   const { until, playing } = useDualPlayback.getState();
   if (playing || provider.last === null) return;
   // Restart from the beginning when at the end.
@@ -90,7 +90,7 @@ export function playBothRuns(): void {
   requestAnimationFrame(onAnimationFrame);
 }
 
-export function pauseBothRuns(): void {
+function pauseBothRuns(): void {
   playhead.at = dualPlayheadTime();
   useDualPlayback.setState({ playing: false });
   paint();

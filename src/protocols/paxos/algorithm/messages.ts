@@ -40,7 +40,7 @@ export interface PreVoteReply {
   readonly promised: Ballot;
 }
 /** E7, H3: a reachability check. */
-export interface Probe {
+interface Probe {
   readonly type: 'Probe';
 }
 export interface ProbeReply {
@@ -117,7 +117,7 @@ export interface InstallCheckpoint {
   readonly type: 'InstallCheckpoint';
   readonly checkpoint: Checkpoint;
 }
-export interface InstalledMessage {
+interface InstalledMessage {
   readonly type: 'Installed';
   readonly index: Slot;
 }
@@ -127,7 +127,7 @@ export interface CheckpointAt {
   readonly ballot: Ballot;
   readonly index: Slot;
 }
-export interface CheckpointDone {
+interface CheckpointDone {
   readonly type: 'CheckpointDone';
   readonly index: Slot;
 }
@@ -138,7 +138,7 @@ export interface Truncate {
   readonly index: Slot;
 }
 /** Sent by a node to itself when its checkpoint is synced. */
-export interface CheckpointSaved {
+interface CheckpointSaved {
   readonly type: 'CheckpointSaved';
   readonly checkpoint: Checkpoint;
 }

@@ -12,7 +12,7 @@ import type { ProbeReply, PromiseMessage } from './messages.ts';
 import type { PaxosSettings } from './settings.ts';
 import type { CommonNodeState } from '../../common/node.ts';
 
-export type Role = 'follower' | 'candidate' | 'leader';
+type Role = 'follower' | 'candidate' | 'leader';
 
 /** Mutable; do not share. Copy with `cloneNode`. */
 export interface PaxosNode extends CommonNodeState {
@@ -130,7 +130,7 @@ export interface BallotElection {
   readonly replies: Map<NodeId, ProbeReply>;
 }
 
-export interface Candidacy {
+interface Candidacy {
   readonly ballot: Ballot;
   readonly firstSlot: Slot;
   readonly promises: Map<NodeId, PromiseMessage>;

@@ -91,7 +91,7 @@ function replay(records: Iterable<DiskRecord>): DiskReplayState {
 }
 
 /** Finishes a replay: discards the slots that the checkpoint covers and marks the chosen prefix. */
-export function endDiskReplay(recovered: DiskReplayState): void {
+function endDiskReplay(recovered: DiskReplayState): void {
   if (recovered.checkpoint !== null) {
     recovered.log.truncate(recovered.checkpoint.index);
     recovered.commitIndex = Math.max(recovered.commitIndex, recovered.checkpoint.index);

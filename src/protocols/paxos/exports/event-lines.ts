@@ -13,8 +13,8 @@ import { toExternalJson } from './external-json.ts';
 import type { ExportWriter } from '../../../core/trace/exports/writer.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
-export const EVENTS_FORMAT = 'synod-events';
-export const EVENTS_VERSION = 1;
+const EVENTS_FORMAT = 'synod-events';
+const EVENTS_VERSION = 1;
 
 export class EventLinesWriter implements ExportWriter<ExecutedEvent<MultiPaxos>> {
   private readonly header: RunHeader;

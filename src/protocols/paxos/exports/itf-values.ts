@@ -18,7 +18,7 @@ const record = (fields: Readonly<Record<string, string>>): string =>
     .join()}}`;
 
 /** The "no ballot" value, -1, as in Lamport's specification. */
-export const ITF_NO_BALLOT = itfInt(-1);
+const ITF_NO_BALLOT = itfInt(-1);
 /** Encodes a ballot as the order-preserving integer `100 * round + node`. */
 export const itfBallot = (b: Ballot): string => (b.round === 0 ? ITF_NO_BALLOT : itfInt(100 * b.round + b.node));
 

@@ -11,7 +11,7 @@ import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 const CHECKPOINT_DEFAULTS = { topics: ['checkpoint', 'disk'], interest: 'routine' } as const;
 
 /** Formats a size as `312 bytes` or `4.5 KiB`. */
-export const formatByteSize = (bytes: number): string =>
+const formatByteSize = (bytes: number): string =>
   bytes < 1024 ? `${bytes} bytes` : `${formatInteger(Math.round(bytes / 102.4) / 10)} KiB`;
 
 export function describeCheckpoint([n]: NotesOfKind<'checkpoint'>, c: NarrationContext<MultiPaxos>): EventSentence | null {

@@ -71,7 +71,7 @@ export interface AppendedMessage {
   readonly index: Slot;
 }
 /** Sent by a server to itself when its snapshot is synced. */
-export interface SnapshotSaved {
+interface SnapshotSaved {
   readonly type: 'SnapshotSaved';
   readonly snapshot: RaftSnapshot;
 }

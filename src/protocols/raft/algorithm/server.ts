@@ -61,7 +61,7 @@ export interface RaftLeaderState {
 }
 
 /** RM6: a requested change that is not in the log yet. Immutable. */
-export interface RaftMembershipChange {
+interface RaftMembershipChange {
   readonly members: readonly NodeId[];
   /** The current catch-up round: its number, target index and start time. Null once the new servers have caught up. */
   readonly round: { readonly number: number; readonly goal: Slot; readonly since: Micros } | null;
@@ -101,7 +101,7 @@ export interface FollowerProgress {
   ackedAt: Micros;
 }
 
-export interface QueuedRaftRequest {
+interface QueuedRaftRequest {
   readonly client: ClientId;
   readonly session: SessionId;
   readonly sequence: number;

@@ -37,7 +37,7 @@ export interface StorageContractCase {
   readonly run: (subject: StoreUnderTest) => Promise<void>;
 }
 
-export const SAMPLE_SESSION_ID = '00000001-00000000000000aa';
+const SAMPLE_SESSION_ID = '00000001-00000000000000aa';
 
 export const promiseRow = (lsn: number, round: number): DiskRow => ({
   lsn,
@@ -118,7 +118,7 @@ export async function reopenAndLoad(subject: StoreUnderTest): Promise<LoadedRun>
   return found;
 }
 
-export const stringifyRun = (run: StoredRun): string =>
+const stringifyRun = (run: StoredRun): string =>
   JSON.stringify([
     run.session,
     pickAnnotations(run),

@@ -3,8 +3,8 @@ import { ok, errorResult, type Result } from '../../../base/result.ts';
 import type { Operation } from '../../../protocols/common/entry.ts';
 import type { ReadMode } from '../../../protocols/common/client-messages.ts';
 
-export const MAX_TYPED_KEY_LENGTH = 16;
-export const MAX_TYPED_VALUE_LENGTH = 64;
+const MAX_TYPED_KEY_LENGTH = 16;
+const MAX_TYPED_VALUE_LENGTH = 64;
 const MAX_VERSION = 1_000_000_000;
 
 export interface CommandFields {

@@ -6,7 +6,7 @@ import { engine } from '../../state/engine-client.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { EngineReplies } from '../../../runtime/host/protocol.ts';
 
-export const RECOVERY_PAGE_SIZE = 100;
+const RECOVERY_PAGE_SIZE = 100;
 
 export interface RecoveryPageState {
   readonly page: (EngineReplies['recovery'] & { readonly from: number }) | null;

@@ -4,12 +4,7 @@ import type { EventNumber, Micros } from '../../../base/units.ts';
 import type { EngineReplies } from '../../../runtime/host/protocol.ts';
 
 export type LoadedDiagramRange = NonNullable<EngineReplies['space-time']>;
-export type FetchDiagramRange = (want: {
-  from: Micros;
-  to: Micros;
-  about: Micros;
-  heartbeats: boolean;
-}) => Promise<EngineReplies['space-time']>;
+type FetchDiagramRange = (want: { from: Micros; to: Micros; about: Micros; heartbeats: boolean }) => Promise<EngineReplies['space-time']>;
 
 /** The visible time range of a run, and the run's latest event. */
 export interface NeededDiagramRange {

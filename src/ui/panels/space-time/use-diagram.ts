@@ -53,7 +53,7 @@ export function useDiagram(): DiagramHandles {
   return handles;
 }
 
-export function toDiagramSelection(selection: SelectedItem | null, hoverCommand: string): DiagramSelection {
+function toDiagramSelection(selection: SelectedItem | null, hoverCommand: string): DiagramSelection {
   return {
     event: selection?.kind === 'event' || selection?.kind === 'recovery' ? selection.event : null,
     flight: selection?.kind === 'flight' ? selection.flight : null,

@@ -28,7 +28,7 @@ function describeTimeLeft(millis: number | null): string {
 }
 
 /** Names the leader or explains why there is none, then lists any gaps, cut links and down nodes. */
-export function describeClusterState(frame: Frame): string {
+function describeClusterState(frame: Frame): string {
   const down = frame.nodes.filter((n) => n.status === 'crashed' || n.status === 'damaged');
   const { members, quorum } = getActiveMembership(frame);
   if (members.filter((n) => !down.includes(n)).length < quorum)

@@ -12,7 +12,7 @@ const SpeedTrack = lazyComponent(async () => (await import('./SpeedTrack.tsx')).
 /** Round speed values that the slider and the [ and ] keys snap to. */
 export const PLAYBACK_SPEEDS = [0.01, 0.02, 0.03, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100] as const;
 
-export function nearestSpeedIndex(speed: number): number {
+function nearestSpeedIndex(speed: number): number {
   const distance = (i: number): number => Math.abs(Math.log(PLAYBACK_SPEEDS[i]! / speed));
   return PLAYBACK_SPEEDS.reduce((best, _, i) => (distance(i) < distance(best) ? i : best), 0);
 }
