@@ -6,7 +6,7 @@ import { defineConfig } from 'vitest/config';
 import { licenseNoticePlugins } from './tools/license-notices.ts';
 import { offlinePlugin } from './tools/offline/build.ts';
 import { browserCheckPlugin, BROWSER_TARGETS } from './tools/browser-support.ts';
-import { NODE_ONLY_IMPORTS, standalonePagePlugin } from './tools/stand-alone/build.ts';
+import { NODE_ONLY_IMPORTS, standalonePagePlugin } from './tools/standalone/build.ts';
 
 const PAGE = ['src/{ui,app}/**/*.test.{ts,tsx}', 'src/features/*/{state,submissions,ui}/**/*.test.{ts,tsx}'];
 const TESTS = {

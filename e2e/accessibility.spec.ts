@@ -4,7 +4,7 @@ import { writeAnswersFile } from '../src/features/lessons/state/answers.ts';
 import { makeTestSubmission } from '../src/features/homework/job/submission-testing.ts';
 import { readGradingAssignment } from '../src/features/homework/job/load-assignment.ts';
 import { findAxeViolations } from '../tools/axe.ts';
-import { waitForStablePage } from '../tools/pictures/settle.ts';
+import { waitForStablePage } from '../tools/screenshots/settle.ts';
 import { dropFiles } from './drop-files.ts';
 import { CALM_SCENARIO, expect, test, type LabPage } from './lab.ts';
 

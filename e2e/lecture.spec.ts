@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
-import { waitForStablePage } from '../tools/pictures/settle.ts';
+import { waitForStablePage } from '../tools/screenshots/settle.ts';
 import { SAMPLE_CUES, prepareSampleLecture, LECTURE_SCENARIO } from './cues.ts';
 import { expect, test, watchErrors } from './lab.ts';
 

@@ -1,6 +1,6 @@
 // The space-time diagram: keyboard navigation, selection shared with the event list and stage, and accessibility.
 import { findAxeViolations } from '../tools/axe.ts';
-import { waitForStablePage } from '../tools/pictures/settle.ts';
+import { waitForStablePage } from '../tools/screenshots/settle.ts';
 import { CALM_SCENARIO, expect, test, findPageText } from './lab.ts';
 
 test('the diagram is opened, zoomed and navigated by keyboard, and all views share the selection', async ({ lab, page }) => {

@@ -8,9 +8,9 @@ import { fileURLToPath } from 'node:url';
 import { chromium } from '@playwright/test';
 import { readArgumentsOrExit } from '../src/cli/arguments.ts';
 import { requireBrowser } from './browser.mjs';
-import { selectScreenshotStates, parseScreenshotOptions, SCREENSHOT_USAGE, type ScreenshotOptions } from './pictures/command-line.ts';
-import { SCREENSHOT_STATES } from './pictures/states.ts';
-import { captureState, type CaptureResult, type CaptureOptions } from './pictures/capture.ts';
+import { selectScreenshotStates, parseScreenshotOptions, SCREENSHOT_USAGE, type ScreenshotOptions } from './screenshots/command-line.ts';
+import { SCREENSHOT_STATES } from './screenshots/states.ts';
+import { captureState, type CaptureResult, type CaptureOptions } from './screenshots/capture.ts';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
 const BASE = '/courses/paxos/';

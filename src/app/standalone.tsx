@@ -1,6 +1,6 @@
 // Entry point of the standalone page, which embeds the engine and a trace and stores nothing. The worker replays and verifies the trace,
 // then seeks to the requested event.
-import './alone-fonts.css';
+import './standalone-fonts.css';
 import { DEFAULT_SCENARIO } from '../core/scenario/worlds.ts';
 import { play } from '../ui/state/actions.ts';
 import { standalonePage, opensAsProjector } from '../ui/state/standalone.ts';

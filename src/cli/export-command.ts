@@ -2,7 +2,7 @@
 import type { TraceSource } from '../runtime/engines/engine.ts';
 import { looksLikeExternalLog, parseExternalLog } from '../core/trace/external-log.ts';
 import { drawExternalLogImage } from '../features/import-log/model/external-log-image.ts';
-import { toSvg } from '../core/view/picture/to-svg.ts';
+import { toSvg } from '../core/view/drawing/to-svg.ts';
 import { RejectedError } from '../runtime/host/rejected-error.ts';
 import { traceToLessonText } from '../features/export/job/lesson.ts';
 import { loadTraceOperations } from '../runtime/traces/load-trace-ops.ts';

@@ -1,7 +1,7 @@
 // `synod export --format svg`: replays a run to one event and draws it as the app's export does.
 import type { EventNumber } from '../base/units.ts';
 import type { RunCursor } from '../runtime/engines/engine.ts';
-import { renderFrameSvg } from '../core/view/picture/frame-image.ts';
+import { renderFrameSvg } from '../core/view/drawing/frame-image.ts';
 import { RejectedError } from '../runtime/host/rejected-error.ts';
 import type { ProgressReporter } from './progress-reporter.ts';
 

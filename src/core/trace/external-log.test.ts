@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { looksLikeExternalLog, parseExternalLog, type ExternalLog } from './external-log.ts';
 import { drawExternalLogImage } from '../../features/import-log/model/external-log-image.ts';
-import { toSvg } from '../view/picture/to-svg.ts';
+import { toSvg } from '../view/drawing/to-svg.ts';
 
 const EVENTS: readonly (readonly [says: string, clock: string])[] = [
   ['sends prepare 5', 'p1 {"p1":1}'],

@@ -1,4 +1,4 @@
-// Text, status and progress values of a node card. picture/card-shapes.ts draws them.
+// Text, status and progress values of a node card. core/view/drawing/card-shapes.ts draws them.
 import type { Micros } from '../../base/units.ts';
 import { textsOf } from '../../protocols/catalog.ts';
 import { elapsedFraction } from './flight-motion.ts';

@@ -1,4 +1,4 @@
-// Status tags on the top edge of a node card, most severe first. Computes only text and widths; picture/tag-shapes.ts draws them.
+// Status tags on the top edge of a node card, most severe first. Computes only text and widths; core/view/drawing/tag-shapes.ts draws them.
 import { formatDuration, plural } from '../../base/format.ts';
 import { textsOf } from '../../protocols/catalog.ts';
 import type { LeaseFrame, NodeFrame } from './frame.ts';

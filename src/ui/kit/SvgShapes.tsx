@@ -1,6 +1,6 @@
 // Renders shapes as SVG elements. Styles are presentation attributes, so any CSS rule, such as a hover style, overrides them.
 import type { ReactNode, RefCallback } from 'react';
-import type { AnimatedPart, ImageShape, ShapeStyle } from '../../core/view/picture/shapes.ts';
+import type { AnimatedPart, ImageShape, ShapeStyle } from '../../core/view/drawing/shapes.ts';
 
 /** Returns the ref through which a painter animates a part. Progress bars are then rendered at full width, for the painter to scale. */
 type AnimationRefs = (part: AnimatedPart) => RefCallback<SVGElement>;

@@ -3,8 +3,8 @@
 import { isClient } from '../../../base/units.ts';
 import { MARKER_ICONS, type MarkerKind, type MarkerIconShape } from '../marker-icons.ts';
 import type { DrawingPen } from '../pen.ts';
-import { nodeColor, type ThemeColors } from '../picture/colors.ts';
-import { estimateTextWidth } from '../picture/text-width.ts';
+import { nodeColor, type ThemeColors } from '../drawing/colors.ts';
+import { estimateTextWidth } from '../drawing/text-width.ts';
 import { candidateLabel } from './labels.ts';
 import { OPERATION_HALF_HEIGHT, type DiagramLane } from './layout.ts';
 import type { LearnedSlot, PastEvent, PastOperation, PastSync, NodeStateSpan } from './model.ts';

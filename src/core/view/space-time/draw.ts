@@ -3,8 +3,8 @@
 import { MARKER_ICONS } from '../marker-icons.ts';
 import { flightShapePath } from '../palette.ts';
 import type { DrawingPen } from '../pen.ts';
-import { nodeColor, ballotColor } from '../picture/colors.ts';
-import { estimateTextWidth } from '../picture/text-width.ts';
+import { nodeColor, ballotColor } from '../drawing/colors.ts';
+import { estimateTextWidth } from '../drawing/text-width.ts';
 import { formatTick, computeTimeTicks } from '../ticks.ts';
 import { drawLanes, drawEventMarkers, drawOperationLabels, drawCausalWaits } from './draw-lanes.ts';
 import { candidateLabel, diagramLabelSize } from './labels.ts';

@@ -1,6 +1,6 @@
 // Places message labels in the space-time diagram on their lines, between lanes and without overlap. A broadcast gets a single label.
 // Placement depends on the scale but not on the viewport, so labels stay put while panning.
-import { estimateTextWidth } from '../picture/text-width.ts';
+import { estimateTextWidth } from '../drawing/text-width.ts';
 import type { BallotFrame } from '../frame.ts';
 import { flightSegmentOf, type DiagramLayout, type DiagramLane } from './layout.ts';
 import type { PastFlight, SpaceTimeData } from './model.ts';

@@ -1,6 +1,6 @@
 // All inputs needed to draw the space-time diagram.
 import type { Micros } from '../../../base/units.ts';
-import type { ThemeColors } from '../picture/colors.ts';
+import type { ThemeColors } from '../drawing/colors.ts';
 import type { DiagramSelection, DiagramHighlight } from './causes.ts';
 import type { DiagramLabel } from './labels.ts';
 import { visibleTimeRange, timeToX, type DiagramLayout, type DiagramViewport } from './layout.ts';

@@ -4,7 +4,7 @@ import type { ExportId } from '../../../core/trace/exports/formats.ts';
 import type { Bookmark } from '../../../core/history/run-annotations.ts';
 import type { VideoFormat } from '../model/video-timing.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import type { VectorImage } from '../../../core/view/picture/to-svg.ts';
+import type { VectorImage } from '../../../core/view/drawing/to-svg.ts';
 
 interface ExportImageStyle {
   readonly theme: 'light' | 'dark';

@@ -1,6 +1,6 @@
 // Exports a single image as SVG or PNG.
-import { drawFrameImage, type FrameImageOptions } from '../../../core/view/picture/frame-image.ts';
-import { toSvg, type VectorImage } from '../../../core/view/picture/to-svg.ts';
+import { drawFrameImage, type FrameImageOptions } from '../../../core/view/drawing/frame-image.ts';
+import { toSvg, type VectorImage } from '../../../core/view/drawing/to-svg.ts';
 import type { ImageExportJob } from './export-types.ts';
 import { makeCanvas, paintImage } from './paint-shapes.ts';
 import type { ExportedFile } from './text-job.ts';

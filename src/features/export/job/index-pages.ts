@@ -1,7 +1,7 @@
 // Markdown and HTML index pages for a ZIP of slides. All user-written text is escaped.
 import { formatTime, type EventNumber, type Micros } from '../../../base/units.ts';
-import { THEME_COLORS, type ImageTheme } from '../../../core/view/picture/image-themes.ts';
-import { escapeXml } from '../../../core/view/picture/to-svg.ts';
+import { THEME_COLORS, type ImageTheme } from '../../../core/view/drawing/image-themes.ts';
+import { escapeXml } from '../../../core/view/drawing/to-svg.ts';
 
 export interface SlideIndexEntry {
   readonly name: string;

@@ -1,8 +1,8 @@
 import { plural } from '../../../base/format.ts';
 import type { ProgressCallback, RunCursor } from '../../../runtime/engines/engine.ts';
 import { makeCueStills } from '../model/video-timing.ts';
-import { drawCueSlide } from '../../../core/view/picture/cue-slide.ts';
-import type { VectorImage } from '../../../core/view/picture/to-svg.ts';
+import { drawCueSlide } from '../../../core/view/drawing/cue-slide.ts';
+import type { VectorImage } from '../../../core/view/drawing/to-svg.ts';
 import type { LectureSlidesJob } from './export-types.ts';
 import { RejectedError } from '../../../runtime/host/rejected-error.ts';
 import { PdfFile } from './pdf.ts';

@@ -3,7 +3,7 @@ import { plural } from '../../../base/format.ts';
 import { formatInteger } from '../../../base/units.ts';
 import type { ProgressCallback, RunCursor } from '../../../runtime/engines/engine.ts';
 import { MAX_VIDEO_FRAMES, countAnimatedFrames, makeCueStills, type VideoPlan } from '../model/video-timing.ts';
-import { drawCueSlide, type CueContent } from '../../../core/view/picture/cue-slide.ts';
+import { drawCueSlide, type CueContent } from '../../../core/view/drawing/cue-slide.ts';
 import type { VideoExportJob } from './export-types.ts';
 import { RejectedError } from '../../../runtime/host/rejected-error.ts';
 import type { FrameEncoderFactory } from './video-job.ts';

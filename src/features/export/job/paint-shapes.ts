@@ -1,6 +1,6 @@
 // Draws shapes on a canvas for raster exports, matching the SVG output. Fonts must be loaded first.
-import type { GroupShape, ImageShape, PathShape, RectShape, TextShape } from '../../../core/view/picture/shapes.ts';
-import { IMAGE_FONT_FAMILY, IMAGE_MONO_FONT_FAMILY, shapePathData, type VectorImage } from '../../../core/view/picture/to-svg.ts';
+import type { GroupShape, ImageShape, PathShape, RectShape, TextShape } from '../../../core/view/drawing/shapes.ts';
+import { IMAGE_FONT_FAMILY, IMAGE_MONO_FONT_FAMILY, shapePathData, type VectorImage } from '../../../core/view/drawing/to-svg.ts';
 
 export type ExportCanvas = OffscreenCanvas;
 type Context = OffscreenCanvasRenderingContext2D;

@@ -5,7 +5,7 @@ import type { ProgressCallback, RunCursor } from '../../../runtime/engines/engin
 import type { AnyFlight, AnyEventRecord } from '../../../core/sim/events.ts';
 import { isHeartbeat } from '../../../core/sim/messages/table.ts';
 import { MAX_SLIDE_IMAGES } from '../model/video-timing.ts';
-import { drawFrameImage } from '../../../core/view/picture/frame-image.ts';
+import { drawFrameImage } from '../../../core/view/drawing/frame-image.ts';
 import { formatInteger } from '../../../base/units.ts';
 import type { MessageSlidesJob } from './export-types.ts';
 import { RejectedError } from '../../../runtime/host/rejected-error.ts';

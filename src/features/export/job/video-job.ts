@@ -10,8 +10,8 @@ import {
   type VideoPlan,
 } from '../model/video-timing.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { drawFrameImage } from '../../../core/view/picture/frame-image.ts';
-import type { VectorImage } from '../../../core/view/picture/to-svg.ts';
+import { drawFrameImage } from '../../../core/view/drawing/frame-image.ts';
+import type { VectorImage } from '../../../core/view/drawing/to-svg.ts';
 import type { VideoExportJob } from './export-types.ts';
 import { RejectedError } from '../../../runtime/host/rejected-error.ts';
 import { makeCanvas, paintImage, type ExportCanvas } from './paint-shapes.ts';

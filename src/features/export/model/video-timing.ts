@@ -2,7 +2,7 @@
 // rendering starts.
 import type { Micros } from '../../../base/units.ts';
 import type { Bookmark } from '../../../core/history/run-annotations.ts';
-import type { CueContent } from '../../../core/view/picture/cue-slide.ts';
+import type { CueContent } from '../../../core/view/drawing/cue-slide.ts';
 
 export interface VideoPlan {
   readonly from: Micros;

@@ -5,7 +5,7 @@ import { updateExportOptions, useExportState } from '../state/export-state.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import { MAX_VIDEO_FRAMES, makeCueStills } from '../model/video-timing.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { drawCueSlide } from '../../../core/view/picture/cue-slide.ts';
+import { drawCueSlide } from '../../../core/view/drawing/cue-slide.ts';
 import { plural } from '../../../base/format.ts';
 import { formatInteger } from '../../../base/units.ts';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';

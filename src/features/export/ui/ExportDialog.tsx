@@ -7,7 +7,7 @@ import { updateExportOptions, startExport, startMainThreadExport, useExportState
 import { latestFrame, virtualNow } from '../../../ui/state/frame-source.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { drawFrameImage } from '../../../core/view/picture/frame-image.ts';
+import { drawFrameImage } from '../../../core/view/drawing/frame-image.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Switch } from '../../../ui/kit/ChoiceControls.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';

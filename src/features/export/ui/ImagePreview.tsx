@@ -1,6 +1,6 @@
 // Previews an image from the same shapes as the exported file.
 import { useId } from 'react';
-import { IMAGE_FONT_FAMILY, type VectorImage } from '../../../core/view/picture/to-svg.ts';
+import { IMAGE_FONT_FAMILY, type VectorImage } from '../../../core/view/drawing/to-svg.ts';
 import { SvgShapes } from '../../../ui/kit/SvgShapes.tsx';
 
 interface ImagePreviewProps {

@@ -1,6 +1,6 @@
 // Image export options: format, scale, theme and whether to include the log.
 import { updateExportOptions, useExportState } from '../state/export-state.ts';
-import { SLIDE_SIZE } from '../../../core/view/picture/frame-image.ts';
+import { SLIDE_SIZE } from '../../../core/view/drawing/frame-image.ts';
 import { formatInteger } from '../../../base/units.ts';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
 

@@ -4,7 +4,7 @@ import type { ExportDialogOptions } from '../state/export-state.ts';
 import type { Micros } from '../../../base/units.ts';
 import type { Bookmark } from '../../../core/history/run-annotations.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import type { VectorImage } from '../../../core/view/picture/to-svg.ts';
+import type { VectorImage } from '../../../core/view/drawing/to-svg.ts';
 import type { ExportJob } from '../job/export-types.ts';
 import type { EventRange } from './range.ts';
 

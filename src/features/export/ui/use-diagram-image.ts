@@ -5,8 +5,8 @@ import { useUiState } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { useExportState, type ExportDialogOptions } from '../state/export-state.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { drawDiagramImage } from '../../../core/view/picture/diagram-image.ts';
-import type { VectorImage } from '../../../core/view/picture/to-svg.ts';
+import { drawDiagramImage } from '../../../core/view/drawing/diagram-image.ts';
+import type { VectorImage } from '../../../core/view/drawing/to-svg.ts';
 import { initialDiagramRange } from '../../../core/view/space-time/layout.ts';
 import type { SpaceTimeData } from '../../../core/view/space-time/model.ts';
 

@@ -1,5 +1,5 @@
 // Page template for printed handouts: a self-contained HTML file laid out for A4 and Letter.
-import { escapeXml } from '../../../core/view/picture/to-svg.ts';
+import { escapeXml } from '../../../core/view/drawing/to-svg.ts';
 
 const STYLE = `
 @page { margin: 16mm; }

@@ -9,8 +9,8 @@ import {
 } from '../../../core/markdown/markup.ts';
 import { toBase64url } from '../../../core/trace/compression.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { drawFrameImage } from '../../../core/view/picture/frame-image.ts';
-import { escapeXml, toSvg } from '../../../core/view/picture/to-svg.ts';
+import { drawFrameImage } from '../../../core/view/drawing/frame-image.ts';
+import { escapeXml, toSvg } from '../../../core/view/drawing/to-svg.ts';
 
 const CELL_STYLE = 'border:1px solid #8b94a2;padding:0.2em 0.6em';
 /** Inline styles, because a Moodle question has no style sheet of its own. */

@@ -2,7 +2,7 @@
 // (question/format/xml/format.php, question/format.php) and are checked in moodle.test.ts.
 import type { Lesson, LessonStop, LessonOption, LessonQuestion } from '../../lessons/model/lesson.ts';
 import { rightAnswerOf } from '../../lessons/model/right-answer.ts';
-import { escapeXml } from '../../../core/view/picture/to-svg.ts';
+import { escapeXml } from '../../../core/view/drawing/to-svg.ts';
 import { lessonStopFrames } from './stop-frames.ts';
 import { renderInlineHtml, renderBlocksHtml, renderHandoutImage, renderRunInHtml, type HandoutImage } from './markup.ts';
 import { makeMoodleIdAllocator, type MoodleIdAllocator } from './moodle-ids.ts';

@@ -3,7 +3,7 @@ import type { Lesson, LessonStop, LessonQuestion } from '../../lessons/model/les
 import { estimateLessonMinutes } from '../../lessons/model/duration.ts';
 import { COURSE_QUESTIONS } from '../../lessons/model/questions.ts';
 import { rightAnswerOf } from '../../lessons/model/right-answer.ts';
-import { escapeXml } from '../../../core/view/picture/to-svg.ts';
+import { escapeXml } from '../../../core/view/drawing/to-svg.ts';
 import { renderInlineHtml, renderRunInHtml } from './markup.ts';
 import { generateHandoutPage } from './handout-page.ts';
 

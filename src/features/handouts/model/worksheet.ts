@@ -1,7 +1,7 @@
 // Printable worksheet. Each question gets its own page, because later text reveals the answers to earlier questions.
 import { optionDisplayOrder } from '../../lessons/model/option-order.ts';
 import type { Lesson, LessonStop, LessonQuestion } from '../../lessons/model/lesson.ts';
-import { escapeXml } from '../../../core/view/picture/to-svg.ts';
+import { escapeXml } from '../../../core/view/drawing/to-svg.ts';
 import { lessonStopFrames } from './stop-frames.ts';
 import { renderInlineHtml, renderBlocksHtml, renderHandoutImage } from './markup.ts';
 import { generateHandoutPage } from './handout-page.ts';

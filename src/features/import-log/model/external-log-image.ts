@@ -1,10 +1,10 @@
 // Draws an external program's log as a space-time diagram: one vertical line per host, time running downward, an arrow per message, and
 // each event's description at the right.
 import type { ExternalLogEvent, ExternalLog } from '../../../core/trace/external-log.ts';
-import { THEME_COLORS, type ImageTheme } from '../../../core/view/picture/image-themes.ts';
-import type { ThemeColors } from '../../../core/view/picture/colors.ts';
-import { lineShape, pathShape, roundCoordinate, textShape, type ImageShape } from '../../../core/view/picture/shapes.ts';
-import type { VectorImage } from '../../../core/view/picture/to-svg.ts';
+import { THEME_COLORS, type ImageTheme } from '../../../core/view/drawing/image-themes.ts';
+import type { ThemeColors } from '../../../core/view/drawing/colors.ts';
+import { lineShape, pathShape, roundCoordinate, textShape, type ImageShape } from '../../../core/view/drawing/shapes.ts';
+import type { VectorImage } from '../../../core/view/drawing/to-svg.ts';
 
 const ROW_HEIGHT = 24;
 const HEADER_HEIGHT = 48;

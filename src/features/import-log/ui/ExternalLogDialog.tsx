@@ -7,7 +7,7 @@ import { downloadText } from '../../../ui/state/run-files.ts';
 import { useExternalLog } from '../state/external-log.ts';
 import type { ExternalLog } from '../../../core/trace/external-log.ts';
 import { drawExternalLogImage } from '../model/external-log-image.ts';
-import { toSvg } from '../../../core/view/picture/to-svg.ts';
+import { toSvg } from '../../../core/view/drawing/to-svg.ts';
 import { ImagePreview } from '../../export/ui/ImagePreview.tsx';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';

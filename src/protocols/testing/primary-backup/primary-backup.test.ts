@@ -25,7 +25,7 @@ const { makeWorld } = await import('../../../api/index.ts');
 const { Moment } = await import('../../../core/history/moment.ts');
 const { deserializeMoment, serializeMoment } = await import('../../../core/history/snapshot.ts');
 const { readTrace } = await import('../../../core/trace/trace-file.ts');
-const { renderFrameSvg } = await import('../../../core/view/picture/frame-image.ts');
+const { renderFrameSvg } = await import('../../../core/view/drawing/frame-image.ts');
 const { projectFrame } = await import('../../../core/view/project-frame.ts');
 const { decodeStoredRow, encodeStoredRow } = await import('../../../runtime/storage/row-codec.ts');
 

@@ -3,7 +3,7 @@
 import type { Micros } from '../../../base/units.ts';
 import { requestRepaint } from '../../state/frame-source.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import type { ThemeColors } from '../../../core/view/picture/colors.ts';
+import type { ThemeColors } from '../../../core/view/drawing/colors.ts';
 import { computeHighlight, type DiagramSelection, type DiagramHighlight } from '../../../core/view/space-time/causes.ts';
 import { drawSpaceTime } from '../../../core/view/space-time/draw.ts';
 import { placeDiagramLabels, type DiagramLabel } from '../../../core/view/space-time/labels.ts';

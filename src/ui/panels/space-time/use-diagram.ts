@@ -4,7 +4,7 @@ import { useUiState, type UiState, type SelectedItem } from '../../state/ui-stat
 import { engine } from '../../state/engine-client.ts';
 import { requestRepaint, onPaint } from '../../state/frame-source.ts';
 import { useRunState } from '../../state/run-state.ts';
-import type { ThemeColors } from '../../../core/view/picture/colors.ts';
+import type { ThemeColors } from '../../../core/view/drawing/colors.ts';
 import type { DiagramSelection } from '../../../core/view/space-time/causes.ts';
 import { readThemeColors } from './theme-colors.ts';
 import { DiagramController, type DiagramPlayback, type DiagramOptions } from './diagram-controller.ts';

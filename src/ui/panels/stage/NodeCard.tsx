@@ -1,8 +1,8 @@
 // A selectable node on the stage.
 import { describeNodeFrame, summarizeNode } from '../../../core/view/describe-stage.ts';
 import type { NodeFrame } from '../../../core/view/frame.ts';
-import { drawNodeCard } from '../../../core/view/picture/card-shapes.ts';
-import type { StageContext } from '../../../core/view/picture/stage-context.ts';
+import { drawNodeCard } from '../../../core/view/drawing/card-shapes.ts';
+import type { StageContext } from '../../../core/view/drawing/stage-context.ts';
 import { SvgShapes } from '../../kit/SvgShapes.tsx';
 import { animationRefs, type StageScene } from './scene.ts';
 

@@ -2,8 +2,8 @@
 import { describeClientFrame } from '../../../core/view/describe-stage.ts';
 import { isUnrelatedToHover } from '../../../core/view/flight-layout.ts';
 import type { FlightFrame } from '../../../core/view/frame.ts';
-import { drawClientCard, drawClientOverflow, visibleClients } from '../../../core/view/picture/client-shapes.ts';
-import type { StageContext } from '../../../core/view/picture/stage-context.ts';
+import { drawClientCard, drawClientOverflow, visibleClients } from '../../../core/view/drawing/client-shapes.ts';
+import type { StageContext } from '../../../core/view/drawing/stage-context.ts';
 import { SvgShapes } from '../../kit/SvgShapes.tsx';
 import { animationRefs, type StageScene } from './scene.ts';
 

@@ -1,6 +1,6 @@
 // State shared by React and the stage's painters: the layout, the animated elements and the highlights. React writes it and painters read
 // it. Frames come from the frame source instead.
-import type { AnimatedPart } from '../../../core/view/picture/shapes.ts';
+import type { AnimatedPart } from '../../../core/view/drawing/shapes.ts';
 import type { FrameSource } from '../../state/frame-source.ts';
 import type { StageLayout } from '../../../core/view/stage-layout.ts';
 

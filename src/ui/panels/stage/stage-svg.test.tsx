@@ -4,9 +4,9 @@ import { afterEach, expect, it } from 'vitest';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import { makePaxosWorld } from '../../../protocols/paxos/simulation/paxos-world.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { THEME_COLORS } from '../../../core/view/picture/image-themes.ts';
-import { drawStageShapes } from '../../../core/view/picture/stage-shapes.ts';
-import { toSvg } from '../../../core/view/picture/to-svg.ts';
+import { THEME_COLORS } from '../../../core/view/drawing/image-themes.ts';
+import { drawStageShapes } from '../../../core/view/drawing/stage-shapes.ts';
+import { toSvg } from '../../../core/view/drawing/to-svg.ts';
 import { projectFrame } from '../../../core/view/project-frame.ts';
 import { StageSvg } from './StageSvg.tsx';
 
