@@ -69,7 +69,7 @@ function ViolationDetails({ violation, at }: { readonly violation: Violation; re
     ...(slot === null ? [] : [`${t.slot} ${slot}`]),
   ];
   return (
-    <section className="checks-broken" aria-label={`${invariant} does not hold`}>
+    <section className="kit-stack checks-broken" aria-label={`${invariant} does not hold`}>
       <h3>
         <OctagonAlert className="kit-icon" aria-hidden />
         {invariant} does not hold

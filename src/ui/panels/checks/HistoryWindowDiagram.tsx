@@ -3,7 +3,7 @@
 import { useRef } from 'react';
 import { formatTime } from '../../../base/units.ts';
 import { useRunState } from '../../state/run-state.ts';
-import type { TimelineMarker } from '../../../core/narration/described-event.ts';
+import type { MarkerKind } from '../../../core/view/marker-icons.ts';
 import type { NonlinearizableWindow, RunFrame } from '../../../runtime/host/protocol.ts';
 import { layoutMarkers, layoutLeaderSpans, describeMarkerGroup, type TimeToPixels } from '../timeline/layout.ts';
 import { MarkerIcon } from '../timeline/marker-icons.tsx';
@@ -12,19 +12,10 @@ import { currentProtocolTexts } from '../../state/protocol-texts.ts';
 import '../timeline/timeline.css';
 import { layoutOperationBars, formatOperationLabel, operationTimeRange, type OperationTimeRange } from './history-report.ts';
 
+/** Marker kinds that get a vertical line through the in-progress operations. */
+const MARKERS_WITH_LINE: readonly MarkerKind[] = ['power-failure', 'crash', 'cut', 'healed'];
 /** Marker kinds that may explain an incorrect response. */
-const RELEVANT_MARKERS: ReadonlySet<TimelineMarker['kind']> = new Set<TimelineMarker['kind']>([
-  'violation',
-  'power-failure',
-  'crash',
-  'restart',
-  'election',
-  'cut',
-  'healed',
-  'membership',
-]);
-/** Marker kinds that also get a vertical line through the in-progress operations. */
-const MARKERS_WITH_LINE: ReadonlySet<TimelineMarker['kind']> = new Set<TimelineMarker['kind']>(['power-failure', 'crash', 'cut', 'healed']);
+const RELEVANT_MARKERS: readonly MarkerKind[] = [...MARKERS_WITH_LINE, 'violation', 'restart', 'election', 'membership'];
 
 export function HistoryWindowDiagram({ window }: { readonly window: NonlinearizableWindow }) {
   const run = useRunState((s) => s.run);
@@ -56,16 +47,11 @@ interface RunContextProps {
 const isInRange = ({ from, until }: OperationTimeRange, at: number): boolean => at >= from && at <= until;
 
 function RunContext({ run, span, x, width, scale }: RunContextProps) {
-  const marks = layoutMarkers(
-    run.marks.filter((m) => RELEVANT_MARKERS.has(m.kind) && isInRange(span, m.at)),
-    x,
-    width,
-    scale,
-  );
+  const relevant = run.marks.filter((m) => RELEVANT_MARKERS.includes(m.kind) && isInRange(span, m.at));
   return (
     <>
       <div className="window-marks">
-        {marks.map((group) => (
+        {layoutMarkers(relevant, x, width, scale).map((group) => (
           <span
             key={group.mark.event}
             className="window-mark"
@@ -116,7 +102,7 @@ function OperationLanes({ window, span }: { readonly window: NonlinearizableWind
 
 function MarkerLines({ run, span, x }: { readonly run: RunFrame; readonly span: OperationTimeRange; readonly x: TimeToPixels }) {
   const now = useRunState((s) => s.frame?.at ?? null);
-  const lines = run.marks.filter((m) => MARKERS_WITH_LINE.has(m.kind) && isInRange(span, m.at));
+  const lines = run.marks.filter((m) => MARKERS_WITH_LINE.includes(m.kind) && isInRange(span, m.at));
   return (
     <>
       {lines.map((m) => (

@@ -5,11 +5,7 @@ import type { HistoryOperation, LinearizabilityReport, NonlinearizableWindow } f
 import { formatInteger, formatAddress, type Micros } from '../../../base/units.ts';
 import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
 
-export function classifyHistoryReport({
-  window,
-  undecided,
-  operations,
-}: LinearizabilityReport): 'linearizable' | 'not' | 'undecided' | 'empty' {
+export function classifyHistoryReport({ window, undecided, operations }: LinearizabilityReport): keyof typeof VERDICTS {
   if (window !== null) return 'not';
   if (undecided.length > 0) return 'undecided';
   return operations === 0 ? 'empty' : 'linearizable';

@@ -1,5 +1,5 @@
 // Form for sending a put, get, delete or compare-and-set to the presumed leader or a chosen node, with a list of recent commands.
-import { useState } from 'react';
+import { useState, type ChangeEvent } from 'react';
 import { Send } from 'lucide-react';
 import type { Operation } from '../../../protocols/common/entry.ts';
 import type { ReadMode } from '../../../protocols/common/client-messages.ts';
@@ -92,9 +92,13 @@ function Form() {
   };
   /** Hides the error of an empty field until the user has tried to submit. */
   const visibleError = (text: string, error: string): string => (text === '' && !submitted ? '' : error);
-  const hasError =
-    visibleError(fields.key, validateKey(fields.key)) !== '' ||
-    (fields.op !== 'get' && fields.op !== 'delete' && !parseCommandFields(fields).ok);
+  const fieldProps = (name: 'key' | 'value' | 'expect', validate: (text: string) => string) => ({
+    value: fields[name],
+    disabled: readOnly,
+    error: visibleError(fields[name], validate(fields[name])),
+    onChange: (e: ChangeEvent<HTMLInputElement>) => change({ [name]: e.target.value }),
+  });
+  const hasError = visibleError(fields.key, validateKey(fields.key)) !== '' || (needsValue(fields.op) && !parseCommandFields(fields).ok);
   return (
     <form
       className="kit-stack-loose command"
@@ -117,33 +121,9 @@ function Form() {
         }}
       />
       <div className="command-fields" data-op={fields.op} data-refused={hasError || undefined}>
-        <TextField
-          label="Key"
-          data-key-target="command"
-          value={fields.key}
-          disabled={readOnly}
-          error={visibleError(fields.key, validateKey(fields.key))}
-          onChange={(e) => change({ key: e.target.value })}
-        />
-        {needsValue(fields.op) && (
-          <TextField
-            label="Value"
-            value={fields.value}
-            disabled={readOnly}
-            error={visibleError(fields.value, validateValue(fields.value))}
-            onChange={(e) => change({ value: e.target.value })}
-          />
-        )}
-        {fields.op === 'cas' && (
-          <TextField
-            label="If version"
-            inputMode="numeric"
-            value={fields.expect}
-            disabled={readOnly}
-            error={visibleError(fields.expect, validateVersion(fields.expect))}
-            onChange={(e) => change({ expect: e.target.value })}
-          />
-        )}
+        <TextField label="Key" data-key-target="command" {...fieldProps('key', validateKey)} />
+        {needsValue(fields.op) && <TextField label="Value" {...fieldProps('value', validateValue)} />}
+        {fields.op === 'cas' && <TextField label="If version" inputMode="numeric" {...fieldProps('expect', validateVersion)} />}
       </div>
       {fields.op === 'get' && <ReadModeSelect mode={mode} disabled={readOnly} onChange={setMode} />}
       <div className="command-send">

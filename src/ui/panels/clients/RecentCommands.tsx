@@ -1,4 +1,3 @@
-// Lists the user's recent commands and their results.
 import { useEffect, useRef, useState } from 'react';
 import { Check, CircleDashed, Hourglass } from 'lucide-react';
 import { USER_CLIENT_ID } from '../../../base/units.ts';

@@ -13,7 +13,6 @@ export interface RecentCommand {
   /** Target node of the latest attempt, while the command is unanswered. */
   readonly to: number;
   readonly attempt: number;
-  /** Response text. */
   readonly answer: string;
   /** Read mode, if the read does not go through the log. */
   readonly mode?: ReadMode;

@@ -18,13 +18,8 @@ export interface CommandFields {
 export const needsValue = (op: Operation['op']): boolean => op === 'put' || op === 'cas';
 
 /** Returns an error message, or '' if the key is valid. */
-export function validateKey(key: string): string {
-  return validateText(key, MAX_TYPED_KEY_LENGTH, 'a key');
-}
-
-export function validateValue(value: string): string {
-  return validateText(value, MAX_TYPED_VALUE_LENGTH, 'a value');
-}
+export const validateKey = (key: string): string => validateText(key, MAX_TYPED_KEY_LENGTH, 'a key');
+export const validateValue = (value: string): string => validateText(value, MAX_TYPED_VALUE_LENGTH, 'a value');
 
 function validateText(text: string, maxLength: number, subject: string): string {
   if (text === '') return `Found nothing; expected ${subject} of 1 to ${maxLength} characters.`;

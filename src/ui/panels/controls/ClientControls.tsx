@@ -1,4 +1,3 @@
-// Controls for the client workload.
 import type { ConfigFieldName } from '../../../core/sim/config.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { unsectionedFields } from './field-values.ts';

@@ -115,7 +115,7 @@ function PerNodeLatency({ config, nodes, disabled }: PerNodeLatencyProps) {
         }}
       />
       {perNode && (
-        <div className="controls-nodes">
+        <div className="kit-stack controls-nodes">
           {syncs.map((s) => (
             <NodeSync key={s.node} {...s} common={config.syncMicros} disabled={disabled} />
           ))}

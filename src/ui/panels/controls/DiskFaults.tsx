@@ -40,7 +40,7 @@ function NodeDiskFaults({ frame, disabled }: { readonly frame: Frame; readonly d
               size="sm"
               variant={fault.look}
               disabled={disabled || fault.disabledReason !== ''}
-              onClick={() => void injectFault(fault, node.id)}
+              onClick={() => void FAULT_HANDLERS[fault.act](node.id)}
             >
               {fault.label}
             </Button>
@@ -61,7 +61,6 @@ const FAULT_HANDLERS: Readonly<Record<DiskFaultOption['act'], (node: NodeId) => 
   battery: failDiskBattery,
   lose: loseDisk,
 };
-const injectFault = ({ act }: DiskFaultOption, node: NodeId): Promise<void> => FAULT_HANDLERS[act](node);
 
 interface NodeProps {
   readonly node: NodeFrame;

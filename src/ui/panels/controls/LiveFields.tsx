@@ -6,15 +6,13 @@ import { LiveField } from './FieldControl.tsx';
 
 export const APPLIES_IMMEDIATELY_NOTE = 'changes act at once';
 
-export function LiveFields({
-  title,
-  fields,
-  children,
-}: {
+interface LiveFieldsProps {
   readonly title: string;
   readonly fields: readonly ConfigFieldName[];
   readonly children?: ReactNode;
-}) {
+}
+
+export function LiveFields({ title, fields, children }: LiveFieldsProps) {
   return (
     <Section title={title} note={APPLIES_IMMEDIATELY_NOTE}>
       {fields.map((name) => (

@@ -53,9 +53,6 @@ function MembershipForm({ frame, disabled }: { readonly frame: Frame; readonly d
   const selected = (edited ?? current).filter((m) => frame.nodes.some((n) => n.id === m));
   const error = validateMemberChange(selected, frame);
   const change = describePendingChange(frame);
-  const requestChange = (): void => {
-    void reconfigure(selected, policy);
-  };
   const toggle = (id: NodeId, on: boolean): void =>
     setEdited([...selected.filter((m) => m !== id), ...(on ? [id] : [])].sort((a, b) => a - b));
   return (
@@ -99,7 +96,13 @@ function MembershipForm({ frame, disabled }: { readonly frame: Frame; readonly d
         >
           Add a node
         </Button>
-        <Button size="sm" variant="primary" icon={UserCheck} disabled={disabled || error !== ''} onClick={requestChange}>
+        <Button
+          size="sm"
+          variant="primary"
+          icon={UserCheck}
+          disabled={disabled || error !== ''}
+          onClick={() => void reconfigure(selected, policy)}
+        >
           Change members
         </Button>
         {change !== '' && (
@@ -114,11 +117,7 @@ function MembershipForm({ frame, disabled }: { readonly frame: Frame; readonly d
         )}
       </div>
       <Status skipInitial className="kit-sentence" data-live={change !== '' || undefined}>
-        {change !== ''
-          ? change
-          : error !== ''
-            ? error
-            : `The leader is asked for ${formatMemberList(selected)}, in place of ${formatMemberList(current)}.`}
+        {change || error || `The leader is asked for ${formatMemberList(selected)}, in place of ${formatMemberList(current)}.`}
       </Status>
     </Section>
   );
@@ -136,7 +135,7 @@ function LostMembers({ frame, policy, disabled }: LostMembersProps) {
   const changing = describePendingChange(frame) !== '';
   const stuck = frame.leader === null || changing || frame.nodes.length >= MAX_NODES;
   return findLostMembers(frame).map((id) => (
-    <div key={id} className="controls-lost">
+    <div key={id} className="kit-stack controls-lost">
       <p>
         {formatAddress(id)} {helpOf(frame.config).lostDisk}, so it takes no part ({t.rules.lostDisk}). Everything {t.chosen} can be learned
         again{' '}

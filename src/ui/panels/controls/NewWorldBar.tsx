@@ -29,7 +29,7 @@ export function NewWorldBar() {
     if (opened.ok) clearWorldDraft();
   };
   return (
-    <div className="controls-new" data-broken={broken || undefined} role="region" aria-label="A new world">
+    <div className="kit-stack controls-new" data-broken={broken || undefined} role="region" aria-label="A new world">
       <p>
         <b>{broken ? 'A broken world' : 'A new world'}</b>: {changes.join('; ')}. Everything else stays as it is set now.{' '}
         {describeUnsafeQuorums(config)}
@@ -80,7 +80,7 @@ function ConfirmBrokenWorld({ open, config, onClose, onBegin }: ConfirmBrokenWor
         </>
       }
     >
-      <ul className="controls-off">
+      <ul className="kit-stack controls-off">
         {config.switches.map((name) => (
           <li key={name}>{describeSwitch(config.protocol, name)}</li>
         ))}

@@ -4,7 +4,8 @@ import { ArrowRight, Link2, Scissors } from 'lucide-react';
 import { formatAddress, type NodeId } from '../../../base/units.ts';
 import { sendInput } from '../../state/actions.ts';
 import { useRunState } from '../../state/run-state.ts';
-import { Button, IconButton } from '../../kit/Button.tsx';
+import { Button } from '../../kit/Button.tsx';
+import { ToolButton } from '../ToolButton.tsx';
 import { Select } from '../../kit/ChoiceControls.tsx';
 import { Section } from '../../kit/Panel.tsx';
 import { groupCutLinks } from './cuts.ts';
@@ -57,11 +58,9 @@ export function OneWayLinkControls() {
           {oneWay.map(([a, b]) => (
             <li key={`${a} ${b}`}>
               {formatAddress(a)} → {formatAddress(b)} is cut
-              <IconButton
+              <ToolButton
                 icon={Link2}
                 label={`Mend ${formatAddress(a)} to ${formatAddress(b)}`}
-                variant="quiet"
-                size="sm"
                 disabled={readOnly}
                 onClick={() => void sendInput({ kind: 'mend', from: a, to: b })}
               />

@@ -22,7 +22,6 @@ export function PartitionControls() {
 
 function PartitionEditor({ frame, disabled }: { readonly frame: Frame; readonly disabled: boolean }) {
   const nodes = frame.nodes.map((n) => n.id);
-  const members = currentMembers(frame);
   const [selected, setSelected] = useState<readonly NodeId[] | null>(null);
   const secondSide = (selected ?? findPartitionSides(frame.cuts, nodes)?.at(-1) ?? []).filter((n) => nodes.includes(n));
   const firstSide = nodes.filter((n) => !secondSide.includes(n));
@@ -36,24 +35,8 @@ function PartitionEditor({ frame, disabled }: { readonly frame: Frame; readonly 
         Press a node to move it to the other side. Cut, no message passes between the sides; clients still reach every node.
       </p>
       <div className="controls-sides">
-        <Side
-          title="One side"
-          nodes={firstSide}
-          members={members}
-          config={frame.config}
-          leader={leader}
-          disabled={disabled}
-          onMove={move}
-        />
-        <Side
-          title="The other"
-          nodes={secondSide}
-          members={members}
-          config={frame.config}
-          leader={leader}
-          disabled={disabled}
-          onMove={move}
-        />
+        <Side title="One side" nodes={firstSide} frame={frame} disabled={disabled} onMove={move} />
+        <Side title="The other" nodes={secondSide} frame={frame} disabled={disabled} onMove={move} />
       </div>
       <div className="kit-actions controls-quick">
         <Button size="sm" disabled={disabled || leader === null} onClick={() => leader !== null && setSelected([leader])}>
@@ -92,16 +75,15 @@ function minorityWith(leader: NodeId | null, nodes: readonly NodeId[]): readonly
 interface SideProps {
   readonly title: string;
   readonly nodes: readonly NodeId[];
-  readonly config: Frame['config'];
-  readonly members: readonly NodeId[];
-  readonly leader: NodeId | null;
+  readonly frame: Frame;
   readonly disabled: boolean;
   readonly onMove: (node: NodeId) => void;
 }
 
-function Side({ title, nodes, members, config, leader, disabled, onMove }: SideProps) {
+function Side({ title, nodes, frame, disabled, onMove }: SideProps) {
+  const members = currentMembers(frame);
   return (
-    <div className="controls-side" role="group" aria-label={title}>
+    <div className="kit-stack controls-side" role="group" aria-label={title}>
       <div className="controls-side-nodes">
         {nodes.map((n) => (
           <button
@@ -114,12 +96,14 @@ function Side({ title, nodes, members, config, leader, disabled, onMove }: SideP
             aria-label={`${formatAddress(n)}: move to the other side`}
           >
             {formatAddress(n)}
-            {n === leader && <span className="controls-node-role"> leads</span>}
+            {n === frame.leader?.node && <span className="controls-node-role"> leads</span>}
           </button>
         ))}
         {nodes.length === 0 && <span className="controls-side-empty">nobody</span>}
       </div>
-      <p>{nodes.length === 0 ? title : describeSideQuorum(nodes.filter((n) => members.includes(n)).length, members.length, config)}</p>
+      <p>
+        {nodes.length === 0 ? title : describeSideQuorum(nodes.filter((n) => members.includes(n)).length, members.length, frame.config)}
+      </p>
     </div>
   );
 }

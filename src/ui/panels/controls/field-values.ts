@@ -53,13 +53,9 @@ export function formatFieldNumber(name: ConfigFieldName, value: number): string 
 export function formatFieldValue(name: ConfigFieldName, value: FieldValue): string {
   if (typeof value === 'number') return formatFieldNumber(name, value);
   if (name === 'protocol') return textsOf({ protocol: value as ProtocolName }).title;
-  return typeof value === 'boolean'
-    ? value
-      ? 'on'
-      : 'off'
-    : choiceLabel(name, value)
-        .toLowerCase()
-        .replace(/,(?=\S)/g, ', ');
+  if (typeof value === 'boolean') return value ? 'on' : 'off';
+  const label = choiceLabel(name, value).toLowerCase();
+  return label.replace(/,(?=\S)/g, ', ');
 }
 
 interface ChoiceText {

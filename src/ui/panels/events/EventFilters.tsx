@@ -4,7 +4,8 @@ import { SlidersHorizontal, X } from 'lucide-react';
 import { formatAddress, type Address } from '../../../base/units.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import type { EventFilter } from '../../../runtime/host/protocol.ts';
-import { Button, IconButton } from '../../kit/Button.tsx';
+import { Button } from '../../kit/Button.tsx';
+import { ToolButton } from '../ToolButton.tsx';
 import { Segmented, Select } from '../../kit/ChoiceControls.tsx';
 import { TextField } from '../../kit/Field.tsx';
 import { KeyHint } from '../../kit/KeyHint.tsx';
@@ -39,7 +40,7 @@ export function EventSearchField() {
       {text === '' ? (
         <KeyHint shortcut="filter" />
       ) : (
-        <IconButton icon={X} label="Clear the text" variant="quiet" size="sm" onClick={() => setEventFilter({ text: '' })} />
+        <ToolButton icon={X} label="Clear the text" onClick={() => setEventFilter({ text: '' })} />
       )}
     </div>
   );

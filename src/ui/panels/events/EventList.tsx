@@ -11,7 +11,8 @@ import { formatInteger, USER_CLIENT_ID } from '../../../base/units.ts';
 import { Panel } from '../../kit/Panel.tsx';
 import { Status } from '../../kit/Status.tsx';
 import { currentProtocolTexts } from '../../state/protocol-texts.ts';
-import type { EventFeed, LoadedEventRange } from './feed.ts';
+import type { EventFeedProps } from './EventListItem.tsx';
+import type { LoadedEventRange } from './feed.ts';
 import { isFilterActive, DEFAULT_EVENT_FILTER, describeEventFilter, describeMatchCount } from './filter.ts';
 import { EventFilterBar, EventSearchField, setEventFilter } from './EventFilters.tsx';
 import { useFollowPlayhead } from './follow.ts';
@@ -21,7 +22,6 @@ import { VirtualEventRows } from './VirtualEventRows.tsx';
 import './events.css';
 
 export function EventList() {
-  const started = useRunState((s) => s.frame !== null);
   const follow = useFollowPlayhead();
   const { feed, stretch: range } = useEventFeed(follow.follows);
   const scrollTarget = useEventScrollTarget();
@@ -34,7 +34,7 @@ export function EventList() {
         {range.items.length > 0 ? (
           <VirtualEventRows feed={feed} range={range} follow={follow} scrollTarget={scrollTarget} />
         ) : (
-          <EmptyEventList range={range} feed={feed} started={started} />
+          <EmptyEventList range={range} feed={feed} />
         )}
       </div>
     </Panel>
@@ -53,7 +53,7 @@ const actorsOf = ({ nodes, clients }: Frame): readonly number[] => [
 ];
 
 /** Shows the match count while a filter is active. */
-function MatchCount({ range, feed }: { readonly range: LoadedEventRange; readonly feed: EventFeed }) {
+function MatchCount({ range, feed }: EventFeedProps) {
   const filter = useUiState((c) => c.eventFilter);
   const tip = useRunState((s) => s.run?.tipEvent ?? s.frame?.event ?? 0);
   const playing = useRunState((s) => s.playing);
@@ -93,15 +93,8 @@ function HiddenSelectionNote({ range, scrollTarget }: { readonly range: LoadedEv
   );
 }
 
-function EmptyEventList({
-  range,
-  feed,
-  started,
-}: {
-  readonly range: LoadedEventRange;
-  readonly feed: EventFeed;
-  readonly started: boolean;
-}) {
+function EmptyEventList({ range, feed }: EventFeedProps) {
+  const started = useRunState((s) => s.frame !== null);
   const filter = useUiState((c) => c.eventFilter);
   const empty = useRunState((s) => s.run?.tipEvent === 0);
   if (range.error !== '')

@@ -10,11 +10,14 @@ import type { FollowPlayheadState } from './follow.ts';
 import type { EventListRow } from './rows.ts';
 import { describeMessageRole, type MessagePath } from './message-path.ts';
 
-interface EventListItemProps {
-  readonly row: EventListRow;
-  readonly tabStop: number | null;
+export interface EventFeedProps {
   readonly range: LoadedEventRange;
   readonly feed: EventFeed;
+}
+
+interface EventListItemProps extends EventFeedProps {
+  readonly row: EventListRow;
+  readonly tabStop: number | null;
   /** Events that sent and ended the selected message. */
   readonly messagePath: MessagePath;
   /** Expands the rows collapsed after this event. */
@@ -66,7 +69,7 @@ function PlayheadRow() {
   );
 }
 
-function ListEnd({ range, feed }: { readonly range: LoadedEventRange; readonly feed: EventFeed }) {
+function ListEnd({ range, feed }: EventFeedProps) {
   if (range.error !== '')
     return (
       <div className="events-end">

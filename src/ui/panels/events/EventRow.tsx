@@ -18,17 +18,10 @@ interface EventRowProps {
   readonly query: string;
 }
 
-export const EventRow = memo(function EventRow({
-  item,
-  shown,
-  later,
-  selected,
-  highlighted,
-  messageRole: part,
-  isTabStop,
-  query,
-}: EventRowProps) {
+export const EventRow = memo(function EventRow(props: EventRowProps) {
+  const { item, shown, later, selected, highlighted, messageRole, isTabStop, query } = props;
   const { event, at, actor, interest, rules, cause, causeText } = item;
+  const tabIndex = isTabStop ? 0 : -1;
   return (
     <div
       className="event"
@@ -38,13 +31,13 @@ export const EventRow = memo(function EventRow({
       data-shown={shown || undefined}
       data-later={later || undefined}
       data-selected={selected || undefined}
-      data-lit={highlighted || part !== '' || undefined}
+      data-lit={highlighted || messageRole !== '' || undefined}
     >
       <button
         type="button"
         className="event-main"
         data-act="select"
-        tabIndex={isTabStop ? 0 : -1}
+        tabIndex={tabIndex}
         aria-pressed={selected}
         aria-current={shown ? 'step' : undefined}
       >
@@ -57,9 +50,9 @@ export const EventRow = memo(function EventRow({
         </span>
       </button>
       <div className="event-foot">
-        {part !== '' && <span className="event-part">{part}</span>}
+        {messageRole !== '' && <span className="event-part">{messageRole}</span>}
         {rules.length > 0 && (
-          <button type="button" className="event-rules mono" data-act="rules" data-rules={rules.join(' ')} tabIndex={isTabStop ? 0 : -1}>
+          <button type="button" className="event-rules mono" data-act="rules" data-rules={rules.join(' ')} tabIndex={tabIndex}>
             <span className="unseen">Read rules </span>
             {rules.join(' ')}
           </button>
@@ -67,25 +60,19 @@ export const EventRow = memo(function EventRow({
         {cause !== null && causeText !== '' && (
           <span className="event-cause">
             because of{' '}
-            <button type="button" className="event-link" data-act="cause" data-cause={cause} tabIndex={isTabStop ? 0 : -1}>
+            <button type="button" className="event-link" data-act="cause" data-cause={cause} tabIndex={tabIndex}>
               {causeText}
             </button>
           </span>
         )}
         {item.recovered?.map((node) => (
-          <button key={node} type="button" className="event-link" data-act="recovery" data-of={node} tabIndex={isTabStop ? 0 : -1}>
+          <button key={node} type="button" className="event-link" data-act="recovery" data-of={node} tabIndex={tabIndex}>
             how n{node} came back
           </button>
         ))}
       </div>
       {!shown && (
-        <button
-          type="button"
-          className="event-show"
-          data-act="seek"
-          tabIndex={isTabStop ? 0 : -1}
-          aria-label={`Show the moment of event ${event}`}
-        >
+        <button type="button" className="event-show" data-act="seek" tabIndex={tabIndex} aria-label={`Show the moment of event ${event}`}>
           <CornerDownLeft className="kit-icon" aria-hidden />
           show
         </button>

@@ -4,19 +4,17 @@ import { formatTime } from '../../../base/units.ts';
 import { hoverCommand } from '../../state/actions.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
-import type { EventFeed, LoadedEventRange } from './feed.ts';
+import type { LoadedEventRange } from './feed.ts';
 import { isFilterActive } from './filter.ts';
 import type { FollowPlayheadState } from './follow.ts';
 import { handleEventRowClick, handleEventRowKey, type EventRowActions } from './row-handlers.ts';
-import { EventListItem, ResumeFollowButton } from './EventListItem.tsx';
+import { EventListItem, ResumeFollowButton, type EventFeedProps } from './EventListItem.tsx';
 import { collapseEventRows, buildEventRows, type EventListRow, type EventListRows } from './rows.ts';
 import { useLoadMoreEvents, useEventVirtualizer, useKeepPlayheadVisible } from './use-list-scroll.ts';
 import { useSelectedEvent, useScrollToTargetEvent, type EventScrollTarget } from './scroll-target.ts';
 import { useSelectedMessagePath } from './message-path.ts';
 
-interface VirtualEventRowsProps {
-  readonly feed: EventFeed;
-  readonly range: LoadedEventRange;
+interface VirtualEventRowsProps extends EventFeedProps {
   readonly follow: FollowPlayheadState;
   readonly scrollTarget: EventScrollTarget;
 }

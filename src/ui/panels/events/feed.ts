@@ -138,13 +138,8 @@ export class EventFeed {
     const page = await this.#find(target.filter, low, EVENT_PAGE_SIZE);
     const all = [...items, ...page.events.filter((e) => e.event < low)];
     const retained = all.slice(-MAX_LOADED_EVENTS);
-    const fruitless = page.events.length === 0 ? this.#range.emptyPages + 1 : 0;
-    this.#set({
-      items: retained,
-      low: lowerBoundOf(page),
-      high: retained.length < all.length ? retained[0]!.event + 1 : high,
-      emptyPages: fruitless,
-    });
+    const emptyPages = page.events.length === 0 ? this.#range.emptyPages + 1 : 0;
+    this.#set({ items: retained, low: lowerBoundOf(page), high: retained.length < all.length ? retained[0]!.event + 1 : high, emptyPages });
   }
 
   async #loadLater(target: EventFeedTarget, top: EventNumber): Promise<void> {

@@ -67,13 +67,13 @@ export function useEventFeed(follows: boolean): { readonly feed: EventFeed; read
 
 /** Returns null until the engine is ready and has sent a frame. */
 export function buildFeedTarget(
-  { frame, run, live, engine: state }: Pick<RunState, 'frame' | 'run' | 'live' | 'engine'>,
+  { frame, run, engine: state }: Pick<RunState, 'frame' | 'run' | 'live' | 'engine'>,
   filter: EventFilter,
   follows: boolean,
 ): EventFeedTarget | null {
   if (frame === null || state !== 'ready') return null;
   const branch = run?.branches.find((b) => b.current)?.id ?? 0;
   // Frames arrive more often than run updates, so at the tip the frame is more recent.
-  const tip = live ? Math.max(frame.event, run?.tipEvent ?? 0) : Math.max(run?.tipEvent ?? 0, frame.event);
+  const tip = Math.max(run?.tipEvent ?? 0, frame.event);
   return { key: `${run?.session ?? ''} ${branch} ${eventFilterKey(filter)}`, filter, tip, shown: frame.event - 1, follows };
 }

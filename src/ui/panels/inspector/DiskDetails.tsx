@@ -14,15 +14,13 @@ import { getDiskActions } from '../stage/stage-actions.ts';
 
 const SYNC_RANGE = CONFIG_FIELDS.syncMicros.type === 'number' ? CONFIG_FIELDS.syncMicros : { min: 1, max: 5_000_000 };
 
-export function DiskDetails({
-  node,
-  config,
-  disabled,
-}: {
+interface DiskDetailsProps {
   readonly node: NodeFrame;
   readonly config: WorldConfig;
   readonly disabled: boolean;
-}) {
+}
+
+export function DiskDetails({ node, config, disabled }: DiskDetailsProps) {
   const { disk } = node;
   return (
     <Section title="Its disk" note={`${plural(disk.written, 'record')}, ${formatInteger(disk.synced)} synced`}>

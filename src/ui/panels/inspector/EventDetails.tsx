@@ -1,28 +1,16 @@
 // Inspector view of an event: its description and rules, with links to the event and its cause.
-import { useEffect, useState } from 'react';
 import { formatTime, formatAddress } from '../../../base/units.ts';
-import { seek, selectItem, errorMessageOf, showRecovery } from '../../state/actions.ts';
+import { seek, selectItem, showRecovery } from '../../state/actions.ts';
 import { engine } from '../../state/engine-client.ts';
-import type { DescribedEvent } from '../../../core/narration/described-event.ts';
 import { Button } from '../../kit/Button.tsx';
 import { PropertyList, InspectorSummary } from './PropertyList.tsx';
+import { useReply } from './use-reply.ts';
 
 export function EventDetails({ event }: { readonly event: number }) {
-  const [found, setFound] = useState<{ readonly event: DescribedEvent | null; readonly refusal: string }>({ event: null, refusal: '' });
-  useEffect(() => {
-    let isCurrent = true;
-    engine.request('events', { from: event, count: 1 }).then(
-      (events) =>
-        isCurrent &&
-        setFound({ event: events[0] ?? null, refusal: events.length === 0 ? `There is no event ${event} in this branch.` : '' }),
-      (error: unknown) => isCurrent && setFound({ event: null, refusal: errorMessageOf(error) }),
-    );
-    return () => {
-      isCurrent = false;
-    };
-  }, [event]);
-  const e = found.event;
-  if (e === null) return <InspectorSummary>{found.refusal === '' ? 'Asking the engine.' : found.refusal}</InspectorSummary>;
+  const { reply, error } = useReply(event, () => engine.request('events', { from: event, count: 1 }));
+  if (reply === null) return <InspectorSummary>{error === '' ? 'Asking the engine.' : error}</InspectorSummary>;
+  const [e] = reply;
+  if (e === undefined) return <InspectorSummary>{`There is no event ${event} in this branch.`}</InspectorSummary>;
   const { cause } = e;
   return (
     <div className="kit-sections inspector-body">

@@ -4,7 +4,8 @@ import { useEffect, useRef, useState, type KeyboardEvent } from 'react';
 import { ChevronFirst, ChevronLast, ChevronLeft, ChevronRight } from 'lucide-react';
 import { seek, selectItem } from '../../state/actions.ts';
 import type { RecoveredState, RecoveryStep } from '../../../core/narration/recovery.ts';
-import { Button, IconButton } from '../../kit/Button.tsx';
+import { Button } from '../../kit/Button.tsx';
+import { ToolButton } from '../ToolButton.tsx';
 import { Status } from '../../kit/Status.tsx';
 import { formatInteger, formatTime } from '../../../base/units.ts';
 import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
@@ -54,20 +55,13 @@ function Stepper({ step, total, onStepChange }: StepperProps) {
   const last = step >= total - 1;
   return (
     <div className="inspector-pages" role="group" aria-label="Steps of the recovery">
-      <IconButton icon={ChevronFirst} size="sm" variant="quiet" label="First step" disabled={step === 0} onClick={() => onStepChange(0)} />
-      <IconButton
-        icon={ChevronLeft}
-        size="sm"
-        variant="quiet"
-        label="Step before"
-        disabled={step === 0}
-        onClick={() => onStepChange(step - 1)}
-      />
+      <ToolButton icon={ChevronFirst} label="First step" disabled={step === 0} onClick={() => onStepChange(0)} />
+      <ToolButton icon={ChevronLeft} label="Step before" disabled={step === 0} onClick={() => onStepChange(step - 1)} />
       <span>
         step {formatInteger(step + 1)} of {formatInteger(total)}
       </span>
-      <IconButton icon={ChevronRight} size="sm" variant="quiet" label="Next step" disabled={last} onClick={() => onStepChange(step + 1)} />
-      <IconButton icon={ChevronLast} size="sm" variant="quiet" label="Last step" disabled={last} onClick={() => onStepChange(total - 1)} />
+      <ToolButton icon={ChevronRight} label="Next step" disabled={last} onClick={() => onStepChange(step + 1)} />
+      <ToolButton icon={ChevronLast} label="Last step" disabled={last} onClick={() => onStepChange(total - 1)} />
     </div>
   );
 }
@@ -101,6 +95,7 @@ interface StepsProps extends StepperProps {
 }
 
 function Steps({ steps, from, step, total, onStepChange }: StepsProps) {
+  const kindLabels = stepKindLabels(useProtocolTexts());
   const box = useRef<HTMLDivElement>(null);
   // Take focus so that the arrow keys work immediately.
   useEffect(() => {
@@ -128,18 +123,23 @@ function Steps({ steps, from, step, total, onStepChange }: StepsProps) {
       <Status className="unseen">{steps[step - from]?.text ?? ''}</Status>
       <ol>
         {steps.map((s, i) => (
-          <Step key={from + i} id={from + i} step={s} currentStep={step} onStepChange={onStepChange} />
+          <li
+            key={from + i}
+            className="recovery-step"
+            aria-current={from + i === step ? 'step' : undefined}
+            data-kind={s.kind}
+            data-later={from + i > step || undefined}
+            onClick={() => onStepChange(from + i)}
+          >
+            <span className="recovery-kind">{kindLabels[s.kind]}</span>
+            <span>
+              {s.text} <span className="recovery-rules mono">{s.rules.join(' ')}</span>
+            </span>
+          </li>
         ))}
       </ol>
     </div>
   );
-}
-
-interface StepProps {
-  readonly id: number;
-  readonly step: RecoveryStep;
-  readonly currentStep: number;
-  readonly onStepChange: (step: number) => void;
 }
 
 const stepKindLabels = (t: ProtocolTexts): Readonly<Record<RecoveryStep['kind'], string>> => ({
@@ -154,22 +154,3 @@ const stepKindLabels = (t: ProtocolTexts): Readonly<Record<RecoveryStep['kind'],
   applied: 'applied',
   end: 'then',
 });
-
-function Step({ id, step, currentStep, onStepChange }: StepProps) {
-  const t = useProtocolTexts();
-  const { kind, text, rules } = step;
-  return (
-    <li
-      className="recovery-step"
-      aria-current={id === currentStep ? 'step' : undefined}
-      data-kind={kind}
-      data-later={id > currentStep || undefined}
-      onClick={() => onStepChange(id)}
-    >
-      <span className="recovery-kind">{stepKindLabels(t)[kind]}</span>
-      <span>
-        {text} <span className="recovery-rules mono">{rules.join(' ')}</span>
-      </span>
-    </li>
-  );
-}

@@ -1,38 +1,23 @@
 // Inspector view of a log slot: its votes, the chosen value and the reason for it, and each node's entry. The engine supplies the
 // descriptions.
-import { useEffect, useState } from 'react';
-import { selectItem, errorMessageOf } from '../../state/actions.ts';
+import { selectItem } from '../../state/actions.ts';
 import { engine } from '../../state/engine-client.ts';
-import type { CellFrame, Frame, SlotDetail } from '../../../core/view/frame.ts';
+import type { CellFrame, Frame } from '../../../core/view/frame.ts';
 import { Section } from '../../kit/Panel.tsx';
 import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
 import { useProtocolTexts } from '../../state/protocol-texts.ts';
 import { BallotLabel, PropertyList, InspectorSummary, NodeName } from './PropertyList.tsx';
-
-function useSlotDetail(slot: number, event: number): { readonly detail: SlotDetail | null; readonly refusal: string } {
-  const [state, setState] = useState<{ detail: SlotDetail | null; refusal: string }>({ detail: null, refusal: '' });
-  useEffect(() => {
-    let isCurrent = true;
-    engine.request('slot-detail', { slot }).then(
-      (detail) => isCurrent && setState({ detail, refusal: '' }),
-      (error: unknown) => isCurrent && setState((s) => ({ ...s, refusal: errorMessageOf(error) })),
-    );
-    return () => {
-      isCurrent = false;
-    };
-  }, [slot, event]);
-  return state;
-}
+import { useReply } from './use-reply.ts';
 
 export function SlotDetails({ slot, node, frame }: { readonly slot: number; readonly node: number | null; readonly frame: Frame }) {
-  const { detail, refusal } = useSlotDetail(slot, frame.event);
+  const { reply: detail, error } = useReply(`${slot} ${frame.event}`, () => engine.request('slot-detail', { slot }));
   const i = slot - frame.log.first;
   const inView = i >= 0 && i < frame.log.count;
   return (
     <div className="kit-sections inspector-body">
       <div className="inspector-top">
-        {refusal !== '' && <InspectorSummary tone="bad">{refusal}</InspectorSummary>}
-        {detail === null && refusal === '' && <InspectorSummary>Asking the engine.</InspectorSummary>}
+        {error !== '' && <InspectorSummary tone="bad">{error}</InspectorSummary>}
+        {detail === null && error === '' && <InspectorSummary>Asking the engine.</InspectorSummary>}
         {detail?.lines.map((line, k) => (k === 0 ? <InspectorSummary key={k}>{line}</InspectorSummary> : <p key={k}>{line}</p>))}
       </div>
       {inView && (

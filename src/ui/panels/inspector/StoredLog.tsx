@@ -1,65 +1,46 @@
 // Paged table of a node's stored log rows, read from storage by the engine. Shows the newest page by default, and refetches when rows are
 // written or synced.
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { ChevronFirst, ChevronLast, ChevronLeft, ChevronRight } from 'lucide-react';
-import { errorMessageOf } from '../../state/actions.ts';
 import { engine } from '../../state/engine-client.ts';
 import type { EngineReplies } from '../../../runtime/host/protocol.ts';
-import { IconButton } from '../../kit/Button.tsx';
+import { ToolButton } from '../ToolButton.tsx';
 import { formatInteger } from '../../../base/units.ts';
 import { Section } from '../../kit/Panel.tsx';
 import { formatStoredRow } from './format-stored-row.ts';
+import { useReply } from './use-reply.ts';
 
-type StoredRows = EngineReplies['stored-rows'];
+type StoredRows = EngineReplies['stored-rows']['rows'];
 
 const PAGE_SIZE = 12;
 
 /** Index of a page's first row, or 'end' for the newest page. */
 type PageStart = number | 'end';
 
-interface LoadedPage {
-  readonly rows: StoredRows | null;
-  readonly from: number;
-  readonly refusal: string;
-}
-
-function useStoredRows(node: number, pageStart: PageStart, written: number, synced: number): LoadedPage {
-  const [page, setPage] = useState<LoadedPage>({ rows: null, from: 0, refusal: '' });
-  useEffect(() => {
-    let isCurrent = true;
-    const from = pageStart === 'end' ? Math.max(0, written - PAGE_SIZE) : pageStart;
-    engine.request('stored-rows', { node, from, count: PAGE_SIZE }).then(
-      (rows) => isCurrent && setPage({ rows, from, refusal: '' }),
-      (error: unknown) => isCurrent && setPage((s) => ({ ...s, refusal: errorMessageOf(error) })),
-    );
-    return () => {
-      isCurrent = false;
-    };
-  }, [node, pageStart, written, synced]);
-  return page;
-}
-
 export function StoredLog({ node, written, synced }: { readonly node: number; readonly written: number; readonly synced: number }) {
   const [pageStart, setPageStart] = useState<PageStart>('end');
-  const { rows, from, refusal } = useStoredRows(node, pageStart, written, synced);
+  const { reply: page, error } = useReply(`${node} ${pageStart} ${written} ${synced}`, async () => {
+    const from = pageStart === 'end' ? Math.max(0, written - PAGE_SIZE) : pageStart;
+    return { ...(await engine.request('stored-rows', { node, from, count: PAGE_SIZE })), from };
+  });
   return (
     <Section
       title="Its stored log"
-      note={rows === null ? undefined : rows.kind === 'indexeddb' ? 'as stored in IndexedDB' : 'in memory only'}
+      note={page === null ? undefined : page.kind === 'indexeddb' ? 'as stored in IndexedDB' : 'in memory only'}
     >
-      {refusal !== '' && (
+      {error !== '' && (
         <p className="kit-sentence" data-tone="bad">
-          {refusal}
+          {error}
         </p>
       )}
-      {rows === null ? refusal === '' && <p className="kit-sentence">Reading the rows.</p> : <Table rows={rows} node={node} />}
-      {rows !== null && <Pager from={from} total={rows.total} pageStart={pageStart} onPageChange={setPageStart} />}
+      {page === null ? error === '' && <p className="kit-sentence">Reading the rows.</p> : <Table rows={page.rows} node={node} />}
+      {page !== null && <Pager from={page.from} total={page.total} pageStart={pageStart} onPageChange={setPageStart} />}
     </Section>
   );
 }
 
 function Table({ rows, node }: { readonly rows: StoredRows; readonly node: number }) {
-  if (rows.rows.length === 0) return <p className="kit-sentence">No row of n{node} is stored.</p>;
+  if (rows.length === 0) return <p className="kit-sentence">No row of n{node} is stored.</p>;
   return (
     <table className="kit-table-compact inspector-rows">
       <thead>
@@ -70,7 +51,7 @@ function Table({ rows, node }: { readonly rows: StoredRows; readonly node: numbe
         </tr>
       </thead>
       <tbody>
-        {rows.rows.map((r) => (
+        {rows.map((r) => (
           <tr key={r.lsn} data-synced={r.synced}>
             <td className="mono">{r.lsn}</td>
             <td title={formatStoredRow(r.text) === r.text ? undefined : r.text}>
@@ -98,11 +79,9 @@ function Pager({ from, total, pageStart, onPageChange }: PagerProps) {
   const end = pageStart === 'end' || last >= total;
   return (
     <div className="inspector-pages">
-      <IconButton icon={ChevronFirst} size="sm" variant="quiet" label="First rows" disabled={from === 0} onClick={() => onPageChange(0)} />
-      <IconButton
+      <ToolButton icon={ChevronFirst} label="First rows" disabled={from === 0} onClick={() => onPageChange(0)} />
+      <ToolButton
         icon={ChevronLeft}
-        size="sm"
-        variant="quiet"
         label="Earlier rows"
         disabled={from === 0}
         onClick={() => onPageChange(Math.max(0, from - PAGE_SIZE))}
@@ -110,15 +89,13 @@ function Pager({ from, total, pageStart, onPageChange }: PagerProps) {
       <span>
         {formatInteger(from + 1)} to {formatInteger(last)} of {formatInteger(total)}
       </span>
-      <IconButton
+      <ToolButton
         icon={ChevronRight}
-        size="sm"
-        variant="quiet"
         label="Later rows"
         disabled={end}
         onClick={() => onPageChange(from + 2 * PAGE_SIZE >= total ? 'end' : from + PAGE_SIZE)}
       />
-      <IconButton icon={ChevronLast} size="sm" variant="quiet" label="Newest rows" disabled={end} onClick={() => onPageChange('end')} />
+      <ToolButton icon={ChevronLast} label="Newest rows" disabled={end} onClick={() => onPageChange('end')} />
     </div>
   );
 }

@@ -1,10 +1,9 @@
 // Fetches the steps of a recovery from the engine, one page at a time. Refetches when the branch changes, because event numbers are per
 // branch.
-import { useEffect, useState } from 'react';
-import { errorMessageOf } from '../../state/actions.ts';
 import { engine } from '../../state/engine-client.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { EngineReplies } from '../../../runtime/host/protocol.ts';
+import { useReply } from './use-reply.ts';
 
 const RECOVERY_PAGE_SIZE = 100;
 
@@ -17,18 +16,11 @@ export interface RecoveryPageState {
 export function useRecoverySteps(node: number, event: number, step: number): RecoveryPageState {
   const branch = useRunState((s) => s.run?.branches.find((b) => b.current)?.id ?? 0);
   const from = Math.floor(step / RECOVERY_PAGE_SIZE) * RECOVERY_PAGE_SIZE;
-  const [state, setState] = useState<RecoveryPageState>({ page: null, error: '' });
-  useEffect(() => {
-    let isCurrent = true;
-    engine.request('recovery', { node, event, from, count: RECOVERY_PAGE_SIZE }).then(
-      (reply) => isCurrent && setState({ page: { ...reply, from }, error: '' }),
-      (error: unknown) => isCurrent && setState({ page: null, error: errorMessageOf(error) }),
-    );
-    return () => {
-      isCurrent = false;
-    };
-  }, [node, event, from, branch]);
-  return state;
+  const { reply, error } = useReply(`${node} ${event} ${from} ${branch}`, async () => ({
+    ...(await engine.request('recovery', { node, event, from, count: RECOVERY_PAGE_SIZE })),
+    from,
+  }));
+  return { page: error === '' ? reply : null, error };
 }
 
 /** Returns the step that a navigation key moves to, or null for other keys. */

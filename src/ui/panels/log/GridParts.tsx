@@ -46,18 +46,15 @@ export function LogRowLabel({ node, short }: { readonly node: NodeFrame; readonl
 
 const columnStyle = (column: number, span: number): CSSProperties => ({ gridColumn: `${column} / span ${span}` });
 
-/** Background of the log grid: marks the window, the commit index, membership changes and the selected slot. */
-export function LogBands({
-  frame,
-  first,
-  count,
-  selected,
-}: {
+interface LogBandsProps {
   readonly frame: Frame;
   readonly first: number;
   readonly count: number;
   readonly selected: number | null;
-}) {
+}
+
+/** Background of the log grid: marks the window, the commit index, membership changes and the selected slot. */
+export function LogBands({ frame, first, count, selected }: LogBandsProps) {
   const { commitIndex, windowEnd } = frame.log;
   const from = Math.max(first, commitIndex + 1);
   const to = Math.min(first + count - 1, windowEnd);

@@ -24,17 +24,8 @@ interface LogCellProps {
 /** Text longer than this uses a smaller font. */
 const MAX_FULL_SIZE_CHARS = 4;
 
-export const LogCell = memo(function LogCell({
-  cell,
-  slot,
-  row,
-  node,
-  showBallot: alike,
-  highlighted: lit,
-  selected,
-  isTabStop: stop,
-  texts: t,
-}: LogCellProps) {
+export const LogCell = memo(function LogCell(props: LogCellProps) {
+  const { cell, slot, row, node, showBallot, highlighted, selected, isTabStop, texts: t } = props;
   const text = logCellLabel(cell);
   return (
     <div
@@ -46,15 +37,15 @@ export const LogCell = memo(function LogCell({
       data-noop={cell.noop || undefined}
       data-configuration={isConfigurationText(cell.text) || undefined}
       data-long={text.length > MAX_FULL_SIZE_CHARS || undefined}
-      data-lit={lit || undefined}
+      data-lit={highlighted || undefined}
       data-slot={slot}
       data-row={row}
       aria-selected={selected}
       aria-label={node === null ? describeTruthCell(cell, slot, t) : describeLogCell(cell, slot, node, t)}
-      tabIndex={stop ? 0 : -1}
+      tabIndex={isTabStop ? 0 : -1}
     >
       {text}
-      {alike && cell.ballot !== null && <small>{cell.ballot.text}</small>}
+      {showBallot && cell.ballot !== null && <small>{cell.ballot.text}</small>}
     </div>
   );
 }, arePropsEqual);

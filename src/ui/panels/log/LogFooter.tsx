@@ -24,37 +24,25 @@ export function LogFooter({ frame, place }: { readonly frame: Frame; readonly pl
       ) : (
         <ul className="log-legend" aria-label="Legend">
           {LEGEND_STATES.map((state) => (
-            <li key={state}>
-              <span className="log-sign" data-state={state} aria-hidden />
-              {cellStateLabel(state, t)}
-            </li>
+            <LegendItem key={state} state={state} label={cellStateLabel(state, t)} />
           ))}
-          {hasFolded(frame) && (
-            <li>
-              <span className="log-sign" data-state="folded" aria-hidden />
-              under a {t.checkpoint}
-            </li>
-          )}
-          {configurationStartSlots(frame.log).length > 0 && (
-            <li>
-              <span className="log-sign" data-sign="govern" aria-hidden />
-              other members
-            </li>
-          )}
-          <li>
-            <span className="log-sign" data-sign="commit" aria-hidden />
-            leader’s commit index
-          </li>
-          <li>
-            <span className="log-sign" data-sign="window" aria-hidden />
-            window
-          </li>
+          {hasFolded(frame) && <LegendItem state="folded" label={`under a ${t.checkpoint}`} />}
+          {configurationStartSlots(frame.log).length > 0 && <LegendItem sign="govern" label="other members" />}
+          <LegendItem sign="commit" label="leader’s commit index" />
+          <LegendItem sign="window" label="window" />
           <li>{t.colorLegend}</li>
         </ul>
       )}
     </div>
   );
 }
+
+const LegendItem = ({ state, sign, label }: { readonly state?: string; readonly sign?: string; readonly label: string }) => (
+  <li>
+    <span className="log-sign" data-state={state} data-sign={sign} aria-hidden />
+    {label}
+  </li>
+);
 
 const hasFolded = ({ log }: Frame): boolean => log.rows.some((r) => r.cells.some((c) => c.state === 'folded'));
 

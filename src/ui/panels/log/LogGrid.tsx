@@ -6,7 +6,7 @@ import { selectItem } from '../../state/actions.ts';
 import { useUiState } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
 import type { Frame } from '../../../core/view/frame.ts';
-import { IconButton } from '../../kit/Button.tsx';
+import { ToolButton } from '../ToolButton.tsx';
 import { Chip } from '../../kit/Chip.tsx';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { Panel } from '../../kit/Panel.tsx';
@@ -76,31 +76,25 @@ function LogActions({ frame, size }: { readonly frame: Frame; readonly size: Gri
   return (
     <>
       <GapChip frame={frame} columns={size.columns} />
-      <IconButton
+      <ToolButton
         icon={ChevronLeft}
         className="for-mouse"
         label={`Earlier ${t.entries}`}
         tooltip={`Earlier ${t.entries} (the wheel and the arrow keys in the grid do the same)`}
-        variant="quiet"
-        size="sm"
         disabled={log.first <= 1}
         onClick={() => scrollLogTo(scrollFirstSlot(log.first, -page, log.last, size.columns))}
       />
-      <IconButton
+      <ToolButton
         icon={ChevronRight}
         className="for-mouse"
         label={`Later ${t.entries}`}
-        variant="quiet"
-        size="sm"
         disabled={follows}
         onClick={() => scrollLogTo(scrollFirstSlot(log.first, page, log.last, size.columns))}
       />
-      <IconButton
+      <ToolButton
         icon={ArrowRightToLine}
         label="Follow the end of the log"
         tooltip={follows ? 'The grid follows the end of the log. Press to keep it where it is.' : 'Follow the end of the log'}
-        variant="quiet"
-        size="sm"
         pressed={follows}
         onClick={() => scrollLogTo(follows ? log.first : null)}
       />

@@ -28,7 +28,7 @@ export function SlotGrid({ frame, size, onActiveCellChange: onPlace }: SlotGridP
   const hoveredCommand = useUiState((c) => c.hoverCommand);
   const follows = useUiState((c) => c.logFirst === null);
   const { log, nodes } = frame;
-  const part = visibleSlotRange(log.first, log.count, size.columns, follows);
+  const part = visibleSlotRange(log.count, size.columns, follows);
   const first = log.first + part.offset;
   const slots = Array.from({ length: part.count }, (_, i) => first + i);
   const grid = useRef<HTMLDivElement>(null);
@@ -51,16 +51,8 @@ export function SlotGrid({ frame, size, onActiveCellChange: onPlace }: SlotGridP
         isTabStop={focus.place.row === row && focus.place.slot === slot}
       />
     ));
-  const place = (target: EventTarget): LogGridPosition | null => gridPositionOf(target as Element);
-  const selectCell = (at: LogGridPosition): void =>
-    selectItem({
-      kind: 'slot',
-      slot: at.slot,
-      node: nodeOfRow(
-        at.row,
-        nodes.map((n) => n.id),
-      ),
-    });
+  const nodeIds = nodes.map((n) => n.id);
+  const selectCell = ({ row, slot }: LogGridPosition): void => selectItem({ kind: 'slot', slot, node: nodeOfRow(row, nodeIds) });
   const onKeyDown = (e: KeyboardEvent): void => {
     if (e.metaKey || e.altKey) return;
     if (!e.ctrlKey && (e.key === 'Enter' || e.key === ' ')) selectCell(focus.place);
@@ -86,14 +78,14 @@ export function SlotGrid({ frame, size, onActiveCellChange: onPlace }: SlotGridP
       data-many={nodes.length > MANY_NODES || undefined}
       style={{ '--log-label': `${size.label}px`, '--log-columns': part.count, '--log-rows': nodes.length + 2 }}
       onClick={(e) => {
-        const at = place(e.target);
+        const at = gridPositionOf(e.target);
         if (at === null) return;
         selectCell(at);
         focus.moveTo(at);
       }}
       onKeyDown={onKeyDown}
       onFocus={(e) => {
-        onPlace(place(e.target));
+        onPlace(gridPositionOf(e.target));
         focus.handleFocus(e.target);
       }}
       onBlur={(e) => {
@@ -101,9 +93,9 @@ export function SlotGrid({ frame, size, onActiveCellChange: onPlace }: SlotGridP
         if (!e.currentTarget.contains(e.relatedTarget)) focus.handleBlur();
       }}
       onPointerOver={(e) => {
-        const at = place(e.target);
+        const at = gridPositionOf(e.target);
         onPlace(at);
-        hoverCommand(at === null ? '' : commandAt(frame, at));
+        hoverCommand(at === null ? '' : (logCellAt(frame, at)?.command ?? ''));
       }}
       onPointerLeave={() => {
         onPlace(null);
@@ -128,8 +120,8 @@ export function SlotGrid({ frame, size, onActiveCellChange: onPlace }: SlotGridP
   );
 }
 
-function gridPositionOf(target: Element): LogGridPosition | null {
-  const cell = target.closest<HTMLElement>('[data-slot]');
+function gridPositionOf(target: EventTarget): LogGridPosition | null {
+  const cell = (target as Element).closest<HTMLElement>('[data-slot]');
   return cell === null ? null : { row: Number(cell.dataset['row']), slot: Number(cell.dataset['slot']) };
 }
 
@@ -137,5 +129,3 @@ function gridPositionOf(target: Element): LogGridPosition | null {
 export function logCellAt({ log }: Frame, { row, slot }: LogGridPosition): CellFrame | undefined {
   return row === 1 ? log.truth[slot - log.first] : log.rows[row - 2]?.cells[slot - log.first];
 }
-
-const commandAt = (frame: Frame, place: LogGridPosition): string => logCellAt(frame, place)?.command ?? '';

@@ -18,6 +18,9 @@ export function SlotScrollbar({ log, columns }: { readonly log: LogFrame; readon
     const first = Math.max(1, Math.round(slotAt(e) - grabbed.current) + 1);
     scrollLogTo(first >= maxFirstSlot(log.last, columns) ? null : first);
   };
+  const release = (): void => {
+    grabbed.current = null;
+  };
   if (end <= columns) return <div className="log-bar" data-whole="" aria-hidden />;
   return (
     <div
@@ -32,12 +35,8 @@ export function SlotScrollbar({ log, columns }: { readonly log: LogFrame; readon
         move(e);
       }}
       onPointerMove={move}
-      onPointerUp={() => {
-        grabbed.current = null;
-      }}
-      onPointerCancel={() => {
-        grabbed.current = null;
-      }}
+      onPointerUp={release}
+      onPointerCancel={release}
     >
       <div className="log-bar-committed" style={{ width: toPercent(log.commitIndex) }} />
       {log.gaps.map((g) => (

@@ -24,9 +24,9 @@ describe('columns', () => {
   });
 
   test('trims a longer frame to its last slots while following, otherwise to its first', () => {
-    expect(visibleSlotRange(20, 16, 10, true)).toEqual({ offset: 6, count: 10 });
-    expect(visibleSlotRange(20, 16, 10, false)).toEqual({ offset: 0, count: 10 });
-    expect(visibleSlotRange(20, 8, 10, true)).toEqual({ offset: 0, count: 8 });
+    expect(visibleSlotRange(16, 10, true)).toEqual({ offset: 6, count: 10 });
+    expect(visibleSlotRange(16, 10, false)).toEqual({ offset: 0, count: 10 });
+    expect(visibleSlotRange(8, 10, true)).toEqual({ offset: 0, count: 8 });
   });
 });
 

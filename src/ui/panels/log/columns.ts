@@ -31,15 +31,9 @@ export function firstSlotToReveal(slot: Slot, first: Slot, columns: number): Slo
 }
 
 /** Trims a frame's slots to the available columns: keeps the last slots while following, otherwise the first. */
-export function visibleSlotRange(
-  first: Slot,
-  count: number,
-  columns: number,
-  follows: boolean,
-): { readonly offset: number; readonly count: number } {
+export function visibleSlotRange(count: number, columns: number, follows: boolean): { readonly offset: number; readonly count: number } {
   const shown = Math.min(count, columns);
-  const startOffset = follows ? count - shown : 0;
-  return { offset: first === 1 && !follows ? 0 : startOffset, count: shown };
+  return { offset: follows ? count - shown : 0, count: shown };
 }
 
 /** A cell position. Row 0 is the slot numbers, row 1 is the ground truth, and rows from 2 are nodes. */
@@ -61,37 +55,24 @@ export interface LogGridViewport {
  * scrolls. Ctrl+Home and Ctrl+End go to the first and last cell of the log.
  */
 export function moveGridFocus(
-  place: LogGridPosition,
+  { row, slot }: LogGridPosition,
   key: string,
   { rows, first, columns, last }: LogGridViewport,
   ctrl = false,
 ): LogGridPosition | null {
   if (ctrl) return key === 'Home' ? { row: 0, slot: 1 } : key === 'End' ? { row: rows - 1, slot: Math.max(1, last) } : null;
-  const to = positionAfterKey(place, key, rows, first, columns);
-  return to === null ? null : { row: to.row, slot: Math.min(Math.max(1, to.slot), Math.max(last + TRAILING_SLOTS, columns)) };
-}
-
-function positionAfterKey({ row, slot }: LogGridPosition, key: string, rows: number, first: Slot, columns: number): LogGridPosition | null {
-  switch (key) {
-    case 'ArrowLeft':
-      return { row, slot: slot - 1 };
-    case 'ArrowRight':
-      return { row, slot: slot + 1 };
-    case 'ArrowUp':
-      return { row: Math.max(0, row - 1), slot };
-    case 'ArrowDown':
-      return { row: Math.min(rows - 1, row + 1), slot };
-    case 'Home':
-      return { row, slot: first };
-    case 'End':
-      return { row, slot: first + columns - 1 };
-    case 'PageUp':
-      return { row, slot: slot - columns };
-    case 'PageDown':
-      return { row, slot: slot + columns };
-    default:
-      return null;
-  }
+  const moves: Readonly<Record<string, LogGridPosition>> = {
+    ArrowLeft: { row, slot: slot - 1 },
+    ArrowRight: { row, slot: slot + 1 },
+    ArrowUp: { row: Math.max(0, row - 1), slot },
+    ArrowDown: { row: Math.min(rows - 1, row + 1), slot },
+    Home: { row, slot: first },
+    End: { row, slot: first + columns - 1 },
+    PageUp: { row, slot: slot - columns },
+    PageDown: { row, slot: slot + columns },
+  };
+  const to = moves[key];
+  return to === undefined ? null : { row: to.row, slot: Math.min(Math.max(1, to.slot), Math.max(last + TRAILING_SLOTS, columns)) };
 }
 
 export function nearestVisibleCell({ row, slot }: LogGridPosition, rows: number, first: Slot, columns: number): LogGridPosition {

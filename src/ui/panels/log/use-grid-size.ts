@@ -8,7 +8,6 @@ export interface GridSize {
   readonly columns: number;
   /** Width of the row labels, px. */
   readonly label: number;
-  readonly width: number;
   /** Whether the grid is too narrow for long labels. */
   readonly narrow: boolean;
 }
@@ -19,7 +18,7 @@ const NARROW_BELOW_REM = 27;
 
 /** `box` is the available area. `label` and `cell` are probes as wide as the widest label and cell. */
 export function useGridSize(box: Probe, label: Probe, cell: Probe): GridSize {
-  const [size, setSize] = useState<GridSize>({ columns: 0, label: 0, width: 0, narrow: false });
+  const [size, setSize] = useState<GridSize>({ columns: 0, label: 0, narrow: false });
   useLayoutEffect(() => {
     const elements = [box.current, label.current, cell.current].filter((e) => e !== null);
     if (elements.length < 3) return undefined;
@@ -28,7 +27,7 @@ export function useGridSize(box: Probe, label: Probe, cell: Probe): GridSize {
       const width = box.current?.clientWidth ?? 0;
       const labels = Math.ceil(label.current?.getBoundingClientRect().width ?? 0);
       const columns = columnsThatFit(width, labels, cell.current?.getBoundingClientRect().width ?? 0);
-      setSize({ columns, label: labels, width, narrow: width < NARROW_BELOW_REM * rem });
+      setSize({ columns, label: labels, narrow: width < NARROW_BELOW_REM * rem });
     });
   }, [box, label, cell]);
   return size;

@@ -52,12 +52,16 @@ function Charts({ trend, leaderSpans }: { readonly trend: TrendFrame; readonly l
 
 function TrendTable({ trend, leaderSpans }: { readonly trend: TrendFrame; readonly leaderSpans: readonly LeaderSpan[] }) {
   const [open, setOpen] = useState(false);
+  const leaderOfBin = (bin: number): string => {
+    const leader = lastLeaderInRange(leaderSpans, bin * trend.binMicros, (bin + 1) * trend.binMicros);
+    return leader === 0 ? 'nobody' : formatAddress(leader);
+  };
   return (
     <details onToggle={(e) => setOpen(e.currentTarget.open)}>
       <summary>As a table</summary>
       {open && (
         <div className="trend-table" tabIndex={0} role="group" aria-label="The run over time, table">
-          <table>
+          <table className="kit-table-compact">
             <caption className="unseen">The run over time, in bins of {formatDuration(trend.binMicros)}</caption>
             <thead>
               <tr>
@@ -72,33 +76,22 @@ function TrendTable({ trend, leaderSpans }: { readonly trend: TrendFrame; readon
             </thead>
             <tbody>
               {trend.bins.map((_, i) => (
-                <TrendTableRow
-                  key={i}
-                  trend={trend}
-                  bin={i}
-                  leader={lastLeaderInRange(leaderSpans, i * trend.binMicros, (i + 1) * trend.binMicros)}
-                />
+                <tr key={i}>
+                  <th scope="row" className="mono">
+                    {formatTime(i * trend.binMicros)}
+                  </th>
+                  <td>{leaderOfBin(i)}</td>
+                  {TREND_CHARTS.map((r) => (
+                    <td key={r.id} className="mono">
+                      {formatTrendBin(r, trend, i)}
+                    </td>
+                  ))}
+                </tr>
               ))}
             </tbody>
           </table>
         </div>
       )}
     </details>
-  );
-}
-
-function TrendTableRow({ trend, bin, leader }: { readonly trend: TrendFrame; readonly bin: number; readonly leader: number }) {
-  return (
-    <tr>
-      <th scope="row" className="mono">
-        {formatTime(bin * trend.binMicros)}
-      </th>
-      <td>{leader === 0 ? 'nobody' : formatAddress(leader)}</td>
-      {TREND_CHARTS.map((r) => (
-        <td key={r.id} className="mono">
-          {formatTrendBin(r, trend, bin)}
-        </td>
-      ))}
-    </tr>
   );
 }

@@ -17,8 +17,6 @@ export interface MetricComparison {
   readonly before: string;
   /** '–' if the model has no prediction. */
   readonly model: string;
-  /** Optional one-sentence explanation. */
-  readonly says?: string;
 }
 
 type MetricsFrame = Pick<Frame, 'config' | 'counters' | 'members' | 'leader'>;

@@ -11,11 +11,10 @@ import { commandOfDiagramHit, eventOfDiagramHit, isSameDiagramHit, describeDiagr
 import { useDiagramPainter } from './use-diagram.ts';
 import { usePanZoom } from './use-pan-zoom.ts';
 import { fontSizeOf, observeSize } from '../../kit/observe-size.ts';
+import { useReducedMotion } from '../../kit/reduced-motion.ts';
 
 interface DiagramCanvasProps {
   readonly diagram: DiagramController;
-  readonly reducedMotion: boolean;
-  readonly surface: RefObject<HTMLDivElement | null>;
   /** Error message shown when there is nothing to draw, or ''. */
   readonly error: string;
 }
@@ -30,12 +29,13 @@ interface HoverState {
   readonly above: boolean;
 }
 
-export function DiagramCanvas({ diagram, reducedMotion, surface, error }: DiagramCanvasProps) {
+export function DiagramCanvas({ diagram, error }: DiagramCanvasProps) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const box = useRef<HTMLDivElement>(null);
   const spacer = useRef<HTMLDivElement>(null);
+  const surface = useRef<HTMLDivElement>(null);
   useSize(box, canvas, diagram);
-  useDiagramPainter(canvas, box, diagram, reducedMotion);
+  useDiagramPainter(canvas, box, diagram, useReducedMotion());
   usePanZoom(surface, diagram);
   useScrollSpacer(spacer, diagram);
   const [hover, setHover] = useState<HoverState | null>(null);

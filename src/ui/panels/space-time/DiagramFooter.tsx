@@ -3,20 +3,21 @@ import { useUiState } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
 import { describeCausalPast, describeTruncatedRange } from '../../../core/view/space-time/describe-diagram.ts';
 import { findSelectedDiagramHit } from './diagram-actions.ts';
-import type { DiagramController } from './diagram-controller.ts';
-import type { DiagramDataLoader } from './diagram-loader.ts';
+import type { DiagramHandles } from './use-diagram.ts';
 import { eventOfDiagramHit, describeDiagramHit, useEventDescription } from './describe-hit.ts';
 import { Status } from '../../kit/Status.tsx';
 import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
 import { useProtocolTexts } from '../../state/protocol-texts.ts';
 
-export function DiagramFooter({ diagram, feed }: { readonly diagram: DiagramController; readonly feed: DiagramDataLoader }) {
+export function DiagramFooter({ diagram, feed }: DiagramHandles) {
   const selection = useUiState((c) => c.selection);
   const run = useRunState((s) => `${s.run?.session ?? ''} ${s.run?.branches.find((b) => b.current)?.id ?? 0}`);
   const hit = selection === null ? null : findSelectedDiagramHit(diagram);
   const sentence = useEventDescription(eventOfDiagramHit(hit), run);
-  const description =
-    hit === null || hit.kind === 'node' ? '' : `${describeDiagramHit(hit, sentence)} ${describeCauses(diagram, feed, hit)}`.trim();
+  const item = hit?.kind === 'node' ? null : hit;
+  const highlight = item === null || feed.stretch === null ? null : diagram.highlightFor(item);
+  const causes = highlight === null ? '' : describeCausalPast(highlight);
+  const description = item === null ? '' : `${describeDiagramHit(item, sentence)} ${causes}`.trim();
   const warning = diagram.fast ? TOO_FAST_WARNING : feed.stretch === null ? '' : describeTruncatedRange(feed.stretch);
   return (
     <div className="space-time-foot" data-says={description !== '' || undefined}>
@@ -29,15 +30,6 @@ export function DiagramFooter({ diagram, feed }: { readonly diagram: DiagramCont
 }
 
 const TOO_FAST_WARNING = 'Time passes faster than it can be followed: the newest stretch is drawn, a few times a second.';
-
-function describeCauses(
-  diagram: DiagramController,
-  { stretch }: DiagramDataLoader,
-  hit: NonNullable<ReturnType<typeof findSelectedDiagramHit>>,
-): string {
-  const highlighted = diagram.highlightFor(hit);
-  return stretch === null || highlighted === null ? '' : describeCausalPast(highlighted);
-}
 
 const legendItems = (t: ProtocolTexts): readonly (readonly [sign: string, means: string])[] => [
   ['question', 'question'],

@@ -1,11 +1,10 @@
 // Space-time diagram: one lane per node, time from left to right, with every message and all disk activity. Follows the playhead until the
 // user moves the view.
-import { useRef, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { Waypoints } from 'lucide-react';
 import { useRunState } from '../../state/run-state.ts';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { Panel } from '../../kit/Panel.tsx';
-import { useReducedMotion } from '../../kit/reduced-motion.ts';
 import { DiagramFooter } from './DiagramFooter.tsx';
 import { DiagramCanvas } from './DiagramCanvas.tsx';
 import { DiagramToolbar } from './DiagramToolbar.tsx';
@@ -16,8 +15,6 @@ import './space-time.css';
 export function SpaceTimePanel({ heading }: { readonly heading?: ReactNode }) {
   const started = useRunState((s) => s.frame !== null);
   const { diagram, feed } = useDiagram();
-  const reducedMotion = useReducedMotion();
-  const surface = useRef<HTMLDivElement>(null);
   return (
     <Panel
       title="Space–time"
@@ -29,12 +26,7 @@ export function SpaceTimePanel({ heading }: { readonly heading?: ReactNode }) {
       <div className="space-time">
         {started ? (
           <>
-            <DiagramCanvas
-              diagram={diagram}
-              reducedMotion={reducedMotion}
-              surface={surface}
-              error={feed.stretch === null ? feed.error : ''}
-            />
+            <DiagramCanvas diagram={diagram} error={feed.stretch === null ? feed.error : ''} />
             <DiagramFooter diagram={diagram} feed={feed} />
             <DiagramTextAlternative diagram={diagram} feed={feed} />
           </>

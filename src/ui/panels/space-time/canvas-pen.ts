@@ -1,42 +1,15 @@
 // Implements `DrawingPen` on a 2D canvas. Style changes dominate the cost of a frame with a thousand strokes.
 import type { PenFillStyle, PenLineStyle, DrawingPen, PenTextStyle } from '../../../core/view/pen.ts';
 
-/** The subset of the canvas API that the pen uses, so that tests can substitute a recorder. */
-export type Canvas2D = Pick<
-  CanvasRenderingContext2D,
-  | 'beginPath'
-  | 'moveTo'
-  | 'lineTo'
-  | 'stroke'
-  | 'fill'
-  | 'rect'
-  | 'roundRect'
-  | 'fillText'
-  | 'strokeText'
-  | 'save'
-  | 'restore'
-  | 'clip'
-  | 'translate'
-  | 'scale'
-  | 'setLineDash'
-  | 'globalAlpha'
-  | 'fillStyle'
-  | 'strokeStyle'
-  | 'lineWidth'
-  | 'lineJoin'
-  | 'font'
-  | 'textAlign'
->;
-
 const SOLID: readonly number[] = [];
 
 export class CanvasPen implements DrawingPen {
-  #context: Canvas2D;
+  #context: CanvasRenderingContext2D;
   #family: string;
   /** Cache of parsed outline paths. There are only a few. */
   #outlines: Map<string, Path2D>;
 
-  constructor(context: Canvas2D, family: string, outlines: Map<string, Path2D>) {
+  constructor(context: CanvasRenderingContext2D, family: string, outlines: Map<string, Path2D>) {
     this.#context = context;
     this.#family = family;
     this.#outlines = outlines;

@@ -54,31 +54,19 @@ export function findSelectedDiagramHit(diagram: DiagramController): DiagramHit |
 
 /** Returns the diagram's action for a key, or undefined for an unhandled key. */
 export function diagramKeyAction(diagram: DiagramController, key: string, shift: boolean): (() => void) | undefined {
-  switch (key) {
-    case 'ArrowRight':
-      return () => stepInTime(diagram, 1);
-    case 'ArrowLeft':
-      return shift ? () => selectCause(diagram) : () => stepInTime(diagram, -1);
-    case 'ArrowUp':
-      return () => stepAcrossLanes(diagram, -1);
-    case 'ArrowDown':
-      return () => stepAcrossLanes(diagram, 1);
-    case 'PageDown':
-      return () => diagram.pan(PAGE_PAN_FRACTION);
-    case 'PageUp':
-      return () => diagram.pan(-PAGE_PAN_FRACTION);
-    case 'Enter':
-      return () => seekToDiagramHit(findSelectedDiagramHit(diagram));
-    case '+':
-    case '=':
-      return () => zoomDiagram(diagram, DIAGRAM_ZOOM_STEP);
-    case '-':
-      return () => zoomDiagram(diagram, 1 / DIAGRAM_ZOOM_STEP);
-    case '0':
-      return () => resetDiagramView(diagram);
-    default:
-      return undefined;
-  }
+  const actions: Readonly<Record<string, () => void>> = {
+    ArrowRight: () => stepInTime(diagram, 1),
+    ArrowLeft: () => (shift ? selectCause(diagram) : stepInTime(diagram, -1)),
+    ArrowUp: () => stepAcrossLanes(diagram, -1),
+    ArrowDown: () => stepAcrossLanes(diagram, 1),
+    PageDown: () => diagram.pan(PAGE_PAN_FRACTION),
+    PageUp: () => diagram.pan(-PAGE_PAN_FRACTION),
+    Enter: () => seekToDiagramHit(findSelectedDiagramHit(diagram)),
+    '+': () => zoomDiagram(diagram, DIAGRAM_ZOOM_STEP),
+    '-': () => zoomDiagram(diagram, 1 / DIAGRAM_ZOOM_STEP),
+    '0': () => resetDiagramView(diagram),
+  };
+  return actions[key === '=' ? '+' : key];
 }
 
 export function zoomDiagram(diagram: DiagramController, factor: number): void {
@@ -97,10 +85,8 @@ export function exportDiagram({ scene }: DiagramController): void {
   void listFeatureHooks('exportDiagram')[0]?.(scene === null ? null : visibleTimeRange(scene.layout, scene.view));
 }
 
-const navigationStops = (diagram: DiagramController): readonly PastEvent[] => {
-  const scene = diagram.scene;
-  return scene === null ? [] : navigableEvents(scene.data, scene.heartbeats);
-};
+const navigationStops = ({ scene }: DiagramController): readonly PastEvent[] =>
+  scene === null ? [] : navigableEvents(scene.data, scene.heartbeats);
 
 function stepInTime(diagram: DiagramController, by: 1 | -1): void {
   const { selection } = useUiState.getState();

@@ -25,7 +25,7 @@ import type { SpaceTimeData } from '../../../core/view/space-time/model.ts';
 import type { DiagramHit } from '../../../core/view/space-time/hit-test.ts';
 import { extendToFrame } from '../../../core/view/space-time/extend-to-frame.ts';
 import type { DiagramScene } from '../../../core/view/space-time/scene.ts';
-import { CanvasPen, type Canvas2D } from './canvas-pen.ts';
+import { CanvasPen } from './canvas-pen.ts';
 import type { DiagramDataLoader } from './diagram-loader.ts';
 
 export interface DiagramSize {
@@ -186,25 +186,15 @@ export class DiagramController {
     }
     this.#need(layout, t, options, playback);
     const now = this.fast && loaded !== null ? Math.min(t, loaded.to) : t;
+    const { chosen: selection, heartbeats } = options;
     // Expensive results are recomputed when new data arrives, not on every frame.
-    const highlight = this.#memo.lit(loaded ?? data, options.chosen);
+    const highlight = this.#memo.lit(loaded ?? data, selection);
     const labels = this.#memo.labels(loaded ?? data, layout, view.scale, highlight);
-    this.#scene = {
-      data,
-      layout,
-      view,
-      highlight,
-      selection: options.chosen,
-      labels,
-      colors,
-      now,
-      scrolled: this.#scrolled,
-      heartbeats: options.heartbeats,
-    };
+    this.#scene = { data, layout, view, highlight, selection, labels, colors, now, scrolled: this.#scrolled, heartbeats };
     return this.#scene;
   }
 
-  draw(context: Canvas2D, family: string): void {
+  draw(context: CanvasRenderingContext2D, family: string): void {
     if (this.#scene !== null) drawSpaceTime(new CanvasPen(context, family, this.#outlines), this.#scene);
   }
 
@@ -239,15 +229,8 @@ export class DiagramController {
     const { from, to } = visibleTimeRange(layout, this.#view!);
     // When playback outruns drawing, request the range that has just passed.
     const shift = this.fast ? t - from - (to - from) * 0.9 : 0;
-    this.#feed.need({
-      key: playback.key,
-      from: from + shift,
-      to: to + shift,
-      about: t,
-      tip: playback.tip,
-      heartbeats: options.heartbeats,
-      fast: this.fast,
-    });
+    const { key, tip } = playback;
+    this.#feed.need({ key, from: from + shift, to: to + shift, about: t, tip, heartbeats: options.heartbeats, fast: this.fast });
   }
 
   #move(view: DiagramViewport): void {
@@ -284,7 +267,7 @@ const emptyDiagramData = (frame: Frame): SpaceTimeData => ({
 });
 
 /** Memoizes the most recent call, comparing arguments by identity. */
-function memoizeLast<A extends readonly unknown[], R>(make: (...from: A) => R): (...from: A) => R {
+export function memoizeLast<A extends readonly unknown[], R>(make: (...from: A) => R): (...from: A) => R {
   let last: { readonly from: A; readonly result: R } | null = null;
   return (...from) => {
     if (last === null || from.some((x, i) => x !== last!.from[i])) last = { from, result: make(...from) };

@@ -1,13 +1,13 @@
 // Connects the space-time diagram to the engine, the UI state and the canvas.
-import { useEffect, useRef, useState, useSyncExternalStore, type RefObject } from 'react';
+import { useEffect, useState, type RefObject } from 'react';
+import { createStore, useStore, type StoreApi } from 'zustand';
 import { useUiState, type UiState, type SelectedItem } from '../../state/ui-state.ts';
 import { engine } from '../../state/engine-client.ts';
 import { requestRepaint, onPaint } from '../../state/frame-source.ts';
 import { useRunState } from '../../state/run-state.ts';
-import type { ThemeColors } from '../../../core/view/drawing/colors.ts';
+import { themeColorsFromTokens, type ThemeColors } from '../../../core/view/drawing/colors.ts';
 import type { DiagramSelection } from '../../../core/view/space-time/causes.ts';
-import { readThemeColors } from './theme-colors.ts';
-import { DiagramController, type DiagramPlayback, type DiagramOptions } from './diagram-controller.ts';
+import { DiagramController, memoizeLast, type DiagramPlayback, type DiagramOptions } from './diagram-controller.ts';
 import { DiagramDataLoader } from './diagram-loader.ts';
 
 export interface DiagramHandles {
@@ -15,41 +15,27 @@ export interface DiagramHandles {
   readonly feed: DiagramDataLoader;
 }
 
-class ChangeCounter {
-  #count = 0;
-  #listeners = new Set<() => void>();
-  readonly changed = (): void => {
-    this.#count++;
-    for (const listener of this.#listeners) listener();
-  };
-  readonly subscribe = (listener: () => void): (() => void) => {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
-  };
-  readonly count = (): number => this.#count;
-}
-
-function createDiagram(): DiagramHandles & { readonly changes: ChangeCounter } {
-  const changes = new ChangeCounter();
+function createDiagram(): DiagramHandles & { readonly changeCount: StoreApi<number> } {
+  const changeCount = createStore(() => 0);
+  const changed = (): void => changeCount.setState((count) => count + 1);
   const feed = new DiagramDataLoader({
     fetchRange: (want) => engine.request('space-time', want),
     now: () => performance.now(),
     schedule: (again, millis) => setTimeout(again, millis),
     onChange: () => {
       requestRepaint();
-      changes.changed();
+      changed();
     },
   });
   const diagram = new DiagramController(feed, useUiState.getState().diagramScale);
-  diagram.onChange = changes.changed;
-  return { feed, diagram, changes };
+  diagram.onChange = changed;
+  return { feed, diagram, changeCount };
 }
 
 /** Creates the diagram's controller and loader, and re-renders when state shown in text or buttons changes. */
 export function useDiagram(): DiagramHandles {
   const [handles] = useState(createDiagram);
-  const { changes } = handles;
-  useSyncExternalStore(changes.subscribe, changes.count);
+  useStore(handles.changeCount);
   return handles;
 }
 
@@ -70,16 +56,9 @@ export function useDiagramPainter(
   diagram: DiagramController,
   reducedMotion: boolean,
 ): void {
-  const chosen = useRef<{ readonly of: readonly unknown[]; readonly looks: DiagramOptions } | null>(null);
   useEffect(() => {
     const colorCache: { now: ThemeColors | null; theme: string } = { now: null, theme: '' };
-    const currentOptions = (): DiagramOptions => {
-      const c = useUiState.getState();
-      const of = [c.selection, c.hoverCommand, c.diagram, reducedMotion];
-      if (chosen.current === null || of.some((x, i) => x !== chosen.current!.of[i]))
-        chosen.current = { of, looks: toOptions(c, reducedMotion) };
-      return chosen.current.looks;
-    };
+    const optionsOf = memoizeLast(toOptions);
     const stop = onPaint((frame, t) => {
       const [element, holder] = [canvas.current, box.current];
       const context = element?.getContext('2d') ?? null;
@@ -87,14 +66,16 @@ export function useDiagramPainter(
       const root = document.documentElement;
       const theme = `${root.dataset['theme']} ${root.dataset['presenter'] ?? 'no'} ${matchMedia('(forced-colors: active)').matches}`;
       if (colorCache.now === null || colorCache.theme !== theme) Object.assign(colorCache, { now: readThemeColors(holder), theme });
-      const scene = diagram.prepare(frame, t, currentOptions(), currentPlayback(), colorCache.now!);
+      const ui = useUiState.getState();
+      const options = optionsOf(ui.selection, ui.hoverCommand, ui.diagram, reducedMotion);
+      const scene = diagram.prepare(frame, t, options, currentPlayback(), colorCache.now!);
       if (scene === null) return;
       element.dataset['event'] = String(frame.event);
       const ratio = window.devicePixelRatio;
       context.setTransform(ratio, 0, 0, ratio, 0, 0);
       context.clearRect(0, 0, element.width, element.height);
       context.translate(0, -scene.scrolled);
-      diagram.draw(context, getFont(holder));
+      diagram.draw(context, getComputedStyle(holder).fontFamily);
     });
     const stopChoices = useUiState.subscribe((now, before) => {
       if (now.selection !== before.selection || now.hoverCommand !== before.hoverCommand || now.diagram !== before.diagram)
@@ -107,8 +88,13 @@ export function useDiagramPainter(
   }, [canvas, box, diagram, reducedMotion]);
 }
 
-const toOptions = ({ selection, hoverCommand, diagram }: UiState, reducedMotion: boolean): DiagramOptions => ({
-  chosen: toDiagramSelection(selection, hoverCommand),
+const toOptions = (
+  selection: SelectedItem | null,
+  command: string,
+  diagram: UiState['diagram'],
+  reducedMotion: boolean,
+): DiagramOptions => ({
+  chosen: toDiagramSelection(selection, command),
   heartbeats: diagram.heartbeats,
   unfolded: diagram.clients,
   reducedMotion,
@@ -120,4 +106,8 @@ function currentPlayback(): DiagramPlayback {
   return { key: `${run?.session ?? ''} ${branch}`, playing, speed, tip: Math.max(run?.tipEvent ?? 0, frame?.event ?? 0) };
 }
 
-const getFont = (element: HTMLElement): string => getComputedStyle(element).fontFamily;
+/** Resolves the CSS color tokens for canvas drawing, reflecting the current theme, contrast and forced colors. */
+function readThemeColors(element: Element): ThemeColors {
+  const style = getComputedStyle(element);
+  return themeColorsFromTokens((variable) => style.getPropertyValue(variable).trim());
+}

@@ -1,4 +1,3 @@
-// A selectable node on the stage.
 import { describeNodeFrame, summarizeNode } from '../../../core/view/describe-stage.ts';
 import type { NodeFrame } from '../../../core/view/frame.ts';
 import { drawNodeCard } from '../../../core/view/drawing/card-shapes.ts';

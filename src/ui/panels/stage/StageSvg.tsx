@@ -140,16 +140,14 @@ const FlowLayer = ({ shapes }: { readonly shapes: readonly ImageShape[] }) => (
   </g>
 );
 
-/** Shapes outside a card that select the card's node when clicked. */
-function CardDecoration({
-  node,
-  shapes,
-  scene,
-}: {
+interface CardDecorationProps {
   readonly node: number;
   readonly shapes: readonly ImageShape[];
   readonly scene: StageScene;
-}) {
+}
+
+/** Shapes outside a card that select the card's node when clicked. */
+function CardDecoration({ node, shapes, scene }: CardDecorationProps) {
   if (shapes.length === 0) return null;
   return (
     <g data-tag-of={node}>

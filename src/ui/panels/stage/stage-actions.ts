@@ -24,6 +24,8 @@ export function commandAction(command: CommandId, target?: number, look?: StageA
   return { label, icon, description: resolveCommandText(tooltip, currentProtocolTexts()), keys: command, look, run: () => run(target) };
 }
 
+export const disableAction = (action: StageAction, reason: string): StageAction => ({ ...action, disabled: true, description: reason });
+
 const STALL_MICROS = 100_000;
 
 const STATUS_LABELS: Readonly<Record<NodeFrame['status'], string>> = {
@@ -36,15 +38,12 @@ const STATUS_LABELS: Readonly<Record<NodeFrame['status'], string>> = {
 export function getNodeActions(node: NodeFrame, frame: Frame): readonly StageAction[] {
   const { id, status } = node;
   const up = status === 'up';
+  const sleep = commandAction('sleep', id);
   return [
     status === 'crashed' ? commandAction('restart', id, 'primary') : commandAction('crash', id, 'danger'),
     ...(up ? [commandAction('crashWrite', id, 'danger')] : []),
     ...(status === 'damaged' && node.disk.full === true ? [{ ...freeDisk(id), label: 'Free its disk' }] : []),
-    status === 'paused'
-      ? resume(id)
-      : up
-        ? commandAction('sleep', id)
-        : { ...commandAction('sleep', id), disabled: true, description: `n${id} is ${STATUS_LABELS[status]}.` },
+    status === 'paused' ? resume(id) : up ? sleep : disableAction(sleep, `n${id} is ${STATUS_LABELS[status]}.`),
     commandAction('isolate', id),
     ...(frame.cuts.length > 0 ? [commandAction('heal')] : []),
     election(node),
@@ -70,11 +69,9 @@ function election(node: NodeFrame): StageAction {
     description: 'Its election time-out fires now: it starts an election.',
     run: () => actions.requestElection(id),
   };
-  if (status !== 'up') return { ...action, disabled: true, description: `n${id} is ${STATUS_LABELS[status]}.` };
-  if (role === 'leader') return { ...action, disabled: true, description: 'It leads already.' };
-  return canStartElection(node)
-    ? action
-    : { ...action, disabled: true, description: `n${id} is ${node.witness === true ? 'a witness' : 'not a member'}.` };
+  if (status !== 'up') return disableAction(action, `n${id} is ${STATUS_LABELS[status]}.`);
+  if (role === 'leader') return disableAction(action, 'It leads already.');
+  return canStartElection(node) ? action : disableAction(action, `n${id} is ${node.witness === true ? 'a witness' : 'not a member'}.`);
 }
 
 export function getDiskActions({ id, status, disk }: NodeFrame): readonly StageAction[] {

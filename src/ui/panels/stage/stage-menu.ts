@@ -4,7 +4,7 @@ import { addNode, sendInput, sendInputs } from '../../state/actions.ts';
 import type { Frame, NodeFrame } from '../../../core/view/frame.ts';
 import { describeFlightFrame, describeNodeStatus } from '../../../core/view/describe-stage.ts';
 import type { MenuItem } from '../../kit/menu.ts';
-import { getDiskActions, getMessageActions, commandAction, getNodeActions, type StageAction } from './stage-actions.ts';
+import { getDiskActions, getMessageActions, commandAction, disableAction, getNodeActions, type StageAction } from './stage-actions.ts';
 
 export type StageTarget =
   | { readonly kind: 'node'; readonly node: number }
@@ -111,14 +111,12 @@ const nodeItems = (node: NodeFrame, frame: Frame): readonly MenuItem[] => [
 function crashLeaderItem({ leader }: Frame): MenuItem {
   const action = commandAction('crashLeader');
   return toMenuItem(
-    leader === null
-      ? { ...action, disabled: true, description: 'Nobody leads now.' }
-      : { ...action, label: `${action.label}, n${leader.node}`, look: 'danger' },
+    leader === null ? disableAction(action, 'Nobody leads now.') : { ...action, label: `${action.label}, n${leader.node}`, look: 'danger' },
   );
 }
 
 const healItem = ({ cuts }: Frame): MenuItem =>
-  toMenuItem(cuts.length > 0 ? commandAction('heal') : { ...commandAction('heal'), disabled: true, description: 'No link is cut.' });
+  toMenuItem(cuts.length > 0 ? commandAction('heal') : disableAction(commandAction('heal'), 'No link is cut.'));
 
 function flightItems(id: number, frame: Frame): readonly MenuItem[] {
   const f = frame.flights.find((x) => x.id === id);

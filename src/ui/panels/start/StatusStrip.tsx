@@ -5,7 +5,8 @@ import { Lightbulb, X } from 'lucide-react';
 import * as actions from '../../state/actions.ts';
 import { useUiState, openDrawer } from '../../state/ui-state.ts';
 import { useRunState } from '../../state/run-state.ts';
-import { Button, IconButton } from '../../kit/Button.tsx';
+import { Button } from '../../kit/Button.tsx';
+import { ToolButton } from '../ToolButton.tsx';
 import { KeyHint } from '../../kit/KeyHint.tsx';
 import { describeCurrentFrame, describeOpeningProgress } from './describe-status.ts';
 import { suggestNextAction, type SuggestedAction } from './suggest.ts';
@@ -64,12 +65,10 @@ function SuggestionHint() {
         {label}
         {keys !== undefined && <KeyHint shortcut={keys} />}
       </Button>
-      <IconButton
+      <ToolButton
         icon={X}
         label="Put suggestions away"
         tooltip="Put suggestions away; the Panels menu brings them back"
-        variant="quiet"
-        size="sm"
         onClick={hideSuggestions}
       />
     </div>

@@ -89,7 +89,7 @@ function WorldCard({ world, current }: { readonly world: BuiltInScenario; readon
 function WorldSuggestions({ world, onRestart }: { readonly world: BuiltInScenario; readonly onRestart: () => void }) {
   const playing = useRunState((s) => s.playing);
   return (
-    <div className="world-tries">
+    <div className="kit-stack world-tries">
       {world.tries.length > 0 && (
         <>
           <h4>To try</h4>

@@ -9,12 +9,9 @@ import { getActiveMembership } from './active-membership.ts';
 import { textsOf, usesSetting } from '../../../protocols/catalog.ts';
 
 export function describeCurrentFrame(frame: Frame, playing: boolean): string {
+  if (playing) return describeClusterState(frame);
   const { violation } = frame;
-  if (!playing)
-    return violation !== null && violation.event === frame.event - 1
-      ? `${violation.invariant} does not hold: ${violation.says}`
-      : frame.sentence;
-  return describeClusterState(frame);
+  return violation?.event === frame.event - 1 ? `${violation.invariant} does not hold: ${violation.says}` : frame.sentence;
 }
 
 /** Describes the progress of opening a file. Files are not trusted, so the run is re-executed before it is shown. */

@@ -13,7 +13,6 @@ export type SuggestedAction =
 
 export interface NextActionSuggestion {
   readonly act: SuggestedAction;
-  /** Button text. */
   readonly label: string;
   /** One sentence on why the action is worth trying. */
   readonly says: string;
@@ -50,19 +49,14 @@ function suggestRepair(frame: Frame): NextActionSuggestion | null {
   const electable = members
     .filter((n) => n.status === 'up' && n.witness !== true)
     .reduce<NodeFrame | undefined>((best, n) => (hasHigherBallot(n, best) ? n : best), undefined);
-  if (
-    frame.leader === null &&
-    up >= quorum &&
-    ['lazy', 'basic'].includes(frame.config.election) &&
-    frame.config.clients === 0 &&
-    electable !== undefined
-  )
+  const canElect = frame.leader === null && up >= quorum;
+  if (canElect && ['lazy', 'basic'].includes(frame.config.election) && frame.config.clients === 0 && electable !== undefined)
     return {
       act: { kind: 'campaign', node: electable.id },
       label: `Start an election on n${electable.id}`,
       says: textsOf(frame.config).electionHint,
     };
-  if (frame.leader === null && up >= quorum)
+  if (canElect)
     return {
       act: { kind: 'hurry' },
       label: 'Hurry to the election',

@@ -23,7 +23,11 @@ export function BranchBars({ boxes, readOnly }: { readonly boxes: readonly Branc
           <BranchBar key={box.branch.id} box={box} readOnly={readOnly} />
         ))}
       </ul>
-      <AllBranchesButton count={boxes.length + 1} />
+      <Tooltip text="The tree of branches: walked, named, two of them compared" keys="branches">
+        <button type="button" className="branches-rest" onClick={() => runCommand('branches')}>
+          All {formatInteger(boxes.length + 1)} branches
+        </button>
+      </Tooltip>
     </div>
   );
 }
@@ -77,16 +81,5 @@ function BranchMenu({ branch, onRename }: { readonly branch: BranchFrame; readon
         <Ellipsis className="kit-icon" aria-hidden />
       </button>
     </Menu>
-  );
-}
-
-/** Button that opens the branch tree. */
-function AllBranchesButton({ count }: { readonly count: number }) {
-  return (
-    <Tooltip text="The tree of branches: walked, named, two of them compared" keys="branches">
-      <button type="button" className="branches-rest" onClick={() => runCommand('branches')}>
-        All {formatInteger(count)} branches
-      </button>
-    </Tooltip>
   );
 }

@@ -1,10 +1,10 @@
-// Target spacing of the time labels below the track.
 import { useRef } from 'react';
 import type { ScaleLinear } from 'd3-scale';
 import { formatTick } from '../../../core/view/ticks.ts';
 import { isTickCoveredByFlag, type BookmarkFlagGroup } from './layout.ts';
 import { useTimelineBrush } from './use-brush.ts';
 
+/** Target spacing of the time labels below the track. */
 const TICK_SPACING_PX = 110;
 /** A label closer than this to the right edge would be clipped. */
 const LABEL_ROOM_PX = 56;

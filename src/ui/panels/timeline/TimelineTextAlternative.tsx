@@ -1,10 +1,10 @@
-// Maximum leaders and markers listed for screen readers.
 import { formatTime } from '../../../base/units.ts';
 import { bookmarksOnPath } from '../../state/bookmark-path.ts';
 import type { RunFrame } from '../../../runtime/host/protocol.ts';
 import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
 import { currentProtocolTexts } from '../../state/protocol-texts.ts';
 
+/** Maximum leaders and markers listed for screen readers. */
 const MAX_LISTED = 20;
 
 export function TimelineTextAlternative({ run }: { readonly run: RunFrame }) {

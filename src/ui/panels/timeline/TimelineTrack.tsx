@@ -10,6 +10,7 @@ import type { LeaderSpanBox } from './layout.ts';
 import { TIMELINE_ZOOM_STEP, type TimelineZoom } from './use-timeline-zoom.ts';
 
 type Scale = ScaleLinear<number, number>;
+type DivRef = { readonly current: HTMLDivElement | null };
 
 interface TimelineTrackProps {
   readonly x: Scale;
@@ -84,7 +85,7 @@ function useSliderValues() {
 }
 
 /** Updates the playhead, the elements that grow with it and the overlay on future events, outside React. */
-function usePlayhead(slider: { readonly current: HTMLDivElement | null }, x: Scale, width: number, end: number): void {
+function usePlayhead(slider: DivRef, x: Scale, width: number, end: number): void {
   useLayoutEffect(
     () =>
       onPaint((_, t) => {
@@ -112,12 +113,7 @@ function paint(track: HTMLElement, part: string, style: Partial<Record<PaintedPr
 }
 
 /** Clicking or dragging seeks to the pointer, and the latest position wins. Hovering shows the time. */
-function useScrub(
-  slider: { readonly current: HTMLDivElement | null },
-  hoverLabel: { readonly current: HTMLDivElement | null },
-  x: Scale,
-  tipX: number,
-) {
+function useScrub(slider: DivRef, hoverLabel: DivRef, x: Scale, tipX: number) {
   const pointerX = (event: PointerEvent): number => event.clientX - (slider.current?.getBoundingClientRect().left ?? 0);
   const seekToPointer = (event: PointerEvent): void => {
     const at = pointerX(event);
@@ -181,7 +177,6 @@ const KEY_ACTIONS: Readonly<Record<string, () => void>> = {
   End: () => void seekToTip(),
 };
 
-/** Seeks to the next or previous marker. */
 function seekToMarker(direction: 1 | -1): void {
   const { run, frame } = useRunState.getState();
   if (run === null || frame === null) return;

@@ -1,6 +1,6 @@
 // Timeline zoom buttons, for users without a mouse wheel.
 import { Maximize2, ZoomIn, ZoomOut } from 'lucide-react';
-import { IconButton } from '../../kit/Button.tsx';
+import { ToolButton } from '../ToolButton.tsx';
 import { TIMELINE_ZOOM_STEP, type TimelineZoom } from './use-timeline-zoom.ts';
 
 interface ZoomButtonsProps {
@@ -12,32 +12,20 @@ interface ZoomButtonsProps {
 export function ZoomButtons({ zoom, getPlayheadX }: ZoomButtonsProps) {
   return (
     <div className="timeline-zoom" role="group" aria-label="Zoom of the time track">
-      <IconButton
+      <ToolButton
         icon={ZoomOut}
-        variant="quiet"
-        size="sm"
         label="Farther"
         tooltip="Show a longer stretch of time"
         disabled={!zoom.zoomed}
         onClick={() => zoom.by(1 / TIMELINE_ZOOM_STEP, getPlayheadX())}
       />
-      <IconButton
+      <ToolButton
         icon={ZoomIn}
-        variant="quiet"
-        size="sm"
         label="Closer"
         tooltip="Show a shorter stretch; or draw one along the times"
         onClick={() => zoom.by(TIMELINE_ZOOM_STEP, getPlayheadX())}
       />
-      <IconButton
-        icon={Maximize2}
-        variant="quiet"
-        size="sm"
-        label="Whole run"
-        tooltip="Show the whole run"
-        disabled={!zoom.zoomed}
-        onClick={zoom.reset}
-      />
+      <ToolButton icon={Maximize2} label="Whole run" tooltip="Show the whole run" disabled={!zoom.zoomed} onClick={zoom.reset} />
     </div>
   );
 }

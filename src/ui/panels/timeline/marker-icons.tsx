@@ -1,4 +1,3 @@
-// Timeline marker icons and their legend text.
 import { MARKER_KINDS, MARKER_ICONS, type MarkerKind } from '../../../core/view/marker-icons.ts';
 import { nodeCssColor } from '../../../core/view/palette.ts';
 

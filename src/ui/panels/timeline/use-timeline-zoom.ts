@@ -1,6 +1,6 @@
 // Zooms and pans the timeline with d3-zoom. The wheel zooms around the pointer, Shift+wheel pans, and two fingers do both. Single-pointer
 // drags are left to the playhead.
-import { useCallback, useEffect, useMemo, useRef, useState, type RefObject } from 'react';
+import { useEffect, useMemo, useRef, useState, type RefObject } from 'react';
 import { select } from 'd3-selection';
 import { zoom as makeZoom, zoomIdentity, type ZoomBehavior, type ZoomTransform } from 'd3-zoom';
 
@@ -59,33 +59,24 @@ export function useTimelineZoom(ref: RefObject<HTMLDivElement | null>, width: nu
       behavior.current = null;
     };
   }, [ref, width]);
-  const apply = useCallback(
-    (action: (zoom: ZoomBehavior<HTMLDivElement, unknown>, element: HTMLDivElement) => void) => {
+  const actions = useMemo((): Omit<TimelineZoom, 'transform' | 'zoomed'> => {
+    const apply = (action: (zoom: ZoomBehavior<HTMLDivElement, unknown>, element: HTMLDivElement) => void): void => {
       if (behavior.current !== null && ref.current !== null) action(behavior.current, ref.current);
-    },
-    [ref],
-  );
-  const reset = useCallback(() => apply((zoom, element) => zoom.transform(select(element), zoomIdentity)), [apply]);
-  const by = useCallback(
-    (factor: number, centerX?: number) =>
-      apply((zoom, element) => zoom.scaleBy(select(element), factor, centerX === undefined ? undefined : [centerX, 0])),
-    [apply],
-  );
-  const to = useCallback(
-    (left: number, right: number) =>
-      apply((zoom, element) => {
-        const { k } = element.__zoom;
-        const factor = Math.min(MAX_ZOOM / k, width / (right - left));
-        const [from] = element.__zoom.invert([left, 0]);
-        zoom.transform(select(element), zoomIdentity.scale(k * factor).translate(-from, 0));
-      }),
-    [apply, width],
-  );
-  const reveal = useCallback(
-    (x: number) => apply((zoom, element) => zoom.translateBy(select(element), (width * REVEAL_POSITION - x) / element.__zoom.k, 0)),
-    [apply, width],
-  );
-  return useMemo(() => ({ transform, zoomed: transform.k > 1.001, reset, by, to, reveal }), [transform, reset, by, to, reveal]);
+    };
+    return {
+      reset: () => apply((zoom, element) => zoom.transform(select(element), zoomIdentity)),
+      by: (factor, x) => apply((zoom, element) => zoom.scaleBy(select(element), factor, x === undefined ? undefined : [x, 0])),
+      to: (left, right) =>
+        apply((zoom, element) => {
+          const { k } = element.__zoom;
+          const factor = Math.min(MAX_ZOOM / k, width / (right - left));
+          const [from] = element.__zoom.invert([left, 0]);
+          zoom.transform(select(element), zoomIdentity.scale(k * factor).translate(-from, 0));
+        }),
+      reveal: (x) => apply((zoom, element) => zoom.translateBy(select(element), (width * REVEAL_POSITION - x) / element.__zoom.k, 0)),
+    };
+  }, [ref, width]);
+  return useMemo(() => ({ transform, zoomed: transform.k > 1.001, ...actions }), [transform, actions]);
 }
 
 const isTwoFingers = (event: Event): boolean => 'touches' in event && (event as TouchEvent).touches.length > 1;

@@ -78,7 +78,6 @@ export function RunUntilDialog() {
         {target === 'slot' && (
           <TextField
             label={capitalize(t.slot)}
-
             inputMode="numeric"
             value={slot}
             error={errorMessage}
@@ -88,7 +87,6 @@ export function RunUntilDialog() {
         {target === 'own' && (
           <TextField
             label="Condition"
-
             placeholder="applied 14 everywhere and leader n3"
             value={text}
             error={errorMessage}

@@ -27,10 +27,18 @@ export function TransportBar({ mode, embed }: { readonly mode: LayoutMode; reado
       <PlayButton />
       <div className="transport-steps" role="group" aria-label="Step">
         {STEP_COMMANDS.slice(0, tight ? 1 : phone ? 2 : STEP_COMMANDS.length).map((unit) => (
-          <StepButton key={unit} unit={unit} hint={!small} />
+          <CommandButton key={unit} command={unit} aria-label={getCommand(unit).label}>
+            {unit}
+            {!small && <KeyHint shortcut={unit} />}
+          </CommandButton>
         ))}
       </div>
-      {!tight && <HurryButton showLabel={!phone} hint={!small} />}
+      {!tight && (
+        <CommandButton command="hurry" aria-label={getCommand('hurry').label}>
+          {!phone && 'Hurry'}
+          {!small && <KeyHint shortcut="hurry" />}
+        </CommandButton>
+      )}
       {!handheld && !embed && <CommandIconButton command="until" />}
       {!handheld && !embed && <CommandIconButton command="whatIf" />}
       {handheld ? <SpeedMenu /> : <SpeedSlider />}
@@ -61,23 +69,5 @@ function PlayButton() {
         {playing ? <Pause aria-hidden /> : <Play aria-hidden />}
       </button>
     </Tooltip>
-  );
-}
-
-function StepButton({ unit, hint }: { readonly unit: (typeof STEP_COMMANDS)[number]; readonly hint: boolean }) {
-  return (
-    <CommandButton command={unit} aria-label={getCommand(unit).label}>
-      {unit}
-      {hint && <KeyHint shortcut={unit} />}
-    </CommandButton>
-  );
-}
-
-function HurryButton({ showLabel, hint }: { readonly showLabel: boolean; readonly hint: boolean }) {
-  return (
-    <CommandButton command="hurry" aria-label={getCommand('hurry').label}>
-      {showLabel && 'Hurry'}
-      {hint && <KeyHint shortcut="hurry" />}
-    </CommandButton>
   );
 }
