@@ -36,6 +36,10 @@ export interface BenchMetric {
   readonly holds?: boolean;
 }
 
+export function atMost(limit: number, name: string, value: number, unit: string): BenchMetric {
+  return { name, value, unit, aim: `at most ${limit}`, holds: value <= limit };
+}
+
 // Each section is measured in nanoseconds per event. Sections are interleaved, so that a temporary slowdown affects them equally.
 const SECTIONS: readonly (readonly [string, (events: number) => void])[] = [
   ['bare heap loop', bareHeap],
@@ -64,25 +68,9 @@ export function benchmarkEventCost({ events, rounds }: BenchParams): BenchMetric
     ...figures,
     { name: 'world : bare loop', value: world / bare, unit: '×' },
     { name: 'world and checks : bare loop', value: checked / bare, unit: '×' },
-    {
-      name: 'world, checks and history : bare loop',
-      value: total / bare,
-      unit: '×',
-      aim: 'at most 8',
-      holds: total / bare <= 8,
-    },
-    {
-      name: 'checks, share of that',
-      value: (checked - world) / total,
-      unit: '',
-      aim: 'at most 0.5',
-      holds: (checked - world) / total <= 0.5,
-    },
-    {
-      name: 'history, share of that',
-      value: (total - checked) / total,
-      unit: '',
-    },
+    atMost(8, 'world, checks and history : bare loop', total / bare, '×'),
+    atMost(0.5, 'checks, share of that', (checked - world) / total, ''),
+    { name: 'history, share of that', value: (total - checked) / total, unit: '' },
   ];
 }
 
@@ -158,61 +146,17 @@ function bareHeap(events: number): void {
   if (popped < 0) throw new Error('unreachable, but the loop has a result');
 }
 
-function cloneScheduled(s: ScheduledEvent<MultiPaxos>): ScheduledEvent<MultiPaxos> {
-  const { at, rank, sequence, cause, what } = s;
-  if (what.kind === 'timer')
-    return {
-      at,
-      rank,
-      sequence,
-      cause,
-      what: { kind: 'timer', node: what.node, timer: what.timer },
-    };
-  if (what.kind === 'client')
-    return {
-      at,
-      rank,
-      sequence,
-      cause,
-      what: { kind: 'client', session: what.session, what: what.what },
-    };
-  if (what.kind === 'arrival')
-    return {
-      at,
-      rank,
-      sequence,
-      cause,
-      what: { kind: 'arrival', client: what.client },
-    };
-  if (what.kind !== 'deliver')
-    return {
-      at,
-      rank,
-      sequence,
-      cause,
-      what: { kind: what.kind, node: what.node },
-    };
+function cloneScheduled({ at, rank, sequence, cause, what }: ScheduledEvent<MultiPaxos>): ScheduledEvent<MultiPaxos> {
+  return { at, rank, sequence, cause, what: clonePayload(what) };
+}
+
+function clonePayload(what: ScheduledEvent<MultiPaxos>['what']): ScheduledEvent<MultiPaxos>['what'] {
+  if (what.kind === 'timer') return { kind: 'timer', node: what.node, timer: what.timer };
+  if (what.kind === 'client') return { kind: 'client', session: what.session, what: what.what };
+  if (what.kind === 'arrival') return { kind: 'arrival', client: what.client };
+  if (what.kind !== 'deliver') return { kind: what.kind, node: what.node };
   const { id, from, to, message, sentAt, endsAt, arrivesAt, fate, sentBy } = what.flight;
-  return {
-    at,
-    rank,
-    sequence,
-    cause,
-    what: {
-      kind: 'deliver',
-      flight: {
-        id,
-        from,
-        to,
-        message,
-        sentAt,
-        endsAt,
-        arrivesAt,
-        fate,
-        sentBy,
-      },
-    },
-  };
+  return { kind: 'deliver', flight: { id, from, to, message, sentAt, endsAt, arrivesAt, fate, sentBy } };
 }
 
 function worldOnly(events: number): void {
@@ -262,14 +206,5 @@ export function seekLatencyMetrics(name: string, millis: readonly number[]): Ben
   const durations = [...millis].sort((a, b) => a - b);
   const seeks = durations.length;
   const [p50, p95] = [durations[seeks >> 1]!, durations[Math.floor(seeks * 0.95)]!];
-  return [
-    { name: `${name}, p50`, value: p50, unit: 'ms' },
-    {
-      name: `${name}, p95`,
-      value: p95,
-      unit: 'ms',
-      aim: 'at most 10',
-      holds: p95 <= 10,
-    },
-  ];
+  return [{ name: `${name}, p50`, value: p50, unit: 'ms' }, atMost(10, `${name}, p95`, p95, 'ms')];
 }

@@ -9,6 +9,7 @@ import { parseCountOption, parseArguments, readArgumentsOrExit, UsageError } fro
 import { benchmarkApp } from './bench-app.ts';
 import { benchmarkInBrowser } from './bench-browser.ts';
 import {
+  atMost,
   BENCH_CONFIG,
   benchmarkExplorer,
   clearQueueRecordings,
@@ -67,11 +68,7 @@ function readOptions(args: readonly string[]): Options {
     else if (name === '--node') options = { ...options, nodeOnly: true };
     else if (name === '--page') options = { ...options, pageOnly: true };
     else if (name === '--quick') options = { ...options, events: 30_000, rounds: 3, long: 500_000 };
-    else
-      options = {
-        ...options,
-        [name.slice(2)]: parseCountOption(option, name === '--rounds' ? 1 : 1000),
-      };
+    else options = { ...options, [name.slice(2)]: parseCountOption(option, name === '--rounds' ? 1 : 1000) };
   }
   if (options.nodeOnly && options.pageOnly) throw new UsageError('--node and --page cannot be used together.');
   return options;
@@ -92,21 +89,9 @@ function benchmarkScaling({ events }: Options): BenchMetric[] {
   const late = median(tenths.slice(7)) / median(tenths.slice(1, 4));
   const million = `${((10 * events) / 1e6).toFixed(1)} million events`;
   return [
-    {
-      name: `last three tenths : early three tenths of ${million}`,
-      value: late,
-      unit: '×',
-      aim: 'at most 1.2',
-      holds: late <= 1.2,
-    },
+    atMost(1.2, `last three tenths : early three tenths of ${million}`, late, '×'),
     ...measureRandomSeeks(timeline, million, 400),
-    {
-      name: `heap with ${million} behind`,
-      value: heap / 1e6,
-      unit: 'MB',
-      aim: 'at most 200',
-      holds: heap <= 200e6,
-    },
+    atMost(200, `heap with ${million} behind`, heap / 1e6, 'MB'),
   ];
 }
 

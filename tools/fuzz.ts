@@ -233,7 +233,7 @@ function finish(options: Options, t: SearchTotals): void {
     process.stdout.write(`${JSON.stringify({ ...rest, switches: options.switches, first }, null, 1)}\n`);
     return;
   }
-  process.stdout.write(`${formatReport(options, t, minimized?.journal.length ?? null, minimized?.violation.event ?? null)}\n`);
+  process.stdout.write(`${formatReport(options, t, minimized)}\n`);
   if (options.minimize && scenario !== null) process.stdout.write(`\n${scenario}`);
 }
 
@@ -243,7 +243,7 @@ function asScenario(o: SeedOutcome, minimized: FailingRun): string {
   return written.ok ? written.value : `# No scenario: ${written.error}\n`;
 }
 
-function formatReport(options: Options, t: SearchTotals, minimizedInputs: number | null, minimizedEvent: number | null): string {
+function formatReport(options: Options, t: SearchTotals, minimized: FailingRun | null): string {
   const o = t.worst;
   const broken = options.switches.map((s) => `${s}: ${describeSwitch(protocolsOf(options)[0]!, s)}`);
   const ran = `${t.seeds} seeds${options.protocol === 'both' ? ' on both protocols' : ''}, ${t.events} events, ${t.inputs} faults and other inputs, ${t.chosen} slots chosen.`;
@@ -268,9 +268,9 @@ function formatReport(options: Options, t: SearchTotals, minimizedInputs: number
       `  ${facts[1]}`,
     );
   } else lines.push(`${o.kind} at event ${o.events}: ${o.why}.`);
-  if (minimizedInputs !== null)
+  if (minimized !== null)
     lines.push(
-      `Shrunk from ${o.journal.length} to ${minimizedInputs} inputs, with the violation at event ${minimizedEvent} (--minimize prints the scenario, --out FILE saves it).`,
+      `Shrunk from ${o.journal.length} to ${minimized.journal.length} inputs, with the violation at event ${minimized.violation.event} (--minimize prints the scenario, --out FILE saves it).`,
     );
   if (options.all)
     lines.push(

@@ -40,11 +40,11 @@ export async function captureState(options: CaptureOptions, name: string, state:
     try {
       // Functions passed to the page call `__name`, a helper that the compiler inserts.
       await context.addInitScript('globalThis.__name = (f) => f;');
-      const tour = new PageDriver(
-        context,
-        await watchPageErrors(await context.newPage(), (error) => note(`error: ${error}`, first)),
-        first,
-      );
+      const page = await context.newPage();
+      page.setDefaultTimeout(15_000);
+      page.on('pageerror', (e) => note(`error: ${e.message}`, first));
+      page.on('console', (m) => m.type() === 'error' && note(`error: ${m.text()}`, first));
+      const tour = new PageDriver(context, page, first);
       await state(tour);
       for (const form of forms) {
         const difference = await captureVariant(options, tour.page, name, form, note);
@@ -58,13 +58,6 @@ export async function captureState(options: CaptureOptions, name: string, state:
     }
   }
   return { taken, failures, seen, differs };
-}
-
-async function watchPageErrors(page: Page, onError: (error: string) => void): Promise<Page> {
-  page.setDefaultTimeout(15_000);
-  page.on('pageerror', (e) => onError(e.message));
-  page.on('console', (m) => m.type() === 'error' && onError(m.text()));
-  return Promise.resolve(page);
 }
 
 /** Returns a description of the difference from the baseline, or '' if there is none. */

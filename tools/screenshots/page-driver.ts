@@ -103,6 +103,17 @@ export class PageDriver {
     return dialog;
   }
 
+  /** Opens the export dialog and selects a format. */
+  async exportDialog(format: string): Promise<Locator> {
+    const dialog = await this.dialog('Shift+S');
+    if (this.phone) {
+      await dialog.getByRole('combobox').first().click();
+      const options = this.page.getByRole('option', { name: new RegExp(`^${format}`) });
+      await options.first().click();
+    } else await dialog.getByRole('radio', { name: format, exact: true }).click();
+    return dialog;
+  }
+
   inspector(): Locator {
     return this.page.locator('.inspector');
   }

@@ -25,8 +25,8 @@ export interface EngineHost {
   readonly receive: (message: unknown) => void;
 }
 
-interface EngineDeps {
-  /** Opens the library of stored runs. Storage always uses the current implementation. */
+export interface EngineDeps {
+  /** Opens the library of stored runs. `home` is the path of the page's folder. Storage always uses the current implementation. */
   readonly openLibrary: (home: string) => RunLibrary;
   /** Posts a message to the page. */
   readonly post: (message: { readonly type: string }) => void;
@@ -34,7 +34,7 @@ interface EngineDeps {
   readonly now: () => number;
   /** Resolves after a real-time delay. A delay of 0 yields until pending messages have been handled. */
   readonly sleep: (delayMs: number) => Promise<void>;
-  /** Reports an unexpected error that is not tied to a request. */
+  /** Reports an unexpected error that is not tied to a request. The worker should be considered broken. */
   readonly failed: (error: unknown) => void;
 }
 

@@ -1,29 +1,11 @@
-// Handlers that export the run up to the displayed event as an assignment and check a student's goals. Goal checking replays the branch on
-// a cached copy, so each request executes only new events.
-import { Moment } from '../../core/history/moment.ts';
+// Handlers that export the run up to the displayed event as an assignment and check a student's goals.
 import { parseCondition } from '../../core/scenario/condition.ts';
-import { GoalTracker } from '../../core/scenario/goal-tracker.ts';
-import type { JournalEntry } from '../../core/sim/inputs.ts';
+import { GoalTracker, type TrackedGoal } from '../../core/scenario/goal-tracker.ts';
 import { truncateRun, truncatedRunDigests } from '../../core/trace/truncate-run.ts';
 import { writeTrace } from '../../core/trace/trace-file.ts';
 import { titleToFileName } from '../../base/slug.ts';
 import { queueQuery, unwrapOrReject } from './handler-context.ts';
-import type { HandlerContext, RequestHandler } from './host.ts';
-import type { LiveRun } from './live-run.ts';
-import type { EngineRequest } from './protocol.ts';
-
-type GoalsRequest = Extract<EngineRequest, { type: 'goals' }>;
-
-/** Cached progress of replaying a branch to check an assignment's goals. */
-export interface GoalProgressCache {
-  readonly run: LiveRun;
-  readonly branch: number;
-  readonly queryKey: string;
-  /** The branch's journal at the time of the last replay. */
-  readonly journal: readonly JournalEntry[];
-  readonly moment: Moment;
-  readonly watch: GoalTracker;
-}
+import type { RequestHandler } from './host.ts';
 
 export const handleExportAssignment: RequestHandler<'assignment'> = (context, { title, text }) =>
   queueQuery(context, ({ timeline }) => {
@@ -36,45 +18,9 @@ export const handleExportAssignment: RequestHandler<'assignment'> = (context, { 
     };
   });
 
-export const handleCheckGoals: RequestHandler<'goals'> = async (context, query) => {
-  const { from, journal, tip } = await queueQuery(context, (run) => {
-    const { current, tipEvent } = run.timeline;
-    const all = [...current.journal];
-    return { from: takeCachedProgress(context, run, current.id, all, tipEvent, query), journal: all, tip: tipEvent };
-  });
-  const { moment, watch } = from;
-  const slice = context.queue.slice();
-  while (moment.event < tip && !watch.finished) {
-    const record = moment.step(journal);
-    if (record === null) break;
-    watch.observe(record, moment.world, moment.violation);
-    if (slice.over()) await slice.pause();
-  }
-  if (context.run === from.run) context.goals = { ...from, journal };
-  return { branch: from.branch, goals: watch.state };
+export const handleCheckGoals: RequestHandler<'goals'> = async (context, { goals, from, by }) => {
+  const parseGoal = (text: string): TrackedGoal => ({ text, condition: unwrapOrReject(parseCondition(text)) });
+  const makeTracker = (): GoalTracker => new GoalTracker(goals.map(parseGoal), from, by);
+  const { branch, observer } = await context.goals.toTip(context, makeTracker, JSON.stringify([goals, from, by]));
+  return { branch, goals: observer.state };
 };
-
-// Reuses the cached progress if it matches this branch and these goals. The cache is cleared while in use so that no other request shares
-// it.
-function takeCachedProgress(
-  context: HandlerContext,
-  run: LiveRun,
-  branch: number,
-  journal: readonly JournalEntry[],
-  tip: number,
-  { goals: texts, from, by }: GoalsRequest,
-): GoalProgressCache {
-  const cached = context.goals;
-  context.goals = null;
-  const query = JSON.stringify([texts, from, by]);
-  const reusable =
-    cached !== null &&
-    cached.run === run &&
-    cached.branch === branch &&
-    cached.queryKey === query &&
-    cached.moment.event <= tip &&
-    cached.journal.every((e, i) => e === journal[i] || e.event >= cached.moment.event);
-  if (reusable) return cached;
-  const watched = texts.map((text) => ({ text, condition: unwrapOrReject(parseCondition(text)) }));
-  return { run, branch, queryKey: query, journal, moment: Moment.first(run.timeline.header), watch: new GoalTracker(watched, from, by) };
-}

@@ -1,14 +1,34 @@
-// Handlers that rename, remove, restore and compare branches. Removals and restores are persisted before the reply.
+// Handlers that add, rename, remove, restore and compare branches. Removals and restores are persisted before the reply.
 import { restorePrunedBranches } from '../../core/history/restore.ts';
-import { beginComparison, type CompareProgress } from './compare-branches.ts';
+import { findForkParent } from '../../core/history/branches.ts';
+import { beginComparison } from './compare-branches.ts';
 import { queueMutation, queueQuery, unwrapOrReject } from './handler-context.ts';
-import type { HandlerContext, RequestHandler } from './host.ts';
+import type { RequestHandler } from './host.ts';
 import { assertRunWritable } from './live-run.ts';
 import { persistBranchChange } from './action-handlers.ts';
-import type { BranchComparison } from './protocol.ts';
 import { RejectedError } from './rejected-error.ts';
 
 const PROGRESS_INTERVAL_MS = 150;
+
+/** Adds an externally computed history as a new branch, executes it up to `tip` and shows its fork point. Existing branches are unchanged. */
+export const handleAddBranch: RequestHandler<'add-branch'> = (context, { branch, event, name, journal, tip }) =>
+  queueMutation(context, async (run) => {
+    assertRunWritable(run);
+    const { timeline: t } = run;
+    const from = t.branches.get(branch);
+    if (from === undefined || from.tipEvent < event) throw new RejectedError('The moment that this begins from is not there any more.');
+    await context.pump.pause();
+    const id = t.branches.next;
+    const newBranch = { id, name: t.branches.uniqueName(name), parent: findForkParent(from, event).id, forkEvent: event, tip };
+    const pruned = { branches: [newBranch], journal: new Map([[id, journal]]), bookmarks: [] };
+    unwrapOrReject(await context.queue.drive(restorePrunedBranches(t, pruned)));
+    run.recorder.recordRestoredBranches(pruned);
+    unwrapOrReject(t.switchTo(id));
+    t.seek(event);
+    context.playhead.set(t.shown.at);
+    await persistBranchChange(run);
+    return { branch: id };
+  });
 
 export const handleRenameBranch: RequestHandler<'rename-branch'> = (context, { branch, name }) =>
   queueMutation(context, async (run) => {
@@ -24,17 +44,15 @@ export const handleRemoveBranch: RequestHandler<'remove-branch'> = (context, { b
     const before = run.timeline.current;
     const pruned = unwrapOrReject(run.timeline.prune(branch));
     run.pruned = pruned;
-    if (run.timeline.current !== before) await pauseAt(context, run.timeline.shown.at);
+    if (run.timeline.current !== before) {
+      const { at } = run.timeline.shown;
+      await context.pump.pause();
+      context.playhead.set(at);
+    }
     if (pruned.bookmarks.length > 0) run.recorder.markMetadataChanged();
     await persistBranchChange(run);
     return { removed: pruned.branches.length };
   });
-
-// Moves the playhead after the displayed branch has been removed.
-async function pauseAt(context: HandlerContext, at: number): Promise<void> {
-  await context.pump.pause();
-  context.playhead.set(at);
-}
 
 export const handleRestoreBranches: RequestHandler<'restore-branches'> = (context) =>
   queueMutation(context, async (run) => {
@@ -57,14 +75,6 @@ export const handleCompareBranches: RequestHandler<'compare-branches'> = async (
     if (a === b) throw new RejectedError(`“${a.name}” was to be compared with itself; expected two branches.`);
     return beginComparison(timeline, a, b);
   });
-  return runComparison(context, work, generation);
-};
-
-async function runComparison(
-  context: HandlerContext,
-  work: Generator<CompareProgress, BranchComparison>,
-  generation: number,
-): Promise<BranchComparison> {
   const slice = context.queue.slice();
   let lastReportAt = context.deps.now();
   for (;;) {
@@ -76,7 +86,7 @@ async function runComparison(
     lastReportAt = context.deps.now();
     context.deps.post({ type: 'comparing', ...step.value });
   }
-}
+};
 
 export const handleStopComparing: RequestHandler<'stop-comparing'> = (context) => {
   context.compareGeneration++;

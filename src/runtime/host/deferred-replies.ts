@@ -1,13 +1,10 @@
 // The host of engine 3 replies first and sends state updates only after the page has painted. The page relies on the opposite order.
-import type { SimulatorEngine, EngineHost } from '../engines/engine.ts';
+import type { SimulatorEngine, EngineDeps, EngineHost } from '../engines/engine.ts';
 import { PLAYBACK_REQUESTS } from './host.ts';
 import type { EngineWorkerMessage, EngineRequestMessage } from './protocol.ts';
 
 /** Wraps a host so that each reply is held until the latest frame has been sent. */
-export function withDeferredReplies(
-  engine: Pick<SimulatorEngine, 'makeHost'>,
-  deps: Parameters<SimulatorEngine['makeHost']>[0],
-): EngineHost {
+export function withDeferredReplies(engine: Pick<SimulatorEngine, 'makeHost'>, deps: EngineDeps): EngineHost {
   const pending = new Set<number>();
   const held = new Map<number, EngineWorkerMessage>();
   const post = (message: EngineWorkerMessage): void => {

@@ -1,4 +1,4 @@
-// Helpers shared by the request handlers.
+import type { Result } from '../../base/result.ts';
 import type { HandlerContext } from './host.ts';
 import { RejectedError } from './rejected-error.ts';
 import type { LiveRun } from './live-run.ts';
@@ -26,7 +26,7 @@ export const queueQuery = <T>(context: HandlerContext, task: (run: LiveRun) => P
   context.queue.run(() => task(requireOpenRun(context)));
 
 /** Returns the result's value, or throws its error so that it becomes the reply. */
-export function unwrapOrReject<T>(result: { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: string }): T {
+export function unwrapOrReject<T>(result: Result<T>): T {
   if (!result.ok) throw new RejectedError(result.error);
   return result.value;
 }

@@ -1,4 +1,3 @@
-// Maps each request type to its handler.
 import { handleSetMetadata, handlePutBookmark, handleRemoveBookmark } from './metadata-handlers.ts';
 import { handleInput, handleSwitchBranch, handleUndo } from './action-handlers.ts';
 import { handleExportAssignment, handleCheckGoals } from './assignment-handlers.ts';
@@ -8,8 +7,8 @@ import {
   handleRenameBranch,
   handleRestoreBranches,
   handleStopComparing,
+  handleAddBranch,
 } from './branch-handlers.ts';
-import { handleAddBranch } from './add-branch-handler.ts';
 import { handleCheckHistory } from './history-handler.ts';
 import {
   handleDigest,
@@ -18,6 +17,7 @@ import {
   handleSlotDetail,
   handleStoredRows,
   handleSetLogView,
+  handleTrend,
 } from './query-handlers.ts';
 import { handleRecoveryDetail } from './recovery-handler.ts';
 import { handleCreateLink, handleOpenConfig, handleOpenScenario, handleOpenTrace, handleSave, handleStopOpening } from './open-handlers.ts';
@@ -34,7 +34,6 @@ import {
   handleSetSpeed,
   handleStep,
 } from './playback-handlers.ts';
-import { handleTrend } from './trend-handler.ts';
 import type { RequestHandlerMap } from './host.ts';
 import { RejectedError } from './rejected-error.ts';
 

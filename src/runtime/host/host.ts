@@ -1,29 +1,23 @@
 // The engine side of the page protocol. Every request gets exactly one reply, a value or an error, after its changes have been sent. The
 // host only dispatches to handlers. It runs in the worker, and in tests with a fake clock.
 import { AssertionFailure } from '../../base/assert.ts';
+import type { TrendCollector } from '../../core/metrics/trend.ts';
+import type { GoalTracker } from '../../core/scenario/goal-tracker.ts';
+import type { EngineDeps, EngineHost } from '../engines/engine.ts';
 import type { RunLibrary } from '../storage/library.ts';
 import { checkRequest } from './check-request.ts';
 import { requestHandlers } from './handlers.ts';
 import { SerialQueue } from './serial-queue.ts';
 import type { LiveRun } from './live-run.ts';
-import type { GoalProgressCache } from './assignment-handlers.ts';
-import type { TrendProgressCache } from './trend-handler.ts';
+import { BranchReplay } from './branch-replay.ts';
 import { Playhead } from './playhead.ts';
 import type { EngineWorkerMessage, EngineReplies, EngineRequest } from './protocol.ts';
 import { PlaybackLoop } from './playback-loop.ts';
 import { RejectedError } from './rejected-error.ts';
 import { UpdateSender } from './update-sender.ts';
 
-export interface HostDeps {
-  /** Opens the library of stored runs. `home` is the path of the page's folder. */
-  readonly openLibrary: (home: string) => RunLibrary;
+export interface HostDeps extends Omit<EngineDeps, 'post'> {
   readonly post: (message: EngineWorkerMessage) => void;
-  /** Real time in ms. */
-  readonly now: () => number;
-  /** Resolves after `millis` of real time. With 0, resolves once pending messages have been handled. */
-  readonly sleep: (millis: number) => Promise<void>;
-  /** Reports an internal error that belongs to no request. The worker should be considered broken. */
-  readonly failed: (error: unknown) => void;
 }
 
 /** State shared by all request handlers. */
@@ -36,10 +30,8 @@ export interface HandlerContext {
   /** Null until the first request. */
   library: RunLibrary | null;
   run: LiveRun | null;
-  /** Cached progress of the trend computation. Null if there is none or it is in use. */
-  trend: TrendProgressCache | null;
-  /** Cached progress of checking an assignment's goals. Null if there is none or it is in use. */
-  goals: GoalProgressCache | null;
+  readonly trend: BranchReplay<TrendCollector>;
+  readonly goals: BranchReplay<GoalTracker>;
   /** Incremented to cancel the current branch comparison, on each compare or stop request. */
   compareGeneration: number;
   /** Incremented to cancel opening a file. */
@@ -76,13 +68,12 @@ const CANCELING_REQUESTS: readonly EngineRequest['type'][] = [
 /** Requests that arrive continuously during playback. */
 export const PLAYBACK_REQUESTS: readonly EngineRequest['type'][] = ['painted', 'space-time'];
 
-export function makeHost(deps: HostDeps): { readonly receive: (message: unknown) => void } {
+export function makeHost(deps: HostDeps): EngineHost {
   const context = makeContext(deps);
   return {
     receive: (message) => {
       const id = idOf(message);
-      if (id === null) return;
-      void respond(context, id, message);
+      if (id !== null) void respond(context, id, message);
     },
   };
 }
@@ -100,8 +91,8 @@ function makeContext(deps: HostDeps): HandlerContext {
     pump,
     library: null,
     run: null,
-    trend: null,
-    goals: null,
+    trend: new BranchReplay(),
+    goals: new BranchReplay(),
     compareGeneration: 0,
     openGeneration: 0,
     spaceTimeGeneration: 0,
@@ -138,7 +129,7 @@ function handle<K extends EngineRequest['type']>(
   context: HandlerContext,
   request: Extract<EngineRequest, { type: K }>,
 ): Promise<EngineReplies[K]> {
-  const handler = (requestHandlers as RequestHandlerMap)[request.type as K] as unknown as RequestHandler<K>;
+  const handler = requestHandlers[request.type as K] as unknown as RequestHandler<K>;
   return handler(context, request);
 }
 

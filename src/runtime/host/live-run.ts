@@ -1,11 +1,10 @@
 // The open run: its timeline, time track and recorder. Owned by the host and accessed only from the queue.
-import { ok, errorResult, type Result } from '../../base/result.ts';
+import { errorResult, type Result } from '../../base/result.ts';
 import type { Micros } from '../../base/units.ts';
 import type { Branch } from '../../core/history/branch.ts';
 import type { Moment } from '../../core/history/moment.ts';
 import type { PrunedBranches } from '../../core/history/run.ts';
-import type { Timeline } from '../../core/history/timeline.ts';
-import { type JournaledAction, type TimelineObserver, type TimelineOptions } from '../../core/history/timeline.ts';
+import type { Timeline, JournaledAction, TimelineObserver, TimelineOptions } from '../../core/history/timeline.ts';
 import type { AnyEventRecord } from '../../core/sim/events.ts';
 import type { WorldInput } from '../../core/sim/inputs.ts';
 import type { KeyframeStore } from '../storage/keyframe-store.ts';
@@ -20,7 +19,6 @@ const READ_ONLY_MESSAGE = 'The run is open in another tab. Here it can be looked
 export class RunObserver implements TimelineObserver {
   readonly track = new TimeTrackBuilder();
   recorder: RunRecorder | null = null;
-  /** Store for persisted keyframes. */
   past: KeyframeStore | null = null;
   /** Optional extra listener for events at a branch tip. */
   extraListener: TimelineObserver['onEvent'] | null = null;
@@ -39,6 +37,11 @@ export class RunObserver implements TimelineObserver {
   onBranchDeleted(...branch: Parameters<TimelineObserver['onBranchDeleted']>): void {
     this.track.onGone(...branch);
   }
+}
+
+export interface ObservedTimeline {
+  readonly timeline: Timeline;
+  readonly watch: RunObserver;
 }
 
 /** Returns the options used for every timeline in the worker. */
@@ -95,7 +98,7 @@ export class LiveRun {
     this.recorder.recordAction(act.value);
     this.forward();
     const { halt } = this.timeline.current;
-    return halt === null ? ok(act.value) : errorResult(this.timeline.stopped()!);
+    return halt === null ? act : errorResult(this.timeline.stopped()!);
   }
 
   private rejectionReason(input: WorldInput): string | null {

@@ -12,11 +12,11 @@ import type { OpenedStore, OpenStoreOptions } from '../storage/store.ts';
 import { isScenarioFile } from '../../core/scenario/detect-format.ts';
 import { BUILT_IN_SCENARIOS } from '../../core/scenario/worlds.ts';
 import { readTrace, writeTrace } from '../../core/trace/trace-file.ts';
-import { unwrapOrReject, requireOpenRun } from './handler-context.ts';
+import { queueQuery, unwrapOrReject, requireOpenRun } from './handler-context.ts';
 import { titleToFileName } from '../../base/slug.ts';
 import { replayTraceFile, prepareRunForTrace } from './replay-trace.ts';
 import type { HandlerContext, RequestHandler } from './host.ts';
-import { LiveRun, makeTimelineOptions, RunObserver } from './live-run.ts';
+import { LiveRun, makeTimelineOptions, RunObserver, type ObservedTimeline } from './live-run.ts';
 import { RunRecorder } from './recorder.ts';
 import { RejectedError } from './rejected-error.ts';
 
@@ -24,9 +24,7 @@ import { RejectedError } from './rejected-error.ts';
 const MAX_LINK_DIGESTS = 8;
 
 /** A newly created timeline, positioned at the first state to display. */
-export interface NewTimeline {
-  readonly timeline: Timeline;
-  readonly watch: RunObserver;
+export interface NewTimeline extends ObservedTimeline {
   /** Initial playhead time. */
   readonly at: number;
 }
@@ -46,12 +44,9 @@ export const handleOpenConfig: RequestHandler<'open-config'> = (context, { title
 /** Opens a file that contains a trace, a scenario or a challenge. A challenge opens as an assignment. */
 export const handleOpenTrace: RequestHandler<'open-trace'> = (context, { name, text }) =>
   queueReplacement(context, async () => {
-    if (isChallenge(text)) {
-      await installNewRun(context, await timelineFromChallenge(context, name, text));
-      return { note: null };
-    }
-    if (isScenarioFile(text)) {
-      await installNewRun(context, await timelineFromScenario(context, '', text));
+    if (isChallenge(text) || isScenarioFile(text)) {
+      const opening = isChallenge(text) ? timelineFromChallenge(context, name, text) : timelineFromScenario(context, '', text);
+      await installNewRun(context, await opening);
       return { note: null };
     }
     const { created, note } = unwrapOrReject(await timelineFromTrace(context, name, text));
@@ -64,12 +59,8 @@ export const handleStopOpening: RequestHandler<'stop-opening'> = (context) => {
   return Promise.resolve(null);
 };
 
-export const handleSave: RequestHandler<'save'> = (context) =>
-  context.queue.run(() => {
-    return timelineToTraceFile(requireOpenRun(context).timeline);
-  });
+export const handleSave: RequestHandler<'save'> = (context) => queueQuery(context, ({ timeline }) => timelineToTraceFile(timeline));
 
-/** Serializes a timeline as a trace file. */
 export function timelineToTraceFile(timeline: Timeline): { readonly name: string; readonly text: string } {
   const { run, digests } = prepareRunForTrace(timeline);
   return { name: `${titleToFileName(timeline.annotations.title)}.synod.json`, text: writeTrace(run, digests) };
@@ -93,8 +84,7 @@ export async function timelineFromTrace(
 }
 
 export const handleCreateLink: RequestHandler<'link'> = (context) =>
-  context.queue.run(() => {
-    const { timeline } = requireOpenRun(context);
+  queueQuery(context, ({ timeline }) => {
     const { run, digests } = prepareRunForTrace(timeline, MAX_LINK_DIGESTS);
     return { text: writeTrace(run, digests), event: timeline.shown.event };
   });
@@ -120,14 +110,8 @@ async function timelineFromChallenge(context: HandlerContext, name: string, text
 /** Executes a scenario up to its first displayed state. Throws an error naming the invalid line. */
 export async function timelineFromScenario(context: HandlerContext, title: string, text: string): Promise<NewTimeline> {
   const s = unwrapOrReject(readScenario(text));
-  return timelineFromHeader(
-    context,
-    title === '' ? s.title || 'A scenario' : title,
-    s.header,
-    s.journal,
-    (t) => t.tipEvent >= s.startEvent,
-    s.startAt,
-  );
+  const runTitle = title || s.title || 'A scenario';
+  return timelineFromHeader(context, runTitle, s.header, s.journal, (t) => t.tipEvent >= s.startEvent, s.startAt);
 }
 
 async function timelineFromHeader(
@@ -161,8 +145,7 @@ export async function installNewRun(
   if (before !== null) await updateRunListEntry(context);
   const recorder = new RunRecorder(store, (notice) => context.sender.notice(notice), id);
   await recorder.begin(timeline);
-  const run = new LiveRun(timeline, watch, recorder);
-  setActiveRun(context, run, at);
+  setActiveRun(context, new LiveRun(timeline, watch, recorder), at);
   void store.past.keepWhole(timeline, (branch) => watch.track.of(branch));
   await before?.recorder.store.close();
   await updateRunListEntry(context);

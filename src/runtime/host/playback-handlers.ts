@@ -37,12 +37,8 @@ export const handlePlay: RequestHandler<'play'> = (context, { speed: at, toTip =
     if (stuck !== null && mayStand) return null;
     if (stuck !== null) throw new RejectedError(stuck);
     const { atTip, shown } = run.timeline;
-    if (until !== undefined && until > shown.event)
-      context.pump.play(
-        at,
-        stopWhen((r) => r.timeline.shown.event >= until),
-      );
-    else context.pump.play(at, toTip && !atTip ? stopWhen((r) => r.timeline.atTip) : null);
+    const atUntil = until !== undefined && until > shown.event ? stopWhen((r) => r.timeline.shown.event >= until) : null;
+    context.pump.play(at, atUntil ?? (toTip && !atTip ? stopWhen((r) => r.timeline.atTip) : null));
     return null;
   });
 

@@ -4,9 +4,8 @@
 import type { Micros } from '../../base/units.ts';
 import type { AnyEventRecord } from '../../core/sim/events.ts';
 import type { LiveRun } from './live-run.ts';
-import type { Playhead } from './playhead.ts';
-import type { UpdateSender } from './update-sender.ts';
-import { EVENTS_PER_CLOCK_READ, type SerialQueue } from './serial-queue.ts';
+import { EVENTS_PER_CLOCK_READ } from './serial-queue.ts';
+import type { HandlerContext, HostDeps } from './host.ts';
 
 /** Maximum sleep. A speed change or an action wakes the loop earlier. */
 const MAX_SLEEP_MS = 500;
@@ -29,15 +28,8 @@ export interface PlaybackStopCondition {
   events: number;
 }
 
-interface PlaybackLoopDeps {
-  readonly queue: SerialQueue;
-  readonly playhead: Playhead;
-  readonly sender: UpdateSender;
-  readonly sleep: (millis: number) => Promise<void>;
+interface PlaybackLoopDeps extends Pick<HandlerContext, 'queue' | 'playhead' | 'sender'>, Pick<HostDeps, 'sleep' | 'now' | 'failed'> {
   readonly run: () => LiveRun | null;
-  readonly now: () => number;
-  /** Reports an internal error. */
-  readonly failed: (error: unknown) => void;
 }
 
 export class PlaybackLoop {
@@ -56,7 +48,7 @@ export class PlaybackLoop {
     this.endUntil(false);
     this.until = until;
     this.parts.playhead.play(speed);
-    this.notifyPage();
+    this.parts.sender.changed(true);
     this.nudge();
     if (!this.running) this.loop().catch(this.parts.failed);
   }
@@ -70,7 +62,7 @@ export class PlaybackLoop {
 
   setSpeed(speed: number): void {
     this.parts.playhead.setSpeed(speed);
-    this.notifyPage();
+    this.parts.sender.changed(true);
     this.nudge();
   }
 
@@ -85,7 +77,7 @@ export class PlaybackLoop {
       playhead.pause();
       const next = this.parts.run()?.timeline.nextAt() ?? null;
       if (next !== null) playhead.set(Math.min(playhead.at(), next)); // Do not leave the playhead past an unexecuted event.
-      this.notifyPage();
+      this.parts.sender.changed(true);
     }
     this.endUntil(reached);
   }
@@ -94,10 +86,6 @@ export class PlaybackLoop {
     const { until } = this;
     this.until = null;
     until?.done(reached);
-  }
-
-  private notifyPage(): void {
-    this.parts.sender.changed(true);
   }
 
   private async loop(): Promise<void> {

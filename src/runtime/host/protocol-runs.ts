@@ -54,11 +54,11 @@ export interface RunStartOptions {
   readonly wantedAt?: number;
   /** Start a new run from the fallback instead of opening a stored run. */
   readonly fresh?: boolean;
-  /** Tokens of tabs that have closed. */
+  /** Tokens of tabs that have closed, which need not be probed. */
   readonly left?: readonly string[];
   /** Take over the run if another tab owns it. */
   readonly take?: boolean;
-  /** Open read-only, because another tab has just taken over the run. */
+  /** Open read-only without probing the owner, because another tab has just taken over the run and may not respond yet. */
   readonly look?: boolean;
   /** The position displayed when the page was closed. The run resumes there. */
   readonly shown?: LastViewedPosition | null;
@@ -70,18 +70,19 @@ export interface LastViewedPosition {
   readonly at: Micros;
 }
 
-/** List entry for a run stored in this browser. */
+/** Summary of a stored run, available without opening it. The run list stores these fields. */
 export interface StoredRunSummary {
+  /** Name of the run's store. */
   readonly id: string;
   readonly title: string;
-  /** Creation time, in ms since the Unix epoch. */
+  /** Times when the run was created and last opened, in ms since the Unix epoch. */
   readonly begun: number;
   readonly used: number;
   readonly events: EventNumber;
   readonly at: Micros;
   /** Approximate size in browser storage. */
   readonly bytes: number;
-  /** True if the user has acted in the run or annotated it. */
+  /** True if the user has acted in the run or annotated it. `false` may be out of date, so it never justifies eviction. */
   readonly touched: boolean;
   /** The run is not an unchanged built-in scenario, so it is never evicted. */
   readonly custom?: boolean;

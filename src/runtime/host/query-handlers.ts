@@ -1,9 +1,8 @@
-// Read-only handlers for events, slots, stored rows and the digest. Events are recovered by replay.
+// Read-only handlers for events, slots, stored rows, metrics and the digest. Events are recovered by replay.
 import { formatDigest } from '../../base/digest.ts';
-import type { EventNumber, NodeId } from '../../base/units.ts';
+import type { NodeId } from '../../base/units.ts';
 import type { Moment } from '../../core/history/moment.ts';
 import { replayEventRange } from '../../core/history/searching.ts';
-import type { Timeline } from '../../core/history/timeline.ts';
 import type { AnyEventRecord } from '../../core/sim/events.ts';
 import type { AnyWorld } from '../../core/sim/world.ts';
 import { encodeStoredRow } from '../storage/row-codec.ts';
@@ -11,10 +10,12 @@ import type { RunStore } from '../storage/store.ts';
 import type { DescribedEvent } from '../../core/narration/described-event.ts';
 import { protocolViewOf } from '../../core/view/protocol-view.ts';
 import { queueQuery } from './handler-context.ts';
-import type { HandlerContext, RequestHandler } from './host.ts';
+import type { RequestHandler } from './host.ts';
 import type { LiveRun } from './live-run.ts';
-import type { EventFilter, EngineReplies } from './protocol.ts';
+import type { EventFilter } from './protocol.ts';
 import { describeCheckedEvent } from './describe-checked-event.ts';
+import { TrendCollector } from '../../core/metrics/trend.ts';
+import type { StoredRow } from '../storage/run-database.ts';
 
 /** Real-time budget for one search request, after which it returns partial results. */
 const SEARCH_BUDGET_MS = 120;
@@ -43,42 +44,34 @@ export const handleListEvents: RequestHandler<'events'> = (context, { from, coun
 
 /** Finds events that match a filter, newest first. */
 export const handleFindEvents: RequestHandler<'find-events'> = (context, { filter, before, limit }) =>
-  queueQuery(context, ({ timeline }) => search(context, timeline, filter, before ?? timeline.shown.event, limit));
-
-async function search(
-  context: HandlerContext,
-  t: Timeline,
-  filter: EventFilter,
-  before: EventNumber,
-  limit: number,
-): Promise<EngineReplies['find-events']> {
-  const match = makeEventMatcher(filter);
-  const until = context.deps.now() + SEARCH_BUDGET_MS;
-  const { interactiveRequests: requestsAtStart } = context;
-  const found: DescribedEvent[] = [];
-  const top = Math.min(before, t.tipEvent);
-  let end = top;
-  while (
-    end > 0 &&
-    found.length < limit &&
-    context.deps.now() < until &&
-    (context.interactiveRequests === requestsAtStart || end === top)
-  ) {
-    const start = Math.max(t.keyframeBefore(end), end - SEARCH_BATCH_EVENTS);
-    const batch: DescribedEvent[] = [];
-    await context.queue.drive(
-      replayEventRange(t, start, end - start, (record, moment) => {
-        const described = match(record, moment);
-        if (described !== null) batch.push(described);
-      }),
-    );
-    found.push(...batch.reverse());
-    end = start;
-  }
-  const results = found.slice(0, limit);
-  const back = results.length < found.length ? results.at(-1)!.event : end;
-  return { events: results, searchedBackTo: back, done: back === 0 };
-}
+  queueQuery(context, async ({ timeline: t }) => {
+    const match = makeEventMatcher(filter);
+    const until = context.deps.now() + SEARCH_BUDGET_MS;
+    const { interactiveRequests: requestsAtStart } = context;
+    const found: DescribedEvent[] = [];
+    const top = Math.min(before ?? t.shown.event, t.tipEvent);
+    let end = top;
+    while (
+      end > 0 &&
+      found.length < limit &&
+      context.deps.now() < until &&
+      (context.interactiveRequests === requestsAtStart || end === top)
+    ) {
+      const start = Math.max(t.keyframeBefore(end), end - SEARCH_BATCH_EVENTS);
+      const batch: DescribedEvent[] = [];
+      await context.queue.drive(
+        replayEventRange(t, start, end - start, (record, moment) => {
+          const described = match(record, moment);
+          if (described !== null) batch.push(described);
+        }),
+      );
+      found.push(...batch.reverse());
+      end = start;
+    }
+    const results = found.slice(0, limit);
+    const back = results.length < found.length ? results.at(-1)!.event : end;
+    return { events: results, searchedBackTo: back, done: back === 0 };
+  });
 
 // Returns a function that describes an event if it matches the filter. The actor is checked first because describing an event is expensive.
 function makeEventMatcher(filter: EventFilter): (record: AnyEventRecord, moment: Moment) => DescribedEvent | null {
@@ -111,14 +104,19 @@ export const handleStoredRows: RequestHandler<'stored-rows'> = (context, { node,
     };
   });
 
-function cachedRows({ timeline }: LiveRun, node: NodeId): ReturnType<typeof encodeStoredRow>[] {
+function cachedRows({ timeline }: LiveRun, node: NodeId): StoredRow[] {
   const disk = timeline.live.world.nodes[node - 1]?.disk;
   if (disk === undefined) return [];
-  const rows: ReturnType<typeof encodeStoredRow>[] = [];
+  const rows: StoredRow[] = [];
   for (let i = disk.durable; i < disk.rows.length; i++)
     rows.push(encodeStoredRow(node - 1, disk.rows.get(i - 1)?.lsn ?? 0, disk.rows.get(i)!));
   return rows;
 }
+
+export const handleTrend: RequestHandler<'trend'> = async (context) => {
+  const { branch, tip, tipAt, observer } = await context.trend.toTip(context, () => new TrendCollector());
+  return { branch, event: tip, at: tipAt, ...observer.series() };
+};
 
 export const handleDigest: RequestHandler<'digest'> = (context) =>
   queueQuery(context, async ({ timeline, recorder }) => {

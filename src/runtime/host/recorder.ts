@@ -84,7 +84,6 @@ export class RunRecorder {
       this.mirror.invalidate(input.node);
   }
 
-  /** Records an input that was added to the journal. */
   recordAction({ entry, branch, forked }: JournaledAction): void {
     this.inputs.push({ branch: branch.id, entry });
     if (forked) this.markBranchesChanged();
@@ -100,7 +99,6 @@ export class RunRecorder {
     this.aboutChanged = true;
   }
 
-  /** Records restored branches and their journals. */
   recordRestoredBranches({ journal, bookmarks }: PrunedBranches): void {
     this.branchesChanged = true;
     this.aboutChanged ||= bookmarks.length > 0;

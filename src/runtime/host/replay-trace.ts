@@ -9,11 +9,9 @@ import type { Timeline } from '../../core/history/timeline.ts';
 import { describeEngineMismatch } from '../../core/trace/engine-mismatch.ts';
 import { MAX_DIGEST_GAP, type TraceDigest, type TraceFile } from '../../core/trace/version.ts';
 import type { SerialQueue } from './serial-queue.ts';
-import { makeTimelineOptions, RunObserver } from './live-run.ts';
+import { makeTimelineOptions, RunObserver, type ObservedTimeline } from './live-run.ts';
 
-export interface ReplayedTrace {
-  readonly timeline: Timeline;
-  readonly watch: RunObserver;
+export interface ReplayedTrace extends ObservedTimeline {
   /** Explains which part of the run could not be replayed or verified, or null. */
   readonly note: string | null;
 }
@@ -25,8 +23,8 @@ export async function replayTraceFile(
   queue: SerialQueue,
   file: TraceFile,
   name: string,
-  onProgress: ProgressCallback = () => undefined,
-  stopped: () => boolean = () => false,
+  onProgress: ProgressCallback,
+  stopped: () => boolean,
 ): Promise<Result<ReplayedTrace>> {
   const full = await replayAndVerify(queue, file, file.run, onProgress, stopped);
   if (!full.ok) return errorResult(`${name}: ${full.error}`);
@@ -48,7 +46,7 @@ async function replayAndVerify(
   run: Run,
   onProgress: ProgressCallback,
   stopped: () => boolean,
-): Promise<Result<Omit<ReplayedTrace, 'note'> & { comparison: DigestVerifier }>> {
+): Promise<Result<ObservedTimeline & { comparison: DigestVerifier }>> {
   const watch = new RunObserver();
   const verifier = new DigestVerifier(file);
   watch.extraListener = (branch, _record, moment) => verifier.verify(branch, moment);
@@ -107,10 +105,9 @@ function truncateRun(run: Run, reached: ReadonlyMap<number, number>): Run {
     const survives = parent === null || (parent !== undefined && b.forkEvent <= parent.tip && (!reached.has(b.id) || tip > b.forkEvent));
     if (survives) retained.set(b.id, { ...b, tip });
   }
-  const journal = new Map([...retained.values()].map((b) => [b.id, (run.journal.get(b.id) ?? []).filter((e) => e.event < b.tip)]));
   let { current } = run;
   while (!retained.has(current)) current = run.branches.find((b) => b.id === current)!.parent!;
-  return { ...run, branches: [...retained.values()], journal, current };
+  return { ...withBranches(run, [...retained.values()]), current };
 }
 
 function describeNoMatch(file: TraceFile, root: RunBranch): string {
@@ -160,20 +157,16 @@ export function prepareRunForTrace(
   maxDigests = Infinity,
 ): { readonly run: Run; readonly digests: ReadonlyMap<number, readonly TraceDigest[]> } {
   const run = t.run();
-  const digests = new Map<number, readonly TraceDigest[]>();
-  const branches: RunBranch[] = [];
-  const journal = new Map<number, Run['journal'] extends ReadonlyMap<number, infer E> ? E : never>();
-  for (const b of run.branches) {
-    const branch = t.branches.get(b.id)!;
-    const tip = branch.halt === null ? b.tip : b.tip + 1;
-    branches.push({ ...b, tip });
-    journal.set(
-      b.id,
-      (run.journal.get(b.id) ?? []).filter((e) => e.event < tip),
-    );
-    digests.set(b.id, digestsOf(branch, t.endOf(branch), maxDigests));
-  }
-  return { run: { ...run, branches, journal }, digests };
+  const branchOf = ({ id }: RunBranch): Branch => t.branches.get(id)!;
+  const branches = run.branches.map((b) => ({ ...b, tip: branchOf(b).halt === null ? b.tip : b.tip + 1 }));
+  const digests = new Map(branches.map((b) => [b.id, digestsOf(branchOf(b), t.endOf(branchOf(b)), maxDigests)]));
+  return { run: withBranches(run, branches), digests };
+}
+
+/** Replaces the run's branches, and cuts each journal at its branch's tip. */
+function withBranches(run: Run, branches: readonly RunBranch[]): Run {
+  const journal = new Map(branches.map((b) => [b.id, (run.journal.get(b.id) ?? []).filter((e) => e.event < b.tip)]));
+  return { ...run, branches, journal };
 }
 
 function digestsOf(branch: Branch, tip: Moment, maxDigests: number): readonly TraceDigest[] {

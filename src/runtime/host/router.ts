@@ -12,13 +12,12 @@ import { requestHandlers } from './handlers.ts';
 import { withDeferredReplies } from './deferred-replies.ts';
 import { makeHost, type HostDeps } from './host.ts';
 import { chooseEngineForPage, planOpening, type OpeningPlan } from './plan-opening.ts';
-import type { EngineWorkerMessage, EngineReplies, EngineRequest } from './protocol.ts';
+import type { EngineWorkerMessage, EngineReplies, EngineRequest, EngineRequestMessage as Message } from './protocol.ts';
 import { HostLibrary } from './host-library.ts';
 import { migrateTrace, type MigrationResult } from '../traces/migrate.ts';
 
 type Start = Extract<EngineRequest, { type: 'start' }>;
 type Reply = Extract<EngineWorkerMessage, { type: 'reply' }>;
-type Message = EngineRequest & { readonly id: number };
 type HostFactory = Pick<SimulatorEngine, 'requests' | 'makeHost'>;
 
 const CURRENT_ENGINE: HostFactory = { requests: Object.keys(requestHandlers), makeHost };
@@ -210,12 +209,8 @@ class EngineRouter {
   }
 
   private async connect(version: number, startsBlank: boolean): Promise<HostConnection> {
-    return new HostConnection(
-      version,
-      version === ENGINE_VERSION ? CURRENT_ENGINE : await loadFrozenHostFactory(version),
-      this.deps,
-      new HostLibrary(version, startsBlank),
-    );
+    const hosting = version === ENGINE_VERSION ? CURRENT_ENGINE : await loadFrozenHostFactory(version);
+    return new HostConnection(version, hosting, this.deps, new HostLibrary(version, startsBlank));
   }
 }
 
@@ -245,10 +240,7 @@ class HostConnection {
     this.host = hosting.makeHost({
       ...deps,
       openLibrary: (home) => shelf.libraryOf(deps.openLibrary(home)),
-      post: (message) =>
-        this.onHostMessage(
-          version === ENGINE_VERSION ? (message as EngineWorkerMessage) : upgradeLegacyMessage(message as EngineWorkerMessage),
-        ),
+      post: (message) => this.onHostMessage(message as EngineWorkerMessage),
     });
   }
 
@@ -268,7 +260,8 @@ class HostConnection {
     });
   }
 
-  private onHostMessage(message: EngineWorkerMessage): void {
+  private onHostMessage(posted: EngineWorkerMessage): void {
+    const message = this.version === ENGINE_VERSION ? posted : upgradeLegacyMessage(posted);
     const onReply = message.type === 'reply' ? this.pendingRequests.get(message.id) : undefined;
     if (onReply !== undefined && message.type === 'reply') {
       this.pendingRequests.delete(message.id);

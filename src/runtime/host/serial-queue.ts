@@ -7,11 +7,13 @@ const TIME_SLICE_MS = 6;
 /** Events executed between clock reads. In a browser, a read costs a significant fraction of an event. */
 export const EVENTS_PER_CLOCK_READ = 16;
 
+export type Clock = Pick<HostDeps, 'now' | 'sleep'>;
+
 export class SerialQueue {
   private last: Promise<unknown> = Promise.resolve();
-  private readonly deps: Pick<HostDeps, 'now' | 'sleep'>;
+  private readonly deps: Clock;
 
-  constructor(deps: Pick<HostDeps, 'now' | 'sleep'>) {
+  constructor(deps: Clock) {
     this.deps = deps;
   }
 

@@ -9,7 +9,7 @@ import type { Timeline } from '../../core/history/timeline.ts';
 import type { KeyframeStore } from '../storage/keyframe-store.ts';
 import type { OpenedStore, OpenStoreOptions, StoreReplayFunction, StoreReplayResult } from '../storage/store.ts';
 import type { HandlerContext, RequestHandler } from './host.ts';
-import { LiveRun, makeTimelineOptions, RunObserver } from './live-run.ts';
+import { LiveRun, makeTimelineOptions, RunObserver, type ObservedTimeline } from './live-run.ts';
 import { durableRows } from './disk-mirror.ts';
 import {
   timelineFromScenario,
@@ -21,11 +21,6 @@ import {
 } from './open-handlers.ts';
 import type { FallbackRun, LastViewedPosition } from './protocol.ts';
 import { RunRecorder } from './recorder.ts';
-
-export interface ReplayedRun {
-  readonly timeline: Timeline;
-  readonly watch: RunObserver;
-}
 
 export const handleStart: RequestHandler<'start'> = (
   context,
@@ -51,8 +46,8 @@ export const handleStart: RequestHandler<'start'> = (
 export async function openAndReplay<T extends OpenedStore>(
   context: HandlerContext,
   open: (options: OpenStoreOptions) => Promise<T>,
-): Promise<{ readonly opened: T; readonly executed: ReplayedRun | null }> {
-  let executed: ReplayedRun | null = null;
+): Promise<{ readonly opened: T; readonly executed: ObservedTimeline | null }> {
+  let executed: ObservedTimeline | null = null;
   const replay: StoreReplayFunction = async (run, branch, event, past) => {
     const restored = await restoreFromKeyframes(context, run, branch, event, past);
     if ('why' in restored) return { ok: false, why: restored.why };
@@ -99,7 +94,7 @@ async function restoreRun(
   branch: number,
   event: number,
   past: KeyframeStore,
-): Promise<ReplayedRun | { readonly why: string }> {
+): Promise<ObservedTimeline | { readonly why: string }> {
   const watch = new RunObserver();
   watch.past = past;
   const branches = run.branches.map((b) => (b.id === branch ? { ...b, tip: event } : b));
@@ -126,7 +121,7 @@ const disksOf = (t: Timeline): StoreReplayResult => ({
 /** Continues a stored run. `shown` is the position that the page displayed when it was closed. */
 export function resumeStoredRun(
   context: HandlerContext,
-  { timeline, watch }: ReplayedRun,
+  { timeline, watch }: ObservedTimeline,
   opened: OpenedStore & { readonly id: string },
   powerFailure: boolean,
   shown: LastViewedPosition | null,

@@ -8,7 +8,7 @@ import type { AnyEventRecord } from '../../core/sim/events.ts';
 import { protocolReaderOf } from '../../core/sim/reader.ts';
 import type { TimelineMarker } from '../../core/narration/described-event.ts';
 import { timelineMarkersOf } from '../../core/narration/timeline-markers.ts';
-import type { LeaderSpan } from './protocol.ts';
+import type { LeaderSpan, RunFrame } from './protocol.ts';
 import type { NormalizedRecord, NodeEvent } from '../../core/sim/node-event.ts';
 
 const MAX_MARKS = 600;
@@ -41,8 +41,6 @@ export interface BranchTimeTrack {
   omitted: number;
   leaderSpans: OpenLeaderSpan[];
 }
-
-const makeTrack = (): BranchTimeTrack => ({ marks: [], omitted: 0, leaderSpans: [] });
 
 export class TimeTrackBuilder {
   private readonly branches = new Map<number, BranchTimeTrack>();
@@ -77,7 +75,7 @@ export class TimeTrackBuilder {
   /** Returns a branch's track data, which can be persisted and later passed to `restore`. */
   of(branch: Branch): BranchTimeTrack {
     let track = this.branches.get(branch.id);
-    if (track === undefined) this.branches.set(branch.id, (track = makeTrack()));
+    if (track === undefined) this.branches.set(branch.id, (track = { marks: [], omitted: 0, leaderSpans: [] }));
     return track;
   }
 
@@ -86,17 +84,12 @@ export class TimeTrackBuilder {
   }
 
   /** Returns a branch's track data in the form sent to the page. */
-  frameOf(branch: Branch): {
-    readonly marks: readonly TimelineMarker[];
-    readonly marksOmitted: number;
-    readonly leaderSpans: readonly LeaderSpan[];
-  } {
+  frameOf(branch: Branch): Pick<RunFrame, 'marks' | 'marksOmitted' | 'leaderSpans'> {
     const { marks, omitted, leaderSpans } = this.of(branch);
     return { marks, marksOmitted: omitted, leaderSpans: leaderSpans.map(({ from, to, node, ballot }) => ({ from, to, node, ballot })) };
   }
 }
 
-// Fast path: most events add no marker and end no leader span, which can be checked without allocating.
 /** Note kinds that add a marker or end a leader span. */
 const MARKER_NOTE_KINDS: ReadonlySet<NodeEvent['kind']> = new Set([
   'elected',
@@ -107,6 +100,7 @@ const MARKER_NOTE_KINDS: ReadonlySet<NodeEvent['kind']> = new Set([
   'membership',
 ]);
 
+// Fast path: most events add no marker and end no leader span, which can be checked without allocating.
 function mayMark({ happening, notes, worldNotes }: NormalizedRecord): boolean {
   if (happening.kind === 'lose' || happening.kind === 'input') return true;
   for (const n of notes) if (MARKER_NOTE_KINDS.has(n.kind) || (n.kind === 'propose' && n.why !== 'new')) return true;

@@ -10,21 +10,16 @@ import type { LiveRun } from './live-run.ts';
 import type { Playhead } from './playhead.ts';
 import type { EngineWorkerMessage, Notice, OpeningProgress, RunFrame } from './protocol.ts';
 import { describeCheckedEvent } from './describe-checked-event.ts';
+import type { HostDeps } from './host.ts';
 
 /** Minimum interval between run updates during playback. */
 const RUN_UPDATE_INTERVAL_MS = 200;
 const INITIAL_DESCRIPTION = 'Nothing has happened yet.';
 
-interface UpdateSenderDeps {
-  readonly post: (message: EngineWorkerMessage) => void;
-  readonly now: () => number;
-  readonly failed: (error: unknown) => void;
-}
-
 export class UpdateSender {
   /** The slots shown in the log grid. */
   view: LogViewport = { firstSlot: null, slots: 16 };
-  private readonly deps: UpdateSenderDeps;
+  private readonly deps: HostDeps;
   private readonly playhead: Playhead;
   private run: LiveRun | null = null;
   private frameDue = false;
@@ -37,7 +32,7 @@ export class UpdateSender {
   private runSentAt = Number.NEGATIVE_INFINITY;
   private openingSentAt = Number.NEGATIVE_INFINITY;
 
-  constructor(deps: UpdateSenderDeps, playhead: Playhead) {
+  constructor(deps: HostDeps, playhead: Playhead) {
     this.deps = deps;
     this.playhead = playhead;
   }

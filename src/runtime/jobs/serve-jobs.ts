@@ -1,16 +1,10 @@
 // The worker side of the job runner. Runs the requested jobs one at a time, in order.
-import { SerialQueue } from '../host/serial-queue.ts';
+import { SerialQueue, type Clock } from '../host/serial-queue.ts';
 import { sleep } from '../host/sleep.ts';
 import { JOB_LOAD_ERROR, type JobContext, type JobLoaders, type JobReply, type JobRequest } from './job.ts';
 
 const PROGRESS_INTERVAL_MS = 120;
 const HEARTBEAT_INTERVAL_MS = 5000;
-
-interface Clock {
-  /** Real time in ms. */
-  readonly now: () => number;
-  readonly sleep: (millis: number) => Promise<void>;
-}
 
 export function makeJobContext<Progress>(clock: Clock, emit: (progress: Progress) => void, stopSignal: AbortSignal): JobContext<Progress> {
   const queue = new SerialQueue(clock);

@@ -88,7 +88,6 @@ export const toBackupContents = (run: StoredRun, progress: CommitCounts): Backup
   cut: run.cut,
 });
 
-/** Applies a change to the in-memory copy. */
 export function applyBackupChange(copy: BackupContents, change: BackupChange): void {
   for (const { branch, from } of change.drop)
     copy.journal.set(

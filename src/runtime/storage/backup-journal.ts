@@ -19,7 +19,6 @@ import {
   type ParsedBackupFile,
 } from './backup-format.ts';
 
-/** The result of reading the backup journal. */
 export interface LoadedBackup {
   readonly copy: BackupContents;
   /** Counts of the last commit known to have been acknowledged. */
@@ -96,8 +95,7 @@ export async function openBackupJournal(files: FileDirectory): Promise<BackupJou
     unflushedMarks: 0,
     before: null,
   };
-  const found =
-    newestRead === null || newestRead === undefined ? null : checkCompleteness(newestRead, readLatestCommitRecord(slotsOf(mark)));
+  const found = newestRead === null ? null : checkCompleteness(newestRead, readLatestCommitRecord(slotsOf(mark)));
   return {
     found,
     begin: (run, progress) => {
@@ -196,17 +194,12 @@ function writeCommitRecord(state: BackupWriterState, cut: CommitPoint, progress:
 
 // Errors are ignored because the file may already be gone.
 function truncateAndClose(file: ByteFile): void {
-  tryIgnoringErrors(() => file.truncate(0));
-  tryIgnoringErrors(() => file.flush());
-  tryIgnoringErrors(() => file.close());
-}
-
-function tryIgnoringErrors(operation: () => void): boolean {
-  try {
-    operation();
-    return true;
-  } catch {
-    return false;
+  for (const step of [() => file.truncate(0), () => file.flush(), () => file.close()]) {
+    try {
+      step();
+    } catch {
+      continue;
+    }
   }
 }
 

@@ -29,7 +29,6 @@ export const makeBrowserPlatform = (name: string, home: string): StoragePlatform
   tabs: openTabCoordinator(name),
 });
 
-/** Opens a run's store by name. */
 export const openBrowserStore = (name: string, options: OpenStoreOptions): Promise<OpenedStore> =>
   openRunStore(makeBrowserPlatform(name, ''), options);
 

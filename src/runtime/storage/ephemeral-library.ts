@@ -8,7 +8,6 @@ import { makeRandomToken, NOOP_TAB_COORDINATOR } from './tab-ownership.ts';
 import { KeyframeStore } from './keyframe-store.ts';
 import type { OpenedStore, OpenStoreOptions } from './store.ts';
 
-/** Returns a run library that persists nothing. */
 export const openEphemeralLibrary = (): RunLibrary =>
   new RunLibrary({
     list: makeMemoryRunList(),
@@ -33,7 +32,6 @@ function openInMemory({ notice = () => undefined, engine = ENGINE_VERSION }: Ope
     tabs: NOOP_TAB_COORDINATOR,
     lost: () => undefined,
     second: null,
-    secondWords: 'There is no second copy: a stand-alone page keeps nothing.',
     marker: null,
     past: new KeyframeStore(null),
     reopen: () => Promise.resolve(makeMemoryDatabase()),

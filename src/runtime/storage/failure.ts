@@ -30,15 +30,13 @@ export const makeStorageFailure = (reason: StorageFailureReason): StorageFailure
 /** Converts any thrown value to a `StorageFailure`. Unrecognized errors keep their original message. */
 export function toStorageFailure(thrown: unknown): StorageFailure {
   if (thrown instanceof StorageFailure) return thrown;
-  const name = thrown instanceof Error || isNamed(thrown) ? thrown.name : '';
+  const name = isNamed(thrown) ? thrown.name : '';
   const reason = REASONS[name] ?? 'unknown';
   if (reason !== 'unknown') return makeStorageFailure(reason);
-  const detail = thrown instanceof Error || isNamed(thrown) ? ((thrown as { message?: string }).message ?? '') : String(thrown);
-  return new StorageFailure(
-    'unknown',
-    `${MESSAGES.unknown.slice(0, -1)}: ${detail || name || 'the browser does not say why'}.`.replace('..', '.'),
-  );
+  const detail = isNamed(thrown) ? (thrown.message ?? '') : String(thrown);
+  const message = `${MESSAGES.unknown.slice(0, -1)}: ${detail || name || 'the browser does not say why'}.`;
+  return new StorageFailure('unknown', message.replace('..', '.'));
 }
 
-const isNamed = (thrown: unknown): thrown is { readonly name: string } =>
+const isNamed = (thrown: unknown): thrown is { readonly name: string; readonly message?: string } =>
   typeof thrown === 'object' && thrown !== null && typeof (thrown as { name?: unknown }).name === 'string';

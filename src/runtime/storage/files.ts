@@ -4,7 +4,6 @@
  * An exclusively opened file. Writes reach the operating system immediately and the disk on `flush`. Any method may throw a platform error.
  */
 export interface ByteFile {
-  size(): number;
   readAll(): Uint8Array;
   write(bytes: Uint8Array, at: number): void;
   truncate(size: number): void;
@@ -40,7 +39,6 @@ function openMemory(files: MemoryFiles, name: string): ByteFile {
   };
   if (!bytes.has(name)) bytes.set(name, new Uint8Array());
   return {
-    size: () => contents().length,
     readAll: contents,
     write: (part, at) => {
       const next = new Uint8Array(Math.max(contents().length, at + part.length));

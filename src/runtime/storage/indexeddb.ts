@@ -2,9 +2,9 @@
 // Durability is 'relaxed'. In measurements, neither mode lost an acknowledged transaction to SIGKILL, and 'strict' cost a third of the
 // throughput (2,500-3,500 versus 4,300-4,700 commits per second). The backup journal is flushed, so it covers power failures.
 import { openDB, unwrap, type DBSchema, type IDBPDatabase } from 'idb';
-import type { RunDatabase, LoadedRun, StoredRow } from './run-database.ts';
+import type { RunDatabase, LoadResult, StoredRow } from './run-database.ts';
 import { makeStorageFailure, toStorageFailure } from './failure.ts';
-import { makeStoreIndex, planCommit, planReset, type StoreIndex, type TransactionPlan } from './store-index.ts';
+import { makeStoreIndex, planCommit, planReset, type StoreIndex, type TransactionPlan, indexJournal } from './store-index.ts';
 import { RunAssembler, isNodeIndex, type StoredJournalEntry, type StoredMetaRecord } from './store-layout.ts';
 
 /** Record in the meta store that identifies the tab allowed to write. */
@@ -33,8 +33,6 @@ export interface IndexedDbOptions {
   readonly name: string;
   /** Folder path of the deployment that owns the run. */
   readonly home?: string;
-  /** Called with the number of rows read so far. */
-  readonly progress?: (rows: number) => void;
 }
 
 /** @throws StorageFailure if IndexedDB is unavailable or blocked by another tab. */
@@ -67,7 +65,7 @@ export async function openIndexedDb(
         await connection.use().put('meta', { key: 'owner', token: newToken, home });
         token = newToken;
       }),
-    load: ({ rows } = { rows: true }) => withStorageErrors(() => load(connection.use(), ledger, rows, options.progress)),
+    load: ({ rows } = { rows: true }) => withStorageErrors(() => load(connection.use(), ledger, rows)),
     commit: (commit, progress) => withStorageErrors(() => write(planCommit(ledger, commit, progress), false)),
     reset: (run, progress) => withStorageErrors(() => write(planReset(ledger, run, progress), true)),
     rows: (node, from, count) => withStorageErrors(() => readRows(connection.use(), ledger, node, from, count)),
@@ -166,11 +164,8 @@ async function executePlan(db: Database, plan: TransactionPlan, fresh: boolean, 
   const tx = db.transaction(STORES, 'readwrite', { durability: 'relaxed' });
   const done = tx.done;
   try {
-    const [meta, journal, rows] = STORES.map((name) => unwrap(tx.objectStore(name)) as unknown as IDBObjectStore) as [
-      IDBObjectStore,
-      IDBObjectStore,
-      IDBObjectStore,
-    ];
+    const open = (name: (typeof STORES)[number]): IDBObjectStore => unwrap(tx.objectStore(name)) as unknown as IDBObjectStore;
+    const [meta, journal, rows] = [open('meta'), open('journal'), open('rows')];
     // This read completes before the transaction can commit, so nothing is written if another tab owns the run.
     let taken = false;
     const owner = meta.get('owner');
@@ -200,24 +195,16 @@ async function executePlan(db: Database, plan: TransactionPlan, fresh: boolean, 
 const ownerIn = (found: StoredMetaRecord | OwnerRecord | undefined): string => (found !== undefined && 'token' in found ? found.token : '');
 
 // Reads in one transaction to get a consistent snapshot even if another tab is writing.
-async function load(
-  db: Database,
-  ledger: StoreIndex,
-  withRows: boolean,
-  progress: IndexedDbOptions['progress'],
-): Promise<LoadedRun | { readonly unreadable: string } | null> {
+async function load(db: Database, ledger: StoreIndex, withRows: boolean): Promise<LoadResult> {
   const tx = db.transaction(STORES, 'readonly');
   const texts = (await tx.objectStore('meta').getAll()).filter((t): t is StoredMetaRecord => t.key !== 'owner');
   const entries = await tx.objectStore('journal').getAll();
   const assembly = new RunAssembler(texts, entries);
   const lsns: number[][] = [];
-  let read = 0;
   for (let range: IDBKeyRange | null = null; withRows;) {
     const page: StoredRow[] = await tx.objectStore('rows').getAll(range, ROWS_PER_PAGE);
     assembly.addRows(page);
     for (const row of page) if (isNodeIndex(row.node)) (lsns[row.node] ??= []).push(row.lsn);
-    read += page.length;
-    progress?.(read);
     if (page.length < ROWS_PER_PAGE) break;
     range = IDBKeyRange.lowerBound([page.at(-1)!.node, page.at(-1)!.lsn], true);
   }
@@ -225,12 +212,7 @@ async function load(
   if (found === null || 'unreadable' in found) return found;
   ledger.lsns = Array.from(lsns, (l) => l ?? []);
   ledger.about = texts.find((t) => t.key === 'about')?.sum ?? null;
-  ledger.journal.clear();
-  for (const [branch, branchEntries] of found.run.journal)
-    ledger.journal.set(
-      branch,
-      branchEntries.map((e) => e.event),
-    );
+  indexJournal(ledger, found.run.journal);
   return found;
 }
 

@@ -1,27 +1,11 @@
 // The library of runs stored in this browser. Each run has its own store, so opening one never affects another. Runs are found through a
 // list, or by scanning the stores if the list is lost.
-import type { Micros } from '../../base/units.ts';
 import { hasUserChanges, isRecreatableRun } from './eviction.ts';
 import type { RunContent } from './run-content.ts';
 import type { OpenedStore, OpenStoreOptions } from './store.ts';
+import type { StoredRunSummary } from '../host/protocol.ts';
 
-/** Summary of a stored run, available without opening it. */
-export interface StoredRunEntry {
-  /** Name of the run's store. */
-  readonly id: string;
-  readonly title: string;
-  /** Times when the run was created and last opened, in milliseconds since the Unix epoch. */
-  readonly begun: number;
-  readonly used: number;
-  readonly events: number;
-  readonly at: Micros;
-  /** Approximate size of the run's store. */
-  readonly bytes: number;
-  /** The user has acted or written in the run. `false` may be out of date, so it never justifies eviction. */
-  readonly touched: boolean;
-  /** The run is known to differ from every built-in world. */
-  readonly custom?: boolean;
-}
+export type StoredRunEntry = StoredRunSummary;
 
 /** Storage operations that the library needs from the browser or a test double. */
 export interface LibraryPlatform {

@@ -1,7 +1,7 @@
 // In-memory run database, used when IndexedDB is unavailable. Its data is lost when the tab closes.
-import type { StorageCommit, RunDatabase, LoadedRun, CommitCounts, StoredRow, StoredRun } from './run-database.ts';
+import type { StorageCommit, RunDatabase, LoadResult, CommitCounts, StoredRow, StoredRun } from './run-database.ts';
 import { makeStorageFailure } from './failure.ts';
-import { makeStoreIndex, planCommit, planReset, type TransactionPlan } from './store-index.ts';
+import { makeStoreIndex, planCommit, planReset, type TransactionPlan, indexJournal, type StoreIndex } from './store-index.ts';
 import { RunAssembler, type StoredJournalEntry, type StoredMetaRecord } from './store-layout.ts';
 
 /** The database's contents, exposed so that tests can corrupt them. */
@@ -46,7 +46,7 @@ export function makeMemoryDatabase(tables: MemoryTables = makeMemoryTables()): R
   };
 }
 
-function load(tables: MemoryTables, ledger: ReturnType<typeof makeStoreIndex>): LoadedRun | { readonly unreadable: string } | null {
+function load(tables: MemoryTables, ledger: StoreIndex): LoadResult {
   const entries = [...tables.journal.values()].flat();
   const assembly = new RunAssembler([...tables.meta.values()], entries);
   for (const rows of tables.rows) assembly.addRows(rows);
@@ -54,12 +54,7 @@ function load(tables: MemoryTables, ledger: ReturnType<typeof makeStoreIndex>): 
   if (found === null || 'unreadable' in found) return found;
   ledger.lsns = tables.rows.map((rows) => rows.map((r) => r.lsn));
   ledger.about = tables.meta.get('about')?.sum ?? null;
-  ledger.journal.clear();
-  for (const [branch, branchEntries] of found.run.journal)
-    ledger.journal.set(
-      branch,
-      branchEntries.map((e) => e.event),
-    );
+  indexJournal(ledger, found.run.journal);
   return found;
 }
 

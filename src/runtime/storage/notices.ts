@@ -1,20 +1,10 @@
 // Text of all user-facing notices about storage loss and recovery.
 import { formatAddress, type NodeId } from '../../base/units.ts';
+import type { Notice } from '../host/protocol.ts';
 
-/** A notice that the worker forwards to the page unchanged. */
-export interface StorageNotice {
-  readonly id: string;
-  readonly tone: 'info' | 'warning' | 'error';
-  readonly title: string;
-  readonly text: string;
-}
-
-const notice = (tone: StorageNotice['tone'], id: string, title: string, text: string): StorageNotice => ({
-  id: `storage-${id}`,
-  tone,
-  title,
-  text,
-});
+const notice = (tone: Notice['tone'], id: string, title: string, text: string): Notice => ({ id: `storage-${id}`, tone, title, text });
+const rebuilt = (text: string): Notice => notice('warning', 'rebuilt', 'The run was rebuilt', text);
+const restarted = (text: string): Notice => notice('error', 'restarted', 'The nodes were restarted from their disks', text);
 
 const formatNodes = (nodes: readonly NodeId[]): string => nodes.map(formatAddress).join(', ');
 const joinDamage = (messages: readonly string[]): string => messages.slice(0, 4).join(' ');
@@ -22,17 +12,11 @@ const REBUILT_TEXT =
   'It was executed again from the second copy of its journal, which brought back every disk, and the rows were written anew; nothing that was acknowledged is lost.';
 
 export const STORAGE_NOTICES = {
-  rebuiltFromNothing: (title: string) =>
-    notice('warning', 'rebuilt', 'The run was rebuilt', `The browser had lost all that IndexedDB held of “${title}”. ${REBUILT_TEXT}`),
+  rebuiltFromNothing: (title: string) => rebuilt(`The browser had lost all that IndexedDB held of “${title}”. ${REBUILT_TEXT}`),
   rebuiltFromBehind: (title: string) =>
-    notice(
-      'warning',
-      'rebuilt',
-      'The run was rebuilt',
-      `IndexedDB held an earlier state of “${title}” than the one that had been acknowledged. ${REBUILT_TEXT}`,
-    ),
+    rebuilt(`IndexedDB held an earlier state of “${title}” than the one that had been acknowledged. ${REBUILT_TEXT}`),
   rebuiltFromUnreadable: (title: string, why: string) =>
-    notice('warning', 'rebuilt', 'The run was rebuilt', `What IndexedDB held of “${title}” could not be read. ${why} ${REBUILT_TEXT}`),
+    rebuilt(`What IndexedDB held of “${title}” could not be read. ${why} ${REBUILT_TEXT}`),
   rebuiltInMemory: (title: string, why: string) =>
     notice(
       'warning',
@@ -83,24 +67,15 @@ export const STORAGE_NOTICES = {
       `The ${commits === 1 ? 'last commit was' : `last ${commits} commits were`} acknowledged, and neither IndexedDB nor the second copy has ${commits === 1 ? 'it' : 'them'} any more. The run goes on from the last moment that is whole, the same one for every node.`,
     ),
   journalGone: (damage: readonly string[]) =>
-    notice(
-      'error',
-      'restarted',
-      'The nodes were restarted from their disks',
+    restarted(
       `${joinDamage(damage)} Neither copy of the journal is whole, so that the run cannot be executed again. A new run begins in which every node recovers from its stored disk alone, with the settings of the old run’s beginning.`,
     ),
   notReplayed: (why: string) =>
-    notice(
-      'error',
-      'restarted',
-      'The nodes were restarted from their disks',
+    restarted(
       `The stored run could not be executed again: ${why} A new run begins in which every node recovers from its stored disk alone.`,
     ),
   differs: (nodes: readonly NodeId[]) =>
-    notice(
-      'error',
-      'restarted',
-      'The nodes were restarted from their disks',
+    restarted(
       `Executed again, the run does not give the rows that ${formatNodes(nodes)} had stored, as happens when this version of Synod works differently from the one that wrote them. The stored rows count: a new run begins in which every node recovers from its stored disk alone.`,
     ),
   diskLost: (nodes: readonly NodeId[]) =>
@@ -167,4 +142,4 @@ export const STORAGE_NOTICES = {
       'No second copy from now on',
       `The second copy of the journal could not be written: ${why} The run goes on with IndexedDB alone, until it is opened again.`,
     ),
-} as const satisfies Readonly<Record<string, (...args: never[]) => StorageNotice>>;
+} as const satisfies Readonly<Record<string, (...args: never[]) => Notice>>;

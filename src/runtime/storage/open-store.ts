@@ -3,11 +3,11 @@
 import type { RunDatabase, StoredRun } from './run-database.ts';
 import { toStorageFailure } from './failure.ts';
 import type { FileDirectory } from './files.ts';
-import { PersistentStore, nextStorageSessionId, BACKUP_ACTIVE_MESSAGE, type PersistentStoreParts } from './persistent-store.ts';
+import { PersistentStore, nextStorageSessionId, type PersistentStoreParts } from './persistent-store.ts';
 import type { RunMarkerData, RunMarker } from './marker.ts';
 import { makeMemoryDatabase } from './memory-database.ts';
 import type { KeyframeTable } from './keyframe-table.ts';
-import { STORAGE_NOTICES, type StorageNotice } from './notices.ts';
+import { STORAGE_NOTICES } from './notices.ts';
 import { makeRandomToken, type TabCoordinator } from './tab-ownership.ts';
 import { KeyframeStore } from './keyframe-store.ts';
 import {
@@ -22,6 +22,7 @@ import {
 import { openBackupJournal, type BackupJournal } from './backup-journal.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
 import type { StoreContents, OpenedStore, OpenStoreOptions, StoreReplayFunction } from './store.ts';
+import type { Notice } from '../host/protocol.ts';
 
 /** The storage backends of one run, provided by the browser or a test double. */
 export interface StoragePlatform {
@@ -59,15 +60,14 @@ export async function openRunStore(platform: StoragePlatform, options: OpenStore
   });
   const notices = [...outcome.notices, ...persistentNotices(backends)];
   if (outcome.act === 'nothing') return { store, found: { kind: 'nothing', notices } };
-  const { run, lostDisks } = outcome;
-  const rebuilt = outcome.write;
+  const { run, lostDisks, write: rebuilt } = outcome;
   if (rebuilt || backends.durable.kind === 'memory') await writeRecoveredRun(store, run, notices);
   else await store.writeBackup(run);
   return { store, found: { kind: 'run', run, notices, rebuilt, lostDisks } };
 }
 
 type RecoveryOutcome =
-  | { readonly act: 'nothing'; readonly notices: readonly StorageNotice[] }
+  | { readonly act: 'nothing'; readonly notices: readonly Notice[] }
   | (Extract<ReplayDecision, { act: 'resume' }> & { readonly lostDisks: readonly number[] });
 
 // Each plan either succeeds or yields a fallback that trusts less data. The last resort is a restart from the disks, or no run at all.
@@ -107,14 +107,8 @@ async function restart(
 async function openBackends(platform: StoragePlatform, options: OpenStoreOptions): Promise<OpenedBackends> {
   const opened = await openPrimary(platform, options);
   const isOwner = opened.token !== null;
-  const [files, marked] = [isOwner ? await openBackup(platform) : null, await readMarker(platform.marker)];
-  const second = files !== null && 'second' in files ? files.second : null;
-  const secondState: BackupState =
-    second === null
-      ? { kind: 'unavailable', why: files !== null && 'why' in files ? files.why : '' }
-      : second.found === null
-        ? { kind: 'nothing' }
-        : { kind: 'run', found: second.found };
+  const { second, secondState } = isOwner ? await openBackup(platform) : unavailableBackup('');
+  const marked = await readMarker(platform.marker);
   const { pastOf = () => new KeyframeStore(null) } = options;
   const past = pastOf(opened.durable.kind === 'memory' ? null : await tryOpenKeyframeTable(platform), isOwner);
   const session = opened.first.kind === 'run' ? opened.first.loaded.run.session : second?.found?.copy.head.session;
@@ -166,16 +160,21 @@ async function loadPrimary(durable: RunDatabase): Promise<PrimaryState> {
   }
 }
 
-async function openBackup(platform: StoragePlatform): Promise<{ readonly second: BackupJournal } | { readonly why: string }> {
+type OpenedBackup = Pick<OpenedBackends, 'second' | 'secondState'>;
+
+const unavailableBackup = (why: string): OpenedBackup => ({ second: null, secondState: { kind: 'unavailable', why } });
+
+async function openBackup(platform: StoragePlatform): Promise<OpenedBackup> {
   try {
     const files = await platform.files();
     if (files === null)
-      return {
-        why: 'This browser gives the page no files of its own here: they need a page that was served securely, and some browsers have none in a private window.',
-      };
-    return { second: await openBackupJournal(files) };
+      return unavailableBackup(
+        'This browser gives the page no files of its own here: they need a page that was served securely, and some browsers have none in a private window.',
+      );
+    const second = await openBackupJournal(files);
+    return { second, secondState: second.found === null ? { kind: 'nothing' } : { kind: 'run', found: second.found } };
   } catch (thrown) {
-    return { why: toStorageFailure(thrown).message };
+    return unavailableBackup(toStorageFailure(thrown).message);
   }
 }
 
@@ -208,7 +207,7 @@ function partsOf(
   backends: OpenedBackends,
   { notice = () => undefined, lost = () => undefined, engine = ENGINE_VERSION }: OpenStoreOptions,
 ): PersistentStoreParts {
-  const { durable, token, why, second, secondState, first } = backends;
+  const { durable, token, why, second, first } = backends;
   const newest = sessionsOf(backends).reduce<string>((best, s) => (s !== undefined && s > best ? s : best), '');
   return {
     durable,
@@ -216,8 +215,6 @@ function partsOf(
     token,
     engine,
     second,
-    secondWords:
-      second !== null ? BACKUP_ACTIVE_MESSAGE : secondState.kind === 'unavailable' ? `There is no second copy: ${secondState.why}` : '',
     marker: platform.marker,
     past: backends.past,
     reopen: platform.durable,
@@ -230,13 +227,13 @@ function partsOf(
 }
 
 /** Returns notices about conditions that last as long as this tab is open. */
-function persistentNotices({ why, secondState }: OpenedBackends): StorageNotice[] {
+function persistentNotices({ why, secondState }: OpenedBackends): Notice[] {
   if (why !== null) return [STORAGE_NOTICES.inMemory(why)];
   return secondState.kind === 'unavailable' ? [STORAGE_NOTICES.noBackup(secondState.why)] : [];
 }
 
 // Writes the rebuilt run to IndexedDB. On failure, falls back to memory and adds a notice.
-async function writeRecoveredRun(store: PersistentStore, run: StoredRun, notices: StorageNotice[]): Promise<void> {
+async function writeRecoveredRun(store: PersistentStore, run: StoredRun, notices: Notice[]): Promise<void> {
   try {
     await store.place(run);
   } catch (thrown) {

@@ -57,7 +57,6 @@ async function accessHandle(handle: Handle): Promise<AccessHandle> {
 
 function fileOf(handle: AccessHandle): ByteFile {
   return {
-    size: () => handle.getSize(),
     readAll: () => {
       const bytes = new Uint8Array(handle.getSize());
       handle.read(bytes, { at: 0 });

@@ -6,11 +6,12 @@ import { makeStorageFailure, toStorageFailure } from './failure.ts';
 import type { StorageCommit, RunDatabase, CommitCounts, StoredRow, StoredRun } from './run-database.ts';
 import type { RunMarker } from './marker.ts';
 import { makeMemoryDatabase } from './memory-database.ts';
-import { STORAGE_NOTICES, type StorageNotice } from './notices.ts';
+import { STORAGE_NOTICES } from './notices.ts';
 import type { KeyframeStore } from './keyframe-store.ts';
-import type { TabCoordinator } from './tab-ownership.ts';
+import { type TabCoordinator, makeRandomToken } from './tab-ownership.ts';
 import type { BackupJournal } from './backup-journal.ts';
 import type { NewStoredRun, RunStore } from './store.ts';
+import type { Notice } from '../host/protocol.ts';
 
 /** Dependencies and initial state of a `PersistentStore`. */
 export interface PersistentStoreParts {
@@ -21,14 +22,13 @@ export interface PersistentStoreParts {
   token: string | null;
   readonly tabs: TabCoordinator;
   second: BackupJournal | null;
-  secondWords: string;
   readonly marker: RunMarker | null;
   readonly past: KeyframeStore;
   /** Reopens the database after the connection is lost. */
   readonly reopen: () => Promise<RunDatabase>;
   /** Called when another tab takes over the run. */
   readonly lost: () => void;
-  readonly notice: (notice: StorageNotice) => void;
+  readonly notice: (notice: Notice) => void;
   /** Version of the engine that executes the run. */
   readonly engine: number;
   session: string;
@@ -38,13 +38,10 @@ export interface PersistentStoreParts {
 /** Estimated size on disk of one row with its checksum. */
 const BYTES_PER_ROW = 300;
 
-export const BACKUP_ACTIVE_MESSAGE = 'The journal is kept a second time in a file, each input before it takes effect.';
-
 /** Returns a session ID that sorts after all known IDs. */
 export function nextStorageSessionId(known: readonly (string | undefined)[]): string {
   const epoch = Math.max(0, ...known.map((s) => (s === undefined ? 0 : Number.parseInt(s, 10)))) + 1;
-  const random = crypto.getRandomValues(new Uint8Array(8));
-  return `${String(epoch).padStart(8, '0')}-${[...random].map((b) => b.toString(16).padStart(2, '0')).join('')}`;
+  return `${String(epoch).padStart(8, '0')}-${makeRandomToken()}`;
 }
 
 export class PersistentStore implements RunStore {
@@ -73,8 +70,8 @@ export class PersistentStore implements RunStore {
   get past(): KeyframeStore {
     return this.parts.past;
   }
-  get secondCopy(): { readonly kept: boolean; readonly words: string } {
-    return { kept: this.parts.second !== null, words: this.parts.secondWords };
+  get hasBackup(): boolean {
+    return this.parts.second !== null;
   }
 
   begin(run: NewStoredRun): Promise<string> {
@@ -203,7 +200,6 @@ export class PersistentStore implements RunStore {
       const why = toStorageFailure(thrown).message;
       parts.second.abandon();
       parts.second = null;
-      parts.secondWords = `There is no second copy: ${why}`;
       parts.notice(STORAGE_NOTICES.backupLost(why));
     }
   }

@@ -6,10 +6,12 @@ import type { Run } from '../../core/history/run.ts';
 import type { DiskRow } from '../../core/sim/inputs.ts';
 import type { CommitPoint, LoadedRun, CommitCounts, StoredRun } from './run-database.ts';
 import type { RunMarkerData } from './marker.ts';
-import { STORAGE_NOTICES, type StorageNotice } from './notices.ts';
+import { STORAGE_NOTICES } from './notices.ts';
 import { serializeDiskRow } from './row-codec.ts';
 import type { LoadedBackup } from './backup-journal.ts';
 import { advanceTipToCommit } from './store-layout.ts';
+import type { Notice } from '../host/protocol.ts';
+import type { StoreReplayResult } from './store.ts';
 
 export type PrimaryState =
   | { readonly kind: 'nothing' }
@@ -40,7 +42,7 @@ interface ReplayTarget {
 }
 
 export type RecoveryPlan =
-  | { readonly act: 'nothing'; readonly notices: readonly StorageNotice[] }
+  | { readonly act: 'nothing'; readonly notices: readonly Notice[] }
   /** Replay and compare with the stored rows. Nodes in `damaged` are expected to differ. */
   | ({
       readonly act: 'compare';
@@ -48,12 +50,12 @@ export type RecoveryPlan =
       readonly damaged: readonly number[];
       /** Rewrite IndexedDB even if the rows match. */
       readonly write: boolean;
-      readonly notices: readonly StorageNotice[];
+      readonly notices: readonly Notice[];
     } & ReplayTarget)
   /** Replay without stored rows to compare with. `otherwise` is the fallback if the replay fails. */
-  | ({ readonly act: 'rebuild'; readonly notices: readonly StorageNotice[]; readonly otherwise: RecoveryPlan } & ReplayTarget)
+  | ({ readonly act: 'rebuild'; readonly notices: readonly Notice[]; readonly otherwise: RecoveryPlan } & ReplayTarget)
   /** The journal is lost but the rows remain, so each node restarts from its stored disk. */
-  | { readonly act: 'restart'; readonly from: StoredRun; readonly damaged: readonly number[]; readonly notices: readonly StorageNotice[] };
+  | { readonly act: 'restart'; readonly from: StoredRun; readonly damaged: readonly number[]; readonly notices: readonly Notice[] };
 
 /** Chooses the copy with the later session, and then the copy with more acknowledged commits. */
 export function planRecovery(inputs: RecoveryInputs): RecoveryPlan {
@@ -89,7 +91,7 @@ const recoverableCommits = ({ whole, acknowledged, copy }: LoadedBackup): number
 function planFromPrimary(loaded: LoadedRun, second: BackupState): RecoveryPlan {
   const found = second.kind === 'run' ? second.found : null;
   const { progress, journalWhole, aboutWhole, damagedNodes } = loaded;
-  const notices: StorageNotice[] = [];
+  const notices: Notice[] = [];
   const sameSession = found !== null && found.copy.head.session === loaded.run.session;
   const run: StoredRun = aboutWhole || !sameSession ? loaded.run : { ...loaded.run, ...found.copy.about };
   if (!aboutWhole) notices.push(sameSession ? STORAGE_NOTICES.metadataRepaired(found.whole) : STORAGE_NOTICES.metadataLost());
@@ -123,7 +125,7 @@ function planFromPrimary(loaded: LoadedRun, second: BackupState): RecoveryPlan {
 
 function planFromBackup(found: LoadedBackup, first: PrimaryState): RecoveryPlan {
   const { head, progress } = found.copy;
-  const notices: StorageNotice[] = [];
+  const notices: Notice[] = [];
   const stored = first.kind === 'run' ? first.loaded : null;
   const wasStarting = found.acknowledged.commits === 0 && stored !== null && stored.run.session !== head.session;
   if (!wasStarting) notices.push(rebuiltNotice(found.copy.about.title, first));
@@ -144,16 +146,11 @@ function planFromBackup(found: LoadedBackup, first: PrimaryState): RecoveryPlan 
   };
 }
 
-function rebuiltNotice(title: string, first: PrimaryState): StorageNotice {
+function rebuiltNotice(title: string, first: PrimaryState): Notice {
   if (first.kind === 'unavailable') return STORAGE_NOTICES.rebuiltInMemory(title, first.why);
   if (first.kind === 'unreadable') return STORAGE_NOTICES.rebuiltFromUnreadable(title, first.why);
   return first.kind === 'nothing' ? STORAGE_NOTICES.rebuiltFromNothing(title) : STORAGE_NOTICES.rebuiltFromBehind(title);
 }
-
-/** The disks after replaying to the plan's commit point, or the reason why the replay failed. */
-export type ReplayOutcome =
-  | { readonly ok: true; readonly cut: CommitPoint; readonly disks: StoredRun['disks'] }
-  | { readonly ok: false; readonly why: string };
 
 export type ReplayDecision =
   /** Resume `run`. If `write` is set, rewrite IndexedDB from it. */
@@ -162,13 +159,16 @@ export type ReplayDecision =
       readonly run: StoredRun;
       readonly progress: CommitCounts;
       readonly write: boolean;
-      readonly notices: readonly StorageNotice[];
+      readonly notices: readonly Notice[];
     }
   /** The plan failed; try this fallback plan. */
   | { readonly act: 'instead'; readonly plan: RecoveryPlan };
 
 /** Decides from a replay's result whether to resume the run or fall back to another plan. */
-export function evaluateReplay(planned: Extract<RecoveryPlan, { act: 'compare' | 'rebuild' }>, replayed: ReplayOutcome): ReplayDecision {
+export function evaluateReplay(
+  planned: Extract<RecoveryPlan, { act: 'compare' | 'rebuild' }>,
+  replayed: StoreReplayResult,
+): ReplayDecision {
   if (planned.act === 'rebuild') return evaluateRebuild(planned, replayed);
   const { damaged, rows } = planned;
   if (!replayed.ok) return restartInstead(planned, STORAGE_NOTICES.notReplayed(replayed.why));
@@ -181,23 +181,14 @@ export function evaluateReplay(planned: Extract<RecoveryPlan, { act: 'compare' |
   return { act: 'resume', run, progress: planned.progress, write: planned.write || damaged.length > 0, notices };
 }
 
-function evaluateRebuild(planned: Extract<RecoveryPlan, { act: 'rebuild' }>, replayed: ReplayOutcome): ReplayDecision {
-  if (replayed.ok)
-    return {
-      act: 'resume',
-      run: toStoredRun(planned, replayed.cut, replayed.disks),
-      progress: planned.progress,
-      write: true,
-      notices: planned.notices,
-    };
-  const { otherwise } = planned;
-  return {
-    act: 'instead',
-    plan: { ...otherwise, notices: [STORAGE_NOTICES.notRebuilt(planned.run.title, replayed.why), ...otherwise.notices] },
-  };
+function evaluateRebuild(planned: Extract<RecoveryPlan, { act: 'rebuild' }>, replayed: StoreReplayResult): ReplayDecision {
+  const { progress, notices, otherwise } = planned;
+  if (replayed.ok) return { act: 'resume', run: toStoredRun(planned, replayed.cut, replayed.disks), progress, write: true, notices };
+  const failure = STORAGE_NOTICES.notRebuilt(planned.run.title, replayed.why);
+  return { act: 'instead', plan: { ...otherwise, notices: [failure, ...otherwise.notices] } };
 }
 
-function restartInstead(planned: Extract<RecoveryPlan, { act: 'compare' }>, why: StorageNotice): ReplayDecision {
+function restartInstead(planned: Extract<RecoveryPlan, { act: 'compare' }>, why: Notice): ReplayDecision {
   const from = toStoredRun(planned, planned.cut, planned.rows);
   return { act: 'instead', plan: { act: 'restart', from, damaged: planned.damaged, notices: [...planned.notices, why] } };
 }

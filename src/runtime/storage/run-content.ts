@@ -28,15 +28,8 @@ export async function readRunContent(durable: RunDatabase | null, files: FileDir
   )
     return loaded.run;
   if (backup?.whole !== true) throw new Error('The stored run is damaged.');
-  const { head, about, branches, journal } = backup.copy;
-  const { session, engine, header } = head;
-  return {
-    session,
-    engine,
-    header,
-    ...pickAnnotations(about),
-    branches: advanceTipToCommit(branches, backup.cut),
-    journal,
-    cut: backup.cut,
-  };
+  const { copy, cut } = backup;
+  const { session, engine, header } = copy.head;
+  const branches = advanceTipToCommit(copy.branches, cut);
+  return { session, engine, header, ...pickAnnotations(copy.about), branches, journal: copy.journal, cut };
 }

@@ -70,7 +70,6 @@ export interface CommitCounts {
   readonly changes: number;
 }
 
-/** Result of loading a run from the database. */
 export interface LoadedRun {
   readonly run: StoredRun;
   readonly progress: CommitCounts;
@@ -82,17 +81,17 @@ export interface LoadedRun {
   readonly damagedNodes: readonly number[];
 }
 
+/** Null if the store is empty, or `unreadable` if the header is corrupt. */
+export type LoadResult = LoadedRun | { readonly unreadable: string } | null;
+
 export interface RunDatabase {
   readonly kind: 'memory' | 'indexeddb';
   /** Returns the token of the tab that may write, or '' if no tab owns the run. @throws StorageFailure */
   owner(): Promise<string>;
   /** Takes ownership. Later writes by other tabs fail, including tabs that were suspended. @throws StorageFailure */
   claim(token: string): Promise<void>;
-  /**
-   * Loads the run. Returns null if the store is empty, or `unreadable` if the header is corrupt. With `rows: false`, disks may be omitted
-   * and no commit may follow. @throws StorageFailure
-   */
-  load(options?: { readonly rows: boolean }): Promise<LoadedRun | { readonly unreadable: string } | null>;
+  /** With `rows: false`, disks may be omitted and no commit may follow. @throws StorageFailure */
+  load(options?: { readonly rows: boolean }): Promise<LoadResult>;
   /** Resolves once the commit is durable. @throws StorageFailure (quota exceeded, closed by another version, or aborted) */
   commit(commit: StorageCommit, progress: CommitCounts): Promise<void>;
   /** Replaces the store's contents with this run in one transaction. */

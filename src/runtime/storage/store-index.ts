@@ -26,6 +26,14 @@ export interface StoreIndex {
 
 export const makeStoreIndex = (): StoreIndex => ({ lsns: [], journal: new Map(), about: null });
 
+export function indexJournal(storeIndex: StoreIndex, journal: StoredRun['journal']): void {
+  storeIndex.journal.clear();
+  for (const [branch, entries] of journal) {
+    const events = entries.map((e) => e.event);
+    storeIndex.journal.set(branch, events);
+  }
+}
+
 /** The deletes and puts of one transaction. Deletes are applied first. */
 export interface TransactionPlan {
   /** Inclusive LSN ranges to delete. */
@@ -143,7 +151,7 @@ function planRewrite(storeIndex: StoreIndex, change: DiskChange, draft: PlanDraf
     const row = added.get(lsn);
     if (row !== undefined) draft.rows.push(encodeStoredRow(node, before, row));
     else
-      assert((lsns[lowerBound(lsns, lsn, lsns.length) - 1] ?? 0) === before, 'a row comes anew where the one before it is another', {
+      assert((lsns[lowerBound(lsns, lsn) - 1] ?? 0) === before, 'a row comes anew where the one before it is another', {
         node,
         lsn,
         before,
@@ -170,10 +178,10 @@ function rangesOf(node: number, lsns: readonly Lsn[], shouldDelete: (lsn: Lsn) =
   return ranges;
 }
 
-/** Binary search for the first index below `end` whose value is at least `lsn`. */
-function lowerBound(lsns: readonly number[], lsn: number, end: number): number {
+/** Binary search for the first index whose value is at least `lsn`. */
+function lowerBound(lsns: readonly number[], lsn: number): number {
   let low = 0;
-  let high = end;
+  let high = lsns.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
     if (lsns[middle]! < lsn) low = middle + 1;
@@ -184,7 +192,7 @@ function lowerBound(lsns: readonly number[], lsn: number, end: number): number {
 
 function dropEntries(storeIndex: StoreIndex, branch: number, from: EventNumber, draft: PlanDraft): void {
   const events = eventsOf(storeIndex, branch);
-  const keep = lowerBound(events, from, events.length);
+  const keep = lowerBound(events, from);
   if (keep === events.length) return;
   draft.deleteJournal.push({ branch, from: keep });
   draft.entries.set(branch, keep);

@@ -15,7 +15,7 @@ import {
   titleSchema,
 } from '../../core/trace/schema.ts';
 import { ENGINE_VERSION } from '../../core/trace/version.ts';
-import type { CommitPoint, LoadedRun, CommitCounts, StoredBranch, StoredRow, StoredRun } from './run-database.ts';
+import type { CommitPoint, LoadResult, CommitCounts, StoredBranch, StoredRow, StoredRun } from './run-database.ts';
 import { decodeStoredRow, storageChecksum } from './row-codec.ts';
 
 /** A checksummed record in the meta table. */
@@ -168,7 +168,7 @@ export class RunAssembler {
   }
 
   /** Returns the assembled run, or null if the store is empty. */
-  finish(): LoadedRun | { readonly unreadable: string } | null {
+  finish(): LoadResult {
     if (this.texts.length === 0 && this.entries.length === 0 && this.disks.length === 0) return null;
     const header = this.read('header', storedHeaderSchema, 'The stored header');
     if (!header.ok) return { unreadable: header.error };

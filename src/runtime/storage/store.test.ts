@@ -14,8 +14,8 @@ import { makeMemoryKeyframeTable, makeMemoryMarker } from './testing/memory-fake
 import { openRunStore, type StoragePlatform } from './open-store.ts';
 import { NOOP_TAB_COORDINATOR } from './tab-ownership.ts';
 import { serializeDiskRow } from './row-codec.ts';
-import type { StorageNotice } from './store.ts';
 import { corruptRow, deleteDatabase, deleteNodeRows, putRawRecord } from './testing/tampering.ts';
+import type { Notice } from '../host/protocol.ts';
 
 const HEADER = { config: { ...DEFAULT_CONFIG, nodes: 3, clients: 3, seed: 7 } };
 const name = 'synod';
@@ -23,7 +23,7 @@ const name = 'synod';
 interface Machine {
   readonly files: MemoryFiles;
   readonly marker: ReturnType<typeof makeMemoryMarker>;
-  readonly notices: StorageNotice[];
+  readonly notices: Notice[];
   change: (platform: StoragePlatform) => StoragePlatform;
   start(): Promise<StoreHarness>;
 }
@@ -37,7 +37,7 @@ beforeEach(() => {
 function makeMachine(): Machine {
   const files = makeMemoryFiles();
   const marker = makeMemoryMarker();
-  const notices: StorageNotice[] = [];
+  const notices: Notice[] = [];
   const platform: StoragePlatform = {
     durable: () => openIndexedDb({ name }),
     files: () => Promise.resolve(files),
@@ -255,7 +255,7 @@ describe('platform failures', () => {
   it('uses only IndexedDB without a file system, with a notice', async () => {
     machine.change = (p) => ({ ...p, files: () => Promise.resolve(null) });
     const before = await runAndClose();
-    expect(before.store.secondCopy.kept).toBe(false);
+    expect(before.store.hasBackup).toBe(false);
     const after = await machine.start();
     expect(ids(after)).toEqual(['storage-no-second']);
     await expectSameRun(after, before);
@@ -337,7 +337,7 @@ describe('platform failures', () => {
     await lab.applyInput({ kind: 'crash', node: 1 });
     await lab.applyInput({ kind: 'restart', node: 1 });
     expect(machine.notices.map((n) => n.id)).toEqual(['storage-second-lost']);
-    expect(lab.store.secondCopy.kept).toBe(false);
+    expect(lab.store.hasBackup).toBe(false);
     await lab.store.close();
     machine.files.failing = false;
     const after = await machine.start();

@@ -4,11 +4,9 @@ import type { EventNumber, NodeId } from '../../base/units.ts';
 import type { Run } from '../../core/history/run.ts';
 import type { DiskRow } from '../../core/sim/inputs.ts';
 import type { StorageCommit, CommitPoint, StoredRow, StoredRun } from './run-database.ts';
-import type { StorageNotice } from './notices.ts';
 import type { KeyframeTable } from './keyframe-table.ts';
 import type { KeyframeStore } from './keyframe-store.ts';
-
-export type { StorageNotice } from './notices.ts';
+import type { RunStartOptions, Notice } from '../host/protocol.ts';
 
 /** Result of replaying a run to a given event. */
 export type StoreReplayResult =
@@ -23,7 +21,7 @@ export type StoreReplayFunction = (run: Run, branch: number, event: EventNumber,
 
 export type StoreContents =
   /** There is no run to resume. `notices` reports a run that was lost. */
-  | { readonly kind: 'nothing'; readonly notices: readonly StorageNotice[] }
+  | { readonly kind: 'nothing'; readonly notices: readonly Notice[] }
   /**
    * A run to resume. Replaying it to `run.cut` was verified to reproduce the stored disks. Journal entries at or after the commit point had
    * not taken effect yet and must be applied next.
@@ -31,7 +29,7 @@ export type StoreContents =
   | {
       readonly kind: 'run';
       readonly run: StoredRun;
-      readonly notices: readonly StorageNotice[];
+      readonly notices: readonly Notice[];
       /** Whether rows or the journal were rewritten from another source. */
       readonly rebuilt: boolean;
       /** Nodes whose disks are permanently lost. They are empty in `run.header.disks`, so that D8 holds. */
@@ -51,8 +49,8 @@ export interface RunStore {
   readonly token: string;
   /** The run's persisted keyframes. */
   readonly past: KeyframeStore;
-  /** Whether the backup journal is active, and a status message for the user. */
-  readonly secondCopy: { readonly kept: boolean; readonly words: string };
+  /** Whether the backup journal is active. */
+  readonly hasBackup: boolean;
   /** Replaces the store's contents with this run. Resolves to its session ID once it is durable. @throws StorageFailure */
   begin(run: NewStoredRun): Promise<string>;
   /**
@@ -79,12 +77,10 @@ export interface OpenedStore {
   readonly found: StoreContents;
 }
 
-export interface OpenStoreOptions {
+export interface OpenStoreOptions extends Pick<RunStartOptions, 'left' | 'take' | 'look'> {
   readonly replay: StoreReplayFunction;
-  /** Called periodically with a status message, such as "Loading the stored run: 40,000 rows." */
-  readonly progress?: (message: string) => void;
   /** Called when writing the backup journal fails. The run continues with IndexedDB only. */
-  readonly notice?: (notice: StorageNotice) => void;
+  readonly notice?: (notice: Notice) => void;
   /** Engine version that executes the run. Defaults to the current engine. */
   readonly engine?: number;
   /**
@@ -94,10 +90,4 @@ export interface OpenStoreOptions {
   readonly pastOf?: (table: KeyframeTable | null, mayWrite: boolean) => KeyframeStore;
   /** Called when another tab takes over the run. */
   readonly lost?: () => void;
-  /** Tokens of tabs known to be closed, which need not be probed. */
-  readonly left?: readonly string[];
-  /** Take over the run even if another tab owns it. */
-  readonly take?: boolean;
-  /** Open read-only without probing the owner. Used when another tab has just taken over and may not respond yet. */
-  readonly look?: boolean;
 }

@@ -1,4 +1,3 @@
-// The current engine's trace operations.
 import type { TraceOperations } from '../engines/engine.ts';
 import { makeGrader } from './grade.ts';
 import { describeRunAsText } from './describe-run.ts';

@@ -12,6 +12,7 @@ import type { LinearRun } from '../../core/trace/exports/replay-events.ts';
 import { describeEngineMismatch } from '../../core/trace/engine-mismatch.ts';
 import { isRejectedError, RejectedError } from '../host/rejected-error.ts';
 import { hasDigestMismatch, executeChecked, openRunSource, type OpenedRunSource } from './open-source.ts';
+import type { Result } from '../../base/result.ts';
 
 interface ParsedChallenge {
   readonly from: ChallengeStart;
@@ -38,9 +39,7 @@ export function readChallengeStart(text: string): ChallengeStart {
   return { header: course.header, journal: course.journal, startEvent: course.events };
 }
 
-export function unwrapChallengeResult<T>(
-  read: { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: string },
-): T {
+export function unwrapChallengeResult<T>(read: Result<T>): T {
   if (!read.ok) throw new RejectedError(`The challenge cannot be read: ${read.error}`);
   return read.value;
 }
@@ -55,14 +54,8 @@ function* grade(challenge: ParsedChallenge, source: TraceSource): ChunkedTask<Tr
     const mismatch = describeStartMismatch(course, challenge.from);
     if (mismatch !== null) throw new RejectedError(mismatch);
     const goals = yield* checkGoals(challenge, opened);
-    const actionCount = course.journal.filter((e) => e.event >= challenge.from.startEvent).length;
-    return {
-      author,
-      verdict: goals.every((g) => g.event !== null) ? 'passed' : 'failed',
-      acts: actionCount,
-      goals,
-      why: describeGoals(goals),
-    };
+    const acts = course.journal.filter((e) => e.event >= challenge.from.startEvent).length;
+    return { author, verdict: goals.every((g) => g.event !== null) ? 'passed' : 'failed', acts, goals, why: describeGoals(goals) };
   } catch (error) {
     if (!isRejectedError(error)) throw error;
     return { author, verdict: 'refused', acts: 0, goals: none, why: error.message };

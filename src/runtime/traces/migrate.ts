@@ -31,12 +31,8 @@ export function* migrateTrace(source: TraceSource, from: TraceOperations): Chunk
     const parent = b.parent === null ? null : migrated.get(b.parent)!;
     const walker = from.walk({ ...source, branch: b.id });
     walker.to(b.forkEvent, () => undefined);
-    const branch = new BranchMigration(
-      run,
-      b,
-      walker,
-      parent?.forks.get(b.id) ?? { moment: Moment.first(run.header), journal: [], parts: null },
-    );
+    const start = parent?.forks.get(b.id) ?? { moment: Moment.first(run.header), journal: [], parts: null };
+    const branch = new BranchMigration(run, b, walker, start);
     migrated.set(b.id, branch);
     for (const done of branch.follow()) yield { text: '', done: before + done, total };
     before += b.tip - b.forkEvent;
@@ -57,7 +53,6 @@ interface ScheduledAction {
   readonly act: () => void;
 }
 
-/** Migration state of one branch. */
 class BranchMigration {
   readonly old: RunBranch;
   readonly forkEvent: EventNumber;
@@ -128,12 +123,8 @@ class BranchMigration {
 
   /** Advances the new run to virtual time `at`. With `inclusive`, also executes the events at that time. */
   private advanceTo(at: number, inclusive: boolean): void {
-    for (
-      let next = this.moment.nextAt(this.journal);
-      next !== null && (inclusive ? next <= at : next < at);
-      next = this.moment.nextAt(this.journal)
-    )
-      if (this.step() === null) return;
+    const isDue = (next: number | null): boolean => next !== null && (inclusive ? next <= at : next < at);
+    while (isDue(this.moment.nextAt(this.journal))) if (this.step() === null) return;
   }
 
   private input(entry: JournalEntry, isScripted: boolean): void {

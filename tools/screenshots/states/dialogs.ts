@@ -7,15 +7,7 @@ import { openWithoutIndexedDb } from './storage.ts';
 async function openExportDialog(t: PageDriver, format: string): Promise<Locator> {
   await t.world('leader-dies');
   await t.until('filling');
-  const dialog = await t.dialog('Shift+S');
-  if (t.phone) {
-    await dialog.getByRole('combobox').first().click();
-    await t.page
-      .getByRole('option', { name: new RegExp(`^${format}`) })
-      .first()
-      .click();
-  } else await dialog.getByRole('radio', { name: format, exact: true }).click();
-  return dialog;
+  return t.exportDialog(format);
 }
 
 const scrollToEnd = (dialog: Locator): Promise<void> => dialog.locator('.kit-dialog-body').evaluate((e) => e.scrollTo(0, e.scrollHeight));

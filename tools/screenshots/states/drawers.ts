@@ -1,6 +1,6 @@
 // Screenshot states of every drawer: its top, its sections and its results.
 import { expect, type Locator } from '@playwright/test';
-import type { ScreenshotSetups, PageDriver } from '../page-driver.ts';
+import type { ScreenshotSetup, ScreenshotSetups, PageDriver } from '../page-driver.ts';
 
 /** Expands a drawer section and scrolls its heading to the top. */
 async function showSection(t: PageDriver, drawer: Locator, title: string | RegExp): Promise<void> {
@@ -25,6 +25,17 @@ async function search(t: PageDriver, rule: RegExp, to = ''): Promise<Locator> {
   return drawer;
 }
 
+/** Opens a drawer in the given built-in scenario, or in the default run. */
+const drawerAt =
+  (position: number, world?: string, condition?: string): ScreenshotSetup =>
+  async (t) => {
+    await (world === undefined ? t.open() : t.world(world));
+    if (condition !== undefined) await t.until(condition);
+    await t.drawer(position);
+  };
+
+const scrollToEnd = (drawer: Locator): Promise<void> => drawer.locator('.drawer-body').evaluate((e) => e.scrollTo(0, e.scrollHeight));
+
 const TWO_CANDIDATES = `title Two candidates
 cluster 3 clients=0 window=1 alpha=1
 timeout n1
@@ -42,14 +53,8 @@ async function explore(t: PageDriver, scenario: string): Promise<Locator> {
 }
 
 export const DRAWER_STATES: ScreenshotSetups = {
-  'drawer-lessons': async (t) => {
-    await t.open();
-    await t.drawer(1);
-  },
-  'drawer-worlds': async (t) => {
-    await t.open();
-    await t.drawer(2);
-  },
+  'drawer-lessons': drawerAt(1),
+  'drawer-worlds': drawerAt(2),
   'drawer-worlds-found': async (t) => {
     await t.open();
     const drawer = await t.drawer(2);
@@ -60,10 +65,7 @@ export const DRAWER_STATES: ScreenshotSetups = {
     const drawer = await t.drawer(2);
     await drawer.getByRole('textbox', { name: 'Search the worlds' }).fill('zebra');
   },
-  'drawer-cluster': async (t) => {
-    await t.world('leader-dies');
-    await t.drawer(3);
-  },
+  'drawer-cluster': drawerAt(3, 'leader-dies'),
   'drawer-cluster-members': async (t) => {
     await t.world('members-window');
     await showSection(t, await t.drawer(3), /^Members/);
@@ -80,10 +82,7 @@ export const DRAWER_STATES: ScreenshotSetups = {
     await nodes.press('ArrowRight');
     await expect(drawer.getByRole('region', { name: 'A new world', exact: true })).toBeVisible();
   },
-  'drawer-network': async (t) => {
-    await t.world('minority');
-    await t.drawer(4);
-  },
+  'drawer-network': drawerAt(4, 'minority'),
   'drawer-regions': async (t) => {
     await t.world('three-regions');
     const drawer = await t.drawer(4);
@@ -92,13 +91,9 @@ export const DRAWER_STATES: ScreenshotSetups = {
   },
   'drawer-network-end': async (t) => {
     await t.world('one-way');
-    const drawer = await t.drawer(4);
-    await drawer.locator('.drawer-body').evaluate((e) => e.scrollTo(0, e.scrollHeight));
+    await scrollToEnd(await t.drawer(4));
   },
-  'drawer-disks': async (t) => {
-    await t.open();
-    await t.drawer(5);
-  },
+  'drawer-disks': drawerAt(5),
   'drawer-disks-each': async (t) => {
     await t.world('slow-disk');
     const drawer = await t.drawer(5);
@@ -106,28 +101,15 @@ export const DRAWER_STATES: ScreenshotSetups = {
   },
   'drawer-disks-faults': async (t) => {
     await t.world('disk-battery');
-    const drawer = await t.drawer(5);
-    await drawer.locator('.drawer-body').evaluate((e) => e.scrollTo(0, e.scrollHeight));
+    await scrollToEnd(await t.drawer(5));
   },
-  'drawer-clients': async (t) => {
-    await t.world('read-modes');
-    await t.drawer(6);
-  },
+  'drawer-clients': drawerAt(6, 'read-modes'),
   'drawer-clients-end': async (t) => {
     await t.world('past-capacity', 'command x=1', 'command y? quorum', 'run 400ms');
-    const drawer = await t.drawer(6);
-    await drawer.locator('.drawer-body').evaluate((e) => e.scrollTo(0, e.scrollHeight));
+    await scrollToEnd(await t.drawer(6));
   },
-  'drawer-checks': async (t) => {
-    await t.world('leader-dies');
-    await t.until('acknowledged 12');
-    await t.drawer(7);
-  },
-  'drawer-checks-violation': async (t) => {
-    await t.world('phantom');
-    await t.until('violation');
-    await t.drawer(7);
-  },
+  'drawer-checks': drawerAt(7, 'leader-dies', 'acknowledged 12'),
+  'drawer-checks-violation': drawerAt(7, 'phantom', 'violation'),
   'drawer-checks-linearizable': async (t) => {
     await t.world('leader-dies');
     await t.until('acknowledged 12');
@@ -195,11 +177,7 @@ export const DRAWER_STATES: ScreenshotSetups = {
     await drawer.locator('.explore-leaf', { hasText: 'R1' }).locator('summary').click();
     await t.scrollToTop(drawer.locator('.explore-found'));
   },
-  'drawer-numbers': async (t) => {
-    await t.world('leader-dies');
-    await t.until('acknowledged 30');
-    await t.drawer(8);
-  },
+  'drawer-numbers': drawerAt(8, 'leader-dies', 'acknowledged 30'),
   'drawer-numbers-empty': async (t) => {
     await t.scenario('title Before anything\ncluster 5 seed=3 clients=2');
     await t.drawer(8);
@@ -207,13 +185,9 @@ export const DRAWER_STATES: ScreenshotSetups = {
   'drawer-numbers-end': async (t) => {
     await t.world('read-modes');
     await t.until('acknowledged 30');
-    const drawer = await t.drawer(8);
-    await drawer.locator('.drawer-body').evaluate((e) => e.scrollTo(0, e.scrollHeight));
+    await scrollToEnd(await t.drawer(8));
   },
-  'drawer-notes-empty': async (t) => {
-    await t.open();
-    await t.drawer(9);
-  },
+  'drawer-notes-empty': drawerAt(9),
   'drawer-help': async (t) => {
     await t.open();
     await t.key('Shift+Digit9');
@@ -225,6 +199,6 @@ export const DRAWER_STATES: ScreenshotSetups = {
     await t.page.getByRole('navigation', { name: 'Drawers' }).getByRole('button', { name: 'Help' }).click();
     const drawer = t.lab.drawer('Help');
     await expect(drawer.locator('.drawer-waiting')).toHaveCount(0);
-    await drawer.locator('.drawer-body').evaluate((e) => e.scrollTo(0, e.scrollHeight));
+    await scrollToEnd(drawer);
   },
 };

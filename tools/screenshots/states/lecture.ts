@@ -32,11 +32,7 @@ async function presentInOneWindow(t: PageDriver): Promise<Locator> {
 
 async function openCueExport(t: PageDriver, format: 'Slides from the cues' | 'Film'): Promise<void> {
   await openPreparedLecture(t);
-  const dialog = await t.dialog('Shift+S');
-  if (t.phone) {
-    await dialog.getByRole('combobox').first().click();
-    await t.page.getByRole('option', { name: new RegExp(`^${format}`) }).click();
-  } else await dialog.getByRole('radio', { name: format, exact: true }).click();
+  await t.exportDialog(format);
 }
 
 export const LECTURE_STATES: ScreenshotSetups = {

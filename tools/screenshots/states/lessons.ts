@@ -23,24 +23,19 @@ async function beginLesson(t: PageDriver, id: string): Promise<Locator> {
 }
 
 /** Advances the lesson to the given stop, answering every earlier question correctly. */
-async function goToStop(t: PageDriver, stop: number, done = false): Promise<Locator> {
-  const answers = Object.fromEntries(
-    SAMPLE_LESSON.stops
-      .filter((s, i) => s.question !== null && (i < stop || done))
-      .map((s) => [s.id, rightOption(SAMPLE_LESSON.stops.indexOf(s))] as const),
-  );
+async function goToStop(t: PageDriver, stop: number): Promise<Locator> {
   const player = await beginLesson(t, SAMPLE_LESSON.id);
-  for (let i = 0; i < stop; i++) await goToNextStop(player, i, answers[SAMPLE_LESSON.stops[i]!.id]);
+  for (let i = 0; i < stop; i++) await goToNextStop(player, i);
   return player;
 }
 
-/** Moves to the next stop, skipping the playback in between. */
-async function goToNextStop(player: Locator, stop: number, option: number | undefined): Promise<void> {
+/** Moves to the next stop, skipping the playback in between. `option` defaults to the correct answer. */
+async function goToNextStop(player: Locator, stop: number, option?: number): Promise<void> {
   const { question } = SAMPLE_LESSON.stops[stop]!;
   if (question !== null)
     await player
       .locator('.lesson-option')
-      .nth(option ?? 0)
+      .nth(option ?? optionPosition(stop, true))
       .click();
   if (question === null || question.answered === 'at-once') await player.getByRole('button', { name: /^(Go on|Finish)$/ }).click();
   const skip = player.getByRole('button', { name: 'Skip ahead' });
@@ -52,13 +47,16 @@ async function goToNextStop(player: Locator, stop: number, option: number | unde
   await expect(destination).toBeVisible();
 }
 
-const findQuestionStop = (answered: 'at-once' | 'as-it-happens'): number =>
-  SAMPLE_LESSON.stops.findIndex((s) => s.question?.answered === answered);
 /** Display position of the first option whose correctness equals `isCorrect`. */
 const optionPosition = (stop: number, isCorrect: boolean): number =>
   optionDisplayOrder(SAMPLE_LESSON, stop).findIndex((option) => SAMPLE_LESSON.stops[stop]!.question!.options[option]!.right === isCorrect);
-const wrongOption = (stop: number): number => optionPosition(stop, false);
-const rightOption = (stop: number): number => optionPosition(stop, true);
+
+async function answerAtOnce(t: PageDriver, isCorrect: boolean): Promise<void> {
+  const stop = SAMPLE_LESSON.stops.findIndex((s) => s.question?.answered === 'at-once');
+  const player = await goToStop(t, stop);
+  await player.locator('.lesson-option').nth(optionPosition(stop, isCorrect)).click();
+  await expect(player.locator('.lesson-reply')).not.toHaveCount(0);
+}
 
 const FIRST_STOPS: ScreenshotSetups = Object.fromEntries(
   LESSON_PARTS.flatMap((p) => p.lessons.slice(0, 1)).map((l) => [
@@ -76,21 +74,11 @@ export const LESSON_STATES: ScreenshotSetups = {
   },
   'lesson-wrong': async (t) => {
     const player = await beginLesson(t, SAMPLE_LESSON.id);
-    await goToNextStop(player, 0, wrongOption(0));
+    await goToNextStop(player, 0, optionPosition(0, false));
   },
   'lesson-right': async (t) => void (await goToStop(t, 1)),
-  'lesson-wrong-at-once': async (t) => {
-    const stop = findQuestionStop('at-once');
-    const player = await goToStop(t, stop);
-    await player.locator('.lesson-option').nth(wrongOption(stop)).click();
-    await expect(player.locator('.lesson-reply')).not.toHaveCount(0);
-  },
-  'lesson-right-at-once': async (t) => {
-    const stop = findQuestionStop('at-once');
-    const player = await goToStop(t, stop);
-    await player.locator('.lesson-option').nth(rightOption(stop)).click();
-    await expect(player.locator('.lesson-reply')).not.toHaveCount(0);
-  },
+  'lesson-wrong-at-once': (t) => answerAtOnce(t, false),
+  'lesson-right-at-once': (t) => answerAtOnce(t, true),
   'lesson-strayed': async (t) => {
     const player = await beginLesson(t, SAMPLE_LESSON.id);
     await t.key('x');
@@ -104,7 +92,7 @@ export const LESSON_STATES: ScreenshotSetups = {
   'lesson-finish': async (t) => {
     const last = SAMPLE_LESSON.stops.length - 1;
     const player = await goToStop(t, last);
-    await goToNextStop(player, last, SAMPLE_LESSON.stops[last]!.question === null ? undefined : rightOption(last));
+    await goToNextStop(player, last);
     await player.locator('.lesson-finish').scrollIntoViewIfNeeded();
   },
   'lesson-list-after': async (t) => {

@@ -11,9 +11,7 @@ const inWorld =
 
 export const STAGE_STATES: ScreenshotSetups = {
   'stage-start': (t) => t.open(),
-  'stage-no-leader': async (t) => {
-    await t.scenario('title Before anything\ncluster 5 seed=3 clients=2');
-  },
+  'stage-no-leader': (t) => t.scenario('title Before anything\ncluster 5 seed=3 clients=2'),
   'stage-election': async (t) => {
     await t.scenario('title An election\ncluster 5 seed=3 clients=2\ntimeout n2\nrun until promise');
     await t.step(3);
@@ -57,12 +55,8 @@ export const STAGE_STATES: ScreenshotSetups = {
   },
   'stage-power': inWorld('power-failure'),
   'stage-nine': inWorld('nine-nodes', 'acknowledged 9', 'in flight 8 any'),
-  'stage-seven': async (t) => {
-    await t.scenario('title Seven nodes\ncluster 7 seed=5 clients=3\nrun until acknowledged 6\nrun until in flight 5 any');
-  },
-  'stage-one': async (t) => {
-    await t.scenario('title One node\ncluster 1 seed=3 clients=2\nrun until acknowledged 4');
-  },
+  'stage-seven': (t) => t.scenario('title Seven nodes\ncluster 7 seed=5 clients=3\nrun until acknowledged 6\nrun until in flight 5 any'),
+  'stage-one': (t) => t.scenario('title One node\ncluster 1 seed=3 clients=2\nrun until acknowledged 4'),
   'stage-learner': inWorld('members-window'),
   'stage-members-change': inWorld('members-window', 'configuration', 'in flight 2 any'),
   'stage-members-changed': inWorld('members-window', 'configuration {n1 n2 n3 n4 n6} governs', 'in flight 2 any'),

@@ -1,5 +1,6 @@
 // Screenshot states for the timeline, branches, bookmarks, storage notices, and the standalone and embedded pages.
 import { expect } from '@playwright/test';
+import { LabPage } from '../../../e2e/lab.ts';
 import type { ScreenshotSetups, PageDriver } from '../page-driver.ts';
 import { createBranchedRun } from './branched-run.ts';
 
@@ -63,7 +64,7 @@ export async function openWithoutIndexedDb(t: PageDriver): Promise<void> {
 async function openSecondTab(t: PageDriver): Promise<void> {
   await t.world('leader-dies');
   const page = await t.context.newPage();
-  t.lab = new (t.lab.constructor as new (p: typeof page) => typeof t.lab)(page);
+  t.lab = new LabPage(page);
   await page.goto('');
   await page.waitForFunction(() => Boolean(window.synod?.run()?.readOnly && window.synod.frame()));
   await expect(page.getByText('Open in another tab.', { exact: true })).toBeVisible();
@@ -75,10 +76,16 @@ async function openStandalonePage(t: PageDriver, embed: boolean): Promise<void> 
   const html = await t.page.evaluate((e) => window.synod.standAlone({ event: window.synod.frame()!.event, embed: e }), embed);
   const page = await t.context.newPage();
   await page.route('**/alone.html', (route) => route.fulfill({ contentType: 'text/html', body: html }));
-  t.lab = new (t.lab.constructor as new (p: typeof page) => typeof t.lab)(page);
+  t.lab = new LabPage(page);
   await page.goto('alone.html');
   await t.lab.ready();
   if (t.screen === 'hall') await t.key('f');
+}
+
+async function openBranchMenu(t: PageDriver): Promise<void> {
+  await createBranchedRun(t);
+  const buttons = t.page.getByRole('list', { name: 'Branches' }).getByRole('button', { name: /^More about/ });
+  await buttons.first().click();
 }
 
 const jsonFile = (name: string, text: string) => ({ name, mimeType: 'application/json', buffer: Buffer.from(text) });
@@ -87,22 +94,12 @@ export const STORAGE_STATES: ScreenshotSetups = {
   'time-past': seekIntoPast,
   'time-branches': createBranchedRun,
   'time-rename': async (t) => {
-    await createBranchedRun(t);
-    const branches = t.page.getByRole('list', { name: 'Branches' });
-    await branches
-      .getByRole('button', { name: /^More about/ })
-      .first()
-      .click();
+    await openBranchMenu(t);
     await t.page.getByRole('menuitem', { name: 'Rename' }).click();
     await expect(t.page.getByRole('textbox', { name: /^New name of the branch/ })).toBeVisible();
   },
   'time-branch-menu': async (t) => {
-    await createBranchedRun(t);
-    await t.page
-      .getByRole('list', { name: 'Branches' })
-      .getByRole('button', { name: /^More about/ })
-      .first()
-      .click();
+    await openBranchMenu(t);
     await expect(t.page.getByRole('menu')).toBeVisible();
   },
   'time-zoomed': async (t) => {

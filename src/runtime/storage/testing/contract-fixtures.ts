@@ -1,12 +1,11 @@
 // Fixtures and assertions for the storage contract tests.
 import { pickAnnotations } from '../../../core/history/run-annotations.ts';
-import type { JournalEntry } from '../../../core/sim/inputs.ts';
+import type { JournalEntry, DiskRow } from '../../../core/sim/inputs.ts';
 import { DEFAULT_CONFIG } from '../../../core/sim/config.ts';
 import type { StorageCommit, RunDatabase, LoadedRun, StoredRun } from '../run-database.ts';
 import { openIndexedDb } from '../indexeddb.ts';
 import { serializeDiskRow } from '../row-codec.ts';
 import { putRawRecord } from './tampering.ts';
-import type { DiskRow } from '../../../core/sim/inputs.ts';
 
 /** A store under test. */
 export interface StoreUnderTest {

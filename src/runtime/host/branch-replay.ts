@@ -1,0 +1,62 @@
+// Replays the displayed branch on a cached copy, so each request executes only new events and the run can continue meanwhile.
+import type { EventNumber, Micros } from '../../base/units.ts';
+import { Moment } from '../../core/history/moment.ts';
+import type { AnyEventRecord } from '../../core/sim/events.ts';
+import type { JournalEntry } from '../../core/sim/inputs.ts';
+import { queueQuery } from './handler-context.ts';
+import type { HandlerContext } from './host.ts';
+import type { LiveRun } from './live-run.ts';
+
+export interface ReplayObserver {
+  /** True if the remaining events are not needed. */
+  readonly finished?: boolean;
+  observe(record: AnyEventRecord, world: Moment['world'], violation: Moment['violation']): unknown;
+}
+
+interface ReplayProgress<Observer> {
+  readonly run: LiveRun;
+  readonly branch: number;
+  readonly queryKey: string;
+  /** The branch's journal and tip at the time of the last request. */
+  readonly journal: readonly JournalEntry[];
+  readonly tip: EventNumber;
+  readonly tipAt: Micros;
+  readonly moment: Moment;
+  readonly observer: Observer;
+}
+
+export class BranchReplay<Observer extends ReplayObserver> {
+  /** Null while a request uses the progress, so that no other request shares it. */
+  private cached: ReplayProgress<Observer> | null = null;
+
+  /** Shows the observer every event up to the tip. A different `queryKey` starts again with a new observer. */
+  async toTip(context: HandlerContext, makeObserver: () => Observer, queryKey = ''): Promise<ReplayProgress<Observer>> {
+    const progress = await queueQuery(context, (run) => this.take(run, makeObserver, queryKey));
+    const { moment, observer, journal, tip } = progress;
+    const slice = context.queue.slice();
+    while (moment.event < tip && observer.finished !== true) {
+      const record = moment.step(journal);
+      if (record === null) break;
+      observer.observe(record, moment.world, moment.violation);
+      if (slice.over()) await slice.pause();
+    }
+    if (context.run === progress.run) this.cached = progress;
+    return progress;
+  }
+
+  private take(run: LiveRun, makeObserver: () => Observer, queryKey: string): ReplayProgress<Observer> {
+    const { cached } = this;
+    this.cached = null;
+    const { current, tipEvent: tip, live, header } = run.timeline;
+    const journal = [...current.journal];
+    const reusable =
+      cached !== null &&
+      cached.run === run &&
+      cached.branch === current.id &&
+      cached.queryKey === queryKey &&
+      cached.moment.event <= tip &&
+      cached.journal.every((e, i) => e === journal[i] || e.event >= cached.moment.event);
+    const { observer, moment } = reusable ? cached : { observer: makeObserver(), moment: Moment.first(header) };
+    return { run, branch: current.id, queryKey, journal, tip, tipAt: live.at, moment, observer };
+  }
+}
