@@ -58,12 +58,9 @@ export class AppliedLogChecker {
     if (line.slot === this.machine.slot + 1) this.expected.set(line.slot, this.machine.run(line.entry));
     const expected = this.expected.get(line.slot);
     const violatedRule = expected === undefined ? null : compareResults(expected, line.results);
-    if (violatedRule !== null)
-      this.report(
-        violatedRule,
-        line,
-        `${line.node} applies slot ${line.slot} with ${JSON.stringify(line.results)}; expected ${JSON.stringify(expected)}.`,
-      );
+    if (violatedRule === null) return;
+    const results = `${JSON.stringify(line.results)}; expected ${JSON.stringify(expected)}`;
+    this.report(violatedRule, line, `${line.node} applies slot ${line.slot} with ${results}.`);
   }
 
   private digest(line: Pick<EventLogLine, 'event' | 'node'>, slot: number, digest: string): void {

@@ -12,7 +12,7 @@ interface Call {
   result: Result | null;
   stale: boolean;
   /** The first reply that any node sent. */
-  firstSentReply: { readonly result: Result; readonly stale: boolean; readonly event: number } | null;
+  firstSentReply: { readonly result: Result; readonly stale: boolean; readonly answered: number } | null;
 }
 
 /** Search budget per key, on top of one state per operation. A key that exceeds it is reported as undecided. */
@@ -35,7 +35,9 @@ export class LinearizabilityChecker {
     if (line.kind !== 'invoke' && line.kind !== 'reply') return;
     const id = `${line.session}#${line.sequence}`;
     if (line.kind === 'invoke') {
-      if (!this.open.has(id)) this.begin(id, line, line.operation);
+      const { operation, event: invoked } = line;
+      if (!this.open.has(id))
+        this.open.set(id, { line, operation, invoked, answered: Infinity, result: null, stale: false, firstSentReply: null });
       return;
     }
     const call = this.open.get(id);
@@ -48,8 +50,7 @@ export class LinearizabilityChecker {
   /** Checks every key. An unanswered request is included only if `mayHaveExecuted` says that it may have taken effect. */
   finish(mayHaveExecuted: (session: number, sequence: number) => boolean): void {
     for (const [id, call] of this.open) {
-      if (call.result === null && call.firstSentReply !== null)
-        Object.assign(call, { result: call.firstSentReply.result, stale: call.firstSentReply.stale, answered: call.firstSentReply.event });
+      if (call.result === null) Object.assign(call, call.firstSentReply);
       const [session, sequence] = id.split('#').map(Number);
       if (call.stale || (call.result === null && !mayHaveExecuted(session!, sequence!))) continue;
       const { key } = call.operation;
@@ -67,11 +68,7 @@ export class LinearizabilityChecker {
   private sent({ message: m, event }: EventLogLineOf<'send'>): void {
     if (m.type !== 'Reply') return;
     const call = this.open.get(`${m.session}#${m.sequence}`);
-    if (call !== undefined) call.firstSentReply ??= { result: m.result, stale: m.mode === 'stale', event };
-  }
-
-  private begin(id: string, line: EventLogLine, operation: Operation): void {
-    this.open.set(id, { line, operation, invoked: line.event, answered: Infinity, result: null, stale: false, firstSentReply: null });
+    if (call !== undefined) call.firstSentReply ??= { result: m.result, stale: m.mode === 'stale', answered: event };
   }
 }
 

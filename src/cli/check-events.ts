@@ -6,8 +6,6 @@ import { LinearizabilityChecker } from './check-clients.ts';
 import { DurabilityChecker } from './check-disks.ts';
 import { parseEventLogHeader, parseEventLogLine, type EventLogHeader, type RuleViolation, type ViolationReporter } from './event-file.ts';
 
-export type { RuleViolation } from './event-file.ts';
-
 /** A one-sentence description of each rule, by rule name. */
 export const EVENT_LOG_RULES: Readonly<Record<string, string>> = {
   format: 'The first line is a header, every line is JSON, and the numbers rise.',

@@ -1,5 +1,5 @@
 // Drives an engine's generator-based tasks and reports their progress.
-import type { OutputChunk, ChunkedTask } from '../runtime/engines/engine.ts';
+import type { ChunkedTask } from '../runtime/engines/engine.ts';
 import { writeOutput } from './output.ts';
 import type { ProgressReporter } from './progress-reporter.ts';
 
@@ -8,7 +8,7 @@ export async function runEngineTask<T>(work: ChunkedTask<T>, reporter: ProgressR
   for (;;) {
     const next = work.next();
     if (next.done === true) return next.value;
-    reportProgress(next.value, reporter);
+    reporter.report(next.value.done, next.value.total);
     if (reporter.shouldYield()) await reporter.yieldToEventLoop();
   }
 }
@@ -19,7 +19,7 @@ export async function streamEngineTask<T>(out: string | null, work: ChunkedTask<
   function* texts(): Generator<string> {
     let next = work.next();
     for (; next.done !== true; next = work.next()) {
-      reportProgress(next.value, reporter);
+      reporter.report(next.value.done, next.value.total);
       yield next.value.text;
     }
     result = next.value;
@@ -27,5 +27,3 @@ export async function streamEngineTask<T>(out: string | null, work: ChunkedTask<
   await writeOutput(out, texts(), reporter);
   return result;
 }
-
-const reportProgress = ({ done: events, total }: OutputChunk, reporter: ProgressReporter): void => reporter.report(events, total);

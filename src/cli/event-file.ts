@@ -33,6 +33,10 @@ function taggedUnion<Known extends SchemaMap, Other extends Schema = never>(fiel
 type Schema = v.GenericSchema<unknown>;
 type SchemaMap = Readonly<Record<string, Schema>>;
 
+const toOther = v.transform((_: string) => 'other' as const);
+/** Accepts a record or message of a type that no rule reads. */
+const otherType = v.object({ type: v.pipe(v.string(), toOther) });
+
 const entry = taggedUnion('type', {
   noop: v.object({ type: v.literal('noop') }),
   configuration: v.object({ type: v.literal('configuration'), members: names, after: integer }),
@@ -47,12 +51,7 @@ const record = taggedUnion(
     vote: v.object({ type: v.literal('vote'), ballot, slot: integer, entry }),
     checkpoint: v.object({ type: v.literal('checkpoint'), ballot, checkpoint }),
   },
-  v.object({
-    type: v.pipe(
-      v.string(),
-      v.transform(() => 'other' as const),
-    ),
-  }),
+  otherType,
 );
 const message = taggedUnion(
   'type',
@@ -62,12 +61,7 @@ const message = taggedUnion(
     Accepted: v.object({ type: v.literal('Accepted'), ballot, slot: integer }),
     Reply: v.object({ type: v.literal('Reply'), session: integer, sequence: integer, mode: v.optional(v.string(), 'log'), result }),
   },
-  v.object({
-    type: v.pipe(
-      v.string(),
-      v.transform(() => 'other' as const),
-    ),
-  }),
+  otherType,
 );
 const applied = v.object({ session: integer, sequence: integer, result, repeated: v.optional(v.boolean(), false) });
 

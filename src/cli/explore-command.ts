@@ -3,6 +3,7 @@
 import { capitalize, plural } from '../base/format.ts';
 import { titleOnlyAnnotations } from '../core/history/run-annotations.ts';
 import type { Run } from '../core/history/run.ts';
+import { drainGenerator } from '../core/history/searching.ts';
 import { isTrace } from '../runtime/engines/trace-engine.ts';
 import { DEFAULT_STATE_LIMIT, FAULT_LABELS, EXPLORER_FAULTS, NO_FAULTS, type ExplorationBounds } from '../core/search/bounds.ts';
 import type { ExplorationResult, ExplorerFinding } from '../features/explore/model/explore.ts';
@@ -10,6 +11,7 @@ import { prepareExploration, type PreparedExploration } from '../features/explor
 import { describeExplorerAction } from '../features/explore/model/describe-action.ts';
 import type { LinearRun } from '../core/trace/exports/replay-events.ts';
 import { ENGINE_VERSION, writeTrace } from '../core/trace/trace-file.ts';
+import { unwrapOrReject } from '../runtime/host/handler-context.ts';
 import { RejectedError } from '../runtime/host/rejected-error.ts';
 import { openRunSource, type OpenedRunSource } from '../runtime/traces/open-source.ts';
 import { textsOf } from '../protocols/catalog.ts';
@@ -54,13 +56,7 @@ function startSearch(o: CliOptions, { header, journal, events: event }: LinearRu
   const given: Partial<Record<keyof ExplorationBounds, number>> = {};
   for (const [name, n] of Object.entries(o.bounds)) given[EXPLORE_BOUND_OPTIONS[name as BoundOptionName]] = n;
   const bounds = { ...NO_FAULTS, states: DEFAULT_STATE_LIMIT, slots: null, ...given };
-  const work = prepareExploration({ header, journal, event, bounds, condition: o.can });
-  for (;;) {
-    const step = work.next();
-    if (step.done !== true) continue;
-    if (!step.value.ok) throw new RejectedError(step.value.error);
-    return step.value.value;
-  }
+  return unwrapOrReject(drainGenerator(prepareExploration({ header, journal, event, bounds, condition: o.can })));
 }
 
 async function runSearch({ work, bounds }: PreparedExploration, reporter: ProgressReporter): Promise<ExplorationResult> {
@@ -82,10 +78,8 @@ function formatReport(title: string, search: PreparedExploration, result: Explor
   ];
   for (let slot = firstSlot; slot <= bounds.slots; slot++) {
     const entries = result.shown.filter((s) => s.what.kind === 'chosen' && s.what.slot === slot);
-    lines.push(
-      '',
-      `${capitalize(textsOf(search).slot)} ${slot} can still hold${entries.length === 0 ? ` ${result.end === 'every' ? 'nothing' : 'nothing that was found yet'}` : ''}`,
-    );
+    const ifEmpty = result.end === 'every' ? ' nothing' : ' nothing that was found yet';
+    lines.push('', `${capitalize(textsOf(search).slot)} ${slot} can still hold${entries.length === 0 ? ifEmpty : ''}`);
     for (const s of entries) lines.push(...formatFinding(s, steps));
   }
   lines.push('');

@@ -1,7 +1,9 @@
 // `synod export`: replays a run and writes it in another tool's format, or as a standalone page, a lesson or an SVG image.
-import type { TraceSource } from '../runtime/engines/engine.ts';
+import type { EventNumber } from '../base/units.ts';
+import type { RunCursor, TraceSource } from '../runtime/engines/engine.ts';
 import { looksLikeExternalLog, parseExternalLog } from '../core/trace/external-log.ts';
 import { drawExternalLogImage } from '../features/import-log/model/external-log-image.ts';
+import { renderFrameSvg } from '../core/view/drawing/frame-image.ts';
 import { toSvg } from '../core/view/drawing/to-svg.ts';
 import { RejectedError } from '../runtime/host/rejected-error.ts';
 import { traceToLessonText } from '../features/export/job/lesson.ts';
@@ -9,8 +11,7 @@ import { loadTraceOperations } from '../runtime/traces/load-trace-ops.ts';
 import { EXIT_CODES, HTML_FORMAT, LESSON_FORMAT, SVG_FORMAT, type ExitCode, type CliOptions } from './command-line.ts';
 import { readInputSource } from './files.ts';
 import { writeOutput } from './output.ts';
-import { withProgress } from './progress-reporter.ts';
-import { renderSvgAtEvent } from './svg-at-event.ts';
+import { withProgress, type ProgressReporter } from './progress-reporter.ts';
 import { readSourceWithEngine } from './scenario-source.ts';
 import { renderStandalonePage } from './standalone-page.ts';
 import { streamEngineTask } from './engine-tasks.ts';
@@ -32,4 +33,12 @@ function renderExternalLog({ name, text }: TraceSource): string {
   const log = parseExternalLog(text);
   if (!log.ok) throw new RejectedError(`${name}: ${log.error}`);
   return toSvg(drawExternalLogImage(log.value, name, 'light'));
+}
+
+/** `event` is the number of events to replay, or null for all of them. */
+function* renderSvgAtEvent(walk: RunCursor, event: EventNumber | null, reporter: ProgressReporter): Generator<string> {
+  const to = event ?? walk.end;
+  if (to > walk.end) throw new RejectedError(`--event is ${to}; expected at most ${walk.end}, the events of the branch.`);
+  walk.to(to, (_, done, total) => reporter.report(done, total));
+  yield renderFrameSvg(walk.frame(), { title: walk.title, theme: 'light', log: true });
 }

@@ -4,6 +4,7 @@ import { formatInteger } from '../base/units.ts';
 import type { TraceSource } from '../runtime/engines/engine.ts';
 import { detectEncoding, decodeTextFile, describeBinaryFile } from '../ui/state/file-text.ts';
 import { builtInScenarioText } from '../core/scenario/worlds.ts';
+import { unwrapOrReject } from '../runtime/host/handler-context.ts';
 import { RejectedError } from '../runtime/host/rejected-error.ts';
 import { hasErrorCode } from './output.ts';
 
@@ -12,9 +13,7 @@ const CHUNK_BYTES = 1 << 20;
 
 export function readInputText(path: string): string {
   try {
-    const read = decodeTextFile(readBounded(path), displayNameOf(path));
-    if (!read.ok) throw new RejectedError(read.error);
-    return read.value;
+    return unwrapOrReject(decodeTextFile(readBounded(path), displayNameOf(path)));
   } catch (error) {
     throw toReadError(path, error);
   }
@@ -77,8 +76,8 @@ function readChunk(fd: number, into: Buffer): number {
     try {
       return readSync(fd, into);
     } catch (error) {
-      if (error instanceof Error && 'code' in error && error.code === 'EOF') return 0;
-      if (!(error instanceof Error && 'code' in error && error.code === 'EAGAIN')) throw error;
+      if (hasErrorCode(error, 'EOF')) return 0;
+      if (!hasErrorCode(error, 'EAGAIN')) throw error;
     }
 }
 
@@ -91,12 +90,8 @@ function toReadError(path: string, error: unknown): Error {
 }
 
 /** Returns the text of a file, or of a built-in scenario given as `world:ID`. */
-export function readScenarioText(name: string): string {
-  if (!name.startsWith('world:')) return readInputText(name);
-  const world = builtInScenarioText(name.slice('world:'.length));
-  if (!world.ok) throw new RejectedError(world.error);
-  return world.value;
-}
+export const readScenarioText = (name: string): string =>
+  name.startsWith('world:') ? unwrapOrReject(builtInScenarioText(name.slice('world:'.length))) : readInputText(name);
 
 /** Reads a file or built-in scenario as input for an engine. */
 export const readInputSource = (name: string, branch: string | null = null): TraceSource => ({

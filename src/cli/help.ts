@@ -29,9 +29,12 @@ export const SVG_FORMAT = 'svg';
 export const LESSON_FORMAT = 'lesson';
 export const CLI_EXPORT_FORMATS = [...EXPORT_FORMATS.map((e) => e.id), SVG_FORMAT, HTML_FORMAT, LESSON_FORMAT] as const;
 export const HANDOUT_KINDS: readonly string[] = HANDOUT_FORMATS.map((h) => h.id);
-const SVG_DESCRIPTION = 'An image of the cluster and its log at one event, for slides or documents.';
-const LESSON_DESCRIPTION = 'A lesson with one stop for each bookmark (docs/reference/lessons.md).';
-const HTML_DESCRIPTION = 'A standalone page that plays the run offline.';
+const FORMAT_HELP = [
+  ...EXPORT_FORMATS,
+  { id: SVG_FORMAT, sentence: 'An image of the cluster and its log at one event, for slides or documents.' },
+  { id: HTML_FORMAT, sentence: 'A standalone page that plays the run offline.' },
+  { id: LESSON_FORMAT, sentence: 'A lesson with one stop for each bookmark (docs/reference/lessons.md).' },
+];
 
 /** Maps each `explore` option to the bound that it sets. */
 export const EXPLORE_BOUND_OPTIONS = {
@@ -233,31 +236,14 @@ const formatPlaceholders = (words: readonly UsagePlaceholder[]): string =>
 
 export function formatCommandHelp(name: CliCommandName, invocation: CliInvocation): string {
   const { usage, description, options, words, found }: CliCommandSpec = CLI_COMMANDS[name];
-  const optionLines = options.length === 0 ? [] : [options.map((o) => `  ${OPTION_HELP[o]}`).join('\n'), ''];
-  const formats =
-    name === 'export'
-      ? [
-          [
-            ...EXPORT_FORMATS,
-            { id: SVG_FORMAT, sentence: SVG_DESCRIPTION },
-            { id: HTML_FORMAT, sentence: HTML_DESCRIPTION },
-            { id: LESSON_FORMAT, sentence: LESSON_DESCRIPTION },
-          ]
-            .map((e) => `  ${e.id.padEnd(9)}  ${e.sentence}`)
-            .join('\n'),
-          '',
-        ]
-      : [];
-  const explained = words.length === 0 ? [] : [formatPlaceholders(words), ''];
-  return [
-    `${invocation} ${name} ${usage}`,
-    `  ${description}`,
-    '',
-    ...explained,
-    ...formats,
-    ...optionLines,
+  const sections = [
+    `${invocation} ${name} ${usage}\n  ${description}`,
+    formatPlaceholders(words),
+    name === 'export' ? FORMAT_HELP.map((e) => `  ${e.id.padEnd(9)}  ${e.sentence}`).join('\n') : '',
+    options.map((o) => `  ${OPTION_HELP[o]}`).join('\n'),
     formatExitCodes(found, name === 'lab'),
-  ].join('\n');
+  ];
+  return sections.filter((section) => section !== '').join('\n\n');
 }
 
 export const formatCliHelp = (invocation: CliInvocation): string =>

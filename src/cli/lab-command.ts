@@ -30,10 +30,9 @@ async function listen(server: Server, port: number | null): Promise<void> {
   try {
     await listenOn(server, port ?? LAB_PORT);
   } catch (error) {
-    if (port !== null || !hasErrorCode(error, 'EADDRINUSE'))
-      throw new RejectedError(
-        `Port ${port ?? LAB_PORT} cannot be used: ${hasErrorCode(error, 'EADDRINUSE') ? 'another program has it' : String(error)}.`,
-      );
+    const isTaken = hasErrorCode(error, 'EADDRINUSE');
+    if (port !== null || !isTaken)
+      throw new RejectedError(`Port ${port ?? LAB_PORT} cannot be used: ${isTaken ? 'another program has it' : String(error)}.`);
     await listenOn(server, 0);
     printStderr(
       `Port ${LAB_PORT} is taken, perhaps by another Synod. This one has an address of its own, and does not see the runs kept at the other.`,

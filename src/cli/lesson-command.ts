@@ -19,11 +19,8 @@ export async function lessonCommand({ files }: CliOptions): Promise<ExitCode> {
       const { title, stops } = read.lesson;
       const questions = stops.filter((s) => s.question !== null).length;
       const warnings = read.warnings.length === 0 ? '' : ` Warnings: ${read.warnings.length}.`;
-      printStdout(
-        sanitizeForTerminal(
-          `${file}: “${title}”, no mistakes. Stops: ${stops.length}, questions: ${questions}, minutes: about ${estimateLessonMinutes(read.lesson)}.${warnings}`,
-        ),
-      );
+      const counts = `Stops: ${stops.length}, questions: ${questions}, minutes: about ${estimateLessonMinutes(read.lesson)}.`;
+      printStdout(sanitizeForTerminal(`${file}: “${title}”, no mistakes. ${counts}${warnings}`));
     }
   }
   return mistakeCount === 0 ? EXIT_CODES.done : EXIT_CODES.found;

@@ -1,5 +1,6 @@
 // Formatting helpers for violations. A violation is written for students: one summary sentence, then the two
 // conflicting facts.
+import { joinWords } from '../../base/format.ts';
 import { formatAddress, type EventNumber, type NodeId, type Slot } from '../../base/units.ts';
 import type { Ballot } from '../../protocols/common/ballot.ts';
 import { type OperationResult } from '../../protocols/common/entry.ts';
@@ -39,12 +40,7 @@ export function nodesInBitmask(mask: number): NodeId[] {
 }
 
 /** Formats nodes as `n1, n2 and n3`, or `nobody` for an empty list. */
-export function formatNodesOrNobody(nodes: readonly NodeId[]): string {
-  if (nodes.length === 0) return 'nobody';
-  const names = nodes.map(formatAddress);
-  const last = names.pop()!;
-  return names.length === 0 ? last : `${names.join(', ')} and ${last}`;
-}
+export const formatNodesOrNobody = (nodes: readonly NodeId[]): string => joinWords(nodes.map(formatAddress)) || 'nobody';
 
 export const formatEventPrefix = (event: EventNumber): string => (event < 0 ? 'Before this run' : `At event ${event}`);
 

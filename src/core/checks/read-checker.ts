@@ -104,9 +104,9 @@ export class ReadChecker {
     tried.I10!++;
     const list = this.versions.get(pendingRead.key) ?? [];
     const shown = stateAt(list, m.appliedIndex);
-    if (shown !== 'forgotten' && !matchesState(m.result, shown)) return impossibleStateFinding(node, m, event, pendingRead, shown);
+    if (shown !== 'forgotten' && !matchesState(m.result, shown)) return impossibleState(node, m, event, pendingRead.key, shown);
     if (m.mode === 'stale' || shown === 'forgotten' || (shown?.slot ?? 0) >= pendingRead.since) return null;
-    return staleReadFinding(node, m, event, pendingRead, list);
+    return staleRead(node, replyFact(node, m, event), pendingRead, list);
   }
 
   /**
@@ -186,39 +186,16 @@ const matchesState = (r: OperationResult, state: KeyVersion | undefined): boolea
 const replyFact = (node: NodeId, m: ClientReply, event: EventNumber): string =>
   `${formatEventPrefix(event)} n${node} answers ${formatCommandId(m.session, m.sequence)} with ${formatOperationResult(m.result)}, having applied slot ${m.appliedIndex}.`;
 
-function impossibleStateFinding(
-  node: NodeId,
-  m: ClientReply,
-  event: EventNumber,
-  pendingRead: OutstandingRequest,
-  shown: KeyVersion | undefined,
-): InvariantFinding {
-  const stateText = shown === undefined || shown.value === undefined ? 'is absent' : `is ${shown.value}, version ${shown.version}`;
-  return makeFinding(
-    'I10',
-    [node],
-    m.appliedIndex,
-    `A read shows a state that the log never gave.`,
-    replyFact(node, m, event),
-    `After slot ${m.appliedIndex} ${pendingRead.key} ${stateText}.`,
-  );
+function impossibleState(node: NodeId, m: ClientReply, event: EventNumber, key: string, shown: KeyVersion | undefined): InvariantFinding {
+  const state = shown?.value === undefined ? 'is absent' : `is ${shown.value}, version ${shown.version}`;
+  const says = 'A read shows a state that the log never gave.';
+  return makeFinding('I10', [node], m.appliedIndex, says, replyFact(node, m, event), `After slot ${m.appliedIndex} ${key} ${state}.`);
 }
 
-function staleReadFinding(
-  node: NodeId,
-  m: ClientReply,
-  event: EventNumber,
-  pendingRead: OutstandingRequest,
-  list: readonly KeyVersion[],
-): InvariantFinding {
-  const newer = list.findLast((v) => v.slot === pendingRead.since);
-  const state = newer === undefined ? `the state after slot ${pendingRead.since}` : `version ${newer.version}, from slot ${newer.slot}`;
-  return makeFinding(
-    'I10',
-    [node],
-    pendingRead.since,
-    `A read shows an older state than one that a client had been told of before the read was sent.`,
-    `${formatEventPrefix(pendingRead.sinceEvent)} a client had been told of ${pendingRead.key} in ${state}.`,
-    replyFact(node, m, event),
-  );
+function staleRead(node: NodeId, reply: string, request: OutstandingRequest, list: readonly KeyVersion[]): InvariantFinding {
+  const { key, since, sinceEvent } = request;
+  const newer = list.findLast((v) => v.slot === since);
+  const state = newer === undefined ? `the state after slot ${since}` : `version ${newer.version}, from slot ${newer.slot}`;
+  const says = 'A read shows an older state than one that a client had been told of before the read was sent.';
+  return makeFinding('I10', [node], since, says, `${formatEventPrefix(sinceEvent)} a client had been told of ${key} in ${state}.`, reply);
 }

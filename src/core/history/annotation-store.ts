@@ -1,8 +1,8 @@
-// A bookmark with its virtual time, which is known once its event has been executed.
 import { ok, errorResult, type Result } from '../../base/result.ts';
 import type { EventNumber, Micros } from '../../base/units.ts';
 import { ANNOTATION_LIMITS, pickBookmarkFields, moveBookmarksToNotes, type RunAnnotations, type Bookmark } from './run-annotations.ts';
 
+/** A bookmark with its virtual time, which is known once its event has been executed. */
 export interface PlacedBookmark extends Bookmark {
   readonly at: Micros;
 }
@@ -33,8 +33,7 @@ export class AnnotationStore {
   about(): RunAnnotations {
     const { title, author, notes } = this;
     const all = [...allValues<Bookmark>(this.placed), ...allValues(this.pending)].sort(compareBookmarks);
-    const bookmarks = all.map(pickBookmarkFields);
-    return { title, author, notes, bookmarks };
+    return { title, author, notes, bookmarks: all.map(pickBookmarkFields) };
   }
 
   /** Returns the bookmarks whose time is known, sorted by branch and event. */

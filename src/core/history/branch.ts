@@ -39,32 +39,6 @@ export interface Branch {
   digests: EventDigest[];
 }
 
-export function makeBranch(
-  id: number,
-  name: string,
-  parent: Branch | null,
-  fork: { readonly event: EventNumber; readonly at: Micros },
-  own: readonly JournalEntry[] = [],
-): Branch {
-  const inherited = parent === null ? [] : parent.journal.filter((e) => e.event < fork.event);
-  return {
-    id,
-    name,
-    parent,
-    forkEvent: fork.event,
-    forkAt: fork.at,
-    journal: [...inherited, ...own],
-    inherited: inherited.length,
-    tipEvent: fork.event,
-    tipAt: fork.at,
-    end: null,
-    halt: null,
-    violated: false,
-    keyframes: [],
-    digests: [],
-  };
-}
-
 /** Returns the branch's inputs, excluding inherited ones. */
 export const ownJournal = (b: Branch): readonly JournalEntry[] => b.journal.slice(b.inherited);
 
@@ -101,16 +75,12 @@ const MAX_DIGESTS = 4096;
 /** The trace format requires a digest at least every 10,000 events. */
 const MAX_DIGEST_DISTANCE = 8 * DIGEST_EVERY;
 
-/** Returns the error message for a halted branch. */
-const describeEngineHalt = (b: Branch): string =>
-  `The engine stopped before event ${b.halt!.event}, on a state that its rules exclude: ${b.halt!.says}.`;
-
 /** Explains why a branch cannot advance from the state at its tip, or returns null if it can. */
-export function describeStop(branch: Branch, tip: Moment): string | null {
+export function describeStop({ journal, halt }: Branch, tip: Moment): string | null {
   const { violation } = tip;
-  if (violation !== null && tip.stops(branch.journal))
+  if (violation !== null && tip.stops(journal))
     return `The run stopped at event ${violation.event}: ${violation.invariant} does not hold. Step back, and act there to go another way; or go on in spite of it.`;
-  return branch.halt === null ? null : describeEngineHalt(branch);
+  return halt === null ? null : `The engine stopped before event ${halt.event}, on a state that its rules exclude: ${halt.says}.`;
 }
 
 /**

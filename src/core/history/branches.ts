@@ -1,7 +1,7 @@
 import { errorResult, ok, type Result } from '../../base/result.ts';
 import type { EventNumber, Micros } from '../../base/units.ts';
 import type { JournalEntry } from '../sim/inputs.ts';
-import { makeBranch, type Branch } from './branch.ts';
+import type { Branch } from './branch.ts';
 
 /** Maximum number of branches per run. */
 export const MAX_BRANCHES = 100;
@@ -11,6 +11,11 @@ const MAX_BRANCH_NAME_LENGTH = 80;
 export interface ForkPoint {
   readonly event: EventNumber;
   readonly at: Micros;
+}
+
+export interface BranchIdentity {
+  readonly id?: number;
+  readonly name: string;
 }
 
 /** The branches of a run, with their IDs, names and parents. Owned by the timeline, which manages the simulation states. */
@@ -40,15 +45,26 @@ export class RunBranches {
   }
 
   /** Adds a branch. Pass `identity.id` to restore a branch with its original ID. */
-  add(
-    identity: { readonly id?: number; readonly name: string },
-    parent: Branch | null,
-    fork: ForkPoint,
-    own: readonly JournalEntry[] = [],
-  ): Branch {
+  add(identity: BranchIdentity, parent: Branch | null, fork: ForkPoint, own: readonly JournalEntry[] = []): Branch {
     const id = identity.id ?? this.nextId;
     this.nextId = Math.max(this.nextId, id + 1);
-    const branch = makeBranch(id, identity.name, parent, fork, own);
+    const inherited = parent === null ? [] : parent.journal.filter((e) => e.event < fork.event);
+    const branch: Branch = {
+      id,
+      name: identity.name,
+      parent,
+      forkEvent: fork.event,
+      forkAt: fork.at,
+      journal: [...inherited, ...own],
+      inherited: inherited.length,
+      tipEvent: fork.event,
+      tipAt: fork.at,
+      end: null,
+      halt: null,
+      violated: false,
+      keyframes: [],
+      digests: [],
+    };
     this.byId.set(id, branch);
     return branch;
   }

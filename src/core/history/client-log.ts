@@ -3,7 +3,7 @@ import { clientOfSession, type Command } from '../../protocols/common/entry.ts';
 import type { DiskRow, RunHeader } from '../sim/inputs.ts';
 import { checkOperationsLinearizable, type LinearizabilityResult } from '../checks/linearizability/check.ts';
 import { ABSENT_KEY_STATE } from '../checks/linearizability/key-model.ts';
-import { ClientHistory, MAX_HISTORY_OPERATIONS, type ClientOperation } from '../checks/linearizability/client-history.ts';
+import { ClientHistory, MAX_HISTORY_OPERATIONS, withoutReply, type ClientOperation } from '../checks/linearizability/client-history.ts';
 import { replayEventRange } from './searching.ts';
 import type { Timeline } from './timeline.ts';
 
@@ -54,16 +54,7 @@ function pendingOnDisks(disks: readonly (readonly DiskRow[])[]): ClientOperation
   for (const { record } of disks.flat())
     if ((record.type === 'append' || (record.type === 'vote' && record.slot > chosenUpTo)) && record.entry.type === 'commands')
       for (const c of record.entry.commands) found.set(`${c.session}#${c.sequence}`, c);
-  return [...found.values()].map(({ session, sequence, operation }) => ({
-    client: clientOfSession(session),
-    session,
-    sequence,
-    operation,
-    invoked: BEFORE_RUN,
-    invokedAt: 0,
-    answered: null,
-    answeredAt: null,
-    result: null,
-    mode: 'log',
-  }));
+  return [...found.values()].map(({ session, sequence, operation }) =>
+    withoutReply({ client: clientOfSession(session), session, sequence, operation, invoked: BEFORE_RUN, invokedAt: 0 }),
+  );
 }

@@ -7,14 +7,9 @@ import type { Branch } from './branch.ts';
 /** Returns the first event at which two branches may differ: an input that only one has, or the earlier tip. */
 export function findDivergenceEvent(a: Branch, b: Branch): EventNumber {
   let i = 0;
-  while (sameEntry(a.journal[i], b.journal[i])) i++;
+  // Compares by value, since entries that are not inherited may still be equal.
+  while (i < Math.min(a.journal.length, b.journal.length) && sameJson(a.journal[i], b.journal[i])) i++;
   return Math.min(a.journal[i]?.event ?? Infinity, b.journal[i]?.event ?? Infinity, a.tipEvent, b.tipEvent);
-}
-
-// Compares by value, since entries that are not inherited may still be equal.
-function sameEntry(a: JournalEntry | undefined, b: JournalEntry | undefined): boolean {
-  if (a === undefined || b === undefined) return false;
-  return sameJson(a, b);
 }
 
 /** Returns the branch's inputs from `event` up to its tip. */

@@ -13,8 +13,6 @@ export interface RestoreProgress {
 
 const EVENTS_PER_YIELD = 1000;
 
-const NO_SAVED_STATE: SavedBranchStates = new Map();
-
 /**
  * Executes each branch to its tip, starting from its `saved` state if there is one. A branch that stops early (violation or halt) stays
  * there, and children that fork later are skipped. `shouldStop` is polled after each event to end the current branch early. Fails if the
@@ -24,7 +22,7 @@ export function* restoreTimeline(
   run: Run,
   options: TimelineOptions = {},
   shouldStop: () => boolean = () => false,
-  saved: SavedBranchStates = NO_SAVED_STATE,
+  saved: SavedBranchStates = new Map(),
 ): Generator<RestoreProgress, Result<Timeline>> {
   const order = sortParentsFirst(run.branches);
   if (!order.ok) return order;

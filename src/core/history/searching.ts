@@ -2,7 +2,6 @@
 // timeline.
 import type { EventNumber } from '../../base/units.ts';
 import type { AnyEventRecord } from '../sim/events.ts';
-import type { Branch } from './branch.ts';
 import type { Moment } from './moment.ts';
 import type { Timeline } from './timeline.ts';
 import type { EventPredicate } from './step-units.ts';
@@ -18,19 +17,10 @@ export function* replayEventRange(
 ): Generator<void, void> {
   const end = Math.min(from + count, t.tipEvent);
   if (from >= end) return;
-  const { current } = t;
+  const { journal } = t.current;
   const moment = t.momentAt(from);
-  yield* replayUntil(moment, current, end, visit);
-}
-
-function* replayUntil(
-  moment: Moment,
-  branch: Branch,
-  end: EventNumber,
-  visit: (record: AnyEventRecord, moment: Moment) => void,
-): Generator<void, void> {
   while (moment.event < end) {
-    visit(moment.step(branch.journal)!, moment);
+    visit(moment.step(journal)!, moment);
     if (moment.event % EVENTS_PER_YIELD === 0) yield;
   }
 }

@@ -20,7 +20,7 @@ import {
   ownJournal,
   type Branch,
 } from './branch.ts';
-import { RunBranches, findForkParent } from './branches.ts';
+import { RunBranches, findForkParent, type BranchIdentity } from './branches.ts';
 import { PERSIST_INTERVAL_EVENTS, KeyframeIndex, type Keyframe } from './keyframes.ts';
 import { Moment } from './moment.ts';
 import type { SavedBranchState } from './saved-branch.ts';
@@ -101,14 +101,13 @@ export class Timeline {
   momentOf(branch: Branch, event: EventNumber): Moment {
     if (branch === this.current) return this.momentAt(event);
     if (event === branch.tipEvent) return this.endOf(branch).clone();
-    return this.runTo(this.keyframes.nearest(branch, event).moment().clone(), branch, event);
+    return this.replayFromKeyframe(branch, event);
   }
 
   /** Returns the state at the tip of a branch. Do not mutate it. */
   endOf(branch: Branch): Moment {
     if (branch === this.current) return this.live;
-    const { tipEvent } = branch;
-    return (branch.end ??= this.runTo(this.keyframes.nearest(branch, tipEvent).moment().clone(), branch, tipEvent));
+    return (branch.end ??= this.replayFromKeyframe(branch, branch.tipEvent));
   }
 
   /** Returns the state of a branch after the last event at or before virtual time `at`. */
@@ -166,12 +165,11 @@ export class Timeline {
     let record: AnyEventRecord | null;
     try {
       record = this.live.step(this.current.journal);
-      if (record === null) return null;
     } catch (error) {
       this.halt(event, error);
       return null;
     }
-    this.recordTipEvent(record);
+    if (record !== null) this.recordTipEvent(record);
     return record;
   }
 
@@ -190,7 +188,11 @@ export class Timeline {
   // The failed step left the state partly updated, so rebuild it up to the previous event.
   private halt(event: EventNumber, error: unknown): void {
     this.current.halt = { event, says: error instanceof Error ? error.message : String(error) };
-    this.live = this.runTo(this.keyframes.nearest(this.current, event).moment().clone(), this.current, event);
+    this.live = this.replayFromKeyframe(this.current, event);
+  }
+
+  private replayFromKeyframe(branch: Branch, event: EventNumber): Moment {
+    return this.runTo(this.keyframes.nearest(branch, event).moment().clone(), branch, event);
   }
 
   private runTo(moment: Moment, branch: Branch, event: EventNumber): Moment {
@@ -225,9 +227,7 @@ export class Timeline {
 
   /** Number of user inputs on all branches. */
   get userInputCount(): number {
-    let actionCount = 0;
-    for (const b of this.branches.all()) actionCount += this.userInputCountOf(b);
-    return actionCount;
+    return [...this.branches.all()].reduce((sum, b) => sum + this.userInputCountOf(b), 0);
   }
 
   /** Number of user inputs on one branch, excluding inherited ones. */
@@ -322,7 +322,7 @@ export class Timeline {
   }
 
   /** Adds a stored branch and moves to its fork, for `restore.ts`. The parent must have reached the fork event. */
-  adopt(identity: { readonly id: number; readonly name: string }, parent: Branch, fork: EventNumber, own: readonly JournalEntry[]): void {
+  adopt(identity: Required<BranchIdentity>, parent: Branch, fork: EventNumber, own: readonly JournalEntry[]): void {
     this.restoring = true;
     this.switchTo(parent.id);
     this.begin(identity, this.momentAt(fork), own);
@@ -363,7 +363,7 @@ export class Timeline {
     return ok(null);
   }
 
-  private begin(identity: { readonly id?: number; readonly name: string }, moment: Moment, own: readonly JournalEntry[] = []): void {
+  private begin(identity: BranchIdentity, moment: Moment, own: readonly JournalEntry[] = []): void {
     const parent = findForkParent(this.current, moment.event);
     const child = this.branches.add(identity, parent, moment, own);
     this.options.observer?.onFork(child, parent);

@@ -35,15 +35,9 @@ export function parseInlineMarkdown(markdown: string): readonly MarkupNode[] {
   return convertAll(parseInlineTokens(text, references));
 }
 
-const element = (
-  tag: MarkupElement['tag'],
-  children: readonly MarkupNode[],
-  attributes: MarkupElement['attributes'] = {},
-): MarkupElement => ({
-  tag,
-  attributes,
-  children,
-});
+function element(tag: MarkupElement['tag'], children: readonly MarkupNode[], attributes: MarkupElement['attributes'] = {}): MarkupElement {
+  return { tag, attributes, children };
+}
 
 const convertAll = (nodes: readonly TokenNode[]): readonly MarkupNode[] => nodes.flatMap(convert).filter((node) => node !== '');
 
@@ -77,10 +71,7 @@ function convert(node: TokenNode): MarkupNode | readonly MarkupNode[] {
     case 'td_open':
       return element(token.tag as 'th' | 'td', children, { align: attribute('style').split(':')[1] ?? 'left' });
     case 'list_item_open':
-      return element(
-        'li',
-        replacePrefix(children, /^\[([ xX])\] /, (mark) => [mark === ' ' ? '☐ ' : '☑ ']),
-      );
+      return element('li', replacePrefix(children, /^\[([ xX])\] /, checkbox));
     case 'blockquote_open':
       return element('blockquote', replacePrefix(children, /^\[!([a-z]+)\][+-]?/i, calloutLabel));
     default: {
@@ -98,6 +89,7 @@ const image = (src: string, alt: string): readonly MarkupNode[] =>
 
 const imageLabel = (alt: string): string => (alt === '' ? '[Image]' : `[Image: ${alt}]`);
 
+const checkbox = (mark: string): readonly MarkupNode[] => [mark === ' ' ? '☐ ' : '☑ '];
 const calloutLabel = (kind: string): readonly MarkupNode[] => [element('strong', [`${capitalize(kind.toLowerCase())}:`])];
 
 /** Replaces a marker at the start of the first paragraph. `replace` receives the pattern's first group. */

@@ -7,13 +7,15 @@ import type { AnyWorld } from '../sim/world.ts';
 import { latencyPercentiles, type LatencyPercentiles } from './percentiles.ts';
 import { addToTotals, makeTotals } from './totals.ts';
 
-export interface TrendBin extends LatencyPercentiles {
-  readonly answered: number;
+interface BinCounts {
+  answered: number;
   /** Peak number of requests waiting for a slot at a leader. */
-  readonly queued: number;
-  readonly phase1: number;
-  readonly phase2: number;
+  queued: number;
+  phase1: number;
+  phase2: number;
 }
+
+export type TrendBin = Readonly<BinCounts> & LatencyPercentiles;
 
 export interface TrendSeries {
   readonly binMicros: Micros;
@@ -31,13 +33,7 @@ const MIN_BINS = 12;
 /** Maximum number of latency samples per bin. */
 const MAX_LATENCY_SAMPLES = 4096;
 
-interface Bin {
-  answered: number;
-  latencies: Micros[];
-  queued: number;
-  phase1: number;
-  phase2: number;
-}
+type Bin = BinCounts & { latencies: Micros[] };
 
 /** Accumulates the time series for one run. */
 export class TrendCollector {

@@ -1,7 +1,7 @@
 // Describes the cause of an event, such as "n1's Prepare at 402.730". Uses only the event's own record, since the world stores no past
 // records.
-import { formatTime, formatAddress, USER_CLIENT_ID, type EventNumber } from '../../base/units.ts';
-import type { AnyEventRecord } from '../sim/events.ts';
+import { formatTime, type EventNumber } from '../../base/units.ts';
+import type { AnyEventRecord, AnyFlight } from '../sim/events.ts';
 import { clientPossessive, type ProtocolNarrator } from './narration-helpers.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 
@@ -34,5 +34,4 @@ export function causeText(record: AnyEventRecord, narrator: ProtocolNarrator<Any
   }
 }
 
-const sentText = (f: { readonly from: number; readonly message: { readonly type: string }; readonly sentAt: number }): string =>
-  `${f.from === USER_CLIENT_ID ? 'your' : `${formatAddress(f.from)}’s`} ${f.message.type} at ${formatTime(f.sentAt)}`;
+const sentText = (f: AnyFlight): string => `${clientPossessive(f.from)} ${f.message.type} at ${formatTime(f.sentAt)}`;

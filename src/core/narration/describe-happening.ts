@@ -1,12 +1,13 @@
 // Describes an event's trigger, such as a client message, a loss or an input, if its notes do not. Protocol-independent.
 import { isClient, formatAddress } from '../../base/units.ts';
+import type { ClientRequest } from '../../protocols/common/client-messages.ts';
 import { formatCommandId } from '../../protocols/common/entry.ts';
-import type { AnyFlight, AnyMessage, EventTrigger } from '../sim/events.ts';
+import type { AnyFlight, EventTrigger } from '../sim/events.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import { isConfiguredWitness } from '../sim/quorums.ts';
 import { describeInputEvent } from './describe-input.ts';
 import { messageSlotAndCommand, formatMessageName, messageTopicOf, messageTypeTopicOf } from './describe-message.ts';
-import { routineSentence, type NarrationContext, type ProtocolNarrator, type EventSentence } from './narration-helpers.ts';
+import { clientWithVerb, routineSentence, type NarrationContext, type ProtocolNarrator, type EventSentence } from './narration-helpers.ts';
 
 /** `hasSentences` is true if the notes already describe the event. Returns null if there is nothing to add. */
 export function describeHappening(
@@ -15,29 +16,24 @@ export function describeHappening(
   narrator: ProtocolNarrator<AnyProtocol>,
   hasSentences: boolean,
 ): EventSentence | null {
+  if (h.kind === 'lose') return describeLostMessage(h, c);
+  if (h.kind === 'input') return c.record.worldNotes.some((n) => n.kind === 'refused') ? null : describeInputEvent(h.input, c);
+  if (hasSentences) return null;
   switch (h.kind) {
     case 'deliver':
-      return hasSentences ? null : (describeDelivery(h.flight, c) ?? narrator.delivered(h.flight, c));
-    case 'lose':
-      return describeLostMessage(h.flight, h.why, c);
+      return describeDelivery(h.flight, c) ?? narrator.delivered(h.flight, c);
     case 'group':
-      return hasSentences ? null : routineSentence(`n${h.node}’s time for a group of records is over: nothing waits for a sync.`, ['disk']);
+      return routineSentence(`n${h.node}’s time for a group of records is over: nothing waits for a sync.`, ['disk']);
     case 'sync':
-      return hasSentences ? null : narrator.sync(h, c);
+      return narrator.sync(h, c);
     case 'timer':
-      return hasSentences ? null : narrator.timer(h, c);
+      return narrator.timer(h, c);
     case 'client':
-      return hasSentences ? null : routineSentence(`${formatAddress(h.client)} sends nothing more: the load was taken away.`, ['client']);
-    case 'input':
-      return c.record.worldNotes.some((n) => n.kind === 'refused') ? null : describeInputEvent(h.input, c);
+      return routineSentence(`${formatAddress(h.client)} sends nothing more: the load was taken away.`, ['client']);
   }
 }
 
-function describeClientRequest(
-  receiver: string,
-  m: Extract<AnyMessage, { type: 'Request' }>,
-  { record, world }: NarrationContext<AnyProtocol>,
-): EventSentence {
+function describeClientRequest(receiver: string, m: ClientRequest, { record, world }: NarrationContext<AnyProtocol>): EventSentence {
   const command = formatCommandId(m.session, m.sequence);
   const redirect = record.sent.find((f) => f.message.type === 'Redirect')?.message;
   if (redirect?.type !== 'Redirect') return routineSentence(`${receiver} has ${command}.`, ['client'], [], { command });
@@ -47,11 +43,9 @@ function describeClientRequest(
   return routineSentence(`${receiver} ${where}: it does not propose ${command}.`, ['client'], ['L7'], { command });
 }
 
-function describeLostMessage(
-  flight: AnyFlight,
-  why: Extract<EventTrigger<AnyProtocol>, { kind: 'lose' }>['why'],
-  { record, world }: NarrationContext<AnyProtocol>,
-): EventSentence {
+type LossTrigger = Extract<EventTrigger<AnyProtocol>, { kind: 'lose' }>;
+
+function describeLostMessage({ flight, why }: LossTrigger, { record, world }: NarrationContext<AnyProtocol>): EventSentence {
   const { from, to, message: m } = flight;
   const isReplayingLog = !isClient(to) && world.node(to).status !== 'crashed' && record.at < world.node(to).readyAt;
   const reason = {
@@ -73,23 +67,12 @@ function describeLostMessage(
 function describeDelivery({ from, to, message: m }: AnyFlight, c: NarrationContext<AnyProtocol>): EventSentence | null {
   const [receiver, peer] = [formatAddress(to), formatAddress(from)];
   const node = c.world.nodes[to - 1];
-  if (node?.status === 'damaged' && node.disk.full)
-    return routineSentence(`${receiver} has stopped, since its disk is full: it does not handle ${peer}’s ${m.type}.`, [
-      messageTypeTopicOf(m.type),
-      'disk',
-    ]);
-  switch (m.type) {
-    case 'Request':
-      return describeClientRequest(receiver, m, c);
-    case 'Reply':
-    case 'Redirect':
-      return routineSentence(
-        `${receiver === 'you' ? 'You have' : `${receiver} has`} the answer to ${formatCommandId(m.session, m.sequence)} already.`,
-        ['client'],
-        ['S1'],
-        { command: formatCommandId(m.session, m.sequence) },
-      );
-    default:
-      return null;
+  if (node?.status === 'damaged' && node.disk.full) {
+    const text = `${receiver} has stopped, since its disk is full: it does not handle ${peer}’s ${m.type}.`;
+    return routineSentence(text, [messageTypeTopicOf(m.type), 'disk']);
   }
+  if (m.type === 'Request') return describeClientRequest(receiver, m, c);
+  if (m.type !== 'Reply' && m.type !== 'Redirect') return null;
+  const command = formatCommandId(m.session, m.sequence);
+  return routineSentence(`${clientWithVerb(to, 'has', 'have')} the answer to ${command} already.`, ['client'], ['S1'], { command });
 }

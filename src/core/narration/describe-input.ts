@@ -231,4 +231,4 @@ function formatSettingValue(field: ConfigFieldName, value: number | string | boo
   return unit === '' ? String(value) : `${value} ${unit}`;
 }
 
-const lowercaseFirst = (label: string): string => label.charAt(0).toLowerCase() + label.slice(1);
+export const lowercaseFirst = (label: string): string => label.charAt(0).toLowerCase() + label.slice(1);

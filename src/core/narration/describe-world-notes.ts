@@ -1,16 +1,15 @@
 // Describes world notes: client requests and replies, and external events on nodes and disks.
 import { formatExactDuration, plural } from '../../base/format.ts';
-import { formatAddress, USER_CLIENT_ID, type Address } from '../../base/units.ts';
+import { formatAddress, USER_CLIENT_ID } from '../../base/units.ts';
 import { formatCommandId, formatShortOperation, type Operation, type OperationResult } from '../../protocols/common/entry.ts';
 import type { WorldNote } from '../sim/events.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
-import type { DescribedEvent } from './described-event.ts';
-import { describeInput } from './describe-input.ts';
+import { describeInput, lowercaseFirst } from './describe-input.ts';
 import { readModeRuleOf } from './read-modes.ts';
 import { textsOf } from '../../protocols/catalog.ts';
 import type { ProtocolTexts } from './protocol-texts.ts';
 import { messageSlotAndCommand, formatMessageName } from './describe-message.ts';
-import { clientWithVerb, type NarrationContext, type EventSentence } from './narration-helpers.ts';
+import { clientWithVerb, routineSentence, type NarrationContext, type EventSentence } from './narration-helpers.ts';
 import { presentationOf } from '../../protocols/presentation.ts';
 
 type WorldNoteOf<K extends WorldNote<AnyProtocol>['kind']> = Extract<WorldNote<AnyProtocol>, { kind: K }>;
@@ -31,7 +30,7 @@ export function describeWorldNote(n: WorldNote<AnyProtocol>, c: NarrationContext
     case 'sync-begins':
       return describeSyncStart(n, c);
     case 'deferred':
-      return describeDeferred(n, c);
+      return routineSentence(`n${n.node} is paused: ${describeQueuedEvent(c)} waits until it is resumed.`, ['fault'], [], { weight: 60 });
     case 'busy':
       return describeBusy(n, c);
     case 'truncated':
@@ -133,98 +132,49 @@ function describeCrash(n: WorldNoteOf<'crashed'>): EventSentence {
 }
 
 function describeTornTail(n: WorldNoteOf<'cut-tail'>): EventSentence {
-  return {
-    weight: 89,
-    text: (s) => `${s.start} cuts a torn record off the end of its log: it was not synced, so nothing that waited for it has left.`,
-    rules: ['D7'],
-    topics: ['disk', 'fault'],
-    interest: n.lsns.length > 0 ? 'notable' : 'routine',
-  };
+  const what = 'cuts a torn record off the end of its log: it was not synced, so nothing that waited for it has left.';
+  const interest = n.lsns.length > 0 ? 'notable' : 'routine';
+  return { weight: 89, text: (s) => `${s.start} ${what}`, rules: ['D7'], topics: ['disk', 'fault'], interest };
 }
 
 // Describes the start of a sync only for a group commit timeout. Other syncs are visible in the disk view.
 function describeSyncStart(n: WorldNoteOf<'sync-begins'>, c: NarrationContext<AnyProtocol>): EventSentence | null {
   if (c.record.happening.kind !== 'group') return null;
-  return {
-    weight: 20,
-    text: (s) => `${s.own} group of records is complete: a sync begins and takes ${formatExactDuration(n.dueAt - c.record.at)}.`,
-    rules: [],
-    topics: ['disk'],
-    interest: 'routine',
-  };
+  const what = `group of records is complete: a sync begins and takes ${formatExactDuration(n.dueAt - c.record.at)}.`;
+  return { weight: 20, text: (s) => `${s.own} ${what}`, rules: [], topics: ['disk'], interest: 'routine' };
 }
 
-function describeDeferred(n: WorldNoteOf<'deferred'>, c: NarrationContext<AnyProtocol>): EventSentence {
-  const what = describeQueuedEvent(c);
-  return {
-    weight: 60,
-    text: () => `n${n.node} is paused: ${what} waits until it is resumed.`,
-    rules: [],
-    topics: ['fault'],
-    interest: 'routine',
-  };
-}
-
-function describeQueuedEvent(c: NarrationContext<AnyProtocol>): string {
-  const h = c.record.happening;
-  return h.kind === 'deliver'
-    ? `${ownedBy(h.flight.from, h.flight.to)} ${h.flight.message.type}`
-    : h.kind === 'sync'
-      ? 'its sync'
-      : 'its timer';
+function describeQueuedEvent({ record: { happening: h } }: NarrationContext<AnyProtocol>): string {
+  if (h.kind !== 'deliver') return h.kind === 'sync' ? 'its sync' : 'its timer';
+  const { from, to, message } = h.flight;
+  return `${from === to ? 'its own' : `${formatAddress(from)}’s`} ${message.type}`;
 }
 
 function describeBusy(n: WorldNoteOf<'busy'>, c: NarrationContext<AnyProtocol>): EventSentence {
-  const before = n.waiting - 1;
-  return {
-    weight: 60,
-    text: () => `n${n.node} is busy: ${describeQueuedEvent(c)} waits its turn${before === 0 ? '' : `, behind ${plural(before, 'other')}`}.`,
-    rules: [],
-    topics: ['network'],
-    interest: 'routine',
-  };
+  const behind = n.waiting === 1 ? '' : `, behind ${plural(n.waiting - 1, 'other')}`;
+  return routineSentence(`n${n.node} is busy: ${describeQueuedEvent(c)} waits its turn${behind}.`, ['network'], [], { weight: 60 });
 }
 
 function describeDiskFull(n: WorldNoteOf<'disk-full'>, c: NarrationContext<AnyProtocol>): EventSentence {
   const sent = presentationOf(c.world.config).narrator.sentBeforeFailure?.(c) ?? '';
   const left = sent === '' ? '' : ` ${sent}`;
-  return {
-    weight: 93,
-    text: () => `n${n.node}’s disk is full: a write failed, so nothing that waited for it leaves, and the node stops.${left}`,
-    rules: ['D2', 'D3'],
-    topics: ['fault', 'disk'],
-    interest: 'landmark',
-  };
+  const text = `n${n.node}’s disk is full: a write failed, so nothing that waited for it leaves, and the node stops.${left}`;
+  return { weight: 93, text: () => text, rules: ['D2', 'D3'], topics: ['fault', 'disk'], interest: 'landmark' };
 }
 
 function describeNodeAdded(n: WorldNoteOf<'added'>): EventSentence {
-  return {
-    weight: 91,
-    text: () => `n${n.node} is added, with a new disk: it only learns until an entry of the log makes it a member.`,
-    rules: ['M5'],
-    topics: ['membership', 'input'],
-    interest: 'landmark',
-  };
+  const text = `n${n.node} is added, with a new disk: it only learns until an entry of the log makes it a member.`;
+  return { weight: 91, text: () => text, rules: ['M5'], topics: ['membership', 'input'], interest: 'landmark' };
 }
 
-const ownedBy = (from: Address, to: Address): string => (from === to ? 'its own' : `${formatAddress(from)}’s`);
-
-function describeDropped(n: WorldNoteOf<'dropped'>): EventSentence {
-  const { from, to, message } = n.flight;
-  const interest: DescribedEvent['interest'] = 'notable';
-  return {
-    weight: 90,
-    text: () => `${formatMessageName(message, from)} to ${formatAddress(to)} is dropped by hand.`,
-    rules: [],
-    topics: ['network', 'input'],
-    interest,
-    ...messageSlotAndCommand(message),
-  };
+function describeDropped({ flight: { from, to, message } }: WorldNoteOf<'dropped'>): EventSentence {
+  const text = `${formatMessageName(message, from)} to ${formatAddress(to)} is dropped by hand.`;
+  return { weight: 90, text: () => text, rules: [], topics: ['network', 'input'], interest: 'notable', ...messageSlotAndCommand(message) };
 }
 
 function describeRejectedInput(n: WorldNoteOf<'refused'>, c: NarrationContext<AnyProtocol>): EventSentence {
   const h = c.record.happening;
   const prefix = h.kind === 'input' ? `“${describeInput(h.input, textsOf(c.world.config))}” changes nothing: ` : '';
-  const why = prefix === '' ? n.why : n.why.charAt(0).toLowerCase() + n.why.slice(1);
+  const why = prefix === '' ? n.why : lowercaseFirst(n.why);
   return { weight: 99, text: () => `${prefix}${why}`, rules: [], topics: ['input'], interest: 'notable' };
 }

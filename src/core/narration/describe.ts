@@ -4,7 +4,7 @@ import type { AnyNote, AnyEventRecord } from '../sim/events.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import type { AnyWorld } from '../sim/world.ts';
 import { causingEventOf, causeText } from './cause.ts';
-import type { DescribedEvent, EventTopic } from './described-event.ts';
+import type { DescribedEvent } from './described-event.ts';
 import { describeWorldNote } from './describe-world-notes.ts';
 import { describeHappening } from './describe-happening.ts';
 import { recoveredNodes } from './recovery.ts';
@@ -35,7 +35,7 @@ export function describeEvent(record: AnyEventRecord, world: AnyWorld): Describe
     cause: causingEventOf(record),
     causeText: causeText(record, narratorOf(world)),
     interest: highestInterest(parts),
-    topics: topicsOf(parts),
+    topics: [...new Set(parts.flatMap((s) => s.topics))],
     command: parts.find((s) => s.command)?.command ?? '',
     slot: first.slot ?? parts.find((s) => s.slot !== undefined)?.slot ?? 0,
     ...(recovered.length === 0 ? {} : { recovered }),
@@ -78,8 +78,6 @@ function highestInterest(parts: readonly EventSentence[]): DescribedEvent['inter
   if (parts.some((s) => s.interest === 'landmark')) return 'landmark';
   return parts.some((s) => s.interest === 'notable') ? 'notable' : 'routine';
 }
-
-const topicsOf = (parts: readonly EventSentence[]): readonly EventTopic[] => [...new Set(parts.flatMap((s) => s.topics))];
 
 const isRecovery = (notes: readonly AnyNote[], { record, world }: NarrationContext<AnyProtocol>): boolean =>
   protocolReaderOf(world).common({ ...record, notes, noteActors: null }).notes[0]?.kind === 'recovered';

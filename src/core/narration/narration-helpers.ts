@@ -1,7 +1,6 @@
 // Shared types and formatting helpers for event descriptions. Long lists are abbreviated, and the output uses typographic apostrophes.
 import { joinWords } from '../../base/format.ts';
-import type { Address, ClientId, Slot } from '../../base/units.ts';
-import { formatAddress, USER_CLIENT_ID } from '../../base/units.ts';
+import { formatAddress, USER_CLIENT_ID, type Address, type ClientId, type Slot } from '../../base/units.ts';
 import { formatCommandId, formatShortEntry, type Entry } from '../../protocols/common/entry.ts';
 import type { EventRecord, Flight, EventTrigger } from '../sim/events.ts';
 import type { World } from '../sim/world.ts';
@@ -89,14 +88,7 @@ export const routineSentence = (
   topics: readonly EventTopic[],
   rules: readonly string[] = [],
   more: Partial<EventSentence> = {},
-): EventSentence => ({
-  weight: 20,
-  text: () => text,
-  rules,
-  topics,
-  interest: 'routine',
-  ...more,
-});
+): EventSentence => ({ weight: 20, text: () => text, rules, topics, interest: 'routine', ...more });
 
 /** Describes the node events of one protocol. Client, disk, network and user events are described by shared code. */
 export interface ProtocolNarrator<P extends AnyProtocol> {

@@ -17,21 +17,21 @@ import { textsOf } from '../../protocols/catalog.ts';
 import type { ProtocolTexts } from './protocol-texts.ts';
 import type { NodeEvent, NormalizedRecord } from '../sim/node-event.ts';
 
+type MarkerText = [kind: TimelineMarker['kind'], text: string];
+
 /** Returns an event's markers, at most one per kind. `world` is the state after the event. */
 export function timelineMarkersOf(source: AnyEventRecord, world: AnyWorld): TimelineMarker[] {
   const record = protocolReaderOf(world).common(source);
   const { number: event, at, actor } = record;
   const refused = record.worldNotes.some((n) => n.kind === 'refused');
-  const found: [TimelineMarker['kind'], string][] = [
-    ...markersFromNotes(record.notes, actor, textsOf(world.config)),
-    ...markersFromTrigger(record, refused, textsOf(world.config)),
-  ];
+  const texts = textsOf(world.config);
+  const found = [...markersFromNotes(record.notes, actor, texts), ...markersFromTrigger(record, refused, texts)];
   if (record.noteActors === null) found.push(...markersFromWorldNotes(record.worldNotes));
   return found.map(([kind, text]) => ({ event, at, kind, actor, text }));
 }
 
-function markersFromNotes(notes: readonly NodeEvent[], actor: number, t: ProtocolTexts): [TimelineMarker['kind'], string][] {
-  const found: [TimelineMarker['kind'], string][] = [];
+function markersFromNotes(notes: readonly NodeEvent[], actor: number, t: ProtocolTexts): MarkerText[] {
+  const found: MarkerText[] = [];
   for (const n of notes) if (n.kind === 'elected') found.push(['election', `${formatAddress(actor)} leads ${formatBallot(n.ballot)}`]);
   for (const n of notes) {
     if (n.kind === 'installed')
@@ -42,25 +42,18 @@ function markersFromNotes(notes: readonly NodeEvent[], actor: number, t: Protoco
   }
   const proposed = notes.filter((n) => n.kind === 'propose');
   const filled = proposed.filter((n) => n.why === 'filled');
-  const adopted = proposed.filter((n) => n.why === 'adopted');
+  const adopted = proposed.filter((n) => n.why === 'adopted').map((n) => `${formatEntryPhrase(n.entry)} ${t.inSlot} ${n.slot}`);
   if (filled.length === 1) found.push(['filled', `No-op ${t.inSlot} ${filled[0]!.slot}`]);
   if (filled.length > 1) found.push(['filled', `No-op in ${formatSlotRanges(filled.map((n) => n.slot))}`]);
-  if (adopted.length > 0)
-    found.push([
-      'adopted',
-      `Adopted: ${joinWords(
-        adopted.map((n) => `${formatEntryPhrase(n.entry)} ${t.inSlot} ${n.slot}`),
-        3,
-      )}`,
-    ]);
+  if (adopted.length > 0) found.push(['adopted', `Adopted: ${joinWords(adopted, 3)}`]);
   return found;
 }
 
 // Every node applies the entry, but only the node that first saw it chosen creates a marker.
 const isFirstToLearn = (notes: readonly NodeEvent[]): boolean => notes.some((n) => n.kind === 'chosen' && n.how === 'quorum');
 
-function markersFromWorldNotes(notes: readonly WorldNote<AnyProtocol>[]): [TimelineMarker['kind'], string][] {
-  const found: [TimelineMarker['kind'], string][] = [];
+function markersFromWorldNotes(notes: readonly WorldNote<AnyProtocol>[]): MarkerText[] {
+  const found: MarkerText[] = [];
   for (const n of notes) {
     if (n.kind === 'crashed')
       found.push(['crash', notes.some((x) => x.kind === 'disk-full') ? `n${n.node} stops: its disk is full` : `n${n.node} crashes`]);
@@ -70,7 +63,7 @@ function markersFromWorldNotes(notes: readonly WorldNote<AnyProtocol>[]): [Timel
   return found;
 }
 
-function markersFromTrigger(record: NormalizedRecord, refused: boolean, t: ProtocolTexts): [TimelineMarker['kind'], string][] {
+function markersFromTrigger(record: NormalizedRecord, refused: boolean, t: ProtocolTexts): MarkerText[] {
   const h = record.happening;
   if (h.kind === 'lose' && h.why === 'loss' && !isHeartbeat(h.flight.message))
     return [['lost', `${formatMessageName(h.flight.message, h.flight.from)} to ${formatAddress(h.flight.to)} lost`]];

@@ -3,10 +3,9 @@
 // testing), so that no kind masks the others.
 import { randomBelow, randomChance, cloneStream, makeRandomStream, pickRandom, type RandomStream } from '../../base/prng.ts';
 import type { NodeId } from '../../base/units.ts';
-import type { EventRecord, Flight as FlightOf } from '../sim/events.ts';
+import type { AnyEventRecord, AnyFlight } from '../sim/events.ts';
 import type { WorldInput } from '../sim/inputs.ts';
-import type { AnyProtocol } from '../sim/protocol.ts';
-import type { SimNode as NodeOf } from '../sim/sim-node.ts';
+import type { AnySimNode } from '../sim/sim-node.ts';
 import type { AnySwitch } from '../../protocols/help.ts';
 import type { AnyWorld } from '../sim/world.ts';
 import { chainPartitionInputs, randomPartitionGroups } from './network-faults.ts';
@@ -15,9 +14,6 @@ import { randomSettingInput } from './settings.ts';
 import { FAULT_WEIGHTS, RARE_FAULTS, type FaultKind } from './fault-kinds.ts';
 import { messageKindOf, messageSlotOf, messageSpecOf } from '../sim/messages/table.ts';
 import { protocolReaderOf } from '../sim/reader.ts';
-
-type SimNode = NodeOf<AnyProtocol>;
-type Flight = FlightOf<AnyProtocol>;
 
 /** A protocol-specific multi-step fault. It may change the cluster membership. */
 export type FaultScriptFactory = (world: AnyWorld, s: RandomStream) => FaultScript;
@@ -81,14 +77,9 @@ export class FaultInjector {
     const favored = switches.flatMap((name) => FAULTS_BY_SWITCH[name] ?? []);
     this.faults = FAULT_WEIGHTS.flatMap(([fault, weight]): FaultKind[] => {
       const retained = !randomChance(s, OMIT_PPM) || RECOVERY_ACTIONS.includes(fault) || favored.includes(fault);
-      return retained && !without.includes(fault)
-        ? Array.from({ length: favored.includes(fault) ? weight * FAVORED_WEIGHT_FACTOR : weight }, () => fault)
-        : [];
-    }).concat(
-      RARE_FAULTS.flatMap((fault): FaultKind[] =>
-        favored.includes(fault) ? Array.from({ length: 10 * FAVORED_WEIGHT_FACTOR }, () => fault) : [],
-      ),
-    );
+      if (!retained || without.includes(fault)) return [];
+      return repeat(fault, favored.includes(fault) ? weight * FAVORED_WEIGHT_FACTOR : weight);
+    }).concat(RARE_FAULTS.flatMap((fault) => (favored.includes(fault) ? repeat(fault, 10 * FAVORED_WEIGHT_FACTOR) : [])));
     this.meanGap = pickRandom(s, [8, 20, 50, 120, 300]);
     this.afterWrite = pickRandom(s, [0, 0, 3_000, 20_000, 60_000]);
     this.afterSync = pickRandom(s, [0, 0, 3_000, 20_000]);
@@ -98,7 +89,7 @@ export class FaultInjector {
   }
 
   /** Returns the inputs to apply after this event, in order. Usually empty. */
-  after(record: EventRecord<AnyProtocol>, world: AnyWorld): readonly WorldInput[] {
+  after(record: AnyEventRecord, world: AnyWorld): readonly WorldInput[] {
     const next = this.script?.next();
     if (next?.done === true) this.script = null;
     else if (next !== undefined) return next.value;
@@ -124,7 +115,7 @@ export class FaultInjector {
     return [...mended, ...full, ...down, ...paused, ...heldFlights(world).map(deliverInput)];
   }
 
-  private targetedFault(record: EventRecord<AnyProtocol>, world: AnyWorld): readonly WorldInput[] {
+  private targetedFault(record: AnyEventRecord, world: AnyWorld): readonly WorldInput[] {
     const n = world.nodes[record.actor - 1];
     if (n === undefined || n.status !== 'up') return [];
     const s = this.stream;
@@ -181,9 +172,11 @@ export class FaultInjector {
       case 'hold':
         return this.hold(world);
       case 'flight':
+        return this.disturbFlight(world);
       case 'thin':
+        return this.thin(world, target);
       case 'strand':
-        return this.onFlights(fault, world, target);
+        return [...this.thin(world, target), { kind: 'isolate', node: target }];
       case 'usurp':
         return this.usurp(world, up);
       case 'command':
@@ -216,7 +209,7 @@ export class FaultInjector {
   }
 
   // Picks a node to target, preferring nodes with unsynced writes, then leaders and candidates.
-  private target(up: readonly SimNode[]): NodeId | undefined {
+  private target(up: readonly AnySimNode[]): NodeId | undefined {
     if (up.length === 0) return undefined;
     const s = this.stream;
     const fragile = up.filter((n) => n.disk.durable < n.disk.rows.length);
@@ -225,9 +218,7 @@ export class FaultInjector {
     return pickRandom(s, from.length > 0 ? from : up).id;
   }
 
-  private onFlights(fault: 'flight' | 'thin' | 'strand', world: AnyWorld, node: NodeId): readonly WorldInput[] {
-    if (fault === 'thin') return this.thin(world, node);
-    if (fault === 'strand') return [...this.thin(world, node), { kind: 'isolate', node }];
+  private disturbFlight(world: AnyWorld): readonly WorldInput[] {
     const s = this.stream;
     const flights = world.flights();
     if (flights.length === 0) return [];
@@ -273,17 +264,15 @@ export class FaultInjector {
 
   // Isolates the leader, restarts a second node to drop its unsynced writes, and makes a third campaign. The remaining quorum must recover
   // the chosen values.
-  private usurp(world: AnyWorld, up: readonly SimNode[]): readonly WorldInput[] {
+  private usurp(world: AnyWorld, up: readonly AnySimNode[]): readonly WorldInput[] {
     const s = this.stream;
     const leader = up.find((n) => n.node.role === 'leader');
     const others = up.filter((n) => n !== leader);
     if (leader === undefined || others.length < 2) return [];
     const forgetful = pickRandom(s, others).id;
-    const usurper = pickRandom(
-      s,
-      others.filter((n) => n.id !== forgetful),
-    ).id;
-    const rest = others.filter((n) => n.id !== forgetful && n.id !== usurper).slice((world.nodes.length - 2) >> 1);
+    const candidates = others.filter((n) => n.id !== forgetful);
+    const usurper = pickRandom(s, candidates).id;
+    const rest = candidates.filter((n) => n.id !== usurper).slice((world.nodes.length - 2) >> 1);
     return [
       { kind: 'isolate', node: leader.id },
       ...rest.map((n): WorldInput => ({ kind: 'isolate', node: n.id })),
@@ -306,17 +295,12 @@ export class FaultInjector {
     if (members.size > 1 && randomChance(s, 500_000)) members.delete(pickRandom(s, [...members]));
     if (members.size === 0) return [];
     this.reconfigured = true;
-    return [
-      {
-        kind: 'reconfigure',
-        members: [...members].sort((a, b) => a - b),
-        policy: pickRandom(s, ['stop-the-world', 'alpha-window'] as const),
-      },
-    ];
+    const policy = pickRandom(s, ['stop-the-world', 'alpha-window'] as const);
+    return [{ kind: 'reconfigure', members: [...members].sort((a, b) => a - b), policy }];
   }
 
   // Creates two leaders: partitions the leader into a minority that clients can still reach, while the majority elects another.
-  private depose(world: AnyWorld, up: readonly SimNode[]): readonly WorldInput[] {
+  private depose(world: AnyWorld, up: readonly AnySimNode[]): readonly WorldInput[] {
     const s = this.stream;
     const leader = up.find((n) => n.node.role === 'leader');
     const others = up.filter((n) => n !== leader).map((n) => n.id);
@@ -329,7 +313,7 @@ export class FaultInjector {
   }
 
   // Starts a reconfiguration, then a second reconfiguration or a leader change before the first takes effect.
-  private reshape(world: AnyWorld, up: readonly SimNode[]): readonly WorldInput[] {
+  private reshape(world: AnyWorld, up: readonly AnySimNode[]): readonly WorldInput[] {
     const s = this.stream;
     const first = this.reconfigure(world);
     const then = pickRandom<() => readonly WorldInput[]>(s, [
@@ -366,24 +350,26 @@ export function latestMembersOf(world: AnyWorld): readonly NodeId[] {
   return newest.members;
 }
 
-const isElection = (record: EventRecord<AnyProtocol>, world: AnyWorld): boolean =>
+const isElection = (record: AnyEventRecord, world: AnyWorld): boolean =>
   protocolReaderOf(world)
     .common(record)
     .notes.some((n) => n.kind === 'elected');
 
+const repeat = (fault: FaultKind, length: number): FaultKind[] => Array.from({ length }, () => fault);
+
 const slowest = (world: AnyWorld): NodeId => world.nodes.reduce((a, b) => (b.clock.driftPpm < a.clock.driftPpm ? b : a)).id;
 
-const heldFlights = (world: AnyWorld): readonly Flight[] => world.flights().filter((f) => f.waits === true);
-const deliverInput = ({ id }: Flight): WorldInput => ({ kind: 'deliver', flight: id });
+const heldFlights = (world: AnyWorld): readonly AnyFlight[] => world.flights().filter((f) => f.waits === true);
+const deliverInput = ({ id }: AnyFlight): WorldInput => ({ kind: 'deliver', flight: id });
 
 /** Returns the slot that the message proposes in, 0 for an election message, or null otherwise. */
-function proposedSlotOf({ message: m }: Flight): number | null {
+function proposedSlotOf({ message: m }: AnyFlight): number | null {
   const spec = messageSpecOf(m);
   if (spec.startsElection === true) return 0;
   return messageKindOf(m) === 'phase2' && !spec.answers ? messageSlotOf(m) : null;
 }
 
-function pickNodeWithStatus(world: AnyWorld, status: SimNode['status'], s: RandomStream): readonly NodeId[] {
+function pickNodeWithStatus(world: AnyWorld, status: AnySimNode['status'], s: RandomStream): readonly NodeId[] {
   const found = world.nodes.filter((n) => n.status === status);
   return found.length === 0 ? [] : [pickRandom(s, found).id];
 }

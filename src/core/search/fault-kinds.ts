@@ -1,5 +1,3 @@
-// The kinds of faults that the random search injects.
-
 /** Fault kinds and their relative weights. */
 export const FAULT_WEIGHTS = [
   ['crash', 10],

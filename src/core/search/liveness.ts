@@ -104,17 +104,13 @@ function cutsOf(shape: LinkTopology, world: AnyWorld, s: RandomStream): readonly
   ];
   const pairs = ids.flatMap((a) => ids.filter((b) => b > a).map((b) => [a, b] as const));
   const leader = world.nodes.find((n) => n.node.role === 'leader')?.id ?? 1;
+  const followers = ids.filter((n) => n !== leader);
   const deaf = (node: NodeId): WorldInput[] => ids.filter((n) => n !== node).map((from) => ({ kind: 'cut', from, to: node }));
   switch (shape) {
     case 'none':
       return [];
     case 'deaf':
-      return deaf(
-        pickRandom(
-          s,
-          ids.filter((n) => n !== leader),
-        ),
-      );
+      return deaf(pickRandom(s, followers));
     case 'deaf-leader':
       return deaf(leader);
     case 'chain':

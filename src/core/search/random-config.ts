@@ -202,10 +202,7 @@ function randomNetwork(s: RandomStream): Pick<WorldConfig, 'delayMicros' | 'jitt
   };
 }
 
-function randomDisks(
-  s: RandomStream,
-  nodes: number,
-): Pick<WorldConfig, 'syncMicros' | 'syncJitterPercent' | 'groupSize' | 'groupMicros' | 'nodeSyncMicros'> {
+function randomDisks(s: RandomStream, nodes: number): Partial<WorldConfig> & Pick<WorldConfig, 'syncMicros'> {
   const latencies = [1, 100, 1_000, 5_000, 20_000, 60_000];
   const nodeSyncMicros: (Micros | null)[] = Array.from({ length: nodes }, () => null);
   if (randomChance(s, 300_000)) nodeSyncMicros[randomBelow(s, nodes)] = pickRandom(s, latencies);
@@ -218,10 +215,7 @@ function randomDisks(
   };
 }
 
-function randomTimeouts(
-  s: RandomStream,
-  roundTrip: Micros,
-): Pick<WorldConfig, 'election' | 'electionTimeoutMicros' | 'heartbeatMicros' | 'resendMicros' | 'catchUpMicros'> {
+function randomTimeouts(s: RandomStream, roundTrip: Micros): Partial<WorldConfig> {
   const electionTimeoutMicros = clampBetween(5_000, 400_000, roundTrip * pickRandom(s, [1, 2, 3, 6]));
   return {
     election: pickRandom(s, ELECTIONS),
@@ -232,10 +226,7 @@ function randomTimeouts(
   };
 }
 
-function randomLoad(
-  s: RandomStream,
-  roundTrip: Micros,
-): Pick<WorldConfig, 'clients' | 'thinkMicros' | 'clientTimeoutMicros' | 'readPercent' | 'keys'> {
+function randomLoad(s: RandomStream, roundTrip: Micros): Partial<WorldConfig> {
   return {
     clients: pickRandom(s, [1, 2, 3, 4, 8]),
     thinkMicros: pickRandom(s, [0, 0, 2_000, 20_000]),

@@ -5,7 +5,7 @@ import { makeRandomStream, randomBelow } from '../../base/prng.ts';
 import { ms, USER_CLIENT_ID } from '../../base/units.ts';
 import { makeInvariantChecks, type InvariantChecks } from '../checks/invariant-checks.ts';
 import type { WorldConfig } from '../sim/config.ts';
-import type { EventRecord as RecordOf, Violation } from '../sim/events.ts';
+import type { AnyEventRecord, Violation } from '../sim/events.ts';
 import type { WorldInput, JournalEntry, RunHeader } from '../sim/inputs.ts';
 import { ClientHistory } from '../checks/linearizability/client-history.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
@@ -52,8 +52,6 @@ export interface SeedOutcome {
   /** Hit count for each coverage point reached. */
   readonly coverage: Readonly<Record<string, number>>;
 }
-
-type EventRecord = RecordOf<AnyProtocol>;
 
 export const SEARCH_DEFAULTS: SearchOptions = { switches: [], maxEvents: 1500 };
 
@@ -211,7 +209,7 @@ class SeedRun {
     return this.world.nodes.every((n) => n.status !== 'up' || !members.includes(n.id) || this.checks.appliedBy(n.id) === last);
   }
 
-  private step(): EventRecord | null {
+  private step(): AnyEventRecord | null {
     const record = this.world.step();
     if (record !== null) this.observe(record);
     return record;
@@ -223,7 +221,7 @@ class SeedRun {
     this.observe(this.world.apply(input, at));
   }
 
-  private observe(record: EventRecord): void {
+  private observe(record: AnyEventRecord): void {
     this.history.observe(record);
     this.coverage.observe(record, this.world);
     const violation = this.checks.observe(record, this.world);

@@ -31,16 +31,22 @@ export const emptySearchTotals = (): SearchTotals => ({
 
 /** Adds a seed's outcome. `broken` means that a rule is disabled; such a cluster may get stuck, so only violations count as failures. */
 export function addSeedOutcome(t: SearchTotals, o: SeedOutcome, broken: boolean): void {
-  t.seeds++;
-  t.events += o.events;
-  t.inputs += o.journal.length;
-  t.chosen += o.chosen;
-  add(t.tried, o.tried);
-  add(t.coverage, o.coverage);
-  if (o.kind === 'held' || (broken && o.kind !== 'violation')) return;
-  const by = o.violation?.invariant ?? o.kind;
-  t.found[by] = { count: (t.found[by]?.count ?? 0) + 1, seed: Math.min(t.found[by]?.seed ?? o.seed, o.seed) };
-  if (t.worst === null || o.seed < t.worst.seed) t.worst = o;
+  const failed = o.kind === 'violation' || (o.kind !== 'held' && !broken);
+  const found = failed ? { [o.violation?.invariant ?? o.kind]: { count: 1, seed: o.seed } } : {};
+  const { events, chosen, tried, coverage } = o;
+  addTotals(t, { seeds: 1, events, inputs: o.journal.length, chosen, tried, coverage, found, worst: failed ? o : null });
+}
+
+function addTotals(all: SearchTotals, t: SearchTotals): void {
+  all.seeds += t.seeds;
+  all.events += t.events;
+  all.inputs += t.inputs;
+  all.chosen += t.chosen;
+  add(all.tried, t.tried);
+  add(all.coverage, t.coverage);
+  for (const [by, f] of Object.entries(t.found))
+    all.found[by] = { count: (all.found[by]?.count ?? 0) + f.count, seed: Math.min(all.found[by]?.seed ?? f.seed, f.seed) };
+  if (t.worst !== null && (all.worst === null || t.worst.seed < all.worst.seed)) all.worst = t.worst;
 }
 
 function add(to: Record<string, number>, more: Readonly<Record<string, number>>): void {
@@ -49,17 +55,7 @@ function add(to: Record<string, number>, more: Readonly<Record<string, number>>)
 
 export function mergeSearchTotals(totals: readonly SearchTotals[]): SearchTotals {
   const all = emptySearchTotals();
-  for (const t of totals) {
-    all.seeds += t.seeds;
-    all.events += t.events;
-    all.inputs += t.inputs;
-    all.chosen += t.chosen;
-    add(all.tried, t.tried);
-    add(all.coverage, t.coverage);
-    for (const [by, f] of Object.entries(t.found))
-      all.found[by] = { count: (all.found[by]?.count ?? 0) + f.count, seed: Math.min(all.found[by]?.seed ?? f.seed, f.seed) };
-    if (t.worst !== null && (all.worst === null || t.worst.seed < all.worst.seed)) all.worst = t.worst;
-  }
+  for (const t of totals) addTotals(all, t);
   return all;
 }
 

@@ -3,12 +3,12 @@
 import { AssertionFailure } from '../../base/assert.ts';
 import { makeInvariantChecks, type InvariantChecks } from '../checks/invariant-checks.ts';
 import { DEFAULT_CONFIG, type WorldConfig } from '../sim/config.ts';
-import type { EventRecord, Violation } from '../sim/events.ts';
+import type { AnyEventRecord, Violation } from '../sim/events.ts';
 import { CONFIG_FIELD_NAMES } from '../sim/fields.ts';
 import type { JournalEntry, RunHeader } from '../sim/inputs.ts';
 import { ClientHistory } from '../checks/linearizability/client-history.ts';
-import type { AnyProtocol } from '../sim/protocol.ts';
 import { makeAnyWorld, type AnyWorld } from '../sim/world.ts';
+import { drainGenerator } from '../history/searching.ts';
 import { findHistoryViolation } from './history-violation.ts';
 
 /** A run that ends in an invariant violation. Immutable. */
@@ -25,13 +25,8 @@ const MAX_ATTEMPTS = 900;
 const MAX_ROUNDS = 4;
 
 /** Returns a smaller run that violates the same invariant, or the original run. Deterministic. */
-export function shrinkFailingRun(found: FailingRun, maxAttempts = MAX_ATTEMPTS): FailingRun {
-  const work = shrinkIncrementally(found, maxAttempts);
-  for (;;) {
-    const { done, value } = work.next();
-    if (done === true) return value;
-  }
-}
+export const shrinkFailingRun = (found: FailingRun, maxAttempts = MAX_ATTEMPTS): FailingRun =>
+  drainGenerator(shrinkIncrementally(found, maxAttempts));
 
 export interface ShrinkProgress {
   /** Attempts made so far. `most` is the limit. */
@@ -132,16 +127,10 @@ const sameValue = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSO
 
 // True if resetting to the default would re-enable a feature that was already turned off.
 function wouldReenable(c: WorldConfig, patch: Partial<WorldConfig>): boolean {
-  const names = Object.keys(patch);
-  return names.length === 1 && OFF_VALUES.some(([name, off]) => name === names[0] && c[name] === off);
+  const names = Object.keys(patch) as (keyof WorldConfig)[];
+  return names.length === 1 && names.every((name) => name in OFF_VALUES && c[name] === OFF_VALUES[name]);
 }
-const OFF_VALUES: readonly (readonly [keyof WorldConfig, number])[] = [
-  ['jitterMicros', 0],
-  ['syncJitterPercent', 0],
-  ['checkpointEvery', 0],
-  ['readPercent', 0],
-  ['keys', 1],
-];
+const OFF_VALUES: Partial<WorldConfig> = { jitterMicros: 0, syncJitterPercent: 0, checkpointEvery: 0, readPercent: 0, keys: 1 };
 
 // Replays a candidate. Returns it only if it violates the same invariant no later than event `latest`.
 function tryCandidate(
@@ -170,7 +159,6 @@ function tryCandidate(
 /** Best-effort replay of one candidate run. */
 class Replay {
   readonly world: AnyWorld;
-  private readonly header: RunHeader;
   readonly history = new ClientHistory();
   violation: Violation | null = null;
   private readonly checks: InvariantChecks;
@@ -181,7 +169,6 @@ class Replay {
 
   constructor(header: RunHeader, journal: readonly JournalEntry[], only: readonly string[] | undefined) {
     this.only = only;
-    this.header = header;
     this.world = makeAnyWorld(header);
     this.checks = makeInvariantChecks(this.world);
     this.journal = journal;
@@ -190,13 +177,13 @@ class Replay {
   found(violation: Violation): FailingRun {
     const { only } = this;
     const journal = this.done.filter((e) => e.event <= violation.event);
-    return { header: this.header, journal, violation, ...(only === undefined ? {} : { only }) };
+    return { header: this.world.header, journal, violation, ...(only === undefined ? {} : { only }) };
   }
 
   step(): boolean {
     const { world } = this;
     const entry = this.journal[this.next];
-    let record: EventRecord<AnyProtocol> | null;
+    let record: AnyEventRecord | null;
     if (entry !== undefined && entry.event <= world.events) {
       this.next++;
       this.done.push({ event: world.events, at: world.now, input: entry.input });

@@ -24,11 +24,13 @@ const MAX_DELAY_MICROS: Micros = 600_000_000;
 /** Applies the input and returns the address of its actor. */
 export function applyWorldInput(world: AnyWorld, input: WorldInput): Address {
   const rejection = validateInput(world, input);
-  if (rejection !== null) {
-    world.note({ kind: 'refused', why: rejection });
-    return 'node' in input ? input.node : 0;
-  }
-  return dispatchInput(world, input);
+  return rejection === null ? dispatchInput(world, input) : refuse(world, rejection, 'node' in input ? input.node : 0);
+}
+
+/** Records why the input has no effect, and returns `actor`. */
+function refuse(world: AnyWorld, why: string, actor: Address = 0): Address {
+  world.note({ kind: 'refused', why });
+  return actor;
 }
 
 function dispatchInput(world: AnyWorld, input: WorldInput): Address {
@@ -37,18 +39,6 @@ function dispatchInput(world: AnyWorld, input: WorldInput): Address {
       return setField(world, input.field, input.value);
     case 'set-node-sync':
       return setNodeSync(world, input.node, input.micros);
-    case 'crash':
-    case 'restart':
-    case 'pause':
-    case 'resume':
-    case 'lose-disk':
-    case 'damage':
-    case 'campaign':
-    case 'stall':
-    case 'fill-disk':
-    case 'free-disk':
-    case 'battery-failure':
-      return applyNodeInput(world, input, world.node(input.node));
     case 'add-node':
       return addNode(world);
     case 'transfer':
@@ -74,7 +64,7 @@ function dispatchInput(world: AnyWorld, input: WorldInput): Address {
     case 'go-on':
       return 0;
     default:
-      return assertNever(input);
+      return applyNodeInput(world, input, world.node(input.node));
   }
 }
 
@@ -104,15 +94,11 @@ function validateInput(world: AnyWorld, input: WorldInput): string | null {
         ? validateCampaign(world, input)
         : `n${input.node} is ${world.node(input.node).status}; expected it to be up.`;
     case 'delay':
-      return Number.isSafeInteger(input.byMicros) && input.byMicros > 0 && input.byMicros <= MAX_DELAY_MICROS
-        ? null
-        : `The delay is ${input.byMicros} µs; expected 1 to ${MAX_DELAY_MICROS}.`;
+      return validateDelay('delay', input.byMicros);
     case 'free-disk':
       return world.node(input.node).disk.full ? null : `The disk of n${input.node} is not full.`;
     case 'stall':
-      return Number.isSafeInteger(input.micros) && input.micros > 0 && input.micros <= MAX_DELAY_MICROS
-        ? null
-        : `The stall is ${input.micros} µs; expected 1 to ${MAX_DELAY_MICROS}.`;
+      return validateDelay('stall', input.micros);
     case 'battery-failure':
       return world.config.battery ? null : 'No disk here has a battery-backed cache.';
     case 'add-node':
@@ -126,6 +112,11 @@ function validateInput(world: AnyWorld, input: WorldInput): string | null {
     default:
       return null;
   }
+}
+
+function validateDelay(noun: string, micros: Micros): string | null {
+  const isValid = Number.isSafeInteger(micros) && micros > 0 && micros <= MAX_DELAY_MICROS;
+  return isValid ? null : `The ${noun} is ${micros} µs; expected 1 to ${MAX_DELAY_MICROS}.`;
 }
 
 const requireCrashed = (world: AnyWorld, node: NodeId): string | null =>
@@ -154,23 +145,7 @@ function setNodeSync(world: AnyWorld, node: NodeId, micros: Micros | null): Addr
   return node;
 }
 
-type SingleNodeInput = Extract<
-  WorldInput,
-  {
-    kind:
-      | 'crash'
-      | 'restart'
-      | 'pause'
-      | 'resume'
-      | 'lose-disk'
-      | 'damage'
-      | 'campaign'
-      | 'stall'
-      | 'fill-disk'
-      | 'free-disk'
-      | 'battery-failure';
-  }
->;
+type SingleNodeInput = Exclude<Extract<WorldInput, { node: NodeId }>, { kind: 'set-node-sync' | 'isolate' }>;
 
 function applyNodeInput(world: AnyWorld, input: SingleNodeInput, n: SimNode<AnyProtocol>): Address {
   switch (input.kind) {
@@ -234,7 +209,7 @@ function damage(world: AnyWorld, n: SimNode<AnyProtocol>, lsn: number): void {
     n.disk.rows.set(i, { ...row, flaw: 'damaged' });
     return;
   }
-  world.note({ kind: 'refused', why: `n${n.id}’s log has no record ${lsn}.` });
+  refuse(world, `n${n.id}’s log has no record ${lsn}.`);
 }
 
 // Discards all volatile state: memory, write caches and in-flight messages. Clients are unaffected and keep waiting.
@@ -270,10 +245,7 @@ function applyLinkInput(world: AnyWorld, input: Extract<WorldInput, { kind: 'par
 
 function applyFlightInput(world: AnyWorld, input: FlightInput): Address {
   const flight = world.agenda.takeFlight(input.flight);
-  if (flight === undefined) {
-    world.note({ kind: 'refused', why: `Message ${input.flight} is not under way any more.` });
-    return 0;
-  }
+  if (flight === undefined) return refuse(world, `Message ${input.flight} is not under way any more.`);
   switch (input.kind) {
     case 'drop':
       world.note({ kind: 'dropped', flight });
@@ -335,8 +307,7 @@ function sendToLeader(world: AnyWorld, input: Extract<WorldInput, { kind: 'trans
   const leader = likelyLeader(world, 0);
   if (leader === 0) {
     const what = input.kind === 'transfer' ? 'a leadership transfer' : 'a change of members';
-    world.note({ kind: 'refused', why: `Nobody leads; ${what} is asked of the leader.` });
-    return 0;
+    return refuse(world, `Nobody leads; ${what} is asked of the leader.`);
   }
   driveNode(world, world.node(leader), input);
   return leader;
@@ -350,10 +321,8 @@ function sendUserCommand(world: AnyWorld, operation: Operation, to: NodeId | und
   let s = world.sessions.find((x) => x.client === USER_CLIENT_ID && x.state === 'idle');
   if (s === undefined) {
     const sessionCount = world.sessions.filter((x) => x.client === USER_CLIENT_ID).length;
-    if (sessionCount >= MAX_USER_SESSIONS) {
-      world.note({ kind: 'refused', why: `${MAX_USER_SESSIONS} commands of yours wait for an answer already.` });
-      return USER_CLIENT_ID;
-    }
+    if (sessionCount >= MAX_USER_SESSIONS)
+      return refuse(world, `${MAX_USER_SESSIONS} commands of yours wait for an answer already.`, USER_CLIENT_ID);
     s = world.open(USER_CLIENT_ID, sessionCount, world.nodes[0]!.id);
   }
   s.to = to ?? likelyLeader(world, s.to);

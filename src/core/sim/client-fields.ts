@@ -1,11 +1,9 @@
 // The client section of the configuration field table in `fields.ts`.
-import { countField, microsField, percentField, type FieldSpec } from './field-spec.ts';
+import { choiceField, countField, microsField, percentField, type FieldSpec } from './field-spec.ts';
 
 export const CLIENT_FIELDS = {
   load: {
-    type: 'choice',
-    choices: ['closed', 'open'],
-    initial: 'closed',
+    ...choiceField(['closed', 'open'], 'closed'),
     option: 'load',
     label: 'Load',
     does: 'Closed: a client waits for a reply before its next command. Open: clients send at a set rate, without waiting for replies.',
@@ -21,9 +19,7 @@ export const CLIENT_FIELDS = {
     group: 'clients',
   },
   readMode: {
-    type: 'choice',
-    choices: ['log', 'quorum', 'leader-lease', 'follower-lease', 'stale'],
-    initial: 'log',
+    ...choiceField(['log', 'quorum', 'leader-lease', 'follower-lease', 'stale'], 'log'),
     option: 'read-mode',
     label: 'How reads are answered',
     does: 'Reads go through the log, or are served by the leader after a quorum check, under a leader or follower lease, or immediately (possibly stale).',

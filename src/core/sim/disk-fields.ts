@@ -1,5 +1,5 @@
 // The disk section of the configuration field table in `fields.ts`.
-import { countField, microsField, percentField, ppmField, type FieldSpec } from './field-spec.ts';
+import { choiceField, countField, flagField, microsField, percentField, ppmField, type FieldSpec } from './field-spec.ts';
 
 export const DISK_FIELDS = {
   syncMicros: {
@@ -57,9 +57,7 @@ export const DISK_FIELDS = {
     group: 'disks',
   },
   syncPolicy: {
-    type: 'choice',
-    choices: ['group', 'each', 'early', 'background'],
-    initial: 'group',
+    ...choiceField(['group', 'each', 'early', 'background'], 'group'),
     option: 'sync-policy',
     label: 'Sync policy',
     does: 'Group: one sync for all pending records. Each: one sync per record. Early: reply before the sync (unsafe). Background: reply immediately and sync periodically (unsafe).',
@@ -67,8 +65,7 @@ export const DISK_FIELDS = {
     group: 'disks',
   },
   battery: {
-    type: 'flag',
-    initial: false,
+    ...flagField(false),
     option: 'battery',
     label: 'Battery-backed cache',
     does: 'A sync takes 0.05 ms. Synced records are durable unless the battery fails.',

@@ -51,6 +51,7 @@ export interface SimDisk<P extends AnyProtocol> {
 }
 
 type AnyDisk = SimDisk<AnyProtocol>;
+type AnyRules = Protocol<AnyProtocol>;
 
 export function makeDisk<P extends AnyProtocol>(rows: readonly DiskRow<P>[]): SimDisk<P> {
   const disk: SimDisk<P> = {
@@ -103,13 +104,8 @@ const rowsInNextSync = (disk: AnyDisk, config: WorldConfig): number => (config.s
 /** Starts a sync of all written rows, or of one row under the `each` policy. The latency is at least 1 µs (T3). */
 export function beginSync(disk: AnyDisk, config: WorldConfig, now: Micros, latency: Micros, cause: EventNumber): DiskSync {
   const covers = rowsInNextSync(disk, config);
-  const sync: DiskSync = {
-    covers,
-    upTo: disk.rows.get(covers - 1)!.lsn,
-    began: now,
-    dueAt: now + Math.max(1, latency + disk.stall),
-    cause,
-  };
+  const dueAt = now + Math.max(1, latency + disk.stall);
+  const sync: DiskSync = { covers, upTo: disk.rows.get(covers - 1)!.lsn, began: now, dueAt, cause };
   disk.stall = 0;
   disk.sync = sync;
   disk.groupDueAt = null;
@@ -134,13 +130,7 @@ export function endSync<P extends AnyProtocol>(
 }
 
 /** Draws the duration of the next sync: the node's latency with jitter, plus the transfer time. */
-export function drawSyncLatency(
-  rules: Protocol<AnyProtocol>,
-  disk: AnyDisk,
-  config: WorldConfig,
-  node: number,
-  stream: RandomStream,
-): Micros {
+export function drawSyncLatency(rules: AnyRules, disk: AnyDisk, config: WorldConfig, node: number, stream: RandomStream): Micros {
   const base = config.nodeSyncMicros[node - 1] ?? config.syncMicros;
   const spread = Math.floor((base * config.syncJitterPercent) / 100);
   const latency = randomBetween(stream, base - spread, base + spread);
@@ -149,12 +139,12 @@ export function drawSyncLatency(
 }
 
 /** Returns the time that a node needs to read and replay its entire disk. */
-export function recoveryMicros(rules: Protocol<AnyProtocol>, disk: AnyDisk, config: WorldConfig): Micros {
+export function recoveryMicros(rules: AnyRules, disk: AnyDisk, config: WorldConfig): Micros {
   const rows = disk.rows.length;
   return Math.floor(transferMicros(bytesOf(rules, disk, 0, rows), config.diskKibPerSecond)) + rows * config.replayMicros;
 }
 
-function bytesOf(rules: Protocol<AnyProtocol>, disk: AnyDisk, from: number, to: number): number {
+function bytesOf(rules: AnyRules, disk: AnyDisk, from: number, to: number): number {
   let bytes = 0;
   for (let i = from; i < to; i++) bytes += rules.recordBytes(disk.rows.get(i)!.record);
   return bytes;
@@ -167,8 +157,8 @@ const TORN_PPM = 400_000;
 const MAX_LOST_CACHE_ROWS = 64;
 
 /**
- * Simulates a crash, and returns the lost rows and whether the last remaining row is torn. `kept` is the number of unsynced rows that
- * survive: 0 for a power failure, or null for a random number.
+ * Simulates a crash, and returns the lost rows and whether the last remaining row is torn. `retainedRows` is the number of unsynced rows
+ * that survive: 0 for a power failure, or null for a random number.
  */
 export function crashDisk(
   disk: AnyDisk,
@@ -205,7 +195,7 @@ export function dropUnsynced(disk: AnyDisk): Lsn[] {
  * D6: removes the durable rows that precede the checkpoint and are covered by it: votes and learned entries through `index`, and older
  * promises and checkpoints (the checkpoint includes the promise). Returns their LSNs.
  */
-export function truncateRows(rules: Protocol<AnyProtocol>, disk: AnyDisk, index: Slot): Lsn[] {
+export function truncateRows(rules: AnyRules, disk: AnyDisk, index: Slot): Lsn[] {
   const at = findCheckpointRow(rules, disk, index, disk.durable) ?? findCheckpointRow(rules, disk, index, disk.rows.length) ?? -1;
   const removed: Lsn[] = [];
   const retainedRows: DiskRow<AnyProtocol>[] = [];
@@ -223,7 +213,7 @@ export function truncateRows(rules: Protocol<AnyProtocol>, disk: AnyDisk, index:
 }
 
 // Finds the last of the first `rows` rows that holds a checkpoint at or after `index`.
-function findCheckpointRow(rules: Protocol<AnyProtocol>, disk: AnyDisk, index: Slot, rows: number): number | null {
+function findCheckpointRow(rules: AnyRules, disk: AnyDisk, index: Slot, rows: number): number | null {
   for (let i = rows - 1; i >= 0; i--) {
     const covers = rules.checkpointIn(disk.rows.get(i)!.record);
     if (covers > 0 && covers >= index) return i;
@@ -260,7 +250,7 @@ export function* diskRecords<P extends AnyProtocol>(disk: SimDisk<P>): Generator
 }
 
 /** Returns the highest number of sessions that any client has opened, according to the commands and checkpoints on these disks. */
-export function maxSessionsPerClient(rules: Protocol<AnyProtocol>, disks: readonly (readonly DiskRow<AnyProtocol>[])[]): number {
+export function maxSessionsPerClient(rules: AnyRules, disks: readonly (readonly DiskRow<AnyProtocol>[])[]): number {
   let used = 0;
   for (const rows of disks)
     for (const { record } of rows) for (const session of rules.sessionsIn(record)) used = Math.max(used, sessionIndexOf(session) + 1);

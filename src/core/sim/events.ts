@@ -40,35 +40,24 @@ export type EventTrigger<P extends AnyProtocol> =
   | { readonly kind: 'client'; readonly client: ClientId; readonly session: SessionId; readonly what: 'next' | 'timeout' | 'retry' }
   | { readonly kind: 'input'; readonly input: WorldInput };
 
+interface RequestId {
+  readonly client: ClientId;
+  readonly session: SessionId;
+  readonly sequence: number;
+}
+
 /** An action of a client or the simulator, as opposed to a node's note. */
 export type WorldNote<P extends AnyProtocol> =
-  | {
-      readonly kind: 'invoke';
-      readonly client: ClientId;
-      readonly session: SessionId;
-      readonly sequence: number;
-      readonly operation: Operation;
-      readonly to: NodeId;
-      readonly attempt: number;
-    }
-  | {
+  | (RequestId & { readonly kind: 'invoke'; readonly operation: Operation; readonly to: NodeId; readonly attempt: number })
+  | (RequestId & {
       readonly kind: 'answered';
-      readonly client: ClientId;
-      readonly session: SessionId;
-      readonly sequence: number;
       readonly operation: Operation;
       readonly result: OperationResult;
       readonly afterMicros: Micros;
       readonly mode: ReadMode;
       readonly behind: number;
-    }
-  | {
-      readonly kind: 'redirected';
-      readonly client: ClientId;
-      readonly session: SessionId;
-      readonly sequence: number;
-      readonly leader: NodeId;
-    }
+    })
+  | (RequestId & { readonly kind: 'redirected'; readonly leader: NodeId })
   /** A node crashed, losing the `lost` rows. `torn` is true if the last remaining row is torn. */
   | { readonly kind: 'crashed'; readonly node: NodeId; readonly lost: readonly Lsn[]; readonly torn: boolean }
   /** Recovery removed torn rows from the end of the log. */

@@ -6,10 +6,10 @@ export interface NumberFieldSpec {
   readonly max: number;
   readonly initial: number;
 }
-interface ChoiceField {
+interface ChoiceField<Choice extends string = string> {
   readonly type: 'choice';
-  readonly choices: readonly string[];
-  readonly initial: string;
+  readonly choices: readonly Choice[];
+  readonly initial: Choice;
 }
 interface FlagField {
   readonly type: 'flag';
@@ -57,5 +57,10 @@ const numberField =
 
 export const microsField = numberField('µs');
 export const countField = numberField('');
-export const ppmField = (initial: number): NumberFieldSpec => numberField('ppm')(0, 900_000, initial);
+export const ppmField = (initial: number, max = 900_000): NumberFieldSpec => numberField('ppm')(0, max, initial);
 export const percentField = (max: number, initial: number): NumberFieldSpec => numberField('%')(0, max, initial);
+export const flagField = (initial: boolean): FlagField => ({ type: 'flag', initial });
+
+export function choiceField<const Choice extends string>(choices: readonly Choice[], initial: NoInfer<Choice>): ChoiceField<Choice> {
+  return { type: 'choice', choices, initial };
+}

@@ -2,7 +2,7 @@
 // world (as a journaled input). All other code that depends on the fields is derived from this table.
 import { CLIENT_FIELDS } from './client-fields.ts';
 import { DISK_FIELDS } from './disk-fields.ts';
-import { countField, microsField, ppmField, type FieldSpec } from './field-spec.ts';
+import { choiceField, countField, flagField, microsField, ppmField, type FieldSpec } from './field-spec.ts';
 import { QUORUM_FIELDS } from './quorum-fields.ts';
 import { REGION_FIELDS } from './region-fields.ts';
 import { DEFAULT_PROTOCOL, protocolNames } from '../../protocols/catalog.ts';
@@ -17,9 +17,7 @@ const FIELD_TABLE = {
     group: 'cluster',
   },
   protocol: {
-    type: 'choice',
-    choices: protocolNames(),
-    initial: DEFAULT_PROTOCOL,
+    ...choiceField(protocolNames(), DEFAULT_PROTOCOL),
     option: 'protocol',
     label: 'Protocol',
     does: 'The consensus protocol. The network, disks, clients and faults are the same for every protocol.',
@@ -35,9 +33,7 @@ const FIELD_TABLE = {
     group: 'cluster',
   },
   election: {
-    type: 'choice',
-    choices: ['eager', 'lazy', 'basic', 'ble'],
-    initial: 'eager',
+    ...choiceField(['eager', 'lazy', 'basic', 'ble'], 'eager'),
     option: 'election',
     label: 'Election',
     does: 'Eager: a follower starts an election when it times out. Lazy: the first request starts Phase 1. Basic: every command runs both phases. BLE (ballot leader election): the quorum-connected node with the highest ballot leads.',
@@ -53,8 +49,7 @@ const FIELD_TABLE = {
     group: 'cluster',
   },
   preVote: {
-    type: 'flag',
-    initial: true,
+    ...flagField(true),
     option: 'pre-vote',
     label: 'Pre-vote',
     does: 'Before starting an election, a node checks that a quorum would promise. Off: a node that receives no messages keeps deposing leaders.',
@@ -64,8 +59,7 @@ const FIELD_TABLE = {
     added: { version: 4, before: false },
   },
   checkQuorum: {
-    type: 'flag',
-    initial: true,
+    ...flagField(true),
     option: 'check-quorum',
     label: 'Check quorum',
     does: 'A leader steps down after 2T without replies from a quorum. Off: a leader that can send but not receive stays leader indefinitely.',
@@ -145,9 +139,7 @@ const FIELD_TABLE = {
     zero: 'never',
   },
   checkpointPolicy: {
-    type: 'choice',
-    choices: ['own', 'coordinated'],
-    initial: 'own',
+    ...choiceField(['own', 'coordinated'], 'own'),
     option: 'checkpoint-policy',
     label: 'Whose checkpoint',
     does: 'Own: each node checkpoints and truncates its log independently. Coordinated: the leader picks the slot and tells nodes when to truncate (not in Basic mode, which has no stable leader).',
@@ -156,9 +148,7 @@ const FIELD_TABLE = {
     part: 'Checkpoints',
   },
   checkpointMode: {
-    type: 'choice',
-    choices: ['blocking', 'background', 'idle'],
-    initial: 'background',
+    ...choiceField(['blocking', 'background', 'idle'], 'background'),
     option: 'checkpoint-mode',
     label: 'How it is taken',
     does: 'Blocking: the node pauses while it serialises its state. Background: the node keeps running and writes a copy. Idle: like Background, but waits until no entries are being applied.',
@@ -205,11 +195,7 @@ const FIELD_TABLE = {
     zero: 'none',
   },
   driftPpm: {
-    type: 'number',
-    unit: 'ppm',
-    min: 0,
-    max: 500_000,
-    initial: 0,
+    ...ppmField(0, 500_000),
     option: 'drift',
     label: 'Clock drift',
     does: 'The maximum clock rate error, ε. Each node gets a random rate within this bound, and leases allow for the error.',
@@ -245,9 +231,7 @@ const FIELD_TABLE = {
     part: 'Processor',
   },
   delayShape: {
-    type: 'choice',
-    choices: ['uniform', 'heavy'],
-    initial: 'uniform',
+    ...choiceField(['uniform', 'heavy'], 'uniform'),
     option: 'delay-shape',
     label: 'Shape of delays',
     does: 'Uniform: delays vary only by the jitter. Heavy: most messages are fast, but one in sixteen takes many times longer.',
@@ -309,8 +293,7 @@ const FIELD_TABLE = {
     group: 'network',
   },
   fifo: {
-    type: 'flag',
-    initial: false,
+    ...flagField(false),
     option: 'fifo',
     label: 'In order',
     does: 'Each link delivers messages in the order they were sent.',
@@ -319,8 +302,7 @@ const FIELD_TABLE = {
     part: 'Bandwidth and order',
   },
   byHand: {
-    type: 'flag',
-    initial: false,
+    ...flagField(false),
     option: 'by-hand',
     label: 'You deliver',
     does: 'Messages between nodes wait at the receiver until you deliver them. Turning this off delivers all waiting messages.',

@@ -134,7 +134,7 @@ export function stallSync(world: AnyWorld, n: SimNode, micros: Micros): void {
 
 // Timers
 
-// Postponing a timer keeps its queue entry, which is rescheduled when it becomes due (see `Agenda.settle`).
+// Postponing a timer keeps its queue entry, which is rescheduled when it becomes due (see `EventQueue.settle`).
 function setTimer(world: AnyWorld, n: SimNode, timer: TimerName, after: Micros): void {
   dropFiredTimer(n, timer);
   const { events: cause } = world;

@@ -1,5 +1,5 @@
 // Leader and quorum settings. Part of the settings table in `fields.ts`.
-import { countField, type FieldSpec } from './field-spec.ts';
+import { countField, flagField, type FieldSpec } from './field-spec.ts';
 
 export const QUORUM_FIELDS = {
   preferredLeader: {
@@ -14,8 +14,7 @@ export const QUORUM_FIELDS = {
     added: { version: 4 },
   },
   thrifty: {
-    type: 'flag',
-    initial: false,
+    ...flagField(false),
     option: 'thrifty',
     label: 'Thrifty',
     does: 'The leader sends an Accept only to the fastest quorum, and to the other nodes only if a reply is missing.',

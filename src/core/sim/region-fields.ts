@@ -26,12 +26,7 @@ export function parseRoundTrip(text: string): RoundTrip | null {
 }
 
 export const REGIONS_SECTION = 'Regions';
-const SHARED = {
-  type: 'text',
-  live: true,
-  group: 'network',
-  part: REGIONS_SECTION,
-} as const;
+const SHARED = { type: 'text', live: true, group: 'network', part: REGIONS_SECTION } as const;
 
 export const REGION_FIELDS = {
   regions: {

@@ -2,7 +2,7 @@ import type { EventNumber, Micros, NodeId } from '../../base/units.ts';
 import { makeRandomClock, type NodeClock } from './clock.ts';
 import { initialMembers, type WorldConfig } from './config.ts';
 import { cloneDisk, removeTornTail, describeDiskDamage, makeDisk, diskRecords, recoveryMicros, type SimDisk } from './disk.ts';
-import type { DiskRow, RunHeader } from './inputs.ts';
+import type { DiskRow } from './inputs.ts';
 import type { ScheduledEvent } from './event-queue.ts';
 import { driveNode } from './node-host.ts';
 import type { AnyProtocol, Protocol, NodeSettings } from './protocol.ts';
@@ -90,13 +90,7 @@ export function bootNode(world: AnyWorld, n: SimNode<AnyProtocol>, isNew = false
 }
 
 /** Derives the node settings from the configuration. Membership and lease settings keep their initial values. */
-export function nodeSettingsOf({
-  config,
-  header,
-}: {
-  readonly config: WorldConfig;
-  readonly header: RunHeader<AnyProtocol>;
-}): NodeSettings {
+export function nodeSettingsOf({ config, header }: Pick<AnyWorld, 'config' | 'header'>): NodeSettings {
   const { nodes, alpha, window, leaseMicros, followerLeaseMicros, driftPpm } = header.config;
   return {
     ...config,

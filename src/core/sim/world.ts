@@ -212,10 +212,7 @@ export class World<P extends AnyProtocol> {
   reconcileClients(): void {
     for (let i = 1; i <= this.config.clients; i++) {
       const client = USER_CLIENT_ID + i;
-      let s = this.sessions.find((x) => x.client === client);
-      if (s === undefined) {
-        s = this.open(client, 0, this.nodes[(i - 1) % this.nodes.length]!.id);
-      }
+      const s = this.sessions.find((x) => x.client === client) ?? this.open(client, 0, this.nodes[(i - 1) % this.nodes.length]!.id);
       if (this.config.load === 'open') {
         if (!this.agenda.arrivals.has(client)) scheduleArrival(this, client);
       } else if (s.state === 'idle' && s.timer < 0)
@@ -225,19 +222,8 @@ export class World<P extends AnyProtocol> {
 
   private finish(cause: EventNumber | null, actor: Address, happening: EventTrigger<P>): EventRecord<P> {
     const { notes, noteActors, worldNotes, sent, written, held } = this.recorder;
-    const record: EventRecord<P> = {
-      number: this.events,
-      at: this.now,
-      cause,
-      actor,
-      happening,
-      notes,
-      noteActors,
-      worldNotes,
-      sent,
-      written,
-      held,
-    };
+    const { events: number, now: at } = this;
+    const record: EventRecord<P> = { number, at, cause, actor, happening, notes, noteActors, worldNotes, sent, written, held };
     this.events++;
     mixEventIntoDigest(this.running, record);
     const acted = this.nodes[actor - 1];

@@ -27,7 +27,7 @@ export interface ClientOperation {
 /** Maximum operations retained. A longer history would be too large for a user to inspect. */
 export const MAX_HISTORY_OPERATIONS = 20_000;
 
-/** Mutable; copy with `clone()`. */
+/** Mutable; do not share. */
 export class ClientHistory {
   private done: ClientOperation[] = [];
   private open = new Map<SessionId, ClientOperation>();
@@ -41,11 +41,9 @@ export class ClientHistory {
   static from(world: AnyWorld, answered: number): ClientHistory {
     const history = new ClientHistory();
     history.forgotten = answered;
+    const { events: invoked, now: invokedAt } = world;
     for (const { client, id: session, sequence, operation } of world.sessions)
-      if (operation !== null)
-        history.done.push({
-          ...withoutReply({ client, session, sequence, operation, invoked: world.events, invokedAt: world.now } as ClientOperation),
-        });
+      if (operation !== null) history.done.push(withoutReply({ client, session, sequence, operation, invoked, invokedAt }));
     return history;
   }
 
@@ -54,18 +52,7 @@ export class ClientHistory {
     for (const n of record.worldNotes) {
       if (n.kind === 'invoke' && n.attempt === 1 && this.open.get(n.session)?.sequence !== n.sequence) {
         const { client, session, sequence, operation } = n;
-        this.open.set(session, {
-          client,
-          session,
-          sequence,
-          operation,
-          invoked: record.number,
-          invokedAt: record.at,
-          answered: null,
-          answeredAt: null,
-          result: null,
-          mode: 'log',
-        });
+        this.open.set(session, withoutReply({ client, session, sequence, operation, invoked: record.number, invokedAt: record.at }));
       } else if (n.kind === 'answered') this.answer(n.session, n.sequence, n.result, n.mode, record);
     }
   }
@@ -89,14 +76,6 @@ export class ClientHistory {
     return copy;
   }
 
-  clone(): ClientHistory {
-    const copy = new ClientHistory();
-    copy.done = this.done.slice();
-    copy.open = new Map(this.open);
-    copy.forgotten = this.forgotten;
-    return copy;
-  }
-
   private answer(session: SessionId, sequence: number, result: OperationResult, mode: ReadMode, record: EventRecord<AnyProtocol>): void {
     const operation = this.open.get(session);
     if (operation === undefined || operation.sequence !== sequence) return;
@@ -111,4 +90,7 @@ export class ClientHistory {
   }
 }
 
-const withoutReply = (o: ClientOperation): ClientOperation => ({ ...o, answered: null, answeredAt: null, result: null, mode: 'log' });
+type Invocation = Omit<ClientOperation, 'answered' | 'answeredAt' | 'result' | 'mode'>;
+
+/** Returns the operation with an unknown outcome. */
+export const withoutReply = (o: Invocation): ClientOperation => ({ ...o, answered: null, answeredAt: null, result: null, mode: 'log' });

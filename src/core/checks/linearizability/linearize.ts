@@ -17,8 +17,6 @@ interface CallOrReturn {
 
 export interface LinearizationResult {
   readonly linearizable: boolean;
-  /** The longest valid order of operations that the search found. */
-  readonly placed: readonly ClientOperation[];
   /** True if the search exceeded `limit` attempts, so the result is unknown. */
   readonly gaveUp: boolean;
 }
@@ -38,7 +36,6 @@ class LinearizationSearch {
   private hash = 0;
   private state: KeyState;
   private readonly path: { readonly mark: CallOrReturn; readonly state: KeyState }[] = [];
-  private longest: number[] = [];
   private readonly tried = new Map<number, { readonly bits: Int32Array; readonly state: string }[]>();
   private readonly operations: readonly ClientOperation[];
 
@@ -54,17 +51,17 @@ class LinearizationSearch {
   run(limit: number): LinearizationResult {
     let mark = this.head.after;
     for (let tries = 0; mark !== null; tries++) {
-      if (tries > limit) return this.verdict(false, true);
+      if (tries > limit) return { linearizable: false, gaveUp: true };
       if (mark.answer !== null) {
         mark = this.place(mark) ? this.head.after : mark.after;
         continue;
       }
       if (this.operations[mark.op]!.answered === null) break; // Only operations with unknown outcomes remain, and they need not have happened.
       const last = this.backtrack();
-      if (last === null) return this.verdict(false, false);
+      if (last === null) return { linearizable: false, gaveUp: false };
       mark = last.after;
     }
-    return this.verdict(true, false);
+    return { linearizable: true, gaveUp: false };
   }
 
   // Links the calls and returns in event order, with missing returns at the end.
@@ -99,7 +96,6 @@ class LinearizationSearch {
     this.state = next;
     unlink(mark);
     unlink(mark.answer!);
-    if (this.path.length > this.longest.length) this.longest = this.path.map((w) => w.mark.op);
     return true;
   }
 
@@ -125,11 +121,6 @@ class LinearizationSearch {
     known.push({ bits: this.placedBits.slice(), state: text });
     this.tried.set(this.hash, known);
     return true;
-  }
-
-  private verdict(linearizable: boolean, gaveUp: boolean): LinearizationResult {
-    const order = linearizable ? this.path.map((w) => w.mark.op) : this.longest;
-    return { linearizable, gaveUp, placed: order.map((op) => this.operations[op]!) };
   }
 }
 
