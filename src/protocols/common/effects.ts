@@ -1,7 +1,8 @@
 // The inputs, effects and notes that all protocols have in common. A node performs no I/O: it returns effects, and its host executes them.
 // Rule IDs refer to the Multi-Paxos specification.
 import type { Address, Micros, NodeId, SessionId, Slot } from '../../base/units.ts';
-import type { Entry, OperationResult } from './entry.ts';
+import type { Entry, CommandId } from './entry.ts';
+import type { CommandOutcome } from './state-machine.ts';
 
 export type MembershipPolicy = 'stop-the-world' | 'alpha-window';
 
@@ -40,14 +41,16 @@ export type HostEffect<Message, Record, Timer> =
   /** C5: blocks the node for this duration. */
   | { readonly kind: 'busy'; readonly micros: Micros };
 
+/** Returns the effect that sets a timer with an exact delay. */
+export const fixedTimer = <Timer extends string>(timer: Timer, micros: Micros): HostEffect<never, never, Timer> => ({
+  kind: 'timer',
+  timer,
+  min: micros,
+  max: micros,
+});
+
 /** The outcome of one command in an applied slot. */
-export interface AppliedResult {
-  readonly session: SessionId;
-  readonly sequence: number;
-  readonly result: OperationResult;
-  /** S2: true for a duplicate that was answered from the session table without changing state. */
-  readonly repeated: boolean;
-}
+export type AppliedResult = CommandId & CommandOutcome;
 
 /** Notes about applied entries, checkpoints and client requests. A note describes a change of a node's in-memory state. */
 export type CommonNote =

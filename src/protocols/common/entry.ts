@@ -10,9 +10,12 @@ export type Operation =
   | { readonly op: 'cas'; readonly key: string; readonly expect: number; readonly value: string };
 
 /** S1: a command is identified by its session and its sequence number, which starts at 1. */
-export interface Command {
+export interface CommandId {
   readonly session: SessionId;
   readonly sequence: number;
+}
+
+export interface Command extends CommandId {
   readonly operation: Operation;
 }
 

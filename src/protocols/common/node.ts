@@ -1,4 +1,4 @@
-import type { NodeId, Slot } from '../../base/units.ts';
+import type { NodeId, Slot, Micros } from '../../base/units.ts';
 import type { CommonSettings } from './settings.ts';
 import type { StateMachine } from './state-machine.ts';
 
@@ -26,3 +26,7 @@ export interface IdentityRecord {
   readonly node: NodeId;
   readonly incarnation: number;
 }
+
+/** Time to serialize or install a checkpoint, proportional to its size (C5, C6). */
+export const checkpointCostMicros = ({ settings }: CommonNodeState, { bytes }: { readonly bytes: number }): Micros =>
+  Math.max(1, Math.ceil((bytes * settings.serialiseMicrosPerKib) / 1024));

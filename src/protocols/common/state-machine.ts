@@ -1,7 +1,7 @@
 // The replicated state machine: a versioned key-value store, plus a session table that makes each command take effect once (S1–S4). The
 // digest covers both and is updated incrementally, so that replicas can be compared at every index (I7).
 import { assertNever } from '../../base/assert.ts';
-import { digestValue, makeDigest, mixInteger, mixText, type Digest } from '../../base/digest.ts';
+import { cloneDigest, digestValue, makeDigest, mixInteger, mixText, type Digest } from '../../base/digest.ts';
 import type { SessionId } from '../../base/units.ts';
 import type { Command, Operation, OperationResult } from './entry.ts';
 
@@ -92,7 +92,7 @@ export class StateMachine {
     const copy = new StateMachine();
     for (const [k, i] of this.items) copy.items.set(k, i);
     for (const [id, s] of this.sessions) copy.sessions.set(id, s);
-    copy.sum = { high: this.sum.high, low: this.sum.low };
+    copy.sum = cloneDigest(this.sum);
     return copy;
   }
 

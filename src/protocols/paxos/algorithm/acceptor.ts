@@ -17,9 +17,7 @@ export function trackHighestRound(node: PaxosNode, ballot: Ballot): void {
 
 /** A1, A2, D2: promises the ballot and reports all votes from `firstSlot` onward, or rejects it with the current promise. */
 export function onPrepare(node: PaxosNode, from: Address, m: Prepare, now: Micros, out: Effect[]): void {
-  if (isRemoved(node, from)) {
-    return replyToRemovedNode(node, from, 'Prepare', out);
-  }
+  if (isRemoved(node, from)) return replyToRemovedNode(node, from, 'Prepare', out);
   if (m.resigned !== undefined) releaseLease(node, m.resigned);
   if (isBoundByLease(node, from, now)) {
     const { to, until } = blockingLease(node, now);

@@ -69,5 +69,5 @@ function applyEntry(node: PaxosNode, slot: Slot, entry: Entry, out: Effect[]): v
     }
   out.push({ kind: 'apply', slot, entry, digest: node.machine.digest(), results });
   if (entry.type === 'configuration') applyConfiguration(node, slot, entry, out);
-  for (const r of results) replyAfterApply(node, r, slot, out);
+  for (const r of results) replyAfterApply(node, r, out);
 }

@@ -10,6 +10,7 @@ import type { Effect } from './effects.ts';
 import { isBoundByLease } from './leases.ts';
 import type { ProbeReply } from './messages.ts';
 import type { BallotElection, PaxosNode } from './node.ts';
+import { fixedTimer } from '../../common/effects.ts';
 
 /** E9: leaderless rounds to wait before retrying. Replies from two rounds may predate the news of another leader. */
 const ROUNDS_BEFORE_RETRY = 3;
@@ -23,9 +24,8 @@ export function startBallotElection(node: PaxosNode, out: Effect[]): void {
 }
 
 function startRound(node: PaxosNode, out: Effect[]): void {
-  const T = node.settings.electionTimeoutMicros;
   if (isMember(node)) sendProbes(node, out);
-  out.push({ kind: 'timer', timer: 'probe', min: T, max: T });
+  out.push(fixedTimer('probe', node.settings.electionTimeoutMicros));
 }
 
 export function sendProbes(node: PaxosNode, out: Effect[]): void {

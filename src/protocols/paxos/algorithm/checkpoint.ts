@@ -4,13 +4,15 @@ import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
 import { compareBallots } from '../../common/ballot.ts';
 import { nodeBit, nodeBitmask, configurationForSlot, type Configuration } from '../../common/members.ts';
 import { isQuorum, activeMembers, newestConfiguration, activeReplicas } from './configuration.ts';
-import type { Effect } from './effects.ts';
+import { type Effect, ignore } from './effects.ts';
 import type { CheckpointAt, InstallCheckpoint, Truncate } from './messages.ts';
 import type { PaxosNode } from './node.ts';
 import { isWitness } from '../../common/quorums.ts';
-import { replyAfterInstall } from './replies.ts';
+import { replyAfterInstall } from '../../common/replies.ts';
 import { usesCoordinatedCheckpoints } from './settings.ts';
 import { StateMachine, type StateMachineDump, checkpointBytes } from '../../common/state-machine.ts';
+import { fixedTimer } from '../../common/effects.ts';
+import { checkpointCostMicros } from '../../common/node.ts';
 
 /** C2: a snapshot of the applied state. Immutable; shared by disk, memory and messages. */
 export interface Checkpoint {
@@ -83,20 +85,16 @@ export function takeDueCheckpoint(node: PaxosNode, applied: boolean, out: Effect
   if (checkpointMode !== 'idle') return beginCheckpoint(node, out);
   // C5: wait until the node has been idle for a while, but no longer than `checkpointWaitMicros`.
   const idleMicros = Math.max(1, checkpointWaitMicros >> 3);
-  out.push({ kind: 'timer', timer: 'checkpoint-idle', min: idleMicros, max: idleMicros });
+  out.push(fixedTimer('checkpoint-idle', idleMicros));
   if (node.checkpointPutOff) return;
   node.checkpointPutOff = true;
-  out.push({ kind: 'timer', timer: 'checkpoint-bound', min: checkpointWaitMicros, max: checkpointWaitMicros });
+  out.push(fixedTimer('checkpoint-bound', checkpointWaitMicros));
 }
 
 /** C5: starts a deferred checkpoint once the node is idle or the deadline has passed. */
 export function onCheckpointDue(node: PaxosNode, out: Effect[]): void {
   if (node.taking === null && node.appliedIndex > (node.checkpoint?.index ?? 0)) beginCheckpoint(node, out);
 }
-
-// C5, C6: time to serialize or install a checkpoint, proportional to its size.
-const checkpointCostMicros = ({ settings }: PaxosNode, { bytes }: Checkpoint): Micros =>
-  Math.max(1, Math.ceil((bytes * settings.serialiseMicrosPerKib) / 1024));
 
 // C5: in blocking mode, the node does nothing else while it serializes.
 function beginCheckpoint(node: PaxosNode, out: Effect[], checkpoint: Checkpoint = captureCheckpoint(node)): void {
@@ -108,7 +106,7 @@ function beginCheckpoint(node: PaxosNode, out: Effect[], checkpoint: Checkpoint 
   if (!node.leadership?.checkpointRound) out.push({ kind: 'cancel', timer: 'checkpoint-bound' });
   out.push({ kind: 'checkpoint', index: checkpoint.index, digest: checkpoint.digest, bytes: checkpoint.bytes, stage: 'begun' });
   if (checkpointMode === 'blocking') out.push({ kind: 'busy', micros: cost });
-  out.push({ kind: 'timer', timer: 'checkpoint', min: cost, max: cost });
+  out.push(fixedTimer('checkpoint', cost));
 }
 
 /** Writes the checkpoint to disk once serialization has finished. */
@@ -164,12 +162,11 @@ function announceCheckpointIndex(node: PaxosNode, out: Effect[]): void {
   const index = node.appliedIndex;
   l.checkpointRound = { index, done: nodeBitmask(activeWitnesses(node)) }; // W2: the round does not wait for witnesses.
   node.checkpointAt = index;
-  const { checkpointWaitMicros } = node.settings;
   out.push({ kind: 'name-checkpoint', index });
   for (const to of configurationForSlot(node, index + 1).members)
     if (to !== node.id && !isWitness(node.settings, to))
       out.push({ kind: 'send', to, message: { type: 'CheckpointAt', ballot: l.ballot, index } });
-  out.push({ kind: 'timer', timer: 'checkpoint-bound', min: checkpointWaitMicros, max: checkpointWaitMicros });
+  out.push(fixedTimer('checkpoint-bound', node.settings.checkpointWaitMicros));
   beginCheckpoint(node, out);
 }
 
@@ -200,8 +197,7 @@ export function onCheckpointDeadline(node: PaxosNode, out: Effect[]): void {
   const round = node.leadership?.checkpointRound;
   if (round === undefined || round === null) return onCheckpointDue(node, out);
   if (isQuorum(node, configurationForSlot(node, round.index + 1), round.done, 'phase2')) return endRound(node, out);
-  const { checkpointWaitMicros } = node.settings;
-  out.push({ kind: 'timer', timer: 'checkpoint-bound', min: checkpointWaitMicros, max: checkpointWaitMicros });
+  out.push(fixedTimer('checkpoint-bound', node.settings.checkpointWaitMicros));
 }
 
 function endRound(node: PaxosNode, out: Effect[]): void {
@@ -223,16 +219,11 @@ export function onTruncate(node: PaxosNode, m: Truncate, out: Effect[]): void {
 
 /** R5: sends the checkpoint in place of a truncated slot, unless the same checkpoint is probably still in flight. */
 export function offerCheckpoint(node: PaxosNode, to: Address, now: Micros, out: Effect[]): void {
-  if (isWitness(node.settings, node.id)) {
-    out.push({ kind: 'ignore', what: 'CatchUpRequest', why: 'witness' });
-    return;
-  }
+  if (isWitness(node.settings, node.id)) return ignore('CatchUpRequest', 'witness', out);
   const checkpoint = isWitness(node.settings, to) ? withoutState(node.checkpoint!) : node.checkpoint!;
   const offer = node.offers.get(to);
-  if (offer !== undefined && offer.index === checkpoint.index && now - offer.at < OFFER_TICKS * node.settings.resendMicros) {
-    out.push({ kind: 'ignore', what: 'CatchUpRequest', why: 'repeated' });
-    return;
-  }
+  if (offer !== undefined && offer.index === checkpoint.index && now - offer.at < OFFER_TICKS * node.settings.resendMicros)
+    return ignore('CatchUpRequest', 'repeated', out);
   node.offers.set(to, { index: checkpoint.index, at: now });
   out.push({ kind: 'offer', to, index: checkpoint.index, bytes: checkpoint.bytes });
   out.push({ kind: 'send', to, message: { type: 'InstallCheckpoint', checkpoint } });
@@ -245,7 +236,7 @@ export function offerCheckpoint(node: PaxosNode, to: Address, now: Micros, out: 
 export function installCheckpoint(node: PaxosNode, from: Address, m: InstallCheckpoint, out: Effect[]): boolean {
   const { checkpoint } = m;
   if (checkpoint.index <= node.appliedIndex) {
-    out.push({ kind: 'ignore', what: 'InstallCheckpoint', why: 'stale' });
+    ignore('InstallCheckpoint', 'stale', out);
     out.push({ kind: 'send', to: from, message: { type: 'Installed', index: node.appliedIndex } });
     return false;
   }

@@ -187,3 +187,9 @@ export type NodeNote =
     };
 
 export type NodeNoteKind = NodeNote['kind'];
+
+export type NoteOfKind<K extends NodeNoteKind> = Extract<NodeNote, { kind: K }>;
+
+export function ignore(what: MessageType, why: NoteOfKind<'ignore'>['why'], out: Effect[]): void {
+  out.push({ kind: 'ignore', what, why });
+}

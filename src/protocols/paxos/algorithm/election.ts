@@ -15,7 +15,7 @@ import {
   requiredVotes,
   newestConfiguration,
 } from './configuration.ts';
-import type { Effect, CandidacyReason, NodeInput } from './effects.ts';
+import { type Effect, type CandidacyReason, type NodeInput, ignore } from './effects.ts';
 import { isBoundByLease } from './leases.ts';
 import type { PreVote, PreVoteReply } from './messages.ts';
 import type { PaxosNode } from './node.ts';
@@ -100,22 +100,12 @@ export function onPreVote(node: PaxosNode, from: Address, m: PreVote, now: Micro
 export function onPreVoteReply(node: PaxosNode, from: Address, m: PreVoteReply, now: Micros, out: Effect[]): void {
   trackHighestRound(node, m.promised);
   const p = node.preVote;
-  if (p === null) {
-    out.push({ kind: 'ignore', what: 'PreVoteReply', why: 'stale' });
-    return;
-  }
+  if (p === null) return ignore('PreVoteReply', 'stale', out);
   p.granted = m.granted ? p.granted | nodeBit(from) : p.granted & ~nodeBit(from);
   const next = activeConfigurations(node)[0]!;
   const count = countMembers(next.members, p.granted);
-  out.push({
-    kind: 'pre-vote',
-    stage: 'counted',
-    ballot: m.ballot,
-    node: from,
-    granted: m.granted,
-    count,
-    needed: requiredVotes(node, next, 'both'),
-  });
+  const needed = requiredVotes(node, next, 'both');
+  out.push({ kind: 'pre-vote', stage: 'counted', ballot: m.ballot, node: from, granted: m.granted, count, needed });
   campaignIfPreVoteWon(node, now, out);
 }
 

@@ -7,7 +7,7 @@ import { startCampaign, campaignForQueue } from './candidate.ts';
 import { recordMemberCheckpoint } from './checkpoint.ts';
 import { nodeBit, countMembers, configurationForSlot, type Configuration } from '../../common/members.ts';
 import { isQuorum, isQuorumOfAll, activeMembers, requiredVotes, newestConfiguration } from './configuration.ts';
-import type { Effect } from './effects.ts';
+import { type Effect, ignore } from './effects.ts';
 import { NOOP, type Entry } from '../../common/entry.ts';
 import { advanceCommitIndex, requestChosenEntries, markChosen } from './learner.ts';
 import { grantLease, leasesAllowCommit } from './leases.ts';
@@ -16,6 +16,7 @@ import type { LeaderState, PaxosNode, HighestReportedVote } from './node.ts';
 import { isWitness } from '../../common/quorums.ts';
 import { becomeFollower, stepDown } from './role.ts';
 import { recordFastestQuorum, acceptRecipients } from './thrifty.ts';
+import { fixedTimer } from '../../common/effects.ts';
 
 /** L2: a leader that cannot learn the chosen entries starts a new election after this many timeouts. */
 const MAX_LEARN_TRIES = 3;
@@ -77,8 +78,8 @@ function makeLeadership(node: PaxosNode): LeaderState {
 
 function setLeaderTimers(node: PaxosNode, out: Effect[]): void {
   const { heartbeatMicros, resendMicros, election } = node.settings;
-  if (election !== 'basic') out.push({ kind: 'timer', timer: 'heartbeat', min: heartbeatMicros, max: heartbeatMicros });
-  out.push({ kind: 'timer', timer: 'resend', min: resendMicros, max: resendMicros });
+  if (election !== 'basic') out.push(fixedTimer('heartbeat', heartbeatMicros));
+  out.push(fixedTimer('resend', resendMicros));
 }
 
 /** L2, L3, M4: merges one promise into the leader's state: the chosen and checkpointed indices, and the highest-ballot vote per slot. */
@@ -111,9 +112,8 @@ function trackUnappliedConfig(l: LeaderState, slot: Slot, entry: Entry): void {
 /** L2: requests entries that are chosen but unknown to this leader. They are re-proposed if learning times out. */
 export function learnChosenPrefix(node: PaxosNode, out: Effect[]): void {
   const { learnFrom, chosenUpTo } = node.leadership!;
-  const T = node.settings.electionTimeoutMicros;
   requestChosenEntries(node, learnFrom, chosenUpTo, out);
-  out.push({ kind: 'timer', timer: 'learn', min: T, max: T });
+  out.push(fixedTimer('learn', node.settings.electionTimeoutMicros));
 }
 
 /**
@@ -201,15 +201,9 @@ export function propose(
 /** R1: counts a vote. A quorum of votes in this ballot chooses the slot. */
 export function onAccepted(node: PaxosNode, from: Address, m: Accepted, now: Micros, out: Effect[]): void {
   const l = node.leadership;
-  if (l === null || !sameBallot(l.ballot, m.ballot)) {
-    out.push({ kind: 'ignore', what: 'Accepted', why: 'stale' });
-    return;
-  }
+  if (l === null || !sameBallot(l.ballot, m.ballot)) return ignore('Accepted', 'stale', out);
   const p = l.proposals.get(m.slot);
-  if (p === undefined || (p.votes & nodeBit(from)) !== 0) {
-    out.push({ kind: 'ignore', what: 'Accepted', why: 'repeated' });
-    return;
-  }
+  if (p === undefined || (p.votes & nodeBit(from)) !== 0) return ignore('Accepted', 'repeated', out);
   p.votes |= nodeBit(from);
   l.heard.set(from, now);
   const c = configurationForSlot(node, m.slot);
@@ -281,8 +275,7 @@ export function onHeartbeatTimer(node: PaxosNode, now: Micros, out: Effect[]): v
   if (node.settings.checkQuorum && !isQuorumOfAll(node, responsiveNodeBits(node, l, now), 'phase2'))
     return stepDown(node, NO_BALLOT, 'no-quorum', out);
   sendHeartbeat(node, now, out);
-  const { heartbeatMicros } = node.settings;
-  out.push({ kind: 'timer', timer: 'heartbeat', min: heartbeatMicros, max: heartbeatMicros });
+  out.push(fixedTimer('heartbeat', node.settings.heartbeatMicros));
 }
 
 /** E6: returns a bitmask of the nodes that replied within the last 2T, the longest time that a follower waits for a leader. */

@@ -4,7 +4,7 @@ import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
 import { sameBallot, type Ballot } from '../../common/ballot.ts';
 import { installCheckpoint, offerCheckpoint } from './checkpoint.ts';
 import { isMember, activeReplicas } from './configuration.ts';
-import type { Effect, NodeNote } from './effects.ts';
+import { type Effect, type NoteOfKind, ignore } from './effects.ts';
 import type { Entry } from '../../common/entry.ts';
 import type { CatchUpReply, CatchUpRequest, InstallCheckpoint } from './messages.ts';
 import type { PaxosNode } from './node.ts';
@@ -23,7 +23,7 @@ export function markChosen(
   slot: Slot,
   ballot: Ballot,
   entry: Entry,
-  how: (NodeNote & { kind: 'chosen' })['how'],
+  how: NoteOfKind<'chosen'>['how'],
   out: Effect[],
 ): void {
   if (slot <= node.log.floor || node.log.chosen(slot) !== undefined) return;
@@ -109,10 +109,7 @@ export function onCatchUpRequest(node: PaxosNode, from: Address, m: CatchUpReque
     if (entry === undefined) break;
     entries.push(entry);
   }
-  if (entries.length === 0) {
-    out.push({ kind: 'ignore', what: 'CatchUpRequest', why: 'stale' });
-    return;
-  }
+  if (entries.length === 0) return ignore('CatchUpRequest', 'stale', out);
   out.push({ kind: 'send', to: from, message: { type: 'CatchUpReply', fromSlot: m.fromSlot, entries, commitIndex: node.commitIndex } });
 }
 
@@ -128,7 +125,7 @@ export function onCatchUpReply(node: PaxosNode, from: Address, m: CatchUpReply, 
     markChosen(node, slot, node.leaderBallot, entry, 'catch-up', out);
   });
   advanceCommitIndex(node);
-  if (node.commitIndex === before) out.push({ kind: 'ignore', what: 'CatchUpReply', why: 'repeated' });
+  if (node.commitIndex === before) ignore('CatchUpReply', 'repeated', out);
   else if (node.commitIndex < m.commitIndex) requestChosenEntries(node, from, m.commitIndex, out);
 }
 
@@ -141,10 +138,7 @@ export function onInstallCheckpoint(node: PaxosNode, from: Address, m: InstallCh
   stepDownIfOvertaken(node, m.checkpoint.index, () => undefined, out);
   // L2, R2: a leader with open proposals in these slots does not need the checkpoint, and could not tell from it whether its own entries
   // were chosen.
-  if (hasProposalUpTo(node, m.checkpoint.index)) {
-    out.push({ kind: 'ignore', what: 'InstallCheckpoint', why: 'proposing' });
-    return;
-  }
+  if (hasProposalUpTo(node, m.checkpoint.index)) return ignore('InstallCheckpoint', 'proposing', out);
   const wasMember = isMember(node);
   if (!installCheckpoint(node, from, m, out)) return;
   // M5: a node that has just become a member may start elections.

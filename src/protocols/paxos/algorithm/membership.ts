@@ -1,10 +1,10 @@
 // Membership changes go through the log (M1–M7, A4). The leader proposes a requested change once the new members have caught up. The change
 // takes effect when it is applied and a quorum of the new members has promised the leader's ballot.
 import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
-import { nodeBit, countMembers, configurationForSlot } from '../../common/members.ts';
-import { activeConfigurations, isMember, isQuorum, requiredVotes, newestConfiguration } from './configuration.ts';
+import { nodeBit, configurationForSlot } from '../../common/members.ts';
+import { isMember, isQuorum, newestConfiguration } from './configuration.ts';
 import type { MembershipPolicy } from '../../common/effects.ts';
-import type { Effect } from './effects.ts';
+import { type Effect, type NoteOfKind, ignore } from './effects.ts';
 import type { Entry } from '../../common/entry.ts';
 import { responsiveNodeBits, isConfigAcknowledged, learnChosenPrefix, mayPropose, mergePromise, propose, sendHeartbeat } from './leader.ts';
 import { requestChosenEntries } from './learner.ts';
@@ -13,10 +13,9 @@ import type { LeaderState, MembershipChange, PaxosNode } from './node.ts';
 import { isWitness } from '../../common/quorums.ts';
 import { redirectQueue } from './replies.ts';
 import { becomeFollower, resetElectionTimer } from './role.ts';
+import { reportPromiseCount } from './candidate.ts';
 
-type MembershipStage = Extract<Effect, { kind: 'membership' }>['stage'];
-
-const reportStage = (stage: MembershipStage, members: readonly NodeId[], out: Effect[]): void => {
+const reportStage = (stage: NoteOfKind<'membership'>['stage'], members: readonly NodeId[], out: Effect[]): void => {
   out.push({ kind: 'membership', stage, members });
 };
 
@@ -115,21 +114,11 @@ function requestPromises(node: PaxosNode, l: LeaderState, out: Effect[]): void {
 
 /** M4: merges a promise from a member of a new configuration. Its votes apply to slots that this leader has not proposed yet. */
 export function onLatePromise(node: PaxosNode, l: LeaderState, from: Address, m: PromiseMessage, out: Effect[]): void {
-  if ((l.promised & nodeBit(from)) !== 0) {
-    out.push({ kind: 'ignore', what: 'Promise', why: 'repeated' });
-    return;
-  }
+  if ((l.promised & nodeBit(from)) !== 0) return ignore('Promise', 'repeated', out);
   const before = l.promised;
   const chosenBefore = l.chosenUpTo;
   mergePromise(node, l, from, m);
-  const next = activeConfigurations(node)[0]!;
-  out.push({
-    kind: 'promised',
-    ballot: l.ballot,
-    by: from,
-    count: countMembers(next.members, l.promised),
-    needed: requiredVotes(node, next, 'phase1'),
-  });
+  reportPromiseCount(node, l.ballot, from, l.promised, out);
   if (l.chosenUpTo > Math.max(chosenBefore, node.commitIndex)) learnChosenPrefix(node, out);
   const c = newestConfiguration(node);
   if (isQuorum(node, c, before, 'phase1') || !isQuorum(node, c, l.promised, 'phase1')) return;

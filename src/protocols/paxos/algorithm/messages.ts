@@ -1,16 +1,14 @@
 // Protocol messages. They are immutable, because the sender, network and receiver share the same object.
 import type { Micros, NodeId, Slot } from '../../../base/units.ts';
-import type { Ballot } from '../../common/ballot.ts';
+import type { Ballot, Vote } from '../../common/ballot.ts';
 import type { Checkpoint } from './checkpoint.ts';
 import type { Entry } from '../../common/entry.ts';
 import type { ClientMessage } from '../../common/client-messages.ts';
 import type { AddressedMessage } from '../../common/effects.ts';
 
 /** A vote included in a Promise. */
-export interface ReportedVote {
+export interface ReportedVote extends Vote {
   readonly slot: Slot;
-  readonly ballot: Ballot;
-  readonly entry: Entry;
 }
 
 export interface Prepare {

@@ -1,32 +1,28 @@
 // The state that a Paxos node keeps between inputs. `step.ts` updates it.
-import type { Address, ClientId, Micros, NodeId, SessionId, Slot } from '../../../base/units.ts';
-import type { Ballot } from '../../common/ballot.ts';
+import type { Address, Micros, NodeId, SessionId, Slot } from '../../../base/units.ts';
+import type { Ballot, Vote } from '../../common/ballot.ts';
 import type { Checkpoint } from './checkpoint.ts';
 import type { Configuration } from '../../common/members.ts';
 import type { MembershipPolicy } from '../../common/effects.ts';
 import type { CandidacyReason } from './effects.ts';
-import type { Entry, Operation } from '../../common/entry.ts';
+import type { Entry } from '../../common/entry.ts';
 import type { SlotLog } from './log.ts';
 import type { ReadMode } from '../../common/client-messages.ts';
 import type { ProbeReply, PromiseMessage } from './messages.ts';
 import type { PaxosSettings } from './settings.ts';
-import type { CommonNodeState } from '../../common/node.ts';
-
-type Role = 'follower' | 'candidate' | 'leader';
+import type { PendingRequest, ReplyingNode } from '../../common/replies.ts';
 
 /** Mutable; do not share. Copy with `cloneNode`. */
-export interface PaxosNode extends CommonNodeState {
+export interface PaxosNode extends ReplyingNode {
   settings: PaxosSettings;
   /** Number of records read during recovery, reported in the `recover` note. */
   readonly replayed: number;
   /** The highest promised ballot. It may not be synced yet. */
   promised: Ballot;
   readonly log: SlotLog;
-  role: Role;
   /** The ballot in which this node leads or campaigns. */
   ballot: Ballot;
-  /** The last known leader (0 if none) and its ballot. */
-  leader: NodeId;
+  /** The ballot of the last known leader. */
   leaderBallot: Ballot;
   /** E3: true while the node waits one timeout for a candidate that it promised to become leader. */
   expecting: boolean;
@@ -45,9 +41,7 @@ export interface PaxosNode extends CommonNodeState {
   candidacy: Candidacy | null;
   leadership: LeaderState | null;
   /** Requests not proposed yet, in order of arrival. */
-  queue: WaitingRequest[];
-  /** R4: the client to reply to when each session's request is applied. */
-  readonly waiting: Map<SessionId, { readonly client: ClientId; readonly sequence: number }>;
+  queue: PendingRequest[];
   /**
    * R2: catch-up state: the highest slot reported as chosen, and the peer that reported it. `wait` is the retry delay, or 0 before the
    * first request.
@@ -88,33 +82,18 @@ export interface PaxosNode extends CommonNodeState {
 }
 
 /** Q4: a read at a follower under a lease; answered once `index` is applied. */
-export interface FollowerRead {
-  readonly client: ClientId;
-  readonly session: SessionId;
-  readonly sequence: number;
-  readonly operation: Operation;
+export interface FollowerRead extends PendingRequest {
   readonly index: Slot;
 }
 
 /** Q2: a pending read at the leader. */
-export interface LeaderRead {
-  readonly client: ClientId;
-  readonly session: SessionId;
-  readonly sequence: number;
-  readonly operation: Operation;
+export interface LeaderRead extends PendingRequest {
   readonly mode: ReadMode;
   /** The commit index when the read arrived. */
   readonly index: Slot;
   /** Acknowledgments of this heartbeat round or a later round confirm the read. */
   readonly round: number;
   confirmed: boolean;
-}
-
-export interface WaitingRequest {
-  readonly client: ClientId;
-  readonly session: SessionId;
-  readonly sequence: number;
-  readonly operation: Operation;
 }
 
 /** State of ballot leader election (E7–E9). */
@@ -149,9 +128,7 @@ export interface Proposal {
 }
 
 /** The highest-ballot vote that the leader's quorum reported for a slot. */
-export interface HighestReportedVote {
-  readonly ballot: Ballot;
-  readonly entry: Entry;
+export interface HighestReportedVote extends Vote {
   readonly by: readonly NodeId[];
 }
 

@@ -3,15 +3,15 @@ import { assertNever } from '../../../base/assert.ts';
 import type { Address, Micros, Slot } from '../../../base/units.ts';
 import { NO_BALLOT, sameBallot, type Ballot } from '../../common/ballot.ts';
 import { nodeBit } from '../../common/members.ts';
-import { activeConfigurations, isQuorum } from './configuration.ts';
-import type { Effect } from './effects.ts';
+import { type Effect, ignore } from './effects.ts';
 import { isPhase1Complete, sendHeartbeat } from './leader.ts';
 import { highestChosenSlot } from './learner.ts';
 import { leaderLeaseExpiry, followerLeaseExpiry, subtractClockDrift } from './leases.ts';
 import type { ReadMode, ClientRequest } from '../../common/client-messages.ts';
 import type { LeaseGrant, LeaseRequest } from './messages.ts';
 import type { FollowerRead, LeaderRead, LeaderState, PaxosNode } from './node.ts';
-import { sendRedirect } from './replies.ts';
+import { sendRedirect, type PendingRequest, sendReply } from '../../common/replies.ts';
+import { isQuorumOfAll } from './configuration.ts';
 
 /** Maximum pending reads per node. Further reads are redirected. */
 const MAX_PENDING_READS = 1000;
@@ -56,7 +56,7 @@ function confirmReads(node: PaxosNode, l: LeaderState, out: Effect[]): void {
     if (read.confirmed) continue;
     let bits = nodeBit(node.id);
     for (const [n, ack] of l.acks) if (ack.round >= read.round) bits |= nodeBit(n);
-    if (!activeConfigurations(node).every((c) => isQuorum(node, c, bits, 'phase2'))) continue;
+    if (!isQuorumOfAll(node, bits, 'phase2')) continue;
     read.confirmed = true;
     const { session, sequence, mode, index } = read;
     out.push({ kind: 'read', session, sequence, mode, stage: 'confirmed', by: 'quorum', ballot: l.ballot, index, behind: 0 });
@@ -127,35 +127,24 @@ function lastVoteIn(node: PaxosNode, ballot: Ballot): Slot {
 }
 
 // Replies to a read, including how far the node lags behind the slots that it knows of (Q5).
-function serveRead(node: PaxosNode, r: Omit<FollowerRead, 'index'>, mode: ReadMode, out: Effect[]): void {
+function serveRead(node: PaxosNode, r: PendingRequest, mode: ReadMode, out: Effect[]): void {
   const { client, session, sequence, operation } = r;
   const behind = Math.max(0, (node.behind?.upTo ?? 0) - node.appliedIndex, node.log.last() - node.appliedIndex);
   const result = node.machine.peek(operation);
   out.push({ kind: 'read', session, sequence, mode, stage: 'answered', index: node.appliedIndex, behind });
-  out.push({
-    kind: 'send',
-    to: client,
-    message: { type: 'Reply', session, sequence, result, appliedIndex: node.appliedIndex, mode, behind },
-  });
+  sendReply(node, client, { session, sequence, result }, out, mode, behind);
 }
 
 /** Q4: the leader grants or denies a follower's lease request. */
 export function onLeaseRequest(node: PaxosNode, from: Address, m: LeaseRequest, now: Micros, out: Effect[]): void {
   const l = node.leadership;
-  if (l === null || !sameBallot(l.ballot, m.ballot)) {
-    out.push({ kind: 'ignore', what: 'LeaseRequest', why: 'not-leading' });
-    return;
-  }
+  if (l === null || !sameBallot(l.ballot, m.ballot)) return ignore('LeaseRequest', 'not-leading', out);
   const until = isPhase1Complete(node, l) ? followerLeaseExpiry(node, l, from, now) : 0;
   if (until > 0) node.holders.set(from, until);
   out.push({ kind: 'lease', what: until > 0 ? 'granted' : 'refused', whose: 'follower', node: from, until });
   const upTo = node.settings.broken.has('lease-below-gap') ? node.commitIndex : highestChosenSlot(node);
   const lastsMicros = until > 0 ? node.settings.followerLeaseMicros : 0;
-  out.push({
-    kind: 'send',
-    to: from,
-    message: { type: 'LeaseGrant', ballot: l.ballot, sentAt: m.sentAt, lastsMicros, upTo },
-  });
+  out.push({ kind: 'send', to: from, message: { type: 'LeaseGrant', ballot: l.ballot, sentAt: m.sentAt, lastsMicros, upTo } });
 }
 
 /** Q4: measures the lease from the request's send time. If the lease is denied, waiting reads are redirected to the leader. */
@@ -163,10 +152,7 @@ export function onLeaseGrant(node: PaxosNode, from: Address, m: LeaseGrant, now:
   const current = node.leader === from && sameBallot(node.leaderBallot, m.ballot);
   if (current && m.lastsMicros === 0) return redirectReads(node, out);
   const until = m.sentAt + subtractClockDrift(node, m.lastsMicros);
-  if (!current || until <= Math.max(now, node.followerLease.until)) {
-    out.push({ kind: 'ignore', what: 'LeaseGrant', why: 'stale' });
-    return;
-  }
+  if (!current || until <= Math.max(now, node.followerLease.until)) return ignore('LeaseGrant', 'stale', out);
   node.followerLease = { until, upTo: m.upTo, ballot: m.ballot };
   out.push({ kind: 'lease', what: 'held', whose: 'follower', node: node.id, until });
   admitFollowerReads(node, now, out);

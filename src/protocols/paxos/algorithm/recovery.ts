@@ -86,17 +86,12 @@ export const beginDiskReplay = (): DiskReplayState => ({
 function replay(records: Iterable<DiskRecord>): DiskReplayState {
   const recovered = beginDiskReplay();
   for (const r of records) replayRecord(recovered, r);
-  endDiskReplay(recovered);
-  return recovered;
-}
-
-/** Finishes a replay: discards the slots that the checkpoint covers and marks the chosen prefix. */
-function endDiskReplay(recovered: DiskReplayState): void {
   if (recovered.checkpoint !== null) {
     recovered.log.truncate(recovered.checkpoint.index);
     recovered.commitIndex = Math.max(recovered.commitIndex, recovered.checkpoint.index);
   }
   markChosenPrefix(recovered.log, recovered.commitIndex);
+  return recovered;
 }
 
 export function replayRecord(recovered: DiskReplayState, r: DiskRecord): void {

@@ -2,14 +2,15 @@
 import type { Address, Micros } from '../../../base/units.ts';
 import { startElection } from './election.ts';
 import { isMember } from './configuration.ts';
-import type { Effect } from './effects.ts';
+import type { Effect, NoteOfKind } from './effects.ts';
 import type { Command } from '../../common/entry.ts';
 import { mayPropose, propose } from './leader.ts';
 import type { ClientRequest } from '../../common/client-messages.ts';
-import type { LeaderState, PaxosNode, WaitingRequest } from './node.ts';
+import type { LeaderState, PaxosNode } from './node.ts';
 import { isWitness } from '../../common/quorums.ts';
 import { onRead } from './reads.ts';
-import { sendRedirect, sendReply } from './replies.ts';
+import { sendRedirect, sendReply, type PendingRequest, replyIfDuplicate } from '../../common/replies.ts';
+import { fixedTimer } from '../../common/effects.ts';
 
 /** Maximum queued requests per node. Further requests are redirected. */
 const MAX_QUEUED_REQUESTS = 1000;
@@ -17,7 +18,7 @@ const MAX_QUEUED_REQUESTS = 1000;
 export function onRequest(node: PaxosNode, client: Address, m: ClientRequest, now: Micros, out: Effect[]): void {
   if (isWitness(node.settings, node.id)) return sendRedirect(node, client, m, out); // W1: a witness serves no requests.
   if (m.operation.op === 'get' && bypassesLog(node, m)) return onRead(node, client, m, now, out);
-  if (replyIfDuplicate(node, client, m, out)) return;
+  if (!node.settings.broken.has('no-dedup') && replyIfDuplicate(node, client, m, out)) return;
   const { session, sequence, operation } = m;
   if (node.role === 'follower' && !startsPhase1(node)) return sendRedirect(node, client, m, out);
   if (node.queue.length >= MAX_QUEUED_REQUESTS) return sendRedirect(node, client, m, out);
@@ -41,7 +42,7 @@ export function reportIfQueued(node: PaxosNode, { session, sequence }: ClientReq
 const bypassesLog = (node: PaxosNode, m: ClientRequest): boolean =>
   m.mode === 'stale' || (m.mode !== 'log' && node.settings.election !== 'basic' && !(node.role === 'follower' && startsPhase1(node)));
 
-function queueReason(node: PaxosNode): Extract<Effect, { kind: 'queue' }>['why'] {
+function queueReason(node: PaxosNode): NoteOfKind<'queue'>['why'] {
   const l = node.leadership;
   if (l === null) return 'no-leader';
   if (l.nextSlot <= l.recoverTo || node.commitIndex < l.chosenUpTo) return 'learning';
@@ -61,15 +62,6 @@ function startsPhase1(node: PaxosNode): boolean {
 // timeout handles the queue later.
 const delaysElection = (node: PaxosNode): boolean =>
   node.attempts > 0 || node.preVote !== null || (node.expecting && node.settings.election === 'lazy');
-
-// S2: answers a duplicate request from the session table. Returns whether it was a duplicate.
-function replyIfDuplicate(node: PaxosNode, client: Address, m: ClientRequest, out: Effect[]): boolean {
-  const last = node.machine.session(m.session);
-  if (last === undefined || m.sequence > last.sequence || node.settings.broken.has('no-dedup')) return false;
-  out.push({ kind: 'known', session: m.session, sequence: m.sequence, why: 'answered' });
-  if (m.sequence === last.sequence) sendReply(client, { ...m, result: last.result }, node.appliedIndex, out);
-  return true;
-}
 
 const isInFlight = (node: PaxosNode, m: ClientRequest): boolean =>
   node.leadership?.inFlight.get(m.session) === m.sequence || node.queue.some((q) => q.session === m.session && q.sequence === m.sequence);
@@ -106,7 +98,7 @@ function waitsForBatch(node: PaxosNode, l: LeaderState, out: Effect[]): boolean 
     l.batchWaits = false;
     return false;
   }
-  if (!l.batchWaits) out.push({ kind: 'timer', timer: 'batch', min: batchMicros, max: batchMicros });
+  if (!l.batchWaits) out.push(fixedTimer('batch', batchMicros));
   l.batchWaits = true;
   return true;
 }
@@ -118,6 +110,6 @@ export function onBatchTimer(node: PaxosNode): void {
 }
 
 // Implements `reply-early`, which violates D5: the client gets a reply before any other node has voted.
-function replyEarly(node: PaxosNode, q: WaitingRequest, out: Effect[]): void {
-  sendReply(q.client, { ...q, result: node.machine.peek(q.operation) }, node.appliedIndex, out);
+function replyEarly(node: PaxosNode, q: PendingRequest, out: Effect[]): void {
+  sendReply(node, q.client, { ...q, result: node.machine.peek(q.operation) }, out);
 }

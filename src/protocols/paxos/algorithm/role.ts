@@ -1,7 +1,7 @@
 // Role transitions, leader tracking and election timers (E1, E2, L7).
 import type { Micros, NodeId, Slot } from '../../../base/units.ts';
 import { compareBallots, NO_BALLOT, sameBallot, type Ballot } from '../../common/ballot.ts';
-import type { Effect } from './effects.ts';
+import type { Effect, NoteOfKind } from './effects.ts';
 import { sameEntry, type Entry } from '../../common/entry.ts';
 import type { PaxosNode } from './node.ts';
 import { redirectQueue } from './replies.ts';
@@ -60,7 +60,7 @@ export function becomeFollower(node: PaxosNode, out: Effect[]): void {
  * L7, E6: ends a leadership or candidacy. A candidate backs off (E2). A leader redirects queued requests and leaves proposed requests
  * unanswered.
  */
-export function stepDown(node: PaxosNode, seen: Ballot, why: Extract<Effect, { kind: 'step-down' }>['why'], out: Effect[]): void {
+export function stepDown(node: PaxosNode, seen: Ballot, why: NoteOfKind<'step-down'>['why'], out: Effect[]): void {
   const was = node.role === 'leader' ? 'leader' : 'candidate';
   out.push({ kind: 'step-down', ballot: node.ballot, seen, was, why });
   becomeFollower(node, out);

@@ -1,4 +1,3 @@
-// Cluster and timing settings. All nodes share one object, which is replaced when a setting changes.
 import type { Micros } from '../../../base/units.ts';
 import type { QuorumSettings } from '../../common/quorums.ts';
 import type { PaxosSwitchName } from './switches.ts';

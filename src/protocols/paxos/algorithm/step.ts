@@ -16,7 +16,7 @@ import {
   onCheckpointTimer,
   onTruncate,
 } from './checkpoint.ts';
-import type { Effect, NodeInput, TimerName } from './effects.ts';
+import { type Effect, type NodeInput, type TimerName, ignore } from './effects.ts';
 import { onCampaignRequest, onElectionTimeout, onPreVote, onPreVoteReply } from './election.ts';
 import { onAccepted, onHeartbeatAck, onHeartbeatTimer, onLearnTimeout, onLeaseTimer, resendAccepts } from './leader.ts';
 import { advanceCommitIndex, onCatchUpReply, onCatchUpRequest, onCatchUpTimer, onInstallCheckpoint } from './learner.ts';
@@ -29,12 +29,13 @@ import { onLeaseGrant, onLeaseRequest } from './reads.ts';
 import { reportIfQueued, onBatchTimer, onRequest } from './requests.ts';
 import { resetElectionTimer } from './role.ts';
 import { recordProbeReply, onTakeOver, onTransfer, probeIfPreferred, transferToPreferred } from './transfer.ts';
+import { fixedTimer } from '../../common/effects.ts';
 
 /** Handles one input and returns the effects in execution order. `now` is the node's local time. */
 export function step(node: PaxosNode, input: NodeInput, now: Micros): Effect[] {
   const out: Effect[] = [];
   if (node.damage !== null && input.kind !== 'start') {
-    if (input.kind === 'message') out.push({ kind: 'ignore', what: input.message.type, why: 'damaged' });
+    if (input.kind === 'message') ignore(input.message.type, 'damaged', out);
     return out;
   }
   handle(node, input, now, out);
@@ -181,8 +182,7 @@ function onTimer(node: PaxosNode, timer: TimerName, now: Micros, out: Effect[]):
 // L6: resends unanswered messages.
 function onResendTimer(node: PaxosNode, now: Micros, out: Effect[]): void {
   if (node.role === 'follower') return;
-  const { resendMicros } = node.settings;
-  out.push({ kind: 'timer', timer: 'resend', min: resendMicros, max: resendMicros });
+  out.push(fixedTimer('resend', node.settings.resendMicros));
   if (node.role === 'candidate') return resendPrepare(node, out);
   retryMissingPromises(node, out);
   resendAccepts(node, now, out);

@@ -7,14 +7,15 @@ import { compareBallots, NO_BALLOT } from '../../common/ballot.ts';
 import { startCampaign } from './candidate.ts';
 import { nodeBit } from '../../common/members.ts';
 import { activeConfigurations, isQuorumOfAll, mayLead } from './configuration.ts';
-import type { Effect, TransferRejectionReason } from './effects.ts';
+import { type Effect, type TransferRejectionReason, ignore } from './effects.ts';
 import { isPhase1Complete, sendHeartbeat } from './leader.ts';
 import { learnCommitIndex } from './learner.ts';
 import { releaseLease } from './leases.ts';
 import type { TakeOver } from './messages.ts';
 import type { LeaderState, PaxosNode, LeadershipTransfer } from './node.ts';
 import { isWitness } from '../../common/quorums.ts';
-import { sendRedirect, redirectQueue } from './replies.ts';
+import { sendRedirect } from '../../common/replies.ts';
+import { redirectQueue } from './replies.ts';
 import { becomeFollower, resetElectionTimer } from './role.ts';
 
 /** H1: handles an operator's transfer request. */
@@ -90,10 +91,7 @@ function resign(node: PaxosNode, l: LeaderState, to: NodeId, out: Effect[]): voi
 /** H2: the successor starts an election without a pre-vote, unless it has seen a higher ballot. */
 export function onTakeOver(node: PaxosNode, from: Address, m: TakeOver, now: Micros, out: Effect[]): void {
   const late = compareBallots(m.ballot, node.promised) < 0 || compareBallots(m.ballot, node.leaderBallot) < 0;
-  if (late || node.role !== 'follower' || !mayLead(node)) {
-    out.push({ kind: 'ignore', what: 'TakeOver', why: 'stale' });
-    return;
-  }
+  if (late || node.role !== 'follower' || !mayLead(node)) return ignore('TakeOver', 'stale', out);
   trackHighestRound(node, m.ballot);
   learnCommitIndex(node, m.commitIndex, m.ballot, from, out);
   releaseLease(node, m.ballot);

@@ -4,11 +4,11 @@ import { ChunkedArray } from '../../../base/chunked-array.ts';
 import { formatDigest } from '../../../base/digest.ts';
 import type { NodeId, SessionId, Slot } from '../../../base/units.ts';
 import type { AppliedResult } from '../../common/effects.ts';
-import type { NodeNote } from '../algorithm/effects.ts';
 import type { ChoiceTracker } from './choice-tracker.ts';
 import type { ReadChecker } from '../../../core/checks/read-checker.ts';
 import { formatCommandId, formatEntry, type OperationResult, sameEntry } from '../../common/entry.ts';
 import { makeFinding, formatOperationResult, type InvariantFinding, type CheckCounts } from '../../../core/checks/findings.ts';
+import type { NoteOfKind } from '../algorithm/effects.ts';
 
 /** The result reported by the first node to apply a slot. Immutable. */
 interface FirstApplyReport {
@@ -71,7 +71,7 @@ export class ApplyChecker {
   /** I6, I8, I7: checks a node's report that it applied a slot. */
   onApply(
     node: NodeId,
-    note: NodeNote & { readonly kind: 'apply' },
+    note: NoteOfKind<'apply'>,
     choices: ChoiceTracker,
     reads: ReadChecker,
     tried: CheckCounts,
@@ -100,12 +100,7 @@ export class ApplyChecker {
     return copy;
   }
 
-  private checkOrder(
-    node: NodeId,
-    note: NodeNote & { readonly kind: 'apply' },
-    choices: ChoiceTracker,
-    tried: CheckCounts,
-  ): InvariantFinding | null {
+  private checkOrder(node: NodeId, note: NoteOfKind<'apply'>, choices: ChoiceTracker, tried: CheckCounts): InvariantFinding | null {
     tried.I6!++;
     const { slot, entry } = note;
     const before = this.upTo[node] ?? 0;
@@ -133,7 +128,7 @@ export class ApplyChecker {
     );
   }
 
-  private checkSlotResult(node: NodeId, note: NodeNote & { readonly kind: 'apply' }, tried: CheckCounts): InvariantFinding | null {
+  private checkSlotResult(node: NodeId, note: NoteOfKind<'apply'>, tried: CheckCounts): InvariantFinding | null {
     const { slot, digest, results } = note;
     const first = this.announced.get(slot);
     if (first === undefined) {

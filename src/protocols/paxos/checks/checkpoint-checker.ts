@@ -2,11 +2,11 @@
 // (the digest matches the state at the checkpoint's index).
 import type { NodeId, Slot } from '../../../base/units.ts';
 import { formatDigest } from '../../../base/digest.ts';
-import type { NodeNote } from '../algorithm/effects.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { ChoiceTracker } from './choice-tracker.ts';
 import { makeFinding, type InvariantFinding, type CheckCounts } from '../../../core/checks/findings.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
+import type { NoteOfKind } from '../algorithm/effects.ts';
 
 /** Returns the index of the newest readable checkpoint in the first `rows` rows of the node's disk, or 0 if there is none. */
 export function checkpointIndexOnDisk(n: SimNode<MultiPaxos>, rows: number): Slot {
@@ -28,7 +28,7 @@ export class CheckpointChecker {
   /** I12, I7: checks a written or installed checkpoint. `expectedDigest` is undefined if unknown. */
   onCheckpoint(
     node: NodeId,
-    note: Extract<NodeNote, { kind: 'checkpoint' | 'install' }>,
+    note: NoteOfKind<'checkpoint' | 'install'>,
     choices: ChoiceTracker,
     expectedDigest: number | undefined,
     tried: CheckCounts,

@@ -2,7 +2,7 @@
 // chosen). It observes Accept messages, vote records and Accepted messages, never a node's internal state.
 import { ChunkedArray } from '../../../base/chunked-array.ts';
 import type { EventNumber, NodeId, Slot } from '../../../base/units.ts';
-import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../common/ballot.ts';
+import { compareBallots, formatBallot, sameBallot, type Ballot, type Vote } from '../../common/ballot.ts';
 import { formatEntry, sameEntry, type Entry } from '../../common/entry.ts';
 import type { MembershipTracker } from './membership-tracker.ts';
 import {
@@ -15,19 +15,18 @@ import {
 } from '../../../core/checks/findings.ts';
 
 /** A slot's chosen entry, set by the first quorum of votes in one ballot. Immutable. */
-export interface ChosenEntry {
-  readonly ballot: Ballot;
-  readonly entry: Entry;
+export interface ChosenEntry extends Vote {
   readonly event: EventNumber;
   readonly voters: number;
 }
 
-/** One ballot's proposal in one slot, with a bitmask of its voters. Mutated only by `ChoiceTracker`. */
-interface Tally {
-  readonly ballot: Ballot;
-  readonly entry: Entry;
+interface Proposal extends Vote {
   readonly by: NodeId;
   readonly event: EventNumber;
+}
+
+/** One ballot's proposal in one slot, with a bitmask of its voters. Mutated only by `ChoiceTracker`. */
+interface Tally extends Proposal {
   voters: number;
 }
 
@@ -97,7 +96,7 @@ export class ChoiceTracker {
       if (order >= 0 && sameEntry(c.entry, entry)) return null;
       if (order === 0) return twoEntriesFinding(slot, { ...c, by: c.ballot.node }, by, entry, event);
       const conflict = this.recordProposal(by, ballot, slot, entry, event); // I1 may still need to count this proposal's votes.
-      return order > 0 ? conflictingProposalFinding(slot, c, by, ballot, entry, event) : conflict;
+      return order > 0 ? conflictingProposalFinding(slot, c, { by, ballot, entry, event }) : conflict;
     }
     return this.recordProposal(by, ballot, slot, entry, event);
   }
@@ -126,16 +125,9 @@ export class ChoiceTracker {
   /** Describes the votes cast in a slot so far. */
   describeVotes(slot: Slot): string {
     const c = this.chosen.get(slot);
-    if (c !== undefined)
-      return `${formatNodesOrNobody(nodesInBitmask(c.voters))} voted for ${formatEntry(c.entry)} in ballot ${formatBallot(c.ballot)}`;
+    if (c !== undefined) return formatVotes(c);
     const voted = (this.open.get(slot) ?? []).filter((t) => t.voters !== 0);
-    if (voted.length === 0) return 'nobody has voted in it';
-    return voted
-      .map(
-        (t) =>
-          `only ${formatNodesOrNobody(nodesInBitmask(t.voters))} voted for ${formatEntry(t.entry)} in ballot ${formatBallot(t.ballot)}`,
-      )
-      .join('; ');
+    return voted.length === 0 ? 'nobody has voted in it' : voted.map((t) => `only ${formatVotes(t)}`).join('; ');
   }
 
   clone(): ChoiceTracker {
@@ -177,11 +169,14 @@ export class ChoiceTracker {
     for (const other of tallies) {
       tried.I5!++;
       if (compareBallots(other.ballot, t.ballot) > 0 && !sameEntry(other.entry, t.entry))
-        return conflictingProposalFinding(slot, choice, other.by, other.ballot, other.entry, other.event);
+        return conflictingProposalFinding(slot, choice, other);
     }
     return choice;
   }
 }
+
+const formatVotes = ({ voters, entry, ballot }: ChosenEntry): string =>
+  `${formatNodesOrNobody(nodesInBitmask(voters))} voted for ${formatEntry(entry)} in ballot ${formatBallot(ballot)}`;
 
 const chosenFact = (slot: Slot, c: ChosenEntry): string =>
   `${formatEventPrefix(c.event)} ${formatEntry(c.entry)} was chosen in slot ${slot}: ${formatNodesOrNobody(nodesInBitmask(c.voters))} had voted for it in ballot ${formatBallot(c.ballot)}.`;
@@ -197,13 +192,7 @@ function twoChosenFinding(slot: Slot, c: ChosenEntry, t: Tally, event: EventNumb
   );
 }
 
-function twoEntriesFinding(
-  slot: Slot,
-  known: { readonly ballot: Ballot; readonly entry: Entry; readonly by: NodeId; readonly event: EventNumber },
-  by: NodeId,
-  entry: Entry,
-  event: EventNumber,
-): InvariantFinding {
+function twoEntriesFinding(slot: Slot, known: Proposal, by: NodeId, entry: Entry, event: EventNumber): InvariantFinding {
   return makeFinding(
     'I2',
     [known.by, by],
@@ -214,14 +203,7 @@ function twoEntriesFinding(
   );
 }
 
-function conflictingProposalFinding(
-  slot: Slot,
-  c: ChosenEntry,
-  by: NodeId,
-  ballot: Ballot,
-  entry: Entry,
-  event: EventNumber,
-): InvariantFinding {
+function conflictingProposalFinding(slot: Slot, c: ChosenEntry, { by, ballot, entry, event }: Proposal): InvariantFinding {
   return makeFinding(
     'I5',
     [by, ...nodesInBitmask(c.voters)],

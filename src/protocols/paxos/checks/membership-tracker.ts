@@ -2,16 +2,11 @@
 import type { NodeId, Slot } from '../../../base/units.ts';
 import type { Entry } from '../../common/entry.ts';
 import { quorumSize, type QuorumPhase, type QuorumSettings } from '../../common/quorums.ts';
-
-interface Membership {
-  readonly slot: Slot;
-  readonly from: Slot;
-  readonly members: readonly NodeId[];
-}
+import type { Configuration } from '../../common/members.ts';
 
 /** Mutable; copy with `clone()`. */
 export class MembershipTracker {
-  private list: readonly Membership[];
+  private list: readonly Configuration[];
   private readonly sizes: QuorumSettings;
 
   constructor(members: readonly NodeId[], sizes: QuorumSettings) {
@@ -21,11 +16,10 @@ export class MembershipTracker {
 
   /** Records a chosen configuration. Configurations may be chosen out of slot order. */
   onChosen(slot: Slot, entry: Extract<Entry, { type: 'configuration' }>): void {
-    if (this.list.some((m) => m.slot === slot)) return;
-    this.list = [...this.list, { slot, from: slot + entry.after, members: entry.members }].sort((a, b) => a.slot - b.slot);
+    this.assume(slot, slot + entry.after, entry.members);
   }
 
-  /** Records a configuration from a checkpoint on the initial disks. */
+  /** Records a configuration that takes effect at `from`, such as one in a checkpoint on the initial disks. */
   assume(slot: Slot, from: Slot, members: readonly NodeId[]): void {
     if (this.list.some((m) => m.slot === slot)) return;
     this.list = [...this.list, { slot, from, members }].sort((a, b) => a.slot - b.slot);

@@ -1,7 +1,7 @@
 // Invariants I1–I13, always enabled and independent of the protocol code. They observe sent messages, writes, crashes, applied entries,
 // replies and disks, but never a node's internal state. Each event costs amortized O(1). The checks are cloned at keyframes.
 import type { EventNumber, NodeId, Slot } from '../../../base/units.ts';
-import type { NodeNote } from '../algorithm/effects.ts';
+import type { NodeNote, NoteOfKind } from '../algorithm/effects.ts';
 import type { Message } from '../algorithm/messages.ts';
 import type { EventRecord, Flight, Violation } from '../../../core/sim/events.ts';
 import { isConfiguredWitness, quorumSettings } from '../../../core/sim/quorums.ts';
@@ -18,6 +18,8 @@ import { ReadChecker } from '../../../core/checks/read-checker.ts';
 import { emptyCheckCounts } from './titles.ts';
 import { makeFinding, formatNodesOrNobody, type InvariantFinding, type CheckCounts } from '../../../core/checks/findings.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
+import type { Ballot } from '../../common/ballot.ts';
+import { nodeBitmask } from '../../common/members.ts';
 
 /** Note kinds that at least one check uses. */
 const CHECKED_NOTE_KINDS: ReadonlySet<NodeNote['kind']> = new Set([
@@ -177,14 +179,14 @@ export class PaxosChecks {
     }
   }
 
-  private onCheckpoint(node: NodeId, note: Extract<NodeNote, { kind: 'checkpoint' | 'install' }>, world: World<MultiPaxos>): void {
+  private onCheckpoint(node: NodeId, note: NoteOfKind<'checkpoint' | 'install'>, world: World<MultiPaxos>): void {
     const digest = isConfiguredWitness(world.config, node) ? undefined : this.applied.digestAt(note.index); // W2: a witness stores no state.
     this.report(this.checkpoints.onCheckpoint(node, note, this.choices, digest, this.counts));
   }
 
   // Ignores a leader elected by an obsolete configuration, because it cannot propose in any slot.
-  private onLead(ballot: ChosenEntry['ballot'], quorum: readonly NodeId[], event: EventNumber): void {
-    const bits = quorum.reduce((b, n) => b | (1 << n), 0);
+  private onLead(ballot: Ballot, quorum: readonly NodeId[], event: EventNumber): void {
+    const bits = nodeBitmask(quorum);
     if (this.choices.memberships().isQuorum(this.choices.chosenPrefix() + 1, bits, 'phase1')) this.reads.onLead(ballot, event);
   }
 
@@ -237,7 +239,7 @@ export class PaxosChecks {
     }
   }
 
-  private onVote(node: NodeId, ballot: ChosenEntry['ballot'], slot: Slot, event: EventNumber): InvariantFinding | null {
+  private onVote(node: NodeId, ballot: Ballot, slot: Slot, event: EventNumber): InvariantFinding | null {
     const outcome = this.choices.onVote(node, ballot, slot, event, this.counts);
     if (outcome === null || 'invariant' in outcome) return outcome;
     this.answers.onChosen(outcome.entry, slot);

@@ -14,12 +14,14 @@ import {
 } from '../../../core/checks/findings.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
+type Commitment = 'promise' | 'vote';
+
 /** The promises and votes that one node has sent. Mutable; copied by `clone`. */
 interface NodeCommitments {
   /** The highest ballot in a sent promise or vote, and the event that sent it. */
   ballot: Ballot;
   event: EventNumber;
-  what: 'promise' | 'vote';
+  what: Commitment;
   /** For each slot, the encoded highest ballot in a sent Accepted. */
   votes: ChunkedArray<number>;
   /** The highest own ballot that the node has used, with the `life` and event in which it did so. */
@@ -113,7 +115,7 @@ export class PromiseChecker {
   }
 
   /** Seeds a promised or used ballot from a row of the initial disks. */
-  seed(node: NodeId, ballot: Ballot, what: 'promise' | 'vote'): void {
+  seed(node: NodeId, ballot: Ballot, what: Commitment): void {
     const w = this.words[node]!;
     if (compareBallots(ballot, w.ballot) > 0) Object.assign(w, { ballot, what });
     if (ballot.node === node && compareBallots(ballot, w.used) > 0) Object.assign(w, { used: ballot, usedIn: 0 });
@@ -139,7 +141,7 @@ export class PromiseChecker {
   private checkCommitment(
     node: NodeId,
     ballot: Ballot,
-    what: 'promise' | 'vote',
+    what: Commitment,
     slot: Slot,
     event: EventNumber,
     tried: CheckCounts,
@@ -188,7 +190,7 @@ const sentFact = (node: NodeId, w: NodeCommitments): string =>
 function brokenPromiseFinding(
   node: NodeId,
   ballot: Ballot,
-  what: 'promise' | 'vote',
+  what: Commitment,
   slot: Slot,
   event: EventNumber,
   w: NodeCommitments,
@@ -205,13 +207,7 @@ function brokenPromiseFinding(
   );
 }
 
-function lostDiskFinding(
-  node: NodeId,
-  ballot: Ballot,
-  what: 'promise' | 'vote',
-  event: EventNumber,
-  harmedAt: EventNumber,
-): InvariantFinding {
+function lostDiskFinding(node: NodeId, ballot: Ballot, what: Commitment, event: EventNumber, harmedAt: EventNumber): InvariantFinding {
   return makeFinding(
     'I4',
     [node],

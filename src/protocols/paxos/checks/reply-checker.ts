@@ -18,6 +18,7 @@ import {
   type CheckCounts,
 } from '../../../core/checks/findings.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
+import { nodeBitmask } from '../../common/members.ts';
 
 /** A session's last chosen command. Immutable. */
 interface ChosenCommand {
@@ -26,9 +27,7 @@ interface ChosenCommand {
 }
 
 /** A session's last reply. Immutable. */
-interface SentReply {
-  readonly sequence: number;
-  readonly slot: Slot;
+interface SentReply extends ChosenCommand {
   readonly event: EventNumber;
 }
 
@@ -79,14 +78,9 @@ export class ReplyChecker {
       // If the crashed disk still has the vote, nothing was lost, because the other disks are unchanged.
       if (c === undefined || c.event < 0 || holds(crashed, answer.slot, encodeBallot(c.ballot))) continue;
       const holders = nodes.filter((n) => holds(n, answer.slot, encodeBallot(c.ballot)));
-      if (
-        choices.memberships().isQuorum(
-          answer.slot,
-          holders.reduce((bits, n) => bits | (1 << n.id), 0),
-        ) ||
-        isCovered(holders, disks, answer.slot)
-      )
-        continue;
+      // A checkpoint that covers the slot proves it chosen to any node that installs it. Members that joined later have no votes there.
+      const isCovered = holders.some((n) => disks.get(n.id)!.covered >= answer.slot);
+      if (isCovered || choices.memberships().isQuorum(answer.slot, nodeBitmask(holders.map((n) => n.id)))) continue;
       const name = formatCommandId(session, answer.sequence);
       const summary = `${name} was answered, and is not chosen any more.`;
       const first = `${formatEventPrefix(answer.event)} ${name} was answered: slot ${answer.slot} was chosen in ballot ${formatBallot(c.ballot)}, for ${formatEntry(c.entry)}.`;
@@ -109,13 +103,6 @@ export class ReplyChecker {
     return copy;
   }
 }
-
-// A checkpoint that covers the slot proves it chosen to any node that installs it. Members that joined later have no votes there.
-const isCovered = (
-  nodes: readonly SimNode<MultiPaxos>[],
-  disks: ReadonlyMap<NodeId, ReturnType<typeof summarizeDisk>>,
-  slot: Slot,
-): boolean => nodes.some((n) => (disks.get(n.id)?.covered ?? 0) >= slot);
 
 const sameResult = (a: OperationResult, b: OperationResult): boolean =>
   a === b || (a.version === b.version && a.value === b.value && a.ok === b.ok);

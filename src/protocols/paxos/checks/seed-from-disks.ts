@@ -18,6 +18,10 @@ import { emptyCheckCounts } from './titles.ts';
 import type { InvariantFinding } from '../../../core/checks/findings.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
+function* intactRecords({ rows }: SimNode<MultiPaxos>['disk']): Generator<MultiPaxos['record']> {
+  for (let i = 0; i < rows.length; i++) if (rows.get(i)!.flaw === undefined) yield rows.get(i)!.record;
+}
+
 /** Event number for anything that happened before the run. */
 const BEFORE_RUN = -1;
 
@@ -43,22 +47,15 @@ export function seedChecksFromDisks(
 const checkpointsOf = (nodes: readonly SimNode<MultiPaxos>[]): Checkpoint[] =>
   nodes.flatMap(checkpointsOn).sort((a, b) => a.index - b.index);
 
-function checkpointsOn(n: SimNode<MultiPaxos>): Checkpoint[] {
-  const found: Checkpoint[] = [];
-  for (let i = 0; i < n.disk.rows.length; i++) {
-    const { record, flaw } = n.disk.rows.get(i)!;
-    if (flaw === undefined && record.type === 'checkpoint') found.push(record.checkpoint);
-  }
-  return found;
-}
+const checkpointsOn = (n: SimNode<MultiPaxos>): Checkpoint[] =>
+  [...intactRecords(n.disk)].flatMap((r) => (r.type === 'checkpoint' ? [r.checkpoint] : []));
 
 // Every slot under the newest checkpoint is chosen. If a log still has such a slot, the highest-ballot vote holds the chosen entry.
 function seedCovered(nodes: readonly SimNode<MultiPaxos>[], index: Slot, choices: ChoiceTracker): void {
   const best = new Map<Slot, ChosenEntry>();
   for (const n of nodes)
-    for (let i = 0; i < n.disk.rows.length; i++) {
-      const { record, flaw } = n.disk.rows.get(i)!;
-      if (flaw !== undefined || record.type !== 'vote' || record.slot > index) continue;
+    for (const record of intactRecords(n.disk)) {
+      if (record.type !== 'vote' || record.slot > index) continue;
       const known = best.get(record.slot);
       if (known === undefined || compareBallots(record.ballot, known.ballot) > 0)
         best.set(record.slot, { ballot: record.ballot, entry: record.entry, event: BEFORE_RUN, voters: 1 << n.id });
@@ -105,9 +102,8 @@ function replay(
 function seedVotes(n: SimNode<MultiPaxos>, choices: ChoiceTracker, promises: PromiseChecker): readonly InvariantFinding[] {
   const tried = emptyCheckCounts();
   const findings: InvariantFinding[] = [];
-  for (let i = 0; i < n.disk.rows.length; i++) {
-    const { record, flaw } = n.disk.rows.get(i)!;
-    if (flaw !== undefined || record.type === 'identity' || record.type === 'learned') continue;
+  for (const record of intactRecords(n.disk)) {
+    if (record.type === 'identity' || record.type === 'learned') continue;
     promises.seed(n.id, record.ballot, record.type === 'vote' ? 'vote' : 'promise');
     if (record.type !== 'vote') continue;
     const proposed = choices.onProposal(n.id, record.ballot, record.slot, record.entry, BEFORE_RUN, tried);
@@ -122,9 +118,8 @@ function seedVotes(n: SimNode<MultiPaxos>, choices: ChoiceTracker, promises: Pro
 function seedChosenMarks(n: SimNode<MultiPaxos>, choices: ChoiceTracker): void {
   const entries = new Map<Slot, { entry: Entry; learned: boolean; ballot: { round: number; node: number } }>();
   let upTo = 0;
-  for (let i = 0; i < n.disk.rows.length; i++) {
-    const { record, flaw } = n.disk.rows.get(i)!;
-    if (flaw !== undefined || record.type === 'identity') continue;
+  for (const record of intactRecords(n.disk)) {
+    if (record.type === 'identity') continue;
     upTo = Math.max(upTo, record.commitIndex);
     if (record.type === 'learned') entries.set(record.slot, { entry: record.entry, learned: true, ballot: { round: 0, node: 0 } });
     else if (record.type === 'vote' && entries.get(record.slot)?.learned !== true)

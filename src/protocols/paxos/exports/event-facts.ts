@@ -3,7 +3,7 @@
 import { formatDigest } from '../../../base/digest.ts';
 import { isClient, formatAddress, type Address, type NodeId } from '../../../base/units.ts';
 import { formatBallot } from '../../common/ballot.ts';
-import type { NodeNote } from '../algorithm/effects.ts';
+import type { NodeNote, NoteOfKind } from '../algorithm/effects.ts';
 import type { EventRecord, WorldNote } from '../../../core/sim/events.ts';
 import type { DiskRow, WorldInput } from '../../../core/sim/inputs.ts';
 import type { World } from '../../../core/sim/world.ts';
@@ -143,7 +143,7 @@ function noteFact(n: NodeNote, by: NodeId, record: EventRecord<MultiPaxos>, worl
   }
 }
 
-function restartFact(n: Extract<NodeNote, { kind: 'recover' }>, node: string, checkpoint: number): EventFact {
+function restartFact(n: NoteOfKind<'recover'>, node: string, checkpoint: number): EventFact {
   const { replayed, applied, damage } = n;
   return { kind: 'restart', node, replayed, promised: formatBallot(n.promised), applied, checkpoint, damage };
 }

@@ -1,9 +1,8 @@
 // Exports a run as event lines (docs/reference/event-lines.md) for external tools: a header, then one JSON object per fact. Output is
 // streamed while the run executes.
-import type { EventNumber } from '../../../base/units.ts';
-import { formatAddress } from '../../../base/units.ts';
+import { type EventNumber, formatAddress } from '../../../base/units.ts';
 import { initialMembers } from '../../../core/sim/config.ts';
-import type { Flight } from '../../../core/sim/events.ts';
+import type { EventTrigger, Flight } from '../../../core/sim/events.ts';
 import type { RunHeader } from '../../../core/sim/inputs.ts';
 import { hasFlexibleQuorums, isConfiguredWitness, configuredQuorumSize } from '../../../core/sim/quorums.ts';
 import { causingEventOf } from '../../../core/narration/cause.ts';
@@ -148,26 +147,14 @@ class FactNumbering {
   }
 
   // A manually delayed or duplicated message is requeued with its existing ID and must not be reported as sent again.
-  private launch(
-    flight: Flight<MultiPaxos>,
-    happening: ExecutedEvent<MultiPaxos>['record']['happening'],
-    put: (fact: EventFact) => void,
-  ): void {
-    const { id, from, to, message } = flight;
+  private launch(flight: Flight<MultiPaxos>, happening: EventTrigger<MultiPaxos>, put: (fact: EventFact) => void): void {
+    const { id, from, to, message, copyOf } = flight;
     if (this.open.has(id)) return;
-    const { copyOf } = flight;
     const line = this.next;
     const sent = copyOf === undefined ? id : (this.open.get(copyOf)?.id ?? copyOf);
-    if (copyOf === undefined)
-      put({
-        kind: 'send',
-        node: formatAddress(from),
-        id,
-        from: formatAddress(from),
-        to: formatAddress(to),
-        message: toExternalJson(message),
-      });
-    else put({ kind: 'duplicate', node: happening.kind === 'input' ? null : formatAddress(from), id: sent, copy: id });
+    const node = formatAddress(from);
+    if (copyOf === undefined) put({ kind: 'send', node, id, from: node, to: formatAddress(to), message: toExternalJson(message) });
+    else put({ kind: 'duplicate', node: happening.kind === 'input' ? null : node, id: sent, copy: id });
     this.open.set(id, { line, id: sent, own: from === to });
   }
 }

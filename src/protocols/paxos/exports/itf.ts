@@ -4,7 +4,6 @@ import { formatAddress, type NodeId } from '../../../base/units.ts';
 import { compareBallots, NO_BALLOT, type Ballot } from '../../common/ballot.ts';
 import type { EventRecord } from '../../../core/sim/events.ts';
 import type { RunHeader } from '../../../core/sim/inputs.ts';
-
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import { makePaxosWorld } from '../simulation/paxos-world.ts';
 import type { World } from '../../../core/sim/world.ts';

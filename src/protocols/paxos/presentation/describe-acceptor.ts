@@ -1,26 +1,17 @@
 // Describes acceptor events: promises, votes and rejections (A1–A5, D2–D4).
 import { formatAddress } from '../../../base/units.ts';
 import { formatBallot, sameBallot } from '../../common/ballot.ts';
-import type { NodeNote, NodeNoteKind } from '../algorithm/effects.ts';
 import type { PromiseMessage } from '../algorithm/messages.ts';
 import { messageTypeTopicOf } from '../../../core/narration/describe-message.ts';
-import {
-  firstCommandName,
-  formatEntryPhrase,
-  formatSlotRanges,
-  type NarrationContext,
-  type EventSentence,
-} from '../../../core/narration/narration-helpers.ts';
-import type { MultiPaxos } from '../simulation/multi-paxos.ts';
-
-/** All notes of one kind from an event, in order. Never empty. */
-export type NotesOfKind<K extends NodeNoteKind> = readonly [Extract<NodeNote, { kind: K }>, ...Extract<NodeNote, { kind: K }>[]];
+import { firstCommandName, formatEntryPhrase, formatSlotRanges, type EventSentence } from '../../../core/narration/narration-helpers.ts';
+import type { NoteOfKind } from '../algorithm/effects.ts';
+import { type PaxosContext, type NotesOfKind, hasNote, actingNode, actorLeads } from './narration.ts';
 
 /** A1, A2, D2. A candidate's own promise is described with its candidacy. */
-export function describePromise([n]: NotesOfKind<'promise'>, c: NarrationContext<MultiPaxos>): EventSentence | null {
-  if (c.record.notes.some((x) => x.kind === 'candidate')) return null;
+export function describePromise([n]: NotesOfKind<'promise'>, c: PaxosContext): EventSentence | null {
+  if (hasNote(c, 'candidate')) return null;
   const ballot = formatBallot(n.ballot);
-  const reported = findOutgoing(c, 'Promise')?.votes ?? [];
+  const reported = findOutgoingPromise(c)?.votes ?? [];
   return {
     weight: 60,
     text: (s) => {
@@ -35,7 +26,7 @@ export function describePromise([n]: NotesOfKind<'promise'>, c: NarrationContext
   };
 }
 
-function describeReportedVotes(count: number, votes: PromiseMessage['votes'], c: NarrationContext<MultiPaxos>): string {
+function describeReportedVotes(count: number, votes: PromiseMessage['votes'], c: PaxosContext): string {
   const h = c.record.happening;
   const from =
     h.kind === 'deliver' && h.flight.message.type === 'Prepare' && h.flight.message.firstSlot > 1
@@ -47,9 +38,9 @@ function describeReportedVotes(count: number, votes: PromiseMessage['votes'], c:
 }
 
 /** A3, D3. A leader's own vote is described with its proposal. */
-export function describeVote(notes: NotesOfKind<'vote'>, c: NarrationContext<MultiPaxos>): EventSentence | null {
+export function describeVote(notes: NotesOfKind<'vote'>, c: PaxosContext): EventSentence | null {
   const n = notes[0];
-  if (c.record.notes.some((x) => x.kind === 'propose')) return null;
+  if (hasNote(c, 'propose')) return null;
   const vote = `for ${formatEntryPhrase(n.entry)} in slot ${n.slot}, in ballot ${formatBallot(n.ballot)}`;
   return {
     weight: 60,
@@ -64,7 +55,7 @@ export function describeVote(notes: NotesOfKind<'vote'>, c: NarrationContext<Mul
 }
 
 /** Describes a rejection under A1, A3 or A5. It does not wait for a sync (D4). */
-export function describeRejection([n]: NotesOfKind<'refuse'>, c: NarrationContext<MultiPaxos>): EventSentence {
+export function describeRejection([n]: NotesOfKind<'refuse'>, c: PaxosContext): EventSentence {
   const rule = n.what === 'Prepare' ? 'A1' : n.what === 'Accept' ? 'A3' : 'A5';
   const h = c.record.happening;
   const whose = h.kind === 'deliver' ? `${formatAddress(h.flight.from)}’s ${n.what}` : `the ${n.what}`;
@@ -90,7 +81,7 @@ export function describeFollow([n]: NotesOfKind<'follow'>): EventSentence {
   };
 }
 
-export function describeIgnoredMessage([n]: NotesOfKind<'ignore'>, c: NarrationContext<MultiPaxos>): EventSentence {
+export function describeIgnoredMessage([n]: NotesOfKind<'ignore'>, c: PaxosContext): EventSentence {
   const h = c.record.happening;
   const what =
     h.kind === 'deliver' ? `${h.flight.from === h.flight.to ? 'its own' : `${formatAddress(h.flight.from)}’s`} ${n.what}` : `the ${n.what}`;
@@ -104,7 +95,7 @@ export function describeIgnoredMessage([n]: NotesOfKind<'ignore'>, c: NarrationC
   };
 }
 
-function ignoreReason(n: NotesOfKind<'ignore'>[0], c: NarrationContext<MultiPaxos>): string {
+function ignoreReason(n: NoteOfKind<'ignore'>, c: PaxosContext): string {
   switch (n.why) {
     case 'damaged':
       return 'its disk cannot be trusted, so it takes no part';
@@ -122,21 +113,19 @@ function ignoreReason(n: NotesOfKind<'ignore'>[0], c: NarrationContext<MultiPaxo
     case 'stale':
       if (n.what === 'InstallCheckpoint') return 'it has applied as much already';
       if (n.what === 'LeaseGrant') return 'that lease is over, or it was another leader’s';
-      if (n.what === 'Promise' && leadsNow(c)) return 'a quorum has promised, and it leads already';
+      if (n.what === 'Promise' && actorLeads(c)) return 'a quorum has promised, and it leads already';
       return n.what === 'CatchUpRequest' ? 'it knows no chosen entry that is asked for' : `it belongs to ${staleBallot(c)}`;
   }
 }
 
-function repeatedVote(c: NarrationContext<MultiPaxos>): string {
+function repeatedVote(c: PaxosContext): string {
   const h = c.record.happening;
   const slot = h.kind === 'deliver' && h.flight.message.type === 'Accepted' ? h.flight.message.slot : 0;
-  const chosen = c.world.nodes[c.record.actor - 1]?.node.log.chosen(slot) !== undefined;
+  const chosen = actingNode(c)?.log.chosen(slot) !== undefined;
   return chosen ? `slot ${slot} is chosen already` : 'that vote is counted already';
 }
 
-const leadsNow = (c: NarrationContext<MultiPaxos>): boolean => c.world.nodes[c.record.actor - 1]?.node.role === 'leader';
-
-function staleBallot(c: NarrationContext<MultiPaxos>): string {
+function staleBallot(c: PaxosContext): string {
   const h = c.record.happening;
   const m = h.kind === 'deliver' ? h.flight.message : null;
   const ballot = m === null ? null : m.type === 'Reject' ? m.refused : 'ballot' in m ? m.ballot : null;
@@ -144,7 +133,7 @@ function staleBallot(c: NarrationContext<MultiPaxos>): string {
 }
 
 // Describes whether the reply waits for a sync or was sent immediately, because all is synced or the rule is disabled.
-function describeSyncWait(c: NarrationContext<MultiPaxos>, type: 'Promise' | 'Accepted'): string {
+function describeSyncWait(c: PaxosContext, type: 'Promise' | 'Accepted'): string {
   if (c.record.held > 0) return ` Its ${type} waits for the sync.`;
   if (!c.record.sent.some((f) => f.message.type === type)) return '';
   return c.record.written.length > 0
@@ -152,9 +141,9 @@ function describeSyncWait(c: NarrationContext<MultiPaxos>, type: 'Promise' | 'Ac
     : ` Its ${type} leaves at once: all is synced.`;
 }
 
-/** Returns the message of this type that the event sent or held for a sync. */
-function findOutgoing(c: NarrationContext<MultiPaxos>, type: 'Promise'): PromiseMessage | undefined {
+/** Returns the Promise that the event sent or held for a sync. */
+function findOutgoingPromise(c: PaxosContext): PromiseMessage | undefined {
   const held = c.record.held > 0 ? (c.world.nodes[c.record.actor - 1]?.disk.held ?? []) : [];
   const messages = [...held.flatMap((h) => h.sends.map((o) => o.message)), ...c.record.sent.map((f) => f.message)];
-  return messages.reverse().find((m): m is PromiseMessage => m.type === type);
+  return messages.reverse().find((m): m is PromiseMessage => m.type === 'Promise');
 }

@@ -4,9 +4,8 @@ import { formatInteger, formatAddress } from '../../../base/units.ts';
 import { formatBallot } from '../../common/ballot.ts';
 import { usesCoordinatedCheckpoints } from '../algorithm/settings.ts';
 import { isConfiguredWitness } from '../../../core/sim/quorums.ts';
-import type { NotesOfKind } from './describe-acceptor.ts';
-import { type NarrationContext, type EventSentence } from '../../../core/narration/narration-helpers.ts';
-import type { MultiPaxos } from '../simulation/multi-paxos.ts';
+import { type NotesOfKind, type PaxosContext, hasNote, actingNode } from './narration.ts';
+import type { EventSentence } from '../../../core/narration/narration-helpers.ts';
 
 const CHECKPOINT_DEFAULTS = { topics: ['checkpoint', 'disk'], interest: 'routine' } as const;
 
@@ -14,7 +13,7 @@ const CHECKPOINT_DEFAULTS = { topics: ['checkpoint', 'disk'], interest: 'routine
 const formatByteSize = (bytes: number): string =>
   bytes < 1024 ? `${bytes} bytes` : `${formatInteger(Math.round(bytes / 102.4) / 10)} KiB`;
 
-export function describeCheckpoint([n]: NotesOfKind<'checkpoint'>, c: NarrationContext<MultiPaxos>): EventSentence | null {
+export function describeCheckpoint([n]: NotesOfKind<'checkpoint'>, c: PaxosContext): EventSentence | null {
   const coordinated = usesCoordinatedCheckpoints(c.world.config);
   switch (n.stage) {
     case 'begun':
@@ -30,7 +29,7 @@ export function describeCheckpoint([n]: NotesOfKind<'checkpoint'>, c: NarrationC
         ...CHECKPOINT_DEFAULTS,
         weight: 35,
         text: (s) =>
-          `${s.start} begins a checkpoint of slot ${n.index}, the last that it has applied (${formatByteSize(n.bytes)}): ${describeCheckpointMode(c)}.`,
+          `${s.start} begins a checkpoint of slot ${n.index}, the last that it has applied (${formatByteSize(n.bytes)}): ${MODE_PHRASES[c.world.config.checkpointMode]}.`,
         rules: ['C1', 'C2', coordinated ? 'C4' : 'C3', 'C5'],
         interest: 'notable',
       };
@@ -42,7 +41,7 @@ export function describeCheckpoint([n]: NotesOfKind<'checkpoint'>, c: NarrationC
         rules: ['C2', 'D6'],
       };
     case 'saved':
-      if (c.record.notes.some((x) => x.kind === 'truncate')) return null;
+      if (hasNote(c, 'truncate')) return null;
       return {
         ...CHECKPOINT_DEFAULTS,
         weight: 59,
@@ -52,19 +51,13 @@ export function describeCheckpoint([n]: NotesOfKind<'checkpoint'>, c: NarrationC
   }
 }
 
-function describeCheckpointMode(c: NarrationContext<MultiPaxos>): string {
-  switch (c.world.config.checkpointMode) {
-    case 'blocking':
-      return 'it handles nothing until it is serialised';
-    case 'background':
-      return 'a frozen copy is serialised while it goes on';
-    case 'idle':
-      return 'it has applied nothing for a while, or has waited for long enough';
-  }
-}
+const MODE_PHRASES = {
+  blocking: 'it handles nothing until it is serialised',
+  background: 'a frozen copy is serialised while it goes on',
+  idle: 'it has applied nothing for a while, or has waited for long enough',
+} as const;
 
-const waitsForSync = (c: NarrationContext<MultiPaxos>): string =>
-  c.record.notes.some((x) => x.kind === 'truncate') ? '' : ' Its log is not cut before that is synced.';
+const waitsForSync = (c: PaxosContext): string => (hasNote(c, 'truncate') ? '' : ' Its log is not cut before that is synced.');
 
 export function describeCheckpointRequest([n]: NotesOfKind<'name-checkpoint'>): EventSentence {
   return {
@@ -77,7 +70,7 @@ export function describeCheckpointRequest([n]: NotesOfKind<'name-checkpoint'>): 
 }
 
 /** Describes a log truncation (D6), including the number of records removed. */
-export function describeTruncation([n]: NotesOfKind<'truncate'>, c: NarrationContext<MultiPaxos>): EventSentence {
+export function describeTruncation([n]: NotesOfKind<'truncate'>, c: PaxosContext): EventSentence {
   const removed = c.record.worldNotes.reduce((sum, w) => sum + (w.kind === 'truncated' ? w.lsns.length : 0), 0);
   const early = c.record.notes.some((x) => (x.kind === 'checkpoint' && x.stage === 'written') || x.kind === 'install');
   const why = early ? 'its checkpoint there is not synced yet, and that rule is switched off' : truncationReason(c);
@@ -90,7 +83,7 @@ export function describeTruncation([n]: NotesOfKind<'truncate'>, c: NarrationCon
   };
 }
 
-function truncationReason(c: NarrationContext<MultiPaxos>): string {
+function truncationReason(c: PaxosContext): string {
   const h = c.record.happening;
   const type = h.kind === 'deliver' ? h.flight.message.type : '';
   if (type === 'CheckpointSaved') return 'its checkpoint there is synced';
@@ -110,13 +103,13 @@ export function describeCheckpointOffer([n]: NotesOfKind<'offer'>): EventSentenc
   };
 }
 
-export function describeCheckpointInstall([n]: NotesOfKind<'install'>, c: NarrationContext<MultiPaxos>): EventSentence {
-  const promised = c.world.nodes[c.record.actor - 1]?.node.promised;
+export function describeCheckpointInstall([n]: NotesOfKind<'install'>, c: PaxosContext): EventSentence {
+  const promised = actingNode(c)?.promised;
   const promiseClause = promised === undefined || promised.round === 0 ? '' : `, and its promise ${formatBallot(promised)} stays`;
   return {
     weight: 82,
     text: (s) =>
-      `${s.start} installs ${formatAddress(n.from)}’s checkpoint of slot ${n.index}: ${isConfiguredWitness(c.world.config, c.record.actor) ? '' : 'state, sessions, '}members and log up to there are replaced in one record. Votes above it${promiseClause === '' ? ' stay' : ` stay${promiseClause}`}.`,
+      `${s.start} installs ${formatAddress(n.from)}’s checkpoint of slot ${n.index}: ${isConfiguredWitness(c.world.config, c.record.actor) ? '' : 'state, sessions, '}members and log up to there are replaced in one record. Votes above it stay${promiseClause}.`,
     rules: ['C6', 'R5'],
     topics: ['checkpoint', 'catch-up'],
     interest: 'landmark',

@@ -1,23 +1,83 @@
-// Describes elections and a new leader's first proposals (E1–E4, D1, L1–L7).
+// Describes elections and a new leader's first proposals (E1–E9, D1, L1–L7).
 import { joinWords, plural } from '../../../base/format.ts';
-import type { Slot } from '../../../base/units.ts';
+import { type Slot, formatAddress } from '../../../base/units.ts';
 import { formatBallot } from '../../common/ballot.ts';
 import { formatShortEntry } from '../../common/entry.ts';
-import type { NotesOfKind } from './describe-acceptor.ts';
-import { ownVoteCounts } from './own-vote.ts';
+import { type NotesOfKind, ownVoteCounts, type PaxosContext, hasNote } from './narration.ts';
 import {
   firstCommandName,
   formatEntryPhrase,
   formatNodeNames,
   formatSlotRanges,
-  type NarrationContext,
   type EventSentence,
 } from '../../../core/narration/narration-helpers.ts';
-import type { MultiPaxos } from '../simulation/multi-paxos.ts';
+import { localTime } from '../../../core/sim/clock.ts';
+import type { NoteOfKind, CandidacyReason } from '../algorithm/effects.ts';
 
-export function describeCandidacy([n]: NotesOfKind<'candidate'>, c: NarrationContext<MultiPaxos>): EventSentence | null {
-  if (c.record.notes.some((x) => x.kind === 'lead')) return null; // The node leads immediately because Phase 1 is disabled.
-  const after = c.record.notes.some((x) => x.kind === 'chosen'); // E4: one command has finished and the next election starts.
+/** Describes pre-vote requests and replies (E5). */
+export function describePreVote([n]: NotesOfKind<'pre-vote'>, c: PaxosContext): EventSentence | null {
+  if (hasNote(c, 'candidate')) return null; // The pre-vote succeeded, and the candidacy description is more informative.
+  const base = { rules: ['E5'], topics: ['election', 'phase1'], interest: 'routine' } as const;
+  const ballot = formatBallot(n.ballot);
+  switch (n.stage) {
+    case 'asked':
+      return {
+        ...base,
+        weight: 64,
+        text: (s) => `${s.start} asks the others whether they would promise ${ballot}: ${candidacyReason(n.why!, c)}.`,
+        interest: 'notable',
+      };
+    case 'granted':
+      return {
+        ...base,
+        weight: 51,
+        text: (s) => `${s.start} would promise ${formatAddress(n.node)} the ballot ${ballot}, and says so. It promises nothing yet.`,
+      };
+    case 'refused':
+      return {
+        ...base,
+        weight: 51,
+        text: (s) => `${s.start} would not promise ${formatAddress(n.node)} a ballot now: ${preVoteDenialReason(c)}.`,
+      };
+    case 'counted':
+      return {
+        ...base,
+        weight: 50,
+        text: (s) =>
+          `${s.start} counts ${formatAddress(n.node)}’s ${n.granted === true ? 'yes' : 'no'}: ${n.count} of the ${n.needed} pre-votes that it needs.`,
+      };
+  }
+}
+
+function preVoteDenialReason(c: PaxosContext): string {
+  const sim = c.world.node(c.record.actor);
+  const { node } = sim;
+  if (node.role === 'leader') return 'it leads';
+  const heardFromLeader = node.heardAt !== null && localTime(sim.clock, c.world.now) - node.heardAt < node.settings.electionTimeoutMicros;
+  if (!heardFromLeader) return 'it has granted a lease that still lasts';
+  return node.leader === 0 ? 'it has just promised another node’s ballot' : `it hears ${formatAddress(node.leader)}, which leads`;
+}
+
+/** Describes rounds of ballot leader election (E7, E8). */
+export function describeBallotElection(notes: NotesOfKind<'ble'>, c: PaxosContext): EventSentence[] | null {
+  if (hasNote(c, 'candidate')) return null; // The candidacy description is more informative.
+  return notes.map((n) => {
+    const ballot = formatBallot(n.ballot);
+    const [rule, phrase] = (
+      {
+        connected: ['E7', 'is quorum-connected again: a quorum has answered its probes'],
+        disconnected: ['E7', 'is not quorum-connected: too few nodes have answered its probes. Its replies will say so'],
+        raised: ['E8', `raises its ballot to ${ballot}: no quorum-connected node has replied with the ballot that it had elected`],
+        elected: ['E8', `elects ${ballot}: the highest ballot of the quorum-connected nodes that it hears`],
+      } as const
+    )[n.stage];
+    return { weight: 60, text: (s) => `${s.start} ${phrase}.`, rules: [rule], topics: ['election'], interest: 'notable' };
+  });
+}
+
+export function describeCandidacy([n]: NotesOfKind<'candidate'>, c: PaxosContext): EventSentence | null {
+  if (hasNote(c, 'lead')) return null; // The node leads immediately because Phase 1 is disabled.
+  const after = hasNote(c, 'chosen'); // E4: one command has finished and the next election starts.
   const rules = {
     timeout: ['E1'],
     retry: ['E2'],
@@ -38,27 +98,20 @@ export function describeCandidacy([n]: NotesOfKind<'candidate'>, c: NarrationCon
   };
 }
 
-export function candidacyReason(why: NotesOfKind<'candidate'>[0]['why'], c: NarrationContext<MultiPaxos>): string {
-  switch (why) {
-    case 'timeout':
-      return 'it has heard no leader for a whole time-out';
-    case 'retry':
-      return 'its wait after the last, failed attempt is over';
-    case 'request':
-      return c.world.config.election === 'basic'
-        ? 'in Basic mode every command runs Phase 1 first'
-        : 'a request waits, and it knows no leader';
-    case 'transfer':
-      return 'the leader has stepped down and told it to take over';
-    case 'elected':
-      return 'it has the highest ballot of the quorum-connected nodes that it hears';
-    case 'asked':
-      return 'it was asked to by hand';
-  }
+function candidacyReason(why: CandidacyReason, c: PaxosContext): string {
+  return {
+    timeout: 'it has heard no leader for a whole time-out',
+    retry: 'its wait after the last, failed attempt is over',
+    request:
+      c.world.config.election === 'basic' ? 'in Basic mode every command runs Phase 1 first' : 'a request waits, and it knows no leader',
+    transfer: 'the leader has stepped down and told it to take over',
+    elected: 'it has the highest ballot of the quorum-connected nodes that it hears',
+    asked: 'it was asked to by hand',
+  }[why];
 }
 
-export function describePromiseCounted([n]: NotesOfKind<'promised'>, c: NarrationContext<MultiPaxos>): EventSentence | null {
-  if (c.record.notes.some((x) => x.kind === 'lead')) return null;
+export function describePromiseCounted([n]: NotesOfKind<'promised'>, c: PaxosContext): EventSentence | null {
+  if (hasNote(c, 'lead')) return null;
   const own = n.by === c.record.actor;
   // M4: a promise that arrives after the quorum is still recorded.
   const tally = n.count > n.needed ? 'it leads already, and keeps what is reported' : `${n.count} of the ${n.needed} that it needs`;
@@ -116,7 +169,7 @@ export function describeAbdication([n]: NotesOfKind<'abdicate'>): EventSentence 
   };
 }
 
-export function describeLeaderLost([n]: NotesOfKind<'lose-leader'>, c: NarrationContext<MultiPaxos>): EventSentence {
+export function describeLeaderLost([n]: NotesOfKind<'lose-leader'>, c: PaxosContext): EventSentence {
   const then = c.world.config.election === 'lazy' ? ' In this mode the next request starts an election.' : '';
   return {
     weight: 55,
@@ -127,8 +180,8 @@ export function describeLeaderLost([n]: NotesOfKind<'lose-leader'>, c: Narration
   };
 }
 
-export function describeBackoff([n]: NotesOfKind<'back-off'>, c: NarrationContext<MultiPaxos>): EventSentence {
-  const timedOut = !c.record.notes.some((x) => x.kind === 'step-down');
+export function describeBackoff([n]: NotesOfKind<'back-off'>, c: PaxosContext): EventSentence {
+  const timedOut = !hasNote(c, 'step-down');
   const ble = c.world.config.election === 'ble';
   const noQuorum = timedOut ? ' found no quorum in time and' : '';
   return {
@@ -142,19 +195,15 @@ export function describeBackoff([n]: NotesOfKind<'back-off'>, c: NarrationContex
 }
 
 /** L3, L4: returns one sentence each for no-op, adopted and new proposals. */
-export function describeProposals(notes: NotesOfKind<'propose'>, c: NarrationContext<MultiPaxos>): EventSentence[] {
-  const of = (why: 'new' | 'adopted' | 'filled'): NotesOfKind<'propose'>[0][] => notes.filter((n) => n.why === why);
-  const sentences: EventSentence[] = [];
-  const filled = of('filled');
-  const adopted = of('adopted');
-  const fresh = of('new');
-  if (filled.length > 0) sentences.push(describeNoopProposals(filled, c));
-  if (adopted.length > 0) sentences.push(describeAdoptedProposals(adopted, c));
-  if (fresh.length > 0) sentences.push(describeNewProposals(fresh, c));
-  return sentences;
+export function describeProposals(notes: NotesOfKind<'propose'>, c: PaxosContext): EventSentence[] {
+  const describers = { filled: describeNoopProposals, adopted: describeAdoptedProposals, new: describeNewProposals };
+  return Object.entries(describers).flatMap(([why, describe]) => {
+    const matching = notes.filter((n) => n.why === why);
+    return matching.length === 0 ? [] : [describe(matching, c)];
+  });
 }
 
-function describeNoopProposals(notes: readonly NotesOfKind<'propose'>[0][], c: NarrationContext<MultiPaxos>): EventSentence {
+function describeNoopProposals(notes: readonly NoteOfKind<'propose'>[], c: PaxosContext): EventSentence {
   const slots = notes.map((n) => n.slot);
   const ballot = formatBallot(notes[0]!.ballot);
   const own = c.world.config.switches.includes('own-value');
@@ -173,9 +222,9 @@ function describeNoopProposals(notes: readonly NotesOfKind<'propose'>[0][], c: N
   };
 }
 
-function describeAdoptedProposals(notes: readonly NotesOfKind<'propose'>[0][], c: NarrationContext<MultiPaxos>): EventSentence {
+function describeAdoptedProposals(notes: readonly NoteOfKind<'propose'>[], c: PaxosContext): EventSentence {
   const first = notes[0]!;
-  const bySlot = (n: NotesOfKind<'propose'>[0]): string => `${formatEntryPhrase(n.entry)} in slot ${n.slot}`;
+  const bySlot = (n: NoteOfKind<'propose'>): string => `${formatEntryPhrase(n.entry)} in slot ${n.slot}`;
   const what = notes.length <= 3 ? joinWords(notes.map(bySlot)) : `what was reported in ${formatSlotRanges(notes.map((n) => n.slot))}`;
   const learning = c.record.happening.kind === 'timer';
   return {
@@ -190,8 +239,8 @@ function describeAdoptedProposals(notes: readonly NotesOfKind<'propose'>[0][], c
 }
 
 // Example: "the highest ballot reported was 2.n1, by n2 and n4". If the slots differ, only the ballots are listed.
-function describeHighestBallot(notes: readonly NotesOfKind<'propose'>[0][]): string {
-  const of = (n: NotesOfKind<'propose'>[0]): string => `${formatBallot(n.from!)}, by ${formatNodeNames(n.reporters!)}`;
+function describeHighestBallot(notes: readonly NoteOfKind<'propose'>[]): string {
+  const of = (n: NoteOfKind<'propose'>): string => `${formatBallot(n.from!)}, by ${formatNodeNames(n.reporters!)}`;
   const all = new Set(notes.map(of));
   if (all.size === 1) return `the highest ballot reported was ${of(notes[0]!)}`;
   const ballots = [...new Set(notes.map((n) => formatBallot(n.from!)))];
@@ -200,16 +249,16 @@ function describeHighestBallot(notes: readonly NotesOfKind<'propose'>[0][]): str
     : `the highest ballots reported were ${joinWords(ballots, 4)}`;
 }
 
-function describeNewProposals(notes: readonly NotesOfKind<'propose'>[0][], c: NarrationContext<MultiPaxos>): EventSentence {
+function describeNewProposals(notes: readonly NoteOfKind<'propose'>[], c: PaxosContext): EventSentence {
   const first = notes[0]!;
-  const slots: Slot[] = notes.map((n) => n.slot);
+  const slots = notes.map((n) => n.slot);
   const what =
     notes.length <= 3
       ? joinWords(notes.map((n) => `${formatShortEntry(n.entry)} in slot ${n.slot}`))
       : `${plural(notes.length, 'command')} in ${formatSlotRanges(slots)}`;
-  const early = c.record.sent.some((f) => f.message.type === 'Reply') && !c.record.notes.some((n) => n.kind === 'apply');
+  const early = c.record.sent.some((f) => f.message.type === 'Reply') && !hasNote(c, 'apply');
   return {
-    weight: c.record.notes.some((n) => n.kind === 'chosen') ? 39 : 57,
+    weight: hasNote(c, 'chosen') ? 39 : 57,
     text: (s) =>
       `${s.start} proposes ${what} under ${formatBallot(first.ballot)}: ${notes.length === 1 ? 'the next free slot' : 'the next free slots'}. ${describeOwnVote(slots, c)}` +
       (early ? ' The client is told “done” at once, before anyone else has voted: that rule is switched off.' : ''),
@@ -221,7 +270,7 @@ function describeNewProposals(notes: readonly NotesOfKind<'propose'>[0][], c: Na
   };
 }
 
-function describeOwnVote(slots: readonly Slot[], c: NarrationContext<MultiPaxos>): string {
+function describeOwnVote(slots: readonly Slot[], c: PaxosContext): string {
   if (!slots.some((s) => ownVoteCounts(c, s))) return 'Its own vote counts for nothing: it is no member there.';
   return c.world.config.switches.includes('vote-before-sync')
     ? 'Its own vote counts before it is synced: that rule is switched off.'

@@ -1,11 +1,9 @@
 // Describes vote counting, chosen and applied slots, queued requests and recovery (R1–R4, S2, L4, L6, D7, D8).
 import { capitalize, formatExactDuration, joinWords, plural } from '../../../base/format.ts';
-import type { Slot } from '../../../base/units.ts';
-import { formatAddress } from '../../../base/units.ts';
+import { type Slot, formatAddress } from '../../../base/units.ts';
 import { formatBallot } from '../../common/ballot.ts';
-import { clientOfSession, formatCommandId } from '../../common/entry.ts';
-import type { NotesOfKind } from './describe-acceptor.ts';
-import { ownVoteCounts } from './own-vote.ts';
+import { clientOfSession, formatCommandId, type CommandId } from '../../common/entry.ts';
+import { type NotesOfKind, ownVoteCounts, type PaxosContext, hasNote, actingNode } from './narration.ts';
 import {
   clientPossessive,
   firstCommandName,
@@ -13,17 +11,15 @@ import {
   formatNodeNames,
   formatOrdinalWord,
   formatSlotRanges,
-  type NarrationContext,
   type SentenceSubject,
   type EventSentence,
 } from '../../../core/narration/narration-helpers.ts';
-import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
 /** R1, D3. The vote that completes the quorum is described with the chosen slot. */
-export function describeVoteCounted([n]: NotesOfKind<'count'>, c: NarrationContext<MultiPaxos>): EventSentence | null {
+export function describeVoteCounted([n]: NotesOfKind<'count'>, c: PaxosContext): EventSentence | null {
   if (c.record.notes.some((x) => x.kind === 'chosen' && x.slot === n.slot)) return null;
   const own = n.by === c.record.actor;
-  const entry = c.world.nodes[c.record.actor - 1]?.node.log.vote(n.slot)?.entry;
+  const entry = actingNode(c)?.log.vote(n.slot)?.entry;
   return {
     weight: 50,
     text: (s) =>
@@ -38,7 +34,7 @@ export function describeVoteCounted([n]: NotesOfKind<'count'>, c: NarrationConte
   };
 }
 
-export function describeChosen(notes: NotesOfKind<'chosen'>, c: NarrationContext<MultiPaxos>): EventSentence[] {
+export function describeChosen(notes: NotesOfKind<'chosen'>, c: PaxosContext): EventSentence[] {
   const n = notes[0];
   const sentence: EventSentence = {
     weight: n.how === 'commit-index' ? 56 : 65,
@@ -53,11 +49,10 @@ export function describeChosen(notes: NotesOfKind<'chosen'>, c: NarrationContext
   return gap === null ? [sentence] : [sentence, gap];
 }
 
-function chosenText(notes: NotesOfKind<'chosen'>, c: NarrationContext<MultiPaxos>, s: SentenceSubject): string {
+function chosenText(notes: NotesOfKind<'chosen'>, c: PaxosContext, s: SentenceSubject): string {
   const n = notes[0];
   const slots = notes.map((x) => x.slot);
   const what = notes.length === 1 ? `${formatEntryPhrase(n.entry)} is chosen in slot ${n.slot}` : `${formatSlotRanges(slots)} are chosen`;
-  const who = s.start;
   switch (n.how) {
     case 'quorum': {
       const count = c.record.notes.find((x) => x.kind === 'count');
@@ -65,20 +60,20 @@ function chosenText(notes: NotesOfKind<'chosen'>, c: NarrationContext<MultiPaxos
         count === undefined
           ? ''
           : `: ${count.by === c.record.actor ? 'its own vote' : `n${count.by}’s vote`} in ${formatBallot(n.ballot)} is the ${formatOrdinalWord(count.count)}, a quorum`;
-      return `${who} knows that ${what}${vote}.`;
+      return `${s.start} knows that ${what}${vote}.`;
     }
     case 'commit-index':
-      return `${who} learns that ${what}: the leader’s commit index covers ${notes.length === 1 ? 'it, and its own vote there is' : 'them, and its own votes there are'} of ${formatBallot(n.ballot)}.`;
+      return `${s.start} learns that ${what}: the leader’s commit index covers ${notes.length === 1 ? 'it, and its own vote there is' : 'them, and its own votes there are'} of ${formatBallot(n.ballot)}.`;
     case 'catch-up': {
       const h = c.record.happening;
-      return `${who} learns from ${h.kind === 'deliver' ? formatAddress(h.flight.from) : 'a peer'} that ${what}.`;
+      return `${s.start} learns from ${h.kind === 'deliver' ? formatAddress(h.flight.from) : 'a peer'} that ${what}.`;
     }
   }
 }
 
 // R3: describes a slot chosen above slots that this node does not know to be chosen.
-function describeGap(slot: Slot, c: NarrationContext<MultiPaxos>): EventSentence | null {
-  const node = c.world.nodes[c.record.actor - 1]?.node;
+function describeGap(slot: Slot, c: PaxosContext): EventSentence | null {
+  const node = actingNode(c);
   if (node === undefined || slot <= node.commitIndex) return null;
   const missing: Slot[] = [];
   for (let s = node.commitIndex + 1; s < slot && missing.length < 64; s++) if (node.log.chosen(s) === undefined) missing.push(s);
@@ -93,7 +88,7 @@ function describeGap(slot: Slot, c: NarrationContext<MultiPaxos>): EventSentence
   };
 }
 
-export function describeApplied(notes: NotesOfKind<'apply'>, c: NarrationContext<MultiPaxos>): EventSentence {
+export function describeApplied(notes: NotesOfKind<'apply'>, c: PaxosContext): EventSentence {
   const n = notes[0];
   const slots = notes.map((x) => x.slot);
   const what = notes.length === 1 ? `${formatEntryPhrase(n.entry)} (slot ${n.slot})` : formatSlotRanges(slots);
@@ -111,7 +106,7 @@ export function describeApplied(notes: NotesOfKind<'apply'>, c: NarrationContext
   };
 }
 
-function describeRepeats(repeats: readonly { readonly session: number; readonly sequence: number }[]): string {
+function describeRepeats(repeats: readonly CommandId[]): string {
   const which = joinWords(
     repeats.map((r) => formatCommandId(r.session, r.sequence)),
     4,
@@ -119,7 +114,7 @@ function describeRepeats(repeats: readonly { readonly session: number; readonly 
   return `${which} had taken effect before: the session table gives the old answer and nothing changes.`;
 }
 
-export function describeQueuedRequest([n]: NotesOfKind<'queue'>, c: NarrationContext<MultiPaxos>): EventSentence {
+export function describeQueuedRequest([n]: NotesOfKind<'queue'>, c: PaxosContext): EventSentence {
   const command = formatCommandId(n.session, n.sequence);
   const why = {
     window: `the window of ${plural(c.world.config.window, 'slot')} beyond the commit index is full`,
@@ -155,8 +150,8 @@ export function describeDuplicateRequest([n]: NotesOfKind<'known'>): EventSenten
   };
 }
 
-export function describeCatchUpRequest([n]: NotesOfKind<'ask'>, c: NarrationContext<MultiPaxos>): EventSentence {
-  const leads = c.record.notes.some((x) => x.kind === 'lead');
+export function describeCatchUpRequest([n]: NotesOfKind<'ask'>, c: PaxosContext): EventSentence {
+  const leads = hasNote(c, 'lead');
   return {
     weight: leads ? 72 : 46,
     text: (s) =>
@@ -168,7 +163,7 @@ export function describeCatchUpRequest([n]: NotesOfKind<'ask'>, c: NarrationCont
   };
 }
 
-export function describeResend([n]: NotesOfKind<'resend'>, c: NarrationContext<MultiPaxos>): EventSentence {
+export function describeResend([n]: NotesOfKind<'resend'>, c: PaxosContext): EventSentence {
   const what = n.what === 'Prepare' ? 'its Prepare' : `its ${n.slots.length === 1 ? 'Accept' : 'Accepts'} for ${formatSlotRanges(n.slots)}`;
   const thrifty = n.what === 'Accept' && c.world.config.thrifty;
   const they = n.to.length === 1 ? 'which has' : 'which have';
@@ -186,7 +181,7 @@ export function describeResend([n]: NotesOfKind<'resend'>, c: NarrationContext<M
   };
 }
 
-export function describeNodeRecovery(notes: NotesOfKind<'recover'>, c: NarrationContext<MultiPaxos>): EventSentence | null {
+export function describeNodeRecovery(notes: NotesOfKind<'recover'>, c: PaxosContext): EventSentence | null {
   const n = notes[0];
   if (c.record.noteActors !== null) return describeClusterRecovery(notes, c);
   if (c.record.worldNotes.some((w) => w.kind === 'added')) return null; // A newly added node has nothing to recover.
@@ -205,7 +200,7 @@ export function describeNodeRecovery(notes: NotesOfKind<'recover'>, c: Narration
   };
 }
 
-function describeClusterRecovery(notes: NotesOfKind<'recover'>, c: NarrationContext<MultiPaxos>): EventSentence {
+function describeClusterRecovery(notes: NotesOfKind<'recover'>, c: PaxosContext): EventSentence {
   const actors = c.record.notes.flatMap((x, i) => (x.kind === 'recover' ? [{ node: c.record.noteActors![i]!, damage: x.damage }] : []));
   const intact = actors.filter((a) => a.damage === null).map((a) => a.node);
   const damaged = actors.filter((a) => a.damage !== null).map((a) => a.node);

@@ -1,27 +1,14 @@
 // The Multi-Paxos narrator: dispatches each note kind to its describer, and describes events that have no notes.
 import { joinWords, plural } from '../../../base/format.ts';
-import { formatAddress } from '../../../base/units.ts';
-import type { Message } from '../algorithm/messages.ts';
+import { formatAddress, type Address } from '../../../base/units.ts';
+import type { Message, CatchUpRequest } from '../algorithm/messages.ts';
 import { formatBallot } from '../../common/ballot.ts';
 import type { EventRecord, Flight, EventTrigger } from '../../../core/sim/events.ts';
 import { isConfiguredWitness } from '../../../core/sim/quorums.ts';
+import { describeFollow, describeIgnoredMessage, describePromise, describeRejection, describeVote } from './describe-acceptor.ts';
+import { type NotesOfKind, ownVoteCounts, type PaxosContext } from './narration.ts';
 import {
-  describeFollow,
-  describeIgnoredMessage,
-  describePromise,
-  describeRejection,
-  describeVote,
-  type NotesOfKind,
-} from './describe-acceptor.ts';
-import { describeBallotElection } from './describe-ballot-election.ts';
-import {
-  describeCheckpoint,
-  describeCheckpointInstall,
-  describeCheckpointRequest,
-  describeCheckpointOffer,
-  describeTruncation,
-} from './describe-checkpoint.ts';
-import {
+  describeBallotElection,
   describeAbdication,
   describeBackoff,
   describeCandidacy,
@@ -31,7 +18,15 @@ import {
   describeProposals,
   describeStepDown,
   describeThriftyQuorum,
+  describePreVote,
 } from './describe-election.ts';
+import {
+  describeCheckpoint,
+  describeCheckpointInstall,
+  describeCheckpointRequest,
+  describeCheckpointOffer,
+  describeTruncation,
+} from './describe-checkpoint.ts';
 import {
   describeApplied,
   describeCatchUpRequest,
@@ -44,24 +39,22 @@ import {
 } from './describe-learning.ts';
 import { describeConfigApplied, describeMembershipStages } from './describe-membership.ts';
 import { messageSlotAndCommand, messageTypeTopicOf } from '../../../core/narration/describe-message.ts';
-import { describePreVote } from './describe-pre-vote.ts';
 import { describeLeaseEvent, describeReads } from './describe-reads.ts';
 import { describeLeaderTransfer } from './describe-transfer.ts';
-import { ownVoteCounts } from './own-vote.ts';
 import type { NodeNoteKind, TimerName } from '../algorithm/effects.ts';
 import {
   formatNodeNames,
   routineSentence,
   formatSlotRanges,
-  type NarrationContext,
   type ProtocolNarrator,
   type EventSentence,
 } from '../../../core/narration/narration-helpers.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
+import type { EventTopic } from '../../../core/narration/described-event.ts';
 
 /** One describer per note kind, enforced by the type. Notes of the same kind are described together. */
 const NOTE_DESCRIBERS: {
-  readonly [K in NodeNoteKind]: (notes: NotesOfKind<K>, c: NarrationContext<MultiPaxos>) => EventSentence | readonly EventSentence[] | null;
+  readonly [K in NodeNoteKind]: (notes: NotesOfKind<K>, c: PaxosContext) => EventSentence | readonly EventSentence[] | null;
 } = {
   recover: describeNodeRecovery,
   promise: describePromise,
@@ -111,70 +104,60 @@ export const PAXOS_NARRATOR: ProtocolNarrator<MultiPaxos> = {
   rulesFor: (code) => [code],
 };
 
-function describeDelivery({ from, to, message: m }: Flight<MultiPaxos>, c: NarrationContext<MultiPaxos>): EventSentence {
-  const [nodeName, peer] = [formatAddress(to), formatAddress(from)];
+const nodeSentence = (node: Address, topic: EventTopic, rules: readonly string[], phrase: string): EventSentence =>
+  routineSentence(`${formatAddress(node)} ${phrase}.`, [topic], rules);
+
+function describeDelivery({ from, to, message: m }: Flight<MultiPaxos>, c: PaxosContext): EventSentence {
+  const peer = formatAddress(from);
+  const { config } = c.world;
   switch (m.type) {
     case 'Heartbeat':
-      return routineSentence(
-        `${nodeName} hears ${peer}’s heartbeat of ${formatBallot(m.ballot)}: its time-out starts anew.`,
-        ['heartbeat'],
+      return nodeSentence(
+        to,
+        'heartbeat',
         ['A5', 'E1'],
+        `hears ${peer}’s heartbeat of ${formatBallot(m.ballot)}: its time-out starts anew`,
       );
-    case 'HeartbeatAck':
-      return routineSentence(
-        `${nodeName} has ${peer}’s answer to its heartbeat: ${isConfiguredWitness(c.world.config, from) ? 'learned' : 'applied'} up to slot ${m.appliedIndex}.`,
-        ['heartbeat'],
-        ['A5'],
-      );
+    case 'HeartbeatAck': {
+      const verb = isConfiguredWitness(config, from) ? 'learned' : 'applied';
+      return nodeSentence(to, 'heartbeat', ['A5'], `has ${peer}’s answer to its heartbeat: ${verb} up to slot ${m.appliedIndex}`);
+    }
     case 'Probe':
-    case 'ProbeReply':
-      return routineSentence(
-        m.type === 'Probe'
-          ? `${nodeName} answers ${peer}’s probe.`
-          : `${nodeName} has ${peer}’s answer to its probe: the link works both ways.`,
-        ['heartbeat'],
-        [c.world.config.election === 'ble' ? 'E7' : 'H3'],
-      );
+    case 'ProbeReply': {
+      const phrase = m.type === 'Probe' ? `answers ${peer}’s probe` : `has ${peer}’s answer to its probe: the link works both ways`;
+      return nodeSentence(to, 'heartbeat', [config.election === 'ble' ? 'E7' : 'H3'], phrase);
+    }
     case 'CheckpointAt':
-      return routineSentence(
-        `${nodeName} is to take a checkpoint at slot ${m.index}: it will when it has applied that.`,
-        ['checkpoint'],
-        ['C4'],
-      );
+      return nodeSentence(to, 'checkpoint', ['C4'], `is to take a checkpoint at slot ${m.index}: it will when it has applied that`);
     case 'CheckpointDone':
-    case 'Installed':
-      return routineSentence(
-        `${nodeName} hears that ${peer} has a checkpoint of slot ${m.index}.`,
-        ['checkpoint'],
-        [m.type === 'Installed' ? 'R5' : isConfiguredWitness(c.world.config, to) ? 'W2' : 'C4'],
-      );
+    case 'Installed': {
+      const rule = m.type === 'Installed' ? 'R5' : isConfiguredWitness(config, to) ? 'W2' : 'C4';
+      return nodeSentence(to, 'checkpoint', [rule], `hears that ${peer} has a checkpoint of slot ${m.index}`);
+    }
     case 'Truncate':
-      return routineSentence(
-        `${nodeName} cuts nothing: its log is cut already, or it has no checkpoint of slot ${m.index}.`,
-        ['checkpoint'],
+      return nodeSentence(
+        to,
+        'checkpoint',
         ['C4', 'D6'],
+        `cuts nothing: its log is cut already, or it has no checkpoint of slot ${m.index}`,
       );
-    case 'Members':
-      return routineSentence(
-        `${nodeName} knows ${knowsNewer(c.record) ? `of newer members, and tells ${peer}` : 'already who the members are'}.`,
-        ['membership'],
+    case 'Members': {
+      const knowsNewer = c.record.sent.some((f) => f.message.type === 'Members');
+      return nodeSentence(
+        to,
+        'membership',
         ['A4'],
+        `knows ${knowsNewer ? `of newer members, and tells ${peer}` : 'already who the members are'}`,
       );
+    }
     case 'CatchUpRequest':
-      return describeCatchUpReply(nodeName, peer, m, c.record);
+      return describeCatchUpReply(formatAddress(to), peer, m, c);
     default:
-      return routineSentence(`${nodeName} has ${peer}’s ${m.type}: it changes nothing.`, [messageTypeTopicOf(m.type)]);
+      return nodeSentence(to, messageTypeTopicOf(m.type), [], `has ${peer}’s ${m.type}: it changes nothing`);
   }
 }
 
-const knowsNewer = (record: EventRecord<MultiPaxos>): boolean => record.sent.some((f) => f.message.type === 'Members');
-
-function describeCatchUpReply(
-  nodeName: string,
-  peer: string,
-  m: Extract<Message, { type: 'CatchUpRequest' }>,
-  record: EventRecord<MultiPaxos>,
-): EventSentence {
+function describeCatchUpReply(nodeName: string, peer: string, m: CatchUpRequest, { record }: PaxosContext): EventSentence {
   const reply = record.sent.find((f) => f.message.type === 'CatchUpReply')?.message;
   const slots = reply?.type === 'CatchUpReply' ? reply.entries.map((_, i) => m.fromSlot + i) : [];
   return routineSentence(
@@ -186,7 +169,7 @@ function describeCatchUpReply(
 }
 
 /** Describes the records that a sync made durable and the messages that it released (D2, D3). */
-function describeSync(h: Extract<EventTrigger<MultiPaxos>, { kind: 'sync' }>, c: NarrationContext<MultiPaxos>): EventSentence {
+function describeSync(h: Extract<EventTrigger<MultiPaxos>, { kind: 'sync' }>, c: PaxosContext): EventSentence {
   const { record } = c;
   const releasedText = describeReleasedMessages(c);
   const types = new Set(record.sent.map((f) => f.message.type));
@@ -210,7 +193,7 @@ function describeSyncedCheckpoint(record: EventRecord<MultiPaxos>): string {
   return saved?.type === 'CheckpointSaved' ? `, its checkpoint of slot ${saved.checkpoint.index} among them` : '';
 }
 
-function describeReleasedMessages(c: NarrationContext<MultiPaxos>): string {
+function describeReleasedMessages(c: PaxosContext): string {
   const { record } = c;
   const own = record.sent.filter((f) => f.to === record.actor);
   const out = record.sent.filter((f) => f.to !== record.actor);
@@ -224,14 +207,12 @@ function describeReleasedMessages(c: NarrationContext<MultiPaxos>): string {
 }
 
 // Describes the node's own promise and votes, which count once they are synced.
-function describeOwnVotes(own: readonly Flight<MultiPaxos>[], c: NarrationContext<MultiPaxos>): string {
+function describeOwnVotes(own: readonly Flight<MultiPaxos>[], c: PaxosContext): string {
   const of = (type: Message['type']): Flight<MultiPaxos>[] => own.filter((f) => f.message.type === type);
   const votes = of('Accepted').filter(({ message: m }) => m.type === 'Accepted' && ownVoteCounts(c, m.slot));
-  const parts = [
-    ...(of('Promise').length > 0 ? [' Its own promise can be counted now.'] : []),
-    ...(votes.length > 0 ? [` Its own ${votes.length === 1 ? 'vote' : 'votes'}${formatSlotSuffix(votes)} can be counted now.`] : []),
-  ];
-  return parts.join('');
+  const promise = of('Promise').length > 0 ? ' Its own promise can be counted now.' : '';
+  if (votes.length === 0) return promise;
+  return `${promise} Its own ${votes.length === 1 ? 'vote' : 'votes'}${formatSlotSuffix(votes)} can be counted now.`;
 }
 
 function formatSlotSuffix(flights: readonly Flight<MultiPaxos>[]): string {
@@ -239,37 +220,37 @@ function formatSlotSuffix(flights: readonly Flight<MultiPaxos>[]): string {
   return slots.length === 0 ? '' : ` for ${formatSlotRanges([...new Set(slots)])}`;
 }
 
-function describeTimer(h: Extract<EventTrigger<MultiPaxos>, { kind: 'timer' }>, c: NarrationContext<MultiPaxos>): EventSentence {
+function describeTimer(h: Extract<EventTrigger<MultiPaxos>, { kind: 'timer' }>, c: PaxosContext): EventSentence {
   const nodeName = formatAddress(h.node);
   const node = c.world.nodes[h.node - 1]?.node;
   switch (h.timer) {
-    case 'heartbeat':
-      return routineSentence(
-        `${nodeName} tells the others that it leads${node?.leadership ? ` ${formatBallot(node.leadership.ballot)}` : ''}; its commit index is ${node?.commitIndex ?? 0}.`,
-        ['heartbeat'],
+    case 'heartbeat': {
+      const ballot = node?.leadership ? ` ${formatBallot(node.leadership.ballot)}` : '';
+      return nodeSentence(
+        h.node,
+        'heartbeat',
         ['E1', 'R2'],
+        `tells the others that it leads${ballot}; its commit index is ${node?.commitIndex ?? 0}`,
       );
+    }
     case 'resend':
-      return routineSentence(`${nodeName} looks for messages to send again: none has been open for long enough.`, ['phase2'], ['L6']);
+      return nodeSentence(h.node, 'phase2', ['L6'], 'looks for messages to send again: none has been open for long enough');
     case 'catch-up':
-      return routineSentence(`${nodeName} has the entries by now, and need not ask for them.`, ['catch-up'], ['R2']);
+      return nodeSentence(h.node, 'catch-up', ['R2'], 'has the entries by now, and need not ask for them');
     case 'probe':
-      return routineSentence(`${nodeName} ends a round of probes, and starts the next.`, ['heartbeat'], ['E7']);
+      return nodeSentence(h.node, 'heartbeat', ['E7'], 'ends a round of probes, and starts the next');
     case 'learn':
-      return routineSentence(`${nodeName} has learned every slot that its quorum knew to be chosen.`, ['catch-up'], ['L2']);
+      return nodeSentence(h.node, 'catch-up', ['L2'], 'has learned every slot that its quorum knew to be chosen');
     case 'batch':
-      return routineSentence(`${nodeName} has waited for a batch to fill: nothing waits any more.`, ['phase2'], ['B1']);
+      return nodeSentence(h.node, 'phase2', ['B1'], 'has waited for a batch to fill: nothing waits any more');
     case 'checkpoint':
-      return routineSentence(`${nodeName} has serialised a checkpoint that a newer one has replaced.`, ['checkpoint'], ['C5']);
+      return nodeSentence(h.node, 'checkpoint', ['C5'], 'has serialised a checkpoint that a newer one has replaced');
     case 'checkpoint-idle':
-    case 'checkpoint-bound':
-      return routineSentence(
-        node?.leadership?.checkpointRound
-          ? `${nodeName} waits on: no quorum has a checkpoint of slot ${node.leadership.checkpointRound.index} yet.`
-          : `${nodeName} takes no checkpoint: one is being written, or nothing was applied since the last.`,
-        ['checkpoint'],
-        [node?.leadership?.checkpointRound ? 'C4' : 'C5'],
-      );
+    case 'checkpoint-bound': {
+      const round = node?.leadership?.checkpointRound;
+      if (round) return nodeSentence(h.node, 'checkpoint', ['C4'], `waits on: no quorum has a checkpoint of slot ${round.index} yet`);
+      return nodeSentence(h.node, 'checkpoint', ['C5'], 'takes no checkpoint: one is being written, or nothing was applied since the last');
+    }
     case 'lease':
       return routineSentence(`A lease that ${nodeName} had granted is over: no slot waits for its holder any more.`, ['read'], ['Q4']);
     case 'election':
@@ -297,7 +278,7 @@ const TIMER_CAUSES: Readonly<Record<TimerName, string>> = {
   lease: 'the lease that it had noted',
 };
 
-function describeSentAccepts({ record }: NarrationContext<MultiPaxos>): string {
+function describeSentAccepts({ record }: PaxosContext): string {
   const slots = record.sent.flatMap(({ message: m }) => (m.type === 'Accept' ? [m.slot] : []));
   return slots.length === 0 ? '' : `Its Accepts for ${formatSlotRanges([...new Set(slots)])} have left: they do not wait for its own vote.`;
 }

@@ -1,7 +1,7 @@
 // Describes the stages of a leadership transfer (H1–H3).
 import { formatAddress } from '../../../base/units.ts';
 import type { TransferRejectionReason } from '../algorithm/effects.ts';
-import type { NotesOfKind } from './describe-acceptor.ts';
+import type { NotesOfKind } from './narration.ts';
 import type { EventSentence } from '../../../core/narration/narration-helpers.ts';
 
 const rejectionReasons = (to: string): Readonly<Record<TransferRejectionReason, string>> => ({

@@ -1,8 +1,7 @@
 // Formats Multi-Paxos notes compactly for golden scenario output.
-import { assertNever } from '../../../base/assert.ts';
 import { formatAddress, type NodeId, type Slot } from '../../../base/units.ts';
 import { formatBallot } from '../../common/ballot.ts';
-import type { NodeNote } from '../algorithm/effects.ts';
+import type { NodeNote, NoteOfKind } from '../algorithm/effects.ts';
 import { formatCommandId, formatEntry } from '../../common/entry.ts';
 import { formatCommonNote } from '../../../core/scenario/format-common-note.ts';
 
@@ -15,9 +14,7 @@ export function formatPaxosNote(n: NodeNote): string {
       if (n.damage !== null) return `takes no part: ${n.damage}`;
       return `recovers ${n.replayed} ${n.replayed === 1 ? 'record' : 'records'}: promised ${formatBallot(n.promised)}, chosen up to ${n.applied}`;
     case 'promise':
-      return n.votes === 0
-        ? `promises ${formatBallot(n.ballot)}`
-        : `promises ${formatBallot(n.ballot)} with ${n.votes} ${n.votes === 1 ? 'vote' : 'votes'}`;
+      return `promises ${formatBallot(n.ballot)}${n.votes === 0 ? '' : ` with ${n.votes} ${n.votes === 1 ? 'vote' : 'votes'}`}`;
     case 'refuse':
       return `refuses ${n.what} ${n.slot === undefined ? '' : `${n.slot} `}${formatBallot(n.ballot)}: promised ${formatBallot(n.promised)}`;
     case 'pre-vote':
@@ -44,29 +41,6 @@ export function formatPaxosNote(n: NodeNote): string {
       return `backs off (${n.attempts})`;
     case 'follow':
       return `follows ${formatAddress(n.leader)} in ${formatBallot(n.ballot)}`;
-    default:
-      return isExtensionNote(n) ? formatExtensionNote(n) : formatSlotNote(n);
-  }
-}
-
-const STEP_DOWN_REASONS: Partial<Record<Extract<NodeNote, { kind: 'step-down' }>['why'], string>> = {
-  transfer: 'its successor is ready',
-  overtaken: 'others have chosen',
-  'no-quorum': 'no quorum answers',
-};
-
-function formatPreVote(n: Extract<NodeNote, { kind: 'pre-vote' }>): string {
-  if (n.stage === 'asked') return `asks for pre-votes for ${formatBallot(n.ballot)} (${n.why})`;
-  if (n.stage === 'counted') return `${n.count} of ${n.needed} pre-votes`;
-  return n.stage === 'granted' ? `would promise ${formatBallot(n.ballot)}` : `would not promise ${formatBallot(n.ballot)}`;
-}
-
-const EXTENSION_NOTE_KINDS = ['checkpoint', 'name-checkpoint', 'offer', 'install', 'configuration', 'membership', 'read', 'lease'] as const;
-type ExtensionNote = Extract<NodeNote, { kind: (typeof EXTENSION_NOTE_KINDS)[number] }>;
-const isExtensionNote = (n: NodeNote): n is ExtensionNote => (EXTENSION_NOTE_KINDS as readonly string[]).includes(n.kind);
-
-function formatExtensionNote(n: ExtensionNote): string {
-  switch (n.kind) {
     case 'checkpoint':
       return `checkpoint ${n.index} ${n.stage}${n.stage === 'begun' ? ` (${n.bytes} bytes)` : ''}`;
     case 'name-checkpoint':
@@ -83,63 +57,6 @@ function formatExtensionNote(n: ExtensionNote): string {
       return formatRead(n);
     case 'lease':
       return formatLease(n);
-    default:
-      return assertNever(n);
-  }
-}
-
-const MEMBERSHIP_STAGE_LABELS: Readonly<Record<Extract<NodeNote, { kind: 'membership' }>['stage'], string>> = {
-  asked: 'is asked for',
-  refused: 'refuses',
-  cancelled: 'gives up',
-  'not-cancelled': 'has no change to give up beside',
-  'caught-up': 'newcomers have caught up for',
-  draining: 'admits nothing until it is empty for',
-  proposed: 'proposes',
-  resumed: 'resumes under',
-  promises: 'has promises from a quorum of',
-  removed: 'is not in',
-  'handed-over': 'hands over to',
-};
-
-// Times are on the node's local clock.
-function formatLease(n: Extract<NodeNote, { kind: 'lease' }>): string {
-  const until = `until ${(n.until / 1000).toFixed(3)} on its clock`;
-  if (n.what === 'refused') return n.whose === 'leader' ? `is held back by a lease ${until}` : `refuses ${formatAddress(n.node)} a lease`;
-  return n.what === 'granted' ? `grants ${formatAddress(n.node)} a lease, counted ${until}` : `holds a lease ${until}`;
-}
-
-function formatRead(n: Extract<NodeNote, { kind: 'read' }>): string {
-  const read = `read ${formatCommandId(n.session, n.sequence)}`;
-  if (n.stage === 'asked') return `${read} waits (${n.mode})`;
-  if (n.stage === 'confirmed') return `${read} confirmed by ${n.by} at ${n.index}`;
-  return `${read} answered at ${n.index}${n.behind === 0 ? '' : `, ${n.behind} behind`}`;
-}
-
-type SlotNote = Exclude<
-  Exclude<NodeNote, ExtensionNote>,
-  {
-    kind:
-      | 'recover'
-      | 'promise'
-      | 'refuse'
-      | 'pre-vote'
-      | 'candidate'
-      | 'promised'
-      | 'lead'
-      | 'step-down'
-      | 'transfer'
-      | 'ble'
-      | 'thrifty'
-      | 'abdicate'
-      | 'lose-leader'
-      | 'back-off'
-      | 'follow';
-  }
->;
-
-function formatSlotNote(n: SlotNote): string {
-  switch (n.kind) {
     case 'propose': {
       const why =
         n.why === 'new'
@@ -164,4 +81,44 @@ function formatSlotNote(n: SlotNote): string {
     default:
       return formatCommonNote(n);
   }
+}
+
+const STEP_DOWN_REASONS: Partial<Record<NoteOfKind<'step-down'>['why'], string>> = {
+  transfer: 'its successor is ready',
+  overtaken: 'others have chosen',
+  'no-quorum': 'no quorum answers',
+};
+
+function formatPreVote(n: NoteOfKind<'pre-vote'>): string {
+  if (n.stage === 'asked') return `asks for pre-votes for ${formatBallot(n.ballot)} (${n.why})`;
+  if (n.stage === 'counted') return `${n.count} of ${n.needed} pre-votes`;
+  return n.stage === 'granted' ? `would promise ${formatBallot(n.ballot)}` : `would not promise ${formatBallot(n.ballot)}`;
+}
+
+const MEMBERSHIP_STAGE_LABELS: Readonly<Record<NoteOfKind<'membership'>['stage'], string>> = {
+  asked: 'is asked for',
+  refused: 'refuses',
+  cancelled: 'gives up',
+  'not-cancelled': 'has no change to give up beside',
+  'caught-up': 'newcomers have caught up for',
+  draining: 'admits nothing until it is empty for',
+  proposed: 'proposes',
+  resumed: 'resumes under',
+  promises: 'has promises from a quorum of',
+  removed: 'is not in',
+  'handed-over': 'hands over to',
+};
+
+// Times are on the node's local clock.
+function formatLease(n: NoteOfKind<'lease'>): string {
+  const until = `until ${(n.until / 1000).toFixed(3)} on its clock`;
+  if (n.what === 'refused') return n.whose === 'leader' ? `is held back by a lease ${until}` : `refuses ${formatAddress(n.node)} a lease`;
+  return n.what === 'granted' ? `grants ${formatAddress(n.node)} a lease, counted ${until}` : `holds a lease ${until}`;
+}
+
+function formatRead(n: NoteOfKind<'read'>): string {
+  const read = `read ${formatCommandId(n.session, n.sequence)}`;
+  if (n.stage === 'asked') return `${read} waits (${n.mode})`;
+  if (n.stage === 'confirmed') return `${read} confirmed by ${n.by} at ${n.index}`;
+  return `${read} answered at ${n.index}${n.behind === 0 ? '' : `, ${n.behind} behind`}`;
 }

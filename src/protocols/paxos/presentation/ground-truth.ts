@@ -1,7 +1,7 @@
 // Computes the ground truth row ("In fact"): the slots chosen by durable votes, regardless of which nodes know or are down. A slot is
 // chosen once a quorum has durable votes for it in one ballot; later votes do not undo that.
 import type { Slot } from '../../../base/units.ts';
-import { compareBallots, sameBallot, type Ballot } from '../../common/ballot.ts';
+import { compareBallots, sameBallot, type Ballot, type Vote } from '../../common/ballot.ts';
 import { sameEntry, type Entry } from '../../common/entry.ts';
 import { repliesBeforeSync, isUnsafeConfig, type WorldConfig } from '../../../core/sim/config.ts';
 import { configuredQuorumSize } from '../../../core/sim/quorums.ts';
@@ -44,9 +44,7 @@ export function findGroundTruth(
 // The checker counts a vote when its Accepted is sent, which implies durability only if nodes sync first.
 const syncsFirst = (c: WorldConfig): boolean => !repliesBeforeSync(c) && !c.switches.includes('vote-before-sync');
 
-interface Tally {
-  readonly ballot: Ballot;
-  readonly entry: Entry;
+interface Tally extends Vote {
   count: number;
 }
 

@@ -1,4 +1,3 @@
-// Computes the extent of the Multi-Paxos log for display.
 import type { Slot } from '../../../base/units.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { World } from '../../../core/sim/world.ts';

@@ -129,14 +129,12 @@ function truthCell(world: World<MultiPaxos>, votes: readonly StoredVotes[], slot
 }
 
 function rowOf(n: SimNode<MultiPaxos>, votes: StoredVotes, slots: readonly Slot[]): CellFrame[] {
-  const down = n.status === 'crashed';
-  const disk = down ? readRecoverableState(n) : null;
-  const lastSlot = down ? 0 : effectiveLastSlot(n);
-  return slots.map((slot) => {
-    const vote = votes.get(slot)?.[0];
-    if (disk !== null) return crashedNodeCell(n, vote, slot, disk.commitIndex);
-    return runningNodeCell(n, vote, slot, lastSlot);
-  });
+  if (n.status === 'crashed') {
+    const { commitIndex } = readRecoverableState(n);
+    return slots.map((slot) => crashedNodeCell(n, votes.get(slot)?.[0], slot, commitIndex));
+  }
+  const lastSlot = effectiveLastSlot(n);
+  return slots.map((slot) => runningNodeCell(n, votes.get(slot)?.[0], slot, lastSlot));
 }
 
 // A damaged node has stopped, so slots that it heard of but could not write are not gaps.

@@ -1,8 +1,8 @@
 // Describes one Multi-Paxos slot: the votes in each ballot, the chosen value, the reason for it, and which nodes know it.
 import { formatNodeList, plural } from '../../../base/format.ts';
 import type { NodeId, Slot } from '../../../base/units.ts';
-import { compareBallots, formatBallot, type Ballot } from '../../common/ballot.ts';
-import { formatEntry, sameEntry, type Entry } from '../../common/entry.ts';
+import { compareBallots, formatBallot, type Vote } from '../../common/ballot.ts';
+import { formatEntry, sameEntry } from '../../common/entry.ts';
 import { isConfiguredWitness, configuredQuorumSize } from '../../../core/sim/quorums.ts';
 import type { World } from '../../../core/sim/world.ts';
 import type { SlotDetail } from '../../../core/view/frame.ts';
@@ -29,9 +29,7 @@ export function describePaxosSlot(world: World<MultiPaxos>, slot: Slot): SlotDet
   return { slot, lines: lines.filter((l) => l !== '') };
 }
 
-interface BallotVotes {
-  readonly ballot: Ballot;
-  readonly entry: Entry;
+interface BallotVotes extends Vote {
   readonly synced: NodeId[];
   readonly written: NodeId[];
 }

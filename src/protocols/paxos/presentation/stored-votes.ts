@@ -1,8 +1,7 @@
 // Reads the votes on a node's disk for a range of slots, including unsynced votes and votes superseded in memory. To bound the cost, scans
 // only the tail of the disk and uses the in-memory log for older slots.
 import type { Slot } from '../../../base/units.ts';
-import { compareBallots, NO_BALLOT, type Ballot } from '../../common/ballot.ts';
-import type { Entry } from '../../common/entry.ts';
+import { compareBallots, NO_BALLOT, type Ballot, type Vote } from '../../common/ballot.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
@@ -13,9 +12,7 @@ const MAX_UNSYNCED = 16_384;
 /** Maximum rows scanned for a record with a ballot. Learned entries have none. */
 const STATE_LOOK_BACK = 512;
 
-export interface StoredVote {
-  readonly ballot: Ballot;
-  readonly entry: Entry;
+export interface StoredVote extends Vote {
   readonly synced: boolean;
 }
 

@@ -4,7 +4,7 @@ import type { Message } from '../algorithm/messages.ts';
 import { formatBallot } from '../../common/ballot.ts';
 import { responsiveNodeBits } from '../algorithm/leader.ts';
 import type { LeaderState } from '../algorithm/node.ts';
-import { countMembers, configurationForSlot } from '../../common/members.ts';
+import { countMembers, configurationForSlot, nodeBitmask } from '../../common/members.ts';
 import { activeConfigurations, isMember, isQuorum, requiredVotes, newestConfiguration } from '../algorithm/configuration.ts';
 import { localTime } from '../../../core/sim/clock.ts';
 import { isConfiguredWitness } from '../../../core/sim/quorums.ts';
@@ -36,8 +36,7 @@ function describeHeldRecord(m: Message): string {
 function describeCandidateWait(n: SimNode<MultiPaxos>): string {
   const c = n.node.candidacy!;
   if (isMember(n.node) && !c.promises.has(n.id)) return `Waits for the sync of its own promise of ${formatBallot(c.ballot)}.`;
-  let bits = 0;
-  for (const by of c.promises.keys()) bits |= 1 << by;
+  const bits = nodeBitmask(c.promises.keys());
   const missing = activeConfigurations(n.node).map((k) => requiredVotes(n.node, k, 'phase1') - countMembers(k.members, bits));
   return `Waits for ${plural(Math.max(1, ...missing), 'more promise')}.`;
 }

@@ -1,4 +1,4 @@
-import type { Ballot } from '../../common/ballot.ts';
+import { sameBallot, type Ballot } from '../../common/ballot.ts';
 import type { Message } from '../algorithm/messages.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { World } from '../../../core/sim/world.ts';
@@ -28,7 +28,7 @@ function repliedBallot(m: Message): Ballot | null {
 function isSpent(n: SimNode<MultiPaxos>, m: Message, mayCrash: boolean, acksMatter: boolean): boolean {
   const ballot = repliedBallot(m);
   if (ballot === null || n.status !== 'up') return false;
-  if (n.node.ballot.round === ballot.round && n.node.ballot.node === ballot.node) return !acksMatter || m.type !== 'HeartbeatAck';
+  if (sameBallot(n.node.ballot, ballot)) return !acksMatter || m.type !== 'HeartbeatAck';
   if (!mayCrash) return n.node.roundSeen >= ballot.round;
   return n.disk.durable === n.disk.rows.length && n.node.promised.round >= ballot.round;
 }

@@ -1,12 +1,11 @@
 // Counts how often a search reaches the corner cases that the protocol rules exist for. Like the invariant checks, it reads only event
 // records, so the protocol is unaware of it. A count of zero means that the search proves nothing about that case.
-import type { NodeNote, NodeNoteKind } from '../algorithm/effects.ts';
+import type { NodeNote, NodeNoteKind, NoteOfKind } from '../algorithm/effects.ts';
 import type { EventRecord, Flight, WorldNote } from '../../../core/sim/events.ts';
 import type { SimNode } from '../../../core/sim/sim-node.ts';
 import type { World } from '../../../core/sim/world.ts';
 import type { MultiPaxos } from '../simulation/multi-paxos.ts';
 
-type NoteOfKind<K extends NodeNoteKind> = Extract<NodeNote, { kind: K }>;
 type CoveragePoint<T> = readonly [
   mark: string,
   is: (what: T, node: SimNode<MultiPaxos> | undefined, record: EventRecord<MultiPaxos>) => boolean,

@@ -1,6 +1,5 @@
-import { formatAddress } from '../../../base/units.ts';
 import { formatDuration, formatNodeList, formatMembers, plural } from '../../../base/format.ts';
-import { formatBallot } from '../../common/ballot.ts';
+import { formatBallot, type Ballot } from '../../common/ballot.ts';
 import type { Checkpoint } from '../algorithm/checkpoint.ts';
 import { formatShortEntry, formatEntry } from '../../common/entry.ts';
 import type { Message, PromiseMessage } from '../algorithm/messages.ts';
@@ -13,6 +12,8 @@ import {
   type MessageFields,
   type MessageTable,
 } from '../../../core/sim/messages/spec.ts';
+
+const ballotField = (m: { readonly ballot: Ballot }): MessageFields[number] => ['Ballot', formatBallot(m.ballot)];
 
 export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
   PreVote: {
@@ -53,10 +54,7 @@ export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
     label: (m) => `Prepare ${formatBallot(m.ballot)}`,
     name: (m) => `Prepare of ${formatBallot(m.ballot)}`,
     line: (m) => `Prepare ${formatBallot(m.ballot)} from slot ${m.firstSlot}`,
-    fields: (m) => [
-      ['Ballot', formatBallot(m.ballot)],
-      ['First slot', `${m.firstSlot}, the first that the candidate does not know to be chosen`],
-    ],
+    fields: (m) => [ballotField(m), ['First slot', `${m.firstSlot}, the first that the candidate does not know to be chosen`]],
   },
   Promise: {
     kind: 'phase1',
@@ -68,7 +66,7 @@ export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
       const votes = m.votes.map((v) => `${v.slot} ${formatBallot(v.ballot)} ${formatEntry(v.entry)}`).join(', ');
       return `Promise ${formatBallot(m.ballot)} [${votes}]${m.chosenUpTo === 0 ? '' : ` chosen up to ${m.chosenUpTo}`}${m.checkpointIndex === 0 ? '' : ` checkpoint ${m.checkpointIndex}`}`;
     },
-    fields: (m) => promiseFields(m),
+    fields: promiseFields,
   },
   // Reject can also answer an Accept or a heartbeat. The message does not record which type it answers.
   Reject: {
@@ -90,7 +88,7 @@ export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
     name: (m) => `Accept (${m.slot}, ${formatBallot(m.ballot)}, ${formatShortEntry(m.entry)})`,
     line: (m) => `Accept ${m.slot} ${formatBallot(m.ballot)} ${formatEntry(m.entry)}`,
     fields: (m) => [
-      ['Ballot', formatBallot(m.ballot)],
+      ballotField(m),
       ['Slot', String(m.slot)],
       ['Entry', describeLogEntry(m.entry)],
       ['Chosen up to', describeSlotBound(m.commitIndex)],
@@ -104,10 +102,7 @@ export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
     label: (m) => `Accepted ${m.slot}`,
     name: (m) => `Accepted for slot ${m.slot} in ${formatBallot(m.ballot)}`,
     line: (m) => `Accepted ${m.slot} ${formatBallot(m.ballot)}`,
-    fields: (m) => [
-      ['Ballot', formatBallot(m.ballot)],
-      ['Slot', String(m.slot)],
-    ],
+    fields: (m) => [ballotField(m), ['Slot', String(m.slot)]],
     slot: (m) => m.slot,
   },
   Heartbeat: {
@@ -118,7 +113,7 @@ export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
     line: (m) =>
       `Heartbeat ${formatBallot(m.ballot)} commit ${m.commitIndex}${m.checkpointAt === 0 ? '' : ` checkpoint at ${m.checkpointAt}`}`,
     fields: (m) => [
-      ['Ballot', formatBallot(m.ballot)],
+      ballotField(m),
       ['Chosen up to', describeSlotBound(m.commitIndex)],
       ['Round', String(m.round)],
       ...(m.checkpointAt === 0 ? [] : ([['Checkpoint at', `slot ${m.checkpointAt}`]] as const)),
@@ -129,11 +124,7 @@ export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
     answers: true,
     label: () => 'Heartbeat heard',
     line: (m) => `HeartbeatAck ${formatBallot(m.ballot)}`,
-    fields: (m) => [
-      ['Ballot', formatBallot(m.ballot)],
-      ['Applied up to', describeSlotBound(m.appliedIndex)],
-      ['Round', String(m.round)],
-    ],
+    fields: (m) => [ballotField(m), ['Applied up to', describeSlotBound(m.appliedIndex)], ['Round', String(m.round)]],
   },
   Probe: {
     kind: 'heartbeat',
@@ -161,10 +152,7 @@ export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
     answers: false,
     label: () => 'Lease asked',
     line: (m) => `LeaseRequest ${formatBallot(m.ballot)}`,
-    fields: (m) => [
-      ['Ballot', formatBallot(m.ballot)],
-      ['Sent at', `${formatDuration(m.sentAt)} on the follower’s clock`],
-    ],
+    fields: (m) => [ballotField(m), ['Sent at', `${formatDuration(m.sentAt)} on the follower’s clock`]],
   },
   LeaseGrant: {
     kind: 'lease',
@@ -173,7 +161,7 @@ export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
     line: (m) =>
       m.lastsMicros === 0 ? `LeaseGrant ${formatBallot(m.ballot)} refused` : `LeaseGrant ${formatBallot(m.ballot)} up to ${m.upTo}`,
     fields: (m) => [
-      ['Ballot', formatBallot(m.ballot)],
+      ballotField(m),
       ['Lasts', m.lastsMicros === 0 ? 'not at all: none is granted now' : formatDuration(m.lastsMicros)],
       ['Counts from', `${formatDuration(m.sentAt)} on the follower’s clock, when it asked`],
       ['Holds for slots above', String(m.upTo)],
@@ -224,10 +212,7 @@ export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
     label: (m) => `Checkpoint at ${m.index}`,
     name: (m) => `CheckpointAt of slot ${m.index}`,
     line: (m) => `CheckpointAt ${m.index} ${formatBallot(m.ballot)}`,
-    fields: (m) => [
-      ['Ballot', formatBallot(m.ballot)],
-      ['Checkpoint at', `slot ${m.index}`],
-    ],
+    fields: (m) => [ballotField(m), ['Checkpoint at', `slot ${m.index}`]],
     slot: (m) => m.index,
   },
   CheckpointDone: {
@@ -254,10 +239,7 @@ export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
     label: (m) => `Cut up to ${m.index}`,
     name: (m) => `Truncate of slot ${m.index}`,
     line: (m) => `Truncate ${m.index} ${formatBallot(m.ballot)}`,
-    fields: (m) => [
-      ['Ballot', formatBallot(m.ballot)],
-      ['Cut the log up to', `slot ${m.index}`],
-    ],
+    fields: (m) => [ballotField(m), ['Cut the log up to', `slot ${m.index}`]],
     slot: (m) => m.index,
   },
   Members: {
@@ -265,7 +247,7 @@ export const PAXOS_MESSAGES: MessageTable<Exclude<Message, ClientMessage>> = {
     answers: true,
     inheritsKind: true,
     label: (m) => formatMembers(m.members),
-    line: (m) => `Members {${m.members.map(formatAddress).join(' ')}} of slot ${m.slot}`,
+    line: (m) => `Members ${formatMembers(m.members)} of slot ${m.slot}`,
     fields: (m) => [
       ['Members', formatNodeList(m.members)],
       ['Configuration in', `slot ${m.slot}`],
@@ -278,7 +260,7 @@ function promiseFields(m: PromiseMessage): MessageFields {
   const votes = m.votes.slice(0, MAX_LISTED_ENTRIES).map((v) => `slot ${v.slot}: ${formatEntry(v.entry)} in ${formatBallot(v.ballot)}`);
   const reported = m.votes.length === 0 ? `none at or above slot ${m.firstSlot}` : votes.join('; ') + formatOverflowSuffix(m.votes.length);
   return [
-    ['Ballot', formatBallot(m.ballot)],
+    ballotField(m),
     ['Votes reported', reported],
     ['Chosen up to', describeSlotBound(m.chosenUpTo)],
     ...(m.checkpointIndex === 0 ? [] : ([['Checkpoint', `slot ${m.checkpointIndex}; its log before that is gone`]] as const)),
@@ -299,6 +281,6 @@ function checkpointFields(c: Checkpoint): MessageFields {
 
 /** Formats a checkpoint as `50 (340 bytes)`, followed by the members if they differ from the initial ones. */
 export function printCheckpoint(c: Checkpoint): string {
-  const members = c.configurations.map((k) => (k.slot === 0 ? '' : ` {${k.members.map(formatAddress).join(' ')}} from ${k.from}`)).join('');
+  const members = c.configurations.map((k) => (k.slot === 0 ? '' : ` ${formatMembers(k.members)} from ${k.from}`)).join('');
   return `${c.index} (${c.bytes} bytes)${members}`;
 }

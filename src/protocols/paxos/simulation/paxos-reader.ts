@@ -5,7 +5,7 @@ import type { PaxosNode } from '../algorithm/node.ts';
 import type { MultiPaxos } from './multi-paxos.ts';
 import type { MembershipStatus, ProtocolReader } from '../../../core/sim/reader.ts';
 import { assertNever } from '../../../base/assert.ts';
-import type { NodeNote } from '../algorithm/effects.ts';
+import type { NodeNote, NoteOfKind } from '../algorithm/effects.ts';
 import { sameBallot, compareBallots, type Vote } from '../../common/ballot.ts';
 import type { World } from '../../../core/sim/world.ts';
 import { syncedVotes } from '../../../core/sim/disk.ts';
@@ -127,5 +127,5 @@ function mapNote(n: NodeNote): MappedNote {
   }
 }
 
-const isReportedStage = (s: Extract<NodeNote, { kind: 'membership' }>['stage']): s is Extract<NodeEvent, { kind: 'membership' }>['stage'] =>
+const isReportedStage = (s: NoteOfKind<'membership'>['stage']): s is Extract<NodeEvent, { kind: 'membership' }>['stage'] =>
   s === 'draining' || s === 'proposed' || s === 'resumed' || s === 'promises' || s === 'removed' || s === 'handed-over';

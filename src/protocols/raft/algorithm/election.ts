@@ -7,8 +7,9 @@ import type { RaftEffect } from './effects.ts';
 import { appendAsLeader } from './leader.ts';
 import { addRaftClockDrift } from './leases.ts';
 import type { RequestVote, VoteReply } from './messages.ts';
-import { sendRaftRedirect } from './replies.ts';
 import { isMembershipSettled, makeFollowerProgress, mayCampaign, otherVoters, type RaftServer } from './server.ts';
+import { fixedTimer } from '../../common/effects.ts';
+import { sendRedirect } from '../../common/replies.ts';
 
 type ElectionReason = NonNullable<RaftServer['candidacy']>['why'];
 
@@ -26,8 +27,7 @@ export function startElection(s: RaftServer, pre: boolean, why: ElectionReason, 
   const term = s.term + 1;
   s.candidacy = { term, pre, why, votes: 0 };
   out.push({ kind: 'start-election', term, pre, why });
-  const { resendMicros } = s.settings;
-  out.push({ kind: 'timer', timer: 'resend', min: resendMicros, max: resendMicros });
+  out.push(fixedTimer('resend', s.settings.resendMicros));
   if (pre) {
     s.role = 'follower';
     sendVoteRequests(s, out);
@@ -170,8 +170,8 @@ function becomeLeader(s: RaftServer, votes: number, now: Micros, out: RaftEffect
   const { heartbeatMicros, resendMicros } = s.settings;
   out.push({ kind: 'lead', term: s.term, quorum: votersOf(s.log.configuration()).filter((m) => (votes & nodeBit(m)) !== 0) });
   out.push({ kind: 'cancel', timer: 'election' });
-  out.push({ kind: 'timer', timer: 'heartbeat', min: heartbeatMicros, max: heartbeatMicros });
-  out.push({ kind: 'timer', timer: 'resend', min: resendMicros, max: resendMicros });
+  out.push(fixedTimer('heartbeat', heartbeatMicros));
+  out.push(fixedTimer('resend', resendMicros));
   if (next > s.log.last()) appendAsLeader(s, NOOP, 'first', out);
   else out.push({ kind: 'write', record: null, then: [{ to: s.id, message: { type: 'Appended', term: s.term, index: next } }] });
 }
@@ -192,7 +192,7 @@ export function resignLeadership(s: RaftServer, why: Extract<RaftEffect, { kind:
   out.push({ kind: 'resign', term: s.term, why });
   becomeFollower(s, out);
   for (const q of queue) s.waiting.delete(q.session);
-  for (const q of [...queue, ...reads]) sendRaftRedirect(s, q.client, q, out);
+  for (const q of [...queue, ...reads]) sendRedirect(s, q.client, q, out);
   resetElectionTimer(s, out);
 }
 

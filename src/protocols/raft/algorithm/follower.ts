@@ -3,8 +3,8 @@ import { assert } from '../../../base/assert.ts';
 import type { Address, Micros, NodeId } from '../../../base/units.ts';
 import type { RaftEffect } from './effects.ts';
 import { adoptTerm, becomeFollower, resetElectionTimer } from './election.ts';
-import type { AppendEntries, InstallSnapshot } from './messages.ts';
-import { acknowledgeAppend } from './replies.ts';
+import type { AppendEntries, InstallSnapshot, LeaderEchoFields, AppendReply } from './messages.ts';
+import { acknowledgeAppend, makeAppendReply } from './replies.ts';
 import type { RaftServer } from './server.ts';
 import { installSnapshot } from './snapshot.ts';
 
@@ -49,13 +49,9 @@ function onLeaderContact(s: RaftServer, from: Address, m: AppendEntries | Instal
   return true;
 }
 
-const sendAppendReply = (
-  s: RaftServer,
-  to: Address,
-  { round, sentAt }: AppendEntries | InstallSnapshot,
-  refused: { readonly prevIndex: number; readonly hint: number; readonly hintTerm: number } | null,
-  out: RaftEffect[],
-): number => out.push({ kind: 'send', to, message: { type: 'AppendReply', term: s.term, round, sentAt, match: 0, refused } });
+function sendAppendReply(s: RaftServer, to: Address, m: LeaderEchoFields, refused: AppendReply['refused'], out: RaftEffect[]): void {
+  out.push({ kind: 'send', to, message: makeAppendReply(s, m, 0, refused) });
+}
 
 // RL4: the hint is the last index at which the logs may agree. An entry with a term above `prevTerm` cannot match the leader's log there.
 function rejectEntries(s: RaftServer, from: Address, m: AppendEntries, out: RaftEffect[]): void {

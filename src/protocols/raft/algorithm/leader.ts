@@ -5,6 +5,7 @@ import type { Command, Entry } from '../../common/entry.ts';
 import type { RaftEffect } from './effects.ts';
 import type { AppendEntries, AppendReply, AppendedMessage } from './messages.ts';
 import { reachedByMajority, type FollowerProgress, type RaftLeaderState, type RaftServer } from './server.ts';
+import { fixedTimer } from '../../common/effects.ts';
 
 export const MAX_ENTRIES_PER_MESSAGE = 64;
 /** RS2: number of resend intervals for which a sent snapshot is assumed to be in flight. */
@@ -68,11 +69,10 @@ function sendSnapshot(s: RaftServer, l: RaftLeaderState, to: NodeId, f: Follower
 
 /** RE1, RR1: starts a heartbeat round. Each heartbeat refers to the follower's last matched entry, so that it is not rejected. */
 export function sendHeartbeats(s: RaftServer, l: RaftLeaderState, now: Micros, out: RaftEffect[]): void {
-  const { heartbeatMicros } = s.settings;
   l.round++;
   for (const [to, f] of l.followers)
     out.push({ kind: 'send', to, message: makeAppendEntries(s, l, s.log.termAt(f.match) === undefined ? s.log.floor : f.match, [], now) });
-  out.push({ kind: 'timer', timer: 'heartbeat', min: heartbeatMicros, max: heartbeatMicros });
+  out.push(fixedTimer('heartbeat', s.settings.heartbeatMicros));
 }
 
 /** RM8: sends a removed server its unconfirmed entries and the commit index, as a final message. */

@@ -33,7 +33,7 @@ export interface TimeoutNow {
   readonly term: number;
 }
 /** Fields that a follower echoes so that the leader can confirm its leadership. */
-interface LeaderEchoFields {
+export interface LeaderEchoFields {
   readonly term: number;
   /** RR1: the heartbeat round of the message. */
   readonly round: number;

@@ -4,8 +4,8 @@ import type { ClientRequest } from '../../common/client-messages.ts';
 import type { RaftEffect } from './effects.ts';
 import { sendHeartbeats } from './leader.ts';
 import { raftLeaseExpiry } from './leases.ts';
-import { sendRaftRedirect, sendRaftReply } from './replies.ts';
 import { reachedByMajority, type RaftLeaderState, type PendingRaftRead, type RaftServer } from './server.ts';
+import { type PendingRequest, sendReply, sendRedirect, replyIfDuplicate } from '../../common/replies.ts';
 
 /** Maximum queued requests, and maximum pending reads, on a leader. Further requests are redirected. */
 const MAX_WAITING = 1000;
@@ -15,7 +15,7 @@ export function onRequest(s: RaftServer, client: Address, m: ClientRequest, now:
   const readMode = operation.op === 'get' ? mode : 'log';
   if (readMode === 'stale') return serveStaleRead(s, client, m, out);
   const l = s.leadership;
-  if (l === null || l.queue.length >= MAX_WAITING || l.reads.length >= MAX_WAITING) return sendRaftRedirect(s, client, m, out);
+  if (l === null || l.queue.length >= MAX_WAITING || l.reads.length >= MAX_WAITING) return sendRedirect(s, client, m, out);
   if (readMode !== 'log') return onRead(s, l, { client, session, sequence, operation }, readMode, now, out);
   if (replyIfDuplicate(s, client, m, out)) return;
   s.waiting.set(session, { client, sequence });
@@ -31,27 +31,18 @@ export function reportIfQueued(s: RaftServer, { session, sequence }: ClientReque
     out.push({ kind: 'queue', session, sequence, why: 'window', length: queue.length });
 }
 
-// RQ2: answers a duplicate request from the session table. Returns whether it was a duplicate.
-function replyIfDuplicate(s: RaftServer, client: Address, m: ClientRequest, out: RaftEffect[]): boolean {
-  const last = s.machine.session(m.session);
-  if (last === undefined || m.sequence > last.sequence) return false;
-  out.push({ kind: 'known', session: m.session, sequence: m.sequence, why: 'answered' });
-  if (m.sequence === last.sequence) sendRaftReply(s, client, { ...m, result: last.result }, 'log', 0, out);
-  return true;
-}
-
 // RR3: any server can serve a stale read, and reports how far it lags behind its log.
 function serveStaleRead(s: RaftServer, client: Address, m: ClientRequest, out: RaftEffect[]): void {
   const { session, sequence } = m;
   out.push({ kind: 'read', session, sequence, stage: 'answered', index: s.appliedIndex });
-  sendRaftReply(s, client, { session, sequence, result: s.machine.peek(m.operation) }, 'stale', s.log.last() - s.appliedIndex, out);
+  sendReply(s, client, { session, sequence, result: s.machine.peek(m.operation) }, out, 'stale', s.log.last() - s.appliedIndex);
 }
 
 // RR1: the commit index is reliable only once an entry of this term is committed. RR2: a lease confirms the read immediately.
 function onRead(
   s: RaftServer,
   l: RaftLeaderState,
-  request: Omit<PendingRaftRead, 'mode' | 'index' | 'round' | 'confirmed'>,
+  request: PendingRequest,
   mode: PendingRaftRead['mode'],
   now: Micros,
   out: RaftEffect[],
@@ -79,7 +70,7 @@ export function serveReadyReads(s: RaftServer, l: RaftLeaderState, now: Micros, 
     if (!ready(r)) continue;
     const { client, session, sequence, operation, mode } = r;
     out.push({ kind: 'read', session, sequence, stage: 'answered', index: s.appliedIndex });
-    sendRaftReply(s, client, { session, sequence, result: s.machine.peek(operation) }, mode, 0, out);
+    sendReply(s, client, { session, sequence, result: s.machine.peek(operation) }, out, mode);
   }
   l.reads = l.reads.filter((r) => !ready(r));
 }

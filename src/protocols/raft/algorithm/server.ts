@@ -1,14 +1,13 @@
 // The state that a Raft server keeps between inputs. `step.ts` updates it.
-import type { ClientId, Micros, NodeId, SessionId, Slot } from '../../../base/units.ts';
-import type { Operation } from '../../common/entry.ts';
+import type { Micros, NodeId, SessionId, Slot } from '../../../base/units.ts';
 import { isVoter, majorityValue, votersOf } from './configuration.ts';
 import type { RaftLog } from './log.ts';
 import type { RaftSettings } from './settings.ts';
 import type { RaftSnapshot } from './snapshot.ts';
-import type { CommonNodeState } from '../../common/node.ts';
+import type { PendingRequest, ReplyingNode } from '../../common/replies.ts';
 
 /** Mutable; do not share. Copy with `cloneServer`. */
-export interface RaftServer extends CommonNodeState {
+export interface RaftServer extends ReplyingNode {
   settings: RaftSettings;
   /** Number of records read during recovery, reported in the `restart` note. */
   readonly replayed: number;
@@ -16,7 +15,6 @@ export interface RaftServer extends CommonNodeState {
   term: number;
   votedFor: NodeId;
   readonly log: RaftLog;
-  role: 'follower' | 'candidate' | 'leader';
   /** The known leader of this term, or 0 if none. */
   leader: NodeId;
   /** Local time of the last contact from the leader; null if there was none since startup. */
@@ -28,8 +26,6 @@ export interface RaftServer extends CommonNodeState {
   /** The election in progress. `votes` is a bitmask of supporters. During a pre-vote, the server is still a follower (RE6). */
   candidacy: { readonly term: number; readonly pre: boolean; readonly why: 'timeout' | 'asked' | 'transfer'; votes: number } | null;
   leadership: RaftLeaderState | null;
-  /** The client to reply to when each session's request is applied. */
-  readonly waiting: Map<SessionId, { readonly client: ClientId; readonly sequence: number }>;
   /** `snapshot` is the newest synced or installed snapshot. `taking` is being serialized or written. */
   snapshot: RaftSnapshot | null;
   taking: RaftSnapshot | null;
@@ -47,7 +43,7 @@ export interface RaftLeaderState {
    */
   readonly followers: Map<NodeId, FollowerProgress>;
   /** `queue` holds requests not yet appended, in arrival order. `inFlight` tracks appended requests by session until they are applied. */
-  queue: QueuedRaftRequest[];
+  queue: PendingRequest[];
   readonly inFlight: Map<SessionId, number>;
   /** RR1: the latest heartbeat round, and the pending reads. */
   round: number;
@@ -101,15 +97,8 @@ export interface FollowerProgress {
   ackedAt: Micros;
 }
 
-interface QueuedRaftRequest {
-  readonly client: ClientId;
-  readonly session: SessionId;
-  readonly sequence: number;
-  readonly operation: Operation;
-}
-
 /** RR1: a pending read, served once it is confirmed and `index` is applied. */
-export interface PendingRaftRead extends QueuedRaftRequest {
+export interface PendingRaftRead extends PendingRequest {
   readonly mode: 'quorum' | 'leader-lease' | 'follower-lease';
   readonly index: Slot;
   readonly round: number;

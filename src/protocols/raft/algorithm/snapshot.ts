@@ -1,12 +1,14 @@
 // A snapshot holds the state machine and session table at an applied index, and replaces the log through that index (RS1, RS2).
-import type { Address, Micros, NodeId, Slot } from '../../../base/units.ts';
-import { checkpointBytes } from '../../common/state-machine.ts';
-import type { StateMachineDump } from '../../common/state-machine.ts';
+import type { Address, NodeId, Slot } from '../../../base/units.ts';
+import { checkpointBytes, type StateMachineDump } from '../../common/state-machine.ts';
 import type { RaftConfiguration } from './configuration.ts';
 import type { RaftEffect } from './effects.ts';
 import type { InstallSnapshot, RaftOutgoingMessage } from './messages.ts';
 import type { RaftServer } from './server.ts';
-import { replyAfterInstall, acknowledgeAppend } from './replies.ts';
+import { replyAfterInstall } from '../../common/replies.ts';
+import { acknowledgeAppend, makeAppendReply } from './replies.ts';
+import { fixedTimer } from '../../common/effects.ts';
+import { checkpointCostMicros } from '../../common/node.ts';
 
 /** Immutable; shared by disk, memory and messages. */
 export interface RaftSnapshot {
@@ -21,10 +23,6 @@ export interface RaftSnapshot {
   /** Size on disk and on the network. */
   readonly bytes: number;
 }
-
-// Time to serialize or install a snapshot, proportional to its size.
-const snapshotCostMicros = ({ settings }: RaftServer, { bytes }: RaftSnapshot): Micros =>
-  Math.max(1, Math.ceil((bytes * settings.serialiseMicrosPerKib) / 1024));
 
 /** RS1: starts a snapshot once enough entries have been applied since the last one. Each server decides independently. */
 export function takeDueSnapshot(s: RaftServer, out: RaftEffect[]): void {
@@ -41,10 +39,10 @@ export function takeDueSnapshot(s: RaftServer, out: RaftEffect[]): void {
     bytes: checkpointBytes(state),
   };
   s.taking = snapshot;
-  const cost = snapshotCostMicros(s, snapshot);
+  const cost = checkpointCostMicros(s, snapshot);
   out.push({ kind: 'checkpoint', index, digest: snapshot.digest, bytes: snapshot.bytes, stage: 'begun' });
   if (checkpointMode === 'blocking') out.push({ kind: 'busy', micros: cost });
-  out.push({ kind: 'timer', timer: 'checkpoint', min: cost, max: cost });
+  out.push(fixedTimer('checkpoint', cost));
 }
 
 /** Writes the snapshot to disk once serialization has finished. */
@@ -82,13 +80,7 @@ export function installSnapshot(s: RaftServer, from: Address, m: InstallSnapshot
   s.taking = null;
   out.push({ kind: 'cancel', timer: 'checkpoint' });
   out.push({ kind: 'install', index, digest, from: from as NodeId });
-  out.push({ kind: 'busy', micros: snapshotCostMicros(s, snapshot) });
-  const { round, sentAt } = m;
-  writeSnapshot(
-    s,
-    snapshot,
-    [{ to: from, message: { type: 'AppendReply', term: s.term, round, sentAt, match: index, refused: null } }],
-    out,
-  );
+  out.push({ kind: 'busy', micros: checkpointCostMicros(s, snapshot) });
+  writeSnapshot(s, snapshot, [{ to: from, message: makeAppendReply(s, m, index, null) }], out);
   replyAfterInstall(s, out);
 }

@@ -2,7 +2,7 @@
 // that became possible.
 import { assert, assertNever } from '../../../base/assert.ts';
 import type { Address, Micros } from '../../../base/units.ts';
-import type { AppliedResult } from '../../common/effects.ts';
+import { type AppliedResult, fixedTimer } from '../../common/effects.ts';
 import type { RaftEffect, RaftInput, RaftTimer } from './effects.ts';
 import { adoptTerm, sendVoteRequests, onRequestVote, onVote, resetElectionTimer, resignLeadership, startElection } from './election.ts';
 import { onAppendEntries, onInstallSnapshot } from './follower.ts';
@@ -124,8 +124,7 @@ function onHeartbeatTimer(s: RaftServer, now: Micros, out: RaftEffect[]): void {
 // RE2, RL2: resends unanswered messages.
 function onResendTimer(s: RaftServer, now: Micros, out: RaftEffect[]): void {
   if (s.leadership === null && s.candidacy === null) return;
-  const { resendMicros } = s.settings;
-  out.push({ kind: 'timer', timer: 'resend', min: resendMicros, max: resendMicros });
+  out.push(fixedTimer('resend', s.settings.resendMicros));
   if (s.leadership !== null) resendEntries(s, s.leadership, now, out);
   // No vote request is sent before the candidate's own vote is synced.
   else if (s.candidacy!.votes !== 0) sendVoteRequests(s, out);

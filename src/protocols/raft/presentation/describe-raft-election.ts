@@ -2,43 +2,25 @@
 import { formatMembers } from '../../../base/format.ts';
 import type { RaftNote } from '../algorithm/effects.ts';
 import type { Raft } from '../simulation/raft.ts';
-import {
-  formatNodeNames,
-  type NarrationContext,
-  type SentenceSubject,
-  type EventSentence,
-} from '../../../core/narration/narration-helpers.ts';
+import { formatNodeNames, type NarrationContext, type EventSentence } from '../../../core/narration/narration-helpers.ts';
 
+export type RaftContext = NarrationContext<Raft>;
 export type RaftNoteOf<K extends RaftNote['kind']> = Extract<RaftNote, { kind: K }>;
 
-const electionSentence = (
-  weight: number,
-  interest: EventSentence['interest'],
-  rules: readonly string[],
-  text: (s: SentenceSubject) => string,
-): EventSentence => ({
-  weight,
-  interest,
-  rules,
-  text,
-  topics: ['election', 'phase1'],
-});
+/** Builds a sentence with the server as its subject, followed by `phrase`. */
+function electionSentence(weight: number, interest: EventSentence['interest'], rules: readonly string[], phrase: string): EventSentence {
+  return { weight, interest, rules, text: (s) => `${s.start} ${phrase}.`, topics: ['election', 'phase1'] };
+}
 
 export function describeRaftElectionStart({ term, pre, why }: RaftNoteOf<'start-election'>): EventSentence {
   const because = { timeout: 'it has heard no leader in time', asked: 'it was asked to', transfer: 'the leader has told it to' }[why];
-  return pre
-    ? electionSentence(70, 'notable', ['RE6'], (s) => `${s.start} asks whether it would get the votes for term ${term}: ${because}.`)
-    : electionSentence(
-        85,
-        'landmark',
-        ['RE1', 'RP1'],
-        (s) => `${s.start} starts an election for term ${term} and votes for itself: ${because}.`,
-      );
+  if (pre) return electionSentence(70, 'notable', ['RE6'], `asks whether it would get the votes for term ${term}: ${because}`);
+  return electionSentence(85, 'landmark', ['RE1', 'RP1'], `starts an election for term ${term} and votes for itself: ${because}`);
 }
 
 export function describeRaftVoteDecision(
   { term, pre, candidate, why }: RaftNoteOf<'ballot'>,
-  { world, record }: NarrationContext<Raft>,
+  { world, record }: RaftContext,
 ): EventSentence {
   const { log, votedFor, term: own } = world.node(record.actor).node;
   const [rule, because] = (
@@ -53,29 +35,21 @@ export function describeRaftVoteDecision(
   )[why];
   const phrase = why === 'granted' ? (pre ? 'would vote' : 'votes') : pre ? 'would not vote' : 'does not vote';
   const reason = why === 'granted' && world.config.switches.includes('any-log') ? 'it does not compare the logs' : because;
-  return electionSentence(
-    65,
-    pre ? 'routine' : 'notable',
-    [rule],
-    (s) => `${s.start} ${phrase} for n${candidate} in term ${term}: ${reason}.`,
-  );
+  return electionSentence(65, pre ? 'routine' : 'notable', [rule], `${phrase} for n${candidate} in term ${term}: ${reason}`);
 }
 
-export function describeRaftVoteCounted(
-  { term, pre, by, count, needed }: RaftNoteOf<'voted'>,
-  { record }: NarrationContext<Raft>,
-): EventSentence {
+export function describeRaftVoteCounted({ term, pre, by, count, needed }: RaftNoteOf<'voted'>, { record }: RaftContext): EventSentence {
   const whose = by === record.actor ? 'its own' : `n${by}’s`;
   return electionSentence(
     55,
     'routine',
     [pre ? 'RE6' : 'RE5'],
-    (s) => `${s.start} has ${whose} ${pre ? 'pre-vote' : 'vote'} for term ${term}: ${count} of ${needed}.`,
+    `has ${whose} ${pre ? 'pre-vote' : 'vote'} for term ${term}: ${count} of ${needed}`,
   );
 }
 
 export const describeRaftElected = ({ term, quorum }: RaftNoteOf<'lead'>): EventSentence =>
-  electionSentence(90, 'landmark', ['RE5'], (s) => `${s.start} leads term ${term}: ${formatNodeNames(quorum)} voted for it.`);
+  electionSentence(90, 'landmark', ['RE5'], `leads term ${term}: ${formatNodeNames(quorum)} voted for it`);
 
 const STEP_DOWN_REASONS = {
   'higher-term': ['RE3', 'it has heard of a higher term'],
@@ -84,15 +58,10 @@ const STEP_DOWN_REASONS = {
 } as const;
 
 export const describeRaftStepDown = ({ term, why }: RaftNoteOf<'resign'>): EventSentence =>
-  electionSentence(
-    88,
-    'landmark',
-    [STEP_DOWN_REASONS[why][0]],
-    (s) => `${s.start} stops leading term ${term}: ${STEP_DOWN_REASONS[why][1]}.`,
-  );
+  electionSentence(88, 'landmark', [STEP_DOWN_REASONS[why][0]], `stops leading term ${term}: ${STEP_DOWN_REASONS[why][1]}`);
 
 export const describeRaftFollow = ({ leader, term }: RaftNoteOf<'hear'>): EventSentence =>
-  electionSentence(45, 'routine', ['RE1'], (s) => `${s.start} follows n${leader}, the leader of term ${term}.`);
+  electionSentence(45, 'routine', ['RE1'], `follows n${leader}, the leader of term ${term}`);
 
 export function describeRaftTransfer({ stage, to, why }: RaftNoteOf<'hand-over'>): EventSentence {
   const phrase = {
@@ -101,7 +70,7 @@ export function describeRaftTransfer({ stage, to, why }: RaftNoteOf<'hand-over'>
     'timed-out': `gives up the transfer to n${to}: it took longer than a time-out`,
     refused: `cannot transfer the leadership to n${to} now`,
   }[stage];
-  return electionSentence(80, 'notable', [why === 'preferred' ? 'RT4' : 'RT1'], (s) => `${s.start} ${phrase}.`);
+  return electionSentence(80, 'notable', [why === 'preferred' ? 'RT4' : 'RT1'], phrase);
 }
 
 const membershipSentence = (rule: string, phrase: string): EventSentence => ({

@@ -1,6 +1,6 @@
 // The Raft narrator: describes log, snapshot and read notes, and events that have no notes.
 import { joinWords, plural } from '../../../base/format.ts';
-import { formatCommandId } from '../../common/entry.ts';
+import { formatCommandId, type CommandId } from '../../common/entry.ts';
 import type { Flight } from '../../../core/sim/events.ts';
 import type { Raft } from '../simulation/raft.ts';
 import type { EventTopic } from '../../../core/narration/described-event.ts';
@@ -15,6 +15,7 @@ import {
   describeRaftConfiguration,
   describeRaftVoteCounted,
   describeRaftVoteDecision,
+  type RaftContext,
   type RaftNoteOf,
 } from './describe-raft-election.ts';
 import {
@@ -22,7 +23,6 @@ import {
   formatEntryPhrase,
   formatNodeNames,
   routineSentence,
-  type NarrationContext,
   type ProtocolNarrator,
   type EventSentence,
 } from '../../../core/narration/narration-helpers.ts';
@@ -30,12 +30,12 @@ import type { RaftNote, RaftTimer } from '../algorithm/effects.ts';
 
 type NoteDescriber<K extends RaftNote['kind']> = (
   notes: readonly RaftNoteOf<K>[],
-  c: NarrationContext<Raft>,
+  c: RaftContext,
 ) => EventSentence | readonly EventSentence[];
 
 const perNote =
-  <N>(toSentence: (n: N, c: NarrationContext<Raft>) => EventSentence) =>
-  (notes: readonly N[], c: NarrationContext<Raft>): readonly EventSentence[] =>
+  <N>(toSentence: (n: N, c: RaftContext) => EventSentence) =>
+  (notes: readonly N[], c: RaftContext): readonly EventSentence[] =>
     notes.map((n) => toSentence(n, c));
 
 /** Builds a sentence with the server as its subject, followed by `phrase`. */
@@ -55,6 +55,7 @@ const serverSentence = (
 });
 
 const NOTABLE = { interest: 'notable' } as const;
+const LANDMARK = { interest: 'landmark' } as const;
 const entries = (n: number): string => plural(n, 'entry', 'entries');
 
 /** One describer per note kind, enforced by the type. */
@@ -111,23 +112,16 @@ const NOTE_DESCRIBERS: { readonly [K in RaftNote['kind']]: NoteDescriber<K> } = 
       NOTABLE,
     ),
   ),
-  install: perNote((n) =>
-    serverSentence(80, 'checkpoint', ['RS2'], `installs n${n.from}’s snapshot of index ${n.index}`, { interest: 'landmark' }),
-  ),
+  install: perNote((n) => serverSentence(80, 'checkpoint', ['RS2'], `installs n${n.from}’s snapshot of index ${n.index}`, LANDMARK)),
   queue: perNote((n) =>
-    requestSentence(
-      n,
-      'client',
-      'RL1',
-      (requestName) => `cannot append ${requestName} yet: ${plural(n.length, 'request waits', 'requests wait')}`,
-    ),
+    requestSentence(n, 'client', 'RL1', (id) => `cannot append ${id} yet: ${plural(n.length, 'request waits', 'requests wait')}`),
   ),
   known: perNote((n) =>
     requestSentence(
       n,
       'client',
       'RQ2',
-      (requestName) => `${n.why === 'answered' ? 'has applied' : 'has taken'} ${requestName} already, and does not append it again`,
+      (id) => `${n.why === 'answered' ? 'has applied' : 'has taken'} ${id} already, and does not append it again`,
     ),
   ),
   read: perNote(describeReadStage),
@@ -147,17 +141,12 @@ const IGNORE_REASONS = {
   'not-leading': 'it does not lead that term',
 } as const;
 
-function requestSentence(
-  n: { readonly session: number; readonly sequence: number },
-  topic: EventTopic,
-  rule: string,
-  phrase: (name: string) => string,
-): EventSentence {
+function requestSentence(n: CommandId, topic: EventTopic, rule: string, phrase: (id: string) => string): EventSentence {
   const command = formatCommandId(n.session, n.sequence);
   return serverSentence(52, topic, [rule], phrase(command), { command });
 }
 
-function describeRestart(notes: readonly RaftNoteOf<'restart'>[], { record }: NarrationContext<Raft>): readonly EventSentence[] {
+function describeRestart(notes: readonly RaftNoteOf<'restart'>[], { record }: RaftContext): readonly EventSentence[] {
   if (record.noteActors !== null) return [routineSentence('Every server restarts from its disk.', ['fault', 'disk'], ['RP1'])];
   if (record.worldNotes.some((n) => n.kind === 'added')) return [];
   return notes.map(({ damage, replayed, term }) =>
@@ -167,9 +156,9 @@ function describeRestart(notes: readonly RaftNoteOf<'restart'>[], { record }: Na
           'fault',
           ['RP1'],
           `restarts in term ${term} from ${plural(replayed, 'record')}, and must learn again how far the log is committed`,
-          { interest: 'landmark' },
+          LANDMARK,
         )
-      : serverSentence(91, 'fault', ['RP2'], `takes no part: ${damage}`, { interest: 'landmark' }),
+      : serverSentence(91, 'fault', ['RP2'], `takes no part: ${damage}`, LANDMARK),
   );
 }
 
@@ -184,18 +173,9 @@ function describeAppend(notes: readonly RaftNoteOf<'append'>[]): readonly EventS
     return [serverSentence(60, 'phase2', ['RC2'], `appends ${what}: only an entry of its own term can commit the older ones`, about)];
   if (why === 'new') return [serverSentence(60, 'phase2', ['RL1'], `appends ${what}`, about)];
   const copied = serverSentence(60, 'phase2', ['RL3', 'RP1'], `appends ${what}, and answers after the sync`, about);
-  return removed === 0
-    ? [copied]
-    : [
-        serverSentence(
-          74,
-          'catch-up',
-          ['RL3'],
-          `removes ${entries(removed)} from index ${index} on: the leader’s entry there has another term`,
-          NOTABLE,
-        ),
-        copied,
-      ];
+  if (removed === 0) return [copied];
+  const removal = `removes ${entries(removed)} from index ${index} on: the leader’s entry there has another term`;
+  return [serverSentence(74, 'catch-up', ['RL3'], removal, NOTABLE), copied];
 }
 
 function describeApply(notes: readonly RaftNoteOf<'apply'>[]): EventSentence {
@@ -217,31 +197,26 @@ const CONFIRMATION_REASONS = {
   nothing: 'it asks nobody whether it still leads',
 } as const;
 
-function describeReadStage(n: RaftNoteOf<'read'>, { record }: NarrationContext<Raft>): EventSentence {
+function describeReadStage(n: RaftNoteOf<'read'>, { record }: RaftContext): EventSentence {
   if (n.stage === 'asked')
     return requestSentence(
       n,
       'read',
       'RR1',
-      (requestName) => `notes index ${n.index} for the read ${requestName}, and asks a majority whether it still leads`,
+      (id) => `notes index ${n.index} for the read ${id}, and asks a majority whether it still leads`,
     );
   if (n.by !== undefined)
     return requestSentence(
       n,
       'read',
       n.by === 'lease' ? 'RR2' : 'RR1',
-      (requestName) => `will answer the read ${requestName}: ${CONFIRMATION_REASONS[n.by!]}`,
+      (id) => `will answer the read ${id}: ${CONFIRMATION_REASONS[n.by!]}`,
     );
   const stale = record.sent.some(({ message: m }) => m.type === 'Reply' && m.mode === 'stale');
-  return requestSentence(
-    n,
-    'read',
-    stale ? 'RR3' : 'RR1',
-    (requestName) => `answers the read ${requestName} from its state at index ${n.index}`,
-  );
+  return requestSentence(n, 'read', stale ? 'RR3' : 'RR1', (id) => `answers the read ${id} from its state at index ${n.index}`);
 }
 
-function describeDelivery({ from, to, message: m }: Flight<Raft>, { world }: NarrationContext<Raft>): EventSentence {
+function describeDelivery({ from, to, message: m }: Flight<Raft>, { world }: RaftContext): EventSentence {
   const { term, commitIndex } = world.node(to).node;
   const toSentence = (rule: string, phrase: string): EventSentence =>
     serverSentence(20, messageTopicOf(m), [rule], phrase, messageSlotAndCommand(m));

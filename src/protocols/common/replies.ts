@@ -1,0 +1,57 @@
+// Replies and redirects to clients. Rule IDs are given for Multi-Paxos, then for Raft.
+import type { Address, ClientId, SessionId } from '../../base/units.ts';
+import type { ClientMessage, ReadMode } from './client-messages.ts';
+import type { AppliedResult, CommonNote, HostEffect } from './effects.ts';
+import type { Command, CommandId } from './entry.ts';
+import type { CommonNodeState } from './node.ts';
+
+export interface PendingRequest extends Command {
+  readonly client: ClientId;
+}
+
+export interface ReplyingNode extends CommonNodeState {
+  /** R4: the client to reply to when each session's request is applied. */
+  readonly waiting: Map<SessionId, { readonly client: ClientId; readonly sequence: number }>;
+}
+
+/** The effect list of any protocol. */
+interface Effects {
+  push(effect: HostEffect<ClientMessage, never, never> | CommonNote): unknown;
+}
+
+export function sendReply(
+  node: ReplyingNode,
+  to: Address,
+  r: Omit<AppliedResult, 'repeated'>,
+  out: Effects,
+  mode: ReadMode = 'log',
+  behind = 0,
+): void {
+  const { session, sequence, result } = r;
+  out.push({ kind: 'send', to, message: { type: 'Reply', session, sequence, result, appliedIndex: node.appliedIndex, mode, behind } });
+}
+
+/** L7, RQ1: redirects the client to the known leader, or to 0 if there is none. */
+export function sendRedirect(node: ReplyingNode, client: Address, { session, sequence }: CommandId, out: Effects): void {
+  const leader = node.leader === node.id ? 0 : node.leader;
+  out.push({ kind: 'send', to: client, message: { type: 'Redirect', session, sequence, leader } });
+}
+
+/** S2, RQ2: answers a duplicate request from the session table. Returns whether it was a duplicate. */
+export function replyIfDuplicate(node: ReplyingNode, client: Address, { session, sequence }: CommandId, out: Effects): boolean {
+  const last = node.machine.session(session);
+  if (last === undefined || sequence > last.sequence) return false;
+  out.push({ kind: 'known', session, sequence, why: 'answered' });
+  if (sequence === last.sequence) sendReply(node, client, { session, sequence, result: last.result }, out);
+  return true;
+}
+
+/** C6, RS2: answers waiting requests that the installed checkpoint already includes, using its session table (S3, RQ2). */
+export function replyAfterInstall(node: ReplyingNode, out: Effects): void {
+  for (const [session, w] of node.waiting) {
+    const last = node.machine.session(session);
+    if (last === undefined || last.sequence < w.sequence) continue;
+    node.waiting.delete(session);
+    if (last.sequence === w.sequence) sendReply(node, w.client, { session, sequence: w.sequence, result: last.result }, out);
+  }
+}
