@@ -58,7 +58,6 @@ export function openBookmarkEditor({ branch, event }: BookmarkLocation): void {
   openDialog('bookmark');
 }
 
-/** The editable fields of a bookmark. */
 export interface BookmarkFields {
   readonly title: string;
   readonly text: string;
@@ -83,11 +82,8 @@ export async function saveBookmark(b: Bookmark, { title, text, question }: Bookm
 /** Removes empty answers. Returns null if the question text is empty. */
 function normalizeQuestion({ ask, answers, why }: BookmarkQuestion): BookmarkQuestion | null {
   if (toSingleLine(ask) === '') return null;
-  return {
-    ask: toSingleLine(ask),
-    answers: answers.flatMap((a) => (toSingleLine(a.text) === '' ? [] : [{ ...a, text: toSingleLine(a.text) }])),
-    why: toSingleLine(why),
-  };
+  const filled = answers.map((a) => ({ ...a, text: toSingleLine(a.text) })).filter((a) => a.text !== '');
+  return { ask: toSingleLine(ask), answers: filled, why: toSingleLine(why) };
 }
 
 export async function removeBookmark({ branch, event }: BookmarkLocation): Promise<void> {

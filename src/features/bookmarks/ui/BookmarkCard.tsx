@@ -5,7 +5,6 @@ import type { BookmarkQuestion } from '../../../core/history/run-annotations.ts'
 import { bookmarksOnPath } from '../../../ui/state/bookmark-path.ts';
 import { openBookmarkEditor } from '../state/bookmarks.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
-import type { BookmarkFrame } from '../../../runtime/host/protocol.ts';
 import { Button, IconButton } from '../../../ui/kit/Button.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { CommandIconButton } from '../../../ui/kit/CommandButton.tsx';
@@ -17,29 +16,19 @@ export function BookmarkCard() {
   if (run === null || event === undefined) return null;
   const bookmarks = bookmarksOnPath(run);
   const index = bookmarks.findIndex((b) => b.event === event);
-  return index < 0 ? null : <Card bookmark={bookmarks[index]!} index={index} total={bookmarks.length} readOnly={run.readOnly} />;
-}
-
-interface CardProps {
-  readonly bookmark: BookmarkFrame;
-  /** Zero-based index among the branch's bookmarks. */
-  readonly index: number;
-  readonly total: number;
-  readonly readOnly: boolean;
-}
-
-function Card({ bookmark, index, total, readOnly }: CardProps) {
+  const bookmark = bookmarks[index];
+  if (bookmark === undefined) return null;
   return (
     <section className="bookmark-card" aria-label="Bookmark">
       <header className="kit-row bookmark-head">
         <Bookmark className="kit-icon" aria-hidden />
         <h3>{bookmark.title}</h3>
-        <span className="bookmark-place">
-          {index + 1} of {total}
+        <span className="kit-fine-print bookmark-place">
+          {index + 1} of {bookmarks.length}
         </span>
         <CommandIconButton command="bookmarkBack" icon={ChevronLeft} variant="quiet" size="sm" disabled={index === 0} />
-        <CommandIconButton command="bookmarkNext" icon={ChevronRight} variant="quiet" size="sm" disabled={index === total - 1} />
-        {!readOnly && (
+        <CommandIconButton command="bookmarkNext" icon={ChevronRight} variant="quiet" size="sm" disabled={index === bookmarks.length - 1} />
+        {!run.readOnly && (
           <IconButton
             icon={Pencil}
             label="Edit this bookmark"

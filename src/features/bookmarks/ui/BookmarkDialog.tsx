@@ -3,7 +3,7 @@ import { formatTime } from '../../../base/units.ts';
 import { plural } from '../../../base/format.ts';
 import { useState } from 'react';
 import { ClipboardPen, Trash2 } from 'lucide-react';
-import { saveBookmark, removeBookmark, useEditedBookmark, type BookmarkFields as Typed } from '../state/bookmarks.ts';
+import { saveBookmark, removeBookmark, useEditedBookmark, type BookmarkFields } from '../state/bookmarks.ts';
 import { closeDialog, openDialog } from '../../../ui/state/ui-state.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { BookmarkFrame } from '../../../runtime/host/protocol.ts';
@@ -13,9 +13,6 @@ import { TextArea, TextField } from '../../../ui/kit/Field.tsx';
 import { BookmarkQuestionFields } from './QuestionFields.tsx';
 import { useAutosave } from '../../../ui/kit/use-autosave.ts';
 
-const findBookmark = (branch: number, event: number): BookmarkFrame | undefined =>
-  useRunState.getState().run?.bookmarks.find((b) => b.branch === branch && b.event === event);
-
 export function BookmarkDialog() {
   const place = useEditedBookmark((e) => e.location);
   const existing = useRunState((s) => s.run?.bookmarks.find((b) => b.branch === place?.branch && b.event === place.event));
@@ -24,10 +21,10 @@ export function BookmarkDialog() {
 
 function BookmarkForm({ bookmark }: { readonly bookmark: BookmarkFrame }) {
   const { branch, event, at } = bookmark;
-  const [typed, setTyped] = useState<Typed>({ title: bookmark.title, text: bookmark.text, question: bookmark.question ?? null });
+  const [typed, setTyped] = useState<BookmarkFields>({ title: bookmark.title, text: bookmark.text, question: bookmark.question ?? null });
   const isLegacyEngine = useRunState((s) => s.earlierEngine !== null);
   const saveNow = useAutosave(typed, (fields) => {
-    const now = findBookmark(branch, event);
+    const now = useRunState.getState().run?.bookmarks.find((b) => b.branch === branch && b.event === event);
     if (now !== undefined) void saveBookmark(now, fields);
   });
   const done = (): void => {

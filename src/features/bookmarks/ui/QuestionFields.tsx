@@ -36,7 +36,7 @@ export function BookmarkQuestionFields({ question, onChange }: QuestionFieldsPro
   const setAnswer = (index: number, change: Partial<BookmarkAnswer>): void =>
     onChange({ ...question, answers: answers.map((a, i) => (i === index ? { ...a, ...change } : a)) });
   return (
-    <fieldset className="notes-question">
+    <fieldset className="kit-stack-loose notes-question">
       <legend>Question</legend>
       <TextField
         label="What you ask"
@@ -49,7 +49,7 @@ export function BookmarkQuestionFields({ question, onChange }: QuestionFieldsPro
       {answers.length > 0 && (
         <ol className="kit-stack notes-answers" aria-label="Answers">
           {answers.map((a, i) => (
-            <li key={i}>
+            <li key={i} className="kit-row">
               <TextField
                 bare
                 label={`Answer ${answerLetter(i)}`}

@@ -33,10 +33,8 @@ function render(node: MarkupNode): string {
     : `<${node.tag}${attributes}>${node.children.map(render).join('')}</${node.tag}>`;
 }
 
-/** Renders inline Markdown as HTML. */
 export const renderInlineHtml = (markdown: string): string => parseInlineMarkdown(markdown).map(render).join('');
 
-/** Renders Markdown blocks as HTML. */
 export const renderBlocksHtml = (blocks: readonly string[]): string => blocks.flatMap(parseBlockMarkdown).map(render).join('\n');
 
 /** Like `renderBlocksHtml`, but the first paragraph has no `<p>`, so it continues the preceding line. */

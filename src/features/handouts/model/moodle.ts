@@ -3,21 +3,18 @@
 import type { Lesson, LessonStop, LessonOption, LessonQuestion } from '../../lessons/model/lesson.ts';
 import { rightAnswerOf } from '../../lessons/model/right-answer.ts';
 import { escapeXml } from '../../../core/view/drawing/to-svg.ts';
+import type { Frame } from '../../../core/view/frame.ts';
 import { lessonStopFrames } from './stop-frames.ts';
-import { renderInlineHtml, renderBlocksHtml, renderHandoutImage, renderRunInHtml, type HandoutImage } from './markup.ts';
+import { renderInlineHtml, renderBlocksHtml, renderHandoutImage, renderRunInHtml } from './markup.ts';
 import { makeMoodleIdAllocator, type MoodleIdAllocator } from './moodle-ids.ts';
 
-/** Yields the Moodle XML file in chunks. */
 export function* generateMoodleXml(lessons: readonly Lesson[], frames = lessonStopFrames): Generator<string> {
   yield '<?xml version="1.0" encoding="UTF-8"?>\n<quiz>\n';
   const allocateId = makeMoodleIdAllocator();
   for (const lesson of lessons) {
     yield renderCategory(lesson);
     let stop = 0;
-    for (const frame of frames(lesson)) {
-      const at = lesson.stops[stop++]!;
-      yield at.question === null ? '' : renderStopQuestion(lesson, at, at.question, renderHandoutImage(frame, lesson.title), allocateId);
-    }
+    for (const frame of frames(lesson)) yield renderStopQuestion(lesson, lesson.stops[stop++]!, frame, allocateId);
     yield (lesson.recall ?? []).map((question, i) => renderRecallQuestion(lesson, question, i + 1, allocateId)).join('');
   }
   yield '</quiz>\n';
@@ -32,13 +29,10 @@ function renderCategory({ title, intro }: Lesson): string {
 `;
 }
 
-function renderStopQuestion(
-  lesson: Lesson,
-  stop: LessonStop,
-  question: LessonQuestion,
-  picture: HandoutImage,
-  allocateId: MoodleIdAllocator,
-): string {
+function renderStopQuestion(lesson: Lesson, stop: LessonStop, frame: Frame, allocateId: MoodleIdAllocator): string {
+  const { question } = stop;
+  if (question === null) return '';
+  const picture = renderHandoutImage(frame, lesson.title);
   const file = escapeXml(`${lesson.id}-${stop.id}.svg`);
   const questionParts = [
     renderBlocksHtml(stop.prose),

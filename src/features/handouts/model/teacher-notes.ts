@@ -32,15 +32,13 @@ function renderTopics({ teaches }: Lesson): string {
 
 function renderStop({ title, look, question, task }: LessonStop, i: number): string {
   const highlights = look.map((l) => l.label).filter((label) => label !== '');
-  return [
+  const lines = [
     `<h2>${i + 1}. ${escapeXml(title)}</h2>`,
     highlights.length === 0 ? '' : `<p><strong>Show:</strong> ${highlights.map(renderInlineHtml).join('; ')}.</p>`,
     question === null ? '' : renderQuestion(question),
     task === null ? '' : `<p><strong>To do:</strong> ${renderInlineHtml(task.ask)}</p>`,
-    '',
-  ]
-    .filter((line, at, all) => line !== '' || at === all.length - 1)
-    .join('\n');
+  ];
+  return `${lines.filter((line) => line !== '').join('\n')}\n`;
 }
 
 function renderQuestion(question: LessonQuestion): string {

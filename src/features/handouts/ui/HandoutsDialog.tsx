@@ -81,7 +81,6 @@ export function HandoutsDialog() {
   );
 }
 
-/** Returns a signal that aborts when the dialog closes. */
 function useAbortOnClose(): AbortSignal {
   const [control] = useState(() => new AbortController());
   const closing = useRef<ReturnType<typeof setTimeout>>(undefined);

@@ -3,26 +3,18 @@ import { canonicalJson } from '../../../base/json.ts';
 import { isUntouchedAssignment } from '../../../core/scenario/assignment.ts';
 import { isChallenge } from '../../../core/scenario/challenge.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';
-import type { UploadedClassFile, GradingRequest } from './grading-types.ts';
+import type { ChosenAssignment, UploadedClassFile, GradingRequest } from './grading-types.ts';
 import { isRejectedError, RejectedError } from '../../../runtime/host/rejected-error.ts';
 import { findAssignmentInTrace, readGradingAssignment, loadAssignment, type GradingAssignment } from './load-assignment.ts';
 import { readChallengeStart } from '../../../runtime/traces/grade.ts';
-
-export interface ChosenAssignment {
-  readonly assignment: GradingAssignment;
-  /** IDs of uploaded files that are part of the assignment and are not graded. */
-  readonly assignmentIds: readonly number[];
-  /** ID of the uploaded file that defined the assignment. Null if the teacher supplied it or it came from the submissions. */
-  readonly sourceId: number | null;
-}
 
 const ADD_YOUR_FILE = 'Add your assignment file.';
 
 /** Returns a key that is equal for two copies of an assignment, even if they run on different engines. */
 export const assignmentTextKey = (a: GradingAssignment): string => JSON.stringify([a.title, a.question, a.goals, a.by]);
 
-/** @throws Refused if the assignment is invalid or cannot be determined */
-export async function chooseAssignment({ assignment: given, handIns }: GradingRequest): Promise<ChosenAssignment> {
+/** @throws RejectedError if the assignment is invalid or cannot be determined */
+export async function chooseAssignment({ assignment: given, handIns }: GradingRequest): Promise<ChosenAssignment<GradingAssignment>> {
   const unowned = handIns.filter(({ student }) => student === '');
   const assignmentIds: number[] = [];
   const readSibling = (path: string): string => {

@@ -48,14 +48,16 @@ export interface GradedSubmission {
   readonly tip: EventNumber;
 }
 
+export interface ChosenAssignment<Assignment> {
+  readonly assignment: Assignment;
+  /** IDs of uploaded files that are part of the assignment and are not graded. */
+  readonly assignmentIds: readonly number[];
+  /** ID of the uploaded file that defined the assignment. Null if the teacher supplied it or it came from the submissions. */
+  readonly sourceId: number | null;
+}
+
 export type GradingUpdate =
-  /** `assignmentIds` are files that belong to the assignment and are not graded. `sourceId` is the one that defined it, if any. */
-  | {
-      readonly type: 'assignment';
-      readonly assignment: GradingCriteria;
-      readonly assignmentIds: readonly number[];
-      readonly sourceId: number | null;
-    }
+  | ({ readonly type: 'assignment' } & ChosenAssignment<GradingCriteria>)
   | { readonly type: 'graded'; readonly graded: GradedSubmission }
   /** Events replayed so far for the current submission. */
   | { readonly type: 'progress'; readonly done: EventNumber; readonly total: EventNumber };

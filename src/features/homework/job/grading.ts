@@ -4,7 +4,7 @@ import { describeInput } from '../../../core/narration/describe-input.ts';
 import { toLinearRun } from '../../../core/trace/exports/replay-events.ts';
 import { readTrace, type TraceFile } from '../../../core/trace/trace-file.ts';
 import { chooseAssignment, assignmentTextKey } from './grading-assignment.ts';
-import type { GradingUpdate, GradedSubmission, GradingCriteria, GradingRequest } from './grading-types.ts';
+import type { GradingUpdate, GradedSubmission, GradingRequest } from './grading-types.ts';
 import { findAssignmentInTrace, type GradingAssignment } from './load-assignment.ts';
 import { SubmissionGrader } from './submission-grader.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
@@ -21,7 +21,8 @@ const FINGERPRINT_ACTIONS = 4;
 export async function gradeClass(request: GradingRequest, context: JobContext<GradingUpdate>): Promise<void> {
   const chosen = await chooseAssignment(request);
   const { assignment, assignmentIds } = chosen;
-  context.emit({ type: 'assignment', ...chosen, assignment: toCriteria(assignment) });
+  const { title, question, goals, by, notice = null } = assignment;
+  context.emit({ type: 'assignment', ...chosen, assignment: { title, question, goals, by, notice } });
   const grader = new SubmissionGrader(assignment);
   for (const { id, name, text } of request.handIns) {
     if (assignmentIds.includes(id) || isChallenge(text)) continue;
@@ -34,14 +35,6 @@ export async function gradeClass(request: GradingRequest, context: JobContext<Gr
     await context.yieldIfDue();
   }
 }
-
-const toCriteria = ({ title, question, goals, by, notice = null }: GradingAssignment): GradingCriteria => ({
-  title,
-  question,
-  goals,
-  by,
-  notice,
-});
 
 const EMPTY_SUMMARY: Omit<GradedSubmission, 'id' | 'grade'> = { answer: '', did: [], acts: '', firstActs: '', altered: false, tip: 0 };
 

@@ -1,5 +1,6 @@
 // Loads the assignment that submissions are graded against, from a challenge file or from a run that contains it (the handout or a
 // submission).
+import type { Result } from '../../../base/result.ts';
 import { chooseEngine, unknownEngineError } from '../../../runtime/engines/choose-engine.ts';
 import { isTrace } from '../../../runtime/engines/trace-engine.ts';
 import type { GradingChallenge } from '../../../runtime/engines/engine.ts';
@@ -25,10 +26,8 @@ export async function loadAssignment(name: string, text: string, readOtherFile: 
   const { scenario, world, engine } = assignment;
   if (isTrace(scenario) || world !== null) return assignment;
   const { fromLine } = unwrap(parseChallenge(text, name));
-  const { notice } = unwrap(
-    await chooseEngine([engine === null ? scenario : appendEngineLine(scenario, engine)]),
-    `${name}, line ${fromLine}: `,
-  );
+  const choice = await chooseEngine([engine === null ? scenario : appendEngineLine(scenario, engine)]);
+  const { notice } = unwrap(choice, `${name}, line ${fromLine}: `);
   return { ...assignment, notice };
 }
 
@@ -50,13 +49,8 @@ export function findAssignmentInTrace({ run, engine }: TraceFile): GradingAssign
     const found = parseAssignment(text);
     if (found === null) continue;
     // Reading upgraded the run to the current file version, whichever engine made it.
-    return {
-      title,
-      ...found,
-      scenario: writeTrace(truncateRun(run, branch, event), new Map(), engine, TRACE_FILE_VERSION),
-      world: null,
-      engine: null,
-    };
+    const scenario = writeTrace(truncateRun(run, branch, event), new Map(), engine, TRACE_FILE_VERSION);
+    return { title, ...found, scenario, world: null, engine: null };
   }
   return null;
 }
@@ -81,7 +75,7 @@ function readStartText(from: ChallengeStart, readOtherFile: (file: string) => st
   return unwrap(builtInScenarioText(from.id));
 }
 
-function unwrap<T>(read: { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: string }, where = ''): T {
+function unwrap<T>(read: Result<T>, where = ''): T {
   if (!read.ok) throw new RejectedError(`${where}${read.error}`);
   return read.value;
 }

@@ -33,7 +33,6 @@ export function useIsAssignmentSheetOpen(): boolean {
   return useAssignmentBookmark() !== null && hidden !== session;
 }
 
-/** Shows or hides the open run's assignment sheet. */
 export function setAssignmentSheetShown(shown: boolean): void {
   const session = useRunState.getState().run?.session ?? '';
   useUiState.setState((c) => {

@@ -98,10 +98,8 @@ export function chooseAsAssignment(id: number): void {
 
 function add(added: readonly SubmissionFile[], teacherFile: SubmissionFile | undefined): void {
   const before = useGrading.getState();
-  const submissions = mergeSubmissions(
-    before.handIns,
-    added.filter((file) => file !== teacherFile),
-  );
+  const studentFiles = added.filter((file) => file !== teacherFile);
+  const submissions = mergeSubmissions(before.handIns, studentFiles);
   const openId = before.open === null ? -1 : submissions.indexOf(before.handIns[before.open.id]!);
   const open = openId < 0 ? null : { ...before.open!, id: openId };
   useGrading.setState({ teacherFile: teacherFile ?? before.teacherFile, handIns: submissions, answers: answersIn(submissions), open });

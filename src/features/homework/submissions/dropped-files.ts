@@ -4,7 +4,9 @@ import { isUntouchedAssignment } from '../../../core/scenario/assignment.ts';
 import { readTrace } from '../../../core/trace/trace-file.ts';
 import { readSubmissions, splitPath, type SubmissionFile } from './read-submissions.ts';
 import { blobSource } from './zip-reader.ts';
-import { filePathOf, rememberFilePath } from './file-paths.ts';
+
+/** The paths of files from dropped folders, which `File` objects do not carry. */
+const paths = new WeakMap<File, string>();
 
 export async function collectDroppedFiles(files: readonly File[], folders: readonly FileSystemDirectoryEntry[]): Promise<readonly File[]> {
   const inside = await Promise.all(folders.map(filesIn));
@@ -31,12 +33,12 @@ async function entriesIn(reader: FileSystemDirectoryReader): Promise<readonly Fi
 
 async function fileOf(entry: FileSystemFileEntry): Promise<readonly File[]> {
   const file = await new Promise<File>((resolve, reject) => entry.file(resolve, reject));
-  rememberFilePath(file, entry.fullPath.replace(/^\//, ''));
+  paths.set(file, entry.fullPath.replace(/^\//, ''));
   return [file];
 }
 
 export const readSubmissionFiles = (files: readonly File[]): Promise<readonly SubmissionFile[]> =>
-  readSubmissions(files.map((file) => ({ path: filePathOf(file), source: blobSource(file) })));
+  readSubmissions(files.map((file) => ({ path: paths.get(file) ?? (file.webkitRelativePath || file.name), source: blobSource(file) })));
 
 /** Whether the files include a platform's download, a challenge, lesson answers or a run with an assignment. */
 export const containsSubmissions = (files: readonly SubmissionFile[]): boolean =>

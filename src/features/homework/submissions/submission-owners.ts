@@ -107,8 +107,9 @@ interface FolderContext {
 }
 
 function contextOf(folder: TreeNode, isSelection: boolean): FolderContext {
-  const canvasFiles = entriesOf(folder).filter((entry) => entry.kind === 'file' && canvasNameOf(entry) !== null);
-  const subfolders = entriesOf(folder).filter(mayNameStudent);
+  const entries = entriesOf(folder);
+  const canvasFiles = entries.filter((entry) => entry.kind === 'file' && canvasNameOf(entry) !== null);
+  const subfolders = entries.filter(mayNameStudent);
   const sections = subfolders.filter((entry) => !isNamedAfterAuthor(entry) && containsClass(entry));
   // An assignment file or a README beside the class's folder must not turn that folder into a student.
   const mayBeSubmission = ({ kind, files }: TreeNode): boolean =>
@@ -117,10 +118,10 @@ function contextOf(folder: TreeNode, isSelection: boolean): FolderContext {
     path: folder.path,
     hasSections: 2 * sections.length >= subfolders.length,
     isSelection,
-    hasSeveralEntries: entriesOf(folder).filter(mayBeSubmission).length > 1,
-    blackboardTitles: new Set(entriesOf(folder).flatMap((entry) => parsePlatformName(entry.name)?.title ?? [])),
+    hasSeveralEntries: entries.filter(mayBeSubmission).length > 1,
+    blackboardTitles: new Set(entries.flatMap((entry) => parsePlatformName(entry.name)?.title ?? [])),
     hasSeveralCanvasIds: isCanvasDownload(folder),
-    hasSeveralCanvasNames: new Set(entriesOf(folder).flatMap((entry) => canvasNameOf(entry)?.name ?? [])).size > 1,
+    hasSeveralCanvasNames: new Set(entries.flatMap((entry) => canvasNameOf(entry)?.name ?? [])).size > 1,
     hasCanvasFile: canvasFiles.length > 0,
     canvasFilesHaveSeveralAuthors: hasSeveralAuthors(canvasFiles.flatMap((entry) => entry.files)),
   };

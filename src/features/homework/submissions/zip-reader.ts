@@ -66,10 +66,8 @@ async function decodeNames(entries: readonly ZipEntry[]): Promise<readonly strin
   const legacy = entries.filter((_, i) => names[i] === null);
   const heads = await Promise.all(legacy.slice(0, MAX_HINT_FILES).map((entry) => readHead(entry).catch(() => new Uint8Array())));
   const hints = heads.map((head) => new TextDecoder().decode(head)).filter((text) => text.startsWith('{'));
-  const encoding = guessZipNameEncoding(
-    legacy.map((entry) => entry.nameBytes),
-    hints.join('\n'),
-  );
+  const legacyNames = legacy.map((entry) => entry.nameBytes);
+  const encoding = guessZipNameEncoding(legacyNames, hints.join('\n'));
   return entries.map((entry, i) => names[i] ?? decodeZipName(entry.nameBytes, encoding)!);
 }
 

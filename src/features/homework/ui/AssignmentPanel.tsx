@@ -90,7 +90,14 @@ function AssignmentForm({ run, bookmark, assignment }: AssignmentFormProps) {
             {assignment.question}
           </p>
         )}
-        {isOffBranch && <InvalidBranchWarning bookmark={bookmark} />}
+        {isOffBranch && (
+          <Status className="task-astray">
+            You acted before the assignment begins. This branch cannot be handed in.{' '}
+            <Button size="sm" icon={RotateCcw} onClick={() => void goToBookmark(bookmark)}>
+              Back to the assignment
+            </Button>
+          </Status>
+        )}
         <GoalChecklist assignment={assignment} from={bookmark.event} />
         <TextArea
           label={isReviewing ? 'The answer' : 'Your answer'}
@@ -130,17 +137,5 @@ function AssignmentForm({ run, bookmark, assignment }: AssignmentFormProps) {
         </footer>
       )}
     </form>
-  );
-}
-
-/** Warns that the branch forked before the assignment's start and cannot be submitted. */
-function InvalidBranchWarning({ bookmark }: { readonly bookmark: BookmarkFrame }) {
-  return (
-    <Status className="task-astray">
-      You acted before the assignment begins. This branch cannot be handed in.{' '}
-      <Button size="sm" icon={RotateCcw} onClick={() => void goToBookmark(bookmark)}>
-        Back to the assignment
-      </Button>
-    </Status>
   );
 }

@@ -51,7 +51,7 @@ export function CreateAssignmentDialog() {
       text={`Students begin at the moment shown: ${formatTime(at)} ms, after ${plural(event, 'event')}. What came later in your run is left out, and so are your notes and bookmarks.`}
       actions={
         <>
-          {!ready && <p className="assign-missing">Add at least one goal.</p>}
+          {!ready && <p className="kit-note assign-missing">Add at least one goal.</p>}
           <Button
             icon={Eye}
             disabled={!ready}
@@ -116,7 +116,7 @@ function GoalRow({ goal, onRemove }: { readonly goal: string; readonly onRemove:
   }, [goal]);
   const description = describeGoal(goal, useProtocolTexts());
   return (
-    <li>
+    <li className="kit-row">
       <span>
         {description} <code>{goal}</code>
         {holds && <small>This holds already: it would be reached without doing anything.</small>}

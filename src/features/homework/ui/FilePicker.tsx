@@ -1,4 +1,3 @@
-// Button that opens a file or folder picker.
 import { useRef, type ChangeEvent } from 'react';
 import type { LucideIcon } from 'lucide-react';
 import { Button } from '../../../ui/kit/Button.tsx';

@@ -55,7 +55,7 @@ function GoalItem({ goal, reached }: { readonly goal: string; readonly reached: 
   const description = describeGoal(goal, useProtocolTexts());
   const event = reached?.event ?? null;
   return (
-    <li className="task-goal" data-reached={event !== null || undefined}>
+    <li className="kit-row task-goal" data-reached={event !== null || undefined}>
       {event === null ? <Circle className="kit-icon" aria-hidden /> : <CircleCheck className="kit-icon" aria-hidden />}
       <span>
         {description}

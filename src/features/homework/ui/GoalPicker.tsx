@@ -27,6 +27,8 @@ export function GoalPicker({ onAdd }: { readonly onAdd: (goal: string) => void }
   const [showError, setShowError] = useState(false);
   const condition = buildGoalCondition(kind, fields);
   const parsed = parseCondition(condition);
+  const templates = GOAL_TEMPLATES.filter(({ id }) => supportsLogGaps || id !== 'gap');
+  const invalid = showError && !parsed.ok;
   const add = (): void => {
     setShowError(!parsed.ok);
     if (!parsed.ok) return;
@@ -35,7 +37,7 @@ export function GoalPicker({ onAdd }: { readonly onAdd: (goal: string) => void }
   };
   return (
     <div
-      className="assign-picker"
+      className="kit-actions assign-picker"
       role="group"
       aria-label="Add a goal"
       onKeyDown={(e) => {
@@ -47,10 +49,7 @@ export function GoalPicker({ onAdd }: { readonly onAdd: (goal: string) => void }
       <Select<GoalTemplateId>
         label="What must happen"
         value={kind}
-        options={GOAL_TEMPLATES.filter(({ id }) => supportsLogGaps || id !== 'gap').map(({ id, label }) => ({
-          value: id,
-          label: label(t),
-        }))}
+        options={templates.map(({ id, label }) => ({ value: id, label: label(t) }))}
         onChange={(k) => {
           setShowError(false);
           setKind(k);
@@ -69,11 +68,7 @@ export function GoalPicker({ onAdd }: { readonly onAdd: (goal: string) => void }
       <Button icon={Plus} onClick={add}>
         Add
       </Button>
-      <p
-        className="kit-sentence assign-says"
-        data-tone={showError && !parsed.ok ? 'bad' : undefined}
-        role={showError && !parsed.ok ? 'alert' : undefined}
-      >
+      <p className="kit-sentence assign-says" data-tone={invalid ? 'bad' : undefined} role={invalid ? 'alert' : undefined}>
         {parsed.ok ? `${describeCondition(parsed.value, t)}.` : showError ? parsed.error : ' '}
       </p>
     </div>

@@ -85,22 +85,11 @@ function GoalCells({ row, goals }: { readonly row: GradeRow; readonly goals: rea
       </td>
     );
   if (goals.length === 0) return <td>Not graded yet</td>;
-  return goals.map((goal, i) => {
-    const reached = graded?.grade.goals[i];
-    return (
-      <td key={i}>{graded === null ? '…' : <GoalCell row={row} goal={goal} event={reached?.event ?? null} at={reached?.at ?? null} />}</td>
-    );
-  });
+  return goals.map((goal, i) => <td key={i}>{graded === null ? '…' : <GoalCell row={row} goal={goal} index={i} />}</td>);
 }
 
-interface CellProps {
-  readonly row: GradeRow;
-  readonly goal: string;
-  readonly event: number | null;
-  readonly at: number | null;
-}
-
-function GoalCell({ row, goal, event, at }: CellProps) {
+function GoalCell({ row, goal, index }: { readonly row: GradeRow; readonly goal: string; readonly index: number }) {
+  const { event = null, at } = row.graded?.grade.goals[index] ?? {};
   const label = `${row.name}: ${goal}`;
   return (
     <button

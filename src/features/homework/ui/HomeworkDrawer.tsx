@@ -17,7 +17,7 @@ export function HomeworkDrawer() {
     <>
       <ReopenAssignment />
       <Section title="For teachers">
-        <div className="homework-acts">
+        <div className="kit-stack homework-acts">
           <Button icon={ClipboardPen} onClick={() => openDialog('assign')}>
             Make an assignment
           </Button>
@@ -32,7 +32,7 @@ export function HomeworkDrawer() {
       </Section>
       <Section title="Ready assignments" note={String(BUILT_IN_ASSIGNMENTS.length)}>
         <p className="kit-sentence">Open one to practise. To give it to your class, open it and press “Make an assignment”.</p>
-        <ul className="homework-list">
+        <ul className="kit-stack homework-list">
           {BUILT_IN_ASSIGNMENTS.map((assignment) => (
             <BuiltInAssignmentItem key={assignment.id} assignment={assignment} current={assignment.title === title} />
           ))}
@@ -49,7 +49,7 @@ function ReopenAssignment() {
   const session = useRunState((s) => s.run?.session);
   if (assigned === null || hidden !== session) return null;
   return (
-    <div className="homework-hidden">
+    <div className="kit-stack homework-hidden">
       <p>This run is the assignment “{assigned.title}”.</p>
       <Button icon={ClipboardList} variant="primary" onClick={() => setAssignmentSheetShown(true)}>
         Show it
@@ -66,9 +66,9 @@ function BuiltInAssignmentItem({ assignment, current }: { readonly assignment: B
     closeDrawerOnPhone();
   };
   return (
-    <li data-current={current || undefined}>
+    <li className="kit-stack-tight" data-current={current || undefined}>
       <h4>{assignment.title}</h4>
-      <p>{assignment.about}</p>
+      <p className="kit-note">{assignment.about}</p>
       <Button size="sm" icon={Play} onClick={() => void open()}>
         {current ? 'Begin it again' : 'Open'}
         <span className="unseen"> {assignment.title}</span>

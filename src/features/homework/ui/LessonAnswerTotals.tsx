@@ -9,7 +9,7 @@ export function LessonAnswerTotals({ answers }: { readonly answers: readonly Les
         <li key={`${lesson} ${question}`}>
           <p className="kit-sentence">{lesson}</p>
           <h3>{question}</h3>
-          <ol>
+          <ol className="kit-stack-tight">
             {options.map(({ text, right, chosenBy }) => (
               <li key={text} data-right={right}>
                 {right ? <Check className="kit-icon" aria-label="right" /> : <X className="kit-icon" aria-label="wrong" />}

@@ -6,7 +6,7 @@ import type { GradeRow } from './grade-rows.ts';
 
 export function WrittenAnswers({ rows, question }: { readonly rows: readonly GradeRow[]; readonly question: string }) {
   return (
-    <div className="grades-written">
+    <div className="kit-stack-loose grades-written">
       {question !== '' && (
         <p className="task-question" dir="auto">
           {question}
@@ -15,7 +15,7 @@ export function WrittenAnswers({ rows, question }: { readonly rows: readonly Gra
       <ul>
         {rows.map((row) => (
           <li key={row.id}>
-            <h4>
+            <h4 className="kit-row-wrap">
               {row.name}
               {row.sameAnswer.length > 0 && <span className="grades-same">Same answer as {row.sameAnswer.join(', ')}</span>}
               <Button

@@ -127,14 +127,9 @@ const normalizeAnswer = (text: string): string => {
 
 /** Whether two names belong to different people. Names with the same letters, such as `lovelaceada` and `Ada Lovelace`, match. */
 function isDifferentName(name: string, author: string): boolean {
-  const letters = (text: string): string =>
-    [
-      ...text
-        .toLowerCase()
-        .normalize('NFKD')
-        .replace(/[^\p{L}\p{N}]/gu, ''),
-    ]
-      .sort()
-      .join('');
+  const letters = (text: string): string => {
+    const normalized = text.toLowerCase().normalize('NFKD');
+    return [...normalized.replace(/[^\p{L}\p{N}]/gu, '')].sort().join('');
+  };
   return author !== '' && author !== name && letters(name) !== letters(author);
 }

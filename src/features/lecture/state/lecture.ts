@@ -65,10 +65,7 @@ export async function startLecture(where: 'two' | 'one', opened: Window | null):
   if (where === 'two') markProjectorOpening(opened);
   else closeProjector();
   if (lecture === 'off') initLecture();
-  useUiState.setState((c) => {
-    c.lecture = where === 'two' ? 'desk' : 'hall';
-    c.drawer = null;
-  });
+  useUiState.setState({ lecture: where === 'two' ? 'desk' : 'hall', drawer: null });
   showGuideOnPhone();
   if (lecture === 'off') await enqueueStep(showFirstCue);
 }
@@ -108,9 +105,7 @@ async function withAudienceHidden(open: () => Promise<void>): Promise<void> {
 /** Connects to a projector window, either newly opened or left open across a reload of this page. */
 export function attachProjectorWindow(window: Window): void {
   if (useUiState.getState().lecture === 'off') initLecture();
-  useUiState.setState((c) => {
-    c.lecture = 'desk';
-  });
+  useUiState.setState({ lecture: 'desk' });
   connectProjector(window, useAudienceView.getState, (changed) => useAudienceView.subscribe(changed));
 }
 
@@ -126,9 +121,7 @@ export function endLecture(): void {
   closeProjector();
   watch.stop();
   useLecture.setState(INITIAL_LECTURE_STATE);
-  useUiState.setState((c) => {
-    c.lecture = 'off';
-  });
+  useUiState.setState({ lecture: 'off' });
 }
 
 function initLecture(): void {
@@ -243,13 +236,14 @@ export const stepLectureBack = (): Promise<void> =>
     });
   });
 
-async function restoreSnapshot(view: LectureSnapshot, left: readonly LectureSnapshot[]): Promise<void> {
-  useLecture.setState({ history: left, revealed: view.revealed, cueBranch: view.cueBranch, continuation: view.continuation });
-  await seekToSnapshot(view);
-  useUiState.setState((c) => {
-    c.selection = view.selection;
-    c.logFirst = view.logFirst;
+async function restoreSnapshot(view: LectureSnapshot, history: readonly LectureSnapshot[]): Promise<void> {
+  const { branch, event, at, revealed, cueBranch, continuation, selection, logFirst } = view;
+  useLecture.setState({ history, revealed, cueBranch, continuation });
+  await tryWithNotice('That view cannot be shown again', async () => {
+    if (useRunState.getState().run?.branches.find((b) => b.current)?.id !== branch) await engine.request('switch-branch', { branch });
+    await engine.request('seek', { event, at });
   });
+  useUiState.setState({ selection, logFirst });
 }
 
 interface CueStatus {
@@ -279,33 +273,13 @@ async function showCue(cue: BookmarkFrame): Promise<void> {
 
 const pushHistory = (): void => useLecture.setState({ history: historyWithCurrentView() });
 
-/** Returns the view history with the current view appended. */
 function historyWithCurrentView(): readonly LectureSnapshot[] {
-  const { history: left, revealed, cueBranch: planned, continuation: further } = useLecture.getState();
+  const { history, revealed, cueBranch, continuation } = useLecture.getState();
   const frame = latestFrame();
   const { run } = useRunState.getState();
-  if (frame === null || run === null) return left;
+  if (frame === null || run === null) return history;
   const branch = run.branches.find((b) => b.current)!.id;
   const { selection, logFirst } = useUiState.getState();
-  return [
-    ...left,
-    {
-      run: run.id,
-      branch,
-      event: frame.event,
-      at: Math.floor(virtualNow()),
-      revealed,
-      cueBranch: planned,
-      continuation: further,
-      selection,
-      logFirst,
-    },
-  ];
-}
-
-async function seekToSnapshot({ branch, event, at }: LectureSnapshot): Promise<void> {
-  await tryWithNotice('That view cannot be shown again', async () => {
-    if (useRunState.getState().run?.branches.find((b) => b.current)?.id !== branch) await engine.request('switch-branch', { branch });
-    await engine.request('seek', { event, at });
-  });
+  const at = Math.floor(virtualNow());
+  return [...history, { run: run.id, branch, event: frame.event, at, revealed, cueBranch, continuation, selection, logFirst }];
 }

@@ -2,7 +2,7 @@
 import { lessonToCues, withQuestionInNotes } from '../../lessons/model/lesson-to-cues.ts';
 import { LESSONS } from '../../lessons/model/index.ts';
 import type { Lesson } from '../../lessons/model/lesson.ts';
-import { lastStopOfEachRun } from '../../lessons/model/stop-scenario.ts';
+import { lastStopOfRun } from '../../lessons/model/stop-scenario.ts';
 import type { RunFrame } from '../../../runtime/host/protocol.ts';
 import { tryWithNotice } from '../../../ui/state/actions.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
@@ -31,23 +31,16 @@ export function findLessonContinuation({ title, bookmarks }: RunFrame): LessonCo
   const lesson = [...LESSONS, ...own].find((l) => l.title === title);
   if (lesson === undefined) return null;
   const shown = lesson.stops.findLastIndex((s) => bookmarks.some((b) => b.title === s.title));
-  return shown < 0
-    ? null
-    : continuationAfter(
-        lesson,
-        lastStopOfEachRun(lesson).find((s) => s >= shown)!,
-      );
+  return shown < 0 ? null : continuationAfter(lesson, lastStopOfRun(lesson, shown));
 }
 
 const continuationAfter = (lesson: Lesson, last: number): LessonContinuation | null =>
   last + 1 < lesson.stops.length ? { lesson, stop: last + 1 } : null;
 
 /** Opens the run that contains the stop and adds its cues. Returns the lesson's continuation, or null if the run did not open. */
-export async function openLessonWithCues({
-  lesson,
-  stop,
-}: LessonContinuation): Promise<{ readonly further: LessonContinuation | null } | null> {
-  const last = lastStopOfEachRun(lesson).find((s) => s >= stop)!;
+export async function openLessonWithCues(from: LessonContinuation): Promise<{ readonly further: LessonContinuation | null } | null> {
+  const { lesson, stop } = from;
+  const last = lastStopOfRun(lesson, stop);
   const opened = await openLessonRun(lesson, last);
   if (!opened.ok) return null;
   await tryWithNotice('The lesson has no cues', async () => {

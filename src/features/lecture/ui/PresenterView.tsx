@@ -133,13 +133,13 @@ function CurrentCue({ cue, atCue, answered, readOnly }: CurrentCueProps) {
       )}
       {text !== '' && <p className="desk-text">{text}</p>}
       {question !== undefined && (
-        <div className="desk-question">
+        <div className="kit-stack desk-question">
           <p>
             <b>{question.ask}</b>
           </p>
           <ul>
             {question.answers.map((a, i) => (
-              <li key={i} data-right={a.right || undefined}>
+              <li key={i} className="kit-row" data-right={a.right || undefined}>
                 {a.right && <Check className="kit-icon" aria-label="Right:" />}
                 {a.text}
               </li>
@@ -164,14 +164,14 @@ function NextCue({ next, lesson, hasCues }: NextCueProps) {
   if (next === undefined && lesson !== null)
     return (
       <section className="desk-next" aria-label="Next">
-        <h3>Next, in another run of the lesson</h3>
+        <h3 className="kit-note">Next, in another run of the lesson</h3>
         <p>{lesson.lesson.stops[lesson.stop]!.title}</p>
       </section>
     );
   if (next === undefined) return hasCues ? <p className="desk-next kit-note">No cue comes after this one.</p> : null;
   return (
     <section className="desk-next" aria-label="Next">
-      <h3>Next, at {formatTime(next.at)} ms</h3>
+      <h3 className="kit-note">Next, at {formatTime(next.at)} ms</h3>
       <p>{next.title}</p>
       {next.question !== undefined && <p className="kit-note">{next.question.ask}</p>}
     </section>
@@ -189,7 +189,6 @@ const NoCues = () => (
 
 const MS_PER_MINUTE = 60_000;
 
-/** Shows the elapsed lecture time in minutes. */
 function ElapsedMinutes({ since }: { readonly since: number }) {
   const [minutes, setMinutes] = useState(0);
   useEffect(() => {

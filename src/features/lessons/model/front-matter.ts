@@ -27,12 +27,8 @@ export function readFrontMatter(lines: readonly string[], keys: readonly string[
   for (const key of keys) {
     const value = data.get(key) ?? '';
     if (value === '') continue;
-    const line =
-      firstLine +
-      Math.max(
-        0,
-        yaml.findIndex((text) => normalizeKey(text.split(':')[0]!) === key),
-      );
+    const index = yaml.findIndex((text) => normalizeKey(text.split(':')[0]!) === key);
+    const line = firstLine + Math.max(0, index);
     // Aliases can repeat a long value many times, so duplicates are dropped.
     const items = [...new Set<unknown>([value].flat())];
     if (items.some((item) => typeof item !== 'string'))

@@ -159,12 +159,8 @@ class Classifier {
     this.question = 'none';
     if (tag <= 'h2' && !strayUnderline) {
       this.section = tag === 'h1' ? 'header' : 'stop';
-      this.blocks.push({
-        kind: tag === 'h1' ? 'title' : 'stop',
-        line,
-        id,
-        text: inlineToPlainText(this.fragment(text)).replace(NON_LF_LINE_ENDINGS, ' '),
-      });
+      const title = inlineToPlainText(this.fragment(text)).replace(NON_LF_LINE_ENDINGS, ' ');
+      this.blocks.push({ kind: tag === 'h1' ? 'title' : 'stop', line, id, text: title });
     } else if (!strayUnderline && (question !== null || hasReplies(next))) {
       if (question === null || question.text === '')
         this.diagnostics.error(
@@ -204,11 +200,8 @@ class Classifier {
         this.warnAboutItem(itemText(item), lines[start]!.line, hasFields);
         proseStart ??= start;
         if (classified[i + 1] === null) return;
-        this.blocks.push({
-          kind: 'prose',
-          line: lines[proseStart]!.line,
-          text: this.fragment(joinLines(lines.slice(proseStart, end)).trimEnd()),
-        });
+        const prose = lines.slice(proseStart, end);
+        this.blocks.push({ kind: 'prose', line: lines[proseStart]!.line, text: this.fragment(joinLines(prose).trimEnd()) });
         proseStart = null;
         return;
       }

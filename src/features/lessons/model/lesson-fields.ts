@@ -1,7 +1,7 @@
 // Names and parsers for the fields of a lesson, which are list items such as `- Speed: 10 ms a second`.
 import { USER_CLIENT_ID } from '../../../base/units.ts';
 import { readMicros } from '../../../core/scenario/token-reader.ts';
-import type { LessonHighlight } from './lesson.ts';
+import { LESSON_PANELS, type LessonHighlight } from './lesson.ts';
 
 const LESSON_FIELDS = { teaches: 'Teaches', 'builds on': 'Builds on', speed: 'Speed', language: 'Language', engine: 'Engine' } as const;
 const STOP_FIELDS = { 'look at': 'Look at', speed: 'Speed', try: 'Try', goal: 'Goal', done: 'Done' } as const;
@@ -41,40 +41,25 @@ export function parseLessonField(item: string): ParsedLessonField | null {
 /** Shortens a text to one line, for quoting in a message. */
 export const shortenForMessage = (text: string): string => (text.length > 60 ? `${text.slice(0, 60)}…` : text).replaceAll('\n', ' ');
 
-const PANELS: Readonly<Record<LessonHighlight['panel'], true>> = {
-  stage: true,
-  log: true,
-  events: true,
-  clients: true,
-  disks: true,
-  timeline: true,
-  checks: true,
-  numbers: true,
-  bands: true,
-  raft: true,
-  both: true,
-  roles: true,
-};
-
 /** Parses a `Look at` value such as `log n2 n3 slot 2: no vote on n2, n3`. Returns an error message if it is invalid. */
 export function parseLookAtField(text: string): LessonHighlight | string {
   const colon = text.indexOf(':');
   const label = text.slice(colon + 1).trim();
-  const [panel = '', ...words] = text
+  const [name = '', ...words] = text
     .slice(0, colon)
     .split(/[\s,]+/)
     .filter((w) => w !== '' && w !== 'the' && w !== 'and');
   if (colon < 0 || label === '')
     return `Found “${shortenForMessage(text)}”; expected a few words after a colon, as “Look at log n2 slot 2: no vote on n2”.`;
-  if (!Object.hasOwn(PANELS, panel))
-    return `Found “${shortenForMessage(panel)}”; expected what to look at: ${Object.keys(PANELS).join(', ')}.`;
+  const panel = LESSON_PANELS.find((p) => p === name);
+  if (panel === undefined) return `Found “${shortenForMessage(name)}”; expected what to look at: ${LESSON_PANELS.join(', ')}.`;
   const nodes = numbersOf(words, /^n([1-9]\d?)$/);
   const slots = numbersOf(words, /^([1-9]\d{0,8})$/);
   const clients = [...(words.includes('you') ? [USER_CLIENT_ID] : []), ...numbersOf(words, /^c([1-9]\d?)$/).map((c) => USER_CLIENT_ID + c)];
   const invalidWord = words.find((w) => !/^(n[1-9]\d?|[1-9]\d{0,8}|c[1-9]\d?|you|slots?)$/.test(w));
   if (invalidWord !== undefined) return `Found “${shortenForMessage(invalidWord)}”; expected nodes, slots or clients, as “n2 slot 14 you”.`;
   return {
-    panel: panel as LessonHighlight['panel'],
+    panel,
     ...(nodes.length > 0 ? { nodes } : {}),
     ...(slots.length > 0 ? { slots } : {}),
     ...(clients.length > 0 ? { clients } : {}),

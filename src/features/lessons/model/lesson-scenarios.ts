@@ -6,6 +6,7 @@ import { parseDirective, type Directive } from '../../../core/scenario/directive
 import { declaredEngineVersion } from '../../../core/scenario/engine-line.ts';
 import { parseScenario } from '../../../core/scenario/parse-scenario.ts';
 import { tryParse, TokenReader } from '../../../core/scenario/token-reader.ts';
+import type { LessonDiagnostic } from './diagnostics.ts';
 import type { SourceLine } from './lesson-lines.ts';
 import type { Lesson, LessonAction, LessonStop } from './lesson.ts';
 
@@ -26,15 +27,8 @@ export function parseStopTransition(lines: readonly SourceLine[], first: boolean
   const endsWithWait = last?.kind === 'run-until' && last.within === null;
   const before = endsWithWait ? directives.slice(0, -1) : directives;
   if (before.some((d) => d.kind !== 'input')) return { acts: [], until: null, script: text };
-  return {
-    acts: before.flatMap(toLessonActions),
-    until: endsWithWait
-      ? directiveLines
-          .at(-1)!
-          .trim()
-          .replace(/^run\s+until\s+/, '')
-      : null,
-  };
+  const wait = endsWithWait ? directiveLines.at(-1)!.trim() : null;
+  return { acts: before.flatMap(toLessonActions), until: wait?.replace(/^run\s+until\s+/, '') ?? null };
 }
 
 // Parse errors are reported later, when the complete scenario is parsed.
@@ -62,11 +56,8 @@ const toLessonActions = (d: Directive): LessonAction[] =>
 /** For each stop, returns all scenario lines from the start of its run up to that stop. */
 export const scenarioLinesByStop = (stops: readonly (readonly SourceLine[])[]): readonly (readonly SourceLine[])[] =>
   stops.map((_, stop) => {
-    const first = Math.max(
-      0,
-      stops.findLastIndex((s, i) => i <= stop && beginsRun(s)),
-    );
-    return stops.slice(first, stop + 1).flat();
+    const first = stops.findLastIndex((s, i) => i <= stop && beginsRun(s));
+    return stops.slice(Math.max(0, first), stop + 1).flat();
   });
 
 /** Builds a scenario whose lines have the same numbers as in the lesson's file, so that its errors name the right line. */
@@ -91,9 +82,9 @@ export function buildAlignedScenario(
 }
 
 /** Collects a scenario's parse errors: at most one per line and `maxCount` in total. */
-export function findScenarioErrors(text: string, maxCount: number): { readonly line: number; readonly says: string }[] {
+export function findScenarioErrors(text: string, maxCount: number): LessonDiagnostic[] {
   const lines = text.split('\n');
-  const found: { readonly line: number; readonly says: string }[] = [];
+  const found: LessonDiagnostic[] = [];
   while (found.length < maxCount) {
     const read = parseScenario(lines.join('\n'));
     if (read.ok) break;
@@ -107,8 +98,7 @@ export function findScenarioErrors(text: string, maxCount: number): { readonly l
 }
 
 /** Converts an error such as `Line 12: found …` to a diagnostic. An error without a line number is assigned to line 1. */
-export function errorToDiagnostic(error: string): { readonly line: number; readonly says: string } {
+export function errorToDiagnostic(error: string): LessonDiagnostic {
   const [, line, reason] = /^Line (\d+): (.*)$/s.exec(error) ?? [];
-  const message = reason ?? error;
-  return { line: Number(line ?? 1), says: capitalize(message) };
+  return { line: Number(line ?? 1), says: capitalize(reason ?? error) };
 }

@@ -5,11 +5,11 @@ import type { Lesson } from './lesson.ts';
 import { blocksToPlainText, inlineToPlainText } from '../../../core/markdown/markup.ts';
 import { optionDisplayOrder } from './option-order.ts';
 import { rightAnswerOf } from './right-answer.ts';
-import { firstStopOfRun, lastStopOfEachRun } from './stop-scenario.ts';
+import { firstStopOfRun, lastStopOfRun } from './stop-scenario.ts';
 import { visitLessonStops } from './visit-stops.ts';
 
 export interface LessonCues {
-  readonly cues: readonly Omit<Bookmark, 'branch'>[];
+  readonly cues: readonly Cue[];
   /** Index of the run's last stop. The next stop starts another run. */
   readonly last: number;
 }
@@ -19,7 +19,7 @@ type Cue = Omit<Bookmark, 'branch'>;
 /** The cues of the run that contains the stop. `eventsAtStops` has an entry for each stop of the lesson; without it, the current engine is run. */
 export function lessonToCues(lesson: Lesson, stop: number, eventsAtStops?: readonly number[]): LessonCues {
   const first = firstStopOfRun(lesson, stop);
-  const last = lastStopOfEachRun(lesson).find((s) => s >= stop)!;
+  const last = lastStopOfRun(lesson, stop);
   const cues: Cue[] = [];
   let at = first;
   const events = eventsAtStops?.slice(first, last + 1) ?? Array.from(visitLessonStops(lesson, first, last), ({ runner }) => runner.events);
@@ -34,16 +34,15 @@ export function lessonToCues(lesson: Lesson, stop: number, eventsAtStops?: reado
 }
 
 function withNotes(cue: Cue, { title, text, question }: Cue): Cue {
-  return {
-    ...cue,
-    text: firstSentences([cue.text, `${title}.`, text, ...questionNotes(question)].join('\n\n'), ANNOTATION_LIMITS.bookmarkText),
-  };
+  return { ...cue, text: joinNotes([cue.text, `${title}.`, text, ...questionNotes(question)]) };
 }
 
 /** Moves the question into the lecturer's notes, for engine 3, whose bookmarks have no questions. */
 export function withQuestionInNotes({ question, ...cue }: Cue): Cue {
-  return { ...cue, text: firstSentences([cue.text, ...questionNotes(question)].join('\n\n'), ANNOTATION_LIMITS.bookmarkText) };
+  return { ...cue, text: joinNotes([cue.text, ...questionNotes(question)]) };
 }
+
+const joinNotes = (notes: readonly string[]): string => firstSentences(notes.join('\n\n'), ANNOTATION_LIMITS.bookmarkText);
 
 const questionNotes = (question: BookmarkQuestion | undefined): string[] =>
   question === undefined ? [] : [`Ask: ${question.ask} ${question.answers.find((a) => a.right)!.text}. ${question.why}`];
@@ -63,7 +62,7 @@ function cueAt(lesson: Lesson, stop: number, event: number): Cue {
   return {
     event,
     title: truncate(title, ANNOTATION_LIMITS.bookmarkTitle),
-    text: firstSentences(notes.join('\n\n'), ANNOTATION_LIMITS.bookmarkText),
+    text: joinNotes(notes),
     ...(question === null ? {} : { question }),
   };
 }

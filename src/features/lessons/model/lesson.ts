@@ -59,24 +59,27 @@ export interface LessonStop {
   readonly task: LessonTask | null;
 }
 
+export const LESSON_PANELS = [
+  'stage',
+  'log',
+  'events',
+  'clients',
+  'disks',
+  'timeline',
+  'checks',
+  'numbers',
+  'bands',
+  'raft',
+  'both',
+  'roles',
+] as const;
+
 /**
  * A panel to look at, and the items to highlight in it. `roles` is a table in the lesson that shows who proposes, votes and learns in a
  * slot.
  */
 export interface LessonHighlight {
-  readonly panel:
-    | 'stage'
-    | 'log'
-    | 'events'
-    | 'clients'
-    | 'disks'
-    | 'timeline'
-    | 'checks'
-    | 'numbers'
-    | 'bands'
-    | 'raft'
-    | 'both'
-    | 'roles';
+  readonly panel: (typeof LESSON_PANELS)[number];
   readonly nodes?: readonly NodeId[];
   readonly slots?: readonly Slot[];
   readonly clients?: readonly ClientId[];

@@ -16,23 +16,19 @@ const TEXT_WARNINGS: readonly (readonly [pattern: RegExp, warning: string])[] = 
 export function warnAboutMarkup(nodes: readonly TokenNode[], lines: readonly SourceLine[], diagnostics: DiagnosticCollector): void {
   let line = 1;
   let previous = '';
+  const warn = (message: string): void => diagnostics.warn(line, message);
   visitTokens(nodes, (token) => {
     if (token.map !== null) line = lines[token.map[0]]?.line ?? line;
     const url = String(token.attrGet('href') ?? token.attrGet('src') ?? '');
     if (token.type === 'link_open' && !isSafeLink(url))
-      diagnostics.warn(
-        line,
-        `The link to “${shortenForMessage(url)}” is shown as text. Links must start with https://, http:// or mailto:.`,
-      );
+      warn(`The link to “${shortenForMessage(url)}” is shown as text. Links must start with https://, http:// or mailto:.`);
     if (token.type === 'image' && !isEmbeddedImage(url))
-      diagnostics.warn(
-        line,
+      warn(
         `The image “${shortenForMessage(url)}” is replaced by its description. Only PNG, JPEG, GIF and WebP images in a data: URL are shown.`,
       );
     if (token.type === 'em_open' && /\d/.test(previous))
-      diagnostics.warn(line, 'An asterisk after a number starts emphasis here. For multiplication, write “\\*” or use backticks.');
-    if (token.type === 'text')
-      for (const [pattern, warning] of TEXT_WARNINGS) if (pattern.test(token.content)) diagnostics.warn(line, warning);
+      warn('An asterisk after a number starts emphasis here. For multiplication, write “\\*” or use backticks.');
+    if (token.type === 'text') for (const [pattern, warning] of TEXT_WARNINGS) if (pattern.test(token.content)) warn(warning);
     previous = token.type === 'text' ? token.content.slice(-1) : '';
   });
 }

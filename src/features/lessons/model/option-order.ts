@@ -14,11 +14,8 @@ export function optionDisplayOrder(lesson: Lesson, stop: number): readonly numbe
 /** Returns the display order for one of a lesson's recall questions. */
 export function recallOptionOrder(lesson: Lesson, questionIndex: number): readonly number[] {
   const question = lesson.recall![questionIndex]!;
-  return orderWith(
-    question,
-    `${lesson.id}/${questionIndex}`,
-    rightOptionPosition(`${lesson.id} recall`, questionIndex, question.options.length),
-  );
+  const position = rightOptionPosition(`${lesson.id} recall`, questionIndex, question.options.length);
+  return orderWith(question, `${lesson.id}/${questionIndex}`, position);
 }
 
 function orderWith({ options }: LessonQuestion, name: string, position: number): readonly number[] {

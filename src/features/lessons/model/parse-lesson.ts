@@ -267,14 +267,12 @@ class LessonParser {
     };
   }
 
-  private task({ fields, line }: SectionDraft): LessonStop['task'] {
+  private task({ fields }: SectionDraft): LessonStop['task'] {
     const [instruction, goal, done] = (['try', 'goal', 'done'] as const).map((f) => fields.get(f));
     if (instruction === undefined && goal === undefined && done === undefined) return null;
     if (instruction === undefined || goal === undefined || done === undefined) {
-      this.reportError(
-        (instruction ?? goal ?? done)?.line ?? line,
-        'Something to try has three lines: “- Try: …”, “- Goal: …” and “- Done: …”; found not all of them.',
-      );
+      const { line } = (instruction ?? goal ?? done)!;
+      this.reportError(line, 'Something to try has three lines: “- Try: …”, “- Goal: …” and “- Done: …”; found not all of them.');
       return null;
     }
     const condition = parseCondition(goal.text);

@@ -2,28 +2,30 @@
 // between.
 import { insertEngineLine } from '../../../core/scenario/engine-line.ts';
 import { printDirective } from '../../../core/scenario/print-directive.ts';
-import type { Lesson, LessonAction } from './lesson.ts';
+import type { Lesson, LessonStop } from './lesson.ts';
 
 /** Returns the scenario from the start of the stop's run up to the stop. */
 export function scenarioForStop(lesson: Lesson, stop: number): string {
   const first = firstStopOfRun(lesson, stop);
-  const parts = lesson.stops
-    .slice(first + 1, stop + 1)
-    .map((s) => s.script ?? [...s.acts.map(printLessonAction), ...(s.until === null ? [] : [`run until ${s.until}`])].join('\n'));
+  const parts = lesson.stops.slice(first + 1, stop + 1).map(stopScript);
   const opening = lesson.stops[first]!.scenario ?? lesson.scenario;
   const text = [`title ${lesson.title}`, `about ${lesson.about}`, opening.trim(), ...parts].filter((p) => p !== '').join('\n\n') + '\n';
   return lesson.engine === undefined ? text : insertEngineLine(text, lesson.engine);
 }
 
 /** Returns the index of the stop that starts this stop's run. */
-export const firstStopOfRun = (lesson: Lesson, stop: number): number =>
-  Math.max(
-    0,
-    lesson.stops.findLastIndex((s, i) => i <= stop && s.scenario !== undefined),
-  );
+export function firstStopOfRun(lesson: Lesson, stop: number): number {
+  const first = lesson.stops.findLastIndex((s, i) => i <= stop && s.scenario !== undefined);
+  return Math.max(0, first);
+}
+
+export const lastStopOfRun = (lesson: Lesson, stop: number): number => lastStopOfEachRun(lesson).find((last) => last >= stop)!;
 
 /** Returns the index of the last stop of each run in the lesson. */
 export const lastStopOfEachRun = (lesson: Lesson): readonly number[] =>
   lesson.stops.flatMap((_, i) => (i + 1 === lesson.stops.length || lesson.stops[i + 1]!.scenario !== undefined ? [i] : []));
 
-export const printLessonAction = (input: LessonAction): string => printDirective({ kind: 'input', input });
+/** Returns the scenario lines that lead to a stop from the previous stop. */
+export const stopScript = ({ script, acts, until }: LessonStop): string =>
+  script ??
+  [...acts.map((input) => printDirective({ kind: 'input', input })), ...(until === null ? [] : [`run until ${until}`])].join('\n');

@@ -5,7 +5,7 @@ import { ENGINE_VERSION } from '../../../core/trace/version.ts';
 import { escapeInline } from './escape-markdown.ts';
 import type { Lesson, LessonStop, LessonHighlight, LessonQuestion } from './lesson.ts';
 import { titleToLessonId } from '../../../base/slug.ts';
-import { printLessonAction } from './stop-scenario.ts';
+import { stopScript } from './stop-scenario.ts';
 
 /** Target line width in characters. Words are never split. */
 const LINE_WIDTH = 120;
@@ -33,9 +33,6 @@ const heading = (marks: string, { title, id }: { readonly title: string; readonl
   `${marks} ${escapeInline(title)}${id === titleToLessonId(title) ? '' : ` {#${id}}`}`;
 
 const printPace = (pace: number): string => `${printMicros(Math.round(pace * 1_000_000)).replace(/(?<=\d)(?=[a-z])/, ' ')} a second`;
-
-const stopScript = ({ script, acts, until }: LessonStop): string =>
-  script ?? [...acts.map(printLessonAction), ...(until === null ? [] : [`run until ${until}`])].join('\n');
 
 function writeStop(stop: LessonStop, scenario: string): string {
   const { pace, prose, look, task, question } = stop;

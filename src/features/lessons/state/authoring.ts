@@ -21,10 +21,7 @@ export { doc as HOW_TO_WRITE };
 const EXAMPLE_LESSON_TEXT = withEngineField(extractExampleLesson(doc));
 
 export function openLessonEditor(id: string): void {
-  useUiState.setState((c) => {
-    c.writing = id;
-    c.drawer = 'writing';
-  });
+  useUiState.setState({ writing: id, drawer: 'writing' });
 }
 
 /** Creates a lesson from the example under an unused title, opens it in the editor and returns its ID. */
@@ -52,11 +49,10 @@ export const withLessonEngine = async (id: string, text: string): Promise<string
   withEngineField(text, (await selectLessonEngine(id)).engine);
 
 /** Index of the stop that contains the line, or 0 if the line is above all stops. */
-export const findStopAtLine = ({ stopLines }: LessonParseResult, line: number): number =>
-  Math.max(
-    0,
-    stopLines.findLastIndex((l) => l <= line),
-  );
+export function findStopAtLine({ stopLines }: LessonParseResult, line: number): number {
+  const stop = stopLines.findLastIndex((l) => l <= line);
+  return Math.max(0, stop);
+}
 
 export const isLessonOpening = (id: string): boolean => useUiState.getState().lesson === id && useLesson.getState().phase === 'opening';
 

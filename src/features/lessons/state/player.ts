@@ -155,7 +155,7 @@ export async function advanceLesson(lesson: Lesson): Promise<void> {
   const { stop, phase, left } = useLesson.getState();
   if (phase === 'opening' || phase === 'running') return; // ignore a double click
   const next = lesson.stops[stop + 1];
-  if (next === undefined) return finish(lesson);
+  if (next === undefined) return saveProgress(lesson, { ...lessonProgressOf(lesson.id), done: true });
   // Engine 3 lacks the `event` condition, which replaying a script needs.
   const cannotReplay = next.script !== undefined && useRunState.getState().earlierEngine === 3;
   if (next.scenario !== undefined || cannotReplay) return void (await openLessonStop(lesson, stop + 1));
@@ -167,10 +167,9 @@ export async function advanceLesson(lesson: Lesson): Promise<void> {
 
 /** Jumps to the next stop without playing the rest of the transition. */
 export async function skipToNextStop(lesson: Lesson): Promise<void> {
-  const { stop } = useLesson.getState();
+  const { stop, left } = useLesson.getState();
   if (lesson.stops[stop + 1]?.script !== undefined) return void (await openLessonStop(lesson, stop + 1));
   transition.skips = true;
-  const { left } = useLesson.getState();
   // Null while the lesson's inputs are being applied. In that case `skips` takes effect once they are done.
   if (left !== null) await playToNextStop(lesson, left);
 }
@@ -242,10 +241,6 @@ export function answerLessonQuestion(lesson: Lesson, option: number): void {
   const { stop } = useLesson.getState();
   saveProgress(lesson, withAnswer(lessonProgressOf(lesson.id), stop, option));
   if (lesson.stops[stop]?.question?.answered === 'as-it-happens') void advanceLesson(lesson);
-}
-
-function finish(lesson: Lesson): void {
-  saveProgress(lesson, { ...lessonProgressOf(lesson.id), done: true });
 }
 
 /** Restarts the lesson from the first stop and clears its answers. */

@@ -4,19 +4,20 @@ import type { LessonProgress } from '../../../ui/state/content/content-items.ts'
 
 export const EMPTY_LESSON_PROGRESS: LessonProgress = { stop: 0, answers: {}, done: false };
 
+export interface LessonAnswer {
+  readonly question: LessonQuestion;
+  readonly option: LessonOption;
+}
+
 /** The answer given at a stop. Null if there is none, or if the lesson was edited and the option is gone. */
-export function answerAtStop(
-  lesson: Lesson,
-  progress: LessonProgress,
-  stop: number,
-): { readonly question: LessonQuestion; readonly option: LessonOption } | null {
+export function answerAtStop(lesson: Lesson, progress: LessonProgress, stop: number): LessonAnswer | null {
   const question = lesson.stops[stop]?.question ?? null;
   const option = question?.options[progress.answers[String(stop)] ?? -1];
   return question === null || option === undefined ? null : { question, option };
 }
 
 /** The prediction made at the previous stop, whose reply is shown at this stop because the run has revealed the outcome. */
-export function findPredictionReply(lesson: Lesson, progress: LessonProgress, stop: number): ReturnType<typeof answerAtStop> {
+export function findPredictionReply(lesson: Lesson, progress: LessonProgress, stop: number): LessonAnswer | null {
   const before = stop === 0 ? null : answerAtStop(lesson, progress, stop - 1);
   return before?.question.answered === 'as-it-happens' ? before : null;
 }

@@ -17,19 +17,13 @@ export function GettingStartedHint() {
   const loaded = useUserLessons((own) => own.loaded);
   if (!loaded || !isNewUser || guided) return null;
   return (
-    <div className="first-step" role="group" aria-label="Where to start">
+    <div className="kit-row first-step" role="group" aria-label="Where to start">
       <GraduationCap className="kit-icon" aria-hidden />
       <p>New to this? The first lesson begins from zero.</p>
       <Button size="sm" variant="primary" onClick={() => queueLessonImport({ kind: 'course', id: FIRST_LESSON_ID })}>
         Start here
       </Button>
-      <IconButton icon={X} label="I know my way" variant="quiet" size="sm" onClick={dismiss} />
+      <IconButton icon={X} label="I know my way" variant="quiet" size="sm" onClick={() => useUiState.setState({ knowsStart: true })} />
     </div>
   );
-}
-
-function dismiss(): void {
-  useUiState.setState((c) => {
-    c.knowsStart = true;
-  });
 }

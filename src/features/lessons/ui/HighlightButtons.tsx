@@ -2,7 +2,7 @@
 import { useEffect } from 'react';
 import { Eye } from 'lucide-react';
 import type { LessonHighlight } from '../model/lesson.ts';
-import { openDialog, setPanelOpen, showSideView, showOnPhone, useUiState, type ActiveHighlight } from '../../../ui/state/ui-state.ts';
+import { openDialog, openDrawer, setPanelOpen, showSideView, showOnPhone, useUiState } from '../../../ui/state/ui-state.ts';
 import { openProtocolWhatIf } from '../../what-if/state/side-by-side.ts';
 import { useLesson } from '../state/player.ts';
 import { InlineMarkdown } from './LessonProse.tsx';
@@ -58,16 +58,9 @@ export function HighlightButtons({ targets }: { readonly targets: readonly Lesso
 }
 
 function setHighlight(target: LessonHighlight | null): void {
-  const highlight: ActiveHighlight | null =
-    target === null
-      ? null
-      : { panel: PART_BY_PANEL[target.panel], nodes: target.nodes ?? [], slots: target.slots ?? [], clients: target.clients ?? [] };
-  useUiState.setState((c) => {
-    c.lit =
-      highlight === null
-        ? null
-        : { ...highlight, nodes: [...highlight.nodes], slots: [...highlight.slots], clients: [...highlight.clients] };
-  });
+  if (target === null) return useUiState.setState({ lit: null });
+  const { panel, nodes = [], slots = [], clients = [] } = target;
+  useUiState.setState({ lit: { panel: PART_BY_PANEL[panel], nodes, slots, clients } });
 }
 
 /** Opens the target's panel, drawer or dialog. On phones, shows it above the text. */
@@ -75,10 +68,7 @@ function revealTarget(target: LessonHighlight): void {
   setHighlight(target);
   if (target.panel === 'raft') openDialog('raft');
   if (target.panel === 'both') openProtocolWhatIf();
-  if (target.panel === 'numbers')
-    useUiState.setState((c) => {
-      c.drawer = 'numbers';
-    });
+  if (target.panel === 'numbers') openDrawer('numbers');
   if (target.panel === 'timeline') document.getElementById('time')?.scrollIntoView({ block: 'nearest' });
   if (PART_BY_PANEL[target.panel] === 'stage') showOnPhone('stage');
   if (target.panel !== 'log' && target.panel !== 'events') return;

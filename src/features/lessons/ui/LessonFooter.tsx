@@ -37,17 +37,8 @@ export function LessonFooter({ lesson }: { readonly lesson: Lesson }) {
   useEffect(() => {
     if (phase === 'running') focusIfFree(skip.current);
   }, [phase]);
-  const back = (
-    <Button
-      icon={CornerUpLeft}
-      tooltip={acted ? 'Replays the lesson up to this stop. The run with your actions stays in My runs.' : 'To the moment of this stop'}
-      onClick={() => void returnToStop(lesson)}
-    >
-      Back to the stop
-    </Button>
-  );
   return (
-    <footer className="lesson-foot">
+    <footer className="kit-row lesson-foot">
       {stop > 0 && phase === 'there' && (
         <IconButton icon={ArrowLeft} label="The stop before" onClick={() => void openLessonStop(lesson, stop - 1)} />
       )}
@@ -57,7 +48,15 @@ export function LessonFooter({ lesson }: { readonly lesson: Lesson }) {
           Skip ahead
         </Button>
       )}
-      {(isOffStop || phase === 'strayed') && back}
+      {(isOffStop || phase === 'strayed') && (
+        <Button
+          icon={CornerUpLeft}
+          tooltip={acted ? 'Replays the lesson up to this stop. The run with your actions stays in My runs.' : 'To the moment of this stop'}
+          onClick={() => void returnToStop(lesson)}
+        >
+          Back to the stop
+        </Button>
+      )}
       {phase === 'there' && !isOffStop && asking && below && (
         <Button variant="primary" icon={ArrowDown} onClick={scrollToNextStep}>
           Predict

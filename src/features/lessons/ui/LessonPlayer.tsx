@@ -90,7 +90,9 @@ function StopContent({ lesson, stop }: { readonly lesson: Lesson; readonly stop:
   const pendingFeedback = findPredictionReply(lesson, progress, stop);
   const givenAnswer = answerAtStop(lesson, progress, stop);
   const ended = progress.done && stop === lesson.stops.length - 1;
-  const heading = useFocusOnArrival(stop);
+  const heading = useRef<HTMLHeadingElement>(null);
+  // Focus the heading at each new stop so that screen readers announce it.
+  useEffect(() => focusIfFree(heading.current), [stop]);
   const prediction = question !== null && <StopPrediction lesson={lesson} stop={stop} />;
   const replied = givenAnswer !== null && question?.answered === 'at-once';
   return (
@@ -135,11 +137,4 @@ function StopPrediction({ lesson, stop }: { readonly lesson: Lesson; readonly st
       {shown && <PredictionFeedback {...givenAnswer} showAnswer={false} />}
     </>
   );
-}
-
-/** Focuses the heading at each new stop so that screen readers announce it. */
-function useFocusOnArrival(stop: number) {
-  const heading = useRef<HTMLHeadingElement>(null);
-  useEffect(() => focusIfFree(heading.current), [stop]);
-  return heading;
 }

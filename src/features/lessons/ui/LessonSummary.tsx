@@ -49,7 +49,7 @@ function NextSteps({ lesson, progress }: LessonSummaryProps) {
   const index = LESSONS.indexOf(lesson);
   const next = index < 0 ? undefined : LESSONS[index + 1];
   return (
-    <div className="lesson-finish-acts">
+    <div className="kit-actions lesson-finish-acts">
       {next !== undefined && (
         <Button variant="primary" icon={ArrowRight} onClick={() => void restartLesson(next)}>
           Next: {next.title}

@@ -31,7 +31,7 @@ export function LessonsDrawer() {
         Each lesson runs a cluster of its own. You predict what happens next, and the cluster shows it. At any stop you may act as you like
         and come back.
       </p>
-      <div className="lesson-beside">
+      <div className="kit-actions lesson-beside">
         <CommandButton command="practice" size="sm" icon={Cpu} />
         <Button
           size="sm"
@@ -72,7 +72,7 @@ function MissedQuestions() {
   if (cards.length > 0) return <ReviewQuestions cards={cards} onDone={() => setCards([])} />;
   if (missed.length === 0) return null;
   return (
-    <p className="lesson-missed">
+    <p className="kit-row-wrap lesson-missed">
       <span>{plural(missed.length, 'question')} that you missed.</span>
       <Button size="sm" icon={RotateCcw} onClick={() => setCards(missed)}>
         Answer again
@@ -94,7 +94,6 @@ function LessonsByTopic() {
   ));
 }
 
-/** Lessons that the user has written or imported. */
 function UserLessons() {
   const own = useUserLessons((o) => o.lessons);
   return (
@@ -107,7 +106,7 @@ function UserLessons() {
           return lesson === null ? <InvalidLessonCard key={id} id={id} /> : <LessonCard key={id} lesson={lesson} />;
         })}
       </ul>
-      <p className="lesson-own-acts">
+      <p className="kit-row-wrap lesson-own-acts">
         <Button size="sm" icon={PencilLine} onClick={() => openLessonEditor('')}>
           Write a lesson
         </Button>
@@ -174,7 +173,7 @@ function LessonCard({ lesson }: { readonly lesson: Lesson }) {
           <span style={{ width: `${Math.round((progress.stop / lesson.stops.length) * 100)}%` }} />
         </div>
       )}
-      <div className="lesson-card-acts">
+      <div className="kit-row-wrap lesson-card-acts">
         <p className="kit-fine-print lesson-facts">
           about {plural(estimateLessonMinutes(lesson), 'minute')} · {open ? 'open now, ' : ''}
           {formatLessonProgress(lesson, progress)}

@@ -8,7 +8,6 @@ interface LineNumberedEditorProps {
   readonly bad: readonly number[];
   readonly field: RefObject<HTMLTextAreaElement | null>;
   readonly onChange: (text: string) => void;
-  /** Called with the cursor's line number. */
   readonly onCursorLine: (line: number) => void;
 }
 

@@ -1,12 +1,12 @@
 // Table of what each node is doing as proposer, acceptor and learner for one slot. Every node has all three roles, as in real systems.
 import { useRunState } from '../../../ui/state/run-state.ts';
-import type { CellFrame, Frame, NodeFrame } from '../../../core/view/frame.ts';
+import type { CellFrame, NodeFrame } from '../../../core/view/frame.ts';
 
 export function PaxosRolesTable({ slot }: { readonly slot: number }) {
   const frame = useRunState((s) => s.frame);
   if (frame === null) return null;
   return (
-    <table className="lesson-roles" data-part="roles" aria-label={`Who does what in slot ${slot}`}>
+    <table className="kit-table-compact lesson-roles" data-part="roles" aria-label={`Who does what in slot ${slot}`}>
       <thead>
         <tr>
           <th scope="col">Node</th>
@@ -17,7 +17,8 @@ export function PaxosRolesTable({ slot }: { readonly slot: number }) {
       </thead>
       <tbody>
         {frame.nodes.map((node) => {
-          const { proposer, acceptor, learner } = describePaxosRoles(node, cellOf(frame, node, slot));
+          const cell = frame.log.rows.find((r) => r.node === node.id)?.cells[slot - frame.log.first];
+          const { proposer, acceptor, learner } = describePaxosRoles(node, cell);
           return (
             <tr key={node.id} data-down={node.status === 'up' ? undefined : true}>
               <th scope="row">n{node.id}</th>
@@ -30,10 +31,6 @@ export function PaxosRolesTable({ slot }: { readonly slot: number }) {
       </tbody>
     </table>
   );
-}
-
-function cellOf({ log }: Frame, { id }: NodeFrame, slot: number): CellFrame | undefined {
-  return log.rows.find((r) => r.node === id)?.cells[slot - log.first];
 }
 
 interface RoleDescriptions {

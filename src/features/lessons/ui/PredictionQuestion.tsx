@@ -3,6 +3,7 @@ import { useLayoutEffect } from 'react';
 import { Check, X } from 'lucide-react';
 import type { LessonOption, LessonQuestion } from '../model/lesson.ts';
 import { rightAnswerOf } from '../model/right-answer.ts';
+import type { LessonAnswer } from '../state/progress.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { BlockMarkdown, InlineMarkdown } from './LessonProse.tsx';
 import { Status } from '../../../ui/kit/Status.tsx';
@@ -90,15 +91,7 @@ function verdictOf(option: LessonOption, chosen: LessonOption | null): 'right' |
 }
 
 /** Feedback on a prediction, announced to screen readers when it appears. */
-export function PredictionFeedback({
-  question,
-  option,
-  showAnswer,
-}: {
-  readonly question: LessonQuestion;
-  readonly option: LessonOption;
-  readonly showAnswer: boolean;
-}) {
+export function PredictionFeedback({ question, option, showAnswer }: LessonAnswer & { readonly showAnswer: boolean }) {
   const right = rightAnswerOf(question);
   return (
     <Status as="div" className="lesson-reply" data-right={option.right}>

@@ -30,8 +30,8 @@ export function LessonViolationNote() {
   const shown = violation !== null;
   useEffect(() => {
     if (!shown) return undefined;
-    setViolationShown(true);
-    return () => setViolationShown(false);
+    useUiState.setState({ told: true });
+    return () => useUiState.setState({ told: false });
   }, [shown]);
   if (violation === null) return null;
   const { invariant, says, facts } = violation;
@@ -50,10 +50,4 @@ export function LessonViolationNote() {
       </div>
     </section>
   );
-}
-
-function setViolationShown(isShown: boolean): void {
-  useUiState.setState((c) => {
-    c.told = isShown;
-  });
 }

@@ -26,11 +26,8 @@ export function SubmitLessonAnswers({ lesson, progress }: { readonly lesson: Les
       className="lesson-submit"
       onSubmit={(e) => {
         e.preventDefault();
-        if (author !== '')
-          downloadText(
-            `${replaceUnsafeFileNameCharacters(author)} - ${lesson.id}.synod-answers.json`,
-            serializeAnswers(lesson, progress, author),
-          );
+        const fileName = `${replaceUnsafeFileNameCharacters(author)} - ${lesson.id}.synod-answers.json`;
+        if (author !== '') downloadText(fileName, serializeAnswers(lesson, progress, author));
       }}
     >
       <TextField label="Your name" maxLength={200} value={name} autoFocus onChange={(e) => setName(e.target.value)} />
@@ -45,13 +42,8 @@ function serializeAnswers(lesson: Lesson, { answers }: LessonProgress, author: s
   const answered = lesson.stops.flatMap(({ question }, stop) => {
     const chosen = answers[String(stop)];
     if (question === null || chosen === undefined || chosen >= question.options.length) return [];
-    return [
-      {
-        question: inlineToPlainText(question.ask),
-        options: question.options.map((o) => ({ text: inlineToPlainText(o.text), right: o.right })),
-        chosen,
-      },
-    ];
+    const options = question.options.map((o) => ({ text: inlineToPlainText(o.text), right: o.right }));
+    return [{ question: inlineToPlainText(question.ask), options, chosen }];
   });
   return writeAnswersFile({ author, lesson: lesson.title, answers: answered });
 }

@@ -4,10 +4,10 @@ import type { Slot } from '../../../base/units.ts';
 import { compareBallots, formatBallot, sameBallot, type Ballot } from '../../../protocols/common/ballot.ts';
 import { isMember, activeMembers } from '../../../protocols/paxos/algorithm/configuration.ts';
 import type { Effect } from '../../../protocols/paxos/algorithm/effects.ts';
-import { formatEntry, type Entry } from '../../../protocols/common/entry.ts';
+import { formatEntry } from '../../../protocols/common/entry.ts';
 import type { PromiseMessage, ReportedVote } from '../../../protocols/paxos/algorithm/messages.ts';
 import { slotsBetween } from './acceptor.ts';
-import type { PracticeChoice, PracticeDecision, PracticeQuestion } from './decision.ts';
+import { yesNoChoices, type PracticeChoice, type PracticeDecision, type PracticeQuestion } from './decision.ts';
 import { incomingMessage, plannedSends, incomingSender, type PracticeSituation } from './situation.ts';
 
 /** Skip situations that require proposals in more slots than this. */
@@ -68,10 +68,7 @@ export const PROMISE_DECISION: PracticeDecision = {
       {
         id: 'lead',
         prompt: `Does n${s.node.id} lead ${ballot} now?`,
-        choices: [
-          { id: 'yes', text: 'Yes' },
-          { id: 'no', text: 'No, it needs more promises' },
-        ],
+        choices: yesNoChoices('No, it needs more promises'),
         decided: (effects) => [effects.some((e) => e.kind === 'lead') ? 'yes' : 'no'],
         rule: () => 'L1',
       },
@@ -93,7 +90,10 @@ const reportedIn = (promises: readonly PromiseMessage[], slot: Slot): readonly R
 
 function proposalQuestion(slot: Slot, reported: readonly ReportedVote[]): PracticeQuestion {
   const entries = new Map<string, PracticeChoice>([['∅', { id: '∅', text: 'A no-op' }]]);
-  for (const { entry } of reported) entries.set(formatEntry(entry), choiceOf(entry));
+  for (const { entry } of reported) {
+    const id = formatEntry(entry);
+    entries.set(id, { id, text: entry.type === 'noop' ? 'A no-op' : id });
+  }
   return {
     id: `slot-${slot}`,
     prompt: `What does it propose in slot ${slot}?`,
@@ -104,10 +104,6 @@ function proposalQuestion(slot: Slot, reported: readonly ReportedVote[]): Practi
   };
 }
 
-const choiceOf = (entry: Entry): PracticeChoice => ({
-  id: formatEntry(entry),
-  text: entry.type === 'noop' ? 'A no-op' : formatEntry(entry),
-});
 const entryOf = (e: Extract<Effect, { kind: 'propose' }>): string => (e.why === 'new' ? 'new' : formatEntry(e.entry));
 
 /** [L7, E2] A leader or candidate receives a Reject. */
@@ -123,10 +119,7 @@ export const REJECT_DECISION: PracticeDecision = {
       {
         id: 'stay',
         prompt: `Does n${s.node.id} go on to ${activity} in ${formatBallot(ballot)}?`,
-        choices: [
-          { id: 'yes', text: 'Yes' },
-          { id: 'no', text: 'No, it gives that up' },
-        ],
+        choices: yesNoChoices('No, it gives that up'),
         decided: (effects) => [effects.some((e) => e.kind === 'step-down') ? 'no' : 'yes'],
         rule: () => (role === 'leader' ? 'L7' : 'E2'),
       },

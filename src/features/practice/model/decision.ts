@@ -26,6 +26,11 @@ export interface PracticeQuestion {
 
 export const NONE_CHOICE: PracticeChoice = { id: 'none', text: 'None' };
 
+export const yesNoChoices = (noText: string): readonly PracticeChoice[] => [
+  { id: 'yes', text: 'Yes' },
+  { id: 'no', text: noText },
+];
+
 /** The selected choice IDs, keyed by question ID. */
 export type PracticeAnswers = Readonly<Record<string, readonly string[]>>;
 

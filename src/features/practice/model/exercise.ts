@@ -28,6 +28,9 @@ export interface PracticeLevel {
   readonly without: readonly string[];
 }
 
+const FOLLOWER_DECISIONS = [PREPARE_DECISION, ACCEPT_DECISION, HEARTBEAT_DECISION];
+const LEADER_DECISIONS = [TIMEOUT_DECISION, PROMISE_DECISION, ACCEPTED_DECISION, REQUEST_DECISION, REJECT_DECISION];
+
 export const PRACTICE_LEVELS: readonly PracticeLevel[] = [
   {
     id: 'acceptor',
@@ -42,7 +45,7 @@ export const PRACTICE_LEVELS: readonly PracticeLevel[] = [
     title: 'What is reported, what is chosen',
     about: 'The same, with the votes that a promise reports, and what a follower may take for chosen.',
     nodes: 5,
-    decisions: [PREPARE_DECISION, ACCEPT_DECISION, HEARTBEAT_DECISION],
+    decisions: FOLLOWER_DECISIONS,
     without: [],
   },
   {
@@ -50,7 +53,7 @@ export const PRACTICE_LEVELS: readonly PracticeLevel[] = [
     title: 'Become the leader, and lead',
     about: 'Elections, what a new leader proposes, and when a slot is chosen.',
     nodes: 5,
-    decisions: [TIMEOUT_DECISION, PROMISE_DECISION, ACCEPTED_DECISION, REQUEST_DECISION, REJECT_DECISION],
+    decisions: LEADER_DECISIONS,
     without: [],
   },
   {
@@ -58,16 +61,7 @@ export const PRACTICE_LEVELS: readonly PracticeLevel[] = [
     title: 'Everything that comes',
     about: 'One node in all its roles, as in a real cluster.',
     nodes: 5,
-    decisions: [
-      PREPARE_DECISION,
-      ACCEPT_DECISION,
-      HEARTBEAT_DECISION,
-      TIMEOUT_DECISION,
-      PROMISE_DECISION,
-      ACCEPTED_DECISION,
-      REQUEST_DECISION,
-      REJECT_DECISION,
-    ],
+    decisions: [...FOLLOWER_DECISIONS, ...LEADER_DECISIONS],
     without: [],
   },
 ];
@@ -116,10 +110,8 @@ function exerciseFromRun(level: PracticeLevel, seed: number, runSeed: number): P
   const stream = makeRandomStream(runSeed, `practice ${level.id}`);
   const choices = recorder.nodes.map(({ id, moments }) => ({ id, moments: pickBalanced(moments, stream) }));
   const maxVariety = Math.max(...choices.map((c) => varietyOf(c.moments)));
-  const { id, moments } = pickRandom(
-    stream,
-    choices.filter((c) => varietyOf(c.moments) === maxVariety),
-  );
+  const mostVaried = choices.filter((c) => varietyOf(c.moments) === maxVariety);
+  const { id, moments } = pickRandom(stream, mostVaried);
   return { level, seed, node: id, steps: toExerciseSteps(moments, recorder.nodes[id - 1]!.told), scenario };
 }
 
@@ -169,7 +161,7 @@ class DecisionRecorder {
     before: SimNode<MultiPaxos>,
     record: EventRecord<MultiPaxos>,
     input: NodeInput,
-    eventTexts: string,
+    told: string,
   ): DecisionPoint | null {
     if (before.status !== 'up') return null;
     const { node, disk } = before;
@@ -182,14 +174,7 @@ class DecisionRecorder {
       const parts = partsOf(situation)?.filter((p) => !this.level.without.includes(p.id));
       if (parts === undefined) continue;
       const correct = engineAnswers(situation, parts);
-      return {
-        situation,
-        decision: id,
-        parts,
-        told: eventTexts,
-        kind: kindOf(id, parts, correct),
-        questionCount: Object.keys(correct).length,
-      };
+      return { situation, decision: id, parts, told, kind: kindOf(id, parts, correct), questionCount: Object.keys(correct).length };
     }
     return null;
   }
@@ -224,12 +209,9 @@ function pickBalanced(moments: readonly DecisionPoint[], s: RandomStream): reado
       if (chosen.length === MAX_STEPS) break;
       const picked = pickRandom(s, candidates);
       chosen.push(picked);
+      const others = candidates.filter((m) => m !== picked);
       if (candidates.length === 1) remaining.delete(kind);
-      else
-        remaining.set(
-          kind,
-          candidates.filter((m) => m !== picked),
-        );
+      else remaining.set(kind, others);
     }
   return chosen.sort((a, b) => a.situation.event - b.situation.event);
 }

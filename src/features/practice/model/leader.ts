@@ -7,7 +7,7 @@ import { formatEntry, formatOperation } from '../../../protocols/common/entry.ts
 import type { ClientRequest } from '../../../protocols/common/client-messages.ts';
 import type { LeaderState } from '../../../protocols/paxos/algorithm/node.ts';
 import { toSlotChoiceIds, slotsBetween, slotChoice } from './acceptor.ts';
-import { NONE_CHOICE, type PracticeChoice, type PracticeDecision, type PracticeQuestion } from './decision.ts';
+import { NONE_CHOICE, yesNoChoices, type PracticeChoice, type PracticeDecision, type PracticeQuestion } from './decision.ts';
 import { incomingMessage, plannedSends, incomingSender, type PracticeSituation } from './situation.ts';
 
 const MAX_SLOTS = 6;
@@ -26,10 +26,7 @@ export const ACCEPTED_DECISION: PracticeDecision = {
       {
         id: 'chosen',
         prompt: `Does n${s.node.id} know now that ${formatEntry(open.entry)} is chosen in slot ${m.slot}?`,
-        choices: [
-          { id: 'yes', text: 'Yes' },
-          { id: 'no', text: 'Not yet' },
-        ],
+        choices: yesNoChoices('Not yet'),
         decided: (effects) => [effects.some((e) => e.kind === 'chosen' && e.slot === m.slot) ? 'yes' : 'no'],
         rule: () => 'R1',
       },

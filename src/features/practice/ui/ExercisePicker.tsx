@@ -19,7 +19,7 @@ export function ExercisePicker() {
             <button
               type="button"
               className="practice-level"
-              {...(i === 0 ? { 'data-first': '' } : {})}
+              data-first={i === 0 ? '' : undefined}
               onClick={() => startExercise(level, seed)}
             >
               <b>{level.title}</b>

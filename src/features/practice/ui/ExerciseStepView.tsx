@@ -33,7 +33,7 @@ export function ExerciseStepView({ exercise, step, at }: StepProps) {
   useEffect(() => view.current?.focus({ preventScroll: true }), []);
   return (
     <div ref={view} className="practice" tabIndex={-1} role="group" aria-labelledby="practice-comes" onKeyDown={(e) => onKey(e, step)}>
-      <div className="practice-where">
+      <div className="kit-row-wrap kit-note practice-where">
         <p>
           {exercise.level.title} · exercise {exercise.seed} · move {at + 1} of {exercise.steps.length}
         </p>

@@ -3,13 +3,14 @@ import { isClient, formatAddress } from '../../../base/units.ts';
 import type { ExerciseStep } from '../model/exercise.ts';
 import { plural } from '../../../base/format.ts';
 import { messageSpecOf } from '../../../core/sim/messages/table.ts';
+import { FactList } from './NodeKnowledgeView.tsx';
 
 export function IncomingEvent({ step }: { readonly step: ExerciseStep }) {
   const { input, node } = step.situation;
   return (
     <>
       {step.since.length > 0 && (
-        <details className="practice-since">
+        <details className="kit-note practice-since">
           <summary>
             Meanwhile: {plural(step.since.length, 'event')} at n{node.id}
           </summary>
@@ -26,17 +27,11 @@ export function IncomingEvent({ step }: { readonly step: ExerciseStep }) {
             <h3>
               {input.message.type} <span>{input.from === node.id ? 'its own, now synced' : `from ${formatAddress(input.from)}`}</span>
             </h3>
-            <dl>
-              {messageSpecOf(input.message)
+            <FactList
+              facts={messageSpecOf(input.message)
                 .fields(input.message)
-                .filter(([name]) => !isClient(input.from) || name !== 'Session')
-                .map(([name, value]) => (
-                  <div key={name}>
-                    <dt>{name}</dt>
-                    <dd>{value}</dd>
-                  </div>
-                ))}
-            </dl>
+                .filter(([name]) => !isClient(input.from) || name !== 'Session')}
+            />
           </>
         ) : (
           <h3 id="practice-comes">

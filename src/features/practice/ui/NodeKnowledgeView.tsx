@@ -10,24 +10,28 @@ export function NodeKnowledgeView({ situation }: { readonly situation: PracticeS
   return (
     <section className="practice-known" aria-label={`What n${id} knows`}>
       <h3>What n{id} knows</h3>
-      <dl className="practice-facts">
-        {known.facts.map(([name, value]) => (
-          <div key={name}>
-            <dt>{name}</dt>
-            <dd>{value}</dd>
-          </div>
-        ))}
-      </dl>
+      <FactList facts={known.facts} />
       {known.slots.length === 0 ? <p>Its log is empty.</p> : <Log slots={known.slots} />}
       {known.promises !== null && <Promises promises={known.promises} />}
     </section>
   );
 }
 
+export const FactList = ({ facts }: Pick<NodeKnowledge, 'facts'>) => (
+  <dl className="practice-facts">
+    {facts.map(([name, value]) => (
+      <div key={name}>
+        <dt>{name}</dt>
+        <dd>{value}</dd>
+      </div>
+    ))}
+  </dl>
+);
+
 function Log({ slots }: { readonly slots: readonly SlotKnowledge[] }) {
   const leads = slots.some((s) => s.votes !== null);
   return (
-    <table className="practice-log">
+    <table className="kit-table practice-log">
       <thead>
         <tr>
           <th scope="col">Slot</th>

@@ -25,7 +25,6 @@ export function PracticeDialog() {
         <ExercisePicker />
       </Dialog>
     );
-  const title = `You are n${exercise.node}`;
   if (step === null)
     return (
       <Dialog open onClose={closeDialog} title="Be the node" width="wide">
@@ -33,7 +32,7 @@ export function PracticeDialog() {
       </Dialog>
     );
   return (
-    <Dialog open onClose={closeDialog} title={title} width="wide" actions={<PracticeFooter step={step} />}>
+    <Dialog open onClose={closeDialog} title={`You are n${exercise.node}`} width="wide" actions={<PracticeFooter step={step} />}>
       <ExerciseStepView key={at} exercise={exercise} step={step} at={at} />
     </Dialog>
   );

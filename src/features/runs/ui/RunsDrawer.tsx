@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import { Archive, ArchiveRestore, FolderClock, Globe } from 'lucide-react';
 import { backUpEverything, useBackup } from '../state/backup.ts';
-import { useUiState } from '../../../ui/state/ui-state.ts';
+import { openDrawer } from '../../../ui/state/ui-state.ts';
 import { describeStoragePersistence, useStoragePersistence } from '../../../ui/state/storage-persistence.ts';
 import { refreshStoredRuns, useStoredRuns } from '../state/stored-runs.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
@@ -38,7 +38,7 @@ export function RunsDrawer() {
     <div className="kit-stack-loose">
       <p className="runs-intro">Every world, lesson and file that you open becomes a run of its own. This browser keeps them here.</p>
       <div className="kit-actions">
-        <Button icon={Globe} onClick={openWorlds}>
+        <Button icon={Globe} onClick={() => openDrawer('worlds')}>
           New run
         </Button>
         <CommandButton command="open" label="Open a run file" tooltip="Open a run that was saved as a file" />
@@ -92,10 +92,4 @@ function NoRuns({ searched, onShowAll }: { readonly searched: boolean; readonly 
   ) : (
     <EmptyState icon={FolderClock} title="No run is kept yet" text="Open a world or a lesson: its run is kept here from then on." />
   );
-}
-
-function openWorlds(): void {
-  useUiState.setState((c) => {
-    c.drawer = 'worlds';
-  });
 }
