@@ -68,12 +68,14 @@ function consumeSimpleCondition(words: TokenReader): Condition {
     case 'leader':
       return { kind: 'leader', node: words.nodeIf(), ballot: null };
     case 'no':
-      if (!words.takeIf('leader')) throwUnexpected(words.peek(), 'leader, after “no”');
+      words.require('leader', 'leader, after “no”');
       return { kind: 'no-leader' };
     case 'ballot':
       return { kind: 'leader', node: null, ballot: words.ballot() };
     case 'candidate':
-      return { kind: 'candidate', node: words.nodeIf() };
+    case 'unsynced':
+    case 'lease':
+      return { kind: word, node: words.nodeIf() };
     case 'promised':
       return { kind: 'promised', ballot: words.ballot(), where: consumeWhere(words) };
     case 'voted':
@@ -99,10 +101,8 @@ function consumeSimpleCondition(words: TokenReader): Condition {
     case 'open':
       return consumeOpen(words);
     case 'in':
-      if (!words.takeIf('flight')) throwUnexpected(words.peek(), 'flight, after “in”');
+      words.require('flight', 'flight, after “in”');
       return { kind: 'in-flight', count: words.count('how many messages', 0, 1_000_000), pattern: parseMessagePattern(words) };
-    case 'unsynced':
-      return { kind: 'unsynced', node: words.nodeIf() };
     case 'up':
     case 'crashed':
     case 'paused':
@@ -115,17 +115,14 @@ function consumeSimpleCondition(words: TokenReader): Condition {
     case 'unknown':
       return { kind: 'unknown-outcome', client: words.peek() === undefined || isConnective(words.peek()!) ? null : words.address() };
     case 'checkpoint':
-      return { kind: 'checkpoint', ...consumeNodeAndSlot(words) };
     case 'truncated':
-      return { kind: 'truncated', ...consumeNodeAndSlot(words) };
+      return { kind: word, ...consumeNodeAndSlot(words) };
     case 'configuration':
       return consumeConfiguration(words);
     case 'member':
     case 'learner':
     case 'removed':
       return { kind: 'membership', node: words.node(), is: word };
-    case 'lease':
-      return { kind: 'lease', node: words.nodeIf() };
     case 'full':
       return { kind: 'disk-is-full', node: words.node() };
     case 'event':
@@ -170,7 +167,7 @@ function consumeNodeAndSlot(words: TokenReader): { readonly slot: Slot; readonly
 function consumeConfiguration(words: TokenReader): Condition {
   if (words.peek()?.startsWith('{') !== true) return { kind: 'moment', moment: consumeOccurrence(words, 'configuration') };
   const members = readMemberSets(words, 1)[0]!;
-  if (!words.takeIf('governs')) throwUnexpected(words.peek(), 'governs, after the members');
+  words.require('governs', 'governs, after the members');
   return { kind: 'governs', members, where: consumeWhere(words) };
 }
 
@@ -217,6 +214,7 @@ export function printCondition(c: Condition): string {
       return 'no leader';
     case 'candidate':
     case 'unsynced':
+    case 'lease':
       return `${c.kind}${node(c.node)}`;
     case 'promised':
       return `promised ${formatBallot(c.ballot)}${where(c.where)}`;
@@ -224,8 +222,6 @@ export function printCondition(c: Condition): string {
       return `${c.synced ? 'synced' : 'voted'} ${c.slot}${c.ballot === null ? '' : ` ${formatBallot(c.ballot)}`}${content(c)}${where(c.where)}`;
     case 'chosen':
       return `chosen ${c.slot}${content(c)}${where(c.where)}`;
-    case 'applied':
-      return `applied ${c.slot}${where(c.where)}`;
     case 'chosen-in-fact':
       return `chosen ${c.slot}${content(c)} in fact`;
     case 'no-op':
@@ -248,6 +244,7 @@ export function printCondition(c: Condition): string {
       return `acknowledged ${c.operation}`;
     case 'unknown-outcome':
       return `unknown${node(c.client)}`;
+    case 'applied':
     case 'checkpoint':
     case 'truncated':
       return `${c.kind} ${c.slot}${where(c.where)}`;
@@ -255,8 +252,6 @@ export function printCondition(c: Condition): string {
       return `configuration {${c.members.map(formatAddress).join(' ')}} governs${where(c.where)}`;
     case 'membership':
       return `${c.is} ${formatAddress(c.node)}`;
-    case 'lease':
-      return `lease${node(c.node)}`;
     case 'disk-is-full':
       return `full ${formatAddress(c.node)}`;
     case 'events':

@@ -95,7 +95,7 @@ export function conditionHolds(c: Condition, record: AnyEventRecord | null, worl
       return holdsInScope(world, c.where, (n) => sameBallot(reader.promised(n.node), c.ballot));
     case 'voted':
       return holdsInScope(world, c.where, (n) =>
-        votesOf(reader, n, c).some((v) => matchesContent(v.entry, c) && sameBallot(v.ballot, c.ballot ?? v.ballot)),
+        votesOf(reader, n, c.slot, c.synced).some((v) => matchesContent(v.entry, c) && sameBallot(v.ballot, c.ballot ?? v.ballot)),
       );
     case 'chosen':
       return holdsInScope(world, c.where, (n) => isKnownChosen(reader, n, c));
@@ -165,11 +165,7 @@ function holdsInScope(world: AnyWorld, where: NodeScope, predicate: (n: AnySimNo
   return where === 'everywhere' ? nodes.length > 0 && nodes.every(predicate) : nodes.some((n) => n.id === where && predicate(n));
 }
 
-function votesOf(
-  reader: ProtocolReader<AnyProtocol>,
-  n: AnySimNode,
-  { slot, synced }: { readonly slot: Slot; readonly synced: boolean },
-): readonly Vote[] {
+function votesOf(reader: ProtocolReader<AnyProtocol>, n: AnySimNode, slot: Slot, synced: boolean): readonly Vote[] {
   if (synced) return syncedVotes(n.disk, slot, reader);
   const vote = reader.vote(n.node, slot);
   return vote === undefined ? [] : [vote];

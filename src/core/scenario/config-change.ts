@@ -24,13 +24,10 @@ export function changedFields(config: WorldConfig, change: ConfigChange): readon
 
 /** Whether the change can be applied to a running world. If not, the alternative run must start from the beginning. */
 export const canChangeLive = (config: WorldConfig, change: ConfigChange): boolean =>
-  changedFields(config, change).every((name) =>
-    name === 'nodeSyncMicros'
-      ? true
-      : name === 'switches'
-        ? false
-        : CONFIG_FIELDS[name].live && (name !== 'window' || change.window! <= config.alpha),
-  );
+  changedFields(config, change).every((name) => {
+    if (name === 'nodeSyncMicros') return true;
+    return name !== 'switches' && CONFIG_FIELDS[name].live && (name !== 'window' || change.window! <= config.alpha);
+  });
 
 /** Returns the inputs that apply the change to a running world. */
 export function configChangeToInputs(config: WorldConfig, change: ConfigChange): readonly WorldInput[] {

@@ -72,6 +72,12 @@ const nodeInputParser =
   (kind: 'restart' | 'pause' | 'resume' | 'lose-disk' | 'isolate' | 'fill-disk' | 'free-disk' | 'battery-failure'): DirectiveParser =>
   (words) =>
     input({ kind, node: words.node() });
+const twoWordParser =
+  (first: string, second: string, kind: 'power-failure' | 'go-on' | 'cancel-reconfigure'): DirectiveParser =>
+  (words) => {
+    words.require(second, `${second}, after “${first}”`);
+    return input({ kind });
+  };
 const metadataParser =
   (name: MetadataFieldName): DirectiveParser =>
   (words) => ({ kind: 'head', name, text: words.rest() });
@@ -105,11 +111,11 @@ const DIRECTIVE_PARSERS: Readonly<Record<string, DirectiveParser>> = {
   duplicate: (words) => takeMessageAction('duplicate', words),
   hold: (words) => takeMessageAction('hold', words),
   deliver: (words) => takeMessageAction('deliver', words),
-  power: takePowerFailure,
-  go: takeGoOn,
+  power: twoWordParser('power', 'failure', 'power-failure'),
+  go: twoWordParser('go', 'on', 'go-on'),
   'add-node': () => input({ kind: 'add-node' }),
   reconfigure: takeReconfigure,
-  cancel: takeCancel,
+  cancel: twoWordParser('cancel', 'reconfigure', 'cancel-reconfigure'),
   stall: (words) => {
     const node = words.node();
     words.takeIf('by');
@@ -127,7 +133,7 @@ const DIRECTIVE_PARSERS: Readonly<Record<string, DirectiveParser>> = {
     return { kind: 'expect', condition, text: printCondition(condition) };
   },
   show: takeShow,
-  trace: takeTrace,
+  trace: (words) => ({ kind: 'trace', level: words.oneOf(['none', 'protocol', 'all'], 'none, protocol or all') }),
 };
 
 function takeEngine(words: TokenReader): Directive {
@@ -179,7 +185,7 @@ function takeTimeout(words: TokenReader): Directive {
   const node = words.node();
   const round = words.takeIf('ballot') ? { round: words.count('a ballot’s number, as 18', 1, 1_000_000) } : {};
   if (!words.takeIf('as')) return input({ kind: 'campaign', node, ...round });
-  if (!words.takeIf('proposer')) throwUnexpected(words.peek(), 'proposer, after “as”');
+  words.require('proposer', 'proposer, after “as”');
   return input({ kind: 'campaign', node, ...round, proposer: true });
 }
 
@@ -196,25 +202,15 @@ const READ_MODES: readonly ReadMode[] = ['log', 'quorum', 'leader-lease', 'follo
 function takeReconfigure(words: TokenReader): Directive {
   const members = readDistinctNodes(words);
   if (!words.takeIf('by')) return input({ kind: 'reconfigure', members, policy: 'alpha-window' });
-  const word = words.take('alpha-window or stop-the-world');
-  if (word !== 'alpha-window' && word !== 'stop-the-world') return throwUnexpected(word, 'alpha-window or stop-the-world');
-  return input({ kind: 'reconfigure', members, policy: word });
-}
-
-function takeCancel(words: TokenReader): Directive {
-  if (!words.takeIf('reconfigure')) throwUnexpected(words.peek(), 'reconfigure, after “cancel”');
-  return input({ kind: 'cancel-reconfigure' });
+  return input({ kind: 'reconfigure', members, policy: words.oneOf(['alpha-window', 'stop-the-world'], 'alpha-window or stop-the-world') });
 }
 
 function takeCrash(words: TokenReader): Directive {
   const node = words.node();
   if (words.takeIf('after-write')) return { kind: 'crash-after-write', node };
   if (!words.takeIf('keeping')) return input({ kind: 'crash', node });
-  return input({
-    kind: 'crash',
-    node,
-    keeps: words.count('how many records that are not synced are on the disk all the same', 0, MAX_SURVIVING_RECORDS),
-  });
+  const keeps = words.count('how many records that are not synced are on the disk all the same', 0, MAX_SURVIVING_RECORDS);
+  return input({ kind: 'crash', node, keeps });
 }
 
 function takePartition(words: TokenReader): Directive {
@@ -239,11 +235,8 @@ function takeLink(words: TokenReader): { readonly from: NodeId; readonly to: Nod
 function takeMessageAction(act: FlightInput['kind'], words: TokenReader): Directive {
   const which = words.takeIf('all') ? 'all' : words.takeIf('next') ? 'next' : (takeOrdinal(words) ?? 'oldest');
   const pattern = parseMessagePattern(words);
-  let byMicros = 0;
-  if (act === 'delay') {
-    if (!words.takeIf('by')) throwUnexpected(words.peek(), 'by and a time');
-    byMicros = words.micros();
-  }
+  if (act === 'delay') words.require('by', 'by and a time');
+  const byMicros = act === 'delay' ? words.micros() : 0;
   return { kind: 'message', act, which, pattern, byMicros };
 }
 
@@ -255,16 +248,6 @@ function takeOrdinal(words: TokenReader): number | null {
   return Number(ordinal[1]);
 }
 
-function takePowerFailure(words: TokenReader): Directive {
-  if (!words.takeIf('failure')) throwUnexpected(words.peek(), 'failure, after “power”');
-  return input({ kind: 'power-failure' });
-}
-
-function takeGoOn(words: TokenReader): Directive {
-  if (!words.takeIf('on')) throwUnexpected(words.peek(), 'on, after “go”');
-  return input({ kind: 'go-on' });
-}
-
 function takeRun(words: TokenReader): Directive {
   if (!words.takeIf('until')) return { kind: 'run', micros: words.micros() };
   const condition = consumeCondition(words);
@@ -273,17 +256,10 @@ function takeRun(words: TokenReader): Directive {
 }
 
 function takeShow(words: TokenReader): Directive {
-  const word = words.take(`what to show: ${SHOW_TOPICS.join(', ')}`);
-  const show = SHOW_TOPICS.find((s) => s === word) ?? throwUnexpected(word, `what to show: ${SHOW_TOPICS.join(', ')}`);
+  const show = words.oneOf(SHOW_TOPICS, `what to show: ${SHOW_TOPICS.join(', ')}`);
   const nodes: NodeId[] = [];
   if (!words.done && ['clients', 'events', 'checks'].includes(show))
     throwUnexpected(words.rest(), `the end of the line: “show ${show}” takes no nodes`);
   while (!words.done) nodes.push(words.node());
   return { kind: 'show', show, nodes };
-}
-
-function takeTrace(words: TokenReader): Directive {
-  const word = words.take('none, protocol or all');
-  if (word === 'none' || word === 'protocol' || word === 'all') return { kind: 'trace', level: word };
-  return throwUnexpected(word, 'none, protocol or all');
 }

@@ -12,15 +12,11 @@ const MAX_EVENTS_FOR_CONDITION = 20_000;
 
 export class EventInterval {
   private readonly from: Micros;
-  private readonly records: NormalizedRecord[] = [];
+  readonly records: NormalizedRecord[] = [];
 
   /** `from` is the scenario time at which the interval begins. */
   constructor(from: Micros) {
     this.from = from;
-  }
-
-  addEvent(record: NormalizedRecord): void {
-    this.records.push(record);
   }
 
   /** Returns the lines that execute all recorded events and reach time `at`. `world` is at that point, or one input later. */
@@ -32,13 +28,9 @@ export class EventInterval {
     if (moment !== null) return [`run until ${printCondition(moment)}`];
     const next = world.nextAt();
     const isExact = at > this.from && (next === null || next > at);
-    return isExact ? [`run ${printMicros(at - this.from)}`] : this.stepLines(at, last.at);
-  }
-
-  private stepLines(at: Micros, lastAt: Micros): readonly string[] {
-    const { length } = this.records;
-    const steps = `step${length === 1 ? '' : ` ${length}`}`;
-    return at > lastAt ? [steps, `run ${printMicros(at - lastAt)}`] : [steps];
+    if (isExact) return [`run ${printMicros(at - this.from)}`];
+    const steps = records.length === 1 ? 'step' : `step ${records.length}`;
+    return at > last.at ? [steps, `run ${printMicros(at - last.at)}`] : [steps];
   }
 
   // Returns the first occurrence of the last event that no earlier event in the interval also caused.

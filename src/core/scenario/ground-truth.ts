@@ -18,7 +18,6 @@ export function findCurrentLeader<P extends AnyProtocol>(world: World<P>): SimNo
   return best;
 }
 
-/** The highest slot in any log. */
 export const highestLogSlot = (world: AnyWorld): Slot => Math.max(...world.nodes.map((n) => n.node.log.last()));
 
 /** Returns the entry that is in fact chosen in the slot, whether or not any running node knows it, or null. */

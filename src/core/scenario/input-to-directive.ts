@@ -35,14 +35,7 @@ function findFlightPattern(flight: AnyFlight, flights: readonly AnyFlight[]): { 
 
 function patternsOf(f: AnyFlight): readonly MessagePattern[] {
   const { type } = f.message;
-  const link = { type, slot: null, ballot: null, content: null, from: f.from, to: f.to };
-  const slot = messageSlotOf(f.message) || null;
+  const pattern = { type, slot: messageSlotOf(f.message) || null, ballot: null, content: null, from: f.from, to: f.to };
   const ballot = messageBallotOf(f.message);
-  const ballotNamed = ballot !== null && ballot.round > 0 ? ballot : null;
-  return slot === null
-    ? [link, { ...link, ballot: ballotNamed }]
-    : [
-        { ...link, slot },
-        { ...link, slot, ballot: ballotNamed },
-      ];
+  return [pattern, { ...pattern, ballot: ballot !== null && ballot.round > 0 ? ballot : null }];
 }

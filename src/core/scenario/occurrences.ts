@@ -1,5 +1,4 @@
 // Occurrences are conditions that hold only right after the event that caused them. Each is evaluated on a single event record.
-import { assertNever } from '../../base/assert.ts';
 import type { Address, Slot } from '../../base/units.ts';
 import { matchesPattern, type MessagePattern } from './message-pattern.ts';
 import type { NormalizedRecord, NodeEvent } from '../sim/node-event.ts';
@@ -77,89 +76,47 @@ export function occursInEvent(m: EventOccurrence, record: NormalizedRecord): boo
       return record.happening.kind === 'deliver' && matchesPattern(m.pattern!, record.happening.flight);
     case 'loss':
       return record.happening.kind === 'lose' && matchesPattern(m.pattern!, record.happening.flight);
-    default:
-      return record.notes.some((n, i) => matchesNote(m, n) && matchesActor(m, record.noteActors?.[i] ?? record.actor) && matchesSlot(m, n));
+    default: {
+      const matchesNote = NOTE_MATCHERS[m.name];
+      return record.notes.some((n, i) => matchesNote(n) && matchesActor(m, record.noteActors?.[i] ?? record.actor) && matchesSlot(m, n));
+    }
   }
 }
 
 const matchesActor = (m: EventOccurrence, who: Address): boolean => m.who === null || m.who === who;
 const matchesSlot = (m: EventOccurrence, n: NodeEvent): boolean => m.slot === null || ('slot' in n && n.slot === m.slot);
 
-function matchesNote(m: EventOccurrence, n: NodeEvent): boolean {
-  switch (m.name) {
-    case 'election':
-      return n.kind === 'elected';
-    case 'candidacy':
-      return n.kind === 'campaigned';
-    case 'step-down':
-      return n.kind === 'stepped-down';
-    case 'back-off':
-      return n.kind === 'backed-off';
-    case 'follow':
-      return n.kind === 'followed';
-    case 'promise':
-      return n.kind === 'supported';
-    case 'vote':
-      return n.kind === 'vote';
-    case 'resend':
-      return n.kind === 'resent';
-    case 'refusal':
-      return n.kind === 'rejected';
-    case 'proposal':
-      return n.kind === 'propose';
-    case 'adoption':
-      return n.kind === 'propose' && n.why === 'adopted';
-    case 'filling':
-      return n.kind === 'propose' && n.why === 'filled';
-    case 'choice':
-      return n.kind === 'chosen';
-    case 'no-op-chosen':
-      return n.kind === 'chosen' && n.entry.type === 'noop';
-    case 'catch-up':
-      return n.kind === 'chosen' && n.how === 'catch-up';
-    case 'application':
-      return n.kind === 'apply';
-    case 'asking':
-      return n.kind === 'requested-entries';
-    case 'recovery':
-      return n.kind === 'recovered';
-    case 'checkpointing':
-      return n.kind === 'checkpoint' && n.stage === 'begun';
-    case 'checkpointed':
-      return n.kind === 'checkpoint' && n.stage === 'saved';
-    case 'truncation':
-      return n.kind === 'truncate';
-    case 'offer':
-      return n.kind === 'offer';
-    case 'installed':
-      return n.kind === 'installed';
-    case 'configuration':
-      return n.kind === 'configured';
-    case 'removal':
-      return n.kind === 'membership' && n.stage === 'removed';
-    case 'handover':
-      return n.kind === 'membership' && n.stage === 'handed-over';
-    case 'resumption':
-      return n.kind === 'membership' && n.stage === 'resumed';
-    case 'late-promises':
-      return n.kind === 'membership' && n.stage === 'promises';
-    case 'lease-refusal':
-      return n.kind === 'lease-refused';
-    case 'read':
-      return n.kind === 'read' && n.stage === 'answered';
-    case 'duplicate':
-      return n.kind === 'apply' && n.results.some((r) => r.repeated);
-    case 'write':
-    case 'sync':
-    case 'retry':
-    case 'redirect':
-    case 'answer':
-    case 'sent':
-    case 'arrival':
-    case 'loss':
-    case 'disk-full':
-      return false; // Handled by `occursInEvent`.
-    default:
-      return assertNever(m.name);
-  }
-}
+/** The occurrences that a node reports in a note. */
+const NOTE_MATCHERS = {
+  election: (n) => n.kind === 'elected',
+  candidacy: (n) => n.kind === 'campaigned',
+  'step-down': (n) => n.kind === 'stepped-down',
+  'back-off': (n) => n.kind === 'backed-off',
+  follow: (n) => n.kind === 'followed',
+  promise: (n) => n.kind === 'supported',
+  vote: (n) => n.kind === 'vote',
+  resend: (n) => n.kind === 'resent',
+  refusal: (n) => n.kind === 'rejected',
+  proposal: (n) => n.kind === 'propose',
+  adoption: (n) => n.kind === 'propose' && n.why === 'adopted',
+  filling: (n) => n.kind === 'propose' && n.why === 'filled',
+  choice: (n) => n.kind === 'chosen',
+  'no-op-chosen': (n) => n.kind === 'chosen' && n.entry.type === 'noop',
+  'catch-up': (n) => n.kind === 'chosen' && n.how === 'catch-up',
+  application: (n) => n.kind === 'apply',
+  asking: (n) => n.kind === 'requested-entries',
+  recovery: (n) => n.kind === 'recovered',
+  checkpointing: (n) => n.kind === 'checkpoint' && n.stage === 'begun',
+  checkpointed: (n) => n.kind === 'checkpoint' && n.stage === 'saved',
+  truncation: (n) => n.kind === 'truncate',
+  offer: (n) => n.kind === 'offer',
+  installed: (n) => n.kind === 'installed',
+  configuration: (n) => n.kind === 'configured',
+  removal: (n) => n.kind === 'membership' && n.stage === 'removed',
+  handover: (n) => n.kind === 'membership' && n.stage === 'handed-over',
+  resumption: (n) => n.kind === 'membership' && n.stage === 'resumed',
+  'late-promises': (n) => n.kind === 'membership' && n.stage === 'promises',
+  'lease-refusal': (n) => n.kind === 'lease-refused',
+  read: (n) => n.kind === 'read' && n.stage === 'answered',
+  duplicate: (n) => n.kind === 'apply' && n.results.some((r) => r.repeated),
+} satisfies Record<string, (n: NodeEvent) => boolean>;

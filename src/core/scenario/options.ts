@@ -24,9 +24,8 @@ const OPTION_LIST = [...Object.values(CONFIG_OPTION_NAMES), 'sync.n1', 'break'].
 /** Parses one `name=value` option. */
 export function parseConfigOption(word: string, nodes: number): ConfigOption {
   const at = word.indexOf('=');
-  const name = at < 0 ? word : word.slice(0, at);
-  const value = at < 0 ? '' : word.slice(at + 1);
   if (at < 0) return throwUnexpected(word, `an option with a value: ${OPTION_LIST}=`);
+  const [name, value] = [word.slice(0, at), word.slice(at + 1)];
   if (name === 'break') return { kind: 'break', switches: value.split(',').map(readSwitch) };
   const nodeSync = /^sync\.n(\d+)$/.exec(name);
   if (nodeSync !== null) return readNodeSync(Number(nodeSync[1]), value, nodes);
@@ -59,11 +58,7 @@ function readValue(field: ConfigFieldName, value: string): number | string | boo
   const spec = CONFIG_FIELDS[field];
   if (spec.type === 'choice' || spec.type === 'text') return value;
   if (spec.type === 'flag')
-    return value === 'yes'
-      ? true
-      : value === 'no'
-        ? false
-        : throwUnexpected(value, `yes or no for ${CONFIG_OPTION_NAMES[field as keyof typeof CONFIG_OPTION_NAMES]}`);
+    return value === 'yes' || value === 'no' ? value === 'yes' : throwUnexpected(value, `yes or no for ${spec.option}`);
   switch (spec.unit) {
     case 'µs':
       return (value === '0' ? 0 : readMicros(value)) ?? throwUnexpected(value, 'a time, as 150us, 3ms or 2s');

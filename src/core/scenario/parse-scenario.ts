@@ -132,11 +132,14 @@ function readLine(line: number, text: string, state: ParserState): Result<Scenar
   return ok({ where: `Line ${line}`, directive });
 }
 
+const configOf = (steps: readonly ScenarioStep[]): WorldConfig =>
+  steps.map((s) => s.directive).find((d) => d.kind === 'cluster')?.config ?? DEFAULT_CONFIG;
+
 /** Builds the initial disks from the `holds` lines. */
 function readInitialDisks({ steps, nodes }: ParserState): Result<Pick<Scenario, 'disks'>> {
   const lines = steps.flatMap(({ where, directive: d }) => (d.kind === 'holds' ? [{ where, held: d.held }] : []));
   if (lines.length === 0) return ok({});
-  const config = steps.map((s) => s.directive).find((d) => d.kind === 'cluster')?.config ?? DEFAULT_CONFIG;
+  const config = configOf(steps);
   const { acceptorTables } = simulationOf(config);
   if (acceptorTables === undefined)
     return errorResult(`${lines[0]!.where}: found a table of promises and votes; expected none in a cluster of ${textsOf(config).title}.`);
@@ -148,16 +151,14 @@ function readInitialDisks({ steps, nodes }: ParserState): Result<Pick<Scenario, 
 }
 
 function assemble(blocks: readonly ScenarioBlock[], steps: readonly ScenarioStep[]): Scenario {
-  const directives = steps.map((s) => s.directive);
-  const metadata = (name: string): string[] => directives.flatMap((d) => (d.kind === 'head' && d.name === name ? [d.text] : []));
-  const cluster = directives.find((d) => d.kind === 'cluster');
+  const metadata = (name: string): string[] => steps.flatMap(({ directive: d }) => (d.kind === 'head' && d.name === name ? [d.text] : []));
   return {
     title: metadata('title').join(' '),
     engine: metadata('engine').map(Number)[0] ?? null,
     about: metadata('about').join(' '),
     group: metadata('group').join(' '),
     tries: metadata('try'),
-    config: cluster?.kind === 'cluster' ? cluster.config : DEFAULT_CONFIG,
+    config: configOf(steps),
     blocks,
   };
 }

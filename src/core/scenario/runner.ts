@@ -65,16 +65,13 @@ export class ScenarioRunner {
 
   /** Executes events until the condition holds. Executes none if it already holds. */
   runUntil(condition: Condition, within: Micros | null): RunnerStopReason | null {
-    return this.until(
-      within,
-      () => conditionHolds(condition, this.last, this.world, this.violation),
-      conditionHolds(condition, null, this.world, this.violation),
-    );
+    if (conditionHolds(condition, null, this.world, this.violation)) return null;
+    return this.until(within, () => conditionHolds(condition, this.last, this.world, this.violation));
   }
 
   /** Executes events until an event record satisfies the predicate. */
   runUntilRecord(predicate: (record: AnyEventRecord) => boolean): RunnerStopReason | null {
-    return this.until(null, () => predicate(this.last!), false);
+    return this.until(null, () => predicate(this.last!));
   }
 
   /** Executes events until a matching message is sent, and returns that message. */
@@ -94,8 +91,7 @@ export class ScenarioRunner {
     return null;
   }
 
-  private until(within: Micros | null, predicate: () => boolean, alreadyHolds: boolean): RunnerStopReason | null {
-    if (alreadyHolds) return null;
+  private until(within: Micros | null, predicate: () => boolean): RunnerStopReason | null {
     const end = within === null ? Infinity : this.clock + within;
     for (let n = 0; n < MAX_WAIT_EVENTS; n++) {
       if ((this.world.nextAt() ?? 0) > end) return 'time';

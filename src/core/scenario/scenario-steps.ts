@@ -2,7 +2,7 @@
 // the trace file format.
 import * as v from 'valibot';
 import type { WorldInput } from '../sim/inputs.ts';
-import { microsSchema, nodeSchema } from '../trace/value-schemas.ts';
+import { integerSchema, microsSchema, nodeSchema } from '../trace/value-schemas.ts';
 import { validateWithSchema, inputSchema } from '../trace/schema.ts';
 import { consumeCondition } from './condition-syntax.ts';
 import { MAX_INPUT_REPEATS, type Directive } from './directive.ts';
@@ -14,11 +14,10 @@ import { printAcceptorState, parseAcceptorState } from './acceptor-state.ts';
 import { ParseError, throwUnexpected, TokenReader } from './token-reader.ts';
 
 const lineSchema = v.pipe(v.string(), v.maxLength(1_000), v.regex(/^[^\r\n\u2028\u2029]*$/, 'found a line’s end; expected one line'));
-const count = (max: number) => v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(max));
 
 /** The schema and directive conversion for each verb. `comment` is handled separately because it is not a directive. */
 const STEP_READERS = {
-  input: step({ input: inputSchema, times: v.exactOptional(count(MAX_INPUT_REPEATS)) }, ({ input, ...times }) => ({
+  input: step({ input: inputSchema, times: v.exactOptional(integerSchema(1, MAX_INPUT_REPEATS)) }, ({ input, ...times }) => ({
     kind: 'input',
     input: checkPrintable(input),
     ...times,
@@ -28,7 +27,7 @@ const STEP_READERS = {
     {
       message: v.picklist(['drop', 'delay', 'duplicate', 'hold', 'deliver']),
       of: lineSchema,
-      which: v.exactOptional(v.union([v.picklist(['oldest', 'all', 'next']), count(9_999)])),
+      which: v.exactOptional(v.union([v.picklist(['oldest', 'all', 'next']), integerSchema(1, 9_999)])),
       byMicros: v.exactOptional(microsSchema),
     },
     ({ message, of, which = 'oldest', byMicros }) => ({
@@ -44,7 +43,7 @@ const STEP_READERS = {
   ),
   crashAfterWrite: step({ crashAfterWrite: nodeSchema }, (s) => ({ kind: 'crash-after-write', node: s.crashAfterWrite })),
   runMicros: step({ runMicros: microsSchema }, (s) => ({ kind: 'run', micros: s.runMicros })),
-  step: step({ step: count(100_000) }, (s) => ({ kind: 'step', events: s.step })),
+  step: step({ step: integerSchema(1, 100_000) }, (s) => ({ kind: 'step', events: s.step })),
   runUntil: step({ runUntil: lineSchema, withinMicros: v.exactOptional(microsSchema) }, (s) => ({
     kind: 'run-until',
     condition: parseCompletely(s.runUntil, consumeCondition),

@@ -26,7 +26,7 @@ export class ScenarioTranscriber {
   step(): boolean {
     const record = this.world.step();
     if (record === null) return false;
-    this.interval.addEvent(protocolReaderOf(this.world).common(record));
+    this.interval.records.push(protocolReaderOf(this.world).common(record));
     this.onEvent(record, this.world);
     return true;
   }
@@ -53,8 +53,7 @@ export class ScenarioTranscriber {
 
   /** Returns and clears the lines that lead from the previous call to the current state. */
   take(): readonly string[] {
-    const lines = [...this.written, ...this.interval.lines(this.world.now, this.world)];
-    this.written = [];
+    const lines = [...this.takeInputs(), ...this.interval.lines(this.world.now, this.world)];
     this.interval = new EventInterval(this.world.now);
     return lines;
   }

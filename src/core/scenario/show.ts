@@ -7,6 +7,7 @@ import { formatEntry, formatOperation, formatSession } from '../../protocols/com
 import { localTime } from '../sim/clock.ts';
 import { printResult } from '../sim/messages/client.ts';
 import { printMessage } from '../sim/messages/table.ts';
+import type { AnyFlight } from '../sim/events.ts';
 import type { AnyProtocol } from '../sim/protocol.ts';
 import { isConfiguredWitness } from '../sim/quorums.ts';
 import { protocolReaderOf, type ProtocolReader } from '../sim/reader.ts';
@@ -23,6 +24,7 @@ export type ShowTopic = (typeof SHOW_TOPICS)[number];
 /** Formats the topics that depend only on the current state. The interpreter handles `events` and `checks`. */
 export function showWorld(show: Exclude<ShowTopic, 'events' | 'checks'>, world: AnyWorld, nodeFilter: readonly NodeId[]): string[] {
   const nodes = world.nodes.filter((n) => nodeFilter.length === 0 || nodeFilter.includes(n.id));
+  const isShown = (f: AnyFlight): boolean => nodeFilter.length === 0 || nodeFilter.includes(f.from) || nodeFilter.includes(f.to);
   switch (show) {
     case 'nodes':
       return nodes.map((n) => showNode(world, n));
@@ -31,12 +33,7 @@ export function showWorld(show: Exclude<ShowTopic, 'events' | 'checks'>, world: 
     case 'disks':
       return nodes.flatMap(showDisk);
     case 'flights':
-      return orNone(
-        world
-          .flights()
-          .filter((f) => nodeFilter.length === 0 || nodeFilter.includes(f.from) || nodeFilter.includes(f.to))
-          .map((f) => `${printMessage(f.message)} ${formatAddress(f.from)} → ${formatAddress(f.to)}, due ${printTimeInMillis(f.endsAt)}`),
-      );
+      return orNone(world.flights().filter(isShown).map(showFlight));
     case 'clients':
       return orNone(world.sessions.map(showSession));
     case 'clocks':
@@ -49,6 +46,8 @@ export function showWorld(show: Exclude<ShowTopic, 'events' | 'checks'>, world: 
 }
 
 const signed = (n: number): string => `${n > 0 ? '+' : ''}${n}`;
+const showFlight = (f: AnyFlight): string =>
+  `${printMessage(f.message)} ${formatAddress(f.from)} → ${formatAddress(f.to)}, due ${printTimeInMillis(f.endsAt)}`;
 const orNone = (lines: string[]): string[] => (lines.length === 0 ? ['none'] : lines);
 
 function showNode(world: AnyWorld, n: AnySimNode): string {
@@ -82,19 +81,12 @@ function showLog(world: AnyWorld, nodes: readonly AnySimNode[]): string[] {
   for (let slot = 1; slot <= last; slot++) {
     const fact = findChosenByQuorum(world, slot);
     const cut = nodes.some((n) => slot <= n.node.log.floor);
-    rows.push([
-      String(slot),
-      fact === null ? (cut ? 'folded' : '-') : formatEntry(fact.entry),
-      ...nodes.map((n) => showCell(world, n, slot)),
-    ]);
+    const inFact = fact === null ? (cut ? 'folded' : '-') : formatEntry(fact.entry);
+    rows.push([String(slot), inFact, ...nodes.map((n) => showCell(world, n, slot))]);
   }
   const widths = rows[0]!.map((_, column) => maxOf(rows.map((r) => r[column]!.length)));
-  return rows.map((r) =>
-    r
-      .map((cell, column) => cell.padEnd(widths[column]!))
-      .join('  ')
-      .trimEnd(),
-  );
+  const pad = (cell: string, column: number): string => cell.padEnd(widths[column]!);
+  return rows.map((r) => r.map(pad).join('  ').trimEnd());
 }
 
 /**

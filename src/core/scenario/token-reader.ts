@@ -48,10 +48,7 @@ export class TokenReader {
 
   /** `nodes` is the cluster size, if known. Node names are validated against it. */
   constructor(text: string, nodes = MAX_NODES) {
-    this.list = text
-      .trim()
-      .split(/\s+/)
-      .filter((w) => w !== '');
+    this.list = text.match(/\S+/g) ?? [];
     this.nodes = nodes;
   }
 
@@ -77,6 +74,16 @@ export class TokenReader {
     return true;
   }
 
+  /** Consumes `word`, which must come next. */
+  require(word: string, expected: string): void {
+    if (!this.takeIf(word)) throwUnexpected(this.peek(), expected);
+  }
+
+  oneOf<T extends string>(choices: readonly T[], expected: string): T {
+    const word = this.take(expected);
+    return choices.find((choice) => choice === word) ?? throwUnexpected(word, expected);
+  }
+
   rest(): string {
     const text = this.list.slice(this.next).join(' ');
     this.next = this.list.length;
@@ -94,9 +101,7 @@ export class TokenReader {
 
   /** Reads a node, or returns null if the next word is not a node name. */
   nodeIf(): NodeId | null {
-    const word = this.peek();
-    if (word === undefined || !/^n\d+$/.test(word)) return null;
-    return this.node();
+    return /^n\d+$/.test(this.peek() ?? '') ? this.node() : null;
   }
 
   address(): Address {
@@ -117,8 +122,7 @@ export class TokenReader {
   }
 
   slotIf(): Slot | null {
-    const word = this.peek();
-    return word !== undefined && /^\d+$/.test(word) ? this.slot() : null;
+    return /^\d+$/.test(this.peek() ?? '') ? this.slot() : null;
   }
 
   count(expected: string, min: number, max: number): number {

@@ -24,10 +24,8 @@ export function violatingRunToScenario(found: ViolatingRun, title = `${found.vio
   if (!opened.ok) return opened;
   const { violation } = opened.value;
   // I10 can be detected on the complete client history without stopping the run. The scenario then notes this in a comment.
-  if (violation === null && isHistoryViolation(found)) return written;
-  if (violation === null || !isSameViolation(violation, found.violation))
-    return errorResult('The run, written as a scenario, does not end in the same violation.');
-  return written;
+  const reproduces = violation === null ? found.violation.invariant === 'I10' : isSameViolation(violation, found.violation);
+  return reproduces ? written : errorResult('The run, written as a scenario, does not end in the same violation.');
 }
 
 /** Returns the title for a shrunk run that the search found. */
@@ -39,7 +37,6 @@ export function shrunkRunTitle({ header, violation }: ViolatingRun, seed: number
 
 const isSameViolation = (a: Violation, b: Violation): boolean =>
   a.invariant === b.invariant && a.slot === b.slot && a.nodes.join() === b.nodes.join();
-const isHistoryViolation = (found: ViolatingRun): boolean => found.violation.invariant === 'I10';
 
 function write(found: ViolatingRun, title: string): string {
   const { header, violation } = found;
@@ -48,18 +45,8 @@ function write(found: ViolatingRun, title: string): string {
   const last = stopped
     ? ['run until violation', `expect violation ${violation.invariant}`]
     : ['# No check stops this run: what the clients saw, taken together, is what no order explains.'];
-  return [
-    `title ${title}`,
-    `about ${violation.says}`,
-    '',
-    `# ${violation.facts[0]}`,
-    `# ${violation.facts[1]}`,
-    ...headerLines,
-    '',
-    ...lines,
-    ...last,
-    '',
-  ].join('\n');
+  const facts = [`# ${violation.facts[0]}`, `# ${violation.facts[1]}`];
+  return [`title ${title}`, `about ${violation.says}`, '', ...facts, ...headerLines, '', ...lines, ...last, ''].join('\n');
 }
 
 /** Transcribes the run up to its violation. `stopped` is true if an invariant check stops the run there. */

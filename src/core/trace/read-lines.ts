@@ -9,6 +9,8 @@ const MAX_DEPTH = 12;
 
 export type JsonObject = Readonly<Record<string, unknown>>;
 
+export const isJsonObject = (found: unknown): found is JsonObject => typeof found === 'object' && found !== null && !Array.isArray(found);
+
 /** Passes each parsed line and its 1-based number to `onLine`, stopping at the first error. Returns the line count. */
 export function parseJsonLines(text: string, onLine: (line: JsonObject, number: number) => Result<null>): Result<number> {
   if (text.length > MAX_TRACE_CHARACTERS)
@@ -42,14 +44,13 @@ function parseJsonLine(line: string, number: number): Result<JsonObject> {
     if (broken) return errorResult(`Line ${number} ends too soon: the rest of the file is missing, or a mail program has broken the line.`);
     return errorResult(`Line ${number}: found ${quoteForError(line)}; expected a JSON object.`);
   }
-  if (typeof parsed !== 'object' || parsed === null || Array.isArray(parsed))
-    return errorResult(`Line ${number}: found ${quoteForError(line)}; expected a JSON object.`);
+  if (!isJsonObject(parsed)) return errorResult(`Line ${number}: found ${quoteForError(line)}; expected a JSON object.`);
   const unsafe = findUnsafeContent(parsed);
   if (unsafe !== null) return errorResult(`Line ${number}: found ${unsafe}.`);
   // A decoder inserts U+FFFD for invalid UTF-8. A U+FFFD typed by a user is always written as an escape.
   const mark = line.indexOf('\ufffd');
   if (mark >= 0) return errorResult(`Line ${number}: found bytes at character ${mark + 1} that are no text; expected UTF-8.`);
-  return ok(parsed as JsonObject);
+  return ok(parsed);
 }
 
 /** Quotes untrusted text for an error message, truncated and without control characters. */
@@ -80,7 +81,7 @@ function isTooDeep(line: string): boolean {
 // written to a file.
 function findUnsafeContent(value: unknown): string | null {
   if (typeof value === 'string')
-    return isWellFormedText(value) ? null : `the half of a character in ${quoteForError(value)}; expected whole ones`;
+    return /\p{Surrogate}/u.test(value) ? `the half of a character in ${quoteForError(value)}; expected whole ones` : null;
   if (typeof value !== 'object' || value === null) return null;
   for (const name of Object.keys(value)) {
     if (!Array.isArray(value) && name in Object.prototype) return `a field ${quoteForError(name)}; expected none of that name`;
@@ -89,5 +90,3 @@ function findUnsafeContent(value: unknown): string | null {
   }
   return null;
 }
-
-const isWellFormedText = (text: string): boolean => !/\p{Surrogate}/u.test(text);

@@ -128,37 +128,27 @@ export const annotationsSchema = v.strictObject({
 });
 
 /** Validates a configuration with `parseWorldConfig` and passes its error message through. */
-export const configSchema: v.GenericSchema<unknown, WorldConfig> = v.pipe(
-  v.unknown(),
-  v.rawTransform(({ dataset, addIssue, NEVER }) => {
-    const checked = parseWorldConfig(dataset.value);
-    if (checked.ok) return checked.value;
-    addIssue({ message: checked.error });
-    return NEVER;
-  }),
-);
-
-/** Like `configSchema`, but does not fill in missing fields, which a legacy engine would not know. */
-const legacyConfigSchema: v.GenericSchema<unknown, WorldConfig> = v.pipe(
-  v.unknown(),
-  v.rawTransform(({ dataset, addIssue, NEVER }) => {
-    const checked = parseWorldConfig(dataset.value);
-    if (checked.ok) return dataset.value as WorldConfig;
-    addIssue({ message: checked.error });
-    return NEVER;
-  }),
-);
+const makeConfigSchema = (fillsDefaults: boolean): v.GenericSchema<unknown, WorldConfig> =>
+  v.pipe(
+    v.unknown(),
+    v.rawTransform(({ dataset, addIssue, NEVER }) => {
+      const checked = parseWorldConfig(dataset.value);
+      if (checked.ok) return fillsDefaults ? checked.value : (dataset.value as WorldConfig);
+      addIssue({ message: checked.error });
+      return NEVER;
+    }),
+  );
+export const configSchema = makeConfigSchema(true);
 
 const headerWith = (config: v.GenericSchema<unknown, WorldConfig>): v.GenericSchema<unknown, RunHeader> =>
   v.strictObject({
     config,
-    disks: v.exactOptional(
-      v.pipe(v.array(v.pipe(v.array(diskRowSchema), v.maxLength(RUN_DATA_LIMITS.rowsOfDisk))), v.maxLength(RUN_DATA_LIMITS.nodes)),
-    ),
+    disks: v.exactOptional(boundedArray(boundedArray(diskRowSchema, RUN_DATA_LIMITS.rowsOfDisk), RUN_DATA_LIMITS.nodes)),
     scripted: v.exactOptional(integer(0, RUN_DATA_LIMITS.inputs)),
   });
 export const headerSchema = headerWith(configSchema);
-export const legacyHeaderSchema = headerWith(legacyConfigSchema);
+/** Does not fill in missing configuration fields, which a legacy engine would not know. */
+export const legacyHeaderSchema = headerWith(makeConfigSchema(false));
 
 const MAX_QUOTE_LENGTH = 120;
 

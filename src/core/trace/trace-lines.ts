@@ -2,12 +2,10 @@
 import * as v from 'valibot';
 import { ok, type Result } from '../../base/result.ts';
 import type { WorldConfig } from '../sim/config.ts';
-import type { JsonObject } from './read-lines.ts';
-import { eventNumberSchema, RUN_DATA_LIMITS, nodeSchema } from './value-schemas.ts';
+import { isJsonObject, type JsonObject } from './read-lines.ts';
+import { eventNumberSchema as count, nodeSchema } from './value-schemas.ts';
 import { authorSchema, bookmarkSchema, validateWithSchema, configSchema, notesSchema, titleSchema } from './schema.ts';
 import { TRACE_FORMAT } from './version.ts';
-
-const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(RUN_DATA_LIMITS.events));
 
 export const headerLineSchema = v.strictObject({
   format: v.literal(TRACE_FORMAT),
@@ -25,7 +23,7 @@ export const bookmarkLineSchema = v.strictObject({ type: v.literal('bookmark'), 
 export const digestLineSchema = v.strictObject({
   type: v.literal('digest'),
   branch: count,
-  event: eventNumberSchema,
+  event: count,
   digest: v.pipe(v.string(), v.regex(/^[0-9a-f]{14}$/, 'expected 14 hexadecimal digits')),
 });
 export const endLineSchema = v.strictObject({ type: v.literal('end'), current: count, lines: count });
@@ -39,8 +37,7 @@ export function parseTraceHeader(line: JsonObject, location: string): Result<Tra
   const header = validateWithSchema(headerLineSchema, location, line);
   if (!header.ok) return header;
   const { seed, config: found, ...rest } = header.value;
-  const isObject = typeof found === 'object' && found !== null && !Array.isArray(found);
-  const config = isObject && !Object.hasOwn(found, 'seed') ? { ...found, seed } : isObject ? { ...found, seed: 'a second time' } : found;
+  const config = isJsonObject(found) ? { ...found, seed: Object.hasOwn(found, 'seed') ? 'a second time' : seed } : found;
   const checked = validateWithSchema(v.object({ config: configSchema }), location, { config });
   return checked.ok ? ok({ ...rest, config: checked.value.config }) : checked;
 }

@@ -36,33 +36,31 @@ export class TraceReader {
   private current: number | null = null;
 
   readLine(found: JsonObject, number: number): Result<null> {
-    const location = `Line ${number}`;
-    if (this.header === null) return this.readHeader(found, location);
-    if (this.current !== null) return errorResult(`${location}: found more after the end line; expected nothing.`);
+    const where = `Line ${number}`;
+    if (this.header === null) return this.readHeader(found, where);
+    if (this.current !== null) return errorResult(`${where}: found more after the end line; expected nothing.`);
     const line = upgradeTraceLine(this.version, found, number);
-    return line.ok ? this.readBodyLine(line.value, location, number) : line;
+    return line.ok ? this.readBodyLine(line.value, where, number) : line;
   }
 
-  private readBodyLine(line: JsonObject, location: string, number: number): Result<null> {
+  private readBodyLine(line: JsonObject, where: string, number: number): Result<null> {
     switch (line['type']) {
       case 'disk':
-        return this.readDisk(line, location);
+        return this.readDisk(line, where);
       case 'row':
-        return this.readRow(line, location);
+        return this.readRow(line, where);
       case 'branch':
-        return this.readBranch(line, location);
+        return this.readBranch(line, where);
       case 'bookmark':
-        return this.readBookmark(line, location);
+        return this.readBookmark(line, where);
       case 'input':
-        return this.readInput(line, location);
+        return this.readInput(line, where);
       case 'digest':
-        return this.readDigest(line, location);
+        return this.readDigest(line, where);
       case 'end':
-        return this.readEnd(line, location, number);
+        return this.readEnd(line, where, number);
       default:
-        return errorResult(
-          `${location}: found type ${quoteForError(JSON.stringify(line['type']) ?? 'none')}; expected disk, row, branch, bookmark, input, digest or end.`,
-        );
+        return errorResult(`${where}: found type ${quoteJson(line['type'])}; expected disk, row, branch, bookmark, input, digest or end.`);
     }
   }
 
@@ -101,69 +99,65 @@ export class TraceReader {
     return ok({ run, engine, digests: new Map(open.filter((b) => b.digests.length > 0).map((b) => [b.branch.id, b.digests])) });
   }
 
-  private readHeader(line: JsonObject, location: string): Result<null> {
+  private readHeader(line: JsonObject, where: string): Result<null> {
     const { format, version } = line;
     if (format !== TRACE_FORMAT)
       return errorResult(
-        `${location}: found format ${quoteForError(typeof format === 'string' ? format : (JSON.stringify(format) ?? 'none'))}; expected “${TRACE_FORMAT}”: this is no trace of Synod.`,
+        `${where}: found format ${typeof format === 'string' ? quoteForError(format) : quoteJson(format)}; expected “${TRACE_FORMAT}”: this is no trace of Synod.`,
       );
     if (typeof version === 'number' && version > TRACE_FILE_VERSION)
-      return errorResult(
-        `${location}: found file version ${version}; expected at most ${TRACE_FILE_VERSION}. A newer Synod wrote this file.`,
-      );
+      return errorResult(`${where}: found file version ${version}; expected at most ${TRACE_FILE_VERSION}. A newer Synod wrote this file.`);
     if (typeof version !== 'number' || !Number.isInteger(version) || version < 1)
-      return errorResult(
-        `${location}: found file version ${quoteForError(JSON.stringify(version) ?? 'none')}; expected 1 to ${TRACE_FILE_VERSION}.`,
-      );
+      return errorResult(`${where}: found file version ${quoteJson(version)}; expected 1 to ${TRACE_FILE_VERSION}.`);
     const currentLine = upgradeTraceLine(version, line, 1);
     if (!currentLine.ok) return currentLine;
-    const header = parseTraceHeader(currentLine.value, location);
+    const header = parseTraceHeader(currentLine.value, where);
     if (!header.ok) return header;
     const { engine } = header.value;
     if (engine > ENGINE_VERSION)
-      return errorResult(`${location}: found a run of engine ${engine}; expected at most ${ENGINE_VERSION}. A newer Synod made this run.`);
+      return errorResult(`${where}: found a run of engine ${engine}; expected at most ${ENGINE_VERSION}. A newer Synod made this run.`);
     this.version = version;
     this.header = header.value;
     return ok(null);
   }
 
-  private readDisk(line: JsonObject, location: string): Result<null> {
-    const disk = validateWithSchema(diskLineSchema, location, line);
+  private readDisk(line: JsonObject, where: string): Result<null> {
+    const disk = validateWithSchema(diskLineSchema, where, line);
     if (!disk.ok) return disk;
     const next = this.disks.length + 1;
     if (next > RUN_DATA_LIMITS.nodes || disk.value.node !== next)
       return errorResult(
-        `${location}: found the disk of n${disk.value.node}; expected ${next > RUN_DATA_LIMITS.nodes ? 'no further disk' : `that of n${next}`}.`,
+        `${where}: found the disk of n${disk.value.node}; expected ${next > RUN_DATA_LIMITS.nodes ? 'no further disk' : `that of n${next}`}.`,
       );
     this.disks.push([]);
     return ok(null);
   }
 
-  private readRow({ type: _type, ...rest }: JsonObject, location: string): Result<null> {
+  private readRow({ type: _type, ...rest }: JsonObject, where: string): Result<null> {
     const rows = this.disks.at(-1);
-    if (rows === undefined) return errorResult(`${location}: found a row; expected a line of type disk before it.`);
-    const row = validateWithSchema(diskRowSchema, location, rest);
+    if (rows === undefined) return errorResult(`${where}: found a row; expected a line of type disk before it.`);
+    const row = validateWithSchema(diskRowSchema, where, rest);
     if (!row.ok) return row;
     const last = rows.at(-1)?.lsn ?? 0;
     if (row.value.lsn <= last)
-      return errorResult(`${location}: found record ${row.value.lsn} after record ${last}; expected a higher number.`);
+      return errorResult(`${where}: found record ${row.value.lsn} after record ${last}; expected a higher number.`);
     const { protocol } = this.header!.config;
     const { record } = row.value;
     if (record.type !== 'identity' && recordFormatOf(record) !== simulationOf({ protocol }).records)
-      return errorResult(`${location}: found a record of type ${record.type}; expected one that ${textsOf({ protocol }).title} writes.`);
+      return errorResult(`${where}: found a record of type ${record.type}; expected one that ${textsOf({ protocol }).title} writes.`);
     rows.push(row.value);
     return ok(null);
   }
 
-  private readBranch({ type: _type, ...rest }: JsonObject, location: string): Result<null> {
-    const read = validateWithSchema(branchSchema, location, rest);
+  private readBranch({ type: _type, ...rest }: JsonObject, where: string): Result<null> {
+    const read = validateWithSchema(branchSchema, where, rest);
     if (!read.ok) return read;
     const b = read.value;
     if (this.branches.size >= MAX_BRANCHES)
-      return errorResult(`${location}: found more than ${MAX_BRANCHES} branches; expected at most that many.`);
-    if (this.branches.has(b.id)) return errorResult(`${location}: found branch ${b.id} a second time; expected it once.`);
+      return errorResult(`${where}: found more than ${MAX_BRANCHES} branches; expected at most that many.`);
+    if (this.branches.has(b.id)) return errorResult(`${where}: found branch ${b.id} a second time; expected it once.`);
     const placementError = this.findPlacementError(b);
-    if (placementError !== null) return errorResult(`${location}: ${placementError}`);
+    if (placementError !== null) return errorResult(`${where}: ${placementError}`);
     this.branches.set(b.id, { branch: b, journal: [], digests: [], bookmarks: [] });
     return ok(null);
   }
@@ -181,93 +175,90 @@ export class TraceReader {
     return null;
   }
 
-  private readBookmark(line: JsonObject, location: string): Result<null> {
-    const read = validateWithSchema(bookmarkLineSchema, location, line);
+  private readBookmark(line: JsonObject, where: string): Result<null> {
+    const read = validateWithSchema(bookmarkLineSchema, where, line);
     if (!read.ok) return read;
     const { type: _type, ...bookmark } = read.value;
-    const b = this.findBranch(bookmark.branch, location);
+    const b = this.findBranch(bookmark.branch, where);
     if (!b.ok) return b;
     if (++this.bookmarks > ANNOTATION_LIMITS.bookmarks)
-      return errorResult(`${location}: found more than ${ANNOTATION_LIMITS.bookmarks} bookmarks; expected at most that many.`);
+      return errorResult(`${where}: found more than ${ANNOTATION_LIMITS.bookmarks} bookmarks; expected at most that many.`);
     const { branch, bookmarks } = b.value;
     const first = branch.parent === null ? 0 : branch.forkEvent + 1; // The fork point belongs to the parent branch.
     if (bookmark.event < first || bookmark.event > branch.tip)
       return errorResult(
-        `${location}: found a bookmark at event ${bookmark.event}; expected one from ${first} to ${branch.tip}, of branch ${branch.id}.`,
+        `${where}: found a bookmark at event ${bookmark.event}; expected one from ${first} to ${branch.tip}, of branch ${branch.id}.`,
       );
     const last = bookmarks.at(-1)?.event ?? -1;
     if (bookmark.event <= last)
-      return errorResult(`${location}: found a bookmark at event ${bookmark.event} after one at ${last}; expected a later one.`);
+      return errorResult(`${where}: found a bookmark at event ${bookmark.event} after one at ${last}; expected a later one.`);
     bookmarks.push(bookmark);
     return ok(null);
   }
 
-  private readInput({ type: _type, branch: id, ...rest }: JsonObject, location: string): Result<null> {
-    const b = this.findBranch(id, location);
+  private readInput({ type: _type, branch: id, ...rest }: JsonObject, where: string): Result<null> {
+    const b = this.findBranch(id, where);
     if (!b.ok) return b;
     if (++this.inputs > RUN_DATA_LIMITS.inputs)
-      return errorResult(`${location}: found more than ${formatInteger(RUN_DATA_LIMITS.inputs)} inputs; expected at most that many.`);
-    const read = validateWithSchema(tracedEntrySchema, location, rest);
+      return errorResult(`${where}: found more than ${formatInteger(RUN_DATA_LIMITS.inputs)} inputs; expected at most that many.`);
+    const read = validateWithSchema(tracedEntrySchema, where, rest);
     if (!read.ok) return read;
     const { event, at } = read.value;
     const { branch, journal } = b.value;
     if (event < branch.forkEvent || event >= branch.tip)
       return errorResult(
-        `${location}: found an input at event ${event}; expected one from ${branch.forkEvent} to ${branch.tip - 1}, the events of branch ${branch.id}.`,
+        `${where}: found an input at event ${event}; expected one from ${branch.forkEvent} to ${branch.tip - 1}, the events of branch ${branch.id}.`,
       );
     const last = journal.at(-1);
     if (last !== undefined && event <= last.event)
-      return errorResult(`${location}: found event ${event} after event ${last.event}; expected a later one.`);
-    if (last !== undefined && at < last.at)
-      return errorResult(`${location}: found time ${at} after time ${last.at}; expected a later one.`);
+      return errorResult(`${where}: found event ${event} after event ${last.event}; expected a later one.`);
+    if (last !== undefined && at < last.at) return errorResult(`${where}: found time ${at} after time ${last.at}; expected a later one.`);
     journal.push(read.value);
     return ok(null);
   }
 
-  private readDigest(line: JsonObject, location: string): Result<null> {
-    const read = validateWithSchema(digestLineSchema, location, line);
+  private readDigest(line: JsonObject, where: string): Result<null> {
+    const read = validateWithSchema(digestLineSchema, where, line);
     if (!read.ok) return read;
-    const b = this.findBranch(read.value.branch, location);
+    const b = this.findBranch(read.value.branch, where);
     if (!b.ok) return b;
     const { event } = read.value;
     const { branch, digests } = b.value;
     const last = digests.at(-1)?.event ?? -1;
-    if (event <= last) return errorResult(`${location}: found the digest of event ${event} after that of ${last}; expected a later one.`);
+    if (event <= last) return errorResult(`${where}: found the digest of event ${event} after that of ${last}; expected a later one.`);
     if (event > branch.tip)
-      return errorResult(
-        `${location}: found the digest of event ${event}; expected one up to ${branch.tip}, the tip of branch ${branch.id}.`,
-      );
+      return errorResult(`${where}: found the digest of event ${event}; expected one up to ${branch.tip}, the tip of branch ${branch.id}.`);
     const gap = findDigestGap(b.value, event);
-    if (gap !== null) return errorResult(`${location}: ${gap}`);
+    if (gap !== null) return errorResult(`${where}: ${gap}`);
     digests.push({ event, digest: parseInt(read.value.digest, 16) });
     return ok(null);
   }
 
-  private findBranch(id: unknown, location: string): Result<PartialBranch> {
+  private findBranch(id: unknown, where: string): Result<PartialBranch> {
     const b = typeof id === 'number' ? this.branches.get(id) : undefined;
-    return b === undefined
-      ? errorResult(`${location}: found branch ${quoteForError(JSON.stringify(id) ?? 'none')}; expected a branch of a line before.`)
-      : ok(b);
+    return b === undefined ? errorResult(`${where}: found branch ${quoteJson(id)}; expected a branch of a line before.`) : ok(b);
   }
 
-  private readEnd(line: JsonObject, location: string, number: number): Result<null> {
-    const read = validateWithSchema(endLineSchema, location, line);
+  private readEnd(line: JsonObject, where: string, number: number): Result<null> {
+    const read = validateWithSchema(endLineSchema, where, line);
     if (!read.ok) return read;
     const { current, lines } = read.value;
     if (lines !== number - 1)
       return errorResult(
-        `${location}: found ${number - 1} lines before the end line; expected ${lines}, as it says: part of the file is missing.`,
+        `${where}: found ${number - 1} lines before the end line; expected ${lines}, as it says: part of the file is missing.`,
       );
     if (!this.branches.has(current))
-      return errorResult(`${location}: found branch ${current} as the current one; expected a branch of a line before.`);
+      return errorResult(`${where}: found branch ${current} as the current one; expected a branch of a line before.`);
     for (const b of this.branches.values()) {
       const gap = findDigestGap(b, b.branch.tip);
-      if (gap !== null) return errorResult(`${location}: ${gap}`);
+      if (gap !== null) return errorResult(`${where}: ${gap}`);
     }
     this.current = current;
     return ok(null);
   }
 }
+
+const quoteJson = (value: unknown): string => quoteForError(JSON.stringify(value) ?? 'none');
 
 // Limits the number of events without a digest, because opening a file replays them.
 function findDigestGap({ branch, digests }: PartialBranch, event: number): string | null {

@@ -3,6 +3,7 @@ import type { EventNumber } from '../../base/units.ts';
 import { titleOnlyAnnotations, type Bookmark } from '../history/run-annotations.ts';
 import type { Run } from '../history/run.ts';
 import { toLinearRun } from './exports/replay-events.ts';
+import type { TraceFile } from './version.ts';
 
 const ROOT_BRANCH_ID = 1;
 
@@ -20,9 +21,5 @@ export function truncateRun(run: Run, branch: number, event: EventNumber, bookma
   };
 }
 
-/** Returns the digest table for a truncated run. */
-export const truncatedRunDigests = (
-  digest: number,
-  event: EventNumber,
-): ReadonlyMap<number, readonly { event: EventNumber; digest: number }[]> =>
+export const truncatedRunDigests = (digest: number, event: EventNumber): TraceFile['digests'] =>
   new Map([[ROOT_BRANCH_ID, event === 0 ? [] : [{ event, digest }]]]);

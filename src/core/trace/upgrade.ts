@@ -3,7 +3,7 @@
 import { ok, errorResult, type Result } from '../../base/result.ts';
 import type { WorldConfig } from '../sim/config.ts';
 import { CONFIG_FIELDS } from '../sim/fields.ts';
-import type { JsonObject } from './read-lines.ts';
+import { isJsonObject, type JsonObject } from './read-lines.ts';
 
 /** Upgrades a line by one version. `number` is the 1-based line number; line 1 is the header. */
 type UpgradeStep = (line: JsonObject, number: number) => Result<JsonObject>;
@@ -31,7 +31,7 @@ function toVersion2(line: JsonObject, number: number): Result<JsonObject> {
   for (const field of ['author', 'notes', 'seed'])
     if (Object.hasOwn(line, field)) return errorResult(`Line 1: found a field “${field}”; expected none of that name in version 1.`);
   const { config } = line;
-  if (!isObject(config) || !Object.hasOwn(config, 'seed')) return ok({ ...line, version: 2, author: '', notes: '', seed: 0 });
+  if (!isJsonObject(config) || !Object.hasOwn(config, 'seed')) return ok({ ...line, version: 2, author: '', notes: '', seed: 0 });
   const { seed, ...rest } = config;
   return ok({ ...line, version: 2, author: '', notes: '', seed, config: rest });
 }
@@ -39,11 +39,11 @@ function toVersion2(line: JsonObject, number: number): Result<JsonObject> {
 // Version 3 adds held messages and manual delivery.
 function toVersion3(line: JsonObject, number: number): Result<JsonObject> {
   if (number === 1)
-    return isObject(line['config']) && Object.hasOwn(line['config'], 'byHand')
+    return isJsonObject(line['config']) && Object.hasOwn(line['config'], 'byHand')
       ? errorResult('Line 1: found a field “byHand” of the configuration; expected none of that name in version 2.')
       : ok({ ...line, version: 3 });
   const { input } = line;
-  const kind = isObject(input) ? input['kind'] : null;
+  const kind = isJsonObject(input) ? input['kind'] : null;
   return kind === 'hold' || kind === 'deliver'
     ? errorResult(`Line ${number}: found an input “${kind}”; expected one that version 2 knows.`)
     : ok(line);
@@ -63,7 +63,7 @@ function toVersion4(line: JsonObject, number: number): Result<JsonObject> {
   if (number > 1) {
     if (line['type'] === 'bookmark' && Object.hasOwn(line, 'question'))
       return errorResult(`Line ${number}: found a field “question”; expected none of that name in version 3.`);
-    if (!isObject(input)) return ok(line);
+    if (!isJsonObject(input)) return ok(line);
     const field = input['kind'] === 'set' ? String(input['field']) : '';
     if (Object.hasOwn(V3_SETTING_DEFAULTS, field))
       return errorResult(`Line ${number}: found the field “${field}”; expected one that version 3 knows.`);
@@ -71,11 +71,9 @@ function toVersion4(line: JsonObject, number: number): Result<JsonObject> {
       ? errorResult(`Line ${number}: found an input “${input['kind']}”; expected one that version 3 knows.`)
       : ok(line);
   }
-  if (!isObject(config)) return ok({ ...line, version: 4 });
+  if (!isJsonObject(config)) return ok({ ...line, version: 4 });
   const newerField = Object.keys(V3_SETTING_DEFAULTS).find((name) => Object.hasOwn(config, name));
   return newerField === undefined
     ? ok({ ...line, version: 4, config: { ...config, ...V3_SETTING_DEFAULTS } })
     : errorResult(`Line 1: found a field “${newerField}” of the configuration; expected none of that name in version 3.`);
 }
-
-const isObject = (found: unknown): found is JsonObject => typeof found === 'object' && found !== null && !Array.isArray(found);

@@ -1,9 +1,10 @@
 // Routes messages to and from clients. Clients are stacked at the edge of the stage, so each path must clearly belong to one client.
 import {
-  makeObstructionScorer,
+  makePathScorer,
   boxExitPoint,
   pathEndGap,
   inflateBox,
+  vectorLength,
   type RoutingArea,
   type BezierPath,
   type Point,
@@ -33,14 +34,14 @@ export function routeClientPath(from: CenteredBox, to: CenteredBox, share: numbe
   const [client, node] = fromClient ? [from, to] : [to, from];
   const preferred = offsetMidpoint(from, to, share);
   const gap = pathEndGap(from, to, ground);
-  const [edge, cover] = [inflateBox(node, gap), makeObstructionScorer(from, to, ground)];
+  const [edge, cover] = [inflateBox(node, gap), makePathScorer(from, to, ground)];
   let best = { way: { x0: client.x, y0: client.y, cx: node.x, cy: node.y, x1: node.x, y1: node.y }, covered: Infinity, detour: Infinity };
   const others = ground.boxes.filter((b) => b !== client && b !== node);
   // Try likely candidates first so that most of the rest can be skipped.
   for (const { x: x0, y: y0, away } of exitPoints(client, node, gap, others))
     for (const cx of controlCandidates(x0, node.x, node.w, preferred.x))
       for (const cy of controlCandidates(y0, node.y, node.h, preferred.y)) {
-        const detour = away + distance(cx, cy, preferred.x, preferred.y);
+        const detour = away + vectorLength(preferred.x - cx, preferred.y - cy);
         if (best.covered === 0 && detour >= best.detour) continue;
         const { x: x1, y: y1 } = boxExitPoint(edge, node.x, node.y, cx, cy);
         const curve = { x0, y0, cx, cy, x1, y1 };
@@ -63,15 +64,13 @@ const controlCandidates = (from: number, to: number, size: number, preferred: nu
     ...CONTROL_OVERSHOOTS.flatMap((sizes) => [Math.min(from, to) - sizes * size, Math.max(from, to) + sizes * size]),
   ].sort((a, b) => Math.abs(a - preferred) - Math.abs(b - preferred));
 
-/**
- * Returns the exit points of a client card, nearest to the node first. Each is centered on a side, at most halfway to a neighboring card.
- */
-function exitPoints(
-  client: CenteredBox,
-  node: CenteredBox,
-  gap: number,
-  others: readonly CenteredBox[],
-): readonly (Point & { readonly away: number })[] {
+interface ExitPoint extends Point {
+  /** Distance to the node. */
+  readonly away: number;
+}
+
+/** Returns a client card's exit points, nearest to the node first. Each is centered on a side, at most halfway to a neighboring card. */
+function exitPoints(client: CenteredBox, node: CenteredBox, gap: number, others: readonly CenteredBox[]): readonly ExitPoint[] {
   const sides = SIDES.map(([dx, dy]) => {
     const reach = (b: CenteredBox): number => (b.w * Math.abs(dx) + b.h * Math.abs(dy)) / 2;
     const width = (b: CenteredBox): number => (b.w * Math.abs(dy) + b.h * Math.abs(dx)) / 2;
@@ -82,10 +81,5 @@ function exitPoints(
     const out = reach(client) + Math.min(gap, ...free.map((room) => room / 2));
     return { x: client.x + dx * out, y: client.y + dy * out };
   });
-  return sides.map(({ x, y }) => ({ x, y, away: distance(x, y, node.x, node.y) })).sort((a, b) => a.away - b.away);
-}
-
-function distance(x0: number, y0: number, x1: number, y1: number): number {
-  const [dx, dy] = [x1 - x0, y1 - y0];
-  return Math.sqrt(dx * dx + dy * dy);
+  return sides.map(({ x, y }) => ({ x, y, away: vectorLength(node.x - x, node.y - y) })).sort((a, b) => a.away - b.away);
 }

@@ -88,18 +88,11 @@ export function describeLogRow(node: NodeFrame, log: LogFrame): string {
   const open = cells.flatMap((c, i) => {
     if (c.state === 'empty' || c.state === 'applied' || c.state === 'folded') return [];
     const slot = log.first + i;
-    return [
-      c.state === 'gap'
-        ? `${t.slot} ${slot} holds nothing`
-        : `${t.slot} ${slot} ${cellStateLabel(c.state, t)} ${c.noop ? '∅' : c.text}${c.ballot === null ? '' : ` in ${c.ballot.text}`}`,
-    ];
+    if (c.state === 'gap') return [`${t.slot} ${slot} holds nothing`];
+    return [`${t.slot} ${slot} ${cellStateLabel(c.state, t)} ${c.noop ? '∅' : c.text}${c.ballot === null ? '' : ` in ${c.ballot.text}`}`];
   });
-  const membershipText =
-    node.unaware === true
-      ? ', removed and not aware of it,'
-      : node.membership === undefined || node.membership === 'member'
-        ? ''
-        : `, ${node.membership},`;
+  const { membership = 'member' } = node;
+  const membershipText = node.unaware === true ? ', removed and not aware of it,' : membership === 'member' ? '' : `, ${membership},`;
   const status = node.status === 'up' ? membershipText : ` is ${node.status},`;
   return `${formatAddress(node.id)}${status} ${node.witness === true ? 'is a witness and has learned' : 'has applied'} up to ${t.slot} ${node.appliedIndex}${open.length === 0 ? '' : `; ${open.join(', ')}`}.`;
 }

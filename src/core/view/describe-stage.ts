@@ -53,9 +53,8 @@ export function describeNodeFrame(n: NodeFrame, at: Micros | null = null): strin
   const t = textsOf(n);
   const parts = [summarizeNode(n)];
   if (n.region !== undefined) parts.push(`It is in ${n.region}.`);
-  if (n.status !== 'crashed' && n.witness === true) parts.push(`${capitalize(t.chosen)} up to ${t.slot} ${n.commitIndex}.`);
-  else if (n.status !== 'crashed')
-    parts.push(`${capitalize(t.chosen)} up to ${t.slot} ${n.commitIndex}, applied up to ${t.slot} ${n.appliedIndex}.`);
+  const applied = n.witness === true ? '' : `, applied up to ${t.slot} ${n.appliedIndex}`;
+  if (n.status !== 'crashed') parts.push(`${capitalize(t.chosen)} up to ${t.slot} ${n.commitIndex}${applied}.`);
   parts.push(...checkpointSentences(n), ...(at === null ? [] : leaseSentences(n, at)), ...diskSentences(n));
   if (n.disk.battery === 'failed') parts.push('The battery behind its cache has failed.');
   if (n.cutTo.length > 0) parts.push(`Its links to ${formatNodeList(n.cutTo)} are cut.`);
@@ -78,25 +77,19 @@ export function describeNodeStatus(n: NodeFrame): string {
 }
 
 // M5, A4: names a follower by its membership status.
-const followerLabel = (n: NodeFrame): string =>
-  n.unaware === true
-    ? 'follower, removed without having heard of it'
-    : n.membership === 'learner'
-      ? 'learner, not a member yet'
-      : n.membership === 'removed'
-        ? 'removed, no member any more'
-        : n.witness === true
-          ? 'witness'
-          : 'follower';
+function followerLabel(n: NodeFrame): string {
+  if (n.unaware === true) return 'follower, removed without having heard of it';
+  if (n.membership === 'learner') return 'learner, not a member yet';
+  if (n.membership === 'removed') return 'removed, no member any more';
+  return n.witness === true ? 'witness' : 'follower';
+}
 
 function checkpointSentences(n: NodeFrame): string[] {
   const t = textsOf(n);
   const c = n.checkpoint;
   if (c === undefined) return [];
-  const sentences =
-    c.index === 0
-      ? []
-      : [`Its ${t.checkpoint} is at ${t.slot} ${c.index}${n.logFloor === c.index ? ', and its log is cut up to there' : ''}.`];
+  const truncated = n.logFloor === c.index ? ', and its log is cut up to there' : '';
+  const sentences = c.index === 0 ? [] : [`Its ${t.checkpoint} is at ${t.slot} ${c.index}${truncated}.`];
   if (c.taking !== null) sentences.push(`It takes one at ${t.slot} ${c.taking.index}.`);
   return sentences;
 }
@@ -111,8 +104,7 @@ function leaseSentences(n: NodeFrame, at: Micros): string[] {
   });
 }
 
-function diskSentences(n: NodeFrame): string[] {
-  const { disk } = n;
+function diskSentences({ disk }: NodeFrame): string[] {
   const sentences = [];
   const unsynced = disk.written - disk.synced;
   if (unsynced > 0)

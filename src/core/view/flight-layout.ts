@@ -95,15 +95,12 @@ function cardDecorationRects(frame: Frame, layout: StageLayout): Rect[] {
     const b = layout.nodes.get(n.id);
     if (b === undefined) return [];
     const top = b.y - b.h / 2;
-    const cardBottom = b.y + b.h / 2;
+    const bottom = b.y + b.h / 2;
     const rects: Rect[] = [];
-    if (n.disk.heldCount > 0)
-      rects.push({
-        left: b.x - b.w * 0.2,
-        right: b.x + b.w / 2,
-        top: cardBottom,
-        bottom: cardBottom + (heldMessagesOffset(b, layout) + 1.1) * layout.unit,
-      });
+    if (n.disk.heldCount > 0) {
+      const heldHeight = (heldMessagesOffset(b, layout) + 1.1) * layout.unit;
+      rects.push({ left: b.x - b.w * 0.2, right: b.x + b.w / 2, top: bottom, bottom: bottom + heldHeight });
+    }
     if (fitNodeTags(n, layout.detail, b.w / layout.unit).length > 0)
       rects.push({ left: b.x - b.w / 2, right: b.x + b.w / 2, top: top - layout.unit, bottom: top });
     return rects;

@@ -2,7 +2,7 @@
 import { isClientLink, routeClientPath } from './client-paths.ts';
 import type { FlightFrame } from './frame.ts';
 import {
-  makeObstructionScorer,
+  makePathScorer,
   boxExitPoint,
   pathEndGap,
   inflateBox,
@@ -30,7 +30,6 @@ const CENTER_SHIFTS = [0.16, 0.3, 0.45, 0.62, 0.8, 0, -0.2, 1.1, 1.5, 2, 2.6, -0
 /** Candidate sideways shifts as fractions of the path length, for paths that pass through the center. */
 const SIDEWAYS_SHIFTS = [-0.08, -0.16, -0.24, 0.08, 0.16, -0.4, 0.3] as const;
 
-/** Routes a message between two cards. */
 export function routeFlightPath(
   f: Pick<FlightFrame, 'answer' | 'slot' | 'shape'>,
   from: CenteredBox,
@@ -45,7 +44,6 @@ export function routeFlightPath(
   return buildCurve(from, to, { share: share + lane * LANE_BEND, offset: lane * spacing }, chooseShift(from, to, lanes, area), area);
 }
 
-/** Routes a client's request to a node. */
 export const routeClientRequest = (client: CenteredBox, node: CenteredBox, area: RoutingArea): BezierPath =>
   routeCurvedPath(client, node, BEND.question, area);
 
@@ -63,7 +61,7 @@ export const routeCurvedPath = (from: CenteredBox, to: CenteredBox, share: numbe
     return buildCurve(from, to, bend, chooseShift(from, to, [bend], area), area);
   });
 
-// All lanes share one shift so that they stay apart.
+// Returns the first shift that keeps all lanes clear, or else the least obstructed shift. All lanes share it so that they stay apart.
 function chooseShift(from: CenteredBox, to: CenteredBox, lanes: readonly Bend[], area: RoutingArea): Point {
   const [x, y] = [area.centre.x - (from.x + to.x) / 2, area.centre.y - (from.y + to.y) / 2];
   const [dx, dy] = [to.x - from.x, to.y - from.y];
@@ -71,18 +69,7 @@ function chooseShift(from: CenteredBox, to: CenteredBox, lanes: readonly Bend[],
     ...CENTER_SHIFTS.map((lean) => ({ x: x * lean, y: y * lean })),
     ...SIDEWAYS_SHIFTS.map((share) => ({ x: dy * share, y: -dx * share })),
   ];
-  return leastObstructedShift(from, to, lanes, shifts, area);
-}
-
-/** Returns the first shift that keeps all lanes clear, or else the least obstructed shift. */
-function leastObstructedShift(
-  from: CenteredBox,
-  to: CenteredBox,
-  lanes: readonly Bend[],
-  shifts: readonly Point[],
-  area: RoutingArea,
-): Point {
-  const obstructionOf = makeObstructionScorer(from, to, area);
+  const obstructionOf = makePathScorer(from, to, area);
   let best = { lean: shifts[0]!, covered: Infinity };
   for (const lean of shifts) {
     const covered = lanes.reduce((sum, lane) => sum + obstructionOf(buildCurve(from, to, lane, lean, area)), 0);

@@ -1,5 +1,6 @@
 // Places message labels above, below or beside their messages without overlapping cards or other labels. Labels that do not fit are hidden,
 // and duplicate texts have the lowest priority. Hovering over a message never moves another label.
+import type { Point } from './path-geometry.ts';
 import type { StageLayout } from './stage-layout.ts';
 
 export interface MessageLabel {
@@ -87,18 +88,14 @@ function sortByPriority(labels: readonly MessageLabel[]): MessageLabel[] {
   return ranked.sort((a, b) => a.rank - b.rank || a.label.key - b.label.key).map((r) => r.label);
 }
 
-interface LabelPosition {
-  readonly x: number;
-  readonly y: number;
+interface LabelPosition extends Point {
   readonly rect: Rect;
 }
 
-/** Returns the first position without overlap (`free`, or null) and the position with the least overlap (`least`). */
-function findPosition(
-  label: MessageLabel,
-  taken: readonly Rect[],
-  layout: StageLayout,
-): { readonly free: LabelPosition | null; readonly least: LabelPosition } {
+/** The first position without overlap (`free`, or null) and the position with the least overlap (`least`). */
+type PositionChoice = { readonly free: LabelPosition | null; readonly least: LabelPosition };
+
+function findPosition(label: MessageLabel, taken: readonly Rect[], layout: StageLayout): PositionChoice {
   const width = label.text.length * CHARACTER_WIDTH * label.unit;
   let best = { place: null as LabelPosition | null, covered: Infinity };
   for (const [across, down] of CANDIDATE_OFFSETS) {
@@ -119,6 +116,5 @@ function findPosition(
 
 const clamp = (n: number, low: number, high: number): number => Math.min(high, Math.max(low, n));
 const squareAround = (x: number, y: number, r: number): Rect => ({ left: x - r, right: x + r, top: y - r, bottom: y + r });
-/** Returns the area of the intersection of two rectangles. */
 const overlapArea = (a: Rect, b: Rect): number =>
   Math.max(0, Math.min(a.right, b.right) - Math.max(a.left, b.left)) * Math.max(0, Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top));

@@ -47,11 +47,7 @@ const MAX_SYNCED_ROWS_SHOWN = 16;
 const MIN_BAR_ROWS = 20;
 
 /** Returns the segments of the disk bar as fractions of its width. */
-export function diskBarSegments({ synced, written, sync }: DiskFrame): {
-  readonly solid: number;
-  readonly written: number;
-  readonly covered: number;
-} {
+export function diskBarSegments({ synced, written, sync }: DiskFrame): Readonly<Record<'solid' | 'written' | 'covered', number>> {
   const solid = Math.min(synced, MAX_SYNCED_ROWS_SHOWN);
   const rows = Math.max(MIN_BAR_ROWS, solid + written - synced);
   return { solid: solid / rows, written: (written - synced) / rows, covered: sync === null ? 0 : (sync.covers - synced) / rows };

@@ -7,7 +7,6 @@ import type { BallotFrame, FlightShape } from './frame.ts';
 /** Number of node colors. A tenth node would reuse the first color. */
 export const NODE_COLOR_COUNT = 9;
 
-/** Returns the CSS variable for a node's color. */
 export const nodeCssColor = (node: NodeId): string => `var(--n${((node - 1) % NODE_COLOR_COUNT) + 1})`;
 
 /** Returns the color of the ballot's owner, or a neutral color if there is no ballot. */
@@ -29,7 +28,7 @@ export function flightShapePath(shape: FlightShape, r: number): string {
       return `M0 ${-d}L${d} 0L0 ${d}L${-d} 0Z`;
     }
     case 'phase2':
-      return circle(r);
+      return circlePath(r);
     case 'client': {
       const [w, h] = [r * 1.5, r * 0.8];
       return `M${h - w} ${-h}H${w - h}A${h} ${h} 0 0 1 ${w - h} ${h}H${h - w}A${h} ${h} 0 0 1 ${h - w} ${-h}Z`;
@@ -39,7 +38,7 @@ export function flightShapePath(shape: FlightShape, r: number): string {
       return `M${-s} ${-s}H${s}V${s}H${-s}Z`;
     }
     case 'heartbeat':
-      return circle(r * 0.45);
+      return circlePath(r * 0.45);
   }
 }
 
@@ -47,4 +46,4 @@ export function flightShapePath(shape: FlightShape, r: number): string {
 export const legendShapePath = (shape: FlightShape, r: number): string =>
   flightShapePath(shape, r * (shape === 'client' ? 0.92 : shape === 'heartbeat' ? 1.2 : 1));
 
-const circle = (r: number): string => `M${-r} 0A${r} ${r} 0 1 1 ${r} 0A${r} ${r} 0 1 1 ${-r} 0Z`;
+export const circlePath = (r: number): string => `M${-r} 0A${r} ${r} 0 1 1 ${r} 0A${r} ${r} 0 1 1 ${-r} 0Z`;

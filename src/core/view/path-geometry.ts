@@ -16,6 +16,9 @@ export interface Point {
   readonly y: number;
 }
 
+/** Avoids `Math.hypot`, whose result can differ between browsers. */
+export const vectorLength = (dx: number, dy: number): number => Math.sqrt(dx * dx + dy * dy);
+
 /** Fraction of the free space between two close cards that is left at each end of a path. */
 const NEAR_GAP_FRACTION = 0.28;
 /** Number of points sampled along a path. Sampling with a stride finds obstructions sooner. */
@@ -47,10 +50,10 @@ export function pointOnPath(path: BezierPath, p: number): Point {
   };
 }
 
+const round = (n: number): number => Math.round(n * 10) / 10;
+
 export const toSvgPathData = (p: BezierPath): string =>
   `M${round(p.x0)} ${round(p.y0)}Q${round(p.cx)} ${round(p.cy)} ${round(p.x1)} ${round(p.y1)}`;
-
-const round = (n: number): number => Math.round(n * 10) / 10;
 
 /** Routed paths per area. Flows are redrawn every frame, but paths change only when the cards move. */
 const PATH_CACHE = new WeakMap<RoutingArea, Map<string, BezierPath>>();
@@ -74,11 +77,8 @@ export function pathEndGap(a: CenteredBox, b: CenteredBox, { gap }: RoutingArea)
  * Returns a function that scores how much of a path is out of bounds, on a card or near a card. A clear path scores 0. Scoring stops once
  * it exceeds `enough`.
  */
-export function makeObstructionScorer(
-  from: CenteredBox,
-  to: CenteredBox,
-  { width, height, gap, boxes }: RoutingArea,
-): (curve: BezierPath, enough?: number) => number {
+export function makePathScorer(from: CenteredBox, to: CenteredBox, area: RoutingArea): (curve: BezierPath, enough?: number) => number {
+  const { width, height, gap, boxes } = area;
   const margin = gap * 0.7;
   const cards = boxes.map((b) =>
     b === from || b === to ? { on: b, near: b } : { on: inflateBox(b, margin / 4), near: inflateBox(b, margin) },

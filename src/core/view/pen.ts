@@ -1,13 +1,6 @@
 // A minimal drawing interface, so that the same code can draw to a canvas, to the shapes of an exported image, or to a test log.
 // Coordinates are in pixels and colors are resolved.
 
-export interface PenLineStyle {
-  readonly stroke: string;
-  readonly width: number;
-  readonly dash?: readonly number[];
-  readonly alpha?: number;
-}
-
 export interface PenFillStyle {
   readonly fill?: string;
   readonly stroke?: string;
@@ -15,6 +8,8 @@ export interface PenFillStyle {
   readonly dash?: readonly number[];
   readonly alpha?: number;
 }
+
+export type PenLineStyle = Omit<PenFillStyle, 'fill'> & { readonly stroke: string; readonly width: number };
 
 export interface PenTextStyle {
   readonly size: number;

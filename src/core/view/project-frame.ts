@@ -1,6 +1,6 @@
 // Builds the frame that renderers and panels read. Runs up to 60 times per second on logs of any length, so its cost must be bounded by the
 // visible content. Never mutates the world.
-import { isClient, USER_CLIENT_ID, type Address, type NodeId } from '../../base/units.ts';
+import { isClient, USER_CLIENT_ID, type NodeId } from '../../base/units.ts';
 import { formatOperation, formatSession } from '../../protocols/common/entry.ts';
 import type { SimSession } from '../sim/clients.ts';
 import type { Violation } from '../sim/events.ts';
@@ -37,13 +37,14 @@ export function projectFrame(
 ): Frame {
   const flights = world.flights();
   const cuts = world.network.cuts();
+  const cutFrom = (node: NodeId): NodeId[] => cuts.filter(([from, to]) => from === node && !isClient(to)).map(([, to]) => to);
   const { log, strip } = projectLog(world, view, checks);
   return {
     event: world.events,
     at: world.now,
     nextAt: world.nextAt(),
     config: world.config,
-    nodes: world.nodes.map((n) => projectNode(world, n, cutFrom(cuts, n.id))),
+    nodes: world.nodes.map((n) => projectNode(world, n, cutFrom(n.id))),
     clients: projectClients(world),
     flights: projectFlights(world, flights),
     flightCount: flights.length,
@@ -61,12 +62,6 @@ export function projectFrame(
 }
 
 const ZERO_COUNTERS: CountersFrame = { messages: 0, phase1: 0, phase2: 0, acknowledged: 0, elections: 0, noops: 0 };
-
-function cutFrom(cuts: readonly (readonly [Address, Address])[], node: NodeId): NodeId[] {
-  const to: NodeId[] = [];
-  for (const [from, other] of cuts) if (from === node && !isClient(other)) to.push(other);
-  return to;
-}
 
 function projectChecks(world: AnyWorld, checks: InvariantChecksView): InvariantCheckFrame[] {
   return Object.entries(checks.tried).map(([id, tried]) => ({ id, title: helpOf(world.config).checkTitles[id] ?? id, tried }));

@@ -2,7 +2,7 @@
 // not to the log length.
 import type { Slot } from '../../base/units.ts';
 import type { AnyWorld } from '../sim/world.ts';
-import type { LogFrame, LogStripFrame } from './frame.ts';
+import type { Frame, LogFrame } from './frame.ts';
 import { type ChosenValueLookup, protocolViewOf } from './protocol-view.ts';
 
 export const MAX_VISIBLE_SLOTS = 200;
@@ -21,11 +21,7 @@ const slotsFrom = (first: Slot, count: number): readonly Slot[] => Array.from({ 
 const rowsOf = (world: AnyWorld, slots: readonly Slot[]): LogFrame['rows'] =>
   world.nodes.map((n) => ({ node: n.id, cells: protocolViewOf(world).row(n, slots) }));
 
-export function projectLog(
-  world: AnyWorld,
-  view: LogViewport,
-  checks: ChosenValueLookup | null,
-): { readonly log: LogFrame; readonly strip: LogStripFrame } {
+export function projectLog(world: AnyWorld, view: LogViewport, checks: ChosenValueLookup | null): Required<Pick<Frame, 'log' | 'strip'>> {
   const extent = protocolViewOf(world).extent(world);
   const { last, commitIndex } = extent;
   const count = Math.min(MAX_VISIBLE_SLOTS, Math.max(1, Math.floor(view.slots)));

@@ -7,7 +7,7 @@ import { protocolReaderOf } from '../sim/reader.ts';
 import { hasRegions, regionLabel, regionOf } from '../sim/regions.ts';
 import type { AnySimNode } from '../sim/sim-node.ts';
 import type { AnyWorld } from '../sim/world.ts';
-import type { BallotFrame, DiskFrame, NodeFrame } from './frame.ts';
+import type { DiskFrame, Frame, NodeFrame } from './frame.ts';
 import { projectHeldMessage } from './project-flight.ts';
 import { protocolViewOf } from './protocol-view.ts';
 import { toBallotFrame } from './labels.ts';
@@ -55,14 +55,11 @@ function projectDisk(world: AnyWorld, n: AnySimNode): DiskFrame {
 }
 
 /** Returns the running node that considers itself leader with the highest ballot, or null. */
-export function projectLeader(world: AnyWorld): { readonly node: number; readonly ballot: BallotFrame } | null {
+export function projectLeader(world: AnyWorld): Frame['leader'] {
   const best = findCurrentLeader(world);
-  return best === null
-    ? null
-    : {
-        node: best.id,
-        ballot: toBallotFrame(protocolReaderOf(world).ballot(best.node)) ?? toBallotFrame({ ...NO_BALLOT, node: best.id })!,
-      };
+  if (best === null) return null;
+  const ballot = toBallotFrame(protocolReaderOf(world).ballot(best.node)) ?? toBallotFrame({ ...NO_BALLOT, node: best.id })!;
+  return { node: best.id, ballot };
 }
 
 function clockText(world: AnyWorld, n: AnySimNode): string {

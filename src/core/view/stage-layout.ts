@@ -155,12 +155,9 @@ function placeClients(size: StageSize, detail: ClientDetail, unit: number, count
 // Returns the area left for the ring. Clients along the left or top edge reserve a strip; clients in corners do not.
 function ringArea(size: StageSize, places: readonly CenteredBox[], edge: ClientPlacement, unit: number, clients: number): CenteredBox {
   const { width, height } = size;
-  const taken =
-    clients === 0 || (edge !== 'left' && edge !== 'top')
-      ? 0
-      : edge === 'left'
-        ? places[0]!.w + (MARGIN + 1) * unit
-        : places[0]!.h + MARGIN * unit;
+  let taken = 0;
+  if (clients > 0 && edge === 'left') taken = places[0]!.w + (MARGIN + 1) * unit;
+  if (clients > 0 && edge === 'top') taken = places[0]!.h + MARGIN * unit;
   if (edge === 'top') return { x: width / 2, y: taken + (height - taken) / 2, w: width, h: height - taken };
   return { x: taken + (width - taken) / 2, y: height / 2, w: width - taken, h: height };
 }
@@ -181,7 +178,7 @@ function placeNodes(
   const roomX = Math.max(0, area.w - w - 2 * MARGIN * unit);
   const roomY = Math.max(0, area.h - h - (2 * MARGIN + hanging) * unit);
   const scaleX = spanX === 0 ? 0 : Math.min(roomX / spanX, spanY === 0 ? (w * 3.2) / spanX : (MAX_ASPECT_RATIO * roomY) / spanY);
-  const scaleY = spanY === 0 ? 0 : Math.min(roomY / spanY, (MAX_ASPECT_RATIO * Math.max(scaleX, 1)) / 1);
+  const scaleY = spanY === 0 ? 0 : Math.min(roomY / spanY, MAX_ASPECT_RATIO * Math.max(scaleX, 1));
   const midX = (Math.max(...xs) + Math.min(...xs)) / 2;
   const midY = (Math.max(...ys) + Math.min(...ys)) / 2;
   const y0 = area.y - (hanging * unit) / 2;

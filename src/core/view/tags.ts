@@ -42,13 +42,9 @@ const allTags = (n: NodeFrame, hasRoleHeader: boolean, brief: boolean): readonly
 
 const widthOf = (tags: readonly NodeTag[]): number => tags.reduce((sum, t) => sum + t.width + TAG_GAP, -TAG_GAP);
 
-const tag = (key: NodeTag['key'], text: string, tone: NodeTag['tone'], tooltip: string): NodeTag => ({
-  key,
-  text,
-  tone,
-  width: text.length * CHARACTER_WIDTH + PAD,
-  tooltip,
-});
+function tag(key: NodeTag['key'], text: string, tone: NodeTag['tone'], tooltip: string): NodeTag {
+  return { key, text, tone, width: text.length * CHARACTER_WIDTH + PAD, tooltip };
+}
 
 function diskTags({ disk, status }: NodeFrame, brief: boolean, hasRoleHeader: boolean): NodeTag[] {
   const tags: NodeTag[] = [];
@@ -93,14 +89,8 @@ function checkpointTags(n: NodeFrame, brief: boolean): NodeTag[] {
   if (c.taking === null) return [];
   const { index, until } = c.taking;
   const phase = until === null ? 'is being written to its disk' : 'is being serialised';
-  return [
-    tag(
-      'checkpoint',
-      `${brief ? t.checkpointAbbreviation : t.checkpoint} ${index}`,
-      'warn',
-      `Its ${t.checkpoint} at ${t.slot} ${index} ${phase}.`,
-    ),
-  ];
+  const text = `${brief ? t.checkpointAbbreviation : t.checkpoint} ${index}`;
+  return [tag('checkpoint', text, 'warn', `Its ${t.checkpoint} at ${t.slot} ${index} ${phase}.`)];
 }
 
 function waitTags({ processor, status }: NodeFrame): NodeTag[] {

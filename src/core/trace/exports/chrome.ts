@@ -4,15 +4,13 @@ import { isClient, formatAddress, type Address, type Micros, type NodeId, type S
 import { formatOperation, formatSession } from '../../../protocols/common/entry.ts';
 import type { AnyFlight, AnyEventRecord } from '../../sim/events.ts';
 import { isHeartbeat } from '../../sim/messages/table.ts';
-import type { ExportEvent } from './replay-events.ts';
+import { isDeferred, type ExportEvent } from './replay-events.ts';
 import { exportedMessageLabel } from './labels.ts';
 import type { ExportWriter } from './writer.ts';
 
-interface TraceEvent {
+interface TraceEvent extends Track {
   readonly name: string;
   readonly ph: 'M' | 'X' | 's' | 'f' | 'i' | 'n' | 'b' | 'e';
-  readonly pid: number;
-  readonly tid: number;
   readonly ts?: number;
   readonly [field: string]: unknown;
 }
@@ -47,10 +45,7 @@ export class ChromeTraceWriter implements ExportWriter {
   private last = -1;
 
   begin(): readonly string[] {
-    const processes = [
-      meta('process_name', { pid: NODES_PID, tid: NODES_PID }, 'nodes'),
-      meta('process_name', { pid: CLIENTS_PID, tid: CLIENTS_PID }, 'clients'),
-    ];
+    const processes = [meta('process_name', WORLD, 'nodes'), meta('process_name', { pid: CLIENTS_PID, tid: CLIENTS_PID }, 'clients')];
     return ['{"displayTimeUnit":"ms","traceEvents":[', processes.map((e) => JSON.stringify(e)).join(',\n')];
   }
 
@@ -78,20 +73,12 @@ export class ChromeTraceWriter implements ExportWriter {
     yield* this.requests(record);
     const { text, interest, rules } = said();
     if (interest !== 'landmark') return;
-    yield {
-      name: text,
-      cat: 'landmark',
-      ph: 'i',
-      s: actor === 0 ? 'g' : 't',
-      ...trackOf(actor),
-      ts: this.uniqueTimestamp(at),
-      args: { rules },
-    };
+    const scope = actor === 0 ? 'g' : 't';
+    yield { name: text, cat: 'landmark', ph: 'i', s: scope, ...trackOf(actor), ts: this.uniqueTimestamp(at), args: { rules } };
   }
 
   private *messages({ happening: h, worldNotes, sent, at }: AnyEventRecord): Generator<TraceEvent> {
-    const waits = worldNotes.some((n) => n.kind === 'deferred' || n.kind === 'busy');
-    if (h.kind === 'deliver' && !waits && this.inFlight.delete(h.flight.id)) yield* this.arrow(h.flight, at, 'f');
+    if (h.kind === 'deliver' && !isDeferred({ worldNotes }) && this.inFlight.delete(h.flight.id)) yield* this.arrow(h.flight, at, 'f');
     if (h.kind === 'lose') this.inFlight.delete(h.flight.id);
     for (const n of worldNotes) if (n.kind === 'dropped') this.inFlight.delete(n.flight.id);
     for (const flight of sent) {
@@ -140,10 +127,4 @@ export class ChromeTraceWriter implements ExportWriter {
   }
 }
 
-const meta = (name: string, { pid, tid }: Track, displayName: string): TraceEvent => ({
-  name,
-  ph: 'M',
-  pid,
-  tid,
-  args: { name: displayName },
-});
+const meta = (name: string, { pid, tid }: Track, label: string): TraceEvent => ({ name, ph: 'M', pid, tid, args: { name: label } });

@@ -11,7 +11,7 @@ import type { NormalizedRecord } from '../../sim/node-event.ts';
 import { protocolReaderOf } from '../../sim/reader.ts';
 import { textsOf } from '../../../protocols/catalog.ts';
 import type { ProtocolTexts } from '../../narration/protocol-texts.ts';
-import type { ExportEvent } from './replay-events.ts';
+import { isDeferred, type ExportEvent } from './replay-events.ts';
 import { exportedMessageLabel } from './labels.ts';
 import type { ExportWriter } from './writer.ts';
 
@@ -55,8 +55,7 @@ export class MermaidWriter implements ExportWriter {
 function linesOf(r: NormalizedRecord, t: ProtocolTexts): readonly string[] {
   const { happening: h } = r;
   const lines: string[] = [];
-  const waits = r.worldNotes.some((n) => n.kind === 'deferred' || n.kind === 'busy');
-  if ((h.kind === 'deliver' || h.kind === 'lose') && !waits) lines.push(...arrow(h.flight, h.kind === 'lose' ? '-x' : '->>'));
+  if ((h.kind === 'deliver' || h.kind === 'lose') && !isDeferred(r)) lines.push(...arrow(h.flight, h.kind === 'lose' ? '-x' : '->>'));
   for (const n of r.worldNotes) if (n.kind === 'dropped') lines.push(...arrow(n.flight, '-x'));
   for (const n of r.worldNotes) if (n.kind === 'crashed') lines.push(note(n.node, `crashes, ${n.lost.length} records lost`));
   r.notes.forEach((n, i) => {

@@ -4,7 +4,7 @@ import type { AnyProtocol } from '../../sim/protocol.ts';
 import { addToTotals, makeTotals, type EventTotals } from '../../metrics/totals.ts';
 import type { NormalizedRecord } from '../../sim/node-event.ts';
 import type { ProtocolReader } from '../../sim/reader.ts';
-import type { ExportEvent } from './replay-events.ts';
+import { isDeferred, type ExportEvent } from './replay-events.ts';
 import type { ExportWriter } from './writer.ts';
 
 /** One interval of virtual time. The fields other than `totals` are quantities that only this export reports. */
@@ -101,5 +101,3 @@ function count(row: Row, r: NormalizedRecord, chosen: Set<number>): void {
   for (const n of r.notes) if (n.kind === 'chosen') chosen.add(n.slot);
   row.chosen += chosen.size - known;
 }
-
-const isDeferred = (r: NormalizedRecord): boolean => r.worldNotes.some((n) => n.kind === 'deferred' || n.kind === 'busy');

@@ -26,6 +26,10 @@ export interface ExecutedEvent<P extends AnyProtocol> extends ExportEvent {
   readonly violation: Violation | null;
 }
 
+/** Whether a paused or busy node put the event aside, to process it later. */
+export const isDeferred = ({ worldNotes }: Pick<AnyEventRecord, 'worldNotes'>): boolean =>
+  worldNotes.some((n) => n.kind === 'deferred' || n.kind === 'busy');
+
 /** A single branch flattened for replay: the header, all inputs and the event count. */
 export interface LinearRun {
   readonly header: RunHeader;

@@ -2,7 +2,7 @@
 // clock). Hosts are nodes and clients. Events without a host, such as power failures and link cuts, are omitted.
 import { formatAddress, type Address } from '../../../base/units.ts';
 import type { AnyEventRecord } from '../../sim/events.ts';
-import type { ExportEvent } from './replay-events.ts';
+import { isDeferred, type ExportEvent } from './replay-events.ts';
 import type { ExportWriter } from './writer.ts';
 
 type VectorClock = ReadonlyMap<Address, number>;
@@ -20,12 +20,13 @@ export class ShivizLogWriter implements ExportWriter {
   }
 
   take({ record, getDescription: said }: ExportEvent): readonly string[] {
-    const { actor } = record;
+    const { actor, happening: h } = record;
     const logged = actor !== 0 && shouldLog(record);
     const clock = logged ? this.tick(record) : undefined;
     // A message sent by an unlogged event carries its sender's previous clock.
     for (const f of record.sent) this.sent.set(f.id, this.sent.get(f.copyOf ?? f.id) ?? clock ?? this.clocks.get(f.from) ?? new Map());
-    forget(this.sent, record);
+    // A paused or busy node will receive the message again, so its clock is kept.
+    if ((h.kind === 'deliver' || h.kind === 'lose') && !isDeferred(record)) this.sent.delete(h.flight.id);
     if (clock === undefined) return [];
     const printed = JSON.stringify(Object.fromEntries([...clock].map(([host, n]) => [formatAddress(host), n])));
     return [said().text.replaceAll(/\s+/g, ' '), `${formatAddress(actor)} ${printed}`];
@@ -51,9 +52,3 @@ const shouldLog = (r: AnyEventRecord): boolean =>
   (r.happening.kind === 'deliver' ||
     r.sent.length + r.notes.length + r.written.length + r.worldNotes.length > 0 ||
     r.happening.kind === 'input');
-
-// Drops a message's clock, unless a paused or busy node will receive the message again.
-function forget(sent: Map<number, VectorClock>, r: AnyEventRecord): void {
-  if (r.happening.kind !== 'deliver' && r.happening.kind !== 'lose') return;
-  if (!r.worldNotes.some((n) => n.kind === 'deferred' || n.kind === 'busy')) sent.delete(r.happening.flight.id);
-}

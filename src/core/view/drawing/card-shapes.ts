@@ -183,7 +183,8 @@ function drawDiskBar({ node, unit, m, t, c }: Card, width: number): ImageShape[]
       rectShape(x, 0, width * written + r, h, r, { fill: mixColors(c.warn, 0.14, c.surface) }),
       pathShape(hatchPath(x + r, width * written - r * 0.6, h), { stroke: c.warn, width: h * 0.3, opacity: 0.7 }),
     );
-  if (covered > 0) shapes.push(progressBarShape('sync', syncProgress(node, t), x, 0, width * covered + r, h, 0, { fill: c.warn }));
+  if (covered > 0)
+    shapes.push(progressBarShape('sync', syncProgress(node, t), rectShape(x, 0, width * covered + r, h, 0, { fill: c.warn })));
   return [...shapes, rectShape(0, 0, width * solid, h, r, { fill: c.ink2 })];
 }
 
@@ -215,15 +216,10 @@ function drawTimeoutBar({ node, w, h, unit, t, c }: Card): ImageShape {
   const width = w - 2 * inset;
   const remaining = timeoutRemaining(node, t);
   const style = { className: 'stage-timeout-left', fill: remaining < TIMEOUT_WARNING_FRACTION ? c.ink : c.ink3 };
-  return groupShape(
-    inset,
-    h - height / 2,
-    [
-      rectShape(0, -unit / 2, width, unit, 0, { className: 'stage-timeout-hit' }),
-      progressBarShape('timeout', remaining, 0, 0, width, height, height / 2, style),
-    ],
-    { description: node.role === 'candidate' ? textsOf(node).candidateTimeout : FOLLOWER_TIMEOUT },
-  );
+  const target = rectShape(0, -unit / 2, width, unit, 0, { className: 'stage-timeout-hit' });
+  const bar = progressBarShape('timeout', remaining, rectShape(0, 0, width, height, height / 2, style));
+  const description = node.role === 'candidate' ? textsOf(node).candidateTimeout : FOLLOWER_TIMEOUT;
+  return groupShape(inset, h - height / 2, [target, bar], { description });
 }
 
 function drawPausedBar({ w, unit, m, c }: Card): ImageShape[] {

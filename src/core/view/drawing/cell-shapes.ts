@@ -8,14 +8,8 @@ const GAP_SHARE = 0.14;
 /** Positions of the fold lines in a checkpointed range, as fractions of its height. */
 const FOLD_LINE_POSITIONS = [0.36, 0.64] as const;
 
-/** Draws a card's strip of slots around the commit index. Checkpointed slots merge into one shape. */
-export function drawLogStrip(
-  cells: readonly CellFrame[],
-  width: number,
-  h: number,
-  highlightedCommand: string,
-  c: ThemeColors,
-): ImageShape[] {
+/** Draws a card's strip of slots around the commit index. Checkpointed slots merge. Cells with the command `highlight` are outlined. */
+export function drawLogStrip(cells: readonly CellFrame[], width: number, h: number, highlight: string, c: ThemeColors): ImageShape[] {
   const pitch = width / Math.max(1, cells.length);
   const w = pitch * (1 - GAP_SHARE);
   const [r, symbolSize] = [Math.min(w, h) * 0.24, Math.min(w, h) * 1.12];
@@ -25,7 +19,7 @@ export function drawLogStrip(
     const x = (folded + i) * pitch;
     const color = cell.ballot === null ? c.ink3 : nodeColor(c, cell.ballot.node);
     const style = logCellStyle(cell.state, color, c, 0.28);
-    const highlighted = highlightedCommand !== '' && cell.command === highlightedCommand;
+    const highlighted = highlight !== '' && cell.command === highlight;
     shapes.push(rectShape(x, 0, w, h, r, highlighted ? { ...style, stroke: c.ink, width: 2.5 } : style));
     const fill = cell.state === 'applied' ? c.onNode : color;
     if (cell.noop) shapes.push(textShape(x + w / 2, h / 2 + symbolSize * 0.36, '∅', symbolSize, fill, { weight: 600, anchor: 'middle' }));

@@ -7,7 +7,7 @@ import { answerLetter } from '../labels.ts';
 import { THEME_COLORS, type ImageTheme } from './image-themes.ts';
 import type { ThemeColors } from './colors.ts';
 import { wrapToWidth } from './text-width.ts';
-import { groupShape, lineShape, pathShape, rectShape, textShape, type ImageShape } from './shapes.ts';
+import { groupShape, lineShape, pathShape, rectShape, textShape, type ImageShape, type ShapeBlock } from './shapes.ts';
 import { drawStageShapes } from './stage-shapes.ts';
 import type { VectorImage } from './to-svg.ts';
 
@@ -44,7 +44,7 @@ export function drawCueSlide(frame: Frame, shown: CueContent, { theme, width, he
   if (question !== null)
     shapes.push(
       rectShape(width - side, headerHeight, side, height - headerHeight, 0, { fill: c.sunken }),
-      groupShape(width - side, headerHeight, drawQuestion(question, revealed, side, height - headerHeight, size, c)),
+      groupShape(width - side, headerHeight, drawQuestion({ ...question, revealed }, side, height - headerHeight, size, c)),
     );
   const questionTexts = question === null ? [] : [question.ask, ...question.answers.map((a, i) => `${answerLetter(i)}: ${a.text}`)];
   const answer = question === null || !revealed ? [] : [...question.answers.filter((a) => a.right).map((a) => a.text), question.why];
@@ -61,43 +61,32 @@ function drawSentence(sentence: string, width: number, height: number, size: num
   const step = fontSize * 1.25;
   const top = (height - lines.length * step) / 2 + fontSize * 0.95;
   return [
-    ...lines.map((lineText, i) => textShape(size * 1.2, top + i * step, lineText, fontSize, c.ink, { weight: 600 })),
+    ...lines.map((line, i) => textShape(size * 1.2, top + i * step, line, fontSize, c.ink, { weight: 600 })),
     lineShape(0, height, width, height, { stroke: c.line, width: 1.25 }),
   ];
 }
 
+type QuestionContent = BookmarkQuestion & Pick<CueContent, 'revealed'>;
+
 /** Font sizes to try, largest first, as multiples of the smallest text size. */
 const FONT_SCALES = [1.7, 1.45, 1.25, 1.1, 1];
 
-function drawQuestion(
-  question: BookmarkQuestion,
-  revealed: boolean,
-  width: number,
-  height: number,
-  size: number,
-  c: ThemeColors,
-): ImageShape[] {
-  const drawn = FONT_SCALES.map((scale) => layoutQuestion(question, revealed, width, size * scale, c));
+function drawQuestion(content: QuestionContent, width: number, height: number, size: number, c: ThemeColors): ImageShape[] {
+  const drawn = FONT_SCALES.map((scale) => layoutQuestion(content, width, size * scale, c));
   const best = drawn.find((d) => d.height <= height - size * 2) ?? drawn.at(-1)!;
   return [groupShape(0, Math.max(size, (height - best.height) / 2), best.shapes)];
 }
 
 const MAX_LINES = 8;
 
-function layoutQuestion(
-  { ask, answers, why }: BookmarkQuestion,
-  revealed: boolean,
-  width: number,
-  size: number,
-  c: ThemeColors,
-): { readonly shapes: ImageShape[]; readonly height: number } {
+function layoutQuestion({ ask, answers, why, revealed }: QuestionContent, width: number, size: number, c: ThemeColors): ShapeBlock {
   const shapes: ImageShape[] = [];
   const pad = size * 0.9;
   const step = size * 1.28;
   let y = 0;
-  for (const lineText of wrapToWidth(ask, size * 1.15, width - 2 * pad, MAX_LINES)) {
+  for (const line of wrapToWidth(ask, size * 1.15, width - 2 * pad, MAX_LINES)) {
     y += step * 1.15;
-    shapes.push(textShape(pad, y - size * 0.35, lineText, size * 1.15, c.ink, { weight: 700 }));
+    shapes.push(textShape(pad, y - size * 0.35, line, size * 1.15, c.ink, { weight: 700 }));
   }
   y += size * 0.7;
   answers.forEach((answer, i) => {
@@ -114,15 +103,13 @@ function layoutQuestion(
         ? pathShape(checkPath(pad + size * 0.6, middle - size * 0.72, size * 0.8), { stroke: c.ok, width: size * 0.16, round: true })
         : textShape(pad + size, middle, answerLetter(i), size, revealed ? c.ink3 : c.ink2, { weight: 700, anchor: 'middle' }),
     );
-    lines.forEach((lineText, k) =>
-      shapes.push(textShape(pad + size * 2, middle + k * step, lineText, size, ink, { weight: right ? 700 : 400 })),
-    );
+    lines.forEach((line, k) => shapes.push(textShape(pad + size * 2, middle + k * step, line, size, ink, { weight: right ? 700 : 400 })));
     y += height + size * 0.5;
   });
   if (revealed && why !== '')
-    for (const lineText of wrapToWidth(why, size * 0.95, width - 2 * pad, MAX_LINES)) {
+    for (const line of wrapToWidth(why, size * 0.95, width - 2 * pad, MAX_LINES)) {
       y += step * 0.95;
-      shapes.push(textShape(pad, y, lineText, size * 0.95, c.ink));
+      shapes.push(textShape(pad, y, line, size * 0.95, c.ink));
     }
   return { shapes, height: y + size * 0.4 };
 }

@@ -10,7 +10,7 @@ import type { ThemeColors } from './colors.ts';
 import { drawCellLegend, drawMessageLegend } from './legend-shapes.ts';
 import { drawLogGrid } from './log-shapes.ts';
 import { truncateToWidth, estimateTextWidth, wrapToWidth } from './text-width.ts';
-import { groupShape, lineShape, rectShape, textShape, type ImageShape } from './shapes.ts';
+import { groupShape, lineShape, rectShape, textShape, type ImageShape, type ShapeBlock } from './shapes.ts';
 import { drawStageShapes } from './stage-shapes.ts';
 import { toSvg, type VectorImage } from './to-svg.ts';
 
@@ -60,7 +60,6 @@ export function drawFrameImage(frame: Frame, options: FrameImageOptions): Vector
   return { width, height, title, description: [frame.sentence, ...describeStage({ ...frame, at: t })].join(' '), shapes };
 }
 
-/** Returns the image as SVG source. */
 export const renderFrameSvg = (frame: Frame, options: FrameImageOptions): string => toSvg(drawFrameImage(frame, options));
 
 const clampToFrame = (frame: Frame, t: Micros): Micros => Math.max(frame.at, Math.min(t, frame.nextAt ?? t));
@@ -104,25 +103,14 @@ function body(frame: Frame, options: FrameImageOptions, area: Area, size: number
 }
 
 /** Draws the log panel, sized to fit its rows. */
-function logPanel(
-  frame: Frame,
-  options: FrameImageOptions,
-  width: number,
-  height: number,
-  size: number,
-  c: ThemeColors,
-): { readonly shapes: ImageShape[]; readonly height: number } {
+function logPanel(frame: Frame, options: FrameImageOptions, width: number, height: number, size: number, c: ThemeColors): ShapeBlock {
   const pad = size * 1.1;
   const inner = width - 2 * pad;
   const folded = frame.log.rows.some((r) => r.cells.some((cell) => cell.state === 'folded'));
   const legend = drawCellLegend(size * 0.92, inner, folded, c, textsOf(frame.config));
   const top = pad + size * 1.9;
-  const grid = drawLogGrid(
-    frame,
-    { width: inner, height: height - top - legend.height - pad * 2, text: size },
-    options.logFromStart === true,
-    c,
-  );
+  const gridSize = { width: inner, height: height - top - legend.height - pad * 2, text: size };
+  const grid = drawLogGrid(frame, gridSize, options.logFromStart === true, c);
   const legendTop = top + grid.height + size * 0.9;
   return {
     height: Math.min(height, legendTop + legend.height + pad * 0.7),
@@ -137,13 +125,7 @@ function logPanel(
 const CAPTION_LINES = 2;
 
 /** Draws the event description above the legend. The height is fixed so that the layout is stable across frames. */
-function drawFooter(
-  frame: Frame,
-  options: FrameImageOptions,
-  width: number,
-  size: number,
-  c: ThemeColors,
-): { readonly shapes: ImageShape[]; readonly height: number } {
+function drawFooter(frame: Frame, options: FrameImageOptions, width: number, size: number, c: ThemeColors): ShapeBlock {
   const caption = size * 1.25;
   const lines = wrapToWidth(frame.sentence, caption, width, CAPTION_LINES);
   const legend = drawMessageLegend(size * 0.92, width, c, textsOf(frame.config));

@@ -6,7 +6,7 @@ import { cellStateLabel } from '../describe-log.ts';
 import { logCellStyle } from './cell-shapes.ts';
 import type { ThemeColors } from './colors.ts';
 import { estimateTextWidth } from './text-width.ts';
-import { groupShape, lineShape, pathShape, rectShape, textShape, type ShapeStyle, type ImageShape } from './shapes.ts';
+import { groupShape, lineShape, pathShape, rectShape, textShape, type ShapeStyle, type ImageShape, type ShapeBlock } from './shapes.ts';
 
 interface LegendEntry {
   readonly sign: readonly ImageShape[];
@@ -15,16 +15,13 @@ interface LegendEntry {
   readonly label: string;
 }
 
+const textEntry = (label: string): LegendEntry => ({ sign: [], width: 0, label });
+
 const SIGN_GAP = 0.45;
 const ENTRY_GAP = 1.15;
 
 /** Lays out entries left to right with line wrapping. Returns the shapes and their total height. */
-function layoutEntries(
-  entries: readonly LegendEntry[],
-  size: number,
-  width: number,
-  c: ThemeColors,
-): { readonly shapes: ImageShape[]; readonly height: number } {
+function layoutEntries(entries: readonly LegendEntry[], size: number, width: number, c: ThemeColors): ShapeBlock {
   const shapes: ImageShape[] = [];
   let [x, y] = [0, 0];
   for (const e of entries) {
@@ -37,72 +34,34 @@ function layoutEntries(
   return { shapes, height: y + size * 1.2 };
 }
 
-export function drawMessageLegend(
-  size: number,
-  width: number,
-  c: ThemeColors,
-  t: ProtocolTexts,
-): { readonly shapes: ImageShape[]; readonly height: number } {
+export function drawMessageLegend(size: number, width: number, c: ThemeColors, t: ProtocolTexts): ShapeBlock {
   const r = size * 0.4;
   const shapes = FLIGHT_SHAPES.map((shape): LegendEntry => {
     const wide = shape === 'client' ? r * 3 : r * 2.2;
-    const d = legendShapePath(shape, r);
-    return {
-      sign: [groupShape(wide / 2, 0, [pathShape(d, { stroke: c.ink3, width: 1.6 })])],
-      width: wide,
-      label: flightShapeLabel(shape, t),
-    };
+    const symbol = pathShape(legendShapePath(shape, r), { stroke: c.ink3, width: 1.6 });
+    return { sign: [groupShape(wide / 2, 0, [symbol])], width: wide, label: flightShapeLabel(shape, t) };
   });
-  return layoutEntries(
-    [...shapes, { sign: [], width: 0, label: 'hollow asks, filled answers' }, { sign: [], width: 0, label: t.colorLegend }],
-    size,
-    width,
-    c,
-  );
+  return layoutEntries([...shapes, textEntry('hollow asks, filled answers'), textEntry(t.colorLegend)], size, width, c);
 }
 
 const LEGEND_STATES = ['written', 'voted', 'chosen', 'applied'] as const;
 
-export function drawCellLegend(
-  size: number,
-  width: number,
-  folded: boolean,
-  c: ThemeColors,
-  t: ProtocolTexts,
-): { readonly shapes: ImageShape[]; readonly height: number } {
+export function drawCellLegend(size: number, width: number, folded: boolean, c: ThemeColors, t: ProtocolTexts): ShapeBlock {
   const side = size * 0.95;
   const raised = (shapes: readonly ImageShape[]): ImageShape[] => [groupShape(0, -side / 2, shapes)];
   const swatch = (state: CellState): ImageShape[] =>
     raised([rectShape(0, 0, side, side, side * 0.22, logCellStyle(state, c.ink2, c, 0.22))]);
-  const states = LEGEND_STATES.map((state): LegendEntry => ({
-    sign: swatch(state),
-    width: side,
-    label: cellStateLabel(state, t),
-  }));
-  if (folded) states.push({ sign: swatch('folded'), width: side, label: `under a ${t.checkpoint}` });
-  return layoutEntries(
-    [
-      ...states,
-      { sign: raised([lineShape(1, 0, 1, side, { stroke: c.ink2, width: 2 })]), width: 2, label: 'commit index' },
-      {
-        sign: raised([rectShape(0, 0, side, side, side * 0.2, { fill: c.sunken, stroke: c.line, width: 1 })]),
-        width: side,
-        label: 'window',
-      },
-    ],
-    size,
-    width,
-    c,
+  const entries = LEGEND_STATES.map((state): LegendEntry => ({ sign: swatch(state), width: side, label: cellStateLabel(state, t) }));
+  if (folded) entries.push({ sign: swatch('folded'), width: side, label: `under a ${t.checkpoint}` });
+  entries.push(
+    { sign: raised([lineShape(1, 0, 1, side, { stroke: c.ink2, width: 2 })]), width: 2, label: 'commit index' },
+    { sign: raised([rectShape(0, 0, side, side, side * 0.2, { fill: c.sunken, stroke: c.line, width: 1 })]), width: side, label: 'window' },
   );
+  return layoutEntries(entries, size, width, c);
 }
 
 /** Draws the legend of the space-time diagram, with the same labels as the page. */
-export function drawDiagramLegend(
-  size: number,
-  width: number,
-  c: ThemeColors,
-  t: ProtocolTexts,
-): { readonly shapes: ImageShape[]; readonly height: number } {
+export function drawDiagramLegend(size: number, width: number, c: ThemeColors, t: ProtocolTexts): ShapeBlock {
   const w = size * 1.5;
   const band = (h: number, style: ShapeStyle): readonly ImageShape[] => [rectShape(0, -h / 2, w, h, 0, style)];
   const applied = `${t.slot} applied`;
@@ -116,5 +75,5 @@ export function drawDiagramLegend(
     [[rectShape(0, -size / 2, size, size, 2, { fill: c.ink2 })], applied],
   ];
   const entries = signs.map(([sign, words]): LegendEntry => ({ sign, width: words === applied ? size : w, label: words }));
-  return layoutEntries([...entries, { sign: [], width: 0, label: t.colorLegend }], size, width, c);
+  return layoutEntries([...entries, textEntry(t.colorLegend)], size, width, c);
 }

@@ -3,9 +3,19 @@
 import type { CellFrame, Frame, NodeFrame } from '../frame.ts';
 import { configurationStartSlots, isConfigurationText, logCellLabel, logRowRoleLabel, findAmbiguousBallotSlots } from '../describe-log.ts';
 import { countFoldedCells, drawFoldedCells, logCellStyle } from './cell-shapes.ts';
-import { mixColors, nodeColor, type ThemeColors } from './colors.ts';
+import { ballotColor, mixColors, nodeColor, type ThemeColors } from './colors.ts';
 import { estimateTextWidth } from './text-width.ts';
-import { groupShape, lineShape, pathShape, rectShape, textShape, type ImageShape, type ShapeStyle } from './shapes.ts';
+import {
+  groupShape,
+  lineShape,
+  pathShape,
+  rectShape,
+  textShape,
+  type ImageShape,
+  type RectShape,
+  type ShapeBlock,
+  type ShapeStyle,
+} from './shapes.ts';
 
 export interface LogGridSize {
   readonly width: number;
@@ -34,12 +44,7 @@ const TRAILING_SLOTS = 2;
 /**
  * Draws the log grid. If not all slots fit, shows the first slots when `fromStart` is set, and otherwise those around the last known slot.
  */
-export function drawLogGrid(
-  frame: Frame,
-  size: LogGridSize,
-  fromStart: boolean,
-  c: ThemeColors,
-): { readonly shapes: ImageShape[]; readonly height: number } {
+export function drawLogGrid(frame: Frame, size: LogGridSize, fromStart: boolean, c: ThemeColors): ShapeBlock {
   const { log, nodes } = frame;
   const label = Math.max(...nodes.map((n) => labelWidth(n, size.text)), estimateTextWidth('In fact', size.text)) + size.text * 0.8;
   const room = Math.max(1, Math.floor((size.width - label) / (COLUMN_WIDTH * size.text)));
@@ -115,24 +120,17 @@ function drawRow(grid: Grid, cells: readonly CellFrame[], y: number, node: NodeF
   shown.slice(folded).forEach((cell, i) => {
     const x = label + (folded + i) * column + gap;
     const showBallot = ambiguousSlots.has(grid.frame.log.first + offset + folded + i) && h > size * 2;
-    shapes.push(...drawGridCell(cell, x, gap, w, h, size * 0.9, down, c, showBallot));
+    shapes.push(...drawGridCell(grid, cell, { x, y: gap, w, h }, down, showBallot));
   });
   return groupShape(0, y, shapes);
 }
 
+type CellRect = Pick<RectShape, 'x' | 'y' | 'w' | 'h'>;
+
 /** Draws a log grid cell. `faded` is for a node that is down. `showBallot` adds the ballot below the entry. */
-function drawGridCell(
-  cell: CellFrame,
-  x: number,
-  y: number,
-  w: number,
-  h: number,
-  size: number,
-  faded: boolean,
-  c: ThemeColors,
-  showBallot = false,
-): ImageShape[] {
-  const color = cell.ballot === null ? c.ink2 : nodeColor(c, cell.ballot.node);
+function drawGridCell({ c, text }: Grid, cell: CellFrame, { x, y, w, h }: CellRect, faded: boolean, showBallot: boolean): ImageShape[] {
+  const size = text * 0.9;
+  const color = ballotColor(c, cell.ballot);
   const r = Math.min(w, h) * 0.18;
   const style = logCellStyle(cell.state, color, c, 0.2);
   const background = rectShape(x, y, w, h, r, faded && cell.state !== 'empty' ? fadedStyle(style, color, c) : style);

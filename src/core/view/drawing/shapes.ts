@@ -72,54 +72,35 @@ export interface GroupShape {
 
 export type ImageShape = PathShape | RectShape | TextShape | GroupShape;
 
+/** Shapes with the total height that they occupy. */
+export interface ShapeBlock {
+  readonly shapes: ImageShape[];
+  readonly height: number;
+}
+
 export const pathShape = (d: string, style: ShapeStyle): PathShape => ({ kind: 'path', d, ...style });
-export const groupShape = (
-  x: number,
-  y: number,
-  shapes: readonly ImageShape[],
-  more: Partial<Omit<GroupShape, 'kind' | 'x' | 'y' | 'shapes'>> = {},
-): GroupShape => ({
-  kind: 'group',
-  x,
-  y,
-  shapes,
-  ...more,
-});
-export const textShape = (x: number, y: number, content: string, size: number, fill: string, more: Partial<TextShape> = {}): TextShape => ({
-  ...more,
-  kind: 'text',
-  x,
-  y,
-  text: content,
-  size,
-  fill,
-});
+
+type GroupOptions = Omit<GroupShape, 'kind' | 'x' | 'y' | 'shapes'>;
+
+export function groupShape(x: number, y: number, shapes: readonly ImageShape[], more: GroupOptions = {}): GroupShape {
+  return { kind: 'group', x, y, shapes, ...more };
+}
+
+export function textShape(x: number, y: number, text: string, size: number, fill: string, more: Partial<TextShape> = {}): TextShape {
+  return { ...more, kind: 'text', x, y, text, size, fill };
+}
 
 export const lineShape = (x0: number, y0: number, x1: number, y1: number, style: ShapeStyle): PathShape =>
   pathShape(`M${roundCoordinate(x0)} ${roundCoordinate(y0)}L${roundCoordinate(x1)} ${roundCoordinate(y1)}`, style);
 
 /** Creates a rectangle with corner radius `r`. */
-export const rectShape = (x: number, y: number, w: number, h: number, r: number, style: ShapeStyle): RectShape => ({
-  kind: 'rect',
-  x,
-  y,
-  w,
-  h,
-  r,
-  ...style,
-});
+export function rectShape(x: number, y: number, w: number, h: number, r: number, style: ShapeStyle): RectShape {
+  return { kind: 'rect', x, y, w, h, r, ...style };
+}
 
 /** Creates a bar that is filled to `progress`. The bar has its own group, so that scaling it keeps its left edge in place. */
-export const progressBarShape = (
-  animated: AnimatedPart,
-  progress: number,
-  x: number,
-  y: number,
-  w: number,
-  h: number,
-  r: number,
-  style: ShapeStyle,
-): GroupShape => groupShape(x, y, [{ ...rectShape(0, 0, w, h, r, style), animated, progress }]);
+export const progressBarShape = (animated: AnimatedPart, progress: number, bar: RectShape): GroupShape =>
+  groupShape(bar.x, bar.y, [{ ...bar, x: 0, y: 0, animated, progress }]);
 
 /** Places shapes at the top left corner of a box. */
 export const boxShape = (box: CenteredBox, shapes: readonly ImageShape[], description: string): GroupShape =>

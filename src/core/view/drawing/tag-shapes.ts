@@ -39,7 +39,9 @@ function drawTag({ t, c }: StageContext, node: NodeFrame, tag: NodeTag, size: nu
   if (tag.key === 'checkpoint') {
     const inset = size * 0.6;
     const progress = checkpointProgress(node, t);
-    shapes.push(progressBarShape('checkpoint', progress, inset, h - size * 0.26, w - 2 * inset, size * 0.2, 0, { fill: c.warn }));
+    shapes.push(
+      progressBarShape('checkpoint', progress, rectShape(inset, h - size * 0.26, w - 2 * inset, size * 0.2, 0, { fill: c.warn })),
+    );
   }
   const lease = tag.moves === true ? findReadLease(node) : null;
   shapes.push(

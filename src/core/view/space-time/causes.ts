@@ -11,13 +11,12 @@ export interface CausalPast {
   readonly earlier: readonly EventNumber[];
 }
 
+type CausalData = Pick<SpaceTimeData, 'events' | 'flights' | 'first'>;
+
 const EMPTY_CAUSAL_PAST: CausalPast = { events: new Set(), flights: new Set(), waits: [], earlier: [] };
 
 /** Returns the event and all its transitive causes. */
-export function findCausalPast(
-  { events, flights, first }: Pick<SpaceTimeData, 'events' | 'flights' | 'first'>,
-  event: EventNumber,
-): CausalPast {
+export function findCausalPast({ events, flights, first }: CausalData, event: EventNumber): CausalPast {
   const known = new Map(events.map((e) => [e.event, e]));
   const drawn = new Set(flights.map((f) => f.id));
   const found = new Set<EventNumber>();
@@ -44,7 +43,7 @@ export function findCausalPast(
 }
 
 /** Returns the message and all its transitive causes. A message sent before the time range has no known causes. */
-function findFlightCausalPast(s: Pick<SpaceTimeData, 'events' | 'flights' | 'first'>, flight: PastFlight): CausalPast {
+function findFlightCausalPast(s: CausalData, flight: PastFlight): CausalPast {
   const past = flight.sentBy === null ? EMPTY_CAUSAL_PAST : findCausalPast(s, flight.sentBy);
   const end = flight.endedBy === null ? [] : [flight.endedBy];
   return { ...past, events: new Set([...past.events, ...end]), flights: new Set([...past.flights, flight.id]) };
@@ -63,13 +62,9 @@ export interface DiagramSelection {
   readonly command: string;
 }
 
-export interface DiagramHighlight {
+export interface DiagramHighlight extends CausalPast {
   /** True if anything is highlighted, in which case the rest is dimmed. */
   readonly any: boolean;
-  readonly flights: ReadonlySet<number>;
-  readonly events: ReadonlySet<EventNumber>;
-  readonly waits: CausalPast['waits'];
-  readonly earlier: CausalPast['earlier'];
 }
 
 export const NO_HIGHLIGHT: DiagramHighlight = { any: false, ...EMPTY_CAUSAL_PAST };

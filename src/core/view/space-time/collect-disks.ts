@@ -28,10 +28,11 @@ export class DiskSyncCollector {
     for (const n of world.nodes) this.disks.set(n.id, initialDiskState(world, n.id));
   }
 
-  add({ number, at, actor, happening: h, written, held, worldNotes }: AnyEventRecord): void {
+  add(record: AnyEventRecord): void {
+    const { number, at, actor, happening: h, written, held, worldNotes } = record;
     // A power failure record does not attribute its rows to nodes, so its syncs have no preceding write interval.
     const actorDisk = this.disks.get(actor);
-    if (actorDisk !== undefined && (written.length > 0 || held > 0)) recordWrites(actorDisk, { written, held, at, by: number });
+    if (actorDisk !== undefined && (written.length > 0 || held > 0)) recordWrites(actorDisk, record);
     if (h.kind === 'sync' && h.rows > 0) this.end(h.node, at, number, 'synced');
     for (const n of worldNotes) {
       if (n.kind === 'sync-begins') this.begin(n.node, n.upTo, at, number);
@@ -45,7 +46,7 @@ export class DiskSyncCollector {
     const open: PastSync[] = [];
     for (const [node, { sync, waiting }] of this.disks) {
       if (sync !== null) open.push({ ...sync, endsAt: to });
-      if (waiting.length > 0) open.push({ ...unsynced(node, waiting), endsAt: to, end: 'under way', endedBy: null });
+      if (waiting.length > 0) open.push(pendingSync(node, waiting, to));
     }
     return [...this.done, ...open];
   }
@@ -55,14 +56,7 @@ export class DiskSyncCollector {
     if (disk === undefined) return;
     const covered = disk.waiting.filter((w) => w.lsn <= upTo);
     disk.waiting = disk.waiting.filter((w) => w.lsn > upTo);
-    disk.sync = {
-      ...(covered.length === 0 ? emptySync(node, at) : unsynced(node, covered)),
-      began: at,
-      beganBy: by,
-      endsAt: at,
-      end: 'under way',
-      endedBy: null,
-    };
+    disk.sync = { ...pendingSync(node, covered, at), began: at, beganBy: by };
   }
 
   private end(node: NodeId, at: Micros, by: EventNumber, end: 'synced' | 'lost'): void {
@@ -76,41 +70,30 @@ export class DiskSyncCollector {
     const disk = this.disks.get(node);
     if (disk === undefined) return;
     this.end(node, at, by, 'lost');
-    if (disk.waiting.length > 0) this.done.push({ ...unsynced(node, disk.waiting), endsAt: at, end: 'lost', endedBy: by });
+    if (disk.waiting.length > 0) this.done.push({ ...pendingSync(node, disk.waiting, at), end: 'lost', endedBy: by });
     disk.waiting = [];
   }
 }
 
-type PendingSync = Omit<PastSync, 'endsAt' | 'end' | 'endedBy'>;
-
-const unsynced = (node: NodeId, rows: readonly UnsyncedRow[]): PendingSync => ({
+/** Returns an interval that is still in progress at `endsAt`. Without rows, the interval also starts then. */
+const pendingSync = (node: NodeId, rows: readonly UnsyncedRow[], endsAt: Micros): PastSync => ({
   node,
-  writtenAt: rows[0]!.at,
+  writtenAt: rows[0]?.at ?? endsAt,
   began: null,
   rows: rows.length,
   held: rows.reduce((sum, w) => sum + w.held, 0),
-  writtenBy: rows[0]!.by,
+  writtenBy: rows[0]?.by ?? null,
   beganBy: null,
+  endsAt,
+  end: 'under way',
+  endedBy: null,
 });
 
-const emptySync = (node: NodeId, at: Micros): PendingSync => ({
-  node,
-  writtenAt: at,
-  began: at,
-  rows: 0,
-  held: 0,
-  writtenBy: null,
-  beganBy: null,
-});
-
-function recordWrites(
-  disk: DiskState,
-  batch: { readonly written: AnyEventRecord['written']; readonly held: number; readonly at: Micros; readonly by: EventNumber },
-): void {
-  for (const { lsn } of batch.written) disk.waiting.push({ lsn, at: batch.at, by: batch.by, held: 0 });
+function recordWrites(disk: DiskState, { written, held, at, number: by }: AnyEventRecord): void {
+  for (const { lsn } of written) disk.waiting.push({ lsn, at, by, held: 0 });
   const last = disk.waiting.at(-1);
-  if (last !== undefined) last.held += batch.held;
-  else if (disk.sync !== null) disk.sync = { ...disk.sync, held: disk.sync.held + batch.held };
+  if (last !== undefined) last.held += held;
+  else if (disk.sync !== null) disk.sync = { ...disk.sync, held: disk.sync.held + held };
 }
 
 // Write times before the range are unknown, so unsynced rows are treated as written at its start.
@@ -125,14 +108,5 @@ function initialDiskState(world: AnyWorld, id: NodeId): DiskState {
   if (last !== undefined) last.held = held(Infinity, covers);
   if (disk.sync === null) return { waiting, sync: null };
   const { began, cause } = disk.sync;
-  const sync: PastSync = {
-    ...emptySync(id, began),
-    rows: covers - disk.durable,
-    held: held(covers),
-    beganBy: cause,
-    endsAt: began,
-    end: 'under way',
-    endedBy: null,
-  };
-  return { waiting, sync };
+  return { waiting, sync: { ...pendingSync(id, [], began), began, rows: covers - disk.durable, held: held(covers), beganBy: cause } };
 }

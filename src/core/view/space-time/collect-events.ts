@@ -9,7 +9,6 @@ import { messageKindOf } from '../../sim/messages/table.ts';
 import { protocolReaderOf } from '../../sim/reader.ts';
 import { causingEventOf } from '../../narration/cause.ts';
 import { timelineMarkersOf } from '../../narration/timeline-markers.ts';
-import type { BallotFrame } from '../frame.ts';
 import type { LearnedSlot, PastEvent } from './model.ts';
 import { toBallotFrame } from '../labels.ts';
 import type { NodeEvent } from '../../sim/node-event.ts';
@@ -19,7 +18,7 @@ const MAX_TRACKED_QUORUMS = 2000;
 
 /** Accumulates diagram events from event records. Mutable; do not share. */
 export class DiagramEventCollector {
-  private readonly all: PastEvent[] = [];
+  readonly all: PastEvent[] = [];
   /** Events at which a response was counted, keyed by node, ballot and slot. */
   private readonly counted = new Map<string, EventNumber[]>();
 
@@ -46,10 +45,6 @@ export class DiagramEventCollector {
       ...(roleNote === undefined ? {} : roleChangeFields(roleNote)),
       ...(command === '' ? {} : { command }),
     });
-  }
-
-  finish(): PastEvent[] {
-    return this.all;
   }
 
   private count(notes: readonly NodeEvent[], { number, actor }: AnyEventRecord): void {
@@ -88,17 +83,14 @@ function learnedOf(notes: readonly NodeEvent[]): LearnedSlot[] {
   return [...found.values()];
 }
 
-function collectMarkers(
-  record: AnyEventRecord,
-  { world, violation }: Moment,
-): { kind: NonNullable<PastEvent['marks']>[number]['kind']; text: string }[] {
+function collectMarkers(record: AnyEventRecord, { world, violation }: Moment): NonNullable<PastEvent['marks']> {
   const marks = timelineMarkersOf(record, world).map(({ kind, text }) => ({ kind, text }));
   if (violation !== null && violation.event === record.number)
     marks.unshift({ kind: 'violation', text: `${violation.invariant}: ${violation.says}` });
   return marks;
 }
 
-function roleChangeFields(n: NodeEvent): { becomes: 'candidate' | 'leader'; ballot: BallotFrame } | Record<string, never> {
+function roleChangeFields(n: NodeEvent): Pick<PastEvent, 'becomes' | 'ballot'> {
   if (n.kind !== 'campaigned' && n.kind !== 'elected') return {};
   const ballot = toBallotFrame(n.ballot);
   return ballot === null ? {} : { becomes: n.kind === 'elected' ? 'leader' : 'candidate', ballot };
@@ -116,5 +108,5 @@ function commandAt({ happening: h, worldNotes }: AnyEventRecord): string {
   if ((h.kind === 'deliver' || h.kind === 'lose') && 'session' in h.flight.message)
     return formatCommandId(h.flight.message.session, h.flight.message.sequence);
   const clientNote = worldNotes.find((n) => n.kind === 'invoke' || n.kind === 'answered');
-  return clientNote?.kind === 'invoke' || clientNote?.kind === 'answered' ? formatCommandId(clientNote.session, clientNote.sequence) : '';
+  return clientNote === undefined ? '' : formatCommandId(clientNote.session, clientNote.sequence);
 }

@@ -60,7 +60,7 @@ export class SpaceTimeCollector {
    */
   finish({ world, event }: Moment, to: Micros, focusTime: Micros, leftOut: SpaceTimeData['leftOut']): SpaceTimeData {
     const operations = this.operations.finish();
-    const events = this.events.finish();
+    const events = this.events.all;
     const flights = this.flights.finish(new Set(events.flatMap((e) => (e.faint === true ? [] : [e.event]))));
     const clients = new Set([...operations.map((o) => o.client), ...flights.flatMap((f) => [f.from, f.to].filter((a) => a >= 100))]);
     const base: SpaceTimeData = {
@@ -122,12 +122,7 @@ const clipFlight = (f: PastFlight, to: Micros): PastFlight =>
 
 type MutableFlight = { -readonly [K in keyof PastFlight]: PastFlight[K] };
 
-const END_BY_LOSS_REASON: Readonly<Record<'loss' | 'cut' | 'down' | 'hand', FlightOutcome>> = {
-  loss: 'lost',
-  cut: 'cut',
-  down: 'down',
-  hand: 'dropped',
-};
+const END_BY_LOSS_REASON = { loss: 'lost', cut: 'cut', down: 'down', hand: 'dropped' } as const;
 
 /** Tracks each message in a time range from send to arrival, loss or drop. Mutable; do not share. */
 export class FlightCollector {
@@ -145,7 +140,7 @@ export class FlightCollector {
     if (h.kind === 'deliver') this.ended(h.flight, at, number, 'arrived');
     if (h.kind === 'lose') this.ended(h.flight, at, number, END_BY_LOSS_REASON[h.why]);
     for (const n of worldNotes) if (n.kind === 'dropped') this.ended(n.flight, at, number, 'dropped');
-    if (h.kind === 'input' && h.input.kind === 'power-failure') this.dropAll(at, number);
+    if (h.kind === 'input' && h.input.kind === 'power-failure') for (const f of this.all.values()) this.ended(f, at, number, 'dropped');
     for (const f of sent) this.sent(f, world);
   }
 
@@ -163,22 +158,13 @@ export class FlightCollector {
   }
 
   // A message queued for a busy processor or a paused node is delivered twice. Only the first delivery counts as its arrival.
-  private ended(f: AnyFlight, at: Micros, by: EventNumber, end: FlightOutcome): void {
+  private ended(f: Pick<AnyFlight, 'id'>, at: Micros, by: EventNumber, end: FlightOutcome): void {
     const known = this.all.get(f.id);
     if (known === undefined || known.end !== 'under way') return;
     known.end = end;
     known.endsAt = at;
     known.endedBy = by;
     if (end === 'arrived') known.arrivesAt = at;
-  }
-
-  private dropAll(at: Micros, by: EventNumber): void {
-    for (const f of this.all.values())
-      if (f.end === 'under way') {
-        f.end = 'dropped';
-        f.endsAt = at;
-        f.endedBy = by;
-      }
   }
 }
 
@@ -230,8 +216,7 @@ export class OperationCollector {
 
   constructor(world: AnyWorld) {
     for (const s of world.sessions)
-      if (s.operation !== null)
-        this.open.set(s.id, { ...startOperation(s.client, formatCommandId(s.id, s.sequence), s.operation, s.since), askedBy: null });
+      if (s.operation !== null) this.open.set(s.id, startOperation(s.client, formatCommandId(s.id, s.sequence), s.operation, s.since));
   }
 
   add({ number, at, worldNotes }: AnyEventRecord): void {
@@ -251,17 +236,6 @@ export class OperationCollector {
   }
 }
 
-const startOperation = (
-  client: ClientId,
-  command: string,
-  operation: Operation,
-  from: Micros,
-): PastOperation & { askedBy: EventNumber | null } => ({
-  client,
-  command,
-  label: formatOperation(operation),
-  from,
-  to: null,
-  askedBy: null,
-  answeredBy: null,
-});
+function startOperation(client: ClientId, command: string, operation: Operation, from: Micros): PastOperation {
+  return { client, command, label: formatOperation(operation), from, to: null, askedBy: null, answeredBy: null };
+}

@@ -88,17 +88,13 @@ export function describeDiagramRange(
   const flights = s.flights.filter((f) => f.endsAt >= from && f.sentAt <= to && (heartbeats || f.shape !== 'heartbeat'));
   const syncs = s.syncs.filter((x) => x.endsAt >= from && x.writtenAt <= to);
   const events = s.events.filter((e) => e.at >= from && e.at <= to && (e.marks !== undefined || e.learned !== undefined));
+  const spans = s.stretches.filter((x) => x.to >= from && x.from <= to);
   const lost = flights.filter((f) => f.end !== 'arrived' && f.end !== 'under way').length;
   const span = `From ${formatTime(Math.max(0, from))} to ${formatTime(Math.max(0, Math.min(to, s.to)))} ms`;
   return {
     summary:
       `${span}: ${plural(flights.length, 'message')}${lost === 0 ? '' : `, ${lost} of them lost`}, ${plural(syncs.length, 'sync')}. ${describeTruncatedRange(s)}`.trim(),
-    nodes: s.nodes.map((n) =>
-      describeNodeHistory(
-        s.stretches.filter((x) => x.node === n && x.to >= from && x.from <= to),
-        n,
-      ),
-    ),
+    nodes: s.nodes.map((n) => describeNodeHistory(spans, n)),
     happenings: limitList(events.map((e) => summarizePastEvent(e, t))),
     messages: limitList(flights.map(describePastFlight)),
     syncs: limitList(syncs.map(describePastSync)),
@@ -113,7 +109,7 @@ function limitList(sentences: readonly string[]): readonly string[] {
 /** Describes a node's history, such as `n2: follows n1; crashed from 402.000 ms`. */
 function describeNodeHistory(spans: readonly NodeStateSpan[], node: number): string {
   const phrases: string[] = [];
-  for (const s of spans) {
+  for (const s of spans.filter((x) => x.node === node)) {
     const stateText = describeNodeSpan(s);
     if (phrases.at(-1)?.startsWith(stateText) !== true)
       phrases.push(phrases.length === 0 ? stateText : `${stateText} from ${formatTime(s.from)} ms`);

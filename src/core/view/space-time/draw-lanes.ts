@@ -2,12 +2,13 @@
 // show crashes, pauses, syncs and client operations.
 import { isClient } from '../../../base/units.ts';
 import { MARKER_ICONS, type MarkerKind, type MarkerIconShape } from '../marker-icons.ts';
+import { circlePath } from '../palette.ts';
 import type { DrawingPen } from '../pen.ts';
 import { nodeColor, type ThemeColors } from '../drawing/colors.ts';
 import { estimateTextWidth } from '../drawing/text-width.ts';
 import { candidateLabel } from './labels.ts';
 import { OPERATION_HALF_HEIGHT, type DiagramLane } from './layout.ts';
-import type { LearnedSlot, PastEvent, PastOperation, PastSync, NodeStateSpan } from './model.ts';
+import type { PastEvent, PastOperation, PastSync, NodeStateSpan } from './model.ts';
 import { highlightAlpha, DIMMED_ALPHA, type DiagramScene, type DiagramTimeAxis } from './scene.ts';
 
 /** Opacity of a follower's band. */
@@ -33,10 +34,7 @@ export function drawLanes(pen: DrawingPen, scene: DiagramScene, axis: DiagramTim
 function drawLaneBackgrounds(pen: DrawingPen, { layout, colors, selection }: DiagramScene): void {
   for (const lane of layout.lanes) {
     if (lane.node !== null && lane.node === selection.node)
-      pen.rect(layout.gutter, lane.top, layout.width - layout.gutter, lane.height, 0, {
-        fill: nodeColor(colors, lane.node),
-        alpha: 0.08,
-      });
+      pen.rect(layout.gutter, lane.top, layout.width - layout.gutter, lane.height, 0, { fill: nodeColor(colors, lane.node), alpha: 0.08 });
     if (lane.node === null) pen.lines([layout.gutter, lane.y, layout.width, lane.y], { stroke: colors.line, width: 1 });
   }
 }
@@ -54,23 +52,15 @@ function drawNodeSpan(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxi
   const h = layout.band;
   const leads = s.role === 'leader';
   const owner = leads || s.role === 'candidate' ? s.node : s.leader;
+  const color = nodeColor(colors, owner);
   const alpha = s.status === 'paused' ? PAUSED_ALPHA : leads ? 1 : FOLLOWER_ALPHA;
-  if (s.role === 'candidate') drawCandidateBand(pen, scene, lane, left, right);
+  if (s.role === 'candidate')
+    pen.rect(left, lane.y - h, right - left, 2 * h, 0, { fill: colors.surface, stroke: color, width: 1.3, dash: [3, 2.5] });
   else if (owner === 0) pen.rect(left, lane.y - h / 2, right - left, h, 0, { fill: colors.lineStrong, alpha: 0.4 });
-  else pen.rect(left, lane.y - h, right - left, 2 * h, 0, { fill: nodeColor(colors, owner), alpha });
+  else pen.rect(left, lane.y - h, right - left, 2 * h, 0, { fill: color, alpha });
   if (s.status === 'damaged') pen.lines([left, lane.y, right, lane.y], { stroke: colors.bad, width: 2, dash: [2, 3] });
   if (s.status === 'paused') drawPausedBars(pen, scene, lane, left, right);
   if (leads) drawBallotLabel(pen, scene, lane, left, right, s);
-}
-
-function drawCandidateBand(pen: DrawingPen, { layout, colors }: DiagramScene, lane: DiagramLane, left: number, right: number): void {
-  const color = nodeColor(colors, lane.node!);
-  pen.rect(left, lane.y - layout.band, right - left, 2 * layout.band, 0, {
-    fill: colors.surface,
-    stroke: color,
-    width: 1.3,
-    dash: [3, 2.5],
-  });
 }
 
 /** Draws vertical bars across the band of a paused node. */
@@ -114,21 +104,10 @@ function drawSync(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, l
   if (s.held === 0) return;
   // Held messages are sent when the sync completes.
   if (s.end === 'synced') pen.lines([end, y + h, end, lane.y + layout.band], { stroke: tone, width: 1.2, alpha });
-  drawHeldLabel(pen, scene, { x: written, y: y + h, room: end - written }, s.held, alpha);
-}
-
-function drawHeldLabel(
-  pen: DrawingPen,
-  { layout, colors }: DiagramScene,
-  at: { x: number; y: number; room: number },
-  held: number,
-  alpha: number,
-): void {
   const size = layout.unit;
-  const label = `holds ${held}`;
-  const lane = layout.lanes.at(-1)!;
-  if (at.room < estimateTextWidth(label, size) || lane.height < layout.unit * 3.4 || alpha === DIMMED_ALPHA) return;
-  pen.text(at.x, at.y + size * 0.95, label, { size, fill: colors.ink3, alpha, halo: colors.surface });
+  const label = `holds ${s.held}`;
+  if (end - written < estimateTextWidth(label, size) || layout.lanes.at(-1)!.height < size * 3.4 || alpha === DIMMED_ALPHA) return;
+  pen.text(written, y + h + size * 0.95, label, { size, fill: colors.ink3, alpha, halo: colors.surface });
 }
 
 function drawOperation(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, lane: DiagramLane, o: PastOperation): void {
@@ -191,18 +170,15 @@ function layoutOperationLabels({ layout, data, now }: DiagramScene, axis: Diagra
   return all;
 }
 
-/** Icon paths in a 14 x 14 box. */
-const OUTLINE = { diamond: 'M7 1 L13 7 L7 13 L1 7 Z' } as const;
-
 export function drawEventMarkers(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis): void {
   const ends = new Map<DiagramLane, number>();
   for (const e of scene.data.events) {
     if (e.at < axis.from || e.at > axis.to) continue;
     const lane = scene.layout.laneOf.get(e.actor);
-    if (lane !== undefined && e.learned !== undefined) drawLearned(pen, scene, axis, lane, e, e.learned, ends);
+    if (lane !== undefined && e.learned !== undefined) drawLearned(pen, scene, axis, lane, e, ends);
     drawTick(pen, scene, axis, e, lane);
     if (lane !== undefined && e.becomes === 'candidate' && e.ballot !== undefined) drawCandidate(pen, scene, axis, lane, e);
-    for (const m of e.marks ?? []) drawMarker(pen, scene, axis, lane, e, m.kind);
+    for (const m of e.marks ?? []) drawMarker(pen, scene, axis, e, m.kind);
   }
 }
 
@@ -210,9 +186,9 @@ export function drawEventMarkers(pen: DrawingPen, scene: DiagramScene, axis: Dia
 function drawTick(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, e: PastEvent, lane: DiagramLane | undefined): void {
   const { highlight, layout, colors, selection } = scene;
   if (lane === undefined || !highlight.events.has(e.event)) return;
-  const r = layout.unit * (e.event === selection.event ? 0.52 : 0.26);
   const isSelected = e.event === selection.event;
-  pen.sign(`M${-r} 0A${r} ${r} 0 1 1 ${r} 0A${r} ${r} 0 1 1 ${-r} 0Z`, axis.x(e.at), lane.y, 1, {
+  const r = layout.unit * (isSelected ? 0.52 : 0.26);
+  pen.sign(circlePath(r), axis.x(e.at), lane.y, 1, {
     fill: isSelected ? colors.surface : colors.ink,
     stroke: colors.ink,
     width: isSelected ? 2.4 : 1,
@@ -235,10 +211,10 @@ function drawLearned(
   axis: DiagramTimeAxis,
   lane: DiagramLane,
   e: PastEvent,
-  learned: readonly LearnedSlot[],
   ends: Map<DiagramLane, number>,
 ): void {
   const { layout, colors, highlight, selection } = scene;
+  const learned = e.learned!;
   const first = learned[0]!;
   const last = learned.at(-1)!;
   const isHighlighted = highlight.events.has(e.event) || learned.some((l) => l.slot === selection.slot);
@@ -265,27 +241,15 @@ function drawCandidate(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAx
   const { colors, layout, highlight } = scene;
   const color = nodeColor(colors, e.ballot!.node);
   const alpha = highlightAlpha(highlight, highlight.events.has(e.event));
-  drawIcon(pen, scene, axis.x(e.at), lane.y, { d: OUTLINE.diamond, filled: false }, color, alpha);
+  drawIcon(pen, scene, axis.x(e.at), lane.y, { d: MARKER_ICONS.election.d, filled: false }, color, alpha);
   const label = candidateLabel(layout, lane, e.ballot!);
-  pen.text(axis.x(e.at) + label.x, label.y, label.text, {
-    size: layout.unit,
-    fill: color,
-    weight: 600,
-    halo: colors.surface,
-    alpha,
-  });
+  pen.text(axis.x(e.at) + label.x, label.y, label.text, { size: layout.unit, fill: color, weight: 600, halo: colors.surface, alpha });
 }
 
-function drawMarker(
-  pen: DrawingPen,
-  scene: DiagramScene,
-  axis: DiagramTimeAxis,
-  lane: DiagramLane | undefined,
-  e: PastEvent,
-  kind: MarkerKind,
-): void {
+function drawMarker(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis, e: PastEvent, kind: MarkerKind): void {
   const { colors, layout, highlight, scrolled } = scene;
   if (kind === 'lost') return; // The message's line already shows the loss.
+  const lane = layout.laneOf.get(e.actor);
   const x = axis.x(e.at);
   const alpha = highlightAlpha(highlight, highlight.events.has(e.event));
   const color = markerColor(colors, MARKER_ICONS[kind], e);
@@ -300,18 +264,13 @@ function markerColor(c: ThemeColors, { colour: color }: MarkerIconShape, e: Past
   return color === 'ink-2' ? c.ink2 : c[color];
 }
 
+type Icon = Pick<MarkerIconShape, 'd' | 'filled'>;
+
 /** Draws an icon on a background disc that masks the lines below it. */
-function drawIcon(
-  pen: DrawingPen,
-  { layout, colors }: DiagramScene,
-  x: number,
-  y: number,
-  { d, filled }: Pick<MarkerIconShape, 'd' | 'filled'>,
-  color: string,
-  alpha: number,
-): void {
+function drawIcon(pen: DrawingPen, { layout, colors }: DiagramScene, x: number, y: number, icon: Icon, color: string, alpha: number): void {
+  const { d, filled } = icon;
   const scale = (layout.unit * 1.12) / 14;
   const r = layout.unit * 0.66;
-  pen.sign(`M${-r} 0A${r} ${r} 0 1 1 ${r} 0A${r} ${r} 0 1 1 ${-r} 0Z`, x, y, 1, { fill: colors.surface, alpha: Math.min(1, alpha * 1.6) });
+  pen.sign(circlePath(r), x, y, 1, { fill: colors.surface, alpha: Math.min(1, alpha * 1.6) });
   pen.sign(d, x - 7 * scale, y - 7 * scale, scale, { ...(filled ? { fill: color } : {}), stroke: color, width: filled ? 1 : 2.2, alpha });
 }

@@ -2,12 +2,13 @@
 // names. The output depends only on the scene.
 import { MARKER_ICONS } from '../marker-icons.ts';
 import { flightShapePath } from '../palette.ts';
-import type { DrawingPen } from '../pen.ts';
+import { vectorLength, type Point } from '../path-geometry.ts';
+import type { DrawingPen, PenLineStyle } from '../pen.ts';
 import { nodeColor, ballotColor } from '../drawing/colors.ts';
 import { estimateTextWidth } from '../drawing/text-width.ts';
-import { formatTick, computeTimeTicks } from '../ticks.ts';
+import { formatTick, computeTimeTicks, type TimeAxisTicks } from '../ticks.ts';
 import { drawLanes, drawEventMarkers, drawOperationLabels, drawCausalWaits } from './draw-lanes.ts';
-import { candidateLabel, diagramLabelSize } from './labels.ts';
+import { candidateLabel } from './labels.ts';
 import { visibleTimeRange, flightSegmentOf, timeToX, type FlightSegment } from './layout.ts';
 import type { PastFlight } from './model.ts';
 import { highlightAlpha, makeTimeAxis, type DiagramScene, type DiagramTimeAxis } from './scene.ts';
@@ -40,17 +41,14 @@ export function drawSpaceTime(pen: DrawingPen, scene: DiagramScene): void {
   drawLaneNames(pen, scene);
 }
 
-const ticksOf = ({ layout, view }: DiagramScene): ReturnType<typeof computeTimeTicks> => {
+const ticksOf = ({ layout, view }: DiagramScene): TimeAxisTicks => {
   const { from, to } = visibleTimeRange(layout, view);
   return computeTimeTicks(from, to, ((TICK_EVERY * layout.unit) / view.scale) * 1000);
 };
 
 function drawTickLines(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis): void {
-  const { layout, colors } = scene;
-  pen.lines(
-    ticksOf(scene).at.flatMap((t) => [axis.x(t), layout.axis, axis.x(t), layout.height]),
-    { stroke: colors.lineSoft, width: 1 },
-  );
+  const points = ticksOf(scene).at.flatMap((t) => [axis.x(t), scene.layout.axis, axis.x(t), scene.layout.height]);
+  pen.lines(points, { stroke: scene.colors.lineSoft, width: 1 });
 }
 
 /** Dims everything after the playhead. */
@@ -62,10 +60,10 @@ function drawFutureOverlay(pen: DrawingPen, { layout, colors, now }: DiagramScen
 }
 
 /** Shades the parts of the view that were truncated from the collected range. */
-function drawTruncatedAreas(pen: DrawingPen, { layout, colors, data: stretch }: DiagramScene, axis: DiagramTimeAxis): void {
+function drawTruncatedAreas(pen: DrawingPen, { layout, colors, data }: DiagramScene, axis: DiagramTimeAxis): void {
   const beyond: readonly (readonly [number, number])[] = [
-    [layout.gutter, stretch.leftOut.earlier ? axis.x(stretch.from) : layout.gutter],
-    [stretch.leftOut.later ? axis.x(stretch.to) : layout.width, layout.width],
+    [layout.gutter, data.leftOut.earlier ? axis.x(data.from) : layout.gutter],
+    [data.leftOut.later ? axis.x(data.to) : layout.width, layout.width],
   ];
   for (const [left, right] of beyond)
     if (right - left > 1) pen.rect(left, layout.axis, right - left, layout.height - layout.axis, 0, { fill: colors.sunken });
@@ -131,9 +129,9 @@ interface VisibleFlight {
   readonly way: FlightSegment;
 }
 
-function findVisibleFlights({ data: stretch, layout, view, heartbeats, highlight }: DiagramScene, axis: DiagramTimeAxis): VisibleFlight[] {
+function findVisibleFlights({ data, layout, view, heartbeats, highlight }: DiagramScene, axis: DiagramTimeAxis): VisibleFlight[] {
   const visibleFlights: VisibleFlight[] = [];
-  for (const flight of stretch.flights) {
+  for (const flight of data.flights) {
     if (flight.endsAt < axis.from || flight.sentAt > axis.to) continue;
     if (!heartbeats && flight.shape === 'heartbeat' && !highlight.flights.has(flight.id)) continue;
     const segment = flightSegmentOf(layout, view, flight);
@@ -145,29 +143,25 @@ function findVisibleFlights({ data: stretch, layout, view, heartbeats, highlight
 function drawFlightLines(pen: DrawingPen, scene: DiagramScene, visibleFlights: readonly VisibleFlight[]): void {
   const batches = new Map<string, { readonly points: number[]; readonly of: PastFlight; readonly isLit: boolean }>();
   for (const { flight: f, way } of visibleFlights) {
-    const isHighlighted = scene.highlight.flights.has(f.id);
-    const key = `${f.ballot?.node ?? 0} ${f.answer} ${f.shape === 'heartbeat'} ${isHighlighted} ${f.shape === 'client'}`;
+    const isLit = scene.highlight.flights.has(f.id);
+    const key = `${f.ballot?.node ?? 0} ${f.answer} ${f.shape === 'heartbeat'} ${isLit} ${f.shape === 'client'}`;
     const found = batches.get(key);
-    if (found === undefined) batches.set(key, { points: [way.x0, way.y0, way.x1, way.y1], of: f, isLit: isHighlighted });
+    if (found === undefined) batches.set(key, { points: [way.x0, way.y0, way.x1, way.y1], of: f, isLit });
     else found.points.push(way.x0, way.y0, way.x1, way.y1);
   }
   // Lines are batched by style because a diagram has up to 1,500. Highlighted lines are drawn last, on top.
-  for (const { points, of, isLit: isHighlighted } of [...batches.values()].sort((a, b) => Number(a.isLit) - Number(b.isLit)))
-    pen.lines(points, lineStyleOf(scene, of, isHighlighted));
+  for (const { points, of, isLit } of [...batches.values()].sort((a, b) => Number(a.isLit) - Number(b.isLit)))
+    pen.lines(points, lineStyleOf(scene, of, isLit));
 }
 
-function lineStyleOf(
-  { colors, highlight, layout }: DiagramScene,
-  f: PastFlight,
-  isHighlighted: boolean,
-): Parameters<DrawingPen['lines']>[1] {
+function lineStyleOf({ colors, highlight, layout }: DiagramScene, f: PastFlight, isLit: boolean): PenLineStyle {
   const faint = f.shape === 'heartbeat';
   const thin = Math.max(1, layout.unit * 0.1);
   return {
     stroke: ballotColor(colors, f.ballot),
-    width: isHighlighted ? thin * 2.2 : faint ? thin * 0.8 : thin * 1.15,
+    width: isLit ? thin * 2.2 : faint ? thin * 0.8 : thin * 1.15,
     ...(f.answer ? {} : { dash: faint ? [1.5, 3] : [4, 3] }),
-    alpha: highlightAlpha(highlight, isHighlighted) * (faint && !isHighlighted ? HEARTBEAT_ALPHA : 1),
+    alpha: highlightAlpha(highlight, isLit) * (faint && !isLit ? HEARTBEAT_ALPHA : 1),
   };
 }
 
@@ -177,45 +171,38 @@ function drawFlightIcons(pen: DrawingPen, scene: DiagramScene, visibleFlights: r
   const r = scene.layout.unit * (flightCount <= MAX_LABELED_FLIGHTS ? 0.4 : 0.27);
   for (const { flight: f, way } of visibleFlights) {
     if (f.sentAt <= scene.now !== sent) continue;
-    const isHighlighted = scene.highlight.flights.has(f.id);
-    if (isLost(f)) drawLost(pen, scene, way, isHighlighted);
-    else if (isHighlighted || flightCount <= MAX_FLIGHTS_WITH_ICONS)
-      drawFlightIcon(pen, scene, f, iconPosition(scene, f, way, r), isHighlighted ? r * 1.25 : r, isHighlighted);
+    const isLit = scene.highlight.flights.has(f.id);
+    if (isLost(f)) drawLost(pen, scene, way, isLit);
+    else if (isLit || flightCount <= MAX_FLIGHTS_WITH_ICONS)
+      drawFlightIcon(pen, scene, f, iconPosition(scene, f, way, r), isLit ? r * 1.25 : r, isLit);
   }
 }
 
 const isLost = ({ end }: PastFlight): boolean => end !== 'arrived' && end !== 'under way';
 
-function drawFlightIcon(
-  pen: DrawingPen,
-  { colors, highlight }: DiagramScene,
-  f: PastFlight,
-  at: { x: number; y: number },
-  r: number,
-  isHighlighted: boolean,
-): void {
+function drawFlightIcon(pen: DrawingPen, { colors, highlight }: DiagramScene, f: PastFlight, at: Point, r: number, isLit: boolean): void {
   const color = ballotColor(colors, f.ballot);
-  const alpha = highlightAlpha(highlight, isHighlighted) * (f.shape === 'heartbeat' && !isHighlighted ? HEARTBEAT_ALPHA : 1);
+  const alpha = highlightAlpha(highlight, isLit) * (f.shape === 'heartbeat' && !isLit ? HEARTBEAT_ALPHA : 1);
   pen.sign(flightShapePath(f.shape, r), at.x, at.y, 1, {
     fill: f.answer ? color : colors.surface,
     stroke: color,
-    width: isHighlighted ? 2 : 1.4,
+    width: isLit ? 2 : 1.4,
     alpha,
   });
 }
 
-function drawLost(pen: DrawingPen, { colors, layout, highlight }: DiagramScene, segment: FlightSegment, isHighlighted: boolean): void {
+function drawLost(pen: DrawingPen, { colors, layout, highlight }: DiagramScene, segment: FlightSegment, isLit: boolean): void {
   const scale = (layout.unit * 0.95) / 14;
   pen.sign(MARKER_ICONS.lost.d, segment.x1 - 7 * scale, segment.y1 - 7 * scale, scale, {
     fill: colors.warn,
-    alpha: highlightAlpha(highlight, isHighlighted),
+    alpha: highlightAlpha(highlight, isLit),
   });
 }
 
 /** Returns the position of a message's icon: its current position while in flight, and otherwise just short of its destination. */
-function iconPosition({ now, layout, view }: DiagramScene, f: PastFlight, segment: FlightSegment, r: number): { x: number; y: number } {
+function iconPosition({ now, layout, view }: DiagramScene, f: PastFlight, segment: FlightSegment, r: number): Point {
   const [dx, dy] = [segment.x1 - segment.x0, segment.y1 - segment.y0];
-  const length = Math.sqrt(dx * dx + dy * dy);
+  const length = vectorLength(dx, dy);
   const before = length === 0 ? 0 : Math.min(0.5, (r * 1.1) / length);
   const end = { x: segment.x1 - dx * before, y: segment.y1 - dy * before };
   if (now < f.sentAt || now >= f.endsAt) return end;
@@ -236,7 +223,7 @@ interface LabelBox {
 
 function drawFlightLabels(pen: DrawingPen, scene: DiagramScene, axis: DiagramTimeAxis): void {
   const { layout, colors, highlight, now } = scene;
-  const size = diagramLabelSize(layout);
+  const size = layout.unit;
   const visibleLabels = labelsInView(scene, axis);
   const taken: LabelBox[] = [...visibleLabels.filter((s) => !s.moved), ...candidateLabelBoxes(scene, axis)];
   for (const s of visibleLabels) {
@@ -246,7 +233,7 @@ function drawFlightLabels(pen: DrawingPen, scene: DiagramScene, axis: DiagramTim
     pen.text(s.x, s.y, s.flight.label, {
       size,
       // Future messages use a muted color instead of the overlay, which would make them unreadable.
-      fill: s.flight.sentAt > now ? colors.ink3 : s.flight.ballot === null ? colors.ink2 : ballotColor(colors, s.flight.ballot),
+      fill: s.flight.sentAt > now ? colors.ink3 : ballotColor(colors, s.flight.ballot),
       weight: highlight.flights.has(s.flight.id) ? 600 : 500,
       anchor: 'middle',
       halo: colors.surface,
@@ -254,8 +241,8 @@ function drawFlightLabels(pen: DrawingPen, scene: DiagramScene, axis: DiagramTim
   }
 }
 
-const countLabeledFlights = ({ data: stretch }: DiagramScene, { from, to }: DiagramTimeAxis): number =>
-  stretch.flights.reduce((sum, f) => sum + (f.shape !== 'heartbeat' && f.endsAt >= from && f.sentAt <= to ? 1 : 0), 0);
+const countLabeledFlights = ({ data }: DiagramScene, { from, to }: DiagramTimeAxis): number =>
+  data.flights.reduce((sum, f) => sum + (f.shape !== 'heartbeat' && f.endsAt >= from && f.sentAt <= to ? 1 : 0), 0);
 
 interface FlightLabelBox extends LabelBox {
   readonly flight: PastFlight;
@@ -269,10 +256,10 @@ function labelsInView(scene: DiagramScene, axis: DiagramTimeAxis): FlightLabelBo
   const crowded = countLabeledFlights(scene, axis) > MAX_LABELED_FLIGHTS;
   return labels.flatMap((of) => {
     const { flight } = of;
-    const isHighlighted = highlight.flights.has(flight.id);
-    if (flight.endsAt < axis.from || flight.sentAt > axis.to || (flight.shape === 'heartbeat' && !heartbeats && !isHighlighted)) return [];
-    if ((highlight.any || crowded) && !isHighlighted) return [];
-    const width = estimateTextWidth(flight.label, diagramLabelSize(layout));
+    const isLit = highlight.flights.has(flight.id);
+    if (flight.endsAt < axis.from || flight.sentAt > axis.to || (flight.shape === 'heartbeat' && !heartbeats && !isLit)) return [];
+    if ((highlight.any || crowded) && !isLit) return [];
+    const width = estimateTextWidth(flight.label, layout.unit);
     return [{ flight, y: of.y, width, ...avoidPlayhead(scene, axis, layout.gutter + view.x + of.x, width) }];
   });
 }
@@ -284,14 +271,14 @@ function avoidPlayhead(
   x: number,
   width: number,
 ): Pick<FlightLabelBox, 'x' | 'moved'> {
-  const room = width / 2 + diagramLabelSize(layout) * PLAYHEAD_GAP;
+  const room = width / 2 + layout.unit * PLAYHEAD_GAP;
   const line = axis.x(now);
   if (Math.abs(x - line) >= room) return { x, moved: false };
   return { x: x < line ? line - room : line + room, moved: true };
 }
 
-const candidateLabelBoxes = ({ data: stretch, layout }: DiagramScene, axis: DiagramTimeAxis): LabelBox[] =>
-  stretch.events.flatMap((e) => {
+const candidateLabelBoxes = ({ data, layout }: DiagramScene, axis: DiagramTimeAxis): LabelBox[] =>
+  data.events.flatMap((e) => {
     const lane = layout.laneOf.get(e.actor);
     if (e.becomes !== 'candidate' || e.ballot === undefined || lane === undefined || e.at < axis.from || e.at > axis.to) return [];
     const { x, y, text } = candidateLabel(layout, lane, e.ballot);

@@ -1,6 +1,5 @@
 // During playback the collected range lags behind the current frame. This module fills the gap from the frame's in-flight messages, syncs
 // and node states. Its only guess is that a message missing from the frame has arrived.
-import type { EventNumber } from '../../../base/units.ts';
 import type { FlightFrame, Frame, NodeFrame } from '../frame.ts';
 import type { PastFlight, PastSync, SpaceTimeData, NodeStateSpan } from './model.ts';
 
@@ -33,7 +32,7 @@ const toPastFlight = (f: FlightFrame): PastFlight => ({
   ...f,
   endsAt: f.lostAt ?? f.arrivesAt,
   end: 'under way',
-  sentBy: (f.sentBy ?? null) as EventNumber | null,
+  sentBy: f.sentBy ?? null,
   endedBy: null,
 });
 

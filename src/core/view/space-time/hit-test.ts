@@ -4,6 +4,7 @@ import type { EventNumber, Micros, NodeId } from '../../../base/units.ts';
 import { flightSegmentOf, type DiagramLayout, type FlightSegment } from './layout.ts';
 import type { PastEvent, PastFlight, SpaceTimeData } from './model.ts';
 import { makeTimeAxis, type DiagramScene } from './scene.ts';
+import { vectorLength } from '../path-geometry.ts';
 
 export type DiagramHit =
   | { readonly kind: 'flight'; readonly flight: PastFlight }
@@ -30,8 +31,6 @@ export function hitTestDiagram(scene: DiagramScene, x: number, y: number): Diagr
   return flight === null ? syncAt(scene, x, y) : { kind: 'flight', flight: flight.found };
 }
 
-const distance = (dx: number, dy: number): number => Math.sqrt(dx * dx + dy * dy);
-
 interface HitCandidate<T> {
   readonly found: T;
   readonly distance: number;
@@ -49,8 +48,8 @@ function nearestEvent(scene: DiagramScene, x: number, y: number, radius: number)
     const top = lane?.y ?? layout.axis + scrolled + layout.unit * 0.7;
     // A learned slot's cell extends the hit area above the band.
     const dy = e.learned !== undefined && y < top ? Math.max(0, top - y - layout.unit * 1.5) : Math.abs(top - y);
-    const score = distance(dx, dy) - (rank(e) * layout.unit) / 4;
-    if (distance(dx, dy) <= radius && (best === null || score <= best.distance)) best = { found: e, distance: score };
+    const score = vectorLength(dx, dy) - (rank(e) * layout.unit) / 4;
+    if (vectorLength(dx, dy) <= radius && (best === null || score <= best.distance)) best = { found: e, distance: score };
   }
   return best;
 }
@@ -72,7 +71,7 @@ function nearestFlight(scene: DiagramScene, x: number, y: number, radius: number
 function distanceTo({ x0, y0, x1, y1 }: FlightSegment, x: number, y: number): number {
   const [dx, dy] = [x1 - x0, y1 - y0];
   const share = Math.max(0, Math.min(1, ((x - x0) * dx + (y - y0) * dy) / (dx * dx + dy * dy || 1)));
-  return distance(x0 + dx * share - x, y0 + dy * share - y);
+  return vectorLength(x0 + dx * share - x, y0 + dy * share - y);
 }
 
 /** A hit on a sync selects the event that ended it, or else the event that started it. */
@@ -83,14 +82,12 @@ function syncAt(scene: DiagramScene, x: number, y: number): DiagramHit | null {
     const lane = layout.laneOf.get(s.node);
     if (lane === undefined || y < lane.y + layout.band || y > lane.y + layout.band + layout.unit) continue;
     if (x < axis.x(s.writtenAt) - 2 || x > axis.x(s.endsAt) + 2) continue;
-    const event = eventOf(data.events, s.endedBy ?? s.beganBy ?? s.writtenBy);
+    const number = s.endedBy ?? s.beganBy ?? s.writtenBy;
+    const event = data.events.find((e) => e.event === number);
     if (event !== undefined) return { kind: 'event', event };
   }
   return null;
 }
-
-const eventOf = (events: readonly PastEvent[], number: EventNumber | null): PastEvent | undefined =>
-  number === null ? undefined : events.find((e) => e.event === number);
 
 /** Returns the visible events in order. Keyboard navigation skips all others. */
 export const navigableEvents = (s: Pick<SpaceTimeData, 'events'>, heartbeats: boolean): readonly PastEvent[] =>

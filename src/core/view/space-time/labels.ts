@@ -2,8 +2,9 @@
 // Placement depends on the scale but not on the viewport, so labels stay put while panning.
 import { estimateTextWidth } from '../drawing/text-width.ts';
 import type { BallotFrame } from '../frame.ts';
-import { flightSegmentOf, type DiagramLayout, type DiagramLane } from './layout.ts';
+import { flightSegmentOf, type DiagramLayout, type DiagramLane, type FlightSegment } from './layout.ts';
 import type { PastFlight, SpaceTimeData } from './model.ts';
+import type { Point } from '../path-geometry.ts';
 
 export interface DiagramLabel {
   readonly flight: PastFlight;
@@ -17,18 +18,10 @@ const LINE_HEIGHT = 1.15;
 /** Lines shorter than this many pixels get no label. */
 const MIN_LABELED_LENGTH = 14;
 
-export const diagramLabelSize = (layout: Pick<DiagramLayout, 'unit'>): number => layout.unit;
-
 /** Returns the label of a candidate's icon: `x` is relative to the event and `y` is the baseline above the lane. */
-export const candidateLabel = (
-  { unit, band }: Pick<DiagramLayout, 'unit' | 'band'>,
-  lane: DiagramLane,
-  ballot: BallotFrame,
-): { readonly x: number; readonly y: number; readonly text: string } => ({
-  x: unit * 0.6,
-  y: lane.y - band - unit * 0.4,
-  text: `election ${ballot.text}`,
-});
+export function candidateLabel({ unit, band }: DiagramLayout, lane: DiagramLane, ballot: BallotFrame): Point & { readonly text: string } {
+  return { x: unit * 0.6, y: lane.y - band - unit * 0.4, text: `election ${ballot.text}` };
+}
 
 /** Messages in `priorityIds` are placed first and labeled regardless of their kind. */
 export function placeDiagramLabels(
@@ -37,7 +30,7 @@ export function placeDiagramLabels(
   scale: number,
   priorityIds: ReadonlySet<number>,
 ): readonly DiagramLabel[] {
-  const taken = new OccupancyGrid(diagramLabelSize(layout) * LINE_HEIGHT);
+  const taken = new OccupancyGrid(layout.unit * LINE_HEIGHT);
   for (const e of events) {
     const lane = layout.laneOf.get(e.actor);
     if (e.becomes !== 'candidate' || e.ballot === undefined || lane === undefined) continue;
@@ -54,22 +47,18 @@ export function placeDiagramLabels(
     const key = `${f.sentBy ?? f.id} ${f.from} ${f.label}`;
     const segment = labeledKeys.has(key) ? null : flightSegmentOf(layout, zero, f);
     if (segment === null || Math.abs(segment.x1 - segment.x0) + Math.abs(segment.y1 - segment.y0) < MIN_LABELED_LENGTH) continue;
-    const width = estimateTextWidth(f.label, diagramLabelSize(layout)) + 4;
+    const width = estimateTextWidth(f.label, layout.unit) + 4;
     const spot = candidatePositions(f, segment, layout).find(({ x, y }) => taken.isFree(x - width / 2, y, width));
     if (spot === undefined) continue;
     taken.take(spot.x - width / 2, spot.y, width);
     labeledKeys.add(key);
-    placed.push({ flight: f, x: spot.x, y: spot.y + diagramLabelSize(layout) * 0.36 });
+    placed.push({ flight: f, x: spot.x, y: spot.y + layout.unit * 0.36 });
   }
   return placed;
 }
 
 /** Returns candidate positions between the lanes that the line crosses, or the line's midpoint if it crosses none. */
-function candidatePositions(
-  f: PastFlight,
-  segment: NonNullable<ReturnType<typeof flightSegmentOf>>,
-  { lanes }: DiagramLayout,
-): { x: number; y: number }[] {
+function candidatePositions(f: PastFlight, segment: FlightSegment, { lanes }: DiagramLayout): Point[] {
   const [top, bottom] = segment.y0 < segment.y1 ? [segment.y0, segment.y1] : [segment.y1, segment.y0];
   const between = lanes.flatMap((lane, i) => {
     const next = lanes[i + 1];
@@ -78,7 +67,7 @@ function candidatePositions(
     return y > top && y < bottom ? [y] : [];
   });
   if (segment.y0 > segment.y1) between.reverse();
-  const at = (y: number): { x: number; y: number } => ({
+  const at = (y: number): Point => ({
     x: segment.x0 + ((segment.x1 - segment.x0) * (y - segment.y0)) / (segment.y1 - segment.y0 || 1),
     y,
   });

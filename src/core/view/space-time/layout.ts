@@ -99,7 +99,6 @@ export const timeToX = (layout: Pick<DiagramLayout, 'gutter'>, view: DiagramView
 export const xToTime = (layout: Pick<DiagramLayout, 'gutter'>, view: DiagramViewport, x: number): Micros =>
   ((x - layout.gutter - view.x) / view.scale) * 1000;
 
-/** Returns the visible time range. */
 export const visibleTimeRange = (layout: DiagramLayout, view: DiagramViewport): { readonly from: Micros; readonly to: Micros } => ({
   from: xToTime(layout, view, layout.gutter),
   to: xToTime(layout, view, layout.width),
@@ -113,23 +112,14 @@ export interface FlightSegment {
   readonly y1: number;
 }
 
-export function flightSegmentOf(
-  layout: DiagramLayout,
-  view: DiagramViewport,
-  f: Pick<PastFlight, 'from' | 'to' | 'sentAt' | 'endsAt' | 'arrivesAt'>,
-): FlightSegment | null {
+export function flightSegmentOf(layout: DiagramLayout, view: DiagramViewport, f: PastFlight): FlightSegment | null {
   const from = layout.laneOf.get(f.from);
   const to = layout.laneOf.get(f.to);
   if (from === undefined || to === undefined) return null;
   const share = Math.min(1, (f.endsAt - f.sentAt) / Math.max(1, f.arrivesAt - f.sentAt));
   const leave = from.y + bandOffset(layout, from, to.y > from.y);
   const arrive = to.y - bandOffset(layout, to, to.y > from.y);
-  return {
-    x0: timeToX(layout, view, f.sentAt),
-    y0: leave,
-    x1: timeToX(layout, view, f.endsAt),
-    y1: leave + (arrive - leave) * share,
-  };
+  return { x0: timeToX(layout, view, f.sentAt), y0: leave, x1: timeToX(layout, view, f.endsAt), y1: leave + (arrive - leave) * share };
 }
 
 /** Returns the signed offset from a lane's center to the edge of its band. */
