@@ -16,8 +16,4 @@ export async function startAutoplay(navigated: boolean): Promise<void> {
   });
 }
 
-function savePlayState(playing: boolean): void {
-  useUiState.setState((c) => {
-    c.playOnStart = playing;
-  });
-}
+const savePlayState = (playOnStart: boolean): void => useUiState.setState({ playOnStart });

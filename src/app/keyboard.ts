@@ -7,16 +7,7 @@ import { closeDialog, setEmbed, useUiState } from '../ui/state/ui-state.ts';
 import { isPresentingToClass } from '../ui/state/run-files.ts';
 import { dismissNotice } from '../ui/state/run-state.ts';
 
-/** The `KeyboardEvent` fields used to match shortcuts. */
-export interface KeyPress {
-  readonly key: string;
-  readonly code: string;
-  readonly shiftKey: boolean;
-  readonly ctrlKey: boolean;
-  readonly metaKey: boolean;
-  readonly altKey: boolean;
-  readonly repeat: boolean;
-}
+export type KeyPress = Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey' | 'ctrlKey' | 'metaKey' | 'altKey' | 'repeat'>;
 
 export interface ShortcutMatch {
   readonly command: CommandId;

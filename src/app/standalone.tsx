@@ -4,7 +4,7 @@ import './standalone-fonts.css';
 import { DEFAULT_SCENARIO } from '../core/scenario/worlds.ts';
 import { play } from '../ui/state/actions.ts';
 import { standalonePage, opensAsProjector } from '../ui/state/standalone.ts';
-import { useUiState } from '../ui/state/ui-state.ts';
+import { openDrawer, useUiState } from '../ui/state/ui-state.ts';
 import { connectEngine } from '../ui/state/connect.ts';
 import { markRunSaved, useReplacePrompt, describeUnsavedChanges } from '../ui/state/confirm-replace.ts';
 import { dismissNotice, showNotice, DEFAULT_PLAYBACK_SPEED, useRunState } from '../ui/state/run-state.ts';
@@ -58,9 +58,7 @@ function showStandaloneNotice(): void {
 function openNotesIfPresent(): void {
   const { run } = useRunState.getState();
   if (run === null || (run.notes === '' && run.bookmarks.length === 0) || isPhone()) return;
-  useUiState.setState((c) => {
-    c.drawer = 'notes';
-  });
+  openDrawer('notes');
 }
 
 /** Shows a notice when playback stops at the end of the recording, after which the simulation is live. */

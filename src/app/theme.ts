@@ -6,16 +6,13 @@ import { requestRepaint } from '../ui/state/frame-source.ts';
 export function applyAppearance(): void {
   const dark = matchMedia('(prefers-color-scheme: dark)');
   const apply = (): void => {
-    const { theme, presenter: large, lecture } = useUiState.getState();
+    const { theme, presenter, lecture } = useUiState.getState();
     const isAudienceView = lecture === 'hall' || lecture === 'projector';
-    const presenter = large || isAudienceView;
     const root = document.documentElement;
     suspendTransitions(root);
     root.dataset['theme'] = theme === 'system' ? (dark.matches ? 'dark' : 'light') : theme;
-    if (presenter) root.dataset['presenter'] = '';
-    else delete root.dataset['presenter'];
-    if (isAudienceView) root.dataset['hall'] = '';
-    else delete root.dataset['hall'];
+    root.toggleAttribute('data-presenter', presenter || isAudienceView);
+    root.toggleAttribute('data-hall', isAudienceView);
     updateThemeColorMeta(root);
     requestRepaint();
   };

@@ -1,17 +1,7 @@
 // Commands that move the playhead or change the playback speed.
 import { ChevronsRight, CornerUpRight, FastForward, Goal, SkipBack, StepBack, Undo2 } from 'lucide-react';
 import { nextSpeed } from '../../ui/panels/transport/SpeedControls.tsx';
-import {
-  continuePastViolation,
-  seek,
-  seekToTip,
-  setSpeed,
-  step,
-  stepBack,
-  stepToNextLandmark,
-  togglePlay,
-  undo,
-} from '../../ui/state/actions.ts';
+import { continuePastViolation, seek, seekToTip, setSpeed, step, stepBack, togglePlay, undo } from '../../ui/state/actions.ts';
 import { isRunReady, type AppCommand } from '../../ui/state/commands.ts';
 import { useRunState } from '../../ui/state/run-state.ts';
 import { openDialog } from '../../ui/state/ui-state.ts';
@@ -72,7 +62,7 @@ export const TIME_COMMANDS = {
     tooltip: 'Hurry to the next interesting event: an election, a crash, a gap filled',
     shortcut: { key: 'H', group: 'Time', repeats: true },
     isEnabled: isRunReady,
-    run: stepToNextLandmark,
+    run: () => step('landmark', 1),
   },
   hurryBack: {
     label: 'Back to the interesting event before',

@@ -18,11 +18,7 @@ export function KeysDialog() {
         label="Letter keys"
         sentence="Letters, digits and signs are keys anywhere but in text fields. Switch them off where you speak your input, or press keys by accident. Everything has a button as well; this list is then under Help."
         checked={letterKeys}
-        onChange={(on) =>
-          useUiState.setState((c) => {
-            c.letterKeys = on;
-          })
-        }
+        onChange={(on) => useUiState.setState({ letterKeys: on })}
       />
       <ShortcutList />
     </Dialog>

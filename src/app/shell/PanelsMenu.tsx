@@ -15,21 +15,11 @@ export function PanelsMenu() {
     ...(name === 'inspector' ? { sentence: 'It appears when something is selected.' } : {}),
     run: () => setPanelOpen(name, closed.includes(name)),
   }));
-  items.push('line', {
-    label: hints ? 'Hide what to try' : 'Show what to try',
-    run: () =>
-      useUiState.setState((c) => {
-        c.hints = !c.hints;
-      }),
-  });
-  items.push({
-    label: 'Sizes as at first',
-    run: () =>
-      useUiState.setState((c) => {
-        c.layout = {};
-        c.closed = [];
-      }),
-  });
+  items.push(
+    'line',
+    { label: hints ? 'Hide what to try' : 'Show what to try', run: () => useUiState.setState((c) => ({ hints: !c.hints })) },
+    { label: 'Sizes as at first', run: () => useUiState.setState({ layout: {}, closed: [] }) },
+  );
   return (
     <Menu items={items} align="end">
       <HeaderButton icon={LayoutPanelLeft} caption="Panels" label="Panels" />

@@ -63,18 +63,7 @@ function PhonePanel({ name }: { readonly name: PanelName }) {
 /** Tabs for the views that a guide refers to. */
 function ViewTabs() {
   const view = useUiState((c) => c.phoneView);
-  return (
-    <PhoneTabs
-      label="What is seen"
-      names={VIEWS}
-      value={view}
-      onChange={(next) =>
-        useUiState.setState((c) => {
-          c.phoneView = next;
-        })
-      }
-    />
-  );
+  return <PhoneTabs label="What is seen" names={VIEWS} value={view} onChange={(next) => useUiState.setState({ phoneView: next })} />;
 }
 
 function LowerPanel() {
@@ -87,11 +76,7 @@ function LowerPanel() {
   );
 }
 
-function chooseTab(tab: PhoneTab): void {
-  useUiState.setState((c) => {
-    c.phoneTab = tab;
-  });
-}
+const chooseTab = (phoneTab: PhoneTab): void => useUiState.setState({ phoneTab });
 
 interface PhoneTabsProps<Name extends PanelName> {
   readonly label: string;

@@ -1,4 +1,3 @@
-// Lists keyboard shortcuts: the essential ones prominently, then the rest by group.
 import { KeyCap, useActiveKey } from '../../ui/kit/KeyHint.tsx';
 import { useProtocolTexts } from '../../ui/state/protocol-texts.ts';
 import { resolveCommandText, listShortcuts, type ListedShortcut } from '../../ui/state/commands.ts';
@@ -12,11 +11,10 @@ const GROUPS: readonly Shortcut['group'][] = ['Time', 'Looking', 'Acts', 'Page']
 const ESSENTIAL_KEYS: readonly CommandId[] = ['play', 'event', 'back', 'crashLeader', 'hurry'];
 
 export function EssentialShortcuts() {
+  const shortcuts = ESSENTIAL_KEYS.flatMap((id) => listShortcuts().filter((shortcut) => shortcut.id === id));
   return (
     <dl className="key-first" aria-label="The keys to begin with">
-      {ESSENTIAL_KEYS.flatMap((id) => listShortcuts().filter((shortcut) => shortcut.id === id)).map((shortcut) => (
-        <KeyRow key={shortcut.id} shortcut={shortcut} />
-      ))}
+      {shortcuts.map(renderRow)}
     </dl>
   );
 }
@@ -30,19 +28,15 @@ export function ShortcutList() {
         {GROUPS.map((group) => (
           <section key={group}>
             <h3>{group}</h3>
-            <dl>
-              {others
-                .filter((shortcut) => shortcut.group === group)
-                .map((shortcut) => (
-                  <KeyRow key={shortcut.id} shortcut={shortcut} />
-                ))}
-            </dl>
+            <dl>{others.filter((shortcut) => shortcut.group === group).map(renderRow)}</dl>
           </section>
         ))}
       </div>
     </>
   );
 }
+
+const renderRow = (shortcut: ListedShortcut) => <KeyRow key={shortcut.id} shortcut={shortcut} />;
 
 function KeyRow({ shortcut }: { readonly shortcut: ListedShortcut }) {
   const enabled = useActiveKey(shortcut.id) !== undefined;

@@ -71,17 +71,13 @@ function ViolationBanner() {
             Show it
           </Button>
         ) : (
-          stopped && <ContinueButton />
+          stopped && <CommandButton command="goOn" size="sm" />
         )
       }
     >
       {continued ? `What follows is what it leads to. ${violation.says}` : `${violation.says} ${violation.facts.join(' ')}`}
     </Banner>
   );
-}
-
-function ContinueButton() {
-  return <CommandButton command="goOn" size="sm" />;
 }
 
 function HaltedBanner() {

@@ -2,7 +2,7 @@
 // portrait tablet the stage is on top. The inspector sits next to the events if there is room, replaces them otherwise, and floats in a
 // corner if they are closed, so selecting never shifts the layout. Panels can be resized, closed, and reopened from the right edge.
 import type { ReactNode } from 'react';
-import { Group, Panel, Separator } from 'react-resizable-panels';
+import { Panel, Separator } from 'react-resizable-panels';
 import { selectItem } from '../../ui/state/actions.ts';
 import { setPanelOpen, useUiState, type PanelName } from '../../ui/state/ui-state.ts';
 import { NoticeBoundary, PanelBoundary } from '../../ui/kit/Boundaries.tsx';
@@ -11,7 +11,7 @@ import { Stage } from '../../ui/panels/stage/Stage.tsx';
 import { StatusStrip } from '../../ui/panels/start/StatusStrip.tsx';
 import type { LayoutMode } from '../../ui/kit/layout-mode.ts';
 import { PANEL_TITLES } from './PanelsMenu.tsx';
-import { usePanelLayout } from './use-panel-layout.ts';
+import { PanelGroup } from './PanelGroup.tsx';
 import { lazyComponent } from '../../ui/kit/lazy-component.ts';
 import { useActiveGuide } from '../../ui/state/active-guide.ts';
 import type { FeatureGuide } from '../../ui/state/feature-hooks.ts';
@@ -75,9 +75,8 @@ const hasSidePanels = (open: OpenPanels): boolean => open.log || open.events || 
 function SideBySide({ guide, open }: PanelsProps) {
   const showSide = hasSidePanels(open);
   const lesson = guide !== null;
-  const { key, ...sizes } = usePanelLayout('main', [lesson ? 'lesson' : '', 'stage', showSide ? 'side' : ''].filter(Boolean));
   return (
-    <Group key={key} {...sizes} orientation="horizontal" className="workspace-group">
+    <PanelGroup name="main" panels={[lesson && 'lesson', 'stage', showSide && 'side']} orientation="horizontal">
       {lesson && (
         // The lesson is wider when there are no side panels.
         <Panel id="lesson" minSize="20%" defaultSize={showSide ? '33%' : '44%'}>
@@ -94,16 +93,15 @@ function SideBySide({ guide, open }: PanelsProps) {
           <SidePanels open={open} orientation="vertical" />
         </Panel>
       )}
-    </Group>
+    </PanelGroup>
   );
 }
 
 /** Tablet layout: the stage on top, with the guide, log and events below it. */
 function Stacked({ guide, open }: PanelsProps) {
   const below = guide !== null || hasSidePanels(open);
-  const { key, ...sizes } = usePanelLayout('stack', ['stage', below ? 'below' : ''].filter(Boolean));
   return (
-    <Group key={key} {...sizes} orientation="vertical" className="workspace-group">
+    <PanelGroup name="stack" panels={['stage', below && 'below']} orientation="vertical">
       <Panel id="stage" minSize="28%" defaultSize={below ? '52%' : '100%'}>
         <StageColumn />
       </Panel>
@@ -113,15 +111,14 @@ function Stacked({ guide, open }: PanelsProps) {
           {guide === null ? <SidePanels open={open} orientation="horizontal" /> : <GuideWithPanels guide={guide} open={open} />}
         </Panel>
       )}
-    </Group>
+    </PanelGroup>
   );
 }
 
 function GuideWithPanels({ guide, open }: PanelsProps & { readonly guide: FeatureGuide }) {
   const showSide = hasSidePanels(open);
-  const { key, ...sizes } = usePanelLayout('read', ['lesson', showSide ? 'side' : ''].filter(Boolean));
   return (
-    <Group key={key} {...sizes} orientation="horizontal" className="workspace-group">
+    <PanelGroup name="read" panels={['lesson', showSide && 'side']} orientation="horizontal">
       <Panel id="lesson" minSize="30%" defaultSize={showSide ? '50%' : '100%'}>
         <GuidePanel guide={guide} />
       </Panel>
@@ -131,7 +128,7 @@ function GuideWithPanels({ guide, open }: PanelsProps & { readonly guide: Featur
           <SidePanels open={open} orientation="vertical" log="58%" />
         </Panel>
       )}
-    </Group>
+    </PanelGroup>
   );
 }
 
@@ -177,15 +174,12 @@ interface SidePanelsProps {
 
 function SidePanels({ open, orientation, log = '45%' }: SidePanelsProps) {
   const lower = open.events || open.inspector;
-  const { key, ...sizes } = usePanelLayout(`side-${orientation}`, [open.log ? 'log' : '', lower ? 'lower' : ''].filter(Boolean));
   return (
-    <Group key={key} {...sizes} orientation={orientation} className="workspace-group">
+    <PanelGroup name={`side-${orientation}`} panels={[open.log && 'log', lower && 'lower']} orientation={orientation}>
       {open.log && (
         <Panel id="log" minSize="20%" defaultSize={lower ? log : '100%'}>
           <Closable name="log">
-            <PanelBoundary loading={<PanelPlaceholder />}>
-              <LogPanel />
-            </PanelBoundary>
+            <LogPanel />
           </Closable>
         </Panel>
       )}
@@ -195,20 +189,17 @@ function SidePanels({ open, orientation, log = '45%' }: SidePanelsProps) {
           <EventsAndInspector open={open} />
         </Panel>
       )}
-    </Group>
+    </PanelGroup>
   );
 }
 
 function EventsAndInspector({ open }: { readonly open: OpenPanels }) {
-  const { key, ...sizes } = usePanelLayout('lower', [open.events ? 'events' : '', open.inspector ? 'inspector' : ''].filter(Boolean));
   return (
-    <Group key={key} {...sizes} orientation="horizontal" className="workspace-group">
+    <PanelGroup name="lower" panels={[open.events && 'events', open.inspector && 'inspector']} orientation="horizontal">
       {open.events && (
         <Panel id="events" minSize="30%">
           <Closable name="events">
-            <PanelBoundary loading={<PanelPlaceholder />}>
-              <EventList />
-            </PanelBoundary>
+            <EventList />
           </Closable>
         </Panel>
       )}
@@ -223,7 +214,7 @@ function EventsAndInspector({ open }: { readonly open: OpenPanels }) {
           </PanelSlot>
         </Panel>
       )}
-    </Group>
+    </PanelGroup>
   );
 }
 
@@ -240,7 +231,7 @@ export function PanelPlaceholder() {
 function Closable({ name, children }: { readonly name: PanelName; readonly children: ReactNode }) {
   return (
     <PanelSlot name={name} onClose={() => setPanelOpen(name, false)}>
-      {children}
+      <PanelBoundary loading={<PanelPlaceholder />}>{children}</PanelBoundary>
     </PanelSlot>
   );
 }

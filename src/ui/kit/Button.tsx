@@ -1,4 +1,4 @@
-import type { ComponentPropsWithRef, ReactElement } from 'react';
+import type { ComponentPropsWithRef } from 'react';
 import type { LucideIcon } from 'lucide-react';
 import { useActiveKey } from './KeyHint.tsx';
 import { Tooltip } from './Tooltip.tsx';
@@ -20,24 +20,26 @@ interface BaseButtonProps extends Omit<ComponentPropsWithRef<'button'>, 'type'> 
 }
 
 export interface ButtonProps extends BaseButtonProps {
-  /** One sentence that describes the action. */
+  /** One sentence that describes the action. An `IconButton` shows its label by default. */
   readonly tooltip?: string | undefined;
 }
 
-export interface IconButtonProps extends BaseButtonProps {
+export interface IconButtonProps extends ButtonProps {
   readonly label: string;
-  /** Tooltip text. Defaults to the label. */
-  readonly tooltip?: string | undefined;
 }
 
-export function Button({ tooltip, tooltipSide, ...rest }: ButtonProps) {
+export function Button({ tooltip, tooltipSide = 'top', ...rest }: ButtonProps) {
   const button = <BaseButton {...rest} />;
-  return withTooltip(button, tooltip, rest.keys, tooltipSide);
+  if (tooltip === undefined) return button;
+  return (
+    <Tooltip text={tooltip} keys={rest.keys} side={tooltipSide}>
+      {button}
+    </Tooltip>
+  );
 }
 
-export function IconButton({ label, tooltip, tooltipSide, ...rest }: IconButtonProps) {
-  const button = <BaseButton {...rest} aria-label={label} data-icon-only="" />;
-  return withTooltip(button, tooltip ?? label, rest.keys, tooltipSide);
+export function IconButton({ label, tooltip = label, ...rest }: IconButtonProps) {
+  return <Button {...rest} tooltip={tooltip} aria-label={label} data-icon-only="" />;
 }
 
 function BaseButton({ icon: Icon, variant = 'plain', size = 'md', pressed, keys, className, children, ...rest }: BaseButtonProps) {
@@ -55,14 +57,5 @@ function BaseButton({ icon: Icon, variant = 'plain', size = 'md', pressed, keys,
       {Icon !== undefined && <Icon className="kit-icon" aria-hidden />}
       {children}
     </button>
-  );
-}
-
-function withTooltip(button: ReactElement, text: string | undefined, keys: CommandId | undefined, side: BaseButtonProps['tooltipSide']) {
-  if (text === undefined) return button;
-  return (
-    <Tooltip text={text} keys={keys} {...(side === undefined ? {} : { side })}>
-      {button}
-    </Tooltip>
   );
 }

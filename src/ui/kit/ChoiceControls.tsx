@@ -1,25 +1,15 @@
 import { useId } from 'react';
 import { Check, ChevronDown } from 'lucide-react';
 import { Select as RadixSelect, Switch as RadixSwitch } from 'radix-ui';
-import { ChoiceLabel, type ChoiceControlProps } from './Segmented.tsx';
+import { ChoiceFrame, type ChoiceControlProps } from './Segmented.tsx';
 import './choose.css';
 
 export { Segmented, type ChoiceOption } from './Segmented.tsx';
 
-export function Select<T extends string>({
-  label,
-  value,
-  options,
-  onChange,
-  sentence,
-  note,
-  disabled,
-  bare = false,
-}: ChoiceControlProps<T>) {
+export function Select<T extends string>({ value, options, onChange, disabled, ...frame }: ChoiceControlProps<T>) {
   const id = useId();
   return (
-    <div className="kit-choose">
-      <ChoiceLabel id={id} label={label} note={note} bare={bare} />
+    <ChoiceFrame {...frame} id={id}>
       <RadixSelect.Root value={value} onValueChange={(v) => onChange(v as T)} disabled={disabled ?? false}>
         <RadixSelect.Trigger className="kit-select" aria-labelledby={id}>
           <RadixSelect.Value />
@@ -41,18 +31,13 @@ export function Select<T extends string>({
           </RadixSelect.Content>
         </RadixSelect.Portal>
       </RadixSelect.Root>
-      {sentence !== undefined && <p className="kit-sentence">{sentence}</p>}
-    </div>
+    </ChoiceFrame>
   );
 }
 
-export interface SwitchProps {
-  readonly label: string;
+export interface SwitchProps extends Pick<ChoiceControlProps<string>, 'label' | 'sentence' | 'note' | 'disabled'> {
   readonly checked: boolean;
   readonly onChange: (checked: boolean) => void;
-  readonly sentence?: string | undefined;
-  readonly note?: string | undefined;
-  readonly disabled?: boolean;
 }
 
 export function Switch({ label, checked, onChange, sentence, note, disabled }: SwitchProps) {

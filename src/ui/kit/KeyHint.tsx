@@ -1,4 +1,3 @@
-// Shows the key of a command.
 import { findShortcut } from '../state/commands.ts';
 import type { CommandId } from '../state/feature-registry.ts';
 import { formatShortcutKey, isCharacterKey, type ShortcutKey } from '../state/shortcut.ts';

@@ -2,18 +2,11 @@
 import { useEffect, useRef, useState } from 'react';
 import { CircleAlert, Info, TriangleAlert, X } from 'lucide-react';
 import { Button, IconButton } from './Button.tsx';
+import type { PageNotice } from '../state/run-state.ts';
 import './notices.css';
 
-interface NoticeCardData {
-  readonly id: string;
-  readonly tone: 'info' | 'warning' | 'error';
-  readonly title: string;
-  readonly text: string;
-  readonly action?: { readonly label: string; readonly run: () => void } | undefined;
-}
-
 interface NoticeListProps {
-  readonly notices: readonly NoticeCardData[];
+  readonly notices: readonly PageNotice[];
   /** Shows only the newest notice and, unless it is an error, dismisses it after its reading time. */
   readonly transient?: boolean;
   readonly onDismiss: (id: string) => void;
@@ -41,12 +34,12 @@ export function NoticeList({ notices, transient = false, onDismiss }: NoticeList
 }
 
 interface NoticeCardProps {
-  readonly notice: NoticeCardData;
-  readonly autoDismiss?: boolean;
-  readonly onDismiss?: (() => void) | undefined;
+  readonly notice: PageNotice;
+  readonly autoDismiss: boolean;
+  readonly onDismiss: () => void;
 }
 
-function NoticeCard({ notice, autoDismiss = false, onDismiss }: NoticeCardProps) {
+function NoticeCard({ notice, autoDismiss, onDismiss }: NoticeCardProps) {
   const { tone, title, text, action } = notice;
   const [expanded, setExpanded] = useState(false);
   // Keep the latest callback in a ref, so that a new callback does not restart the timer.
@@ -58,7 +51,7 @@ function NoticeCard({ notice, autoDismiss = false, onDismiss }: NoticeCardProps)
   const timeoutMs = (BASE_READ_MS + text.length * READ_MS_PER_CHARACTER) * (tone === 'info' && action === undefined ? 1 : 3);
   useEffect(() => {
     if (!autoDismiss || expanded) return undefined;
-    const timer = setTimeout(() => onDismissRef.current?.(), timeoutMs);
+    const timer = setTimeout(() => onDismissRef.current(), timeoutMs);
     return () => clearTimeout(timer);
   }, [autoDismiss, expanded, text, timeoutMs]);
   const Icon = ICONS[tone];
@@ -74,16 +67,14 @@ function NoticeCard({ notice, autoDismiss = false, onDismiss }: NoticeCardProps)
             size="sm"
             onClick={() => {
               action.run();
-              onDismiss?.();
+              onDismiss();
             }}
           >
             {action.label}
           </Button>
         )}
       </div>
-      {onDismiss !== undefined && (
-        <IconButton icon={X} label={`Dismiss: ${title}`} tooltip="Dismiss" variant="quiet" size="sm" onClick={onDismiss} />
-      )}
+      <IconButton icon={X} label={`Dismiss: ${title}`} tooltip="Dismiss" variant="quiet" size="sm" onClick={onDismiss} />
     </article>
   );
 }

@@ -23,20 +23,10 @@ export interface ChoiceControlProps<T extends string> {
   readonly bare?: boolean;
 }
 
-export function Segmented<T extends string>({
-  label,
-  value,
-  options,
-  onChange,
-  sentence,
-  note,
-  disabled,
-  bare = false,
-}: ChoiceControlProps<T>) {
+export function Segmented<T extends string>({ value, options, onChange, disabled, ...frame }: ChoiceControlProps<T>) {
   const id = useId();
   return (
-    <div className="kit-choose">
-      <ChoiceLabel id={id} label={label} note={note} bare={bare} />
+    <ChoiceFrame {...frame} id={id}>
       <RadioGroup.Root
         className="kit-segmented"
         orientation="horizontal"
@@ -51,26 +41,25 @@ export function Segmented<T extends string>({
           </RadioGroup.Item>
         ))}
       </RadioGroup.Root>
-      {sentence !== undefined && <p className="kit-sentence">{sentence}</p>}
-    </div>
+    </ChoiceFrame>
   );
 }
 
-export function ChoiceLabel({
-  id,
-  label,
-  note,
-  bare,
-}: {
+interface ChoiceFrameProps extends Pick<ChoiceControlProps<string>, 'label' | 'sentence' | 'note' | 'bare'> {
+  /** ID of the label, by which the control is named. */
   readonly id: string;
-  readonly label: string;
-  readonly note?: string | undefined;
-  readonly bare: boolean;
-}) {
+  readonly children: ReactNode;
+}
+
+export function ChoiceFrame({ id, label, sentence, note, bare = false, children }: ChoiceFrameProps) {
   return (
-    <div id={id} className={bare ? 'unseen' : 'kit-choose-label'}>
-      {label}
-      {note !== undefined && <span className="kit-control-note">{note}</span>}
+    <div className="kit-choose">
+      <div id={id} className={bare ? 'unseen' : 'kit-choose-label'}>
+        {label}
+        {note !== undefined && <span className="kit-control-note">{note}</span>}
+      </div>
+      {children}
+      {sentence !== undefined && <p className="kit-sentence">{sentence}</p>}
     </div>
   );
 }

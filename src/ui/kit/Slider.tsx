@@ -36,11 +36,8 @@ export function Slider(props: SliderProps) {
   const { label, value, min, max, unit = '', sentence, note, disabled = false, node, onChange, onCommit, defaultValue } = props;
   const [drag, setDrag] = useState<number | null>(null);
   const id = useId();
-  const { step, scale } = props;
-  const track = useMemo(
-    () => makeSliderScale({ min, max, ...(step === undefined ? {} : { step }), ...(scale === undefined ? {} : { scale }) }),
-    [min, max, step, scale],
-  );
+  const { step = 1, scale = 'linear' } = props;
+  const track = useMemo(() => makeSliderScale({ min, max, step, scale }), [min, max, step, scale]);
   const shown = drag ?? value;
   const formatValue = (v: number): string => props.format?.(v) ?? `${v}${unit === '' ? '' : ` ${unit}`}`;
   const canReset = defaultValue !== undefined && defaultValue !== value && !disabled;
@@ -105,6 +102,8 @@ export function Slider(props: SliderProps) {
   );
 }
 
+type SliderRange = Pick<SliderProps, 'min' | 'max' | 'step' | 'scale'>;
+
 interface SliderScale {
   readonly last: number;
   readonly toPosition: (value: number) => number;
@@ -112,12 +111,7 @@ interface SliderScale {
 }
 
 /** Maps between integer thumb positions and values, which are rounded to the step and to readable figures. */
-export function makeSliderScale({
-  min,
-  max,
-  step = 1,
-  scale = 'linear',
-}: Pick<SliderProps, 'min' | 'max' | 'step' | 'scale'>): SliderScale {
+export function makeSliderScale({ min, max, step = 1, scale = 'linear' }: SliderRange): SliderScale {
   const clamp = (v: number): number => Math.min(max, Math.max(min, v));
   if (scale === 'linear')
     return {

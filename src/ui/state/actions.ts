@@ -81,7 +81,6 @@ export async function stepBack(): Promise<void> {
   if (back === false) await step('event', -1);
 }
 
-/** Steps to the next landmark event. */
 export const stepToNextLandmark = (): Promise<void> => step('landmark', 1);
 
 const sendSeek = coalesceCalls((to: { event: EventNumber } | { at: Micros }) =>
@@ -243,25 +242,17 @@ function withSender(selection: SelectedItem | null): SelectedItem | null {
 }
 /** Sets the selection without switching tabs, for views that show the details themselves. */
 export function selectWithoutTabSwitch(selection: SelectedItem | null): void {
-  useUiState.setState((c) => {
-    c.selection = selection;
-  });
+  useUiState.setState({ selection });
 }
 /** Opens the inspector on a node's recovery from disk at `event`. */
 export function showRecovery(node: NodeId, event: EventNumber): void {
   setPanelOpen('inspector', true);
-  useUiState.setState((c) => {
-    c.selection = { kind: 'recovery', node, event };
-    c.phoneTab = 'inspector';
-  });
+  useUiState.setState({ selection: { kind: 'recovery', node, event }, phoneTab: 'inspector' });
 }
 export function hoverCommand(command: string, flight: number | null = null): void {
   const now = useUiState.getState();
   if (now.hoverCommand === command && now.hoverFlight === flight) return;
-  useUiState.setState((c) => {
-    c.hoverCommand = command;
-    c.hoverFlight = flight;
-  });
+  useUiState.setState({ hoverCommand: command, hoverFlight: flight });
 }
 
 export { copyRunLink } from './share.ts';

@@ -48,7 +48,6 @@ export function queueAnnouncement(
   scheduleSpeech(Math.max(performance.now() + DEBOUNCE_MS, voice.freeAt, voice.saidAt + minGapMs));
 }
 
-/** Drops the queued announcement with this key. */
 export function cancelAnnouncement(key: string): void {
   queue.delete(key);
 }

@@ -190,5 +190,4 @@ export class EngineClient {
   }
 }
 
-/** The page's shared engine client. */
 export const engine = new EngineClient();

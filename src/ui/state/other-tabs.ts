@@ -47,7 +47,6 @@ function listen(): void {
   };
 }
 
-/** Asks the other tabs which runs they have open. */
 export function queryOtherTabs(): void {
   useOtherTabs.setState({ open: [] });
   tabs.channel?.postMessage({ who: true } satisfies TabMessage);

@@ -1,4 +1,3 @@
-// The texts of the open run's protocol.
 import type { ProtocolTexts } from '../../core/narration/protocol-texts.ts';
 import { textsOf } from '../../protocols/catalog.ts';
 import { useRunState } from './run-state.ts';

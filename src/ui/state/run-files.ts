@@ -47,13 +47,7 @@ async function replaceRun(
 
 /** Clears the selection, scroll position and notices of the previous run. */
 function forgetOldRun(): void {
-  useUiState.setState((c) => {
-    c.selection = null;
-    c.hoverCommand = '';
-    c.hoverFlight = null;
-    c.logFirst = null;
-    c.dialog = null;
-  });
+  useUiState.setState({ selection: null, hoverCommand: '', hoverFlight: null, logFirst: null, dialog: null });
   useRunState.setState((state) => ({
     notices: state.notices.filter((n) => !['open', 'forked', 'undo', 'removed', 'power-failure', 'bookmark'].includes(n.id.split(':')[0]!)),
   }));
@@ -85,14 +79,11 @@ export async function openScenarioAtTime(title: string, text: string, at: Micros
 
 /** Opens a built-in scenario, or a lesson's run up to a stop, and leaves it paused. */
 export async function openScenarioPaused(title: string, text: string, options?: OpenRunOptions): Promise<OpenRunResult> {
-  return replaceRun(
-    `“${title}”`,
-    async () => {
-      await engine.request('open-scenario', { title, scenario: text });
-      await engine.request('pause');
-    },
-    options,
-  );
+  const open = async (): Promise<void> => {
+    await engine.request('open-scenario', { title, scenario: text });
+    await engine.request('pause');
+  };
+  return replaceRun(`“${title}”`, open, options);
 }
 
 /** Opens a stored run, paused where it was left. */
@@ -167,7 +158,6 @@ export async function migrateToCurrentEngine(): Promise<OpenRunResult> {
   });
 }
 
-/** Downloads the run as a trace file. */
 export async function saveRunAsFile(): Promise<void> {
   try {
     const { name, text } = await engine.request('save');

@@ -36,7 +36,6 @@ engine.onRequest = (type) => {
   if (PLAYHEAD_REQUESTS.has(type)) stepHistory.length = 0;
 };
 
-/** Records the position from which a step was taken. */
 export function recordStep(from: PlayheadPosition | null): void {
   if (from !== null) stepHistory.push(from);
   if (stepHistory.length > MAX_STEP_HISTORY) stepHistory.shift();

@@ -38,9 +38,7 @@ export function watchStoragePersistence(): void {
 
 /** Suggests saving the run as a file. Shown only once. */
 function showSaveReminder(): void {
-  useUiState.setState((c) => {
-    c.warned = true;
-  });
+  useUiState.setState({ warned: true });
   showNotice({
     id: 'keep',
     tone: 'info',

@@ -113,56 +113,25 @@ export const useUiState = create<UiState>()(
 );
 useUiState.subscribe(savePreferences);
 
-/** Opens the drawer, or closes it if it is already open. */
-export function toggleDrawer(drawer: DrawerName): void {
-  useUiState.setState((c) => {
-    c.drawer = c.drawer === drawer ? null : drawer;
-  });
-}
+export const toggleDrawer = (drawer: DrawerName): void => useUiState.setState((c) => ({ drawer: c.drawer === drawer ? null : drawer }));
 
-export function openDrawer(drawer: DrawerName): void {
-  useUiState.setState({ drawer });
-}
+export const openDrawer = (drawer: DrawerName): void => useUiState.setState({ drawer });
 
-export function closeDrawer(): void {
-  useUiState.setState((c) => {
-    c.drawer = null;
-  });
-}
+export const closeDrawer = (): void => useUiState.setState({ drawer: null });
 
 /** Closes the lesson. The user's progress is kept. */
-export function leaveLesson(): void {
-  useUiState.setState((c) => {
-    c.lesson = '';
-    c.lit = null;
-  });
-}
+export const leaveLesson = (): void => useUiState.setState({ lesson: '', lit: null });
 
-export function openDialog(dialog: DialogName): void {
-  useUiState.setState((c) => {
-    c.dialog = dialog;
-  });
-}
+export const openDialog = (dialog: DialogName): void => useUiState.setState({ dialog });
 
 /** Opens the dialog that explains the rules with these codes. */
-export function openRulesDialog(codes: readonly string[]): void {
-  useUiState.setState((c) => {
-    c.rules = [...codes];
-    c.dialog = 'rules';
-  });
-}
+export const openRulesDialog = (codes: readonly string[]): void => useUiState.setState({ rules: [...codes], dialog: 'rules' });
 
-export function closeDialog(): void {
-  useUiState.setState((c) => {
-    c.dialog = null;
-  });
-}
+export const closeDialog = (): void => useUiState.setState({ dialog: null });
 
 /** Shows the log or the space-time diagram next to the stage. */
 export function showSideView(beside: UiState['beside']): void {
-  useUiState.setState((c) => {
-    c.beside = beside;
-  });
+  useUiState.setState({ beside });
   showOnPhone(beside);
 }
 
@@ -175,12 +144,7 @@ export function showOnPhone(view: PhoneView): void {
 }
 
 /** On a phone, selects the lesson tab with the stage above it. */
-export function showGuideOnPhone(): void {
-  useUiState.setState((c) => {
-    c.phoneTab = 'lesson';
-    c.phoneView = 'stage';
-  });
-}
+export const showGuideOnPhone = (): void => useUiState.setState({ phoneTab: 'lesson', phoneView: 'stage' });
 
 export function setPanelOpen(panel: PanelName, open: boolean): void {
   useUiState.setState((c) => {
@@ -191,22 +155,8 @@ export function setPanelOpen(panel: PanelName, open: boolean): void {
 
 const THEMES = ['system', 'light', 'dark'] as const;
 
-/** Cycles through the system, light and dark themes. */
-export function cycleTheme(): void {
-  useUiState.setState((c) => {
-    c.theme = THEMES[(THEMES.indexOf(c.theme) + 1) % THEMES.length]!;
-  });
-}
+export const cycleTheme = (): void => useUiState.setState((c) => ({ theme: THEMES[(THEMES.indexOf(c.theme) + 1) % THEMES.length]! }));
 
-export function togglePresenter(): void {
-  useUiState.setState((c) => {
-    c.presenter = !c.presenter;
-  });
-}
+export const togglePresenter = (): void => useUiState.setState((c) => ({ presenter: !c.presenter }));
 
-/** Turns embed mode, which shows only the stage and timeline, on or off. */
-export function setEmbed(embed: boolean): void {
-  useUiState.setState((c) => {
-    c.embed = embed;
-  });
-}
+export const setEmbed = (embed: boolean): void => useUiState.setState({ embed });

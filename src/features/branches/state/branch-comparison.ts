@@ -18,11 +18,12 @@ const set = (next: BranchComparisonState): void => useBranchComparison.setState(
 /** Identifies the latest comparison, so that stale results are ignored. */
 const latest = { generation: 0 };
 
-export async function compareBranches(first: number, second: number): Promise<void> {
+/** The older branch is shown first. */
+export async function compareBranches(a: number, b: number): Promise<void> {
   const generation = ++latest.generation;
   set({ state: 'working', done: 0, total: 0 });
   try {
-    const comparison = await engine.request('compare-branches', { branches: [first, second] });
+    const comparison = await engine.request('compare-branches', { branches: [Math.min(a, b), Math.max(a, b)] });
     if (generation === latest.generation) set({ state: 'done', comparison });
   } catch (error) {
     if (generation === latest.generation) set({ state: 'failed', why: error instanceof Error ? error.message : String(error) });
@@ -33,7 +34,7 @@ export async function compareBranches(first: number, second: number): Promise<vo
 export function compareWithCurrentBranch(other?: number): void {
   const current = useRunState.getState().run?.branches.find((b) => b.current);
   if (current === undefined || other === undefined) return;
-  void compareBranches(Math.min(current.id, other), Math.max(current.id, other));
+  void compareBranches(current.id, other);
   openDialog('branches');
 }
 

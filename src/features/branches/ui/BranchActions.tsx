@@ -26,6 +26,7 @@ interface BranchActionsProps {
 export function BranchActions({ selected, branches, actions }: BranchActionsProps) {
   const [other, setOther] = useState(() => defaultComparisonBranch(branches, selected.id));
   const descendantCount = countDescendants(branches, selected.id);
+  const descendants = descendantCount === 1 ? 'one that leaves' : `${descendantCount} that leave`;
   const [go, rename, compare, remove] = actions as readonly [BranchAction, BranchAction, BranchAction, BranchAction];
   const comparable = branches.filter((b) => b.id !== selected.id);
   const compareTarget = comparable.some((b) => b.id === other) ? other : (comparable[0]?.id ?? null);
@@ -33,19 +34,10 @@ export function BranchActions({ selected, branches, actions }: BranchActionsProp
     <div className="kit-row-wrap" role="group" aria-label={`What can be done with “${selected.name}”`}>
       <BranchActionButton action={go} />
       <BranchActionButton action={rename} />
-      <BranchActionButton
-        action={remove}
-        {...(descendantCount > 0
-          ? { label: `Remove with ${descendantCount === 1 ? 'one' : descendantCount} that leave${descendantCount === 1 ? 's' : ''} it` }
-          : {})}
-      />
+      <BranchActionButton action={remove} label={descendantCount > 0 ? `Remove with ${descendants} it` : undefined} />
       <span className="tree-compare">
         <BranchActionButton
-          action={
-            compareTarget === null
-              ? compare
-              : { ...compare, run: () => void compareBranches(Math.min(selected.id, compareTarget), Math.max(selected.id, compareTarget)) }
-          }
+          action={compareTarget === null ? compare : { ...compare, run: () => void compareBranches(selected.id, compareTarget) }}
         />
         {compareTarget !== null && (
           <Select
@@ -62,7 +54,7 @@ export function BranchActions({ selected, branches, actions }: BranchActionsProp
   );
 }
 
-function BranchActionButton({ action, label }: { readonly action: BranchAction; readonly label?: string }) {
+function BranchActionButton({ action, label }: { readonly action: BranchAction; readonly label?: string | undefined }) {
   const { label: name, icon, description, look } = ACTION_BUTTONS[action.name];
   return (
     <Button

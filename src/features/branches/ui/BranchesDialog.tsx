@@ -84,7 +84,7 @@ function actionsFor(b: BranchFrame, branches: readonly BranchFrame[], readOnly: 
       name: 'compare',
       key: 'c',
       disabledReason: other === null ? 'There is no other branch to compare it with.' : null,
-      run: () => void (other !== null && compareBranches(Math.min(b.id, other), Math.max(b.id, other))),
+      run: () => void (other !== null && compareBranches(b.id, other)),
     },
     {
       name: 'remove',

@@ -1,7 +1,7 @@
 // Table of two branches' outcomes, at a common time or at each branch's end. Differences are marked with text as well as color.
 import { capitalize, plural } from '../../../base/format.ts';
 import { useState } from 'react';
-import type { BranchComparison, RunOutcomeSummary, NodeOutcomeSummary } from '../../../runtime/host/protocol.ts';
+import type { BranchComparison, RunOutcomeSummary } from '../../../runtime/host/protocol.ts';
 import { Segmented } from '../../../ui/kit/Segmented.tsx';
 import { formatInteger, formatTime } from '../../../base/units.ts';
 import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
@@ -81,19 +81,13 @@ export function buildOutcomeRows(a: RunOutcomeSummary, b: RunOutcomeSummary, t: 
     row('Answers', (o) => formatInteger(o.acknowledged)),
     row('Elections', (o) => formatInteger(o.elections)),
     row('Messages', (o) => formatInteger(o.messages)),
-    ...nodes.map((node) =>
-      row(`n${node}`, (o) =>
-        describeNode(
-          o.nodes.find((n) => n.node === node),
-          t,
-        ),
-      ),
-    ),
+    ...nodes.map((node) => row(`n${node}`, (o) => describeNode(o, node, t))),
     row('Checks', (o) => (o.violation === '' ? 'hold' : o.violation)),
   ];
 }
 
-function describeNode(n: NodeOutcomeSummary | undefined, t: ProtocolTexts): string {
+function describeNode({ nodes }: RunOutcomeSummary, node: number, t: ProtocolTexts): string {
+  const n = nodes.find((candidate) => candidate.node === node);
   if (n === undefined) return 'not there';
   const promised = n.promised === '' ? t.promised.none : `${t.promised.label} ${n.promised}`;
   if (n.status === 'crashed') return `crashed; ${promised}`;

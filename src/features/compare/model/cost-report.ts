@@ -6,6 +6,8 @@ import { BLE_NOTE, latencyColumnHeader, describeComparisonCluster, describeSeeds
 import { clientRegionsOf, measureSteadyState, type SteadyStateMeasurement } from './steady-state.ts';
 import { measureEachSeed, meanOf, type MeasurementTask } from './trial.ts';
 
+const STEADY_COLUMNS = ['Protocol', 'Messages per command', 'Other messages per second', 'Round trips', 'Commit'];
+
 export function* costReport({ cluster, seeds }: ProtocolComparison): MeasurementTask<ComparisonReport> {
   const regions = clientRegionsOf(cluster);
   const measured: {
@@ -27,14 +29,7 @@ export function* costReport({ cluster, seeds }: ProtocolComparison): Measurement
     tables: [
       {
         title: 'Under a stable leader, n1',
-        head: [
-          'Protocol',
-          'Messages per command',
-          'Other messages per second',
-          'Round trips',
-          'Commit',
-          ...regions.map(latencyColumnHeader),
-        ],
+        head: [...STEADY_COLUMNS, ...regions.map(latencyColumnHeader)],
         rows: measured.map(({ name, steady }) => [
           { text: name, run: steady[0]!.run },
           meanCountCell(steady, (s) => s.messages),

@@ -33,15 +33,11 @@ function Table({ measured }: { readonly measured: ReturnType<typeof measureRuleT
       <caption className="unseen">Rules that differ</caption>
       <thead role="rowgroup">
         <tr role="row">
-          <th scope="col" role="columnheader">
-            What
-          </th>
-          <th scope="col" role="columnheader">
-            Multi-Paxos
-          </th>
-          <th scope="col" role="columnheader">
-            Raft
-          </th>
+          {['What', 'Multi-Paxos', 'Raft'].map((name) => (
+            <th key={name} scope="col" role="columnheader">
+              {name}
+            </th>
+          ))}
         </tr>
       </thead>
       <tbody role="rowgroup">

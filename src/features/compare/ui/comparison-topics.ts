@@ -1,23 +1,8 @@
 // Text of the Multi-Paxos and Raft comparison. Raft follows Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm, 2014
 // (section numbers from the extended version). Multi-Paxos follows src/protocols/paxos/SPEC.md.
 
-export type ComparisonTopicName =
-  | 'command'
-  | 'election'
-  | 'who'
-  | 'carries'
-  | 'repair'
-  | 'holes'
-  | 'chosen'
-  | 'no-op'
-  | 'follower'
-  | 'snapshots'
-  | 'members'
-  | 'reads'
-  | 'disk';
-
-export interface ComparisonTopic {
-  readonly name: ComparisonTopicName;
+interface TopicText {
+  readonly name: string;
   readonly title: string;
   readonly paxos: string;
   readonly raft: string;
@@ -25,7 +10,7 @@ export interface ComparisonTopic {
   readonly source: string;
 }
 
-export const COMPARISON_TOPICS: readonly ComparisonTopic[] = [
+export const COMPARISON_TOPICS = [
   {
     name: 'command',
     title: 'A command under a stable leader',
@@ -120,4 +105,7 @@ export const COMPARISON_TOPICS: readonly ComparisonTopic[] = [
     raft: 'The current term, the vote of that term, and the log.',
     source: 'figure 2',
   },
-];
+] as const satisfies readonly TopicText[];
+
+export type ComparisonTopic = (typeof COMPARISON_TOPICS)[number];
+export type ComparisonTopicName = ComparisonTopic['name'];

@@ -1,6 +1,6 @@
 // Measurements for the "Rules that differ" table, taken from the current run up to the playhead. A topic that has not occurred yet gets a
 // hint on how to trigger it.
-import { formatDuration, plural } from '../../../base/format.ts';
+import { formatDuration, joinWords, plural } from '../../../base/format.ts';
 import type { ReadMode } from '../../../protocols/common/client-messages.ts';
 import type { TakeoverStats } from '../../../core/metrics/protocol-stats.ts';
 import { repliesBeforeSync } from '../../../core/sim/config.ts';
@@ -20,11 +20,6 @@ type MeasuredFrame = Pick<Frame, 'config' | 'counters' | 'nodes'>;
 
 const observed = (figure: string, explanation = ''): TopicMeasurement => ({ figure, explanation });
 const notObserved = (explanation: string): TopicMeasurement => ({ figure: null, explanation });
-const formatNodeList = (nodes: readonly number[]): string =>
-  nodes
-    .map((n) => `n${n}`)
-    .join(', ')
-    .replace(/, (?=n\d+$)/, ' and ');
 
 const NO_ELECTION = 'Nobody has led yet: play until somebody does.';
 
@@ -82,7 +77,7 @@ function measureEligibility(t: TakeoverStats): TopicMeasurement {
     );
   return observed(
     `${t.ahead.length} of ${others.length} ahead`,
-    `In n${t.node}’s quorum, ${formatNodeList(t.ahead)} had a later last vote: by Raft’s comparison refused, here promised.`,
+    `In n${t.node}’s quorum, ${joinWords(t.ahead.map((n) => `n${n}`))} had a later last vote: by Raft’s comparison refused, here promised.`,
   );
 }
 
@@ -143,13 +138,8 @@ function measureReads({ beside }: Frame['counters']): TopicMeasurement {
     return n === 0 ? [] : [{ n, text: `${formatInteger(n)} ${how}` }];
   });
   if (usedModes.length === 0) return notObserved('Nothing has been read: let clients read, and choose how (Clients).');
-  return observed(
-    plural(
-      usedModes.reduce((sum, w) => sum + w.n, 0),
-      'read',
-    ),
-    `${usedModes.map((w) => w.text).join(', ')}.`,
-  );
+  const total = usedModes.reduce((sum, w) => sum + w.n, 0);
+  return observed(plural(total, 'read'), `${usedModes.map((w) => w.text).join(', ')}.`);
 }
 
 function measureDisk({ config, nodes }: MeasuredFrame): TopicMeasurement {

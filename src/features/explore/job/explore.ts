@@ -28,18 +28,8 @@ export async function exploreRun(request: ExplorationRequest, context: JobContex
   const { work, protocol, firstSlot, bounds, condition } = unwrapOrReject(prepared);
   const toFrame = ({ states, tried, unconfirmed, shown }: ExplorationResult, end: ExplorationFrame['end']): ExplorationFrame => {
     const histories = shown.map(historyFrame);
-    return {
-      protocol,
-      end,
-      states,
-      tried,
-      millis: context.elapsedMs(),
-      firstSlot,
-      lastSlot: bounds.slots,
-      condition,
-      histories,
-      unconfirmed,
-    };
+    const millis = context.elapsedMs();
+    return { protocol, end, states, tried, millis, firstSlot, lastSlot: bounds.slots, condition, histories, unconfirmed };
   };
   for (let step = work.next(); ; step = work.next(context.isStopRequested())) {
     const { done, value } = step;
@@ -51,13 +41,7 @@ export async function exploreRun(request: ExplorationRequest, context: JobContex
 
 function historyFrame({ what, acts, replayed }: ExplorerFinding): ExploredHistoryFrame {
   const { journal, events, at } = replayed;
-  const details =
-    what.kind === 'chosen'
-      ? { slot: what.slot, text: what.entry, invariant: '' }
-      : {
-          slot: 0,
-          text: what.kind === 'violation' ? what.violation.says : '',
-          invariant: what.kind === 'violation' ? what.violation.invariant : '',
-        };
-  return { kind: what.kind, ...details, steps: acts.map(describeExplorerAction), journal, events, at };
+  const violation = what.kind === 'violation' ? what.violation : { says: '', invariant: '' };
+  const { slot, entry: text } = what.kind === 'chosen' ? what : { slot: 0, entry: violation.says };
+  return { kind: what.kind, slot, text, invariant: violation.invariant, steps: acts.map(describeExplorerAction), journal, events, at };
 }

@@ -73,7 +73,8 @@ export class ActionExecutor {
     else if (action.kind === 'timer') this.fire(n, action.timer);
     else recordEvent(world.apply(action, world.now));
     if (seen.length === 0) recordEvent(world.step());
-    while (this.hasImmediateEvent()) recordEvent(world.step());
+    // Self-addressed messages released by a sync precede all other events at that instant.
+    while (hasPendingSelfMessage(world)) recordEvent(world.step());
     explorerAdapterFor(world).age?.(n.node, null); // Normalize so that equivalent states compare equal.
     return { after: clearNodeTiming(n), sent: sentMessages(seen), seen };
   }
@@ -111,17 +112,7 @@ export class ActionExecutor {
 
   private arrive({ from, to, message }: ExplorerMessage): void {
     const { now, events } = this.world;
-    const flight: AnyFlight = {
-      id: 0,
-      from,
-      to,
-      message,
-      sentAt: now,
-      endsAt: now,
-      arrivesAt: now,
-      fate: 'arrive',
-      sentBy: events,
-    };
+    const flight: AnyFlight = { id: 0, from, to, message, sentAt: now, endsAt: now, arrivesAt: now, fate: 'arrive', sentBy: events };
     this.schedule(EVENT_RANK.other, { kind: 'deliver', flight });
   }
 
@@ -129,11 +120,6 @@ export class ActionExecutor {
     const { now, events } = this.world;
     const tag = this.schedule(EVENT_RANK.other, { kind: 'timer', node: n.id, timer });
     n.timers.set(timer, { setAt: now, dueAt: now, cause: events, tag, queuedAt: now });
-  }
-
-  // Self-addressed messages released by a sync precede all other events at that instant.
-  private hasImmediateEvent(): boolean {
-    return hasPendingSelfMessage(this.world);
   }
 }
 

@@ -4,13 +4,14 @@ import { ok, type Result } from '../../../base/result.ts';
 import { EXPLORER_FAULTS, MAX_FAULT_COUNT, NO_FAULTS, type ExplorerFault } from '../../../core/search/bounds.ts';
 import { formatMeasurementFragment, invalidLinkParam } from '../../sweep/model/measurement-link.ts';
 
-export interface ExplorationLinkParams {
+export interface ExplorationOptions {
   readonly faults: Readonly<Record<ExplorerFault, number>>;
+  /** The condition to search for, or ''. */
   readonly condition: string;
 }
 
 /** `trace` is the packed run, and `event` is the point at which the exploration starts. */
-export const explorationFragment = (trace: string, event: number, { faults, condition }: ExplorationLinkParams): string =>
+export const explorationFragment = (trace: string, event: number, { faults, condition }: ExplorationOptions): string =>
   formatMeasurementFragment({
     trace,
     event,
@@ -18,7 +19,7 @@ export const explorationFragment = (trace: string, event: number, { faults, cond
     condition: condition || null,
   });
 
-export function parseExplorationFragment(params: FragmentParams): Result<ExplorationLinkParams> {
+export function parseExplorationFragment(params: FragmentParams): Result<ExplorationOptions> {
   const text = params.get('explore') ?? '';
   const faults = { ...NO_FAULTS };
   for (const word of text === 'none' ? [] : text.split(',')) {

@@ -11,7 +11,6 @@ import type { AnyWorld } from '../../../core/sim/world.ts';
 import type { ExplorerAction, ExplorerMessage } from './actions.ts';
 import { toCanonicalString } from './canonical.ts';
 import type { ExplorerFinding } from './explore.ts';
-
 import { halfLeaseMicros, hasPendingSelfMessage, nthExplorerCommand } from './action-executor.ts';
 
 type Outcome = ExplorerFinding['what'];

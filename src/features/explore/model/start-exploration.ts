@@ -12,7 +12,6 @@ import { checkBounds, type ExplorationBounds } from '../../../core/search/bounds
 import { exploreStates, type ExplorationResult } from './explore.ts';
 import { ReachabilityQuery } from './reachability-query.ts';
 import { firstUnchosenSlot } from './state-space.ts';
-import { explainUnexplorable } from './unsupported.ts';
 
 export interface ExplorationSetup {
   readonly header: RunHeader;
@@ -44,13 +43,8 @@ const EVENTS_PER_YIELD = 1000;
  * Replays to the requested event, yielding progress, then returns the prepared exploration. Fails if the bounds or the condition are
  * invalid.
  */
-export function* prepareExploration({
-  header,
-  journal,
-  event,
-  bounds,
-  condition,
-}: ExplorationSetup): Generator<EventNumber, Result<PreparedExploration>> {
+export function* prepareExploration(setup: ExplorationSetup): Generator<EventNumber, Result<PreparedExploration>> {
+  const { header, journal, event, bounds, condition } = setup;
   const parsedCondition = condition === null ? null : parseCondition(condition);
   if (parsedCondition !== null && !parsedCondition.ok) return parsedCondition;
   const moment = Moment.first(header);
@@ -61,12 +55,11 @@ export function* prepareExploration({
   if (moment.violation !== null && !moment.wentOn)
     return errorResult('A check has failed here: nothing can happen any more. Step back before it.');
   const { world, checks } = moment;
-  const unsupported = explainUnexplorable(world);
+  const adapter = explorerAdapterFor(world);
+  const unsupported = adapter.explainUnexplorable?.(world) ?? null;
   if (unsupported !== null) return errorResult(unsupported);
-  const checked = checkBounds({
-    ...bounds,
-    slots: bounds.slots ?? defaultSlotBound(world, checks) + (explorerAdapterFor(world).slotsForElections?.(world, bounds) ?? 0),
-  });
+  const slots = bounds.slots ?? defaultSlotBound(world, checks) + (adapter.slotsForElections?.(world, bounds) ?? 0);
+  const checked = checkBounds({ ...bounds, slots });
   if (!checked.ok) return checked;
   return ok({
     protocol: header.config.protocol,

@@ -5,17 +5,12 @@ import type { EventNumber, Micros } from '../../../base/units.ts';
 import type { ExplorerFault } from '../../../core/search/bounds.ts';
 import type { ExplorationFrame, ExploredHistoryFrame } from '../job/explore-types.ts';
 import { tryWithNotice, play } from '../../../ui/state/actions.ts';
-import { useUiState } from '../../../ui/state/ui-state.ts';
+import { openDrawer, useUiState } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
 import { JobSlot } from '../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
-
-export interface ExplorationOptions {
-  readonly faults: Readonly<Record<ExplorerFault, number>>;
-  /** The condition to search for, or ''. */
-  readonly condition: string;
-}
+import type { ExplorationOptions } from '../model/exploration-link.ts';
 
 /** The point in the run at which an exploration starts. */
 export interface ExplorationStart {
@@ -106,13 +101,7 @@ function notifyIfDrawerClosed({ histories }: ExplorationFrame): void {
     tone: 'info',
     title: 'What can still happen is known',
     text: histories.length === 1 ? 'One thing can still come.' : `${histories.length} things can still come.`,
-    action: {
-      label: 'Show them',
-      run: () =>
-        useUiState.setState((c) => {
-          c.drawer = 'explore';
-        }),
-    },
+    action: { label: 'Show them', run: () => openDrawer('explore') },
   });
 }
 

@@ -2,7 +2,7 @@
 // as a branch.
 import { OctagonAlert, Play } from 'lucide-react';
 import { useEffect, useRef, useState, type ReactNode } from 'react';
-import { playExploredHistory, type ExplorationOptions, type ExplorationStart } from '../state/exploration.ts';
+import { playExploredHistory, type ExplorationStart } from '../state/exploration.ts';
 import type { ExplorationFrame, ExploredHistoryFrame } from '../job/explore-types.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { formatInteger } from '../../../base/units.ts';
@@ -17,6 +17,7 @@ import {
   describeStepCount,
   describeUnconfirmed,
 } from './explore-labels.ts';
+import type { ExplorationOptions } from '../model/exploration-link.ts';
 
 interface ExplorationResultsProps {
   readonly from: ExplorationStart;
@@ -90,15 +91,13 @@ function ResultGroup({ label, children }: { readonly label: string; readonly chi
   );
 }
 
-function ResultItem({
-  history,
-  name,
-  children,
-}: {
+interface ResultItemProps {
   readonly history: ExploredHistoryFrame;
   readonly name: string;
   readonly children: ReactNode;
-}) {
+}
+
+function ResultItem({ history, name, children }: ResultItemProps) {
   const [busy, setBusy] = useState(false);
   const playAsBranch = async (): Promise<void> => {
     setBusy(true);

@@ -114,9 +114,13 @@ export interface ExportProgress {
   readonly total: number;
 }
 
-export interface ExportResult {
-  readonly name: string;
+export interface ExportedFile {
   readonly file: Blob;
+  readonly extension: string;
   /** A note for the user about the file, or ''. */
   readonly note: string;
+}
+
+export interface ExportResult extends Omit<ExportedFile, 'extension'> {
+  readonly name: string;
 }

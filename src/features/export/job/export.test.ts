@@ -8,7 +8,7 @@ import type { ProgressCallback, TraceSource } from '../../../runtime/engines/eng
 import { writeTrace } from '../../../core/trace/trace-file.ts';
 import { videoFrameTime, countAnimatedFrames } from '../model/video-timing.ts';
 import { THEME_COLORS } from '../../../core/view/drawing/image-themes.ts';
-import type { TextExportJob } from './export-types.ts';
+import type { ExportedFile, TextExportJob } from './export-types.ts';
 import { writeRunExport } from '../../../runtime/traces/write.ts';
 import { makeRunWalker as walkOf } from '../../../runtime/traces/run-walker.ts';
 import { generateVideoFrames } from './video-job.ts';
@@ -16,7 +16,7 @@ import { buildGifPalette } from './gif.ts';
 import { renderHtmlIndex, renderMarkdownIndex } from './index-pages.ts';
 import { PdfFile } from './pdf.ts';
 import { exportMessageSlides } from './slides-job.ts';
-import { exportTextFile, type ExportedFile } from './text-job.ts';
+import { exportTextFile } from './text-job.ts';
 
 const quiet = (): void => undefined;
 const STYLE = { theme: 'light', log: true } as const;

@@ -1,17 +1,17 @@
 import type { ProgressCallback } from '../../../runtime/engines/engine.ts';
 import { titleToFileName } from '../../../base/slug.ts';
 import type { JobContext } from '../../../runtime/jobs/job.ts';
-import type { ExportProgress, ExportRequest, ExportResult } from './export-types.ts';
+import type { ExportedFile, ExportProgress, ExportRequest, ExportResult } from './export-types.ts';
 import { loadTraceOperations } from '../../../runtime/traces/load-trace-ops.ts';
 import { exportLectureVideo } from './lecture-video.ts';
 import { exportLectureSlides } from './lecture-slides.ts';
 import { exportVideo } from './video-job.ts';
 import { loadFonts } from './fonts.ts';
 import { makeGifEncoder } from './gif.ts';
-import { exportLessonFile } from './lesson-job.ts';
+import { traceToLessonText } from './lesson.ts';
 import { exportImageFile, encodeImage } from './image-job.ts';
 import { exportMessageSlides } from './slides-job.ts';
-import { exportTextFile, type ExportedFile } from './text-job.ts';
+import { exportTextFile } from './text-job.ts';
 
 /** Creates the file from the request alone, so that the export blocks neither the page nor the engine. */
 export async function exportFile(request: ExportRequest, context: JobContext<ExportProgress>): Promise<ExportResult> {
@@ -26,7 +26,10 @@ export async function exportFile(request: ExportRequest, context: JobContext<Exp
 async function createFile({ job, title, trace, fonts }: ExportRequest, report: ProgressCallback): Promise<ExportedFile> {
   const source = { name: title, text: trace };
   if (job.kind === 'text') return exportTextFile(job, (await loadTraceOperations(source)).write(source, job), report);
-  if (job.kind === 'lesson') return exportLessonFile(source);
+  if (job.kind === 'lesson') {
+    const note = 'Each bookmark is a stop. Open the file here to take the lesson, and to add questions.';
+    return { file: new Blob([traceToLessonText(source)], { type: 'text/markdown' }), extension: '.md', note };
+  }
   if (job.as !== 'svg') await loadFonts(fonts);
   if (job.kind === 'picture') return exportImageFile(job, title);
   if (job.kind === 'drawn') return { file: await encodeImage(job.picture, job.as, job.scale), extension: `.${job.as}`, note: '' };

@@ -1,16 +1,12 @@
-// Exports a single image as SVG or PNG.
-import { drawFrameImage, type FrameImageOptions } from '../../../core/view/drawing/frame-image.ts';
+import { drawFrameImage } from '../../../core/view/drawing/frame-image.ts';
 import { toSvg, type VectorImage } from '../../../core/view/drawing/to-svg.ts';
-import type { ImageExportJob } from './export-types.ts';
+import type { ExportedFile, ImageExportJob } from './export-types.ts';
 import { makeCanvas, paintImage } from './paint-shapes.ts';
-import type { ExportedFile } from './text-job.ts';
 
-export async function exportImageFile(
-  { as, scale, frame, t, theme, log, logFromStart }: ImageExportJob,
-  title: string,
-): Promise<ExportedFile> {
-  const options: FrameImageOptions = { title, theme, log, t, logFromStart };
-  return { file: await encodeImage(drawFrameImage(frame, options), as, scale), extension: `.${as}`, note: '' };
+export async function exportImageFile(job: ImageExportJob, title: string): Promise<ExportedFile> {
+  const { as, scale, frame, t, theme, log, logFromStart } = job;
+  const picture = drawFrameImage(frame, { title, theme, log, t, logFromStart });
+  return { file: await encodeImage(picture, as, scale), extension: `.${as}`, note: '' };
 }
 
 export async function encodeImage(picture: VectorImage, as: 'svg' | 'png', scale: number): Promise<Blob> {

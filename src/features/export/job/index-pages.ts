@@ -14,15 +14,11 @@ const nameOf = (title: string): string => (title === '' ? 'A run of Synod' : tit
 
 export function renderMarkdownIndex(title: string, slides: readonly SlideIndexEntry[]): string {
   const header = `# ${escapeMarkdown(nameOf(title))}\n\n${slides.length} pictures, one for each message.\n`;
-  return (
-    header +
-    slides
-      .map(
-        (s) =>
-          `\n## ${formatTime(s.at)} ms, event ${s.event}\n\n![${escapeMarkdown(s.sentence)}](${s.name})\n\n${escapeMarkdown(s.sentence)}\n`,
-      )
-      .join('')
-  );
+  const sections = slides.map(({ at, event, name, sentence }) => {
+    const caption = escapeMarkdown(sentence);
+    return `\n## ${formatTime(at)} ms, event ${event}\n\n![${caption}](${name})\n\n${caption}\n`;
+  });
+  return header + sections.join('');
 }
 
 const escapeMarkdown = (text: string): string => text.replaceAll(/[\\`*_[\]<>#|!]/g, (c) => `\\${c}`).replaceAll(/\s+/g, ' ');

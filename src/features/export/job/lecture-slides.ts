@@ -3,11 +3,10 @@ import type { ProgressCallback, RunCursor } from '../../../runtime/engines/engin
 import { makeCueStills } from '../model/video-timing.ts';
 import { drawCueSlide } from '../../../core/view/drawing/cue-slide.ts';
 import type { VectorImage } from '../../../core/view/drawing/to-svg.ts';
-import type { LectureSlidesJob } from './export-types.ts';
+import type { ExportedFile, LectureSlidesJob } from './export-types.ts';
 import { RejectedError } from '../../../runtime/host/rejected-error.ts';
 import { PdfFile } from './pdf.ts';
 import { rasterizeImage, encodeImage } from './image-job.ts';
-import type { ExportedFile } from './text-job.ts';
 import { ZipWriter } from './zip-file.ts';
 
 const SIZE = { width: 1280, height: 720 } as const;

@@ -4,12 +4,10 @@ import { formatInteger } from '../../../base/units.ts';
 import type { ProgressCallback, RunCursor } from '../../../runtime/engines/engine.ts';
 import { MAX_VIDEO_FRAMES, countAnimatedFrames, makeCueStills, type VideoPlan } from '../model/video-timing.ts';
 import { drawCueSlide, type CueContent } from '../../../core/view/drawing/cue-slide.ts';
-import type { VideoExportJob } from './export-types.ts';
+import type { ExportedFile, VideoExportJob } from './export-types.ts';
 import { RejectedError } from '../../../runtime/host/rejected-error.ts';
-import type { FrameEncoderFactory } from './video-job.ts';
+import { generateVideoFrames, type FrameEncoderFactory } from './video-job.ts';
 import { makeCanvas, paintImage } from './paint-shapes.ts';
-import { generateVideoFrames } from './video-job.ts';
-import type { ExportedFile } from './text-job.ts';
 
 const DRAWING_SIZE = { width: 1280, height: 720 } as const;
 
@@ -52,11 +50,8 @@ export async function exportLectureVideo(
     for (const videoFrame of generateVideoFrames(walk.fork(), transition, cues[i + 1]!.event))
       await add(videoFrame.frame, { ...shown, sentence: videoFrame.frame.sentence }, videoFrame.t, 1 / job.fps);
   }
-  return {
-    file: await encoder.end(),
-    extension: `.${job.as}`,
-    note: `${(count / job.fps).toFixed(1)} seconds, from ${plural(cues.length, 'cue')}.`,
-  };
+  const note = `${(count / job.fps).toFixed(1)} seconds, from ${plural(cues.length, 'cue')}.`;
+  return { file: await encoder.end(), extension: `.${job.as}`, note };
 }
 
 function planTransitions({ cues = [], speed, fps }: VideoExportJob, ahead: RunCursor, report: ProgressCallback): readonly CueTransition[] {

@@ -7,11 +7,10 @@ import { isHeartbeat } from '../../../core/sim/messages/table.ts';
 import { MAX_SLIDE_IMAGES } from '../model/video-timing.ts';
 import { drawFrameImage } from '../../../core/view/drawing/frame-image.ts';
 import { formatInteger } from '../../../base/units.ts';
-import type { MessageSlidesJob } from './export-types.ts';
+import type { ExportedFile, MessageSlidesJob } from './export-types.ts';
 import { RejectedError } from '../../../runtime/host/rejected-error.ts';
 import { renderHtmlIndex, renderMarkdownIndex, type SlideIndexEntry } from './index-pages.ts';
 import { encodeImage } from './image-job.ts';
-import type { ExportedFile } from './text-job.ts';
 import { ZipWriter } from './zip-file.ts';
 
 export async function exportMessageSlides(

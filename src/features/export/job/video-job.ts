@@ -11,11 +11,9 @@ import {
 } from '../model/video-timing.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import { drawFrameImage } from '../../../core/view/drawing/frame-image.ts';
-import type { VectorImage } from '../../../core/view/drawing/to-svg.ts';
-import type { VideoExportJob } from './export-types.ts';
+import type { ExportedFile, VideoExportJob } from './export-types.ts';
 import { RejectedError } from '../../../runtime/host/rejected-error.ts';
 import { makeCanvas, paintImage, type ExportCanvas } from './paint-shapes.ts';
-import type { ExportedFile } from './text-job.ts';
 
 /** Encodes video frames in order. */
 export interface FrameEncoder {
@@ -45,9 +43,10 @@ export async function exportVideo(
   const { canvas, context } = makeCanvas(job.width, height);
   const encoder = await makeEncoder(canvas, job);
   const moving = countAnimatedFrames(plan);
+  const total = countVideoFrames(plan);
   let k = 0;
   for (const frame of generateVideoFrames(walk, plan)) {
-    const picture: VectorImage = drawFrameImage(frame.frame, {
+    const picture = drawFrameImage(frame.frame, {
       title,
       theme: job.theme,
       log: job.log,
@@ -58,15 +57,12 @@ export async function exportVideo(
     });
     paintImage(context, picture, job.width / drawingWidth);
     k++;
-    const held = k < moving ? 0 : countVideoFrames(plan) - moving;
+    const held = k < moving ? 0 : total - moving;
     await encoder.add((1 + held) / plan.fps);
-    report('Drawing and encoding', k + held, countVideoFrames(plan));
+    report('Drawing and encoding', k + held, total);
   }
-  return {
-    file: await encoder.end(),
-    extension: `.${job.as}`,
-    note: `${(countVideoFrames(plan) / plan.fps).toFixed(1)} seconds, ${formatInteger(countVideoFrames(plan))} pictures.`,
-  };
+  const note = `${(total / plan.fps).toFixed(1)} seconds, ${formatInteger(total)} pictures.`;
+  return { file: await encoder.end(), extension: `.${job.as}`, note };
 }
 
 /** Computes the video's time range. Throws if it would exceed the frame limit. */

@@ -25,11 +25,6 @@ function fontOf(rule: CSSRule, base: string): FontSource[] {
   const range = style.getPropertyValue('unicode-range');
   const url = CSS_URL.exec(style.getPropertyValue('src'))?.[2];
   if (url === undefined || (range !== '' && !LATIN_RANGE.test(range))) return [];
-  return [
-    {
-      family: style.getPropertyValue('font-family').replaceAll(/["']/g, ''),
-      weight: style.getPropertyValue('font-weight') || '400',
-      address: new URL(url, base).href,
-    },
-  ];
+  const family = style.getPropertyValue('font-family').replaceAll(/["']/g, '');
+  return [{ family, weight: style.getPropertyValue('font-weight') || '400', address: new URL(url, base).href }];
 }

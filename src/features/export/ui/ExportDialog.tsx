@@ -3,7 +3,7 @@ import { useDeferredValue, useMemo, useState } from 'react';
 import { pickBookmarkFields } from '../../../core/history/run-annotations.ts';
 import { bookmarksOnPath } from '../../../ui/state/bookmark-path.ts';
 import { closeDialog, useUiState } from '../../../ui/state/ui-state.ts';
-import { updateExportOptions, startExport, startMainThreadExport, useExportState } from '../state/export-state.ts';
+import { cancelExport, updateExportOptions, startExport, startMainThreadExport, useExportState } from '../state/export-state.ts';
 import { latestFrame, virtualNow } from '../../../ui/state/frame-source.ts';
 import { useRunState } from '../../../ui/state/run-state.ts';
 import type { Frame } from '../../../core/view/frame.ts';
@@ -21,10 +21,11 @@ import { ExportFormatList, ExportFormatSelect } from './FormatList.tsx';
 import { ALL_EXPORT_FORMATS, VIDEO_SPEEDS, FORMATS_FROM_FIRST_EVENT, nearestByRatio, VISUAL_FORMATS } from './formats.ts';
 import { ExportThemeField, ThemeAndLogFields, ImageFormatFields } from './ImageStyleFields.tsx';
 import { ImagePreview } from './ImagePreview.tsx';
-import { CancelExportButton, ExportStatus } from './ExportStatus.tsx';
+import { ExportStatus } from './ExportStatus.tsx';
 import { eventRangeEndingAt, fullEventRange, type EventRange } from './range.ts';
 import { EventRangeFields, useEventRangeTimes } from './EventRangeFields.tsx';
 import { useDiagramImage } from './use-diagram-image.ts';
+import { pageTheme } from '../../../ui/kit/page-theme.ts';
 import './export.css';
 
 export function ExportDialog() {
@@ -40,8 +41,6 @@ export function ExportDialog() {
     );
   return <ExportForm {...shown} frame={shown.frame} />;
 }
-
-const pageTheme = (): 'light' | 'dark' => (document.documentElement.dataset['theme'] === 'dark' ? 'dark' : 'light');
 
 function ExportForm({ frame, t, logFromStart }: Pick<ExportSettings, 't' | 'logFromStart'> & { readonly frame: Frame }) {
   const request = useExportState((s) => s.options);
@@ -79,7 +78,7 @@ function ExportForm({ frame, t, logFromStart }: Pick<ExportSettings, 't' | 'logF
         <>
           <ExportStatus />
           {working ? (
-            <CancelExportButton />
+            <Button onClick={cancelExport}>Cancel the export</Button>
           ) : (
             <Button
               variant="primary"
@@ -96,13 +95,7 @@ function ExportForm({ frame, t, logFromStart }: Pick<ExportSettings, 't' | 'logF
         {phone ? <ExportFormatSelect /> : <ExportFormatList />}
         <section className="export-options" aria-label="How">
           <p className="export-sentence">{ALL_EXPORT_FORMATS.find((f) => f.id === request.format)?.sentence}</p>
-          <FormatOptions
-            settings={settings}
-            title={title}
-            tip={tip}
-            fromStart={fromStart}
-            onRange={fromStart ? setFullRange : setPartialRange}
-          />
+          <FormatOptions settings={settings} title={title} tip={tip} onRange={fromStart ? setFullRange : setPartialRange} />
         </section>
       </div>
     </Dialog>
@@ -113,12 +106,12 @@ interface FormatOptionsProps {
   readonly settings: ExportSettings;
   readonly title: string;
   readonly tip: number;
-  readonly fromStart: boolean;
   readonly onRange: (range: EventRange) => void;
 }
 
-function FormatOptions({ settings, title, tip, fromStart, onRange }: FormatOptionsProps) {
+function FormatOptions({ settings, title, tip, onRange }: FormatOptionsProps) {
   const { ask: request, range, frame, theme, cues } = settings;
+  const fromStart = FORMATS_FROM_FIRST_EVENT.has(request.format);
   const fields = <EventRangeFields range={range} shown={frame.event} tip={tip} canEditStart={!fromStart} onChange={onRange} />;
   if (request.format === 'page') return <PageFields />;
   if (request.format === 'lesson') return null;
@@ -163,13 +156,8 @@ const RangeVideoFields = ({ settings }: { readonly settings: ExportSettings }) =
 );
 
 /** The preview is deferred so that it does not slow down the controls. */
-function Preview({
-  settings: { ask: request, theme, frame, t, logFromStart },
-  title,
-}: {
-  readonly settings: ExportSettings;
-  readonly title: string;
-}) {
+function Preview({ settings, title }: Pick<FormatOptionsProps, 'settings' | 'title'>) {
+  const { ask: request, theme, frame, t, logFromStart } = settings;
   const drawOptions = useMemo(() => ({ title, theme, log: request.log, t, logFromStart }), [title, theme, request.log, t, logFromStart]);
   const deferredOptions = useDeferredValue<typeof drawOptions | null>(drawOptions, null);
   const picture = useMemo(() => (deferredOptions === null ? null : drawFrameImage(frame, deferredOptions)), [frame, deferredOptions]);

@@ -1,6 +1,5 @@
 // Export progress and result, shown in the dialog footer and announced to screen readers.
-import { cancelExport, useExportState, type ExportStage } from '../state/export-state.ts';
-import { Button } from '../../../ui/kit/Button.tsx';
+import { useExportState, type ExportStage } from '../state/export-state.ts';
 import { Status } from '../../../ui/kit/Status.tsx';
 import { formatInteger } from '../../../base/units.ts';
 import { formatBytes } from '../../../ui/kit/format.ts';
@@ -24,8 +23,6 @@ export function ExportStatus() {
     </div>
   );
 }
-
-export const CancelExportButton = () => <Button onClick={cancelExport}>Cancel the export</Button>;
 
 function describeStage(now: Exclude<ExportStage, { stage: 'failed' }>): string {
   switch (now.stage) {

@@ -5,7 +5,7 @@ import type { Micros } from '../../../base/units.ts';
 import type { Bookmark } from '../../../core/history/run-annotations.ts';
 import type { Frame } from '../../../core/view/frame.ts';
 import type { VectorImage } from '../../../core/view/drawing/to-svg.ts';
-import type { ExportJob } from '../job/export-types.ts';
+import type { ExportJob, ExportResult } from '../job/export-types.ts';
 import type { EventRange } from './range.ts';
 
 export interface ExportSettings {
@@ -37,17 +37,10 @@ export function buildExportJob({ ask, range, theme, speed, frame, t, logFromStar
       return { kind: 'slides', as: pictureAs, scale, messages: ask.messages, ...range, ...style };
     case 'cues':
       return { kind: 'cues', as: ask.cuesAs, theme, cues };
-    case 'film':
-      return {
-        kind: 'film',
-        as: filmAs,
-        speed,
-        fps: ask.fps[filmAs],
-        width: ask.width[filmAs],
-        ...range,
-        ...style,
-        ...(isCueVideo(ask, cues) ? { cues } : {}),
-      };
+    case 'film': {
+      const video = { kind: 'film', as: filmAs, speed, fps: ask.fps[filmAs], width: ask.width[filmAs], ...range, ...style } as const;
+      return isCueVideo(ask, cues) ? { ...video, cues } : video;
+    }
     case 'page':
       return null;
     case 'lesson':
@@ -61,10 +54,7 @@ export function buildExportJob({ ask, range, theme, speed, frame, t, logFromStar
 export const isCueVideo = ({ filmFrom }: ExportDialogOptions, cues: readonly Bookmark[]): boolean => filmFrom === 'cues' && cues.length > 0;
 
 /** Builds a standalone HTML file of the open run. */
-export async function buildPageExport(
-  { ask, frame }: ExportSettings,
-  title: string,
-): Promise<{ readonly name: string; readonly file: Blob; readonly note: string }> {
+export async function buildPageExport({ ask, frame }: ExportSettings, title: string): Promise<ExportResult> {
   const { makeStandalonePage } = await import('../state/standalone-export.ts');
   const { name, text } = await engine.request('save');
   const event = ask.opensAt === 'shown' ? frame.event : null;

@@ -1,22 +1,15 @@
 // Fetches and draws the space-time diagram for export.
 import { useEffect, useMemo, useState } from 'react';
-import type { Micros } from '../../../base/units.ts';
 import { useUiState } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
-import { useExportState, type ExportDialogOptions } from '../state/export-state.ts';
-import type { Frame } from '../../../core/view/frame.ts';
+import { useExportState } from '../state/export-state.ts';
 import { drawDiagramImage } from '../../../core/view/drawing/diagram-image.ts';
 import type { VectorImage } from '../../../core/view/drawing/to-svg.ts';
 import { initialDiagramRange } from '../../../core/view/space-time/layout.ts';
 import type { SpaceTimeData } from '../../../core/view/space-time/model.ts';
+import type { ExportSettings } from './export-job.ts';
 
-interface DiagramImageOptions {
-  readonly ask: ExportDialogOptions;
-  readonly frame: Frame;
-  readonly t: Micros;
-  readonly theme: 'light' | 'dark';
-  readonly title: string;
-}
+type DiagramImageOptions = Pick<ExportSettings, 'ask' | 'frame' | 't' | 'theme'> & { readonly title: string };
 
 /** Returns null unless the diagram format is selected and its data has loaded. */
 export function useDiagramImage({ ask, frame, t, theme, title }: DiagramImageOptions): VectorImage | null {

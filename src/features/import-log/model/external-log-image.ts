@@ -1,8 +1,7 @@
 // Draws an external program's log as a space-time diagram: one vertical line per host, time running downward, an arrow per message, and
 // each event's description at the right.
-import type { ExternalLogEvent, ExternalLog } from '../../../core/trace/external-log.ts';
+import type { ExternalLog } from '../../../core/trace/external-log.ts';
 import { THEME_COLORS, type ImageTheme } from '../../../core/view/drawing/image-themes.ts';
-import type { ThemeColors } from '../../../core/view/drawing/colors.ts';
 import { lineShape, pathShape, roundCoordinate, textShape, type ImageShape } from '../../../core/view/drawing/shapes.ts';
 import type { VectorImage } from '../../../core/view/drawing/to-svg.ts';
 
@@ -30,28 +29,19 @@ export function drawExternalLogImage({ hosts, events }: ExternalLog, title: stri
   events.forEach((e, row) =>
     shapes.push(...e.from.map((from) => arrow(x(events[from]!.host), y(from), x(e.host), y(row), color(events[from]!.host)))),
   );
-  events.forEach((e, row) => shapes.push(...drawEvent(e, x(e.host), y(row), right, color(e.host), colors)));
+  events.forEach(({ host, says }, row) =>
+    shapes.push(
+      lineShape(x(host) + DOT_RADIUS, y(row), right, y(row), { stroke: colors.lineSoft, width: 1 }),
+      pathShape(dotPath(x(host), y(row), DOT_RADIUS), { fill: color(host) }),
+      textShape(right + 8, y(row) + 4, truncate(says, MAX_DESCRIPTION_LENGTH), 12, colors.ink),
+    ),
+  );
   const description = events.map((e) => `${e.host}: ${e.says}`).join('\n');
   return { width: right + DESCRIPTION_WIDTH, height, title, description, shapes };
 }
 
-function drawEvent(
-  { says }: ExternalLogEvent,
-  x: number,
-  y: number,
-  right: number,
-  color: string,
-  colors: ThemeColors,
-): readonly ImageShape[] {
-  return [
-    lineShape(x + DOT_RADIUS, y, right, y, { stroke: colors.lineSoft, width: 1 }),
-    pathShape(
-      `M${roundCoordinate(x - DOT_RADIUS)} ${y}a${DOT_RADIUS} ${DOT_RADIUS} 0 1 0 ${2 * DOT_RADIUS} 0a${DOT_RADIUS} ${DOT_RADIUS} 0 1 0 ${-2 * DOT_RADIUS} 0`,
-      { fill: color },
-    ),
-    textShape(right + 8, y + 4, truncate(says, MAX_DESCRIPTION_LENGTH), 12, colors.ink),
-  ];
-}
+const dotPath = (x: number, y: number, r: number): string =>
+  `M${roundCoordinate(x - r)} ${y}a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0`;
 
 /** Draws an arrow from one event's dot to the edge of another's. */
 function arrow(x0: number, y0: number, x1: number, y1: number, stroke: string): ImageShape {
@@ -59,15 +49,9 @@ function arrow(x0: number, y0: number, x1: number, y1: number, stroke: string): 
   const length = Math.sqrt(width * width + height * height);
   const [dx, dy] = [width / length, height / length];
   const [ex, ey] = [x1 - dx * (DOT_RADIUS + 1), y1 - dy * (DOT_RADIUS + 1)];
-  const wing = (side: number): string => `${roundCoordinate(ex - 7 * dx + side * 3 * dy)} ${roundCoordinate(ey - 7 * dy - side * 3 * dx)}`;
-  return pathShape(
-    `M${roundCoordinate(x0)} ${roundCoordinate(y0)}L${roundCoordinate(ex)} ${roundCoordinate(ey)}M${wing(1)}L${roundCoordinate(ex)} ${roundCoordinate(ey)}L${wing(-1)}`,
-    {
-      stroke,
-      width: 1.5,
-      round: true,
-    },
-  );
+  const point = (x: number, y: number): string => `${roundCoordinate(x)} ${roundCoordinate(y)}`;
+  const wing = (side: number): string => point(ex - 7 * dx + side * 3 * dy, ey - 7 * dy - side * 3 * dx);
+  return pathShape(`M${point(x0, y0)}L${point(ex, ey)}M${wing(1)}L${point(ex, ey)}L${wing(-1)}`, { stroke, width: 1.5, round: true });
 }
 
 const truncate = (content: string, maxLength: number): string =>

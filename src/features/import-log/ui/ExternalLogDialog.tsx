@@ -11,9 +11,8 @@ import { toSvg } from '../../../core/view/drawing/to-svg.ts';
 import { ImagePreview } from '../../export/ui/ImagePreview.tsx';
 import { Button } from '../../../ui/kit/Button.tsx';
 import { Dialog } from '../../../ui/kit/Dialog.tsx';
+import { pageTheme } from '../../../ui/kit/page-theme.ts';
 import './other-log.css';
-
-const pageTheme = (): 'light' | 'dark' => (document.documentElement.dataset['theme'] === 'dark' ? 'dark' : 'light');
 
 export function ExternalLogDialog() {
   const { name, log } = useExternalLog();

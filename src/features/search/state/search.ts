@@ -1,20 +1,14 @@
 // State of the search for a violation. Each search runs in its own worker and continues when the drawer is closed. Loaded with the drawer.
 import { create } from 'zustand';
 import { switchesOf } from '../../../core/sim/switches.ts';
-import type {
-  SearchFindingFrame,
-  SearchUpdate,
-  HistorySize,
-  SearchProgress,
-  SearchResult,
-  ViolationSearchRequest,
-} from '../job/search-types.ts';
-import { useUiState } from '../../../ui/state/ui-state.ts';
+import type { SearchFindingFrame, SearchUpdate, SearchProgress, SearchResult, ViolationSearchRequest } from '../job/search-types.ts';
+import { openDrawer, useUiState } from '../../../ui/state/ui-state.ts';
 import { downloadText, openScenarioAtTime, openTraceFile, type OpenRunResult } from '../../../ui/state/run-files.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
 import { JobSlot } from '../../../runtime/jobs/job-slot.ts';
 import { runJob } from '../../../runtime/jobs/run-job.ts';
 import { protocolNames, type ProtocolName, DEFAULT_PROTOCOL } from '../../../protocols/catalog.ts';
+import { copyWithNotice } from '../../../ui/state/clipboard.ts';
 
 export interface SearchState {
   readonly request: ViolationSearchRequest;
@@ -23,7 +17,7 @@ export interface SearchState {
   readonly activeRequest: ViolationSearchRequest | null;
   readonly progress: SearchProgress | null;
   readonly found: SearchFindingFrame | null;
-  readonly smaller: { readonly attempts: number; readonly most: number; readonly size: HistorySize } | null;
+  readonly smaller: Omit<Extract<SearchUpdate, { type: 'smaller' }>, 'type'> | null;
   readonly result: SearchResult | null;
   /** Error message if the search failed. */
   readonly error: string;
@@ -101,14 +95,9 @@ export function stopSearch(): void {
 }
 
 function applyUpdate(update: SearchUpdate): void {
-  switch (update.type) {
-    case 'progress':
-      return useSearch.setState({ progress: update.progress });
-    case 'found':
-      return useSearch.setState({ stage: 'smaller', progress: update.progress, found: update.found });
-    case 'smaller':
-      return useSearch.setState({ smaller: update });
-  }
+  if (update.type === 'progress') useSearch.setState({ progress: update.progress });
+  else if (update.type === 'found') useSearch.setState({ stage: 'smaller', progress: update.progress, found: update.found });
+  else useSearch.setState({ smaller: update });
 }
 
 function notifyIfDrawerClosed({ found, small }: SearchResult): void {
@@ -118,13 +107,7 @@ function notifyIfDrawerClosed({ found, small }: SearchResult): void {
     tone: 'info',
     title: found === null ? 'The search found nothing' : 'The search found something',
     text: (small ?? found)?.says ?? 'No check failed in the seeds that were run.',
-    action: {
-      label: 'Show it',
-      run: () =>
-        useUiState.setState((c) => {
-          c.drawer = 'search';
-        }),
-    },
+    action: { label: 'Show it', run: () => openDrawer('search') },
   });
 }
 
@@ -152,22 +135,9 @@ export function downloadCounterexample(): void {
 }
 
 export async function copyCounterexample(): Promise<void> {
-  const text = useSearch.getState().result?.play?.scenario ?? '';
-  try {
-    await navigator.clipboard.writeText(text);
-    showNotice({
-      id: 'copied',
-      tone: 'info',
-      title: 'The scenario is copied',
-      text: 'Pasted into a file, it is run by npm run synod -- run FILE.',
-    });
-  } catch {
-    // Permission was denied, or the page is not in a secure context.
-    showNotice({
-      id: 'copied',
-      tone: 'error',
-      title: 'The scenario was not copied',
-      text: 'The browser does not let the page write to the clipboard. Save it as a file instead.',
-    });
-  }
+  const scenario = useSearch.getState().result?.play?.scenario ?? '';
+  const hint = 'Pasted into a file, it is run by npm run synod -- run FILE.';
+  if (await copyWithNotice(scenario, 'copied', 'The scenario is copied', hint)) return;
+  const text = 'The browser does not let the page write to the clipboard. Save it as a file instead.';
+  showNotice({ id: 'copied', tone: 'error', title: 'The scenario was not copied', text });
 }

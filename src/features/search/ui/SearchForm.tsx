@@ -1,5 +1,5 @@
 // Form that starts and stops a violation search, given a protocol, an optional rule to disable, and a seed range.
-import { useState } from 'react';
+import { useState, type SyntheticEvent } from 'react';
 import { Hammer, Search, Square } from 'lucide-react';
 import { protocolNames, type ProtocolName, textsOf } from '../../../protocols/catalog.ts';
 import { type AnySwitch, helpOf } from '../../../protocols/help.ts';
@@ -40,19 +40,15 @@ export function SearchForm({ search }: { readonly search: SearchState }) {
   }
   const errors = validateSeedRange(first, last);
   const busy = isSearching(search);
-  const begin = (): void => {
+  const begin = (event: SyntheticEvent): void => {
+    event.preventDefault();
     if (busy || errors.any) return;
     updateSearchRequest({ first: Number(first), last: Number(last) });
     startSearch();
   };
+  const seedField = { className: 'search-seed', inputMode: 'numeric', disabled: busy } as const;
   return (
-    <form
-      className="kit-form"
-      onSubmit={(e) => {
-        e.preventDefault();
-        begin();
-      }}
-    >
+    <form className="kit-form" onSubmit={begin}>
       <p className="kit-sentence">
         Random worlds with random faults, one for each seed, under every check. The first that breaks one is made smaller, and can be
         played. The same seeds always find the same.
@@ -73,24 +69,8 @@ export function SearchForm({ search }: { readonly search: SearchState }) {
       />
       <RuleSwitchDescription ask={request} />
       <div className="search-seeds">
-        <TextField
-          label="From seed"
-          className="search-seed"
-          inputMode="numeric"
-          value={first}
-          disabled={busy}
-          error={errors.first}
-          onChange={(e) => setFirst(e.target.value)}
-        />
-        <TextField
-          label="to seed"
-          className="search-seed"
-          inputMode="numeric"
-          value={last}
-          disabled={busy}
-          error={errors.last}
-          onChange={(e) => setLast(e.target.value)}
-        />
+        <TextField {...seedField} label="From seed" value={first} error={errors.first} onChange={(e) => setFirst(e.target.value)} />
+        <TextField {...seedField} label="to seed" value={last} error={errors.last} onChange={(e) => setLast(e.target.value)} />
       </div>
       {busy ? (
         <Button icon={Square} disabled={stopping} data-key-target="search" onClick={stopSearch}>
@@ -128,14 +108,9 @@ function RuleSwitchDescription({ ask: { protocol, switchName } }: { readonly ask
 function validateSeedRange(first: string, last: string): { readonly first: string; readonly last: string; readonly any: boolean } {
   const firstError = validateIntegerInput(first, 1, MAX_SEARCH_SEED, '');
   const lastError = validateIntegerInput(last, 1, MAX_SEARCH_SEED, '');
+  if (firstError !== '' || lastError !== '') return { first: firstError, last: lastError, any: true };
   const span = Number(last) - Number(first) + 1;
-  const rangeError =
-    firstError !== '' || lastError !== ''
-      ? ''
-      : span < 1
-        ? `Found ${last}; expected a seed not below ${first}.`
-        : span > MAX_SEARCH_SEED_COUNT
-          ? `Found ${formatInteger(span)} seeds; expected at most ${formatInteger(MAX_SEARCH_SEED_COUNT)}.`
-          : '';
-  return { first: firstError, last: lastError || rangeError, any: firstError !== '' || lastError !== '' || rangeError !== '' };
+  if (span < 1) return { first: '', last: `Found ${last}; expected a seed not below ${first}.`, any: true };
+  if (span <= MAX_SEARCH_SEED_COUNT) return { first: '', last: '', any: false };
+  return { first: '', last: `Found ${formatInteger(span)} seeds; expected at most ${formatInteger(MAX_SEARCH_SEED_COUNT)}.`, any: true };
 }

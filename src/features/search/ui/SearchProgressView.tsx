@@ -1,6 +1,5 @@
-// Number of least-reached coverage points to list.
 import { useEffect, useRef } from 'react';
-import { isSearching, type SearchState } from '../state/search.ts';
+import type { SearchState } from '../state/search.ts';
 import type { SearchProgress } from '../job/search-types.ts';
 import { formatInteger } from '../../../base/units.ts';
 import { Section } from '../../../ui/kit/Panel.tsx';
@@ -14,6 +13,7 @@ import {
   formatOccurrences,
 } from './describe-search.ts';
 
+/** Number of least-reached coverage points to list. */
 const MAX_RARE_CASES = 12;
 
 export function SearchProgressView({ search, progress }: { readonly search: SearchState; readonly progress: SearchProgress }) {
@@ -25,7 +25,7 @@ export function SearchProgressView({ search, progress }: { readonly search: Sear
   useEffect(() => {
     if (stage === 'seeds') top.current?.scrollIntoView({ block: 'nearest' });
   }, [stage]);
-  const rate = isSearching(search) && stage === 'seeds' ? formatSearchRate(progress) : '';
+  const rate = stage === 'seeds' ? formatSearchRate(progress) : '';
   return (
     <div ref={top} className="search-progress">
       {stage === 'smaller' && found !== null && (

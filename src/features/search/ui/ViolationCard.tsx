@@ -37,21 +37,13 @@ export function ViolationCard({ result }: { readonly result: SearchResult }) {
           ))}
         </ol>
       )}
-      <SizeTable found={found} small={result.small} stopped={result.stopped} />
+      <SizeTable found={found} result={result} />
       {result.play !== null && <ViolationActions play={result.play} found={found} />}
     </section>
   );
 }
 
-function SizeTable({
-  found,
-  small,
-  stopped,
-}: {
-  readonly found: SearchFindingFrame;
-  readonly small: SearchFindingFrame | null;
-  readonly stopped: boolean;
-}) {
+function SizeTable({ found, result: { small, stopped } }: { readonly found: SearchFindingFrame; readonly result: SearchResult }) {
   return (
     <table className="kit-table-compact search-sizes">
       <thead>

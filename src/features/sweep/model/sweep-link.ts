@@ -19,13 +19,9 @@ export const sweepFragment = ({ field, values, warmUpMicros, spanMicros, base }:
 
 export function parseSweepFragment(params: FragmentParams): Result<ParameterSweep> {
   const field = (params.get('measure') ?? '').slice(0, 40) as ConfigFieldName;
-  const values = checkSweepValues(
-    field,
-    params
-      .get('values')
-      ?.split(',')
-      .map((word) => (/^\d+$/.test(word) ? Number(word) : word)) ?? [],
-  );
+  const words = params.get('values')?.split(',') ?? [];
+  const typed = words.map((word) => (/^\d+$/.test(word) ? Number(word) : word));
+  const values = checkSweepValues(field, typed);
   if (!values.ok) return values;
   const warmUp = readTime(params, 'warm-up', WARM_UP_BOUNDS);
   if (!warmUp.ok) return warmUp;

@@ -80,33 +80,13 @@ export function* measureSweepPoint(sweep: ParameterSweep, value: SettingValue): 
     crash.gone = Math.max(crash.gone, estimateCrashCost(world).acknowledged);
   }
   const spanMicros = world.events < MAX_SWEEP_EVENTS ? sweep.spanMicros : world.now - from;
-  return {
-    value,
-    warmUpMicros,
-    ...computeMetrics(world, meter, spanMicros),
-    unsynced: crash.records,
-    gone: crash.gone,
-    model: predictSteadyLoad(config),
-  };
-}
-
-function* runUntil(world: AnyWorld, at: Micros, meter: RunMeter): Generator<Micros, void> {
-  while (world.events < MAX_SWEEP_EVENTS && (world.nextAt() ?? Infinity) <= at) {
-    meter.observe(protocolReaderOf(world).common(world.step()!));
-    if (world.events % EVENTS_PER_YIELD === 0) yield world.now;
-  }
-}
-
-function computeMetrics(
-  world: AnyWorld,
-  meter: RunMeter,
-  spanMicros: Micros,
-): Omit<SweepPoint, 'value' | 'warmUpMicros' | 'unsynced' | 'gone' | 'model'> {
   const { messages } = meter;
   const { acknowledged, phase1Rounds, commands, elections } = meter.totals;
   const perCommand = (n: number): number | null => (commands === 0 ? null : n / commands);
   const phaseMessages = messages.phase1 + messages.phase2;
   return {
+    value,
+    warmUpMicros,
     spanMicros,
     events: world.events,
     digest: world.digest(),
@@ -119,5 +99,15 @@ function computeMetrics(
     phase1Share: phaseMessages === 0 ? null : messages.phase1 / phaseMessages,
     candidacies: phase1Rounds,
     elections,
+    unsynced: crash.records,
+    gone: crash.gone,
+    model: predictSteadyLoad(config),
   };
+}
+
+function* runUntil(world: AnyWorld, at: Micros, meter: RunMeter): Generator<Micros, void> {
+  while (world.events < MAX_SWEEP_EVENTS && (world.nextAt() ?? Infinity) <= at) {
+    meter.observe(protocolReaderOf(world).common(world.step()!));
+    if (world.events % EVENTS_PER_YIELD === 0) yield world.now;
+  }
 }

@@ -65,13 +65,12 @@ interface ChartSvgProps extends SweepChartProps {
 function ChartSvg({ chart, field, values, highlightedValue, onHighlight, onOpen, frame, em }: ChartSvgProps) {
   const xAxis = makeSettingAxis(values, frame, (v) => (serializeSweepValue(field, v).length + 2) * CHAR_WIDTH * em);
   const yOf = makeYAxis(allYValues(chart), frame, chart.cap);
+  const highlightX = highlightedValue === null ? null : xAxis.x(highlightedValue);
+  const floor = frame.height - frame.bottom;
   const find = (event: MouseEvent<SVGSVGElement>): SettingValue | null => {
     const place = event.clientX - event.currentTarget.getBoundingClientRect().left;
-    return findNearestValue(
-      chart.measured.map(([value]) => value),
-      xAxis.x,
-      place,
-    );
+    const measuredValues = chart.measured.map(([value]) => value);
+    return findNearestValue(measuredValues, xAxis.x, place);
   };
   return (
     <svg
@@ -88,15 +87,7 @@ function ChartSvg({ chart, field, values, highlightedValue, onHighlight, onOpen,
       }}
     >
       <Axes chart={chart} field={field} xAxis={xAxis} yAxis={yOf} frame={frame} em={em} />
-      {highlightedValue !== null && (
-        <line
-          className="sweep-looked"
-          x1={xAxis.x(highlightedValue)}
-          x2={xAxis.x(highlightedValue)}
-          y1={frame.top}
-          y2={frame.height - frame.bottom}
-        />
-      )}
+      {highlightX !== null && <line className="sweep-looked" x1={highlightX} x2={highlightX} y1={frame.top} y2={floor} />}
       <SweepLines chart={chart} xAxis={xAxis} yAxis={yOf} highlightedValue={highlightedValue} em={em} />
       <SweepLineLabels chart={chart} xAxis={xAxis} yAxis={yOf} frame={frame} em={em} />
     </svg>
@@ -106,14 +97,7 @@ function ChartSvg({ chart, field, values, highlightedValue, onHighlight, onOpen,
 const allYValues = ({ measured, model, before, reference }: SweepChartData): readonly (number | null)[] =>
   [measured, model ?? [], before ?? [], reference?.places ?? []].flatMap((places) => places.map(([, y]) => y));
 
-function Axes({
-  chart,
-  field,
-  xAxis,
-  yAxis: { y, ticks },
-  frame,
-  em,
-}: ScaledChartProps & { readonly field: ConfigFieldName; readonly frame: ChartDimensions }) {
+function Axes({ chart, field, xAxis, yAxis: { y, ticks }, frame, em }: ScaledChartProps & Pick<ChartSvgProps, 'field' | 'frame'>) {
   const floor = frame.height - frame.bottom;
   const { unit } = displayUnitOf(field);
   return (

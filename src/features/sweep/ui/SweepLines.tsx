@@ -14,13 +14,9 @@ export interface ScaledChartProps {
   readonly em: number;
 }
 
-export function SweepLines({
-  chart,
-  xAxis,
-  yAxis,
-  em,
-  highlightedValue,
-}: ScaledChartProps & { readonly highlightedValue: SettingValue | null }) {
+type LinesProps = ScaledChartProps & { readonly highlightedValue: SettingValue | null };
+
+export function SweepLines({ chart, xAxis, yAxis, em, highlightedValue }: LinesProps) {
   const { x, kind } = xAxis;
   const { measured, model, before, reference } = chart;
   const path = line<SweepChartPoint>()
@@ -54,13 +50,7 @@ const RADIUS = 0.32;
 const HIGHLIGHT_RADIUS = 0.5;
 const ARROW_LABEL_WIDTH = 3;
 
-function Points({
-  chart,
-  xAxis: { x },
-  yAxis,
-  em,
-  highlightedValue,
-}: ScaledChartProps & { readonly highlightedValue: SettingValue | null }) {
+function Points({ chart, xAxis: { x }, yAxis, em, highlightedValue }: LinesProps) {
   let lastLabelX = Number.NEGATIVE_INFINITY;
   return chart.measured.map(([value, v]) => {
     if (v === null) return null;
@@ -73,15 +63,7 @@ function Points({
   });
 }
 
-interface ArrowProps {
-  readonly x: number;
-  readonly y: number;
-  readonly r: number;
-  readonly text: string;
-  readonly em: number;
-}
-
-function Arrow({ x, y, r, text, em }: ArrowProps) {
+function Arrow({ x, y, r, text, em }: Readonly<Record<'x' | 'y' | 'r' | 'em', number>> & { readonly text: string }) {
   return (
     <g className="sweep-over">
       <path d={`M${x - 1.4 * r} ${y + r}L${x} ${y - 1.4 * r}L${x + 1.4 * r} ${y + r}Z`} />

@@ -5,8 +5,7 @@ import { describeHowToRepeat } from '../model/measurement-link.ts';
 import { sweepFragment } from '../model/sweep-link.ts';
 import { copyMeasurementLink } from '../state/measurement-links.ts';
 import { downloadText } from '../../../ui/state/run-files.ts';
-import type { SweepResult } from '../state/sweep-store.ts';
-import { highlightSweepValue } from '../state/sweep-store.ts';
+import { highlightSweepValue, type SweepResult } from '../state/sweep-store.ts';
 import { showNotice } from '../../../ui/state/run-state.ts';
 import type { SettingValue, SweepPoint } from '../model/sweep.ts';
 import { Button } from '../../../ui/kit/Button.tsx';
@@ -17,6 +16,7 @@ import type { ProtocolTexts } from '../../../core/narration/protocol-texts.ts';
 import { settingLabel } from '../../../core/narration/describe-input.ts';
 import { sweepToCsv } from './csv.ts';
 import { formatSweepValue } from './values.ts';
+import { copyWithNotice } from '../../../ui/state/clipboard.ts';
 
 interface SweepTableProps {
   readonly measured: SweepResult;
@@ -126,16 +126,8 @@ export function SweepTable({ measured, highlightedValue: looked, onOpen }: Sweep
 }
 
 async function copyCsv(measured: SweepResult): Promise<void> {
-  try {
-    await navigator.clipboard.writeText(sweepToCsv(measured));
-    showNotice({ id: 'copied', tone: 'info', title: 'The figures are copied', text: 'One row a value, as CSV: a spreadsheet takes them.' });
-  } catch {
-    // Clipboard permission was denied, or the page is not in a secure context.
-    showNotice({
-      id: 'copied',
-      tone: 'error',
-      title: 'The figures were not copied',
-      text: 'The browser does not let the page write to the clipboard. Save them as a file instead.',
-    });
-  }
+  const hint = 'One row a value, as CSV: a spreadsheet takes them.';
+  if (await copyWithNotice(sweepToCsv(measured), 'copied', 'The figures are copied', hint)) return;
+  const text = 'The browser does not let the page write to the clipboard. Save them as a file instead.';
+  showNotice({ id: 'copied', tone: 'error', title: 'The figures were not copied', text });
 }

@@ -1,4 +1,3 @@
-// Converts what-if results to frames for the page.
 import { differenceTime } from '../model/difference.ts';
 import { NO_DIFFERENCE_TEXT, describeWhatIfFinding, describeRunDifference } from '../model/describe-findings.ts';
 import { describeStepTrigger } from '../model/describe-trigger.ts';

@@ -55,14 +55,8 @@ export interface WhatIfPhaseProgress {
   readonly events: EventNumber;
 }
 
-export function* runWhatIf({
-  course,
-  story: derived,
-  change,
-  from,
-  whens,
-  observers,
-}: WhatIfOptions): Generator<WhatIfPhaseProgress, Result<WhatIfResult>> {
+export function* runWhatIf(options: WhatIfOptions): Generator<WhatIfPhaseProgress, Result<WhatIfResult>> {
+  const { course, story: derived, change, from, whens, observers } = options;
   const script = derived.map((step, i): WhatIfStep =>
     whens.has(i) ? { ...step, when: whens.get(i)!, after: 0, then: 0, own: true } : step,
   );

@@ -27,17 +27,15 @@ const MICROS_PER_MILLI = 1000;
 
 /** Playhead position `at`. During playback, `since` is the real time in ms at which the playhead was there. */
 const playhead = { at: 0, since: 0 };
-const provider: {
+
+interface FrameProvider {
   ask: ((question: FramePairRequest) => void) | null;
   waits: boolean;
   next: FramePairRequest | null;
   last: FramePair | null;
-} = {
-  ask: null,
-  waits: false,
-  next: null,
-  last: null,
-};
+}
+const NO_PROVIDER: Readonly<FrameProvider> = { ask: null, waits: false, next: null, last: null };
+const provider: FrameProvider = { ...NO_PROVIDER };
 
 /** Shows two runs from time `at`. The caller answers each `fetchFrames` call by calling `receiveFramePair`. */
 export function startDualPlayback(until: Micros, at: Micros, speed: number, fetchFrames: (question: FramePairRequest) => void): void {
@@ -50,14 +48,14 @@ export function startDualPlayback(until: Micros, at: Micros, speed: number, fetc
       onPaintError: reportDisplayError,
     }),
   );
-  Object.assign(provider, { ask: fetchFrames, waits: false, next: null, last: null });
+  Object.assign(provider, NO_PROVIDER, { ask: fetchFrames });
   Object.assign(playhead, { at, since: 0 });
   useDualPlayback.setState({ ...INITIAL_STATE, until, speed });
   requestFrames({ type: 'show', at });
 }
 
 export function endDualPlayback(): void {
-  Object.assign(provider, { ask: null, waits: false, next: null, last: null });
+  Object.assign(provider, NO_PROVIDER);
   useDualPlayback.setState(INITIAL_STATE);
 }
 

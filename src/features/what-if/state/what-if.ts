@@ -9,12 +9,13 @@ import type { ScriptActionFrame, WhatIfFile, WhatIfFrame, WhatIfProgress } from 
 import { errorMessageOf } from '../../../ui/state/actions.ts';
 import { closeDialog } from '../../../ui/state/ui-state.ts';
 import { engine } from '../../../ui/state/engine-client.ts';
-import { downloadFile, openTraceFile } from '../../../ui/state/run-files.ts';
+import { downloadText, openTraceFile } from '../../../ui/state/run-files.ts';
 import { showNotice, useRunState } from '../../../ui/state/run-state.ts';
 import { JobSlot } from '../../../runtime/jobs/job-slot.ts';
 import { JobWorker } from '../../../runtime/jobs/run-job.ts';
 import { startDualPlayback, endDualPlayback, receiveFramePair } from './dual-playback.ts';
 import { setUrlParam, useUrlParams } from '../../../ui/state/url-params.ts';
+import { copyWithNotice } from '../../../ui/state/clipboard.ts';
 
 export interface WhatIfState {
   readonly change: ConfigChange;
@@ -144,30 +145,16 @@ async function openAlternativeRun({ name, text }: WhatIfFile): Promise<void> {
 }
 
 async function copyScenario({ name, text }: WhatIfFile): Promise<void> {
-  try {
-    await navigator.clipboard.writeText(text);
-    showNotice({
-      id: 'what-if',
-      tone: 'info',
-      title: 'The scenario is copied',
-      text: 'Paste it into a file, or onto this page to run it.',
-    });
-  } catch {
-    // The clipboard requires HTTPS and the user's permission.
-    downloadFile(name, new Blob([text], { type: 'text/plain' }));
-  }
+  const copied = await copyWithNotice(text, 'what-if', 'The scenario is copied', 'Paste it into a file, or onto this page to run it.');
+  if (!copied) downloadText(name, text, 'text/plain');
 }
 
 function parseRequestOptions(requestText: string): Partial<WhatIfState> {
   const read = parseComparisonSpec(requestText);
   if (!read.ok) return { error: read.error };
   const { change, from, to, whens } = read.value;
-  return {
-    change,
-    from: from === 0 ? null : from,
-    to,
-    conditionOverrides: Object.fromEntries([...whens].map(([i, when]) => [i, printCondition(when)])),
-  };
+  const conditionOverrides = Object.fromEntries([...whens].map(([i, when]) => [i, printCondition(when)]));
+  return { change, from: from === 0 ? null : from, to, conditionOverrides };
 }
 
 const specInUrl = (): string => useUrlParams.getState()['what-if'] ?? '';

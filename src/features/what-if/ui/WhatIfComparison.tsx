@@ -16,6 +16,8 @@ import { settingLabel } from '../../../core/narration/describe-input.ts';
 
 export function WhatIfComparison({ frame, change }: { readonly frame: WhatIfFrame; readonly change: ConfigChange }) {
   const protocol = useRunState((s) => s.frame?.config.protocol ?? DEFAULT_PROTOCOL);
+  const texts = [textsOf({ protocol }), textsOf({ protocol: change.protocol ?? protocol })] as const;
+  const thisRun = change.protocol === undefined ? 'This run' : `This run: ${texts[0].title}`;
   const [first, ...rest] = frame.verdict;
   return (
     <>
@@ -29,18 +31,8 @@ export function WhatIfComparison({ frame, change }: { readonly frame: WhatIfFram
           </ul>
         )}
       </Status>
-      <SideBySideClusters
-        names={[
-          change.protocol === undefined ? 'This run' : `This run: ${textsOf({ protocol }).title}`,
-          `What if: ${describeChange(change, textsOf({ protocol: change.protocol ?? protocol }))}`,
-        ]}
-      />
-      <ComparisonTimeline
-        texts={[textsOf({ protocol }), textsOf({ protocol: change.protocol ?? protocol })]}
-        sides={frame.sides}
-        until={frame.until}
-        difference={frame.difference}
-      />
+      <SideBySideClusters names={[thisRun, `What if: ${describeChange(change, texts[1])}`]} />
+      <ComparisonTimeline texts={texts} sides={frame.sides} until={frame.until} difference={frame.difference} />
       {change.protocol !== undefined && (
         <p className="kit-sentence">
           Pauses also depend on a choice that Synod made: its Multi-Paxos candidate keeps requests until it leads, while its Raft candidate

@@ -119,14 +119,6 @@ function StartTimeSelect({ change, run, busy }: { readonly change: ConfigChange;
   const at = useRunState((s) => s.frame?.at ?? 0);
   const live = canChangeLive(run, change);
   const blockingField = (Object.keys(change) as (keyof WorldConfig)[]).find((name) => !canChangeLive(run, { [name]: change[name] }));
-  const blockingLabel =
-    blockingField === undefined
-      ? ''
-      : blockingField === 'switches'
-        ? 'A rule'
-        : blockingField === 'nodeSyncMicros'
-          ? ''
-          : `“${CONFIG_FIELDS[blockingField].label}”`;
   return (
     <Segmented
       label="It is different"
@@ -135,9 +127,14 @@ function StartTimeSelect({ change, run, busy }: { readonly change: ConfigChange;
         { value: 'start', label: 'From the beginning' },
         { value: 'here', label: `From ${formatTime(at)} ms on`, disabled: !live || event === 0 },
       ]}
-      sentence={live ? undefined : `${blockingLabel} cannot change in a running cluster.`}
+      sentence={live ? undefined : `${labelOfBlockingField(blockingField)} cannot change in a running cluster.`}
       disabled={busy}
       onChange={(value) => updateWhatIfOptions({ from: value === 'start' ? null : event })}
     />
   );
+}
+
+function labelOfBlockingField(name: keyof WorldConfig | undefined): string {
+  if (name === undefined || name === 'nodeSyncMicros') return '';
+  return name === 'switches' ? 'A rule' : `“${CONFIG_FIELDS[name].label}”`;
 }

@@ -1,0 +1,2 @@
+/** The theme that the page shows now, with `system` resolved. */
+export const pageTheme = (): 'light' | 'dark' => (document.documentElement.dataset['theme'] === 'dark' ? 'dark' : 'light');
