@@ -146,17 +146,15 @@ function bareHeap(events: number): void {
   if (popped < 0) throw new Error('unreachable, but the loop has a result');
 }
 
-function cloneScheduled({ at, rank, sequence, cause, what }: ScheduledEvent<MultiPaxos>): ScheduledEvent<MultiPaxos> {
-  return { at, rank, sequence, cause, what: clonePayload(what) };
-}
-
-function clonePayload(what: ScheduledEvent<MultiPaxos>['what']): ScheduledEvent<MultiPaxos>['what'] {
-  if (what.kind === 'timer') return { kind: 'timer', node: what.node, timer: what.timer };
-  if (what.kind === 'client') return { kind: 'client', session: what.session, what: what.what };
-  if (what.kind === 'arrival') return { kind: 'arrival', client: what.client };
-  if (what.kind !== 'deliver') return { kind: what.kind, node: what.node };
+function cloneScheduled(s: ScheduledEvent<MultiPaxos>): ScheduledEvent<MultiPaxos> {
+  const { at, rank, sequence, cause, what } = s;
+  if (what.kind === 'timer') return { at, rank, sequence, cause, what: { kind: 'timer', node: what.node, timer: what.timer } };
+  if (what.kind === 'client') return { at, rank, sequence, cause, what: { kind: 'client', session: what.session, what: what.what } };
+  if (what.kind === 'arrival') return { at, rank, sequence, cause, what: { kind: 'arrival', client: what.client } };
+  if (what.kind !== 'deliver') return { at, rank, sequence, cause, what: { kind: what.kind, node: what.node } };
   const { id, from, to, message, sentAt, endsAt, arrivesAt, fate, sentBy } = what.flight;
-  return { kind: 'deliver', flight: { id, from, to, message, sentAt, endsAt, arrivesAt, fate, sentBy } };
+  const flight = { id, from, to, message, sentAt, endsAt, arrivesAt, fate, sentBy };
+  return { at, rank, sequence, cause, what: { kind: 'deliver', flight } };
 }
 
 function worldOnly(events: number): void {
