@@ -3,7 +3,7 @@
 import { ok, errorResult, type Result } from '../../base/result.ts';
 import { formatInteger } from '../../base/units.ts';
 
-export interface ExternalLogEvent {
+interface ExternalLogEvent {
   readonly host: string;
   readonly says: string;
   /** Indexes of the events on other hosts from which this event received a message. */

@@ -215,7 +215,7 @@ export interface LogFrame {
  * The slots around the commit index that node cards show. The range is the same for all nodes and independent of the log grid's scroll
  * position.
  */
-export interface LogStripFrame {
+interface LogStripFrame {
   readonly first: Slot;
   readonly rows: readonly { readonly node: NodeId; readonly cells: readonly CellFrame[] }[];
 }
