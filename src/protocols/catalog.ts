@@ -2,7 +2,8 @@
 // registries.
 import type { ProtocolTexts } from '../core/narration/protocol-texts.ts';
 import type { ConfigFieldName } from '../core/sim/fields.ts';
-import type { ProtocolInfo } from '../core/sim/protocol-info.ts';
+import type { AnyMessageType } from '../core/sim/messages/table.ts';
+import type { MessageRole, ProtocolInfo } from '../core/sim/protocol-info.ts';
 import { PAXOS_INFO } from './paxos/catalog.ts';
 import { RAFT_INFO } from './raft/catalog.ts';
 
@@ -23,6 +24,10 @@ export interface ProtocolSource {
 export const protocolInfoOf = (source?: ProtocolSource): ProtocolInfo => PROTOCOL_CATALOG[source?.protocol ?? DEFAULT_PROTOCOL];
 
 export const textsOf = (source?: ProtocolSource): ProtocolTexts => protocolInfoOf(source).texts;
+
+/** Returns the message types that have a role, in all protocols. */
+export const messageTypesFor = (role: MessageRole): readonly AnyMessageType[] =>
+  Object.values(PROTOCOL_CATALOG).flatMap((info) => info.messageRoles[role] ?? []);
 
 /** Whether a setting has any effect in the protocol. */
 export const usesSetting = (source: ProtocolSource, name: ConfigFieldName): boolean =>

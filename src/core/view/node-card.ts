@@ -1,6 +1,6 @@
 // Text, status and progress values of a node card. core/view/drawing/card-shapes.ts draws them.
 import type { Micros } from '../../base/units.ts';
-import { textsOf } from '../../protocols/catalog.ts';
+import { messageTypesFor, textsOf } from '../../protocols/catalog.ts';
 import { elapsedFraction } from './flight-motion.ts';
 import type { DiskFrame, FlightShape, HeldMessageFrame, NodeFrame } from './frame.ts';
 
@@ -79,7 +79,7 @@ export function formatHeldMessages(held: readonly HeldMessageFrame[], count: num
   return verbose ? `${count} held` : String(count);
 }
 
-const ELECTION_TYPES = new Set(['Prepare', 'Promise', 'RequestVote', 'Vote']);
-const REQUEST_TYPES = new Set(['Prepare', 'Accept', 'RequestVote']);
+const ELECTION_TYPES = new Set<string>([...messageTypesFor('electionRequest'), ...messageTypesFor('electionReply')]);
+const REQUEST_TYPES = new Set<string>([...messageTypesFor('electionRequest'), ...messageTypesFor('replicate')]);
 export const isHeldRequest = (h: HeldMessageFrame): boolean => REQUEST_TYPES.has(h.type);
 export const heldMessageShape = (h: HeldMessageFrame): FlightShape => (ELECTION_TYPES.has(h.type) ? 'phase1' : 'phase2');

@@ -3,6 +3,14 @@ import { PAXOS_TEXTS } from './presentation/paxos-texts.ts';
 
 export const PAXOS_INFO: ProtocolInfo = {
   texts: PAXOS_TEXTS,
+  messageRoles: {
+    electionRequest: 'Prepare',
+    electionReply: 'Promise',
+    replicate: 'Accept',
+    replicateReply: 'Accepted',
+    installSnapshot: 'InstallCheckpoint',
+    transfer: 'TakeOver',
+  },
   ownSettings: [
     'election',
     'catchUpMicros',

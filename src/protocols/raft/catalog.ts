@@ -3,6 +3,14 @@ import { RAFT_TEXTS } from './presentation/raft-texts.ts';
 
 export const RAFT_INFO: ProtocolInfo = {
   texts: RAFT_TEXTS,
+  messageRoles: {
+    electionRequest: 'RequestVote',
+    electionReply: 'Vote',
+    replicate: 'AppendEntries',
+    replicateReply: 'AppendReply',
+    installSnapshot: 'InstallSnapshot',
+    transfer: 'TimeoutNow',
+  },
   ownSettings: [],
   supportsStateExports: false,
   // The model does not cover followers that reject reordered entries, after which the leader sends several in one message.

@@ -1,17 +1,11 @@
 // Adapts a what-if script to the other protocol. Conditions such as "an Accept for slot 8 is in flight" have no meaning there, so each
 // action runs at the same virtual time instead. An action on a message waits for the equivalent message type.
 import type { MessagePattern } from '../../../core/scenario/message-pattern.ts';
-import type { AnyMessageType } from '../../../core/sim/messages/table.ts';
+import { MESSAGE_ROLES } from '../../../core/sim/protocol-info.ts';
+import { messageTypesFor } from '../../../protocols/catalog.ts';
 import type { WhatIfStep } from './what-if-script.ts';
 
-const EQUIVALENT_MESSAGE_TYPES: readonly (readonly [AnyMessageType, AnyMessageType])[] = [
-  ['Prepare', 'RequestVote'],
-  ['Promise', 'Vote'],
-  ['Accept', 'AppendEntries'],
-  ['Accepted', 'AppendReply'],
-  ['InstallCheckpoint', 'InstallSnapshot'],
-  ['TakeOver', 'TimeoutNow'],
-];
+const EQUIVALENT_MESSAGE_TYPES = MESSAGE_ROLES.map(messageTypesFor);
 
 /** Requiring a slot excludes heartbeats. */
 const ANY_SLOT = { slot: 1, lastSlot: Number.MAX_SAFE_INTEGER };

@@ -6,7 +6,8 @@ import type { Condition } from '../../../core/scenario/condition.ts';
 import type { ActionDirective } from '../../../core/scenario/input-to-directive.ts';
 import type { MessagePattern } from '../../../core/scenario/message-pattern.ts';
 import type { WorldInput } from '../../../core/sim/inputs.ts';
-import { isHeartbeat, messageSlotOf, type AnyMessageType } from '../../../core/sim/messages/table.ts';
+import { isHeartbeat, messageSlotOf } from '../../../core/sim/messages/table.ts';
+import { messageTypesFor } from '../../../protocols/catalog.ts';
 import type { AnyWorld } from '../../../core/sim/world.ts';
 
 export interface TriggerCandidates {
@@ -45,16 +46,7 @@ export function replyCountCondition(world: AnyWorld): Condition | null {
 }
 
 // Message types in order of preference: elections before replication. Among several slots, the highest is used.
-const DISTINCTIVE_MESSAGE_TYPES: readonly AnyMessageType[] = [
-  'Promise',
-  'Prepare',
-  'Accept',
-  'Accepted',
-  'Vote',
-  'RequestVote',
-  'AppendEntries',
-  'AppendReply',
-];
+const DISTINCTIVE_MESSAGE_TYPES = (['electionReply', 'electionRequest', 'replicate', 'replicateReply'] as const).flatMap(messageTypesFor);
 
 function activityConditions(world: AnyWorld): Condition[] {
   const flights = world.flights();
