@@ -13,7 +13,7 @@ import { wasTabReloaded } from '../ui/state/tab-state.ts';
 import { setEmbed } from '../ui/state/ui-state.ts';
 import './features.ts';
 import { startUrlSync, withUrlSyncPaused } from './url-sync.ts';
-import { registry } from '../ui/state/feature-registry.ts';
+import { listFeatureHooks, registry } from '../ui/state/feature-registry.ts';
 
 /** Follows the page's URL, then keeps the URL up to date. Returns whether the URL led away from the resumed position. */
 export async function startRouter(): Promise<boolean> {
@@ -30,14 +30,20 @@ export async function startRouter(): Promise<boolean> {
 
 /** Whether a link works in any browser. A link to an event works only where the run is stored, unless the link contains the run. */
 export const isSelfContainedLink = (params: FragmentParams): boolean =>
-  params.has('trace') || (!params.has('event') && [...registry.routes.keys()].some((name) => params.has(name)));
+  params.has('trace') || opensOwnRun(params) || (!params.has('event') && [...registry.routes.keys()].some((name) => params.has(name)));
+
+const opensOwnRun = (params: FragmentParams): boolean =>
+  listFeatureHooks('routesWithOwnRun').some((names) => names.some((n) => params.has(n)));
 
 /** Opens the run, then calls the route of each parameter. Returns whether the fragment led away from the current position. */
 export async function navigate(params: FragmentParams, isReload = false): Promise<boolean> {
-  const packed = params.get('trace');
-  let navigated = await (packed === undefined ? openPosition(params, isReload) : openPackedRun(packed, params));
-  // The other parameters refer to the linked run, so they must not be applied to a different run.
-  if (packed !== undefined && !navigated) return false;
+  let navigated = false;
+  if (!opensOwnRun(params)) {
+    const packed = params.get('trace');
+    navigated = await (packed === undefined ? openPosition(params, isReload) : openPackedRun(packed, params));
+    // The other parameters refer to the linked run, so they must not be applied to a different run.
+    if (packed !== undefined && !navigated) return false;
+  }
   for (const [name, loadHandler] of registry.routes) {
     const value = params.get(name);
     if (value !== undefined && (await (await loadHandler())(value, params))) navigated = true;

@@ -56,7 +56,7 @@ it('round-trips any values with both escape functions', () => {
 });
 
 it('parses malformed fragments like URLSearchParams', () => {
-  const piece = fc.constantFrom('a', 'z', '=', '&', '+', '%', '%z', '%3D', '%26', '%2B', '%C3%A9', '#', '__proto__');
+  const piece = fc.constantFrom('a', 'z', '=', '&', '+', '%', '%z', '%3D', '%26', '%2B', '%C3%A9', '%23', '__proto__');
   fc.assert(
     fc.property(fc.string({ unit: piece, maxLength: 20 }), (text) => {
       // `%aa` is not UTF-8; the next test covers that case.

@@ -7,10 +7,13 @@ export type FragmentParams = ReadonlyMap<string, string>;
 /** Parameters to format, in order. `true` is written as a flag. `false` and `null` are omitted. */
 export type FragmentValues = Readonly<Record<string, string | number | boolean | null>>;
 
-/** Parses the text after the first `#`, or the whole text if it has no `#`. If a parameter is repeated, the first value wins. */
+/**
+ * Parses the text after the first `#`, or the whole text if it has no `#`. A further `#` separates parameters like `&`, because users
+ * append `#lesson=…` to URLs that already have a fragment. If a parameter is repeated, the first value wins.
+ */
 export function parseFragment(url: string): FragmentParams {
   const params = new Map<string, string>();
-  for (const part of url.slice(url.indexOf('#') + 1).split('&')) {
+  for (const part of url.slice(url.indexOf('#') + 1).split(/[&#]/)) {
     const [name = '', ...value] = part.split('=').map(decodeComponent);
     if (name !== '' && !params.has(name)) params.set(name, value.join('='));
   }

@@ -25,6 +25,7 @@ export const lessonsFeature: Feature<{ drawers: 'lessons' | 'writing'; commands:
     lesson: async () => (await import('./state/lesson-links.ts')).openCourseLessonLink,
     'lesson-text': async () => (await import('./state/lesson-links.ts')).openPackedLessonLink,
   },
+  routesWithOwnRun: ['lesson', 'lesson-text'],
   commands: {
     lessons: {
       label: 'Lessons',

@@ -27,6 +27,8 @@ export interface DroppedFiles {
 export interface FeatureHooks {
   /** Runs while the engine starts. The page follows its URL only after the result has resolved. */
   readonly start?: () => void | Promise<void>;
+  /** Routes that open a run themselves. A URL with such a parameter ignores its `trace`, `world` and `event`. */
+  readonly routesWithOwnRun?: readonly string[];
   readonly onEngineMessage?: EngineListener['onMessage'];
 
   /** Importers are tried in this order: drop, file, text. Each returns false or null if the input is not meant for it. */

@@ -1,0 +1,27 @@
+import { expect, test, vi } from 'vitest';
+import { parseFragment } from '../base/url-fragment.ts';
+import { useRunState } from '../ui/state/run-state.ts';
+import { isSelfContainedLink, navigate } from './router.ts';
+
+const { openCourseLessonLink, seek } = vi.hoisted(() => ({ openCourseLessonLink: vi.fn(() => true), seek: vi.fn() }));
+vi.mock('../features/lessons/state/lesson-links.ts', () => ({ openCourseLessonLink }));
+vi.mock('../ui/state/actions.ts', async (original) => ({ ...(await original()), seek }));
+
+test.each(['#world=x&event=12#lesson=gaps', '#world=x&event=12&now#lesson=gaps', '#world=x&event=12&lesson=gaps'])(
+  '%s opens the lesson and ignores the position',
+  async (fragment) => {
+    vi.clearAllMocks();
+    useRunState.setState({ run: { title: 'x', tipEvent: 100 } as never });
+    const params = parseFragment(fragment);
+    expect(isSelfContainedLink(params)).toBe(true);
+    expect(await navigate(params)).toBe(true);
+    expect(openCourseLessonLink).toHaveBeenCalledExactlyOnceWith('gaps', params);
+    expect(seek).not.toHaveBeenCalled();
+  },
+);
+
+test('a position without a lesson seeks', async () => {
+  useRunState.setState({ run: { title: 'x', tipEvent: 100 } as never });
+  expect(await navigate(parseFragment('#world=x&event=12'))).toBe(true);
+  expect(seek).toHaveBeenLastCalledWith(12);
+});
